@@ -46,6 +46,14 @@ export class EffectCache {
     return row;
   }
 
+  /** Like `getRow`, for a caller that reads the same rows again and again. Each row's work counts once. */
+  getSharedRow(node: string, parent: number, input: string, environment: string): number {
+    const index = this.find(parent, input, environment) ?? this.run(node, parent, input, environment);
+    const row = this.rows[index] as CacheRow;
+    this.budget?.spendOnce(row, row.work);
+    return index;
+  }
+
   private run(node: string, parent: number, input: string, environment: string): number {
     const sandbox = this.sandboxes?.get(node);
     if (!sandbox) throw new SimulationError('Your code has not been run with these faults.');

@@ -3,9 +3,11 @@
 import type { Card, ProtocolModule } from '#/engine/contracts';
 import type { TimedCommand } from '#/engine/scenario/faults';
 import type { Json, Verb } from '#/engine/sim';
+import type { CodeError } from './code-error';
+import type { Declaration } from './design/declaration';
 
 /** The required type of a value. An object may have further fields. */
-export type Shape = 'string' | 'string[]' | Readonly<Record<string, 'string' | 'number'>>;
+export type Shape = 'any' | 'string' | 'string[]' | Readonly<Record<string, 'string' | 'number'>>;
 
 /** Something that a learner can use or must handle. Shown on the page, in completions and in `lab exercise init`. */
 export interface ApiEntry {
@@ -53,6 +55,8 @@ interface ExerciseNode {
   readonly id: string;
   readonly label: string;
   readonly icon: Card['icon'];
+  /** Set if the test never crashes it, although it runs the learner's code. */
+  readonly isReliable?: boolean;
   /** If set, the lab runs this node instead of the learner's code. Keyed by message kind. */
   readonly service?: Readonly<Record<string, Endpoint>>;
 }
@@ -85,6 +89,8 @@ export interface RunFacts {
     readonly running: readonly UserCall[];
   }[];
   getName(node: string): string;
+  /** Returns the index of the simulator event that caused it. Nothing can come between two with the same index. */
+  getEventIndex(event: RunEvent<unknown>): number;
   /** Whether a node is running and has working links to enough running nodes to form a majority. */
   reachesMajority(node: string): boolean;
   /** Whether a chain of messages leads from one call to another. Needs `tracksCausality`. */
@@ -94,7 +100,14 @@ export interface RunFacts {
 }
 
 /** A sentence that says how a run breaks a property, alone or with the calls and outputs that cards mark. */
-export type Finding = string | { readonly sentence: string; readonly evidence: readonly RunEvent<unknown>[] };
+export type Finding =
+  | string
+  | {
+      readonly sentence: string;
+      readonly evidence: readonly RunEvent<unknown>[];
+      /** Set if a learner's check threw instead of judging. It is thrown if the run ends like this. */
+      readonly mistake?: CodeError;
+    };
 
 export interface ExerciseProperty {
   /** The rule, as the learner reads it. Backticks mark code. */
@@ -179,6 +192,8 @@ export interface Exercise {
   readonly safety: Readonly<Record<string, ExerciseProperty>>;
   /** That every call returns once the faults have ended is required without being listed. */
   readonly liveness: Readonly<Record<string, LivenessProperty>>;
+  /** Set if a learner's design declares this exercise. */
+  readonly declaration?: Declaration;
   readonly hints: readonly string[];
   /** Paragraphs that explain `solution.js`. */
   readonly explanation: readonly string[];

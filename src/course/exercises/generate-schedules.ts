@@ -7,7 +7,8 @@ import { generateSchedule } from '#/engine/search/fuzz/fault-schedule';
 import { createNemesisConfig } from '#/engine/search/fuzz/nemesis';
 import { createRng } from '#/engine/search/fuzz/rng';
 import type { Trial } from '#/engine/search/trial';
-import { type Entry, type Micros, Simulation, type SimulationConfig } from '#/engine/sim';
+import { type Entry, type Micros, type NodeId, Simulation, type SimulationConfig } from '#/engine/sim';
+import { planCoverage } from './design/validate-checks';
 import type { Exercise, PlannedCall, Search } from './exercise';
 import { getCallPool, getFaultFreeRun, getWorkload } from './exercise-run';
 import {
@@ -19,7 +20,6 @@ import {
 } from './judge-trial';
 import type { Program } from './program';
 import { type FaultModel, generateUnstableRun, generateWorkload } from './random-workload';
-import { LEARNER_ROLE } from './roles';
 import {
   getFurtherCrashes,
   getInterruptedRecoveries,
@@ -67,7 +67,7 @@ type Schedules = Generator<NamedTrial, void, RunFeedback>;
 
 /** Schedules that one worker runs in order. They depend only on the program, the seed and each other's runs. */
 export interface TestPart {
-  /** Null for the fault-free run. */
+  /** Null for the fault-free run, and for a part without schedules. */
   readonly category: keyof ScheduleCounts | null;
   /** The number of schedules, without those that are derived from its own runs. */
   readonly size: number;
@@ -177,7 +177,9 @@ function planRecovery({ program, baseline, trace, config, model }: SearchContext
   const { verbs, mayCrash, links } = model;
   const isQuiet = new Simulation(config, program.module.protocol).run().core.state.queue.length === 0;
   const schedules = [
-    ...(verbs.includes('crash') ? getInterruptedRecoveries(trace, mayCrash, links) : []),
+    ...(verbs.includes('crash')
+      ? getInterruptedRecoveries(trace, mayCrash, verbs.includes('cut') ? links : [])
+      : []),
     ...(verbs.includes('duplicate')
       ? [getLateCopies(trace, LATE_COPY_US[isQuiet ? 'quiet' : 'periodic'])]
       : []),
@@ -243,7 +245,9 @@ export function planTest(program: Program, { seed = 1, randomSchedules }: Schedu
   const config = createConfig(program, baseline, (baseline.calls.at(-1)?.at ?? 0) + FAULT_WINDOW_US);
   const model: FaultModel = {
     verbs: exercise.faults,
-    mayCrash: config.nodes.filter(({ role }) => role === LEARNER_ROLE).map(({ id }) => id),
+    mayCrash: exercise.nodes.flatMap(({ id, service, isReliable }) =>
+      service || isReliable ? [] : (id as NodeId),
+    ),
     links: config.links.flatMap(({ between: [a, b] }) => [
       { from: a, to: b },
       { from: b, to: a },
@@ -259,5 +263,6 @@ export function planTest(program: Program, { seed = 1, randomSchedules }: Schedu
   const searches = (exercise.searches ?? DEFAULT_SEARCHES).map((search) =>
     'count' in search ? { ...search, count: randomSchedules ?? search.count } : search,
   );
-  return [faultFree, ...searches.flatMap((search) => planSearch(context, search))];
+  const parts = [faultFree, ...searches.flatMap((search) => planSearch(context, search))];
+  return exercise.declaration ? [...parts, planCoverage(program, exercise.declaration, parts)] : parts;
 }

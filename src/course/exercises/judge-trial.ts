@@ -10,6 +10,7 @@ import {
   type SimulationConfig,
   type View,
 } from '#/engine/sim';
+import type { CodeError } from './code-error';
 import { createScenario, DEFAULT_SEED, type ExerciseRun, getFaultFreeRun } from './exercise-run';
 import type { Program } from './program';
 import { getProperties, getRunFacts, getSentence } from './properties';
@@ -27,6 +28,8 @@ export interface Violation {
 export interface TrialResult {
   readonly violation: Violation | null;
   readonly isSafetyViolation: boolean;
+  /** See `Finding`. */
+  readonly mistake?: CodeError | undefined;
   readonly steps: ExerciseRun['steps'];
   readonly events: number;
   readonly stoppedAt: Micros;
@@ -82,7 +85,10 @@ export const getLastFaultEnd = ({ faults }: Trial): Micros => Math.max(0, ...fau
 export const getTimeLimit = (trial: Trial): Micros =>
   RECOVERY_US + Math.max(2 * getLastFaultEnd(trial), trial.calls.at(-1)?.at ?? 0);
 
-/** Runs one trial until it violates a safety property, settles, or reaches its time limit. */
+/**
+ * Runs one trial until it violates a safety property, settles, or reaches its time limit.
+ * @throws {CodeError} If a sandbox fails, the budget is used up, or a design's check has a mistake.
+ */
 export function judgeTrial(program: Program, trial: Trial, options: JudgeOptions = {}): TrialResult {
   let outcome = judgeWithTimeLimit(program, trial, options.endUs ?? getTimeLimit(trial), options);
   // A fault that waits for a message or a crash happens later than planned, which moves the time limit.
@@ -92,6 +98,7 @@ export function judgeTrial(program: Program, trial: Trial, options: JudgeOptions
     options.trace?.splice(0);
     outcome = judgeWithTimeLimit(program, trial, endUs, options);
   }
+  if (outcome.mistake) throw outcome.mistake;
   return outcome;
 }
 
@@ -123,10 +130,12 @@ function judgeWithTimeLimit(
     );
     for (const [index, [property, rule]] of [...safety, ...required].entries()) {
       if (index === safety.length) safeLength = history.length;
-      const sentence = isKnownSafe && index < safety.length ? null : getSentence(rule.findViolation(run));
+      const finding = isKnownSafe && index < safety.length ? null : rule.findViolation(run);
+      const sentence = getSentence(finding);
       if (sentence === null) continue;
       const violation = { property, description: rule.description, sentence, line: run.error?.line ?? null };
-      return { violation, isSafetyViolation: index < safety.length };
+      const mistake = typeof finding === 'string' ? undefined : finding?.mistake;
+      return { violation, isSafetyViolation: index < safety.length, mistake };
     }
     safeLength = history.length;
     return NO_VIOLATION;

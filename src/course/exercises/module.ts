@@ -73,6 +73,7 @@ const toLivenessProperties = (properties: readonly [string, LivenessProperty][])
 const ASSUMPTIONS: Partial<Record<Verb, string>> = {
   crash: 'no node crashes',
   drop: 'no message is lost',
+  delay: 'no message is late',
   cut: 'no link is cut',
   duplicate: 'no message is duplicated',
   pause: 'no node pauses',
@@ -86,7 +87,7 @@ function getFaultVerbs(command: Command): readonly Verb[] {
 
 /** The toolbar offers every fault, so the result must say when one goes beyond the task. */
 function findBrokenAssumption(
-  { nodes, faults }: Exercise,
+  { nodes, faults, declaration }: Exercise,
   { outages, commands }: RunSnapshot,
 ): string | null {
   const excluded = commands.flatMap(getFaultVerbs).filter((verb) => !faults.includes(verb));
@@ -94,9 +95,11 @@ function findBrokenAssumption(
     outages.some(({ isDiskLost }) => isDiskLost) && 'no disk is lost',
     outages.some(({ node }) => nodes.some(({ id, service }) => id === node && service)) &&
       'the lab’s own nodes don’t crash',
+    outages.some(({ node }) => nodes.some(({ id, isReliable }) => id === node && isReliable)) &&
+      'its reliable nodes don’t crash',
     ...excluded.map((verb) => ASSUMPTIONS[verb]),
   ].find(Boolean);
-  return assumption ? `The exercise assumes that ${assumption}.` : null;
+  return assumption ? `The ${declaration ? 'design' : 'exercise'} assumes that ${assumption}.` : null;
 }
 
 function createSpec(exercise: Exercise) {

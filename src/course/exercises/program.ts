@@ -3,12 +3,15 @@
 import type { ProtocolModule } from '#/engine/contracts';
 import type { TimedCommand } from '#/engine/scenario/faults';
 import { simulateFullRun } from '#/engine/scenario/full-run';
-import type { View } from '#/engine/sim';
+import { extractHistory, type View } from '#/engine/sim';
 import { CodeError } from './code-error';
+import { runChecks } from './design/check-runner';
+import { assertRunFits } from './design/design-run';
 import { type CacheRow, EffectCache } from './effect-cache';
 import type { Exercise } from './exercise';
 import { createScenario, type ExerciseRun } from './exercise-run';
 import { createModule } from './module';
+import { getRunFacts } from './properties';
 import { compile } from './sandbox/compile';
 import { RESERVED_PREFIX } from './sandbox/effects';
 import { Sandbox, type SandboxHost } from './sandbox/sandbox';
@@ -25,10 +28,18 @@ export interface Program {
   createProbedSandbox(): Promise<Sandbox>;
 }
 
-/** @throws {CodeError} If the source doesn't compile. */
-export async function loadProgram(host: SandboxHost, exercise: Exercise, source: string): Promise<Program> {
+/**
+ * @param others Further sandboxes for the effect cache, by id.
+ * @throws {CodeError} If the source doesn't compile.
+ */
+export async function loadProgram(
+  host: SandboxHost,
+  exercise: Exercise,
+  source: string,
+  others: ReadonlyMap<string, Sandbox> = new Map(),
+): Promise<Program> {
   const code = host.watch(() => compile(source));
-  const sandboxes = new Map<string, Sandbox>();
+  const sandboxes = new Map(others);
   for (const { id, service } of exercise.nodes)
     if (!service) sandboxes.set(id, await Sandbox.create(host, code));
   const budget = new WorkBudget(exercise.workLimit);
@@ -72,13 +83,17 @@ export function recordRun(
   run: ExerciseRun,
   faults: Faults,
 ): readonly CacheRow[] {
+  const { declaration } = exercise;
+  if (declaration) assertRunFits(declaration, run, faults);
   const scenario = createScenario(exercise, run);
   cache.clear();
   budget.refill();
   for (let length = 0; length <= faults.length; length++) {
     if (length > 0 && faults.length - length > MAX_RECORDED_PREFIXES) continue;
-    const { view } = simulateFullRun(scenario, module, {}, faults.slice(0, length));
+    const { view, history } = simulateFullRun(scenario, module, {}, faults.slice(0, length));
     if (countOutputs(exercise, view) > MAX_PLAYED_OUTPUTS) throw new CodeError(TOO_MANY_OUTPUTS);
+    // Adds the rows of the checks, for every moment of the run.
+    if (declaration) runChecks(declaration, cache, getRunFacts(exercise, extractHistory(history), view));
   }
   return [...cache.rows];
 }

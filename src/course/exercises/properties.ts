@@ -95,6 +95,7 @@ export function getRunFacts(exercise: Exercise, history: RunHistory, view: View)
           .slice(-1)
           .filter(({ answer }) => !answer),
       })),
+    getEventIndex: ({ order }) => history.effects[order]?.event ?? 0,
     getName: (id) => exercise.nodes.find((node) => node.id === id)?.label ?? id,
     reachesMajority(id) {
       const reached = view.nodes.filter(

@@ -76,7 +76,7 @@ export function generateUnstableRun(rng: Rng, { verbs, mayCrash, links, callPool
   let start = FIRST_CALL_US + 1_000 * rng(2) * rng(100);
   for (let period = 0; period < periodCount; period++) {
     const end = start + periodUs + 1_000 * rng(extraMs);
-    for (const link of links.filter(() => rng(3) > 0)) {
+    for (const link of links.filter(() => allowed.length > 0 && rng(3) > 0)) {
       const [broken, repaired] = pickOne(rng, selected)[1]([link]);
       faults.push({ at: start, command: broken }, { at: end, command: repaired });
     }

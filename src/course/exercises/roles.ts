@@ -45,6 +45,7 @@ const TOO_MANY_EFFECTS = `The node caused more than ${MAX_EFFECTS_PER_SECOND} me
 const TOO_MUCH_OUTPUT = 'The node sent or saved more than 16 MB. Look for data that keeps growing.';
 
 function hasShape(value: Json | undefined, shape: Shape): boolean {
+  if (shape === 'any') return true;
   if (shape === 'string') return typeof value === 'string';
   if (shape === 'string[]') return Array.isArray(value) && value.every((item) => typeof item === 'string');
   if (typeof value !== 'object' || value === null) return false;
@@ -154,6 +155,7 @@ export function createLearnerRole(exercise: Exercise, cache: EffectCache): Role<
         incarnation,
         outputs,
         hasTransactions: exercise.hasTransactions ?? false,
+        ...(exercise.declaration && { isDesign: true }),
       },
     ]);
     return state;

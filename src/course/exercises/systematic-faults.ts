@@ -103,7 +103,7 @@ const getCrashes = (trace: readonly Entry[], mayCrash: readonly NodeId[]): Named
     .slice(0, MAX_CRASHES)
     .map((faults) => ({ name: 'one crash in the middle of a handler', faults }));
 
-/** Crashes a node after a write, and again while a partition keeps its recovery from finishing. */
+/** Crashes a node after a write, and again while a partition of `allLinks`, if any, keeps its recovery from finishing. */
 export const getInterruptedRecoveries = (
   trace: readonly Entry[],
   mayCrash: readonly NodeId[],
@@ -123,7 +123,9 @@ export const getInterruptedRecoveries = (
         [DELAY_US / 2 + DOWNTIME_US, { verb: 'restart', node }],
         [DELAY_US, { verb: 'heal', links }],
       ];
-      const faults = commands.map(([afterUs, command]) => ({ at: write.at + afterUs, command }));
+      const faults = commands
+        .filter(([, command]) => links.length > 0 || !('links' in command))
+        .map(([afterUs, command]) => ({ at: write.at + afterUs, command }));
       return { name: 'a second crash during recovery', faults };
     });
 

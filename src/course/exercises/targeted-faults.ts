@@ -193,7 +193,7 @@ const placeCall: Mutation = (context) => {
   const { rng, trial, callPool } = context;
   const type = pickOne(rng, ['invoked', 'completed', 'sent', 'sent', 'delivered', 'restarted']);
   const event = pickEntry(context, (entry): entry is Entry => entry.type === type);
-  if (!event) return null;
+  if (!event || callPool.length === 0) return null;
   const local = callPool.filter(({ node }) => node === event.node);
   const isLocal = local.length > 0 && rng(type === 'invoked' || type === 'completed' ? 2 : 4) > 0;
   const call = pickOne(rng, isLocal ? local : callPool);

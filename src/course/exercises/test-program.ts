@@ -7,6 +7,7 @@ import { shrink } from '#/engine/search/shrink/shrink';
 import type { Trial } from '#/engine/search/trial';
 import type { Entry, Micros } from '#/engine/sim';
 import { CodeError } from './code-error';
+import { WORKLOAD_NOTE } from './design/design-run';
 import { DEFAULT_SEED, type ExerciseRun } from './exercise-run';
 import {
   type NamedTrial,
@@ -265,7 +266,9 @@ function* reportFailure(
   const { trial, outcome } = failure.trial.shrink ? yield* failure.trial.shrink(failure.outcome) : failure;
   const shrunk = yield* shrinkFailure(program, trial, outcome);
   const report = recordFailure(program, shrunk, outcome.isSafetyViolation);
-  return { verdict: 'failed', schedule: failure.trial.name, passed, ...report };
+  const needsOtherCalls = program.exercise.declaration && passed > 0 && report.run.steps.length === 0;
+  const sentence = needsOtherCalls ? `${report.sentence} ${WORKLOAD_NOTE}` : report.sentence;
+  return { verdict: 'failed', schedule: failure.trial.name, passed, ...report, sentence };
 }
 
 /** Returns a smaller trial that violates the same property, with its time limit. Yields between runs. */

@@ -25,6 +25,7 @@ export const TOO_MUCH_WORK =
 
 export class WorkBudget {
   spent = 0;
+  private paid = new WeakSet<object>();
 
   constructor(readonly limit = DEFAULT_WORK_LIMIT) {}
 
@@ -34,8 +35,16 @@ export class WorkBudget {
     if (this.spent > this.limit) throw new CodeError(TOO_MUCH_WORK);
   }
 
+  /** Like `spend`, unless `key` has been paid for since the last refill. */
+  spendOnce(key: object, units: number): void {
+    if (this.paid.has(key)) return;
+    this.paid.add(key);
+    this.spend(units);
+  }
+
   /** @param spent Work that was done elsewhere, and counts towards the limit. */
   refill(spent = 0): void {
     this.spent = spent;
+    this.paid = new WeakSet();
   }
 }

@@ -6,6 +6,8 @@
 import wasmUrl from '@jitl/quickjs-wasmfile-release-sync/wasm?url';
 import { CodeError } from '#/course/exercises/code-error';
 import { debugRun } from '#/course/exercises/debugger/debug-run';
+import { DESIGN_SLUG } from '#/course/exercises/design/declaration';
+import { loadDesign } from '#/course/exercises/design/load-design';
 import { createScenario, type ExerciseRun } from '#/course/exercises/exercise-run';
 import { planTest, type TestPart } from '#/course/exercises/generate-schedules';
 import { type Cost, type CostComparison, measureCost } from '#/course/exercises/measure-cost';
@@ -69,12 +71,15 @@ async function withProgram<T>(
   work: (program: Program) => T | Promise<T>,
 ): Promise<CodeOutcome<T>> {
   const exercise = exercises.get(slug);
-  if (!exercise) throw new Error(`There is no exercise called ${slug}.`);
+  if (!exercise && slug !== DESIGN_SLUG) throw new Error(`There is no exercise called ${slug}.`);
   await loadSandbox();
   sendHeartbeat = heartbeat;
   try {
     if (cached?.slug !== slug || cached.source !== source) {
-      cached = { slug, source, program: await loadProgram(getHost(), exercise, source) };
+      const program = await (exercise
+        ? loadProgram(getHost(), exercise, source)
+        : loadDesign(getHost(), source));
+      cached = { slug, source, program };
     }
     cached.program.budget.refill();
     return { value: await work(cached.program) };
@@ -176,6 +181,14 @@ export async function compareCost(
     ? own
     : { value: { own: own.value, reference: await getReferenceCost(request.slug) } };
 }
+
+/** Returns a design's declaration, or null for any other exercise. */
+export const readDeclaration = (request: CodeRequest, { report }: JobContext<null>) =>
+  withProgram(
+    request,
+    () => report(null),
+    ({ exercise }) => exercise.declaration ?? null,
+  );
 
 /** Returns the effect cache that the page needs in order to play a run. */
 export const record = (

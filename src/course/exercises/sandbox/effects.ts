@@ -26,6 +26,8 @@ interface BootOptions {
   /** `entries` is null on a node that doesn't have the output. */
   readonly outputs: readonly { name: string; method: string; entries: Json | null }[];
   readonly hasTransactions: boolean;
+  /** Defines `design`, which does nothing on a node. */
+  readonly isDesign?: boolean;
 }
 
 export type Input =

@@ -657,6 +657,7 @@
       options = bootOptions;
       storage = new Map(Object.entries(options.disk));
       for (const output of options.outputs) globalThis[output.name] = createOutput(output);
+      if (options.isDesign) globalThis.design = () => {};
       globalThis.node = watchForTypos('node', {
         id: options.id,
         peers: options.peers,

@@ -1,0 +1,111 @@
+/**
+ * The program that runs a design's checks, in a sandbox of its own. It is an ordinary node with two handlers:
+ * `declare` returns the declaration, and `observe` takes what one event added to the run and returns a
+ * `CheckOutcome` for each check.
+ */
+
+/** Stands for a function in the declaration's JSON. */
+export const FUNCTION_MARK = '<function>';
+
+const MAX_DECLARATION_LENGTH = 30_000;
+
+/** Runs inside QuickJS. `lastLine` is the last line of the learner's code, which comes before this text. */
+const HARNESS = String.raw`(main, lastLine) => async (hooks) => {
+  const { freeze, keys, values } = Object;
+  const { on } = node;
+  const globals = Object.getOwnPropertyNames(globalThis);
+  let declaration;
+  /** Set by the running check. They are kept here, because a check may catch what is thrown. */
+  let failure, typo, reads;
+
+  const findLine = (error) =>
+    [...String(error?.stack).matchAll(/\.js:(\d+)/g)]
+      .filter(({ index, input }) => input.slice(0, index).endsWith('solution'))
+      .map((match) => Number(match[1]))
+      .find((line) => line <= lastLine) ?? null;
+
+  /** Returns a prototype that reports a missing field, which would otherwise make a check pass. */
+  const createStrict = (noun) => new Proxy({}, {
+    get(target, key, receiver) {
+      if (typeof key !== 'string' || key in target || key === 'toJSON' || key === 'then') return target[key];
+      const error = new Error();
+      typo ??= { type: 'typo', noun, key, known: keys(receiver), line: findLine(error) };
+      throw error;
+    },
+  });
+  const [RUN, OUTPUTS, CALL, ENTRY] = ['run', 'outputs', 'call', 'entry'].map(createStrict);
+  const create = (prototype, fields) => freeze(Object.setPrototypeOf(fields, prototype));
+  const freezeDeeply = (value) => {
+    if (typeof value === 'object' && value !== null) values(freeze(value)).forEach(freezeDeeply);
+    return value;
+  };
+
+  /** Returns a copy that a check may sort, and notes whether the check looks at it. */
+  const watch = (name, list) => new Proxy(list.slice(), {
+    get(target, key) {
+      reads[name] = list.length > 0;
+      return typeof target[key] === 'function' && key !== 'constructor' ? target[key].bind(target) : target[key];
+    },
+  });
+
+  globalThis.design = (value) => void (declaration = value);
+  globalThis.fail = (sentence, ...evidence) => {
+    const orders = evidence.flat().flatMap((item) => item && ('order' in Object(item) ? item.order : item.startOrder));
+    failure ??= typeof sentence === 'string' && sentence.trim()
+      ? { type: 'failed', sentence: sentence.slice(0, 300), evidence: orders.filter(Number.isInteger).slice(0, 50) }
+      : { type: 'no-sentence', line: findLine(new Error()) };
+    throw failure;
+  };
+  await main(hooks);
+
+  const calls = [];
+  const outputs = new Map(keys(declaration?.outputs ?? {}).map((name) => [name, []]));
+  const checks = [declaration?.always, declaration?.eventually].flatMap((group) => values(group ?? {}));
+
+  function judge(check) {
+    const lists = {};
+    for (const [name, list] of outputs) lists[name] = watch('outputs.' + name, list);
+    try {
+      const result = check(create(RUN, { calls: watch('calls', calls), outputs: create(OUTPUTS, lists) }));
+      if (typeof result === 'boolean') return result ? { type: 'held' } : { type: 'failed', sentence: null, evidence: [] };
+      const kind = result instanceof Promise ? 'promise' : Array.isArray(result) ? 'array' : result === null ? 'null' : typeof result;
+      return { type: 'not-boolean', kind };
+    } catch (error) {
+      return { type: 'threw', message: String(error?.message ?? error).slice(0, 200), line: findLine(error) };
+    }
+  }
+
+  on('declare', () => {
+    try {
+      const text = JSON.stringify(declaration ?? null, (_, value) => {
+        if (value instanceof Map || value instanceof Set) throw new TypeError();
+        return typeof value === 'function' ? '${FUNCTION_MARK}' : value === undefined ? null : value;
+      });
+      return text.length > ${MAX_DECLARATION_LENGTH} ? 'too-large' : { value: JSON.parse(text), globals };
+    } catch {
+      return 'not-json';
+    }
+  });
+
+  on('observe', (observations) => {
+    for (const [type, name, node, value, time, order] of freezeDeeply(observations)) {
+      if (type === 'output') outputs.get(name).push(create(ENTRY, { node, value, time, order }));
+      else if (type === 'call') {
+        const open = { returned: false, result: undefined, end: Infinity, endOrder: Infinity };
+        calls.push(create(CALL, { node, name, body: value, start: time, startOrder: order, ...open }));
+      } else {
+        const index = calls.findLastIndex((call) => call.node === node);
+        calls[index] = create(CALL, { ...calls[index], returned: true, result: value, end: time, endOrder: order });
+      }
+    }
+    return checks.map((check) => {
+      [failure, typo, reads] = [null, null, {}];
+      const outcome = judge(check);
+      return { ...(typo ?? failure ?? outcome), reads };
+    });
+  });
+}`;
+
+/** @param compiled The compiled slice of the learner's file. It keeps its line numbers. */
+export const createCheckProgram = (compiled: string): string =>
+  `((main, wrap) => wrap(main, ${compiled.split('\n').length}))(${compiled},\n${HARNESS})`;

@@ -1,0 +1,129 @@
+/** Derives an ordinary exercise from a declaration, so that designs are tested and played like exercises. */
+
+import type { Verb } from '#/engine/sim';
+import { between, crash, cut, delay, longPartitions, oneWay, pause, schedule, stepClock } from '../author';
+import type { EffectCache } from '../effect-cache';
+import type { Exercise, FaultSchedule, PlannedCall, RunFacts } from '../exercise';
+import { type CheckResult, runChecks } from './check-runner';
+import {
+  type Declaration,
+  type DeclaredCheck,
+  FAULT_VERBS,
+  type FaultName,
+  LINEARIZABLE,
+  LINEARIZABLE_OBJECTS,
+} from './declaration';
+import { DESIGN_TEXT } from './design-api';
+import { createLinearizableProperty } from './linearizable';
+
+const getCallTimeMs = (index: number): number => 100 + 300 * index;
+
+/** Outlasts the leases and timeouts that a design is likely to choose. Random faults last at most 4 s. */
+const LONG_FAULT_MS = 15_000;
+
+const getLabel = (id: string): string => id.charAt(0).toUpperCase() + id.slice(1);
+
+function getVerbs(faults: readonly FaultName[]): readonly Verb[] {
+  // A random `rule` loses, duplicates and delays messages at once.
+  const hasRules = (['drop', 'duplicate', 'delay'] as const).every((name) => faults.includes(name));
+  return [...faults.flatMap((name) => FAULT_VERBS[name]), ...(hasRules ? (['rule'] as const) : [])];
+}
+
+/** Returns long faults of one node, which start before its first call, or one or two round trips into it. */
+function getLongFaults(
+  { nodes, reliable, calls, faults }: Declaration,
+  id: string,
+): readonly FaultSchedule[] {
+  const others = nodes.filter((other) => other !== id);
+  const label = getLabel(id);
+  const firstCall = calls.findIndex(([node]) => node === id);
+  const starts = [-50, 10, 45, 90, 150].map((ms) => getCallTimeMs(Math.max(0, firstCall)) + ms);
+  const atEachStart = (
+    name: string,
+    getFaults: (fromMs: number, untilMs: number) => FaultSchedule['faults'],
+  ) => starts.map((ms) => schedule(name, getFaults(ms, ms + LONG_FAULT_MS)));
+  const schedules: Record<FaultName, readonly FaultSchedule[]> = {
+    crash: reliable.includes(id) ? [] : atEachStart(`a long outage of ${label}`, (...ms) => crash(id, ...ms)),
+    partition: [
+      ...longPartitions(between([id], others)),
+      ...atEachStart(`${label} cut off`, (...ms) => cut(between([id], others), ...ms)),
+    ],
+    pause: atEachStart(`a long pause of ${label}`, (...ms) => pause(id, ...ms)),
+    delay: atEachStart(`very late messages from ${label}`, (ms) =>
+      delay(oneWay([id], others), LONG_FAULT_MS, ms, ms + 100),
+    ),
+    clock: [-60_000, 60_000].flatMap((byMs) =>
+      atEachStart(`a jump of ${label}’s clock`, (ms) => stepClock(id, byMs, ms)),
+    ),
+    drop: [],
+    duplicate: [],
+  };
+  return faults.flatMap((name) => schedules[name]);
+}
+
+function describePass({ faults, reliable }: Declaration): string {
+  if (faults.length === 0)
+    return 'This design declares no faults, so a pass only means that it works while nothing goes wrong. Add some to `faults`.';
+  const untested = Object.keys(FAULT_VERBS).filter((name) => !faults.some((fault) => fault === name));
+  return [
+    `The lab tried these faults: ${faults.join(', ')}.`,
+    untested.length > 0 && `It didn’t try: ${untested.join(', ')}.`,
+    faults.includes('crash') && reliable.length > 0 && `It never crashed: ${reliable.join(', ')}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** @param getCache Returns the cache that runs the checks, or that has their recorded results. */
+export function createDesignExercise(declaration: Declaration, getCache: () => EffectCache): Exercise {
+  const { nodes, reliable, calls, outputs, checks, linearizable, initial } = declaration;
+  const results = new WeakMap<RunFacts, readonly CheckResult[]>();
+  const getProperties = <Fields>(kind: DeclaredCheck['kind'], getFields: (line: number) => Fields) =>
+    Object.fromEntries(
+      checks.flatMap((check, index) => {
+        const findViolation = (run: RunFacts) => {
+          if (!results.has(run)) results.set(run, runChecks(declaration, getCache(), run));
+          return results.get(run)?.[index]?.finding ?? null;
+        };
+        return check.kind === kind
+          ? [[check.name, { ...getFields(check.line), findViolation }] as const]
+          : [];
+      }),
+    );
+  return {
+    ...DESIGN_TEXT,
+    declaration,
+    nodes: nodes.map((id) => {
+      const isReliable = reliable.includes(id);
+      return { id, label: getLabel(id), icon: isReliable ? 'database' : 'server', isReliable };
+    }),
+    calls: calls.map((call, i): PlannedCall => [getCallTimeMs(i), ...call]),
+    extraCalls: [],
+    handlers: [],
+    outputs: Object.fromEntries(
+      Object.entries(outputs).map(([name, writers]) => {
+        const description = `Records a JSON value, which checks find in \`outputs.${name}\`.`;
+        return [
+          name,
+          { nodes: writers, label: getLabel(name), writer: { method: 'add', shape: 'any', description } },
+        ];
+      }),
+    ),
+    hasTransactions: true,
+    ...(linearizable && { history: { object: LINEARIZABLE_OBJECTS[linearizable].object, initial } }),
+    faults: getVerbs(declaration.faults),
+    schedules: nodes.flatMap((id) => getLongFaults(declaration, id)),
+    safety: {
+      ...getProperties('always', (line) => ({
+        description: `Your check on line ${line} holds at every moment.`,
+      })),
+      ...(linearizable && { [LINEARIZABLE]: createLinearizableProperty(linearizable, initial) }),
+    },
+    liveness: getProperties('eventually', (line) => ({
+      description: `Your check on line ${line} holds in the end, once the faults are over.`,
+      harm: 'lost' as const,
+    })),
+    hints: [],
+    explanation: [describePass(declaration)],
+  };
+}

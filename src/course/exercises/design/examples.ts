@@ -1,0 +1,20 @@
+/** The designs that a learner can start from. Each is the file `examples/<id>.js`. */
+
+export const DESIGN_EXAMPLES = [
+  {
+    id: 'lease-lock',
+    title: 'A lock with a lease',
+    summary: 'Two workers take turns to write to a storage server. Checked with `always`.',
+  },
+  {
+    id: 'primary-backup',
+    title: 'A primary and a backup',
+    summary: 'Two copies of a value that must behave like one. Checked with `linearizable`.',
+  },
+  {
+    id: 'delivery',
+    title: 'At-least-once delivery',
+    summary: 'Every accepted message must arrive. Checked with `eventually`.',
+  },
+  { id: 'blank', title: 'Blank', summary: 'Two nodes, one call and one check to replace with your own.' },
+] as const;

@@ -1,0 +1,48 @@
+// Once 'send' has returned, the message must reach
+// the receiver. It may arrive more than once.
+design({
+  nodes: ['sender', 'receiver'],
+  calls: [
+    ['sender', 'send', 'hello'],
+    ['sender', 'send', 'again'],
+    ['sender', 'send', 'bye'],
+  ],
+  faults: ['crash', 'drop', 'delay', 'partition'],
+  outputs: { inbox: ['receiver'] },
+  eventually: {
+    'Accepted messages arrive': ({ calls, outputs }) => {
+      const texts = outputs.inbox.map((entry) => entry.value);
+      for (const call of calls)
+        if (call.returned && !texts.includes(call.body))
+          fail(
+            `'${call.body}' was accepted, but never arrived.`,
+            call,
+          );
+      return true;
+    },
+  },
+});
+
+// The messages that the receiver hasn't confirmed.
+// They are only in memory. Press Test to see why that
+// fails, and then fix it with node.disk.
+let pending = [];
+
+node.on('send', (text) => {
+  pending = [...pending, text];
+});
+
+// Sends them again and again, until they are confirmed.
+setInterval(() => {
+  for (const text of pending)
+    node.send('receiver', 'message', text);
+}, 250);
+
+node.on('message', (text, from) => {
+  inbox.add(text);
+  node.send(from, 'confirm', text);
+});
+
+node.on('confirm', (text) => {
+  pending = pending.filter((other) => other !== text);
+});

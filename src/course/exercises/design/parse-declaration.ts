@@ -1,0 +1,276 @@
+/** Validates the argument of `design(…)`, which comes from the sandbox and is untrusted. */
+
+import { getSequentialObject } from '#/engine/checkers';
+import { formatSuggestion, type Json } from '#/engine/sim';
+import { CodeError } from '../code-error';
+import { FUNCTION_MARK } from './check-program';
+import {
+  type Declaration,
+  type DeclaredCheck,
+  FAULT_VERBS,
+  type FaultName,
+  LINEARIZABLE,
+  LINEARIZABLE_OBJECTS,
+  type LinearizableName,
+} from './declaration';
+import { findOperationError } from './linearizable';
+import type { DeclarationSlice, Path } from './slice-declaration';
+
+const KEYS = [
+  'nodes',
+  'reliable',
+  'calls',
+  'faults',
+  'outputs',
+  'always',
+  'eventually',
+  'linearizable',
+  'initial',
+];
+const MAX_CALLS = 40;
+const MAX_OUTPUTS = 4;
+const MAX_CHECKS = 10;
+const MAX_BODY_LENGTH = 500;
+const BUILT_IN_CHECKS = ['No errors', 'Calls return', LINEARIZABLE];
+/** The lab's own history records, and its globals that exist only in some sandboxes. */
+const RESERVED_OUTPUTS = ['call', 'answer', 'error', 'node', 'design', 'fail'];
+
+/** Other words for a key or a fault, which are too different for a spelling suggestion. */
+const SYNONYMS: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    always: 'safety invariants invariant checks never',
+    eventually: 'liveness',
+    drop: 'loss lose lost',
+    delay: 'reorder latency slow',
+    partition: 'cut split',
+    crash: 'restart kill',
+    clock: 'skew drift',
+  }).flatMap(([name, others]) => others.split(' ').map((other) => [other, name] as const)),
+);
+
+class DeclarationError extends Error {
+  constructor(
+    readonly path: Path,
+    message: string,
+  ) {
+    super(message);
+  }
+}
+
+function reject(path: Path, message: string): never {
+  throw new DeclarationError(path, message);
+}
+
+type Fields = Readonly<Record<string, Json>>;
+
+const isObject = (value: Json | undefined): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+function quote(value: Json | undefined): string {
+  if (value === FUNCTION_MARK) return 'a function';
+  const text = typeof value === 'string' ? value : String(JSON.stringify(value));
+  return `\`${text.length > 40 ? `${text.slice(0, 39)}…` : text}\``;
+}
+
+function parseName<Name extends string>(path: Path, value: Json, noun: string, known: readonly Name[]): Name {
+  const name = known.find((other) => other === value);
+  if (name !== undefined) return name;
+  const text = typeof value === 'string' ? value : '';
+  const synonym = known.find((other) => other === SYNONYMS.get(text));
+  return reject(path, `There is no ${noun} ${quote(value)}.${formatSuggestion(synonym ?? text, known)}`);
+}
+
+function parseList(path: Path, value: Json | undefined, example: string): readonly Json[] {
+  if (Array.isArray(value)) return value;
+  return reject(path, `\`${path.at(-1)}\` must be an array, such as \`${path.at(-1)}: ${example}\`.`);
+}
+
+function parseEntries(key: string, value: Json | undefined, example: string) {
+  if (value === undefined) return [];
+  if (isObject(value)) return Object.entries(value);
+  return reject([key], `\`${key}\` must be an object, such as \`${key}: ${example}\`.`);
+}
+
+function parseNodes(value: Json | undefined): readonly string[] {
+  const nodes = parseList(['nodes'], value, "['a', 'b']");
+  if (nodes.length < 2 || nodes.length > 5)
+    reject(['nodes'], `A design has 2 to 5 nodes, but \`nodes\` lists ${nodes.length}.`);
+  return nodes.map((id, i) => {
+    const path = ['nodes', i];
+    if (typeof id !== 'string' || !/^[a-z][\w-]{0,11}$/i.test(id))
+      reject(
+        path,
+        `A node’s name is a letter and up to 11 more letters or digits, such as 'db1', not ${quote(id)}.`,
+      );
+    if (id === 'user' || id in Object.prototype)
+      reject(path, `The name ${quote(id)} is reserved. Give the node another name.`);
+    if (nodes.slice(0, i).some((other) => String(other).toLowerCase() === id.toLowerCase()))
+      reject(path, `Two nodes are called ${quote(id)}. Give each node its own name.`);
+    return id;
+  });
+}
+
+function parseCalls(value: Json | undefined, nodes: readonly string[]): Declaration['calls'] {
+  const calls = parseList(['calls'], value ?? [], "[['a', 'write', 7], ['b', 'read']]");
+  if (calls.length > MAX_CALLS)
+    reject(['calls'], `A design has at most ${MAX_CALLS} calls, but \`calls\` lists ${calls.length}.`);
+  return calls.map((call, i) => {
+    const path = ['calls', i];
+    if (!Array.isArray(call) || call.length < 2 || call.length > 3)
+      reject(
+        path,
+        `Write each call as [node, name] or [node, name, body], such as \`calls: [['${nodes[0]}', 'write', 7]]\`, not as ${quote(call)}.`,
+      );
+    const [node = null, name, body = null] = call as readonly Json[];
+    const id = parseName(path, node, 'node', nodes);
+    if (typeof name !== 'string' || !/^[a-z][\w.:/-]{0,39}$/i.test(name) || name in Object.prototype)
+      reject(path, `A call’s name is a short word, such as 'write', not ${quote(name)}.`);
+    const text = JSON.stringify(body);
+    if (text.length > MAX_BODY_LENGTH || text.includes(FUNCTION_MARK))
+      reject(path, `A call’s body must be JSON data of at most ${MAX_BODY_LENGTH} characters.`);
+    return [id, name, body] as const;
+  });
+}
+
+function parseOutputs(
+  value: Json | undefined,
+  nodes: readonly string[],
+  globals: readonly string[],
+): Declaration['outputs'] {
+  const entries = parseEntries('outputs', value, `{ delivered: ['${nodes[1]}'] }`);
+  if (entries.length > MAX_OUTPUTS) reject(['outputs'], `A design has at most ${MAX_OUTPUTS} outputs.`);
+  return Object.fromEntries(
+    entries.map(([name, writers]) => {
+      const path = ['outputs', name];
+      if (!/^[a-z]\w{0,19}$/i.test(name))
+        reject(path, `An output’s name is a short variable name, such as \`delivered\`, not ${quote(name)}.`);
+      if (RESERVED_OUTPUTS.includes(name) || globals.includes(name) || name in Object.prototype)
+        reject(path, `The name ${quote(name)} is taken. Give the output another name.`);
+      if (!Array.isArray(writers) || writers.length === 0)
+        reject(path, `List the nodes that record ${quote(name)}, such as \`${name}: ['${nodes[1]}']\`.`);
+      return [name, writers.map((id) => parseName(path, id, 'node', nodes))];
+    }),
+  );
+}
+
+function parseChecks(fields: Fields, slice: DeclarationSlice): readonly DeclaredCheck[] {
+  const names = [...BUILT_IN_CHECKS];
+  return (['always', 'eventually'] as const).flatMap((kind) =>
+    parseEntries(kind, fields[kind], "{ 'Its name': ({ calls, outputs }) => … }").map(([name, check]) => {
+      const path = [kind, name];
+      if (!/^\S.{0,59}$/.test(name) || /^\d+$/.test(name) || name in Object.prototype)
+        reject(path, 'A check’s name says in at most 60 characters what must hold.');
+      if (names.includes(name))
+        reject(path, `There already is a check called “${name}”. Choose another name.`);
+      if (check !== FUNCTION_MARK)
+        reject(
+          path,
+          `“${name}” must be a function, such as \`({ calls, outputs }) => …\`, not ${quote(check)}.`,
+        );
+      if (names.push(name) > BUILT_IN_CHECKS.length + MAX_CHECKS)
+        reject(path, `A design has at most ${MAX_CHECKS} checks.`);
+      return { kind, name, line: slice.getLine(path) };
+    }),
+  );
+}
+
+function parseLinearizable(fields: Fields, calls: Declaration['calls']): LinearizableName | null {
+  if (fields.linearizable === undefined) {
+    if (fields.initial !== undefined)
+      reject(
+        ['initial'],
+        '`initial` is the first value of a `linearizable` object. Add that key, or remove this one.',
+      );
+    return null;
+  }
+  const names = Object.keys(LINEARIZABLE_OBJECTS) as LinearizableName[];
+  const name = parseName(['linearizable'], fields.linearizable, 'linearizable object', names);
+  const { object, readers, usage } = LINEARIZABLE_OBJECTS[name];
+  const { types, validateInitial } = getSequentialObject(object);
+  const initialError = validateInitial(fields.initial ?? null);
+  if (initialError) reject(['initial'], `A ${name} ${initialError}.`);
+  for (const [i, [, type, body]] of calls.entries()) {
+    // A call that the checker skipped could hide a misspelled read.
+    parseName(['calls', i], type, `${name} operation`, types);
+    const error = findOperationError(name, type, body);
+    if (error)
+      reject(['calls', i], `This call doesn’t fit a ${name}: ${error}. Calls look like \`${usage}\`.`);
+  }
+  const isReader = (type: string) => readers.some((reader) => reader === type);
+  if (
+    !calls.some(([, type]) => isReader(type)) ||
+    calls.every(([, type]) => isReader(type) && type !== 'cas')
+  )
+    reject(
+      ['linearizable'],
+      `\`linearizable\` checks nothing unless calls change and read the ${name}. Add calls such as \`${usage}\`.`,
+    );
+  return name;
+}
+
+function parseFields(fields: Json, globals: readonly string[], slice: DeclarationSlice): Declaration {
+  if (!isObject(fields)) reject([], '`design` takes one object, such as `design({ nodes: […], … })`.');
+  for (const key of Object.keys(fields)) parseName([key], key, 'key', KEYS);
+  const nodes = parseNodes(fields.nodes);
+  const reliable = parseList(['reliable'], fields.reliable ?? [], `['${nodes[0]}']`).map((id, i) =>
+    parseName(['reliable', i], id, 'node', nodes),
+  );
+  const faults = parseList(['faults'], fields.faults ?? [], "['crash', 'drop']").map((name, i) =>
+    parseName(['faults', i], name, 'fault', Object.keys(FAULT_VERBS) as FaultName[]),
+  );
+  if (faults.includes('crash') && nodes.every((id) => reliable.includes(id)))
+    reject(
+      ['reliable'],
+      "Every node is reliable, so none can crash. Remove a node here, or remove 'crash' from `faults`.",
+    );
+  const calls = parseCalls(fields.calls, nodes);
+  const outputs = parseOutputs(fields.outputs, nodes, globals);
+  const checks = parseChecks(fields, slice);
+  const linearizable = parseLinearizable(fields, calls);
+  if (checks.length === 0 && !linearizable)
+    reject(
+      [],
+      'This design checks nothing. Say what must hold with `always`, `eventually` or `linearizable`.',
+    );
+  if (calls.length === 0 && Object.keys(outputs).length === 0)
+    reject([], 'The checks have nothing to look at. Declare `calls`, `outputs` or both.');
+  return {
+    ...{ nodes, reliable, calls, outputs, checks, linearizable },
+    faults: [...new Set(faults)],
+    initial: fields.initial ?? null,
+  };
+}
+
+/** An output is a global of the nodes, and of nothing else. */
+function validateOutputUse(name: string, slice: DeclarationSlice): void {
+  const shadowLine = slice.topLevelNames.get(name);
+  if (shadowLine)
+    throw new CodeError(`\`${name}\` is an output, which the lab defines. Rename this variable.`, shadowLine);
+  const checkLine = slice.declarationGlobals.get(name);
+  if (checkLine)
+    throw new CodeError(`Only nodes can use \`${name}\`. A check reads \`outputs.${name}\`.`, checkLine);
+  if (!slice.nodeNames.has(name))
+    throw new CodeError(
+      `Nothing records \`${name}\`, so a check would always find it empty. Call \`${name}.add(value)\` in a node’s code.`,
+      slice.getLine(['outputs', name]),
+    );
+}
+
+/**
+ * @param value The argument as JSON, with `FUNCTION_MARK` for each function.
+ * @param globals The names of the sandbox's globals.
+ * @throws {CodeError} With the line of the first mistake.
+ */
+export function parseDeclaration(
+  value: Json,
+  globals: readonly string[],
+  slice: DeclarationSlice,
+): Declaration {
+  try {
+    const declaration = parseFields(value, globals, slice);
+    for (const name of Object.keys(declaration.outputs)) validateOutputUse(name, slice);
+    return declaration;
+  } catch (error) {
+    throw error instanceof DeclarationError ? new CodeError(error.message, slice.getLine(error.path)) : error;
+  }
+}
