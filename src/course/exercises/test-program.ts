@@ -7,7 +7,7 @@ import { shrink } from '#/engine/search/shrink/shrink';
 import type { Trial } from '#/engine/search/trial';
 import type { Entry, Micros } from '#/engine/sim';
 import { CodeError } from './code-error';
-import { WORKLOAD_NOTE } from './design/design-run';
+import { describePass, WORKLOAD_NOTE } from './design/design-run';
 import { DEFAULT_SEED, type ExerciseRun } from './exercise-run';
 import {
   type NamedTrial,
@@ -40,6 +40,8 @@ export type TestResult =
       readonly verdict: 'passed';
       readonly schedules: Readonly<ScheduleCounts>;
       readonly cost: CostComparison;
+      /** For a design, which faults the pass covers. */
+      readonly note?: string;
     }
   | (Violation & {
       readonly verdict: 'failed';
@@ -62,7 +64,7 @@ type Unfinished = Extract<TestResult, { verdict: 'error' | 'unknown' }>;
 
 /** What the parts of a test add up to. A pass still needs its cost, and a failure is still to be shrunk. */
 export type Decision =
-  | { readonly verdict: 'passed'; readonly schedules: ScheduleCounts }
+  | { readonly verdict: 'passed'; readonly schedules: ScheduleCounts; readonly note?: string }
   | { readonly verdict: 'failed'; readonly index: number; readonly passed: number }
   | Unfinished;
 
@@ -70,6 +72,8 @@ export type Decision =
 export interface TestOutline {
   readonly parts: readonly Pick<TestPart, 'category' | 'size'>[];
   readonly workLimit: number;
+  /** The `note` of a pass. */
+  readonly note?: string;
 }
 
 /** What happened in one part, as plain data. */
@@ -101,9 +105,10 @@ export const toErrorResult = ({ message, line }: CodeError): Unfinished => ({
   line,
 });
 
-export const getOutline = ({ budget }: Program, parts: readonly TestPart[]): TestOutline => ({
+export const getOutline = ({ budget, exercise }: Program, parts: readonly TestPart[]): TestOutline => ({
   parts: parts.map(({ category, size }) => ({ category, size })),
   workLimit: budget.limit,
+  ...(exercise.declaration && { note: describePass(exercise.declaration) }),
 });
 
 /** Collects the results of the parts in any order, and judges them as if the parts had run one after another. */
@@ -160,7 +165,8 @@ export class TestTally {
       if (result.problem) return result.problem;
       if (category) schedules[category] += result.passed;
     }
-    return { verdict: 'passed', schedules };
+    const { note } = this.outline;
+    return { verdict: 'passed', schedules, ...(note && { note }) };
   }
 }
 

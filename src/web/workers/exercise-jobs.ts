@@ -6,8 +6,8 @@
 import wasmUrl from '@jitl/quickjs-wasmfile-release-sync/wasm?url';
 import { CodeError } from '#/course/exercises/code-error';
 import { debugRun } from '#/course/exercises/debugger/debug-run';
-import { DESIGN_SLUG } from '#/course/exercises/design/declaration';
 import { loadDesign } from '#/course/exercises/design/load-design';
+import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { createScenario, type ExerciseRun } from '#/course/exercises/exercise-run';
 import { planTest, type TestPart } from '#/course/exercises/generate-schedules';
 import { type Cost, type CostComparison, measureCost } from '#/course/exercises/measure-cost';

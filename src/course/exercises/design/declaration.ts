@@ -3,9 +3,6 @@
 import type { ObjectName } from '#/engine/checkers';
 import type { Json, Verb } from '#/engine/sim';
 
-/** The name of the blank exercise. */
-export const DESIGN_SLUG = 'design';
-
 /** The simulator's commands for each fault that a design can declare. */
 export const FAULT_VERBS = {
   crash: ['crash', 'restart'],

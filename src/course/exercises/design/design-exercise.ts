@@ -61,19 +61,6 @@ function getLongFaults(
   return faults.flatMap((name) => schedules[name]);
 }
 
-function describePass({ faults, reliable }: Declaration): string {
-  if (faults.length === 0)
-    return 'This design declares no faults, so a pass only means that it works while nothing goes wrong. Add some to `faults`.';
-  const untested = Object.keys(FAULT_VERBS).filter((name) => !faults.some((fault) => fault === name));
-  return [
-    `The lab tried these faults: ${faults.join(', ')}.`,
-    untested.length > 0 && `It didn’t try: ${untested.join(', ')}.`,
-    faults.includes('crash') && reliable.length > 0 && `It never crashed: ${reliable.join(', ')}.`,
-  ]
-    .filter(Boolean)
-    .join(' ');
-}
-
 /** @param getCache Returns the cache that runs the checks, or that has their recorded results. */
 export function createDesignExercise(declaration: Declaration, getCache: () => EffectCache): Exercise {
   const { nodes, reliable, calls, outputs, checks, linearizable, initial } = declaration;
@@ -124,6 +111,6 @@ export function createDesignExercise(declaration: Declaration, getCache: () => E
       harm: 'lost' as const,
     })),
     hints: [],
-    explanation: [describePass(declaration)],
+    explanation: [],
   };
 }
