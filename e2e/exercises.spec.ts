@@ -1,4 +1,4 @@
-// The exercise pages: testing code, breaking it by hand, drafts, links and offline use.
+// The exercise pages: testing and debugging code, breaking it by hand, drafts, links and offline use.
 import { readFileSync } from 'node:fs';
 import {
   button,
@@ -15,14 +15,23 @@ import { selectTheme, themes } from './support/themes';
 
 const PATH = 'exercises/neither/';
 const TEST_TIMEOUT = { timeout: 90_000 };
-const solution = readFileSync(new URL('../lessons/neither/exercise/solution.js', import.meta.url), 'utf8');
+const readSource = (path: string) => readFileSync(new URL(`../${path}`, import.meta.url), 'utf8');
+const solution = readSource('lessons/neither/exercise/solution.js');
 
 const editor = (page: Page) => page.getByRole('textbox', { name: /^(Your|Shared) code/ });
 const figure = (page: Page) => page.getByRole('figure');
 const report = (page: Page) => getByPart(page, 'test-report');
+const tab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true });
+const panel = (page: Page, name: string) => page.getByRole('tabpanel', { name, exact: true });
+const step = (page: Page) => getByPart(page, 'step');
 
-async function openExercise(page: Page): Promise<void> {
-  await page.goto(PATH);
+async function openExercise(page: Page, path = PATH): Promise<void> {
+  await page.goto(path);
+  await expect(editor(page)).toBeVisible(TEST_TIMEOUT);
+}
+
+async function openFigure(page: Page): Promise<void> {
+  await button(page, 'Add faults').click(TEST_TIMEOUT);
   await expect(figure(page)).toBeVisible(TEST_TIMEOUT);
 }
 
@@ -55,17 +64,124 @@ test('a learner watches the starter fail, fixes it, and sees it solved', { tag: 
     'The shop said “failed”, but the pizza was charged.',
     TEST_TIMEOUT,
   );
-  await expect(report(page)).toContainText('Call pay(pizza, 12) on Shop');
+  await expect(panel(page, 'Summary')).toContainText('pizza', TEST_TIMEOUT);
   await button(page, 'Run without faults').click();
-  await expectEnding(page, 'Every property holds');
-  await button(page, 'Skip to the end').click();
-  await expect(resultLine(figure(page))).toContainText('The shop said “failed”', TEST_TIMEOUT);
+  await expect(page.getByRole('heading', { name: 'A run without faults' })).toBeVisible(TEST_TIMEOUT);
+  await button(page, 'Debug the failure').click();
+  await expect(panel(page, 'Summary')).toContainText('The shop said “failed”', TEST_TIMEOUT);
+  await openFigure(page);
+  await expectEnding(page, 'The shop said “failed”');
   await expect(getByPart(page, 'result-detail')).toContainText('Cause: ', TEST_TIMEOUT);
   await testCode(page, solution, 'not a proof');
-  await page.getByRole('main').getByRole('link', { name: 'Exercises' }).click();
+  await expect(report(page)).toContainText('per call');
+  await page.getByRole('link', { name: /^Next: / }).click();
+  await expect(page.getByRole('heading', { level: 1 })).not.toHaveText('Paid, failed or unknown');
+  await page.getByRole('banner').getByRole('link', { name: 'Exercises' }).click();
   await expect(page.getByRole('listitem').filter({ hasText: 'Paid, failed or unknown' })).toContainText(
     'Solved',
   );
+});
+
+const SAVES_KEY_LAST =
+  `let charges = 0;\n${readSource('src/course/exercises/attempts/idempotency-keys/wrong-key-saved-last.js')}`.replace(
+    'ledger.charge(',
+    'charges++; ledger.charge(',
+  );
+
+test('the debugger steps back from a failure to a crash between two lines', { tag: '@firefox' }, async ({
+  page,
+  axe,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openExercise(page, 'exercises/idempotency-keys/');
+  await testCode(page, SAVES_KEY_LAST, 'charged twice');
+  await expect(page.locator('.cm-current-line')).toContainText('ledger.charge', TEST_TIMEOUT);
+  for (const part of [
+    page.getByRole('heading', { level: 1 }),
+    button(page, 'Test'),
+    report(page),
+    button(page, 'Step'),
+    panel(page, 'Summary'),
+  ])
+    await expect(part).toBeInViewport({ ratio: 1 });
+  for (const name of ['Messages', 'Variables', 'Disks']) {
+    await tab(page, name).click();
+    await expect(panel(page, name)).toContainText(
+      { Messages: 'amount: ', Variables: /charges\s*1/, Disks: 'ledger' }[name] as string,
+    );
+    for (const theme of themes) {
+      await selectTheme(page, theme);
+      await axe(`the debugger, ${name}, ${theme}`);
+    }
+  }
+  await expect(async () => {
+    await button(page, 'Back').click();
+    await expect(step(page)).toContainText('Bank crashes between lines 16 and 17', { timeout: 100 });
+  }).toPass({ intervals: [0] });
+  await expect(page.locator('.cm-line:has(+ .cm-crash)')).toContainText('ledger.charge');
+  await expect(page.locator('.cm-crash + .cm-line')).toContainText('node.disk.set');
+  await button(page, 'Play').click();
+  await expect(step(page)).toContainText('charged twice', TEST_TIMEOUT);
+
+  await editor(page).press('Enter');
+  await expect(page.locator('.cm-crash')).toHaveCount(0);
+  await expect(page.getByText('of your earlier code')).toBeVisible();
+});
+
+test('on a phone, the code and the run are tabs, and each step quotes its line', async ({ page, axe }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('exercises/idempotency-keys/');
+  await tab(page, 'Code').click();
+  await testCode(page, SAVES_KEY_LAST, 'charged twice');
+  await expect(button(page, 'Test')).toBeInViewport({ ratio: 1 });
+  await axe('the code on a phone');
+  await button(page, 'Debug the failure').click();
+  await expect(getByPart(page, 'step-line')).toContainText('ledger.charge');
+  await expect(button(page, 'Step')).toBeInViewport();
+  await axe('the debugger on a phone');
+  await page.setViewportSize({ width: 320, height: 640 });
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+});
+
+test('the next stage of the project starts from your code, and folds heartbeats', async ({ page }) => {
+  await openExercise(page, 'exercises/raft-election/');
+  await tab(page, 'Guide').click();
+  await expect(panel(page, 'Guide').getByRole('figure').first()).toBeVisible();
+  const source = readSource('lessons/raft/project/1-election/solution.js');
+  await testCode(page, `// My own Raft\n${source}`, 'not a proof');
+  await tab(page, 'Run').click();
+  const slider = page.getByRole('slider', { name: 'Step of the run' });
+  const foldedSteps = Number(await slider.getAttribute('max'));
+  await page.getByRole('switch', { name: /^Show heartbeats/ }).click();
+  expect(Number(await slider.getAttribute('max'))).toBeGreaterThan(2 * foldedSteps);
+
+  await page.getByRole('link', { name: /^Next: stage 2/ }).click();
+  await expect(page).toHaveURL(/raft-replication/);
+  await expect(report(page)).not.toContainText('Passed');
+  await expect(editor(page)).toContainText('// My own Raft');
+  await button(page, 'Start from').click();
+  await page.getByRole('menuitem', { name: 'Our solution of stage 1' }).click();
+  await expect(editor(page)).not.toContainText('// My own Raft');
+});
+
+test('a design is tested, debugged, saved and shared', async ({ page }) => {
+  const readClipboard = await watchClipboard(page);
+  await openExercise(page, 'exercises/design/');
+  await button(page, 'Test').click();
+  await expect(report(page)).toContainText('That breaks', TEST_TIMEOUT);
+  const sentence = await report(page).locator('b').first().innerText();
+  await expect(panel(page, 'Summary')).toContainText(sentence.slice(0, -1), TEST_TIMEOUT);
+  await button(page, 'Copy link').click();
+  await expect(page.getByText('Link copied.')).toBeVisible();
+  const link = await readClipboard();
+  await testCode(page, "\ndesign({ nodes: ['a', 'b'], faults: ['crahs'] });", 'Line 2');
+  await page.reload();
+  await expect(editor(page)).toContainText('crahs');
+
+  await page.goto(link);
+  await button(page, 'Show its run').click();
+  await openFigure(page);
+  await expectEnding(page, sentence);
 });
 
 test('the fault toolbar, the console and the failure table work on the learner’s code', {
@@ -77,11 +193,15 @@ test('the fault toolbar, the console and the failure table work on the learner�
     solution.replace('try {', "node.disk.set('last', order); console.log('paying', order); try {"),
   );
   await button(page, 'Run without faults').click();
-  await expect(page.getByText('This run is of your earlier code.')).toBeHidden();
+  await tab(page, 'Disks').click(TEST_TIMEOUT);
+  await expect(panel(page, 'Disks')).not.toContainText('salad');
+  await page.getByRole('slider', { name: 'Step of the run' }).press('End');
+  await expect(panel(page, 'Disks')).toContainText('salad');
+  await tab(page, 'Console').click();
+  await expect(panel(page, 'Console')).toContainText('paying salad');
+  await openFigure(page);
   await expectEnding(page, 'Every property holds');
-  await expect(page.getByRole('region', { name: 'Disks' })).toContainText('"salad"');
   await timeSlider(figure(page)).press('Home');
-  await expect(page.getByRole('region', { name: 'Console' })).not.toContainText('paying');
 
   await button(figure(page), 'Crash').click();
   await figure(page)
@@ -95,13 +215,26 @@ test('the fault toolbar, the console and the failure table work on the learner�
       await timeSlider(figure(page)).elementHandle(),
     );
   await expectEnding(page, 'The shop doesn’t know whether the pizza was paid.');
-  await expect(page.getByRole('region', { name: 'Console' })).toContainText('paying salad');
   await timeSlider(figure(page)).press('ControlOrMeta+z');
   await expectEnding(page, 'Every property holds');
 
   await selectInMenu(figure(page), 'Details');
   await figure(page).getByRole('tab', { name: 'Failures' }).click();
   await expect(figure(page).getByRole('tabpanel')).toContainText('didn’t return in time');
+});
+
+test('a fault added by hand can be stepped through', async ({ page }) => {
+  await openExercise(page);
+  await tab(page, 'Run').click();
+  await openFigure(page);
+  await button(figure(page), 'Crash').click();
+  await figure(page)
+    .getByRole('button', { name: /^Crash Bank/ })
+    .click();
+  await expectEnding(page, 'The shop');
+  await button(page, 'Step through this run').click();
+  await expect(page.getByRole('heading', { name: 'A run with your faults' })).toBeVisible(TEST_TIMEOUT);
+  await expect(panel(page, 'Summary')).toContainText('Bank crashes');
 });
 
 test('errors show their line, and code that blocks the sandbox is stopped', async ({ page }) => {
@@ -124,6 +257,7 @@ test('the editor completes the API and takes a slash', async ({ page, axe }) => 
   await expect(page.getByRole('dialog')).toBeHidden();
   await button(page, 'Test').click();
   await expect(report(page)).toContainText('Syntax error');
+  await tab(page, 'Hints').click();
   await button(page, /^Show hint 1/).click();
   await page.getByText('Show our solution').click();
   for (const theme of themes) {
@@ -158,7 +292,8 @@ test('the editor underlines a syntax error, and Tab accepts a completion', async
 test('code that redraws every 2 ms still gets a figure that responds', async ({ page }) => {
   await page.goto('exercises/vector-clocks/');
   await setCode(page, "node.on('edit', () => {}); setInterval(() => screen.show([]), 2);");
-  await page.reload();
+  await button(page, 'Run without faults').click();
+  await openFigure(page);
   await expectEnding(page, 'doesn’t show');
 });
 
@@ -166,6 +301,7 @@ test('starting a failing run over keeps its faults', async ({ page }) => {
   await openExercise(page);
   await button(page, 'Test').click();
   await expect(report(page)).toContainText('was charged', TEST_TIMEOUT);
+  await openFigure(page);
   await selectInMenu(figure(page), 'Start over');
   await expectEnding(page, 'The shop said “failed”');
 });
@@ -256,7 +392,6 @@ test('saved work: with full storage, the editor says so and leaving asks', async
   });
   await setCode(page, '// precious');
   await expect(page.getByRole('alert')).toContainText('Your code isn’t saved');
-  await expect(page.getByText('Your code is saved')).toHaveCount(0);
   const download = page.waitForEvent('download');
   await button(page, 'Download the code').click();
   expect(readFileSync(await (await download).path(), 'utf8')).toBe('// precious');
@@ -273,7 +408,7 @@ test('saved work: with full storage, the editor says so and leaving asks', async
 
   await page.evaluate(() => localStorage.removeItem('filler'));
   await button(page, 'Try to save again').click();
-  await expect(page.getByText('Your code is saved')).toBeVisible();
+  await expect(page.getByText('Your code isn’t saved')).toBeHidden();
   await page.reload();
   await expect(editor(page)).toHaveText('// precious');
 });
@@ -282,7 +417,7 @@ test('a link carries code and run, runs only on request, and keeps the draft', a
   const readClipboard = await watchClipboard(page);
   await openExercise(page);
   await button(page, 'Test').click();
-  await expect(report(page)).toContainText('was charged', TEST_TIMEOUT);
+  await expect(panel(page, 'Summary')).toContainText('was charged', TEST_TIMEOUT);
   await button(page, 'Copy link').click();
   await expect(page.getByText('Link copied.')).toBeVisible();
   const link = await readClipboard();
@@ -292,8 +427,8 @@ test('a link carries code and run, runs only on request, and keeps the draft', a
   await page.goto(link);
   await expect(editor(page)).toContainText("node.on('pay'");
   expect(page.workers()).toEqual([]);
-  await button(page, 'Play its run').click();
-  await expectEnding(page, 'The shop said “failed”');
+  await button(page, 'Show its run').click();
+  await expect(panel(page, 'Summary')).toContainText('The shop said “failed”', TEST_TIMEOUT);
   await button(page, 'Back to my code').click();
   await expect(editor(page)).toHaveText('// mine');
 
@@ -304,6 +439,7 @@ test('a link carries code and run, runs only on request, and keeps the draft', a
   await page.goto('about:blank');
   await page.goto(link);
   await button(page, 'Edit a copy').click();
+  await tab(page, 'Run').click();
   // The syntax check takes longer than a run would.
   await setCode(page, 'const = 1');
   await expect(page.locator('.cm-lintRange-error').first()).toBeVisible(TEST_TIMEOUT);

@@ -9,7 +9,7 @@ export interface ApiMember extends ApiEntry {
   readonly type: string;
 }
 
-const NODE_API: readonly ApiMember[] = [
+export const NODE_API: readonly ApiMember[] = [
   { path: 'node.id', usage: 'node.id', type: 'string', description: 'The name of this node.' },
   {
     path: 'node.peers',

@@ -6,6 +6,7 @@ import { createElement, type ReactElement } from 'react';
 import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { protocolNames } from '#/protocols';
 import { loadProtocol } from '#/protocols/load-protocol';
+import { DESIGN_PAGE } from '#/web/pages/exercise/design-page';
 import { matchRoute, type Route } from '#/web/router';
 import { Deferred, loadWithRetry } from './deferred-hydration';
 
@@ -26,11 +27,6 @@ const siteDescription =
   'A lab in the browser for distributed systems: predict what a small system will do, break it with your own hands, and see why.';
 
 const DEFAULT_FUZZ_SCENARIO = 'raft-row';
-
-const DESIGN_PAGE = {
-  title: 'Test your own design',
-  summary: 'Write a protocol and say what must hold. The lab looks for a small run that breaks it.',
-};
 
 type PageContent = Omit<Page, 'path'>;
 

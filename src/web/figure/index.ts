@@ -30,4 +30,5 @@ export { RunProvider, useStateOfRun } from './run';
 export { SNAPSHOT_SIZE } from './snapshot-size';
 export { Stage } from './stage/Stage';
 
+export { useElementSize } from './use-element-size';
 export { useHasBeenVisible } from './use-has-been-visible';

@@ -20,6 +20,7 @@ export { ErrorBoundary, type ErrorBoundaryProps, type Failure } from './content/
 export { Kbd } from './content/Kbd';
 export { Notice, type NoticeProps, type NoticeTone } from './content/Notice';
 export { type Column, Table, type TableProps } from './content/Table';
+export { getPanelProps, Tabs } from './content/Tabs';
 export { VisuallyHidden } from './content/VisuallyHidden';
 export { cx } from './cx';
 export { downloadText } from './download-text';
@@ -51,3 +52,4 @@ export { preloadedFonts } from './preloaded-fonts';
 export { getShortcutKey, isSlashKey } from './shortcut-key';
 export type { Hue } from './tokens';
 export { hues } from './tokens';
+export { useMediaQuery } from './use-media-query';

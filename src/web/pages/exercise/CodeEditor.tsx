@@ -18,7 +18,7 @@ import {
   syntaxTree,
 } from '@codemirror/language';
 import { linter } from '@codemirror/lint';
-import { Annotation, EditorState, StateEffect, StateField } from '@codemirror/state';
+import { Annotation, EditorState } from '@codemirror/state';
 import { Decoration, EditorView, highlightSpecialChars, keymap, lineNumbers } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { useEffect, useEffectEvent, useRef } from 'react';
@@ -26,6 +26,8 @@ import { MAX_SOURCE_LENGTH } from '#/course/exercises/code-error';
 import type { ApiMember } from '#/course/exercises/node-api';
 import { useToast } from '#/web/ui';
 import { findSyntaxError } from '#/web/workers/exercise-client';
+import { markLines, marksField, markTheme } from './code-marks';
+import type { CodeMarks } from './debugger/trace-queries';
 
 export interface CodeEditorProps {
   /** A change that the user didn't type can be undone. */
@@ -40,6 +42,8 @@ export interface CodeEditorProps {
   api?: readonly ApiMember[];
   /** Starts at 1. */
   errorLine?: number | null;
+  /** The debugger's position. The editor scrolls to it. */
+  marks?: CodeMarks | null;
   className?: string | undefined;
 }
 
@@ -52,21 +56,17 @@ const highlightStyle = HighlightStyle.define([
 ]);
 
 const theme = EditorView.theme({
-  '&': { minHeight: 'inherit', maxHeight: 'inherit', color: 'var(--ink)' },
+  '&': { height: '100%', color: 'var(--ink)' },
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': {
     flexGrow: '1',
     overflow: 'auto',
     fontFamily: 'var(--font-mono)',
     fontVariantLigatures: 'none',
-    lineHeight: '1.55',
+    lineHeight: '1.6',
   },
-  '.cm-content': { padding: '8px 0', caretColor: 'var(--ink)' },
-  '.cm-gutters': { border: 'none', background: 'transparent', color: 'var(--ink-3)' },
-  '.cm-error-line': {
-    background: 'color-mix(in srgb, var(--vermilion) 12%, transparent)',
-    boxShadow: 'inset 3px 0 var(--vermilion)',
-  },
+  '.cm-content': { padding: '12px 0', caretColor: 'var(--ink)' },
+  '.cm-gutters': { border: 'none', background: 'transparent', color: 'var(--ink-3)', paddingLeft: '6px' },
   '.cm-lintRange.cm-lintRange-error': {
     backgroundImage: 'none',
     textDecoration: 'underline wavy var(--vermilion)',
@@ -96,18 +96,6 @@ const typeOverSelection = EditorView.domEventHandlers({
 const MAX_HANGING_COLUMNS = 10;
 
 const isExternal = Annotation.define<boolean>();
-const setErrorLine = StateEffect.define<number | null>();
-const errorLineField = StateField.define({
-  create: () => Decoration.none,
-  update(decorations, { effects, changes, newDoc }) {
-    const effect = effects.find((candidate) => candidate.is(setErrorLine));
-    if (!effect) return decorations.map(changes);
-    const line: number | null = effect.value;
-    if (line === null || line > newDoc.lines) return Decoration.none;
-    return Decoration.set(Decoration.line({ class: 'cm-error-line' }).range(newDoc.line(line).from));
-  },
-  provide: (field) => EditorView.decorations.from(field),
-});
 
 /** Indents the rest of a wrapped line further than its start, so that nesting stays visible on a phone. */
 const hangingIndent = EditorView.decorations.compute(['doc'], ({ doc }) =>
@@ -153,6 +141,7 @@ export function CodeEditor({
   onSubmit,
   api = [],
   errorLine = null,
+  marks = null,
   className,
 }: CodeEditorProps) {
   const host = useRef<HTMLDivElement>(null);
@@ -168,7 +157,7 @@ export function CodeEditor({
       doc: value,
       extensions: [
         [typescriptLanguage, syntaxHighlighting(highlightStyle), theme, EditorView.lineWrapping],
-        [lineNumbers(), highlightSpecialChars(), bracketMatching(), errorLineField, hangingIndent],
+        [lineNumbers(), highlightSpecialChars(), bracketMatching(), marksField, markTheme, hangingIndent],
         [history(), indentOnInput(), closeBrackets(), typeOverSelection],
         onChange ? underlineSyntaxError : [],
         autocompletion({ override: [completeApi(api), localCompletionSource], icons: false }),
@@ -213,7 +202,9 @@ export function CodeEditor({
     });
   }, [value]);
 
-  useEffect(() => view.current?.dispatch({ effects: setErrorLine.of(errorLine) }), [errorLine]);
+  useEffect(() => {
+    if (view.current) markLines(view.current, errorLine, marks);
+  }, [errorLine, marks]);
 
   return <div ref={host} className={className} translate="no" />;
 }

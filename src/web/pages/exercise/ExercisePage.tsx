@@ -1,44 +1,114 @@
-/** An exercise page. The task is prerendered. The editor and the sandbox load after it. */
+/**
+ * An exercise's workspace: the code on the left, and tabs for the task and the run on the right. In a small
+ * window, the code is a tab too. The task is prerendered. The editor and the sandbox load after it.
+ */
 
 import { lessons } from 'virtual:lessons';
-import { lazy, Suspense } from 'react';
+import { lazy, Suspense, useState } from 'react';
+import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { AssignmentLink } from '#/web/pages/teach/AssignmentLink';
-import { getExerciseProgress, ProgressWarning, useAllProgress } from '#/web/progress';
+import { emptyProgress, getExerciseProgress, ProgressWarning, useAllProgress } from '#/web/progress';
 import { Link } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
-import { CheckIcon } from '#/web/ui';
-import { catalog } from './catalog';
+import { CheckIcon, Tabs, useMediaQuery } from '#/web/ui';
+import { type CatalogEntry, catalog, getCatalogEntry } from './catalog';
+import { DESIGN_PAGE } from './design-page';
 import styles from './Exercise.module.css';
-import { Task } from './Task';
+import { Guide } from './Guide';
+import { Pane, TABS_ID, type View } from './Pane';
+import { DesignTask, Task } from './Task';
 
 const Workbench = lazy(async () => ({ default: (await import('./Workbench')).Workbench }));
 
+/** Matches the media queries in `Exercise.module.css`. */
+const ONE_COLUMN = '(max-width: 959px), (max-height: 539px)';
+
+function StageLinks({ entry }: { entry: CatalogEntry }) {
+  const progress = useAllProgress() ?? emptyProgress;
+  return (
+    <nav aria-label="Stages" className={styles.stages}>
+      <span aria-hidden="true">Raft, stage</span>
+      {catalog
+        .filter(({ lesson, stage }) => lesson === entry.lesson && stage !== null)
+        .map(({ slug, stage, exercise }) => {
+          const { isSolved } = getExerciseProgress(progress, slug);
+          return (
+            <Link
+              key={slug}
+              to={`/exercises/${slug}/`}
+              aria-label={`Stage ${stage}: ${exercise.title}${isSolved ? ', solved' : ''}`}
+              aria-current={slug === entry.slug ? 'page' : undefined}
+            >
+              {isSolved && slug !== entry.slug ? <CheckIcon size={14} /> : stage}
+            </Link>
+          );
+        })}
+    </nav>
+  );
+}
+
 export function ExercisePage({ slug }: { slug: string }) {
   const allProgress = useAllProgress();
-  const progress = allProgress && getExerciseProgress(allProgress, slug);
-  const exercise = catalog.find((entry) => entry.slug === slug)?.exercise;
-  if (!exercise) return <PageTitle>Test your own design</PageTitle>;
+  const entry = slug === DESIGN_SLUG ? null : getCatalogEntry(slug);
+  const { title, summary } = entry?.exercise ?? DESIGN_PAGE;
+  const isOneColumn = useMediaQuery(ONE_COLUMN);
+  const [chosenView, setView] = useState<View>('task');
+  const view = chosenView === 'code' && !isOneColumn ? 'task' : chosenView;
+  const [hasOpenedGuide, setHasOpenedGuide] = useState(false);
+  if (view === 'guide' && !hasOpenedGuide) setHasOpenedGuide(true);
+
+  const tabs: readonly { value: View; label: string }[] = [
+    { value: 'task', label: 'Task' },
+    ...(entry?.stage ? [{ value: 'guide', label: 'Guide' } as const] : []),
+    ...(entry ? [{ value: 'hints', label: 'Hints' } as const] : []),
+    ...(isOneColumn ? [{ value: 'code', label: 'Code' } as const] : []),
+    { value: 'run', label: 'Run' },
+  ];
   const placeholder = <p className={styles.placeholder}>The editor is loading. It needs JavaScript.</p>;
   return (
-    <article className={styles.page} data-fills-window="">
-      <header>
-        <p className={styles.kicker}>
-          <Link to="/exercises/">Exercises</Link> · For the lesson{' '}
-          <Link to={`/learn/${slug}/`}>{lessons.find((lesson) => lesson.slug === slug)?.term}</Link>{' '}
-          {progress?.isSolved && (
-            <span className={styles.solved}>
-              <CheckIcon /> Solved
-            </span>
-          )}{' '}
-          <AssignmentLink kind="exercises" slug={slug} />
+    <article className={styles.page} data-fills-window="" data-view={view}>
+      <header className={styles.header}>
+        <PageTitle className={styles.title}>{title}</PageTitle>
+        {allProgress && getExerciseProgress(allProgress, slug).isSolved && (
+          <span className={styles.solved}>
+            <CheckIcon size={16} /> Solved
+          </span>
+        )}
+        {entry?.stage ? (
+          <StageLinks entry={entry} />
+        ) : (
+          entry && (
+            <Link to={`/learn/${entry.lesson}/`} className={styles.lesson}>
+              Lesson: {lessons.find((lesson) => lesson.slug === entry.lesson)?.term}
+            </Link>
+          )
+        )}
+        <p className={styles.summary}>
+          {summary} <AssignmentLink kind="exercises" slug={slug} />
         </p>
-        <PageTitle className={styles.title}>{exercise.title}</PageTitle>
+        <div className={styles.warning}>
+          <ProgressWarning isLive />
+        </div>
       </header>
-      <ProgressWarning isLive />
-      <Task exercise={exercise} />
-      {progress ? (
+      <Tabs
+        id={TABS_ID}
+        label="Workspace"
+        className={styles.tabs}
+        tabs={tabs}
+        value={view}
+        onChange={setView}
+      />
+      <Pane name="task" view={view}>
+        {entry ? <Task exercise={entry.exercise} /> : <DesignTask />}
+      </Pane>
+      {entry?.stage && (
+        <Pane name="guide" view={view}>
+          {hasOpenedGuide && <Guide slug={slug} />}
+        </Pane>
+      )}
+      {allProgress ? (
         <Suspense fallback={placeholder}>
-          <Workbench slug={slug} exercise={exercise} progress={progress} />
+          <Workbench {...{ slug, entry, allProgress, view, isOneColumn }} onViewChange={setView} />
         </Suspense>
       ) : (
         placeholder

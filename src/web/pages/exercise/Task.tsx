@@ -1,10 +1,11 @@
 /** What an exercise asks for: its task, properties and faults, and the API. */
 
+import { DESIGN_API } from '#/course/exercises/design/design-api';
 import type { ApiEntry, Exercise } from '#/course/exercises/exercise';
-import { describeFaults, getApiReference, TIMING_RULES } from '#/course/exercises/node-api';
+import { describeFaults, getApiReference, NODE_API, TIMING_RULES } from '#/course/exercises/node-api';
 import { getProperties, NO_ERRORS } from '#/course/exercises/properties';
 import { InlineCode } from '#/web/pages/lesson/questions/InlineCode';
-import { Disclosure } from '#/web/ui';
+import { Kbd } from '#/web/ui';
 import styles from './Exercise.module.css';
 
 export function Paragraphs({ texts }: { texts: readonly string[] }) {
@@ -32,39 +33,68 @@ function ApiList({ entries }: { entries: readonly ApiEntry[] }) {
   );
 }
 
+function GeneralApi({ entries }: { entries: readonly ApiEntry[] }) {
+  return (
+    <>
+      <h2>Messages, disk and time</h2>
+      <p>
+        Your file runs on every node that the lab doesn’t run itself. Each node has its own variables. A crash
+        loses them, keeps the disk, and runs the file again.
+      </p>
+      <ApiList entries={entries} />
+      <p className={styles.note}>
+        Write JavaScript or TypeScript. Types aren’t checked. This browser saves your code as you type. In the
+        editor, <Kbd>Ctrl</Kbd> or <Kbd>Cmd</Kbd> with <Kbd>Enter</Kbd> starts the test. To leave the editor,
+        press <Kbd>Esc</Kbd> and then <Kbd>Tab</Kbd>.
+      </p>
+    </>
+  );
+}
+
 export function Task({ exercise }: { exercise: Exercise }) {
   const { safety, liveness } = getProperties(exercise);
   const { specific, general } = getApiReference(exercise);
   return (
-    <div className={styles.brief}>
-      <section className={styles.text} aria-label="Task">
-        <div className={styles.task}>
-          <Paragraphs texts={exercise.task} />
-        </div>
-        <h2>What must hold</h2>
-        <ul>
-          {[...safety, ...liveness]
-            .filter(([name]) => name !== NO_ERRORS)
-            .map(([name, { description }]) => (
-              <li key={name}>
-                <b>{name}.</b> <InlineCode text={description} />
-              </li>
-            ))}
-        </ul>
-      </section>
-      <section className={styles.text} aria-label="Faults and API">
-        <h2>What can go wrong</h2>
-        <Paragraphs texts={[describeFaults(exercise), TIMING_RULES]} />
-        <h2>What you can use</h2>
-        <ApiList entries={specific} />
-        <Disclosure summary="Messages, disk and time: node.call, node.disk, sleep and more">
-          <p>
-            Your file runs on every node that the lab doesn’t run itself. Each node has its own variables. A
-            crash loses them, keeps the disk, and runs the file again.
-          </p>
-          <ApiList entries={general} />
-        </Disclosure>
-      </section>
+    <div className={styles.text}>
+      <div className={styles.task}>
+        <Paragraphs texts={exercise.task} />
+      </div>
+      <h2>What must hold</h2>
+      <ul>
+        {[...safety, ...liveness]
+          .filter(([name]) => name !== NO_ERRORS)
+          .map(([name, { description }]) => (
+            <li key={name}>
+              <b>{name}.</b> <InlineCode text={description} />
+            </li>
+          ))}
+      </ul>
+      <h2>What can go wrong</h2>
+      <Paragraphs texts={[describeFaults(exercise), TIMING_RULES]} />
+      <h2>What you can use</h2>
+      <ApiList entries={specific} />
+      <GeneralApi entries={general} />
+    </div>
+  );
+}
+
+export function DesignTask() {
+  return (
+    <div className={styles.text}>
+      <div className={styles.task}>
+        <p>
+          One file holds your nodes’ code and a declaration: the nodes, the users’ calls, the faults to
+          expect, and what must hold. The lab attacks it with those faults, and shrinks the first failure.
+        </p>
+        <p>
+          Each example has a flaw. Press Test to find it, or choose another example or a blank file under
+          “Start from”.
+        </p>
+      </div>
+      <h2>The declaration</h2>
+      <ApiList entries={DESIGN_API} />
+      <p>{TIMING_RULES}</p>
+      <GeneralApi entries={NODE_API} />
     </div>
   );
 }

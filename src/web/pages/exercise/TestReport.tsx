@@ -1,27 +1,22 @@
-/** The progress and the outcome of a test. */
+/** The progress and the verdict of a test. */
 
-import type { Exercise } from '#/course/exercises/exercise';
-import type { ExerciseRun } from '#/course/exercises/exercise-run';
+import type { ReactNode } from 'react';
 import { NO_ERRORS } from '#/course/exercises/properties';
 import type { TestProgress, TestResult } from '#/course/exercises/test-program';
-import { formatCount } from '#/engine/text';
-import { formatTime } from '#/web/figure';
 import { InlineCode } from '#/web/pages/lesson/questions/InlineCode';
-import { Button, Notice } from '#/web/ui';
+import { Link } from '#/web/router';
+import { ArrowRightIcon, CheckIcon, CloseIcon } from '#/web/ui';
 import { CostComparison } from './CostComparison';
+import type { CatalogEntry } from './catalog';
 import styles from './Exercise.module.css';
-import { listFailureSteps } from './list-failure-steps';
-import type { RunnerStatus } from './use-code-runner';
+import type { TestStatus } from './use-code-runner';
 
 interface Props {
-  status: RunnerStatus;
+  status: TestStatus;
   /** The code that is in the editor now. */
   source: string;
-  exercise: Exercise;
-  /** The run that the figure shows. */
-  shownRun: ExerciseRun | undefined;
-  /** Shows the failing run in the figure. */
-  onWatch: (position: 'start' | 'end') => void;
+  /** Where a pass leads. */
+  next: CatalogEntry | undefined;
 }
 
 function Progress({ phase, passed, total }: TestProgress) {
@@ -39,94 +34,83 @@ function Progress({ phase, passed, total }: TestProgress) {
   );
 }
 
-function Outcome({
-  result,
-  exercise,
-  onWatch,
-}: Pick<Props, 'exercise' | 'onWatch'> & { result: TestResult }) {
+function Headline({ hasPassed = false, children }: { hasPassed?: boolean; children: ReactNode }) {
+  return (
+    <p className={styles.headline}>
+      <span className={styles.badge}>{hasPassed ? <CheckIcon size={14} /> : <CloseIcon size={14} />}</span>
+      <b>{children}</b>
+    </p>
+  );
+}
+
+function Verdict({ result, next }: Pick<Props, 'next'> & { result: TestResult }) {
   switch (result.verdict) {
     case 'passed': {
-      const { authored, singleFault, random } = result.schedules;
+      const runs = Object.values(result.schedules).reduce((sum, count) => sum + count, 1);
       return (
-        <Notice tone="done" title="Passed">
+        <>
+          <div className={styles.passed}>
+            <Headline hasPassed>Passed</Headline>
+            {next && (
+              <Link to={`/exercises/${next.slug}/`} className={styles.next}>
+                Next: {next.stage ? `stage ${next.stage}, ` : ''}
+                {next.exercise.title} <ArrowRightIcon size={16} />
+              </Link>
+            )}
+          </div>
           <p>
-            Every property held without faults, under {singleFault} single faults, in {authored} hard cases,
-            and in {random} random ones. That is evidence, not a proof: another schedule may still break your
-            code.
+            Every property held in {runs} runs. That is evidence, not a proof.{' '}
+            {result.note && <InlineCode text={result.note} />}
           </p>
           <CostComparison cost={result.cost} />
-        </Notice>
+        </>
       );
     }
-    case 'failed': {
-      const { property, sentence, run } = result;
+    case 'failed':
       return (
-        <Notice
-          tone="error"
-          title={<InlineCode text={sentence} />}
-          actions={
-            <>
-              <Button onClick={() => onWatch('start')}>Watch it fail</Button>
-              <Button variant="quiet" onClick={() => onWatch('end')}>
-                Skip to the end
-              </Button>
-            </>
-          }
-        >
+        <>
+          <Headline>
+            <InlineCode text={result.sentence} />
+          </Headline>
           <p>
-            {property !== NO_ERRORS && `That breaks “${property}”. `}
-            The smallest failing run that the lab found has {formatCount(run.calls.length, 'call')}
-            {run.steps.length === 0 ? ', and needs no fault.' : ' and the faults below.'}
+            {result.property === NO_ERRORS ? (
+              'That is a mistake in the code, not in the protocol.'
+            ) : (
+              <>
+                That breaks “{result.property}”{result.run.steps.length === 0 && ', without any fault'}.{' '}
+                {result.hasTimedOut && 'The lab waited at least 30 s.'}
+              </>
+            )}
           </p>
-          <ol className={styles.steps}>
-            {listFailureSteps(exercise, result).map(({ at, text, isCall }, i) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: steps have no id.
-              <li key={i}>
-                <span className={styles.time}>{formatTime(at)}</span>
-                {isCall ? <span>{text}</span> : <b>{text}</b>}
-              </li>
-            ))}
-          </ol>
-        </Notice>
+        </>
       );
-    }
     case 'error':
     case 'unknown':
       return (
-        <Notice
-          tone="error"
-          title={result.line === null ? 'The test could not finish' : `Line ${result.line}`}
-        >
+        <>
+          <Headline>{result.line === null ? 'The test could not finish' : `Line ${result.line}`}</Headline>
           <p>
             <InlineCode text={result.sentence} />
           </p>
-        </Notice>
+        </>
       );
   }
 }
 
-export function TestReport({ status, source, shownRun, ...rest }: Props) {
+export function TestReport({ status, source, next }: Props) {
   return (
-    <div className={styles.report} data-part="test-report">
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable.
+    <section className={styles.report} aria-label="Verdict" data-part="test-report" tabIndex={0}>
       {status.state === 'testing' && <Progress {...status.progress} />}
       <div role="status">
-        {status.state === 'idle' && (
-          <p className={styles.note}>
-            Test runs your code under single faults, hard cases and hundreds of random fault schedules.
-          </p>
-        )}
+        {status.state === 'idle' && <p>Test runs the code hundreds of times, with different faults.</p>}
         {status.state === 'testing' && <p className="visually-hidden">Testing.</p>}
-        {status.state === 'stopped' && <p className={styles.note}>The test was stopped.</p>}
-        {status.state === 'finished' && <Outcome result={status.result} {...rest} />}
+        {status.state === 'stopped' && <p>The test was stopped.</p>}
+        {status.state === 'finished' && <Verdict result={status.result} next={next} />}
       </div>
-      {status.state === 'finished' &&
-        status.result.verdict === 'failed' &&
-        status.result.run !== shownRun && (
-          <p className={styles.note}>This is the last test’s result. The figure now shows another run.</p>
-        )}
       {status.state === 'finished' && status.source !== source && (
-        <p className={styles.note}>You have changed the code since then. Test it again.</p>
+        <p>You have changed the code since then. Test it again.</p>
       )}
-    </div>
+    </section>
   );
 }

@@ -1,21 +1,24 @@
-/** The interactive part of an exercise: the editor, the test, the figure, hints and the solution. */
+/** The interactive part of a workspace: the editor, the test, the hints and the run. */
 
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
-import type { Exercise } from '#/course/exercises/exercise';
-import { getFaultFreeRun } from '#/course/exercises/exercise-run';
+import { DESIGN_COMPLETIONS } from '#/course/exercises/design/design-api';
+import { DEFAULT_SEED, type ExerciseRun, getFaultFreeRun } from '#/course/exercises/exercise-run';
 import { decodeSharedCode, encodeSharedCode, LINK_PREFIX, type SharedCode } from '#/course/exercises/link';
-import { getApiMembers } from '#/course/exercises/node-api';
-import { Figure } from '#/web/figure';
-import { InlineCode } from '#/web/pages/lesson/questions/InlineCode';
-import { type ExerciseProgress, getProgressStore } from '#/web/progress';
+import { getApiMembers, NODE_API } from '#/course/exercises/node-api';
+import type { Player } from '#/web/player';
+import { getExerciseProgress, getProgressStore, type Progress } from '#/web/progress';
 import { useHash } from '#/web/router';
-import { Button, ButtonRow, CopyButton, Disclosure, Kbd, LinkIcon, Notice, PlayIcon } from '#/web/ui';
+import { Button, CopyButton, getPanelProps, Menu, Notice } from '#/web/ui';
+import { loadExercise } from '#/web/workers/exercise-client';
 import { CodeEditor } from './CodeEditor';
+import { type CatalogEntry, catalog } from './catalog';
+import { getCodeMarks } from './debugger/trace-queries';
 import { EarlierDrafts } from './EarlierDrafts';
 import styles from './Exercise.module.css';
-import { getSource } from './exercise-sources';
-import { NodeOutput } from './NodeOutput';
-import { Paragraphs } from './Task';
+import { Hints } from './Hints';
+import { Pane, TABS_ID, type View } from './Pane';
+import { getEditedRun, getNodeName, RunView } from './RunView';
+import { listStartingPoints, type StartingPoint } from './starting-points';
 import { TestReport } from './TestReport';
 import { UnsavedNotice } from './UnsavedNotice';
 import { useCodeRunner } from './use-code-runner';
@@ -23,9 +26,16 @@ import { useDraft } from './use-draft';
 
 interface Props {
   slug: string;
-  exercise: Exercise;
-  progress: ExerciseProgress;
+  /** Null for the blank exercise. */
+  entry: CatalogEntry | null;
+  allProgress: Progress;
+  view: View;
+  isOneColumn: boolean;
+  onViewChange: (view: View) => void;
 }
+
+/** Lets a design be shared while its declaration has a mistake. */
+const EMPTY_RUN: ExerciseRun = { seed: DEFAULT_SEED, calls: [], steps: [], endUs: 1 };
 
 /** Returns the code in the URL, a message if the link is damaged, or null if there is none. */
 function useSharedCode(): [SharedCode | string | null, close: () => void] {
@@ -41,88 +51,125 @@ function useSharedCode(): [SharedCode | string | null, close: () => void] {
   return [useMemo(() => (link ? decodeSharedCode(link) : null), [link]), close];
 }
 
-export function Workbench({ slug, exercise, progress }: Props) {
-  const starter = getSource(slug, 'starter');
-  const draft = useDraft(slug, starter, progress);
-  const runner = useCodeRunner(slug, exercise);
-  const { status, shown } = runner;
+/** Returns the next stage, or the first unsolved exercise after this one. */
+function findNextEntry(entry: CatalogEntry, progress: Progress): CatalogEntry | undefined {
+  const position = catalog.indexOf(entry);
+  if (entry.stage !== null && catalog[position + 1]) return catalog[position + 1];
+  const others = [...catalog.slice(position + 1), ...catalog.slice(0, position)];
+  return others.find(({ slug }) => !getExerciseProgress(progress, slug).isSolved);
+}
+
+interface ResetProps {
+  startingPoints: readonly StartingPoint[];
+  draft: ReturnType<typeof useDraft>;
+}
+
+function ResetButtons({ startingPoints, draft }: ResetProps) {
+  const starter = (startingPoints[0] as StartingPoint).source;
+  const items = startingPoints.map(({ title, source, reveals }) => ({
+    id: title,
+    label: title,
+    onSelect() {
+      if (reveals) getProgressStore().viewSolution(reveals);
+      draft.replace(source);
+    },
+  }));
+  return (
+    <>
+      {items.length > 1 && <Menu label="Start from" variant="quiet" items={items} />}
+      {draft.canUndoReplace ? (
+        <Button variant="quiet" onClick={draft.undoReplace}>
+          Undo {draft.source === starter ? 'reset' : 'replace'}
+        </Button>
+      ) : (
+        items.length === 1 && (
+          <Button
+            variant="quiet"
+            unavailable={draft.source === starter}
+            onClick={() => draft.replace(starter)}
+          >
+            Reset code
+          </Button>
+        )
+      )}
+    </>
+  );
+}
+
+export function Workbench({ slug, entry, allProgress, view, isOneColumn, onViewChange }: Props) {
+  const progress = getExerciseProgress(allProgress, slug);
+  const startingPoints = listStartingPoints(entry, allProgress);
+  const draft = useDraft(slug, (startingPoints[0] as StartingPoint).source, progress);
+  const runner = useCodeRunner(slug);
+  const { status, shown, cursor } = runner;
+  const [player, setPlayer] = useState<Player | null>(null);
   const [link, closeLink] = useSharedCode();
   const shared = typeof link === 'string' ? null : link;
   const source = shared?.source ?? draft.source;
-  const codeRef = useRef<HTMLElement>(null);
-  const figureRef = useRef<HTMLDivElement>(null);
 
-  /** Set by "Edit a copy", which closes the link but keeps its code on screen. */
-  const isCopying = useRef(false);
-
-  // The learner's own code runs at once, so that the figure isn't empty. Shared code runs only on request.
-  const open = useEffectEvent((isShared: boolean) => {
-    const isCopy = isCopying.current;
-    isCopying.current = false;
-    if (!isShared) {
-      if (!isCopy) void runner.play(draft.source, getFaultFreeRun(exercise), 'paused');
-      return;
-    }
+  /** Code from a link runs only on request, also in a copy. */
+  const mayAutoRun = useRef(true);
+  const openLink = useEffectEvent(() => {
     runner.clear();
-    // The task fills the first screen, and would hide that the link carries code.
-    codeRef.current?.scrollIntoView();
+    if (link === null) return;
+    mayAutoRun.current = false;
+    onViewChange('code');
   });
-  useEffect(() => open(shared !== null), [shared]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each link replaces the code on screen.
+  useEffect(() => openLink(), [link]);
 
-  function test(): void {
-    void runner.test(source, getFaultFreeRun(exercise), () => {
-      if (!shared) getProgressStore().savePassingDraft(slug, source);
-    });
+  const fillRunTab = useEffectEvent(() => {
+    if (mayAutoRun.current && !shown && !runner.isLoading && status.state !== 'testing')
+      void runner.show('fault-free', source);
+  });
+  useEffect(() => {
+    if (view === 'run') fillRunTab();
+  }, [view]);
+
+  function showRun(...args: Parameters<typeof runner.show>): void {
+    void runner.show(...args);
+    onViewChange('run');
   }
 
-  const revealFigure = () => figureRef.current?.scrollIntoView({ block: 'nearest' });
+  const result = status.state === 'finished' && status.source === source ? status.result : null;
+  const hasPassed = result?.verdict === 'passed';
+  const isTesting = status.state === 'testing';
 
-  function watchFailure(position: 'start' | 'end'): void {
-    if (status.state !== 'finished' || status.result.verdict !== 'failed') return;
-    void runner
-      .play(status.source, status.result.run, position === 'end' ? 'at-end' : 'playing')
-      .then(revealFigure);
+  async function test(): Promise<void> {
+    // Code that has passed gets new schedules. A seed that broke the code is kept, so that the fix meets it again.
+    const lastSeed = status.state === 'finished' ? status.seed : 1;
+    const outcome = await runner.test(source, hasPassed ? lastSeed + 1 : lastSeed);
+    if (outcome?.verdict === 'passed' && !shared) getProgressStore().savePassingDraft(slug, source);
+    if (outcome?.verdict === 'failed' && !isOneColumn) onViewChange('run');
   }
 
-  function createLink(): string | null {
+  async function createLink(): Promise<string | null> {
     // Faults are recorded by event number, so they only fit the code that they were made with.
-    const steps =
-      shown?.source === source && shown.player.recording.commandSteps(shown.player.store.getState().branch);
-    const run = shown && steps ? { ...shown.run, steps } : (shared?.run ?? getFaultFreeRun(exercise));
+    const shownRun = shown?.source === source && (player ? getEditedRun(shown, player) : shown.run);
+    const run =
+      shownRun ||
+      shared?.run ||
+      (await loadExercise({ slug, source }, {}).then(getFaultFreeRun, () => EMPTY_RUN));
     const fragment = encodeSharedCode({ source, run });
     return fragment && location.origin + location.pathname + fragment;
   }
 
-  const isTesting = status.state === 'testing';
-  const isCurrent = status.state === 'finished' && status.source === source;
-  const errorLine = isCurrent && status.result.verdict !== 'passed' ? status.result.line : null;
+  const isDebugging = shown?.source === source && !player && (view === 'run' || isOneColumn);
+  const marks = useMemo(
+    () => (isDebugging ? getCodeMarks(shown.trace, cursor, (node) => getNodeName(shown, node)) : null),
+    [isDebugging, shown, cursor],
+  );
   const { newerDraft } = draft;
 
   return (
     <>
-      <div className={styles.workbench}>
-        <section ref={codeRef} className={styles.code} aria-labelledby="code-title">
-          <div className={styles.heading}>
-            <h2 id="code-title">{shared ? 'Shared code' : 'Your code'}</h2>
-            {!shared && (
-              <ButtonRow>
-                {!draft.canUndoReplace ? (
-                  <Button
-                    variant="quiet"
-                    unavailable={source === starter}
-                    onClick={() => draft.replace(starter)}
-                  >
-                    Reset code
-                  </Button>
-                ) : (
-                  <Button variant="quiet" onClick={draft.undoReplace}>
-                    Undo {source === starter ? 'reset' : 'replace'}
-                  </Button>
-                )}
-                <EarlierDrafts slug={slug} progress={progress} source={source} onOpen={draft.replace} />
-              </ButtonRow>
-            )}
-          </div>
+      {entry && (
+        <Pane name="hints" view={view}>
+          <Hints entry={entry} progress={progress} />
+        </Pane>
+      )}
+      <section className={styles.workbench} aria-label={shared ? 'Shared code' : 'Your code'}>
+        <div className={styles.code} {...(isOneColumn && getPanelProps(TABS_ID, 'code', view))}>
           {typeof link === 'string' && (
             <Notice
               tone="error"
@@ -138,12 +185,9 @@ export function Workbench({ slug, exercise, progress }: Props) {
               title="This code came with the link"
               actions={
                 <>
-                  <Button onClick={() => void runner.play(shared.source, shared.run).then(revealFigure)}>
-                    Play its run
-                  </Button>
+                  <Button onClick={() => showRun('link', shared.source, shared.run)}>Show its run</Button>
                   <Button
                     onClick={() => {
-                      isCopying.current = true;
                       draft.saveCopy(shared.source);
                       closeLink();
                     }}
@@ -168,124 +212,71 @@ export function Workbench({ slug, exercise, progress }: Props) {
               <p>Both versions are kept.</p>
             </Notice>
           )}
+          {draft.isUnsaved && <UnsavedNotice slug={slug} source={draft.source} onRetry={draft.save} />}
           <CodeEditor
             key={shared ? 'shared' : 'own'}
             className={styles.editor}
             label={shared ? 'Shared code' : 'Your code. Press Escape and then Tab to leave.'}
             value={source}
-            api={getApiMembers(exercise)}
-            errorLine={errorLine}
-            onSubmit={test}
+            api={entry ? getApiMembers(entry.exercise) : [...NODE_API, ...DESIGN_COMPLETIONS]}
+            errorLine={result && result.verdict !== 'passed' ? result.line : null}
+            marks={marks}
+            onSubmit={() => void test()}
             {...(!shared && { onChange: draft.edit })}
           />
-          {draft.isUnsaved && <UnsavedNotice slug={slug} source={draft.source} onRetry={draft.save} />}
-          <ButtonRow className={styles.actions}>
-            <Button variant="primary" className={styles.testButton} onClick={isTesting ? runner.stop : test}>
-              {isTesting ? 'Stop' : 'Test'}
+        </div>
+        <div className={styles.verdict} data-verdict={result?.verdict}>
+          <div className={styles.test}>
+            <Button variant="primary" onClick={isTesting ? runner.stop : () => void test()}>
+              {isTesting ? 'Stop' : hasPassed ? 'Test more' : 'Test'}
             </Button>
-            <Button
-              icon={<PlayIcon size={16} />}
-              onClick={() => void runner.play(source, getFaultFreeRun(exercise)).then(revealFigure)}
-            >
+            <span className={styles.shortcut}>Ctrl + Enter</span>
+          </div>
+          <TestReport
+            status={status}
+            source={source}
+            next={entry ? findNextEntry(entry, allProgress) : undefined}
+          />
+          <div className={styles.actions}>
+            {result?.verdict === 'failed' &&
+              !runner.isLoading &&
+              (view !== 'run' || shown?.run !== result.run) && (
+                <Button
+                  onClick={() =>
+                    shown?.run === result.run ? onViewChange('run') : showRun('failure', source, result.run)
+                  }
+                >
+                  Debug the failure
+                </Button>
+              )}
+            <Button variant="quiet" onClick={() => showRun('fault-free', source)}>
               Run without faults
             </Button>
             <CopyButton
               key={source}
-              icon={<LinkIcon size={18} />}
+              variant="quiet"
               text={createLink}
-              successMessage="Link copied. It has this code and the figure’s run."
+              successMessage="Link copied. It has this code and its run."
               failureMessage="This code and run are too long for a link."
             >
               Copy link
             </CopyButton>
-          </ButtonRow>
-          <TestReport
-            status={status}
-            source={source}
-            exercise={exercise}
-            shownRun={shown?.run}
-            onWatch={watchFailure}
-          />
-          <p className={styles.note}>
-            Write JavaScript or TypeScript. Types aren’t checked.{' '}
-            {!shared && !draft.isUnsaved && 'Your code is saved in this browser as you type. '}
-            <span className={styles.keyboardHelp}>
-              In the editor, <Kbd>Ctrl</Kbd> or <Kbd>Cmd</Kbd> with <Kbd>Enter</Kbd> starts the test. To leave
-              the editor, press <Kbd>Esc</Kbd> and then <Kbd>Tab</Kbd>.
-            </span>
-          </p>
-        </section>
-        <section className={styles.run} aria-labelledby="run-title">
-          <div className={styles.heading}>
-            <h2 id="run-title">The run</h2>
-            {shown && shown.source !== source && (
-              <p className={styles.note}>This run is of your earlier code.</p>
+            {!shared && (
+              <>
+                <ResetButtons startingPoints={startingPoints} draft={draft} />
+                <EarlierDrafts slug={slug} progress={progress} source={source} onOpen={draft.replace} />
+              </>
             )}
           </div>
-          <div ref={figureRef} className={styles.figure}>
-            {shown ? (
-              <Figure
-                key={shown.id}
-                run={shown.player}
-                label="A run of the code"
-                hide={['knobs', 'controls']}
-              />
-            ) : (
-              <p className={styles.placeholder}>A run of the code appears here.</p>
-            )}
-          </div>
-          {shown && <NodeOutput key={shown.id} player={shown.player} exercise={exercise} />}
-        </section>
-      </div>
-      <Help slug={slug} exercise={exercise} progress={progress} />
+        </div>
+      </section>
+      <Pane name="run" view={view}>
+        <RunView
+          {...{ slug, runner, source, isOneColumn, player }}
+          onPlayerChange={setPlayer}
+          onRun={() => showRun('fault-free', source)}
+        />
+      </Pane>
     </>
-  );
-}
-
-function Help({ slug, exercise: { hints, explanation }, progress }: Props) {
-  const [isSolutionOpen, setIsSolutionOpen] = useState(false);
-  const hasMoreHints = progress.hints < hints.length;
-  return (
-    <div className={styles.brief}>
-      <section className={styles.text} aria-labelledby="hints-title">
-        <h2 id="hints-title">Hints</h2>
-        <ol aria-live="polite">
-          {hints.slice(0, progress.hints).map((hint) => (
-            <li key={hint}>
-              <InlineCode text={hint} />
-            </li>
-          ))}
-        </ol>
-        <ButtonRow>
-          <Button
-            unavailable={!hasMoreHints}
-            onClick={() => getProgressStore().showHints(slug, progress.hints + 1)}
-          >
-            {hasMoreHints ? `Show hint ${progress.hints + 1} of ${hints.length}` : 'No more hints'}
-          </Button>
-        </ButtonRow>
-      </section>
-      <section className={styles.text} aria-labelledby="solution-title">
-        <h2 id="solution-title">Solution</h2>
-        <Disclosure
-          summary={progress.isSolved ? 'Compare with our solution' : 'Show our solution'}
-          onToggle={(isOpen) => {
-            setIsSolutionOpen(isOpen);
-            if (isOpen) getProgressStore().viewSolution(slug);
-          }}
-        >
-          <div className={styles.text}>
-            <Paragraphs texts={explanation} />
-            {isSolutionOpen && (
-              <CodeEditor
-                className={styles.solution}
-                label="Our solution"
-                value={getSource(slug, 'solution')}
-              />
-            )}
-          </div>
-        </Disclosure>
-      </section>
-    </div>
   );
 }

@@ -1,125 +1,111 @@
-/** Tests or runs a learner's code, and holds the outcome and the run that the figure shows. */
+/** Tests or runs a learner's code, and holds the outcome and the run that the debugger shows. */
 
 import { useEffect, useRef, useState } from 'react';
 import { CodeError } from '#/course/exercises/code-error';
+import type { DebugTrace } from '#/course/exercises/debugger/debug-trace';
 import type { Exercise } from '#/course/exercises/exercise';
-import type { ExerciseRun } from '#/course/exercises/exercise-run';
+import { type ExerciseRun, getFaultFreeRun } from '#/course/exercises/exercise-run';
 import type { TestProgress, TestResult } from '#/course/exercises/test-program';
-import type { Player } from '#/web/player';
-import { testCode } from '#/web/workers/exercise-client';
-import { createExercisePlayer } from './create-exercise-player';
+import { loadExercise, runCode, testCode } from '#/web/workers/exercise-client';
+import { findOpeningStep } from './debugger/trace-queries';
 
-export type RunnerStatus =
+export type TestStatus =
   | { readonly state: 'idle' | 'stopped' }
   | { readonly state: 'testing'; readonly progress: TestProgress }
-  | { readonly state: 'finished'; readonly source: string; readonly result: TestResult };
+  | {
+      readonly state: 'finished';
+      readonly source: string;
+      readonly seed: number;
+      readonly result: TestResult;
+    };
 
 export interface ShownRun {
-  /** Differs for each player. */
+  /** Differs for each run. */
   readonly id: number;
-  readonly player: Player;
+  readonly origin: 'failure' | 'fault-free' | 'link' | 'edited';
   readonly source: string;
+  readonly exercise: Exercise;
   readonly run: ExerciseRun;
+  readonly trace: DebugTrace;
 }
 
-/** How a run first appears in the figure. */
-type InitialState = 'paused' | 'playing' | 'at-end';
+const IDLE: TestStatus = { state: 'idle' };
 
-const toErrorResult = (error: unknown): TestResult => ({
-  verdict: error instanceof CodeError ? 'error' : 'unknown',
-  sentence: error instanceof Error ? error.message : String(error),
-  line: error instanceof CodeError ? error.line : null,
-});
+export const getErrorMessage = (error: unknown): string =>
+  `${error instanceof CodeError && error.line ? `Line ${error.line}: ` : ''}${error instanceof Error ? error.message : error}`;
 
 /** Each action cancels the previous one. */
-export function useCodeRunner(slug: string, exercise: Exercise) {
-  const [status, setStatus] = useState<RunnerStatus>({ state: 'idle' });
+export function useCodeRunner(slug: string) {
+  const [status, setStatus] = useState(IDLE);
   const [shown, setShown] = useState<ShownRun | null>(null);
+  const [cursor, setCursor] = useState(0);
+  /** Why the run that was asked for isn't shown. */
+  const [runError, setRunError] = useState<string | null>(null);
+  const [isLoading, setIsLoading] = useState(false);
   const action = useRef<AbortController | null>(null);
-  /** Cancels the shown player's requests. */
-  const playerLifetime = useRef<AbortController | null>(null);
-  useEffect(
-    () => () => {
-      action.current?.abort();
-      playerLifetime.current?.abort();
-    },
-    [],
-  );
-  useEffect(() => () => shown?.player.pause(), [shown]);
+  useEffect(() => () => action.current?.abort(), []);
 
-  const reportError = (source: string, error: unknown) =>
-    setStatus({ state: 'finished', source, result: toErrorResult(error) });
-
-  async function start(source: string, work: (signal: AbortSignal) => Promise<void>): Promise<void> {
+  function startAction(): AbortSignal {
     action.current?.abort();
     action.current = new AbortController();
-    const { signal } = action.current;
-    try {
-      await work(signal);
-    } catch (error) {
-      if (!signal.aborted) reportError(source, error);
-    }
+    setIsLoading(false);
+    setStatus((last) => (last.state === 'testing' ? { state: 'stopped' } : last));
+    return action.current.signal;
   }
 
-  async function show(
-    source: string,
-    run: ExerciseRun,
-    signal: AbortSignal,
-    initialState: InitialState,
-  ): Promise<void> {
-    const lifetime = new AbortController();
-    const cancel = () => lifetime.abort();
-    signal.addEventListener('abort', cancel);
-    const onError = (error: unknown) => reportError(source, error);
-    const player = await createExercisePlayer({
-      slug,
-      exercise,
-      source,
-      run,
-      signal: lifetime.signal,
-      onError,
-    });
-    signal.removeEventListener('abort', cancel);
-    playerLifetime.current?.abort();
-    playerLifetime.current = lifetime;
-    if (initialState === 'playing' && !matchMedia('(prefers-reduced-motion: reduce)').matches) player.play();
-    else if (initialState !== 'paused') player.seek(player.timeScale().end);
-    setShown((previous) => ({ id: (previous?.id ?? 0) + 1, player, source, run }));
+  /**
+   * Loads a run into the debugger.
+   * @param givenRun Defaults to the run without faults.
+   * @param event Opens the run after this many events.
+   */
+  async function show(origin: ShownRun['origin'], source: string, givenRun?: ExerciseRun, event?: number) {
+    const signal = startAction();
+    setIsLoading(true);
+    setRunError(null);
+    try {
+      const exercise = await loadExercise({ slug, source }, { signal });
+      const run = givenRun ?? getFaultFreeRun(exercise);
+      const trace = await runCode('debug', { slug, source, run, steps: run.steps }, { signal });
+      signal.throwIfAborted();
+      setShown((previous) => ({ id: (previous?.id ?? 0) + 1, origin, source, exercise, run, trace }));
+      const lastStep = trace.steps.findLastIndex((step) => !step.isRoutine && step.event <= (event ?? 0));
+      setCursor(event === undefined ? findOpeningStep(trace) : Math.max(0, lastStep));
+    } catch (error) {
+      if (signal.aborted) return;
+      setShown(null);
+      setRunError(getErrorMessage(error));
+    }
+    setIsLoading(false);
+  }
+
+  /** Resolves to the result, or to null if the test is cancelled. */
+  async function test(source: string, seed: number): Promise<TestResult | null> {
+    const signal = startAction();
+    const onProgress = (progress: TestProgress) =>
+      signal.aborted || setStatus({ state: 'testing', progress });
+    onProgress({ phase: 'testing', passed: 0, total: 1 });
+    const result = await testCode({ slug, source, seed }, { signal, onProgress }).catch(
+      (error): TestResult => ({ verdict: 'unknown', sentence: getErrorMessage(error), line: null }),
+    );
+    if (signal.aborted) return null;
+    setStatus({ state: 'finished', source, seed, result });
+    if (result.verdict === 'failed') void show('failure', source, result.run);
+    else if (result.verdict === 'passed' && shown) void show('fault-free', source);
+    return result;
   }
 
   return {
-    status,
-    shown,
-    play: (source: string, run: ExerciseRun, initialState: InitialState = 'playing') =>
-      start(source, (signal) => {
-        // A test's verdict stays on screen, but an error would be reported again if it still applied.
-        setStatus((last) =>
-          last.state === 'finished' && ['passed', 'failed'].includes(last.result.verdict)
-            ? last
-            : { state: 'idle' },
-        );
-        return show(source, run, signal, initialState);
-      }),
-    /** @param passingRun Shown if the test passes. */
-    test: (source: string, passingRun: ExerciseRun, onPass: () => void) =>
-      start(source, async (signal) => {
-        const onProgress = (progress: TestProgress) => setStatus({ state: 'testing', progress });
-        onProgress({ phase: 'testing', passed: 0, total: 1 });
-        const result = await testCode({ slug, source }, { signal, onProgress });
-        if (result.verdict === 'passed') onPass();
-        if (result.verdict === 'passed') await show(source, passingRun, signal, 'paused');
-        if (result.verdict === 'failed') await show(source, result.run, signal, 'playing');
-        setStatus({ state: 'finished', source, result });
-      }),
-    stop() {
-      action.current?.abort();
-      setStatus({ state: 'stopped' });
-    },
+    ...{ status, shown, cursor, runError, isLoading },
+    ...{ test, show, seek: setCursor },
+    stop: () => void startAction(),
     /** Forgets the outcome and the run, because other code is now on screen. */
     clear() {
-      action.current?.abort();
-      setStatus({ state: 'idle' });
+      startAction();
+      setStatus(IDLE);
       setShown(null);
+      setRunError(null);
     },
   };
 }
+
+export type CodeRunner = ReturnType<typeof useCodeRunner>;

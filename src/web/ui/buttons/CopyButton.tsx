@@ -3,12 +3,13 @@
  * copying.
  */
 import { type ReactNode, useState } from 'react';
-import { Button } from './Button';
+import { Button, type ButtonProps } from './Button';
 import styles from './CopyButton.module.css';
 
 export interface CopyButtonProps {
   children: ReactNode;
   icon?: ReactNode;
+  variant?: ButtonProps['variant'];
   /** Called on click. Returning null shows the failure message. */
   text: () => string | null | Promise<string | null>;
   successMessage: string;
@@ -18,6 +19,7 @@ export interface CopyButtonProps {
 export function CopyButton({
   children,
   icon,
+  variant,
   text,
   successMessage,
   failureMessage = 'There is nothing to copy.',
@@ -45,7 +47,7 @@ export function CopyButton({
 
   return (
     <div className={styles.copy}>
-      <Button icon={icon} onClick={() => void copy()}>
+      <Button icon={icon} variant={variant} onClick={() => void copy()}>
         {children}
       </Button>
       <p role="status" className={styles.status}>

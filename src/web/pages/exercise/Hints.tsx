@@ -1,0 +1,67 @@
+/** An exercise's hints, one at a time, and its reference solution. */
+
+import { useState } from 'react';
+import { InlineCode } from '#/web/pages/lesson/questions/InlineCode';
+import { type ExerciseProgress, getProgressStore } from '#/web/progress';
+import { Button, ButtonRow, Disclosure } from '#/web/ui';
+import { CodeEditor } from './CodeEditor';
+import type { CatalogEntry } from './catalog';
+import styles from './Exercise.module.css';
+import { getSource } from './exercise-sources';
+import { Paragraphs } from './Task';
+
+interface Props {
+  entry: CatalogEntry;
+  progress: ExerciseProgress;
+}
+
+export function Hints({ entry: { slug, exercise, stage }, progress }: Props) {
+  const { hints, explanation } = exercise;
+  const [isSolutionOpen, setIsSolutionOpen] = useState(false);
+  const hasMoreHints = progress.hints < hints.length;
+  return (
+    <div className={styles.text}>
+      <h2>Hints</h2>
+      <ol aria-live="polite">
+        {hints.slice(0, progress.hints).map((hint) => (
+          <li key={hint}>
+            <InlineCode text={hint} />
+          </li>
+        ))}
+      </ol>
+      <ButtonRow>
+        <Button
+          unavailable={!hasMoreHints}
+          onClick={() => getProgressStore().showHints(slug, progress.hints + 1)}
+        >
+          {hasMoreHints ? `Show hint ${progress.hints + 1} of ${hints.length}` : 'No more hints'}
+        </Button>
+      </ButtonRow>
+      <h2>Solution</h2>
+      {stage !== null && (
+        <p>
+          Stuck? Each stage can also start from our solution of the stage before it. Choose that under “Start
+          from”, below the editor.
+        </p>
+      )}
+      <Disclosure
+        summary={progress.isSolved ? 'Compare with our solution' : 'Show our solution'}
+        onToggle={(isOpen) => {
+          setIsSolutionOpen(isOpen);
+          if (isOpen) getProgressStore().viewSolution(slug);
+        }}
+      >
+        <div className={styles.text}>
+          <Paragraphs texts={explanation} />
+          {isSolutionOpen && (
+            <CodeEditor
+              className={styles.solution}
+              label="Our solution"
+              value={getSource(slug, 'solution')}
+            />
+          )}
+        </div>
+      </Disclosure>
+    </div>
+  );
+}

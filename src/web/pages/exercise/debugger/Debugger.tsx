@@ -1,0 +1,163 @@
+/** Steps through a run, forwards and back, one effect at a time. */
+
+import { useEffect, useEffectEvent, useMemo, useState } from 'react';
+import type { DebugStep, DebugTrace } from '#/course/exercises/debugger/debug-trace';
+import type { Exercise } from '#/course/exercises/exercise';
+import { formatTime } from '#/web/figure';
+import { InlineCode } from '#/web/pages/lesson/questions/InlineCode';
+import { BackIcon, Button, cx, PauseIcon, PlayIcon, Range, StepIcon, Switch } from '#/web/ui';
+import styles from './Debugger.module.css';
+import { StepDiagram } from './StepDiagram';
+import { StepPanels } from './StepPanels';
+import { getWindow, isFault, listStops } from './trace-queries';
+
+interface Props {
+  trace: DebugTrace;
+  nodes: Exercise['nodes'];
+  /** The code that the run is of. Its current line is quoted, unless the editor shows it. */
+  source: string;
+  isSourceInView: boolean;
+  /** The index of the step that has just happened. */
+  cursor: number;
+  onSeek: (index: number) => void;
+  getName: (node: string) => string;
+}
+
+/** Playback rests on what matters to the user or to a property, and hurries over the rest. */
+function getDurationMs(step: DebugStep): number {
+  if (isFault(step) || step.type === 'violation') return 1_600;
+  return ['call', 'answer', 'output', 'loss', 'repair'].includes(step.type) ? 900 : 400;
+}
+
+export function Debugger({ trace, nodes, source, isSourceInView, cursor, onSeek, getName }: Props) {
+  const [showsRoutine, setShowsRoutine] = useState(false);
+  const [isPlaying, setIsPlaying] = useState(false);
+  const step = trace.steps[cursor];
+  const routineCursor = step?.isRoutine ? cursor : -1;
+  const stops = useMemo(
+    () => listStops(trace, showsRoutine, routineCursor),
+    [trace, showsRoutine, routineCursor],
+  );
+  const position = stops.indexOf(cursor);
+  const [previous, next] = [stops[position - 1], stops[position + 1]];
+  const drawn = useMemo(() => getWindow(stops, position), [stops, position]);
+  const routineCount = useMemo(() => trace.steps.filter(({ isRoutine }) => isRoutine).length, [trace]);
+
+  const advance = useEffectEvent(() => (next === undefined ? setIsPlaying(false) : onSeek(next)));
+  useEffect(() => {
+    if (!isPlaying || !step) return;
+    const timer = setTimeout(advance, getDurationMs(step));
+    return () => clearTimeout(timer);
+  }, [isPlaying, step]);
+
+  function seek(index: number | undefined): void {
+    setIsPlaying(false);
+    if (index !== undefined) onSeek(index);
+  }
+
+  function togglePlayback(): void {
+    if (!isPlaying && next === undefined) onSeek(stops[0] ?? 0);
+    setIsPlaying(!isPlaying);
+  }
+
+  const [line] = step?.type === 'crash' ? [] : (step?.lines ?? []);
+  const time = formatTime(Math.round((step?.at ?? 0) / 1000) * 1000);
+  const message = trace.messages[step?.message ?? -1];
+
+  return (
+    <div className={styles.debugger} data-part="debugger">
+      <div className={styles.well}>
+        <StepDiagram trace={trace} indexes={drawn} nodes={nodes} cursor={cursor} onSeek={seek} />
+        <p
+          className={styles.caption}
+          data-part="step"
+          data-type={step?.type}
+          aria-live={isPlaying ? 'off' : 'polite'}
+          aria-atomic="true"
+        >
+          <b>
+            <InlineCode text={step?.text ?? 'Nothing happens in this run'} />
+          </b>{' '}
+          {line && isSourceInView && <span className={styles.aside}>line {line} </span>}
+          {message?.body && <code translate="no">{message.body}</code>}
+        </p>
+        {!isSourceInView && (
+          <p className={styles.quote} data-part="step-line" translate="no">
+            {line && (
+              <>
+                <span className={styles.aside}>Line {line}</span>{' '}
+                <code>{source.split('\n')[line - 1]?.trim()}</code>
+              </>
+            )}
+          </p>
+        )}
+        <div className={styles.transport}>
+          <Button
+            variant="primary"
+            className={styles.play}
+            icon={isPlaying ? <PauseIcon size={16} /> : <PlayIcon size={16} />}
+            onClick={togglePlayback}
+          >
+            {isPlaying ? 'Pause' : 'Play'}
+          </Button>
+          <Button
+            variant="quiet"
+            icon={<BackIcon size={16} />}
+            unavailable={previous === undefined}
+            onClick={() => seek(previous)}
+          >
+            Back
+          </Button>
+          <Button
+            variant="quiet"
+            icon={<StepIcon size={16} />}
+            unavailable={next === undefined}
+            onClick={() => seek(next)}
+          >
+            Step
+          </Button>
+          <span className={styles.slider}>
+            <svg aria-hidden="true">
+              <line x2="100%" y1="50%" y2="50%" />
+              {stops.map((index, i) => {
+                const marked = trace.steps[index] as DebugStep;
+                return (
+                  (isFault(marked) || marked.type === 'violation') && (
+                    <circle
+                      key={index}
+                      data-type={marked.type}
+                      cx={`${(100 * i) / Math.max(1, stops.length - 1)}%`}
+                      cy="50%"
+                      r={4}
+                    />
+                  )
+                );
+              })}
+            </svg>
+            <Range
+              aria-label="Step of the run"
+              aria-valuetext={`${position + 1} of ${stops.length}, at ${time}`}
+              max={stops.length - 1}
+              value={position}
+              onChange={(event) => seek(stops[event.currentTarget.valueAsNumber])}
+            />
+          </span>
+          <span className={cx(styles.time, styles.readout)}>{time}</span>
+        </div>
+      </div>
+      <StepPanels {...{ trace, stops, nodes, cursor, getName }} onSeek={seek} />
+      {(routineCount > 0 || trace.isTruncated) && (
+        <div className={styles.footnote}>
+          {routineCount > 0 && (
+            <Switch
+              label={`Show heartbeats and other repeats (${routineCount} steps)`}
+              checked={showsRoutine}
+              onChange={setShowsRoutine}
+            />
+          )}
+          {trace.isTruncated && <span>The run is long, so some steps are left out.</span>}
+        </div>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,80 @@
+import { describe, expect, it } from 'vitest';
+import { debugRun } from '#/course/exercises/debugger/debug-run';
+import { getExercise, host, runTest } from '#/course/exercises/exercises.fixture';
+import { loadProgram } from '#/course/exercises/program';
+import { layOutDiagram } from './diagram-layout';
+import { findOpeningStep, getCodeMarks, getValues, getWindow, listStops } from './trace-queries';
+
+const SAVES_KEY_LAST = `let charges = 0;
+node.on('pay', async ({ amount }) => {
+  const key = crypto.randomUUID();
+  while (await node.call('bank', 'charge', { amount, key }).catch(() => true));
+});
+node.on('charge', ({ amount, key }) => {
+  if (node.disk.get(key)) return;
+  charges++;
+  ledger.charge({ amount });
+  node.disk.set(key, true);
+});`;
+
+async function debugFailure(slug: string, source?: string) {
+  const { exercise, starter } = getExercise(slug);
+  const program = await loadProgram(host, exercise, source ?? starter.source);
+  const result = runTest(program);
+  if (result.verdict !== 'failed') expect.fail(`The verdict is ${result.verdict}.`);
+  return { trace: await debugRun(program, result.run), nodes: exercise.nodes.map(({ id }) => id) };
+}
+
+const { trace, nodes } = await debugFailure('idempotency-keys', SAVES_KEY_LAST);
+const crash = trace.steps.findIndex(({ type }) => type === 'crash');
+
+describe('the cursor', () => {
+  it('opens at the line that breaks the property, and marks the earlier crash', () => {
+    expect(getCodeMarks(trace, findOpeningStep(trace), String)).toMatchObject({
+      current: { line: 9, label: 'bank is here' },
+      crash: { line: 9, side: 'after', isNow: false },
+    });
+  });
+
+  it('opens at the first fault if the run lacks progress', async () => {
+    const stuck = (await debugFailure('outbox')).trace;
+    expect(stuck.steps[findOpeningStep(stuck)]?.type).toBe('crash');
+  });
+
+  it('shows no crash before it happens', () => {
+    expect(getCodeMarks(trace, crash - 1, String).crash).toBeNull();
+    expect(getCodeMarks(trace, crash, String)).toMatchObject({ current: null, crash: { isNow: true } });
+  });
+
+  it('loses the variables in a crash, and keeps the disk', () => {
+    const read = (cursor: number, store: 'variables' | 'disk') =>
+      getValues(trace, cursor, 'bank', store).map(({ name, value }) => `${name} ${value.summary}`);
+    expect(read(crash - 1, 'variables')).toEqual(['charges 1']);
+    expect(read(crash, 'variables')).toEqual([]);
+    expect(read(crash, 'disk')).toEqual([expect.stringMatching(/^@ledger .*amount/)]);
+  });
+});
+
+describe('the diagram', () => {
+  it.each([200, 2_000])('keeps the order of steps, and boxes apart, in %i px', (width) => {
+    const layout = layOutDiagram(trace, listStops(trace, true, 0), nodes, width);
+    for (const [i, step] of layout.steps.entries()) {
+      expect(step.x + step.width / 2).toBeLessThan(layout.width);
+      for (const earlier of layout.steps.slice(0, i))
+        expect(step.x - earlier.x).toBeGreaterThan(
+          earlier.lane === step.lane ? (earlier.width + step.width) / 2 : 0,
+        );
+    }
+    expect(layout.messages).toHaveLength(trace.messages.length);
+    expect(layout.outages).toMatchObject([{ lane: nodes.indexOf('bank') }]);
+  });
+});
+
+it('draws a bounded window that holds the cursor', () => {
+  const items = Array.from({ length: 5_000 }, (_, i) => i);
+  for (const position of [0, 199, 200, 2_345, 4_999]) {
+    expect(getWindow(items, position)).toContain(position);
+    expect(getWindow(items, position)).toHaveLength(600);
+  }
+  expect(getWindow([1, 2], -1)).toEqual([1, 2]);
+});

@@ -1,0 +1,98 @@
+/** Reads a debug trace at the cursor, which is the index of the step that has just happened. */
+
+import type { DebugStep, DebugTrace, ValueText } from '#/course/exercises/debugger/debug-trace';
+
+export const isFault = ({ type }: DebugStep): boolean => type === 'crash' || type === 'fault';
+
+/** Returns the indexes of the steps at which the cursor stops. The cursor's own step is always among them. */
+export const listStops = ({ steps }: DebugTrace, showsRoutine: boolean, cursor: number): number[] =>
+  steps.flatMap((step, index) => (showsRoutine || !step.isRoutine || index === cursor ? index : []));
+
+/**
+ * Returns where to open a run: at the line that breaks a property or throws. If the run lacks progress instead,
+ * no line is to blame, so it opens at its first fault.
+ */
+export function findOpeningStep({ steps }: DebugTrace): number {
+  const error = steps.findIndex(({ type }) => type === 'error');
+  if (error >= 0) return error;
+  const violation = steps.findIndex(({ type }) => type === 'violation');
+  if (violation < 0) return 0;
+  const cause = steps.findLastIndex(
+    ({ type }, i) => i < violation && (type === 'output' || type === 'answer'),
+  );
+  if (steps[cause]?.event === steps[violation]?.event) return cause;
+  const fault = steps.findIndex(isFault);
+  return fault >= 0 ? fault : violation;
+}
+
+export interface NamedValue {
+  readonly name: string;
+  readonly value: ValueText;
+  /** The index of the step that gave it this value. */
+  readonly changedIn: number;
+}
+
+/** Returns a node's variables or disk after the cursor's step, in the order in which they first had a value. */
+export function getValues(
+  { steps }: DebugTrace,
+  cursor: number,
+  node: string,
+  store: 'variables' | 'disk',
+): readonly NamedValue[] {
+  const values = new Map<string, NamedValue>();
+  for (const [changedIn, step] of steps.slice(0, cursor + 1).entries()) {
+    if (step.node !== node) continue;
+    for (const [name, value] of Object.entries(step[store] ?? {})) {
+      if (value) values.set(name, { name, value, changedIn });
+      else values.delete(name);
+    }
+  }
+  return [...values.values()];
+}
+
+/** What the editor marks. Lines start at 1. */
+export interface CodeMarks {
+  readonly current: { readonly line: number; readonly label: string } | null;
+  /** The lines from which the current one was called. */
+  readonly callers: readonly number[];
+  /** The latest crash inside a handler. */
+  readonly crash: {
+    readonly line: number;
+    readonly side: 'after' | 'before';
+    readonly label: string;
+    readonly isNow: boolean;
+  } | null;
+}
+
+export function getCodeMarks(
+  { steps }: DebugTrace,
+  cursor: number,
+  getName: (node: string) => string,
+): CodeMarks {
+  const step = steps[cursor];
+  const [line, ...callers] = step && step.type !== 'crash' ? step.lines : [];
+  const crash = steps.findLast(({ between }, index) => index <= cursor && between?.some(Boolean));
+  const [after = null, before = null] = crash?.between ?? [];
+  return {
+    current: line && step?.node ? { line, label: `${getName(step.node)} is here` } : null,
+    callers,
+    crash: crash?.node
+      ? {
+          line: (after ?? before) as number,
+          side: after === null ? 'before' : 'after',
+          label: `${getName(crash.node)} ${crash === step ? 'crashes here' : 'crashed here earlier'}`,
+          isNow: crash === step,
+        }
+      : null,
+  };
+}
+
+/** Drawing more steps than this would make stepping slow. */
+const WINDOW_SIZE = 600;
+
+/** Returns the items around a position. The window moves in large jumps, so that it is mostly the same. */
+export function getWindow<Item>(items: readonly Item[], position: number): readonly Item[] {
+  const stride = WINDOW_SIZE / 3;
+  const start = Math.min((Math.floor(position / stride) - 1) * stride, items.length - WINDOW_SIZE);
+  return items.slice(Math.max(0, start)).slice(0, WINDOW_SIZE);
+}
