@@ -67,7 +67,7 @@ test('a learner watches the starter fail, fixes it, and sees it solved', { tag: 
   await expect(panel(page, 'Summary')).toContainText('pizza', TEST_TIMEOUT);
   await button(page, 'Run without faults').click();
   await expect(page.getByRole('heading', { name: 'A run without faults' })).toBeVisible(TEST_TIMEOUT);
-  await button(page, 'Debug the failure').click();
+  await button(page, 'Debug').click();
   await expect(panel(page, 'Summary')).toContainText('The shop said “failed”', TEST_TIMEOUT);
   await openFigure(page);
   await expectEnding(page, 'The shop said “failed”');
@@ -135,7 +135,7 @@ test('on a phone, the code and the run are tabs, and each step quotes its line',
   await testCode(page, SAVES_KEY_LAST, 'charged twice');
   await expect(button(page, 'Test')).toBeInViewport({ ratio: 1 });
   await axe('the code on a phone');
-  await button(page, 'Debug the failure').click();
+  await button(page, 'Debug').click();
   await expect(getByPart(page, 'step-line')).toContainText('ledger.charge');
   await expect(button(page, 'Step')).toBeInViewport();
   await axe('the debugger on a phone');

@@ -84,7 +84,7 @@ export function ExercisePage({ slug }: { slug: string }) {
           )
         )}
         <p className={styles.summary}>
-          {summary} <AssignmentLink kind="exercises" slug={slug} />
+          <span>{summary}</span> <AssignmentLink kind="exercises" slug={slug} />
         </p>
         <div className={styles.warning}>
           <ProgressWarning isLive />

@@ -100,9 +100,12 @@ function ShownRunView({
   const heading = (
     <div className={styles.runHeading}>
       <h2>{isFigureOpen ? 'Add faults by hand' : TITLES[shown.origin]}</h2>
-      <span className={styles.note}>
-        {shown.source === source ? !isFigureOpen && size.join(', ') : 'of your earlier code'}
-      </span>
+      {shown.source !== source && <span className={styles.note}>of your earlier code</span>}
+      {shown.source === source && !isFigureOpen && (
+        <span className={styles.note} data-size="">
+          {size.join(', ')}
+        </span>
+      )}
       <Button
         variant="quiet"
         icon={isFigureOpen ? <ChevronLeftIcon size={16} /> : <CrashIcon size={16} />}

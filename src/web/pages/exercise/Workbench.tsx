@@ -246,7 +246,7 @@ export function Workbench({ slug, entry, allProgress, view, isOneColumn, onViewC
                     shown?.run === result.run ? onViewChange('run') : showRun('failure', source, result.run)
                   }
                 >
-                  Debug the failure
+                  Debug
                 </Button>
               )}
             <Button variant="quiet" onClick={() => showRun('fault-free', source)}>

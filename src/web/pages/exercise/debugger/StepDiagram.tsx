@@ -56,13 +56,13 @@ function Arrow({
   );
 }
 
-function Mark({ placed: { step, x, width }, y }: { placed: PlacedStep; y: number }) {
+function Mark({ placed: { step, x, label, width }, y }: { placed: PlacedStep; y: number }) {
   if (width > 0)
     return (
       <g className={styles.box} data-type={step.type}>
         <rect x={x - width / 2} y={y - BOX_HEIGHT / 2} width={width} height={BOX_HEIGHT} rx={6} />
         <text x={x} y={y}>
-          {step.label}
+          {label}
         </text>
       </g>
     );
@@ -176,7 +176,10 @@ export function StepDiagram({ trace, indexes, nodes, cursor, onSeek }: Props) {
             </g>
           ))}
           {layout.steps.map((placed) => (
-            <g key={placed.index} className={fade(placed.index)}>
+            <g
+              key={placed.index}
+              className={placed.step.type === 'violation' ? undefined : fade(placed.index)}
+            >
               <Mark placed={placed} y={getY(placed.lane)} />
             </g>
           ))}
@@ -196,6 +199,17 @@ export function StepDiagram({ trace, indexes, nodes, cursor, onSeek }: Props) {
                 {placed.message.kind}
               </text>
             ))}
+          {layout.notes.map(({ index, x, lane, label, step }) => (
+            <text
+              key={index}
+              className={cx(styles.note, fade(index))}
+              data-type={step.type}
+              x={x}
+              y={getY(lane) - 16}
+            >
+              {label}
+            </text>
+          ))}
           {current && current.step.type !== 'loss' && (
             <rect
               className={styles.ring}

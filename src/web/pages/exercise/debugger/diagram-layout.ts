@@ -12,6 +12,7 @@ export interface PlacedStep {
   readonly x: number;
   /** Null for a step that belongs to no node. */
   readonly lane: number | null;
+  readonly label: string;
   /** The width of its labelled box. Zero if it is drawn as a dot. */
   readonly width: number;
 }
@@ -39,11 +40,13 @@ export interface DiagramLayout {
   readonly messages: readonly PlacedMessage[];
   readonly handlers: readonly Span[];
   readonly outages: readonly Span[];
+  /** The writes and timeouts whose labels fit above them. */
+  readonly notes: readonly PlacedStep[];
   /** Where routine steps were left out. */
   readonly folds: readonly { readonly index: number; readonly x: number }[];
 }
 
-export const CHARACTER_WIDTH = 7;
+const CHARACTER_WIDTH = 7;
 const MARGIN = 24;
 const EFFECT_GAP = 15;
 const EVENT_GAP = 28;
@@ -68,7 +71,10 @@ function placeSteps(
     const step = steps[index] as DebugStep;
     const previous = placed.at(-1);
     const lane = step.node !== null && nodes.includes(step.node) ? nodes.indexOf(step.node) : null;
-    const width = BOXED_TYPES.includes(step.type) ? step.label.length * CHARACTER_WIDTH + 14 : 0;
+    // The name of a property, such as "Charged at most once", would read as good news.
+    const label = step.type === 'violation' ? 'Failure' : step.label;
+    const isBoxed = BOXED_TYPES.includes(step.type) || (step.type === 'start' && step.at > 0);
+    const width = isBoxed ? label.length * CHARACTER_WIDTH + 14 : 0;
     const isSameHandler = previous?.step.event === step.event && previous.lane === lane;
     const isAfterFold = previous !== undefined && index > previous.index + 1 && !isSameHandler;
     const gap = stretch * (isSameHandler ? EFFECT_GAP : EVENT_GAP) + (isAfterFold ? FOLD_GAP : 0);
@@ -76,7 +82,7 @@ function placeSteps(
     const x = Math.max(previous ? previous.x + gap : MARGIN, (laneEnds.get(lane) ?? 0) + 4 + halfWidth);
     if (isAfterFold) folds.push({ index, x: (previous.x + x) / 2 });
     laneEnds.set(lane, x + halfWidth);
-    placed.push({ index, step, x, lane, width });
+    placed.push({ index, step, x, lane, label, width });
   }
   return { steps: placed, folds, width: Math.max(0, ...laneEnds.values()) + MARGIN };
 }
@@ -103,6 +109,19 @@ function placeMessages(
     const fits = x - halfWidth > (labelEnds.get(lane) ?? 0);
     if (fits) labelEnds.set(lane, x + halfWidth + 6);
     return { id, message, x: [start.x, endX], lanes: [from, endLane], label: { x, lane, fits } };
+  });
+}
+
+function placeNotes(steps: readonly PlacedStep[], messages: readonly PlacedMessage[]): readonly PlacedStep[] {
+  const taken = messages.flatMap(({ label, message }) =>
+    label.fits ? { ...label, text: message.kind } : [],
+  );
+  return steps.filter(({ step: { type }, x, lane, label }) => {
+    if (lane === null || (type !== 'write' && type !== 'timeout')) return false;
+    const overlaps = (other: (typeof taken)[number]) =>
+      other.lane === lane - 0.5 &&
+      Math.abs(other.x - x) < ((other.text.length + label.length) * CHARACTER_WIDTH) / 2 + 4;
+    return !taken.some(overlaps) && taken.push({ x, lane: lane - 0.5, text: label, fits: true }) > 0;
   });
 }
 
@@ -142,5 +161,6 @@ export function layOutDiagram(
     width: usedWidth,
   } = stretch > 1 ? placeSteps(trace, indexes, nodes, stretch) : natural;
   const width = Math.max(usedWidth, minWidth);
-  return { width, steps, folds, messages: placeMessages(trace, steps, nodes), ...findSpans(steps, width) };
+  const messages = placeMessages(trace, steps, nodes);
+  return { width, steps, folds, messages, notes: placeNotes(steps, messages), ...findSpans(steps, width) };
 }
