@@ -162,7 +162,7 @@ export function CodeEditor({
         onChange ? underlineSyntaxError : [],
         autocompletion({ override: [completeApi(api), localCompletionSource], icons: false }),
         keymap.of([
-          { key: 'Mod-Enter', run: () => handleSubmit() },
+          ...['Mod-Enter', 'Ctrl-Enter'].map((key) => ({ key, run: () => handleSubmit() })),
           ...closeBracketsKeymap,
           ...defaultKeymap,
           ...historyKeymap,

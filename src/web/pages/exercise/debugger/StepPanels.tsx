@@ -159,44 +159,50 @@ function NodeValues({ trace, nodes, cursor, onSeek, store }: Props & { store: 'v
       </p>
     );
   return (
-    <div className={styles.nodes}>
-      {nodes
-        .filter(({ id }) => hasValues.has(id))
-        .map(({ id, label }) => {
-          const values = getValues(trace, cursor, id, store);
-          const isDown =
-            trace.steps.findLast(
-              (step, i) => i <= cursor && step.node === id && ['crash', 'start'].includes(step.type),
-            )?.type === 'crash';
-          return (
-            <section key={id} aria-label={label} data-current={trace.steps[cursor]?.node === id || undefined}>
-              <h3>
-                {label} {isDown && <span className={styles.aside}>is down</span>}
-              </h3>
-              {values.length === 0 && <p className={styles.aside}>Empty</p>}
-              <dl translate="no">
-                {values.map(({ name, value, changedIn }) => (
-                  <div key={name} data-changed={changedIn === cursor || undefined}>
-                    <dt>
-                      <button type="button" title="Go to its last change" onClick={() => onSeek(changedIn)}>
-                        {name.startsWith(RESERVED_PREFIX) ? (
-                          <i>{name.slice(RESERVED_PREFIX.length)}</i>
-                        ) : (
-                          name
-                        )}
-                      </button>
-                    </dt>
-                    <dd>
-                      <Value value={value} />
-                    </dd>
-                  </div>
-                ))}
-              </dl>
-            </section>
-          );
-        })}
-      <p className={styles.aside}>Click a name to go to its last change.</p>
-    </div>
+    <>
+      <div className={styles.nodes}>
+        {nodes
+          .filter(({ id }) => hasValues.has(id))
+          .map(({ id, label }) => {
+            const values = getValues(trace, cursor, id, store);
+            const isDown =
+              trace.steps.findLast(
+                (step, i) => i <= cursor && step.node === id && ['crash', 'start'].includes(step.type),
+              )?.type === 'crash';
+            return (
+              <section
+                key={id}
+                aria-label={label}
+                data-current={trace.steps[cursor]?.node === id || undefined}
+              >
+                <h3>
+                  {label} {isDown && <span className={styles.aside}>is down</span>}
+                </h3>
+                {values.length === 0 && <p className={styles.aside}>Empty</p>}
+                <dl translate="no">
+                  {values.map(({ name, value, changedIn }) => (
+                    <div key={name} data-changed={changedIn === cursor || undefined}>
+                      <dt>
+                        <button type="button" title="Go to its last change" onClick={() => onSeek(changedIn)}>
+                          {name.startsWith(RESERVED_PREFIX) ? (
+                            <i>{name.slice(RESERVED_PREFIX.length)}</i>
+                          ) : (
+                            name
+                          )}
+                        </button>
+                      </dt>
+                      <dd>
+                        <Value value={value} />
+                      </dd>
+                    </div>
+                  ))}
+                </dl>
+              </section>
+            );
+          })}
+      </div>
+      <p className={styles.hint}>Click a name to go to its last change.</p>
+    </>
   );
 }
 

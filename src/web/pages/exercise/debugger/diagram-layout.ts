@@ -27,7 +27,7 @@ export interface PlacedMessage {
   readonly label: { readonly x: number; readonly lane: number; readonly fits: boolean };
 }
 
-/** A stretch of a lane. It is a handler, or the time during which the node is down. */
+/** A stretch of a lane. It is a handler, or the time during which the node is down or has another fault. */
 interface Span {
   readonly index: number;
   readonly lane: number;
@@ -134,11 +134,11 @@ function findSpans(steps: readonly PlacedStep[], width: number) {
     const handler = handlers.get(key) ?? { index, lane, x: [x] };
     if (step.type !== 'fault' && step.type !== 'repair')
       handlers.set(key, { ...handler, x: [handler.x[0], x] });
-    if (step.type !== 'crash') continue;
-    const restart = steps.find(
-      (other) => other.index > index && other.lane === lane && other.step.type === 'start',
-    );
-    outages.push({ index, lane, x: [x, restart?.x ?? width] });
+    const endType = step.type === 'crash' ? 'start' : step.type === 'fault' ? 'repair' : null;
+    const end =
+      endType &&
+      steps.find((other) => other.index > index && other.lane === lane && other.step.type === endType);
+    if (end || step.type === 'crash') outages.push({ index, lane, x: [x, end ? end.x : width] });
   }
   return { handlers: [...handlers.values()].filter(({ x }) => x[1] > x[0]), outages };
 }
