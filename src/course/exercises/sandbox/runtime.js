@@ -126,6 +126,7 @@
     return value;
   }
 
+  /** Returns the effect as JSON. */
   function emit(...effect) {
     if (effects.length >= MAX_EFFECTS)
       reject(
@@ -135,6 +136,7 @@
     // A replacer is slow, and the values that it looks for all become `{}`.
     effects.push(text.includes('{}') ? stringify(effect, rejectNonJson) : text);
     probe?.notes.push(createNote());
+    return text;
   }
 
   function emitOutsideTransaction(...effect) {
@@ -447,19 +449,33 @@
     return text;
   }
 
+  /** The JSON of a `set` effect. Code saves far more often than it reads, so the value is parsed on demand. */
+  class SavedValue {
+    constructor(text) {
+      this.read = () => parse(text)[2];
+    }
+  }
+
   const disk = {
-    get: (key) => copy(storage.get(toKey(key))),
+    get(key) {
+      const saved = storage.get(toKey(key));
+      return saved instanceof SavedValue ? saved.read() : copy(saved);
+    },
     set(key, value = null) {
-      emit('set', toKey(key), value);
-      storage.set(toKey(key), copy(value));
+      const name = toKey(key);
+      storage.set(name, new SavedValue(emit('set', name, value)));
     },
     append(key, value = null) {
-      const list = storage.get(toKey(key)) ?? null;
+      const name = toKey(key);
+      const saved = storage.get(name);
+      const list = saved instanceof SavedValue ? saved.read() : (saved ?? null);
       if (list === null) return disk.set(key, [value]);
       if (!Array.isArray(list)) reject(`Can’t append to '${key}', because the saved value isn’t an array.`);
-      emit('append', toKey(key), value);
-      if (isInTransaction) storage.set(toKey(key), [...list, copy(value)]);
-      else list.push(copy(value));
+      const [, , item] = parse(emit('append', name, value));
+      // Only a transaction needs the previous list, to roll back.
+      const extended = isInTransaction ? [...list] : list;
+      extended.push(item);
+      storage.set(name, extended);
     },
   };
 

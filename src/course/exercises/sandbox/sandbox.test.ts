@@ -105,6 +105,14 @@ it.each([
   expect((await boot(source)).at(-1)?.slice(0, 2)).toEqual(['error', expect.stringMatching(message)]);
 });
 
+it('reads back copies of what was set and appended, without the appends of a failed transaction', async () => {
+  const source = `const list = [1]; node.disk.set('a', list); list.push('unsaved');
+    node.disk.get('a').push('unsaved'); node.disk.append('a', 2); node.disk.get('a').push('unsaved');
+    try { node.transaction(() => { node.disk.append('a', 'undone'); throw 0 }) } catch {}
+    node.disk.append('a', 3); console.log(node.disk.get('a'))`;
+  expect((await boot(source)).at(-1)).toEqual(['log', '[1, 2, 3]']);
+});
+
 it('terminates a built-in function that no counted budget can stop', async () => {
   const sandbox = await Sandbox.create(watchedHost, compile('for (;;) Array(4e9).indexOf(1)'));
   expect(() => step(sandbox, BOOT)).toThrow(new CodeError(WATCHDOG_MESSAGE));
