@@ -1,14 +1,26 @@
-// Measures the exercises' sandbox against plain Node, and the test against replaying its effect cache.
+// Measures the exercises' sandbox against plain Node, the test against replaying its effect cache, the CLI's
+// watchdog, and for each exercise and stage how soon it fails and how well its parts spread over workers.
 import { createContext, runInContext } from 'node:vm';
+import { testSource } from '#/cli/test-source';
 import { EffectCache } from '#/course/exercises/effect-cache';
-import { exercises, getExercise, host, runTest } from '#/course/exercises/exercises.fixture';
+import {
+  exercises,
+  getExercise,
+  host,
+  runTest,
+  runToEnd,
+  watchedHost,
+} from '#/course/exercises/exercises.fixture';
+import { planTest } from '#/course/exercises/generate-schedules';
 import { createModule } from '#/course/exercises/module';
 import { loadProgram } from '#/course/exercises/program';
 import { compile } from '#/course/exercises/sandbox/compile';
 import { Sandbox } from '#/course/exercises/sandbox/sandbox';
+import { runPart } from '#/course/exercises/test-program';
 import { median, medianRatio, type ReportRow, timeInterleaved } from './measure';
 
 const EVENTS = 2_000;
+const MAX_FAILING_FILES = 8;
 const ENVIRONMENT = '[0,0,1]';
 const BOOT = JSON.stringify([
   'boot',
@@ -79,23 +91,57 @@ async function benchmarkEffectCache(): Promise<ReportRow> {
   return createRatioRow('test, against the same test from its effect cache', medianRatio(live, replayed), 6);
 }
 
+async function benchmarkWatchdog(): Promise<ReportRow> {
+  const { exercise, right } = getExercise('idempotency-keys');
+  const source = right[0]?.source ?? '';
+  const ratios = [];
+  for (let round = 0; round < 3; round++) {
+    const watchedMs = await measureMs(() => testSource(watchedHost, exercise, source));
+    ratios.push(
+      watchedMs / (await measureMs(async () => runTest(await loadProgram(host, exercise, source)))),
+    );
+  }
+  return createRatioRow('test in the CLI, against the same test without a watchdog', median(ratios), 1.5);
+}
+
+/** Returns when the last part would end, if each free worker took the next one. Ignores starting the workers. */
+function getParallelMs(partsMs: readonly number[], workerCount: number): number {
+  const endsMs: number[] = Array(workerCount).fill(0);
+  for (const ms of partsMs) {
+    const earliest = Math.min(...endsMs);
+    endsMs[endsMs.indexOf(earliest)] = earliest + ms;
+  }
+  return Math.max(...endsMs);
+}
+
 async function benchmarkExercise({
   slug,
   exercise,
   starter,
   right,
   wrong,
-}: (typeof exercises)[number]): Promise<ReportRow> {
-  const measure = (source = '') => measureMs(async () => runTest(await loadProgram(host, exercise, source)));
-  const passMs = await measure(right[0]?.source);
+}: (typeof exercises)[number]): Promise<ReportRow[]> {
+  const program = await loadProgram(host, exercise, right[0]?.source ?? '');
+  const partsMs = [];
+  for (const part of planTest(program))
+    partsMs.push(await measureMs(() => runToEnd(runPart(program, part, 0))));
+  const passMs = getParallelMs(partsMs, 1);
+  const stride = Math.ceil((1 + wrong.length) / MAX_FAILING_FILES);
   const failMs = [];
-  for (const { source } of [starter, ...wrong]) failMs.push(await measure(source));
-  const row = createRatioRow(`${slug}: find and shrink, against a pass`, median(failMs) / passMs, 0.5);
-  return { ...row, measured: `${row.measured} (${Math.round(median(failMs))} ms, ${Math.round(passMs)} ms)` };
+  for (const { source } of [starter, ...wrong].filter((_, i) => i % stride === 0))
+    failMs.push(await measureMs(async () => runTest(await loadProgram(host, exercise, source))));
+  const compare = (label: string, ms: number, max: number): ReportRow => {
+    const row = createRatioRow(`${slug}: ${label}, against a pass`, ms / passMs, max);
+    return { ...row, measured: `${row.measured} (${Math.round(ms)} ms, ${Math.round(passMs)} ms)` };
+  };
+  return [
+    compare('find and shrink', median(failMs), 0.5),
+    compare('its parts spread over four workers', getParallelMs(partsMs, 4), 0.5),
+  ];
 }
 
 export async function run(): Promise<ReportRow[]> {
-  const rows = [...(await benchmarkSandbox()), await benchmarkEffectCache()];
-  for (const exercise of exercises) rows.push(await benchmarkExercise(exercise));
+  const rows = [...(await benchmarkSandbox()), await benchmarkEffectCache(), await benchmarkWatchdog()];
+  for (const exercise of exercises) rows.push(...(await benchmarkExercise(exercise)));
   return rows;
 }
