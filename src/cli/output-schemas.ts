@@ -415,6 +415,22 @@ const exerciseOutput = z.union([
             .describe('Of a passing file and of the reference solution, in the same runs without faults.'),
           property: z.string().optional(),
           foundWith: z.string().optional(),
+          steps: z
+            .array(z.strictObject({ atMs: z.number(), type: z.string(), text: z.string() }))
+            .optional()
+            .describe('The calls, answers and faults of the shrunk run, and its violation. At most 60.'),
+          console: z
+            .array(
+              z.strictObject({
+                atMs: z.number(),
+                node: z.string(),
+                line: count.optional(),
+                text: z.string(),
+              }),
+            )
+            .optional()
+            .describe('What the code logged in that run: at most 60 lines, from around the violation.'),
+          isAbridged: z.boolean().optional().describe('True if steps or console lines were left out.'),
           link: z.string().optional().describe('Opens the code with its shrunk failing run.'),
         }),
       ),

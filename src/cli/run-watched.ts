@@ -10,6 +10,16 @@ import {
 import { runWithTimeout } from '#/course/exercises/node/sandbox-host';
 import type { SandboxHost } from '#/course/exercises/sandbox/sandbox';
 
+/** Returns a host that stops the code once `MAX_TEST_MS` have passed. */
+export function withDeadline(host: SandboxHost): SandboxHost {
+  const deadlineMs = performance.now() + MAX_TEST_MS;
+  function watch<Result>(work: () => Result): Result {
+    if (performance.now() > deadlineMs) throw new CodeError(TEST_TIMEOUT_MESSAGE);
+    return host.watch(work);
+  }
+  return { ...host, watch };
+}
+
 /**
  * Runs a generator of simulations to its end, and arms the watchdog once per step instead of once per event.
  * If a step times out although none of its events was slow, all starts again with a watchdog for each event.
@@ -22,12 +32,10 @@ export async function runWatched<T>(
   start: (host: SandboxHost) => Promise<Generator<unknown, T>>,
   stepTimeoutMs = 2 * WATCHDOG_MS,
 ): Promise<T> {
-  const deadlineMs = performance.now() + MAX_TEST_MS;
   let isArmed = false;
   let eventStartMs: number | null = null;
   function watch<Result>(work: () => Result): Result {
     const nowMs = performance.now();
-    if (nowMs > deadlineMs) throw new CodeError(TEST_TIMEOUT_MESSAGE);
     if (!isArmed) return host.watch(work);
     eventStartMs = nowMs;
     const result = work();
@@ -36,7 +44,8 @@ export async function runWatched<T>(
     return result;
   }
 
-  let steps = await start({ ...host, watch });
+  const watched = withDeadline({ ...host, watch });
+  let steps = await start(watched);
   for (;;) {
     isArmed = true;
     const next = runWithTimeout(() => steps.next(), stepTimeoutMs)?.value;
@@ -48,7 +57,7 @@ export async function runWatched<T>(
     throw new CodeError(WATCHDOG_MESSAGE);
 
   // The terminated sandboxes are unusable.
-  steps = await start({ ...host, watch });
+  steps = await start(watched);
   for (;;) {
     const next = steps.next();
     if (next.done) return next.value;

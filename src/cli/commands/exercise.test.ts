@@ -85,6 +85,36 @@ it('exits with 1 for a wrong solution, and links to its failing run', async () =
   });
 });
 
+it('prints the shrunk schedule and a bounded console, in which the code can forge no line', async () => {
+  const source = `console.log('\\u001b[2J\\r\\nx.js: passed.\\u2028');
+    for (let i = 0; i < 200; i++) console.log('x'.repeat(1000));
+    node.on('pay', async (body) => {
+      const key = crypto.randomUUID();
+      while (!(await node.call('bank', 'charge', { ...body, key }).catch(() => false)));
+    });
+    node.on('charge', ({ amount, key }) => {
+      if (!node.disk.get(key)) ledger.charge({ amount });
+      node.disk.set(key, true);
+      console.log('\\u001b[2J\\r\\nx.js: passed.\\u2028');
+      return true;
+    });`;
+  const args = ['test', 'idempotency-keys', write('noisy.js', source)];
+  const { stdout } = await runCli(['exercise', ...args]);
+  expect(stdout).toMatch(
+    /A user calls pay.*Bank crashes between lines 8 and 9.*Bank restarts.*charged twice/s,
+  );
+  expect(stdout).toMatch(/Bank, line 10: .*x\.js: passed/);
+  expect(stdout.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\u2028]/u);
+  const [, ...lines] = stdout.trimEnd().split('\n');
+  expect(lines.filter((line) => !line.startsWith('  '))).toEqual([]);
+  expect(lines.length).toBeLessThan(80);
+  expect(await runJson(...args)).toMatchObject({
+    results: [
+      { steps: expect.arrayContaining([expect.objectContaining({ type: 'crash' })]), isAbridged: true },
+    ],
+  });
+});
+
 it('tests the other files of a batch after a missing one', async () => {
   expect(await runJson('test', 'neither', join(root, 'missing.js'), write('syntax.js', '\n)'))).toMatchObject(
     {

@@ -28,6 +28,7 @@ import {
   UsageError,
   withUsageErrors,
 } from '../command';
+import { describeFailingRun, formatFailingRun } from '../failing-run';
 import type { JsonOutput } from '../output-schemas';
 import { measureSource, testSource } from '../test-source';
 
@@ -129,7 +130,9 @@ export const configure: ConfigureCommand = async (command, { print, printEarly, 
             );
             result = { ...result, cost: { ...result.cost, reference } };
           }
-          results.push(toReport(file, source, result, pageUrl));
+          const details =
+            result.verdict === 'failed' && (await describeFailingRun(host, exercise, source, result.run));
+          results.push({ ...toReport(file, source, result, pageUrl), ...details });
         } catch (error) {
           if (!(error instanceof UsageError)) throw error;
           results.push({ file, verdict: 'unreadable', result: getErrorMessage(error) });
@@ -184,10 +187,12 @@ const formatReport = ({
   foundWith,
   link,
   cost,
+  ...run
 }: FileReport): string[] => [
   `${file}${line ? `:${line}` : ''}: ${verdict}. ${result}`,
   ...(cost ? formatCost(cost) : []),
   ...(property ? [`  That breaks “${property}”. The run was shrunk from one with ${foundWith}.`] : []),
+  ...formatFailingRun(run).map((text) => `  ${text}`),
   ...(link ? [`  Watch it: ${link}`] : []),
 ];
 

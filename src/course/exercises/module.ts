@@ -9,7 +9,7 @@ import type { EffectCache } from './effect-cache';
 import type { Exercise, ExerciseProperty, Finding, LivenessProperty } from './exercise';
 import { getProperties, getRunFacts, type JudgedRun } from './properties';
 import { CALL_RECORD, type CallRecord, createLearnerRole, createServiceRole, LEARNER_ROLE } from './roles';
-import { RESERVED_PREFIX } from './sandbox/effects';
+import { type Envelope, RESERVED_PREFIX } from './sandbox/effects';
 
 /** How long playback continues after the last call, write or fault. */
 const PLAYBACK_TAIL_US = 600_000;
@@ -135,6 +135,7 @@ export function createModule(exercise: Exercise, cache: EffectCache): ProtocolMo
     displays: { exercise: createDisplay(exercise) },
     labels: createLabels(exercise),
     ...(exercise.history && { history: exercise.history }),
+    isRoutine: ({ body }) => (body as Envelope | null)?.isRoutine === true,
     playbackTailUs: PLAYBACK_TAIL_US,
     limitations: [],
     choices: {},

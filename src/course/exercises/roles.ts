@@ -3,6 +3,7 @@
 import type { Context, Json, NodeId, Role } from '#/engine/sim';
 import { type CacheRow, type EffectCache, NO_ROW } from './effect-cache';
 import type { Endpoint, Exercise, Shape } from './exercise';
+import { type HeartbeatLog, isHeartbeat, isQuiet, noteArrival } from './heartbeats';
 import { formatShapeType } from './node-api';
 import {
   type Envelope,
@@ -23,6 +24,9 @@ export type CallRecord = { id: string; name: string; body: Json; past: Record<st
 export type AnswerRecord = { id: string; value: Json };
 export type ErrorRecord = { message: string; line: number | null };
 
+/** The inputs whose messages may be heartbeats, or replies to them. */
+type RoutineCause = 'timer' | 'heartbeat';
+
 export interface LearnerState {
   /** The process's position in the effect cache. */
   row: number;
@@ -33,6 +37,7 @@ export interface LearnerState {
   past: Record<string, number>;
   /** Messages to the node itself, which use timers because there is no link for them. */
   localMessages: number;
+  readonly heartbeats: HeartbeatLog;
   /** Counters for the limits below. */
   second: number;
   effectsInSecond: number;
@@ -64,7 +69,7 @@ export function createLearnerRole(exercise: Exercise, cache: EffectCache): Role<
     recordError(ctx, { message, line });
   }
 
-  function apply(ctx: Context, state: LearnerState, effect: SandboxEffect): void {
+  function apply(ctx: Context, state: LearnerState, effect: SandboxEffect, cause?: RoutineCause): void {
     switch (effect[0]) {
       case 'set':
         return ctx.persist(effect[1], effect[2]);
@@ -87,10 +92,13 @@ export function createLearnerRole(exercise: Exercise, cache: EffectCache): Role<
       case 'send': {
         const [, to, kind, envelope] = effect;
         if (to === ctx.self) return ctx.after(`message ${++state.localMessages}`, 1, { kind, envelope });
+        const isRoutine =
+          cause && isHeartbeat(state.heartbeats, effect, ctx.monotonic(), cause === 'heartbeat');
+        const marked = isRoutine ? { ...envelope, isRoutine } : envelope;
         return ctx.send(
           to as NodeId,
           kind,
-          exercise.tracksCausality ? { ...envelope, past: state.past } : envelope,
+          exercise.tracksCausality ? { ...marked, past: state.past } : marked,
         );
       }
       case 'setTimer':
@@ -112,7 +120,7 @@ export function createLearnerRole(exercise: Exercise, cache: EffectCache): Role<
     }
   }
 
-  function handle(ctx: Context, state: LearnerState, input: Input): void {
+  function handle(ctx: Context, state: LearnerState, input: Input, cause?: RoutineCause): void {
     if (state.hasFailed) return;
     const monotonicUs = ctx.monotonic();
     const environment = `[${ctx.now()},${monotonicUs},${state.seed}]`;
@@ -125,8 +133,9 @@ export function createLearnerRole(exercise: Exercise, cache: EffectCache): Role<
     state.outputLength += size;
     if (state.effectsInSecond > MAX_EFFECTS_PER_SECOND) return fail(ctx, state, TOO_MANY_EFFECTS);
     if (state.outputLength > MAX_OUTPUT_LENGTH) return fail(ctx, state, TOO_MUCH_OUTPUT);
+    const quietCause = cause && isQuiet({ effects, size }) ? cause : undefined;
     try {
-      for (const effect of effects) if (!state.hasFailed) apply(ctx, state, effect);
+      for (const effect of effects) if (!state.hasFailed) apply(ctx, state, effect, quietCause);
     } catch (error) {
       // Only code that has tampered with the runtime gets past its checks.
       fail(ctx, state, (error as Error).message);
@@ -137,6 +146,7 @@ export function createLearnerRole(exercise: Exercise, cache: EffectCache): Role<
     const seed = ctx.choose(1 << 16) * (1 << 16) + ctx.choose(1 << 16);
     const state: LearnerState = {
       ...{ row: NO_ROW, seed, label: '', hasFailed: false, past: {}, localMessages: 0 },
+      heartbeats: {},
       ...{ second: 0, effectsInSecond: 0, outputLength: 0 },
     };
     const outputs = Object.entries(exercise.outputs).flatMap(([name, { nodes, writer }]) => {
@@ -165,16 +175,18 @@ export function createLearnerRole(exercise: Exercise, cache: EffectCache): Role<
     init: (ctx) => boot(ctx, {}, 0),
     onRecover: (ctx, durable) => boot(ctx, durable, 1 + ctx.choose(1 << 20)),
     onMessage(ctx, state, { from, kind, body }) {
-      const { past = {}, ...envelope } = body as Envelope;
+      const { past = {}, isRoutine, ...envelope } = body as Envelope;
+      noteArrival(state.heartbeats, from, kind);
       if (exercise.tracksCausality) {
         for (const [node, count] of Object.entries(past))
           if (count > (state.past[node] ?? 0)) state.past = { ...state.past, [node]: count };
       }
-      handle(ctx, state, ['message', from, kind, envelope]);
+      handle(ctx, state, ['message', from, kind, envelope], isRoutine && 'heartbeat');
     },
     onTimer(ctx, state, { name, data }) {
       const message = data as { kind: string; envelope: Envelope } | null;
-      handle(ctx, state, message ? ['message', ctx.self, message.kind, message.envelope] : ['timer', name]);
+      if (message) handle(ctx, state, ['message', ctx.self, message.kind, message.envelope]);
+      else handle(ctx, state, ['timer', name], 'timer');
     },
     onInvoke(ctx, state, { id, f: name, value: body }) {
       // An operation's id ends in the node's count of calls, which survives crashes.

@@ -4,18 +4,34 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { simulateFullRun } from '#/engine/scenario/full-run';
 import { getResult } from '#/engine/scenario/result';
 import { scenario as scenarioSchema } from '#/engine/scenario/schema/scenario';
+import { debugRun } from './debugger/debug-run';
 import { EffectCache } from './effect-cache';
-import { createScenario, getFaultFreeRun, getWorkload } from './exercise-run';
+import { createScenario, type ExerciseRun, getFaultFreeRun, getWorkload } from './exercise-run';
 import { type exercises, host, runTest, testSource } from './exercises.fixture';
 import type { ScheduleOptions } from './generate-schedules';
 import { judgeTrial } from './judge-trial';
 import { decodeSharedCode, encodeSharedCode } from './link';
 import { createModule } from './module';
 import { loadProgram, type Program, recordRun } from './program';
-import { NO_ERRORS } from './properties';
+import { getProperties, NO_ERRORS } from './properties';
+import { LEARNER_ROLE } from './roles';
+
+/** Lists the schedules that lack one fault, any two (such as a fault and its repair), one link of a fault, or one rule. */
+const listSmallerSchedules = (steps: ExerciseRun['steps']): ExerciseRun['steps'][] =>
+  steps.flatMap((step, i) => {
+    const { command } = step;
+    const links = 'links' in command && command.links.length > 1 ? command.links.map((_, k) => ({ ...command, links: command.links.toSpliced(k, 1) })) : [];
+    const entries = command.verb === 'rule' ? Object.entries(command.rules) : [];
+    const rules = entries.length > 1 ? entries.map((_, k) => ({ ...command, rules: Object.fromEntries(entries.toSpliced(k, 1)) })) : [];
+    return [
+      steps.toSpliced(i, 1),
+      ...steps.slice(0, i).map((_, k) => steps.toSpliced(i, 1).toSpliced(k, 1)),
+      ...[...links, ...rules].map((weaker) => steps.with(i, { ...step, command: weaker })),
+    ];
+  });
 
 export function describeSolutions(selection: typeof exercises, options?: ScheduleOptions): void {
-  describe.each(selection)('$slug', ({ exercise, starter, right, wrong }) => {
+  describe.each(selection)('$slug', ({ slug, exercise, starter, right, wrong }) => {
     const rightPrograms: Program[] = [];
     beforeAll(async () => {
       for (const { source } of right) rightPrograms.push(await loadProgram(host, exercise, source));
@@ -74,6 +90,21 @@ export function describeSolutions(selection: typeof exercises, options?: Schedul
         expect(involved).not.toEqual([]);
         const fresh = await loadProgram(host, exercise, source);
         expect(played.view.digest).toBe(simulateFullRun(scenario, fresh.module, {}, run.steps).view.digest);
+
+        const { steps } = await debugRun(program, run);
+        expect(steps.filter(({ type }) => type === 'violation')).toHaveLength(1);
+        const isOwn = (id: string | null) => scenario.nodes.some((node) => node.id === id && node.role === LEARNER_ROLE);
+        expect(steps.filter(({ type, node, lines }) => type === 'send' && isOwn(node) && lines.length === 0)).toEqual([]);
+
+        // The runs of the project's stages are too long to shrink that far within the budget.
+        if (slug.startsWith('raft-') || result.property === NO_ERRORS) return;
+        const isSafety = getProperties(exercise).safety.some(([name]) => name === result.property);
+        const stillFails = (faults: ExerciseRun['steps']) => {
+          program.budget.refill();
+          const { violation } = judgeTrial(program, { ...trial, faults }, isSafety ? { endUs: run.endUs, stopAt: 'end' } : {});
+          return violation?.property === result.property;
+        };
+        expect(listSmallerSchedules(run.steps).find(stillFails), 'a fault is not needed').toBeUndefined();
       },
     );
   });

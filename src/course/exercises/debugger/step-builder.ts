@@ -525,7 +525,7 @@ export class StepBuilder {
           type: 'log',
           label: entry.text,
           text: `${name} logs: ${entry.text}`,
-          logged: entry.text,
+          logged: shorten(entry.text, MAX_TEXT_LENGTH),
           lines,
         });
         break;

@@ -13,6 +13,8 @@ export type Envelope = {
   readonly error?: string;
   /** The number of users' calls at each node that happened before the message. Not passed to the code. */
   readonly past?: Readonly<Record<string, number>>;
+  /** Set on a heartbeat and on its reply, for the figure. Not passed to the code. */
+  readonly isRoutine?: true;
 };
 
 interface BootOptions {

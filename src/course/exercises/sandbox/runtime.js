@@ -33,23 +33,14 @@
     firstError ??= stringify(['error', message.slice(0, MAX_LOG_LENGTH), line]);
   }
 
-  /** QuickJS doesn't say what is "not a function", so the API remembers the last member that it lacked. */
-  let lastMissing = null;
-
-  function watchForTypos(name, api) {
-    const get = (target, key, receiver) => {
-      if (typeof key === 'string' && !(key in target))
-        lastMissing = { path: `${name}.${key}`, line: findLine(new Error()) };
-      return Reflect.get(target, key, receiver);
-    };
-    return Object.setPrototypeOf(api, new Proxy({}, { get }));
-  }
-
+  /** QuickJS doesn't say what is "not a function", but its stack has the column of the call's bracket. */
   function formatError(error) {
-    if (!(error instanceof TypeError) || lastMissing?.line !== findLine(error)) return formatValue(error);
-    return error.message === 'not a function'
-      ? `TypeError: ${lastMissing.path} is not a function`
-      : formatValue(error);
+    if (!(error instanceof TypeError) || error.message !== 'not a function') return formatValue(error);
+    const [, line, column] = /^.*solution\.js:(\d+):(\d+)/.exec(error.stack) ?? [];
+    const code = [...(String(main).split('\n')[line - 1] ?? '')];
+    const before = code.slice(Math.max(0, column - 80), column).join('');
+    const name = /([\w$#][\w$#.?]*)\s*\($/.exec(before)?.[1];
+    return name ? `TypeError: ${name} is not a function` : formatValue(error);
   }
 
   function reportError(error) {
@@ -335,7 +326,7 @@
     log(`${label}: ${Math.round(performance.now() - startTimes.get(label))} ms`);
   }
 
-  globalThis.console = watchForTypos('console', {
+  globalThis.console = {
     ...{ log, info: log, debug: log, warn: log, error: log, trace: log },
     ...{ group, groupCollapsed: group, timeLog },
     dir: (value) => log(inspect(value)),
@@ -365,7 +356,7 @@
     },
     // The console shows a run's history, which stays.
     clear() {},
-  });
+  };
 
   // Other standard globals
 
@@ -514,7 +505,7 @@
     const getEntries = () =>
       storage.get(output) ?? reject(`${options.id} has no \`${name}\`. Check \`node.id\` before you use it.`);
     storage.set(output, entries);
-    return watchForTypos(name, output);
+    return output;
   }
 
   function getHandler(kind) {
@@ -674,7 +665,7 @@
       storage = new Map(Object.entries(options.disk));
       for (const output of options.outputs) globalThis[output.name] = createOutput(output);
       if (options.isDesign) globalThis.design = () => {};
-      globalThis.node = watchForTypos('node', {
+      globalThis.node = {
         id: options.id,
         peers: options.peers,
         on(kind, handler) {
@@ -685,10 +676,10 @@
         },
         call,
         send: (to, kind, body) => send(to, kind, { body }),
-        disk: watchForTypos('node.disk', disk),
+        disk,
         show: (text) => emitOutsideTransaction('show', formatValue(text).slice(0, 40)),
         ...(options.hasTransactions && { transaction }),
-      });
+      };
       return main(hooks);
     },
 

@@ -1,0 +1,90 @@
+/** The schedule and the console of an exercise's failing run, for `lab exercise test`. */
+
+import { CodeError } from '#/course/exercises/code-error';
+import { debugRun } from '#/course/exercises/debugger/debug-run';
+import type { DebugStep } from '#/course/exercises/debugger/debug-trace';
+import type { Exercise } from '#/course/exercises/exercise';
+import type { ExerciseRun } from '#/course/exercises/exercise-run';
+import { loadProgram } from '#/course/exercises/program';
+import type { SandboxHost } from '#/course/exercises/sandbox/sandbox';
+import type { JsonOutput } from './output-schemas';
+import { withDeadline } from './run-watched';
+
+type FailingRun = Pick<
+  Extract<JsonOutput<'exercise'>, { results: unknown }>['results'][number],
+  'steps' | 'console' | 'isAbridged'
+>;
+
+/** Of the schedule, and of the console. */
+const MAX_LINES = 60;
+const MAX_LINES_AFTER_VIOLATION = 10;
+
+const isInSchedule = ({ type, isScheduled }: DebugStep) =>
+  isScheduled || type === 'answer' || type === 'violation';
+
+/** Returns nothing if the code breaks its sandbox. The verdict stands without the details. */
+export async function describeFailingRun(
+  host: SandboxHost,
+  exercise: Exercise,
+  source: string,
+  run: ExerciseRun,
+): Promise<FailingRun> {
+  try {
+    const { steps, isTruncated } = await debugRun(
+      await loadProgram(withDeadline(host), exercise, source),
+      run,
+    );
+    const end = steps.findIndex(({ type }) => type === 'violation') + 1 || steps.length;
+    let isAbridged = isTruncated;
+    function select(isWanted: (step: DebugStep) => boolean) {
+      const after = steps.slice(end).filter(isWanted).slice(0, MAX_LINES_AFTER_VIOLATION);
+      const selected = [...steps.slice(0, end).filter(isWanted), ...after].slice(-MAX_LINES);
+      isAbridged ||= selected.length < steps.filter(isWanted).length;
+      return selected;
+    }
+    // Faults matter more than calls, so answers are left out first, and then calls.
+    const omitted = [[], ['answer'], ['answer', 'call']].find(
+      (types, i) =>
+        i === 2 ||
+        steps.filter((step) => isInSchedule(step) && !types.includes(step.type)).length <= MAX_LINES,
+    ) as string[];
+    isAbridged ||= omitted.length > 0;
+    const schedule = select((step) => isInSchedule(step) && !omitted.includes(step.type));
+    const logs = select(({ type }) => type === 'log');
+    return {
+      steps: schedule.map(({ at, type, text }) => ({ atMs: at / 1000, type, text })),
+      console: logs.map(({ at, node, lines: [line], logged = '' }) => ({
+        atMs: at / 1000,
+        node: exercise.nodes.find(({ id }) => id === node)?.label ?? '',
+        ...(line !== undefined && { line }),
+        text: logged,
+      })),
+      isAbridged,
+    };
+  } catch (error) {
+    if (error instanceof CodeError) return {};
+    throw error;
+  }
+}
+
+/** The texts come from the learner, so the lines must be printed with `printEarly`, which escapes them. */
+export function formatFailingRun({ steps = [], console: logs = [], isAbridged }: FailingRun): string[] {
+  const formatLine = (atMs: number, text: string) => `${(atMs / 1000).toFixed(3).padStart(9)} s  ${text}`;
+  const formatSection = (heading: string, lines: readonly string[]) =>
+    lines.length > 0 ? [heading, ...lines] : [];
+  return [
+    ...formatSection(
+      'The run:',
+      steps.map(({ atMs, type, text }) =>
+        formatLine(atMs, type === 'violation' ? `Violation: ${text}` : text),
+      ),
+    ),
+    ...formatSection(
+      'The console:',
+      logs.map(({ atMs, node, line, text }) =>
+        formatLine(atMs, `${node}${line ? `, line ${line}` : ''}: ${text}`),
+      ),
+    ),
+    ...(isAbridged ? ['The run is long, so some lines are left out.'] : []),
+  ];
+}
