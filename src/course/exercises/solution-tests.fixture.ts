@@ -20,9 +20,15 @@ import { LEARNER_ROLE } from './roles';
 const listSmallerSchedules = (steps: ExerciseRun['steps']): ExerciseRun['steps'][] =>
   steps.flatMap((step, i) => {
     const { command } = step;
-    const links = 'links' in command && command.links.length > 1 ? command.links.map((_, k) => ({ ...command, links: command.links.toSpliced(k, 1) })) : [];
+    const links =
+      'links' in command && command.links.length > 1
+        ? command.links.map((_, k) => ({ ...command, links: command.links.toSpliced(k, 1) }))
+        : [];
     const entries = command.verb === 'rule' ? Object.entries(command.rules) : [];
-    const rules = entries.length > 1 ? entries.map((_, k) => ({ ...command, rules: Object.fromEntries(entries.toSpliced(k, 1)) })) : [];
+    const rules =
+      entries.length > 1
+        ? entries.map((_, k) => ({ ...command, rules: Object.fromEntries(entries.toSpliced(k, 1)) }))
+        : [];
     return [
       steps.toSpliced(i, 1),
       ...steps.slice(0, i).map((_, k) => steps.toSpliced(i, 1).toSpliced(k, 1)),
@@ -93,15 +99,22 @@ export function describeSolutions(selection: typeof exercises, options?: Schedul
 
         const { steps } = await debugRun(program, run);
         expect(steps.filter(({ type }) => type === 'violation')).toHaveLength(1);
-        const isOwn = (id: string | null) => scenario.nodes.some((node) => node.id === id && node.role === LEARNER_ROLE);
-        expect(steps.filter(({ type, node, lines }) => type === 'send' && isOwn(node) && lines.length === 0)).toEqual([]);
+        const isOwn = (id: string | null) =>
+          scenario.nodes.some((node) => node.id === id && node.role === LEARNER_ROLE);
+        expect(
+          steps.filter(({ type, node, lines }) => type === 'send' && isOwn(node) && lines.length === 0),
+        ).toEqual([]);
 
         // The runs of the project's stages are too long to shrink that far within the budget.
         if (slug.startsWith('raft-') || result.property === NO_ERRORS) return;
         const isSafety = getProperties(exercise).safety.some(([name]) => name === result.property);
         const stillFails = (faults: ExerciseRun['steps']) => {
           program.budget.refill();
-          const { violation } = judgeTrial(program, { ...trial, faults }, isSafety ? { endUs: run.endUs, stopAt: 'end' } : {});
+          const { violation } = judgeTrial(
+            program,
+            { ...trial, faults },
+            isSafety ? { endUs: run.endUs, stopAt: 'end' } : {},
+          );
           return violation?.property === result.property;
         };
         expect(listSmallerSchedules(run.steps).find(stillFails), 'a fault is not needed').toBeUndefined();
