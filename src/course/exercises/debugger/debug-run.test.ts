@@ -265,6 +265,17 @@ it('takes neither elections nor unanswered calls for heartbeats', async () => {
   expect(played.trace?.filter((entry) => entry.type === 'sent' && module.isRoutine?.(entry))).toEqual([]);
 });
 
+it('stops reading huge variables, and keeps the lines', async () => {
+  const { steps } = await debug(`const huge = new Set(Array(10_000).keys());
+    let ticks = 0;
+    node.on('go', () => void setInterval(() => {
+      for (let i = 0; i < 9; i++) node.disk.set('k', i);
+      if (++ticks === 200) for (const text of 'xy') book.add(text);
+    }, 10));`);
+  expect(steps.some(({ variables }) => variables?.ticks === null)).toBe(true);
+  expect(steps.filter(({ type, lines }) => type === 'write' && lines.length === 0)).toEqual([]);
+});
+
 it('keeps the start, the faults and the violation of a long run', async () => {
   const { steps, isTruncated } = await debug(
     `let ticks = 0;

@@ -21,13 +21,15 @@ import { type EventRecord, StepBuilder } from './step-builder';
 
 /** How many trace entries of a long run are kept. An entry becomes about one step. */
 const KEPT_ENTRIES = { atStart: 2_000, beforeViolation: 6_000, afterViolation: 2_000, scheduled: 4_000 };
+/** From this many entries before the violation, the probe may use its reserve. */
+const NEAR_ENTRIES = 1_000;
 
 /** Simulates the run that the page plays, and reports each event. */
 function simulate(
   { exercise, module, cache }: Program,
   run: ExerciseRun,
   steps: ExerciseRun['steps'],
-  onEvent: (event: Omit<EventRecord, 'isKept'>, index: number) => void,
+  onEvent: (event: Omit<EventRecord, 'isKept' | 'isNearViolation'>, index: number) => void,
 ) {
   const history: HistoryEvent[] = [];
   const entries: Entry[] = [];
@@ -102,7 +104,8 @@ export async function debugRun(program: Program, run: ExerciseRun, steps = run.s
   });
   const violation = findViolation(program.exercise, history, view);
   const { atStart, beforeViolation, afterViolation } = KEPT_ENTRIES;
-  const focus = Math.max(atStart + beforeViolation, entriesBefore[violation?.event ?? events] as number);
+  const violationPosition = entriesBefore[violation?.event ?? events] as number;
+  const focus = Math.max(atStart + beforeViolation, violationPosition);
 
   const builder = new StepBuilder(program.exercise, new Probe(sandboxes), violation);
   let scheduledEntries = 0;
@@ -118,7 +121,7 @@ export async function debugRun(program: Program, run: ExerciseRun, steps = run.s
       scheduledEntries += event.entries.length;
       isKept = scheduledEntries <= KEPT_ENTRIES.scheduled;
     }
-    builder.addEvent({ ...event, isKept });
+    builder.addEvent({ ...event, isKept, isNearViolation: position >= violationPosition - NEAR_ENTRIES });
   });
   return builder.finish({ at: Math.max(view.at, run.endUs), event: events });
 }

@@ -28,6 +28,7 @@ export interface EventRecord {
   readonly errors: readonly Extract<HistoryEvent, { type: 'recorded' }>[];
   /** False if the event only updates the state, and adds no steps. */
   readonly isKept: boolean;
+  readonly isNearViolation: boolean;
 }
 
 type DropReason = EntryOf<'dropped'>['reason'];
@@ -106,7 +107,7 @@ export class StepBuilder {
     this.getName = (id) => exercise.nodes.find((node) => node.id === id)?.label ?? id;
   }
 
-  addEvent({ entries, rows, errors, isKept }: EventRecord): void {
+  addEvent({ entries, rows, errors, isKept, isNearViolation }: EventRecord): void {
     this.isKept = isKept;
     this.isTruncated ||= !isKept;
     // Only the start of a run has several handlers in one event.
@@ -115,7 +116,7 @@ export class StepBuilder {
       const group = entries.slice(start, starts[i + 1]);
       const input = group.find(({ type }) => INPUT_TYPES.includes(type));
       const row = rows.get(input?.node ?? '');
-      const rest = input && row ? this.addHandler(input, row, group) : group;
+      const rest = input && row ? this.addHandler(input, row, group, isNearViolation) : group;
       const isCrash = (entry: Entry) => entry.type === 'crashed';
       const end = rest.some(isCrash) ? rest.findIndex(isCrash) : rest.length;
       for (const entry of rest.slice(0, end)) this.addEntry(entry);
@@ -215,14 +216,19 @@ export class StepBuilder {
   }
 
   /** Pairs the effects of a learner's handler with their entries. Returns the entries that follow the handler. */
-  private addHandler(input: Entry, row: CacheRow, entries: readonly Entry[]): readonly Entry[] {
+  private addHandler(
+    input: Entry,
+    row: CacheRow,
+    entries: readonly Entry[],
+    isNearViolation: boolean,
+  ): readonly Entry[] {
     const id = input.node as string;
     const effects = row.effects.flatMap((effect): readonly SandboxEffect[] => {
       if (effect[0] === 'error') return [];
       return effect[0] === 'transaction' ? effect[1] : [effect];
     });
-    const hasVariables = this.probe.readsVariables;
-    const replayed = this.probe.replay(id, row, this.isKept);
+    const hasVariables = this.isKept && this.probe.canAffordVariables(isNearViolation);
+    const replayed = this.probe.replay(id, row, hasVariables);
     const report = replayed?.notes.length === effects.length + 1 ? replayed : null;
     // Values that are no longer followed would be wrong.
     if (!report || !hasVariables) this.forgetVariables(id);

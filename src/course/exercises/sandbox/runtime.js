@@ -244,7 +244,8 @@
 
   /** Formats a value on one line, as a browser's console does. Calls no getter. */
   function inspect(value, parents = []) {
-    if (typeof value === 'string') return `'${stringify(value).slice(1, -1).replaceAll('\\"', '"')}'`;
+    if (typeof value === 'string')
+      return `'${stringify(value.slice(0, MAX_LOG_LENGTH)).slice(1, -1).replaceAll('\\"', '"')}'`;
     if (typeof value === 'bigint') return `${value}n`;
     if (typeof value === 'function') return `[Function ${value.name || '(anonymous)'}]`;
     if (typeof value !== 'object' || value === null) return Object.is(value, -0) ? '-0' : String(value);
@@ -544,6 +545,8 @@
     const keys = Array.isArray(source) ? null : Object.keys(source);
     const { length } = keys ?? source;
     list.push(length);
+    // Built-in functions have gone through all of it, which no poll counts.
+    if (keys || isCollection) probe.valuesLeft -= length;
     for (let i = length - 1; i >= 0 && list.length <= MAX_VALUES; i--) {
       const key = keys ? keys[i] : i;
       if (keys) list.push(key);
@@ -562,6 +565,7 @@
     const inspectChild = (child) => inspect(child, [value]);
     const isCollection = value instanceof Map || value instanceof Set;
     const entries = isCollection ? [...value] : Object.keys(value);
+    probe.valuesLeft -= entries.length;
     const items = entries.slice(-MAX_ITEMS).map((entry) => {
       if (isCollection)
         return value instanceof Map ? entry.map(inspectChild).join(' => ') : inspectChild(entry);
@@ -613,8 +617,12 @@
 
   function takeReport() {
     const { notes, variables, inputLines = [], lastLine } = probe;
+    const valuesAtEffects = MAX_VALUES_PER_INPUT - probe.valuesLeft;
     probe.valuesLeft = MAX_VALUES_PER_INPUT;
     notes.push({ ...createNote(), lines: lastLine ? [lastLine] : [] });
+    const values = valuesAtEffects + MAX_VALUES_PER_INPUT - probe.valuesLeft;
+    // The debugger forgets variables that aren't read.
+    if (!readsVariables) for (const variable of variables) variable.reported = 'null';
     const noteTexts = notes.map(({ lines, texts }) => {
       const changes = variables.flatMap((variable, i) => {
         if (!texts || texts[i] === variable.reported) return [];
@@ -624,7 +632,7 @@
       return `{"lines":[${lines}],"changes":[${changes}]}`;
     });
     Object.assign(probe, { notes: [], inputLines: [], lastLine: null, valuesLeft: MAX_VALUES_PER_INPUT });
-    return `{"inputLines":[${inputLines}],"notes":[${noteTexts}]}`;
+    return `{"inputLines":[${inputLines}],"notes":[${noteTexts}],"values":${values}}`;
   }
 
   let main;

@@ -40,6 +40,7 @@ const MAX_STACK_BYTES = 96 << 10;
 const MAX_POLLS = 100;
 /** The probe's own work counts too. */
 const MAX_PROBED_POLLS = 4 * MAX_POLLS;
+const WORK_PER_PROBED_VALUE = 0.1;
 const MAX_REPORT_LENGTH = 1_000_000;
 const MAX_JOBS = 10_000;
 const JOBS_PER_BATCH = 50;
@@ -168,6 +169,7 @@ export class Sandbox {
       this.lastWork += (MAX_POLLS - this.pollsLeft) * WORK.poll + text.length * WORK.character;
       try {
         const report = text.length <= MAX_REPORT_LENGTH && JSON.parse(text);
+        this.lastWork += Math.max(0, Number(report.values) || 0) * WORK_PER_PROBED_VALUE;
         return isProbeReport(report)
           ? { ...result, inputLines: report.inputLines, notes: report.notes }
           : null;
