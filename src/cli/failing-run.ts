@@ -3,6 +3,7 @@
 import { CodeError } from '#/course/exercises/code-error';
 import { debugRun } from '#/course/exercises/debugger/debug-run';
 import type { DebugStep } from '#/course/exercises/debugger/debug-trace';
+import { loadDesign } from '#/course/exercises/design/load-design';
 import type { Exercise } from '#/course/exercises/exercise';
 import type { ExerciseRun } from '#/course/exercises/exercise-run';
 import { loadProgram } from '#/course/exercises/program';
@@ -30,10 +31,11 @@ export async function describeFailingRun(
   run: ExerciseRun,
 ): Promise<FailingRun> {
   try {
-    const { steps, isTruncated } = await debugRun(
-      await loadProgram(withDeadline(host), exercise, source),
-      run,
-    );
+    const watched = withDeadline(host);
+    const program = await (exercise.declaration
+      ? loadDesign(watched, source)
+      : loadProgram(watched, exercise, source));
+    const { steps, isTruncated } = await debugRun(program, run);
     const end = steps.findIndex(({ type }) => type === 'violation') + 1 || steps.length;
     let isAbridged = isTruncated;
     function select(isWanted: (step: DebugStep) => boolean) {
