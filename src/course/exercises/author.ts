@@ -4,7 +4,7 @@ import type { TimedCommand } from '#/engine/scenario/faults';
 import type { Command, Json, LinkRef, LinkRules, NodeId, Verb } from '#/engine/sim';
 import type { FaultSchedule, Finding, PlannedCall, RunEvent } from './exercise';
 
-export type { Exercise, PlannedCall, RunFacts, UserCall } from './exercise';
+export type { Exercise, PlannedCall, RunEvent, RunFacts, UserCall } from './exercise';
 
 /** Loss, delay, duplication, reordering and partitions. */
 export const NETWORK_FAULTS: readonly Verb[] = ['drop', 'delay', 'duplicate', 'cut', 'heal', 'rule'];

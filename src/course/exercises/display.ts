@@ -76,13 +76,13 @@ function getCallsView(
 }
 
 export function createDisplay(exercise: Exercise): Display {
-  const isCrowded = exercise.nodes.length > 2 && !exercise.links;
+  const isCrowded = exercise.nodes.length === 5 || (exercise.nodes.length > 2 && !exercise.links);
   const rows = exercise.nodes.length === 2 ? 4 : exercise.nodes.length === 5 ? 2 : 3;
   const getCard = (node: NodeView, run: DisplayRun): Card => {
     const { icon = 'server', service } = exercise.nodes.find(({ id }) => id === node.id) ?? {};
     const outputs = Object.entries(exercise.outputs)
       .filter(([, { nodes }]) => nodes.includes(node.id))
-      .map(([name, output]) => getOutputView(name, output, node, rows, run));
+      .map(([name, output]) => getOutputView(name, output, node, output.rows ?? rows, run));
     const hasCalls = outputs.length === 0 || exercise.calls.some(([, id]) => id === node.id);
     const state = node.state as LearnerState | null;
     const label = state?.hasFailed ? 'error' : truncate(state?.label ?? '', MAX_LABEL_LENGTH);

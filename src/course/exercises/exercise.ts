@@ -30,6 +30,8 @@ export interface Output {
   readonly writer?: { readonly method: string; readonly shape: Shape; readonly description: string };
   /** Set if each entry replaces the previous one, as on a screen. Its shape must be `string[]`. */
   readonly showsLatest?: boolean;
+  /** How many entries a card has room for. Defaults to what fits the number of nodes. */
+  readonly rows?: number;
   /** Formats an entry for a card, in at most 18 characters. Defaults to the value. */
   format?(value: never): string;
 }
@@ -59,6 +61,8 @@ interface ExerciseNode {
   readonly isReliable?: boolean;
   /** If set, the lab runs this node instead of the learner's code. Keyed by message kind. */
   readonly service?: Readonly<Record<string, Endpoint>>;
+  /** Makes a service without endpoints send its users' calls to the learner's nodes: see `client-role.ts`. */
+  readonly isClient?: boolean;
 }
 
 /** Something that happened in a run. */
@@ -79,6 +83,8 @@ export interface UserCall<Value = Json> extends RunEvent<Value> {
 
 /** A run up to some time, as properties see it. All lists are in time order. */
 export interface RunFacts {
+  /** The time up to which the run is seen. Only liveness properties may use it. */
+  readonly nowMs: number;
   /** The types are unchecked: they follow from the exercise's `calls` and shapes. */
   getCalls<Value = Json>(name?: string): readonly UserCall<Value>[];
   getOutputs<Value = Json>(name: string): readonly RunEvent<Value>[];
@@ -91,8 +97,19 @@ export interface RunFacts {
   getName(node: string): string;
   /** Returns the index of the simulator event that caused it. Nothing can come between two with the same index. */
   getEventIndex(event: RunEvent<unknown>): number;
-  /** Whether a node is running and has working links to enough running nodes to form a majority. */
+  /** Whether both nodes are running, and their link works in both directions. */
+  areConnected(a: string, b: string): boolean;
+  /** Whether a node is connected to enough of the learner's nodes to form a majority of them. */
   reachesMajority(node: string): boolean;
+  /**
+   * Returns a majority of the learner's nodes that are all connected, if each of the others is down, paused or
+   * cut off from them in both directions. Otherwise null: a half-working link may disturb them for ever.
+   */
+  findConnectedMajority(): readonly string[] | null;
+  /** Whether the node of two events crashed between them. */
+  hasCrashedBetween(earlier: RunEvent<unknown>, later: RunEvent<unknown>): boolean;
+  /** Returns the writes to the learner's disks, except those that repeat a key's previous write. Hides the values. */
+  getDiskChanges(): readonly RunEvent<null>[];
   /** Whether a chain of messages leads from one call to another. Needs `tracksCausality`. */
   happenedBefore(earlier: UserCall<unknown>, later: UserCall<unknown>): boolean;
   /** Returns a minimal set of calls that is not linearizable, or no calls if the run is. Needs `history`. */
@@ -147,7 +164,11 @@ export type Search =
   | { readonly kind: 'authored' }
   /** A second crash during recovery, and copies of messages that arrive minutes late. */
   | { readonly kind: 'recovery' }
-  | { readonly kind: 'random'; readonly count: number };
+  | { readonly kind: 'random'; readonly count: number }
+  /** Faults that wait for a leader's events. Needs three servers with the output `leaders`: see `leader-search.ts`. */
+  | { readonly kind: 'leaders'; readonly count: number }
+  /** Short runs without calls, with slow links and restarts during elections. Needs the same. */
+  | { readonly kind: 'elections'; readonly count: number };
 
 export interface Exercise {
   readonly title: string;

@@ -18,6 +18,7 @@ import {
   MAX_EVENTS_PER_RUN,
   type TrialResult,
 } from './judge-trial';
+import { LeaderSearch } from './leader-search';
 import type { Program } from './program';
 import { type FaultModel, generateUnstableRun, generateWorkload } from './random-workload';
 import {
@@ -211,6 +212,17 @@ function planRandom({ program, seed, baseline, config, model, authored }: Search
   });
 }
 
+function planLeaderSearch(
+  { program, model, trace, seed }: SearchContext,
+  count: number,
+  getTrial: (search: LeaderSearch, index: number) => NamedTrial,
+): TestPart[] {
+  const search = new LeaderSearch(program, model, trace, seed);
+  return createRandomParts(count, function* (start, end) {
+    for (let i = start; i < end; i++) yield getTrial(search, i);
+  });
+}
+
 function planSearch(context: SearchContext, search: Search): TestPart[] {
   switch (search.kind) {
     case 'single-faults':
@@ -221,6 +233,10 @@ function planSearch(context: SearchContext, search: Search): TestPart[] {
       return [planRecovery(context)];
     case 'random':
       return planRandom(context, search.count);
+    case 'leaders':
+      return planLeaderSearch(context, search.count, (leaders, i) => leaders.getLeaderTrial(i));
+    case 'elections':
+      return planLeaderSearch(context, search.count, (leaders, i) => leaders.getElectionTrial(i));
   }
 }
 

@@ -1,7 +1,7 @@
 /** Runs a learner's program under one fault schedule, and judges the run. */
 
 import { buildConfig } from '#/engine/scenario/build-config';
-import { type FaultEvent, runTrial, type Trial } from '#/engine/search/trial';
+import { type Adversary, type FaultEvent, runTrial, type Trial } from '#/engine/search/trial';
 import {
   type Entry,
   extractHistory,
@@ -44,6 +44,8 @@ interface JudgeOptions {
   readonly settlesAfterUs?: Micros;
   /** Receives the run's trace. */
   readonly trace?: Entry[];
+  /** Needs `trace`. A run may be repeated with a later time limit, and then gets a new adversary. */
+  readonly createAdversary?: () => Adversary;
   /**
    * For a run that is known to violate safety. `violation` checks after every event, and so stops exactly
    * there. `end` goes on until `endUs`.
@@ -106,7 +108,7 @@ function judgeWithTimeLimit(
   program: Program,
   trial: Trial,
   endUs: Micros,
-  { settlesAfterUs = 0, trace, stopAt }: JudgeOptions,
+  { settlesAfterUs = 0, trace, stopAt, createAdversary }: JudgeOptions,
 ): TrialResult {
   const { exercise, cache, module } = program;
   if (cache.size > MAX_CACHE_SIZE) cache.clear();
@@ -163,6 +165,7 @@ function judgeWithTimeLimit(
       maxEvents: MAX_EVENTS_PER_RUN,
       history,
       trace,
+      adversary: createAdversary?.(),
       shouldStop,
     },
   );

@@ -4,6 +4,7 @@ import type { ProtocolModule, RunSnapshot, SpecProperty, Violation } from '#/eng
 import { defineSpec, type LivenessProperty as SpecLivenessProperty } from '#/engine/contracts/spec';
 import type { Command, Role, Verb } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
+import { clientRole } from './client-role';
 import { createDisplay, createLabels } from './display';
 import type { EffectCache } from './effect-cache';
 import type { Exercise, ExerciseProperty, Finding, LivenessProperty } from './exercise';
@@ -120,8 +121,8 @@ function createSpec(exercise: Exercise) {
 }
 
 export function createModule(exercise: Exercise, cache: EffectCache): ProtocolModule {
-  const services = exercise.nodes.flatMap(({ id, service }) =>
-    service ? [[id, createServiceRole(service)]] : [],
+  const services = exercise.nodes.flatMap(({ id, service, isClient }) =>
+    service ? [[id, isClient ? clientRole : createServiceRole(service)]] : [],
   );
   return {
     protocol: {

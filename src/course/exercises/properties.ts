@@ -72,9 +72,19 @@ export function getRunFacts(exercise: Exercise, history: RunHistory, view: View)
   const pasts = new Map(calls.map(({ order, past }) => [order, past]));
   const getCount = (call: UserCall<unknown>, node: string) => pasts.get(call.order)?.[node] ?? 0;
   const isRunning = (id: string) => view.nodes.some((node) => node.id === id && node.status === 'running');
+  const getLinks = (a: string, b: string) =>
+    view.links.filter(({ from, to }) => (from === a && to === b) || (from === b && to === a));
   const areConnected = (a: string, b: string) =>
-    view.links.filter((link) => [a, b].includes(link.from) && [a, b].includes(link.to) && isLinkHealthy(link))
-      .length === 2;
+    isRunning(a) && isRunning(b) && (a === b || getLinks(a, b).filter(isLinkHealthy).length === 2);
+  const servers = exercise.nodes.flatMap(({ id, service }) => (service ? [] : id));
+  const listReached = (id: string) => servers.filter((server) => areConnected(id, server));
+  const isMajority = (group: readonly string[]) => 2 * group.length > servers.length;
+  const isInOrApart = (id: string, group: readonly string[]) =>
+    group.every((member) =>
+      group.includes(id)
+        ? areConnected(id, member)
+        : !isRunning(id) || getLinks(id, member).every(({ cut }) => cut),
+    );
   const [error] = getEvents<ErrorRecord>(ERROR_RECORD);
 
   return {
@@ -97,11 +107,26 @@ export function getRunFacts(exercise: Exercise, history: RunHistory, view: View)
       })),
     getEventIndex: ({ order }) => history.effects[order]?.event ?? 0,
     getName: (id) => exercise.nodes.find((node) => node.id === id)?.label ?? id,
-    reachesMajority(id) {
-      const reached = view.nodes.filter(
-        (peer) => isRunning(peer.id) && (peer.id === id || areConnected(id, peer.id)),
-      );
-      return isRunning(id) && 2 * reached.length > view.nodes.length;
+    nowMs: view.at / 1000,
+    areConnected,
+    reachesMajority: (id) => isMajority(listReached(id)),
+    findConnectedMajority: () =>
+      servers
+        .map(listReached)
+        .find((group) => isMajority(group) && servers.every((id) => isInOrApart(id, group))) ?? null,
+    hasCrashedBetween: (earlier, later) =>
+      history.outages.some(
+        ({ node, from }) => node === earlier.node && earlier.atMs <= from / 1000 && from / 1000 < later.atMs,
+      ),
+    getDiskChanges() {
+      const lastWrites = new Map<string, string>();
+      return history.effects.flatMap(({ name, node, value, at }, order) => {
+        if (name.startsWith(RESERVED_PREFIX)) return [];
+        const [key, text] = [`${node} ${name}`, JSON.stringify(value)];
+        const isChange = lastWrites.get(key) !== text;
+        lastWrites.set(key, text);
+        return isChange ? { node, value: null, atMs: at / 1000, order } : [];
+      });
     },
     happenedBefore: (earlier, later) =>
       earlier.order < later.order && getCount(earlier, earlier.node) <= getCount(later, earlier.node),

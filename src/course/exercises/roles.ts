@@ -60,7 +60,7 @@ function hasShape(value: Json | undefined, shape: Shape): boolean {
 const formatMismatch = (receiver: string, shape: Shape, value: Json | undefined): string =>
   `${receiver} needs ${formatShapeType(shape)}, but got ${String(JSON.stringify(value)).slice(0, 80)}.`;
 
-const recordError = (ctx: Context, value: ErrorRecord): void =>
+export const recordError = (ctx: Context, value: ErrorRecord): void =>
   ctx.record({ kind: 'effect', name: ERROR_RECORD, value });
 
 export function createLearnerRole(exercise: Exercise, cache: EffectCache): Role<LearnerState> {

@@ -18,7 +18,8 @@ const MAX_FURTHER_CRASHES = 4;
 const DELAY_US = 2_500_000;
 const DOWNTIME_US = 50_000;
 
-const EFFECT_TYPES: ReadonlySet<Entry['type']> = new Set([
+/** The trace entries that a crash's `afterEffect` counts. */
+export const EFFECT_TYPES: ReadonlySet<Entry['type']> = new Set([
   'sent',
   'persisted',
   'completed',

@@ -44,6 +44,14 @@ interface TimedCommand {
 
 export type FaultEvent = TimedCommand | MessageFault | RestartAfterCrash;
 
+/** Adds faults in reaction to a run's events. */
+export interface Adversary {
+  /** Called after each event, with the whole trace so far. Returns faults that are due now or later. */
+  react(trace: readonly Entry[], now: Micros): readonly FaultEvent[];
+  /** True once it will add no more faults. */
+  isDone(): boolean;
+}
+
 /** The inputs of one fuzzing run. */
 export interface Trial {
   /** Null selects the scenario's own seed. */
@@ -100,6 +108,8 @@ export interface CheckOptions {
   readonly history?: HistoryEvent[];
   /** Receives the run's whole trace. */
   readonly trace?: Entry[] | undefined;
+  /** Needs `trace`. */
+  readonly adversary?: Adversary | undefined;
   /** Called at each check. Returning true ends the run. */
   readonly shouldStop?: (view: View, hasPendingFaults: boolean) => boolean;
 }
@@ -161,6 +171,8 @@ class TrialRunner {
 
   private runNextEvent(): void {
     this.simulation.next();
+    const added = this.checks.adversary?.react(this.checks.trace ?? [], this.simulation.now);
+    if (added?.length) this.pendingFaults = [...this.pendingFaults, ...added].sort((a, b) => a.at - b.at);
     if (this.pendingRestarts.length > 0) this.schedulePendingRestarts();
     if (this.pendingMessageFaults.length > 0) this.injectPendingMessageFaults();
     if (--this.eventsUntilCheck <= 0) this.runPeriodicChecks();
@@ -241,7 +253,7 @@ class TrialRunner {
     this.eventsUntilCheck = this.checks.interval;
     // Most events, such as heartbeats, add nothing to the history, and judging a run is expensive.
     if (this.checks.stopsAtViolation && this.history.length > this.checkedLength) this.checkProperties(false);
-    const hasPendingFaults = this.pendingFaults.length > 0;
+    const hasPendingFaults = this.pendingFaults.length > 0 || this.checks.adversary?.isDone() === false;
     if (this.checks.shouldStop?.(createLiveView(this.simulation), hasPendingFaults)) this.isStopped = true;
   }
 

@@ -1,0 +1,227 @@
+/** Bugs for the stages of the Raft project, as text replacements in the stages' reference solutions. */
+
+type Replacement = readonly [before: string, after: string];
+
+interface RaftBug {
+  readonly name: string;
+  /** The stages that must catch it, from 1. The long tests try the first. */
+  readonly stages: readonly number[];
+  readonly edits: readonly Replacement[];
+}
+
+/** Matches a text however the formatter has wrapped it. */
+const toPattern = (text: string) =>
+  new RegExp([...text.replace(/\s/g, '')].map((char) => char.replace(/\W/, '\\$&')).join('[\\s,]*'));
+
+/** @throws {Error} Unless each text to replace occurs exactly once. */
+export const applyEdits = (source: string, edits: readonly Replacement[]): string =>
+  edits.reduce((text, [before, after]) => {
+    const parts = text.split(toPattern(before));
+    if (parts.length !== 2) throw new Error(`“${before}” occurs ${parts.length - 1} times.`);
+    return parts.join(after);
+  }, source);
+
+const bug = (name: string, stages: readonly number[], ...edits: readonly Replacement[]): RaftBug => ({
+  name,
+  stages,
+  edits,
+});
+
+const APPEND_REPLY_CHECK = "if (role !== 'leader' || reply.term !== term) return;";
+const IS_NEW = 'entries.some((entry, i) => log[prevIndex + 1 + i]?.term !== entry.term)';
+const SAVE_ENTRIES = '...entries];\n    saveLog();';
+const COMMIT = 'commit(Math.min(request.commitIndex, match));';
+const REFUSE = "if (role !== 'leader') return { ok: false, leader };";
+const IS_FIRST_COPY = 'if (seq > (sessions[client]?.seq ?? 0)) ';
+const REPORT = 'applied.add({ index, client, seq });';
+
+// A no-op travels with the older entries, so the first bug and the two after the eighth do no harm in stage 5.
+export const RAFT_BUGS: readonly RaftBug[] = [
+  // The eight classic bugs.
+  bug('commits an older term’s entry by counting copies', [2, 4], ['if (log[index].term === term) ', '']),
+  bug('votes without comparing logs', [2, 5], [' && isUpToDate;', ';']),
+  bug(
+    'truncates the log on a stale append',
+    [2, 5],
+    [IS_NEW, `${IS_NEW} || lastIndex() > prevIndex + entries.length`],
+  ),
+  bug(
+    'saves the term but not the vote',
+    [3, 5],
+    ["set('vote', { term, votedFor })", "set('vote', { term, votedFor: null })"],
+  ),
+  bug(
+    'acknowledges entries before it saves them',
+    [3, 5],
+    [SAVE_ENTRIES, '...entries];\n    isDirty = true;'],
+    [COMMIT, `if (isDirty) saveLog();\n  ${COMMIT}`],
+    ['const { prevIndex,', 'let isDirty = false;\n  const { prevIndex,'],
+  ),
+  bug('applies a retry again', [4, 5], [IS_FIRST_COPY, '']),
+  bug(
+    'reads the leader’s own copy',
+    [2, 5],
+    [REFUSE, `${REFUSE}\n  if (command.op === 'get') return { ok: true, value: execute(command) };`],
+  ),
+  bug('counts votes of an older term', [1, 5], ["'candidate' || reply.term !== term", "'candidate'"]),
+
+  // Bugs that need a former leader to be elected again.
+  bug(
+    'accepts append replies of an older term',
+    [2, 4],
+    [APPEND_REPLY_CHECK, "if (role !== 'leader') return;"],
+  ),
+  bug('keeps matchIndex from an earlier term', [2, 4], ['matchIndex[peer] = 0;', 'matchIndex[peer] ??= 0;']),
+
+  // Elections.
+  bug('votes twice in a term', [1], ['votedFor === null || votedFor === candidate', 'true']),
+  bug(
+    'clears its vote on a heartbeat',
+    [1, 5],
+    [
+      "node.on('append', (request, from) => {",
+      "node.on('append', (request, from) => {\n  if (request.term === term) votedFor = null;",
+    ],
+  ),
+  bug(
+    'keeps leading in a higher term',
+    [1, 5],
+    ["  if (role === 'leader') resetElectionTimer();\n", ''],
+    ["  setRole('follower');\n}", '}'],
+  ),
+  bug('sends only one heartbeat', [1], ['timer = setTimeout(broadcast, HEARTBEAT_MS);', '']),
+  bug(
+    'never campaigns once it has voted',
+    [1],
+    ['function campaign() {', 'function campaign() {\n  if (term > 0) return;'],
+  ),
+  bug(
+    'lets only one server campaign',
+    [1],
+    ['function campaign() {', "function campaign() {\n  if (node.id !== 'a') return;"],
+  ),
+  bug(
+    'wins without votes, in terms of its own',
+    [1],
+    ['term++;', "term += 3 - (term % 3) + 'abc'.indexOf(node.id);"],
+    ["setRole('candidate');", 'return becomeLeader();'],
+  ),
+
+  // Replication.
+  bug(
+    'compares logs by length only',
+    [2, 5],
+    [
+      'request.lastTerm > lastTerm || (request.lastTerm === lastTerm && request.lastIndex >= lastIndex())',
+      'request.lastIndex >= lastIndex()',
+    ],
+  ),
+  bug('compares logs by last term only', [2, 5], [' && request.lastIndex >= lastIndex()', '']),
+  bug(
+    'commits beyond the last confirmed entry',
+    [2],
+    [COMMIT, 'commit(Math.min(request.commitIndex, lastIndex()));'],
+    ['log.slice(prevIndex + 1);', 'log.slice(prevIndex + 1, prevIndex + 2);'],
+  ),
+  bug(
+    'doesn’t check the previous entry’s term',
+    [2, 5],
+    ['log[prevIndex]?.term !== prevTerm', '!log[prevIndex]'],
+  ),
+  bug(
+    'accepts entries from an older term',
+    [2, 5],
+    ["if (request.term < term) return node.send(from, 'appended', { term, ok: false });", ''],
+  ),
+  bug(
+    'reports its log’s length as the match',
+    [2, 5],
+    ['ok: true, match', 'ok: true, match: lastIndex()'],
+    [
+      'nextIndex[peer] = matchIndex[peer] + 1;',
+      'nextIndex[peer] = Math.min(matchIndex[peer] + 1, log.length);',
+    ],
+  ),
+  bug(
+    'answers the request that waits at an index',
+    [2, 5],
+    ['if (waiting[client]?.seq === seq) waiting[client].resolve(', 'waiting[index]?.resolve('],
+    ['waiting[command.client] =', 'waiting[lastIndex()] ='],
+  ),
+  bug('never reports what it applies', [2], [REPORT, '']),
+  bug('applies only on the leader', [2], [COMMIT, '']),
+  bug(
+    'commits without a majority',
+    [2],
+    ['  // If the entry is lost', '  setTimeout(() => commit(lastIndex()), 1);\n  // If the entry is lost'],
+  ),
+  bug('waits for every follower', [2], ['[MAJORITY - 1]', '.at(-1)']),
+
+  // Recovery.
+  bug('saves neither term nor vote', [3, 5], ["node.disk.set('vote', { term, votedFor })", '{}']),
+  bug(
+    'doesn’t save its vote for itself',
+    [3, 5],
+    ['votedFor = node.id;\n  saveVote();', 'votedFor = node.id;'],
+  ),
+  bug('saves a term only with a vote', [3, 5], ['votedFor = null;\n  saveVote();', 'votedFor = null;']),
+  bug(
+    'votes before it saves the vote',
+    [3, 5],
+    ['votedFor = candidate;\n    saveVote();', 'votedFor = candidate;'],
+    ['{ term, granted });', '{ term, granted });\n  if (granted) saveVote();'],
+  ),
+  bug('doesn’t save the leader’s own entries', [3, 5], ['command });\n  saveLog();', 'command });']),
+  bug(
+    'saves the log only when it grows',
+    [3, 5],
+    [SAVE_ENTRIES, "...entries];\n    if (log.length > (node.disk.get('log')?.length ?? 0)) saveLog();"],
+  ),
+
+  // Retries.
+  bug(
+    'looks for retries only when a request arrives',
+    [4, 5],
+    [IS_FIRST_COPY, ''],
+    [
+      REFUSE,
+      `${REFUSE}\n  if (command.seq <= sessions[command.client]?.seq) return { ok: true, value: sessions[command.client].value };`,
+    ],
+  ),
+  bug(
+    'recognizes only a client’s latest command',
+    [4, 5],
+    [IS_FIRST_COPY, 'if (seq !== sessions[client]?.seq) '],
+  ),
+  bug(
+    'keeps sessions only on the leader',
+    [4, 5],
+    [IS_FIRST_COPY, "if (role !== 'leader' || seq > (sessions[client]?.seq ?? 0)) "],
+  ),
+
+  // Reads.
+  bug(
+    'reads without a no-op',
+    [5],
+    ['log.push({ term });', ''],
+    ['if (log[commitIndex].term !== term) return;', ''],
+  ),
+  bug('reads before the no-op is committed', [5], ['if (log[commitIndex].term !== term) return;', '']),
+  bug(
+    'confirms a read with replies to older heartbeats',
+    [5],
+    ['Math.max(ackedRound[peer], reply.round)', 'round'],
+  ),
+  bug(
+    'reads the store as it was before the no-op',
+    [5],
+    ['    round++;', '    round++;\n    command.seen = execute(command);'],
+    ['value: execute(read.command)', 'value: read.command.seen'],
+  ),
+  bug(
+    'hides reads in the log',
+    [5],
+    ["if (command.op === 'get') {", 'if (false) {'],
+    [REPORT, `if (command.op !== 'get') ${REPORT}`],
+  ),
+];
