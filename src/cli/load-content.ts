@@ -1,14 +1,15 @@
 /**
  * Loads lessons from `lessons/<slug>/` and scenarios from `src/protocols/<protocol>/scenarios/`.
  * A scenario is its file's default export. A lesson's `scenario.ts` also exports its variants, and
- * `lesson.ts` exports the rest of its data. `pictures.ts` is optional.
+ * `lesson.ts` exports the rest of its data. `pictures.ts` is optional, also in the folder of a project's stage.
  */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { listExerciseFolders } from '#/course/node/list-exercise-folders';
 import { readCourse } from '#/course/node/read-course';
-import type { RawContent, RawLesson } from '#/course/parse-content';
+import type { RawContent, RawGuide, RawLesson } from '#/course/parse-content';
 import { UsageError, withUsageErrors } from './command';
 
 export const projectRoot = fileURLToPath(new URL('../../', import.meta.url));
@@ -18,7 +19,8 @@ export const projectRoot = fileURLToPath(new URL('../../', import.meta.url));
  * @throws {UsageError} If a module fails to load, or `lessons/course.ts` disagrees with the folders.
  */
 export async function loadRawContent(root = projectRoot): Promise<RawContent> {
-  return { lessons: await loadLessons(root), scenarios: await loadScenarios(root) };
+  const scenarios = await loadScenarios(root);
+  return { lessons: await loadLessons(root, scenarios), scenarios };
 }
 
 const listFolders = (path: string): string[] =>
@@ -30,7 +32,11 @@ const listFolders = (path: string): string[] =>
     : [];
 
 /** Loads the lessons in course order. */
-async function loadLessons(root: string): Promise<RawContent['lessons']> {
+async function loadLessons(
+  root: string,
+  labScenarios: RawContent['scenarios'],
+): Promise<RawContent['lessons']> {
+  const scenarios = new Map(labScenarios.map(({ source, data }) => [basename(source, '.ts'), data]));
   const lessons: RawLesson[] = [];
   for (const slug of withUsageErrors(() => readCourse(root)).slugs) {
     const directory = join(root, 'lessons', slug);
@@ -39,11 +45,28 @@ async function loadLessons(root: string): Promise<RawContent['lessons']> {
       existsSync(join(directory, file)) ? importModule(join(directory, file), `lessons/${slug}/${file}`) : {};
     const { default: scenario, ...variants } = await importIfPresent('scenario.ts');
     const data = { ...(await importIfPresent('lesson.ts')), scenario };
-    const names = readdirSync(directory).filter((name) => /\.(?:ts|mdx)$/.test(name));
+    const stages = withUsageErrors(() => listExerciseFolders(root, slug))
+      .filter(({ stage }) => stage !== null)
+      .map((stage) => ({ slug: stage.slug, prefix: `project/${basename(stage.folder)}/` }));
+    const guides: RawGuide[] = [];
+    for (const { slug: stageSlug, prefix } of stages) {
+      const pictures = await importIfPresent(`${prefix}pictures.ts`);
+      guides.push({ slug: stageSlug, file: `${prefix}guide.mdx`, pictures, scenarios });
+    }
+    const names = ['', ...(stages.length > 0 ? ['project/'] : []), ...stages.map(({ prefix }) => prefix)]
+      .flatMap((prefix) => readdirSync(join(directory, prefix)).map((name) => prefix + name))
+      .filter((name) => /\.(?:ts|mdx)$/.test(name));
     const texts = Object.fromEntries(
       names.sort().map((name) => [name, readFileSync(join(directory, name), 'utf8')]),
     );
-    lessons.push({ slug, data, variants, pictures: await importIfPresent('pictures.ts'), files: texts });
+    lessons.push({
+      slug,
+      data,
+      variants,
+      pictures: await importIfPresent('pictures.ts'),
+      guides,
+      files: texts,
+    });
   }
   return lessons;
 }

@@ -1,6 +1,7 @@
 /** Verifies one lesson's source files. Changing this file invalidates the verification cache. */
 
 import type { RawLesson } from '#/course/parse-content';
+import { verifyGuide } from '#/course/verify/guide';
 import { verifyLesson } from '#/course/verify/lesson';
 import type { ComponentUsage, PageOutline } from '#/course/verify/page-components';
 import type { OpeningStep } from '#/course/verify/shortcuts';
@@ -12,7 +13,7 @@ import { getProtocol } from './scenario-options';
  * @param onlyKinds Limits simulation to these kinds of item.
  */
 export async function verifyRawLesson(
-  { slug, data, pictures, files = {} }: RawLesson,
+  { slug, data, pictures, guides = [], files = {} }: RawLesson,
   onlyKinds?: readonly ItemVerdict['kind'][],
 ): Promise<readonly ItemVerdict[]> {
   const placeholders = findPlaceholders(slug, files);
@@ -21,7 +22,14 @@ export async function verifyRawLesson(
   try {
     const outline = page === undefined ? undefined : await parseOutline(page);
     const module = await getProtocol(String(scenario?.protocol ?? 'rpc'));
-    return [...placeholders, ...verifyLesson(slug, data, module, outline, onlyKinds, pictures)];
+    const verdicts = [...placeholders, ...verifyLesson(slug, data, module, outline, onlyKinds, pictures)];
+    for (const guide of !onlyKinds || onlyKinds.includes('picture') ? guides : []) {
+      const source = files[guide.file];
+      if (source === undefined) throw new Error(`lessons/${slug} has no ${guide.file}.`);
+      const { components } = await parseOutline(source, guide.file);
+      verdicts.push(...verifyGuide(slug, guide, components, scenario, module));
+    }
+    return verdicts;
   } catch (error) {
     const detail = error instanceof Error ? error.message : String(error);
     return [...placeholders, { lesson: slug, kind: 'schema', id: 'lesson', verdict: 'failed', detail }];
@@ -61,7 +69,7 @@ interface MdxNode {
  * Lists an MDX page's sections, its opening steps, and its components with their string attributes and line numbers.
  * @throws {Error} On a syntax error, with its position in the message.
  */
-export async function parseOutline(mdx: string): Promise<PageOutline> {
+export async function parseOutline(mdx: string, file = 'lesson.mdx'): Promise<PageOutline> {
   // The parser is slow to load, and cached lessons do not need it.
   const [{ createProcessor }, frontmatter, gfm] = await Promise.all([
     import('@mdx-js/mdx'),
@@ -80,7 +88,7 @@ export async function parseOutline(mdx: string): Promise<PageOutline> {
   } catch (error) {
     // The error for an unclosed tag has its position in the message. Other errors have a `line`.
     const { line, message } = error as { line?: number; message: string };
-    throw new Error(`lesson.mdx${line === undefined ? '' : `, line ${line}`}: ${message}.`);
+    throw new Error(`${file}${line === undefined ? '' : `, line ${line}`}: ${message}.`);
   }
 }
 

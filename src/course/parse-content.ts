@@ -23,6 +23,18 @@ export interface RawContent {
   readonly scenarios: readonly { readonly source: string; readonly data: unknown }[];
 }
 
+/** The guide to a stage of a lesson's project. */
+export interface RawGuide {
+  /** The stage's slug. */
+  readonly slug: string;
+  /** The name of its `guide.mdx` among the lesson's `files`. */
+  readonly file: string;
+  /** The exports of the stage's `pictures.ts`. */
+  readonly pictures: Readonly<Record<string, unknown>>;
+  /** The lab's scenarios, by name. A picture chooses one with `extraScenario`. */
+  readonly scenarios: ReadonlyMap<string, unknown>;
+}
+
 export interface RawLesson {
   readonly slug: string;
   readonly data: unknown;
@@ -30,6 +42,8 @@ export interface RawLesson {
   readonly variants?: Readonly<Record<string, unknown>>;
   /** The exports of the lesson's `pictures.ts`. Only set when loaded from disk. */
   readonly pictures?: Readonly<Record<string, unknown>>;
+  /** Only set when loaded from disk. */
+  readonly guides?: readonly RawGuide[];
   /** The contents of the lesson's files, by file name. Only set when loaded from disk. */
   readonly files?: Readonly<Record<string, string>>;
 }

@@ -114,7 +114,14 @@ async function listExercisePassages(root: string, entry: ExerciseFolder): Promis
   const url = pathToFileURL(join(root, folder, 'exercise.ts'));
   const { title, task }: Exercise = (await import(url.href)).default;
   const section = `${stage === null ? 'Exercise' : `Project, stage ${stage}`}: ${title}`;
-  return task.map((text) => ({ slug: lesson, path: `/exercises/${slug}/`, section, text }));
+  const guide =
+    stage === null ? [] : splitPage(readFileSync(join(root, folder, 'guide.mdx'), 'utf8'), () => []);
+  return [...task, ...guide.map(({ text }) => text)].map((text) => ({
+    slug: lesson,
+    path: `/exercises/${slug}/`,
+    section,
+    text,
+  }));
 }
 
 /** Lists the passages of all lessons under `<root>/lessons`, in course order. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { assertPassed } from './lesson-verification';
+import { assertPassed, selectPictures } from './lesson-verification';
 
 const createVerdict = (kind: string, id: string, status: string) => ({
   lesson: 'x',
@@ -19,4 +19,10 @@ it('ignores other lessons, and throws if the lesson has no verdicts', () => {
   const output = JSON.stringify([createVerdict('claim', 'a', 'passed'), other]);
   expect(() => assertPassed(output, 'x')).not.toThrow();
   expect(() => assertPassed(output, 'z')).toThrow('no verdicts for z');
+});
+
+it('keeps the pictures of guides apart from those of their lesson', () => {
+  const pictures = { votes: 1, 'a-log/votes': 2, 'a-read/round': 3 };
+  expect(selectPictures(pictures, null)).toEqual({ votes: 1 });
+  expect(selectPictures(pictures, 'a-log')).toEqual({ votes: 2 });
 });

@@ -38,7 +38,7 @@ export async function assertVerified(root: string, slug: string): Promise<void> 
   assertPassed(await loadOutput(root), slug);
 }
 
-/** Returns a lesson's computed pictures by name, from the same verification as `assertVerified`. */
+/** Returns a lesson's computed pictures by id, from the same verification as `assertVerified`. */
 export async function loadVerifiedPictures(root: string, slug: string): Promise<Record<string, unknown>> {
   return collectPictures(JSON.parse(await loadOutput(root)), slug);
 }
@@ -47,6 +47,18 @@ export async function loadVerifiedPictures(root: string, slug: string): Promise<
 export async function computePictures(root: string, slug: string): Promise<Record<string, unknown>> {
   return collectPictures(await runLab(root, ['pictures', slug]), slug);
 }
+
+/**
+ * Returns the pictures of a stage's guide by name. Their ids start with the stage's slug and a slash.
+ * @param stage Null selects those of the lesson's own page.
+ */
+export const selectPictures = (pictures: Record<string, unknown>, stage: string | null) =>
+  Object.fromEntries(
+    Object.entries(pictures).flatMap(([id, picture]) => {
+      const [name, owner = null] = id.split('/').reverse();
+      return owner === stage ? [[name, picture]] : [];
+    }),
+  );
 
 const collectPictures = (verdicts: readonly Verdict[], slug: string) =>
   Object.fromEntries(
@@ -81,7 +93,7 @@ function runLab(root: string, args: readonly string[], signal?: AbortSignal): Pr
 }
 
 const SLUG = /^[a-z0-9][a-z0-9-]*$/;
-/** The development server answers `<path>/<slug>` with the lesson's computed pictures. */
+/** The development server answers `<path>/<slug>` with the lesson's computed pictures, and `<path>/<slug>/<stage>` with a guide's. */
 export const DEV_PICTURES_PATH = '/@pictures';
 
 /**
@@ -95,13 +107,13 @@ export function liveVerification(): Plugin {
     apply: 'serve',
     watchChange: (file) => (/\.(?:ts|mdx)$/.test(file) ? notifySaved() : undefined),
     configureServer({ ws, config, middlewares }) {
-      const pictures = new Map<string, Promise<unknown>>();
+      const pictures = new Map<string, Promise<Record<string, unknown>>>();
       notifySaved = () => {
         pictures.clear();
         ws.send('faultline:saved');
       };
       middlewares.use(DEV_PICTURES_PATH, async ({ url = '' }, response, next) => {
-        const slug = url.slice(1);
+        const [slug = '', stage = null] = url.slice(1).split('/');
         if (!SLUG.test(slug)) return next();
         // The page shows the error when it verifies the lesson.
         if (!pictures.has(slug))
@@ -109,7 +121,8 @@ export function liveVerification(): Plugin {
             slug,
             computePictures(config.root, slug).catch(() => ({})),
           );
-        response.setHeader('Content-Type', 'application/json').end(JSON.stringify(await pictures.get(slug)));
+        const selected = selectPictures((await pictures.get(slug)) ?? {}, stage);
+        response.setHeader('Content-Type', 'application/json').end(JSON.stringify(selected));
       });
       const running = new Map<string, AbortController>();
       ws.on('faultline:verify', async (lesson: unknown) => {

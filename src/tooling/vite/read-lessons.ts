@@ -107,6 +107,7 @@ function readLesson(root: string, slug: string, number: number): LessonFolder {
     `${exercise.folder}/exercise.ts`,
     getStarterPath(exercise, exercises),
     `${exercise.folder}/solution.js`,
+    ...(exercise.stage === null ? [] : [`${exercise.folder}/guide.mdx`, `${exercise.folder}/thumbnail.ts`]),
   ]);
   const missingFile = [
     'lesson.mdx',

@@ -18,6 +18,14 @@ declare module 'virtual:lesson-loaders' {
   >;
 }
 
+declare module 'virtual:lesson-guides' {
+  /** By the slug of a project's stage. */
+  export const guideLoaders: Record<
+    string,
+    () => Promise<Pick<import('#/web/pages/lesson/lesson-module').LessonModule, 'Body' | 'loadPictures'>>
+  >;
+}
+
 declare module 'virtual:lesson-scenarios' {
   /** Each lesson's unvalidated scenario. `source` is the lesson's slug. */
   export const lessonScenarios: { source: string; data: { name: string } }[];

@@ -11,19 +11,25 @@ interface TileGroupProps {
   id: string;
   title: string;
   kicker?: string;
+  /** Before the title. */
+  icon?: ReactNode;
+  /** A line under the title. */
+  description?: string;
   /** Draws a progress bar, with a segment for each status. */
   statuses?: readonly LessonStatus[];
   children: ReactNode;
 }
 
-export function TileGroup({ id, title, kicker, statuses = [], children }: TileGroupProps) {
+export function TileGroup({ id, title, kicker, icon, description, statuses = [], children }: TileGroupProps) {
   return (
     <section className={styles.group} aria-labelledby={id}>
       <div>
         {kicker && <p className={styles.note}>{kicker}</p>}
         <h2 id={id} tabIndex={-1}>
+          {icon}
           {title}
         </h2>
+        {description && <p className={styles.description}>{description}</p>}
         <div className={styles.bar} aria-hidden="true">
           {statuses.map((status, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: segments are never reordered.
@@ -33,6 +39,17 @@ export function TileGroup({ id, title, kicker, statuses = [], children }: TileGr
       </div>
       <ul className={styles.tiles}>{children}</ul>
     </section>
+  );
+}
+
+/** Sits on the top left corner of its positioned parent. */
+export function StatusBadge({ status }: { status: LessonStatus }) {
+  return (
+    status !== 'new' && (
+      <span className={styles.badge} data-mark={status}>
+        <LessonStatusIcon status={status} />
+      </span>
+    )
   );
 }
 
@@ -51,11 +68,7 @@ export function Tile({ to, slug, title, description, note, status = 'new' }: Til
   return (
     <li className={styles.tile} data-mark={status}>
       <Thumbnail drawing={getLessonDrawing(slug)} className={styles.thumbnail} />
-      {status !== 'new' && (
-        <span className={styles.badge}>
-          <LessonStatusIcon status={status} />
-        </span>
-      )}
+      <StatusBadge status={status} />
       <div>
         <Link to={to}>{title}</Link>
         {description && <p>{description}</p>}

@@ -1,19 +1,48 @@
-/** The guide to a stage of the project. It loads when it is first shown. */
+/** The guide to a stage of the project. It loads with its pictures when it is first shown. */
 
-import { type ComponentType, lazy, Suspense } from 'react';
-import { getCatalogEntry } from './catalog';
+import { guideLoaders } from 'virtual:lesson-guides';
+import { type ReactElement, useEffect, useState } from 'react';
+import { ProseLink } from '#/web/pages/lesson/components/ProseLink';
+import { preparePictures } from '#/web/pages/lesson/lesson-pictures';
+import { cx, Notice } from '#/web/ui';
+import styles from './Guide.module.css';
 
-const guides = new Map(
-  Object.entries(import.meta.glob<{ default: ComponentType }>('/lessons/*/project/*/guide.mdx')).map(
-    ([path, load]) => [path, lazy(load)],
-  ),
-);
+async function loadGuide(slug: string): Promise<ReactElement> {
+  const load = guideLoaders[slug];
+  if (!load) throw new Error(`There is no guide for ${slug}.`);
+  const { Body, loadPictures } = await load();
+  const { preloaded } = await preparePictures(loadPictures, false);
+  function Picture({ name }: { readonly name: string }) {
+    const loaded = preloaded[name];
+    // Only in development, while it can't be computed. The build fails then.
+    if (!loaded) return <Notice tone="error">{`The picture ${name} is missing.`}</Notice>;
+    return (
+      <div className={styles.picture} data-picture={name}>
+        <loaded.Kind picture={loaded.picture} />
+      </div>
+    );
+  }
+  return <Body components={{ Picture, a: ProseLink }} />;
+}
 
 export function Guide({ slug }: { readonly slug: string }) {
-  const Body = guides.get(`/${getCatalogEntry(slug).folder}/guide.mdx`);
+  const [loaded, setLoaded] = useState<{ slug: string; content: ReactElement }>();
+  useEffect(() => {
+    let isCurrent = true;
+    void loadGuide(slug)
+      .catch(() => (
+        <Notice key="error" tone="error">
+          The guide didn’t load. Check your connection, and reload the page.
+        </Notice>
+      ))
+      .then((content) => isCurrent && setLoaded({ slug, content }));
+    return () => {
+      isCurrent = false;
+    };
+  }, [slug]);
   return (
-    <div className="prose">
-      <Suspense fallback={<p>The guide is loading.</p>}>{Body && <Body />}</Suspense>
+    <div className={cx('prose', styles.guide)}>
+      {loaded?.slug === slug ? loaded.content : <p role="status">Loading the guide…</p>}
     </div>
   );
 }

@@ -48,7 +48,9 @@ export function HomePage({ hero }: { hero: ReactNode }) {
       <Feature title="Write the fix, and the lab breaks it" sample={<ExerciseSample />}>
         <p>
           Write a short program in JavaScript. The lab runs it through hundreds of schedules of crashes and
-          lost messages, and plays the smallest failure that it finds.
+          lost messages, and plays the smallest failure that it finds. When you want more,{' '}
+          <Link to="/exercises/#project">build a Raft key-value store</Link>, or{' '}
+          <Link to="/exercises/design/">test a design of your own</Link>.
         </p>
         <MoreLink to="/exercises/idempotency-keys/">Try this exercise</MoreLink>
       </Feature>

@@ -3,6 +3,7 @@ import { retryRuns } from 'virtual:lesson-lab-index';
 import type { ReactNode } from 'react';
 import { formatCount } from '#/engine/text';
 import { CheckIcon, CloseIcon, CrashIcon } from '#/web/ui';
+import { CodeSample } from '#/web/ui/content/CodeSample';
 import styles from './Samples.module.css';
 
 /** The lines before and after the crash. A test runs them. */
@@ -10,22 +11,6 @@ export const SAMPLE_CODE = [
   "node.on('charge', ({ amount, key }) => {\n  if (node.disk.get(key)) return;\n  ledger.charge({ amount });",
   '  node.disk.set(key, true);\n});',
 ] as const;
-
-function Code({ source }: { source: string }) {
-  return (
-    <pre translate="no">
-      {source.split(/('\w+'|\b(?:if|return|true)\b)/).map((text, i) =>
-        i % 2 === 0 ? (
-          text
-        ) : (
-          <span key={text} className={text.startsWith("'") ? 'hljs-string' : 'hljs-keyword'}>
-            {text}
-          </span>
-        ),
-      )}
-    </pre>
-  );
-}
 
 function Verdict({ isHarm = false, children }: { isHarm?: boolean; children: ReactNode }) {
   return (
@@ -41,13 +26,13 @@ export function ExerciseSample() {
     <figure className={styles.panel}>
       <div className={styles.exercise}>
         <div className={styles.card}>
-          <Code source={SAMPLE_CODE[0]} />
+          <CodeSample source={SAMPLE_CODE[0]} />
           <p className={styles.crash}>
             <b>
               <CrashIcon size={14} /> The lab crashes it here
             </b>
           </p>
-          <Code source={SAMPLE_CODE[1]} />
+          <CodeSample source={SAMPLE_CODE[1]} />
         </div>
         <div className={styles.ledger}>
           <p>

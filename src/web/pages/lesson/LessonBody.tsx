@@ -1,9 +1,8 @@
 /** Renders a lesson's MDX page with its components and its footer. */
 
 import type { ListedLesson } from 'virtual:lessons';
-import type { AnchorHTMLAttributes } from 'react';
 import { useRestartKey } from '#/web/progress/use-progress';
-import { Link } from '#/web/router';
+import { ProseLink } from './components/ProseLink';
 import { LessonProvider, type PreparedLesson } from './LessonContext';
 import { LessonFooter } from './LessonFooter';
 import { LessonText } from './LessonText';
@@ -11,11 +10,6 @@ import { LiveVerification } from './LiveVerification';
 import type { LessonModule } from './lesson-module';
 import { type LessonPictures, PicturesContext } from './lesson-pictures';
 import { mdxComponents } from './mdx-components';
-
-/** A link in lesson prose. Absolute paths are resolved against the app's base. */
-function ProseLink({ href = '', ...rest }: AnchorHTMLAttributes<HTMLAnchorElement>) {
-  return href.startsWith('/') ? <Link to={href} {...rest} /> : <a href={href} {...rest} />;
-}
 
 interface Props extends Pick<LessonModule, 'Body' | 'takeaways' | 'hasExercise'> {
   frontMatter: ListedLesson;
