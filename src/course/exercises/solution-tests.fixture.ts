@@ -37,7 +37,7 @@ const listSmallerSchedules = (steps: ExerciseRun['steps']): ExerciseRun['steps']
   });
 
 export function describeSolutions(selection: typeof exercises, options?: ScheduleOptions): void {
-  describe.each(selection)('$slug', ({ slug, exercise, starter, right, wrong }) => {
+  describe.each(selection)('$slug', ({ exercise, starter, right, wrong }) => {
     const rightPrograms: Program[] = [];
     beforeAll(async () => {
       for (const { source } of right) rightPrograms.push(await loadProgram(host, exercise, source));
@@ -105,8 +105,7 @@ export function describeSolutions(selection: typeof exercises, options?: Schedul
           steps.filter(({ type, node, lines }) => type === 'send' && isOwn(node) && lines.length === 0),
         ).toEqual([]);
 
-        // The runs of the project's stages are too long to shrink that far within the budget.
-        if (slug.startsWith('raft-') || result.property === NO_ERRORS) return;
+        if (result.property === NO_ERRORS) return;
         const isSafety = getProperties(exercise).safety.some(([name]) => name === result.property);
         const stillFails = (faults: ExerciseRun['steps']) => {
           program.budget.refill();

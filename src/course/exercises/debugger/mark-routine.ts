@@ -87,7 +87,7 @@ export function markRoutine(
   const latestRounds = new Map<string, Round>();
   const counters = new Set<Change>();
   for (const handler of handlers) {
-    if (!handler.steps.every(({ type }) => QUIET_TYPES.includes(type))) continue;
+    if (!handler.steps.every(({ type, isRoutine }) => isRoutine || QUIET_TYPES.includes(type))) continue;
     const [input] = handler.steps as [DraftStep];
     const own = listMessages(handler);
     const shapes = own.map(({ from, to, kind, body }) => [from, to, kind, getShape(body)]);
@@ -128,7 +128,7 @@ export function markRoutine(
       areCounters(getVariableChanges(handler)) &&
       (getSend(handler.steps[0] as DraftStep)?.isRoutine ?? true);
     for (const step of handler.steps) {
-      // A step may come marked as bookkeeping, such as the reset of a timer.
+      // A step may come marked as bookkeeping, such as the reset of a timer, or a write of the same value.
       const isBookkeeping = step.isRoutine || step.type === 'return';
       step.isRoutine = isRoutine || (isBookkeeping && areCounters(variableChanges.get(step)));
     }

@@ -402,6 +402,8 @@ export class StepBuilder {
     const name = this.getName(entry.node as string);
     const { disk, changedKeys } = this.getNode(entry.node as string);
     const list = disk.get(key);
+    // Much code saves its whole state on every heartbeat.
+    const isUnchanged = this.isKept && !append && JSON.stringify(list) === JSON.stringify(value);
     if (append && Array.isArray(list)) (list as Json[]).push(value);
     else disk.set(key, append ? [value] : Array.isArray(value) ? [...value] : value);
     changedKeys.add(key);
@@ -416,7 +418,13 @@ export class StepBuilder {
       const action = append
         ? `appends ${text} to “${key}” on its disk`
         : `saves ${text} as “${key}” on its disk`;
-      this.add(entry, { type: 'write', label: key, text: `${name} ${action}`, lines });
+      this.add(entry, {
+        type: 'write',
+        isRoutine: isUnchanged,
+        label: key,
+        text: `${name} ${action}`,
+        lines,
+      });
     }
   }
 
