@@ -70,7 +70,7 @@ export const NODE_API: readonly ApiMember[] = [
   },
 ];
 
-const TRANSACTION: ApiMember = {
+export const TRANSACTION: ApiMember = {
   path: 'node.transaction',
   usage: 'node.transaction(() => { … })',
   type: '(writes: () => void) => void',
@@ -144,8 +144,8 @@ declare function queueMicrotask(callback: () => void): void;
 declare function structuredClone<T>(value: T): T;
 `;
 
-/** Returns the text of a `.d.ts` file that declares an exercise's globals. */
-export function createDeclarations(exercise: Exercise): string {
+/** Returns the text of a `.d.ts` file that declares an exercise's globals, and `others`. */
+export function createDeclarations(exercise: Exercise, others: readonly ApiMember[] = []): string {
   const declare = (members: readonly ApiMember[], depth: number): string[] => {
     const getName = ({ path }: ApiMember) => path.split('.')[depth];
     const indent = '  '.repeat(depth);
@@ -158,7 +158,7 @@ export function createDeclarations(exercise: Exercise): string {
         : [`${start} {`, ...declare(group, depth + 1), `${indent}};`];
     });
   };
-  return `${declare(getApiMembers(exercise), 0).join('\n')}\n${STANDARD_GLOBALS}`;
+  return `${declare([...getApiMembers(exercise), ...others], 0).join('\n')}\n${STANDARD_GLOBALS}`;
 }
 
 export const TIMING_RULES =

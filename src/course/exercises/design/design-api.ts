@@ -1,7 +1,7 @@
 /** Describes the declaration, for the page, the editor's completions and type declarations. */
 
 import type { ApiEntry, Exercise } from '../exercise';
-import type { ApiMember } from '../node-api';
+import { type ApiMember, TRANSACTION } from '../node-api';
 import { FAULT_VERBS, LINEARIZABLE_OBJECTS } from './declaration';
 
 export const DESIGN_TEXT: Pick<Exercise, 'title' | 'summary' | 'task'> = {
@@ -105,7 +105,7 @@ export const DESIGN_GLOBALS: readonly ApiMember[] = [
 ];
 
 /** The editor's completions for a design, besides the node API: the globals and the declaration's keys. */
-export const DESIGN_COMPLETIONS: readonly ApiMember[] = [...DESIGN_GLOBALS, ...KEYS];
+export const DESIGN_COMPLETIONS: readonly ApiMember[] = [...DESIGN_GLOBALS, ...KEYS, TRANSACTION];
 
 /** The reference of the declaration and of what its checks see. */
 export const DESIGN_API: readonly ApiEntry[] = [
@@ -121,4 +121,5 @@ export const DESIGN_API: readonly ApiEntry[] = [
       'In a check, the entries of all nodes, oldest first. Events can have the same `time`. To tell which came first, compare `order` and a call’s `startOrder` and `endOrder`.',
   },
   FAIL,
+  TRANSACTION,
 ];

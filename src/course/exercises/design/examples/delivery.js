@@ -4,20 +4,16 @@ design({
   nodes: ['sender', 'receiver'],
   calls: [
     ['sender', 'send', 'hello'],
-    ['sender', 'send', 'again'],
     ['sender', 'send', 'bye'],
   ],
   faults: ['crash', 'drop', 'delay', 'partition'],
   outputs: { inbox: ['receiver'] },
   eventually: {
     'Accepted messages arrive': ({ calls, outputs }) => {
-      const texts = outputs.inbox.map((entry) => entry.value);
+      const texts = outputs.inbox.map(({ value }) => value);
       for (const call of calls)
         if (call.returned && !texts.includes(call.body))
-          fail(
-            `'${call.body}' was accepted, but never arrived.`,
-            call,
-          );
+          fail(`'${call.body}' never arrived.`, call);
       return true;
     },
   },

@@ -4,26 +4,21 @@ design({
   nodes: ['a', 'b', 'locks', 'storage'],
   reliable: ['locks', 'storage'], // never crash
   calls: [
-    ['a', 'work'],
+    ['a', 'work'], // [node, name, body]
     ['b', 'work'],
-    ['a', 'work'],
   ],
   faults: ['crash', 'pause'],
   outputs: { writes: ['storage'] },
   always: {
     'No write from an old holder': ({ outputs }) => {
       const [before, last] = outputs.writes.slice(-2);
-      if (last && last.value < before.value)
-        fail(
-          `Lease ${last.value} wrote after lease ${before.value}.`,
-          last,
-        );
-      return true;
+      if (!last || last.value >= before.value) return true;
+      fail(`Lease ${last.value} wrote after a newer one.`);
     },
   },
 });
 
-// On locks: grants the next lease, or returns null.
+// On locks: returns the next lease's number, or null.
 let lease = 0;
 let expiresAt = 0;
 node.on('acquire', () => {
@@ -34,17 +29,14 @@ node.on('acquire', () => {
 
 // On storage. It trusts every writer. Press Test to
 // see why that fails, and then fix it here.
-node.on('write', (number) => {
-  writes.add(number);
-});
+node.on('write', (token) => writes.add(token));
 
 // On a and b: waits for the lock, and then writes.
 node.on('work', async () => {
   for (;;) {
-    const number = await node
-      .call('locks', 'acquire')
-      .catch(() => null);
-    if (number) return node.send('storage', 'write', number);
+    const reply = node.call('locks', 'acquire');
+    const token = await reply.catch(() => null);
+    if (token) return node.send('storage', 'write', token);
     await sleep(300);
   }
 });

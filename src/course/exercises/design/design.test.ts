@@ -1,0 +1,223 @@
+import { readdirSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { simulateFullRun } from '#/engine/scenario/full-run';
+import { getResult } from '#/engine/scenario/result';
+import type { Command, Entry, NodeId } from '#/engine/sim';
+import { debugRun } from '../debugger/debug-run';
+import { EffectCache } from '../effect-cache';
+import { createScenario, getFaultFreeRun } from '../exercise-run';
+import { host, runTest } from '../exercises.fixture';
+import { planTest } from '../generate-schedules';
+import { judgeTrial } from '../judge-trial';
+import { createModule } from '../module';
+import { recordRun } from '../program';
+import { type Declaration, FAULT_VERBS } from './declaration';
+import { readExample, testDesign } from './design.fixture';
+import { createDesignExercise } from './design-exercise';
+import { DESIGN_EXAMPLES } from './examples';
+import { loadDesign } from './load-design';
+
+const FIELDS = {
+  nodes: "['a', 'b']",
+  calls: "[['a', 'put', 1], ['a', 'put', 2]]",
+  faults: '[]',
+  outputs: "{ seen: ['b'] }",
+  always: '{ Positive: ({ outputs }) => outputs.seen.every(({ value }) => value > 0) }',
+};
+const NODE_CODE = "node.on('put', (n) => node.send('b', 'note', n)); node.on('note', (n) => seen.add(n));";
+
+/** The fields are on lines 2 to 6, and a further one on line 7. Without one, `rest` starts on line 8. */
+const write = (fields: Record<string, string | null> = {}, rest = '', code = NODE_CODE) =>
+  [
+    'design({',
+    ...Object.entries({ ...FIELDS, ...fields }).map(([key, value]) => (value ? `${key}: ${value},` : '')),
+    '});',
+    rest,
+    code,
+  ].join('\n');
+const always = (check: string, rest?: string) => write({ always: `{ Rule: ${check} }` }, rest);
+const eventually = (check: string, fields = {}) => write({ ...fields, eventually: `{ Rule: ${check} }` });
+const test = (source: string) => testDesign(source, { randomSchedules: 18 });
+
+describe('a mistake', () => {
+  it.each<[string, string, number]>([
+    ['has no declaration', NODE_CODE, 1],
+    ['only once', write({}, 'design({});'), 8],
+    ['outside any function', "\nif (node.id === 'a') design({});", 2],
+    ['takes one object', '\ndesign([]);', 2],
+    ['can’t use `node`', write({ faults: "node.id === 'a' ? [] : ['drop']" }), 4],
+    ['Did you mean eventually?', write({ eventualy: '{}' }), 7],
+    ['Did you mean crash?', write({ faults: "[\n'crashes']" }), 5],
+    ['Did you mean drop?', write({ faults: "['loss']" }), 4],
+    ['must be an array', write({ faults: "'crash'" }), 4],
+    ['2 to 5 nodes', write({ nodes: "[...'abcdef']" }), 2],
+    ['Two nodes are called', write({ nodes: "['a', 'b', 'a']" }), 2],
+    ['A node’s name', write({ nodes: "['a', '__proto__']" }), 2],
+    ['reserved', write({ nodes: "['a', 'constructor']" }), 2],
+    ['none can crash', write({ faults: "['crash']", reliable: "['a', 'b']" }), 7],
+    ['There is no node `c`', write({ calls: "[['c', 'put']]" }), 3],
+    ['Write each call as', write({ calls: "['a', 'put']" }), 3],
+    ['at most 40 calls', write({ calls: "Array(41).fill(['a', 'put'])" }), 3],
+    ['too large', write({ calls: "Array(9000).fill(['a', 'put'])" }), 1],
+    ['only plain objects', write({ nodes: "new Set('ab')" }), 1],
+    ['is taken', write({ outputs: "{ console: ['a'] }" }), 5],
+    ['Nothing records `sent`', write({ outputs: "{ seen: ['b'], sent: ['a'] }" }), 5],
+    ['Rename this variable', write({}, 'const seen = 1;'), 8],
+    ['appears twice', write({ always: '{ A: () => true,\nA: () => true }' }), 7],
+    ['`__proto__` can’t be a name', write({ always: '{ __proto__: () => false }' }), 6],
+    ['already is a check', write({ always: "{ 'No errors': () => true }" }), 6],
+    ['must be an object', write({ always: '() => true' }), 6],
+    ['must be a function', always('true'), 6],
+    ['design checks nothing', write({ always: null }), 1],
+    ['nothing to look at', write({ calls: null, outputs: null }), 1],
+    ['looks at neither', always('({ calls, outputs }) => true'), 6],
+    ['returned nothing', always('({ calls }) => { calls.length < 9; }'), 6],
+    ['returned a string', always("({ calls }) => calls.length < 2 || 'too many'"), 6],
+    ['returned an array', always('({ calls }) => calls.filter(Boolean)'), 6],
+    ['is async', always('async ({ calls }) => calls.length < 9'), 6],
+    ['needs a sentence', always('({ calls }) => calls.length < 2 || fail()'), 6],
+    ['threw an error', always('({ calls }) => calls.every(isOk)', 'const isOk = (c) => c.result.ok;'), 8],
+    ['threw an error', eventually('({ calls }) => calls.every((call) => call.result.ok)'), 7],
+    ['loop doesn’t end', always('({ calls }) => {\nwhile (calls.length) {} return true; }'), 7],
+    ['Did you mean seen?', always('({ outputs }) => !outputs.sen'), 6],
+    ['is in `value`', always('({ outputs }) => outputs.seen.every((entry) => !entry.token)'), 6],
+    ['A check reads `outputs.seen`', always('() => seen.list().length < 9'), 6],
+    ['can’t read a clock', always('({ calls }) => calls.length < Date.now()'), 6],
+    ['line 9 changes it', always('() => count < 2', "let count = 0;\nnode.on('x', () => count++);"), 6],
+    ['line 9 changes it', always('() => !ids.has(1)', 'const ids = new Set([0]);\nconst f = () => ids.add(1);'), 6],
+    ['node’s state', always('() => !state.x', "const state = {};\nnode.on('x', () => Object.assign(state));"), 6],
+    ['before anything has happened', always('({ outputs }) => outputs.seen.length > 0'), 6],
+    ['run without calls', eventually('({ outputs }) => outputs.seen.length === 2'), 7],
+    ['stayed empty', write({}, '', "node.on('put', (n) => n > 5 && seen.add(n));"), 6],
+    ['no register operation `put`', write({ linearizable: "'register'" }), 3],
+    ['needs a `key`', write({ linearizable: "'kv'" }), 3],
+    ['change and read', write({ calls: "[['a', 'write', 1]]", linearizable: "'register'" }), 7],
+  ])('is an error that says “%s” (%#)', async (text, source, line) => {
+    expect(await test(source)).toEqual({ verdict: 'error', sentence: expect.stringContaining(text), line });
+  });
+
+  it('names a call without a handler', async () => {
+    expect(await test(write({ calls: "[['a', 'get']]" }))).toMatchObject({
+      sentence: expect.stringContaining("Add node.on('get'"),
+    });
+  });
+});
+
+describe('a check', () => {
+  it('can use helpers and constants, and names that nodes use for their own variables', async () => {
+    const rest = 'const MAX = 2; let value = 0; node.on("x", () => value++);\nfunction fits(n) { return n <= MAX; }';
+    const source = always('({ outputs }) => outputs.seen.every(({ node, value }) => node && fits(value))', rest);
+    expect(await test(source)).toMatchObject({ verdict: 'passed' });
+  });
+
+  it('fails if it is false only for a moment, but not halfway through a handler', async () => {
+    const isEven = '({ outputs }) => outputs.seen.length % 2 === 0';
+    const withHandler = (body: string) =>
+      write({ always: `{ Even: ${isEven} }`, calls: "[['b', 'put']]" }, '', `node.on('put', async () => {${body}});`);
+    expect(await test(withHandler('seen.add(1); seen.add(2);'))).toMatchObject({ verdict: 'passed' });
+    expect(await test(withHandler('seen.add(1); await sleep(1); seen.add(2);'))).toMatchObject({
+      verdict: 'failed',
+      sentence: '“Even” became false when B added 1 to `seen`.',
+    });
+  });
+
+  it('may throw in `eventually` until its data arrives', async () => {
+    const check = '({ calls, outputs }) => calls.every((_, i) => outputs.seen[i].value > 0)';
+    expect(await test(eventually(check))).toMatchObject({ verdict: 'passed' });
+  });
+
+  it('counts as exercised if only a fault gives it data', async () => {
+    const code = "node.on('put', (n) => node.call('b', 'x').catch(() => seen.add(n))); node.on('x', () => {});";
+    expect(await test(write({ faults: "['drop']", outputs: "{ seen: ['a'] }" }, '', code))).toMatchObject({
+      verdict: 'passed',
+    });
+  });
+
+  it('works in a design without calls', async () => {
+    const fields = { calls: null, faults: "['pause']", eventually: '{ Some: (run) => run.outputs.seen.length > 0 }' };
+    const code = "if (node.id === 'b') setTimeout(() => seen.add(1), 200);";
+    expect(await test(write(fields, '', code))).toMatchObject({ verdict: 'passed' });
+  });
+
+  it('says so if only another order of the calls breaks it', async () => {
+    expect(await test(always('({ calls }) => calls.every(({ body }, i) => body === i + 1)'))).toMatchObject({
+      verdict: 'failed',
+      sentence: expect.stringContaining('changes the order'),
+    });
+  });
+
+  it('fails a counter whose reads return no number', async () => {
+    const fields = { calls: "[['a', 'add', 1], ['a', 'read']]", outputs: null, always: null, linearizable: "'counter'" };
+    const source = write(fields, '', "node.on('add', () => {}); node.on('read', () => {});");
+    expect(await test(source)).toMatchObject({ verdict: 'failed', property: 'Linearizable' });
+  });
+});
+
+it.each(Object.entries(FAULT_VERBS))('injects only %s if that is the declared fault', async (fault, verbs) => {
+  const code = `${NODE_CODE} node.disk.set('booted', true);`;
+  const program = await loadDesign(host, write({ faults: `['${fault}']`, reliable: "['a']" }, '', code));
+  const commands: Command[] = [];
+  for (const part of planTest(program, { randomSchedules: 18 }).slice(0, -1)) {
+    const schedules = part.generate();
+    for (let next = schedules.next(); !next.done; ) {
+      const trace: Entry[] = [];
+      const { steps, events } = judgeTrial(program, next.value, { trace });
+      commands.push(...steps.map(({ command }) => command));
+      next = schedules.next({ trace, events });
+    }
+  }
+  const used = commands.flatMap((command): string[] => {
+    if (command.verb !== 'rule') return command.verb === 'disarm' ? [] : [command.verb];
+    return Object.keys(command.rules).map((rule) => ({ loss: 'drop', duplicate: 'duplicate' })[rule] ?? 'delay');
+  });
+  // A copy of a message may arrive much later than the original.
+  expect(new Set(used)).toEqual(new Set(fault === 'duplicate' ? [...verbs, 'delay'] : verbs));
+  expect(commands).not.toContainEqual(expect.objectContaining({ verb: 'crash', node: 'a' }));
+});
+
+it('lists every example file', () => {
+  expect(readdirSync(new URL('examples', import.meta.url)).sort()).toEqual(
+    DESIGN_EXAMPLES.map(({ id }) => `${id}.js`).sort(),
+  );
+});
+
+it.each([
+  ['lease-lock', 'No write from an old holder'],
+  ['primary-backup', 'Linearizable'],
+  ['delivery', 'Accepted messages arrive'],
+])('finds the flaw of %s, and plays and debugs it from recorded rows', async (id, property) => {
+  const program = await loadDesign(host, readExample(id));
+  const failure = runTest(program);
+  if (failure.verdict !== 'failed') return expect.unreachable(failure.verdict);
+  expect(failure.property).toBe(property);
+  const { run, sentence } = failure;
+  expect((await debugRun(program, run)).violation).toMatchObject({ property });
+
+  const declaration = structuredClone(program.exercise.declaration as Declaration);
+  const cache = new EffectCache();
+  const exercise = createDesignExercise(declaration, () => cache);
+  const [scenario, module] = [createScenario(exercise, run), createModule(exercise, cache)];
+  const node = declaration.nodes[0] as NodeId;
+  const byHand = [
+    { at: 120_000, command: { verb: 'crash', node, disk: 'kept' } },
+    { at: 150_000, command: { verb: 'restart', node } },
+  ] as const;
+  for (const faults of [run.steps, byHand]) {
+    cache.merge(structuredClone(recordRun(program, run, faults)));
+    const played = simulateFullRun(scenario, module, {}, faults);
+    if (faults === run.steps)
+      expect(getResult(scenario, module, played)).toMatchObject({ status: 'violated', text: sentence });
+    for (const event of new Set(played.history.map((item) => item.event))) {
+      const history = played.history.filter((item) => item.event <= event);
+      expect(() => getResult(scenario, module, { ...played, history }, false)).not.toThrow();
+    }
+  }
+});
+
+it('rejects a run that doesn’t fit the declaration', async () => {
+  const program = await loadDesign(host, write());
+  const run = getFaultFreeRun(program.exercise);
+  expect(() => recordRun(program, { ...run, calls: [{ index: 2, at: 0 }] }, [])).toThrow('a call that');
+  const command = { verb: 'pause', node: 'c' as NodeId } as const;
+  expect(() => recordRun(program, run, [{ at: 0, command }])).toThrow('a node that');
+});
