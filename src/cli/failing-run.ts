@@ -3,10 +3,9 @@
 import { CodeError } from '#/course/exercises/code-error';
 import { debugRun } from '#/course/exercises/debugger/debug-run';
 import type { DebugStep } from '#/course/exercises/debugger/debug-trace';
-import { loadDesign } from '#/course/exercises/design/load-design';
+import { loadSource } from '#/course/exercises/design/load-design';
 import type { Exercise } from '#/course/exercises/exercise';
 import type { ExerciseRun } from '#/course/exercises/exercise-run';
-import { loadProgram } from '#/course/exercises/program';
 import type { SandboxHost } from '#/course/exercises/sandbox/sandbox';
 import type { JsonOutput } from './output-schemas';
 import { withDeadline } from './run-watched';
@@ -26,15 +25,12 @@ const isInSchedule = ({ type, isScheduled }: DebugStep) =>
 /** Returns nothing if the code breaks its sandbox. The verdict stands without the details. */
 export async function describeFailingRun(
   host: SandboxHost,
-  exercise: Exercise,
+  exercise: Exercise | null,
   source: string,
   run: ExerciseRun,
 ): Promise<FailingRun> {
   try {
-    const watched = withDeadline(host);
-    const program = await (exercise.declaration
-      ? loadDesign(watched, source)
-      : loadProgram(watched, exercise, source));
+    const program = await loadSource(withDeadline(host), exercise, source);
     const { steps, isTruncated } = await debugRun(program, run);
     const end = steps.findIndex(({ type }) => type === 'violation') + 1 || steps.length;
     let isAbridged = isTruncated;
@@ -57,7 +53,7 @@ export async function describeFailingRun(
       steps: schedule.map(({ at, type, text }) => ({ atMs: at / 1000, type, text })),
       console: logs.map(({ at, node, lines: [line], logged = '' }) => ({
         atMs: at / 1000,
-        node: exercise.nodes.find(({ id }) => id === node)?.label ?? '',
+        node: program.exercise.nodes.find(({ id }) => id === node)?.label ?? '',
         ...(line !== undefined && { line }),
         text: logged,
       })),

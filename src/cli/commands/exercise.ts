@@ -3,7 +3,9 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
-import type { ApiEntry, Exercise } from '#/course/exercises/exercise';
+import { DESIGN_TEXT } from '#/course/exercises/design/design-api';
+import type { Exercise } from '#/course/exercises/exercise';
+import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { encodeSharedCode } from '#/course/exercises/link';
 import { listCostRows } from '#/course/exercises/list-cost-rows';
 import type { Cost, CostComparison } from '#/course/exercises/measure-cost';
@@ -28,6 +30,7 @@ import {
   UsageError,
   withUsageErrors,
 } from '../command';
+import { createDesignFiles, EXAMPLE_IDS, formatApi } from '../create-design-files';
 import { describeFailingRun, formatFailingRun } from '../failing-run';
 import type { JsonOutput } from '../output-schemas';
 import { measureSource, testSource } from '../test-source';
@@ -41,13 +44,18 @@ export const configure: ConfigureCommand = async (command, { print, printEarly, 
   function getFolder(name: string) {
     const folder = folders.find(({ slug }) => slug === name);
     if (folder) return folder;
-    const suggestion = formatSuggestion(
-      name,
-      folders.map(({ slug }) => slug),
-    );
+    const suggestion = formatSuggestion(name, [...folders.map(({ slug }) => slug), DESIGN_SLUG]);
     throw new UsageError(
       `There is no exercise called ${name}.${suggestion} \`lab exercise list\` shows them all.`,
     );
+  }
+
+  function createFiles(name: string, example: string | undefined) {
+    if (name === DESIGN_SLUG) return createDesignFiles(example);
+    const { starterPath, exercise } = getFolder(name);
+    if (example !== undefined) throw new UsageError(`Only ${DESIGN_SLUG} has examples. Remove --example.`);
+    const source = readFileSync(starterPath, 'utf8');
+    return { source, declarations: createDeclarations(exercise), readme: formatTask(name, exercise) };
   }
 
   command
@@ -60,6 +68,12 @@ export const configure: ConfigureCommand = async (command, { print, printEarly, 
         title,
         summary,
       }));
+      exercises.push({
+        name: DESIGN_SLUG,
+        level: 'your own',
+        title: DESIGN_TEXT.title,
+        summary: DESIGN_TEXT.summary,
+      });
       const json: JsonOutput<'exercise'> = { exercises };
       print({ json, lines: formatTable(exercises.map(Object.values)), exitCode: ExitCode.ok });
     });
@@ -69,8 +83,9 @@ export const configure: ConfigureCommand = async (command, { print, printEarly, 
     .description('create a folder with the task, the starter code and type declarations')
     .argument('<name>', NAME_HELP)
     .argument('[folder]', 'where to put the files (default: a new folder with the exercise’s name)')
-    .action((name: string, folder: string = name) => {
-      const { starterPath, exercise } = getFolder(name);
+    .option('--example <id>', `for ${DESIGN_SLUG}, the code to start from: ${EXAMPLE_IDS.join(', ')}`)
+    .action(async (name: string, folder: string = name, { example }: { example?: string }) => {
+      const { source, declarations, readme } = await createFiles(name, example);
       const compilerOptions = {
         lib: ['ES2023'],
         types: [],
@@ -81,10 +96,10 @@ export const configure: ConfigureCommand = async (command, { print, printEarly, 
         noEmit: true,
       };
       const files = Object.entries({
-        'solution.js': readFileSync(starterPath, 'utf8'),
-        'faultline.d.ts': createDeclarations(exercise),
+        'solution.js': source,
+        'faultline.d.ts': declarations,
         'tsconfig.json': `${JSON.stringify({ compilerOptions }, null, 2)}\n`,
-        'README.md': formatTask(name, exercise),
+        'README.md': readme,
       }).map(([file, text]) => ({ file: resolveUserPath(join(folder, file)), text }));
       const existing = files.find(({ file }) => existsSync(file));
       if (existing)
@@ -113,7 +128,8 @@ export const configure: ConfigureCommand = async (command, { print, printEarly, 
       process.env.FAULTLINE_URL ?? 'http://localhost:5173/',
     )
     .action(async (name: string, files: string[], { seed, site }: { seed: number; site: string }) => {
-      const { exercise, path } = getFolder(name);
+      const folder = name === DESIGN_SLUG ? null : getFolder(name);
+      const exercise = folder?.exercise ?? null;
       const host = await createSandboxHost();
       const pageUrl = `${site.replace(/\/*$/, '/')}exercises/${name}/`;
       const results: FileReport[] = [];
@@ -122,11 +138,11 @@ export const configure: ConfigureCommand = async (command, { print, printEarly, 
         try {
           const source = readFile(resolveUserPath(file));
           let result = await testSource(host, exercise, source, seed);
-          if (result.verdict === 'passed') {
+          if (result.verdict === 'passed' && folder) {
             reference ??= await measureSource(
               host,
-              exercise,
-              readFileSync(join(path, 'solution.js'), 'utf8'),
+              folder.exercise,
+              readFileSync(join(folder.path, 'solution.js'), 'utf8'),
             );
             result = { ...result, cost: { ...result.cost, reference } };
           }
@@ -153,7 +169,7 @@ function toReport(file: string, source: string, result: TestResult, pageUrl: str
       verdict,
       schedules,
       cost: result.cost,
-      result: `Every property held in ${schedules} runs. That is not a proof.`,
+      result: `Every property held in ${schedules} runs. That is not a proof.${result.note ? ` ${result.note}` : ''}`,
     };
   }
   const report = {
@@ -204,7 +220,6 @@ function getBatchExitCode(results: readonly FileReport[]): ExitCode {
 function formatTask(name: string, exercise: Exercise): string {
   const { safety, liveness } = getProperties(exercise);
   const { specific, general } = getApiReference(exercise);
-  const formatEntry = ({ usage, description }: ApiEntry) => `- \`${usage}\`: ${description}`;
   const sections = [
     `# ${exercise.title}`,
     ...exercise.task,
@@ -217,7 +232,7 @@ function formatTask(name: string, exercise: Exercise): string {
     TIMING_RULES,
     '## What you can use',
     'Your file runs on every node that the lab doesn’t run itself. A crash loses its variables, keeps the disk, and runs the file again.',
-    [...specific, ...general].map(formatEntry).join('\n'),
+    formatApi([...specific, ...general]),
     '## Testing',
     `In Faultline’s folder, run \`npm run -s lab -- exercise test ${name} <path of solution.js>\`.`,
   ];

@@ -6,7 +6,7 @@
 import wasmUrl from '@jitl/quickjs-wasmfile-release-sync/wasm?url';
 import { CodeError } from '#/course/exercises/code-error';
 import { debugRun } from '#/course/exercises/debugger/debug-run';
-import { loadDesign } from '#/course/exercises/design/load-design';
+import { loadSource } from '#/course/exercises/design/load-design';
 import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { createScenario, type ExerciseRun } from '#/course/exercises/exercise-run';
 import { planTest, type TestPart } from '#/course/exercises/generate-schedules';
@@ -76,10 +76,7 @@ async function withProgram<T>(
   sendHeartbeat = heartbeat;
   try {
     if (cached?.slug !== slug || cached.source !== source) {
-      const program = await (exercise
-        ? loadProgram(getHost(), exercise, source)
-        : loadDesign(getHost(), source));
-      cached = { slug, source, program };
+      cached = { slug, source, program: await loadSource(getHost(), exercise ?? null, source) };
     }
     cached.program.budget.refill();
     return { value: await work(cached.program) };

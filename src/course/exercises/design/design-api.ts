@@ -47,7 +47,7 @@ const KEYS: readonly ApiMember[] = [
     type: `(${formatUnion(FAULT_VERBS)})[]`,
     usage: "faults: ['crash', 'partition', 'drop', 'delay', 'duplicate', 'pause', 'clock']",
     description:
-      'The lab injects only the faults that you list, and ends each one: a crashed node restarts with its disk. Even without `delay`, a message takes 20 to 40 ms, so messages can overtake each other.',
+      'The lab injects only the faults that you list, and ends each one: a crashed node restarts with its disk. Even without `delay`, a message takes 20 to 40 ms, so messages can overtake each other. With `duplicate`, the original and its copy can both be late.',
   },
   {
     path: 'outputs',

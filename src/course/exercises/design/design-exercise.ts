@@ -61,6 +61,19 @@ function getLongFaults(
   return faults.flatMap((name) => schedules[name]);
 }
 
+/** Restarts a node between its first two calls, also with a clock that then repeats the time of the first. */
+function getRestarts({ reliable, calls, faults }: Declaration, id: string): readonly FaultSchedule[] {
+  const [firstMs, secondMs] = calls.flatMap(([node], i) => (node === id ? getCallTimeMs(i) : []));
+  if (!firstMs || !secondMs || !faults.includes('crash') || reliable.includes(id)) return [];
+  const name = `a restart of ${getLabel(id)}`;
+  const restart = crash(id, secondMs - 20, secondMs - 10);
+  const jump = stepClock(id, firstMs - secondMs, secondMs - 5);
+  return [
+    schedule(`${name} between two calls`, restart),
+    ...(faults.includes('clock') ? [schedule(`${name} with its clock set back`, restart, jump)] : []),
+  ];
+}
+
 /** @param getCache Returns the cache that runs the checks, or that has their recorded results. */
 export function createDesignExercise(declaration: Declaration, getCache: () => EffectCache): Exercise {
   const { nodes, reliable, calls, outputs, checks, linearizable, initial } = declaration;
@@ -99,7 +112,7 @@ export function createDesignExercise(declaration: Declaration, getCache: () => E
     hasTransactions: true,
     ...(linearizable && { history: { object: LINEARIZABLE_OBJECTS[linearizable].object, initial } }),
     faults: getVerbs(declaration.faults),
-    schedules: nodes.flatMap((id) => getLongFaults(declaration, id)),
+    schedules: nodes.flatMap((id) => [...getRestarts(declaration, id), ...getLongFaults(declaration, id)]),
     safety: {
       ...getProperties('always', (line) => ({
         description: `Your check on line ${line} holds at every moment.`,

@@ -84,8 +84,16 @@ describe('a mistake', () => {
     ['A check reads `outputs.seen`', always('() => seen.list().length < 9'), 6],
     ['can’t read a clock', always('({ calls }) => calls.length < Date.now()'), 6],
     ['line 9 changes it', always('() => count < 2', "let count = 0;\nnode.on('x', () => count++);"), 6],
-    ['line 9 changes it', always('() => !ids.has(1)', 'const ids = new Set([0]);\nconst f = () => ids.add(1);'), 6],
-    ['node’s state', always('() => !state.x', "const state = {};\nnode.on('x', () => Object.assign(state));"), 6],
+    [
+      'line 9 changes it',
+      always('() => !ids.has(1)', 'const ids = new Set([0]);\nconst f = () => ids.add(1);'),
+      6,
+    ],
+    [
+      'node’s state',
+      always('() => !state.x', "const state = {};\nnode.on('x', () => Object.assign(state));"),
+      6,
+    ],
     ['before anything has happened', always('({ outputs }) => outputs.seen.length > 0'), 6],
     ['run without calls', eventually('({ outputs }) => outputs.seen.length === 2'), 7],
     ['stayed empty', write({}, '', "node.on('put', (n) => n > 5 && seen.add(n));"), 6],
@@ -105,15 +113,23 @@ describe('a mistake', () => {
 
 describe('a check', () => {
   it('can use helpers and constants, and names that nodes use for their own variables', async () => {
-    const rest = 'const MAX = 2; let value = 0; node.on("x", () => value++);\nfunction fits(n) { return n <= MAX; }';
-    const source = always('({ outputs }) => outputs.seen.every(({ node, value }) => node && fits(value))', rest);
+    const rest =
+      'const MAX = 2; let value = 0; node.on("x", () => value++);\nfunction fits(n) { return n <= MAX; }';
+    const source = always(
+      '({ outputs }) => outputs.seen.every(({ node, value }) => node && fits(value))',
+      rest,
+    );
     expect(await test(source)).toMatchObject({ verdict: 'passed' });
   });
 
   it('fails if it is false only for a moment, but not halfway through a handler', async () => {
     const isEven = '({ outputs }) => outputs.seen.length % 2 === 0';
     const withHandler = (body: string) =>
-      write({ always: `{ Even: ${isEven} }`, calls: "[['b', 'put']]" }, '', `node.on('put', async () => {${body}});`);
+      write(
+        { always: `{ Even: ${isEven} }`, calls: "[['b', 'put']]" },
+        '',
+        `node.on('put', async () => {${body}});`,
+      );
     expect(await test(withHandler('seen.add(1); seen.add(2);'))).toMatchObject({ verdict: 'passed' });
     expect(await test(withHandler('seen.add(1); await sleep(1); seen.add(2);'))).toMatchObject({
       verdict: 'failed',
@@ -127,14 +143,19 @@ describe('a check', () => {
   });
 
   it('counts as exercised if only a fault gives it data', async () => {
-    const code = "node.on('put', (n) => node.call('b', 'x').catch(() => seen.add(n))); node.on('x', () => {});";
+    const code =
+      "node.on('put', (n) => node.call('b', 'x').catch(() => seen.add(n))); node.on('x', () => {});";
     expect(await test(write({ faults: "['drop']", outputs: "{ seen: ['a'] }" }, '', code))).toMatchObject({
       verdict: 'passed',
     });
   });
 
   it('works in a design without calls', async () => {
-    const fields = { calls: null, faults: "['pause']", eventually: '{ Some: (run) => run.outputs.seen.length > 0 }' };
+    const fields = {
+      calls: null,
+      faults: "['pause']",
+      eventually: '{ Some: (run) => run.outputs.seen.length > 0 }',
+    };
     const code = "if (node.id === 'b') setTimeout(() => seen.add(1), 200);";
     expect(await test(write(fields, '', code))).toMatchObject({ verdict: 'passed' });
   });
@@ -147,33 +168,43 @@ describe('a check', () => {
   });
 
   it('fails a counter whose reads return no number', async () => {
-    const fields = { calls: "[['a', 'add', 1], ['a', 'read']]", outputs: null, always: null, linearizable: "'counter'" };
+    const fields = {
+      calls: "[['a', 'add', 1], ['a', 'read']]",
+      outputs: null,
+      always: null,
+      linearizable: "'counter'",
+    };
     const source = write(fields, '', "node.on('add', () => {}); node.on('read', () => {});");
     expect(await test(source)).toMatchObject({ verdict: 'failed', property: 'Linearizable' });
   });
 });
 
-it.each(Object.entries(FAULT_VERBS))('injects only %s if that is the declared fault', async (fault, verbs) => {
-  const code = `${NODE_CODE} node.disk.set('booted', true);`;
-  const program = await loadDesign(host, write({ faults: `['${fault}']`, reliable: "['a']" }, '', code));
-  const commands: Command[] = [];
-  for (const part of planTest(program, { randomSchedules: 18 }).slice(0, -1)) {
-    const schedules = part.generate();
-    for (let next = schedules.next(); !next.done; ) {
-      const trace: Entry[] = [];
-      const { steps, events } = judgeTrial(program, next.value, { trace });
-      commands.push(...steps.map(({ command }) => command));
-      next = schedules.next({ trace, events });
+it.each(Object.entries(FAULT_VERBS))(
+  'injects only %s if that is the declared fault',
+  async (fault, verbs) => {
+    const code = `${NODE_CODE} node.disk.set('booted', true);`;
+    const program = await loadDesign(host, write({ faults: `['${fault}']`, reliable: "['a']" }, '', code));
+    const commands: Command[] = [];
+    for (const part of planTest(program, { randomSchedules: 18 }).slice(0, -1)) {
+      const schedules = part.generate();
+      for (let next = schedules.next(); !next.done; ) {
+        const trace: Entry[] = [];
+        const { steps, events } = judgeTrial(program, next.value, { trace });
+        commands.push(...steps.map(({ command }) => command));
+        next = schedules.next({ trace, events });
+      }
     }
-  }
-  const used = commands.flatMap((command): string[] => {
-    if (command.verb !== 'rule') return command.verb === 'disarm' ? [] : [command.verb];
-    return Object.keys(command.rules).map((rule) => ({ loss: 'drop', duplicate: 'duplicate' })[rule] ?? 'delay');
-  });
-  // A copy of a message may arrive much later than the original.
-  expect(new Set(used)).toEqual(new Set(fault === 'duplicate' ? [...verbs, 'delay'] : verbs));
-  expect(commands).not.toContainEqual(expect.objectContaining({ verb: 'crash', node: 'a' }));
-});
+    const used = commands.flatMap((command): string[] => {
+      if (command.verb !== 'rule') return command.verb === 'disarm' ? [] : [command.verb];
+      return Object.keys(command.rules).map(
+        (rule) => ({ loss: 'drop', duplicate: 'duplicate' })[rule] ?? 'delay',
+      );
+    });
+    // A copy of a message may arrive much later than the original.
+    expect(new Set(used)).toEqual(new Set(fault === 'duplicate' ? [...verbs, 'delay'] : verbs));
+    expect(commands).not.toContainEqual(expect.objectContaining({ verb: 'crash', node: 'a' }));
+  },
+);
 
 it('lists every example file', () => {
   expect(readdirSync(new URL('examples', import.meta.url)).sort()).toEqual(
@@ -191,7 +222,8 @@ it.each([
   if (failure.verdict !== 'failed') return expect.unreachable(failure.verdict);
   expect(failure.property).toBe(property);
   const { run, sentence } = failure;
-  expect((await debugRun(program, run)).violation).toMatchObject({ property });
+  const { steps } = await debugRun(program, run);
+  expect(steps.filter(({ kind }) => kind === 'violation')).toHaveLength(1);
 
   const declaration = structuredClone(program.exercise.declaration as Declaration);
   const cache = new EffectCache();

@@ -3,6 +3,7 @@
 import { z } from '#/engine/scenario/schema/zod';
 import type { Json } from '#/engine/sim';
 import { CodeError } from '../code-error';
+import type { Exercise } from '../exercise';
 import { loadProgram, type Program } from '../program';
 import { compile } from '../sandbox/compile';
 import type { Input } from '../sandbox/effects';
@@ -48,3 +49,10 @@ export async function loadDesign(host: SandboxHost, source: string): Promise<Pro
   validateChecks(program, declaration);
   return program;
 }
+
+/**
+ * Loads a solution of an exercise, or a design if `exercise` is null.
+ * @throws {CodeError} Like `loadDesign`.
+ */
+export const loadSource = (host: SandboxHost, exercise: Exercise | null, source: string): Promise<Program> =>
+  exercise ? loadProgram(host, exercise, source) : loadDesign(host, source);
