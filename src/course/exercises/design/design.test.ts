@@ -223,7 +223,7 @@ it.each([
   expect(failure.property).toBe(property);
   const { run, sentence } = failure;
   const { steps } = await debugRun(program, run);
-  expect(steps.filter(({ kind }) => kind === 'violation')).toHaveLength(1);
+  expect(steps.filter(({ type }) => type === 'violation')).toHaveLength(1);
 
   const declaration = structuredClone(program.exercise.declaration as Declaration);
   const cache = new EffectCache();
