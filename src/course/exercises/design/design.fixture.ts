@@ -21,3 +21,23 @@ export async function testDesign(source: string, options?: ScheduleOptions): Pro
     throw error;
   }
 }
+
+const FIELDS = {
+  nodes: "['a', 'b']",
+  calls: "[['a', 'put', 1], ['a', 'put', 2]]",
+  faults: '[]',
+  outputs: "{ seen: ['b'] }",
+  always: '{ Positive: ({ outputs }) => outputs.seen.every(({ value }) => value > 0) }',
+};
+export const NODE_CODE =
+  "node.on('put', (n) => node.send('b', 'note', n)); node.on('note', (n) => seen.add(n));";
+
+/** The fields are on lines 2 to 6, and a further one on line 7. Without one, `rest` starts on line 8. */
+export const writeDesign = (fields: Record<string, string | null> = {}, rest = '', code = NODE_CODE) =>
+  [
+    'design({',
+    ...Object.entries({ ...FIELDS, ...fields }).map(([key, value]) => (value ? `${key}: ${value},` : '')),
+    '});',
+    rest,
+    code,
+  ].join('\n');

@@ -2,74 +2,55 @@ import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { simulateFullRun } from '#/engine/scenario/full-run';
 import { getResult } from '#/engine/scenario/result';
-import type { Command, Entry, NodeId } from '#/engine/sim';
+import type { NodeId } from '#/engine/sim';
 import { debugRun } from '../debugger/debug-run';
 import { EffectCache } from '../effect-cache';
 import { createScenario, getFaultFreeRun } from '../exercise-run';
 import { host, runTest } from '../exercises.fixture';
-import { planTest } from '../generate-schedules';
-import { judgeTrial } from '../judge-trial';
 import { createModule } from '../module';
 import { recordRun } from '../program';
-import { type Declaration, FAULT_VERBS } from './declaration';
-import { readExample, testDesign } from './design.fixture';
+import type { Declaration } from './declaration';
+import { NODE_CODE, readExample, testDesign, writeDesign } from './design.fixture';
 import { createDesignExercise } from './design-exercise';
 import { DESIGN_EXAMPLES } from './examples';
 import { loadDesign } from './load-design';
 
-const FIELDS = {
-  nodes: "['a', 'b']",
-  calls: "[['a', 'put', 1], ['a', 'put', 2]]",
-  faults: '[]',
-  outputs: "{ seen: ['b'] }",
-  always: '{ Positive: ({ outputs }) => outputs.seen.every(({ value }) => value > 0) }',
-};
-const NODE_CODE = "node.on('put', (n) => node.send('b', 'note', n)); node.on('note', (n) => seen.add(n));";
-
-/** The fields are on lines 2 to 6, and a further one on line 7. Without one, `rest` starts on line 8. */
-const write = (fields: Record<string, string | null> = {}, rest = '', code = NODE_CODE) =>
-  [
-    'design({',
-    ...Object.entries({ ...FIELDS, ...fields }).map(([key, value]) => (value ? `${key}: ${value},` : '')),
-    '});',
-    rest,
-    code,
-  ].join('\n');
-const always = (check: string, rest?: string) => write({ always: `{ Rule: ${check} }` }, rest);
-const eventually = (check: string, fields = {}) => write({ ...fields, eventually: `{ Rule: ${check} }` });
+const always = (check: string, rest?: string) => writeDesign({ always: `{ Rule: ${check} }` }, rest);
+const eventually = (check: string, fields = {}) =>
+  writeDesign({ ...fields, eventually: `{ Rule: ${check} }` });
 const test = (source: string) => testDesign(source, { randomSchedules: 18 });
 
 describe('a mistake', () => {
   it.each<[string, string, number]>([
     ['has no declaration', NODE_CODE, 1],
-    ['only once', write({}, 'design({});'), 8],
+    ['only once', writeDesign({}, 'design({});'), 8],
     ['outside any function', "\nif (node.id === 'a') design({});", 2],
     ['takes one object', '\ndesign([]);', 2],
-    ['can’t use `node`', write({ faults: "node.id === 'a' ? [] : ['drop']" }), 4],
-    ['Did you mean eventually?', write({ eventualy: '{}' }), 7],
-    ['Did you mean crash?', write({ faults: "[\n'crashes']" }), 5],
-    ['Did you mean drop?', write({ faults: "['loss']" }), 4],
-    ['must be an array', write({ faults: "'crash'" }), 4],
-    ['2 to 5 nodes', write({ nodes: "[...'abcdef']" }), 2],
-    ['Two nodes are called', write({ nodes: "['a', 'b', 'a']" }), 2],
-    ['A node’s name', write({ nodes: "['a', '__proto__']" }), 2],
-    ['reserved', write({ nodes: "['a', 'constructor']" }), 2],
-    ['none can crash', write({ faults: "['crash']", reliable: "['a', 'b']" }), 7],
-    ['There is no node `c`', write({ calls: "[['c', 'put']]" }), 3],
-    ['Write each call as', write({ calls: "['a', 'put']" }), 3],
-    ['at most 40 calls', write({ calls: "Array(41).fill(['a', 'put'])" }), 3],
-    ['too large', write({ calls: "Array(9000).fill(['a', 'put'])" }), 1],
-    ['only plain objects', write({ nodes: "new Set('ab')" }), 1],
-    ['is taken', write({ outputs: "{ console: ['a'] }" }), 5],
-    ['Nothing records `sent`', write({ outputs: "{ seen: ['b'], sent: ['a'] }" }), 5],
-    ['Rename this variable', write({}, 'const seen = 1;'), 8],
-    ['appears twice', write({ always: '{ A: () => true,\nA: () => true }' }), 7],
-    ['`__proto__` can’t be a name', write({ always: '{ __proto__: () => false }' }), 6],
-    ['already is a check', write({ always: "{ 'No errors': () => true }" }), 6],
-    ['must be an object', write({ always: '() => true' }), 6],
+    ['can’t use `node`', writeDesign({ faults: "node.id === 'a' ? [] : ['drop']" }), 4],
+    ['Did you mean eventually?', writeDesign({ eventualy: '{}' }), 7],
+    ['Did you mean crash?', writeDesign({ faults: "[\n'crashes']" }), 5],
+    ['Did you mean drop?', writeDesign({ faults: "['loss']" }), 4],
+    ['must be an array', writeDesign({ faults: "'crash'" }), 4],
+    ['2 to 5 nodes', writeDesign({ nodes: "[...'abcdef']" }), 2],
+    ['Two nodes are called', writeDesign({ nodes: "['a', 'b', 'a']" }), 2],
+    ['A node’s name', writeDesign({ nodes: "['a', '__proto__']" }), 2],
+    ['reserved', writeDesign({ nodes: "['a', 'constructor']" }), 2],
+    ['none can crash', writeDesign({ faults: "['crash']", reliable: "['a', 'b']" }), 7],
+    ['There is no node `c`', writeDesign({ calls: "[['c', 'put']]" }), 3],
+    ['Write each call as', writeDesign({ calls: "['a', 'put']" }), 3],
+    ['at most 40 calls', writeDesign({ calls: "Array(41).fill(['a', 'put'])" }), 3],
+    ['too large', writeDesign({ calls: "Array(9000).fill(['a', 'put'])" }), 1],
+    ['only plain objects', writeDesign({ nodes: "new Set('ab')" }), 1],
+    ['is taken', writeDesign({ outputs: "{ console: ['a'] }" }), 5],
+    ['Nothing records `sent`', writeDesign({ outputs: "{ seen: ['b'], sent: ['a'] }" }), 5],
+    ['Rename this variable', writeDesign({}, 'const seen = 1;'), 8],
+    ['appears twice', writeDesign({ always: '{ A: () => true,\nA: () => true }' }), 7],
+    ['`__proto__` can’t be a name', writeDesign({ always: '{ __proto__: () => false }' }), 6],
+    ['already is a check', writeDesign({ always: "{ 'No errors': () => true }" }), 6],
+    ['must be an object', writeDesign({ always: '() => true' }), 6],
     ['must be a function', always('true'), 6],
-    ['design checks nothing', write({ always: null }), 1],
-    ['nothing to look at', write({ calls: null, outputs: null }), 1],
+    ['design checks nothing', writeDesign({ always: null }), 1],
+    ['nothing to look at', writeDesign({ calls: null, outputs: null }), 1],
     ['looks at neither', always('({ calls, outputs }) => true'), 6],
     ['returned nothing', always('({ calls }) => { calls.length < 9; }'), 6],
     ['returned a string', always("({ calls }) => calls.length < 2 || 'too many'"), 6],
@@ -96,16 +77,16 @@ describe('a mistake', () => {
     ],
     ['before anything has happened', always('({ outputs }) => outputs.seen.length > 0'), 6],
     ['run without calls', eventually('({ outputs }) => outputs.seen.length === 2'), 7],
-    ['stayed empty', write({}, '', "node.on('put', (n) => n > 5 && seen.add(n));"), 6],
-    ['no register operation `put`', write({ linearizable: "'register'" }), 3],
-    ['needs a `key`', write({ linearizable: "'kv'" }), 3],
-    ['change and read', write({ calls: "[['a', 'write', 1]]", linearizable: "'register'" }), 7],
+    ['stayed empty', writeDesign({}, '', "node.on('put', (n) => n > 5 && seen.add(n));"), 6],
+    ['no register operation `put`', writeDesign({ linearizable: "'register'" }), 3],
+    ['needs a `key`', writeDesign({ linearizable: "'kv'" }), 3],
+    ['change and read', writeDesign({ calls: "[['a', 'write', 1]]", linearizable: "'register'" }), 7],
   ])('is an error that says “%s” (%#)', async (text, source, line) => {
     expect(await test(source)).toEqual({ verdict: 'error', sentence: expect.stringContaining(text), line });
   });
 
   it('names a call without a handler', async () => {
-    expect(await test(write({ calls: "[['a', 'get']]" }))).toMatchObject({
+    expect(await test(writeDesign({ calls: "[['a', 'get']]" }))).toMatchObject({
       sentence: expect.stringContaining("Add node.on('get'"),
     });
   });
@@ -125,7 +106,7 @@ describe('a check', () => {
   it('fails if it is false only for a moment, but not halfway through a handler', async () => {
     const isEven = '({ outputs }) => outputs.seen.length % 2 === 0';
     const withHandler = (body: string) =>
-      write(
+      writeDesign(
         { always: `{ Even: ${isEven} }`, calls: "[['b', 'put']]" },
         '',
         `node.on('put', async () => {${body}});`,
@@ -145,7 +126,9 @@ describe('a check', () => {
   it('counts as exercised if only a fault gives it data', async () => {
     const code =
       "node.on('put', (n) => node.call('b', 'x').catch(() => seen.add(n))); node.on('x', () => {});";
-    expect(await test(write({ faults: "['drop']", outputs: "{ seen: ['a'] }" }, '', code))).toMatchObject({
+    expect(
+      await test(writeDesign({ faults: "['drop']", outputs: "{ seen: ['a'] }" }, '', code)),
+    ).toMatchObject({
       verdict: 'passed',
     });
   });
@@ -157,7 +140,7 @@ describe('a check', () => {
       eventually: '{ Some: (run) => run.outputs.seen.length > 0 }',
     };
     const code = "if (node.id === 'b') setTimeout(() => seen.add(1), 200);";
-    expect(await test(write(fields, '', code))).toMatchObject({ verdict: 'passed' });
+    expect(await test(writeDesign(fields, '', code))).toMatchObject({ verdict: 'passed' });
   });
 
   it('says so if only another order of the calls breaks it', async () => {
@@ -174,37 +157,10 @@ describe('a check', () => {
       always: null,
       linearizable: "'counter'",
     };
-    const source = write(fields, '', "node.on('add', () => {}); node.on('read', () => {});");
+    const source = writeDesign(fields, '', "node.on('add', () => {}); node.on('read', () => {});");
     expect(await test(source)).toMatchObject({ verdict: 'failed', property: 'Linearizable' });
   });
 });
-
-it.each(Object.entries(FAULT_VERBS))(
-  'injects only %s if that is the declared fault',
-  async (fault, verbs) => {
-    const code = `${NODE_CODE} node.disk.set('booted', true);`;
-    const program = await loadDesign(host, write({ faults: `['${fault}']`, reliable: "['a']" }, '', code));
-    const commands: Command[] = [];
-    for (const part of planTest(program, { randomSchedules: 18 }).slice(0, -1)) {
-      const schedules = part.generate();
-      for (let next = schedules.next(); !next.done; ) {
-        const trace: Entry[] = [];
-        const { steps, events } = judgeTrial(program, next.value, { trace });
-        commands.push(...steps.map(({ command }) => command));
-        next = schedules.next({ trace, events });
-      }
-    }
-    const used = commands.flatMap((command): string[] => {
-      if (command.verb !== 'rule') return command.verb === 'disarm' ? [] : [command.verb];
-      return Object.keys(command.rules).map(
-        (rule) => ({ loss: 'drop', duplicate: 'duplicate' })[rule] ?? 'delay',
-      );
-    });
-    // A copy of a message may arrive much later than the original.
-    expect(new Set(used)).toEqual(new Set(fault === 'duplicate' ? [...verbs, 'delay'] : verbs));
-    expect(commands).not.toContainEqual(expect.objectContaining({ verb: 'crash', node: 'a' }));
-  },
-);
 
 it('lists every example file', () => {
   expect(readdirSync(new URL('examples', import.meta.url)).sort()).toEqual(
@@ -247,7 +203,7 @@ it.each([
 });
 
 it('rejects a run that doesn’t fit the declaration', async () => {
-  const program = await loadDesign(host, write());
+  const program = await loadDesign(host, writeDesign());
   const run = getFaultFreeRun(program.exercise);
   expect(() => recordRun(program, { ...run, calls: [{ index: 2, at: 0 }] }, [])).toThrow('a call that');
   const command = { verb: 'pause', node: 'c' as NodeId } as const;

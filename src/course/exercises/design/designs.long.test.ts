@@ -1,5 +1,11 @@
 import { expect, it } from 'vitest';
-import { readAttempt, readExample, testDesign } from './design.fixture';
+import type { Command, Entry } from '#/engine/sim';
+import { host } from '../exercises.fixture';
+import { planTest } from '../generate-schedules';
+import { judgeTrial } from '../judge-trial';
+import { FAULT_VERBS } from './declaration';
+import { NODE_CODE, readAttempt, readExample, testDesign, writeDesign } from './design.fixture';
+import { loadDesign } from './load-design';
 
 it.each([
   ['two-phase-commit', 'The banks agree'],
@@ -24,3 +30,33 @@ it('passes the blank design, and says that it has no faults', async () => {
     note: expect.stringContaining('declares no faults'),
   });
 });
+
+it.each(Object.entries(FAULT_VERBS))(
+  'injects only %s if that is the declared fault',
+  async (fault, verbs) => {
+    const code = `${NODE_CODE} node.disk.set('booted', true);`;
+    const program = await loadDesign(
+      host,
+      writeDesign({ faults: `['${fault}']`, reliable: "['a']" }, '', code),
+    );
+    const commands: Command[] = [];
+    for (const part of planTest(program, { randomSchedules: 18 }).slice(0, -1)) {
+      const schedules = part.generate();
+      for (let next = schedules.next(); !next.done; ) {
+        const trace: Entry[] = [];
+        const { steps, events } = judgeTrial(program, next.value, { trace });
+        commands.push(...steps.map(({ command }) => command));
+        next = schedules.next({ trace, events });
+      }
+    }
+    const used = commands.flatMap((command): string[] => {
+      if (command.verb !== 'rule') return command.verb === 'disarm' ? [] : [command.verb];
+      return Object.keys(command.rules).map(
+        (rule) => ({ loss: 'drop', duplicate: 'duplicate' })[rule] ?? 'delay',
+      );
+    });
+    // A copy of a message may arrive much later than the original.
+    expect(new Set(used)).toEqual(new Set(fault === 'duplicate' ? [...verbs, 'delay'] : verbs));
+    expect(commands).not.toContainEqual(expect.objectContaining({ verb: 'crash', node: 'a' }));
+  },
+);
