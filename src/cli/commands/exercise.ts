@@ -62,18 +62,14 @@ export const configure: ConfigureCommand = async (command, { print, printEarly, 
     .command('list')
     .description('list the exercises')
     .action(() => {
-      const exercises = folders.map(({ slug, stage, exercise: { title, summary, difficulty } }) => ({
+      const listed = folders.map(({ slug, stage, exercise: { title, summary, difficulty } }) => ({
         name: slug,
         level: difficulty ?? `stage ${stage}`,
         title,
         summary,
       }));
-      exercises.push({
-        name: DESIGN_SLUG,
-        level: 'your own',
-        title: DESIGN_TEXT.title,
-        summary: DESIGN_TEXT.summary,
-      });
+      const { title, summary } = DESIGN_TEXT;
+      const exercises = [...listed, { name: DESIGN_SLUG, level: 'your own', title, summary }];
       const json: JsonOutput<'exercise'> = { exercises };
       print({ json, lines: formatTable(exercises.map(Object.values)), exitCode: ExitCode.ok });
     });
