@@ -14,7 +14,7 @@ export const watchedHost = await createSandboxHost();
 /** Without the watchdog, which is slow and depends on the machine's load. */
 export const host: SandboxHost = { ...watchedHost, watch: (work) => work() };
 
-const catalog = (await loadExercises()).map(({ slug, stage, path, starterPath, exercise }) => {
+export const catalog = (await loadExercises()).map(({ slug, stage, path, starterPath, exercise }) => {
   const read = (file: string) => ({ file, source: readFileSync(join(path, file), 'utf8') });
   const attempts = join(import.meta.dirname, 'attempts', slug);
   const readAttempts = (prefix: string) =>

@@ -4,7 +4,7 @@ import { createContext, runInContext } from 'node:vm';
 import { testSource } from '#/cli/test-source';
 import { EffectCache } from '#/course/exercises/effect-cache';
 import {
-  exercises,
+  catalog,
   getExercise,
   host,
   runTest,
@@ -120,7 +120,7 @@ async function benchmarkExercise({
   starter,
   right,
   wrong,
-}: (typeof exercises)[number]): Promise<ReportRow[]> {
+}: (typeof catalog)[number]): Promise<ReportRow[]> {
   const program = await loadProgram(host, exercise, right[0]?.source ?? '');
   const partsMs = [];
   for (const part of planTest(program))
@@ -142,6 +142,6 @@ async function benchmarkExercise({
 
 export async function run(): Promise<ReportRow[]> {
   const rows = [...(await benchmarkSandbox()), await benchmarkEffectCache(), await benchmarkWatchdog()];
-  for (const exercise of exercises) rows.push(...(await benchmarkExercise(exercise)));
+  for (const exercise of catalog) rows.push(...(await benchmarkExercise(exercise)));
   return rows;
 }
