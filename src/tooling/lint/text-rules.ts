@@ -37,9 +37,12 @@ const machinePaths: Rule = {
 const todoComments: Rule = {
   name: 'no TODO comments',
   fix: 'open an issue, or document the limitation',
-  check: forbid(/\b(?:TODO|FIXME|XXX|HACK)\b/g),
+  check: forbid(/\b(?:TODO|FIXME|XXX|HACK)\b/g, (path) => !path.endsWith('/starter.js')),
   invalid: [example('a TODO', 'src/engine/sim/a.ts', '// TODO: bandwidth')],
-  valid: [example('a documented limitation', 'src/engine/sim/a.ts', '// Does not model bandwidth.')],
+  valid: [
+    example('a documented limitation', 'src/engine/sim/a.ts', '// Does not model bandwidth.'),
+    example('a task for the learner', 'lessons/a/exercise/starter.js', '// TODO: retry'),
+  ],
 };
 
 const typeSuppressions: Rule = {

@@ -3,7 +3,31 @@ import { control, picture } from '#/course/author/pictures';
 import type { EntryOf } from '#/engine/sim';
 import { elected } from '../picture-parts';
 
-export { ties, votes } from '../../pictures';
+export { votes } from '../../pictures';
+
+const DELAY_MS = 30;
+
+export const ties = picture.curve({
+  x: { label: 'Random part of the timeout (ms)', values: [0, 50, 100, 150, 200, 250, 300], start: 300 },
+  // Two timeouts, uniform over a range of x, end less than one message delay apart.
+  formula({ x }) {
+    const percent = x <= DELAY_MS ? 100 : Math.round(100 * (1 - (1 - DELAY_MS / x) ** 2));
+    return { status: percent === 100 ? ('degraded' as const) : ('ok' as const), percent };
+  },
+  plots: [{ title: 'Chance of a split vote', unit: '%', value: ({ percent }) => percent }],
+  verdict: ({ percent }) =>
+    percent === 100
+      ? ['Every vote is split.', 'Both timeouts end before a request can arrive.']
+      : [
+          `${percent} % of these elections are split.`,
+          'After a split, both servers pick new timeouts and try again.',
+        ],
+  caption: `From a formula: two servers restart their timers together, and a message takes ${DELAY_MS} ms. The vote is split if their timeouts end closer together than that.`,
+  checks: [
+    { at: { x: 0 }, expect: [run.counts('percent', 100)] },
+    { at: { x: 300 }, expect: [run.counts('percent', 19)] },
+  ],
+});
 
 const getTerm = ({ body }: EntryOf<'sent'>) => (body as { term: number }).term;
 const oldVote = { type: 'delivered', from: 'S2', to: 'S1', kind: 'Vote' } as const;
