@@ -152,7 +152,7 @@ test('the next stage of the project starts from your code, and folds heartbeats'
   await tab(page, 'Run').click();
   const slider = page.getByRole('slider', { name: 'Step of the run' });
   const foldedSteps = Number(await slider.getAttribute('max'));
-  await page.getByRole('switch', { name: /^Show heartbeats/ }).click();
+  await page.getByRole('switch', { name: /^Heartbeats/ }).click();
   expect(Number(await slider.getAttribute('max'))).toBeGreaterThan(2 * foldedSteps);
 
   await page.getByRole('link', { name: /^Next: stage 2/ }).click();

@@ -52,10 +52,6 @@ export type TestResult =
       /** True if the property might still have come to hold after `run.endUs`. */
       readonly hasTimedOut: boolean;
       readonly run: ExerciseRun;
-      /** When a safety property broke. Null if the run lacks progress instead, or has several violations. */
-      readonly violatedAt: Micros | null;
-      /** The trace entries of each handler that a crash interrupted, ending in the crash. */
-      readonly interruptedHandlers: readonly (readonly Entry[])[];
     })
   /** The code has a `CodeError`, or a budget ran out before there was a verdict. */
   | { readonly verdict: 'error' | 'unknown'; readonly sentence: string; readonly line: number | null };
@@ -304,10 +300,8 @@ function* shrinkFailure(
 
 /** Runs a failing trial again, and returns what its report and the figure need. */
 function recordFailure(program: Program, trial: LimitedTrial, isSafetyViolation: boolean) {
-  const trace: Entry[] = [];
   const { violation, steps, stoppedAt } = judgeTrial(program, trial, {
     endUs: trial.endUs,
-    trace,
     ...(isSafetyViolation && { stopAt: 'violation' }),
   });
   const playedUs = Math.max(MIN_PLAYED_US, Math.ceil(stoppedAt / 1_000_000 + 1) * 1_000_000);
@@ -317,16 +311,12 @@ function recordFailure(program: Program, trial: LimitedTrial, isSafetyViolation:
     steps,
     endUs: isSafetyViolation ? playedUs : trial.endUs,
   };
-  const interruptedHandlers = trace
-    .filter((entry) => entry.type === 'crashed' && entry.afterEffect !== null)
-    .map((crash) => trace.filter(({ event, id }) => event === crash.event && id <= crash.id));
   // The figure plays on after the violation, and may then show another one. The report must say the same.
   const shown = isSafetyViolation
     ? judgeTrial(program, { ...trial, faults: steps }, { endUs: playedUs, stopAt: 'end' }).violation
     : violation;
-  const violatedAt = isSafetyViolation && shown?.sentence === violation?.sentence ? stoppedAt : null;
   const reported = (shown ?? violation) as Violation;
   const hasTimedOut =
     !isSafetyViolation && program.exercise.liveness[reported.property]?.requiredIn !== 'fault-free';
-  return { ...reported, hasTimedOut, run, violatedAt, interruptedHandlers };
+  return { ...reported, hasTimedOut, run };
 }

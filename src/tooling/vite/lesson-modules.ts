@@ -33,7 +33,7 @@ const picturesIdPrefix = '\0virtual:lesson-pictures/';
 
 /**
  * Names the chunks that the service worker caches on demand: those of a lesson, with its slug, and those of
- * the exercises' editor, sandbox and guides. Chunks for pictures are named too, since a lesson's budget leaves them out.
+ * the exercises' workspace, sandbox and guides. Chunks for pictures are named too, since a lesson's budget leaves them out.
  */
 export function chunkFileNames({
   facadeModuleId: id,
@@ -50,7 +50,9 @@ export function chunkFileNames({
   const hasModuleIn = (folder: RegExp) => moduleIds.some((moduleId) => folder.test(moduleId));
   if (hasModuleIn(/web[\\/]pictures[\\/]/) && !hasModuleIn(/web[\\/]pages[\\/]/))
     return 'assets/pictures.[name]-[hash].js';
-  const isForExercises = moduleIds.some((moduleId) => /node_modules.*(?:codemirror|quickjs)/.test(moduleId));
+  const isForExercises = hasModuleIn(
+    /node_modules.*(?:codemirror|quickjs)|ExercisePage\.tsx|exercise-client\.ts/,
+  );
   return `assets/${isForExercises ? 'exercises.' : ''}[name]-[hash].js`;
 }
 

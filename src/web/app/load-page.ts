@@ -6,7 +6,6 @@ import { createElement, type ReactElement } from 'react';
 import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { protocolNames } from '#/protocols';
 import { loadProtocol } from '#/protocols/load-protocol';
-import { DESIGN_PAGE } from '#/web/pages/exercise/design-page';
 import { matchRoute, type Route } from '#/web/router';
 import { Deferred, loadWithRetry } from './deferred-hydration';
 
@@ -137,11 +136,12 @@ async function loadRoute(route: Route, isPrerendered: boolean): Promise<PageCont
       return createPage(route, 'Exercises · Faultline', description, createElement(ExercisesPage));
     }
     case 'exercise': {
-      const [{ ExercisePage }, { exercises }] = await Promise.all([
+      const [{ ExercisePage }, { exercises }, { DESIGN_TEXT }] = await Promise.all([
         import('#/web/pages/exercise/ExercisePage'),
         import('#/web/workers/bundled-exercises'),
+        import('#/course/exercises/design/design-api'),
       ]);
-      const exercise = route.slug === DESIGN_SLUG ? DESIGN_PAGE : exercises.get(route.slug);
+      const exercise = route.slug === DESIGN_SLUG ? DESIGN_TEXT : exercises.get(route.slug);
       if (!exercise) return loadNotFoundPage();
       const page = createElement(ExercisePage, { slug: route.slug });
       return createPage(route, `${exercise.title} · Faultline`, exercise.summary, page);

@@ -6,7 +6,7 @@ import { FAULT_VERBS, LINEARIZABLE_OBJECTS } from './declaration';
 
 export const DESIGN_TEXT: Pick<Exercise, 'title' | 'summary' | 'task'> = {
   title: 'Test your own design',
-  summary: 'Declare your nodes, the faults to expect and what must hold. The lab tries to break it.',
+  summary: 'Write a protocol, say what must hold, and let the lab attack it.',
   task: [
     'Start the file with `design({ … })`, which declares the nodes, the users’ calls, the faults to expect and what must hold. Below it, write the nodes’ code. Every node runs the same file, so use `node.id` to give nodes different jobs.',
     'The lab runs your design hundreds of times under those faults. If a check fails, the lab shrinks the run to the calls and faults that matter, and plays it.',

@@ -5,6 +5,7 @@
 
 import { lessons } from 'virtual:lessons';
 import { lazy, Suspense, useState } from 'react';
+import { DESIGN_TEXT } from '#/course/exercises/design/design-api';
 import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { AssignmentLink } from '#/web/pages/teach/AssignmentLink';
 import { emptyProgress, getExerciseProgress, ProgressWarning, useAllProgress } from '#/web/progress';
@@ -12,7 +13,6 @@ import { Link } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { CheckIcon, Tabs, useMediaQuery } from '#/web/ui';
 import { type CatalogEntry, catalog, getCatalogEntry } from './catalog';
-import { DESIGN_PAGE } from './design-page';
 import styles from './Exercise.module.css';
 import { Guide } from './Guide';
 import { Pane, TABS_ID, type View } from './Pane';
@@ -50,7 +50,7 @@ function StageLinks({ entry }: { entry: CatalogEntry }) {
 export function ExercisePage({ slug }: { slug: string }) {
   const allProgress = useAllProgress();
   const entry = slug === DESIGN_SLUG ? null : getCatalogEntry(slug);
-  const { title, summary } = entry?.exercise ?? DESIGN_PAGE;
+  const { title, summary } = entry?.exercise ?? DESIGN_TEXT;
   const isOneColumn = useMediaQuery(ONE_COLUMN);
   const [chosenView, setView] = useState<View>('task');
   const view = chosenView === 'code' && !isOneColumn ? 'task' : chosenView;

@@ -1,6 +1,6 @@
 /** What an exercise asks for: its task, properties and faults, and the API. */
 
-import { DESIGN_API } from '#/course/exercises/design/design-api';
+import { DESIGN_API, DESIGN_TEXT } from '#/course/exercises/design/design-api';
 import type { ApiEntry, Exercise } from '#/course/exercises/exercise';
 import { describeFaults, getApiReference, NODE_API, TIMING_RULES } from '#/course/exercises/node-api';
 import { getProperties, NO_ERRORS } from '#/course/exercises/properties';
@@ -82,10 +82,7 @@ export function DesignTask() {
   return (
     <div className={styles.text}>
       <div className={styles.task}>
-        <p>
-          One file holds your nodes’ code and a declaration: the nodes, the users’ calls, the faults to
-          expect, and what must hold. The lab attacks it with those faults, and shrinks the first failure.
-        </p>
+        <Paragraphs texts={DESIGN_TEXT.task} />
         <p>
           Each example has a flaw. Press Test to find it, or choose another example or a blank file under
           “Start from”.

@@ -5,7 +5,19 @@ import type { DebugStep, DebugTrace } from '#/course/exercises/debugger/debug-tr
 import type { Exercise } from '#/course/exercises/exercise';
 import { formatTime } from '#/web/figure';
 import { InlineCode } from '#/web/pages/lesson/questions/InlineCode';
-import { BackIcon, Button, cx, PauseIcon, PlayIcon, Range, StepIcon, Switch } from '#/web/ui';
+import {
+  BackIcon,
+  Button,
+  CollapseIcon,
+  cx,
+  ExpandIcon,
+  IconButton,
+  PauseIcon,
+  PlayIcon,
+  Range,
+  StepIcon,
+  Switch,
+} from '#/web/ui';
 import styles from './Debugger.module.css';
 import { StepDiagram } from './StepDiagram';
 import { StepPanels } from './StepPanels';
@@ -31,6 +43,7 @@ function getDurationMs(step: DebugStep): number {
 
 export function Debugger({ trace, nodes, source, isSourceInView, cursor, onSeek, getName }: Props) {
   const [showsRoutine, setShowsRoutine] = useState(false);
+  const [hasDiagram, setHasDiagram] = useState(true);
   const [isPlaying, setIsPlaying] = useState(false);
   const step = trace.steps[cursor];
   const routineCursor = step?.isRoutine ? cursor : -1;
@@ -41,7 +54,7 @@ export function Debugger({ trace, nodes, source, isSourceInView, cursor, onSeek,
   const position = stops.indexOf(cursor);
   const [previous, next] = [stops[position - 1], stops[position + 1]];
   const drawn = useMemo(() => getWindow(stops, position), [stops, position]);
-  const routineCount = useMemo(() => trace.steps.filter(({ isRoutine }) => isRoutine).length, [trace]);
+  const hasRoutine = trace.steps.some(({ isRoutine }) => isRoutine);
 
   const advance = useEffectEvent(() => (next === undefined ? setIsPlaying(false) : onSeek(next)));
   useEffect(() => {
@@ -63,24 +76,38 @@ export function Debugger({ trace, nodes, source, isSourceInView, cursor, onSeek,
   const [line] = step?.type === 'crash' ? [] : (step?.lines ?? []);
   const time = formatTime(Math.round((step?.at ?? 0) / 1000) * 1000);
   const message = trace.messages[step?.message ?? -1];
+  const otherEnd = message ? (step?.type === 'send' ? message.endedIn : message.sentIn) : null;
 
   return (
     <div className={styles.debugger} data-part="debugger">
-      <div className={styles.well}>
-        <StepDiagram trace={trace} indexes={drawn} nodes={nodes} cursor={cursor} onSeek={seek} />
-        <p
-          className={styles.caption}
-          data-part="step"
-          data-type={step?.type}
-          aria-live={isPlaying ? 'off' : 'polite'}
-          aria-atomic="true"
-        >
-          <b>
-            <InlineCode text={step?.text ?? 'Nothing happens in this run'} />
-          </b>{' '}
-          {line && isSourceInView && <span className={styles.aside}>line {line} </span>}
-          {message?.body && <code translate="no">{message.body}</code>}
-        </p>
+      <div className={cx(styles.well, hasDiagram && styles.withDiagram)}>
+        {hasDiagram && (
+          <StepDiagram trace={trace} indexes={drawn} nodes={nodes} cursor={cursor} onSeek={seek} />
+        )}
+        <div className={styles.captionRow}>
+          <p
+            className={styles.caption}
+            data-part="step"
+            data-type={step?.type}
+            aria-live={isPlaying ? 'off' : 'polite'}
+            aria-atomic="true"
+          >
+            <b>
+              <InlineCode text={step?.text ?? 'Nothing happens in this run'} />
+            </b>{' '}
+            {line && isSourceInView && <span className={styles.aside}>line {line} </span>}
+            {message?.body && <code translate="no">{message.body}</code>}
+          </p>
+          {otherEnd !== null && (
+            <Button variant="quiet" onClick={() => seek(otherEnd)}>
+              {step?.type !== 'send'
+                ? 'Go to the send'
+                : message?.fate === 'lost'
+                  ? 'Go to its loss'
+                  : 'Go to its arrival'}
+            </Button>
+          )}
+        </div>
         {!isSourceInView && (
           <p className={styles.quote} data-part="step-line" translate="no">
             {line && (
@@ -145,19 +172,28 @@ export function Debugger({ trace, nodes, source, isSourceInView, cursor, onSeek,
           <span className={cx(styles.time, styles.readout)}>{time}</span>
         </div>
       </div>
-      <StepPanels {...{ trace, stops, nodes, cursor, getName }} onSeek={seek} />
-      {(routineCount > 0 || trace.isTruncated) && (
-        <div className={styles.footnote}>
-          {routineCount > 0 && (
-            <Switch
-              label={`Show heartbeats and other repeats (${routineCount} steps)`}
-              checked={showsRoutine}
-              onChange={setShowsRoutine}
-            />
-          )}
-          {trace.isTruncated && <span>The run is long, so some steps are left out.</span>}
-        </div>
-      )}
+      <StepPanels {...{ trace, stops, nodes, cursor, getName }} onSeek={seek}>
+        {hasRoutine && (
+          <Switch
+            label={
+              <>
+                Heartbeats<span className="visually-hidden"> and other repeats</span>
+              </>
+            }
+            className={styles.routine}
+            checked={showsRoutine}
+            onChange={setShowsRoutine}
+          />
+        )}
+        <IconButton
+          label={hasDiagram ? 'Hide the diagram' : 'Show the diagram'}
+          title={hasDiagram ? 'Hide the diagram' : 'Show the diagram'}
+          className={styles.expand}
+          icon={hasDiagram ? <ExpandIcon size={16} /> : <CollapseIcon size={16} />}
+          onClick={() => setHasDiagram(!hasDiagram)}
+        />
+      </StepPanels>
+      {trace.isTruncated && <p className={styles.hint}>The run is long, so some steps are left out.</p>}
     </div>
   );
 }

@@ -122,7 +122,8 @@ export function StepDiagram({ trace, indexes, nodes, cursor, onSeek }: Props) {
   }
   const currentMessage = layout.messages.find(({ id }) => id === current?.step.message);
   const isCovered = ({ label }: PlacedMessage) =>
-    label.lane === currentMessage?.label.lane && Math.abs(label.x - currentMessage.label.x) < 80;
+    (label.isNearBox && getY(1) - getY(0) < BOX_HEIGHT + 16) ||
+    (label.lane === currentMessage?.label.lane && Math.abs(label.x - currentMessage.label.x) < 80);
   const fade = (index: number) => (index > cursor ? styles.future : undefined);
 
   return (

@@ -8,7 +8,7 @@ import { formatTime } from '#/web/figure';
 import { InlineCode } from '#/web/pages/lesson/questions/InlineCode';
 import { cx, getPanelProps, Tabs } from '#/web/ui';
 import styles from './Debugger.module.css';
-import { getValues, getWindow, isFault, type NamedValue } from './trace-queries';
+import { findConstants, getValues, getWindow, isFault, type NamedValue } from './trace-queries';
 
 interface Props {
   trace: DebugTrace;
@@ -152,6 +152,7 @@ function NodeValues({ trace, nodes, cursor, onSeek, store }: Props & { store: 'v
       new Set(trace.steps.flatMap((step) => (Object.keys(step[store] ?? {}).length > 0 ? step.node : []))),
     [trace, store],
   );
+  const constants = useMemo(() => findConstants(trace, store), [trace, store]);
   if (hasValues.size === 0)
     return (
       <p className={styles.empty}>
@@ -164,7 +165,9 @@ function NodeValues({ trace, nodes, cursor, onSeek, store }: Props & { store: 'v
         {nodes
           .filter(({ id }) => hasValues.has(id))
           .map(({ id, label }) => {
-            const values = getValues(trace, cursor, id, store);
+            const values = getValues(trace, cursor, id, store).toSorted(
+              (a, b) => Number(constants.has(a.name)) - Number(constants.has(b.name)),
+            );
             const isDown =
               trace.steps.findLast(
                 (step, i) => i <= cursor && step.node === id && ['crash', 'start'].includes(step.type),
@@ -206,19 +209,23 @@ function NodeValues({ trace, nodes, cursor, onSeek, store }: Props & { store: 'v
   );
 }
 
-export function StepPanels(props: Props) {
+/** @param children Options, beside the tabs. */
+export function StepPanels({ children, ...props }: Props & { children: ReactNode }) {
   const id = useId();
   const [tab, setTab] = useState<(typeof TABS)[number]['value']>('summary');
   return (
     <div className={styles.panels}>
-      <Tabs
-        id={id}
-        label="Details of the run"
-        className={styles.tabs}
-        tabs={TABS}
-        value={tab}
-        onChange={setTab}
-      />
+      <div className={styles.tabRow}>
+        <Tabs
+          id={id}
+          label="Details of the run"
+          className={styles.tabs}
+          tabs={TABS}
+          value={tab}
+          onChange={setTab}
+        />
+        {children}
+      </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable. */}
       <div key={tab} {...getPanelProps(id, tab, tab)} className={styles.panel} tabIndex={0}>
         {tab === 'variables' || tab === 'disk' ? (

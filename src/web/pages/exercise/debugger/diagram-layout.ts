@@ -24,7 +24,12 @@ export interface PlacedMessage {
   /** A message that doesn't arrive ends between two lanes. */
   readonly lanes: readonly [from: number, to: number];
   /** Where its kind is written. `fits` is false if that would cover another label. */
-  readonly label: { readonly x: number; readonly lane: number; readonly fits: boolean };
+  readonly label: {
+    readonly x: number;
+    readonly lane: number;
+    readonly fits: boolean;
+    readonly isNearBox: boolean;
+  };
 }
 
 /** A stretch of a lane. It is a handler, or the time during which the node is down or has another fault. */
@@ -108,7 +113,13 @@ function placeMessages(
     const halfWidth = (message.kind.length * CHARACTER_WIDTH) / 2;
     const fits = x - halfWidth > (labelEnds.get(lane) ?? 0);
     if (fits) labelEnds.set(lane, x + halfWidth + 6);
-    return { id, message, x: [start.x, endX], lanes: [from, endLane], label: { x, lane, fits } };
+    const isNearBox = steps.some(
+      (box) =>
+        box.width > 0 &&
+        Math.abs((box.lane ?? -1) - lane) === 0.5 &&
+        Math.abs(box.x - x) < box.width / 2 + halfWidth,
+    );
+    return { id, message, x: [start.x, endX], lanes: [from, endLane], label: { x, lane, fits, isNearBox } };
   });
 }
 
@@ -121,7 +132,10 @@ function placeNotes(steps: readonly PlacedStep[], messages: readonly PlacedMessa
     const overlaps = (other: (typeof taken)[number]) =>
       other.lane === lane - 0.5 &&
       Math.abs(other.x - x) < ((other.text.length + label.length) * CHARACTER_WIDTH) / 2 + 4;
-    return !taken.some(overlaps) && taken.push({ x, lane: lane - 0.5, text: label, fits: true }) > 0;
+    return (
+      !taken.some(overlaps) &&
+      taken.push({ x, lane: lane - 0.5, text: label, fits: true, isNearBox: false }) > 0
+    );
   });
 }
 

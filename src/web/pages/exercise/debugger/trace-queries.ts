@@ -1,5 +1,6 @@
 /** Reads a debug trace at the cursor, which is the index of the step that has just happened. */
 
+import { rollup } from 'd3-array';
 import type { DebugStep, DebugTrace, ValueText } from '#/course/exercises/debugger/debug-trace';
 
 export const isFault = ({ type }: DebugStep): boolean => type === 'crash' || type === 'fault';
@@ -12,7 +13,7 @@ export const listStops = ({ steps }: DebugTrace, showsRoutine: boolean, cursor: 
  * Returns where to open a run: at the line that breaks a property or throws. If the run lacks progress instead,
  * no line is to blame, so it opens at its first fault.
  */
-export function findOpeningStep({ steps }: DebugTrace): number {
+export function findOpeningStep({ steps, messages }: DebugTrace): number {
   const error = steps.findIndex(({ type }) => type === 'error');
   if (error >= 0) return error;
   const violation = steps.findIndex(({ type }) => type === 'violation');
@@ -20,7 +21,13 @@ export function findOpeningStep({ steps }: DebugTrace): number {
   const cause = steps.findLastIndex(
     ({ type }, i) => i < violation && (type === 'output' || type === 'answer'),
   );
-  if (steps[cause]?.event === steps[violation]?.event) return cause;
+  const event = steps[violation]?.event;
+  if (steps[cause]?.event === event) {
+    // One of the lab's nodes has no lines, so the line to look at is the one that sent it a message.
+    const input = steps.find((step) => step.event === event && step.type === 'receive');
+    const sentIn = messages[input?.message ?? -1]?.sentIn;
+    return steps[cause]?.lines.length === 0 && sentIn !== undefined ? sentIn : cause;
+  }
   const fault = steps.findIndex(isFault);
   return fault >= 0 ? fault : violation;
 }
@@ -48,6 +55,19 @@ export function getValues(
     }
   }
   return [...values.values()];
+}
+
+/** Returns the names that have the same value on every node, throughout the run. */
+export function findConstants({ steps }: DebugTrace, store: 'variables' | 'disk'): ReadonlySet<string> {
+  const values = steps.flatMap((step) =>
+    Object.entries(step[store] ?? {}).filter(([, value]) => value !== null),
+  );
+  const counts = rollup(
+    values,
+    (entries) => new Set(entries.map(([, value]) => value?.summary)).size,
+    ([name]) => name,
+  );
+  return new Set([...counts.keys()].filter((name) => counts.get(name) === 1));
 }
 
 /** What the editor marks. Lines start at 1. */
