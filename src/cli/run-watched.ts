@@ -20,17 +20,20 @@ export function withDeadline(host: SandboxHost): SandboxHost {
   return { ...host, watch };
 }
 
+/** Steps are started for this long under one timeout. */
+const SLICE_MS = 200;
+
 /**
- * Runs a generator of simulations to its end, and arms the watchdog once per step instead of once per event.
- * If a step times out although none of its events was slow, all starts again with a watchdog for each event.
+ * Runs a generator of simulations to its end, and arms the watchdog once per slice of steps, not per event.
+ * If a slice times out although none of its events was slow, all starts again with a watchdog for each event.
  * @param start Loads its programs on the given host. It must be deterministic, because it may be called twice.
- * @param stepTimeoutMs A slow built-in function is stopped within this time.
+ * @param sliceTimeoutMs A slow built-in function is stopped within this time.
  * @throws {CodeError} If one event takes `WATCHDOG_MS`, or the whole takes `MAX_TEST_MS`.
  */
 export async function runWatched<T>(
   host: SandboxHost,
   start: (host: SandboxHost) => Promise<Generator<unknown, T>>,
-  stepTimeoutMs = 2 * WATCHDOG_MS,
+  sliceTimeoutMs = 2 * WATCHDOG_MS,
 ): Promise<T> {
   let isArmed = false;
   let eventStartMs: number | null = null;
@@ -46,9 +49,16 @@ export async function runWatched<T>(
 
   const watched = withDeadline({ ...host, watch });
   let steps = await start(watched);
+  function runSlice(): IteratorResult<unknown, T> {
+    const endMs = performance.now() + SLICE_MS;
+    for (;;) {
+      const next = steps.next();
+      if (next.done || performance.now() >= endMs) return next;
+    }
+  }
   for (;;) {
     isArmed = true;
-    const next = runWithTimeout(() => steps.next(), stepTimeoutMs)?.value;
+    const next = runWithTimeout(runSlice, sliceTimeoutMs)?.value;
     isArmed = false;
     if (!next) break;
     if (next.done) return next.value;

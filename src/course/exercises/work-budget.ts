@@ -17,7 +17,7 @@ export const WORK = {
   character: 1 / 400,
 } as const;
 
-/** About twice what the most expensive right solution in `attempts/` needs. */
+/** About three times what the most expensive right solution in `attempts/` needs. */
 const DEFAULT_WORK_LIMIT = 8_000_000;
 
 export const TOO_MUCH_WORK =
