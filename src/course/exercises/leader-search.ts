@@ -96,9 +96,9 @@ const FORMER_LEADER: Pattern = [
   // P is elected again, and copies its old entries to R. One of R's replies is held.
   ['election won', 'nothing', 4000],
   ['time', 'hold incoming', 400],
-  // Q is elected again, and overwrites P's entries.
-  ['time', 'isolate follower', 250],
-  ['election won', 'nothing', 4000],
+  // R elects Q again, and Q overwrites P's entries, but not R's.
+  ['time', 'isolate', 250],
+  ['election won', 'isolate follower', 4000],
   // P is elected a third time. It gets a request that it can't replicate, and then the old replies.
   ['time', 'isolate', 400],
   ['election won', 'nothing', 4000],
