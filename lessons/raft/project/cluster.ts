@@ -13,10 +13,17 @@ export const getPeers = (id: string) => SERVERS.filter((other) => other !== id);
 /** Returns the links between a server and the other servers. */
 export const isolate = (id: string) => between([id], getPeers(id));
 
+/** Heartbeats make every run long. The work limit leaves room for code that is several times as chatty as ours. */
+const LIMITS = {
+  workLimit: 16_000_000,
+  shrinkLimits: { events: 50_000, recoveryMs: 6000 },
+} satisfies Partial<Exercise>;
+
 /** The three servers alone. */
 export const ELECTION_CLUSTER = {
   nodes: SERVERS.map((id) => ({ id, label: id.toUpperCase(), icon: 'server' })),
   handlers: [],
+  ...LIMITS,
   outputs: {
     leaders: {
       nodes: SERVERS,
@@ -34,6 +41,7 @@ export const ELECTION_CLUSTER = {
 
 /** The servers with the lab's two clients. */
 export const STORE_CLUSTER = {
+  ...LIMITS,
   nodes: [
     ...ELECTION_CLUSTER.nodes,
     ...CLIENTS.map((id) => ({

@@ -209,6 +209,11 @@ export interface Exercise {
   readonly searches?: readonly Search[];
   /** The work budget of a test, in the units of `WORK`, if the default is too small for right solutions. */
   readonly workLimit?: number;
+  /**
+   * Makes shrinking cheaper where runs are long: the events of all its runs, and the time after the last fault or
+   * call at which a candidate counts as stuck. The result is checked again with the full time.
+   */
+  readonly shrinkLimits?: { readonly events: number; readonly recoveryMs: number };
   /** A safety property reads only calls and outputs. Once violated, it must stay violated. */
   readonly safety: Readonly<Record<string, ExerciseProperty>>;
   /** That every call returns once the faults have ended is required without being listed. */

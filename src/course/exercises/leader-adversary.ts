@@ -243,8 +243,10 @@ export class LeaderAdversary implements Adversary {
         return [];
       case 'isolate':
         return atOnce(this.isolate(node));
-      case 'isolate follower':
-        return atOnce(this.isolate(peer === this.isolated ? otherPeer : peer));
+      case 'isolate follower': {
+        const isPeerCutOff = this.serverCuts.some(({ from, to }) => from === node && to === peer);
+        return atOnce(this.isolate(isPeerCutOff ? otherPeer : peer));
+      }
       case 'cut one link':
         return atOnce(this.partition(between([node], [peer])));
       case 'cut outgoing':

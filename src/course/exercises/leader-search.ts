@@ -127,7 +127,7 @@ const FORGOTTEN_VOTE: readonly Pattern[] = (['isolate', 'isolate follower'] as c
 const FORMER_LEADER_PERIOD = 12;
 const MAX_MOVES = 7;
 const ELECTION_RUN_US = 2_000_000;
-const MAX_SHRINK_EVENTS = 25_000;
+const MAX_SHRINK_EVENTS = 20_000;
 /** While shrinking, a candidate may fail this much later than the best run so far. */
 const SLACK_US = 500_000;
 /** Without an early move, the later ones meet other timings. So a shorter plan is also tried with these seeds. */

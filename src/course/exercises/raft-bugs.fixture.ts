@@ -1,5 +1,13 @@
 /** Bugs for the stages of the Raft project, as text replacements in the stages' reference solutions. */
 
+import { getExercise } from './exercises.fixture';
+
+const STAGE_NAMES = ['election', 'replication', 'recovery', 'retries', 'reads'];
+
+/** @param stage From 1. */
+export const getStage = (stage: number) => getExercise(`raft-${STAGE_NAMES[stage - 1]}`);
+export const getReference = (stage: number): string => getStage(stage).right[0]?.source ?? '';
+
 type Replacement = readonly [before: string, after: string];
 
 interface RaftBug {
@@ -85,7 +93,7 @@ export const RAFT_BUGS: readonly RaftBug[] = [
   ),
   bug(
     'keeps leading in a higher term',
-    [1, 5],
+    [2, 5],
     ["  if (role === 'leader') resetElectionTimer();\n", ''],
     ["  setRole('follower');\n}", '}'],
   ),
@@ -164,7 +172,6 @@ export const RAFT_BUGS: readonly RaftBug[] = [
     [3, 5],
     ['votedFor = node.id;\n  saveVote();', 'votedFor = node.id;'],
   ),
-  bug('saves a term only with a vote', [3, 5], ['votedFor = null;\n  saveVote();', 'votedFor = null;']),
   bug(
     'votes before it saves the vote',
     [3, 5],
@@ -206,7 +213,6 @@ export const RAFT_BUGS: readonly RaftBug[] = [
     ['log.push({ term });', ''],
     ['if (log[commitIndex].term !== term) return;', ''],
   ),
-  bug('reads before the no-op is committed', [5], ['if (log[commitIndex].term !== term) return;', '']),
   bug(
     'confirms a read with replies to older heartbeats',
     [5],

@@ -36,6 +36,33 @@ const listSmallerSchedules = (steps: ExerciseRun['steps']): ExerciseRun['steps']
     ];
   });
 
+/** Checks that the page can open a failure's link, play it without a sandbox, and debug it. */
+export async function expectPlayable(
+  program: Program,
+  source: string,
+  { run, sentence }: { run: ExerciseRun; sentence: string },
+) {
+  const { exercise } = program;
+  expect(decodeSharedCode(encodeSharedCode({ source, run }) ?? '')).toEqual({ source, run });
+  const cache = new EffectCache();
+  cache.merge(structuredClone(recordRun(program, run, run.steps)));
+  const [scenario, module] = [createScenario(exercise, run), createModule(exercise, cache)];
+  const played = simulateFullRun(scenario, module, {}, run.steps);
+  const { status, text, involved } = getResult(scenario, module, played);
+  expect([status, text]).toEqual(['violated', sentence]);
+  const fresh = await loadProgram(host, exercise, source);
+  expect(played.view.digest).toBe(simulateFullRun(scenario, fresh.module, {}, run.steps).view.digest);
+
+  const { steps } = await debugRun(program, run);
+  expect(steps.filter(({ type }) => type === 'violation')).toHaveLength(1);
+  const isOwn = (id: string | null) =>
+    scenario.nodes.some((node) => node.id === id && node.role === LEARNER_ROLE);
+  expect(
+    steps.filter(({ type, node, lines }) => type === 'send' && isOwn(node) && lines.length === 0),
+  ).toEqual([]);
+  return { involved };
+}
+
 export function describeSolutions(selection: typeof exercises, options?: ScheduleOptions): void {
   describe.each(selection)('$slug', ({ exercise, starter, right, wrong }) => {
     const rightPrograms: Program[] = [];
@@ -86,24 +113,7 @@ export function describeSolutions(selection: typeof exercises, options?: Schedul
 
         // The page opens the link, and plays the run without a sandbox. That hardly depends on the mistake.
         if (!replayed.some((attempt) => attempt.file === file)) return;
-        expect(decodeSharedCode(encodeSharedCode({ source, run }) ?? '')).toEqual({ source, run });
-        const cache = new EffectCache();
-        cache.merge(structuredClone(recordRun(program, run, run.steps)));
-        const [scenario, module] = [createScenario(exercise, run), createModule(exercise, cache)];
-        const played = simulateFullRun(scenario, module, {}, run.steps);
-        const { status, text, involved } = getResult(scenario, module, played);
-        expect([status, text]).toEqual(['violated', result.sentence]);
-        expect(involved).not.toEqual([]);
-        const fresh = await loadProgram(host, exercise, source);
-        expect(played.view.digest).toBe(simulateFullRun(scenario, fresh.module, {}, run.steps).view.digest);
-
-        const { steps } = await debugRun(program, run);
-        expect(steps.filter(({ type }) => type === 'violation')).toHaveLength(1);
-        const isOwn = (id: string | null) =>
-          scenario.nodes.some((node) => node.id === id && node.role === LEARNER_ROLE);
-        expect(
-          steps.filter(({ type, node, lines }) => type === 'send' && isOwn(node) && lines.length === 0),
-        ).toEqual([]);
+        expect((await expectPlayable(program, source, result)).involved).not.toEqual([]);
 
         if (result.property === NO_ERRORS) return;
         const isSafety = getProperties(exercise).safety.some(([name]) => name === result.property);

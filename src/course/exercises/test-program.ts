@@ -17,6 +17,7 @@ import {
   type TestPart,
 } from './generate-schedules';
 import {
+  getLastFaultEnd,
   getTimeLimit,
   judgeTrial,
   MAX_EVENTS_PER_RUN,
@@ -284,18 +285,26 @@ function* shrinkFailure(
   // that the original needed to violate safety. Liveness is judged by the candidate's own limit.
   const getEnd = (candidate: Trial) => (isSafetyViolation ? endUs : getTimeLimit(candidate));
   const settlesAfterUs = isSafetyViolation ? stoppedAt : 0;
+  const { events: maxEvents = MAX_SHRINK_EVENTS, recoveryMs } = program.exercise.shrinkLimits ?? {};
+  const shortRecoveryUs = isSafetyViolation || recoveryMs === undefined ? null : 1000 * recoveryMs;
+  const getCandidateEnd = (candidate: Trial) =>
+    shortRecoveryUs === null
+      ? getEnd(candidate)
+      : shortRecoveryUs + Math.max(getLastFaultEnd(candidate), candidate.calls.at(-1)?.at ?? 0);
   let events = 0;
   function fails(candidate: Trial): boolean {
     // The other half of the budget is for recording the failure.
-    if (events > MAX_SHRINK_EVENTS || program.budget.spent > program.budget.limit / 2) return false;
-    const outcome = judgeTrial(program, candidate, { endUs: getEnd(candidate), settlesAfterUs });
+    if (events > maxEvents || program.budget.spent > program.budget.limit / 2) return false;
+    const outcome = judgeTrial(program, candidate, { endUs: getCandidateEnd(candidate), settlesAfterUs });
     events += outcome.events;
     return outcome.violation?.property === property;
   }
   const resolved = { ...trial, faults: steps.map(({ at, command }) => ({ at, command })) };
   // An endless loop costs a whole budget in every run.
   const shrunk = yield* shrink(resolved, fails, MAX_SHRINK_RUNS / (property === NO_ERRORS ? 30 : 1));
-  return shrunk === resolved ? { ...trial, endUs } : { ...shrunk, endUs: getEnd(shrunk) };
+  const recoversLater = () =>
+    shortRecoveryUs !== null && judgeTrial(program, shrunk).violation?.property !== property;
+  return shrunk === resolved || recoversLater() ? { ...trial, endUs } : { ...shrunk, endUs: getEnd(shrunk) };
 }
 
 /** Runs a failing trial again, and returns what its report and the figure need. */

@@ -145,12 +145,12 @@ node.on('append', (request, from) => {
 
   const { prevIndex, prevTerm, entries } = request;
   if (log[prevIndex]?.term !== prevTerm) {
-    // Entries up to `commitIndex` are the same on every
-    // server that has them.
+    // Go back by one entry, or to the end of a shorter log.
+    const retryFrom = Math.min(prevIndex, log.length);
     return node.send(from, 'appended', {
       term,
       ok: false,
-      retryFrom: commitIndex + 1,
+      retryFrom,
     });
   }
   // A late message may hold only entries that the log already

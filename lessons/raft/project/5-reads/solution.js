@@ -1,8 +1,7 @@
 const HEARTBEAT_MS = 100;
 const MAJORITY = Math.floor((node.peers.length + 1) / 2) + 1;
 
-// These three are on the disk. A restart forgets everything
-// else.
+// Only term, votedFor and log survive a restart.
 let { term, votedFor } = node.disk.get('vote') ?? {
   term: 0,
   votedFor: null,
@@ -171,12 +170,12 @@ node.on('append', (request, from) => {
 
   const { prevIndex, prevTerm, entries } = request;
   if (log[prevIndex]?.term !== prevTerm) {
-    // Entries up to `commitIndex` are the same on every
-    // server that has them.
+    // Go back by one entry, or to the end of a shorter log.
+    const retryFrom = Math.min(prevIndex, log.length);
     return node.send(from, 'appended', {
       term,
       ok: false,
-      retryFrom: commitIndex + 1,
+      retryFrom,
     });
   }
   // A late message may hold only entries that the log already

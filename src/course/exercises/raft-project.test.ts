@@ -1,0 +1,39 @@
+import { describe, expect, it } from 'vitest';
+import { getFaultFreeRun, getWorkload } from './exercise-run';
+import { host } from './exercises.fixture';
+import { judgeTrial } from './judge-trial';
+import { loadProgram } from './program';
+import { applyEdits, getReference, getStage, RAFT_BUGS } from './raft-bugs.fixture';
+
+async function judgeWithoutFaults(stage: number, source: string) {
+  const { exercise } = getStage(stage);
+  const calls = getWorkload(exercise, getFaultFreeRun(exercise).calls);
+  return judgeTrial(await loadProgram(host, exercise, source), { seed: null, faults: [], calls }).violation;
+}
+
+it('can plant every bug in each of its stages', () => {
+  for (const { stages, edits } of RAFT_BUGS)
+    for (const stage of stages) expect(applyEdits(getReference(stage), edits)).not.toBe(getReference(stage));
+  expect(() => applyEdits('a a', [['a', 'b']])).toThrow('occurs 2 times');
+  expect(() => applyEdits('a', [['b', 'c']])).toThrow('occurs 0 times');
+});
+
+it.each([1, 2, 3, 4, 5])('accepts the last reference in stage %i without faults', async (stage) => {
+  expect(await judgeWithoutFaults(stage, getReference(5))).toBeNull();
+});
+
+describe('a client', () => {
+  it.each([
+    ['an answer of the wrong shape', "() => 'done'", 'handler returned "done". Return { ok: true, value }'],
+    ['an answer sent as a message', "(_, from) => node.send(from, 'done')", "A client can’t handle 'done'"],
+    ['a write that was never applied', '() => ({ ok: true })', 'before any server had reported it'],
+  ])('reports %s', async (_, handler, sentence) => {
+    const violation = await judgeWithoutFaults(2, `node.on('request', ${handler});`);
+    expect(violation?.sentence).toContain(sentence);
+  });
+
+  it('finds the leader although every refusal names the server itself', async () => {
+    const source = applyEdits(getReference(2), [['{ ok: false, leader }', '{ ok: false, leader: node.id }']]);
+    expect(await judgeWithoutFaults(2, source)).toBeNull();
+  });
+});
