@@ -36,7 +36,8 @@ export function fitHeader({ title, captions, variant }: CardHeader, width: numbe
   const isBold = variant !== 'groundTruth';
   const size = (isBold ? [15, 14, 13] : [13]).find((px) => measureText(title, { size: px, isBold }) <= room);
   const rest = room - measureText(title, { size: size ?? SMALL_TEXT, isBold }) - 5;
-  return { size: size ?? null, room, caption: captions.find((text) => measureText(text) <= rest) };
+  const caption = captions.find((text) => measureText(text) <= rest);
+  return { size: size ?? null, room, caption, captionStart: width - CARD_PADDING - rest };
 }
 
 export const CardDrawing = memo(
@@ -44,7 +45,11 @@ export const CardDrawing = memo(
     const { x, y, width, height } = box;
     const headerHeight = getHeaderHeight(density);
     const middle = headerHeight / 2 + 0.5;
-    const { size, room, caption } = fitHeader(header, width);
+    const { shapes, titleWidth } = layOutCard(panel, width, density);
+    const { size, room, caption, captionStart } = fitHeader(header, titleWidth);
+    // Next to a value in the header, the caption would read as part of its label.
+    const captionEnd =
+      titleWidth < width ? round(captionStart + measureText(caption ?? '') + 3) : width - CARD_PADDING;
     const HeaderIcon = CARD_ICONS[header.icon];
     const corner = `a${RADIUS} ${RADIUS} 0 0 1 ${RADIUS}`;
     return (
@@ -76,12 +81,12 @@ export const CardDrawing = memo(
           {header.title}
         </text>
         {caption && (
-          <text className={styles.caption} x={width - CARD_PADDING} y={middle} dy="0.34em">
+          <text className={styles.caption} x={captionEnd} y={middle} dy="0.34em">
             {caption}
           </text>
         )}
         <g className={styles.content}>
-          {layOutCard(panel, width, density).shapes.map((shape, i) =>
+          {shapes.map((shape, i) =>
             shape.type === 'highlight' ? (
               changedKeys.includes(shape.key) && (
                 <rect key={shape.key} className={styles.highlight} {...roundBox(shape)} rx={4} />

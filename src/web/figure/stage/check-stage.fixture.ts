@@ -72,9 +72,10 @@ function checkRun(run: Player, positions: number, report: (problem: string) => v
       if (/undefined|NaN|\[object|Infinity/.test(text)) report(`${name} shows “${text}”`);
       for (const { sizeName, layout } of layouts) {
         const width = layout.boxes[i]?.width ?? 0;
-        if (fitHeader(header, width).size === null) report(`${sizeName}: the title of ${name} is too long`);
-        for (const truncated of layOutCard(panel, width, layout.density).truncated)
-          report(`${sizeName}: ${name} truncates “${truncated}”`);
+        const body = layOutCard(panel, width, layout.density);
+        if (fitHeader(header, body.titleWidth).size === null)
+          report(`${sizeName}: the title of ${name} is too long`);
+        for (const truncated of body.truncated) report(`${sizeName}: ${name} truncates “${truncated}”`);
       }
     }
     for (const { text } of getStageMessages(run))

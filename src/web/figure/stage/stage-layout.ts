@@ -4,7 +4,7 @@ import type { Panel } from '#/engine/contracts';
 import type { Cards } from '#/engine/scenario/cards';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { NodeId } from '#/engine/sim';
-import { DENSITIES, type Density, layOutCard } from './card-layout';
+import { DENSITIES, type Density, isCompleteWhenCompact, layOutCard } from './card-layout';
 import {
   type Box,
   centerBox,
@@ -139,6 +139,7 @@ function placePanels(
           scale,
           density,
           chipRow,
+          area,
           boxes: place(sizes[i] ?? [], points, area),
         }))
         .filter(({ boxes }) => fits(boxes, area) || scale < MIN_SCALE),
@@ -152,14 +153,56 @@ function placePanels(
   }
 }
 
+/** A typical label of a message, with its distance from the cards. */
+const LABEL_ROOM = { width: 90, height: 40 };
+
+/** True if a label fits on the link between two cards: between their sides, or in the gap below one. */
+const hasRoomForLabel = (a: Box, b: Box): boolean =>
+  Math.max(a.x - b.x - b.width, b.x - a.x - a.width) >= LABEL_ROOM.width ||
+  Math.max(a.y - b.y - b.height, b.y - a.y - a.height) >= LABEL_ROOM.height;
+
+/** The indices of two linked cards. */
+type Pair = readonly [number, number];
+
+/** Returns the cards from one end to the other, or null unless the links join all of them in one line. */
+function findChain(count: number, pairs: readonly Pair[]): readonly number[] | null {
+  const neighbours = Array.from({ length: count }, (_, i) => [
+    ...new Set(pairs.flatMap(([a, b]) => (a === i ? [b] : b === i ? [a] : []))),
+  ]);
+  const start = neighbours.findIndex(({ length }) => length === 1);
+  if (start < 0 || neighbours.some(({ length }) => length > 2)) return null;
+  const chain: number[] = [];
+  let next: number | undefined = start;
+  while (next !== undefined) {
+    chain.push(next);
+    next = neighbours[next]?.find((i) => !chain.includes(i));
+  }
+  return chain.length === count ? chain : null;
+}
+
+/** Stacks a chain as cards of the full width. Returns null if that leaves no room for labels between them. */
+function stackChain(panels: readonly Panel[], chain: readonly number[], area: Box, density: Density) {
+  const heights = panels.map((panel) => layOutCard(panel, area.width, density).height);
+  const sumHeights = (indices: readonly number[]) => indices.reduce((sum, i) => sum + (heights[i] ?? 0), 0);
+  const gap = (area.height - sumHeights(chain)) / (chain.length - 1);
+  if (gap < LABEL_ROOM.height) return null;
+  const boxes = heights.map((height, i): Box => {
+    const above = chain.slice(0, chain.indexOf(i));
+    return { ...area, y: Math.round(area.y + sumHeights(above) + above.length * gap), height };
+  });
+  return { density, boxes };
+}
+
 export const RESTART_SIZE = { width: 86, height: 26 };
 /** In square pixels: a card's padding, which the button may cover. */
 const RESTART_TOLERANCE = 3 * RESTART_SIZE.width;
 
 /** Returns the place of a crashed card's Restart button: on its lower edge, or its upper one if that hides less. */
 export function getRestartBox({ x, y, width, height }: Box, layout: StageLayout): Box {
+  // The links of a stack run down its middle.
+  const centerX = x + width / (width > 0.9 * layout.width ? 6 : 2);
   const [below, above] = [y + height + 8, y - 9].map((centerY) =>
-    moveInside(centerBox({ x: x + width / 2, y: centerY }, RESTART_SIZE), layout),
+    moveInside(centerBox({ x: centerX, y: centerY }, RESTART_SIZE), layout),
   ) as [Box, Box];
   const isAboveBetter =
     sumOverlaps(above, layout.boxes) < sumOverlaps(below, layout.boxes) - RESTART_TOLERANCE;
@@ -181,12 +224,21 @@ export function layOutStage(scenario: Scenario, cards: Cards, size: Size, hasChi
     const host = scenario.nodes.find((node) => node.id === id)?.host;
     return cards.nodes.findIndex((card) => card.id === (host ?? id));
   };
-  const placed = placePanels(panels, positions, size, hasChips, (boxes, minLength) =>
-    scenario.links.every(({ between }) => {
-      const [a, b] = between.map((id) => boxes[getIndex(id)]);
-      return !a || !b || a === b || getOverlapArea(inflate(a, minLength), b) === 0;
-    }),
+  const pairs = scenario.links
+    .map(({ between: [a, b] }): Pair => [getIndex(a), getIndex(b)])
+    .filter(([a, b]) => a >= 0 && b >= 0 && a !== b);
+  const testLinks = (boxes: readonly Box[], test: (a: Box, b: Box) => boolean) =>
+    pairs.every(([a, b]) => test(boxes[a] as Box, boxes[b] as Box));
+  const { area, ...positioned } = placePanels(panels, positions, size, hasChips, (boxes, minLength) =>
+    testLinks(boxes, (a, b) => getOverlapArea(inflate(a, minLength), b) === 0),
   );
+  const isCramped = size.width < NARROW_WIDTH && !testLinks(positioned.boxes, hasRoomForLabel);
+  const chain = isCramped ? findChain(panels.length, pairs) : null;
+  const stack =
+    chain &&
+    (stackChain(panels, chain, area, positioned.density) ??
+      (panels.every(isCompleteWhenCompact) ? stackChain(panels, chain, area, 'compact') : null));
+  const placed = { ...positioned, ...stack };
   const nodes = new Map(
     scenario.nodes.flatMap(({ id }) => {
       const box = placed.boxes[getIndex(id)];

@@ -3,6 +3,7 @@ import type { Panel } from '#/engine/contracts';
 import type { Harmed } from '#/engine/contracts/display';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
+import outboxData from '#/protocols/checkout/scenarios/outbox';
 import { loadProtocol } from '#/protocols/load-protocol';
 import paxosData from '#/protocols/paxos/scenarios/paxos-crash';
 import { loadScenario, scenarioNames } from '#/protocols/scenarios.fixture';
@@ -11,7 +12,7 @@ import { ManualTicker } from '#/web/player/manual-ticker.fixture';
 import { layOutCard } from './card-layout';
 import { checkStage, playTrial, seek } from './check-stage.fixture';
 import { describeViews } from './describe-card';
-import { clipSegment, getOverlapArea, getSegments } from './geometry';
+import { centerBox, clipSegment, getCenter, getOverlapArea, getSegments } from './geometry';
 import { createMessagePlacer } from './message-layout';
 import { findPartitionLine } from './partition-line';
 import { routeLink } from './route-link';
@@ -133,4 +134,31 @@ it('puts Restart above a card only if it would cover more below', () => {
   expect(getY(card)).toBeGreaterThan(card.y + card.height / 2);
   const lowest = { ...card, y: layout.height - card.height };
   expect(getY(lowest)).toBeLessThan(lowest.y);
+});
+
+describe('a chain of cards', async () => {
+  const outbox = schema.parse(outboxData);
+  const run = new Player({
+    scenario: outbox,
+    module: await loadProtocol('checkout'),
+    ticker: new ManualTicker(),
+  });
+  const cards = run.cards(run.now());
+
+  it.each([360, 390, 430])('is stacked on a phone %i px wide, with its labels on the links', (width) => {
+    const layout = layOutStage(outbox, cards, { ...STAGE_SIZES.phone, width }, true);
+    expect(layout.boxes.map((box) => box.width)).toEqual([width - 16, width - 16, width - 16]);
+    const messages = createMessagePlacer(getStageMessages(run), layout, [])(run.now());
+    expect(messages.map(({ label, point }) => label && getCenter(label).y - point.y)).toEqual([0, 0]);
+    for (const { handle } of layout.links)
+      for (const box of layout.boxes)
+        expect(getOverlapArea(getRestartBox(box, layout), centerBox(handle, { width: 44, height: 44 }))).toBe(
+          0,
+        );
+  });
+
+  it('keeps its positions if a stack leaves no room for labels', () => {
+    const { boxes } = layOutStage(outbox, cards, { ...STAGE_SIZES.phone, height: 300 }, true);
+    expect(boxes.map(({ width }) => width)).toEqual(cards.nodes.map(({ narrowWidth }) => narrowWidth));
+  });
 });

@@ -16,8 +16,9 @@ import type {
 } from '#/engine/contracts';
 import { type CardCanvas, getStatusIconWidth, measureText, type TextStyle, type Tone } from './card-canvas';
 import { formatClockOffset, formatClockReading } from './describe-card';
-import { clamp, formatPoint, type Point, round } from './geometry';
+import { type Box, clamp, formatPoint, type Point, round } from './geometry';
 
+export const COMPACT_FIELD_COUNT = 2;
 const GAP = 6;
 const ITEM_TEXT = { size: 14, isBold: true } as const;
 const COMPACT_ITEM_TEXT = { size: 13, isBold: true } as const;
@@ -34,7 +35,10 @@ export function addView(canvas: CardCanvas, view: StateView, index: number): voi
     case 'shelf':
       return addShelf(canvas, view, index);
     case 'fields':
-      for (const [i, field] of (canvas.isCompact ? view.items.slice(0, 2) : view.items).entries())
+      for (const [i, field] of (canvas.isCompact
+        ? view.items.slice(0, COMPACT_FIELD_COUNT)
+        : view.items
+      ).entries())
         addField(canvas, field, field.isLive ? undefined : getItemKey(index, i, field));
       return;
     case 'list':
@@ -56,6 +60,11 @@ export function addView(canvas: CardCanvas, view: StateView, index: number): voi
       view satisfies never;
   }
 }
+
+/** Returns the width that a small field needs, with its label next to its value. */
+export const measureField = ({ label, value, status }: Field): number =>
+  Math.ceil(measureText(label) + GAP + getStatusIconWidth(status) + measureText(String(value), ITEM_TEXT)) +
+  1;
 
 function addField(canvas: CardCanvas, field: Field, key?: string): void {
   const { value, status, isLarge, shortLabel = field.label } = field;
@@ -166,7 +175,7 @@ function addShelf(canvas: CardCanvas, view: ShelfView, viewIndex: number): void 
   const top = canvas.y;
   canvas.addRow(rows * height);
   for (const [place, [i, thing]] of selectLatest(view.items, capacity).entries()) {
-    const { text, note = '', status = 'plain', count } = thing;
+    const { text, note = '' } = thing;
     const box = {
       x: canvas.left + (place % columns) * width,
       y: top + Math.floor(place / columns) * height,
@@ -174,14 +183,45 @@ function addShelf(canvas: CardCanvas, view: ShelfView, viewIndex: number): void 
       height: height - 1,
     };
     const x = box.x + width / 2;
-    if (status === 'wrong')
-      canvas.shapes.push({ type: 'rect', style: 'item', radius: 4, tone: status, ...box });
-    if (count !== 0) canvas.shapes.push({ type: 'highlight', key: getItemKey(viewIndex, i, thing), ...box });
+    const style = addShelfPlace(canvas, thing, box, getItemKey(viewIndex, i, thing));
     addGlyph(canvas, thing, { x, y: box.y + 2 + side / 2 }, side);
-    const tone = count === 0 && status === 'plain' ? 'empty' : status;
-    canvas.addText(text, x, box.y + side + 10, width, { isBold: tone !== 'empty', tone, anchor: 'middle' });
+    canvas.addText(text, x, box.y + side + 10, width, { ...style, anchor: 'middle' });
     if (hasNotes) canvas.addText(note, x, box.y + side + 24, width, { anchor: 'middle' });
   }
+}
+
+/** The room beside a drawing in a row, which a note such as "no answer" needs. */
+const SHELF_TEXT_WIDTH = 66;
+const SHELF_ROW_HEIGHT = 33;
+const MIN_SHELF_GLYPH = 16;
+
+/** Adds a shelf to a wide card: one row with each text beside its drawing, if there is room for that. */
+export function addShelfRow(canvas: CardCanvas, view: ShelfView, viewIndex: number): void {
+  const capacity = view.columns * (view.rows ?? 1);
+  const side = Math.min(30, Math.floor(canvas.width / capacity - SHELF_TEXT_WIDTH));
+  if (side < MIN_SHELF_GLYPH) return addShelf(canvas, view, viewIndex);
+  const width = canvas.width / clamp(view.items.length, 1, capacity);
+  const y = canvas.addRow(SHELF_ROW_HEIGHT);
+  for (const [place, [i, thing]] of selectLatest(view.items, capacity).entries()) {
+    const left = canvas.left + place * width;
+    const box = { x: left - 2, y: y - SHELF_ROW_HEIGHT / 2, width, height: SHELF_ROW_HEIGHT };
+    const style = addShelfPlace(canvas, thing, box, getItemKey(viewIndex, i, thing));
+    addGlyph(canvas, thing, { x: left + side / 2, y }, side);
+    const note = (view.hasNotes && thing.note) || '';
+    const [x, room] = [left + side + 4, width - side - 4];
+    canvas.addText(thing.text, x, note ? y - 7 : y, room, style);
+    canvas.addText(note, x, y + 7, room);
+  }
+}
+
+/** Adds the frame and the highlight of a thing on a shelf, and returns the style of its text. */
+function addShelfPlace(canvas: CardCanvas, thing: Thing, box: Box, key: string): TextStyle {
+  const { status = 'plain', count } = thing;
+  if (status === 'wrong')
+    canvas.shapes.push({ type: 'rect', style: 'item', radius: 4, tone: status, ...box });
+  if (count !== 0) canvas.shapes.push({ type: 'highlight', key, ...box });
+  const tone = count === 0 && status === 'plain' ? 'empty' : status;
+  return { isBold: tone !== 'empty', tone };
 }
 
 function addList(canvas: CardCanvas, view: ListView, viewIndex: number): void {
