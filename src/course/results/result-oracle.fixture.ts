@@ -92,12 +92,11 @@ const MAX_TEXT_LENGTH = 60;
 /** Beyond this many events, invariants are only sampled. */
 const MAX_CHECKED_EVENTS = 3_000;
 
-function findTextErrors({ text, detail }: Result): string[] {
+function findTextErrors({ text, bareText, detail }: Result): string[] {
   return [
     /undefined|NaN|null|Infinity|[{}]| {2}| [.,]/.test(`${text} ${detail}`.trim()) && 'has a missing value',
     !/^[\p{Lu}\d“$].*[.?…”]$/u.test(text) && 'is not a sentence',
-    text.replace(/^Once the faults end: /, '').length > MAX_TEXT_LENGTH &&
-      `has more than ${MAX_TEXT_LENGTH} characters`,
+    bareText.length > MAX_TEXT_LENGTH && `has more than ${MAX_TEXT_LENGTH} characters`,
   ].flatMap((error) => (error ? [`“${text}” ${error}`] : []));
 }
 

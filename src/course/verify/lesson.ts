@@ -2,7 +2,7 @@
 
 import type { ProtocolModule } from '#/engine/contracts';
 import { runToEnd } from '#/engine/scenario/finished-run';
-import { AFTER_REPAIR_PREFIX, getResult } from '#/engine/scenario/result';
+import { getResult } from '#/engine/scenario/result';
 import { validateScenario } from '#/engine/scenario/validate-scenario';
 import type { Entry } from '#/engine/sim';
 import { parseLesson } from '../parse-lesson';
@@ -93,8 +93,7 @@ const MAX_RESULT_LENGTH = 60;
 /** Checks that each variant's final result sentence fits the figure. */
 function verifyResults(runner: ScenarioRunner, variants: readonly LabeledVariant[]): Verdict {
   const errors = validateEach(variants, (variant) => {
-    const result = getResult(runner.scenario, runner.module, runner.run(variant));
-    const text = result.text.replace(AFTER_REPAIR_PREFIX, '');
+    const { bareText: text } = getResult(runner.scenario, runner.module, runner.run(variant));
     return text.length > MAX_RESULT_LENGTH
       ? `"${text}" has ${text.length} characters. Shorten it in the scenario's spec to at most ${MAX_RESULT_LENGTH}.`
       : null;

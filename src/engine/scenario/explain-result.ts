@@ -10,7 +10,7 @@ import { quoteName } from './format-result';
 import { type FullRun, simulateFullRun } from './full-run';
 import { createKnobCommand, getInitialKnobValue, type Scalar } from './knobs';
 import { LINK_FAILURES } from './repair';
-import { AFTER_REPAIR_PREFIX, createSnapshot, getResult, getSpec, type Result } from './result';
+import { createSnapshot, getResult, getSpec, type Result } from './result';
 import type { Knob, Scenario, Variant } from './schema/scenario';
 
 /** The inputs of a run. */
@@ -40,18 +40,20 @@ const MAX_NAMED_CAUSES = 3;
 /** From this many requests on, any change to a run shifts their number a little. */
 const BULK_SIZE = 20;
 
+/** Whether two results are the same kind of failure, and their sentences differ at most in numbers. */
+function isSameKind(a: Result, b: Result): boolean {
+  if (a.status !== b.status || a.harm !== b.harm || a.property !== b.property) return false;
+  // "Nothing was charged" and "The card was charged" are different results, although both are about one request.
+  const toPattern = ({ bareText }: Result) => bareText.replace(/\d[\d,.]*/g, '#').replace(/s\b/g, '');
+  return toPattern(a) === toPattern(b);
+}
+
 /** Whether two results say the same, or differ only in totals while they are about the same requests. */
 function isSameResult(a: Result, b: Result): boolean {
-  if (a.status !== b.status || a.harm !== b.harm || a.property !== b.property) return false;
-  const [text, otherText] = [a, b].map((result) => result.text.replace(AFTER_REPAIR_PREFIX, '')) as [
-    string,
-    string,
-  ];
-  if (text === otherText) return true;
+  if (!isSameKind(a, b)) return false;
+  if (a.bareText === b.bareText) return true;
   const [size, otherSize] = [a.involved.length, b.involved.length];
-  // "Nothing was charged" and "The card was charged" are different results, although both are about one request.
-  const toPattern = (sentence: string) => sentence.replace(/\d[\d,.]*/g, '#').replace(/s\b/g, '');
-  if (size === 0 || toPattern(text) !== toPattern(otherText)) return false;
+  if (size === 0) return false;
   if (size >= BULK_SIZE) return Math.abs(size - otherSize) <= size / 10;
   // Times and positions shift with every fault, so they are left out.
   const describe = (subject: Subject) => `${subject.node} ${'index' in subject ? subject.name : subject.id}`;
@@ -258,6 +260,17 @@ export function* findCauses(
     };
     if (simulateIf(others, isClientOfSameViolation)) blamed = others;
   }
+  // A slider that shifts the load changes which requests fail. It is no cause if as many fail without it.
+  for (const fault of result.status === 'degraded' && result.involved.length > 0 ? needed : []) {
+    if (blamed.length === 1 || !scenario.knobs.some((knob) => knob === fault.source)) continue;
+    yield;
+    const others = blamed.filter((other) => other !== fault);
+    const isAtLeastAsBad = (run: FullRun) => {
+      const other = getResult(scenario, module, run);
+      return isSameKind(result, other) && other.involved.length >= result.involved.length;
+    };
+    if (simulateIf(others, isAtLeastAsBad)) blamed = others;
+  }
   const clauses = blamed.toReversed().map(({ clause }) => clause);
   const causes = [...new Set(clauses)].map((clause) => {
     const count = clauses.filter((other) => other === clause).length;
@@ -281,7 +294,11 @@ export function* findCauses(
     }
   }
   const reason = causes.length === 0 && noChangeNote ? null : formatCauses(causes);
-  const detail = [reason, assumption, result.detail].filter(Boolean).join(' ');
+  // After "Cause:", the rest of the line would read as another effect of the same faults.
+  const hasOtherCause =
+    causes.length > 0 && result.detail && smallestRun && !getResult(scenario, module, smallestRun).detail;
+  const rest = hasOtherCause ? `Because of another fault: ${result.detail}` : result.detail;
+  const detail = [reason, assumption, rest].filter(Boolean).join(' ');
   return { ...result, causes, detail, ...(noChangeNote && { noChangeNote }) };
 }
 

@@ -72,7 +72,9 @@ export interface Result {
   readonly harmed: readonly Subject[];
   /** True if a safety property breaks only once the faults are repaired, as when a paused node wakes up. */
   readonly isAfterRepair: boolean;
-  /** One sentence, or two short ones. */
+  /** What happened, in one sentence or two short ones. */
+  readonly bareText: string;
+  /** The first line: `bareText`, after "Once the faults end:" if `isAfterRepair`. */
   readonly text: string;
   /** The second line: other failed requests and unfinished work. `explainResult` adds the cause. May be empty. */
   readonly detail: string;
@@ -119,9 +121,6 @@ export const isCheckingRecovery = ({ status, hasEnded }: Result): boolean => has
 /** Joins both lines of a result. */
 export const formatResult = ({ text, noChangeNote, detail }: Result): string =>
   [text, noChangeNote, detail].filter(Boolean).join(' ');
-
-/** Starts a sentence about harm that the run doesn't show yet. */
-export const AFTER_REPAIR_PREFIX = 'Once the faults end: ';
 
 /** A property that a run breaks. */
 interface Finding extends Violation {
@@ -268,9 +267,8 @@ export function getResult(
   );
   const shortfall = formatShortfall(snapshot, noun, spec.requests.describe);
 
-  const [status, text] = ((): readonly [Status, string] => {
-    if (finding && harm)
-      return ['violated', isAfterRepair ? AFTER_REPAIR_PREFIX + finding.text : finding.text];
+  const [status, bareText] = ((): readonly [Status, string] => {
+    if (finding && harm) return ['violated', finding.text];
     if (finding) return [undecided ? 'untested' : 'degraded', finding.text];
     if (!hasEnded)
       return ['running', allowed[0]?.text ?? spec.describeProgress?.(facts) ?? formatProgress(counts, noun)];
@@ -305,7 +303,8 @@ export function getResult(
     involved: finding?.involved ?? (status === 'degraded' ? snapshot.shortfall : []),
     harmed: harms.flatMap(({ involved }) => involved),
     isAfterRepair,
-    text,
+    bareText,
+    text: isAfterRepair ? `Once the faults end: ${bareText}` : bareText,
     detail: isOpen ? 'Checking whether this lasts…' : hasEnded ? details.filter(Boolean).join(' ') : '',
     properties,
     requests: counts,

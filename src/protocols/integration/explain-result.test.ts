@@ -10,6 +10,7 @@ import byzantineData from '../generals/scenarios/byzantine';
 import { loadProtocol } from '../load-protocol';
 import pacelcData from '../register/scenarios/pacelc';
 import neitherData from '../rpc/scenarios/neither';
+import shardingData from '../sharding/scenarios/sharding';
 
 const scenario = schema.parse(outboxData);
 const module = await loadProtocol('checkout');
@@ -61,6 +62,13 @@ describe('explainResult', () => {
     expect(explain({}, []).noChangeNote).toBeUndefined();
   });
 
+  it('sets apart the failed requests that the named faults did not cause', () => {
+    expect(explain({}, []).detail).toBe('Cause: Shop crashed. 1 of 4 customers got no answer.');
+    expect(explain({ notification: 'outbox' }, fault('warehouse', 'crash')).detail).toBe(
+      'Cause: Warehouse crashed. Because of another fault: 1 of 4 customers got no answer.',
+    );
+  });
+
   it('names a broken assumption only if the fault that breaks it matters', () => {
     const wipe = (name: string): TimedCommand[] => [
       { at: 1_000_000, command: { verb: 'crash', node: nodeId(name), disk: 'lost' } },
@@ -96,6 +104,13 @@ describe('a run that would have gone wrong without the learner', () => {
     expect(text).toMatch(/^Bob saw the old \$10/);
     expect(causes).toEqual([]);
     expect(detail).toBe('This happens even without a fault. Ann crashed, so 1 request doesn’t count.');
+  });
+
+  it('blames a slider only if fewer requests fail without it', async () => {
+    const crashShard = async (node: string) =>
+      (await explainLesson(shardingData, { hot: 20 }, [[node, 'crash', 2_000_000]])).causes;
+    expect(await crashShard('shard0')).toEqual(['Shard 0 crashed']);
+    expect(await crashShard('shard1')).toEqual(['“Viral video’s share” is 20 %', 'Shard 1 crashed']);
   });
 
   it('does not blame lost replies if the request never arrived', async () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { exploreScenario } from '#/engine/scenario/explore';
 import { runToEnd } from '#/engine/scenario/finished-run';
-import { AFTER_REPAIR_PREFIX, getResult } from '#/engine/scenario/result';
+import { getResult } from '#/engine/scenario/result';
 import { type Scenario, scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
 import { validateScenario } from '#/engine/scenario/validate-scenario';
 import { loadProtocol } from '../load-protocol';
@@ -12,17 +12,14 @@ const scenario = schema.parse(frozenLease);
 
 const getResultText = (knobs: Variant['knobs'], overrides: Variant = {}, base = scenario) => {
   const run = runToEnd(base, module, { ...overrides, knobs });
-  return getResult(base, module, { ...run, metrics: null })?.text;
+  return getResult(base, module, { ...run, metrics: null }).bareText;
 };
 
 it('has a valid scenario', () => expect(validateScenario(scenario, module)).toEqual([]));
 
 it('summarizes in at most 60 characters throughout the run', () => {
   const summaries = Array.from({ length: 100 }, (_, i) =>
-    getResultText({}, {}, { ...scenario, stop: { atUs: (i + 1) * 70_000 } })?.replace(
-      AFTER_REPAIR_PREFIX,
-      '',
-    ),
+    getResultText({}, {}, { ...scenario, stop: { atUs: (i + 1) * 70_000 } }),
   );
   expect(summaries.filter((text = '') => text.length > 60 || /[{}]|undefined/.test(text))).toEqual([]);
 });
