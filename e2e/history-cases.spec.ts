@@ -1,4 +1,4 @@
-// Opens each sample file in the history lab and expects the same result as from the CLI.
+// Opens each sample file in the history checker and expects the same result as from the CLI.
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expectedResults } from '../src/engine/history-formats/expected-results.fixture';

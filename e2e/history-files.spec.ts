@@ -1,4 +1,4 @@
-// Opening files in the history lab.
+// Opening files in the history checker.
 
 import { expect, test } from './support/fixtures';
 import {

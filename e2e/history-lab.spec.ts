@@ -1,4 +1,4 @@
-// The history lab: editing by pointer and keyboard, examples, drafts, checking in a worker, and export.
+// The history checker: editing by pointer and keyboard, examples, drafts, checking in a worker, and export.
 
 import { button, waitForPage, watchClipboard } from './support/actions';
 import { expect, test } from './support/fixtures';
@@ -305,7 +305,7 @@ test('keeps separate drafts for separate tabs', async ({ page, context }) => {
 });
 
 for (const theme of themes) {
-  test(`the history lab has no axe violations (${theme.toLowerCase()})`, async ({ page, axe }) => {
+  test(`the history checker has no axe violations (${theme.toLowerCase()})`, async ({ page, axe }) => {
     await openHistoryLab(page);
     await selectTheme(page, theme);
     await axe(`history, ${theme}`);

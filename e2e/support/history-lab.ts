@@ -1,4 +1,4 @@
-// Locators and actions for the history lab.
+// Locators and actions for the history checker.
 import type { Locator } from '@playwright/test';
 import { button, waitForPage } from './actions';
 import { expect, type Page } from './fixtures';

@@ -1,4 +1,4 @@
-import { attachUnits } from '../../web/pictures/attach-units';
+import { attachUnits } from '../../web/ui/attach-units';
 
 interface Node {
   type: string;

@@ -4,7 +4,7 @@ import { type ComponentType, Fragment, type ReactNode, use, useState } from 'rea
 import { createPortal } from 'react-dom';
 import type { PictureVerdict } from '#/course/pictures/computed-picture';
 import { Link } from '#/web/router';
-import { attachUnits } from './attach-units';
+import { attachUnits, DownloadIcon } from '#/web/ui';
 import type { ExportDialogProps } from './ExportDialog';
 import { PictureControl } from './PictureControl';
 import styles from './PictureFrame.module.css';
@@ -91,9 +91,11 @@ function ExportButton({ state }: Pick<Props, 'state'>) {
       <button
         type="button"
         className={styles.exportButton}
+        aria-label="Save or embed"
+        title="Save or embed"
         onClick={({ currentTarget }) => void openDialog(currentTarget.closest('figure') as HTMLElement)}
       >
-        Save or embed
+        <DownloadIcon size={16} />
       </button>
       {open === 'failed' && (
         <span role="alert"> That didn’t load. Check your connection, and reload the page.</span>

@@ -1,5 +1,6 @@
 /** The design system: domain-independent buttons, fields, overlays and icons. Pages import `global.css` once. */
 
+export { attachUnits } from './attach-units';
 export { getEntryKey, pushEntry, useEntrySnapshot } from './browser-history-entry';
 export {
   Button,

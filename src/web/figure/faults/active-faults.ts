@@ -77,6 +77,12 @@ function groupBy<T>(items: readonly T[], getKey: (item: T) => string | number): 
 const groupByLink = (links: readonly LinkView[]) =>
   groupBy(links, ({ from, to }) => [from, to].sort().join());
 
+/** Returns the node whose links these are, if they are all of its links. */
+const findHub = (view: View, links: readonly LinkView[]) =>
+  view.nodes.find(({ id }) =>
+    view.links.every((link) => links.includes(link) === (link.from === id || link.to === id)),
+  )?.id;
+
 function getCuts(view: View, scenario: Scenario): readonly ActiveFault[] {
   const toFault = (label: string, links: readonly LinkView[]): ActiveFault => ({
     tool: 'partition',
@@ -85,7 +91,9 @@ function getCuts(view: View, scenario: Scenario): readonly ActiveFault[] {
   });
   const cutLinks = view.links.filter(({ cut }) => cut);
   const groups = groupByLink(cutLinks);
-  const side = findCutOffSide(view);
+  // Cutting off a node in the middle leaves more than two groups.
+  const hub = groups.length > 1 ? findHub(view, cutLinks) : undefined;
+  const side = findCutOffSide(view) ?? (hub && [hub]);
   // If one link separates two halves, neither half is more cut off than the other.
   if (side && (groups.length > 1 || 2 * side.length < view.nodes.length))
     return [toFault(`${formatList(side.map((id) => formatNode(scenario, id)))} cut off`, cutLinks)];
@@ -103,17 +111,12 @@ const RULE_FAULTS = [
 ] as const;
 
 function getRuleFaults(view: View, scenario: Scenario): readonly ActiveFault[] {
-  /** Returns the node whose links these are, if they are all of its links. */
-  const findHub = (links: readonly LinkView[]) =>
-    view.nodes.find(({ id }) =>
-      view.links.every((link) => links.includes(link) === (link.from === id || link.to === id)),
-    )?.id;
   const formatScope = (links: readonly LinkView[]) => {
     if (links.length === view.links.length) return '';
     // With one link, the receiver is enough, and the chip fits more often.
     if (view.links.length === 2 && links[0]) return `To ${formatNode(scenario, links[0].to)}: `;
     const count = groupByLink(links).length;
-    const hub = findHub(links);
+    const hub = findHub(view, links);
     if (count > 1 && hub) return `${formatNode(scenario, hub)}: `;
     return count === 1 ? `${formatLinks(scenario, links)}: ` : `${count} links: `;
   };
@@ -121,7 +124,7 @@ function getRuleFaults(view: View, scenario: Scenario): readonly ActiveFault[] {
     const affected = view.links.filter(({ rules }) => rules[rule] > 0);
     return groupBy(affected, ({ rules }) => rules[rule])
       .flatMap((links) =>
-        groupByLink(links).length > MAX_LISTED_LINKS || findHub(links) ? [links] : groupByLink(links),
+        groupByLink(links).length > MAX_LISTED_LINKS || findHub(view, links) ? [links] : groupByLink(links),
       )
       .map(
         (links): ActiveFault => ({

@@ -131,6 +131,16 @@ describe('tools', () => {
     expect(getLabels()).toEqual(['browser–payment cut']);
   });
 
+  test('Partition of a node between two others is one fault', () => {
+    const chain: Partial<Scenario> = {
+      ...triangle,
+      links: [...sampleScenario.links, { between: [payment, A] }, { between: [A, B] }],
+    };
+    const { use, node, getLabels } = setUp(chain);
+    use('partition', node('A'));
+    expect(getLabels()).toEqual(['A cut off']);
+  });
+
   test('Partition adds a second node to the side that is cut off', () => {
     const { use, node, getLabels } = setUp(triangle);
     use('partition', node('A'));

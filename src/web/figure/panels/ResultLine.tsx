@@ -2,7 +2,7 @@
 
 import { useEffect, useRef } from 'react';
 import { isCheckingRecovery, type PropertyVerdict } from '#/engine/scenario/result';
-import { Button, cx, HealIcon } from '#/web/ui';
+import { attachUnits, Button, cx, HealIcon } from '#/web/ui';
 import { formatRepair } from '../format/commands';
 import { formatTime } from '../format/time';
 import { useHasMetrics, useRun, useRunState } from '../run';
@@ -67,7 +67,7 @@ function ReplayNotice() {
   const at = useRunState((s) => (s.hasEnded ? null : s.replayedFaultAt));
   return (
     <span aria-live="polite" data-part="replay-notice">
-      {at !== null && ` The run had ended, so it replays with your fault at ${formatTime(at)}.`}
+      {at !== null && ` The run had ended, so it replays with your fault at ${attachUnits(formatTime(at))}.`}
     </span>
   );
 }
@@ -81,7 +81,7 @@ function RepairNotice({ isStillFailing }: { isStillFailing: boolean }) {
   const hasResetKnobs = useRunState(() => run.scenario.knobs.some(run.isResetByRepair));
   return (
     <span aria-live="polite" data-part="repair-notice">
-      {summary && <b className={styles.repaired}> {summary}</b>}
+      {summary && <b className={styles.repaired}> {attachUnits(summary)}</b>}
       {summary && isStillFailing && ' That can’t undo the past.'}
       {hasResetKnobs && ' The failure sliders are off.'}
     </span>
@@ -142,7 +142,7 @@ export function ResultLine({ showsReason = false, offersRepair = false }: Result
       <StatusIcon status={status} />
       <div className={styles.text}>
         <p role="status" className={cx(styles.sentence, isLong && styles.long)}>
-          {text}
+          {attachUnits(text)}
         </p>
         <p className={cx(styles.detail, showsReason && hasEnded && status !== 'ok' && styles.withReason)}>
           <span aria-live="polite">
@@ -150,11 +150,11 @@ export function ResultLine({ showsReason = false, offersRepair = false }: Result
             <HarmTag harm={harm} />
           </span>
           <span aria-live="polite" data-part="result-detail">
-            {detail}
+            {attachUnits(detail)}
           </span>
           <ReplayNotice />
           <RepairNotice isStillFailing={hasEnded && (status === 'violated' || status === 'degraded')} />
-          {showsPrevious && <span className={styles.previous}>Before: {previousResult}</span>}
+          {showsPrevious && <span className={styles.previous}>Before: {attachUnits(previousResult)}</span>}
         </p>
       </div>
       <PropertyBadges />

@@ -102,12 +102,12 @@ export function layoutTimeChart(chart: TimeChart, pane: Pane, maxValue: number):
     [
       ...faults
         .filter(({ label }, i) => faults.findIndex((other) => other.label === label) === i)
-        .map(({ label: text, at, command }) => ({
+        .map(({ label: text, at, to, command }) => ({
           tone: getFaultTone(command),
           priority: 1,
           positions: [captionY, captionY + 16].flatMap((labelY): LabelPosition[] => [
             { text, x: getClampedX(viewport, at) + 6, y: labelY, anchor: 'start' },
-            { text, x: viewport.right - 6, y: labelY, anchor: 'end' },
+            { text, x: getClampedX(viewport, Math.min(to, viewport.to)) - 6, y: labelY, anchor: 'end' },
           ]),
         })),
       {

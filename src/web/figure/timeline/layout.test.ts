@@ -88,6 +88,23 @@ it.each(lessons)('draws %s at every size without overlapping or clipped labels',
   }
 });
 
+it('starts or ends the label of each fault in its own band', async () => {
+  const { chart, ...content } = await loadContent(getLessonScenario('cascading'));
+  if (!chart) throw new Error('The lesson has no chart.');
+  const faults = ['the database slowed down', 'orders crashed'].map((label, entry) => ({
+    ...{ entry, label, at: (6 + 12 * entry) * 1e6, to: (16 + 6 * entry) * 1e6 },
+    command: { verb: 'crash', node: nodeId('orders'), disk: 'kept' } as const,
+  }));
+  for (const [width, height] of SIZES) {
+    const { pane } = layOut({ ...content, chart }, width, height);
+    const { captions, bands } = layoutTimeChart({ ...chart, faults }, pane, getChartMax(chart));
+    const labelled = bands.map(
+      (band) => captions.find(({ x }) => x > band.x && x < band.x + band.width)?.text,
+    );
+    expect(labelled).toEqual(faults.map(({ label }) => label));
+  }
+});
+
 describe('the axis', () => {
   it('has round ticks, and names the unit once', () => {
     const getTexts = (end: number) =>

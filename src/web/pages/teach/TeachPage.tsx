@@ -72,8 +72,8 @@ export function TeachPage() {
         figure in your own page.
       </p>
       <p>
-        Under every picture, <b>Save or embed</b> gives you an image for your slides, or the interactive
-        picture for your page. Both name the lesson that they come from.
+        The download icon after a picture’s caption, <b>Save or embed</b>, gives you an image for your slides,
+        or the interactive picture for your page. Both name the lesson that they come from.
       </p>
 
       <h2 id="print">Print a handout</h2>

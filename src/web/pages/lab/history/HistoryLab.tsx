@@ -1,5 +1,5 @@
 /**
- * The history lab: an editor for histories, with each consistency model's verdict and its evidence. It opens
+ * The history checker: an editor for histories, with each consistency model's verdict and its evidence. It opens
  * the saved draft, or an example.
  */
 

@@ -1,4 +1,4 @@
-/** The history lab's page: checks histories against consistency models. */
+/** The history checker's page: checks histories against consistency models. */
 
 import { useHash } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
