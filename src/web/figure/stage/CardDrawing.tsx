@@ -52,6 +52,8 @@ export const CardDrawing = memo(
       titleWidth < width ? round(captionStart + measureText(caption ?? '') + 3) : width - CARD_PADDING;
     const HeaderIcon = CARD_ICONS[header.icon];
     const corner = `a${RADIUS} ${RADIUS} 0 0 1 ${RADIUS}`;
+    // A crashed card's dark header ends before a value, which must stay readable.
+    const headerEnd = titleWidth < width ? `H${titleWidth}` : `H${width - RADIUS}${corner} ${RADIUS}`;
     return (
       <g
         className={cx(styles.card, styles[header.variant], isCutOff && styles.cutOff)}
@@ -62,7 +64,7 @@ export const CardDrawing = memo(
         {height > headerHeight ? (
           <path
             className={styles.header}
-            d={`M0 ${headerHeight}V${RADIUS}${corner} ${-RADIUS}H${width - RADIUS}${corner} ${RADIUS}V${headerHeight}z`}
+            d={`M0 ${headerHeight}V${RADIUS}${corner} ${-RADIUS}${headerEnd}V${headerHeight}z`}
           />
         ) : (
           <rect className={styles.header} {...{ width, height }} rx={RADIUS} />

@@ -208,7 +208,7 @@ export function addShelfRow(canvas: CardCanvas, view: ShelfView, viewIndex: numb
     const style = addShelfPlace(canvas, thing, box, getItemKey(viewIndex, i, thing));
     addGlyph(canvas, thing, { x: left + side / 2, y }, side);
     const note = (view.hasNotes && thing.note) || '';
-    const [x, room] = [left + side + 4, width - side - 4];
+    const [x, room] = [left + side + GAP, width - side - GAP];
     canvas.addText(thing.text, x, note ? y - 7 : y, room, style);
     canvas.addText(note, x, y + 7, room);
   }
