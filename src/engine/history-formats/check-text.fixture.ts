@@ -3,7 +3,7 @@ import { checkRecordedHistory } from './check-recorded-history';
 import { parseInput } from './parse-input';
 import type { ParseOptions } from './parse-options';
 
-/** Parses and checks a text as the CLI and the history lab do, and returns what the user would see. */
+/** Parses and checks a text as the CLI and the history checker do, and returns what the user would see. */
 export function checkText(text: string, options: ParseOptions = {}, model: ModelName = 'linearizable') {
   const parsed = parseInput(text, options);
   if (!parsed.ok)

@@ -1,4 +1,4 @@
-/** Decodes the bytes of a file, for the CLI and the history lab. */
+/** Decodes the bytes of a file, for the CLI and the history checker. */
 
 import type { ParseFailure } from './parse-error';
 

@@ -1,4 +1,4 @@
-/** The entry point for user-supplied text, shared by the CLI and the history lab. */
+/** The entry point for user-supplied text, shared by the CLI and the history checker. */
 
 import { escapeInvisibleDeep, mayContainInvisible } from './escape-invisible';
 import type { ParseFailure } from './parse-error';
