@@ -14,8 +14,6 @@ export { Figure, type FigureProps } from './Figure';
 export { FIGURE_PARTS, type FigurePart } from './figure-parts';
 export { formatCommand } from './format/commands';
 export { formatEntry, formatEntryClause } from './format/entries';
-export { formatLinks } from './format/links';
-export { formatOrdinal } from './format/names';
 export { formatTime } from './format/time';
 export type { Prediction } from './narration/Caption';
 export { formatOperation } from './operation-history/format-operation';

@@ -9,7 +9,7 @@ export interface ValueText {
 }
 
 /** Values by name. Null means that the name has no value any more. */
-export type ValueChanges = Readonly<Record<string, ValueText | null>>;
+type ValueChanges = Readonly<Record<string, ValueText | null>>;
 
 export interface DebugMessage {
   readonly from: string;
