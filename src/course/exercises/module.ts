@@ -31,11 +31,14 @@ function toViolation(finding: Finding | null, { effects, requests }: RunSnapshot
   };
 }
 
-const toSafetyProperties = (properties: readonly [string, ExerciseProperty][]) =>
+const toSafetyProperties = (properties: readonly [string, ExerciseProperty][], hasCalls: boolean) =>
   Object.fromEntries(
     properties.map(([name, property]): [string, SpecProperty<Facts>] => [
       name,
-      { findViolation: ({ run, snapshot }) => toViolation(property.findViolation(run), snapshot) },
+      {
+        findViolation: ({ run, snapshot }) => toViolation(property.findViolation(run), snapshot),
+        isExercised: ({ snapshot }) => !hasCalls || snapshot.counts.answered > 0,
+      },
     ]),
   );
 
@@ -105,16 +108,19 @@ function findBrokenAssumption(
 
 function createSpec(exercise: Exercise) {
   const { safety, liveness } = getProperties(exercise);
+  const hasCalls = exercise.calls.length > 0;
   return defineSpec<Facts>({
     requests: { noun: ['call', 'calls'] },
     measure: (snapshot) => ({
       run: getRunFacts(exercise, snapshot, snapshot.view),
       snapshot,
     }),
-    safety: toSafetyProperties(safety),
+    safety: toSafetyProperties(safety, hasCalls),
     liveness: toLivenessProperties(liveness),
     describeProgress: ({ run }) =>
-      `${formatCount(run.getCalls().filter(({ answer }) => answer).length, 'call has', 'calls have')} returned so far.`,
+      hasCalls
+        ? `${formatCount(run.getCalls().filter(({ answer }) => answer).length, 'call has', 'calls have')} returned so far.`
+        : 'No property has been violated so far.',
     describeSuccess: () => 'Every property holds in this run.',
     findBrokenAssumption: ({ snapshot }) => findBrokenAssumption(exercise, snapshot),
   });

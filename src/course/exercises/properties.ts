@@ -173,12 +173,12 @@ const REQUIREMENT_ORDER = ['every-run', 'healed', 'fault-free'];
  * Returns an exercise's properties with the built-in ones. The most widely required come first, so that the
  * result line shows the same violation as the test.
  */
-export function getProperties({ safety, liveness }: Exercise) {
+export function getProperties({ safety, liveness, calls }: Exercise) {
   const getRank = ([, { requiredIn = 'healed' }]: [string, LivenessProperty]) =>
     REQUIREMENT_ORDER.indexOf(requiredIn);
   return {
     safety: Object.entries({ [NO_ERRORS]: noErrors, ...safety }) as [string, ExerciseProperty][],
-    liveness: Object.entries({ ...liveness, 'Calls return': callsReturn }).sort(
+    liveness: Object.entries({ ...liveness, ...(calls.length > 0 && { 'Calls return': callsReturn }) }).sort(
       (a, b) => getRank(a) - getRank(b),
     ),
   };

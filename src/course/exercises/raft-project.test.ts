@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { getFaultFreeRun, getWorkload } from './exercise-run';
+import { simulateFullRun } from '#/engine/scenario/full-run';
+import { getResult } from '#/engine/scenario/result';
+import { createScenario, getFaultFreeRun, getWorkload } from './exercise-run';
 import { host } from './exercises.fixture';
 import { judgeTrial } from './judge-trial';
 import { loadProgram } from './program';
@@ -20,6 +22,13 @@ it('can plant every bug in each of its stages', () => {
 
 it.each([1, 2, 3, 4, 5])('accepts the last reference in stage %i without faults', async (stage) => {
   expect(await judgeWithoutFaults(stage, getReference(5))).toBeNull();
+});
+
+it('shows a run of stage 1 as correct, although it has no calls', async () => {
+  const { exercise } = getStage(1);
+  const { module } = await loadProgram(host, exercise, getReference(1));
+  const scenario = createScenario(exercise, getFaultFreeRun(exercise));
+  expect(getResult(scenario, module, simulateFullRun(scenario, module)).status).toBe('ok');
 });
 
 describe('a client', () => {
