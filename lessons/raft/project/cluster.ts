@@ -13,7 +13,7 @@ export const getPeers = (id: string) => SERVERS.filter((other) => other !== id);
 /** Returns the links between a server and the other servers. */
 export const isolate = (id: string) => between([id], getPeers(id));
 
-/** Heartbeats make every run long. The work limit is four times what the chatty `right-async.js` needs. */
+/** Heartbeats make every run long. The work limit is about three times what the chatty `right-async.js` needs. */
 const LIMITS = {
   workLimit: 10_000_000,
   shrinkLimits: { events: 50_000, recoveryMs: 6000 },

@@ -19,6 +19,8 @@ export type Trigger =
   | 'request'
   /** The leader applies an entry. */
   | 'apply'
+  /** Another server sends a message to the leader. */
+  | 'reply'
   /** Any server writes to its disk. */
   | 'write'
   /** No event: the move is played on the leader when its `maxWaitUs` is over. */
@@ -180,6 +182,8 @@ export class LeaderAdversary implements Adversary {
     if (entry.node === this.isolated) return null;
     const isLeader = entry.node === this.leader;
     if (entry.type === 'delivered') return isLeader && entry.kind === REQUEST_KIND ? 'request' : null;
+    if (entry.type === 'sent')
+      return entry.to === this.leader && this.cluster.servers.includes(entry.from) ? 'reply' : null;
     if (entry.type !== 'persisted' || entry.event === 0) return null;
     if (entry.key === APPLIED_KEY) return isLeader ? 'apply' : null;
     if (entry.key !== LEADERS_KEY) return 'write';

@@ -80,6 +80,12 @@ const CRASH_PATTERNS: readonly Pattern[] = [
     ['request', 'crash follower in handler'],
     ['apply', 'isolate'],
   ],
+  // A follower replies, and means to save a moment later.
+  [
+    ['request', 'cut one link'],
+    ['reply', 'restart'],
+    ['apply', 'isolate'],
+  ],
 ];
 
 /**

@@ -19,7 +19,7 @@ export default {
   searches: [
     { kind: 'authored' },
     { kind: 'elections', count: 150 },
-    { kind: 'leaders', count: 300 },
+    { kind: 'leaders', count: 500 },
     { kind: 'single-faults' },
   ],
   safety: REPLICATION_SAFETY,

@@ -22,7 +22,7 @@ export default {
   searches: [
     { kind: 'authored' },
     { kind: 'leaders', count: 300 },
-    { kind: 'elections', count: 150 },
+    { kind: 'elections', count: 500 },
     { kind: 'single-faults' },
   ],
   safety: READ_SAFETY,
