@@ -231,7 +231,7 @@ test('a fault added by hand can be stepped through', async ({ page }) => {
   await figure(page)
     .getByRole('button', { name: /^Crash Bank/ })
     .click();
-  await expectEnding(page, 'The shop');
+  await expectEnding(page, 'The pizza failed');
   await button(page, 'Step through this run').click();
   await expect(page.getByRole('heading', { name: 'A run with your faults' })).toBeVisible(TEST_TIMEOUT);
   await expect(panel(page, 'Summary')).toContainText('Bank crashes');
@@ -466,6 +466,6 @@ test('the editor and the sandbox load only with an exercise, and then work offli
   );
   await page.goto('exercises/lamport/');
   await button(page, 'Test').click();
-  await expect(report(page)).toContainText('received it with stamp', TEST_TIMEOUT);
+  await expect(report(page)).toContainText('That breaks', TEST_TIMEOUT);
   await cleanUp();
 });

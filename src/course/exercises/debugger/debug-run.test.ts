@@ -121,7 +121,10 @@ it('captures variables at each effect, and after the last one', async () => {
     ['log', { x: "Map(1) { 'k' => [1, 2] }", box: 'Box { n: 1 }' }],
     ['return', { set: "Set(1) { 's' }" }],
   ]);
-  expect(own.at(-1)).toMatchObject({ lines: [11], variables: { set: { items: ["'s'"] } } });
+  expect(own.at(-1)).toMatchObject({
+    lines: [11],
+    variables: { set: { items: [['0', { summary: "'s'" }]] } },
+  });
 });
 
 it('shows a crash between its lines, and nothing that the handler did after it', async () => {

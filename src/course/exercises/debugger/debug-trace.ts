@@ -2,10 +2,10 @@
 
 import type { Micros } from '#/engine/sim';
 
-/** A value as text. `items` has one line per element or field, if it has any. Both are cut to a bounded length. */
+/** A value as text. `items` has its elements or fields, at most two levels deep. Both have a bounded length. */
 export interface ValueText {
   readonly summary: string;
-  readonly items?: readonly string[];
+  readonly items?: readonly (readonly [key: string, value: ValueText])[];
 }
 
 /** Values by name. Null means that the name has no value any more. */

@@ -5,6 +5,7 @@ import type { ValueText } from './debug-trace';
 
 const MAX_LENGTH = 160;
 const MAX_ITEMS = 50;
+const MAX_NESTED_FIELDS = 12;
 
 export const shorten = (text: string, length = MAX_LENGTH): string =>
   text.length > length ? `${text.slice(0, length - 1)}…` : text;
@@ -24,13 +25,27 @@ export function formatValue(value: Json | undefined, length = MAX_LENGTH): strin
   return shorten(isList ? `[${text}]` : text ? `{ ${text} }` : '{}', length);
 }
 
-/** Of a long collection it lists the end, where a log changes. */
-export function describeValue(value: Json, hasItems: boolean): ValueText {
+/**
+ * Of a long collection it lists the end, where a log changes.
+ * @param levels How deep its items go. Only the fields of a small object get items of their own.
+ */
+export function describeValue(value: Json, levels: number): ValueText {
   const summary = formatValue(value);
-  const keys = hasItems && typeof value === 'object' && value !== null ? Object.keys(value) : [];
+  const keys = levels > 0 && typeof value === 'object' && value !== null ? Object.keys(value) : [];
+  const childLevels = Array.isArray(value) || keys.length > MAX_NESTED_FIELDS ? 0 : levels - 1;
   const items = keys
     .slice(-MAX_ITEMS)
-    .map((key) => shorten(`${key}: ${formatValue((value as Record<string, Json>)[key])}`));
-  if (keys.length > MAX_ITEMS) items.unshift(`… ${keys.length - MAX_ITEMS} more`);
+    .map(
+      (key) =>
+        [shorten(key), describeValue((value as Record<string, Json>)[key] as Json, childLevels)] as const,
+    );
+  if (keys.length > MAX_ITEMS) items.unshift(['…', { summary: `${keys.length - MAX_ITEMS} more` }]);
   return items.length > 0 ? { summary, items } : { summary };
 }
+
+/** Returns all that is known of a value, with one line per item. */
+export const formatInFull = ({ summary, items }: ValueText): string =>
+  items?.map(([key, item]) => `${key}: ${formatInFull(item)}`).join('\n') ?? summary;
+
+export const countItems = ({ items = [] }: ValueText): number =>
+  items.reduce((sum, [, item]) => sum + 1 + countItems(item), 0);

@@ -4,6 +4,7 @@
  */
 
 import type { DebugMessage, DebugStep, DebugStepType } from './debug-trace';
+import { formatInFull } from './format-value';
 
 export type DraftStep = { -readonly [Key in keyof DebugStep]: DebugStep[Key] };
 
@@ -59,7 +60,7 @@ function listVariableChanges(steps: readonly DebugStep[]): ReadonlyMap<DebugStep
   const compare = ({ node, variables = {} }: DebugStep) =>
     Object.entries(variables).flatMap(([name, value]) => {
       const before = texts.get(`${node} ${name}`) ?? '';
-      const after = value?.items?.join('\n') ?? value?.summary ?? '';
+      const after = value ? formatInFull(value) : '';
       texts.set(`${node} ${name}`, after);
       return listChanges(name, before, after);
     });

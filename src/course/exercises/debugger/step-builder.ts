@@ -16,7 +16,7 @@ import {
 import type { DebugMessage, DebugStep, DebugTrace, ValueText } from './debug-trace';
 import { describeFault, formatKind, formatMessage, type GetName } from './describe-fault';
 import type { FirstViolation } from './find-violation';
-import { describeValue, formatValue, shorten } from './format-value';
+import { countItems, describeValue, formatValue, shorten } from './format-value';
 import { type DraftStep, type Handler, markRoutine } from './mark-routine';
 import type { Probe } from './probe';
 
@@ -162,8 +162,9 @@ export class StepBuilder {
     if (step.node !== null) {
       const { disk, changedKeys, changedVariables } = this.getNode(step.node);
       const describe = (value: Json | undefined) => {
-        const text = value === undefined ? null : describeValue(value, this.diskItems < MAX_DISK_ITEMS);
-        this.diskItems += text?.items?.length ?? 0;
+        const text =
+          value === undefined ? null : describeValue(value, this.diskItems < MAX_DISK_ITEMS ? 2 : 0);
+        this.diskItems += text ? countItems(text) : 0;
         return text;
       };
       if (changedVariables.size > 0) step.variables = Object.fromEntries(changedVariables);

@@ -219,7 +219,8 @@ export function runChecks(
             : `“${check.name}” is still false.`);
         const evidence = batches.flat().filter(({ order }) => outcome.evidence.includes(order));
         result.finding = {
-          sentence: check.kind === 'always' ? sentence : sentence + describeCrashedCall(run),
+          sentence:
+            check.kind === 'always' || outcome.sentence ? sentence : sentence + describeCrashedCall(run),
           evidence: evidence.length === 0 && cause ? [cause] : evidence,
         };
       } else if (outcome.type === 'threw' && (check.kind === 'eventually' || !isJudged)) {

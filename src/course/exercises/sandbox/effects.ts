@@ -84,6 +84,10 @@ function isWrite([type, name, value, line]: readonly unknown[]): boolean {
 
 const areLines = (value: unknown) => Array.isArray(value) && value.every(Number.isInteger);
 const isText = (value: unknown) => typeof value === 'string' && value.length <= 200;
+const isValueText = ({ summary, items }: ValueText, levels: number): boolean =>
+  isText(summary) &&
+  (items === undefined ||
+    (levels > 0 && items.every(([key, item]) => isText(key) && isValueText(item, levels - 1))));
 
 /** Validates a report, which is as untrusted as an effect. May throw if its shape is wrong. */
 export const isProbeReport = ({ inputLines, notes }: ProbeReport): boolean =>
@@ -91,12 +95,7 @@ export const isProbeReport = ({ inputLines, notes }: ProbeReport): boolean =>
   notes.every(
     ({ lines, changes }) =>
       areLines(lines) &&
-      changes.every(
-        ([name, value]) =>
-          isText(name) &&
-          (value === null ||
-            (isText(value.summary) && (value.items === undefined || value.items.every(isText)))),
-      ),
+      changes.every(([name, value]) => isText(name) && (value === null || isValueText(value, 2))),
   );
 
 /** Validates an effect. The runtime shares its realm with the learner's code, so its output is untrusted. */

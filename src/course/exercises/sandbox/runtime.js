@@ -520,6 +520,8 @@
 
   const MAX_FRAMES = 12;
   const MAX_SUMMARY_LENGTH = 160;
+  /** The fields of a small object, such as `state.log`, get items of their own. */
+  const MAX_NESTED_FIELDS = 12;
   /** Bounds on the values that are compared: per variable, and per input. */
   const MAX_VALUES = 2000;
   const MAX_VALUES_PER_INPUT = 40_000;
@@ -559,20 +561,22 @@
     text.length > MAX_SUMMARY_LENGTH ? `${text.slice(0, MAX_SUMMARY_LENGTH - 1)}…` : text;
 
   /** Returns a `ValueText`. Of a long collection it lists the end, where a log changes. */
-  function describe(value) {
+  function describe(value, levels = 2) {
     const summary = shorten(inspect(value));
-    if (typeof value !== 'object' || value === null) return { summary };
-    const inspectChild = (child) => inspect(child, [value]);
+    if (typeof value !== 'object' || value === null || levels === 0) return { summary };
     const isCollection = value instanceof Map || value instanceof Set;
     const entries = isCollection ? [...value] : Object.keys(value);
     probe.valuesLeft -= entries.length;
-    const items = entries.slice(-MAX_ITEMS).map((entry) => {
-      if (isCollection)
-        return value instanceof Map ? entry.map(inspectChild).join(' => ') : inspectChild(entry);
-      return `${entry}: ${findGetter.call(value, entry) ? '[Getter]' : inspectChild(value[entry])}`;
+    const childLevels = Array.isArray(value) || entries.length > MAX_NESTED_FIELDS ? 0 : levels - 1;
+    const omitted = Math.max(0, entries.length - MAX_ITEMS);
+    const items = entries.slice(omitted).map((entry, i) => {
+      if (value instanceof Map) return [shorten(inspect(entry[0])), describe(entry[1], childLevels)];
+      if (isCollection) return [String(omitted + i), describe(entry, 0)];
+      const isGetter = findGetter.call(value, entry);
+      return [shorten(entry), isGetter ? { summary: '[Getter]' } : describe(value[entry], childLevels)];
     });
-    if (entries.length > MAX_ITEMS) items.unshift(`… ${entries.length - MAX_ITEMS} more`);
-    return items.length > 0 ? { summary, items: items.map(shorten) } : { summary };
+    if (omitted > 0) items.unshift(['…', { summary: `${omitted} more` }]);
+    return items.length > 0 ? { summary, items } : { summary };
   }
 
   /** Returns each variable's `ValueText` as JSON, or 'null' if it has none to show. */

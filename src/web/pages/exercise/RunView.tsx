@@ -71,7 +71,7 @@ function ShownRunView({
         created.destroy();
         onPlayerChange(null);
       });
-      created.seek(shown.trace.steps[runner.cursor]?.at ?? 0);
+      created.seek(shown.trace.steps[runner.position.cursor]?.at ?? 0);
       onPlayerChange(created);
     } catch (cause) {
       onError(cause);
@@ -135,8 +135,9 @@ function ShownRunView({
           nodes={shown.exercise.nodes}
           source={shown.source}
           isSourceInView={!isOneColumn && shown.source === source}
-          cursor={runner.cursor}
+          cursor={runner.position.cursor}
           onSeek={runner.seek}
+          onShowFrame={runner.showFrame}
           getName={(node) => getNodeName(shown, node)}
         />
       )}

@@ -7,16 +7,20 @@ import { InlineCode } from '#/web/pages/lesson/questions/InlineCode';
 import { Link } from '#/web/router';
 import { ArrowRightIcon, CheckIcon, CloseIcon } from '#/web/ui';
 import { CostComparison } from './CostComparison';
-import type { CatalogEntry } from './catalog';
 import styles from './Exercise.module.css';
 import type { TestStatus } from './use-code-runner';
+
+export interface NextExercise {
+  readonly slug: string;
+  readonly title: string;
+}
 
 interface Props {
   status: TestStatus;
   /** The code that is in the editor now. */
   source: string;
   /** Where a pass leads. */
-  next: CatalogEntry | undefined;
+  next: NextExercise | undefined;
 }
 
 function Progress({ phase, passed, total }: TestProgress) {
@@ -53,8 +57,7 @@ function Verdict({ result, next }: Pick<Props, 'next'> & { result: TestResult })
             <Headline hasPassed>Passed</Headline>
             {next && (
               <Link to={`/exercises/${next.slug}/`} className={styles.next}>
-                Next: {next.stage ? `stage ${next.stage}, ` : ''}
-                {next.exercise.title} <ArrowRightIcon size={16} />
+                Next: {next.title} <ArrowRightIcon size={16} />
               </Link>
             )}
           </div>

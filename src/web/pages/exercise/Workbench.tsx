@@ -1,7 +1,8 @@
 /** The interactive part of a workspace: the editor, the test, the hints and the run. */
 
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
-import { DESIGN_COMPLETIONS } from '#/course/exercises/design/design-api';
+import { DESIGN_COMPLETIONS, DESIGN_TEXT } from '#/course/exercises/design/design-api';
+import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { DEFAULT_SEED, type ExerciseRun, getFaultFreeRun } from '#/course/exercises/exercise-run';
 import { decodeSharedCode, encodeSharedCode, LINK_PREFIX, type SharedCode } from '#/course/exercises/link';
 import { getApiMembers, NODE_API } from '#/course/exercises/node-api';
@@ -19,7 +20,7 @@ import { Hints } from './Hints';
 import { Pane, TABS_ID, type View } from './Pane';
 import { getEditedRun, getNodeName, RunView } from './RunView';
 import { listStartingPoints, type StartingPoint } from './starting-points';
-import { TestReport } from './TestReport';
+import { type NextExercise, TestReport } from './TestReport';
 import { UnsavedNotice } from './UnsavedNotice';
 import { useCodeRunner } from './use-code-runner';
 import { useDraft } from './use-draft';
@@ -51,12 +52,16 @@ function useSharedCode(): [SharedCode | string | null, close: () => void] {
   return [useMemo(() => (link ? decodeSharedCode(link) : null), [link]), close];
 }
 
-/** Returns the next stage, or the first unsolved exercise after this one. */
-function findNextEntry(entry: CatalogEntry, progress: Progress): CatalogEntry | undefined {
-  const position = catalog.indexOf(entry);
-  if (entry.stage !== null && catalog[position + 1]) return catalog[position + 1];
-  const others = [...catalog.slice(position + 1), ...catalog.slice(0, position)];
-  return others.find(({ slug }) => !getExerciseProgress(progress, slug).isSolved);
+/** Returns the next stage, or the next unsolved exercise. After the last one comes the blank exercise. */
+function findNext(entry: CatalogEntry, progress: Progress): NextExercise {
+  const next = catalog
+    .slice(catalog.indexOf(entry) + 1)
+    .find(({ slug }) => entry.stage !== null || !getExerciseProgress(progress, slug).isSolved);
+  if (!next) return { slug: DESIGN_SLUG, title: DESIGN_TEXT.title };
+  return {
+    slug: next.slug,
+    title: `${next.stage ? `${entry.stage ? '' : 'Raft, '}stage ${next.stage}, ` : ''}${next.exercise.title}`,
+  };
 }
 
 interface ResetProps {
@@ -101,7 +106,7 @@ export function Workbench({ slug, entry, allProgress, view, isOneColumn, onViewC
   const startingPoints = listStartingPoints(entry, allProgress);
   const draft = useDraft(slug, (startingPoints[0] as StartingPoint).source, progress);
   const runner = useCodeRunner(slug);
-  const { status, shown, cursor } = runner;
+  const { status, shown, position } = runner;
   const [player, setPlayer] = useState<Player | null>(null);
   const [link, closeLink] = useSharedCode();
   const shared = typeof link === 'string' ? null : link;
@@ -156,8 +161,11 @@ export function Workbench({ slug, entry, allProgress, view, isOneColumn, onViewC
 
   const isDebugging = shown?.source === source && !player && (view === 'run' || isOneColumn);
   const marks = useMemo(
-    () => (isDebugging ? getCodeMarks(shown.trace, cursor, (node) => getNodeName(shown, node)) : null),
-    [isDebugging, shown, cursor],
+    () =>
+      isDebugging
+        ? getCodeMarks(shown.trace, position.cursor, (node) => getNodeName(shown, node), position.frame)
+        : null,
+    [isDebugging, shown, position],
   );
   const { newerDraft } = draft;
 
@@ -235,7 +243,7 @@ export function Workbench({ slug, entry, allProgress, view, isOneColumn, onViewC
           <TestReport
             status={status}
             source={source}
-            next={entry ? findNextEntry(entry, allProgress) : undefined}
+            next={entry ? findNext(entry, allProgress) : undefined}
           />
           <div className={styles.actions}>
             {result?.verdict === 'failed' &&

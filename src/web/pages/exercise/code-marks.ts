@@ -85,7 +85,7 @@ export function markLines(editor: EditorView, errorLine: number | null, marks: C
   editor.dispatch({ effects: setDecorations.of(Decoration.set(decorations, true)) });
 
   // `EditorView.scrollIntoView` would also scroll the page.
-  const target = current?.line ?? (crash?.isNow ? crash.line : errorLine);
+  const target = marks?.inView ?? errorLine;
   if (!target) return;
   const { top, bottom } = editor.lineBlockAt(getLine(target).from);
   const { scrollDOM } = editor;

@@ -38,7 +38,9 @@ export const getErrorMessage = (error: unknown): string =>
 export function useCodeRunner(slug: string) {
   const [status, setStatus] = useState(IDLE);
   const [shown, setShown] = useState<ShownRun | null>(null);
-  const [cursor, setCursor] = useState(0);
+  /** The debugger's step, and which of its lines the editor shows. */
+  const [position, setPosition] = useState({ cursor: 0, frame: 0 });
+  const setCursor = (cursor: number) => setPosition({ cursor, frame: 0 });
   /** Why the run that was asked for isn't shown. */
   const [runError, setRunError] = useState<string | null>(null);
   const [isLoading, setIsLoading] = useState(false);
@@ -95,8 +97,9 @@ export function useCodeRunner(slug: string) {
   }
 
   return {
-    ...{ status, shown, cursor, runError, isLoading },
+    ...{ status, shown, position, runError, isLoading },
     ...{ test, show, seek: setCursor },
+    showFrame: (frame: number) => setPosition({ ...position, frame }),
     stop: () => void startAction(),
     /** Forgets the outcome and the run, because other code is now on screen. */
     clear() {

@@ -32,8 +32,12 @@ interface Props {
   /** The index of the step that has just happened. */
   cursor: number;
   onSeek: (index: number) => void;
+  /** Scrolls the editor to one of the step's lines. */
+  onShowFrame: (frame: number) => void;
   getName: (node: string) => string;
 }
+
+const MAX_FRAMES = 3;
 
 /** Playback rests on what matters to the user or to a property, and hurries over the rest. */
 function getDurationMs(step: DebugStep): number {
@@ -41,7 +45,16 @@ function getDurationMs(step: DebugStep): number {
   return ['call', 'answer', 'output', 'loss', 'repair'].includes(step.type) ? 900 : 400;
 }
 
-export function Debugger({ trace, nodes, source, isSourceInView, cursor, onSeek, getName }: Props) {
+export function Debugger({
+  trace,
+  nodes,
+  source,
+  isSourceInView,
+  cursor,
+  onSeek,
+  onShowFrame,
+  getName,
+}: Props) {
   const [showsRoutine, setShowsRoutine] = useState(false);
   const [hasDiagram, setHasDiagram] = useState(true);
   const [isPlaying, setIsPlaying] = useState(false);
@@ -73,7 +86,8 @@ export function Debugger({ trace, nodes, source, isSourceInView, cursor, onSeek,
     setIsPlaying(!isPlaying);
   }
 
-  const [line] = step?.type === 'crash' ? [] : (step?.lines ?? []);
+  const lines = step?.type === 'crash' ? [] : (step?.lines ?? []);
+  const [line] = lines;
   const time = formatTime(Math.round((step?.at ?? 0) / 1000) * 1000);
   const message = trace.messages[step?.message ?? -1];
   const otherEnd = message ? (step?.type === 'send' ? message.endedIn : message.sentIn) : null;
@@ -95,7 +109,16 @@ export function Debugger({ trace, nodes, source, isSourceInView, cursor, onSeek,
             <b>
               <InlineCode text={step?.text ?? 'Nothing happens in this run'} />
             </b>{' '}
-            {line && isSourceInView && <span className={styles.aside}>line {line} </span>}
+            {isSourceInView &&
+              lines.slice(0, MAX_FRAMES).map((number, frame) => (
+                // biome-ignore lint/suspicious/noArrayIndexKey: a frame is its position.
+                <span key={frame} className={styles.aside}>
+                  {frame > 0 && 'from '}
+                  <button type="button" className={styles.frame} onClick={() => onShowFrame(frame)}>
+                    line {number}
+                  </button>{' '}
+                </span>
+              ))}
             {message?.body && <code translate="no">{message.body}</code>}
           </p>
           {otherEnd !== null && (
@@ -112,7 +135,7 @@ export function Debugger({ trace, nodes, source, isSourceInView, cursor, onSeek,
           <p className={styles.quote} data-part="step-line" translate="no">
             {line && (
               <>
-                <span className={styles.aside}>Line {line}</span>{' '}
+                <span className={styles.aside}>Line {lines.slice(0, MAX_FRAMES).join(' ← ')}</span>{' '}
                 <code>{source.split('\n')[line - 1]?.trim()}</code>
               </>
             )}

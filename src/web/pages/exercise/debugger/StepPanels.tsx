@@ -3,12 +3,12 @@
 import { type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react';
 import type { DebugStep, DebugTrace } from '#/course/exercises/debugger/debug-trace';
 import type { Exercise } from '#/course/exercises/exercise';
-import { RESERVED_PREFIX } from '#/course/exercises/sandbox/effects';
 import { formatTime } from '#/web/figure';
 import { InlineCode } from '#/web/pages/lesson/questions/InlineCode';
 import { cx, getPanelProps, Tabs } from '#/web/ui';
 import styles from './Debugger.module.css';
-import { findConstants, getValues, getWindow, isFault, type NamedValue } from './trace-queries';
+import { getWindow, isFault } from './trace-queries';
+import { ValueTable } from './ValueTable';
 
 interface Props {
   trace: DebugTrace;
@@ -28,6 +28,10 @@ const TABS = [
   { value: 'console', label: 'Console' },
 ] as const;
 
+const MAX_MESSAGES_WITHOUT_FILTER = 20;
+/** The summary lists lost messages, unless they would bury the rest. */
+const MAX_LISTED_LOSSES = 5;
+
 const FAULT_TYPES = ['crash', 'fault', 'repair', 'error', 'violation'] as const;
 
 const LISTS: Record<
@@ -45,13 +49,30 @@ const LISTS: Record<
 /** Moves the focus between the rows of a list, which is a single tab stop. */
 const ROW_OFFSETS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
 
-function StepList({ trace, stops, cursor, getName, onSeek, list }: Props & { list: keyof typeof LISTS }) {
+function StepList({
+  trace,
+  stops,
+  cursor,
+  getName,
+  onSeek,
+  list,
+  filter,
+}: Props & { list: keyof typeof LISTS; filter: string }) {
   const { steps, messages } = trace;
   const { types, empty } = LISTS[list];
-  const rows = useMemo(
-    () => stops.filter((index) => types.includes((steps[index] as DebugStep).type)),
-    [stops, steps, types],
-  );
+  const rows = useMemo(() => {
+    const losses = stops.filter((index) => steps[index]?.type === 'loss');
+    return stops.filter((index) => {
+      const step = steps[index] as DebugStep;
+      const message = messages[step.message ?? -1];
+      if (message && !`${message.kind} ${message.body}`.toLowerCase().includes(filter.trim().toLowerCase()))
+        return false;
+      if (step.type === 'start') return step.at > 0 && list !== 'console';
+      if (step.type === 'loss')
+        return list === 'summary' && (step.isScheduled || losses.length <= MAX_LISTED_LOSSES);
+      return types.includes(step.type);
+    });
+  }, [stops, steps, messages, types, list, filter]);
   // While a message arrives, its row is the current one.
   const sentIn = list === 'messages' ? messages[steps[cursor]?.message ?? -1]?.sentIn : undefined;
   const position = rows.findLastIndex((index) => index <= (sentIn ?? cursor));
@@ -73,12 +94,12 @@ function StepList({ trace, stops, cursor, getName, onSeek, list }: Props & { lis
   if (rows.length === 0)
     return (
       <p className={styles.empty}>
-        <InlineCode text={empty} />
+        <InlineCode text={filter ? 'No message matches the filter.' : empty} />
       </p>
     );
 
   function describe(step: DebugStep): [content: ReactNode, aside: string] {
-    const line = step.lines[0] && !isFault(step) ? `line ${step.lines[0]}` : '';
+    const line = step.lines[0] && !isFault(step) ? `line ${step.lines.slice(0, 2).join(' ← ')}` : '';
     const message = step.type === 'send' ? messages[step.message ?? -1] : undefined;
     if (step.logged !== undefined && step.node)
       return [
@@ -134,85 +155,13 @@ function StepList({ trace, stops, cursor, getName, onSeek, list }: Props & { lis
   );
 }
 
-function Value({ value: { summary, items } }: Pick<NamedValue, 'value'>) {
-  if (!items?.length || summary.length < 40) return <code>{summary}</code>;
-  return (
-    <details>
-      <summary>
-        <code>{summary}</code>
-      </summary>
-      <pre>{items.join('\n')}</pre>
-    </details>
-  );
-}
-
-function NodeValues({ trace, nodes, cursor, onSeek, store }: Props & { store: 'variables' | 'disk' }) {
-  const hasValues = useMemo(
-    () =>
-      new Set(trace.steps.flatMap((step) => (Object.keys(step[store] ?? {}).length > 0 ? step.node : []))),
-    [trace, store],
-  );
-  const constants = useMemo(() => findConstants(trace, store), [trace, store]);
-  if (hasValues.size === 0)
-    return (
-      <p className={styles.empty}>
-        {store === 'disk' ? 'No node saves anything in this run.' : 'The code has no top-level variables.'}
-      </p>
-    );
-  return (
-    <>
-      <div className={styles.nodes}>
-        {nodes
-          .filter(({ id }) => hasValues.has(id))
-          .map(({ id, label }) => {
-            const values = getValues(trace, cursor, id, store).toSorted(
-              (a, b) => Number(constants.has(a.name)) - Number(constants.has(b.name)),
-            );
-            const isDown =
-              trace.steps.findLast(
-                (step, i) => i <= cursor && step.node === id && ['crash', 'start'].includes(step.type),
-              )?.type === 'crash';
-            return (
-              <section
-                key={id}
-                aria-label={label}
-                data-current={trace.steps[cursor]?.node === id || undefined}
-              >
-                <h3>
-                  {label} {isDown && <span className={styles.aside}>is down</span>}
-                </h3>
-                {values.length === 0 && <p className={styles.aside}>Empty</p>}
-                <dl translate="no">
-                  {values.map(({ name, value, changedIn }) => (
-                    <div key={name} data-changed={changedIn === cursor || undefined}>
-                      <dt>
-                        <button type="button" title="Go to its last change" onClick={() => onSeek(changedIn)}>
-                          {name.startsWith(RESERVED_PREFIX) ? (
-                            <i>{name.slice(RESERVED_PREFIX.length)}</i>
-                          ) : (
-                            name
-                          )}
-                        </button>
-                      </dt>
-                      <dd>
-                        <Value value={value} />
-                      </dd>
-                    </div>
-                  ))}
-                </dl>
-              </section>
-            );
-          })}
-      </div>
-      <p className={styles.hint}>Click a name to go to its last change.</p>
-    </>
-  );
-}
-
 /** @param children Options, beside the tabs. */
 export function StepPanels({ children, ...props }: Props & { children: ReactNode }) {
   const id = useId();
   const [tab, setTab] = useState<(typeof TABS)[number]['value']>('summary');
+  const [expanded, setExpanded] = useState<ReadonlySet<string>>(new Set());
+  const [filter, setFilter] = useState('');
+  const hasFilter = tab === 'messages' && props.trace.messages.length > MAX_MESSAGES_WITHOUT_FILTER;
   return (
     <div className={styles.panels}>
       <div className={styles.tabRow}>
@@ -226,12 +175,22 @@ export function StepPanels({ children, ...props }: Props & { children: ReactNode
         />
         {children}
       </div>
+      {hasFilter && (
+        <input
+          type="search"
+          className={styles.filter}
+          aria-label="Filter the messages"
+          placeholder="Filter by kind or body"
+          value={filter}
+          onChange={(event) => setFilter(event.target.value)}
+        />
+      )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable. */}
       <div key={tab} {...getPanelProps(id, tab, tab)} className={styles.panel} tabIndex={0}>
         {tab === 'variables' || tab === 'disk' ? (
-          <NodeValues {...props} store={tab} />
+          <ValueTable {...props} store={tab} expanded={expanded} onExpand={setExpanded} />
         ) : (
-          <StepList {...props} list={tab} />
+          <StepList {...props} list={tab} filter={tab === 'messages' ? filter : ''} />
         )}
       </div>
     </div>

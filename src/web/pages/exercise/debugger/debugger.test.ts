@@ -3,7 +3,14 @@ import { debugRun } from '#/course/exercises/debugger/debug-run';
 import { getExercise, host, runTest } from '#/course/exercises/exercises.fixture';
 import { loadProgram } from '#/course/exercises/program';
 import { layOutDiagram } from './diagram-layout';
-import { findOpeningStep, getCodeMarks, getValues, getWindow, listStops } from './trace-queries';
+import {
+  findLastChange,
+  findOpeningStep,
+  getCodeMarks,
+  getValues,
+  getWindow,
+  listStops,
+} from './trace-queries';
 
 const SAVES_KEY_LAST = `let charges = 0;
 node.on('pay', async ({ amount }) => {
@@ -32,7 +39,7 @@ describe('the cursor', () => {
   it('opens at the line that breaks the property, and marks the earlier crash', () => {
     expect(getCodeMarks(trace, findOpeningStep(trace), String)).toMatchObject({
       current: { line: 9, label: 'bank is here' },
-      crash: { line: 9, side: 'after', isNow: false },
+      crash: { line: 9, side: 'after', label: 'bank crashed here earlier' },
     });
   });
 
@@ -43,16 +50,26 @@ describe('the cursor', () => {
 
   it('shows no crash before it happens', () => {
     expect(getCodeMarks(trace, crash - 1, String).crash).toBeNull();
-    expect(getCodeMarks(trace, crash, String)).toMatchObject({ current: null, crash: { isNow: true } });
+    expect(getCodeMarks(trace, crash, String)).toMatchObject({ current: null, inView: 9 });
   });
 
   it('loses the variables in a crash, and keeps the disk', () => {
     const read = (cursor: number, store: 'variables' | 'disk') =>
-      getValues(trace, cursor, 'bank', store).map(({ name, value }) => `${name} ${value.summary}`);
+      [...getValues(trace, cursor, 'bank', store)].map(([name, value]) => `${name} ${value.summary}`);
     expect(read(crash - 1, 'variables')).toEqual(['charges 1']);
     expect(read(crash, 'variables')).toEqual([]);
     expect(read(crash, 'disk')).toEqual([expect.stringMatching(/^@ledger .*amount/)]);
   });
+});
+
+it('finds the step that set one item of a value', () => {
+  const [first, second] = trace.steps.flatMap(({ type }, index) => (type === 'output' ? index : []));
+  const find = (path: string[]) => findLastChange(trace, trace.steps.length - 1, 'bank', 'disk', path);
+  expect([find(['@ledger', '0']), find(['@ledger', '1']), find(['@ledger'])]).toEqual([
+    first,
+    second,
+    second,
+  ]);
 });
 
 describe('the diagram', () => {

@@ -32,42 +32,58 @@ export function findOpeningStep({ steps, messages }: DebugTrace): number {
   return fault >= 0 ? fault : violation;
 }
 
-export interface NamedValue {
-  readonly name: string;
-  readonly value: ValueText;
-  /** The index of the step that gave it this value. */
-  readonly changedIn: number;
-}
+type Store = 'variables' | 'disk';
 
-/** Returns a node's variables or disk after the cursor's step, in the order in which they first had a value. */
+/** Returns a node's variables or disk after the cursor's step. */
 export function getValues(
   { steps }: DebugTrace,
   cursor: number,
   node: string,
-  store: 'variables' | 'disk',
-): readonly NamedValue[] {
-  const values = new Map<string, NamedValue>();
-  for (const [changedIn, step] of steps.slice(0, cursor + 1).entries()) {
+  store: Store,
+): ReadonlyMap<string, ValueText> {
+  const values = new Map<string, ValueText>();
+  for (const step of steps.slice(0, cursor + 1)) {
     if (step.node !== node) continue;
     for (const [name, value] of Object.entries(step[store] ?? {})) {
-      if (value) values.set(name, { name, value, changedIn });
+      if (value) values.set(name, value);
       else values.delete(name);
     }
   }
-  return [...values.values()];
+  return values;
 }
 
-/** Returns the names that have the same value on every node, throughout the run. */
-export function findConstants({ steps }: DebugTrace, store: 'variables' | 'disk'): ReadonlySet<string> {
-  const values = steps.flatMap((step) =>
-    Object.entries(step[store] ?? {}).filter(([, value]) => value !== null),
-  );
+/** Returns the part of a value that the keys lead to. */
+export const getItem = (
+  value: ValueText | null | undefined,
+  keys: readonly string[],
+): ValueText | undefined =>
+  keys.reduce((parent, key) => parent?.items?.find(([other]) => other === key)?.[1], value ?? undefined);
+
+/** Returns the index of the step that gave a variable, or a part of it, the value that it has at the cursor. */
+export function findLastChange(
+  { steps }: DebugTrace,
+  cursor: number,
+  node: string,
+  store: Store,
+  [name = '', ...keys]: readonly string[],
+): number {
+  let last = { index: 0, text: '' };
+  for (const [index, step] of steps.slice(0, cursor + 1).entries()) {
+    if (step.node !== node || !Object.hasOwn(step[store] ?? {}, name)) continue;
+    const text = JSON.stringify(getItem(step[store]?.[name], keys) ?? null);
+    if (text !== last.text) last = { index, text };
+  }
+  return last.index;
+}
+
+/** Returns every name that has a value at some time. Those that are the same everywhere and always come last. */
+export function listNames({ steps }: DebugTrace, store: Store): readonly string[] {
   const counts = rollup(
-    values,
+    steps.flatMap((step) => Object.entries(step[store] ?? {}).filter(([, value]) => value !== null)),
     (entries) => new Set(entries.map(([, value]) => value?.summary)).size,
     ([name]) => name,
   );
-  return new Set([...counts.keys()].filter((name) => counts.get(name) === 1));
+  return [...counts.keys()].sort((a, b) => Number(counts.get(a) === 1) - Number(counts.get(b) === 1));
 }
 
 /** What the editor marks. Lines start at 1. */
@@ -75,19 +91,22 @@ export interface CodeMarks {
   readonly current: { readonly line: number; readonly label: string } | null;
   /** The lines from which the current one was called. */
   readonly callers: readonly number[];
+  /** The line to scroll to. */
+  readonly inView: number | null;
   /** The latest crash inside a handler. */
   readonly crash: {
     readonly line: number;
     readonly side: 'after' | 'before';
     readonly label: string;
-    readonly isNow: boolean;
   } | null;
 }
 
+/** @param frame Which of the step's lines to bring into view. */
 export function getCodeMarks(
   { steps }: DebugTrace,
   cursor: number,
   getName: (node: string) => string,
+  frame = 0,
 ): CodeMarks {
   const step = steps[cursor];
   const [line, ...callers] = step && step.type !== 'crash' ? step.lines : [];
@@ -96,12 +115,12 @@ export function getCodeMarks(
   return {
     current: line && step?.node ? { line, label: `${getName(step.node)} is here` } : null,
     callers,
+    inView: callers[frame - 1] ?? line ?? (crash === step ? (after ?? before) : null),
     crash: crash?.node
       ? {
           line: (after ?? before) as number,
           side: after === null ? 'before' : 'after',
           label: `${getName(crash.node)} ${crash === step ? 'crashes here' : 'crashed here earlier'}`,
-          isNow: crash === step,
         }
       : null,
   };
