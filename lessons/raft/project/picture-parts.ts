@@ -30,14 +30,17 @@ const STORED = { text: 'stored', tone: 'stored' } as const;
 export const legend = [COMMITTED, STORED];
 
 /** Returns each server's log. An entry shows its command above its term, or only its term. */
-export const readLogs = ({ nodes }: View, shows: 'command' | 'term'): LogRow[] =>
+export const readLogs = ({ nodes, links }: View, shows: 'command' | 'term'): LogRow[] =>
   nodes.flatMap(({ id, log, status, facts }) => {
     if (!log) return [];
     const role = status === 'crashed' ? 'crashed' : (facts.find(({ name }) => name === 'role')?.value ?? '');
+    const isPeer = (other: string) => nodes.some((node) => node.id === other && node.log);
+    const isCutOff =
+      role !== 'crashed' && links.every(({ from, to, cut }) => cut || from !== id || !isPeer(to));
     return {
       label: id,
       icon: role === 'crashed' || role === 'leader' ? role : 'server',
-      note: role,
+      note: isCutOff ? 'cut off' : role,
       entries: log.cells.map(({ term, label, committed }) => ({
         ...(committed ? COMMITTED : STORED),
         ...(shows === 'term' ? { text: String(term) } : { text: label, detail: `term ${term}` }),

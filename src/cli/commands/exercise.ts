@@ -14,8 +14,8 @@ import { createSandboxHost } from '#/course/exercises/node/sandbox-host';
 import {
   createDeclarations,
   describeFaults,
+  describeTiming,
   getApiReference,
-  TIMING_RULES,
 } from '#/course/exercises/node-api';
 import { getProperties } from '#/course/exercises/properties';
 import type { TestResult } from '#/course/exercises/test-program';
@@ -225,7 +225,7 @@ function formatTask(name: string, exercise: Exercise): string {
       .join('\n'),
     '## What can go wrong',
     describeFaults(exercise),
-    TIMING_RULES,
+    describeTiming(exercise),
     '## What you can use',
     'Your file runs on every node that the lab doesn’t run itself. A crash loses its variables, keeps the disk, and runs the file again.',
     formatApi([...specific, ...general]),

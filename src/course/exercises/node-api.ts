@@ -59,7 +59,7 @@ export const NODE_API: readonly ApiMember[] = [
     path: 'node.show',
     usage: 'node.show(text)',
     type: '(text: unknown) => void',
-    description: 'Puts a short label on this node’s card.',
+    description: 'Puts a short label on this node’s card, which you see under “Add faults”.',
   },
   {
     path: 'sleep',
@@ -161,8 +161,14 @@ export function createDeclarations(exercise: Exercise, others: readonly ApiMembe
   return `${declare([...getApiMembers(exercise), ...others], 0).join('\n')}\n${STANDARD_GLOBALS}`;
 }
 
-export const TIMING_RULES =
-  'Users’ calls come at any time, but on one node they run one after another. Normally a message takes 20 to 40 ms. Your code has 30 s after the last call to finish. If a fault ends at time t, it has at least until 2 × t + 30 s, so a wait that doubles needs no cap.';
+const USUAL_LATENCY = 'Normally a message takes 20 to 40 ms.';
+
+export const TIMING_RULES = `Users’ calls come at any time, but on one node they run one after another. ${USUAL_LATENCY} Your code has 30 s after the last call to finish. If a fault ends at time t, it has at least until 2 × t + 30 s, so a wait that doubles needs no cap.`;
+
+export const describeTiming = ({ calls }: Exercise): string =>
+  calls.length > 0
+    ? TIMING_RULES
+    : `${USUAL_LATENCY} After the last fault, your code has at least 30 s to recover.`;
 
 /** Lists an exercise's faults in a sentence. */
 export function describeFaults({ faults }: Exercise): string {

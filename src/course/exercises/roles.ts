@@ -46,7 +46,7 @@ export interface LearnerState {
 
 const MAX_EFFECTS_PER_SECOND = 1_500;
 const MAX_OUTPUT_LENGTH = 16_000_000;
-const TOO_MANY_EFFECTS = `The node caused more than ${MAX_EFFECTS_PER_SECOND} messages, timers or writes in one second. Look for messages that multiply, or wait longer between tries.`;
+const TOO_MANY_EFFECTS = `The node caused more than ${MAX_EFFECTS_PER_SECOND} messages, timers or writes in one second. Look for messages that multiply, such as refusals that each cause a retry at once.`;
 const TOO_MUCH_OUTPUT = 'The node sent or saved more than 16 MB. Look for data that keeps growing.';
 
 function hasShape(value: Json | undefined, shape: Shape): boolean {

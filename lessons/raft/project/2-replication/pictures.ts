@@ -91,7 +91,14 @@ export const olderTerm = picture.logs({
   controls: { ownTerm: control.toggle('Count only own entries', false) },
   variant: ({ ownTerm }) => ({ knobs: { mutant: ownTerm ? 'none' : 'counts-old-terms' } }),
   properties: ['leader completeness'],
-  rows: (view) => readLogs(view, 'term'),
+  rows(view, facts) {
+    // A crashed server no longer shows what it had committed.
+    const hasCommitted = readLog(facts.viewAt(265 * ms), 'S1').entries[1]?.tone === 'ok';
+    const span = { from: 2, until: 2, text: 'committed', tone: 'harm' } as const;
+    return readLogs(view, 'term').map((row) =>
+      row.label === 'S1' ? { ...row, span: hasCommitted && row.note === 'crashed' ? span : null } : row,
+    );
+  },
   legend,
   indexLabel: 'index',
   steps: [

@@ -70,7 +70,9 @@ function listRuleChanges({
         Object.entries(HEALTHY_LATENCY).some(
           ([key, value]) => (latency as Record<string, unknown>)[key] !== value,
         ),
-        'have an unusual latency',
+        latency.profile === 'uniform'
+          ? `take ${formatDuration(latency.minUs)} to ${formatDuration(latency.maxUs)}`
+          : 'have an unusual latency',
         'have their usual latency',
       ),
     fifo !== undefined && change(!fifo, 'may overtake each other', 'stay in order'),

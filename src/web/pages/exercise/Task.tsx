@@ -2,7 +2,13 @@
 
 import { DESIGN_API, DESIGN_TEXT } from '#/course/exercises/design/design-api';
 import type { ApiEntry, Exercise } from '#/course/exercises/exercise';
-import { describeFaults, getApiReference, NODE_API, TIMING_RULES } from '#/course/exercises/node-api';
+import {
+  describeFaults,
+  describeTiming,
+  getApiReference,
+  NODE_API,
+  TIMING_RULES,
+} from '#/course/exercises/node-api';
 import { getProperties, NO_ERRORS } from '#/course/exercises/properties';
 import { InlineCode } from '#/web/pages/lesson/questions/InlineCode';
 import { Kbd } from '#/web/ui';
@@ -70,7 +76,7 @@ export function Task({ exercise }: { exercise: Exercise }) {
           ))}
       </ul>
       <h2>What can go wrong</h2>
-      <Paragraphs texts={[describeFaults(exercise), TIMING_RULES]} />
+      <Paragraphs texts={[describeFaults(exercise), describeTiming(exercise)]} />
       <h2>What you can use</h2>
       <ApiList entries={specific} />
       <GeneralApi entries={general} />

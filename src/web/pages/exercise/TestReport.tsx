@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react';
 import { NO_ERRORS } from '#/course/exercises/properties';
 import type { TestProgress, TestResult } from '#/course/exercises/test-program';
+import { groupDigits } from '#/engine/text';
 import { InlineCode } from '#/web/pages/lesson/questions/InlineCode';
 import { Link } from '#/web/router';
 import { ArrowRightIcon, CheckIcon, CloseIcon } from '#/web/ui';
@@ -47,10 +48,13 @@ function Headline({ hasPassed = false, children }: { hasPassed?: boolean; childr
   );
 }
 
-function Verdict({ result, next }: Pick<Props, 'next'> & { result: TestResult }) {
+function Verdict({
+  result,
+  passedRuns,
+  next,
+}: Pick<Props, 'next'> & { result: TestResult; passedRuns: number }) {
   switch (result.verdict) {
-    case 'passed': {
-      const runs = Object.values(result.schedules).reduce((sum, count) => sum + count, 1);
+    case 'passed':
       return (
         <>
           <div className={styles.passed}>
@@ -62,13 +66,12 @@ function Verdict({ result, next }: Pick<Props, 'next'> & { result: TestResult })
             )}
           </div>
           <p>
-            Every property held in {runs} runs. That is evidence, not a proof.{' '}
+            Every property held in {groupDigits(String(passedRuns))} runs. That is evidence, not a proof.{' '}
             {result.note && <InlineCode text={result.note} />}
           </p>
           <CostComparison cost={result.cost} />
         </>
       );
-    }
     case 'failed':
       return (
         <>
@@ -77,7 +80,7 @@ function Verdict({ result, next }: Pick<Props, 'next'> & { result: TestResult })
           </Headline>
           <p>
             {result.property === NO_ERRORS ? (
-              'That is a mistake in the code, not in the protocol.'
+              result.line !== null && 'That is a mistake in the code, not in the protocol.'
             ) : (
               <>
                 That breaks “{result.property}”{result.run.steps.length === 0 && ', without any fault'}.{' '}
@@ -109,7 +112,9 @@ export function TestReport({ status, source, next }: Props) {
         {status.state === 'idle' && <p>Test runs the code hundreds of times, with different faults.</p>}
         {status.state === 'testing' && <p className="visually-hidden">Testing.</p>}
         {status.state === 'stopped' && <p>The test was stopped.</p>}
-        {status.state === 'finished' && <Verdict result={status.result} next={next} />}
+        {status.state === 'finished' && (
+          <Verdict result={status.result} passedRuns={status.passedRuns} next={next} />
+        )}
       </div>
       {status.state === 'finished' && status.source !== source && (
         <p>You have changed the code since then. Test it again.</p>

@@ -141,9 +141,7 @@ export function Workbench({ slug, entry, allProgress, view, isOneColumn, onViewC
   const isTesting = status.state === 'testing';
 
   async function test(): Promise<void> {
-    // Code that has passed gets new schedules. A seed that broke the code is kept, so that the fix meets it again.
-    const lastSeed = status.state === 'finished' ? status.seed : 1;
-    const outcome = await runner.test(source, hasPassed ? lastSeed + 1 : lastSeed);
+    const outcome = await runner.test(source);
     if (outcome?.verdict === 'passed' && !shared) getProgressStore().savePassingDraft(slug, source);
     if (outcome?.verdict === 'failed' && !isOneColumn) onViewChange('run');
   }

@@ -1,5 +1,6 @@
 /** Tests or runs a learner's code, and holds the outcome and the run that the debugger shows. */
 
+import { sum } from 'd3-array';
 import { useEffect, useRef, useState } from 'react';
 import { CodeError } from '#/course/exercises/code-error';
 import type { DebugTrace } from '#/course/exercises/debugger/debug-trace';
@@ -17,6 +18,8 @@ export type TestStatus =
       readonly source: string;
       readonly seed: number;
       readonly result: TestResult;
+      /** In all tests of this code in a row. Zero unless it has passed. */
+      readonly passedRuns: number;
     };
 
 export interface ShownRun {
@@ -81,7 +84,11 @@ export function useCodeRunner(slug: string) {
   }
 
   /** Resolves to the result, or to null if the test is cancelled. */
-  async function test(source: string, seed: number): Promise<TestResult | null> {
+  async function test(source: string): Promise<TestResult | null> {
+    const last = status.state === 'finished' ? status : null;
+    const earlierRuns = last?.source === source ? last.passedRuns : 0;
+    // Code that has passed gets new schedules. A seed that broke the code is kept, so that the fix meets it again.
+    const seed = (last?.seed ?? 1) + (earlierRuns > 0 ? 1 : 0);
     const signal = startAction();
     const onProgress = (progress: TestProgress) =>
       signal.aborted || setStatus({ state: 'testing', progress });
@@ -90,7 +97,9 @@ export function useCodeRunner(slug: string) {
       (error): TestResult => ({ verdict: 'unknown', sentence: getErrorMessage(error), line: null }),
     );
     if (signal.aborted) return null;
-    setStatus({ state: 'finished', source, seed, result });
+    const passedRuns =
+      result.verdict === 'passed' ? earlierRuns + 1 + sum(Object.values(result.schedules)) : 0;
+    setStatus({ state: 'finished', source, seed, result, passedRuns });
     if (result.verdict === 'failed') void show('failure', source, result.run);
     else if (result.verdict === 'passed' && shown) void show('fault-free', source);
     return result;
