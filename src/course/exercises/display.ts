@@ -75,6 +75,12 @@ function getCallsView(
   return list({ label: 'Calls', rows, items: marked, emptyText: 'no calls', isOptional });
 }
 
+/** A label has only a body's values, and those of `{ term: 1, ok: true }` would mean nothing. */
+const needsFieldNames = (body: Json | undefined): boolean =>
+  typeof body === 'object' &&
+  body !== null &&
+  Object.values(body).some((value) => typeof value === 'boolean');
+
 export function createDisplay(exercise: Exercise): Display {
   const isCrowded = exercise.nodes.length === 5 || (exercise.nodes.length > 2 && !exercise.links);
   const rows = exercise.nodes.length === 2 ? 4 : exercise.nodes.length === 5 ? 2 : 3;
@@ -102,6 +108,7 @@ export function createDisplay(exercise: Exercise): Display {
     cards: Object.fromEntries(roles.map((role) => [role, getCard])),
     formatMessage({ kind, body: envelope }) {
       const { body, error } = envelope as Envelope;
+      if (needsFieldNames(body)) return kind.endsWith(REPLY_SUFFIX) ? 'reply' : truncate(kind);
       if (!kind.endsWith(REPLY_SUFFIX)) return fitMessage(formatCall(kind, body ?? null), truncate(kind));
       if (error !== undefined) return 'error';
       return fitMessage(formatBriefly(body) || (body === undefined ? 'ok' : JSON.stringify(body)), 'reply');

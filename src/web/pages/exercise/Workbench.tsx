@@ -248,9 +248,12 @@ export function Workbench({ slug, entry, allProgress, view, isOneColumn, onViewC
               !runner.isLoading &&
               (view !== 'run' || shown?.run !== result.run) && (
                 <Button
-                  onClick={() =>
-                    shown?.run === result.run ? onViewChange('run') : showRun('failure', source, result.run)
-                  }
+                  onClick={() => {
+                    if (shown?.run !== result.run) void runner.show('failure', source, result.run);
+                    onViewChange('run');
+                    // This button is about to be removed.
+                    document.getElementById(`${TABS_ID}-run`)?.focus();
+                  }}
                 >
                   Debug
                 </Button>
