@@ -52,6 +52,7 @@ const samples: Record<string, ReactNode> = {
   menu: <ui.Menu label="Node" items={[{ heading: 'h' }, { id: 'x', label: 'X', onSelect: noop }]} />,
   popover: <ui.Popover label="More">{(close) => <ui.Button onClick={close}>Close</ui.Button>}</ui.Popover>,
   disclosure: <ui.Disclosure summary="More">x</ui.Disclosure>,
+  tabs: <ui.Tabs id="t" label="Views" tabs={options} value="a" onChange={noop} />,
   boundary: <ui.ErrorBoundary fallback={() => 'y'}>x</ui.ErrorBoundary>,
   toasts: <ui.ToastProvider>x</ui.ToastProvider>,
   notices: (['info', 'warning', 'error', 'done'] as const).map((tone) => (
