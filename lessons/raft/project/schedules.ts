@@ -1,6 +1,8 @@
 /** Fault schedules that the stages of the Raft project share. Any server may lead, so each gets its turn. */
 
 import {
+  between,
+  CLIENT_TIMEOUT_MS,
   crash,
   cut,
   delay,
@@ -88,3 +90,32 @@ export const RETRY_SCHEDULES: Schedules = [
   ].map((base) => ({ ...base, calls: RETRY_CALLS })),
   ...RECOVERY_SCHEDULES,
 ];
+
+/** A paused follower resumes at this time. Its election timer is overdue, so it campaigns at once. */
+const TAKEOVER_MS = 4000;
+
+/**
+ * The leader is replaced, X writes, and Y reads from the old leader, all within 300 ms. Replies that are only a
+ * little late then arrive during the read, before a timeout of `node.call` would discard them.
+ */
+export const QUICK_TAKEOVER_SCHEDULES: Schedules = SERVERS.flatMap((leader, i) => {
+  // A client that gets no answer tries the next server.
+  const [successor, voter] = [...SERVERS.slice(i + 1), ...SERVERS.slice(0, i)] as [string, string];
+  const calls: readonly PlannedCall[] = [
+    [800, 'x', 'put', { key: 'k', value: 'A' }],
+    [1100, 'y', 'get', { key: 'k' }],
+    [TAKEOVER_MS + 60 - CLIENT_TIMEOUT_MS, 'x', 'put', { key: 'k', value: 'B' }],
+    [TAKEOVER_MS + 240, 'y', 'get', { key: 'k' }],
+  ];
+  return [280, 360].map((lateMs) => ({
+    ...schedule(
+      'slightly late replies that reach a replaced leader during a read',
+      cut(between([leader], [successor]), 2000, TAKEOVER_MS + 1000),
+      pause(successor, 2050, TAKEOVER_MS),
+      cut(oneWay(['x'], [leader]), 3000, TAKEOVER_MS + 1000),
+      delay(oneWay([voter], [leader]), lateMs, TAKEOVER_MS - 100, TAKEOVER_MS + 100),
+      cut(oneWay([leader], [voter]), TAKEOVER_MS + 20, TAKEOVER_MS + 1000),
+    ),
+    calls,
+  }));
+});

@@ -4,6 +4,7 @@
  */
 
 import type { Context, Json, NodeId, Role } from '#/engine/sim';
+import { CLIENT_TIMEOUT_MS } from './author';
 import {
   ANSWER_RECORD,
   type AnswerRecord,
@@ -16,7 +17,6 @@ import type { Envelope } from './sandbox/effects';
 
 export const REQUEST_KIND = 'request';
 
-const TIMEOUT_US = 400_000;
 const RETRY_AFTER_REFUSAL_US = 50_000;
 
 interface ClientState {
@@ -35,7 +35,7 @@ type Reply = { ok?: Json; value?: Json; leader?: Json };
 function sendRequest(ctx: Context, state: ClientState): void {
   const callId = `${state.seq}.${++state.attempt}`;
   ctx.send(state.server, REQUEST_KIND, { body: state.open?.body ?? null, callId });
-  ctx.after('retry', TIMEOUT_US);
+  ctx.after('retry', 1000 * CLIENT_TIMEOUT_MS);
 }
 
 export const clientRole: Role<ClientState> = {

@@ -279,6 +279,12 @@ export function planTest(program: Program, { seed = 1, randomSchedules }: Schedu
   const searches = (exercise.searches ?? DEFAULT_SEARCHES).map((search) =>
     'count' in search ? { ...search, count: randomSchedules ?? search.count } : search,
   );
-  const parts = [faultFree, ...searches.flatMap((search) => planSearch(context, search))];
+  const planned = searches.map((search) => planSearch(context, search));
+  // Every search's first part comes early, so that a bug that one finds at once doesn't wait for all of another.
+  const parts = [
+    faultFree,
+    ...planned.flatMap((own) => own.slice(0, 1)),
+    ...planned.flatMap((own) => own.slice(1)),
+  ];
   return exercise.declaration ? [...parts, planCoverage(program, exercise.declaration, parts)] : parts;
 }

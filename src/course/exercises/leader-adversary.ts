@@ -14,6 +14,8 @@ import { EFFECT_TYPES, toMessageRef } from './systematic-faults';
 
 /** The event that a move waits for. Its server is the move's subject. A server that is isolated causes none. */
 export type Trigger =
+  /** A server sends a message to another one while there is no leader. */
+  | 'campaign'
   | 'election won'
   /** The leader receives a client's request. */
   | 'request'
@@ -40,6 +42,8 @@ export type Action =
   | 'restart all'
   /** Leaves a bare majority, whose other member crashes in the middle of a handler. */
   | 'crash follower in handler'
+  /** Leaves the subject a bare majority, and crashes it in the handler in which it wins, just after its report. */
+  | 'crash on winning'
   | 'delay incoming'
   | 'delay outgoing'
   /** Holds the next messages from or to other servers until `release`. They outlast partitions. */
@@ -74,6 +78,7 @@ export interface Cluster {
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
   readonly crashPoints: readonly CrashPoint[];
+  readonly winPoint: CrashPoint | null;
 }
 
 const LEADERS_KEY = `${RESERVED_PREFIX}leaders`;
@@ -87,10 +92,15 @@ const LAST_MOVE: Move = { on: 'apply', action: 'repair', selector: 0, durationUs
 
 const isDiskWrite = (entry: Entry) => entry.type === 'persisted' && !entry.key.startsWith(RESERVED_PREFIX);
 
-/** Returns the places where a handler has sent a message and still has to write, or else those between writes. */
-export function findCrashPoints(trace: readonly Entry[]): CrashPoint[] {
+/**
+ * Finds the places to crash at in a run without faults.
+ * @returns In `crashPoints`, those where a handler has sent a message and still has to write, or else those
+ * between writes. In `winPoint`, the one just after the first report of a win.
+ */
+export function findCrashPoints(trace: readonly Entry[]): Pick<Cluster, 'crashPoints' | 'winPoint'> {
   const afterSend = new Map<string, CrashPoint>();
   const afterWrite = new Map<string, CrashPoint>();
+  let winPoint: CrashPoint | null = null;
   let on: string | null = null;
   let effects: Entry[] = [];
   for (const entry of trace) {
@@ -105,8 +115,10 @@ export function findCrashPoints(trace: readonly Entry[]): CrashPoint[] {
         points?.set(`${on} ${i}`, { on, afterEffect: i + 1 });
       }
     effects.push(entry);
+    if (entry.type === 'persisted' && entry.key === LEADERS_KEY)
+      winPoint ??= { on, afterEffect: effects.length };
   }
-  return [...(afterSend.size > 0 ? afterSend : afterWrite).values()];
+  return { crashPoints: [...(afterSend.size > 0 ? afterSend : afterWrite).values()], winPoint };
 }
 
 /** Returns the commands that change the set of cut links from `before` to `after`. */
@@ -182,8 +194,11 @@ export class LeaderAdversary implements Adversary {
     if (entry.node === this.isolated) return null;
     const isLeader = entry.node === this.leader;
     if (entry.type === 'delivered') return isLeader && entry.kind === REQUEST_KIND ? 'request' : null;
-    if (entry.type === 'sent')
-      return entry.to === this.leader && this.cluster.servers.includes(entry.from) ? 'reply' : null;
+    if (entry.type === 'sent') {
+      if (![entry.from, entry.to].every((id) => this.cluster.servers.includes(id))) return null;
+      if (this.leader === null) return 'campaign';
+      return entry.to === this.leader ? 'reply' : null;
+    }
     if (entry.type !== 'persisted' || entry.event === 0) return null;
     if (entry.key === APPLIED_KEY) return isLeader ? 'apply' : null;
     if (entry.key !== LEADERS_KEY) return 'write';
@@ -226,7 +241,7 @@ export class LeaderAdversary implements Adversary {
   }
 
   private play({ action, selector, durationUs }: Move, node: NodeId, now: Micros): FaultEvent[] {
-    const { servers, crashPoints } = this.cluster;
+    const { servers, crashPoints, winPoint } = this.cluster;
     const peers = servers.filter((id) => id !== node);
     const [peer, otherPeer] = (selector % 2 === 0 ? peers : peers.toReversed()) as [NodeId, NodeId];
     const [incoming, outgoing] = [oneWay(peers, [node]), oneWay([node], peers)];
@@ -241,6 +256,14 @@ export class LeaderAdversary implements Adversary {
       ...atOnce([{ verb: 'crash', node: id, disk: 'kept' }]),
       ...after(DOWNTIME_US, [{ verb: 'restart', node: id }]),
     ];
+    const crashInBareMajority = (id: NodeId, point?: CrashPoint | null): FaultEvent[] => {
+      this.repairs.push({ verb: 'disarm', node: id });
+      return [
+        ...atOnce(this.partition(between([node], [peer]))),
+        ...atOnce([{ verb: 'crash', node: id, disk: 'kept', ...point }]),
+        { at: now, crashedNode: id, afterUs: DOWNTIME_US },
+      ];
+    };
 
     switch (action) {
       case 'nothing':
@@ -261,15 +284,10 @@ export class LeaderAdversary implements Adversary {
         return restart(node);
       case 'restart all':
         return servers.flatMap(restart);
-      case 'crash follower in handler': {
-        const point = crashPoints[(selector >> 1) % crashPoints.length];
-        this.repairs.push({ verb: 'disarm', node: otherPeer });
-        return [
-          ...atOnce(this.partition(between([node], [peer]))),
-          ...atOnce([{ verb: 'crash', node: otherPeer, disk: 'kept', ...point }]),
-          { at: now, crashedNode: otherPeer, afterUs: DOWNTIME_US },
-        ];
-      }
+      case 'crash follower in handler':
+        return crashInBareMajority(otherPeer, crashPoints[(selector >> 1) % crashPoints.length]);
+      case 'crash on winning':
+        return crashInBareMajority(node, winPoint);
       case 'delay incoming': {
         // What the server has just sent arrives, but the answers are late, and so is what it sends next.
         const { maxUs } = HEALTHY_LATENCY;

@@ -129,6 +129,14 @@ const FORGOTTEN_VOTE: readonly Pattern[] = (['isolate', 'isolate follower'] as c
   ],
 );
 
+/** The same, but the winner crashes before it can save anything else, and the third server asks the winner. */
+const FORGOTTEN_OWN_VOTE: Pattern = [
+  ['campaign', 'crash on winning'],
+  ['election won', 'isolate follower'],
+];
+
+/** One election run in this many plays `FORGOTTEN_OWN_VOTE`. */
+const OWN_VOTE_PERIOD = 24;
 /** One leader run in this many plays `FORMER_LEADER`. */
 const FORMER_LEADER_PERIOD = 12;
 const MAX_MOVES = 7;
@@ -166,7 +174,7 @@ export class LeaderSearch {
     private readonly seed: number,
   ) {
     const clients = [...new Set(model.callPool.map(({ node }) => node))];
-    this.cluster = { servers: model.mayCrash, clients, crashPoints: findCrashPoints(trace) };
+    this.cluster = { servers: model.mayCrash, clients, ...findCrashPoints(trace) };
     this.hasCrashes = model.verbs.includes('crash');
   }
 
@@ -200,8 +208,9 @@ export class LeaderSearch {
     const rng = createRng(~this.seed, index);
     const { servers } = this.cluster;
     const base = { seed: rng(1 << 20), calls: [] };
-    if (this.hasCrashes && index % 3 === 0) {
-      const moves = toMoves(rng, pickOne(rng, FORGOTTEN_VOTE));
+    const isOwnVoteRun = index % OWN_VOTE_PERIOD === 1;
+    if (this.hasCrashes && (isOwnVoteRun || index % 3 === 0)) {
+      const moves = toMoves(rng, isOwnVoteRun ? FORGOTTEN_OWN_VOTE : pickOne(rng, FORGOTTEN_VOTE));
       return this.toTrial('restarts during an election', { ...base, faults: [], moves }, ELECTION_RUN_US);
     }
     const faults = oneWay(servers, servers)

@@ -1,4 +1,4 @@
-/** Bugs for the stages of the Raft project, as text replacements in the stages' reference solutions. */
+/** Bugs for the stages of the Raft project, as text replacements in right solutions. */
 
 import { getExercise } from './exercises.fixture';
 
@@ -8,6 +8,13 @@ const STAGE_NAMES = ['election', 'replication', 'recovery', 'retries', 'reads'];
 export const getStage = (stage: number) => getExercise(`raft-${STAGE_NAMES[stage - 1]}`);
 export const getReference = (stage: number): string => getStage(stage).right[0]?.source ?? '';
 
+/** @param name Of a right attempt at the last stage, such as `rpc` for `right-rpc.js`. */
+export function getAttempt(name: string): string {
+  const attempt = getStage(5).right.find(({ file }) => file === `attempts/right-${name}.js`);
+  if (!attempt) throw new Error(`There is no attempt “${name}”.`);
+  return attempt.source;
+}
+
 type Replacement = readonly [before: string, after: string];
 
 interface RaftBug {
@@ -15,6 +22,8 @@ interface RaftBug {
   /** The stages that must catch it, from 1. The long tests try the first. */
   readonly stages: readonly number[];
   readonly edits: readonly Replacement[];
+  /** Returns the solution that the edits apply to. */
+  readonly getBase: (stage: number) => string;
 }
 
 /** Matches a text however the formatter has wrapped it. */
@@ -33,6 +42,12 @@ const bug = (name: string, stages: readonly number[], ...edits: readonly Replace
   name,
   stages,
   edits,
+  getBase: getReference,
+});
+
+const rpcBug = (...args: Parameters<typeof bug>): RaftBug => ({
+  ...bug(...args),
+  getBase: () => getAttempt('rpc'),
 });
 
 const APPEND_REPLY_CHECK = "if (role !== 'leader' || reply.term !== term) return;";
@@ -41,6 +56,7 @@ const SAVE_ENTRIES = '...entries];\n    saveLog();';
 const COMMIT = 'commit(Math.min(request.commitIndex, match));';
 const REFUSE = "if (role !== 'leader') return { ok: false, leader };";
 const IS_FIRST_COPY = 'if (seq > (sessions[client]?.seq ?? 0)) ';
+const SKIP_OWN_VOTE: Replacement = ['s.votedFor = node.id; persist();', 's.votedFor = node.id;'];
 const REPORT = 'applied.add({ index, client, seq });';
 
 // A no-op travels with the older entries, so the first bug and the two after the eighth do no harm in stage 5.
@@ -229,5 +245,16 @@ export const RAFT_BUGS: readonly RaftBug[] = [
     [5],
     ["if (command.op === 'get') {", 'if (false) {'],
     [REPORT, `if (command.op !== 'get') ${REPORT}`],
+  ),
+
+  // In a solution whose calls time out, and whose every write saves the term and the vote too.
+  rpcBug('confirms a read with replies to older calls', [5], ['p.acked, sentRound', 'p.acked, round']),
+  rpcBug('saves its own vote only with its no-op', [5], SKIP_OWN_VOTE),
+  rpcBug(
+    'saves its own vote only with the first request',
+    [3],
+    SKIP_OWN_VOTE,
+    ['s.log.push({ term }); // no-op\n persist();', ''],
+    ["cmd.op === 'get'", 'false'],
   ),
 ];

@@ -3,7 +3,7 @@ import { getWorkload } from './exercise-run';
 import { host, runTest, testSource } from './exercises.fixture';
 import { judgeTrial } from './judge-trial';
 import { loadProgram } from './program';
-import { applyEdits, getReference, getStage, RAFT_BUGS } from './raft-bugs.fixture';
+import { applyEdits, getAttempt, getReference, getStage, RAFT_BUGS } from './raft-bugs.fixture';
 import { expectPlayable } from './solution-tests.fixture';
 import { testProgram } from './test-program';
 
@@ -12,7 +12,7 @@ const SAMPLE = { randomSchedules: 24 };
 /** These bugs are also shrunk and played. Between them, their runs hold messages and crash in a handler. */
 const PLAYED_BUGS = ['acknowledges entries before it saves them', 'accepts append replies of an older term'];
 
-const otherSolution = getStage(5).right[1]?.source ?? '';
+const otherSolution = getAttempt('async');
 
 /** Returns the sentence of a failure, after checking that its run is fair and that the page can play it. */
 async function getPlayableFailure(stage: number, source: string): Promise<string> {
@@ -36,6 +36,7 @@ it.each([1, 2, 3, 4, 5])('passes the reference of stage %i', async (stage) => {
 it.each([
   [2, otherSolution],
   [4, applyEdits(otherSolution, [['USES_READ_INDEX = true', 'USES_READ_INDEX = false']])],
+  [5, getAttempt('rpc')],
 ])('passes another solution in stage %i', async (stage, source) => {
   expect(await testSource(getStage(stage).exercise, source, SAMPLE)).toMatchObject({ verdict: 'passed' });
 });
@@ -50,8 +51,8 @@ it.each([
   expect(await getPlayableFailure(stage, getStage(stage).starter.source)).toMatch(sentence);
 });
 
-it.each(RAFT_BUGS)('catches code that $name', async ({ name, stages: [stage = 0], edits }) => {
-  const source = applyEdits(getReference(stage), edits);
+it.each(RAFT_BUGS)('catches code that $name', async ({ name, stages: [stage = 0], edits, getBase }) => {
+  const source = applyEdits(getBase(stage), edits);
   if (PLAYED_BUGS.includes(name))
     return expect(await getPlayableFailure(stage, source)).toMatch(/^At index|returned/);
   const steps = testProgram(await loadProgram(host, getStage(stage).exercise, source));

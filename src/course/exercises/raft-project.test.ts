@@ -14,8 +14,8 @@ async function judgeWithoutFaults(stage: number, source: string) {
 }
 
 it('can plant every bug in each of its stages', () => {
-  for (const { stages, edits } of RAFT_BUGS)
-    for (const stage of stages) expect(applyEdits(getReference(stage), edits)).not.toBe(getReference(stage));
+  for (const { stages, edits, getBase } of RAFT_BUGS)
+    for (const stage of stages) expect(applyEdits(getBase(stage), edits)).not.toBe(getBase(stage));
   expect(() => applyEdits('a a', [['a', 'b']])).toThrow('occurs 2 times');
   expect(() => applyEdits('a', [['b', 'c']])).toThrow('occurs 0 times');
 });

@@ -1,7 +1,7 @@
 import { CRASHES, type Exercise, NETWORK_FAULTS, schedule } from '#/course/exercises/author';
 import { READ_ONLY_STRETCH, SHARED_KEY_CALLS, STORE_CLUSTER } from '../cluster';
 import { READ_LIVENESS, READ_SAFETY } from '../properties';
-import { RETRY_SCHEDULES } from '../schedules';
+import { QUICK_TAKEOVER_SCHEDULES, RETRY_SCHEDULES } from '../schedules';
 
 export default {
   title: 'Read without the log',
@@ -18,6 +18,7 @@ export default {
   schedules: [
     { ...schedule('a series of reads, and no faults'), calls: READ_ONLY_STRETCH },
     ...RETRY_SCHEDULES,
+    ...QUICK_TAKEOVER_SCHEDULES,
   ],
   searches: [
     { kind: 'authored' },
