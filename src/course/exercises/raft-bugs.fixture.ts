@@ -145,7 +145,9 @@ export const RAFT_BUGS: readonly RaftBug[] = [
     'commits beyond the last confirmed entry',
     [2],
     [COMMIT, 'commit(Math.min(request.commitIndex, lastIndex()));'],
+    // It does harm only if a message ends before the first conflict, so the leader goes back too far.
     ['log.slice(prevIndex + 1);', 'log.slice(prevIndex + 1, prevIndex + 2);'],
+    ['nextIndex[peer] = reply.retryFrom;', 'nextIndex[peer] = 1;'],
   ),
   bug(
     'doesn’t check the previous entry’s term',
