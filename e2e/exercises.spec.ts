@@ -107,7 +107,7 @@ test('the debugger steps back from a failure to a crash between two lines', { ta
   for (const name of ['Messages', 'Variables', 'Disks']) {
     await tab(page, name).click();
     await expect(panel(page, name)).toContainText(
-      { Messages: 'amount: ', Variables: /charges\s*1/, Disks: 'ledger' }[name] as string,
+      { Messages: 'amount: ', Variables: /charges\s*0\s*0\s*1/, Disks: 'ledger' }[name] as string,
     );
     for (const theme of themes) {
       await selectTheme(page, theme);

@@ -22,6 +22,7 @@ test('a teacher assigns work, and grades three files of which one is damaged', a
   await page.getByRole('link', { name: 'See it as a student' }).click();
 
   await page.getByRole('link', { name: /Ship every paid order/ }).click();
+  await page.getByRole('tab', { name: 'Hints' }).click();
   await page.getByText('Show our solution').click();
   await expect(page.getByLabel('Our solution')).toBeVisible();
   await page.getByRole('link', { name: 'Back to your assignment: Week 1' }).click();

@@ -51,7 +51,7 @@ export function chunkFileNames({
   if (hasModuleIn(/web[\\/]pictures[\\/]/) && !hasModuleIn(/web[\\/]pages[\\/]/))
     return 'assets/pictures.[name]-[hash].js';
   const isForExercises = hasModuleIn(
-    /node_modules.*(?:codemirror|quickjs)|ExercisePage\.tsx|exercise-client\.ts/,
+    /node_modules.*(?:codemirror|quickjs)|(?:ExercisePage|exercise-client|design-api)\.ts/,
   );
   return `assets/${isForExercises ? 'exercises.' : ''}[name]-[hash].js`;
 }
