@@ -35,10 +35,15 @@ async function openFigure(page: Page): Promise<void> {
   await expect(figure(page)).toBeVisible(TEST_TIMEOUT);
 }
 
-/** Types over all of the code. `fill` would change the DOM before the editor has seen the selection. */
+/** Pastes over all of the code. `fill`, and in Firefox `insertText`, change the DOM behind the editor's back. */
 async function setCode(page: Page, source: string): Promise<void> {
   await editor(page).press('ControlOrMeta+a');
-  await (source ? page.keyboard.insertText(source) : page.keyboard.press('Delete'));
+  if (!source) return page.keyboard.press('Delete');
+  await editor(page).evaluate((element, text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', text);
+    element.dispatchEvent(Object.assign(new Event('paste', { bubbles: true }), { clipboardData }));
+  }, source);
 }
 
 async function testCode(page: Page, source: string, expected: string): Promise<void> {
@@ -94,7 +99,10 @@ test('the debugger steps back from a failure to a crash between two lines', { ta
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openExercise(page, 'exercises/idempotency-keys/');
-  await testCode(page, SAVES_KEY_LAST, 'charged twice');
+  await setCode(page, SAVES_KEY_LAST);
+  // Not a click, for which Playwright would scroll the button to the centre in Firefox.
+  await page.keyboard.press('ControlOrMeta+Enter');
+  await expect(report(page)).toContainText('charged twice', TEST_TIMEOUT);
   await expect(page.locator('.cm-current-line')).toContainText('ledger.charge', TEST_TIMEOUT);
   for (const part of [
     page.getByRole('heading', { level: 1 }),
@@ -251,8 +259,9 @@ test('errors show their line, and code that blocks the sandbox is stopped', asyn
 
 test('the editor completes the API and takes a slash', async ({ page, axe }) => {
   await openExercise(page);
-  await setCode(page, '');
+  await editor(page).press('ControlOrMeta+a');
   await editor(page).pressSequentially('/**/ node.disk.');
+  await expect(editor(page)).toHaveText('/**/ node.disk.');
   await expect(page.getByRole('option')).toHaveText(['append', 'get', 'set']);
   await expect(page.getByRole('dialog')).toBeHidden();
   await button(page, 'Test').click();
