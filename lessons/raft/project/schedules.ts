@@ -94,13 +94,16 @@ export const RETRY_SCHEDULES: Schedules = [
 /** A paused follower resumes at this time. Its election timer is overdue, so it campaigns at once. */
 const TAKEOVER_MS = 4000;
 
+/** Returns the other servers, in the order in which a client tries them when it gets no answer. */
+const getNextServers = (index: number) =>
+  [...SERVERS.slice(index + 1), ...SERVERS.slice(0, index)] as [string, string];
+
 /**
  * The leader is replaced, X writes, and Y reads from the old leader, all within 300 ms. Replies that are only a
  * little late then arrive during the read, before a timeout of `node.call` would discard them.
  */
-export const QUICK_TAKEOVER_SCHEDULES: Schedules = SERVERS.flatMap((leader, i) => {
-  // A client that gets no answer tries the next server.
-  const [successor, voter] = [...SERVERS.slice(i + 1), ...SERVERS.slice(0, i)] as [string, string];
+const QUICK_TAKEOVER_SCHEDULES: Schedules = SERVERS.flatMap((leader, i) => {
+  const [successor, voter] = getNextServers(i);
   const calls: readonly PlannedCall[] = [
     [800, 'x', 'put', { key: 'k', value: 'A' }],
     [1100, 'y', 'get', { key: 'k' }],
@@ -119,3 +122,66 @@ export const QUICK_TAKEOVER_SCHEDULES: Schedules = SERVERS.flatMap((leader, i) =
     calls,
   }));
 });
+
+/**
+ * `a` leads, serves three reads, restarts and leads again. Its last heartbeats from before the restart arrive
+ * only then, and their refusals carry its new term. They must not confirm a read once it has been replaced.
+ */
+const REELECTION_SCHEDULE: Schedules[number] = {
+  ...schedule(
+    'heartbeats from before a restart, and then a read at a replaced leader',
+    ...getPeers('a').flatMap((id) => [crash(id, 10, 700), crash(id, 2400, 3200)]),
+    crash('a', 2400, 2450),
+    delay(oneWay(['a'], getPeers('a')), 2400, 2250, 2400),
+    delay(oneWay(getPeers('a'), ['a']), 2800, 4950, 8200),
+    cut(oneWay(['a'], getPeers('a')), 5200, 8200),
+  ),
+  calls: [
+    [1200, 'x', 'put', { key: 'k', value: 'A' }],
+    ...[1500, 1700, 1900].map((ms): PlannedCall => [ms, 'y', 'get', { key: 'k' }]),
+    [5300, 'x', 'put', { key: 'k', value: 'B' }],
+    [7700, 'y', 'get', { key: 'k' }],
+  ],
+};
+
+/** X tries the next server `writeMs` after `TAKEOVER_MS`, and Y reads from the old leader at each of `readsMs`. */
+const getLeaseCalls = (writeMs: number, readsMs: readonly number[]): readonly PlannedCall[] => [
+  [800, 'x', 'put', { key: 'k', value: 'A' }],
+  [1100, 'y', 'get', { key: 'k' }],
+  [TAKEOVER_MS + writeMs - CLIENT_TIMEOUT_MS, 'x', 'put', { key: 'k', value: 'B' }],
+  ...readsMs.map((ms): PlannedCall => [TAKEOVER_MS + ms, 'y', 'get', { key: 'k' }]),
+];
+
+/** A lease must end before the others can elect a leader, and voters must wait until it has ended. */
+const LEASE_SCHEDULES: Schedules = SERVERS.flatMap((leader, i) => {
+  const [successor, voter] = getNextServers(i);
+  const endMs = TAKEOVER_MS + 2000;
+  const cutWriter = cut(oneWay(['x'], [leader]), 3000, endMs);
+  return [
+    ...[400, 550, 700].map((ms) => ({
+      ...schedule(
+        'reads at a leader that has just been replaced',
+        cutWriter,
+        cut(isolate(leader), TAKEOVER_MS, endMs),
+      ),
+      calls: getLeaseCalls(ms, [ms + 150, ms + 250, ms + 400]),
+    })),
+    ...[0, 35, 70].map((ms) => ({
+      ...schedule(
+        'an election just after a heartbeat, and a read at the old leader',
+        cutWriter,
+        cut(between([leader], [successor]), 2000, endMs),
+        pause(successor, 2050, TAKEOVER_MS + ms),
+        cut(between([leader], [voter]), TAKEOVER_MS + ms + 70, endMs),
+      ),
+      calls: getLeaseCalls(ms + 50, [ms + 190]),
+    })),
+  ];
+});
+
+export const READ_SCHEDULES: Schedules = [
+  ...RETRY_SCHEDULES,
+  ...QUICK_TAKEOVER_SCHEDULES,
+  REELECTION_SCHEDULE,
+  ...LEASE_SCHEDULES,
+];

@@ -50,6 +50,29 @@ const rpcBug = (...args: Parameters<typeof bug>): RaftBug => ({
   getBase: () => getAttempt('rpc'),
 });
 
+/** Returns the last reference, changed to read under a lease. Its election timeout is at least 300 ms. */
+export const getLeaseSolution = (): string =>
+  applyEdits(getReference(5), [
+    ['commitIndex, round, });', 'commitIndex, round: performance.now() });'],
+    ['ackedRound[peer] = 0;', 'ackedRound[peer] = -Infinity;'],
+    [
+      'const confirmedRound = reachedByMajority(round, ackedRound);',
+      'if (performance.now() > reachedByMajority(Infinity, ackedRound) + 280) return;\n const confirmedRound = 0;',
+    ],
+    ['round++; broadcast();', 'Promise.resolve().then(answerReads);'],
+    ['let leader = null;', 'let leader = null;\n let heardAt = performance.now();'],
+    ['leader = from;', 'leader = from;\n heardAt = performance.now();'],
+    [
+      '(request, candidate) => {',
+      '(request, candidate) => {\n if (performance.now() - heardAt < 300) return;',
+    ],
+  ]);
+
+const leaseBug = (name: string, edit: Replacement): RaftBug => ({
+  ...bug(name, [5], edit),
+  getBase: getLeaseSolution,
+});
+
 const APPEND_REPLY_CHECK = "if (role !== 'leader' || reply.term !== term) return;";
 const IS_NEW = 'entries.some((entry, i) => log[prevIndex + 1 + i]?.term !== entry.term)';
 const SAVE_ENTRIES = '...entries];\n    saveLog();';
@@ -237,6 +260,12 @@ export const RAFT_BUGS: readonly RaftBug[] = [
     ['Math.max(ackedRound[peer], reply.round)', 'round'],
   ),
   bug(
+    'confirms a read with a refusal of a heartbeat from before its restart',
+    [5],
+    ['{ term, ok: false });', '{ term, ok: false, round: request.round });'],
+    ['if (reply.ok) {', 'ackedRound[peer] = Math.max(ackedRound[peer], reply.round ?? 0);\n if (reply.ok) {'],
+  ),
+  bug(
     'reads the store as it was before the no-op',
     [5],
     ['    round++;', '    round++;\n    command.seen = execute(command);'],
@@ -248,6 +277,10 @@ export const RAFT_BUGS: readonly RaftBug[] = [
     ["if (command.op === 'get') {", 'if (false) {'],
     [REPORT, `if (command.op !== 'get') ${REPORT}`],
   ),
+
+  leaseBug('holds a lease for longer than an election takes', ['+ 280', '+ 1000']),
+  leaseBug('starts a lease when the reply arrives', ['reply.round', 'performance.now()']),
+  leaseBug('votes while a lease may still be held', ['heardAt < 300', 'heardAt < 0']),
 
   // In a solution whose calls time out, and whose every write saves the term and the vote too.
   rpcBug('confirms a read with replies to older calls', [5], ['p.acked, sentRound', 'p.acked, round']),

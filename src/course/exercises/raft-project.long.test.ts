@@ -3,7 +3,14 @@ import { getWorkload } from './exercise-run';
 import { host, runTest, testSource } from './exercises.fixture';
 import { judgeTrial } from './judge-trial';
 import { loadProgram } from './program';
-import { applyEdits, getAttempt, getReference, getStage, RAFT_BUGS } from './raft-bugs.fixture';
+import {
+  applyEdits,
+  getAttempt,
+  getLeaseSolution,
+  getReference,
+  getStage,
+  RAFT_BUGS,
+} from './raft-bugs.fixture';
 import { expectPlayable } from './solution-tests.fixture';
 import { testProgram } from './test-program';
 
@@ -37,6 +44,7 @@ it.each([
   [2, otherSolution],
   [4, applyEdits(otherSolution, [['USES_READ_INDEX = true', 'USES_READ_INDEX = false']])],
   [5, getAttempt('rpc')],
+  [5, getLeaseSolution()],
 ])('passes another solution in stage %i', async (stage, source) => {
   expect(await testSource(getStage(stage).exercise, source, SAMPLE)).toMatchObject({ verdict: 'passed' });
 });

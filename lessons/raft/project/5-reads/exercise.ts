@@ -1,7 +1,7 @@
 import { CRASHES, type Exercise, NETWORK_FAULTS, schedule } from '#/course/exercises/author';
 import { READ_ONLY_STRETCH, SHARED_KEY_CALLS, STORE_CLUSTER } from '../cluster';
 import { READ_LIVENESS, READ_SAFETY } from '../properties';
-import { QUICK_TAKEOVER_SCHEDULES, RETRY_SCHEDULES } from '../schedules';
+import { READ_SCHEDULES } from '../schedules';
 
 export default {
   title: 'Read without the log',
@@ -17,8 +17,7 @@ export default {
   faults: [...NETWORK_FAULTS, ...CRASHES, 'pause'],
   schedules: [
     { ...schedule('a series of reads, and no faults'), calls: READ_ONLY_STRETCH },
-    ...RETRY_SCHEDULES,
-    ...QUICK_TAKEOVER_SCHEDULES,
+    ...READ_SCHEDULES,
   ],
   searches: [
     { kind: 'authored' },
