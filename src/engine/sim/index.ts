@@ -20,7 +20,7 @@ export { SimulationError } from './errors';
 export * from './faults/command';
 export { type Latency, sampleLatency } from './faults/latency';
 export { MAX_TIME_US } from './faults/validation';
-export { formatSuggestion } from './name-suggestion';
+export { findClosestName, formatSuggestion } from './name-suggestion';
 export * from './protocol';
 export type { Branch, Step } from './replay/branch';
 export { type CommandResult, Recording, type RecordingOptions, type RunEnding } from './replay/recording';

@@ -90,7 +90,7 @@ const FAIL: ApiMember = {
   type: '(sentence: string, ...evidence: unknown[]) => never',
   usage: 'fail(sentence, ...evidence)',
   description:
-    'Ends a check as failed, with your own sentence. The figure marks the calls and entries that you pass after it.',
+    'Ends a check as failed, with your own sentence. The figure marks the calls and entries that you pass after it. A check has no console, so put the values that you want to see into the sentence.',
 };
 
 /** The globals that only a design has. */

@@ -63,6 +63,14 @@ describe('a mistake', () => {
     ['Did you mean seen?', always('({ outputs }) => !outputs.sen'), 6],
     ['is in `value`', always('({ outputs }) => outputs.seen.every((entry) => !entry.token)'), 6],
     ['A check reads `outputs.seen`', always('() => seen.list().length < 9'), 6],
+    ['Did you mean put?', writeDesign({ calls: "[['a', 'put', 1],\n['a', 'pat', 2]]" }), 4],
+    ['No call is called `pat`', always("({ calls }) =>\n!calls.some((call) => call.name === 'pat')"), 7],
+    ['No call is called `Put`', always("({ calls }) => calls.every(({ name }) => 'Put' != name)"), 6],
+    [
+      'No node is called `B`',
+      always('({ calls }) => !calls.some(isB)', "const isB = (c) => c.node === 'B';"),
+      8,
+    ],
     ['can’t read a clock', always('({ calls }) => calls.length < Date.now()'), 6],
     ['line 9 changes it', always('() => count < 2', "let count = 0;\nnode.on('x', () => count++);"), 6],
     [
@@ -85,14 +93,33 @@ describe('a mistake', () => {
     expect(await test(source)).toEqual({ verdict: 'error', sentence: expect.stringContaining(text), line });
   });
 
-  it('names a call without a handler', async () => {
-    expect(await test(writeDesign({ calls: "[['a', 'get']]" }))).toMatchObject({
+  it('names a call whose handler is only on another node', async () => {
+    const source = writeDesign({ calls: "[['a', 'get']]" }, "if (node.id === 'b') node.on('get', () => 1);");
+    expect(await test(source)).toMatchObject({
       sentence: expect.stringContaining("Add node.on('get'"),
     });
   });
 });
 
+it.each([
+  "for (const kind of ['g' + 'et']) node.on(kind, () => 1);",
+  "const { on } = node; on('get', () => 1);",
+  "const on = node.on; on('get', () => 1);",
+])('accepts a handler that is added indirectly: %s', async (rest) => {
+  const source = writeDesign({ calls: "[['a', 'put', 1], ['a', 'get']]" }, rest);
+  expect(await test(source)).toMatchObject({ verdict: 'passed' });
+});
+
 describe('a check', () => {
+  it.each([
+    ["value.name !== 'pat'", ''],
+    ["String(value).name !== 'alice'", ''],
+    ["String(value).name !== 'pat'", "const USERS = ['pat'];"],
+  ])('can compare a name in its own data: %s', async (condition, rest) => {
+    const source = always(`({ outputs }) => outputs.seen.every(({ value }) => ${condition})`, rest);
+    expect(await test(source)).toMatchObject({ verdict: 'passed' });
+  });
+
   it('can use helpers and constants, and names that nodes use for their own variables', async () => {
     const rest =
       'const MAX = 2; let value = 0; node.on("x", () => value++);\nfunction fits(n) { return n <= MAX; }';

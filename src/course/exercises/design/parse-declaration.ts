@@ -1,7 +1,7 @@
 /** Validates the argument of `design(…)`, which comes from the sandbox and is untrusted. */
 
 import { getSequentialObject } from '#/engine/checkers';
-import { formatSuggestion, type Json } from '#/engine/sim';
+import { findClosestName, formatSuggestion, type Json } from '#/engine/sim';
 import { CodeError } from '../code-error';
 import { FUNCTION_MARK } from './check-program';
 import {
@@ -256,6 +256,27 @@ function validateOutputUse(name: string, slice: DeclarationSlice): void {
     );
 }
 
+/** Finds misspelled names of calls and nodes. A check that filters by one would pass for no reason. */
+function validateNameUse({ nodes, calls }: Declaration, slice: DeclarationSlice): void {
+  const { handlerKinds, nameComparisons } = slice;
+  for (const [i, [, name]] of calls.entries())
+    if (handlerKinds && !handlerKinds.includes(name))
+      reject(
+        ['calls', i],
+        `Nothing handles this call. Add \`node.on('${name}', …)\`, or use a name that has a handler.${formatSuggestion(name, handlerKinds)}`,
+      );
+  const names = { node: nodes, name: [...new Set(calls.map(([, name]) => name))] };
+  for (const { field, text, line } of nameComparisons) {
+    const known = names[field];
+    // Any other string may be data that the nodes compute.
+    if (!known.includes(text) && findClosestName(text, known) !== null)
+      throw new CodeError(
+        `No ${field === 'node' ? 'node' : 'call'} is called ${quote(text)}, so this comparison never matches.${formatSuggestion(text, known)}`,
+        line,
+      );
+  }
+}
+
 /**
  * @param value The argument as JSON, with `FUNCTION_MARK` for each function.
  * @param globals The names of the sandbox's globals.
@@ -269,6 +290,7 @@ export function parseDeclaration(
   try {
     const declaration = parseFields(value, globals, slice);
     for (const name of Object.keys(declaration.outputs)) validateOutputUse(name, slice);
+    validateNameUse(declaration, slice);
     return declaration;
   } catch (error) {
     throw error instanceof DeclarationError ? new CodeError(error.message, slice.getLine(error.path)) : error;
