@@ -344,25 +344,28 @@ export function createSnapshot(
 ): RunSnapshot {
   const history = extractHistory(events);
   const requests = history.requests.filter(({ f }) => !spec.requests.ignoredOps?.includes(f));
-  const pending = findPendingWork(view, module);
-  // A routine timer, such as an election timeout, may still get an open request its answer.
-  const mayChange =
-    !pending.isIdle &&
-    (requests.some(({ outcome }) => outcome === 'open') || spec.dependsOnRoutineTimers?.(history));
+  function isSettled(): boolean {
+    const pending = findPendingWork(view, module);
+    // A routine timer, such as an election timeout, may still get an open request its answer.
+    const mayChange =
+      !pending.isIdle &&
+      (requests.some(({ outcome }) => outcome === 'open') || spec.dependsOnRoutineTimers?.(history));
+    return pending.messages.length === 0 && !pending.hasTimers && !mayChange;
+  }
+  const limitUs = hasEnded ? Math.max(scenario.stop.atUs, view.graceEndsAt) : null;
+  const { counts, shortfall, abandoned } = classifyRequests(requests, spec, limitUs, view);
   return {
+    counts,
+    shortfall,
+    abandoned,
     ...history,
     requests,
-    ...classifyRequests(
-      requests,
-      spec,
-      hasEnded ? Math.max(scenario.stop.atUs, view.graceEndsAt) : null,
-      view,
-    ),
     repairedAt:
       events.findLast((item) => item.type === 'command' && item.command.verb === 'repair')?.at ?? null,
     view,
     hasEnded,
-    isSettled: hasEnded && pending.messages.length === 0 && !pending.hasTimers && !mayChange,
+    // Finding pending work copies a live view, which a search can't afford after every event.
+    isSettled: hasEnded && isSettled(),
     load: toLoadMetrics(metrics),
     getName: (id) => scenario.nodes.find((node) => node.id === id)?.label ?? id,
     findInconsistency(model) {

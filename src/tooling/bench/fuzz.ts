@@ -5,6 +5,7 @@ import type { ProtocolModule } from '#/engine/contracts';
 import { exploreScenario } from '#/engine/scenario/explore';
 import { type FuzzScenarioOptions, type FuzzScenarioResult, fuzzScenario } from '#/engine/scenario/fuzz';
 import { loadMutantScenario } from '#/engine/scenario/mutant-scenario';
+import { getModelCheckName } from '#/engine/scenario/properties';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
 import { findShortestViolation, type ShortestViolation } from '#/engine/scenario/shortest-violation';
 import { loadProtocol } from '#/protocols/load-protocol';
@@ -155,17 +156,16 @@ async function benchmarkCommitMutants(): Promise<ReportRow[]> {
   return Object.entries(module.mutants ?? {}).map(([mutant, { params }]) => {
     const { result, seconds } = timeFuzz(scenario, module, { mutant, schedules: 5_000 });
     const bounds = mutant === 'forgets' || mutant === 'sends-before-persisting' ? faults : {};
-    const shortestLength = exploreScenario(scenario, module, {
+    const property = getModelCheckName(module, 'consistent');
+    const shortest = exploreScenario(scenario, module, {
       bounds,
-      properties: ['consistent'],
+      properties: [property],
       variant: { params: { ...params, mutant } },
       stopAtViolation: true,
-    }).violations.consistent?.path.length;
+    }).violations[property];
+    if (!shortest) throw new Error(`The model checker found no violation in ${mutant}.`);
     const steps = result.counterexample?.explanation.steps ?? Number.POSITIVE_INFINITY;
-    const { lengthRatio, text } = compareWithShortest(
-      steps,
-      shortestLength === undefined ? null : { choices: shortestLength },
-    );
+    const { lengthRatio, text } = compareWithShortest(steps, { choices: shortest.path.length });
     return {
       label: `two-phase commit, ${mutant}`,
       measured: `schedule ${result.counterexample?.scheduleNumber}; ${seconds.toFixed(1)} s in all; ${steps} steps, ${text}`,
