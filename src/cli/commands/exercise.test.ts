@@ -54,6 +54,14 @@ it('creates declarations that accept the API and reject its misuse, and never ov
   expect(readFileSync(join(folder, 'solution.js'), 'utf8')).toBe('mine');
 });
 
+it('adds the guide of a stage to its README, without components or links into the site', async () => {
+  const folder = join(root, 'raft-election');
+  await runJson('init', 'raft-election', folder);
+  const readme = readFileSync(join(folder, 'README.md'), 'utf8');
+  expect(readme).toContain('\n### One vote per term\n');
+  expect(readme).not.toMatch(/<Picture|\]\(\//);
+});
+
 it('exits with 0 for a right solution, and compares its cost with the reference’s', async () => {
   const source = right[0]?.source.replace(
     'try {',

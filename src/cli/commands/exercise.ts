@@ -52,10 +52,11 @@ export const configure: ConfigureCommand = async (command, { print, printEarly, 
 
   function createFiles(name: string, example: string | undefined) {
     if (name === DESIGN_SLUG) return createDesignFiles(example);
-    const { starterPath, exercise } = getFolder(name);
+    const { starterPath, exercise, path } = getFolder(name);
     if (example !== undefined) throw new UsageError(`Only ${DESIGN_SLUG} has examples. Remove --example.`);
     const source = readFileSync(starterPath, 'utf8');
-    return { source, declarations: createDeclarations(exercise), readme: formatTask(name, exercise) };
+    const readme = formatTask(name, exercise) + formatGuide(name, join(path, 'guide.mdx'));
+    return { source, declarations: createDeclarations(exercise), readme };
   }
 
   command
@@ -233,4 +234,14 @@ function formatTask(name: string, exercise: Exercise): string {
     `In Faultline’s folder, run \`npm run -s lab -- exercise test ${name} <path of solution.js>\`.`,
   ];
   return `${sections.join('\n\n')}\n`;
+}
+
+/** Returns a stage's guide as a section of Markdown, or '' if there is no such file. */
+function formatGuide(name: string, path: string): string {
+  if (!existsSync(path)) return '';
+  const text = readFileSync(path, 'utf8')
+    .replace(/^<Picture .*\/>$/gm, '*(Picture)*')
+    .replace(/\[([^\]]+)\]\(\/[^)]*\)/g, '$1')
+    .replace(/^#/gm, '##');
+  return `\n## Guide\n\nThe pictures are on Faultline’s page \`/exercises/${name}/\`, under Guide.\n\n${text}`;
 }
