@@ -30,7 +30,7 @@ function Progress({ phase, passed, total }: TestProgress) {
       ? 'Found a failure. Making it smaller…'
       : total === 1
         ? 'Starting…'
-        : `${passed} of ${total} runs passed…`;
+        : `Runs passed: ${groupDigits(String(passed))}`;
   return (
     <label className={styles.progress}>
       {text}
