@@ -75,13 +75,18 @@ const HARNESS = String.raw`(main, lastLine) => async (hooks) => {
     }
   }
 
+  const listMembers = () => [...new Set(
+    globals.flatMap((name) => [globalThis[name], globalThis[name]?.prototype])
+      .flatMap((owner) => (Object(owner) === owner ? Object.getOwnPropertyNames(owner) : [])),
+  )];
+
   on('declare', () => {
     try {
       const text = JSON.stringify(declaration ?? null, (_, value) => {
         if (value instanceof Map || value instanceof Set) throw new TypeError();
         return typeof value === 'function' ? '${FUNCTION_MARK}' : value === undefined ? null : value;
       });
-      return text.length > ${MAX_DECLARATION_LENGTH} ? 'too-large' : { value: JSON.parse(text), globals };
+      return text.length > ${MAX_DECLARATION_LENGTH} ? 'too-large' : { value: JSON.parse(text), globals, members: listMembers() };
     } catch {
       return 'not-json';
     }

@@ -57,11 +57,11 @@ describe('a mistake', () => {
     ['returned an array', always('({ calls }) => calls.filter(Boolean)'), 6],
     ['is async', always('async ({ calls }) => calls.length < 9'), 6],
     ['needs a sentence', always('({ calls }) => calls.length < 2 || fail()'), 6],
-    ['threw an error', always('({ calls }) => calls.every(isOk)', 'const isOk = (c) => c.result.ok;'), 8],
-    ['threw an error', eventually('({ calls }) => calls.every((call) => call.result.ok)'), 7],
+    ['threw an error', always('({ calls }) => calls.every(isOk)', 'const isOk = (c) => c.result.value;'), 8],
+    ['threw an error', eventually('({ calls }) => calls.every((call) => call.result.value)'), 7],
     ['loop doesn’t end', always('({ calls }) => {\nwhile (calls.length) {} return true; }'), 7],
     ['Did you mean seen?', always('({ outputs }) => !outputs.sen'), 6],
-    ['is in `value`', always('({ outputs }) => outputs.seen.every((entry) => !entry.token)'), 6],
+    ['is in `value`', always('({ outputs }) => outputs.seen.every((entry) => !entry.seen)'), 6],
     ['A check reads `outputs.seen`', always('() => seen.list().length < 9'), 6],
     ['Did you mean put?', writeDesign({ calls: "[['a', 'put', 1],\n['a', 'pat', 2]]" }), 4],
     ['No call is called `pat`', always("({ calls }) =>\n!calls.some((call) => call.name === 'pat')"), 7],
@@ -71,6 +71,18 @@ describe('a mistake', () => {
       always('({ calls }) => !calls.some(isB)', "const isB = (c) => c.node === 'B';"),
       8,
     ],
+    [
+      'Did you mean token?',
+      always('({ calls }) =>\n!calls.some((c) => c.result?.tokn)', 'const f = () => ({ token: 1 });'),
+      7,
+    ],
+    [
+      'Did you mean num?',
+      always('({ calls }) => !calls.some(({ body: { nmu } }) => nmu)', 'const x = {}; x.num = 1;'),
+      6,
+    ],
+    ['has a field `stale`', always('({ outputs }) => outputs.seen.every(({ value }) => !value.stale)'), 6],
+    ['Did you mean length?', always('({ calls }) => !(calls.map((c) => c.body).lenght > 9)'), 6],
     ['can’t read a clock', always('({ calls }) => calls.length < Date.now()'), 6],
     ['line 9 changes it', always('() => count < 2', "let count = 0;\nnode.on('x', () => count++);"), 6],
     [
@@ -113,9 +125,12 @@ it.each([
 describe('a check', () => {
   it.each([
     ["value.name !== 'pat'", ''],
+    ["!value['key1'] && !value.key2", "const KEYS = ['key2'];"],
+    ['Number.isFinite(value) && !new Set().size', ''],
+    ['!value.code', "node.on('x', (error) => error.code);"],
     ["String(value).name !== 'alice'", ''],
     ["String(value).name !== 'pat'", "const USERS = ['pat'];"],
-  ])('can compare a name in its own data: %s', async (condition, rest) => {
+  ])('can use names of its own data: %s', async (condition, rest) => {
     const source = always(`({ outputs }) => outputs.seen.every(({ value }) => ${condition})`, rest);
     expect(await test(source)).toMatchObject({ verdict: 'passed' });
   });

@@ -16,7 +16,11 @@ import { parseDeclaration } from './parse-declaration';
 import { type DeclarationSlice, sliceDeclaration } from './slice-declaration';
 import { validateChecks } from './validate-checks';
 
-const declareReply = z.object({ value: z.unknown(), globals: z.array(z.string()) });
+const declareReply = z.object({
+  value: z.unknown(),
+  globals: z.array(z.string()),
+  members: z.array(z.string()),
+});
 
 function readDeclaration(sandbox: Sandbox, slice: DeclarationSlice): Declaration {
   const line = slice.getLine([]);
@@ -32,7 +36,7 @@ function readDeclaration(sandbox: Sandbox, slice: DeclarationSlice): Declaration
     );
   const { data } = declareReply.safeParse(reply);
   if (!data) throw new CodeError(TAMPERED, line);
-  return parseDeclaration(data.value as Json, data.globals, slice);
+  return parseDeclaration(data.value as Json, data, slice);
 }
 
 /**

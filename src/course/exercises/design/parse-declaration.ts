@@ -14,6 +14,7 @@ import {
   type LinearizableName,
 } from './declaration';
 import { findOperationError } from './linearizable';
+import type { NameUses } from './name-uses';
 import type { DeclarationSlice, Path } from './slice-declaration';
 
 const KEYS = [
@@ -31,6 +32,11 @@ const MAX_CALLS = 40;
 const MAX_OUTPUTS = 4;
 const MAX_CHECKS = 10;
 const MAX_BODY_LENGTH = 500;
+/** The fields of a check's argument, and of built-in results such as a match and an iterator's step. */
+const CHECK_FIELDS =
+  'calls outputs node name body returned result start end startOrder endOrder value time order index groups next done status reason'.split(
+    ' ',
+  );
 const BUILT_IN_CHECKS = ['No errors', 'Calls return', LINEARIZABLE];
 /** The lab's own history records, and its globals that exist only in some sandboxes. */
 const RESERVED_OUTPUTS = ['call', 'answer', 'error', 'node', 'design', 'fail'];
@@ -258,7 +264,7 @@ function validateOutputUse(name: string, slice: DeclarationSlice): void {
 
 /** Finds misspelled names of calls and nodes. A check that filters by one would pass for no reason. */
 function validateNameUse({ nodes, calls }: Declaration, slice: DeclarationSlice): void {
-  const { handlerKinds, nameComparisons } = slice;
+  const { handlerKinds, comparisons } = slice.nameUses;
   for (const [i, [, name]] of calls.entries())
     if (handlerKinds && !handlerKinds.includes(name))
       reject(
@@ -266,7 +272,7 @@ function validateNameUse({ nodes, calls }: Declaration, slice: DeclarationSlice)
         `Nothing handles this call. Add \`node.on('${name}', …)\`, or use a name that has a handler.${formatSuggestion(name, handlerKinds)}`,
       );
   const names = { node: nodes, name: [...new Set(calls.map(([, name]) => name))] };
-  for (const { field, text, line } of nameComparisons) {
+  for (const { field, text, line } of comparisons) {
     const known = names[field];
     // Any other string may be data that the nodes compute.
     if (!known.includes(text) && findClosestName(text, known) !== null)
@@ -277,20 +283,34 @@ function validateNameUse({ nodes, calls }: Declaration, slice: DeclarationSlice)
   }
 }
 
+/** Finds a misspelled field, such as `value.tokn`. It would be undefined in every run. */
+function validateFieldUse({ fields, fieldReads }: NameUses, members: readonly string[]): void {
+  const builtIns = new Set([...CHECK_FIELDS, ...members]);
+  const unknown = fieldReads.find(({ text }) => !fields.has(text) && !builtIns.has(text));
+  if (!unknown) return;
+  const ownFields = [...fields].filter((name) => !builtIns.has(name) && !KEYS.includes(name));
+  const closest = findClosestName(unknown.text, [...ownFields, ...CHECK_FIELDS, 'length', 'size']);
+  throw new CodeError(
+    `Nothing in this file has a field ${quote(unknown.text)}.${closest ? ` Did you mean ${closest}?` : ''} If the nodes compute that name, put it in brackets and quotes.`,
+    unknown.line,
+  );
+}
+
 /**
  * @param value The argument as JSON, with `FUNCTION_MARK` for each function.
- * @param globals The names of the sandbox's globals.
+ * @param builtIns The names of the sandbox's globals, and of their and their prototypes' members.
  * @throws {CodeError} With the line of the first mistake.
  */
 export function parseDeclaration(
   value: Json,
-  globals: readonly string[],
+  { globals, members }: Readonly<Record<'globals' | 'members', readonly string[]>>,
   slice: DeclarationSlice,
 ): Declaration {
   try {
     const declaration = parseFields(value, globals, slice);
     for (const name of Object.keys(declaration.outputs)) validateOutputUse(name, slice);
     validateNameUse(declaration, slice);
+    validateFieldUse(slice.nameUses, members);
     return declaration;
   } catch (error) {
     throw error instanceof DeclarationError ? new CodeError(error.message, slice.getLine(error.path)) : error;

@@ -4,19 +4,13 @@
  */
 
 import { type AnyNode, type Identifier, type Pattern, parse } from 'acorn';
-import { full, fullAncestor } from 'acorn-walk';
+import { fullAncestor } from 'acorn-walk';
 import { CodeError } from '../code-error';
 import { stripTypes } from '../sandbox/syntax';
+import { findNameUses, lineOf, type NameUses } from './name-uses';
 
 /** Leads to a part of the declaration, such as `['calls', 2]`. */
 export type Path = readonly (string | number)[];
-
-/** A comparison such as `call.name === 'write'`. */
-interface NameComparison {
-  readonly field: 'name' | 'node';
-  readonly text: string;
-  readonly line: number;
-}
 
 export interface DeclarationSlice {
   /** The `design(…)` statement and the statements that it depends on, each on its original lines. */
@@ -27,10 +21,7 @@ export interface DeclarationSlice {
   readonly declarationGlobals: ReadonlyMap<string, number>;
   /** The names that the rest of the file uses. */
   readonly nodeNames: ReadonlySet<string>;
-  /** The kinds that the file passes to `node.on`. Null if only running the file can tell. */
-  readonly handlerKinds: readonly string[] | null;
-  /** The comparisons in `source` with a string that the file uses for nothing else. */
-  readonly nameComparisons: readonly NameComparison[];
+  readonly nameUses: NameUses;
   /** Returns the line of a part, or of the closest part around it that is written out. */
   getLine(path: Path): number;
 }
@@ -46,8 +37,6 @@ interface Statement {
 const MUTATING_METHODS = new Set('push pop shift unshift splice add set delete clear'.split(' '));
 const NODE_GLOBALS = new Set(['node', 'sleep', 'setTimeout', 'setInterval']);
 const RECORD_INSTEAD = 'A check sees only `calls` and `outputs`, so record what it needs in an output.';
-
-const lineOf = (node: AnyNode): number => node.loc?.start.line ?? 1;
 
 /** Returns the variables that a pattern binds or assigns to. For `a.b.c`, that is `a`. */
 function getTargets(node: AnyNode | Pattern | null | undefined): Identifier[] {
@@ -212,57 +201,6 @@ function getEntries(node: AnyNode): (readonly [key: string | number, value: AnyN
   });
 }
 
-const getString = (node: AnyNode | null | undefined): string | null =>
-  node?.type === 'Literal' && typeof node.value === 'string' ? node.value : null;
-
-const getPropertyName = (node: AnyNode | undefined): string | null =>
-  node?.type === 'MemberExpression' && !node.computed && node.property.type === 'Identifier'
-    ? node.property.name
-    : null;
-
-function listHandlerKinds(statements: readonly Statement[]): readonly string[] | null {
-  const kinds: (string | null)[] = [];
-  for (const statement of statements) {
-    const uses = new Set<AnyNode>(statement.uses.filter(({ name }) => name === 'node'));
-    fullAncestor(statement.node, (node, _, ancestors) => {
-      if (!uses.has(node)) return;
-      const [member, call] = [ancestors.at(-2), ancestors.at(-3)];
-      const method = getPropertyName(member);
-      if (method !== null && method !== 'on') return;
-      const isDirectCall = method && call?.type === 'CallExpression' && call.callee === member;
-      kinds.push(isDirectCall ? getString(call.arguments[0]) : null);
-    });
-  }
-  return kinds.every((kind) => kind !== null) ? [...new Set(kinds)] : null;
-}
-
-/** Returns the field of a call or an entry that this expression reads. `value.name` is the learner's data. */
-function getNameField(node: AnyNode): NameComparison['field'] | null {
-  const getName = (part: AnyNode) => (part.type === 'Identifier' ? part.name : getPropertyName(part));
-  const field = getName(node);
-  const owner = node.type === 'MemberExpression' ? getName(node.object) : null;
-  const isData = owner === 'value' || owner === 'body' || owner === 'result';
-  return !isData && (field === 'name' || field === 'node') ? field : null;
-}
-
-function listNameComparisons(
-  statements: readonly Statement[],
-  needed: ReadonlySet<Statement>,
-): readonly NameComparison[] {
-  const comparisons = new Map<AnyNode, NameComparison>();
-  for (const statement of needed)
-    full(statement.node, (node) => {
-      if (node.type !== 'BinaryExpression' || !/^[=!]==?$/.test(node.operator)) return;
-      const [subject, literal] = getString(node.left) ? [node.right, node.left] : [node.left, node.right];
-      const [field, text] = [getNameField(subject), getString(literal)];
-      if (field && text) comparisons.set(literal, { field, text, line: lineOf(literal) });
-    });
-  const otherStrings = new Set<string | null>();
-  for (const statement of statements)
-    full(statement.node, (node) => comparisons.has(node) || otherStrings.add(getString(node)));
-  return [...comparisons.values()].filter(({ text }) => !otherStrings.has(text));
-}
-
 /**
  * @param source Code that compiles.
  * @throws {CodeError} If there isn't exactly one declaration, or it depends on a node's state.
@@ -310,8 +248,11 @@ export function sliceDeclaration(source: string): DeclarationSlice {
         needed.has(statement) ? [] : statement.uses.map(({ name }) => name),
       ),
     ),
-    handlerKinds: listHandlerKinds(statements),
-    nameComparisons: listNameComparisons(statements, needed),
+    nameUses: findNameUses(
+      statements.map(({ node }) => node),
+      [...needed].map(({ node }) => node),
+      new Set(statements.flatMap(({ uses }) => uses.filter(({ name }) => name === 'node'))),
+    ),
     getLine(path) {
       let [node, line] = [argument, lineOf(root.node)];
       for (const step of path) {
