@@ -116,7 +116,9 @@ export function ValueTable({ trace, nodes, cursor, store, expanded, onExpand, on
       </table>
       <p className={styles.hint}>
         {present.length > MAX_NAMES && `${present.length - MAX_NAMES} more names are left out. `}
-        {present.length > 0 ? 'Click a value to go to the step that set it.' : 'Nothing has a value yet.'}
+        {present.length > 0
+          ? 'Click a value to go to the first step that has it.'
+          : 'Nothing has a value yet.'}
       </p>
     </>
   );
