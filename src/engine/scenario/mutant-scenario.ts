@@ -15,7 +15,7 @@ const mutantSetupSchema = z.strictObject({
 });
 type MutantSetup = z.infer<typeof mutantSetupSchema>;
 
-/** The event budget for finding smaller counterexamples after the first. It takes a few seconds. */
+/** The event budget for finding smaller counterexamples after the first. Raft takes 10 to 25 s. */
 const EXTRA_EVENTS = 1_200_000;
 
 export interface MutantScenario {
