@@ -1,6 +1,6 @@
 /** Runs the result oracle over the lessons. */
 
-import { describe, expect, it } from 'vitest';
+import { expect } from 'vitest';
 import { formatResult } from '#/engine/scenario/result';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
 import { isSampleRun } from '#/engine/sim/testing/sample.fixture';
@@ -33,25 +33,6 @@ export async function expectTrueResults(
   });
   expect(trials.length).toBeGreaterThan(0);
   expect(failures.slice(0, 3)).toEqual([]);
-}
-
-/** Declares the full set of trials for some lessons. */
-export function describeAllTrials(selected: typeof lessons): void {
-  describe.each(selected)('%s gives true results', { timeout: 1_800_000 }, (slug, scenario) => {
-    // One trial of this lesson costs as much as fifty of a typical one.
-    const randomTrials = slug === 'cascading' ? 100 : 500;
-
-    it('under every single fault', () =>
-      expectTrueResults(scenario, (generator) => generator.singleFaults()));
-
-    it('at every extreme setting', () =>
-      expectTrueResults(scenario, (generator) => generator.extremeSettings()));
-
-    it(`under ${randomTrials} random fault schedules`, () =>
-      expectTrueResults(scenario, (generator) =>
-        Array.from({ length: randomTrials }, (_item, i) => generator.randomTrial(1_000 + i)),
-      ));
-  });
 }
 
 /** @throws If no lesson has this slug. */

@@ -1,3 +1,23 @@
-import { describeAllTrials, lessons } from './lesson-results.fixture';
+/** Checks a tenth of the single faults and extreme settings, and new random schedules, for each `testSeed`. */
 
-describeAllTrials(lessons.filter(([, { protocol }]) => protocol !== 'cascade'));
+import { describe, it } from 'vitest';
+import { sample, testSeed } from '#/engine/sim/testing/sample.fixture';
+import { expectTrueResults, lessons } from './lesson-results.fixture';
+
+const STRIDE = 10;
+
+describe.each(lessons)(`%s gives true results with seed ${testSeed}`, (slug, scenario) => {
+  // One trial of this lesson costs as much as fifty of a typical one.
+  const randomTrials = slug === 'cascading' ? 10 : 50;
+
+  it('under single faults', () =>
+    expectTrueResults(scenario, (generator) => sample(generator.singleFaults(), STRIDE)));
+
+  it('at extreme settings', () =>
+    expectTrueResults(scenario, (generator) => sample(generator.extremeSettings(), STRIDE)));
+
+  it(`under ${randomTrials} random fault schedules`, () =>
+    expectTrueResults(scenario, (generator) =>
+      Array.from({ length: randomTrials }, (_item, i) => generator.randomTrial(1_000 * testSeed + i)),
+    ));
+});

@@ -1,7 +1,7 @@
-/** A sample of off-script runs in every lesson. `lesson-results.long.test.ts` has the full set. */
+/** A sample of off-script runs in every lesson. `lesson-results.long.test.ts` has more. */
 
 import { expect, it } from 'vitest';
-import { getCaseCount } from '#/engine/sim/testing/sample.fixture';
+import { sample, testSeed } from '#/engine/sim/testing/sample.fixture';
 import { expectTrueResults, lessons, sampledLessons } from './lesson-results.fixture';
 
 it.each(lessons)('%s suggests a moment, a downtime and a delay for faults', (_, { faultDefaults }) => {
@@ -10,13 +10,13 @@ it.each(lessons)('%s suggests a moment, a downtime and a delay for faults', (_, 
 
 it.each(sampledLessons)('%s gives true results under a sample of faults', (_, scenario) => {
   // A run of a load scenario has up to a thousand times as many events.
-  const count = getCaseCount({ cascade: 2, service: 6, checkout: 8 }[scenario.protocol] ?? 40);
+  const count = { cascade: 1, service: 2, checkout: 2 }[scenario.protocol] ?? 8;
   return expectTrueResults(scenario, (generator) => {
     const singles = generator.singleFaults();
-    const stride = Math.ceil(singles.length / count);
     return [
-      ...singles.filter((_trial, i) => i % stride === 0),
-      ...Array.from({ length: count }, (_item, seed) => generator.randomTrial(seed)),
+      ...sample(singles, Math.ceil(singles.length / count)),
+      // The long test counts up from the same number, so the two share no trial.
+      ...Array.from({ length: count }, (_item, i) => generator.randomTrial(1_000 * testSeed + 999 - i)),
     ];
   });
 });

@@ -175,10 +175,20 @@ program
   .name('npm test --')
   .addArgument(new Argument('[stages...]', 'run only these stages').choices(ALL_STAGES))
   .addOption(new Option('--lesson <slug>', 'test one lesson').choices(readCourse('.').slugs))
-  .option('--full', 'run every stage and every case, as `npm run test:full` does')
+  .option('--full', 'run every stage and larger samples, as `npm run test:full` does')
+  .addOption(
+    new Option('--seed <number>', 'select other samples and random trials')
+      .env('FAULTLINE_SEED')
+      .default('1'),
+  )
   .option('--no-build', 'test the existing dist/')
   .parse();
-const { full, lesson, build } = program.opts<{ full?: true; lesson?: string; build: boolean }>();
+const { full, lesson, build, seed } = program.opts<{
+  full?: true;
+  lesson?: string;
+  build: boolean;
+  seed: string;
+}>();
 
 const defaultStages = (full ? ALL_STAGES : QUICK_STAGES).filter(
   (stage) => !lesson || LESSON_STAGES.includes(stage),
@@ -191,6 +201,7 @@ mkdirSync(REPORT_DIR, { recursive: true });
 process.env.VITE_CONFIG_NATIVE_IGNORE_WARNING = 'true';
 // Read by `sample.fixture.ts` and `e2e/support/lesson-slugs.ts`.
 process.env.FAULTLINE_SAMPLE = String(!full && !selected.has('long'));
+process.env.FAULTLINE_SEED = seed;
 if (lesson) process.env.FAULTLINE_LESSON = lesson;
 const results = new Map<Stage, Counts & { seconds: number }>();
 for (const stage of ALL_STAGES.filter((name) => selected.has(name))) {
@@ -205,5 +216,6 @@ for (const stage of ALL_STAGES.filter((name) => selected.has(name))) {
 
 const sumCounts = (key: keyof Counts) => [...results.values()].reduce((sum, counts) => sum + counts[key], 0);
 console.table(Object.fromEntries(results));
+console.log(`Samples and random trials used seed ${seed}. Repeat them with --seed ${seed}.`);
 console.log(`${sumCounts('passed')} passed, ${sumCounts('failed')} failed`);
 process.exitCode = sumCounts('failed') > 0 ? 1 : 0;
