@@ -40,8 +40,3 @@ export const protocolLoaders: Readonly<Record<string, () => Promise<ProtocolModu
 };
 
 export const protocolNames: readonly string[] = Object.keys(protocolLoaders);
-
-/** Smaller builds without mutants, for pages that only run the protocol. */
-export const loadersWithoutMutants: typeof protocolLoaders = {
-  raft: () => import('./raft/module-without-mutants').then((m) => m.raftWithoutMutants),
-};

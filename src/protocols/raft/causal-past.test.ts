@@ -13,7 +13,7 @@ import { judgeSimulation } from '../judge-simulation.fixture';
 import { loadProtocol } from '../load-protocol';
 import { loadScenario } from '../scenarios.fixture';
 import { raft } from './index';
-import type { MutantName } from './mutant-names';
+import type { MutantName } from './mutants';
 import { mutants } from './mutants';
 
 const module = await loadProtocol('raft');

@@ -12,7 +12,7 @@ import {
   getTermAt,
 } from './log';
 import { stepDownIfRemoved } from './membership';
-import { hasMutation } from './mutant-names';
+import { hasMutation } from './mutants';
 import { getQuorumValue } from './quorum';
 import { flushReads } from './read-index';
 import type { ServerState } from './state';

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { exploreScenario } from '#/engine/scenario/explore';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { raft } from './index';
-import type { MutantName } from './mutant-names';
+import type { MutantName } from './mutants';
 import threeServers from './scenarios/raft-three';
 
 vi.setConfig({ testTimeout: 60_000 });

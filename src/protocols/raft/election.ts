@@ -6,7 +6,7 @@
 import { finishQuorumCheck } from './check-quorum';
 import { becomeLeader } from './leader';
 import { getLastIndex, getLastTerm } from './log';
-import { hasMutation } from './mutant-names';
+import { hasMutation } from './mutants';
 import { countMembers, isMajority, recountReachable } from './quorum';
 import { forEachPeer, isMember, type ServerState } from './state';
 import { persistTermAndVote, randomizeElectionTimeout, resetElectionTimer } from './term-and-timers';

@@ -1,7 +1,80 @@
-/** Raft with its mutant descriptions. Lesson pages load `./module-without-mutants` instead, which omits them. */
+/**
+ * A register replicated with Raft. Section numbers refer to Ongaro and Ousterhout, "In Search of an
+ * Understandable Consensus Algorithm" (extended version, 2014); "thesis" is Ongaro, "Consensus: Bridging
+ * Theory and Practice" (2014).
+ */
 
 import type { ProtocolModule } from '#/engine/contracts/module';
-import { raftWithoutMutants } from './module-without-mutants';
+import { defineProtocol } from '#/engine/sim';
+import { client } from './client';
+import { isRoutine } from './describe';
+import { clusterDisplay, electionDisplay, logDisplay } from './display';
+import { electionSpec } from './election-spec';
+import { goals, invariants } from './invariants';
+import { raftLabels } from './labels';
 import { mutants } from './mutants';
+import { server } from './server';
+import { clusterSpec } from './spec';
+import { INITIAL_VALUE } from './state';
+import { ELECTION_TIMER, HEARTBEAT_TIMER } from './term-and-timers';
+import type { RaftDisk, RaftMessages, RaftParams } from './types';
 
-export const raft: ProtocolModule = { ...raftWithoutMutants, mutants };
+export const raft: ProtocolModule = {
+  protocol: defineProtocol<RaftMessages, RaftParams, RaftDisk>({
+    name: 'raft',
+    roles: { client, server },
+    // Disk loss is not tolerated. Clock faults are, except with lease reads.
+    assumes: [
+      'drop',
+      'hold',
+      'release',
+      'delay',
+      'duplicate',
+      'cut',
+      'heal',
+      'rule',
+      'crash',
+      'restart',
+      'pause',
+      'resume',
+      'slow',
+      'clock',
+    ],
+    params: {
+      mutant: 'none',
+      electionMinUs: 150_000,
+      electionMaxUs: 300_000,
+      heartbeatUs: 50_000,
+      preVote: false,
+      checkQuorum: false,
+      reads: 'read index',
+      driftBoundPercent: 1,
+      maxEntries: 0,
+      snapshotEvery: 0,
+      timeoutUs: 2_000_000,
+      retryUs: 200_000,
+      retriesWrites: true,
+      maxTerm: 0,
+    },
+  }),
+  labels: raftLabels,
+  clientRole: 'client',
+  displays: { cluster: clusterDisplay, election: electionDisplay, logs: logDisplay },
+  invariants,
+  goals,
+  isRoutine,
+  isRoutineTimer: (name) => name === ELECTION_TIMER || name === HEARTBEAT_TIMER,
+  specs: { cluster: clusterSpec, election: electionSpec },
+  symmetric: { roles: ['server'], sets: ['members', 'votes'] },
+  limitations: [
+    'Members change one at a time: no joint consensus, and a new server counts before it has caught up.',
+    'A snapshot is sent whole, and leadership is never handed over on purpose.',
+    'The log is for one register, and a client’s session never ends.',
+    'Disks are reliable: there are no torn writes and no corruption.',
+  ],
+  choices: { mutant: ['none', ...Object.keys(mutants)], reads: ['read index', 'lease', 'log'] },
+  mutants,
+  history: { object: 'cas-register', initial: INITIAL_VALUE, ignoredOps: ['add', 'remove'] },
+  getMaxDriftPpm: ({ driftBoundPercent, reads }) =>
+    reads === 'lease' ? Number(driftBoundPercent) * 10_000 : 0,
+};

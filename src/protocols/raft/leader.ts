@@ -5,7 +5,7 @@ import { startQuorumCheck } from './check-quorum';
 import { advanceCommit } from './commit';
 import { appendEntry, getEntryAt, getLastIndex } from './log';
 import { planMembershipChange, refreshMembers } from './membership';
-import { hasMutation } from './mutant-names';
+import { hasMutation } from './mutants';
 import { recountReachable } from './quorum';
 import { onRead } from './read-index';
 import { broadcastHeartbeat, replicateNewEntry } from './send-entries';

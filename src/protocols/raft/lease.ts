@@ -7,7 +7,7 @@
  * where Raft's safety depends on clocks.
  */
 
-import { hasMutation } from './mutant-names';
+import { hasMutation } from './mutants';
 import { getQuorumValue } from './quorum';
 import type { ServerState } from './state';
 import type { RaftContext } from './types';

@@ -8,7 +8,7 @@
 import type { NodeId } from '#/engine/sim';
 import { MEMBERS } from './disk';
 import { getEntries, getLastIndex, getSnapshot, getSnapshotIndex, getTermAt } from './log';
-import { hasMutation } from './mutant-names';
+import { hasMutation } from './mutants';
 import { getMembers, initProgress, isMember, type ServerState } from './state';
 import { becomeFollower } from './term-and-timers';
 import type { RaftContext } from './types';

@@ -6,7 +6,7 @@ import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import type { NodeId } from '#/engine/sim';
 import { leaderProbes } from './cluster.fixture';
 import { raft } from './index';
-import type { MutantName } from './mutant-names';
+import type { MutantName } from './mutants';
 import threeServers from './scenarios/raft-three';
 
 vi.setConfig({ testTimeout: 60_000 });

@@ -10,8 +10,7 @@ import { validateScenario } from '#/engine/scenario/validate-scenario';
 import { loadProtocol } from '../load-protocol';
 import { loadScenario, scenarioNames } from '../scenarios.fixture';
 import { raft } from './index';
-import { type MutantName, mutantNames as mutantChoices } from './mutant-names';
-import { mutants } from './mutants';
+import { type MutantName, mutants } from './mutants';
 import { clusterSpec } from './spec';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -87,8 +86,7 @@ describe('mutants', () => {
       expect(faults.filter((verb) => !raft.protocol.assumes.includes(verb))).toEqual([]);
       expect(misconception).toMatch(/^[A-Z].*\.$/);
     }
-    expect(raft.choices.mutant).toEqual(mutantChoices);
-    expect(mutantChoices[0]).toBe('none');
-    expect(mutantChoices.length).toBeGreaterThan(10);
+    expect(raft.choices.mutant).toEqual(['none', ...mutantNames]);
+    expect(mutantNames.length).toBeGreaterThan(10);
   });
 });

@@ -5,7 +5,7 @@
  */
 
 import type { Mutant } from '#/engine/contracts/module';
-import type { MutantName } from './mutant-names';
+import type { RaftContext } from './types';
 
 export const mutants = {
   'forgets-vote': {
@@ -146,4 +146,8 @@ export const mutants = {
     faults: ['cut', 'heal'],
     setup: { scenario: 'raft-members', bounds: {} },
   },
-} as const satisfies Readonly<Record<MutantName, Mutant>>;
+} as const satisfies Readonly<Record<string, Mutant>>;
+
+export type MutantName = keyof typeof mutants;
+
+export const hasMutation = (ctx: RaftContext, name: MutantName): boolean => ctx.params.mutant === name;

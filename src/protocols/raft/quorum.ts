@@ -1,6 +1,6 @@
 /** Majorities of the current configuration. */
 
-import { hasMutation } from './mutant-names';
+import { hasMutation } from './mutants';
 import { isMember, type ServerState } from './state';
 import type { RaftContext } from './types';
 

@@ -8,7 +8,7 @@ import { findBrokenInvariants } from './cluster.fixture';
 import { hasServingLeader } from './cluster-state';
 import { formatLogs } from './format-cluster.fixture';
 import { raft } from './index';
-import type { MutantName } from './mutant-names';
+import type { MutantName } from './mutants';
 import { mutants } from './mutants';
 import { createFaultyConfig, type FaultOptions } from './random-faults.fixture';
 

@@ -6,7 +6,7 @@
 
 import type { NodeId } from '#/engine/sim';
 import { hasLease } from './lease';
-import { hasMutation } from './mutant-names';
+import { hasMutation } from './mutants';
 import { isMajority } from './quorum';
 import { broadcastHeartbeat } from './send-entries';
 import { forEachPeer, isMember, type PendingRead, type ServerState } from './state';

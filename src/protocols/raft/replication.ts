@@ -18,7 +18,7 @@ import {
   truncateFrom,
 } from './log';
 import { refreshMembers } from './membership';
-import { hasMutation } from './mutant-names';
+import { hasMutation } from './mutants';
 import { flushReads } from './read-index';
 import { hasInflight, replicate } from './send-entries';
 import type { ServerState } from './state';

@@ -14,7 +14,7 @@ import {
   type TimedCommand,
 } from './cluster.fixture';
 import { raft } from './index';
-import type { MutantName } from './mutant-names';
+import type { MutantName } from './mutants';
 import { mutants } from './mutants';
 
 /** Returns the directed links from each source to each target. */

@@ -2,7 +2,7 @@
 
 import { LEADERSHIPS, TERM_AND_VOTE } from './disk';
 import { getEntries, getSnapshotIndex } from './log';
-import { hasMutation } from './mutant-names';
+import { hasMutation } from './mutants';
 import type { ServerState } from './state';
 import type { RaftContext } from './types';
 

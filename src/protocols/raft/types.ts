@@ -98,7 +98,7 @@ export interface RaftMessages {
 }
 
 export interface RaftParams {
-  /** One of `mutantNames`. */
+  /** A key of `mutants`, or `none` for correct Raft. */
   readonly mutant: string;
   readonly electionMinUs: number;
   readonly electionMaxUs: number;

@@ -9,7 +9,7 @@ import { loadQuestionComponents } from './questions/kinds/load-components';
  */
 export async function prepareLesson(data: LessonData): Promise<PreparedLesson> {
   const [module, questionComponents] = await Promise.all([
-    loadProtocol(data.scenario.protocol, 'without-mutants'),
+    loadProtocol(data.scenario.protocol),
     loadQuestionComponents(data.quiz),
   ]);
   return { data, module, questionComponents };
