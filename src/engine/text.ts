@@ -23,6 +23,36 @@ export const formatPercent = (fraction: number, decimals = 0): string =>
 export const formatDuration = (us: number): string =>
   us < 999_500 ? `${Math.round(us / 1000)} ms` : `${Math.round(us / 100_000) / 10} s`;
 
+function formatDecimal(value: number, maxDecimals: number): string {
+  return String(Number(value.toFixed(maxDecimals)));
+}
+
+/** Formats microseconds more precisely than `formatDuration`: "84.3 ms", "1,240 ms", "12.5 s". */
+export function formatTime(us: number): string {
+  const ms = Math.abs(us) / 1000;
+  const sign = us < 0 ? '−' : '';
+  if (ms < 10) return `${sign}${formatDecimal(ms, 2)} ms`;
+  if (ms < 1000) return `${sign}${formatDecimal(ms, 1)} ms`;
+  if (ms < 10_000) return `${sign}${groupDigits(String(Math.round(ms)))} ms`;
+  return `${sign}${groupDigits(formatDecimal(ms / 1000, 2))} s`;
+}
+
+const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth'];
+
+/** Returns "first" to "ninth", then "10th" and so on. */
+export function formatOrdinal(n: number): string {
+  const suffix = Math.floor(n / 10) % 10 === 1 ? undefined : ['st', 'nd', 'rd'][(n % 10) - 1];
+  return ORDINALS[n - 1] ?? `${n}${suffix ?? 'th'}`;
+}
+
+/** Formats JSON data for a sentence: a string without quotes, and null as "nothing". */
+export const formatValue = (value: unknown): string =>
+  typeof value === 'string'
+    ? value
+    : value === null || value === undefined
+      ? 'nothing'
+      : JSON.stringify(value);
+
 // biome-ignore lint/style/noRestrictedGlobals: The locale is fixed, and no run depends on a sentence.
 const { ListFormat } = Intl;
 const LIST_TYPES = { and: 'conjunction', or: 'disjunction' } as const;

@@ -4,9 +4,11 @@
  */
 
 import { type Content, findScenario } from '#/course/parse-content';
-import { formatCommand, formatFuzzResult } from '#/engine/scenario/format-fuzz';
+import { formatCommand } from '#/engine/scenario/format-command';
+import { formatFuzzResult } from '#/engine/scenario/format-fuzz';
 import { type FuzzScenarioResult, fuzzScenario, getDefaultProperties } from '#/engine/scenario/fuzz';
 import type { Scalar } from '#/engine/scenario/knobs';
+import { createFormatContext, type FormatContext } from '#/engine/scenario/labels';
 import { loadMutantScenario } from '#/engine/scenario/mutant-scenario';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import {
@@ -95,7 +97,7 @@ async function fuzz(
   });
   const result = withUsageErrors(() => runFuzzer(fuzzer, properties, seconds));
 
-  const json = toJson(scenario, result, schedules);
+  const json = toJson(createFormatContext(scenario, module), result, schedules);
   const lines = [
     ...(scenario === requestedScenario
       ? []
@@ -131,10 +133,11 @@ function runFuzzer(
 }
 
 function toJson(
-  scenario: Scenario,
+  context: FormatContext,
   result: FuzzScenarioResult,
   requestedSchedules: number,
 ): JsonOutput<'fuzz'> {
+  const { scenario } = context;
   const { counterexample } = result;
   return {
     scenario: scenario.name,
@@ -151,7 +154,9 @@ function toJson(
       seed: counterexample.variant.seed ?? scenario.seed,
       violatedAtMs: counterexample.at / 1000,
       event: counterexample.index,
-      commands: counterexample.steps.map(({ at, command }) => `${at / 1000} ms: ${formatCommand(command)}`),
+      commands: counterexample.steps.map(
+        ({ at, command }) => `${at / 1000} ms: ${formatCommand(command, context)}`,
+      ),
     },
     link: counterexample?.link ?? null,
     undecided: [...result.undecided],

@@ -2,14 +2,13 @@
 
 import type { ProtocolModule, Subject } from '#/engine/contracts';
 import { ddmin } from '#/engine/search/shrink/ddmin';
-import { type Command, type LinkRef, type MessageRef, SimulationError, type Step } from '#/engine/sim';
-import { formatDuration, formatList, formatPercent, formatTimes } from '#/engine/text';
+import { type Command, SimulationError, type Step } from '#/engine/sim';
+import { formatList, formatTimes } from '#/engine/text';
 import { buildConfig } from './build-config';
 import type { TimedCommand } from './faults';
-import { quoteName } from './format-result';
+import { formatCause } from './format-command';
 import { type FullRun, simulateFullRun } from './full-run';
-import { createKnobCommand, getInitialKnobValue, type Scalar } from './knobs';
-import { LINK_FAILURES } from './repair';
+import { getInitialKnobValue, type Scalar } from './knobs';
 import { createSnapshot, getResult, getSpec, type Result } from './result';
 import type { Knob, Scenario, Variant } from './schema/scenario';
 
@@ -69,78 +68,6 @@ function describeKnob({ label, kind, isClause }: Knob, value: Scalar): string {
   return `“${label}” is ${`${value} ${kind.unit}`.trim().replace('-', '−').replace(' ×', '×')}`;
 }
 
-/** Returns a clause for a command that injects a fault, or null for a repair, a call or a design setting. */
-function describeFault(command: Command, scenario: Scenario): string | null {
-  const getName = (id: string) => quoteName(scenario.nodes.find((node) => node.id === id)?.label ?? id);
-  const describeMessage = ({ from, to }: MessageRef) => `a message from ${getName(from)} to ${getName(to)}`;
-  const describeLinks = (links: readonly LinkRef[]): string => {
-    const pairs = new Set(links.map(({ from, to }) => [from, to].sort().join()));
-    const [first] = links;
-    if (first && pairs.size === 1)
-      return `the link ${getName(first.from)}${links.length > 1 ? '–' : '→'}${getName(first.to)}`;
-    const hub = scenario.nodes.find(({ id }) => links.every(({ from, to }) => from === id || to === id));
-    return hub ? `${pairs.size} links of ${getName(hub.id)}` : `${pairs.size} links`;
-  };
-  const be = (links: string) => `${links} ${links.startsWith('the link ') ? 'was' : 'were'}`;
-  switch (command.verb) {
-    case 'crash':
-      return `${getName(command.node)} ${command.disk === 'lost' ? 'lost its disk' : 'crashed'}`;
-    case 'pause':
-      return `${getName(command.node)} froze`;
-    case 'slow':
-      return command.factor > 1 ? `${getName(command.node)} ran ${command.factor}× slower` : null;
-    case 'clock':
-      return `the clock of ${getName(command.node)} was changed`;
-    case 'cut':
-      return `${be(describeLinks(command.links))} cut`;
-    case 'rule': {
-      const { links, rules } = command;
-      const where = describeLinks(links);
-      const phrases = {
-        loss: `${where} lost ${formatPercent(rules.loss ?? 0)} of messages`,
-        delayUs: `${be(where)} delayed by ${formatDuration(rules.delayUs ?? 0)}`,
-        duplicate: `${where} duplicated messages`,
-        reorder: `${where} reordered messages`,
-      };
-      const failure = LINK_FAILURES.find((rule) => rules[rule]);
-      return failure ? phrases[failure] : null;
-    }
-    case 'drop':
-      return `${describeMessage(command.message)} was lost`;
-    case 'duplicate':
-      return `${describeMessage(command.message)} was duplicated`;
-    case 'hold':
-    case 'delay':
-      return `${describeMessage(command.message)} was delayed`;
-    case 'set': {
-      const knob = scenario.knobs.find(({ bind }) => 'param' in bind && bind.param === command.param);
-      if (knob?.healthy === undefined) return describeScriptedSetting(command, scenario);
-      const healthy = createKnobCommand(knob, knob.healthy);
-      return healthy.verb === 'set' && healthy.value === command.value ? null : `“${knob.label}” was changed`;
-    }
-    case 'heal':
-    case 'release':
-    case 'disarm':
-    case 'restart':
-    case 'resume':
-    case 'invoke':
-    case 'repair':
-      return null;
-  }
-}
-
-/** A parameter that a timed fault sets is a failure, also when a button sets it. */
-function describeScriptedSetting(
-  { param, value }: Extract<Command, { verb: 'set' }>,
-  { script = [] }: Scenario,
-): string | null {
-  for (const item of script) {
-    if ('endCommand' in item && item.endCommand.verb === 'set' && item.endCommand.param === param)
-      return item.endCommand.value === value ? null : (item.label ?? null);
-  }
-  return null;
-}
-
 /** Lists a run's faults. The scenario's own come first, so that the search prefers to blame them. */
 function listFaults({ scenario, variant = {}, steps = [] }: RunInputs, module: ProtocolModule): Fault[] {
   const fromCommand = (source: {
@@ -148,7 +75,7 @@ function listFaults({ scenario, variant = {}, steps = [] }: RunInputs, module: P
     readonly label?: string | undefined;
   }): Fault[] => {
     const command = source.command as Command;
-    const clause = source.label ?? describeFault(command, scenario);
+    const clause = source.label ?? formatCause(command, scenario);
     if (clause === null) return [];
     return [{ source, clause, ...(command.verb === 'crash' && { crashedNode: command.node }) }];
   };

@@ -1,7 +1,7 @@
 /** Applies a scenario's own wording to its protocol's labels. */
 
 import type { Labels, ProtocolModule } from '#/engine/contracts';
-import type { Entry } from '#/engine/sim';
+import type { Entry, MessageRef } from '#/engine/sim';
 import type { Scenario } from './schema/scenario';
 
 /** What is needed to put a run into words: the scenario names the nodes, and the labels everything else. */
@@ -22,6 +22,15 @@ export const createFormatContext = (scenario: Scenario, module: ProtocolModule):
   scenario,
   labels: getLabels(scenario, module),
 });
+
+export function formatNode(scenario: Scenario, id: string): string {
+  return scenario.nodes.find((n) => n.id === id)?.label ?? id;
+}
+
+/** Returns "1", or "1, copy 2" for the first duplicate. */
+export function formatMessageNumber({ nth, copy }: Pick<MessageRef, 'nth' | 'copy'>): string {
+  return `${nth}${copy ? `, copy ${copy + 1}` : ''}`;
+}
 
 /** @throws {SimulationError} If the entry has a message kind, operation, disk key or timer without a label. */
 export function assertLabelled(entry: Entry, labels: Labels): void {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ProtocolModule } from '#/engine/contracts';
 import { buildConfig } from '#/engine/scenario/build-config';
-import { formatCommand, formatFuzzResult } from '#/engine/scenario/format-fuzz';
+import { formatFuzzResult } from '#/engine/scenario/format-fuzz';
 import { simulateFullRun } from '#/engine/scenario/full-run';
 import {
   type FuzzScenarioOptions,
@@ -194,23 +194,5 @@ describe('formatting', () => {
     expect(formatFuzzResult({ ...noViolation, undecided: ['too long'] }, 5000)).toContain(
       'Some runs could not be checked: too long',
     );
-  });
-  it('describes commands', () => {
-    const [tm, rm1] = ['tm', 'rm1'] as never[] as [never, never];
-    const message = { from: rm1, to: tm, kind: 'prepared', nth: 1, copy: 1 };
-    const texts = [
-      formatCommand({ verb: 'crash', node: tm, disk: 'kept', afterEffect: 3, on: 'commit' }),
-      formatCommand({ verb: 'delay', message, byUs: 20_000 }),
-      formatCommand({ verb: 'rule', links: [{ from: rm1, to: tm }], rules: { loss: 1 } }),
-      formatCommand({ verb: 'clock', node: tm, driftPpm: 500 }),
-      formatCommand({ verb: 'pause', node: tm }),
-    ];
-    expect(texts).toEqual([
-      'crash tm after 3 effects of the next commit',
-      'delay prepared 1, copy 1, from rm1 to tm by 20 ms',
-      'set loss 1 on rm1 to tm',
-      'the clock of tm drifts by 500 ppm',
-      'pause tm',
-    ]);
   });
 });

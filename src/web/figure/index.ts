@@ -12,7 +12,6 @@ export {
 export { SelectedControls } from './controls/PrimaryControls';
 export { Figure, type FigureProps } from './Figure';
 export { FIGURE_PARTS, type FigurePart } from './figure-parts';
-export { formatCommand } from './format/commands';
 export { formatEntry, formatEntryClause } from './format/entries';
 export { formatTime } from './format/time';
 export type { Prediction } from './narration/Caption';

@@ -1,11 +1,11 @@
 /** Finds the triggers of a run: the faults and parameter changes that are marked on its charts. */
 
+import { formatCommand } from '#/engine/scenario/format-command';
 import type { FormatContext } from '#/engine/scenario/labels';
 import { collapseRepairs, isPartOfRepair } from '#/engine/scenario/repair';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Command, Entry, Micros } from '#/engine/sim';
 import { capitalize } from '#/engine/text';
-import { formatCommand } from '../format/commands';
 
 export interface Trigger {
   readonly entry: number;

@@ -1,11 +1,11 @@
 /** Lists the faults that are in effect at a position, whether a user, a script or a slider caused them. */
 
 import type { TimedCommand } from '#/engine/scenario/faults';
+import { formatLinks } from '#/engine/scenario/format-command';
 import type { FormatContext } from '#/engine/scenario/labels';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Command, LinkView, NodeView, View } from '#/engine/sim';
 import { capitalize, formatList, formatPercent } from '#/engine/text';
-import { formatLinks } from '../format/links';
 import { formatMessage, formatNode, toPossessive } from '../format/names';
 import { formatSkew, formatTime } from '../format/time';
 import { findCutOffSide, toLinkRef } from './partition';

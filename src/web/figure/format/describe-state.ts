@@ -1,10 +1,10 @@
 /** Describes the state of a run in one paragraph, for screen readers. */
 
+import { formatLinks } from '#/engine/scenario/format-command';
 import type { FormatContext } from '#/engine/scenario/labels';
 import type { OperationRecord, View } from '#/engine/sim';
 import { capitalize, formatCount, formatList } from '#/engine/text';
 import { formatOutcome } from './entries';
-import { formatLinks } from './links';
 import { formatCall, formatKind, formatNode } from './names';
 import { formatTime } from './time';
 

@@ -3,19 +3,17 @@
  * only its own entry, never its consequences.
  */
 
+import { describeCommand, formatCommand, getCommandNames } from '#/engine/scenario/format-command';
 import type { FormatContext } from '#/engine/scenario/labels';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Command, Entry, EntryOf, Observation, Outcome } from '#/engine/sim';
-import { capitalize } from '#/engine/text';
-import { formatCommand } from './commands';
-import { formatLinkChange } from './links';
+import { capitalize, formatOrdinal } from '#/engine/text';
 import {
   formatCall,
   formatKind,
   formatMessage,
   formatMessageRoute,
   formatNode,
-  formatOrdinal,
   formatValue,
   toPossessive,
 } from './names';
@@ -89,17 +87,12 @@ function formatCrash(entry: EntryOf<'crashed'>, nodeName: string): string {
 }
 
 function formatCommandEntry({ command, rejection }: EntryOf<'command'>, context: FormatContext): string {
-  const { scenario } = context;
   if (rejection !== null) {
     return `the command to ${formatCommand(command, context)} has no effect: ${rejection.replace(/\.$/, '')}`;
   }
-  if (command.verb === 'repair') return 'everything is repaired';
-  if (command.verb === 'cut') return formatLinkChange(scenario, command.links, 'cut');
-  if (command.verb === 'heal') return formatLinkChange(scenario, command.links, 'repaired');
-  if (command.verb === 'crash' && command.afterEffect !== undefined) {
-    return `a crash waits for the next thing that ${formatNode(scenario, command.node)} does`;
-  }
-  return `by hand: ${formatCommand(command, context)}`;
+  return command.verb === 'set' || command.verb === 'invoke'
+    ? formatCommand(command, context)
+    : describeCommand(command, getCommandNames(context)).effect;
 }
 
 /** Returns the sentence without its capital and full stop, so that it can follow "At 84 ms". */
@@ -147,9 +140,10 @@ export function formatEntryClause(entry: Entry, context: FormatContext): string 
       if (entry.slewUs !== undefined) {
         return `the clock of ${nodeName} begins to slew by ${formatSkew(entry.slewUs)}, at ${entry.slewPpm ?? 0} parts per million`;
       }
-      return entry.jumpUs === 0
-        ? `the clock of ${nodeName} now drifts by ${entry.driftPpm} parts per million`
-        : `the clock of ${nodeName} jumps by ${formatSkew(entry.jumpUs)}`;
+      if (entry.jumpUs !== 0) return `the clock of ${nodeName} jumps by ${formatSkew(entry.jumpUs)}`;
+      return entry.driftPpm === 0
+        ? `the clock of ${nodeName} runs at the right speed`
+        : `the clock of ${nodeName} now drifts by ${entry.driftPpm} parts per million`;
     case 'command':
       return formatCommandEntry(entry, context);
     case 'invoked':

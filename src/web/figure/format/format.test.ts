@@ -1,16 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { buildConfig } from '#/engine/scenario/build-config';
+import { formatCommand, formatLinks } from '#/engine/scenario/format-command';
 import { createFormatContext } from '#/engine/scenario/labels';
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import type { Entry } from '#/engine/sim';
 import { type Command, Recording } from '#/engine/sim';
+import { formatOrdinal } from '#/engine/text';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { sampleScenario } from '../sample-scenario.fixture';
-import { formatBranch, formatCommand } from './commands';
+import { formatBranch } from './commands';
 import { describeState } from './describe-state';
 import { formatEntry, formatOutcome, isNotable } from './entries';
-import { formatLinks } from './links';
-import { formatOrdinal, formatValue } from './names';
+import { formatValue } from './names';
 import { formatCursorTime, formatSkew, formatSpokenTime, formatTime } from './time';
 
 const module = await loadProtocol('rpc');
@@ -85,7 +86,7 @@ describe('formatEntry', () => {
       createScript({ at: 84_000, command: { verb: 'cut', links: [request, reply] } }),
     );
     const cut = bothWays.find((e) => e.type === 'command') as Entry;
-    expect(formatEntry(cut, context)).toBe('The link between browser and payment is cut, both ways.');
+    expect(formatEntry(cut, context)).toBe('The link between browser and payment is cut.');
     expect(formatEntriesOfType(bothWays, 'dropped')).toEqual([
       'Receipt 1 from payment to browser is lost halfway, because the link is cut.',
     ]);
@@ -93,9 +94,7 @@ describe('formatEntry', () => {
       'browser’s charge of 10: outcome unknown (no reply in time).',
     ]);
     const oneWay = getTrace(createScript({ at: 84_000, command: { verb: 'cut', links: [reply] } }));
-    expect(formatEntriesOfType(oneWay, 'command')).toEqual([
-      'The link from payment to browser is cut, that way only.',
-    ]);
+    expect(formatEntriesOfType(oneWay, 'command')).toEqual(['The link from payment to browser is cut.']);
   });
 
   test('describes the effect after which a node crashes', () => {

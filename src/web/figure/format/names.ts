@@ -1,8 +1,9 @@
 /** Formats the names of nodes, messages and calls, and plain values. */
 
-import type { FormatContext } from '#/engine/scenario/labels';
-import type { Scenario } from '#/engine/scenario/schema/scenario';
+import { type FormatContext, formatMessageNumber, formatNode } from '#/engine/scenario/labels';
 import type { Json } from '#/engine/sim';
+
+export { formatNode };
 
 /** The fields that identify a message, common to entries, views and references. */
 export interface MessageId {
@@ -11,10 +12,6 @@ export interface MessageId {
   readonly kind: string;
   readonly nth: number;
   readonly copy?: number;
-}
-
-export function formatNode(scenario: Scenario, id: string): string {
-  return scenario.nodes.find((n) => n.id === id)?.label ?? id;
 }
 
 /** Returns the display name of a message kind, such as "charge request". */
@@ -28,10 +25,6 @@ export function formatKind(context: FormatContext, kind: string): string {
  */
 export function formatMessage(context: FormatContext, message: MessageId): string {
   return `${formatKind(context, message.kind)} ${formatMessageNumber(message)}`;
-}
-
-export function formatMessageNumber({ nth, copy }: MessageId): string {
-  return `${nth}${copy ? `, copy ${copy + 1}` : ''}`;
 }
 
 /** Returns a name such as "charge request 1 from browser to payment". */
@@ -71,12 +64,4 @@ function stringify(value: unknown): string {
   if (Array.isArray(value)) return value.length === 0 ? 'an empty list' : value.map(stringify).join(', ');
   const fields = Object.entries(value).map(([name, field]) => `${name} ${stringify(field)}`);
   return fields.length === 0 ? 'nothing' : fields.join(', ');
-}
-
-const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth'];
-
-/** Returns "first" to "ninth", then "10th" and so on. */
-export function formatOrdinal(n: number): string {
-  const suffix = Math.floor(n / 10) % 10 === 1 ? undefined : ['st', 'nd', 'rd'][(n % 10) - 1];
-  return ORDINALS[n - 1] ?? `${n}${suffix ?? 'th'}`;
 }

@@ -1,20 +1,8 @@
 /** Formats virtual time. All inputs are in microseconds. */
 
-import { groupDigits } from '#/engine/text';
+import { formatTime, groupDigits } from '#/engine/text';
 
-function formatDecimal(value: number, maxDecimals: number): string {
-  return String(Number(value.toFixed(maxDecimals)));
-}
-
-/** Formats a time or duration with a precision that suits its size: "84.3 ms", "1,240 ms", "12.5 s". */
-export function formatTime(us: number): string {
-  const ms = Math.abs(us) / 1000;
-  const sign = us < 0 ? '−' : '';
-  if (ms < 10) return `${sign}${formatDecimal(ms, 2)} ms`;
-  if (ms < 1000) return `${sign}${formatDecimal(ms, 1)} ms`;
-  if (ms < 10_000) return `${sign}${groupDigits(String(Math.round(ms)))} ms`;
-  return `${sign}${groupDigits(formatDecimal(ms / 1000, 2))} s`;
-}
+export { formatTime };
 
 /** Like `formatTime`, for screen readers: "84 milliseconds". */
 export function formatSpokenTime(us: number): string {

@@ -1,11 +1,12 @@
 /** The faults of a counterexample and the events that caused the violation. Clicking a step seeks to it. */
 
 import { useMemo } from 'react';
+import { formatCommand } from '#/engine/scenario/format-command';
 import type { Counterexample } from '#/engine/scenario/fuzz';
 import type { FormatContext } from '#/engine/scenario/labels';
 import type { Entry } from '#/engine/sim';
 import { capitalize } from '#/engine/text';
-import { formatCommand, formatEntry, formatTime, useStateOfRun } from '#/web/figure';
+import { formatEntry, formatTime, useStateOfRun } from '#/web/figure';
 import type { Player } from '#/web/player';
 import { cx } from '#/web/ui';
 import styles from './CounterexampleSteps.module.css';

@@ -6,6 +6,7 @@
 import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
 import { type Content, findScenario } from '#/course/parse-content';
 import type { ProtocolModule } from '#/engine/contracts';
+import { formatCommand } from '#/engine/scenario/format-command';
 import { createFormatContext, type FormatContext } from '#/engine/scenario/labels';
 import { type LinkFallback, rejectUnknownScenario } from '#/engine/scenario/link/open';
 import type { RunPayload } from '#/engine/scenario/link/payload';
@@ -13,7 +14,7 @@ import { collapseRepairs } from '#/engine/scenario/repair';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { formatDigest } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
-import { formatCommand, formatTime, type ShareSource } from '#/web/figure';
+import { formatTime, type ShareSource } from '#/web/figure';
 import {
   createShareLink,
   isTooLongToSave,
