@@ -75,10 +75,10 @@ test('shows each saved change and reports failed verification', async ({ page, c
   await expect(page.locator('main h1')).toContainText('Uncertain', LONG_TIMEOUT);
   // Vite sends updates only to connected pages, so the next save must wait until this one has reloaded the page.
   const reloaded = page.waitForEvent('load', LONG_TIMEOUT);
-  editLessonFile('lesson.ts', "'error', charges: 2 }", "'error', charges: 5 }");
+  editLessonFile('lesson.ts', "outcomes: 'all reachable'", "outcomes: 'all toasters'");
   await reloaded;
   await waitForPage(page);
-  await expect(getByPart(page, 'verification')).toContainText('claim eight-cells:', LONG_TIMEOUT);
+  await expect(getByPart(page, 'verification')).toContainText('schema lesson:', LONG_TIMEOUT);
 
   await createLesson(copy);
   await expect(page.getByRole('banner')).toContainText('1 of 2', LONG_TIMEOUT);

@@ -109,35 +109,27 @@ export const quiz = [
         .rightIf('reviews get 40× slower', variants.sharedPool),
     ],
   }),
-  ask.predictChart('all-answers', 'Answers with separate workers', variants.separatePools, {
+  ask.predict('all-answers', 'Answers with separate workers', variants.separatePools, {
     question:
-      'Three workers are for reviews, and three for orders. Reviews get 40× slower at 3 s. Which chart shows the answers per second, to customers and visitors together?',
+      'Three workers are for reviews, and three for orders. Reviews get 40× slower at 3 s. From then on, how many of all customers and visitors get an answer?',
     section: 'Give reviews workers of their own',
+    isScale: true,
     hints: [
       'There are as many customers as visitors.',
       'What happens to the orders? And what happens to the reviews?',
       'Separate workers save the orders, but not the reviews.',
     ],
-    measure: 'goodput',
     reason: 'A bulkhead doesn’t repair what is broken. It keeps the rest working.',
     options: [
-      {
-        id: 'half',
-        variant: variants.separatePools,
-        because: 'Customers still get their answers. Visitors don’t.',
-      },
-      {
-        id: 'nothing',
-        variant: variants.sharedPool,
-        difference: 'all workers are shared',
-        because: 'Three workers never touch reviews, so they go on taking orders.',
-      },
-      {
-        id: 'everything',
-        variant: variants.withSlowdown(1),
-        difference: 'reviews don’t get slow',
-        because: 'The reviews are still slow, and visitors leave after 1 s.',
-      },
+      option('nothing', 'Almost none', run.measures('goodput', [5, 10], { atMost: 10 }))
+        .because('Three workers never touch reviews, so they go on taking orders.')
+        .rightIf('all workers are shared', variants.sharedPool),
+      option('half', 'About half', run.measures('goodput', [5, 10], { atLeast: 24, atMost: 36 })).because(
+        'Customers still get their answers. Visitors don’t.',
+      ),
+      option('everything', 'Almost all', run.measures('goodput', [5, 10], { atLeast: 50 }))
+        .because('The reviews are still slow, and visitors leave after 1 s.')
+        .rightIf('reviews don’t get slow', variants.withSlowdown(1)),
     ],
   }),
   ask.predict('good-day', 'Separate workers on a quiet day', variants.withSplitPoolsNoSlowdown(3, 1), {

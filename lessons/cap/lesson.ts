@@ -2,13 +2,11 @@ import {
   answer,
   ask,
   candidate,
-  claim,
   defineStory,
   exhibit,
   ms,
   nearMiss,
   option,
-  row,
   run,
   step,
 } from '#/course/author';
@@ -30,17 +28,7 @@ export const story = defineStory(variants.anyReplica, [
   ),
 ]);
 
-export const claims = [
-  claim.matrix('whole-network', {
-    text: 'Without a partition, a majority answers both withdrawals and is always consistent.',
-    properties: ['available', 'linearizable'],
-    rows: [
-      row('A majority', variants.withTwoWithdrawals('majority')).holds([true, true]),
-      row('Any replica', variants.withTwoWithdrawals('available')).holds([true, false]),
-    ],
-    rowsSatisfyingAll: ['A majority'],
-  }),
-];
+export const claims = [];
 
 export const prediction = ask.predict('bet', 'A withdrawal while B is cut off', variants.anyReplica, {
   question: 'Alice has taken $60 of $100 through A. B is cut off, but may approve. What does Bob get from B?',

@@ -43,10 +43,6 @@ export const bobOnlyCrash = withBobOnly({ at: FAULT_AT_US, command: crash('A') }
 export const readBalance = { f: 'read' };
 /** Exhaustive exploration preserves the order of each client's calls and ignores their times. */
 const createCalls = (node: string, ...ops: (typeof readBalance)[]) => ops.map((op, at) => ({ at, node, op }));
-export const withTwoWithdrawals = (policy: string): Variant => ({
-  params: { policy },
-  workload: [...createCalls('alice', withdrawal), ...createCalls('bob', withdrawal)],
-});
 export const withMixedWorkload = (policy: string, extraParams: Variant['params'] = {}): Variant => ({
   params: { policy, ...extraParams },
   workload: [

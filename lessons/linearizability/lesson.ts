@@ -156,25 +156,40 @@ export const quiz = [
       { order: [1, 2, 3, 4], because: 'In this order, Carol reads 1 after 2 was written.' },
     ],
   }),
-  ask.staleReads('behind', 'Finding stale reads', {
+  ask.transfer('behind', 'Finding stale reads', {
     question:
       'Which of these reads are stale? A read is stale if a newer write had ended before the read started.',
+    exhibit: exhibit.log('history.log', [
+      'start  end  operation',
+      '    0   12  Alice writes 1',
+      '   16   26  Bob reads 1',
+      '   20   40  Alice writes 2',
+      '   34   48  Carol reads 1',
+      '   52   64  Alice writes 3',
+      '   60   74  Carol reads 2',
+      '   70   82  Bob reads 1',
+    ]),
     section: 'A read after a write must see it',
     hints: [
       'For each read, find the write whose value it returned. Which writes came later?',
       'A newer write counts only if it ended before the read started.',
       'The write of 2 ends at 40, and the write of 3 ends at 64. Which reads start later and return something older?',
     ],
-    subject: variants.oneStaleRead,
-    expects: [6],
     reason: 'A read that overlaps a write may miss it. A read that starts after the write has ended may not.',
-    notes: [
-      {
-        read: 4,
-        because: 'It started at 34, while the write of 2 was still running. So it may return 1.',
-        misconception: 'shared-now',
-      },
-      { read: 7, because: 'It started at 60, before the write of 3 ended at 64. So it may return 2.' },
+    isMultiple: true,
+    isScale: true,
+    options: [
+      answer('bob-first', 'Bob’s first read').wrong('It started at 16, when 1 was the newest value.'),
+      answer('carol-first', 'Carol’s first read').wrong(
+        'It started at 34, while the write of 2 was still running. So it may return 1.',
+        'shared-now',
+      ),
+      answer('carol-second', 'Carol’s second read').wrong(
+        'It started at 60, before the write of 3 ended at 64. So it may return 2.',
+      ),
+      answer('bob-second', 'Bob’s second read').right(
+        'It started at 70, after the writes of 2 and 3 had ended, and still returned 1.',
+      ),
     ],
   }),
 ];

@@ -30,13 +30,3 @@ export const nonLinearizableHistory = registerHistory(0, [
   ['Bob', 'read', 2, 32, 46],
   ['Carol', 'read', 1, 54, 70],
 ]);
-/** One read is stale, one is fresh, and one only looks stale. */
-export const oneStaleRead = registerHistory(0, [
-  ['Alice', 'write', 1, 0, 12],
-  ['Bob', 'read', 1, 16, 26],
-  ['Alice', 'write', 2, 20, 40],
-  ['Carol', 'read', 1, 34, 48],
-  ['Alice', 'write', 3, 52, 64],
-  ['Bob', 'read', 1, 70, 82],
-  ['Carol', 'read', 2, 60, 74],
-]);

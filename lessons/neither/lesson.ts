@@ -32,19 +32,6 @@ export const story = defineStory(variants.receiptLost, [
 ]);
 
 export const claims = [
-  claim.reachable('eight-cells', {
-    text: 'Exactly eight of the nine outcomes can happen.',
-    outcomes: [
-      { facts: { response: 'receipt', charges: 1 }, variant: variants.faultFree },
-      { facts: { response: 'receipt', charges: 2 }, variant: variants.requestDuplicated },
-      { facts: { response: 'error', charges: 0 }, variant: variants.declined },
-      { facts: { response: 'error', charges: 1 }, variant: variants.printerFails },
-      { facts: { response: 'error', charges: 2 }, variant: variants.duplicatedAndPrinterFails },
-      { facts: { response: 'timeout', charges: 0 }, variant: variants.requestLost },
-      { facts: { response: 'timeout', charges: 1 }, variant: variants.receiptLost },
-      { facts: { response: 'timeout', charges: 2 }, variant: variants.duplicatedAndReceiptsLost },
-    ],
-  }),
   claim.always('receipt-is-proof', 'a receipt means a charge', {
     text: 'A receipt always means that the card was charged.',
   }),

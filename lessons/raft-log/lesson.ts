@@ -121,51 +121,41 @@ export const quiz = [
         .rightIf('S2 and S3 stay up', variants.storedOnThree),
     ],
   }),
-  ask.fillLog(
-    'figure-7',
-    'Logs after an election',
-    {},
-    {
-      extraScenario: 'raft-figure-7',
-      question:
-        'Seven servers with different logs. The one called leader has just been elected in term 8 and sends its first entry. What is in the logs of d and f when d has stored that entry?',
-      section: 'Followers make their logs match',
-      hints: [
-        'The message names the entry before the new one: entry 10, of term 6. Who has that entry?',
-        'A follower that has it stores the new entry after it, and deletes whatever stood there.',
-        'd has entry 10 of term 6, so its two entries of term 7 go. f has an entry of term 3 there, and refuses.',
-      ],
-      pauseAt: { type: 'persisted', node: 'leader', key: 'leaderships' },
-      at: { type: 'persisted', node: 'd', key: 'log', nth: 2 },
-      when: 'd has the first entry of term 8',
-      nodes: ['d', 'f'],
-      entries: 12,
-      expected: {
-        d: { terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8] },
-        f: { terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3] },
-      },
-      nearMisses: [
-        {
-          rows: { d: { terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7] } },
-          because:
-            'd has more entries than the leader, but it must follow the leader’s log. Its entries of term 7 go.',
-          counterfactual: { none: 'a follower always takes over the leader’s log.' },
-        },
-        {
-          rows: { f: { terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 8] } },
-          because: 'f would have the new entry after a different one. That is why f refuses.',
-          counterfactual: { none: 'a follower stores an entry only after the same one as the leader.' },
-        },
-        {
-          rows: { f: { terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8] } },
-          because:
-            'f will have that log soon. First the leader has to find the place where the two logs differ.',
-          counterfactual: { none: 'the leader learns what f lacks only from f’s refusals.' },
-        },
-      ],
-      reason: 'A follower stores an entry only if the entry before it is the same as the leader’s.',
-    },
-  ),
+  ask.transfer('figure-7', 'Logs after an election', {
+    question:
+      'The leader has just been elected in term 8. It sends its new entry 11 to the followers d and f. What do they do with this first message? Select all that apply.',
+    exhibit: exhibit.log('The term of each entry', [
+      'index   1  2  3  4  5  6  7  8  9 10 11 12',
+      'leader  1  1  1  4  4  5  5  6  6  6  8',
+      'd       1  1  1  4  4  5  5  6  6  6  7  7',
+      'f       1  1  1  2  2  2  3  3  3  3  3',
+    ]),
+    section: 'Followers make their logs match',
+    hints: [
+      'The message names the entry before the new one: entry 10, of term 6. Which follower has that entry?',
+      'A follower that has it stores the new entry after it, and deletes any entries that conflict.',
+      'd has entry 10 of term 6. f has an entry of term 3 there.',
+    ],
+    reason: 'A follower stores an entry only if the entry before it is the same as the leader’s.',
+    isMultiple: true,
+    options: [
+      answer('d-replaces', 'd replaces its entries 11 and 12 with the new entry.').right(
+        'Entry 10 matches, so d accepts the new entry and deletes its two entries of term 7.',
+      ),
+      answer('d-keeps', 'd refuses, because its log is longer than the leader’s.').wrong(
+        'Length doesn’t matter here. A follower’s entries give way to the leader’s.',
+      ),
+      answer('f-refuses', 'f refuses, and leaves its log as it is.').right(
+        'f’s entry 10 is of term 3, not 6. The leader will try again from an earlier entry.',
+      ),
+      answer('f-stores', 'f replaces its entry 11 with the new entry.').wrong(
+        'The new entry would then follow a different entry than it does in the leader’s log.',
+      ),
+      answer('f-copies', 'f replaces its entries 4 to 11 with the leader’s.').wrong(
+        'That happens later. First the leader has to find the place where the two logs differ.',
+      ),
+    ],
+  }),
   ask.transfer('commit-rule', 'Reviewing a commit rule', {
     question: 'A leader runs this code after each reply from a follower. What is missing?',
     exhibit: exhibit.code('commit.ts', [

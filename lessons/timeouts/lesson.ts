@@ -80,37 +80,39 @@ export const claims = [
 ];
 
 export const quiz = [
-  ask.predictChart('a-little-too-slow', 'A database that is slightly too slow', variants.twiceAsSlow, {
+  ask.predict('a-little-too-slow', 'A database that is slightly too slow', variants.twiceAsSlow, {
     question:
-      'This time the database is only twice as slow, from 3 s on. It can handle 42 of the 50 requests per second. Which chart shows the users who get an answer, per second?',
+      'This time the database is only twice as slow, from 3 s on. It can handle 42 of the 50 requests per second. How many users get an answer?',
     section: 'A server can be busy and help nobody',
     hints: [
       'Every second, 8 more requests arrive than the database can handle. Where do they go?',
       'Users wait 1 s. In that time, the database can handle 42 requests.',
       'Once more than 42 requests are waiting, the next user waits for more than 1 s.',
     ],
-    measure: 'goodput',
     reason: 'A small overload does the same harm as a large one. It only takes longer.',
     options: [
-      {
-        id: 'later',
-        variant: variants.twiceAsSlow,
-        because: 'All goes well while the queue is short. Then most requests are too late.',
-      },
-      {
-        id: 'never',
-        variant: variants.slightlySlow,
-        difference: 'the database is 1.5 times slower, and can handle 55 requests per second',
-        because: 'The database gets more requests than it can handle, so the queue grows every second.',
-        misconception: 'overload-is-gradual',
-      },
-      {
-        id: 'at-once',
-        variant: variants.slow,
-        difference: 'the database is three times slower',
-        because:
+      option(
+        'never',
+        'Most users, for as long as it lasts',
+        run.measures('goodput', [11, 13], { atLeast: 35 }),
+      )
+        .because(
+          'The database gets more requests than it can handle, so the queue grows every second.',
+          'overload-is-gradual',
+        )
+        .rightIf(
+          'the database is 1.5 times slower, and can handle 55 requests per second',
+          variants.slightlySlow,
+        ),
+      option('later', 'Most users at first, and few some seconds later', [
+        run.measures('goodput', [5, 7], { atLeast: 30 }),
+        run.measures('goodput', [11, 13], { atMost: 15 }),
+      ]).because('All goes well while the queue is short. Then most requests are too late.'),
+      option('at-once', 'Few users, after only two seconds', run.measures('goodput', [5, 7], { atMost: 15 }))
+        .because(
           'The queue grows by only 8 requests per second, so it takes longer until users have to leave.',
-      },
+        )
+        .rightIf('the database is three times slower', variants.slow),
     ],
   }),
   ask.diagnose('what-is-it-doing', 'Your request after you give up', variants.stillProcessing, {

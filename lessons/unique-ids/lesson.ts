@@ -45,19 +45,6 @@ export const claims = [
     text: 'All 100 orders are confirmed, and the database has 95 rows.',
     checks: numbers({ confirmed: 100, overwritten: 5 }),
   }),
-  claim.frequency('birthday', {
-    text: 'With 38 orders per second and perfect clocks, about every other second has a collision.',
-    check: expectCollision,
-    seeds: 300,
-    confidence: '99 %',
-    rows: [
-      {
-        label: '38 orders',
-        variant: { knobs: { orders: 38 } },
-        probability: { birthday: { items: 38, buckets: 1000 } },
-      },
-    ],
-  }),
   claim.run('snowflake-refuses', variants.clockSetBack, {
     text: 'After its clock is set back, checkout A refuses orders instead of using a millisecond again.',
     checks: numbers({ refused: { atLeast: 1 }, overwritten: 0 }),

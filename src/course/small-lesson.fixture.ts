@@ -68,16 +68,6 @@ export const smallLesson = {
       checks: [{ facts: { response: 'timeout', charges: 1 } }, { count: { type: 'dropped' }, is: 1 }],
     },
     {
-      id: 'three',
-      kind: 'reachable',
-      text: 'Three outcomes are reachable.',
-      outcomes: [
-        { facts: { response: 'receipt', charges: 1 }, variant: noFaults },
-        { facts: { response: 'timeout', charges: 0 }, variant: requestLost },
-        { facts: { response: 'timeout', charges: 1 }, variant: receiptLost },
-      ],
-    },
-    {
       id: 'proof',
       kind: 'always',
       text: 'A receipt means a charge.',

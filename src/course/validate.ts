@@ -33,13 +33,10 @@ export function validateGoalPatterns(data: LessonData): readonly string[] {
   );
 }
 
-/** Checks that a lesson's extra scenarios are valid, and that claims and questions use only those. */
+/** Checks that a lesson's extra scenarios are valid, and that claims use only those. */
 export function validateExtraScenarios(data: LessonData, module: ProtocolModule): readonly string[] {
   const { extraScenarios = [] } = data;
-  const references: readonly { readonly id: string; readonly extraScenario?: string | undefined }[] = [
-    ...data.claims.flatMap((claim) => (claim.kind === 'run' ? [claim] : [])),
-    ...data.quiz.flatMap((question) => ('extraScenario' in question ? [question] : [])),
-  ];
+  const references = data.claims.filter((claim) => claim.kind === 'run');
   return [
     ...validateCallIds(data, extraScenarios),
     ...extraScenarios.flatMap((extraScenario) =>

@@ -26,8 +26,6 @@ export const claim = {
   always: createAlwaysBuilder(true),
   /** At least one possible run violates the property. */
   notAlways: createAlwaysBuilder(false),
-  reachable: createBuilder('reachable'),
-  matrix: createBuilder('matrix'),
   sweep: createBuilder('sweep'),
   threshold: (
     id: string,
@@ -37,15 +35,12 @@ export const claim = {
       ...fields
     }: ClaimFields<'threshold', 'knob' | RangeKey> & { readonly over: Record<RangeKey, number> },
   ) => createBuilder('threshold')(id, { knob, ...over, ...fields }),
-  frequency: createBuilder('frequency'),
   survives: createBuilder('survives'),
 };
 
-/** Builds one of a claim's `rows`: `row('A majority', variants.byMajority).holds([false, true])`. */
+/** Builds one of a threshold claim's `rows`: `row('Slow link', variants.slow).holdsFrom(300)`. */
 export const row = (label: string, variant: Variant) => ({
-  /** For `claim.matrix`: whether each property holds. */
-  holds: (holds: readonly boolean[]) => ({ label, variant, holds }),
-  /** For `claim.threshold`: the lowest knob value at which the check holds. */
+  /** The lowest knob value at which the check holds. */
   holdsFrom: (holdsFrom: ClaimFields<'threshold'>['rows'][number]['holdsFrom']) => ({
     label,
     variant,

@@ -22,25 +22,6 @@ const registerHistory = (
   operations: operations.map(([process, type, value, start, end]) => ({ process, type, value, start, end })),
 });
 
-/** Read 5 is stale by two writes. Read 4 is concurrent with a write, so either value is fresh. */
-export const staleReadsQuestion = {
-  ...commonFields,
-  id: 'stale',
-  name: 'Stale reads',
-  kind: 'stale-reads',
-  question: 'Which reads are stale?',
-  subject: registerHistory([
-    ['A', 'write', 1, 0, 20],
-    ['A', 'write', 2, 30, 50],
-    ['A', 'write', 3, 60, 100],
-    ['B', 'read', 2, 70, 90],
-    ['C', 'read', 0, 95, 110],
-    ['B', 'read', 3, 120, 130],
-  ]),
-  expects: [5],
-  notes: [{ read: 4, because: 'The write of 3 is not over.' }],
-} satisfies Authored<Question>;
-
 /** Sequentially consistent but not linearizable: the read of 0 starts after the write of 1 has ended. */
 export const strongestModelQuestion = {
   ...commonFields,

@@ -1,6 +1,6 @@
 /** The schemas of claims: statements in a lesson that verification checks by simulation. */
 
-import { check, facts } from '#/engine/scenario/schema/check';
+import { check } from '#/engine/scenario/schema/check';
 import { boundsOverrides, variant } from '#/engine/scenario/schema/scenario';
 import { name, scalar, shortText, z } from '#/engine/scenario/schema/zod';
 
@@ -35,26 +35,6 @@ const threshold = z.strictObject({
     .check(z.minLength(1), z.maxLength(12)),
 });
 
-/** A probability, as a number or in closed form. */
-const expectedProbability = z.union([
-  /** The birthday problem: the probability that two of `items` fall into the same one of `buckets`. */
-  z.strictObject({ birthday: z.strictObject({ items: z.int(), buckets: z.int() }) }),
-  z.number().check(z.gt(0), z.lt(1)),
-]);
-export type Probability = z.infer<typeof expectedProbability>;
-
-/** Over seeds 1 to `seeds`, a check holds with the expected probability, within the confidence interval. */
-const frequency = z.strictObject({
-  ...claimFields,
-  kind: z.literal('frequency'),
-  check,
-  seeds: z.int().check(z.minimum(100), z.maximum(2000)),
-  confidence: z.enum(['95 %', '99 %']),
-  rows: z
-    .array(z.strictObject({ label: shortText, variant, probability: expectedProbability }))
-    .check(z.minLength(1), z.maxLength(6)),
-});
-
 /** No random fault schedule violates these properties. That is evidence, not a proof. */
 const survives = z.strictObject({
   ...claimFields,
@@ -81,16 +61,6 @@ export const claim = z.union([
     variant,
     checks: z.array(check),
   }),
-  /** Exactly these outcomes are reachable within the scenario's bounds. Each has a variant that reaches it. */
-  z.strictObject({
-    id: name,
-    text: shortText,
-    kind: z.literal('reachable'),
-    /** Every outcome gives values to the same facts of the spec. */
-    outcomes: z.array(z.strictObject({ facts, variant })).check(z.minLength(1)),
-    /** Overrides the scenario's exploration bounds. */
-    bounds: z.optional(boundsOverrides),
-  }),
   /** The property holds in every schedule. With `holds: false`, some schedule violates it. */
   z.strictObject({
     id: name,
@@ -104,33 +74,8 @@ export const claim = z.union([
     params: z.optional(z.record(name, scalar)),
     bounds: z.optional(boundsOverrides),
   }),
-  /**
-   * A table of variants and properties, which says whether each property holds in every schedule of each
-   * variant. Use it to show that no variant satisfies all properties.
-   */
-  z.strictObject({
-    id: name,
-    text: shortText,
-    kind: z.literal('matrix'),
-    properties: z.array(name).check(z.minLength(2), z.maxLength(4)),
-    rows: z
-      .array(
-        z.strictObject({
-          label: shortText,
-          variant,
-          /** One entry per property: true if it holds in every final state. */
-          holds: z.array(z.boolean()),
-        }),
-      )
-      .check(z.minLength(2), z.maxLength(12)),
-    /** Labels of the rows that satisfy all properties. */
-    rowsSatisfyingAll: z.array(shortText),
-    /** Overrides the scenario's exploration bounds for every row. */
-    bounds: z.optional(boundsOverrides),
-  }),
   sweep,
   threshold,
-  frequency,
   survives,
 ]);
 export type Claim = z.infer<typeof claim>;

@@ -36,7 +36,7 @@ export const lessonData = z.strictObject({
   prediction: question,
   /** The default run (the variant `{}`), which the first Play of the intro's figure narrates in steps. */
   story: z.strictObject({ variant, steps: z.array(storyStep).check(z.minLength(1), z.maxLength(12)) }),
-  /** Other scenarios with the same protocol, which the lesson's questions and claims use by name. */
+  /** Other scenarios with the same protocol, which the lesson's pictures and claims use by name. */
   extraScenarios: z.optional(z.array(scenario).check(z.maxLength(3))),
 });
 export type LessonData = z.infer<typeof lessonData>;

@@ -1,6 +1,5 @@
 /** The schemas of questions. Simulation or a checker decides every answer key, except those of transfer questions. */
 
-import { measureNames } from '#/engine/scenario/metrics/measures';
 import { node, pattern } from '#/engine/scenario/schema/command';
 import { variant } from '#/engine/scenario/schema/scenario';
 import { micros, name, scalar, shortText, z } from '#/engine/scenario/schema/zod';
@@ -49,16 +48,6 @@ const runQuestionFields = {
   /** The run that the question is about. */
   variant,
 };
-
-/** One of the lesson's `extraScenarios`. Defaults to the lesson's main scenario. */
-const extraScenario = z.optional(name);
-
-/** A log as the terms of its entries, with the commit index if the question asks for it. */
-const logRow = z.strictObject({
-  terms: z.array(z.int().check(z.minimum(0), z.maximum(999))).check(z.maxLength(14)),
-  committed: z.optional(z.int().check(z.minimum(0))),
-});
-export type LogRow = z.infer<typeof logRow>;
 
 /** Feedback for a specific wrong answer. */
 const feedbackFields = { because: shortText, misconception: z.optional(misconception) };
@@ -153,20 +142,6 @@ export const question = z.discriminatedUnion('kind', [
     nearMisses: z.array(variant).check(z.minLength(1)),
   }),
   /**
-   * Mark the stale reads of a register or key-value store. A read is stale by n writes if n writes began
-   * after the write it returned had ended, and ended before the read began. Incomplete writes don't count.
-   * Written values must be unique. "None of them is stale" is always offered.
-   */
-  z.strictObject({
-    kind: z.literal('stale-reads'),
-    ...questionFields,
-    subject,
-    /** The stale reads, according to the author. Verified, but not used for grading. */
-    expects: z.array(operationNumber),
-    /** Notes on individual reads, shown with the answer. One must be about a read that only looks stale. */
-    notes: z.array(z.strictObject({ read: operationNumber, ...feedbackFields })).check(z.minLength(1)),
-  }),
-  /**
    * Choose the strongest model that the history satisfies, which must be unique. "None of these" is always
    * offered.
    */
@@ -238,28 +213,6 @@ export const question = z.discriminatedUnion('kind', [
       .array(z.strictObject({ knobs: z.record(name, scalar), ...feedbackFields }))
       .check(z.minLength(1)),
   }),
-  /**
-   * Choose the chart that belongs to this run. Each option is charted from its own variant. Any two charts
-   * must differ by a tenth of their height for at least a tenth of the time.
-   */
-  z.strictObject({
-    kind: z.literal('predict-chart'),
-    ...runQuestionFields,
-    measure: z.enum(measureNames),
-    /** The node to measure. By default, the measure covers the whole system, as its users see it. */
-    node: z.optional(node),
-    options: z
-      .array(
-        z.strictObject({
-          id: name,
-          variant,
-          /** How this option's variant differs from the question's, as a clause: "there are no retries". */
-          difference: z.optional(shortText),
-          ...feedbackFields,
-        }),
-      )
-      .check(z.minLength(2), z.maxLength(4)),
-  }),
   /** Fill in the timestamp of each event. For a wrong row, the feedback names the likely mistake. */
   z.strictObject({
     kind: z.literal('fill-clocks'),
@@ -286,35 +239,6 @@ export const question = z.discriminatedUnion('kind', [
      * Verified, but not used for grading.
      */
     expected: z.array(z.array(z.int().check(z.minimum(0)))),
-  }),
-  /**
-   * Fill in the term of each log entry on some servers, as the logs are when the run pauses or at a later
-   * event. Cells without an entry stay empty.
-   */
-  z.strictObject({
-    kind: z.literal('fill-log'),
-    ...runQuestionFields,
-    extraScenario,
-    /**
-     * Pauses just after the matching event and shows all logs. By default, the run pauses at `at` and hides
-     * the logs in question.
-     */
-    pauseAt: z.optional(pattern),
-    /** The question is about the logs just after the matching event. */
-    at: pattern,
-    /** Describes `at` as a clause: "S3 has the first entry of S5". */
-    when: shortText,
-    nodes: z.array(node).check(z.minLength(1), z.maxLength(5)),
-    /** The number of cells per log. */
-    entries: z.int().check(z.minimum(1), z.maximum(14)),
-    /** Whether to also ask for each server's commit index. */
-    asksCommitted: z.optional(z.boolean()),
-    /** The author's rows. Verified, but not used for grading. */
-    expected: z.record(name, logRow),
-    /** Wrong rows that result from a misconception, for some or all nodes. */
-    nearMisses: z
-      .array(z.strictObject({ rows: z.record(name, logRow), ...feedbackFields, counterfactual }))
-      .check(z.minLength(1)),
   }),
 ]);
 export type Question = z.infer<typeof question>;

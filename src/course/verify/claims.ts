@@ -1,13 +1,12 @@
 /** Verifies a lesson's claims by simulation, exploration, fuzzing or consistency checking. */
 
-import { formatChecks, formatFacts } from '#/engine/scenario/format-check';
+import { formatChecks } from '#/engine/scenario/format-check';
 import { formatCoverage, formatPath } from '#/engine/scenario/format-exploration';
 import { fuzzScenario } from '#/engine/scenario/fuzz';
 import { createFormatContext } from '#/engine/scenario/labels';
 import type { Exploration } from '#/engine/search';
-import { capitalize } from '#/engine/text';
 import type { Claim } from '../schema/claim';
-import { verifyFrequency, verifySweep, verifyThreshold } from './multi-run-claims';
+import { verifySweep, verifyThreshold } from './multi-run-claims';
 import type { ScenarioRunner } from './scenario-runner';
 import { failed, failIfAny, passed, unknown, type Verdict } from './verdict';
 
@@ -42,87 +41,6 @@ export function verifySurvives({ scenario, module }: ScenarioRunner, claim: Surv
   );
 }
 
-type MatrixClaim = Extract<Claim, { kind: 'matrix' }>;
-type MatrixRow = MatrixClaim['rows'][number];
-
-interface RowResult {
-  readonly errors: readonly string[];
-  readonly isUndecided: boolean;
-  readonly text: string;
-}
-
-function checkRow(
-  { scenario, module }: ScenarioRunner,
-  { properties }: MatrixClaim,
-  row: MatrixRow,
-  exploration: Exploration,
-): RowResult {
-  if (row.holds.length !== properties.length) {
-    const errors = [`${row.label} has values for ${row.holds.length} of ${properties.length} properties.`];
-    return { errors, isUndecided: false, text: '' };
-  }
-  // Without final states, every property would hold vacuously.
-  if (exploration.terminalStates === 0) {
-    const text = `${row.label}: no final state in ${formatCoverage(exploration)}`;
-    return { errors: exploration.complete ? [`${text}.`] : [], isUndecided: !exploration.complete, text };
-  }
-  const errors: string[] = [];
-  let isUndecided = false;
-  const summaries = properties.map((property, i) => {
-    const violation = exploration.violations[property];
-    const expected = row.holds[i];
-    if (violation && expected) {
-      errors.push(
-        `${row.label}: "${property}" fails at ${violation.count} of ${exploration.terminalStates} final states; first: ${formatPath(violation.path, createFormatContext(scenario, module))}.`,
-      );
-    }
-    if (!violation && !exploration.complete) isUndecided = true;
-    else if (!violation && !expected)
-      errors.push(`${row.label}: "${property}" holds at all ${exploration.terminalStates} final states.`);
-    return violation
-      ? `“${property}” doesn’t hold in ${violation.count} of ${exploration.terminalStates} ways the run can end`
-      : `“${property}” always holds`;
-  });
-  return {
-    errors,
-    isUndecided,
-    text: `${row.label}: ${summaries.join(', ')}`,
-  };
-}
-
-const formatLabels = (rows: readonly MatrixRow[]): string => rows.map((row) => row.label).join(', ');
-
-/** Checks `rowsSatisfyingAll` against the claim's own rows. */
-function checkRowsSatisfyingAll({ rows, rowsSatisfyingAll }: MatrixClaim): readonly string[] {
-  const satisfying = rows.filter((row) => row.holds.every((holds) => holds));
-  const isMatch =
-    satisfying.length === rowsSatisfyingAll.length &&
-    satisfying.every((row) => rowsSatisfyingAll.includes(row.label));
-  return isMatch
-    ? []
-    : [`rowsSatisfyingAll must list exactly these rows: ${formatLabels(satisfying) || 'none'}.`];
-}
-
-function verifyMatrix(runner: ScenarioRunner, claim: MatrixClaim): Verdict {
-  const results: RowResult[] = [];
-  let states = 0;
-  for (const row of claim.rows) {
-    const exploration = runner.explore({
-      properties: claim.properties,
-      variant: row.variant,
-      ...(claim.bounds ? { bounds: claim.bounds } : {}),
-    });
-    states += exploration.states;
-    results.push(checkRow(runner, claim, row, exploration));
-  }
-  const errors = [...checkRowsSatisfyingAll(claim), ...results.flatMap((row) => row.errors)];
-  if (errors.length > 0) return failed(errors.join(' '));
-  const table = results.map((row) => row.text).join('; ');
-  if (results.some((row) => row.isUndecided))
-    return unknown(`Explored ${states} states, and a bound was met: ${table}.`);
-  return passed(`Explored all ${states} states that these settings can lead to. ${capitalize(table)}.`);
-}
-
 type ClaimOf<K extends Claim['kind']> = Extract<Claim, { kind: K }>;
 
 /** Verifies one claim. The `detail` of a passing verdict states the evidence. */
@@ -130,18 +48,12 @@ export function verifyClaim(runner: ScenarioRunner, claim: Claim): Verdict {
   switch (claim.kind) {
     case 'run':
       return verifyRun(runner, claim);
-    case 'reachable':
-      return verifyReachable(runner, claim);
     case 'always':
       return verifyAlways(runner, claim);
-    case 'matrix':
-      return verifyMatrix(runner, claim);
     case 'sweep':
       return verifySweep(runner, claim);
     case 'threshold':
       return verifyThreshold(runner, claim);
-    case 'frequency':
-      return verifyFrequency(runner, claim);
     case 'survives':
       return verifySurvives(runner, claim);
   }
@@ -150,32 +62,6 @@ export function verifyClaim(runner: ScenarioRunner, claim: Claim): Verdict {
 function verifyRun(runner: ScenarioRunner, claim: ClaimOf<'run'>): Verdict {
   const errors = runner.getFailures(claim.checks, claim.variant);
   return failIfAny(errors, `Checked in this run: ${formatChecks(claim.checks)}.`);
-}
-
-const quoteAll = (names: readonly string[]): string => names.map((name) => `"${name}"`).join(', ');
-
-function verifyReachable(runner: ScenarioRunner, claim: ClaimOf<'reachable'>): Verdict {
-  const outcomeFacts = [...new Set(claim.outcomes.flatMap(({ facts }) => Object.keys(facts)))];
-  const exploration = runner.explore({ outcomeFacts, ...(claim.bounds ? { bounds: claim.bounds } : {}) });
-  const claimed = claim.outcomes.map(({ facts }) => formatFacts(facts));
-  const unclaimed = Object.keys(exploration.outcomes).filter((name) => !claimed.includes(name));
-  const unreached = claimed.filter((name) => !Object.hasOwn(exploration.outcomes, name));
-  const errors = claim.outcomes.flatMap(({ facts, variant }) => runner.getFailures([{ facts }], variant));
-  for (const name of unclaimed) {
-    const path = exploration.outcomes[name]?.path ?? [];
-    errors.push(
-      `"${name}" can be reached as well: ${formatPath(path, createFormatContext(runner.scenario, runner.module))}.`,
-    );
-  }
-  if (exploration.complete && unreached.length > 0)
-    errors.push(`No schedule reaches ${quoteAll(unreached)}.`);
-  if (errors.length > 0) return failed(errors.join(' '));
-  const coverage = formatCoverage(exploration);
-  if (!exploration.complete) {
-    const note = unreached.length > 0 ? ` Not reached so far: ${quoteAll(unreached)}.` : '';
-    return unknown(`Explored ${coverage}.${note}`);
-  }
-  return passed(`Explored ${coverage}: exactly these ${claimed.length}, each with a run that reaches it.`);
 }
 
 function verifyAlways(runner: ScenarioRunner, claim: ClaimOf<'always'>): Verdict {

@@ -3,7 +3,6 @@
  * error messages.
  */
 
-import { formatFacts } from '#/engine/scenario/format-check';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { canonicalJson } from '#/engine/sim';
 import { createPartitionVariant } from '../grading/place-partition';
@@ -51,14 +50,6 @@ function getQuestionVariants(question: Question, scenario: Scenario): readonly L
         ...question.nearMisses.map(({ sides }, i) => withPartition(`, near miss ${i + 1}`, sides)),
       ];
     }
-    case 'fill-log':
-      for (const [i, { counterfactual }] of question.nearMisses.entries()) {
-        if ('variant' in counterfactual)
-          variants.push(withLabel(`, near miss ${i + 1}`, counterfactual.variant));
-      }
-      return variants;
-    case 'predict-chart':
-      return [...variants, ...question.options.map(({ id, variant }) => withLabel(`, chart ${id}`, variant))];
     case 'tune':
       variants.push(withLabel(', solution', createTuneVariant(question, question.solution)));
       return [
@@ -80,34 +71,22 @@ export function collectVariants(data: LessonData, extraScenario?: string): reado
 }
 
 function getExtraScenarioVariants(data: LessonData, extraScenario: string): readonly LabeledVariant[] {
-  const { claims, scenario } = data;
   const variants: LabeledVariant[] = [{ label: extraScenario, variant: {} }];
-  for (const claim of claims) {
+  for (const claim of data.claims) {
     if (claim.kind === 'run' && claim.extraScenario === extraScenario)
       variants.push({ label: claim.id, variant: claim.variant });
   }
-  for (const question of data.quiz) {
-    if ('extraScenario' in question && question.extraScenario === extraScenario)
-      variants.push(...getQuestionVariants(question, scenario));
-  }
   return variants;
 }
-
-const usesMainScenario = (item: object): boolean =>
-  !('extraScenario' in item) || item.extraScenario === undefined;
 
 function getMainVariants(data: LessonData): readonly LabeledVariant[] {
   const variants: LabeledVariant[] = [{ label: 'the scenario itself', variant: {} }];
   variants.push({ label: 'the story', variant: data.story.variant });
   for (const claim of data.claims) {
-    if (claim.kind === 'run' && usesMainScenario(claim))
+    if (claim.kind === 'run' && claim.extraScenario === undefined)
       variants.push({ label: claim.id, variant: claim.variant });
-    if (claim.kind !== 'reachable') continue;
-    for (const { facts, variant } of claim.outcomes) {
-      variants.push({ label: `${claim.id}, ${formatFacts(facts)}`, variant });
-    }
   }
-  for (const question of [data.prediction, ...data.quiz].filter(usesMainScenario)) {
+  for (const question of [data.prediction, ...data.quiz]) {
     variants.push(...getQuestionVariants(question, data.scenario));
   }
   if (data.challenge.start)

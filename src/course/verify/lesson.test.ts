@@ -67,7 +67,6 @@ it('returns one passing verdict per item of a valid lesson', () => {
     'story narration',
     'story results',
     'claim lost',
-    'claim three',
     'claim proof',
     'claim twice',
     'claim retried',
@@ -100,7 +99,7 @@ describe('extra scenario', () => {
 });
 
 it('reports the exploration coverage', () => {
-  expectVerdict(verify(smallLesson), 'claim', 'three', 'passed', /all \d+ states, up to \d+ steps deep/);
+  expectVerdict(verify(smallLesson), 'claim', 'proof', 'passed', /all \d+ states, up to \d+ steps deep/);
 });
 
 const schemaCases: [string, (lesson: Untyped) => void, RegExp][] = [
@@ -201,7 +200,7 @@ const contentCases: [string, (lesson: Untyped) => void, ItemVerdict['kind'], str
   ],
   [
     'a knob value out of range',
-    (l) => (l.claims[4].variant.knobs.retries = 12),
+    (l) => (l.claims[3].variant.knobs.retries = 12),
     'claim',
     'retried',
     /retries is a number from 0 to 3/,
@@ -216,41 +215,20 @@ const contentCases: [string, (lesson: Untyped) => void, ItemVerdict['kind'], str
   ],
   ['a wrong count', (l) => (l.claims[0].checks[1].is = 2), 'claim', 'lost', /twice\. Actual: once/],
   [
-    'an unreachable outcome',
-    (l) => l.claims[1].outcomes.push({ facts: { response: 'receipt', charges: 9 }, variant: noFaults }),
-    'claim',
-    'three',
-    /Actual: charges 1, response “receipt”\. No schedule reaches "charges 9, response “receipt”"/,
-  ],
-  [
-    'a missing outcome',
-    (l) => l.claims[1].outcomes.splice(1, 1),
-    'claim',
-    'three',
-    /"charges 0, response “timeout”" can be reached as well: browser begins a call/,
-  ],
-  [
-    'an example variant with another outcome',
-    (l) => (l.claims[1].outcomes[1].variant = receiptLost),
-    'claim',
-    'three',
-    /charges 0, response “timeout”\. Actual: charges 1, response “timeout”/,
-  ],
-  [
     'a property that some schedule breaks',
-    (l) => (l.claims[3].holds = true),
+    (l) => (l.claims[2].holds = true),
     'claim',
     'twice',
     /It fails in \d+ of \d+ ways the run can end; first: browser begins a call; /,
   ],
   [
     'a violation that no schedule shows',
-    (l) => (l.claims[2].holds = false),
+    (l) => (l.claims[1].holds = false),
     'claim',
     'proof',
     /“.+” holds in all \d+ ways the run can end/,
   ],
-  ['an unknown property', (l) => (l.claims[2].property = 'luck'), 'claim', 'proof', /no property "luck"/],
+  ['an unknown property', (l) => (l.claims[1].property = 'luck'), 'claim', 'proof', /no property "luck"/],
   // Questions.
   [
     'a prediction of another kind',
@@ -516,19 +494,11 @@ describe('incorrect lesson content', () => {
 describe('exhausted exploration budget', () => {
   const limitDepth = (l: Untyped) => (l.scenario.explore.depth = 3);
   it.each([
-    ['claim', 'three', /3 steps deep, then a bound was met/],
     ['claim', 'proof', /no violation so far/],
     ['claim', 'twice', /no violation so far/],
     ['challenge', 'table', /more cells may be reachable/],
   ] as const)('makes %s %s unknown', (kind, id, detail) => {
     expectVerdict(verify(modifyLesson(limitDepth)), kind, id, 'unknown', detail);
-  });
-  it('still reports the errors found so far', () => {
-    const change = (l: Untyped) => {
-      l.scenario.explore.states = 12;
-      l.claims[1].outcomes.length = 1;
-    };
-    expectVerdict(verify(modifyLesson(change)), 'claim', 'three', 'failed', /can be reached as well/);
   });
 });
 

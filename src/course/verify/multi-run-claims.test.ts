@@ -3,20 +3,12 @@ import type { Authored } from '#/engine/scenario/builders/authored';
 import { scenario as scenarioSchema } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '#/protocols/load-protocol';
 import clockStoreData from '#/protocols/time/scenarios/clock-store';
-import twoTills from '#/protocols/unique-ids/scenarios/unique-ids';
-import { adapt } from '../author';
 import { type Claim, claim as schema } from '../schema/claim';
 import { verifyClaim } from './claims';
-import { evaluateProbability } from './multi-run-claims';
 import { ScenarioRunner } from './scenario-runner';
 
 const runner = new ScenarioRunner(scenarioSchema.parse(clockStoreData), await loadProtocol('clock-store'));
 const verify = (claim: Authored<Claim>) => verifyClaim(runner, schema.parse(claim));
-
-const tillsRunner = new ScenarioRunner(
-  scenarioSchema.parse(adapt(twoTills, { name: 'tills', title: 'Tills', summary: 'Two tills.' })),
-  await loadProtocol('unique-ids'),
-);
 
 type ClaimOf<K extends Claim['kind']> = Extract<Authored<Claim>, { kind: K }>;
 
@@ -96,49 +88,6 @@ describe('threshold claim', () => {
     const rows = [{ label: 'a gap of 100 ms', variant: createTwoWrites(100), holdsFrom: 100 }];
     expect(verify({ ...thresholdClaim, to: 200, check, rows } as ClaimOf<'threshold'>)).toMatchObject({
       verdict: 'passed',
-    });
-  });
-});
-
-describe('frequency claim', () => {
-  const verifyOnTills = (claim: Authored<Claim>) => verifyClaim(tillsRunner, schema.parse(claim));
-  const withOrders = (orders: number) => ({ knobs: { orders } });
-  const frequencyClaim: ClaimOf<'frequency'> = {
-    id: 'x',
-    kind: 'frequency',
-    text: 'Timestamp keys collide as in the birthday problem.',
-    check: { property: 'no order is overwritten', holds: false },
-    seeds: 200,
-    confidence: '99 %',
-    rows: [
-      {
-        label: '20 orders',
-        variant: withOrders(20),
-        probability: { birthday: { items: 20, buckets: 1000 } },
-      },
-    ],
-  };
-  it('holds within the confidence interval of the closed form', () => {
-    expect(evaluateProbability({ birthday: { items: 23, buckets: 365 } })).toBeCloseTo(0.5073, 4);
-    expect(evaluateProbability({ birthday: { items: 5, buckets: 4 } })).toBe(1);
-    expect(verifyOnTills(frequencyClaim)).toMatchObject({
-      verdict: 'passed',
-      detail: expect.stringMatching(/17\.4 % ± 6\.9 % expected/),
-    });
-  });
-  it('fails for a different probability or workload', () => {
-    const row = frequencyClaim.rows[0];
-    if (!row) throw new Error('Expected a row.');
-    expect(verifyOnTills({ ...frequencyClaim, rows: [{ ...row, probability: 0.4 }] }).verdict).toBe('failed');
-    expect(verifyOnTills({ ...frequencyClaim, rows: [{ ...row, variant: withOrders(40) }] }).verdict).toBe(
-      'failed',
-    );
-  });
-  it('fails if there are too few runs for the probability', () => {
-    const rows = [{ label: 'rare', variant: withOrders(2), probability: 0.001 }];
-    expect(verifyOnTills({ ...frequencyClaim, rows })).toMatchObject({
-      verdict: 'failed',
-      detail: expect.stringMatching(/too few/),
     });
   });
 });

@@ -1,14 +1,11 @@
-/**
- * Verifies claims that need many runs: sweeps, thresholds and frequencies. Runs are not cached, since there
- * can be thousands.
- */
+/** Verifies claims that need many runs: sweeps and thresholds. Runs are not cached, since there can be thousands. */
 
 import { evaluateCheck } from '#/engine/scenario/evaluate-check';
 import { runToEnd } from '#/engine/scenario/finished-run';
 import { formatCheck } from '#/engine/scenario/format-check';
 import type { Variant } from '#/engine/scenario/schema/scenario';
-import { capitalize, formatPercent } from '#/engine/text';
-import type { Check, Claim, Probability } from '../schema/claim';
+import { capitalize } from '#/engine/text';
+import type { Check, Claim } from '../schema/claim';
 import type { ScenarioRunner } from './scenario-runner';
 import { failed, failIfAny, type Verdict } from './verdict';
 
@@ -110,42 +107,4 @@ export function verifyThreshold(runner: ScenarioRunner, claim: ClaimOf<'threshol
     [],
     `Tried ${rows.length * values.length} runs, with “${name}” from ${from} to ${to}${unit} in steps of ${step}. ${capitalize(formatCheck(check))} ${thresholds}. Below that, it is the other way round.`,
   );
-}
-
-/** Evaluates a probability. For the birthday problem: 1 − (1 − 1/m)(1 − 2/m)…(1 − (n−1)/m). */
-export function evaluateProbability(probability: Probability): number {
-  if (typeof probability === 'number') return probability;
-  const { items, buckets } = probability.birthday;
-  let noCollision = 1;
-  for (let i = 1; i < items; i++) noCollision *= Math.max(0, 1 - i / buckets);
-  return 1 - noCollision;
-}
-
-/** Two-sided quantiles of the normal distribution. */
-const QUANTILE = { '95 %': 1.96, '99 %': 2.576 } as const;
-/** Below this variance, the normal approximation to the binomial is too inaccurate. */
-const MIN_VARIANCE = 9;
-
-export function verifyFrequency(runner: ScenarioRunner, claim: ClaimOf<'frequency'>): Verdict {
-  const { check, seeds, confidence, rows } = claim;
-  const errors: string[] = [];
-  const summaries = rows.map(({ label, variant, probability }) => {
-    const expected = evaluateProbability(probability);
-    const variance = seeds * expected * (1 - expected);
-    if (variance < MIN_VARIANCE) {
-      errors.push(
-        `${label}: ${seeds} runs are too few to test a probability of ${formatPercent(expected, 1)}.`,
-      );
-      return '';
-    }
-    const successes = listSeeds(seeds).filter(
-      (seed) => runAndCheck(runner, check, { ...variant, seed }).holds,
-    ).length;
-    const margin = (QUANTILE[confidence] * Math.sqrt(variance)) / seeds;
-    const measured = successes / seeds;
-    const text = `${label}: ${formatPercent(measured, 1)}, and ${formatPercent(expected, 1)} ± ${formatPercent(margin, 1)} expected`;
-    if (Math.abs(measured - expected) > margin) errors.push(`${text}.`);
-    return text;
-  });
-  return failIfAny(errors, `${seeds} seeds each, the interval at ${confidence}. ${summaries.join('; ')}.`);
 }

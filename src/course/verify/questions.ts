@@ -3,11 +3,9 @@
  * the answers that the author lists as wrong really are.
  */
 
-import { checkHistory } from '#/engine/checkers';
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import { type AnswerKey, computeAnswerKey, type KeyedQuestion, type QuestionOf } from '../grading/answer-key';
 import { computeFillClocksKey } from '../grading/fill-clocks';
-import { computeFillLogKey, type FillLogKey, rowToCells } from '../grading/fill-log';
 import {
   computeLinearizationPointsKey,
   findConflict,
@@ -23,51 +21,14 @@ import {
   gradePartition,
   listPartitions,
 } from '../grading/place-partition';
-import {
-  areDistinguishable,
-  computePredictChartKey,
-  getChartVariants,
-  getDifferenceRatio,
-} from '../grading/predict-chart';
-import { computeStaleReadsKey, gradeStaleReads } from '../grading/stale-reads';
 import { computeStrongestModelKey } from '../grading/strongest-model';
 import { createTuneVariant, getTunableKnobs, gradeTune, type Settings } from '../grading/tune';
-import type { LogRow, Question } from '../schema/quiz';
+import type { Question } from '../schema/quiz';
 import type { ScenarioRunner } from './scenario-runner';
-import { failed, failIfAny, failOnThrow, passed, unknown, type Verdict } from './verdict';
+import { failed, failIfAny, passed, unknown, type Verdict } from './verdict';
 
 const bindRun = (runner: ScenarioRunner) => runner.run.bind(runner);
 const formatIds = (items: readonly (string | number)[]): string => items.join(', ') || 'none';
-
-function verifyStaleReads(runner: ScenarioRunner, question: QuestionOf<'stale-reads'>): Verdict {
-  const key = computeStaleReadsKey(question, runner.module, bindRun(runner));
-  const stale = key.reads.filter((r) => r.missedWrites.length > 0).map((r) => r.read);
-  const errors: string[] = [];
-  if (key.reads.length < 2) errors.push('There is nothing to choose: the history has fewer than two reads.');
-  if (!gradeStaleReads(key, { reads: question.expects, none: question.expects.length === 0 }).isCorrect) {
-    errors.push(
-      `The question expects ${formatIds(question.expects)} to be stale; by the definition ${formatIds(stale)} are.`,
-    );
-  }
-  for (const { read } of question.notes) {
-    if (!key.reads.some((r) => r.read === read)) errors.push(`Operation ${read} is not a completed read.`);
-  }
-  if (!question.notes.some(({ read }) => !stale.includes(read))) {
-    errors.push('No note is about a read that looks stale but is not.');
-  }
-  // A stale read implies a linearizability violation, so the checker must agree.
-  const verdict = checkHistory(key.history, key.object, 'linearizable').verdict;
-  if (stale.length > 0 && verdict === 'ok') {
-    errors.push('The history has a stale read, but the checker finds it linearizable.');
-  }
-  if (errors.length === 0 && verdict === 'unknown') {
-    return unknown('The linearizability checker ran out of budget.');
-  }
-  return failIfAny(
-    errors,
-    `Of ${key.reads.length} reads ${formatIds(stale)} are stale; linearizable: ${verdict}, which agrees.`,
-  );
-}
 
 function verifyStrongestModel(runner: ScenarioRunner, question: QuestionOf<'strongest-model'>): Verdict {
   const { options, strongest } = computeStrongestModelKey(question, runner.module, bindRun(runner));
@@ -221,104 +182,6 @@ function verifyTune(runner: ScenarioRunner, question: QuestionOf<'tune'>): Verdi
   );
 }
 
-const formatPercentFloor = (fraction: number): string => `${Math.floor(fraction * 100)} %`;
-
-const verifyPredictChart = (runner: ScenarioRunner, question: QuestionOf<'predict-chart'>): Verdict =>
-  failOnThrow(() => {
-    const variantMetrics = getChartVariants(question).map((variant) => runner.run(variant).metrics);
-    const { options, maxValue } = computePredictChartKey(question, variantMetrics);
-    const errors: string[] = [];
-    if (new Set(options.map(({ id }) => id)).size < options.length)
-      errors.push('Two charts have the same id.');
-    const correctIds = options.filter((o) => o.isCorrect).map(({ id }) => id);
-    if (correctIds.length !== 1) {
-      errors.push(
-        `Exactly one chart must be correct, but the correct ones are: ${correctIds.join(' and ') || 'none'}.`,
-      );
-    }
-    for (const { id, difference } of question.options) {
-      if (difference === undefined && !correctIds.includes(id)) {
-        errors.push(`${id} is a wrong chart, but has no difference.`);
-      }
-      if (difference !== undefined && correctIds.includes(id)) {
-        errors.push(`${id} is the correct chart, but has a difference.`);
-      }
-    }
-    let minRatio = 1;
-    options.forEach((a, i) => {
-      for (const b of options.slice(i + 1)) {
-        const ratio = getDifferenceRatio(a.series, b.series, maxValue);
-        minRatio = Math.min(minRatio, ratio);
-        if (!areDistinguishable(a.series, b.series, maxValue)) {
-          errors.push(
-            `${a.id} and ${b.id} look alike: they differ for only ${formatPercentFloor(ratio)} of the time.`,
-          );
-        }
-      }
-    });
-    if (errors.length > 0) return failed(errors.join(' '));
-    return passed(
-      `${correctIds[0]} is correct; any two of the ${options.length} are a tenth of their height apart in at least ${formatPercentFloor(minRatio)} of the time.`,
-    );
-  });
-
-type FillLog = QuestionOf<'fill-log'>;
-
-const formatRow = (cells: readonly (number | null)[]): string => cells.map((cell) => cell ?? '–').join(' ');
-
-/** Returns a message for each row that differs from the key. */
-function compareRows(
-  question: FillLog,
-  key: FillLogKey,
-  rows: Readonly<Record<string, LogRow>>,
-): readonly string[] {
-  return Object.entries(rows).flatMap(([node, row]) => {
-    const actual = key.rows.find((keyRow) => keyRow.node === node);
-    if (!actual) return [`${node} is not one of the nodes in the question.`];
-    const text = formatRow(rowToCells(row, question));
-    return text === formatRow(actual.cells)
-      ? []
-      : [`${node} is expected to be ${text}; the run has ${formatRow(actual.cells)}.`];
-  });
-}
-
-export const verifyFillLog = (runner: ScenarioRunner, question: FillLog): Verdict =>
-  failOnThrow(() => {
-    const { nodes, expected, nearMisses, asksCommitted, entries } = question;
-    const key = computeFillLogKey(question, runner.scenario, runner.module);
-    const errors = [...compareRows(question, key, expected)];
-    for (const node of nodes) if (!expected[node]) errors.push(`${node} has no expected row.`);
-    const allRows = [expected, ...nearMisses.map(({ rows }) => rows)].flatMap((rows) => Object.values(rows));
-    if (allRows.some(({ committed }) => (committed !== undefined) !== (asksCommitted ?? false))) {
-      errors.push('A row must have a commit index if and only if asksCommitted is set.');
-    }
-    if (allRows.some(({ terms }) => terms.length > entries))
-      errors.push(`A row is longer than ${entries} entries.`);
-    nearMisses.forEach(({ rows, counterfactual }, i) => {
-      if (Object.keys(rows).length === 0) errors.push(`Near miss ${i + 1} has no row.`);
-      const unknownNodes = Object.keys(rows).filter((node) => !nodes.some((id) => id === node));
-      if (unknownNodes.length > 0)
-        errors.push(
-          `Near miss ${i + 1}: ${unknownNodes.join(', ')} is not one of the nodes in the question.`,
-        );
-      if (compareRows(question, key, rows).length === 0)
-        errors.push(`Near miss ${i + 1} is the correct answer.`);
-      if ('none' in counterfactual) return;
-      const counterfactualKey = computeFillLogKey(
-        { ...question, variant: counterfactual.variant },
-        runner.scenario,
-        runner.module,
-      );
-      for (const text of compareRows(question, counterfactualKey, rows))
-        errors.push(`Near miss ${i + 1} is also wrong in its counterfactual: ${text}`);
-    });
-    if (errors.length > 0) return failed(errors.join(' '));
-    const nearMissCount = nearMisses.length;
-    return passed(
-      `The run has these logs: ${key.rows.map(({ node, cells }) => `${node} ${formatRow(cells)}`).join('; ')}. Near misses checked: ${nearMissCount}.`,
-    );
-  });
-
 type FillClocks = QuestionOf<'fill-clocks'>;
 
 /** Checks the preconditions of the clock rules. */
@@ -394,8 +257,6 @@ export function verifyQuestion(
       return verifyOrder(question, computeKey(question));
     case 'diagnose':
       return verifyDiagnose(question, computeKey(question));
-    case 'stale-reads':
-      return verifyStaleReads(runner, question);
     case 'strongest-model':
       return verifyStrongestModel(runner, question);
     case 'linearization-points':
@@ -404,10 +265,6 @@ export function verifyQuestion(
       return verifyPlacePartition(runner, question);
     case 'fill-clocks':
       return verifyFillClocks(question);
-    case 'fill-log':
-      return verifyFillLog(runner, question);
-    case 'predict-chart':
-      return verifyPredictChart(runner, question);
     case 'tune':
       return verifyTune(runner, question);
     case 'adversary':

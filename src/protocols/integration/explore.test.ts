@@ -15,6 +15,7 @@ import {
 import { loadProtocol } from '../load-protocol';
 import registerData from '../register/scenarios/register';
 import callData from '../rpc/scenarios/call';
+import neitherData from '../rpc/scenarios/neither';
 import twoPhaseCommitTlaData from '../two-phase-commit-tla/scenarios/two-phase-commit-tla';
 
 const callScenario: Scenario = schema.parse(callData);
@@ -210,6 +211,19 @@ describe('exploration with memoized handlers matches a naive search', () => {
     expect({ states, edges, terminalStates }).toEqual(exploreNaively(simulation));
     expect(states).toBeGreaterThan(20);
   });
+});
+
+it('reaches every pair of a response and up to two charges, except a receipt without a charge', () => {
+  const { outcomes, complete } = exploreScenario(schema.parse(neitherData), rpcModule, {
+    outcomeFacts: ['response', 'charges'],
+  });
+  const pairs = [0, 1, 2].flatMap((charges) =>
+    ['error', 'receipt', 'timeout'].map((response) => `charges ${charges}, response “${response}”`),
+  );
+  expect(complete).toBe(true);
+  expect(Object.keys(outcomes).sort()).toEqual(
+    pairs.filter((pair) => pair !== 'charges 0, response “receipt”'),
+  );
 });
 
 describe('exploration with a cut', () => {

@@ -71,3 +71,15 @@ it('overwrites 4.8 of 100 orders with timestamp IDs on average', () => {
   // standard errors.
   expect(Math.abs(total / runCount - 4.79)).toBeLessThan((3 * 2.04) / Math.sqrt(runCount));
 });
+
+it('has a collision in about half of all seconds with 38 orders, as in the birthday problem', () => {
+  const scenario = schema.parse(twoTills);
+  const runCount = 300;
+  let collisionCount = 0;
+  for (let seed = 1; seed <= runCount; seed++) {
+    const run = runToEnd(scenario, uniqueIds, { seed, knobs: { orders: 38 } });
+    if (getResult(scenario, uniqueIds, run).numbers.overwritten) collisionCount++;
+  }
+  // The probability is 1 − (1 − 1/1000)(1 − 2/1000)…(1 − 37/1000) = 0.509. Allow its 99 % confidence interval.
+  expect(Math.abs(collisionCount / runCount - 0.509)).toBeLessThan((2.576 * 0.5) / Math.sqrt(runCount));
+});

@@ -153,20 +153,21 @@ async function loadRoute(route: Route, isPrerendered: boolean): Promise<PageCont
     }
     case 'gallery': {
       if (!import.meta.env.DEV) return loadNotFoundPage();
-      const [{ GalleryPage }, { loadContent }, { createLogLesson, createSampleLesson }, { prepareLesson }] =
-        await Promise.all([
+      const [{ GalleryPage }, { loadContent }, { createSampleLesson }, { prepareLesson }] = await Promise.all(
+        [
           import('#/web/pages/gallery/GalleryPage'),
           import('#/web/pages/lab/load-content'),
           import('#/web/pages/lesson/questions/kinds/sample-questions'),
           import('#/web/pages/lesson/prepare-lesson'),
-        ]);
+        ],
+      );
       const content = await loadContent();
       const modules = Object.fromEntries(
         await Promise.all(protocolNames.map(async (name) => [name, await loadProtocol(name)] as const)),
       );
-      const { register, 'raft-figure-8': logScenario } = content.scenarios;
-      const samples = [register && createSampleLesson(register), logScenario && createLogLesson(logScenario)];
-      const questions = await Promise.all(samples.flatMap((sample) => sample ?? []).map(prepareLesson));
+      const { register } = content.scenarios;
+      if (!register) throw new Error('The sample questions need the scenario “register”.');
+      const questions = await prepareLesson(createSampleLesson(register));
       const description = 'Every figure, sign and control of Faultline in every state, drawn from fixtures.';
       return createPage(
         route,

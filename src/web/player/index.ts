@@ -2,7 +2,6 @@
 
 export { coalesceSteps } from './coalesce-steps';
 export type { FailureTableOptions } from './compute-failures';
-export { computeFullRun } from './compute-full-run';
 export { animationTicker, nullTicker, type Ticker } from './frame-loop';
 export type { LiveChecker, Verdicts } from './live-checker';
 export type { ModelLimits, PropertyStatus } from './model-limits';

@@ -9,6 +9,8 @@ export type Confidence = (typeof confidences)[number];
 
 export type { SavedRun };
 
+export const retiredKinds = ['stale-reads', 'predict-chart', 'fill-log'] as const;
+
 export type Answer =
   | { readonly kind: 'predict'; readonly option: string }
   | { readonly kind: 'transfer'; readonly options: readonly string[] }
@@ -16,8 +18,6 @@ export type Answer =
   | { readonly kind: 'diagnose'; readonly variants: readonly string[] }
   /** `run` met the goal, or is null if the learner asked for the solution. */
   | { readonly kind: 'adversary'; readonly run: SavedRun | null }
-  /** `reads` holds operation numbers. `none` means that no read is stale. */
-  | { readonly kind: 'stale-reads'; readonly reads: readonly number[]; readonly none: boolean }
   /** `model` is a consistency model's name, or `none`. */
   | { readonly kind: 'strongest-model'; readonly model: string }
   /**
@@ -31,14 +31,12 @@ export type Answer =
     }
   /** The node ids on each side. */
   | { readonly kind: 'place-partition'; readonly sides: readonly (readonly string[])[] }
-  /** `chart` is an option id. */
-  | { readonly kind: 'predict-chart'; readonly chart: string }
   /** `knobs` met the target, or is null if the learner asked for the solution. */
   | { readonly kind: 'tune'; readonly knobs: Settings | null }
   /** Clock values, keyed by event id. */
   | { readonly kind: 'fill-clocks'; readonly cells: Cells }
-  /** Keyed by server: the term of each entry, then the commit index if the question asks for it. */
-  | { readonly kind: 'fill-log'; readonly cells: Cells };
+  /** An answer to a kind of question that no longer exists. It is kept, but applies to no question. */
+  | { readonly kind: (typeof retiredKinds)[number] };
 
 /** The maximum number of attempts stored per question. The store tells the learner about a later one. */
 export const MAX_ATTEMPTS = 100;

@@ -3,7 +3,7 @@
 import * as z from 'zod/mini';
 import { MAX_SOURCE_LENGTH } from '#/course/exercises/code-error';
 import { step } from '#/engine/scenario/schema/command';
-import { type Attempt, confidences } from './answer';
+import { type Attempt, confidences, retiredKinds } from './answer';
 import { type Call, checklistAnswers, MAX_CALL_NAME_LENGTH, MAX_CUSTOM_ITEM_LENGTH } from './checklist';
 import type { Draft, DraftVersion } from './exercise-progress';
 import type { LessonProgress, PracticeAnswer, StoredRun } from './progress';
@@ -28,9 +28,7 @@ const answer = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('order'), events: stringList }),
   z.strictObject({ kind: z.literal('diagnose'), variants: stringList }),
   z.strictObject({ kind: z.literal('adversary'), run: z.nullable(savedRun) }),
-  z.strictObject({ kind: z.literal('stale-reads'), reads: z.array(countSchema), none: z.boolean() }),
   z.strictObject({ kind: z.literal('strongest-model'), model: stringSchema }),
-  z.strictObject({ kind: z.literal('predict-chart'), chart: stringSchema }),
   z.strictObject({
     kind: z.literal('linearization-points'),
     points: z.record(z.string().check(z.regex(/^[1-9]\d*$/)), countSchema),
@@ -41,11 +39,8 @@ const answer = z.discriminatedUnion('kind', [
     kind: z.literal('fill-clocks'),
     cells: z.record(stringSchema, z.array(z.nullable(countSchema))),
   }),
-  z.strictObject({
-    kind: z.literal('fill-log'),
-    cells: z.record(stringSchema, z.array(z.nullable(countSchema))),
-  }),
   z.strictObject({ kind: z.literal('tune'), knobs: z.nullable(z.record(stringSchema, scalar)) }),
+  z.looseObject({ kind: z.enum(retiredKinds) }),
 ]);
 
 const confidence = z.enum(confidences);

@@ -68,7 +68,7 @@ function measureBuckets(
   return measure.computeForNode(sumLoad(buckets, [node]));
 }
 
-export interface Point {
+interface Point {
   readonly fromUs: Micros;
   readonly toUs: Micros;
   /** In the measure's unit, or null if there is no data. */

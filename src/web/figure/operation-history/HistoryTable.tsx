@@ -7,7 +7,7 @@ import { formatOperation, formatOperationStatus } from './format-operation';
 /** Highlights an operation. It has a label, so that the style is never the only cue. */
 export interface OperationMark {
   readonly label: string;
-  readonly look: 'marked' | 'stale' | 'blamed' | 'plain' | 'absent';
+  readonly look: 'stale' | 'blamed' | 'plain' | 'absent';
 }
 
 export interface HistoryTableProps {

@@ -11,7 +11,7 @@ export interface GalleryProps {
   content: Content;
   modules: Readonly<Record<string, ProtocolModule>>;
   /** Samples of the question kinds that few lessons use. */
-  questions: readonly PreparedLesson[];
+  questions: PreparedLesson;
 }
 
 export function GalleryPage({ content, modules, questions }: GalleryProps) {
@@ -23,9 +23,7 @@ export function GalleryPage({ content, modules, questions }: GalleryProps) {
       </p>
       <FigureGallery content={content} modules={modules} />
       <h2 id="questions">Questions</h2>
-      {questions.map((lesson) => (
-        <QuestionSamples key={lesson.data.scenario.name} lesson={lesson} />
-      ))}
+      <QuestionSamples lesson={questions} />
     </div>
   );
 }

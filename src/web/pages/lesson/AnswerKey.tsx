@@ -28,10 +28,6 @@ function describeAnswer(question: Question, formatSetting: (id: string, value: u
     }
     case 'adversary':
       return (question.hints.at(-1) ?? '').replace(/\.$/, '');
-    case 'stale-reads':
-      return question.expects.length > 0
-        ? `Stale: operation ${question.expects.join(', ')}`
-        : 'No read is stale';
     case 'strongest-model':
       return question.expects === 'none' ? 'None of the models' : `The model: ${question.expects}`;
     case 'linearization-points':
@@ -42,20 +38,8 @@ function describeAnswer(question: Question, formatSetting: (id: string, value: u
       return `For example: ${Object.entries(question.solution)
         .map(([id, value]) => formatSetting(id, value))
         .join(', ')}`;
-    case 'predict-chart':
-      return (question.options.find(({ difference }) => difference === undefined)?.because ?? '').replace(
-        /\.$/,
-        '',
-      );
     case 'fill-clocks':
       return question.events.map(({ id }, i) => `${id}: ${question.expected[i]?.join(', ')}`).join('; ');
-    case 'fill-log':
-      return Object.entries(question.expected)
-        .map(
-          ([node, { terms, committed }]) =>
-            `${node}: ${terms.join(' ') || 'empty'}${committed === undefined ? '' : ` (${committed} committed)`}`,
-        )
-        .join('; ');
   }
 }
 

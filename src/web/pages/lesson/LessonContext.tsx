@@ -44,12 +44,6 @@ export interface Lesson {
   readonly slug: string;
   readonly data: LessonData;
   readonly simulator: LessonSimulator;
-  /**
-   * Returns the simulator for one of the lesson's extra scenarios, or for its main scenario if `name` is
-   * undefined.
-   * @throws If the lesson has no such scenario.
-   */
-  getSimulator(name: string | undefined): LessonSimulator;
   /** The lazily loaded question components that this lesson uses. */
   readonly questionComponents: QuestionComponents;
   /** The intro's player, which the learner controls. */
@@ -116,23 +110,12 @@ function createLesson(
   const actor = createActor(lessonFlow).start();
   const updateProgress: Lesson['updateProgress'] = (update) => getProgressStore().update(slug, update);
   const simulator = createLessonSimulator(scenario, module);
-  const simulators = new Map<string, LessonSimulator>();
   const introPlayer = createPlayer({ scenario, module, story: data.story.steps, hasPrediction: true });
   return {
     introPlayer,
     slug,
     data,
     simulator,
-    getSimulator(name) {
-      if (name === undefined) return simulator;
-      const cached = simulators.get(name);
-      if (cached) return cached;
-      const extraScenario = data.extraScenarios?.find((scenario) => scenario.name === name);
-      if (!extraScenario) throw new Error(`This lesson has no extra scenario called ${name}.`);
-      const extraSimulator = createLessonSimulator(extraScenario, module);
-      simulators.set(name, extraSimulator);
-      return extraSimulator;
-    },
     questionComponents,
     flow: actor,
     playback: new ExclusivePlayback(),

@@ -140,7 +140,7 @@ const docs: ComponentDocs = {
   },
   Quiz: {
     description:
-      'Three to six questions, graded by simulation. Kinds: predict, order, diagnose, adversary, stale-reads, strongest-model, linearization-points, place-partition, tune, fill-clocks, fill-log, predict-chart.',
+      'Three to six questions, graded by simulation. Kinds: predict, order, diagnose, adversary, strongest-model, linearization-points, place-partition, tune, fill-clocks.',
     reads: ['quiz'],
     props: {},
     example: '<Quiz />',

@@ -8,8 +8,6 @@ const lazyMisconception = clientLazy<{ id: MisconceptionId }>(() =>
   import('./MisconceptionNote').then((m) => m.MisconceptionNote),
 );
 
-export const preloadMisconception = lazyMisconception.preload;
-
 interface ExplainedAnswer {
   readonly because?: string | undefined;
   readonly misconception?: MisconceptionId | undefined;

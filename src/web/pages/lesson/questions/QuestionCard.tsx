@@ -47,8 +47,6 @@ export interface QuestionCardProps {
   feedback: (headingRef: RefObject<HTMLHeadingElement | null>) => ReactNode;
   /** The variant to offer for playback after grading. */
   variant?: Variant | undefined;
-  /** The extra scenario that `variant` belongs to, if not the lesson's main one. */
-  scenarioName?: string | undefined;
   /**
    * A variant in which the learner's answer would be correct. `difference` completes the sentence "You’re
    * right if …".
@@ -68,7 +66,6 @@ export function QuestionCard({
   actions,
   feedback,
   variant,
-  scenarioName,
   alternative,
 }: QuestionCardProps) {
   const [hasSubmitted, setHasSubmitted] = useState(false);
@@ -133,7 +130,6 @@ export function QuestionCard({
             {variant && (
               <QuestionRun
                 variant={variant}
-                scenarioName={scenarioName}
                 autoPlay={isJustAnswered || isStarted}
                 alternative={alternative}
               />

@@ -14,8 +14,6 @@ import card from './Card.module.css';
 
 export interface QuestionRunProps {
   variant: Variant;
-  /** The extra scenario that `variant` belongs to, if not the lesson's main one. */
-  scenarioName?: string | undefined;
   /** Plays the run on mount, instead of showing a button. */
   autoPlay?: boolean | undefined;
   buttonLabel?: string | undefined;
@@ -30,19 +28,18 @@ type RunChoice = 'actual' | 'alternative';
 
 export function QuestionRun({
   variant,
-  scenarioName,
   autoPlay = false,
   buttonLabel = 'Watch the run',
   alternative,
 }: QuestionRunProps) {
-  const { getSimulator } = useLesson();
+  const { simulator } = useLesson();
   const [selected, setSelected] = useState<RunChoice | null>(autoPlay ? 'actual' : null);
   // The button disappears when pressed, so move focus to what replaces it.
   const ref = useFocusWhen<HTMLDivElement>(selected !== null && !autoPlay);
   // biome-ignore lint/correctness/useExhaustiveDependencies: callers build their variants on every render.
   const player = useMemo(() => {
     if (selected === null) return null;
-    const { scenario, module } = getSimulator(scenarioName);
+    const { scenario, module } = simulator;
     const selectedVariant = selected === 'alternative' && alternative ? alternative.variant : variant;
     return createPlayer({ scenario, module, variant: selectedVariant, opening: { atUs: 0 } });
   }, [selected]);

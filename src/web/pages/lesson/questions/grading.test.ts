@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { QuestionOf } from '#/course/grading/answer-key';
 import { neitherLesson } from '#/course/neither-lesson.fixture';
 import type { Answer } from '#/web/progress/answer';
+import { parseProgress } from '#/web/progress/parse-progress';
 import { getCurrentAttempts, isCorrectAnswer, shuffleEvents } from './grading';
 
 const findQuestion = <K extends 'diagnose' | 'adversary'>(kind: K) =>
@@ -95,4 +96,18 @@ describe('grading', () => {
       expect(isCorrectAnswer(quizQuestion, answer)).toBe(false);
     }
   });
+});
+
+it.each([
+  { kind: 'stale-reads', reads: [5], none: false },
+  { kind: 'predict-chart', chart: 'later' },
+  { kind: 'fill-log', cells: { S3: [1, null, 0] } },
+])('loads a saved answer of the retired kind $kind unchanged, and asks the question again', (answer) => {
+  const attempt = { answer, isCorrect: true, hints: 0 };
+  const saved = { answers: { q: [attempt] }, firstAnswers: { q: attempt } };
+  const result = parseProgress(JSON.stringify({ version: 5, lessons: { cap: saved } }));
+  if (!result.ok) throw new Error(result.reason);
+  expect(result.invalidPaths).toEqual([]);
+  expect(result.progress.lessons.cap).toMatchObject(saved);
+  expect(getCurrentAttempts(neitherLesson.prediction, result.progress.lessons.cap?.answers.q)).toEqual([]);
 });

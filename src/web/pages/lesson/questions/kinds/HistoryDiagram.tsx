@@ -19,8 +19,6 @@ export interface HistoryDiagramProps {
   marks?: Readonly<Record<number, OperationMark>> | undefined;
   /** Linearization points in the history's time, keyed by operation number. */
   points?: Readonly<Record<number, number>> | undefined;
-  /** Called when a bar is clicked. */
-  onPress?: ((number: number) => void) | undefined;
   /** Called while a point is dragged. The time may lie outside its bar. */
   onDrag?: ((number: number, time: number) => void) | undefined;
   /** Omits the points in print, so that the reader can draw them. */
@@ -36,7 +34,6 @@ export function HistoryDiagram({
   operations,
   marks = {},
   points = {},
-  onPress,
   onDrag,
   hidesPointsInPrint = false,
 }: HistoryDiagramProps) {
@@ -69,19 +66,16 @@ export function HistoryDiagram({
       note: mark?.label,
       tone: mark?.look === 'stale' || mark?.look === 'blamed' ? 'harm' : isAbsent ? 'plain' : 'stored',
       look: isAbsent ? 'absent' : isOpen(op) ? 'open' : undefined,
-      isSelected: mark?.look === 'marked',
       group: { 'data-operation': number, 'data-look': mark?.look },
-      overlay: (onPress || (onDrag && points[number] !== undefined)) && (
-        // biome-ignore lint/a11y/noStaticElementInteractions: the question has fields for the keyboard.
+      overlay: onDrag && points[number] !== undefined && (
         <rect
-          className={onDrag ? styles.drag : styles.press}
+          className={styles.drag}
           x={`${from}%`}
           y={lane * LANE_HEIGHT_WITH_NOTES}
           width={`${Math.max(3, to - from)}%`}
           height={LANE_HEIGHT_WITH_NOTES}
-          onClick={() => onPress?.(number)}
           onPointerDown={(event) => {
-            if (!onDrag || event.button !== 0) return;
+            if (event.button !== 0) return;
             event.currentTarget.setPointerCapture(event.pointerId);
             drag(event, number);
           }}

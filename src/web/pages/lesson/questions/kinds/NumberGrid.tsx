@@ -4,7 +4,7 @@
  */
 
 import { type KeyboardEvent, type ReactNode, useRef } from 'react';
-import { type Column, cx, Table } from '#/web/ui';
+import { type Column, Table } from '#/web/ui';
 import styles from './kinds.module.css';
 
 export interface NumberGridProps<T> {
@@ -17,13 +17,12 @@ export interface NumberGridProps<T> {
   /** Returns read-only content for a cell, or undefined to render an input. */
   renderFixed: (row: T, columnIndex: number) => ReactNode | undefined;
   getValue: (row: T, columnIndex: number) => number | null;
-  /** Returns an input's accessible name, such as "S3, entry 2, term". */
+  /** Returns an input's accessible name. */
   getLabel: (row: T, columnIndex: number) => string;
   onChange: (row: T, columnIndex: number, value: number | null) => void;
-  maxDigits?: number | undefined;
-  /** Narrows the inputs to the minimum width of a touch target. */
-  isNarrow?: boolean | undefined;
 }
+
+const MAX_DIGITS = 6;
 
 const keyDirections: Readonly<Record<string, readonly [down: number, right: number]>> = {
   ArrowUp: [-1, 0],
@@ -41,23 +40,12 @@ function movesCaret(key: string, { selectionStart, selectionEnd, value }: HTMLIn
 }
 
 export function NumberGrid<T>(props: NumberGridProps<T>) {
-  const {
-    caption,
-    leadingColumns,
-    inputColumns,
-    rows,
-    rowKey,
-    renderFixed,
-    getValue,
-    getLabel,
-    onChange,
-    maxDigits = 6,
-    isNarrow,
-  } = props;
+  const { caption, leadingColumns, inputColumns, rows, rowKey, renderFixed, getValue, getLabel, onChange } =
+    props;
   const gridRef = useRef<HTMLDivElement>(null);
 
   function parseInput(text: string): number | null {
-    const digitsOnly = text.replace(/\D/g, '').slice(0, maxDigits);
+    const digitsOnly = text.replace(/\D/g, '').slice(0, MAX_DIGITS);
     return digitsOnly === '' ? null : Number(digitsOnly);
   }
 
@@ -97,7 +85,7 @@ export function NumberGrid<T>(props: NumberGridProps<T>) {
         return (
           <input
             type="text"
-            className={cx(styles.cell, isNarrow && styles.narrow)}
+            className={styles.cell}
             aria-label={getLabel(row, columnIndex)}
             inputMode="numeric"
             autoComplete="off"
@@ -111,7 +99,7 @@ export function NumberGrid<T>(props: NumberGridProps<T>) {
     }),
   );
   return (
-    <div ref={gridRef} className={cx(styles.grid, isNarrow && styles.dense)}>
+    <div ref={gridRef} className={styles.grid}>
       <Table
         caption={caption}
         captionHidden

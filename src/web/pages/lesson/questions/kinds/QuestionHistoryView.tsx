@@ -14,7 +14,7 @@ export interface QuestionHistoryViewProps extends Omit<HistoryDiagramProps, 'ope
 }
 
 /** Returns a time formatter. Simulated histories use milliseconds; hand-written ones have no unit. */
-export const getTimeFormatter = (subject: Subject): ((at: number) => string) =>
+const getTimeFormatter = (subject: Subject): ((at: number) => string) =>
   'run' in subject ? (at) => formatTime(at * 1000) : (at) => String(Math.round(at * 100) / 100);
 
 function formatInitialValuePrefix(objectType: string): string {

@@ -83,7 +83,6 @@ describe('sample questions', () => {
       'fill-clocks',
       'linearization-points',
       'place-partition',
-      'stale-reads',
       'strongest-model',
       'tune',
     ]);
@@ -92,56 +91,13 @@ describe('sample questions', () => {
   it('render on the server without inline styles and hydrate cleanly', () => {
     const html = renderToString(<QuestionSamples lesson={prepared} />);
     expect(html).not.toMatch(/ style=/);
-    expect(html).toContain('None of them is stale.');
+    expect(html).toContain('Which is the strongest model');
     page.innerHTML = html;
     const onRecoverableError = vi.fn();
     act(() => {
       root = hydrateRoot(page, <QuestionSamples lesson={prepared} />, { onRecoverableError });
     });
     expect(onRecoverableError).not.toHaveBeenCalled();
-  });
-});
-
-describe('StaleReads', () => {
-  it('marks reads by checkbox or bar, and explains each one', () => {
-    render();
-    const card = getQuestion('stale');
-    press('Certain', card);
-    expect(getStatus(card)).toMatch(/say that none of them is stale/);
-    choose(/^4, read → 2 by B/, card);
-    expect(getBar(card, 4).dataset.look).toBe('marked');
-    click(getBar(card, 4).querySelector('rect:last-child'));
-    expect(getBar(card, 4).dataset.look).toBeUndefined();
-    click(getBar(card, 1).querySelector('rect:last-child'));
-    expect(getBar(card, 1).dataset.look).toBeUndefined();
-    click(getBar(card, 5).querySelector('rect:last-child'));
-    press('Certain', card);
-    expect(card.dataset.state).toBe('right');
-    expect(document.activeElement?.textContent).toBe('Right.');
-    expect(card.textContent).toMatch(
-      /5, read → 0 by C: stale by 2 writes\. It returned what was there at first/,
-    );
-    expect(getBar(card, 5).textContent).toContain('stale by 2 writes');
-    expect(getSavedAnswers().stale).toEqual([
-      {
-        answer: { kind: 'stale-reads', reads: [5], none: false },
-        isCorrect: true,
-        hints: 0,
-        confidence: 'certain',
-      },
-    ]);
-  });
-
-  it('explains what would have made a wrongly marked read stale', () => {
-    render();
-    const card = getQuestion('stale');
-    choose(/^4, read/, card);
-    press('Certain', card);
-    expect(card.dataset.state).toBe('wrong');
-    expect(card.textContent).toMatch(
-      /not stale\. “write 3” \(3\) was not over when it began; it would be stale if that write had been\. You marked it\./,
-    );
-    expect(card.textContent).toMatch(/stale by 2 writes\..*You left it out/);
   });
 });
 
@@ -277,20 +233,20 @@ describe('LazyQuestion', () => {
     data: { ...prepared.data, quiz: prepared.data.quiz.slice(0, 1) },
   };
   const deferComponent = () => {
-    const StaleReads = prepared.questionComponents['stale-reads']?.current;
+    const StrongestModel = prepared.questionComponents['strongest-model']?.current;
     let finishLoading = () => {};
     const loaded = new Promise<void>((resolve) => {
       finishLoading = resolve;
     });
     const lazyComponent = createLazyComponent(async () => {
       await loaded;
-      if (!StaleReads) throw new Error('StaleReads was not loaded.');
-      return StaleReads;
+      if (!StrongestModel) throw new Error('StrongestModel was not loaded.');
+      return StrongestModel;
     });
     return {
       finishLoading,
       lazyComponent,
-      lesson: { ...singleQuestionLesson, questionComponents: { 'stale-reads': lazyComponent } },
+      lesson: { ...singleQuestionLesson, questionComponents: { 'strongest-model': lazyComponent } },
     };
   };
 
@@ -312,7 +268,7 @@ describe('LazyQuestion', () => {
     await act(async () => {
       root = hydrateRoot(page, <QuestionSamples lesson={lesson} />, { onRecoverableError });
     });
-    const card = getQuestion('stale');
+    const card = getQuestion('strongest');
     act(() => card.querySelectorAll('input')[1]?.click());
     press('Certain', card);
     expect(card.dataset.state).toBe('unanswered');
@@ -324,7 +280,7 @@ describe('LazyQuestion', () => {
       await act(async () => {});
       expect(card.dataset.state).toBe('right');
     });
-    expect(getQuestion('stale')).toBe(card);
+    expect(getQuestion('strongest')).toBe(card);
     expect(onRecoverableError).not.toHaveBeenCalled();
   });
 
@@ -346,14 +302,12 @@ describe('LazyQuestion', () => {
 
 it('parses the stored answers of every lazy question kind', () => {
   const answers = [
-    { kind: 'stale-reads', reads: [5], none: false },
     { kind: 'strongest-model', model: 'sequential' },
     { kind: 'linearization-points', points: { 1: 20, 12: 30 }, none: false },
     { kind: 'place-partition', sides: [['A'], ['B', 'C']] },
     { kind: 'tune', knobs: { policy: 'majority', latency: 40 } },
     { kind: 'tune', knobs: null },
     { kind: 'fill-clocks', cells: { a1: [11, null], b1: [4, 0] } },
-    { kind: 'fill-log', cells: { S3: [1, null, 0] } },
   ];
   const parseAnswers = (rawAnswers: unknown[]) => {
     const attempts = rawAnswers.map((answer) => ({ answer, isCorrect: true, hints: 0 }));

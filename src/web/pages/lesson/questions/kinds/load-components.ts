@@ -14,13 +14,10 @@ type Loaders = { readonly [K in LazyKind]: () => Promise<ComponentType<{ questio
 
 const loaders: Loaders = {
   adversary: () => import('./Adversary').then((m) => m.Adversary),
-  'stale-reads': () => import('./StaleReads').then((m) => m.StaleReads),
   'strongest-model': () => import('./StrongestModel').then((m) => m.StrongestModel),
   'linearization-points': () => import('./LinearizationPoints').then((m) => m.LinearizationPoints),
   'place-partition': () => import('./PlacePartition').then((m) => m.PlacePartition),
   'fill-clocks': () => import('./FillClocks').then((m) => m.FillClocks),
-  'fill-log': () => import('./FillLog').then((m) => m.FillLog),
-  'predict-chart': () => import('./PredictChart').then((m) => m.PredictChart),
   tune: () => import('./Tune').then((m) => m.Tune),
 };
 

@@ -28,35 +28,6 @@ const createRegisterHistory = (operations: readonly Operation[]) => ({
   })),
 });
 
-const staleReads = {
-  id: 'stale',
-  name: 'Stale reads',
-  kind: 'stale-reads',
-  question: 'Three clients use one register. Which of these reads are stale?',
-  section: 'Questions',
-  hints: [
-    'Look at what was over when each read began.',
-    'A read may return the value of a write that runs beside it, or the one before.',
-    'Read 5 began after writes 1 and 2 were over. What did it return?',
-  ],
-  reason: 'Only what was over when a read began can make it stale.',
-  subject: createRegisterHistory([
-    ['A', 'write', 1, 0, 20],
-    ['A', 'write', 2, 30, 50],
-    ['A', 'write', 3, 60, 100],
-    ['B', 'read', 2, 70, 90],
-    ['C', 'read', 0, 80, 98],
-    ['B', 'read', 3, 104, 112],
-  ]),
-  expects: [5],
-  notes: [
-    {
-      read: 4,
-      because: 'It may return the old value or the new one, since both are true while the write runs.',
-    },
-  ],
-} satisfies Authored<Question>;
-
 const strongestModel = {
   id: 'strongest',
   name: 'The strongest model',
@@ -239,7 +210,6 @@ const fillClocks = {
 } satisfies Authored<Question>;
 
 const rawQuestions: readonly unknown[] = [
-  staleReads,
   strongestModel,
   linearizationPoints,
   noLinearization,
@@ -250,55 +220,14 @@ const rawQuestions: readonly unknown[] = [
 export const sampleQuestions = rawQuestions as readonly Question[];
 
 /** Builds a lesson from the sample questions. `scenario` must be the three-replica register. */
-export const createSampleLesson = (scenario: Scenario): LessonData =>
-  createQuizLesson(scenario, sampleQuestions);
-
-/** Builds a stub lesson that has only a quiz. */
-export function createQuizLesson(scenario: Scenario, questions: readonly Question[]): LessonData {
+export function createSampleLesson(scenario: Scenario): LessonData {
   const story = { variant: {}, steps: [] };
   return {
     scenario,
     claims: [],
-    quiz: [...questions],
-    prediction: questions[0],
+    quiz: [...sampleQuestions],
+    prediction: sampleQuestions[0],
     challenge: {},
     story,
   } as unknown as LessonData;
 }
-
-const fillLog = {
-  id: 'logs',
-  name: 'Logs after an election',
-  kind: 'fill-log',
-  question:
-    'S1 is down. S5 starts an election and wins it. What is in these logs once S3 has the first entry that S5 writes as leader?',
-  section: 'Questions',
-  hints: [
-    'What does S5 have where S3 has an entry of term 2?',
-    'A leader makes the logs of its followers like its own.',
-    'S5 has entries of terms 1 and 3, and writes one of term 5.',
-  ],
-  reason: 'The leader’s log is the one that counts; what is otherwise in a follower’s is overwritten.',
-  variant: {},
-  pauseAt: { type: 'sent', from: 'S5', kind: 'RequestVote' },
-  at: { type: 'persisted', node: 'S3', key: 'log', nth: 4 },
-  when: 'S3 has the first entry that S5 wrote as leader',
-  nodes: ['S3', 'S5'],
-  entries: 4,
-  asksCommitted: true,
-  expected: { S3: { terms: [1, 3, 5], committed: 0 }, S5: { terms: [1, 3, 5], committed: 0 } },
-  nearMisses: [
-    {
-      rows: { S3: { terms: [1, 2, 5], committed: 0 } },
-      because: 'The entry of term 2 was on a majority, and on a majority is not yet committed.',
-      misconception: 'majority-means-committed',
-      counterfactual: { none: 'S5 has another entry in that place, and a leader never changes its own.' },
-    },
-  ],
-} satisfies Authored<Question>;
-
-const rawLogQuestions: readonly unknown[] = [fillLog];
-export const logQuestions = rawLogQuestions as readonly Question[];
-
-/** Builds a lesson from the log question. `scenario` must be Figure 8 of the Raft paper. */
-export const createLogLesson = (scenario: Scenario): LessonData => createQuizLesson(scenario, logQuestions);
