@@ -9,7 +9,6 @@ import type { TestSpecification } from 'vitest/node';
 import { attachProseUnits } from './src/tooling/vite/attach-prose-units';
 import { devReload } from './src/tooling/vite/dev-reload';
 import { forbidMdxImports } from './src/tooling/vite/forbid-mdx-imports';
-import { fuzzReports } from './src/tooling/vite/fuzz-reports';
 import { headingIds } from './src/tooling/vite/heading-ids';
 import { chunkFileNames, lessonModules } from './src/tooling/vite/lesson-modules';
 import { liveVerification } from './src/tooling/vite/lesson-verification';
@@ -45,7 +44,6 @@ export default defineConfig(
       searchPassages(),
       liveVerification(),
       devReload(),
-      fuzzReports(),
       termDefinitions(),
       snippets(),
       // MDX must be compiled before the React plugin sees it.

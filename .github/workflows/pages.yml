@@ -25,7 +25,6 @@ jobs:
           cache: npm
       - id: pages
         uses: actions/configure-pages@v5
-      # The site publishes the results of the verify and fuzz stages.
       - run: npm test -- unit verify fuzz build smoke
         env:
           FAULTLINE_URL: ${{ steps.pages.outputs.base_url }}

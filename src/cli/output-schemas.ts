@@ -1,5 +1,5 @@
 /**
- * Schemas of the commands' `--json` output. `lab schema` publishes them, and tests validate real output against them.
+ * Schemas of the commands' `--json` output. They give the commands their types, and tests validate real output against them.
  * Commands import only their types, which keeps zod out of `lab check`.
  */
 

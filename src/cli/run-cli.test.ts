@@ -42,7 +42,7 @@ describe('lab --help', () => {
     expect(await runCli([])).toEqual(help);
   });
 
-  it.each([...Object.keys(outputSchemas), 'schema'])('describes %s', async (command) => {
+  it.each(Object.keys(outputSchemas))('describes %s', async (command) => {
     const help = await runLab(`${command} --help`);
     expect(help).toMatchObject({ exitCode: 0, stdout: expect.stringContaining(`Usage: lab ${command}`) });
     expect(await runLab(`help ${command}`)).toEqual(help);
@@ -317,8 +317,6 @@ describe('invalid input', () => {
     ['verify nothing', /no lesson called nothing\. There are: .*neither/],
     ['verify --fast 1', /unknown option '--fast'/],
     ['list --long 1', /unknown option '--long'/],
-    ['schema', /missing required argument 'command'/],
-    ['schema help', /Allowed choices are list, protocol/],
   ])('%s', async (line, expected) => {
     const { stdout, stderr, exitCode } = await runLab(line);
     expect([exitCode, stdout]).toEqual([2, '']);
@@ -333,14 +331,6 @@ it('warns about an invalid scenario on stderr, and continues', async () => {
   });
   expect(exitCode).toBe(0);
   expect(stderr).toMatch(/^src\/protocols\/x\/scenarios\/y\.ts: title: must be text/);
-});
-
-it('publishes a JSON schema for each command', async () => {
-  for (const command of Object.keys(outputSchemas)) {
-    const { stdout, exitCode } = await runLab(`schema ${command} --json`);
-    expect(exitCode).toBe(0);
-    expect(JSON.parse(stdout)).toMatchObject({ $schema: expect.stringContaining('json-schema.org') });
-  }
 });
 
 it('runs as a process', () => {

@@ -35,7 +35,6 @@ const COMMANDS: readonly (readonly [
   ['check', 'check recorded histories against consistency models', () => import('./commands/check')],
   ['exercise', 'list, set up and test the coding exercises', () => import('./commands/exercise')],
   ['grade', 'grade the files of an assignment, and write a CSV file', () => import('./commands/grade')],
-  ['schema', 'print the JSON Schema of a command’s --json output', () => import('./commands/schema')],
 ];
 
 const EXIT_CODE_HELP = `
@@ -72,7 +71,7 @@ export async function runCli(
 
   const program = new Command('lab')
     .description('Run with: npm run -s lab -- <command>')
-    .option('--json', 'print JSON; `lab schema <command>` describes it')
+    .option('--json', 'print JSON')
     .configureHelp({ showGlobalOptions: true })
     .addHelpText('afterAll', EXIT_CODE_HELP)
     .showHelpAfterError('(add --help for usage)')

@@ -1,5 +1,5 @@
 /**
- * `lab fuzz-report`: fuzzes and model-checks the properties of scenarios. The site publishes this report.
+ * `lab fuzz-report`: fuzzes and model-checks the properties of scenarios. The tests' fuzz stage runs it.
  * Exits with 1 if a guaranteed property is violated, and with 3 if one is undecided.
  */
 

@@ -27,7 +27,7 @@ interface PropertyReport {
 }
 
 /** The result of model checking within the scenario's bounds. */
-export interface ExplorationReport extends Pick<Bounds, 'maxLost' | 'maxDuplicated' | 'maxCrashes'> {
+interface ExplorationReport extends Pick<Bounds, 'maxLost' | 'maxDuplicated' | 'maxCrashes'> {
   readonly redelivers: boolean;
   readonly states: number;
   /** False if a bound was reached. */

@@ -30,7 +30,7 @@ export interface ScenarioProperties {
 type Params = Readonly<Record<string, Scalar>>;
 
 /** True if the parameters select a mutant: a deliberately broken protocol, which guarantees nothing. */
-export const hasMutant = ({ mutant = 'none' }: Params): boolean => mutant !== 'none';
+const hasMutant = ({ mutant = 'none' }: Params): boolean => mutant !== 'none';
 
 /** Returns the scenario's checks, and the properties that have an invariant, unless a check limits them. */
 export function getGuaranteedProperties(

@@ -52,8 +52,8 @@ describe('the lab launcher', () => {
   });
 
   it('runs other commands from source', () => {
-    const { status, stdout } = runLab('schema', 'check');
+    const { status, stdout } = runLab('explore', '--help');
     expect(status).toBe(0);
-    expect(JSON.parse(stdout)).toHaveProperty('$schema');
+    expect(stdout).toContain('Usage: lab explore');
   });
 });

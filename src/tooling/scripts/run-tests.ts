@@ -3,7 +3,7 @@
  * The last line is always `N passed, N failed`.
  */
 
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -105,17 +105,6 @@ async function runCli<Entry>(
   };
 }
 
-/**
- * Saves results in a file and puts its path in an environment variable, so that the build can publish them.
- * Skipped if only one lesson is tested.
- */
-function passToBuild(variable: string, name: string, data: unknown): void {
-  if (lesson) return;
-  const path = prepareReport(name);
-  writeFileSync(path, JSON.stringify(data));
-  process.env[variable] = path;
-}
-
 const stages = {
   lint: () =>
     runChecks(
@@ -134,7 +123,12 @@ const stages = {
   unit: () => runVitest('unit'),
   async verify() {
     const { entries, counts } = await runCli<LessonVerdict>('verify', lesson, countVerdicts);
-    passToBuild('FAULTLINE_VERIFICATION', 'verify', entries);
+    if (!lesson) {
+      // The build reads these verdicts instead of verifying the lessons again.
+      const path = prepareReport('verify');
+      writeFileSync(path, JSON.stringify(entries));
+      process.env.FAULTLINE_VERIFICATION = path;
+    }
     const [slowest] = entries.toSorted((a, b) => (b.cpuSeconds ?? 0) - (a.cpuSeconds ?? 0));
     if (slowest?.cpuSeconds)
       console.log(`Slowest lesson: ${slowest.lesson}, ${slowest.cpuSeconds.toFixed(1)} CPU seconds`);
@@ -142,17 +136,11 @@ const stages = {
   },
   async fuzz() {
     const scenario = lesson && (await import(`../../../lessons/${lesson}/scenario.ts`)).default.name;
-    const { entries, counts } = await runCli<FuzzResult>('fuzz-report', scenario, (reports) => {
+    const { counts } = await runCli<FuzzResult>('fuzz-report', scenario, (reports) => {
       // Each scenario that is fuzzed without an exception also counts as one passed check.
       const { passed, failed } = countFuzzResults(reports);
       return { passed: passed + reports.length, failed };
     });
-    const git = spawnSync(
-      'git',
-      ['describe', '--always', '--exclude=*', '--abbrev=10', '--dirty=, with changes since'],
-      { encoding: 'utf8' },
-    );
-    passToBuild('FAULTLINE_FUZZ_REPORT', 'fuzz', { commit: git.stdout?.trim() || null, scenarios: entries });
     return counts;
   },
   build: () => runChecks('src/tooling/scripts/vite.mjs build --logLevel=warn'),

@@ -1,9 +1,8 @@
 /** The root component: renders the current page inside the shell. `entry.tsx` re-renders it on navigation. */
 
 import { useEffect, useLayoutEffect, useMemo } from 'react';
-import { FuzzReportProvider } from '#/web/figure';
 import { cacheLesson } from '#/web/pages/lesson/lesson-download';
-import { hrefTo, RouteContext, type RouteContextValue } from '#/web/router';
+import { RouteContext, type RouteContextValue } from '#/web/router';
 import { ErrorBoundary, type Failure, ToastProvider } from '#/web/ui';
 import { markHydrated } from './deferred-hydration';
 import type { Page } from './load-page';
@@ -20,15 +19,8 @@ interface Props {
 const noop = () => {};
 const renderFailure = (failure: Failure) => <PageFailure {...failure} />;
 
-/** Returns a loader for the fuzz reports that the build published, and the lab's URL for replaying them. */
-const createReportSource = (path: string) => ({
-  load: async () => (await fetch(hrefTo(path, '/fuzz-reports.json'))).json(),
-  labUrl: hrefTo(path, '/lab/'),
-});
-
 export function App({ page, navigate = noop, onRendered }: Props) {
   const routeContext = useMemo(() => ({ path: page.path, navigate }), [page.path, navigate]);
-  const reportSource = useMemo(() => createReportSource(page.path), [page.path]);
   useLayoutEffect(() => {
     document.title = page.title;
     onRendered?.();
@@ -42,18 +34,16 @@ export function App({ page, navigate = noop, onRendered }: Props) {
   }, [page]);
   return (
     <RouteContext value={routeContext}>
-      <FuzzReportProvider value={reportSource}>
-        <ToastProvider>
-          {/* The inner boundary keeps navigation working if a page throws. The outer one catches errors in the shell. */}
-          <ErrorBoundary resetKey={page.path} fallback={renderFailure}>
-            <Shell isEmbed={page.route.page === 'embed' || page.route.page === 'picture'}>
-              <div key={page.path} className="page">
-                <ErrorBoundary fallback={renderFailure}>{page.element}</ErrorBoundary>
-              </div>
-            </Shell>
-          </ErrorBoundary>
-        </ToastProvider>
-      </FuzzReportProvider>
+      <ToastProvider>
+        {/* The inner boundary keeps navigation working if a page throws. The outer one catches errors in the shell. */}
+        <ErrorBoundary resetKey={page.path} fallback={renderFailure}>
+          <Shell isEmbed={page.route.page === 'embed' || page.route.page === 'picture'}>
+            <div key={page.path} className="page">
+              <ErrorBoundary fallback={renderFailure}>{page.element}</ErrorBoundary>
+            </div>
+          </Shell>
+        </ErrorBoundary>
+      </ToastProvider>
     </RouteContext>
   );
 }

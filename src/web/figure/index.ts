@@ -19,7 +19,6 @@ export { formatOperation } from './operation-history/format-operation';
 export { HistoryTable, type OperationMark } from './operation-history/HistoryTable';
 export { MODEL_LABELS, VERDICT_LABELS } from './panels/consistency/model-labels';
 export { VerdictIcon } from './panels/consistency/VerdictIcon';
-export { FuzzReportProvider } from './panels/fuzz-report/report-source';
 export { LazyFailureTable } from './panels/LazyFailureTable';
 export { StatusIcon } from './panels/StatusIcon';
 export { renderSnapshot } from './render-snapshot';

@@ -32,7 +32,6 @@ import type {
   KnobValues,
   LiveChecker,
   Lookahead,
-  ModelLimits,
   NarrationStop,
   Painter,
   PlayerState,
@@ -46,6 +45,8 @@ import type {
 /** The run up to the cursor. */
 export interface RunData {
   readonly scenario: Scenario;
+  /** What the protocol's model and the scenario leave out, as sentences. */
+  readonly limitations: readonly string[];
   /** An endless run has no lookahead, applies knobs from the cursor on, and forgets its distant past. */
   readonly isEndless: boolean;
   readonly store: {
@@ -221,7 +222,6 @@ interface RunAnalyses {
   /** Simulates the current branch to its end, in a worker. Rejects if `signal` is aborted. */
   computeFullRun(signal: AbortSignal): Promise<FullRun>;
   loadTimestamps(): Promise<RunTimestamps>;
-  loadModelLimits(): Promise<ModelLimits>;
 }
 
 export interface Run

@@ -4,7 +4,6 @@ export { coalesceSteps } from './coalesce-steps';
 export type { FailureTableOptions } from './compute-failures';
 export { animationTicker, nullTicker, type Ticker } from './frame-loop';
 export type { LiveChecker, Verdicts } from './live-checker';
-export type { ModelLimits, PropertyStatus } from './model-limits';
 export type { NarrationStop } from './narrator';
 export { Player } from './player';
 export type { StopCondition } from './run-navigator';

@@ -80,6 +80,9 @@ export class Player {
     this.narrator = new Narrator(store, session, preview, this.playback, this.navigator);
   }
 
+  get limitations() {
+    return [...this.module.limitations, ...(this.scenario.limitations ?? [])];
+  }
   get scenario() {
     return this.session.scenario;
   }
@@ -225,7 +228,6 @@ export class Player {
   loadTimestamps = loadOnce(() =>
     import('./run-timestamps').then(({ RunTimestamps }) => new RunTimestamps(this)),
   );
-  loadModelLimits = loadOnce(() => import('./model-limits').then(({ ModelLimits }) => new ModelLimits(this)));
   computeFailures = async (options: FailureTableOptions) =>
     (await import('./compute-failures')).computeFailures(this.options.scenario, this.variant, options);
   computeFullRun = async (signal: AbortSignal) => {

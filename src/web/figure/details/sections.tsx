@@ -26,9 +26,6 @@ const lazyStatechart = clientLazy<StatechartProps>(() =>
 const lazyConsistency = clientLazy<ConsistencyPanelProps>(() =>
   import('../panels/consistency/ConsistencyPanel').then((m) => m.ConsistencyPanel),
 );
-const lazyFuzzReport = clientLazy<object>(() =>
-  import('../panels/fuzz-report/FuzzReportPanel').then((m) => m.FuzzReportPanel),
-);
 
 export const preloadCharts = lazyCharts.preload;
 export const preloadConsistency = lazyConsistency.preload;
@@ -52,9 +49,8 @@ function LazyConsistency(props: ConsistencyPanelProps) {
   return Panel && <Panel {...props} />;
 }
 
-function LazyFuzzReport() {
-  const Panel = lazyFuzzReport.useComponent();
-  return Panel && <Panel />;
+function Limitations() {
+  return useRun().limitations.map((sentence) => <p key={sentence}>{sentence}</p>);
 }
 
 export interface SectionOptions {
@@ -134,8 +130,7 @@ export function getSections(run: Run, options: SectionOptions): readonly Section
           content: <LazyConsistency onChange={options.onConsistencyChange} />,
         },
       isPartVisible('events') && { label: 'Table', content: <EventTable /> },
-      isPartVisible('model-limits') &&
-        isLab && { label: 'Limits of this model', content: <LazyFuzzReport /> },
+      isPartVisible('model-limits') && isLab && { label: 'Limits of this model', content: <Limitations /> },
     ),
     createSection(
       'failures',
