@@ -54,7 +54,7 @@ const findBroken = (properties: Readonly<Record<string, SpecProperty>>, facts: u
     const violation = property.findViolation(facts, true);
     return violation === null || (typeof violation !== 'string' && violation.isAllowed)
       ? []
-      : { name, involved: violation.involved };
+      : { name, involved: [...violation.involved, ...(violation.originals ?? [])] };
   });
 
 /** Lists where the status and harm of a finished run contradict what a repair really does. */

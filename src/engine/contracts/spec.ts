@@ -96,6 +96,8 @@ export interface Violation {
   readonly text: string;
   /** Every request and effect that is wrong, lost or waiting. Cards and the timeline mark exactly these. */
   readonly involved: readonly Subject[];
+  /** The right effects that `involved` repeats. They aren't marked, but they tie a later repeat to this run. */
+  readonly originals?: readonly Subject[];
   /** Set for an anomaly that the selected consistency model allows. The result describes it, but it is no harm. */
   readonly isAllowed?: boolean;
   /** The sentence if this outlasts a repair, in place of the repaired copy's, which can't name the faults that ended. */

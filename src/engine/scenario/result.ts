@@ -184,8 +184,8 @@ function judgeRecovery(
   // What goes wrong only among later requests is no part of this run.
   const findHarm = (laterFacts: unknown) =>
     findSafetyViolations(spec, laterFacts).filter(
-      ({ harm, involved }) =>
-        harm && (involved.length === 0 || involved.some((subject) => getStartTime(subject) <= run.view.at)),
+      ({ harm, involved, originals = [] }) =>
+        harm && (involved.length === 0 || [...involved, ...originals].some((subject) => getStartTime(subject) <= run.view.at)),
     );
   let unsafe = mayBecomeUnsafe ? findHarm(facts) : [];
   // Setting a clock right makes it jump, which is a fault of its own. Harm counts only if it comes without that too.

@@ -1,3 +1,10 @@
+import { expect, it } from 'vitest';
+import { getEffects } from '#/engine/contracts/spec';
+import { simulateFullRun } from '#/engine/scenario/full-run';
+import { getResult } from '#/engine/scenario/result';
+import { scenario as schema } from '#/engine/scenario/schema/scenario';
+import { extractHistory } from '#/engine/sim';
+import { loadProtocol } from '../load-protocol';
 import { delay, drop, message, pause, resume } from '#/engine/scenario/builders';
 import { testSpecCases } from '../spec-cases.fixture';
 import refunds from './scenarios/logs-and-consumers';
@@ -30,6 +37,18 @@ await testSpecCases(refunds, [
     withoutCrash('transaction'),
     longPause,
     'violated: wrong: 7 refunds were paid twice.',
+  ],
+  [
+    'foresees the repeats of a consumer that is still paused',
+    withoutCrash('transaction'),
+    [longPause[0]],
+    'violated: wrong: Once the faults end: 7 refunds were paid twice.',
+  ],
+  [
+    'reports paid refunds whose offset is not committed',
+    withoutCrash('conditional'),
+    [[1700, 'crash', 'broker']],
+    'degraded: The committed offset is still 10 refunds behind the end of the log.',
   ],
   ['rejects a paused consumer by the offset', withoutCrash('conditional'), longPause, ALL_PAID],
   [
@@ -70,3 +89,24 @@ await testSpecCases(refunds, [
     'violated: lost: 10 refunds will never be paid.',
   ],
 ]);
+
+const scenario = schema.parse(refunds);
+const module = await loadProtocol(scenario.protocol);
+
+it.each([
+  [3, 'violated'],
+  [5, 'ok'],
+])('with a poll timeout of %i s, judges reaching the end of the log as %s', (timeout, verdict) => {
+  const run = simulateFullRun(scenario, module, { knobs: { down: 0, timeout } });
+  expect(getResult(scenario, module, run).properties).toContainEqual(
+    expect.objectContaining({ property: 'the group reaches the end of the log', verdict }),
+  );
+});
+
+it('marks the repeated payments, and not the first ones', () => {
+  const run = simulateFullRun(scenario, module, {});
+  const payments = getEffects(extractHistory(run.history), 'payments');
+  expect(payments).toHaveLength(17);
+  // A pays refunds 0 to 6 before it crashes, and then B pays all ten.
+  expect(getResult(scenario, module, run).harmed).toEqual(payments.slice(7, 14));
+});

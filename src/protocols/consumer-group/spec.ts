@@ -66,7 +66,13 @@ export const refundsSpec = defineSpec({
       isOnlyTwice: repeated.every(({ payments }) => payments.length === 2),
       isBlocked: !hasDeadLetters && commit !== 'before' && waiting.some(({ value }) => value.isMalformed),
       hasLostDisk: hasLostDisk(run, 'broker') || hasLostDisk(run, 'database'),
-      involved: { repeated: repeated.flatMap(({ payments }) => payments), skipped, waiting },
+      involved: {
+        repeats: repeated.flatMap(({ repeats }) => repeats),
+        firstPayments: repeated.flatMap(({ payments }) => payments.slice(0, 1)),
+        skipped,
+        waiting,
+        uncommitted: refunds.filter(({ isAhead }) => isAhead).map(({ entry }) => entry),
+      },
     };
   },
   safety: {
@@ -76,7 +82,8 @@ export const refundsSpec = defineSpec({
         const subject = formatCount(repeated, 'refund was', 'refunds were');
         return {
           text: `${subject} paid ${isOnlyTwice ? 'twice' : 'more than once'}.`,
-          involved: involved.repeated,
+          involved: involved.repeats,
+          originals: involved.firstPayments,
         };
       },
       isExercised: ({ payments }) => payments > 0,
@@ -96,7 +103,12 @@ export const refundsSpec = defineSpec({
     'the group reaches the end of the log': {
       harm: 'stuck',
       findViolation({ waiting, isBlocked, involved }, isPermanent) {
-        if (waiting === 0) return null;
+        const { uncommitted } = involved;
+        if (uncommitted.length === 0) return null;
+        if (waiting === 0) {
+          const text = `The committed offset is still ${countRefunds(uncommitted.length)} behind the end of the log.`;
+          return { text, involved: uncommitted };
+        }
         const text =
           isPermanent && isBlocked
             ? `A poison message blocks the log. ${formatCount(waiting, 'refund is', 'refunds are')} stuck.`
