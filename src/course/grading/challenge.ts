@@ -89,7 +89,7 @@ export interface ConditionGrade {
 }
 
 /** Formats "10.67", or "2,100" without decimals from 100 on. */
-const formatValue = (value: number): string =>
+const formatMeasurement = (value: number): string =>
   value < 100 ? String(Number(value.toFixed(2))) : groupDigits(value.toFixed(0));
 
 /** Returns one grade per condition, in order. */
@@ -109,7 +109,7 @@ export function gradeConditions(
     if ('status' in check)
       return { isMet: holds, detail: isResultAmbiguous ? null : getResult(scenario, module, run).text };
     if (measured === undefined || value === undefined) return { isMet: holds, detail: violation ?? null };
-    const detail = measured.replace('{n}', formatValue(value)).replace('{s}', value === 1 ? '' : 's');
+    const detail = measured.replace('{n}', formatMeasurement(value)).replace('{s}', value === 1 ? '' : 's');
     return { isMet: holds, detail };
   });
 }

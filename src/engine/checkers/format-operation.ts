@@ -5,7 +5,7 @@ import { type HistoryOperation, isOk } from './operation-history';
 
 export type Op = HistoryOperation;
 
-export const formatValue = (value: Json | undefined): string =>
+export const formatQuotedValue = (value: Json | undefined): string =>
   value === null || value === undefined ? 'nothing' : JSON.stringify(value);
 
 /** Prefixes numeric process names, which could be mistaken for values. */
@@ -21,45 +21,45 @@ function formatInterval(op: Op): string {
 const getItems = (op: Op): readonly Json[] => (Array.isArray(op.value) ? op.value : []);
 const isEmptyResult = (op: Op): boolean => isOk(op) && op.value === null;
 const formatRemoved = (op: Op): string =>
-  isOk(op) && op.value !== undefined ? formatValue(op.value) : 'something';
+  isOk(op) && op.value !== undefined ? formatQuotedValue(op.value) : 'something';
 
 function formatTransaction(op: Op, writeVerb: string): string {
   const steps = getItems(op).map((step) => {
     const [verb, key, value] = step as readonly Json[];
-    return `${verb === 'write' ? writeVerb : 'read'} ${key} = ${formatValue(value)}`;
+    return `${verb === 'write' ? writeVerb : 'read'} ${key} = ${formatQuotedValue(value)}`;
   });
   return steps.join(', ');
 }
 
 const verbPhrases: Readonly<Record<string, (op: Op) => readonly [string, string]>> = {
-  read: (op) => [`read ${formatValue(op.value)}`, `read ${formatValue(op.value)}`],
-  get: (op) => [`got ${formatValue(op.value)}`, `got ${formatValue(op.value)}`],
-  write: (op) => [`wrote ${formatValue(op.value)}`, `written ${formatValue(op.value)}`],
-  put: (op) => [`put ${formatValue(op.value)}`, `put ${formatValue(op.value)}`],
-  append: (op) => [`appended ${formatValue(op.value)}`, `appended ${formatValue(op.value)}`],
+  read: (op) => [`read ${formatQuotedValue(op.value)}`, `read ${formatQuotedValue(op.value)}`],
+  get: (op) => [`got ${formatQuotedValue(op.value)}`, `got ${formatQuotedValue(op.value)}`],
+  write: (op) => [`wrote ${formatQuotedValue(op.value)}`, `written ${formatQuotedValue(op.value)}`],
+  put: (op) => [`put ${formatQuotedValue(op.value)}`, `put ${formatQuotedValue(op.value)}`],
+  append: (op) => [`appended ${formatQuotedValue(op.value)}`, `appended ${formatQuotedValue(op.value)}`],
   cas(op) {
     const [expected, next] = getItems(op);
     if (isOk(op) && op.result === false)
-      return [`did not find ${formatValue(expected)}`, `not found ${formatValue(expected)}`];
+      return [`did not find ${formatQuotedValue(expected)}`, `not found ${formatQuotedValue(expected)}`];
     return [
-      `changed ${formatValue(expected)} to ${formatValue(next)}`,
-      `changed ${formatValue(expected)} to ${formatValue(next)}`,
+      `changed ${formatQuotedValue(expected)} to ${formatQuotedValue(next)}`,
+      `changed ${formatQuotedValue(expected)} to ${formatQuotedValue(next)}`,
     ];
   },
-  enqueue: (op) => [`put in ${formatValue(op.value)}`, `put in ${formatValue(op.value)}`],
+  enqueue: (op) => [`put in ${formatQuotedValue(op.value)}`, `put in ${formatQuotedValue(op.value)}`],
   dequeue: (op) =>
     isEmptyResult(op)
       ? ['found it empty', 'found it empty']
       : [`took out ${formatRemoved(op)}`, `taken out ${formatRemoved(op)}`],
-  push: (op) => [`pushed ${formatValue(op.value)}`, `pushed ${formatValue(op.value)}`],
+  push: (op) => [`pushed ${formatQuotedValue(op.value)}`, `pushed ${formatQuotedValue(op.value)}`],
   pop: (op) =>
     isEmptyResult(op)
       ? ['found it empty', 'found it empty']
       : [`popped ${formatRemoved(op)}`, `popped ${formatRemoved(op)}`],
-  length: (op) => [`counted ${formatValue(op.value)}`, `counted ${formatValue(op.value)}`],
+  length: (op) => [`counted ${formatQuotedValue(op.value)}`, `counted ${formatQuotedValue(op.value)}`],
   acquire: () => ['acquired the lock', 'acquired the lock'],
   release: () => ['released the lock', 'released the lock'],
-  add: (op) => [`added ${formatValue(op.value)}`, `added ${formatValue(op.value)}`],
+  add: (op) => [`added ${formatQuotedValue(op.value)}`, `added ${formatQuotedValue(op.value)}`],
   txn: (op) => [formatTransaction(op, 'wrote'), formatTransaction(op, 'written')],
 };
 

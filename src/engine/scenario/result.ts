@@ -185,7 +185,9 @@ function judgeRecovery(
   const findHarm = (laterFacts: unknown) =>
     findSafetyViolations(spec, laterFacts).filter(
       ({ harm, involved, originals = [] }) =>
-        harm && (involved.length === 0 || [...involved, ...originals].some((subject) => getStartTime(subject) <= run.view.at)),
+        harm &&
+        (involved.length === 0 ||
+          [...involved, ...originals].some((subject) => getStartTime(subject) <= run.view.at)),
     );
   let unsafe = mayBecomeUnsafe ? findHarm(facts) : [];
   // Setting a clock right makes it jump, which is a fault of its own. Harm counts only if it comes without that too.

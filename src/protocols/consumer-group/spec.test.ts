@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { getEffects } from '#/engine/contracts/spec';
+import { delay, drop, message, pause, resume } from '#/engine/scenario/builders';
 import { simulateFullRun } from '#/engine/scenario/full-run';
 import { getResult } from '#/engine/scenario/result';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { extractHistory } from '#/engine/sim';
 import { loadProtocol } from '../load-protocol';
-import { delay, drop, message, pause, resume } from '#/engine/scenario/builders';
 import { testSpecCases } from '../spec-cases.fixture';
 import refunds from './scenarios/logs-and-consumers';
 

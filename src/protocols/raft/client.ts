@@ -5,7 +5,7 @@
  */
 
 import type { Json, NodeId, Operation } from '#/engine/sim';
-import { formatValue } from './describe';
+import { formatValue } from '#/engine/text';
 import type { OperationName, RaftContext, RaftMessage, RaftRole } from './types';
 
 /**

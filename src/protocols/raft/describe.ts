@@ -3,12 +3,10 @@
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { Description, Json } from '#/engine/sim';
+import { formatValue } from '#/engine/text';
 import { getLiveEntries, getTermAndVote } from './disk';
 import type { ServerState } from './state';
 import type { RaftDisk, RaftMessages } from './types';
-
-export const formatValue = (value: Json): string =>
-  typeof value === 'string' ? value : JSON.stringify(value);
 
 /** Formats a command to fit in a log cell. */
 export function formatCommand({ f, value }: { readonly f: string; readonly value: Json }): string {

@@ -11,8 +11,8 @@ import {
 } from '#/engine/contracts/display';
 import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
-import { formatCount, formatDuration } from '#/engine/text';
-import { formatCommand, formatValue } from './describe';
+import { formatCount, formatDuration, formatValue } from '#/engine/text';
+import { formatCommand } from './describe';
 import { getLiveEntries, getTermAndVote, LOG } from './disk';
 import { type Commit, findLostWrites, findStaleRead } from './safety';
 import type { ServerState } from './state';

@@ -3,8 +3,9 @@
 import { type Display, type DisplayRun, type Item, list, meter, thing } from '#/engine/contracts/display';
 import { asMessage, getNodeState } from '#/engine/contracts/selectors';
 import type { NodeView, RequestRecord } from '#/engine/sim';
+import { formatValue } from '#/engine/text';
 import { createCell, getLatestVersion } from './cell';
-import { formatCell, formatValue } from './describe';
+import { formatCell } from './describe';
 import { getDebit, sumDebits } from './spec';
 import { getCells } from './stored-cells';
 import type { RegisterMessages, ReplicaRecord, ReplicaState } from './types';

@@ -1,7 +1,7 @@
 /** The client role. It sends each call to its home replica once: retrying could apply an update twice. */
 
 import type { Json, NodeId, Operation } from '#/engine/sim';
-import { formatValue } from './describe';
+import { formatValue } from '#/engine/text';
 import type { ClientRequest, OperationName, RegisterContext, RegisterRole } from './types';
 
 export interface ClientState {

@@ -1,13 +1,11 @@
 /** Display of registers: cells and replica details. */
 
-import type { Description, Json } from '#/engine/sim';
+import type { Description } from '#/engine/sim';
+import { formatValue } from '#/engine/text';
 import { type Cell, createCell, getLatestVersion } from './cell';
 import { getRecord } from './disk';
 import { unionItems } from './edits';
 import type { RegisterDisk, RegisterSpec, ReplicaState } from './types';
-
-export const formatValue = (value: Json): string =>
-  typeof value === 'string' ? value : JSON.stringify(value);
 
 export const formatCell = ({ versions }: Cell): string =>
   versions.map(({ value }) => formatValue(value)).join(' or ');

@@ -12,9 +12,9 @@ import {
 } from '#/engine/contracts/display';
 import { asMessage, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import type { Json, NodeView, OperationRecord } from '#/engine/sim';
-import { formatDuration } from '#/engine/text';
+import { formatDuration, formatValue } from '#/engine/text';
 import { type Cell, createCell, readCell } from './cell';
-import { formatCell, formatValue } from './describe';
+import { formatCell } from './describe';
 import { findMissedWrite } from './spec';
 import { getCells } from './stored-cells';
 import type { RegisterMessages, ReplicaState } from './types';

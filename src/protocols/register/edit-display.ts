@@ -16,9 +16,9 @@ import {
 import { asMessage } from '#/engine/contracts/selectors';
 import { getEffects, hasLostDisk } from '#/engine/contracts/spec';
 import type { Json, NodeView } from '#/engine/sim';
-import { formatCount, formatDuration } from '#/engine/text';
+import { formatCount, formatDuration, formatValue } from '#/engine/text';
 import { type Cell, createCell, getLatestVersion, isEqual } from './cell';
-import { formatCell, formatValue } from './describe';
+import { formatCell } from './describe';
 import { findLostItems, findLostPlans, findUnshared, getEdits } from './edit-specs';
 import { unionItems } from './edits';
 import { getCopies, getOwner, getOwnerName } from './spec-facts';

@@ -11,8 +11,9 @@ import {
   withOperand,
 } from '#/engine/contracts/labels';
 import type { Json } from '#/engine/sim';
+import { formatValue } from '#/engine/text';
 import { type Cell, createCell } from './cell';
-import { formatValue, getCellFormatter } from './describe';
+import { getCellFormatter } from './describe';
 import type { RegisterDisk, RegisterMessages, RegisterSpec, ReplicaRecord } from './types';
 
 /**

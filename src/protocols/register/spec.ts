@@ -4,9 +4,8 @@ import { getRoleNodes } from '#/engine/contracts/selectors';
 import { defineSpec, type RunSnapshot, type Violation } from '#/engine/contracts/spec';
 import { formatShortfall } from '#/engine/scenario/format-result';
 import type { Json, OperationRecord, RequestRecord } from '#/engine/sim';
-import { formatCount } from '#/engine/text';
+import { formatCount, formatValue } from '#/engine/text';
 import { isEqual } from './cell';
-import { formatValue } from './describe';
 import {
   describeFailures,
   findFitting,

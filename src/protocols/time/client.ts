@@ -4,7 +4,8 @@
  */
 
 import { type HybridTimestamp, hybridClock, type Json, type NodeId, type Operation } from '#/engine/sim';
-import { formatValue, INITIAL_CLOCK } from './timestamp';
+import { formatValue } from '#/engine/text';
+import { INITIAL_CLOCK } from './timestamp';
 import type { StoreContext, StoreRole, TimeMessage } from './types';
 
 export interface ClientState {

@@ -17,6 +17,7 @@ import {
   Simulation,
   type SimulationConfig,
 } from '#/engine/sim';
+import { formatValue } from '#/engine/text';
 import { judgeSimulation } from '../judge-simulation.fixture';
 import { loadProtocol } from '../load-protocol';
 import { isErrorWithinBound } from './clock-error.fixture';
@@ -25,7 +26,6 @@ import { getCells } from './replica';
 import scenarioData from './scenarios/clock-store';
 import ntpData from './scenarios/ntp';
 import type { Measurement } from './stopwatch';
-import { formatValue } from './timestamp';
 import { endedBefore } from './writes';
 
 /** Formats each replica's values: "A 2, B 2". */

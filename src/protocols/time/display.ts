@@ -17,12 +17,12 @@ import {
 import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { Micros, NodeView, RequestRecord } from '#/engine/sim';
-import { formatDuration } from '#/engine/text';
+import { formatDuration, formatValue } from '#/engine/text';
 import { type DisciplineState, getErrorBoundUs, getOffsetUs } from './discipline';
 import { getCells, isCommitWaitTimer, type ReplicaState } from './replica';
 import { isOlderWrite, isStaleRead } from './spec';
 import type { Measurement } from './stopwatch';
-import { formatRoundedClock, formatValue } from './timestamp';
+import { formatRoundedClock } from './timestamp';
 import type { Cell, Discard, TimeMessages } from './types';
 import { parseWrite } from './writes';
 

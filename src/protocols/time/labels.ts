@@ -10,7 +10,8 @@ import {
   WORK,
 } from '#/engine/contracts/labels';
 import type { Json } from '#/engine/sim';
-import { formatClock, formatValue } from './timestamp';
+import { formatValue } from '#/engine/text';
+import { formatClock } from './timestamp';
 import type { Cell, Cells, TimeDisk, TimeMessages } from './types';
 
 const formatCell = ({ value, timestamp }: Cell): string => `${formatValue(value)}, ${formatClock(timestamp)}`;

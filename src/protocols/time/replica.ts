@@ -4,6 +4,7 @@
  */
 
 import type { HybridTimestamp, NodeId } from '#/engine/sim';
+import { formatValue } from '#/engine/text';
 import {
   createDiscipline,
   type DisciplineState,
@@ -19,7 +20,6 @@ import {
   createTimestamp,
   formatClock,
   formatTimestamp,
-  formatValue,
   INITIAL_CLOCK,
   isSupersededBy,
   maxClock,

@@ -3,10 +3,9 @@
 import { getNodeDisk, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, hasLostDisk, type RunSnapshot } from '#/engine/contracts/spec';
 import type { Json, OperationRecord } from '#/engine/sim';
-import { capitalize, formatDuration } from '#/engine/text';
+import { capitalize, formatDuration, formatValue } from '#/engine/text';
 import { getCells } from './replica';
 import type { Measurement } from './stopwatch';
-import { formatValue } from './timestamp';
 import type { Cells, Discard, StoreParams } from './types';
 import { endedBefore, parseWrite } from './writes';
 

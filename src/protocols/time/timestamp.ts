@@ -1,6 +1,6 @@
 /** Timestamps for last-writer-wins, from the wall clock or a hybrid logical clock. */
 
-import { canonicalJson, type HybridTimestamp, hybridClock, type Json } from '#/engine/sim';
+import { canonicalJson, type HybridTimestamp, hybridClock } from '#/engine/sim';
 import { formatNumber } from '#/engine/text';
 import type { Cell, StoreContext, Timestamp } from './types';
 
@@ -37,10 +37,6 @@ export function isSupersededBy(stored: Cell | undefined, incoming: Cell): boolea
 
 export const maxClock = (a: HybridTimestamp, b: HybridTimestamp): HybridTimestamp =>
   hybridClock.compare(a, b) === -1 ? b : a;
-
-/** Formats a value, without quotes for strings. Null is the value of an empty register. */
-export const formatValue = (value: Json): string =>
-  value === null ? 'nothing' : typeof value === 'string' ? value : JSON.stringify(value);
 
 /** Formats a clock value as "420 ms", or "420 ms + 1" with a counter. */
 export const formatClock = ({ l, c }: HybridTimestamp): string => `${l / 1000} ms${c > 0 ? ` + ${c}` : ''}`;

@@ -11,7 +11,7 @@ export const shorten = (text: string, length = MAX_LENGTH): string =>
   text.length > length ? `${text.slice(0, length - 1)}…` : text;
 
 /** Formats a value on one line, such as `{ term: 2, leader: 'a' }`. */
-export function formatValue(value: Json | undefined, length = MAX_LENGTH): string {
+export function formatLiteral(value: Json | undefined, length = MAX_LENGTH): string {
   if (typeof value === 'string')
     return shorten(`'${JSON.stringify(value.slice(0, length)).slice(1, -1).replaceAll('\\"', '"')}'`, length);
   if (typeof value !== 'object' || value === null) return String(value);
@@ -19,8 +19,8 @@ export function formatValue(value: Json | undefined, length = MAX_LENGTH): strin
   let text = '';
   for (const [key, item] of Object.entries(isList ? value.slice(0, length) : value)) {
     if (text.length >= length) break;
-    const name = isList ? '' : `${/^[\w$]+$/.test(key) ? key : formatValue(key)}: `;
-    text += `${text && ', '}${name}${formatValue(item, length - text.length)}`;
+    const name = isList ? '' : `${/^[\w$]+$/.test(key) ? key : formatLiteral(key)}: `;
+    text += `${text && ', '}${name}${formatLiteral(item, length - text.length)}`;
   }
   return shorten(isList ? `[${text}]` : text ? `{ ${text} }` : '{}', length);
 }
@@ -30,7 +30,7 @@ export function formatValue(value: Json | undefined, length = MAX_LENGTH): strin
  * @param levels How deep its items go. Only the fields of a small object get items of their own.
  */
 export function describeValue(value: Json, levels: number): ValueText {
-  const summary = formatValue(value);
+  const summary = formatLiteral(value);
   const keys = levels > 0 && typeof value === 'object' && value !== null ? Object.keys(value) : [];
   const childLevels = Array.isArray(value) || keys.length > MAX_NESTED_FIELDS ? 0 : levels - 1;
   const items = keys

@@ -16,7 +16,7 @@ import {
 import type { DebugMessage, DebugStep, DebugTrace, ValueText } from './debug-trace';
 import { describeFault, formatKind, formatMessage, type GetName } from './describe-fault';
 import type { FirstViolation } from './find-violation';
-import { countItems, describeValue, formatValue, shorten } from './format-value';
+import { countItems, describeValue, formatLiteral, shorten } from './format-value';
 import { type DraftStep, type Handler, markRoutine } from './mark-routine';
 import type { Probe } from './probe';
 
@@ -311,7 +311,7 @@ export class StepBuilder {
       error === undefined
         ? body === undefined
           ? ''
-          : formatValue(body, MAX_BODY_LENGTH)
+          : formatLiteral(body, MAX_BODY_LENGTH)
         : shorten(`Error: ${error}`);
     const flight: Flight = { from, to, kind, body: text, sentIn: 0, fate: 'in flight', endedIn: null };
     const receiver = to === from ? 'itself' : this.getName(to);
@@ -410,7 +410,7 @@ export class StepBuilder {
     changedKeys.add(key);
     const output =
       key.startsWith(RESERVED_PREFIX) && this.exercise.outputs[key.slice(RESERVED_PREFIX.length)];
-    const text = formatValue(value, 80);
+    const text = formatLiteral(value, 80);
     if (output) {
       const label = output.format?.(value as never) ?? formatBriefly(value);
       const action = output.showsLatest ? `shows ${text}` : `adds ${text} to “${output.label}”`;
@@ -496,7 +496,7 @@ export class StepBuilder {
         });
         break;
       case 'invoked': {
-        const text = `A user calls ${entry.f}(${entry.value === null ? '' : formatValue(entry.value)}) on ${name}`;
+        const text = `A user calls ${entry.f}(${entry.value === null ? '' : formatLiteral(entry.value)}) on ${name}`;
         const label = `${entry.f} ${formatBriefly(entry.value)}`.trim();
         this.addInput(entry, { type: 'call', label, text, lines, isScheduled: true });
         break;
@@ -505,7 +505,7 @@ export class StepBuilder {
       case 'late': {
         const { as, value = null } = entry.observation;
         if (as === 'crash') break;
-        const text = `${name} answers the user${value === null ? '' : ` with ${formatValue(value)}`}`;
+        const text = `${name} answers the user${value === null ? '' : ` with ${formatLiteral(value)}`}`;
         this.add(entry, { type: 'answer', label: formatBriefly(value) || 'done', text, lines });
         break;
       }

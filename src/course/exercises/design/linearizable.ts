@@ -25,10 +25,10 @@ export function findOperationError(name: LinearizableName, type: string, body: J
   });
 }
 
-const formatValue = (value: Json): string => JSON.stringify(value).slice(0, 40);
+const formatShortJson = (value: Json): string => JSON.stringify(value).slice(0, 40);
 
 const formatCall = (run: RunFacts, { node, name, value }: UserCall): string =>
-  `${name}(${value === null ? '' : formatValue(value)}) on ${run.getName(node)}`;
+  `${name}(${value === null ? '' : formatShortJson(value)}) on ${run.getName(node)}`;
 
 export function createLinearizableProperty(name: LinearizableName, initial: Json): ExerciseProperty {
   function explain(run: RunFacts) {
@@ -37,13 +37,13 @@ export function createLinearizableProperty(name: LinearizableName, initial: Json
     const sentences = calls.map((call, i) => {
       const isAfterPrevious = (calls[i - 1]?.answer?.order ?? Number.POSITIVE_INFINITY) < call.order;
       const start = i === 0 ? '' : isAfterPrevious ? 'Then ' : 'Meanwhile, ';
-      const result = call.answer && isReader(name, call.name) ? ` ${formatValue(call.answer.value)}` : '';
+      const result = call.answer && isReader(name, call.name) ? ` ${formatShortJson(call.answer.value)}` : '';
       return `${start}${formatCall(run, call)} ${call.answer ? 'returned' : 'started'}${result}.`;
     });
     const readers = calls.filter((call) => isReader(name, call.name));
     const first = name === 'counter' ? (initial ?? 0) : initial;
     const subject =
-      readers.length === calls.length ? `copy whose \`initial\` value is ${formatValue(first)}` : 'copy';
+      readers.length === calls.length ? `copy whose \`initial\` value is ${formatShortJson(first)}` : 'copy';
     return withEvidence(`${sentences.join(' ')} A single ${subject} can’t do that.`, ...readers);
   }
   return {
@@ -53,7 +53,7 @@ export function createLinearizableProperty(name: LinearizableName, initial: Json
         const error = call.answer && findOperationError(name, call.name, call.value, call.answer.value);
         return (
           error &&
-          `${formatCall(run, call)} returned ${formatValue(call.answer?.value ?? null)}, but ${error}.`
+          `${formatCall(run, call)} returned ${formatShortJson(call.answer?.value ?? null)}, but ${error}.`
         );
       }) ?? explain(run),
   };

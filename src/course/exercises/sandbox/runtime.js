@@ -35,12 +35,12 @@
 
   /** QuickJS doesn't say what is "not a function", but its stack has the column of the call's bracket. */
   function formatError(error) {
-    if (!(error instanceof TypeError) || error.message !== 'not a function') return formatValue(error);
+    if (!(error instanceof TypeError) || error.message !== 'not a function') return formatLogValue(error);
     const [, line, column] = /^.*solution\.js:(\d+):(\d+)/.exec(error.stack) ?? [];
     const code = [...(String(main).split('\n')[line - 1] ?? '')];
     const before = code.slice(Math.max(0, column - 80), column).join('');
     const name = /([\w$#][\w$#.?]*)\s*\($/.exec(before)?.[1];
-    return name ? `TypeError: ${name} is not a function` : formatValue(error);
+    return name ? `TypeError: ${name} is not a function` : formatLogValue(error);
   }
 
   function reportError(error) {
@@ -282,13 +282,13 @@
     return `${type && type !== 'Object' ? `${type} ` : ''}${inBraces(fields)}`;
   }
 
-  const formatValue = (value) => (typeof value === 'string' ? value : inspect(value));
+  const formatLogValue = (value) => (typeof value === 'string' ? value : inspect(value));
 
   /** The console has no colours, so quotes tell '1' from 1. */
   const formatArgument = (value) =>
     typeof value === 'string' && /^(-?[\d.]+|true|false|null|undefined|NaN|)$/.test(value)
       ? inspect(value)
-      : formatValue(value);
+      : formatLogValue(value);
 
   /** Replaces `%s`, `%d` and the like in a first argument that is a string. */
   function formatArguments(values) {
@@ -299,8 +299,8 @@
       if (rest.length === 0) return specifier;
       const value = rest.shift();
       if (specifier === '%c') return '';
-      if (specifier === '%f') return Number.parseFloat(formatValue(value));
-      return /[di]/.test(specifier) ? Number.parseInt(formatValue(value), 10) : formatValue(value);
+      if (specifier === '%f') return Number.parseFloat(formatLogValue(value));
+      return /[di]/.test(specifier) ? Number.parseInt(formatLogValue(value), 10) : formatLogValue(value);
     });
     return [text, ...rest.map(formatArgument)].join(' ');
   }
@@ -400,14 +400,14 @@
   function checkKind(kind) {
     if (validKinds.has(kind)) return;
     if (typeof kind !== 'string' || !/^[\w.:/ -]{1,40}$/.test(kind))
-      reject(`The kind of a message must be a short name, such as 'charge', not ${formatValue(kind)}.`);
+      reject(`The kind of a message must be a short name, such as 'charge', not ${formatLogValue(kind)}.`);
     validKinds.add(kind);
   }
 
   function send(to, kind, envelope) {
     if (to !== options.id && !options.neighbours.includes(to))
       reject(
-        `${options.id} has no link to ${formatValue(to)}. Use one of these ids: ${options.neighbours.join(', ')}.`,
+        `${options.id} has no link to ${formatLogValue(to)}. Use one of these ids: ${options.neighbours.join(', ')}.`,
       );
     checkKind(kind);
     emitOutsideTransaction('send', to, kind, envelope);
@@ -435,7 +435,7 @@
     if (validKeys.has(text)) return text;
     if (typeof text !== 'string' || !/^[^@].{0,79}$/s.test(text) || text === '__proto__')
       reject(
-        `A disk key must be a text of 1 to 80 characters that doesn’t start with @, not ${formatValue(key)}.`,
+        `A disk key must be a text of 1 to 80 characters that doesn’t start with @, not ${formatLogValue(key)}.`,
       );
     validKeys.add(text);
     return text;
@@ -689,7 +689,7 @@
         call,
         send: (to, kind, body) => send(to, kind, { body }),
         disk,
-        show: (text) => emitOutsideTransaction('show', formatValue(text).slice(0, 40)),
+        show: (text) => emitOutsideTransaction('show', formatLogValue(text).slice(0, 40)),
         ...(options.hasTransactions && { transaction }),
       };
       return main(hooks);
@@ -715,7 +715,7 @@
       } catch (thrown) {
         // A caller that retries would hide a bug, so only deliberate errors are sent back.
         if (isBug(thrown)) throw thrown;
-        reply({ error: thrown instanceof Error ? thrown.message : formatValue(thrown) });
+        reply({ error: thrown instanceof Error ? thrown.message : formatLogValue(thrown) });
         if (probe) setNoteLine(findLine(thrown));
       }
     },

@@ -2,7 +2,7 @@
 
 import { checkHistory, type HistoryOperation, isOpen, type ModelName } from '#/engine/checkers';
 import type { Authored, Variant } from '#/engine/scenario/builders/authored';
-import type { Json } from '#/engine/sim';
+import { formatValue } from '#/engine/text';
 import { getQuestionHistory, type QuestionHistory } from '../../grading/question-history';
 import { type Subject, subject as subjectSchema } from '../../schema/history-subject';
 import { type Controls, type NoControls, toHandle, type Values } from '../controls';
@@ -97,8 +97,6 @@ const isWrite = ({ type }: HistoryOperation) => type === 'write' || type === 'pu
 const isDrawn = (op: HistoryOperation) => op.outcome !== 'failed' && (isWrite(op) || !isOpen(op));
 /** After an unanswered call, a run's client continues as "Alice#1". */
 const getClient = ({ process }: HistoryOperation) => process.replace(/#\d+$/, '');
-const formatValue = (value: Json | undefined) =>
-  typeof value === 'string' ? value : value == null ? 'nothing' : JSON.stringify(value);
 const round = (position: number) => Math.round(position * 100) / 100;
 
 /** Returns a function from time to percent. It leaves room for points outside the bars, and for open ends. */

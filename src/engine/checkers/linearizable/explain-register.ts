@@ -5,7 +5,13 @@
 
 import type { Json } from '#/engine/sim';
 import { formatList } from '#/engine/text';
-import { formatOperation, formatPastPerfect, formatValue, type Op, precedes } from '../format-operation';
+import {
+  formatOperation,
+  formatPastPerfect,
+  formatQuotedValue,
+  type Op,
+  precedes,
+} from '../format-operation';
 import { canonicalJson, hasResult, jsonEquals } from '../object-specs';
 import { isOk } from '../operation-history';
 
@@ -64,7 +70,7 @@ class RegisterAccesses {
   }
 }
 
-const formatCanonical = (key: string): string => formatValue(JSON.parse(key) as Json);
+const formatCanonical = (key: string): string => formatQuotedValue(JSON.parse(key) as Json);
 
 /** Matches a read of a value that was written only later, or never. */
 function explainUnwrittenRead(register: RegisterAccesses): string | null {

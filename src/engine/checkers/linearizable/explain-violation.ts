@@ -10,7 +10,7 @@ import {
   formatOperation,
   formatPastPerfect,
   formatProcess,
-  formatValue,
+  formatQuotedValue,
   type Op,
   precedes,
 } from '../format-operation';
@@ -56,14 +56,14 @@ function explainSet(ops: readonly Op[], initial: Json): string | null {
       const matchingAdds = adds.filter((add) => jsonEquals(add.value, element));
       if (initialElements.some((candidate) => jsonEquals(candidate, element))) continue;
       if (matchingAdds.length === 0)
-        return `${formatOperation(read)}, but nobody had added ${formatValue(element)}.`;
+        return `${formatOperation(read)}, but nobody had added ${formatQuotedValue(element)}.`;
       if (matchingAdds.every((add) => precedes(read, add))) {
-        return `${formatOperation(read)}, before ${formatValue(element)} was there: ${formatOperation(matchingAdds[0] as Op)}.`;
+        return `${formatOperation(read)}, before ${formatQuotedValue(element)} was there: ${formatOperation(matchingAdds[0] as Op)}.`;
       }
     }
     const missingElement = initialElements.find((element) => !hasElement(read, element));
     if (missingElement !== undefined) {
-      return `${formatOperation(read)}, without ${formatValue(missingElement)}, which was there to begin with.`;
+      return `${formatOperation(read)}, without ${formatQuotedValue(missingElement)}, which was there to begin with.`;
     }
     const lostAdd = adds.find((add) => precedes(add, read) && !hasElement(read, add.value));
     if (lostAdd) return `${formatOperation(read)}, although ${formatPastPerfect(lostAdd, read)}.`;
@@ -73,7 +73,7 @@ function explainSet(ops: readonly Op[], initial: Json): string | null {
         : undefined;
       if (missingElement === undefined) continue;
       const earlierRead = formatPastPerfect(earlier, read, ' already');
-      return `${formatOperation(read)}, without ${formatValue(missingElement)}, although ${earlierRead}, and nothing is ever taken out.`;
+      return `${formatOperation(read)}, without ${formatQuotedValue(missingElement)}, although ${earlierRead}, and nothing is ever taken out.`;
     }
   }
   return null;
@@ -149,10 +149,10 @@ function explainCountMismatch(ops: readonly Op[], initialValues: readonly Json[]
     const insertCount = inserts.length + initialValues.filter((value) => hasValue(value, removal)).length;
     const removals = ops.filter((op) => isRemoval(op) && hasValue(removal.value, op));
     if (insertCount === 0)
-      return `${formatOperation(removal)}, but nobody had put ${formatValue(removal.value)} in.`;
+      return `${formatOperation(removal)}, but nobody had put ${formatQuotedValue(removal.value)} in.`;
     if (removals.length > insertCount) {
       const frequency = insertCount === 1 ? 'only once' : `only ${insertCount} times`;
-      return `${formatList(removals.map(formatOperation))}, but ${formatValue(removal.value)} was put in ${frequency}.`;
+      return `${formatList(removals.map(formatOperation))}, but ${formatQuotedValue(removal.value)} was put in ${frequency}.`;
     }
     if (insertCount === inserts.length && inserts.every((insert) => precedes(removal, insert))) {
       return `${formatOperation(removal)}, before it was in: ${formatOperation(inserts[0] as Op)}.`;
@@ -170,7 +170,7 @@ function explainFalseEmpty(ops: readonly Op[]): string | null {
         removal === null
           ? 'nobody ever took it out'
           : `it was taken out only later: ${formatOperation(removal)}`;
-      return `${formatOperation(op)}, although ${formatValue(value)} was in (${formatOperation(insert)}) and ${suffix}.`;
+      return `${formatOperation(op)}, although ${formatQuotedValue(value)} was in (${formatOperation(insert)}) and ${suffix}.`;
     }
   }
   return null;
@@ -193,7 +193,7 @@ function explainWrongOrder(ops: readonly Op[], isFifo: boolean): string | null {
       const [relation, order] = isFifo
         ? ['had gone in before it', 'first in, first out']
         : ['lay on top of it', 'last in, first out'];
-      return `${formatOperation(removal)}, although ${formatValue(expected)} ${relation} (${formatOperation(insert)}) and was still in: ${order}.`;
+      return `${formatOperation(removal)}, although ${formatQuotedValue(expected)} ${relation} (${formatOperation(insert)}) and was still in: ${order}.`;
     }
   }
   return null;

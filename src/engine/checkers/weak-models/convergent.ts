@@ -2,7 +2,7 @@
 
 import { formatList } from '#/engine/text';
 import type { CheckResult } from '../check-result';
-import { formatValue } from '../format-operation';
+import { formatQuotedValue } from '../format-operation';
 import { canonicalJson } from '../object-specs';
 import type { History } from '../operation-history';
 
@@ -23,7 +23,8 @@ export function checkConvergent(history: History): CheckResult {
     const key = canonicalJson(replicas[name] ?? null);
     groups.set(key, [...(groups.get(key) ?? []), name]);
   }
-  const formatGroupValue = (group: readonly string[]) => formatValue(replicas[group[0] as string] ?? null);
+  const formatGroupValue = (group: readonly string[]) =>
+    formatQuotedValue(replicas[group[0] as string] ?? null);
   const distinctGroups = [...groups.values()];
   if (distinctGroups.length === 1)
     return createResult('ok', `At rest, ${formatList(names)} hold the same: ${formatGroupValue(names)}.`);

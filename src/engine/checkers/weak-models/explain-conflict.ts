@@ -1,13 +1,13 @@
 /** Explains violations of the weak models to the user, step by step. */
 
-import { formatProcess, formatValue, getVerbPhrases } from '../format-operation';
+import { formatProcess, formatQuotedValue, getVerbPhrases } from '../format-operation';
 import { type HistoryOperation, isOpen } from '../operation-history';
 import { at, type Execution } from './execution';
 import type { Conflict, OrderEdge } from './partial-order';
 
 /** Returns `x = 1`, or `1` if the history has no keys. */
 const formatContent = (op: HistoryOperation): string =>
-  op.key === undefined ? formatValue(op.value) : `${op.key} = ${formatValue(op.value)}`;
+  op.key === undefined ? formatQuotedValue(op.value) : `${op.key} = ${formatQuotedValue(op.value)}`;
 
 const getOperation = (execution: Execution, id: number): HistoryOperation =>
   at(execution.history.operations, at(execution.ops, id).index);

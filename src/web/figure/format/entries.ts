@@ -14,7 +14,7 @@ import {
   formatMessage,
   formatMessageRoute,
   formatNode,
-  formatValue,
+  summarizeValue,
   toPossessive,
 } from './names';
 import { formatSkew, formatTime } from './time';
@@ -51,9 +51,9 @@ function formatObservation(observation: Observation): string {
     case 'value':
       if (observation.value === true || observation.value === null || observation.value === undefined)
         return 'done';
-      return observation.value === false ? 'refused' : `the reply is ${formatValue(observation.value)}`;
+      return observation.value === false ? 'refused' : `the reply is ${summarizeValue(observation.value)}`;
     case 'error':
-      return `an error${observation.value === undefined ? '' : ` (${formatValue(observation.value)})`}`;
+      return `an error${observation.value === undefined ? '' : ` (${summarizeValue(observation.value)})`}`;
     case 'timeout':
       return 'no reply in time';
     case 'crash':

@@ -11,7 +11,7 @@ import { sampleScenario } from '../sample-scenario.fixture';
 import { formatBranch } from './commands';
 import { describeState } from './describe-state';
 import { formatEntry, formatOutcome, isNotable } from './entries';
-import { formatValue } from './names';
+import { summarizeValue } from './names';
 import { formatCursorTime, formatSkew, formatSpokenTime, formatTime } from './time';
 
 const module = await loadProtocol('rpc');
@@ -30,14 +30,14 @@ const createScript = (...items: { at: number; command: object }[]) => ({ script:
 const formatEntriesOfType = (trace: readonly Entry[], type: Entry['type']) =>
   trace.filter((e) => e.type === type).map((e) => formatEntry(e, context));
 
-describe('formatValue', () => {
+describe('summarizeValue', () => {
   test('truncates at a comma, or inside a single long part', () => {
-    expect(formatValue({ value: 'off', stamped: '480 ms by B', l: 480_000, c: 0 })).toBe(
+    expect(summarizeValue({ value: 'off', stamped: '480 ms by B', l: 480_000, c: 0 })).toBe(
       'value off, stamped 480 ms by B, …',
     );
-    expect(formatValue([1, 2, 3])).toBe('1, 2, 3');
-    expect(formatValue('x'.repeat(50))).toBe(`${'x'.repeat(39)}…`);
-    expect(formatValue({ a: 'x'.repeat(30), b: 'y'.repeat(30) }).length).toBeLessThanOrEqual(40);
+    expect(summarizeValue([1, 2, 3])).toBe('1, 2, 3');
+    expect(summarizeValue('x'.repeat(50))).toBe(`${'x'.repeat(39)}…`);
+    expect(summarizeValue({ a: 'x'.repeat(30), b: 'y'.repeat(30) }).length).toBeLessThanOrEqual(40);
   });
 });
 

@@ -51,7 +51,7 @@ export function formatCall(context: FormatContext, { f, node, value }: Call): st
 }
 
 /** Formats a value as plain text of at most `maxLength` characters, truncating at a comma if possible. */
-export function formatValue(value: unknown, maxLength = 40): string {
+export function summarizeValue(value: unknown, maxLength = 40): string {
   const text = stringify(value);
   if (text.length <= maxLength) return text;
   const commaIndex = text.lastIndexOf(', ', maxLength - 3);

@@ -1,7 +1,7 @@
 /** Formats an operation of a history in a few words: "write 1", "read → 2", "cas 1 → 2: no". */
 
 import type { HistoryOperation } from '#/engine/checkers';
-import { formatValue } from '../format/names';
+import { summarizeValue } from '../format/names';
 
 /** Operations whose `value` is their result. */
 const HAS_RESULT = /^(?:read|get|dequeue|pop|length|txn)$/;
@@ -13,7 +13,7 @@ const isUnanswered = (op: HistoryOperation): boolean =>
 export function formatOperation(op: HistoryOperation, maxLength = 14): string {
   const { type, key, value, result, outcome } = op;
   const keySuffix = key === undefined ? '' : ` ${key}`;
-  const format = (v: typeof value) => formatValue(v ?? null, maxLength);
+  const format = (v: typeof value) => summarizeValue(v ?? null, maxLength);
   if (HAS_RESULT.test(type)) {
     return outcome !== 'ok' || isUnanswered(op)
       ? `${type}${keySuffix}`

@@ -1,7 +1,7 @@
 /** Formats operations in a few words: "write 1", "read → 0". */
 
 import type { Observation } from '#/engine/sim';
-import { formatValue } from '../format/names';
+import { summarizeValue } from '../format/names';
 
 interface Invocation {
   readonly f: string;
@@ -13,12 +13,12 @@ export function formatInvocation({ f, value }: Invocation, maxLength = 12): stri
   if (value === null || value === undefined) return f;
   if (typeof value === 'object' && !Array.isArray(value) && 'key' in value) {
     const { key, value: argument = null } = value as { key: unknown; value?: unknown };
-    return formatInvocation({ f: `${f} ${formatValue(key, maxLength)}`, value: argument }, maxLength);
+    return formatInvocation({ f: `${f} ${summarizeValue(key, maxLength)}`, value: argument }, maxLength);
   }
   if (f.startsWith('cas') && Array.isArray(value) && value.length === 2) {
-    return `${f} ${formatValue(value[0], maxLength)} → ${formatValue(value[1], maxLength)}`;
+    return `${f} ${summarizeValue(value[0], maxLength)} → ${summarizeValue(value[1], maxLength)}`;
   }
-  return `${f} ${formatValue(value, maxLength)}`;
+  return `${f} ${summarizeValue(value, maxLength)}`;
 }
 
 /** Operations whose reply carries a result, unlike a write's. */
@@ -33,5 +33,5 @@ export function formatOperationWithResult(
   const invocation = formatInvocation(call, maxLength);
   if (observation?.as !== 'value' || !HAS_RESULT.test(call.f)) return invocation;
   if (call.f === 'cas') return `${invocation}: ${observation.value === false ? 'no' : 'yes'}`;
-  return `${invocation} → ${formatValue(observation.value, maxLength)}`;
+  return `${invocation} → ${summarizeValue(observation.value, maxLength)}`;
 }

@@ -52,7 +52,7 @@ export function Slider({
   const [dragValue, setDragValue] = useState<number | null>(null);
   const bounds: NumberRange = { min, max, step };
   const displayValue = dragValue ?? value;
-  const formatValue = valueText ?? ((number: number) => (unit ? `${number} ${unit}` : String(number)));
+  const formatValueText = valueText ?? ((number: number) => (unit ? `${number} ${unit}` : String(number)));
 
   function commit(next: number): void {
     setDragValue(null);
@@ -84,7 +84,7 @@ export function Slider({
         {unit && <span className={styles.unit}>{unit}</span>}
         {defaultValue !== undefined && (
           <IconButton
-            label={`Reset ${label} to ${formatValue(defaultValue)}`}
+            label={`Reset ${label} to ${formatValueText(defaultValue)}`}
             icon={<ResetIcon size={18} />}
             unavailable={disabled || displayValue === defaultValue}
             onClick={() => commit(defaultValue)}
@@ -119,7 +119,7 @@ export function Slider({
             step={step}
             value={displayValue}
             disabled={disabled}
-            aria-valuetext={formatValue(displayValue)}
+            aria-valuetext={formatValueText(displayValue)}
             aria-describedby={hint ? `${id}-hint` : undefined}
             onChange={(event) => {
               const next = snap(Number(event.target.value), bounds);

@@ -14,7 +14,7 @@ import {
 import { formatPercent } from '#/engine/text';
 import { Button, type Column, Table } from '#/web/ui';
 import { formatEntry } from '../../format/entries';
-import { formatNode, formatValue } from '../../format/names';
+import { formatNode, summarizeValue } from '../../format/names';
 import { formatSkew, formatTime } from '../../format/time';
 import { useRun, useRunState } from '../../run';
 import { useTimestamps } from '../../timeline/timestamps';
@@ -65,7 +65,7 @@ function DurableTable({ name, value }: { name: string; value: DurableValue }) {
     (id): Column<Row> => ({
       id,
       header: id === '#' ? 'no.' : id,
-      cell: (row) => formatValue(row[id], 60),
+      cell: (row) => summarizeValue(row[id], 60),
       align: rows.every((row) => typeof row[id] === 'number') ? 'end' : undefined,
     }),
   );
@@ -158,7 +158,7 @@ export function EntryPanel({ entry }: { entry: Entry }) {
       ? []
       : [{ name: `clock of ${formatNode(scenario, entry.node)}`, value: formatTime(entry.local) }]),
     ...(timestamps && timestamp ? [{ name: timestamps.name, value: timestamp }] : []),
-    ...('body' in entry ? [{ name: 'body', value: formatValue(entry.body, 120) }] : []),
+    ...('body' in entry ? [{ name: 'body', value: summarizeValue(entry.body, 120) }] : []),
   ];
   return (
     <>
@@ -252,7 +252,7 @@ export function MessagePanel({ message }: { message: MessageView }) {
     <FieldList
       fields={[
         { name: 'path', value: `${from} → ${to}` },
-        { name: 'body', value: formatValue(message.body, 120) },
+        { name: 'body', value: summarizeValue(message.body, 120) },
         ...(timestamps && timestamp
           ? [{ name: `carries, by the ${timestamps.name}`, value: timestamp }]
           : []),

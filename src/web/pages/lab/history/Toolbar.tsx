@@ -15,7 +15,7 @@ import {
 } from './editor/edits';
 import { LiveTextField } from './editor/OperationForm';
 import { objectTitles } from './editor/operation-kinds';
-import { formatValue, parseValue } from './editor/value-syntax';
+import { formatValueInput, parseValue } from './editor/value-syntax';
 import styles from './HistoryLab.module.css';
 
 /** Long enough for one value per key. */
@@ -59,7 +59,7 @@ export function Toolbar({ editor, step }: { editor: EditorStore; step: number })
               ? 'One for all keys, or one per key: {"x": 9, "y": 4}.'
               : 'Leave it blank if there is no value.'
           }
-          text={formatValue(draft.initial)}
+          text={formatValueInput(draft.initial)}
           onText={(text) => {
             editor.edit((current) => setInitial(current, parseValue(text, MAX_INITIAL_LENGTH)));
             return null;

@@ -17,7 +17,7 @@ import {
 import { describeOperation } from './format-operation';
 import styles from './OperationForm.module.css';
 import { getOperationKind, hasKeys, operationKinds } from './operation-kinds';
-import { formatTxn, formatValue, parseTxn, parseValue, type Value } from './value-syntax';
+import { formatTxn, formatValueInput, parseTxn, parseValue, type Value } from './value-syntax';
 
 export interface OperationFormProps {
   editor: EditorStore;
@@ -166,7 +166,7 @@ function ValueFields({ editor, draft, op, updateOperation }: ValueFieldsProps): 
         <LiveTextField
           editor={editor}
           label="Expected"
-          text={formatValue(expected)}
+          text={formatValueInput(expected)}
           onText={(text) => {
             updateOperation({ value: [parseValue(text), next] });
             return null;
@@ -175,7 +175,7 @@ function ValueFields({ editor, draft, op, updateOperation }: ValueFieldsProps): 
         <LiveTextField
           editor={editor}
           label="New"
-          text={formatValue(next)}
+          text={formatValueInput(next)}
           onText={(text) => {
             updateOperation({ value: [expected, parseValue(text)] });
             return null;
@@ -198,7 +198,7 @@ function ValueFields({ editor, draft, op, updateOperation }: ValueFieldsProps): 
       editor={editor}
       label={valueKind === 'out' ? 'What came back' : 'Value'}
       hint="Leave it blank if there is no value."
-      text={formatValue(op.value)}
+      text={formatValueInput(op.value)}
       onText={(text) => {
         updateOperation({ value: parseValue(text) });
         return null;

@@ -7,7 +7,7 @@ import { createEditorStore } from './editor-store';
 import * as edits from './edits';
 import { describeOperation, formatLabel } from './format-operation';
 import { inferObject } from './operation-kinds';
-import { formatTxn, formatValue, parseTxn, parseValue } from './value-syntax';
+import { formatTxn, formatValueInput, parseTxn, parseValue } from './value-syntax';
 
 const history: History = {
   name: 'three reads',
@@ -161,7 +161,7 @@ describe('parsing and formatting', () => {
     fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 2 }), (value) => {
         fc.pre(JSON.stringify(value).length < 200);
-        const text = formatValue(value as never);
+        const text = formatValueInput(value as never);
         expect(parseValue(text)).toEqual(JSON.parse(JSON.stringify(value)));
       }),
     );

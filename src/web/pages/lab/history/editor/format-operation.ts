@@ -3,11 +3,11 @@
 import { isOpen, type ObjectName } from '#/engine/checkers';
 import type { DraftOperation } from './draft';
 import { getOperationKind } from './operation-kinds';
-import { formatTxn, formatValue, type Value } from './value-syntax';
+import { formatTxn, formatValueInput, type Value } from './value-syntax';
 
 const EMPTY = 'empty';
 
-const displayValue = (value: Value | undefined): string => formatValue(value) || EMPTY;
+const displayValue = (value: Value | undefined): string => formatValueInput(value) || EMPTY;
 
 function formatPair(value: Value | undefined): string {
   if (!Array.isArray(value)) return displayValue(value);

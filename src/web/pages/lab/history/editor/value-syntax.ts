@@ -7,7 +7,7 @@ export type Value = NonNullable<HistoryOperation['value']> | null;
 const MAX_INPUT_LENGTH = 400;
 
 /** Formats a value so that `parseValue` returns it again. */
-export function formatValue(value: Value | undefined): string {
+export function formatValueInput(value: Value | undefined): string {
   if (value === null || value === undefined) return '';
   if (typeof value !== 'string') return JSON.stringify(value);
   return parseValue(value) === value ? value : JSON.stringify(value);
@@ -42,7 +42,9 @@ function isTxn(value: Value | undefined): value is Value & TxnStep[] {
 export function formatTxn(value: Value | undefined): string {
   if (!isTxn(value)) return '';
   return value
-    .map(([kind, key, stepValue]) => `${kind === 'read' ? 'r' : 'w'} ${key} ${formatValue(stepValue)}`.trim())
+    .map(([kind, key, stepValue]) =>
+      `${kind === 'read' ? 'r' : 'w'} ${key} ${formatValueInput(stepValue)}`.trim(),
+    )
     .join(', ');
 }
 

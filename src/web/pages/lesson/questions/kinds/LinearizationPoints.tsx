@@ -18,6 +18,7 @@ import {
   pointsToTimes,
   type Slot,
 } from '#/course/grading/linearization-points';
+import { formatValue } from '#/engine/text';
 import { formatOperation, type OperationMark } from '#/web/figure';
 import { Checkbox, cx, Disclosure } from '#/web/ui';
 import { useLesson } from '../../LessonContext';
@@ -29,9 +30,6 @@ import { Verdict } from '../Verdict';
 import styles from './kinds.module.css';
 import { PointSlider } from './PointSlider';
 import { QuestionHistoryView } from './QuestionHistoryView';
-
-const formatValue = (value: unknown): string =>
-  value === null || value === undefined ? 'nothing' : JSON.stringify(value).replaceAll('"', '');
 
 /**
  * Explains a conflict, such as "With your points, operation 4, the read by C, would have returned 1, and it
