@@ -200,7 +200,7 @@ export async function goTo(figure: Locator, us: number): Promise<void> {
   const page = figure.page();
   const field = page.getByLabel(/^Moment/).filter({ visible: true });
   // Select and type, because `fill` appends to a number input in Debian's Firefox.
-  await field.press('Control+a');
+  await field.press('ControlOrMeta+a');
   await page.keyboard.type(String(us / 1000));
   await field.press('Enter');
   await field.press('Escape');

@@ -13,25 +13,26 @@ export const rules: readonly Rule[] = [...importRules, ...pathRules, ...textRule
 
 export const projectRoot = fileURLToPath(new URL('../../../', import.meta.url));
 
-const GENERATED_FOLDERS = new Set([
-  'node_modules',
-  'dist',
-  '.cache',
-  '.git',
-  'test-results',
-  'playwright-report',
+/** Anything else at the top level is generated or the user's own, such as the output of `lab exercise init`. */
+const TOP_LEVEL_ENTRIES = new Set([
+  ...['src', 'lessons', 'public', 'e2e', '.ci', '.config', '.github'],
+  ...['index.html', 'package.json', 'package-lock.json', 'tsconfig.json', 'vite.config.ts'],
+  ...['.biome.json', '.gitattributes', '.gitignore', '.npmrc'],
+  ...['README.md', 'LICENSE', 'CONTRIBUTING.md', 'CHANGELOG.md'],
 ]);
+/** Files that macOS and Windows leave in any folder. */
+const SYSTEM_FILE = /^(?:\.DS_Store|\._.*|desktop\.ini|Thumbs\.db)$/i;
 const TEXT_FILE =
   /\.(?:ts|tsx|mjs|js|css|mdx?|json|html|svg|yml|yaml|txt|webmanifest)$|(?:^|\/)(?:LICENSE|run|\.\w+)$/;
 
-/** Reads every file of the project, except generated ones. */
-export function readProjectFiles(folder = ''): SourceFile[] {
-  return readdirSync(projectRoot + folder, { withFileTypes: true })
-    .filter((entry) => !GENERATED_FOLDERS.has(entry.name))
+/** Reads every file of the project, without asking git. `root` and `folder` end in a slash. */
+export function readProjectFiles(root = projectRoot, folder = ''): SourceFile[] {
+  return readdirSync(root + folder, { withFileTypes: true })
+    .filter(({ name }) => (folder === '' ? TOP_LEVEL_ENTRIES.has(name) : !SYSTEM_FILE.test(name)))
     .flatMap((entry) => {
       const path = folder + entry.name;
-      if (entry.isDirectory()) return readProjectFiles(`${path}/`);
-      return { path, text: TEXT_FILE.test(path) ? readFileSync(projectRoot + path, 'utf8') : '' };
+      if (entry.isDirectory()) return readProjectFiles(root, `${path}/`);
+      return { path, text: TEXT_FILE.test(path) ? readFileSync(root + path, 'utf8') : '' };
     });
 }
 

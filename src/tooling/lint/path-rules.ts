@@ -41,26 +41,17 @@ const caseCollisions: Rule = {
 const VAGUE_NAME =
   /^(?:utils?|libs?|common|helpers?|misc|shared|stuff|core-utils)(?:\.(?:test\.)?(?:ts|tsx|mjs|css))?$/i;
 const KEBAB_CASE = /^\.?[a-z0-9]+(?:-[a-z0-9]+)*$/;
-const TOP_LEVEL_ENTRIES = new Set([
-  ...['src', 'lessons', 'public', 'e2e'],
-  ...['index.html', 'package.json', 'package-lock.json', 'tsconfig.json', 'vite.config.ts'],
-  ...['README.md', 'LICENSE', 'CONTRIBUTING.md', 'CHANGELOG.md'],
-]);
 
 const projectLayout: Rule = {
   name: 'paths follow the project layout',
-  fix: 'name it after its content, use kebab-case for folders, and add nothing at the top level',
+  fix: 'name it after its content, and use kebab-case for folders',
   check: (files) =>
     files.flatMap(({ path }) => {
       const segments = path.split('/');
-      const [topLevel = ''] = segments;
       const messages: string[] = [];
       if (segments.some((segment) => VAGUE_NAME.test(segment))) messages.push('The name is too vague.');
       if (segments.slice(0, -1).some((folder) => !KEBAB_CASE.test(folder))) {
         messages.push('The folder name is not in kebab-case.');
-      }
-      if (!topLevel.startsWith('.') && !TOP_LEVEL_ENTRIES.has(topLevel)) {
-        messages.push(`${topLevel} is new at the top level.`);
       }
       return messages.map((message) => ({ path, message }));
     }),
@@ -68,7 +59,6 @@ const projectLayout: Rule = {
     example('a vague folder name', 'src/engine/sim/utils/a.ts'),
     example('a vague file name', 'src/web/figure/helpers.ts'),
     example('a folder in PascalCase', 'src/web/figure/TimeBar/TimeBar.tsx'),
-    example('a new top-level folder', 'scripts/a.ts'),
   ],
   valid: [
     example('a descriptive folder name', 'src/web/figure/time-bar/TimeBar.tsx'),

@@ -123,7 +123,7 @@ export async function ensureBrowser(name) {
   }
   throw new Error(
     `The end-to-end tests need ${name}, but no working installation was found. ` +
-      `Install it, or put its path in ${BROWSER_LOCATIONS[name].variables[0]}, and run the same command again.`,
+      `Install it${name === 'webkit' ? ' (on Linux: WebKitWebDriver and xvfb-run)' : ''}, or put its path in ${BROWSER_LOCATIONS[name].variables[0]}, and run the same command again.`,
   );
 }
 

@@ -1,26 +1,27 @@
 // @ts-check
-// Installs dependencies if they are missing or the lockfile has changed.
-// The lockfile's hash is stored in node_modules, which `npm ci` empties first, so an interrupted install is
-// retried.
+// Installs dependencies if they are missing, or were installed for another lockfile, platform or Node version.
+// The stamp is stored in node_modules, which `npm ci` empties first, so an interrupted install is retried.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
-const hashFile = `${root}node_modules/.lock-sha256`;
+const stampFile = `${root}node_modules/.install-stamp`;
 
 /** @throws {Error} If `npm ci` fails. */
 export function install() {
   const lockHash = createHash('sha256')
     .update(readFileSync(`${root}package-lock.json`))
     .digest('hex');
-  const installedHash = existsSync(hashFile) ? readFileSync(hashFile, 'utf8').trim() : '';
-  if (installedHash === lockHash) return;
+  // npm picks native packages by platform, and silently leaves out those that don't support this Node.
+  const stamp = `${lockHash} ${process.platform} ${process.arch} ${process.version}`;
+  const installedStamp = existsSync(stampFile) ? readFileSync(stampFile, 'utf8').trim() : '';
+  if (installedStamp === stamp) return;
 
   console.log(
-    installedHash
-      ? 'The lock file changed: installing again.'
+    installedStamp
+      ? 'The lock file, the platform or the Node version changed: installing again.'
       : 'Installing dependencies. This takes about a minute.',
   );
   // No dependency needs its install script. That of esbuild only replaces a wrapper with the binary.
@@ -32,7 +33,7 @@ export function install() {
         'See its output above. The most common cause is a missing network connection.',
     );
   }
-  writeFileSync(hashFile, `${lockHash}\n`);
+  writeFileSync(stampFile, `${stamp}\n`);
 }
 
 /** Runs the npm that started this script, or else the one on the PATH. */

@@ -6,6 +6,7 @@
  * checking a typical history, so it runs from a cached bundle that is rebuilt when one of its sources changes.
  */
 
+import './check-node.cjs';
 import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';

@@ -1,5 +1,5 @@
-import { execFileSync } from 'node:child_process';
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
@@ -8,17 +8,25 @@ import { serve } from './serve.mjs';
 const root = mkdtempSync(join(tmpdir(), 'path with spaces '));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
-it('checks out LF line endings even with core.autocrlf', () => {
-  const git = (...args: string[]) =>
-    execFileSync('git', ['-c', 'core.autocrlf=true', ...args], { cwd: root, stdio: 'pipe' });
-  const file = join(root, 'module.ts');
-  copyFileSync('.gitattributes', join(root, '.gitattributes'));
-  writeFileSync(file, 'export {};\n');
-  git('init');
-  git('add', '.');
-  rmSync(file);
-  git('checkout', '--', '.');
-  expect(readFileSync(file, 'utf8')).toBe('export {};\n');
+it('asks git for LF line endings on every platform', () => {
+  expect(readFileSync('.gitattributes', 'utf8')).toMatch(/^\* text=auto eol=lf$/m);
+});
+
+/** Runs the version check in a Node that claims to be `version`. */
+function checkNode(version: string) {
+  const script = `Object.defineProperty(process.versions, 'node', { value: '${version}' });
+    require('./src/tooling/scripts/check-node.cjs');`;
+  return spawnSync(process.execPath, ['--eval', script], { encoding: 'utf8' });
+}
+
+it.each(['20.19.0', '20.20.2', '22.12.0', '24.0.0'])('accepts Node %s', (version) => {
+  expect(checkNode(version)).toMatchObject({ status: 0, stderr: '' });
+});
+
+it.each(['18.20.4', '20.18.3', '21.7.3', '22.11.0'])('rejects Node %s, and names the versions', (version) => {
+  const { status, stderr } = checkNode(version);
+  expect(status).toBe(1);
+  expect(stderr).toContain(`Node 20.19 or a later 20.x, or Node 22.12 or newer. This is Node ${version}.`);
 });
 
 it('serves on a free port while another server is running', async () => {

@@ -18,4 +18,6 @@ it('prefers the PATH, then the newest server of Debian, and ignores client packa
   const [older, newer] = [install('9.6'), install('15')];
   expect(findPostgres(clientOnly, root)).toBe(newer);
   expect(findPostgres(older, root)).toBe(older);
+  const windows = install('9.5', ['initdb.exe', 'pg_ctl.exe', 'postgres.exe']);
+  expect(findPostgres(windows, root)).toBe(windows);
 });

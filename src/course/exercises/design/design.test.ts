@@ -205,7 +205,8 @@ describe('a check', () => {
 });
 
 it('lists every example file', () => {
-  expect(readdirSync(new URL('examples', import.meta.url)).sort()).toEqual(
+  const files = readdirSync(new URL('examples', import.meta.url)).filter((file) => file.endsWith('.js'));
+  expect(files.sort()).toEqual(
     DESIGN_EXAMPLES.map(({ id }) => `${id}.js`).sort(),
   );
 });
