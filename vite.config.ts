@@ -79,9 +79,10 @@ export default defineConfig(
     }),
     test: {
       environment: 'node',
-      // Generous timeouts, so that tests pass on a busy machine.
-      testTimeout: 180_000,
-      hookTimeout: 180_000,
+      // These limits only catch hangs, so that no test fails because the machine is busy.
+      testTimeout: 30 * 60_000,
+      hookTimeout: 30 * 60_000,
+      expect: { poll: { timeout: 120_000 } },
       // Test files share a module cache per worker, for speed, so they must clean up after themselves.
       maxWorkers: availableParallelism(),
       isolate: false,

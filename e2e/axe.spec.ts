@@ -36,7 +36,6 @@ for (const theme of themes) {
   });
 
   test(`the first lesson has no axe violations (${theme.toLowerCase()})`, async ({ page, axe }) => {
-    test.setTimeout(300_000);
     await page.goto('learn/neither/');
     await waitForPage(page);
     await selectTheme(page, theme);

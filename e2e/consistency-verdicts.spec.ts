@@ -23,7 +23,7 @@ const getWorkerUrls = (page: Page) =>
 
 const getVerdict = (page: Page, model: string): Locator => page.locator(`[data-model=${model}]`);
 const waitForCheck = (page: Page) =>
-  expect(page.locator('[data-part=consistency] [data-stale=false]')).toBeVisible({ timeout: 30_000 });
+  expect(page.locator('[data-part=consistency] [data-stale=false]')).toBeVisible();
 
 /** Lets any replica of the register answer, then partitions the network. */
 async function partitionRegister(page: Page): Promise<Locator> {

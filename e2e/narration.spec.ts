@@ -28,7 +28,7 @@ test('narrates the first Play, asks the prediction and judges it', { tag: '@smok
 test('goes on by itself, until a setting ends it', async ({ page }) => {
   const figure = await openLesson(page, 'outbox');
   await button(figure, 'Play').click();
-  await expect(caption(figure)).toContainText('2 of 5', { timeout: 30_000 });
+  await expect(caption(figure)).toContainText('2 of 5');
   await figure.getByRole('slider', { name: 'Messages lost' }).press('ArrowRight');
   await expect(caption(figure)).toHaveCount(0);
   await expect(resultLine(figure)).toBeVisible();

@@ -1,15 +1,11 @@
-// Every picture of every lesson: prerendered, readable at each position, and usable by keyboard and pointer.
+// The pictures of one lesson per kind of picture: prerendered, readable at each position, and usable by keyboard and pointer.
 
-import { existsSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
 import { timeSlider, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { lessonSlugs } from './support/lesson-slugs';
+import { pictureSlugs } from './support/lesson-slugs';
 import { findLayoutProblems } from './support/picture-layout';
 
-const slugs = lessonSlugs.filter((slug) =>
-  existsSync(new URL(`../lessons/${slug}/pictures.ts`, import.meta.url)),
-);
 const VIEWPORTS = [
   { width: 1440, height: 900, colorScheme: 'light' },
   { width: 390, height: 844, colorScheme: 'dark' },
@@ -74,7 +70,7 @@ async function tryControls(picture: Locator) {
   return { hasControls: (await controls.count()) > 0, outcomes, problems: [...problems] };
 }
 
-for (const slug of slugs)
+for (const slug of pictureSlugs)
   for (const { colorScheme, ...viewport } of VIEWPORTS) {
     const tag = slug === 'outbox' && viewport.width === 390 ? ['@smoke'] : [];
     test(`lesson ${slug}: its pictures work at ${viewport.width} px`, { tag }, async ({ page, axe }) => {

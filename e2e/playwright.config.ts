@@ -34,11 +34,11 @@ export default defineConfig({
   retries: 1,
   forbidOnly: true,
   // Generous, because no test measures speed.
-  timeout: 180_000,
-  expect: { timeout: 20_000 },
+  timeout: 600_000,
+  expect: { timeout: 60_000 },
   use: {
     baseURL: process.env.FAULTLINE_TEST_URL,
-    actionTimeout: 20_000,
+    actionTimeout: 60_000,
     screenshot: 'only-on-failure',
     viewport: { width: 1280, height: 800 },
   },

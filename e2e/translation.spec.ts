@@ -160,7 +160,7 @@ for (const [name, steps] of Object.entries(journeys)) {
           await expect.poll(() => page.locator('main h1').textContent()).toContain('\u200b');
           await expect(async () => {
             expect(await readText(page), `after step ${index + 1}`).toEqual(await readText(untranslatedPage));
-          }).toPass({ timeout: 20_000 });
+          }).toPass({ timeout: 60_000 });
         }
       } finally {
         await untranslatedPage.close();

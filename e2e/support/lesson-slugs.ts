@@ -1,4 +1,6 @@
+import { existsSync, readFileSync } from 'node:fs';
 import { parts } from '../../lessons/course';
+import { sample } from '../../src/engine/sim/testing/sample.fixture';
 
 /** The slugs of all lessons, in course order. Start a test's title with `lesson <slug>:`, so that `--lesson` selects it. */
 export const lessonSlugs = parts.flatMap(({ lessons }) => lessons);
@@ -10,3 +12,27 @@ export const lessonSlugs = parts.flatMap(({ lessons }) => lessons);
 export const sampleSlugs: readonly string[] = process.env.FAULTLINE_LESSON
   ? [process.env.FAULTLINE_LESSON]
   : ['neither', 'linearizability', 'vector-clocks', 'timeouts', 'raft'];
+
+/** Returns the `picture.*` builders that a lesson calls. Importing every lesson would slow each worker's start. */
+function listPictureKinds(slug: string): readonly string[] {
+  const file = new URL(`../../lessons/${slug}/pictures.ts`, import.meta.url);
+  if (!existsSync(file)) return [];
+  const kinds = readFileSync(file, 'utf8').match(/\bpicture\.\w+(?=[(<])/g);
+  if (!kinds) throw new Error(`lessons/${slug}/pictures.ts calls no picture builder.`);
+  return kinds;
+}
+
+function samplePictureSlugs(slugs: readonly string[]): readonly string[] {
+  const lessons = slugs.map((slug) => ({ slug, kinds: listPictureKinds(slug) }));
+  const selected = [...new Set(lessons.flatMap(({ kinds }) => kinds))].flatMap((kind) => {
+    const users = lessons.filter(({ kinds }) => kinds.includes(kind));
+    return sample(users, users.length).map(({ slug }) => slug);
+  });
+  // The smoke test uses outbox.
+  return [...new Set(['outbox', ...selected])];
+}
+
+/** One lesson for each kind of picture, which the seed selects. With `--lesson`, it includes that lesson. */
+export const pictureSlugs = samplePictureSlugs(
+  process.env.FAULTLINE_LESSON ? [process.env.FAULTLINE_LESSON] : lessonSlugs,
+);

@@ -44,7 +44,7 @@ async function withWebDriverPage(driverPath: string, use: (page: WebKitPage) => 
     return value;
   };
   try {
-    await expect(() => fetch(`${origin}/status`)).toPass({ timeout: 30_000 });
+    await expect(() => fetch(`${origin}/status`)).toPass({ timeout: 60_000 });
     const { sessionId } = await post('', { capabilities: {} });
     const evaluate = (expression: string) =>
       post(`/${sessionId}/execute/sync`, { script: `return ${expression}`, args: [] });

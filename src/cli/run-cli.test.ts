@@ -346,7 +346,7 @@ it('runs as a process', () => {
   expect(failure.status).toBe(2);
   expect(failure.stdout).toBe('');
   expect(failure.stderr).toMatch(/^There is no scenario called nobody/);
-}, 60_000);
+});
 
 describe('misspelled names', () => {
   it.each([

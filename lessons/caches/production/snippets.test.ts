@@ -17,7 +17,7 @@ function createShop() {
     replaceIf: async (key: string, expected: string, value: string) =>
       entries.get(key) === expected && entries.set(key, value),
   });
-  const waitForQueries = (count: number) => vi.waitFor(() => expect(queries).toHaveLength(count));
+  const waitForQueries = (count: number) => expect.poll(() => queries).toHaveLength(count);
   return { entries, queries, waitForQueries };
 }
 

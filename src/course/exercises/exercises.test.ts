@@ -6,7 +6,7 @@ it('has fourteen exercises', () => {
   expect(exercises).toHaveLength(14);
 });
 
-// A sample. The long tests have every exercise, every attempt and every schedule.
+// A sample. The long tests have every exercise, every wrong attempt and every schedule.
 describeSolutions(
   ['neither', 'lamport', 'raft']
     .map(getExercise)

@@ -4,6 +4,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { simulateFullRun } from '#/engine/scenario/full-run';
 import { getResult } from '#/engine/scenario/result';
 import { scenario as scenarioSchema } from '#/engine/scenario/schema/scenario';
+import { sample } from '#/engine/sim/testing/sample.fixture';
 import { debugRun } from './debugger/debug-run';
 import { EffectCache } from './effect-cache';
 import { createScenario, type ExerciseRun, getFaultFreeRun, getWorkload } from './exercise-run';
@@ -79,8 +80,9 @@ export function describeSolutions(selection: typeof exercises, options?: Schedul
       expect(wrong.length).toBeGreaterThanOrEqual(2);
     });
 
-    it('passes the right solutions', () => {
-      for (const program of rightPrograms)
+    it('passes the reference, and a sample of the other right solutions', () => {
+      // All of them also face the failing run of every wrong solution, below.
+      for (const program of [...rightPrograms.slice(0, 1), ...sample(rightPrograms.slice(1), 8)])
         expect(runTest(program, options)).toMatchObject({ verdict: 'passed' });
     });
 

@@ -20,5 +20,4 @@ it.each(loadScenarios.map((scenario) => [scenario.name, scenario] as const))(
     const tested = scenario.name === 'cascading-high-load' ? compress(scenario) : scenario;
     expect(await findDeadKnobs(tested, { maxCompared: 500_000, maxTrial: 500_000 })).toEqual([]);
   },
-  1_800_000,
 );

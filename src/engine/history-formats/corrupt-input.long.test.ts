@@ -1,11 +1,9 @@
 /** Fuzzes the parsers: any input must be parsed, or rejected with a position and a reason, in reasonable time. */
 
 import fc from 'fast-check';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { corruptText } from './corrupt-text.fixture';
 import { parseHistories } from './parse-histories';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const corruptions = fc.array(fc.tuple(fc.nat(), fc.nat(), fc.nat(40), fc.nat()), {
   minLength: 1,

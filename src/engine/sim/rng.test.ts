@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { bernoulli, draw, hashStreamName, Purpose, scaleToRange } from './rng';
 import { Simulation } from './runtime/simulation';
 import { scriptedProtocol } from './testing/scripted-protocol';
@@ -7,8 +7,6 @@ import { type ScriptedCall, scriptedConfig } from './testing/scripted-run';
 import type { Entry } from './trace/entry';
 
 // Property tests are slow on a busy machine.
-vi.setConfig({ testTimeout: 60_000 });
-
 describe('draw', () => {
   it('returns the same value for the same seed, purpose, stream and count', () => {
     expect(draw(1, Purpose.loss, hashStreamName('a>b'), 3)).toBe(

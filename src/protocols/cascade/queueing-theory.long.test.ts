@@ -3,11 +3,7 @@
 import { expect, it } from 'vitest';
 import { containsValue, getErlangWaitUs, simulateQueue } from './queue.fixture';
 
-const MINUTE_MS = 60_000;
-
-it('M/M/1 at ρ = 0.7: at least 4 of 5 confidence intervals contain the predicted wait, and at most 2 contain a value that is 5 % off', {
-  timeout: 30 * MINUTE_MS,
-}, () => {
+it('M/M/1 at ρ = 0.7: at least 4 of 5 confidence intervals contain the predicted wait, and at most 2 contain a value that is 5 % off', () => {
   const queue = { interarrivalUs: 5000, workUs: 3500, workers: 1 };
   const predictedWaitUs = getErlangWaitUs(queue);
   const intervals = Array.from({ length: 5 }, (_, i) => simulateQueue(queue, 1_000_000, i + 1).interval);

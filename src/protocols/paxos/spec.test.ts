@@ -70,15 +70,11 @@ it('marks both chosen values, and gives neither a tick', () => {
   expect(cards).not.toContain('"ok"');
 });
 
-it.each(Object.entries(mutants))(
-  'says what the mutant %s broke',
-  { timeout: 60_000 },
-  async (mutant, { breaks }) => {
-    const { status, text, properties } = await getCounterexampleResult(module, mutant, scenario);
-    expect(status).toBe('violated');
-    expect(properties).toContainEqual(
-      expect.objectContaining({ property: breaks, kind: 'safety', harm: 'wrong' }),
-    );
-    expect(text).toMatch(/given twice|were given the seat|when it wasn’t/);
-  },
-);
+it.each(Object.entries(mutants))('says what the mutant %s broke', async (mutant, { breaks }) => {
+  const { status, text, properties } = await getCounterexampleResult(module, mutant, scenario);
+  expect(status).toBe('violated');
+  expect(properties).toContainEqual(
+    expect.objectContaining({ property: breaks, kind: 'safety', harm: 'wrong' }),
+  );
+  expect(text).toMatch(/given twice|were given the seat|when it wasn’t/);
+});

@@ -1,11 +1,9 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { exploreScenario } from '#/engine/scenario/explore';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { raft } from './index';
 import type { MutantName } from './mutants';
 import threeServers from './scenarios/raft-three';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const goal = 'a leader can still be elected';
 const servers = ['S1', 'S2', 'S3'];

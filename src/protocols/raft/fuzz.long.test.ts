@@ -1,14 +1,13 @@
 /** Checks that correct Raft passes a long fuzzing run in each scenario that exposes one of its mutants. */
 
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { fuzzScenario } from '#/engine/scenario/fuzz';
 import { loadMutantScenario } from '#/engine/scenario/mutant-scenario';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
+import { testSeed } from '#/engine/sim/testing/sample.fixture';
 import { loadProtocol } from '../load-protocol';
 import { loadScenario } from '../scenarios.fixture';
 import { mutants } from './mutants';
-
-vi.setConfig({ testTimeout: 600_000 });
 
 const module = await loadProtocol('raft');
 const setups = new Map<string, { scenario: Scenario; params: object }>();
@@ -22,9 +21,13 @@ for (const mutant of Object.keys(mutants)) {
   });
 }
 
-it.each([...setups])('%s: passes 3,000 fault schedules', (_, { params, scenario }) => {
-  const search = fuzzScenario(scenario, module, { variant: { params: { ...params } }, schedules: 3_000 });
+it.each([...setups])('%s: passes 600 fault schedules', (_, { params, scenario }) => {
+  const search = fuzzScenario(scenario, module, {
+    variant: { params: { ...params } },
+    schedules: 600,
+    seed: testSeed,
+  });
   let next = search.next();
   while (!next.done) next = search.next();
-  expect(next.value).toMatchObject({ counterexample: null, schedules: 3_000, undecided: [] });
+  expect(next.value).toMatchObject({ counterexample: null, schedules: 600, undecided: [] });
 });

@@ -1,6 +1,6 @@
 /** Model-checks one election on three servers. */
 
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { exploreScenario } from '#/engine/scenario/explore';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import type { NodeId } from '#/engine/sim';
@@ -8,8 +8,6 @@ import { leaderProbes } from './cluster.fixture';
 import { raft } from './index';
 import type { MutantName } from './mutants';
 import threeServers from './scenarios/raft-three';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const scenario = schema.parse(threeServers);
 

@@ -1,6 +1,6 @@
 /** Each mutant names a small scenario in which fuzzing catches it and correct Raft passes. */
 
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { type FuzzScenarioOptions, type FuzzScenarioResult, fuzzScenario } from '#/engine/scenario/fuzz';
 import { getPropertyNames } from '#/engine/scenario/judge-run';
 import { loadMutantScenario } from '#/engine/scenario/mutant-scenario';
@@ -12,8 +12,6 @@ import { loadScenario, scenarioNames } from '../scenarios.fixture';
 import { raft } from './index';
 import { type MutantName, mutants } from './mutants';
 import { clusterSpec } from './spec';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 // `loadProtocol` adds the consistency checker.
 const module = await loadProtocol('raft');

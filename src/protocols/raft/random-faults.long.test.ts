@@ -1,6 +1,6 @@
 /** Under random faults, correct Raft satisfies the properties of Figure 3 and the mutants violate them. */
 
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { withConsistencyChecker } from '#/engine/scenario/consistency-checker';
 import { extractOperations, Simulation } from '#/engine/sim';
 import { judgeSimulation } from '../judge-simulation.fixture';
@@ -13,8 +13,6 @@ import { mutants } from './mutants';
 import { createFaultyConfig, type FaultOptions } from './random-faults.fixture';
 
 // These tests perform many runs, possibly on a loaded machine.
-vi.setConfig({ testTimeout: 60_000 });
-
 const module = withConsistencyChecker(raft);
 const RUNS = 50;
 /** Elections are so frequent that messages from one overlap the next. */

@@ -67,7 +67,6 @@ it('settles as soon as Bob has read, although heartbeats go on', () => {
 
 it.each(Object.entries(mutants).filter(([, { breaks }]) => breaks !== 'a leader serves'))(
   'says what the mutant %s broke',
-  { timeout: 60_000 },
   async (mutant, { breaks }) => {
     const { status, text, properties } = await getCounterexampleResult(module, mutant, scenario);
     expect(status).toBe('violated');

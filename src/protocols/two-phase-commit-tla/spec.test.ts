@@ -33,7 +33,7 @@ it.each<[string, number, TimedCommand[], string]>([
   );
 });
 
-it.each(Object.keys(MUTANTS))('says what the mutant %s broke', { timeout: 60_000 }, async (mutant) => {
+it.each(Object.keys(MUTANTS))('says what the mutant %s broke', async (mutant) => {
   const { status, text } = await getCounterexampleResult(module, mutant, scenario);
   expect(status).toBe('violated');
   expect(text).toMatch(/committed.* aborted on/);

@@ -23,7 +23,8 @@ import {
 } from './test-reports';
 
 const REPORT_DIR = resolve('.cache/test');
-const STAGE_TIMEOUT_MS = 45 * 60_000;
+/** Only catches hangs. */
+const STAGE_TIMEOUT_MS = 120 * 60_000;
 
 /** Runs a script with this Node. Windows cannot spawn `npm` or `.bin` shims without a shell. */
 async function runNode(args: string[], output: 'inherit' | 'pipe' = 'inherit') {

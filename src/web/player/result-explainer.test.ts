@@ -63,4 +63,4 @@ it('leaves the status of a load run open until the worker has judged it, or has 
   const { status, text } = failed.player.result();
   expect(status).not.toBe('running');
   expect(judged.player.result()).toMatchObject({ status, text });
-}, 120_000);
+});

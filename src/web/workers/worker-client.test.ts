@@ -28,7 +28,7 @@ it('terminates a worker that has been idle, and starts another for the next job'
   const { client, workers } = createTestClient(jobs, 1);
   await Promise.all([client.run('countTo', 3), client.run('countTo', 3)]);
   expect(workers).toHaveLength(1);
-  await vi.waitFor(() => expect(workers[0]?.terminate).toHaveBeenCalledOnce());
+  await expect.poll(() => workers[0]?.terminate).toHaveBeenCalledOnce();
   expect(await client.run('countTo', 2)).toBe(2);
   expect(workers).toHaveLength(2);
 });

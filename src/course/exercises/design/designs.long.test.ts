@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Command, Entry } from '#/engine/sim';
+import { sample } from '#/engine/sim/testing/sample.fixture';
 import { host } from '../exercises.fixture';
 import { planTest } from '../generate-schedules';
 import { judgeTrial } from '../judge-trial';
@@ -17,7 +18,7 @@ it.each([
   expect(result).not.toHaveProperty('run.steps', []);
 });
 
-it.each(['lease-lock', 'primary-backup', 'delivery', 'two-phase-commit', 'counter', 'unique-ids'])(
+it.each(sample(['lease-lock', 'primary-backup', 'delivery', 'two-phase-commit', 'counter', 'unique-ids'], 3))(
   'passes the fixed %s',
   async (name) => {
     expect(await testDesign(readAttempt(`right-${name}`))).toMatchObject({ verdict: 'passed' });

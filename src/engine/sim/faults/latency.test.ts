@@ -1,10 +1,8 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { hashStreamName, Purpose } from '../rng';
 import { EXPONENTIAL_256, type Latency, PARETO_256, PARETO_TAIL_SCALE, sampleLatency } from './latency';
 
 // Property tests are slow on a busy machine.
-vi.setConfig({ testTimeout: 60_000 });
-
 const SCALE = 65_536;
 
 describe('the quantile tables', () => {

@@ -1,7 +1,7 @@
 /** Seeking to any position on any branch must give the same result as replaying from the start. */
 
 import fc from 'fast-check';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import type { SimulationConfig } from '../config';
 import type { Protocol, Role } from '../protocol';
 import { Simulation } from '../runtime/simulation';
@@ -12,8 +12,6 @@ import { shop, shopConfig } from '../testing/shop-protocol';
 import { Recording } from './recording';
 
 // Property tests are slow on a busy machine.
-vi.setConfig({ testTimeout: 60_000 });
-
 const interventions = fc.array(
   fc.record({ events: fc.nat(900), verb: fc.nat(999), detail: fc.nat(1 << 30), rewindEvents: fc.nat(1200) }),
   { maxLength: 12 },

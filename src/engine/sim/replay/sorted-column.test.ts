@@ -1,8 +1,6 @@
 import fc from 'fast-check';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { SortedColumn } from './sorted-column';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 it('SortedColumn behaves like an array, and its forks are independent', () => {
   fc.assert(

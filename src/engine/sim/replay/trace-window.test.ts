@@ -1,7 +1,7 @@
 /** A recording that trims its traces must behave like one that retains everything. */
 
 import fc from 'fast-check';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import type { Role } from '../protocol';
 import { type Intervention, selectCommand, selectTime } from '../testing/interventions';
 import { ring, ringConfig } from '../testing/ring-protocol';
@@ -9,8 +9,6 @@ import { getCaseCount } from '../testing/sample.fixture';
 import { causalFuture, causalPast } from '../trace/causality';
 import { type Entry, type Fold, firstEntryId, getEntry, isPinned, totalEntryCount } from '../trace/entry';
 import { Recording, type RecordingOptions } from './recording';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 /** Entry counts by type, and a hash that depends on their order. */
 interface EntrySummary {

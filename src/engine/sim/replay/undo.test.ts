@@ -1,15 +1,13 @@
 /** Any command can be undone by forking a branch without it. */
 
 import fc from 'fast-check';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { type Intervention, selectCommand, selectTime } from '../testing/interventions';
 import { ring, ringConfig } from '../testing/ring-protocol';
 import { getCaseCount } from '../testing/sample.fixture';
 import { Recording } from './recording';
 
 // Property tests are slow on a busy machine.
-vi.setConfig({ testTimeout: 60_000 });
-
 const intervention = fc.record({ events: fc.nat(30), verb: fc.nat(999), detail: fc.nat(1 << 30) });
 
 type Undo = (recording: Recording, id: number, index: number) => ReturnType<Recording['undoLastCommand']>;

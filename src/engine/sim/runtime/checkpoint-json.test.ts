@@ -1,7 +1,7 @@
 /** The simulation state is plain data, so a JSON round trip after every event must not change the run. */
 
 import fc from 'fast-check';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import type { SimulationConfig } from '../config';
 import type { Protocol, Role } from '../protocol';
 import type { Step } from '../replay/branch';
@@ -12,8 +12,6 @@ import { shop, shopConfig } from '../testing/shop-protocol';
 import { Simulation } from './simulation';
 
 // Property tests are slow on a busy machine.
-vi.setConfig({ testTimeout: 60_000 });
-
 const interventions = fc.array(
   fc.record({ events: fc.nat(10), verb: fc.nat(999), detail: fc.nat(1 << 30) }),
   {

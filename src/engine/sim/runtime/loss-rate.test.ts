@@ -1,7 +1,7 @@
 /** Raising the loss rate must only add losses, and must not change the timing of other messages. */
 
 import fc from 'fast-check';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import type { SimulationConfig } from '../config';
 import { ring, ringConfig } from '../testing/ring-protocol';
 import { getCaseCount } from '../testing/sample.fixture';
@@ -12,8 +12,6 @@ import type { Entry } from '../trace/entry';
 import { Simulation } from './simulation';
 
 // Property tests are slow on a busy machine.
-vi.setConfig({ testTimeout: 60_000 });
-
 /** Whole percentages, because arbitrary doubles are almost all too small to cause any loss. */
 const lossRates = fc
   .tuple(fc.nat(100), fc.nat(100))

@@ -4,7 +4,7 @@
  */
 
 import fc from 'fast-check';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { applyInterventions, type Intervention } from '../testing/interventions';
 import { ring, ringConfig } from '../testing/ring-protocol';
 import { shop, shopConfig } from '../testing/shop-protocol';
@@ -13,8 +13,6 @@ import { computeLedger } from './create-view';
 import { Simulation } from './simulation';
 
 // Property tests are slow on a busy machine.
-vi.setConfig({ testTimeout: 60_000 });
-
 const interventions = fc.array(
   fc.record({ events: fc.nat(12), verb: fc.nat(999), detail: fc.nat(1 << 30) }),
   {

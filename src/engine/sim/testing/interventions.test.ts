@@ -1,15 +1,13 @@
 /** The property tests are meaningful only if interventions cover every verb, and include invalid commands. */
 
 import fc from 'fast-check';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { Simulation } from '../runtime/simulation';
 import { applyInterventions, INTERVENTION_VERBS } from './interventions';
 import { ring, ringConfig } from './ring-protocol';
 import { shop, shopConfig } from './shop-protocol';
 
 // Property tests are slow on a busy machine.
-vi.setConfig({ testTimeout: 60_000 });
-
 const interventions = fc.array(
   fc.record({ events: fc.nat(12), verb: fc.nat(999), detail: fc.nat(1 << 30) }),
   {

@@ -253,7 +253,7 @@ it('a random walk is unchanged by a JSON round trip at every step', () => {
     }),
     { numRuns: 100 },
   );
-}, 60_000);
+});
 
 describe('takeFrom', () => {
   /** Explores the first 300 states of the shop protocol, breadth first. */

@@ -32,7 +32,7 @@ it('queues a click, marks the button as busy and replays the click once', async 
   expect(clicks).toEqual([]);
   expect(cut.getAttribute('aria-busy')).toBe('true');
   hydrate(() => {});
-  await vi.waitFor(() => expect(clicks).toEqual(['Cut', 'Repair']));
+  await expect.poll(() => clicks).toEqual(['Cut', 'Repair']);
   expect(cut.hasAttribute('aria-busy')).toBe(false);
   cut.click();
   expect(clicks).toEqual(['Cut', 'Repair', 'Cut']);
@@ -47,7 +47,7 @@ it('ignores clicks on disabled buttons', async () => {
   }
   expect(play.hasAttribute('aria-busy')).toBe(false);
   hydrate(() => {});
-  await vi.waitFor(() => expect(clicks).toEqual(['Step']));
+  await expect.poll(() => clicks).toEqual(['Step']);
 });
 
 it('does not intercept native links', () => {
@@ -77,7 +77,7 @@ it('drops a queued click if its button was removed', async () => {
   const onClick = vi.fn();
   headerButton.addEventListener('click', onClick);
   hydrate(() => button.remove());
-  await vi.waitFor(() => expect(onClick).toHaveBeenCalled());
+  await expect.poll(() => onClick).toHaveBeenCalled();
   expect(cut).not.toHaveBeenCalled();
 });
 
@@ -87,7 +87,7 @@ it('replays a checkbox change', async () => {
   expect(checkbox.checked).toBe(true);
   const changes: boolean[] = [];
   hydrate(() => checkbox.addEventListener('change', () => changes.push(checkbox.checked)));
-  await vi.waitFor(() => expect(changes).toEqual([true]));
+  await expect.poll(() => changes).toEqual([true]);
 });
 
 it('queues keys pressed in a figure, but not in a text field', async () => {
@@ -98,7 +98,7 @@ it('queues keys pressed in a figure, but not in a text field', async () => {
     item.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true, cancelable: true }));
   }
   hydrate(listen);
-  await vi.waitFor(() => expect(keys).toEqual(['ArrowRight']));
+  await expect.poll(() => keys).toEqual(['ArrowRight']);
 });
 
 it('replays only the last value of a slider that is still being dragged', async () => {
@@ -109,5 +109,5 @@ it('replays only the last value of a slider that is still being dragged', async 
   }
   const values: string[] = [];
   hydrate(() => slider.addEventListener('change', () => values.push(slider.value)));
-  await vi.waitFor(() => expect(values).toEqual(['30']));
+  await expect.poll(() => values).toEqual(['30']);
 });

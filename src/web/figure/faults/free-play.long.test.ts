@@ -7,7 +7,7 @@ import { loadScenario } from '#/protocols/scenarios.fixture';
 import type { Player } from '#/web/player';
 import { playFreely } from './free-play.fixture';
 
-describe('free play in the lab', { timeout: 300_000 }, () => {
+describe('free play in the lab', () => {
   it.each([
     { name: 'raft-5', minutes: 10, seed: 1, losesDisks: false },
     { name: 'raft-3', minutes: 10, seed: 2, losesDisks: true },
@@ -52,7 +52,7 @@ describe('free play in the lab', { timeout: 300_000 }, () => {
 
 const lessons = import.meta.glob('/lessons/*/scenario.ts', { import: 'default' });
 
-describe('free play in a lesson', { timeout: 300_000 }, () => {
+describe('free play in a lesson', () => {
   it.each(['neither', 'cap', 'raft', 'outbox', 'two-phase-commit'])('%s keeps its past', async (slug) => {
     const scenario = schema.parse(await lessons[`/lessons/${slug}/scenario.ts`]?.());
     const { player, watched } = await playFreely(scenario, { seed: 7, minutes: 2, losesDisks: true });

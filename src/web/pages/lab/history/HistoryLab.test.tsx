@@ -93,10 +93,12 @@ describe('HistoryLab', () => {
     const staleRead = getBars().find((bar) => /from 14/.test(bar.getAttribute('aria-label') ?? ''));
     act(() => staleRead?.focus());
     press('Delete');
-    await vi.waitFor(async () => {
-      await act(() => vi.advanceTimersByTimeAsync(1_000));
-      expect(page.querySelector('[data-mode=done]')).not.toBeNull();
-    }, 60_000);
+    await expect
+      .poll(async () => {
+        await act(() => vi.advanceTimersByTimeAsync(1_000));
+        return page.querySelector('[data-mode=done]');
+      })
+      .not.toBeNull();
     expect(getVerdict('linearizable')).toBe('ok');
     expect(page.textContent).toContain('Strongest models satisfied: linearizable.');
   });
@@ -109,11 +111,12 @@ describe('HistoryLab', () => {
       dispatchEvent(Object.assign(new Event('drop'), { dataTransfer: { files: [file] } }));
       await vi.dynamicImportSettled();
     });
-    await vi.waitFor(async () => {
-      await act(() => vi.advanceTimersByTimeAsync(1_000));
-      const besideVerdict = page.querySelector('[data-part=reason] [data-verdict=ok] + p');
-      expect(besideVerdict?.textContent).toContain('1 read came back with nil');
-    }, 60_000);
+    await expect
+      .poll(async () => {
+        await act(() => vi.advanceTimersByTimeAsync(1_000));
+        return page.querySelector('[data-part=reason] [data-verdict=ok] + p')?.textContent ?? '';
+      })
+      .toContain('1 read came back with nil');
   });
 
   it('saves edits, and warns if storage is full', () => {

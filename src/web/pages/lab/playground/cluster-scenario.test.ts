@@ -89,7 +89,7 @@ describe.each(cases)('$name', ({ name, size, isPaxos }) => {
     expect(await getStatus((size + 1) / 2)).toBe('degraded');
   });
 
-  it('gives true results for random requests under random faults', { timeout: 120_000 }, async () => {
+  it('gives true results for random requests under random faults', async () => {
     const scenario = await loadScenario(name);
     const createRequest = (seed: number, i: number) => ({
       at: (seed * 37_000 + i * i * 90_000) % 900_000,

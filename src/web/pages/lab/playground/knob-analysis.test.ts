@@ -25,7 +25,7 @@ it('names the prerequisite when a changed setting has no effect', async () => {
   const { client } = createTestClient(jobs);
   const run = vi.spyOn(client, 'run');
   const waitForAnalysis = async (count: number) => {
-    await vi.waitUntil(() => run.mock.results.length === count, 60_000);
+    await expect.poll(() => run.mock.results.length).toBe(count);
     await run.mock.results.at(-1)?.value;
   };
   const stopAdvice = adviseOnChange(player, client);

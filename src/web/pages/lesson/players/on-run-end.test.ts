@@ -53,7 +53,7 @@ it('waits for the metrics of a load run, which match the verifier’s', async ()
   player.runUntil('end');
   expect(results).toEqual([]);
   await player.loadMetrics();
-  await vi.waitFor(() => expect(results).toHaveLength(1));
+  await expect.poll(() => results).toHaveLength(1);
   const [run] = results as [FinishedRun];
   expect(run.metrics).toEqual(simulateFullRun(service, serviceModule).metrics);
   const to = service.stop.atUs;

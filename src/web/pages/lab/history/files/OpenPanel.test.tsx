@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { act, createRef } from 'react';
 import { createRoot } from 'react-dom/client';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { createDraftStore } from '../editor/draft-store';
 import { createEditorStore } from '../editor/editor-store';
 import { example } from '../initial-history';
@@ -22,7 +22,9 @@ it('shows an error and keeps the draft if the parser cannot be loaded', async ()
   await act(async () => {
     panel.current?.openFile(new File(['a history'], 'a.json'));
   });
-  await act(() => vi.waitFor(() => expect(page.textContent).toMatch(/could not be loaded.*reload the page/)));
+  await act(async () => {
+    await expect.poll(() => page.textContent).toMatch(/could not be loaded.*reload the page/);
+  });
   expect(editor.store.getState().draft).toBe(example);
   act(() => root.unmount());
 });

@@ -152,7 +152,7 @@ describe('checkMachine', () => {
   it('falls back to the main thread without a worker, and says so', async () => {
     const { requestCheck, snapshot } = startMachine(startCheck);
     requestCheck();
-    await vi.waitFor(() => expect(snapshot().value).toBe('done'), 60_000);
+    await expect.poll(() => snapshot().value).toBe('done');
     expect(snapshot().context.isOnMainThread).toBe(true);
     expect(snapshot().context.currentModels).toEqual(['linearizable', 'sequential']);
   });

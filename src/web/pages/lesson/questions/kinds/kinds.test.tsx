@@ -276,10 +276,12 @@ describe('LazyQuestion', () => {
       finishLoading();
       await lazyComponent.promise;
     });
-    await vi.waitFor(async () => {
-      await act(async () => {});
-      expect(card.dataset.state).toBe('right');
-    });
+    await expect
+      .poll(async () => {
+        await act(async () => {});
+        return card.dataset.state;
+      })
+      .toBe('right');
     expect(getQuestion('strongest')).toBe(card);
     expect(onRecoverableError).not.toHaveBeenCalled();
   });
