@@ -40,6 +40,7 @@ const reply = { from: 'payment', to: 'browser' };
 
 export default defineScenario({
   protocol: 'rpc',
+  // Only what no variant breaks. The spec's other properties still judge each run.
   checks: ['a receipt means a charge', 'declined means not charged'],
   name: ${toStringLiteral(slug)},
   title: ${toStringLiteral(title)},

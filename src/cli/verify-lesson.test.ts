@@ -33,3 +33,11 @@ it('says where to register an unknown protocol', async () => {
   const [verdict] = await verifyRawLesson({ slug: 'new', data: { scenario: { protocol: 'unregistered' } } });
   expect(verdict?.detail).toMatch(/no protocol called unregistered\..* in src\/protocols\/index\.ts\.$/s);
 });
+
+it('reports a syntax error in the page together with an error in the data', async () => {
+  const verdicts = await verifyRawLesson({ slug: 'new', data: {}, files: { 'lesson.mdx': 'Open { here.' } });
+  expect(verdicts).toMatchObject([
+    { kind: 'page', verdict: 'failed' },
+    { kind: 'schema', verdict: 'failed' },
+  ]);
+});

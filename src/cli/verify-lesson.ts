@@ -5,7 +5,8 @@ import { verifyGuide } from '#/course/verify/guide';
 import { verifyLesson } from '#/course/verify/lesson';
 import type { ComponentUsage, PageOutline } from '#/course/verify/page-components';
 import type { OpeningStep } from '#/course/verify/shortcuts';
-import type { ItemVerdict } from '#/course/verify/verdict';
+import { failed, type ItemVerdict } from '#/course/verify/verdict';
+import { getErrorMessage } from './command';
 import { getProtocol } from './scenario-options';
 
 /**
@@ -16,13 +17,18 @@ export async function verifyRawLesson(
   { slug, data, pictures, guides = [], files = {} }: RawLesson,
   onlyKinds?: readonly ItemVerdict['kind'][],
 ): Promise<readonly ItemVerdict[]> {
-  const placeholders = findPlaceholders(slug, files);
+  const verdicts = findPlaceholders(slug, files);
   const { scenario } = (data ?? {}) as { scenario?: { protocol?: unknown } };
   const page = files['lesson.mdx'];
   try {
-    const outline = page === undefined ? undefined : await parseOutline(page);
+    let outline: PageOutline | undefined;
+    try {
+      if (page !== undefined) outline = await parseOutline(page);
+    } catch (error) {
+      verdicts.push({ lesson: slug, kind: 'page', id: 'lesson.mdx', ...failed(getErrorMessage(error)) });
+    }
     const module = await getProtocol(String(scenario?.protocol ?? 'rpc'));
-    const verdicts = [...placeholders, ...verifyLesson(slug, data, module, outline, onlyKinds, pictures)];
+    verdicts.push(...verifyLesson(slug, data, module, outline, onlyKinds, pictures));
     for (const guide of !onlyKinds || onlyKinds.includes('picture') ? guides : []) {
       const source = files[guide.file];
       if (source === undefined) throw new Error(`lessons/${slug} has no ${guide.file}.`);
@@ -31,8 +37,7 @@ export async function verifyRawLesson(
     }
     return verdicts;
   } catch (error) {
-    const detail = error instanceof Error ? error.message : String(error);
-    return [...placeholders, { lesson: slug, kind: 'schema', id: 'lesson', verdict: 'failed', detail }];
+    return [...verdicts, { lesson: slug, kind: 'schema', id: 'lesson', ...failed(getErrorMessage(error)) }];
   }
 }
 

@@ -1,6 +1,8 @@
 import { flattenIssues, formatIssues } from '#/engine/scenario/schema/format-issues';
 import { variant } from '#/engine/scenario/schema/scenario';
+import { claim } from './schema/claim';
 import { type LessonData, lessonData } from './schema/lesson';
+import { question } from './schema/quiz';
 
 /** Marks the issue that `variants.x` causes if `scenario.ts` has no such export. */
 const UNDEFINED_VARIANT = 'undefined variant';
@@ -25,4 +27,29 @@ export function parseLesson(input: unknown): { readonly data: LessonData } | { r
     ...(others.length > 0 ? [`${others.join('; ')}.`] : []),
   ];
   return { error: sentences.join(' ') };
+}
+
+type OptionalPart = 'prediction' | 'story' | 'challenge';
+
+/** A lesson's data, of which some parts may be left out. */
+export type LessonParts = Omit<LessonData, OptionalPart> & {
+  readonly [Part in OptionalPart]: LessonData[Part] | undefined;
+};
+
+/** Returns the well-formed parts of a lesson's data, or null if one of its scenarios isn't well formed. */
+export function parseValidParts(input: unknown): LessonParts | null {
+  const raw: Partial<Record<keyof LessonData, unknown>> = Object(input);
+  const { shape } = lessonData;
+  const scenario = shape.scenario.safeParse(raw.scenario);
+  const extraScenarios = shape.extraScenarios.safeParse(raw.extraScenarios);
+  if (!scenario.success || !extraScenarios.success) return null;
+  return {
+    scenario: scenario.data,
+    extraScenarios: extraScenarios.data,
+    claims: [raw.claims].flat().flatMap((item) => claim.safeParse(item).data ?? []),
+    quiz: [raw.quiz].flat().flatMap((item) => question.safeParse(item).data ?? []),
+    prediction: shape.prediction.safeParse(raw.prediction).data,
+    story: shape.story.safeParse(raw.story).data,
+    challenge: shape.challenge.safeParse(raw.challenge).data,
+  };
 }

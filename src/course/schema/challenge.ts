@@ -20,6 +20,10 @@ const condition = z.strictObject({
 });
 export type Condition = z.infer<typeof condition>;
 
+/**
+ * No shortcut may solve a challenge: one slider at either extreme, one switch or option, all switches on, the
+ * story's settings or the intro's steps.
+ */
 export const challenge = z.strictObject({
   id: name,
   title: shortText,

@@ -67,7 +67,8 @@ function verifyConditions(
   });
   const shortcuts = listShortcuts(challenge, runner.scenario, examples);
   for (const [description, variant] of shortcuts)
-    if (meetsTarget(variant)) errors.push(`${description} solves the challenge.`);
+    if (meetsTarget(variant))
+      errors.push(`${description} solves the challenge. Add a condition that this attempt fails.`);
   return failIfAny(
     errors,
     `The solution meets it. The start, ${challenge.nearMisses.length} near misses and ${shortcuts.length} shortcuts do not.`,

@@ -7,7 +7,7 @@ import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { canonicalJson } from '#/engine/sim';
 import { createPartitionVariant } from '../grading/place-partition';
 import { createTuneVariant } from '../grading/tune';
-import type { LessonData } from '../schema/lesson';
+import type { LessonParts } from '../parse-lesson';
 import type { Question, Sides } from '../schema/quiz';
 
 export interface LabeledVariant {
@@ -64,13 +64,13 @@ function getQuestionVariants(question: Question, scenario: Scenario): readonly L
 }
 
 /** Returns the variants of the lesson's main scenario, or those of `extraScenario` if given. */
-export function collectVariants(data: LessonData, extraScenario?: string): readonly LabeledVariant[] {
+export function collectVariants(data: LessonParts, extraScenario?: string): readonly LabeledVariant[] {
   return deduplicate(
     extraScenario === undefined ? getMainVariants(data) : getExtraScenarioVariants(data, extraScenario),
   );
 }
 
-function getExtraScenarioVariants(data: LessonData, extraScenario: string): readonly LabeledVariant[] {
+function getExtraScenarioVariants(data: LessonParts, extraScenario: string): readonly LabeledVariant[] {
   const variants: LabeledVariant[] = [{ label: extraScenario, variant: {} }];
   for (const claim of data.claims) {
     if (claim.kind === 'run' && claim.extraScenario === extraScenario)
@@ -79,22 +79,22 @@ function getExtraScenarioVariants(data: LessonData, extraScenario: string): read
   return variants;
 }
 
-function getMainVariants(data: LessonData): readonly LabeledVariant[] {
+function getMainVariants(data: LessonParts): readonly LabeledVariant[] {
   const variants: LabeledVariant[] = [{ label: 'the scenario itself', variant: {} }];
-  variants.push({ label: 'the story', variant: data.story.variant });
+  if (data.story) variants.push({ label: 'the story', variant: data.story.variant });
   for (const claim of data.claims) {
     if (claim.kind === 'run' && claim.extraScenario === undefined)
       variants.push({ label: claim.id, variant: claim.variant });
   }
-  for (const question of [data.prediction, ...data.quiz]) {
+  for (const question of [data.prediction ?? [], data.quiz].flat()) {
     variants.push(...getQuestionVariants(question, data.scenario));
   }
-  if (data.challenge.start)
+  if (data.challenge?.start)
     variants.push({ label: 'the start of the challenge', variant: data.challenge.start });
-  data.challenge.solution.forEach((variant, i) => {
+  data.challenge?.solution.forEach((variant, i) => {
     variants.push({ label: `solution ${i + 1} of the challenge`, variant });
   });
-  data.challenge.nearMisses.forEach(({ variant }, i) => {
+  data.challenge?.nearMisses.forEach(({ variant }, i) => {
     variants.push({ label: `near miss ${i + 1} of the challenge`, variant });
   });
   return variants;

@@ -165,9 +165,31 @@ const schemaCases: [string, (lesson: Untyped) => void, RegExp][] = [
 describe('invalid lesson data', () => {
   it.each(schemaCases)('%s', (_, change, detail) => {
     const verdicts = verify(modifyLesson(change));
-    expect(verdicts).toHaveLength(1);
     expectVerdict(verdicts, 'schema', 'lesson', 'failed', detail);
   });
+});
+
+it.each<[string, (lesson: Untyped) => void]>([
+  ['a malformed question', (l) => delete l.quiz[0].hints],
+  ['a malformed challenge', (l) => delete l.challenge.goal],
+  ['a missing story', (l) => delete l.story],
+  ['a quiz that is too short', (l) => l.quiz.pop()],
+])('reports a false claim together with %s', (_, change) => {
+  const verdicts = verify(
+    modifyLesson((l: Untyped) => {
+      change(l);
+      l.claims[0].variant = noFaults;
+    }),
+  );
+  const failures = verdicts.filter(({ verdict }) => verdict !== 'passed');
+  expect(failures.map(({ kind, id }) => `${kind} ${id}`)).toEqual(['schema lesson', 'claim lost']);
+});
+
+it('simulates nothing with an invalid scenario, and says so', () => {
+  const verdicts = verify(modifyLesson((l: Untyped) => (l.scenario.workload[0].node = 'phone')));
+  expect(verdicts).toMatchObject([
+    { kind: 'schema', detail: expect.stringContaining('Nothing is simulated') },
+  ]);
 });
 
 it('rejects a lesson without a failure slider in sight', () => {
@@ -196,7 +218,7 @@ const contentCases: [string, (lesson: Untyped) => void, ItemVerdict['kind'], str
     (l) => l.scenario.checks.push('charged at most once'),
     'replay',
     'checks',
-    /retried: "charged at most once" should hold/,
+    /retried: "charged at most once" should hold.*remove it from the scenario's checks, or limit it/,
   ],
   [
     'a knob value out of range',

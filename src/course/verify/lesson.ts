@@ -5,7 +5,7 @@ import { runToEnd } from '#/engine/scenario/finished-run';
 import { getResult } from '#/engine/scenario/result';
 import { validateScenario } from '#/engine/scenario/validate-scenario';
 import type { Entry } from '#/engine/sim';
-import { parseLesson } from '../parse-lesson';
+import { type LessonParts, parseLesson, parseValidParts } from '../parse-lesson';
 import type { LessonData } from '../schema/lesson';
 import { validateExtraScenarios, validateLesson } from '../validate';
 import { verifyChallenge } from './challenge';
@@ -23,7 +23,7 @@ import {
   verifySeeking,
 } from './replay';
 import { ScenarioRunner } from './scenario-runner';
-import { failed, failIfAny, failOnThrow, type ItemVerdict, passed, type Verdict } from './verdict';
+import { failed, failIfAny, failOnThrow, type ItemVerdict, type Verdict } from './verdict';
 
 /** Describes an entry by the fields that a pattern can match, and by its time. */
 function formatMatch(entry: Entry): string {
@@ -59,9 +59,8 @@ export function verifyStory(runner: ScenarioRunner, story: LessonData['story']):
 }
 
 /** Checks that the captions point at nodes, and that the prediction is asked before its answer shows. */
-function verifyNarration(runner: ScenarioRunner, data: LessonData): Verdict {
+function verifyNarration(runner: ScenarioRunner, { variant, steps }: LessonData['story']): Verdict {
   const { scenario, module } = runner;
-  const { variant, steps } = data.story;
   const nodeIds: readonly string[] = runner.run(variant).view.nodes.map(({ id }) => id);
   const errors = steps.flatMap(({ until, pointsAt = [], asks }, i) => {
     const name = `Step ${i + 1}`;
@@ -105,7 +104,8 @@ function verifyResults(runner: ScenarioRunner, variants: readonly LabeledVariant
 }
 
 /**
- * Returns one verdict per item of a lesson, in reading order. Invalid data gives a single failed verdict.
+ * Returns one verdict per item of a lesson, in reading order. Invalid data gives a failed `schema` verdict,
+ * and everything that doesn't depend on it is still verified.
  * @param input The exports of the lesson's data files.
  * @param module The protocol of the lesson's scenario.
  * @param page The outline of `lesson.mdx`, if available.
@@ -121,50 +121,73 @@ export function verifyLesson(
   pictures: PictureExports = {},
 ): readonly ItemVerdict[] {
   const parsed = parseLesson(input);
-  if ('error' in parsed) return [createVerdict(lesson, 'schema', 'lesson', failed(parsed.error))];
+  if ('error' in parsed) {
+    return [
+      createVerdict(lesson, 'schema', 'lesson', failed(parsed.error)),
+      ...verifyValidParts(lesson, input, module, page, pictures, onlyKinds),
+    ];
+  }
   const data = parsed.data;
+  const scenarioErrors = [
+    ...validateScenario(data.scenario, module),
+    ...validateExtraScenarios(data, module),
+  ];
   const errors = [
     ...(data.scenario.name === lesson ? [] : [`Name the scenario ${lesson}, like its lesson.`]),
-    ...validateScenario(data.scenario, module),
     ...(hasFailureSlider(data.scenario)
       ? []
       : ['Add a slider with a healthy value to primaryKnobs, so that a failure is always in sight.']),
     ...validateLesson(data),
-    ...validateExtraScenarios(data, module),
+    ...scenarioErrors,
+    ...(scenarioErrors.length > 0 ? ['Nothing is simulated until the scenario is valid.'] : []),
   ];
-  if (errors.length > 0) return [createVerdict(lesson, 'schema', 'lesson', failed(errors.join(' ')))];
   const counts = `${data.claims.length} claims, ${data.quiz.length} questions, ${data.story.steps.length} story steps`;
+  const summary = `A scenario, ${counts}, a prediction and a challenge, all well formed.`;
   return [
-    createVerdict(
-      lesson,
-      'schema',
-      'lesson',
-      passed(`A scenario, ${counts}, a prediction and a challenge, all well formed.`),
-    ),
+    createVerdict(lesson, 'schema', 'lesson', failIfAny(errors, summary)),
     ...(page
       ? [createVerdict(lesson, 'page', 'lesson.mdx', verifyPage(page, data, module.labels, pictures))]
       : []),
-    ...verifyContent(
-      lesson,
-      data,
-      new ScenarioRunner(data.scenario, module),
-      new Map(data.extraScenarios?.map((extra) => [extra.name, new ScenarioRunner(extra, module)])),
-      page?.openingSteps,
-      pictures,
-      onlyKinds,
-    ),
+    ...(scenarioErrors.length > 0 ? [] : verifyContent(lesson, data, module, page, pictures, onlyKinds)),
+  ];
+}
+
+/** Verifies the well-formed parts of a lesson that doesn't match its schema, so that one error hides no others. */
+function verifyValidParts(
+  lesson: string,
+  input: unknown,
+  module: ProtocolModule,
+  page: PageOutline | undefined,
+  pictures: PictureExports,
+  onlyKinds?: readonly ItemVerdict['kind'][],
+): readonly ItemVerdict[] {
+  const parts = parseValidParts(input);
+  if (!parts) return [];
+  const errors = [parts.scenario, ...(parts.extraScenarios ?? [])].flatMap((scenario) =>
+    validateScenario(scenario, module),
+  );
+  return [
+    ...(errors.length > 0 ? [createVerdict(lesson, 'schema', 'scenario', failed(errors.join(' ')))] : []),
+    ...(page
+      ? [createVerdict(lesson, 'page', 'lesson.mdx', verifyPage(page, parts, module.labels, pictures))]
+      : []),
+    ...(errors.length > 0 ? [] : verifyContent(lesson, parts, module, page, pictures, onlyKinds)),
   ];
 }
 
 function verifyContent(
   lesson: string,
-  data: LessonData,
-  runner: ScenarioRunner,
-  extraRunners: ReadonlyMap<string, ScenarioRunner>,
-  openingSteps: PageOutline['openingSteps'] | undefined,
+  data: LessonParts,
+  module: ProtocolModule,
+  page: PageOutline | undefined,
   pictures: PictureExports,
   onlyKinds?: readonly ItemVerdict['kind'][],
 ): readonly ItemVerdict[] {
+  const { prediction, story, challenge } = data;
+  const runner = new ScenarioRunner(data.scenario, module);
+  const extraRunners = new Map(
+    data.extraScenarios?.map((extra) => [extra.name, new ScenarioRunner(extra, module)]),
+  );
   const labeledVariants = collectVariants(data);
   const allVariants = labeledVariants.map((entry) => entry.variant);
   /** Claims and questions may run on one of the extra scenarios. */
@@ -183,13 +206,14 @@ function verifyContent(
         verifyDeterminism(extraRunner, collectVariants(data, name)),
       ),
     ),
-    verifyItem('prediction', data.prediction.id, () =>
-      data.prediction.kind === 'predict'
-        ? verifyQuestion(runner, data.prediction, allVariants)
-        : failed(`The prediction must be of kind predict, not ${data.prediction.kind}.`),
-    ),
-    verifyItem('story', 'steps', () => verifyStory(runner, data.story)),
-    verifyItem('story', 'narration', () => verifyNarration(runner, data)),
+    prediction &&
+      verifyItem('prediction', prediction.id, () =>
+        prediction.kind === 'predict'
+          ? verifyQuestion(runner, prediction, allVariants)
+          : failed(`The prediction must be of kind predict, not ${prediction.kind}.`),
+      ),
+    story && verifyItem('story', 'steps', () => verifyStory(runner, story)),
+    story && verifyItem('story', 'narration', () => verifyNarration(runner, story)),
     verifyItem('story', 'results', () => verifyResults(runner, labeledVariants)),
     ...Object.entries(pictures).map(([name, definition]) =>
       verifyItem('picture', name, () => verifyPicture(definition, runner, extraRunners)),
@@ -198,10 +222,11 @@ function verifyContent(
     ...data.quiz.map((question) =>
       verifyItem('quiz', question.id, () => verifyQuestion(getRunner(question), question, allVariants)),
     ),
-    verifyItem('challenge', data.challenge.id, () =>
-      verifyChallenge(runner, data.challenge, { story: data.story.variant, openingSteps }),
-    ),
-  ].filter((verdict) => verdict !== null);
+    challenge &&
+      verifyItem('challenge', challenge.id, () =>
+        verifyChallenge(runner, challenge, { story: story?.variant ?? {}, openingSteps: page?.openingSteps }),
+      ),
+  ].filter((verdict) => verdict !== null && verdict !== undefined);
 }
 
 const createVerdict = (

@@ -2,7 +2,7 @@
 
 import type { Labels } from '#/engine/contracts';
 import { formatSuggestion } from '#/engine/sim';
-import type { LessonData } from '../schema/lesson';
+import type { LessonParts } from '../parse-lesson';
 import { type PictureExports, validatePictureUsages } from './pictures';
 import type { OpeningStep } from './shortcuts';
 import { failIfAny, type Verdict } from './verdict';
@@ -68,7 +68,7 @@ export type PageComponentName = keyof typeof components;
 
 export function verifyPage(
   { components: usages, sections }: Pick<PageOutline, 'components' | 'sections'>,
-  data: LessonData,
+  data: LessonParts,
   labels: Labels,
   pictures: PictureExports = {},
 ): Verdict {
@@ -76,7 +76,7 @@ export function verifyPage(
     validateUsage(usage, labels).map((error) => `Line ${usage.line}: ${error}`),
   );
   errors.push(...validatePictureUsages(usages, pictures), ...validateNarration(data));
-  for (const { id, section } of [data.prediction, ...data.quiz]) {
+  for (const { id, section } of [data.prediction ?? [], data.quiz].flat()) {
     if (!sections.includes(section))
       errors.push(
         `Question ${id} links to "${section}", which is not a heading.${formatSuggestion(section, sections)}`,
@@ -86,8 +86,11 @@ export function verifyPage(
 }
 
 /** The intro's figure plays the default run, so the story and the prediction must be about that run. */
-function validateNarration({ story, prediction }: LessonData): readonly string[] {
-  const variants = { story: story.variant, prediction: 'variant' in prediction ? prediction.variant : {} };
+function validateNarration({ story, prediction }: LessonParts): readonly string[] {
+  const variants = {
+    story: story?.variant ?? {},
+    prediction: prediction && 'variant' in prediction ? prediction.variant : {},
+  };
   return Object.entries(variants)
     .filter(([, variant]) => Object.keys(variant).length > 0)
     .map(([name]) => `The ${name} must use the variant {}. Make its run the scenario's default.`);

@@ -171,12 +171,14 @@ export const verifyProperties = (runner: ScenarioRunner, variants: readonly Labe
       );
       if (applicable.length === 0)
         return [`No variant of the lesson has the setting that "${property}" depends on.`];
-      return validateEach(applicable, (variant) => {
+      const violations = validateEach(applicable, (variant) => {
         const violation = judgeRun(runner.scenario, runner.module, runner.run(variant)).findViolation(
           property,
         );
         return violation && `"${property}" should hold. ${violation}`;
       });
+      const remedy = `If the lesson breaks it on purpose, remove it from the scenario's checks, or limit it to the fixed design: { property: '${property}', only: { param, is } }.`;
+      return violations.length > 0 ? [...violations, remedy] : [];
     });
     return failIfAny(errors, `${checks.length} properties hold at the end of ${variants.length} variants.`);
   });

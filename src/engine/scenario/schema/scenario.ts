@@ -311,7 +311,8 @@ export const scenario = z.strictObject({
   compressIdleTime: z.optional(z.boolean()),
   /**
    * The spec's properties that must hold in every run within the protocol's assumptions. With `only`, a
-   * property applies just to runs that start with that parameter value.
+   * property applies just to runs that start with that parameter value. Use that for a property that the lesson
+   * breaks on purpose, or leave it out: the spec still judges it.
    */
   checks: z.optional(z.array(z.union([name, z.strictObject({ property: name, only: paramEquals })]))),
   /** What the scenario doesn't model, beyond the protocol's limitations, in short sentences. */
