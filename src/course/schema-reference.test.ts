@@ -83,7 +83,11 @@ function formatContents(markdown: string): string {
 
 it('keeps lessons/DATA.md up to date', async () => {
   const sources = [
-    ...SCHEMA_FOLDERS.flatMap((folder) => readdirSync(folder).filter((file) => file.endsWith('.ts')).map((file) => join(folder, file))),
+    ...SCHEMA_FOLDERS.flatMap((folder) =>
+      readdirSync(folder)
+        .filter((file) => file.endsWith('.ts'))
+        .map((file) => join(folder, file)),
+    ),
     join(import.meta.dirname, '../tooling/vite/read-lessons.ts'),
   ].map((path) => readFileSync(path, 'utf8'));
   const text = generateSchemaReference(sources, ['FrontMatter', 'lessonData'], {

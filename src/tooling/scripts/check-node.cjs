@@ -8,7 +8,8 @@ const ranges = engines.node.split(' || ').map((range) => {
   const [minMajor, minMinor] = range.replace(/^\D+/, '').split('.').map(Number);
   const isOpen = range.startsWith('>=');
   return {
-    isMet: major === minMajor ? Number(minor) >= Number(minMinor) : isOpen && Number(major) > Number(minMajor),
+    isMet:
+      major === minMajor ? Number(minor) >= Number(minMinor) : isOpen && Number(major) > Number(minMajor),
     text: `${minMajor}.${minMinor} or ${isOpen ? 'newer' : `a later ${minMajor}.x`}`,
   };
 });

@@ -34,7 +34,8 @@ export function findPostgres(path = process.env.PATH ?? '', debianRoot = DEBIAN_
   const folders = [...path.split(delimiter), ...versions.map((version) => join(debianRoot, version, 'bin'))];
   const hasServer = (folder: string) =>
     ['initdb', 'pg_ctl', 'postgres'].every((name) =>
-      [name, `${name}.exe`].some((file) => existsSync(join(folder, file))));
+      [name, `${name}.exe`].some((file) => existsSync(join(folder, file))),
+    );
   return folders.find(hasServer) ?? null;
 }
 

@@ -206,9 +206,7 @@ describe('a check', () => {
 
 it('lists every example file', () => {
   const files = readdirSync(new URL('examples', import.meta.url)).filter((file) => file.endsWith('.js'));
-  expect(files.sort()).toEqual(
-    DESIGN_EXAMPLES.map(({ id }) => `${id}.js`).sort(),
-  );
+  expect(files.sort()).toEqual(DESIGN_EXAMPLES.map(({ id }) => `${id}.js`).sort());
 });
 
 it.each([

@@ -48,6 +48,6 @@ it('shows every setting when no worker is available', async () => {
   const player = createPlayer();
   const statuses: (KnobEffect | 'all')[] = [];
   createKnobEffectSource(player).analyze((status) => statuses.push(status));
-  await vi.waitUntil(() => statuses.includes('all'), 60_000);
+  await expect.poll(() => statuses).toContain('all');
   expect(statuses).toEqual([...player.scenario.knobs.map(({ id }) => ({ id, isIneffective: false })), 'all']);
 });
