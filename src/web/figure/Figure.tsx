@@ -37,6 +37,7 @@ import { Stage } from './stage/Stage';
 import { Timeline, type TimelineHandle } from './timeline/Timeline';
 import { TimestampsProvider } from './timeline/timestamps';
 import { useReportVisibility } from './use-report-visibility';
+import { useSavedSpeed } from './use-saved-speed';
 
 const lazyDetails = clientLazy<DetailsProps>(() => import('./details/Details').then((m) => m.Details));
 export const preloadDetails = lazyDetails.preload;
@@ -81,6 +82,7 @@ export function Figure({ run, label, caption, className, ...rest }: FigureProps)
   const figureRef = useRef<HTMLElement>(null);
   const id = useId();
   useReportVisibility(figureRef, run);
+  useSavedSpeed(run);
   const isPresenting = useIsPresenting(figureRef);
   const onKeyDown = (event: KeyboardEvent) => {
     if (figureRef.current?.contains(event.target as Node)) handleShortcut(event, run);
