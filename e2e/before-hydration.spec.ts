@@ -53,14 +53,63 @@ test('keeps an answer selected before hydration', async ({ page }) => {
 });
 
 test('replays a click on the prerendered figure', { tag: '@firefox' }, async ({ page }) => {
+  const [x, y] = await findNodeCenter(page);
+  const unblockScripts = await openWithScriptsBlocked(page, 'learn/neither/');
+  await page.mouse.click(x, y);
+  unblockScripts();
+  await expect(button(page, /^Only browser/)).toBeVisible();
+});
+
+/** Returns the centre of the first lesson's first node, once the figure has loaded. */
+async function findNodeCenter(page: Page): Promise<[number, number]> {
   await page.goto('learn/neither/');
   await waitForPage(page);
   const box = await page.locator('[data-hit-target=node]').first().boundingBox();
   if (!box) throw new Error('The node has no bounding box.');
+  return [Math.round(box.x + box.width / 2), Math.round(box.y + box.height / 2)];
+}
+
+test('replays a click at its place on the page, after scrolling away', async ({ page }) => {
+  const [x, y] = await findNodeCenter(page);
   const unblockScripts = await openWithScriptsBlocked(page, 'learn/neither/');
-  await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
+  await page.mouse.click(x, y);
+  const clicks = await lessonFigure(page)
+    .locator('[data-part=stage]')
+    .evaluateHandle((stage: HTMLElement) => {
+      const clicks: number[][] = [];
+      stage.addEventListener('click', ({ pageX, pageY, detail }) => clicks.push([pageX, pageY, detail]));
+      scrollTo({ top: 900, behavior: 'instant' });
+      return clicks;
+    });
   unblockScripts();
+  await expect.poll(() => clicks.jsonValue()).toEqual([[x, y, 1]]);
   await expect(button(page, /^Only browser/)).toBeVisible();
+});
+
+test('keeps a click whose press began before hydration', async ({ page }) => {
+  const [x, y] = await findNodeCenter(page);
+  const unblockScripts = await openWithScriptsBlocked(page, 'learn/neither/');
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  unblockScripts();
+  await waitForPage(page);
+  await page.mouse.up();
+  await expect(button(page, /^Only browser/)).toBeVisible();
+});
+
+test('replays a fault tool and its target while only the shell has hydrated', async ({ page }) => {
+  const [x, y] = await findNodeCenter(page);
+  let unblock = () => {};
+  const unblocked = new Promise<void>((resolve) => {
+    unblock = resolve;
+  });
+  await routeFigureScripts(page, 'learn/neither/', (route) => unblocked.then(() => route.continue()));
+  await page.goto('learn/neither/');
+  await waitForShell(page);
+  await button(lessonFigure(page), 'Crash').click();
+  await page.mouse.click(x, y);
+  unblock();
+  await expect(button(lessonFigure(page), 'Restart browser')).toBeVisible();
 });
 
 const PHONE = { width: 390, height: 844 };

@@ -5,6 +5,10 @@
   /** @type {(() => void)[]} */
   const queue = [];
   const latestValues = new Map();
+  const committedValues = new Map();
+  /** @type {EventTarget | null} */
+  let scrolledSlider = null;
+  let valueBeforePress = '';
   const NATIVE_CONTROLS = 'a[href], input, select, textarea, label, summary';
   const findTarget = (/** @type {Event} */ event, /** @type {string} */ selector) =>
     event.target instanceof Element ? event.target.closest(selector) : null;
@@ -17,6 +21,43 @@
     if (replay) queue.push(replay);
   };
 
+  // Returns the element of `container` at a point. Compares boxes if the point is off screen or covered.
+  const findElementAt = (
+    /** @type {Element} */ container,
+    /** @type {number} */ x,
+    /** @type {number} */ y,
+  ) => {
+    const hit = document.elementFromPoint(x, y);
+    if (hit && container.contains(hit)) return hit;
+    const candidates = [...container.querySelectorAll('*')].filter((element) => {
+      const { left, right, top, bottom } = element.getBoundingClientRect();
+      if (x < left || x >= right || y < top || y >= bottom) return false;
+      const { pointerEvents, visibility } = getComputedStyle(element);
+      return pointerEvents !== 'none' && visibility !== 'hidden';
+    });
+    return candidates.filter((element) => element.closest('button')).pop() ?? candidates.pop() ?? container;
+  };
+
+  // Returns a function that repeats a click by position, because hydration replaces a figure's drawing. The
+  // position is relative to the closest HTML ancestor that remains, so the page may scroll or shift meanwhile.
+  const recordClick = (/** @type {MouseEvent} */ event, /** @type {Element} */ figure) => {
+    const path = event.composedPath();
+    const anchors = path
+      .slice(0, path.indexOf(figure) + 1)
+      .flatMap((element) =>
+        element instanceof HTMLElement ? { element, box: element.getBoundingClientRect() } : [],
+      );
+    return () => {
+      const anchor = anchors.find(({ element }) => element.isConnected);
+      if (!anchor) return;
+      const { left, top } = anchor.element.getBoundingClientRect();
+      const clientX = event.clientX + left - anchor.box.left;
+      const clientY = event.clientY + top - anchor.box.top;
+      const init = { clientX, clientY, detail: 1, view: window, bubbles: true, cancelable: true };
+      findElementAt(anchor.element, clientX, clientY).dispatchEvent(new MouseEvent('click', init));
+    };
+  };
+
   /** @type {Record<string, (event: any) => void>} */
   const handlers = {
     click(event) {
@@ -27,22 +68,42 @@
         if (button.matches('[aria-disabled=true]')) return;
         if (button.matches('[aria-busy=true]')) return intercept(event);
         button.setAttribute('aria-busy', 'true');
+        const replayInFigure = figure && event.detail > 0 ? recordClick(event, figure) : null;
         intercept(event, () => {
           button.removeAttribute('aria-busy');
-          if (button.isConnected) button.click();
+          if (button.isConnected && button instanceof HTMLElement) button.click();
+          else replayInFigure?.();
         });
       } else if (figure) {
-        // The prerendered figure has no buttons yet, so replay the click by position.
-        const { left, top } = figure.getBoundingClientRect();
-        const [x, y] = [event.clientX - left, event.clientY - top];
-        intercept(event, () => {
-          const rect = figure.getBoundingClientRect();
-          const button = document.elementFromPoint(rect.left + x, rect.top + y)?.closest('button');
-          if (button && figure.contains(button)) button.click();
-        });
+        intercept(event, recordClick(event, figure));
       }
     },
+    mousedown(down) {
+      const figure = findTarget(down, 'figure');
+      if (!figure || down.button !== 0) return;
+      // Browsers fire no click if hydration replaces the element while the mouse button is down.
+      const replay = recordClick(down, figure);
+      const onMouseUp = (/** @type {MouseEvent} */ up) => {
+        if (down.target.isConnected || Math.hypot(up.clientX - down.clientX, up.clientY - down.clientY) > 5)
+          return;
+        const timer = setTimeout(replay);
+        addEventListener('click', () => clearTimeout(timer), { capture: true, once: true });
+      };
+      addEventListener('mouseup', onMouseUp, { capture: true, once: true });
+    },
+    pointerdown({ target }) {
+      scrolledSlider = null;
+      if (target.type === 'range') valueBeforePress = target.value;
+    },
+    pointercancel({ target }) {
+      // The touch has become a scroll, so undo what it did to the slider. Range.tsx does so after hydration.
+      if (target.type !== 'range') return;
+      scrolledSlider = target;
+      target.value = valueBeforePress;
+      latestValues.set(target, committedValues.get(target));
+    },
     keydown(event) {
+      scrolledSlider = null;
       const { key, target } = event;
       if (!findTarget(event, 'figure') || /^(Tab|Escape|Shift|Control|Alt|Meta|F\d+)$/.test(key)) return;
       if (findTarget(event, NATIVE_CONTROLS)) return;
@@ -55,7 +116,12 @@
       // A slider that is still held when the page hydrates has fired no change event yet.
       if (event.target.type === 'range') handlers.change(event);
     },
-    change({ target }) {
+    change({ target, type: eventType }) {
+      if (target === scrolledSlider) {
+        target.value = valueBeforePress;
+        return;
+      }
+      if (eventType === 'change') committedValues.set(target, target.value);
       const { type, value } = target;
       const isToggle = type === 'radio' || type === 'checkbox';
       latestValues.set(target, value);
@@ -71,9 +137,9 @@
         latestValues.delete(target);
         target.value = '';
         // React may reset the value between the two events.
-        for (const eventType of ['input', 'change']) {
+        for (const replayedType of ['input', 'change']) {
           Object.getOwnPropertyDescriptor(Object.getPrototypeOf(target), 'value')?.set?.call(target, value);
-          target.dispatchEvent(new Event(eventType, { bubbles: true }));
+          target.dispatchEvent(new Event(replayedType, { bubbles: true }));
         }
       });
     },
