@@ -1,6 +1,7 @@
 import { type D3DragEvent, drag } from 'd3-drag';
-import { select } from 'd3-selection';
+import { pointer, select } from 'd3-selection';
 import { type RefObject, useEffect, useRef } from 'react';
+import { DragDetector } from '#/web/ui';
 import { useIsomorphicLayoutEffect } from '../cursor-hooks';
 import { type Run, useRun } from '../run';
 import { clamp, type Viewport } from './viewport';
@@ -17,7 +18,7 @@ export function seekToX(run: Run, viewport: Viewport, x: number, isDragging = fa
 interface ScrubbingOptions {
   /** The element's positions must be in the viewport's coordinates. */
   readonly viewport: Viewport;
-  /** A scrubber seeks as soon as it is pressed, also by touch. Other elements leave touches to the page. */
+  /** A scrubber seeks as soon as a mouse presses it, or a finger moves sideways. Other elements leave touches to the page. */
   readonly isScrubber: boolean;
   readonly isEnabled: boolean;
 }
@@ -38,15 +39,28 @@ export function useScrubbing(ref: RefObject<SVGRectElement | SVGGElement | null>
       isSeeking ||= isScrubber || Math.abs(x - subject.x) > CLICK_DISTANCE;
       if (isSeeking) seekToX(run, latest.current.viewport, x, true);
     };
+    const onEnd = () => {
+      if (isSeeking) run.endSeek();
+      isSeeking = false;
+    };
     const behavior = drag<SVGElement, unknown>()
-      .touchable(isScrubber)
+      .touchable(false)
       .clickDistance(CLICK_DISTANCE)
       .on('start drag', onMove)
-      .on('end', () => {
-        if (isSeeking) run.endSeek();
-        isSeeking = false;
-      });
+      .on('end', onEnd);
     const element = select<SVGElement, unknown>(ref.current).call(behavior);
+    if (isScrubber) {
+      // d3-drag would take every touch, including one that scrolls the page.
+      const touch = new DragDetector();
+      element
+        .on('pointerdown.drag', (event: PointerEvent) => touch.start(event))
+        .on('pointermove.drag', (event: PointerEvent) => {
+          if (event.pointerType !== 'touch' || !touch.move(event)) return;
+          isSeeking = true;
+          seekToX(run, latest.current.viewport, pointer(event)[0], true);
+        })
+        .on('lostpointercapture.drag', onEnd);
+    }
     return () => void element.on('.drag', null);
   }, [ref, run, isScrubber, isEnabled]);
 }

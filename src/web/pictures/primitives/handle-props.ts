@@ -1,4 +1,5 @@
 import type { HTMLAttributes, KeyboardEvent, PointerEvent } from 'react';
+import { DragDetector } from '#/web/ui';
 import type { ControlState } from '../use-picture';
 
 /** What a handle moves: a picture's control, or any state with the same shape. */
@@ -11,8 +12,12 @@ export const findNearest = (values: readonly number[], target: number): number =
     0,
   );
 
+/** Shared by all handles, because their props are recreated during a drag. */
+const drag = new DragDetector();
+
 /**
- * Returns the props that make an element a slider for pointer, touch and keys. Give it `touch-action: none`.
+ * Returns the props that make an element a slider for pointer, touch and keys. Give it `touch-action: pan-y`, so
+ * that a vertical swipe scrolls the page, or `none` if it is vertical.
  * @param getIndex Returns the option under the pointer.
  * @param orientation The indices of a vertical handle grow downwards.
  */
@@ -39,9 +44,13 @@ export function getHandleProps(
     'aria-valuemax': options.length - 1,
     'aria-valuenow': index,
     'aria-valuetext': options[index],
-    onPointerDown: (event) => event.currentTarget.setPointerCapture(event.pointerId),
+    onPointerDown(event) {
+      drag.start(event);
+      event.currentTarget.setPointerCapture(event.pointerId);
+    },
     onPointerMove(event) {
-      if (event.currentTarget.hasPointerCapture(event.pointerId)) select(getIndex(event));
+      if (!event.currentTarget.hasPointerCapture(event.pointerId)) return;
+      if (orientation === 'vertical' || drag.move(event)) select(getIndex(event));
     },
     onKeyDown(event) {
       const target = targets[event.key];

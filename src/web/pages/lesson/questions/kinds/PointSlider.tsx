@@ -2,7 +2,7 @@
 
 import { useId } from 'react';
 import type { Points, Slot } from '#/course/grading/linearization-points';
-import { Checkbox, ChevronRightIcon, IconButton } from '#/web/ui';
+import { Checkbox, ChevronRightIcon, IconButton, Range } from '#/web/ui';
 import styles from './PointSlider.module.css';
 
 export interface PointSliderProps {
@@ -56,9 +56,9 @@ export function PointSlider({ slot, name, points, valueText, onMove, onOmitChang
           unavailable={earlierColumn === null}
           onClick={() => earlierColumn !== null && onMove(earlierColumn)}
         />
-        <input
+        <Range
           id={id}
-          type="range"
+          hasNativeLook
           className={styles.range}
           min={first}
           max={last}

@@ -1,0 +1,119 @@
+// A finger that lands on a slider may be about to scroll. These tests send real touch input through CDP.
+
+import type { Locator } from '@playwright/test';
+import { lessonFigure, openLesson, routeFigureScripts, timeSlider, waitForPage } from './support/actions';
+import { expect, type Page, test } from './support/fixtures';
+
+test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+const MOVE_COUNT = 12;
+/** Drifts sideways, as a real thumb does. */
+const SWIPE_UP = { x: 14, y: -180 };
+
+/** Touches `target` at a fraction of its width, moves by `distance` in pixels, and returns how far the page scrolled. */
+async function touch(
+  target: Locator,
+  fraction: number,
+  distance?: { x: number; y: number },
+): Promise<number> {
+  const page = target.page();
+  const start = await target.evaluate((element, fraction) => {
+    element.scrollIntoView({ block: 'center', behavior: 'instant' });
+    const { left, top, width, height } = element.getBoundingClientRect();
+    return { x: left + 8 + fraction * (width - 16), y: top + height / 2, scrollY };
+  }, fraction);
+  const cdp = await page.context().newCDPSession(page);
+  const send = (type: 'touchStart' | 'touchMove' | 'touchEnd', touchPoints: { x: number; y: number }[]) =>
+    cdp.send('Input.dispatchTouchEvent', { type, touchPoints });
+  await send('touchStart', [{ x: start.x, y: start.y }]);
+  for (let i = 1; distance && i <= MOVE_COUNT; i++) {
+    // Slows down, because a fling would swallow the next touch.
+    const progress = 1 - (1 - i / MOVE_COUNT) ** 4;
+    await send('touchMove', [{ x: start.x + progress * distance.x, y: start.y + progress * distance.y }]);
+  }
+  await send('touchEnd', []);
+  await page.evaluate(
+    () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))),
+  );
+  return (await page.evaluate(() => scrollY)) - start.scrollY;
+}
+
+const knobSlider = (page: Page) =>
+  lessonFigure(page).locator('[data-part=primary-controls] input[type=range]').first();
+
+/** Records the `input` and `change` events that reach a slider's handlers. */
+const recordEvents = (slider: Locator) =>
+  slider.evaluateHandle((input) => {
+    const types: string[] = [];
+    for (const type of ['input', 'change']) input.addEventListener(type, () => types.push(type));
+    return types;
+  });
+
+test('a vertical swipe from a slider’s track or thumb only scrolls', async ({ page }) => {
+  await openLesson(page, 'timeouts');
+  const slider = knobSlider(page);
+  const value = await slider.inputValue();
+  const events = await recordEvents(slider);
+  const thumb = await slider.evaluate(
+    ({ value, min, max }: HTMLInputElement) => (+value - +min) / (+max - +min),
+  );
+  for (const fraction of [0.7, thumb]) {
+    expect(await touch(slider, fraction, SWIPE_UP)).toBeGreaterThan(50);
+    await expect(slider).toHaveValue(value);
+  }
+  expect(await events.jsonValue()).toEqual([]);
+  await slider.press('ArrowRight');
+  await expect(slider).not.toHaveValue(value);
+});
+
+test('a tap and a horizontal drag move a slider, and each commits once', async ({ page }) => {
+  await openLesson(page, 'timeouts');
+  const slider = knobSlider(page);
+  const events = await recordEvents(slider);
+  await touch(slider, 1);
+  await expect(slider).toHaveValue((await slider.getAttribute('max')) ?? '');
+  expect(await events.jsonValue()).toEqual(['input', 'change']);
+  const width = await slider.evaluate((input) => input.clientWidth);
+  expect(await touch(slider, 1, { x: 8 - width, y: 6 })).toBe(0);
+  await expect(slider).toHaveValue((await slider.getAttribute('min')) ?? '');
+  expect((await events.jsonValue()).filter((type) => type === 'change')).toHaveLength(2);
+});
+
+test('before hydration, a swipe from a slider only scrolls, and a tap is replayed', async ({ page }) => {
+  for (const distance of [SWIPE_UP, undefined]) {
+    let unblock = () => {};
+    const unblocked = new Promise<void>((resolve) => {
+      unblock = resolve;
+    });
+    await routeFigureScripts(page, 'learn/timeouts/', (route) => unblocked.then(() => route.continue()));
+    await page.goto('learn/timeouts/');
+    const slider = knobSlider(page);
+    const expected = (await slider.getAttribute(distance ? 'value' : 'max')) ?? '';
+    await touch(slider, 1, distance);
+    await expect(slider).toHaveValue(expected);
+    unblock();
+    await waitForPage(page);
+    await expect(slider).toHaveAttribute('aria-valuetext', new RegExp(`^${expected}\\b`));
+    await page.unrouteAll();
+  }
+});
+
+test('the time scrubber follows a horizontal drag, but not a vertical swipe', async ({ page }) => {
+  const figure = await openLesson(page, 'outbox');
+  const scrubber = figure.locator('[data-scrubber]');
+  const value = await timeSlider(figure).inputValue();
+  expect(await touch(scrubber, 0.8, SWIPE_UP)).toBeGreaterThan(50);
+  await expect(timeSlider(figure)).toHaveValue(value);
+  await touch(scrubber, 0.3, { x: 120, y: 0 });
+  await expect(timeSlider(figure)).not.toHaveValue(value);
+});
+
+test('a picture’s handle follows a horizontal drag, but not a vertical swipe', async ({ page }) => {
+  await openLesson(page, 'latency-is-zero');
+  const handle = page.locator('[role=slider][aria-orientation=horizontal]').first();
+  const value = (await handle.getAttribute('aria-valuenow')) ?? '';
+  expect(await touch(handle, 1, SWIPE_UP)).toBeGreaterThan(50);
+  await expect(handle).toHaveAttribute('aria-valuenow', value);
+  await touch(handle, 0.5, { x: value === '0' ? 120 : -120, y: 0 });
+  await expect(handle).not.toHaveAttribute('aria-valuenow', value);
+});
