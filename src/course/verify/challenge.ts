@@ -67,8 +67,7 @@ function verifyConditions(
   });
   const shortcuts = listShortcuts(challenge, runner.scenario, examples);
   for (const [description, variant] of shortcuts)
-    if (meetsTarget(variant))
-      errors.push(`${description} solves the challenge. Add a condition that this attempt fails.`);
+    if (meetsTarget(variant)) errors.push(`${description} solves the challenge.`);
   return failIfAny(
     errors,
     `The solution meets it. The start, ${challenge.nearMisses.length} near misses and ${shortcuts.length} shortcuts do not.`,
