@@ -1,7 +1,8 @@
 /** Every exercise with its solutions, and helpers that run code in the sandbox. */
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readAttempts } from './attempts.fixture';
 import type { Exercise } from './exercise';
 import type { ScheduleOptions } from './generate-schedules';
 import { loadExercises } from './node/load-exercises';
@@ -15,19 +16,16 @@ export const watchedHost = await createSandboxHost();
 export const host: SandboxHost = { ...watchedHost, watch: (work) => work() };
 
 export const catalog = (await loadExercises()).map(({ slug, stage, path, starterPath, exercise }) => {
-  const read = (file: string) => ({ file, source: readFileSync(join(path, file), 'utf8') });
-  const attempts = join(import.meta.dirname, 'attempts', slug);
-  const readAttempts = (prefix: string) =>
-    (existsSync(attempts) ? readdirSync(attempts) : [])
-      .filter((file) => file.startsWith(prefix))
-      .map((file) => ({ file: `attempts/${file}`, source: readFileSync(join(attempts, file), 'utf8') }));
+  const solution = { file: 'solution.js', source: readFileSync(join(path, 'solution.js'), 'utf8') };
+  const attempts = readAttempts(slug, solution.source);
+  const select = (prefix: string) => attempts.filter(({ file }) => file.startsWith(`attempts/${prefix}`));
   return {
     slug,
     stage,
     exercise,
     starter: { file: 'starter.js', source: readFileSync(starterPath, 'utf8') },
-    right: [read('solution.js'), ...readAttempts('right-')],
-    wrong: readAttempts('wrong-'),
+    right: [solution, ...select('right-')],
+    wrong: select('wrong-'),
   };
 });
 

@@ -1,5 +1,6 @@
 /** Bugs for the stages of the Raft project, as text replacements in right solutions. */
 
+import { applyEdits, type Replacement } from './attempts.fixture';
 import { getExercise } from './exercises.fixture';
 
 const STAGE_NAMES = ['election', 'replication', 'recovery', 'retries', 'reads'];
@@ -15,8 +16,6 @@ export function getAttempt(name: string): string {
   return attempt.source;
 }
 
-type Replacement = readonly [before: string, after: string];
-
 interface RaftBug {
   readonly name: string;
   /** The stages that must catch it, from 1. The long tests try the first. */
@@ -25,18 +24,6 @@ interface RaftBug {
   /** Returns the solution that the edits apply to. */
   readonly getBase: (stage: number) => string;
 }
-
-/** Matches a text however the formatter has wrapped it. */
-const toPattern = (text: string) =>
-  new RegExp([...text.replace(/\s/g, '')].map((char) => char.replace(/\W/, '\\$&')).join('[\\s,]*'));
-
-/** @throws {Error} Unless each text to replace occurs exactly once. */
-export const applyEdits = (source: string, edits: readonly Replacement[]): string =>
-  edits.reduce((text, [before, after]) => {
-    const parts = text.split(toPattern(before));
-    if (parts.length !== 2) throw new Error(`“${before}” occurs ${parts.length - 1} times.`);
-    return parts.join(after);
-  }, source);
 
 const bug = (name: string, stages: readonly number[], ...edits: readonly Replacement[]): RaftBug => ({
   name,

@@ -1,16 +1,10 @@
 import { expect, it } from 'vitest';
+import { applyEdits } from './attempts.fixture';
 import { getWorkload } from './exercise-run';
 import { host, runTest, testSource } from './exercises.fixture';
 import { judgeTrial } from './judge-trial';
 import { loadProgram } from './program';
-import {
-  applyEdits,
-  getAttempt,
-  getLeaseSolution,
-  getReference,
-  getStage,
-  RAFT_BUGS,
-} from './raft-bugs.fixture';
+import { getAttempt, getLeaseSolution, getReference, getStage, RAFT_BUGS } from './raft-bugs.fixture';
 import { expectPlayable } from './solution-tests.fixture';
 import { testProgram } from './test-program';
 

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { simulateFullRun } from '#/engine/scenario/full-run';
 import { getResult } from '#/engine/scenario/result';
+import { applyEdits } from './attempts.fixture';
 import { createScenario, getFaultFreeRun, getWorkload } from './exercise-run';
 import { host } from './exercises.fixture';
 import { judgeTrial } from './judge-trial';
 import { loadProgram } from './program';
-import { applyEdits, getReference, getStage, RAFT_BUGS } from './raft-bugs.fixture';
+import { getReference, getStage, RAFT_BUGS } from './raft-bugs.fixture';
 
 async function judgeWithoutFaults(stage: number, source: string) {
   const { exercise } = getStage(stage);

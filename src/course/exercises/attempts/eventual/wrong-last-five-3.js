@@ -1,4 +1,0 @@
-// Gossips only the last five posts.
-node.on('post', ({ text }) => { feed.add(text); });
-setInterval(() => node.send(node.peers[Math.floor(Math.random() * node.peers.length)], 'sync', { all: feed.list().slice(-5) }), 400);
-node.on('sync', ({ all }) => { for (const t of all) if (!feed.list().includes(t)) feed.add(t); });

@@ -1,4 +1,0 @@
-// Skips a sync when both feeds have the same length.
-node.on('post', ({ text }) => { feed.add(text); });
-setInterval(() => node.send(node.peers[Math.floor(Math.random() * node.peers.length)], 'sync', { all: feed.list() }), 400);
-node.on('sync', ({ all }) => { if (all.length === feed.list().length) return; for (const t of all) if (!feed.list().includes(t)) feed.add(t); });

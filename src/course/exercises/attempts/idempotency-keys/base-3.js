@@ -1,0 +1,11 @@
+node.on('pay', async ({ amount }) => {
+  const key = crypto.randomUUID();
+  while (true) {
+    try { await node.call('bank', 'charge', { amount, key }); return; }
+    catch { await sleep(100); }
+  }
+});
+node.on('charge', ({ amount, key }, from) => {
+  if (ledger.list().some((c) => c.key === key )) return;
+  ledger.charge({ amount, key });
+});

@@ -1,8 +1,0 @@
-// Saves the counter only after the bank has answered.
-node.on('pay', async ({ amount }) => {
-  const n = (node.disk.get('n') ?? 0) + 1, key = node.id + n;
-  while (true) { try { await node.call('bank', 'charge', { amount, key }); node.disk.set('n', n); return; } catch { await sleep(100); } }
-});
-node.on('charge', ({ amount, key }) => {
-  if (!ledger.list().some((c) => c.key === key)) ledger.charge({ amount, key });
-});

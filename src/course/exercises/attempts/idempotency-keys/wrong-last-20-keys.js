@@ -1,8 +1,0 @@
-// The bank searches only the last 20 charges.
-node.on('pay', async ({ amount }) => {
-  const key = crypto.randomUUID();
-  while (true) { try { await node.call('bank', 'charge', { amount, key }); return; } catch { await sleep(100); } }
-});
-node.on('charge', ({ amount, key }) => {
-  if (!ledger.list().slice(-20).some((c) => c.key === key)) ledger.charge({ amount, key });
-});

@@ -1,9 +1,0 @@
-// The key counter restarts after a crash.
-let n = 0;
-node.on('pay', async ({ amount }) => {
-  const key = node.id + n++;
-  while (true) { try { await node.call('bank', 'charge', { amount, key }); return; } catch { await sleep(100); } }
-});
-node.on('charge', ({ amount, key }) => {
-  if (!ledger.list().some((c) => c.key === key)) ledger.charge({ amount, key });
-});

@@ -1,8 +1,0 @@
-// The key is a random number below 10000, so keys collide.
-node.on('pay', async ({ amount }) => {
-  const key = Math.floor(Math.random() * 10000);
-  while (true) { try { await node.call('bank', 'charge', { amount, key }); return; } catch { await sleep(100); } }
-});
-node.on('charge', ({ amount, key }) => {
-  if (!ledger.list().some((c) => c.key === key)) ledger.charge({ amount, key });
-});

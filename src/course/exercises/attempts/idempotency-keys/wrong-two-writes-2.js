@@ -1,8 +1,0 @@
-// Saves the key after the charge, in a second write.
-node.on('pay', async ({ amount }) => {
-  const key = crypto.randomUUID();
-  while (true) { try { await node.call('bank', 'charge', { amount, key }); return; } catch { await sleep(100); } }
-});
-node.on('charge', ({ amount, key }) => {
-  if (!node.disk.get(key)) { ledger.charge({ amount }); node.disk.set(key, true); }
-});

@@ -1,8 +1,0 @@
-// Treats a 20 s timeout followed by not found as failed.
-node.on('pay', async ({ order, amount }) => {
-  const charge = async (timeout = 20000) => (await node.call('bank', 'charge', { order, amount }, { timeout })) === 'charged' ? 'paid' : 'failed';
-  const status = () => node.call('bank', 'status', { order });
-  try { return await charge(); } catch {
-    try { return await status() === 'charged' ? 'paid' : 'failed'; } catch { return 'unknown'; }
-  }
-});

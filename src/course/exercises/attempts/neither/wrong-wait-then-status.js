@@ -1,9 +1,0 @@
-// Waits 5 s, then treats not found as failed; the charge can arrive later.
-node.on('pay', async ({ order, amount }) => {
-  const charge = async (timeout = 500) => (await node.call('bank', 'charge', { order, amount }, { timeout })) === 'charged' ? 'paid' : 'failed';
-  const status = () => node.call('bank', 'status', { order });
-  try { return await charge(); } catch {
-    await sleep(5000);
-    try { return await status() === 'charged' ? 'paid' : 'failed'; } catch { return 'unknown'; }
-  }
-});
