@@ -51,9 +51,6 @@ type MeasureUnit = 'per second' | 'share' | 'ms' | 'waiting' | 'per call';
 export interface Measure {
   /** The chart title or column heading. */
   readonly title: string;
-  /** What the measure means for users and for a node, or null where it doesn't apply. */
-  readonly userDescription: string | null;
-  readonly nodeDescription: string | null;
   readonly unit: MeasureUnit;
   readonly computeForUsers: (load: Load) => number | null;
   readonly computeForNode: (load: Load) => number | null;
@@ -63,17 +60,14 @@ const ratio = (part: number, total: number): number | null => (total === 0 ? nul
 const perSecond = (count: number, { spanUs }: Load): number | null =>
   spanUs === 0 ? null : (count * 1_000_000) / spanUs;
 
-function createPercentileMeasure(title: string, perMille: number, fractionText: string): Measure {
+function createPercentileMeasure(title: string, perMille: number): Measure {
   const compute = ({ latencyLists }: Load): number | null => {
     const us = percentile(latencyLists, perMille);
     return us === null ? null : us / 1000;
   };
-  const description = `${fractionText} of the calls that were answered took at most this long.`;
   return {
     title,
     unit: 'ms',
-    userDescription: description,
-    nodeDescription: description,
     computeForUsers: compute,
     computeForNode: compute,
   };
@@ -89,65 +83,60 @@ export const measures: Readonly<Record<MeasureName, Measure>> = {
   rate: {
     title: 'Rate',
     unit: 'per second',
-    userDescription: 'Calls that users began.',
-    nodeDescription: 'Calls that began here, and requests that came here.',
+    // Calls that users began.
     computeForUsers: (load) => perSecond(load.callsStarted, load),
+    // Calls that began here, and requests that came here.
     computeForNode: (load) => perSecond(load.callsStarted + load.arrived, load),
   },
   errors: {
     title: 'Errors',
     unit: 'share',
-    userDescription: 'Of the calls that ended: those that failed, or whose outcome is unknown.',
-    nodeDescription:
-      'Of the calls that ended here and the requests that came here: those that failed or were rejected.',
+    // Of the calls that ended: those that failed, or whose outcome is unknown.
     computeForUsers: (load) => ratio(load.failed + load.unknown, countEnded(load)),
+    // Of the calls that ended here and the requests that came here: those that failed or were rejected.
     computeForNode: (load) =>
       ratio(load.failed + load.unknown + load.rejected, countEnded(load) + load.arrived),
   },
   saturation: {
     title: 'Saturation',
     unit: 'share',
-    userDescription: null,
-    nodeDescription: 'Of the time that the workers had: the part in which they were at work.',
     computeForUsers: () => null,
+    // Of the time that the workers had: the part in which they were at work.
     computeForNode: ({ busyUs, capacityUs }) => ratio(busyUs, capacityUs),
   },
-  p50: createPercentileMeasure('Median time', 500, 'Half'),
-  p99: createPercentileMeasure('99th percentile', 990, '99 of 100'),
-  'p99.9': createPercentileMeasure('99.9th percentile', 999, '999 of 1,000'),
+  p50: createPercentileMeasure('Median time', 500),
+  p99: createPercentileMeasure('99th percentile', 990),
+  'p99.9': createPercentileMeasure('99.9th percentile', 999),
   'queue depth': {
     title: 'Queue',
     unit: 'waiting',
-    userDescription: 'Requests that waited for a worker anywhere, on average over the time.',
-    nodeDescription: 'Requests that waited here for a worker, on average over the time.',
+    // Requests that waited for a worker anywhere, on average over the time.
     computeForUsers: ({ queueMean, spanUs }) => (spanUs === 0 ? null : queueMean),
+    // Requests that waited here for a worker, on average over the time.
     computeForNode: (load) => nullWithoutWorkers(load, load.queueMean),
   },
   goodput: {
     title: 'Goodput',
     unit: 'per second',
-    userDescription: 'Calls that were answered while their user waited.',
-    nodeDescription:
-      'Calls from here that were answered, and requests finished here whose caller still waited.',
+    // Calls that were answered while their user waited.
     computeForUsers: (load) => perSecond(load.ok, load),
+    // Calls from here that were answered, and requests finished here whose caller still waited.
     computeForNode: (load) => perSecond(load.ok + load.finished - load.wasted, load),
   },
   'wasted work': {
     title: 'Wasted work',
     unit: 'share',
-    userDescription:
-      'Of the worker time of all finished work anywhere: the part whose caller had already given up.',
-    nodeDescription:
-      'Of the worker time of the work finished here: the part whose caller had already given up.',
+    // Of the worker time of all finished work anywhere: the part whose caller had already given up.
     computeForUsers: ({ wastedUs, workedUs }) => ratio(wastedUs, workedUs),
+    // Of the worker time of the work finished here: the part whose caller had already given up.
     computeForNode: ({ wastedUs, workedUs }) => ratio(wastedUs, workedUs),
   },
   tries: {
     title: 'Tries per call',
     unit: 'per call',
-    userDescription: 'Requests that were sent anywhere, for each call that a user began.',
-    nodeDescription: 'Requests that came here, for each call that a user began.',
+    // Requests that were sent anywhere, for each call that a user began.
     computeForUsers: ({ tries, totalCalls }) => ratio(tries, totalCalls),
+    // Requests that came here, for each call that a user began.
     computeForNode: (load) => nullWithoutWorkers(load, ratio(load.arrived, load.totalCalls)),
   },
 };

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { backend, computeFakeMetrics, frontend, type TimedReading, user } from './fake-meter.fixture';
-import { measureNames, measures, percentile } from './measures';
-import { computeMeasure, computeSeries, computeTotals } from './totals';
+import { measureNames, percentile } from './measures';
+import { computeMeasure, computeTotals } from './totals';
 
 describe('percentile', () => {
   it('matches the nearest rank in the merged list', () => {
@@ -94,27 +94,5 @@ describe('computeTotals', () => {
     expect(() => computeMeasure(metrics, 'rate', 0, 2000, 'nobody' as never)).toThrow(
       'no node called nobody',
     );
-  });
-});
-
-describe('computeSeries', () => {
-  it('has a point per bucket, null where there is no data', () => {
-    const getValues = (...args: Parameters<typeof computeSeries>) =>
-      computeSeries(...args).points.map(({ value }) => value);
-    expect(getValues(metrics, 'p50')).toEqual([0.8, null]);
-    expect(getValues(metrics, 'saturation', frontend)).toEqual([0.8, 0.7]);
-    expect(getValues(metrics, 'wasted work')).toEqual([0, 1]);
-    expect(computeSeries(metrics, 'errors')).toMatchObject({ unit: 'share', title: 'Errors', node: null });
-    expect(computeSeries(metrics, 'errors', frontend).description).toContain('rejected');
-  });
-  it('throws if a node measure is requested for users', () => {
-    expect(() => computeSeries(metrics, 'saturation')).toThrow('Saturation is measured at a node.');
-  });
-  it('has a title and description for every measure', () => {
-    for (const name of measureNames) {
-      const { title, nodeDescription } = measures[name];
-      expect(title.length).toBeGreaterThan(3);
-      expect(nodeDescription).toMatch(/\.$/);
-    }
   });
 });

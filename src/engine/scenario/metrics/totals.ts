@@ -67,34 +67,3 @@ function measureBuckets(
   if (!nodes.includes(node)) throw new SimulationError(`There is no node called ${node}.`);
   return measure.computeForNode(sumLoad(buckets, [node]));
 }
-
-interface Point {
-  readonly fromUs: Micros;
-  readonly toUs: Micros;
-  /** In the measure's unit, or null if there is no data. */
-  readonly value: number | null;
-}
-
-/** One measure, bucket by bucket. `node` is null for the users' view. */
-export interface Series extends Pick<Measure, 'title' | 'unit'> {
-  readonly measure: MeasureName;
-  readonly node: NodeId | null;
-  readonly description: string;
-  readonly points: readonly Point[];
-}
-
-/**
- * Computes a time series, for `node` or else for the users.
- * @throws {SimulationError} If the node is unknown, or the measure needs a node and none is given.
- */
-export function computeSeries(metrics: Metrics, name: MeasureName, node?: NodeId): Series {
-  const measure = measures[name];
-  const description = node === undefined ? measure.userDescription : measure.nodeDescription;
-  if (description === null) throw new SimulationError(`${measure.title} is measured at a node.`);
-  const points = metrics.buckets.map((bucket) => ({
-    fromUs: bucket.fromUs,
-    toUs: bucket.toUs,
-    value: measureBuckets(metrics, measure, [bucket], node),
-  }));
-  return { measure: name, node: node ?? null, title: measure.title, unit: measure.unit, description, points };
-}

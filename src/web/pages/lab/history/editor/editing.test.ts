@@ -6,7 +6,6 @@ import { createDraftStore } from './draft-store';
 import { createEditorStore } from './editor-store';
 import * as edits from './edits';
 import { describeOperation, formatLabel } from './format-operation';
-import { inferObject } from './operation-kinds';
 import { formatTxn, formatValueInput, parseTxn, parseValue } from './value-syntax';
 
 const history: History = {
@@ -41,12 +40,6 @@ function isValid(source: Draft): boolean {
 describe('a draft', () => {
   it('converts back to the original history', () => {
     expect(draftToHistory(draft)).toEqual(history);
-  });
-  it('infers the simplest object that supports all operations', () => {
-    expect(inferObject(['read', 'write'])).toBe('register');
-    expect(inferObject(['read', 'cas'])).toBe('cas-register');
-    expect(inferObject(['add', 'read'])).toBe('counter');
-    expect(inferObject(['enqueue', 'pop'])).toBeNull();
   });
 });
 

@@ -58,23 +58,3 @@ export const hasKeys = (object: ObjectName): boolean => object !== 'multi-regist
 /** Looks up an operation type. An unknown type is treated as taking an argument. */
 export const getOperationKind = (object: ObjectName, type: string): OperationKind =>
   operationKinds[object].find((item) => item.type === type) ?? { type, short: type, value: 'in' };
-
-const OBJECTS_BY_SIMPLICITY: readonly ObjectName[] = [
-  'register',
-  'cas-register',
-  'kv',
-  'queue',
-  'stack',
-  'mutex',
-  'counter',
-  'set',
-  'multi-register',
-];
-
-/** Returns the simplest object that supports all these operation types, or null. */
-export function inferObject(types: Iterable<string>): ObjectName | null {
-  const uniqueTypes = [...new Set(types)];
-  const supportsAll = (object: ObjectName) =>
-    uniqueTypes.every((type) => operationKinds[object].some((kind) => kind.type === type));
-  return OBJECTS_BY_SIMPLICITY.find(supportsAll) ?? null;
-}
