@@ -17,23 +17,40 @@ const afterSlowdown = [18, 38] as const;
 
 /** The database is slow for ten seconds, but the overload persists. */
 export const story = defineStory(variants.collapse, [
-  step('The database gets slow', { type: 'command', verb: 'set' }).caption(
-    'Until now, every user got an answer. Now the database can handle only 28 requests per second, and users make 50 calls.',
+  step(
+    'The database gets slow',
+    { type: 'command', verb: 'set' },
+    { pointsAt: ['users', 'database'] },
+  ).caption(
+    'So far, every user got an answer. Now the database can handle only 28 requests per second, and users make 50 calls.',
   ),
-  step('Its queue is full', { type: 'sent', kind: 'rejection', from: 'database' }).caption(
-    '50 requests are waiting, and the last one waits 1.8 s. Stock gives up after 400 ms and retries. Yellow squares are retries, and dark squares are first tries.',
+  step(
+    'Its queue is full',
+    { type: 'sent', kind: 'rejection', from: 'database' },
+    { pointsAt: ['stock', 'database'] },
+  ).caption(
+    'The last request in the queue waits 1.8 s. Stock gives up after 400 ms and retries: the hollow dots.',
   ),
   step(
     'The database is fast again',
     { type: 'command', verb: 'set', nth: 2 },
     { asks: 'When will users get answers again?' },
+  ).caption('The database is fast again, and users still make only 50 calls per second.'),
+  step(
+    'Ten seconds later',
+    { type: 'sent', kind: 'request', from: 'users', message: 1340 },
+    { answers: true },
   ).caption(
-    'It can handle 83 requests per second, as before. Users still make 50 calls. Nothing is broken any more.',
-  ),
-  step('Ten seconds later', { type: 'sent', kind: 'request', from: 'users', message: 1340 }).caption(
-    'Still nobody gets an answer. The database’s load swings, but stays too high: on average, it gets about four requests for every call.',
+    'Ten seconds later, nothing is broken, and no user gets an answer. The retries alone keep the database overloaded.',
   ),
 ]);
+
+export const tasks = [
+  {},
+  { knobs: { retries: 0 }, numbers: { 'per cent served now': [95, 100] } },
+  { knobs: { retries: 0, slowdown: [3, 10] }, numbers: { 'per cent served now': [0, 50] } },
+  { knobs: { slowdown: 1, retries: [2, 4] }, commands: [{ verb: 'crash' }] },
+];
 
 export const claims = [
   claim.run('four-per-call', variants.collapse, {

@@ -18,18 +18,29 @@ export const story = defineStory(variants.receiptLost, [
   step(
     'The browser asks',
     { type: 'sent', kind: 'charge' },
-    { asks: 'No reply will come. How many times will the card be charged?' },
-  ).caption('It asks for a charge of $10, and will wait 200 ms for the reply.'),
-  step('The service charges the card', { type: 'persisted', key: 'ledger' }).caption(
-    'The money is gone now. Nothing that happens to the receipt can undo that.',
+    { afterUs: 28 * ms, asks: 'No reply will come. How many times is the card charged?' },
+  ).caption('The browser waits until its ring runs out.'),
+  step(
+    'The service charges the card',
+    { type: 'persisted', key: 'ledger' },
+    { afterUs: 13 * ms, answers: true },
+  ).caption('The service takes the $10 first, and then sends a receipt.'),
+  step('The receipt is lost', { type: 'dropped', kind: 'receipt' }, { afterUs: 11 * ms }).caption(
+    'The network loses the receipt. The money stays charged, and neither side gets an error.',
   ),
-  step('The receipt is lost', { type: 'dropped', kind: 'receipt' }).caption(
-    'The service thinks that it has answered, and the browser is still waiting. Neither gets an error.',
-  ),
-  step('The browser gives up', { type: 'completed', observation: 'timeout' }).caption(
-    'The card was charged, but all that the browser has seen is 200 ms of silence.',
-  ),
+  step(
+    'The browser gives up',
+    { type: 'completed', observation: 'timeout' },
+    { pointsAt: ['browser', 'payment'] },
+  ).caption('The browser gives up. It has seen only silence, so it can’t tell that you have paid.'),
 ]);
+
+export const tasks = [
+  {},
+  { knobs: { retries: [1, 3] }, numbers: { charges: [2, 4] } },
+  { commands: [{ verb: 'cut' }] },
+  { knobs: { 'replies-lost': 0 }, commands: [{ verb: 'rule' }], numbers: { unanswered: [1, 1] } },
+];
 
 export const claims = [
   claim.always('receipt-is-proof', 'a receipt means a charge', {

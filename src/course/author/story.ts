@@ -14,7 +14,7 @@ export const defineStory = (variant: Variant, steps: readonly Authored<StoryStep
 export const step = (
   title: string,
   until: Authored<StoryStep>['until'],
-  options: Pick<Authored<StoryStep>, 'pointsAt' | 'asks'> = {},
+  options: Pick<Authored<StoryStep>, 'pointsAt' | 'asks' | 'answers' | 'afterUs'> = {},
 ) => ({
   caption: (caption: string) => ({ title, until, caption, ...options }),
 });

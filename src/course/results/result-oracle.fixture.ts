@@ -8,9 +8,11 @@ import { buildConfig } from '#/engine/scenario/build-config';
 import { createMarker, getCards, getDisplay } from '#/engine/scenario/cards';
 import type { TimedCommand } from '#/engine/scenario/faults';
 import { createSnapshot, getResult, getSpec, type Result, type RunState } from '#/engine/scenario/result';
+import { createSceneRun, getScene } from '#/engine/scenario/scenes';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { createLiveView, type Entry, type HistoryEvent, type Micros, Simulation } from '#/engine/sim';
 import { findHarmErrors } from './harm-oracle.fixture';
+import { findSceneErrors } from './scene-oracle.fixture';
 
 export interface Trial {
   readonly variant: Variant;
@@ -89,6 +91,8 @@ class TraceFacts {
 }
 
 const MAX_TEXT_LENGTH = 60;
+/** Enough for what a scene reads of the trace. */
+const KEPT_ENTRIES = 10_000;
 /** Beyond this many events, invariants are only sampled. */
 const MAX_CHECKED_EVENTS = 3_000;
 
@@ -107,18 +111,35 @@ function findMarkErrors(
   run: RunState,
   result: Result,
   facts: TraceFacts,
+  latestEntries: readonly Entry[],
 ): string[] {
   const { view } = run;
   const { status, harm, harmed, isAfterRepair } = result;
   const history = createSnapshot(scenario, module, getSpec(scenario, module), run, true);
-  const cards = getCards(scenario, getDisplay(scenario, module), {
+  const displayRun = {
     ...{ view, history, now: view.at, hasEnded: true, params: view.params, getName: history.getName },
     mark: createMarker(() => result),
-  });
-  // No card shows the word "wrong", so it can only be a status.
-  const hasRedCard = JSON.stringify(cards).includes('"wrong"');
+  };
+  const scene = getScene(scenario, module);
+  const getRecent = (durationUs: Micros) => latestEntries.filter(({ at }) => at >= view.at - durationUs);
+  const sceneRun = scene && createSceneRun(scenario, scene, 'wide', displayRun, getRecent);
+  const marks = sceneRun && scene.draw(sceneRun);
+  const sceneErrors = marks
+    ? findSceneErrors(scenario.name, {
+        history: run.history,
+        view,
+        result,
+        marks,
+        summary: scene.summarize(sceneRun),
+      })
+    : [];
+  // Nothing shows the word "wrong", so it can only be a status.
+  const hasRedCard = JSON.stringify(
+    marks ?? getCards(scenario, getDisplay(scenario, module), displayRun),
+  ).includes('"wrong"');
   if (status !== 'violated')
     return [
+      ...sceneErrors,
       harmed.length > 0 && 'marks harm, but is not violated',
       hasRedCard && 'has a red card, but is not violated',
     ].filter((error) => error !== false);
@@ -131,6 +152,7 @@ function findMarkErrors(
     isInTrace(subject) && view.nodes.some(({ id, status }) => id === subject.node && status === 'running');
   const isHarmInRun = harm === 'wrong' && !isAfterRepair;
   return [
+    ...sceneErrors,
     result.involved.length === 0 && 'is violated, but names no request or effect',
     isHarmInRun && !result.involved.every(isInTrace) && 'names a request or effect that the trace lacks',
     !isAfterRepair && result.involved.some(isShown) && !hasRedCard && 'is violated, but no card is red',
@@ -161,6 +183,7 @@ export class ResultOracle {
     const limitUs = scenario.stop.atUs;
     const facts = new TraceFacts(spec);
     const history: HistoryEvent[] = [];
+    const latestEntries: Entry[] = [];
     let readCount = 0;
     // Records are not trace entries, so they are merged in from the raw history.
     const readRecords = () => {
@@ -170,6 +193,8 @@ export class ResultOracle {
     const sink = (entry: Entry) => {
       if (readCount < history.length) readRecords();
       facts.add(entry);
+      if (scenario.scene && latestEntries.push(entry) > 2 * KEPT_ENTRIES)
+        latestEntries.splice(0, KEPT_ENTRIES);
     };
     const baseConfig = buildConfig(scenario, module, variant);
     const config = { ...baseConfig, stop: { ...baseConfig.stop, atUs: 3 * limitUs } };
@@ -284,7 +309,7 @@ export class ResultOracle {
     };
     errors.push(
       ...findHarmErrors(scenario, module, run, result),
-      ...findMarkErrors(scenario, module, run, result, facts),
+      ...findMarkErrors(scenario, module, run, result, facts, latestEntries),
     );
 
     const requests = facts.requests.map((request) => ({ ...request }));

@@ -2,7 +2,7 @@
 
 import { pattern } from '#/engine/scenario/schema/command';
 import { scenario, variant } from '#/engine/scenario/schema/scenario';
-import { shortText, z } from '#/engine/scenario/schema/zod';
+import { micros, name, scalar, shortText, z } from '#/engine/scenario/schema/zod';
 import { challenge } from './challenge';
 import { claims } from './claim';
 import { question, quiz } from './quiz';
@@ -23,7 +23,22 @@ const storyStep = z.strictObject({
    * before the decisive moment. By default, the prediction's own question comes before the first step.
    */
   asks: z.optional(shortText),
+  /** Answers the prediction with this caption, instead of at the end of the run. */
+  answers: z.optional(z.boolean()),
+  /** Holds this long after the event, for example until a message has visibly left its sender. */
+  afterUs: z.optional(micros),
 });
+
+/** What ticks a task of the intro. Without any field, it is following the story to its last step. */
+const taskGoal = z.strictObject({
+  /** Knob values by id. A pair is a range, with both ends. */
+  knobs: z.optional(z.record(name, z.union([scalar, z.tuple([z.number(), z.number()])]))),
+  /** Commands that the learner must give. `nodes` must all be the command's node, or the ends of one of its links. */
+  commands: z.optional(z.array(z.strictObject({ verb: name, nodes: z.optional(z.array(name)) }))),
+  /** Facts of the spec that are numbers, each with its range. A try has them at its end. */
+  numbers: z.optional(z.record(z.string(), z.tuple([z.number(), z.number()]))),
+});
+export type TaskGoal = z.infer<typeof taskGoal>;
 export type StoryStep = z.infer<typeof storyStep>;
 
 /** The combined exports of a lesson's data files. */
@@ -36,6 +51,8 @@ export const lessonData = z.strictObject({
   prediction: question,
   /** The default run (the variant `{}`), which the first Play of the intro's figure narrates in steps. */
   story: z.strictObject({ variant, steps: z.array(storyStep).check(z.minLength(1), z.maxLength(12)) }),
+  /** For a lesson on the stage: one goal for each task of the intro, in order. */
+  tasks: z.optional(z.array(taskGoal)),
   /** Other scenarios with the same protocol, which the lesson's pictures and claims use by name. */
   extraScenarios: z.optional(z.array(scenario).check(z.maxLength(3))),
 });

@@ -1,6 +1,6 @@
 /**
  * A display says what the figure shows of a run: a card for each node, the ground truth panel and the wording of
- * messages. It only returns data. `figure/stage` draws that data, and its README explains each view.
+ * messages. It only returns data. `figure/cards` draws that data, and its README explains each view.
  */
 
 import {
@@ -26,11 +26,12 @@ export type IconName =
   | ('lock' | 'clock' | 'card' | 'banknote' | 'receipt' | 'pizza' | 'kitchen' | 'dish' | 'camera' | 'mail')
   | ('store' | 'parcel' | 'warehouse' | 'plane' | 'hotel' | 'car' | 'star' | 'address-book');
 
-/** The keys of `GLYPHS` in `figure/stage/glyphs.ts`. */
+/** The keys of `GLYPHS` in `web/drawing/glyphs.ts`. */
 export type GlyphName =
   | ('pizza' | 'raw-pizza' | 'burnt-pizza' | 'sushi' | 'taco' | 'dish' | 'parcel' | 'lamp-on' | 'lamp-off')
   | ('coin' | 'banknote' | 'card' | 'receipt' | 'ticket' | 'seat' | 'bed' | 'plane' | 'car')
-  | ('document' | 'mail' | 'photo' | 'chat' | 'lock' | 'key' | 'phone' | 'user');
+  | ('document' | 'mail' | 'photo' | 'chat' | 'lock' | 'key' | 'phone' | 'user')
+  | ('crown' | 'heart' | 'door' | 'browser');
 
 export interface Item {
   readonly text: string;

@@ -23,6 +23,19 @@ export type { Labels, LaneLabels, Topic } from './labels';
 export type { LoadListener, Meter } from './meter';
 export type { ProtocolModule } from './module';
 export type {
+  Mark,
+  NodePlace,
+  Point,
+  Scene,
+  SceneMessage,
+  SceneRun,
+  SceneTone,
+  Strip,
+  Token,
+  Tone,
+} from './scene';
+export { STAGE_SIZES } from './scene';
+export type {
   ChartSeries,
   Harm,
   LoadMetrics,

@@ -7,6 +7,7 @@ import type { Effect, Json, OperationRecord, Params, Protocol, Verb, View } from
 import type { Display } from './display';
 import type { Labels } from './labels';
 import type { MeterFactory } from './meter';
+import type { Scene } from './scene';
 import type { Spec } from './spec';
 import type { Statechart } from './statechart';
 
@@ -82,6 +83,8 @@ export interface ProtocolModule {
   readonly specs: Readonly<Record<string, Spec>>;
   /** What the figure shows of a run, by name. See `getDisplay` for which one a scenario gets. */
   readonly displays: Readonly<Record<string, Display>>;
+  /** What the stage shows of a run, by name. A scenario without a `scene` is drawn as cards. */
+  readonly scenes?: Readonly<Record<string, Scene>>;
   /**
    * Returns true for background traffic, such as an empty heartbeat. Playback skips periods in which all
    * messages are background traffic.

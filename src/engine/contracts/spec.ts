@@ -182,6 +182,11 @@ export interface Spec<Facts = unknown> {
   /** Describes a run that has ended with every request answered and every property intact. */
   describeSuccess?(facts: Facts): string | null;
   /**
+   * Says why a run has ended as it has, in the lesson's terms and at most 80 characters: "B’s copy still said $100."
+   * The stage shows it after the result. Return null unless the facts prove it.
+   */
+  explain?(facts: Facts): string | null;
+  /**
    * Names an assumption of the protocol that the faults break. It gets the facts of the run with only the faults
    * that cause the result, and is not asked if the run ends well.
    */

@@ -78,6 +78,10 @@ export interface Result {
   readonly text: string;
   /** The second line: other failed requests and unfinished work. `explainResult` adds the cause. May be empty. */
   readonly detail: string;
+  /** The spec's reason for the final result, or null. The stage shows it instead of `detail`. */
+  readonly why: string | null;
+  /** True if the status is `ok` although something bad happened: an allowed anomaly, or a client's crash. */
+  readonly isNeutral: boolean;
   /** Precedes `detail` if `explainResult` finds the same result without the faults that were added to the scenario. */
   readonly noChangeNote?: string;
   readonly properties: readonly PropertyVerdict[];
@@ -117,6 +121,15 @@ export function getSpec(scenario: Pick<Scenario, 'spec'>, { specs }: ProtocolMod
 
 /** True for the result of a finished run whose repaired copy has yet to be simulated. */
 export const isCheckingRecovery = ({ status, hasEnded }: Result): boolean => hasEnded && status === 'running';
+
+export type DisplayStatus = Status | 'neutral';
+
+/** Returns the status to draw, so that a green tick never stands beside a sentence about something bad. */
+export const getDisplayStatus = ({
+  status,
+  isNeutral,
+}: Pick<Result, 'status' | 'isNeutral'>): DisplayStatus =>
+  status === 'ok' && isNeutral ? 'neutral' : status;
 
 /** Joins both lines of a result. */
 export const formatResult = ({ text, noChangeNote, detail }: Result): string =>
@@ -308,6 +321,8 @@ export function getResult(
     bareText,
     text: isAfterRepair ? `Once the faults end: ${bareText}` : bareText,
     detail: isOpen ? 'Checking whether this lasts…' : hasEnded ? details.filter(Boolean).join(' ') : '',
+    why: hasEnded && !isAfterRepair ? (spec.explain?.(facts) ?? null) : null,
+    isNeutral: status === 'ok' && (allowed.length > 0 || counts.abandoned > 0),
     properties,
     requests: counts,
     effects: spec.effect ? snapshot.effects.filter(({ name }) => name === spec.effect).length : null,

@@ -28,7 +28,7 @@ export function getTimeLimit(scenario: Scenario, steps: readonly (Step | TimedCo
 
 /**
  * Like `buildConfig`, for a run that takes a user's commands. Its limit follows `getTimeLimit` as they are
- * applied. An endless scenario has no limit.
+ * applied. An endless scenario and a steady variant have no limit.
  */
 export function buildInteractiveConfig(
   scenario: Scenario,
@@ -36,6 +36,10 @@ export function buildInteractiveConfig(
   variant?: Variant,
 ): SimulationConfig {
   const config = buildConfig(scenario, module, variant);
-  const stop = scenario.runLength === 'endless' ? {} : config.stop;
-  return { ...config, stop: { ...stop, graceUs: getGracePeriod(scenario) } };
+  const stop = scenario.runLength === 'endless' || variant?.isSteady ? {} : config.stop;
+  return {
+    ...config,
+    ...(variant?.isSteady && { endsScriptOnCommand: true }),
+    stop: { ...stop, graceUs: getGracePeriod(scenario) },
+  };
 }

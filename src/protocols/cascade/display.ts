@@ -50,7 +50,10 @@ function readTier(node: NodeView, { view }: DisplayRun, isFlagged: (job: Job) =>
 }
 
 /** Returns the requests per second that the database can serve at its current speed. */
-const getCapacity = (node: NodeView, { databaseWorkers, databaseWorkUs, slowdown }: CascadeParams): number =>
+export const getCapacity = (
+  node: NodeView,
+  { databaseWorkers, databaseWorkUs, slowdown }: CascadeParams,
+): number =>
   node.status === 'running'
     ? Math.round((databaseWorkers * SECOND_US) / (databaseWorkUs * slowdown * node.slowdown))
     : 0;

@@ -14,6 +14,7 @@ import { client } from './client';
 import { deadlinesDisplay, retriesDisplay, totalsDisplay } from './display';
 import { cascadeLabels } from './labels';
 import { createCascadeMeter } from './meter';
+import { chainScene } from './scene';
 import { goodputSpec, utilizationSpec } from './spec';
 import { type TierState, tier } from './tier';
 import { type CascadeMessages, type CascadeParams, DEFAULT_PARAMS } from './types';
@@ -34,6 +35,7 @@ export const cascade: ProtocolModule = {
   labels: cascadeLabels,
   clientRole: 'client',
   displays: { totals: totalsDisplay, retries: retriesDisplay, utilization: deadlinesDisplay },
+  scenes: { chain: chainScene },
   statecharts: [
     createBreakerChart((node) =>
       node.role === 'tier' ? (getNodeState<TierState>(node)?.next ?? null) : null,

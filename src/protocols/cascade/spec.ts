@@ -56,6 +56,9 @@ function countRecentCalls({ requests, view }: RunSnapshot, windowUs: Micros) {
 
 type RecentCalls = ReturnType<typeof countRecentCalls>;
 
+const getServedPercent = ({ answered, failed }: RecentCalls): number =>
+  toPercent(answered, answered + failed);
+
 /** Describes a run without generated traffic, in which only single calls are made. */
 function describeSingleCalls({ counts, outages, view, isSettled }: RunSnapshot): string | null {
   // The last caller's counter doesn't survive a crash.
@@ -133,6 +136,7 @@ export const goodputSpec = defineTrafficSpec({
   requests,
   measure: (run) => ({
     retries: getRunParams<CascadeParams>(run.view).retries,
+    'per cent served now': getServedPercent(countRecentCalls(run, GOODPUT_WINDOW_US)),
     serviceFailure: findTierOverload(run),
     ...describeTraffic(run, GOODPUT_WINDOW_US, describeGoodput),
   }),

@@ -6,6 +6,7 @@ import { defineProtocol } from '#/engine/sim';
 import { client } from './client';
 import { chargeDisplay } from './display';
 import { rpcLabels } from './labels';
+import { chargeScene } from './scene';
 import { server } from './server';
 import { chargeSpec } from './spec';
 import type { RpcDisk, RpcMessages, RpcParams } from './types';
@@ -30,6 +31,7 @@ export const rpc: ProtocolModule = {
   labels: rpcLabels,
   clientRole: 'client',
   displays: { charged: chargeDisplay },
+  scenes: { charge: chargeScene },
   limitations: [
     'There are no connections, no proxies and no buffers of an operating system: a message arrives or it does not.',
     'A write to the disk is done or not done, never half.',

@@ -25,6 +25,10 @@ export const chargeSpec = defineSpec({
       charges: ledger.length,
       /** What the client got for its first payment; null if nothing. */
       response: getResponse(requests[0]),
+      unanswered: run.counts.unanswered,
+      hasLateReply: run.operations.some(({ late }) => late.length > 0),
+      allowsRetries: Number(view.params.retries) > 0,
+      isDuplicated: view.ledger.duplicated > 0,
       calls,
       shortfall: run.shortfall,
       /** The sentences describe one payment. With more, the general ones are used. */
@@ -43,7 +47,8 @@ export const chargeSpec = defineSpec({
         if (!repeated[0]) return null;
         return {
           text: `The card was charged ${formatTimes(repeated[0].charges)} for one payment.`,
-          involved: repeated.flatMap(({ entries }) => entries),
+          involved: repeated.flatMap(({ entries }) => entries.slice(1)),
+          originals: repeated.flatMap(({ entries }) => entries.slice(0, 1)),
         };
       },
       isExercised: ({ charges }) => charges > 0,
@@ -112,6 +117,17 @@ export const chargeSpec = defineSpec({
         : `Declined. Nothing was charged, and the ${client} was told.`;
     if (call?.outcome === 'ok') return `Charged once, and the ${client} has the receipt.`;
     return call ? `Declined. Nothing was charged, and the ${client} knows.` : null;
+  },
+  explain({ call, hasLateReply, isDuplicated, allowsRetries, isSettled }) {
+    if (!call || call.id === null) return null;
+    if (call.charges > 1) {
+      if (allowsRetries && isDuplicated)
+        return 'The service took each copy of the request for a new payment.';
+      return `The service took ${isDuplicated ? 'the duplicate' : 'each retry'} for a new payment.`;
+    }
+    if (call.observation?.as !== 'timeout' || !isSettled) return null;
+    if (hasLateReply) return 'The reply came after the timeout.';
+    return `The same silence could mean ${call.charges > 0 ? 'no charge' : 'a charge'}.`;
   },
   findBrokenAssumption: ({ hasLostCharge }) =>
     hasLostCharge ? 'Losing the record of a charge doesn’t undo the charge.' : null,

@@ -25,18 +25,18 @@ export function toStandaloneSvg(svg: string, styles: Styles): string {
     [...visibleSvg.matchAll(/\sclass="([^"]+)"/g)].flatMap(([, names = '']) => names.split(' ')),
   );
   if (classes.size === 0) throw new Error('The image is empty.');
-  const css = extractStyles(classes, styles);
+  const css = extractStyles(classes, styles, visibleSvg);
   if (!css.includes('.')) throw new Error('No CSS rule applies to the image.');
   return visibleSvg.replace('>', () => `><style>${css}</style>`);
 }
 
-function extractStyles(classes: ReadonlySet<string>, styles: Styles): string {
+function extractStyles(classes: ReadonlySet<string>, styles: Styles, svg: string): string {
   const extracted = root({ nodes: copyMatchingRules(styles, classes) });
   extracted.walkAtRules((rule) => {
     if (rule.name === 'media' && rule.params === 'print') rule.params = 'all';
     else if (!['media', 'layer', 'font-face'].includes(rule.name)) rule.remove();
   });
-  pruneVariables(extracted);
+  pruneVariables(extracted, svg);
   pruneFonts(extracted);
   extracted.walkAtRules(removeIfEmpty);
   return extracted.toString();
@@ -68,8 +68,8 @@ function appliesToImage(selector: string, classes: ReadonlySet<string>): boolean
   );
 }
 
-/** Removes unused custom properties. */
-function pruneVariables(styles: Styles): void {
+/** Removes the custom properties that neither a rule nor an attribute of the image uses. */
+function pruneVariables(styles: Styles, svg: string): void {
   const used = new Set<string>();
   const markUsed = (value: string) => {
     for (const [, name = ''] of value.matchAll(/var\((--[\w-]+)/g)) {
@@ -78,6 +78,7 @@ function pruneVariables(styles: Styles): void {
       styles.walkDecls(name, (declared) => markUsed(declared.value));
     }
   };
+  markUsed(svg);
   styles.walkDecls((declaration) => {
     if (!declaration.variable) markUsed(declaration.value);
   });

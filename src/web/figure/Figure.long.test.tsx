@@ -10,7 +10,8 @@ import { Player } from '#/web/player';
 import { ManualTicker } from '#/web/player/manual-ticker.fixture';
 
 import { selectMenuItem } from './controls/menu.fixture';
-import { Figure, preloadDetails } from './Figure';
+import { preloadDetails } from './details/LazyDetails';
+import { Figure } from './Figure';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 

@@ -8,13 +8,15 @@ import { Player } from '#/web/player';
 import { ManualTicker } from '#/web/player/manual-ticker.fixture';
 
 import { busyScenario, createBusyModule } from './busy-scenario.fixture';
+import { MessageLayer } from './cards/MessageLayer';
+import { createScene } from './cards/StageDrawing';
+import { layOutStage, STAGE_SIZES } from './cards/stage-layout';
 import { selectMenuItem } from './controls/menu.fixture';
-import { Figure, type FigureProps, preloadDetails } from './Figure';
+import { preloadDetails } from './details/LazyDetails';
+import { Figure } from './Figure';
+import type { FigureProps } from './figure-props';
 import type { Run } from './run';
 import { sampleScenario } from './sample-scenario.fixture';
-import { MessageLayer } from './stage/MessageLayer';
-import { createScene } from './stage/StageDrawing';
-import { layOutStage, STAGE_SIZES } from './stage/stage-layout';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 

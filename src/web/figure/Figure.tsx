@@ -1,81 +1,31 @@
-/**
- * An interactive view of one run. From top to bottom: the fault toolbar, the stage, the result, the timeline,
- * the play row and the settings. The Details drawer opens over the timeline's lanes.
- */
+/** An interactive view of one run: the stage if its scenario has a scene, and otherwise cards. */
 
-import {
-  type KeyboardEvent,
-  type ReactNode,
-  type RefObject,
-  useEffect,
-  useId,
-  useMemo,
-  useRef,
-  useState,
-} from 'react';
+import { type KeyboardEvent, type RefObject, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { Button, CloseIcon, cx, ErrorBoundary, type Failure, Notice } from '#/web/ui';
-import { clientLazy } from './client-lazy';
-import { FigureMenu, type ShareSource } from './controls/FigureMenu';
+import { Stage } from './cards/Stage';
+import { FigureMenu } from './controls/FigureMenu';
 import { PlaybackBar } from './controls/PlaybackBar';
 import { PrimaryControls } from './controls/PrimaryControls';
 import { layOutSettings } from './controls/settings-layout';
 import { handleRemoteKey, handleShortcut } from './controls/shortcuts';
-import type { DetailsProps } from './details/Details';
+import { LazyDetails } from './details/LazyDetails';
 import { useDetails } from './details/use-details';
 import styles from './Figure.module.css';
 import { FaultToolbar } from './faults/FaultToolbar';
 import { FaultPickerProvider, useFaultPickerState } from './faults/fault-picker';
-import type { Tool } from './faults/tools';
 import { DETAILS_PARTS, type FigurePart } from './figure-parts';
-import { Caption, type Prediction } from './narration/Caption';
+import { type FigureContentProps, type FigureProps, focusMenu } from './figure-props';
+import { Caption } from './narration/Caption';
 import { hasChart } from './narration/narration-state';
 import type { ConsistencyStatus } from './panels/consistency/ConsistencyPanel';
 import { EventAnnouncer } from './panels/EventAnnouncer';
 import { ResultLine } from './panels/ResultLine';
 import { type Run, RunProvider, useRun, useRunState } from './run';
-import { Stage } from './stage/Stage';
+import { StageFigure } from './stage/StageFigure';
 import { Timeline, type TimelineHandle } from './timeline/Timeline';
 import { TimestampsProvider } from './timeline/timestamps';
 import { useReportVisibility } from './use-report-visibility';
 import { useSavedSpeed } from './use-saved-speed';
-
-const lazyDetails = clientLazy<DetailsProps>(() => import('./details/Details').then((m) => m.Details));
-export const preloadDetails = lazyDetails.preload;
-
-function LazyDetails(props: DetailsProps) {
-  const Details = lazyDetails.useComponent();
-  return Details && <Details {...props} />;
-}
-
-export interface FigureProps {
-  run: Run;
-  /** `lab` adds the advanced controls. `small` omits Details, as on the home page. Defaults to `lesson`. */
-  size?: 'lesson' | 'lab' | 'small' | undefined;
-  /** The ids of the primary knobs. Defaults to the scenario's. */
-  primaryKnobs?: readonly string[] | undefined;
-  /** A short hint in the fault toolbar. */
-  hint?: ReactNode;
-  /** Limits the fault toolbar to these tools. */
-  tools?: readonly Tool[] | undefined;
-  /** Replaces the primary controls. */
-  controls?: ReactNode;
-  hide?: readonly FigurePart[] | undefined;
-  /** Disables faults and knobs. The run can still be played and scrubbed. */
-  locked?: boolean | undefined;
-  /** The question that the narration asks, if the run has stops for one. */
-  prediction?: Prediction | undefined;
-  /** The virtual time at which a property is violated. */
-  violationAt?: number | undefined;
-  /** Virtual times to mark on the axis, instead of the story steps. */
-  markerTimes?: readonly number[] | undefined;
-  share?: ShareSource | undefined;
-  /** Listed in Details, under Your runs. */
-  savedRuns?: ReactNode;
-  /** The accessible name. Defaults to the scenario's title. */
-  label?: string | undefined;
-  caption?: ReactNode;
-  className?: string | undefined;
-}
 
 /** Has a natural height, unless an ancestor sets `--figure-height`. The stage and the timeline then adapt. */
 export function Figure({ run, label, caption, className, ...rest }: FigureProps) {
@@ -117,12 +67,23 @@ export function Figure({ run, label, caption, className, ...rest }: FigureProps)
   );
 }
 
-interface FigureContentProps extends Omit<FigureProps, 'run' | 'label' | 'caption' | 'className'> {
-  figureRef: RefObject<HTMLElement | null>;
-  isPresenting: boolean;
+function FigureContent(props: FigureContentProps) {
+  const { scene } = useRun();
+  const paintError = useRunState((s) => s.paintError);
+  if (paintError !== null) throw paintError;
+  return (
+    <>
+      {props.isPresenting && <PresentationHeader />}
+      {scene ? <StageFigure {...props} /> : <CardFigure {...props} />}
+    </>
+  );
 }
 
-function FigureContent({
+/**
+ * From top to bottom: the fault toolbar, the cards, the result, the timeline, the play row and the settings. The
+ * Details drawer opens over the timeline's lanes.
+ */
+function CardFigure({
   figureRef,
   isPresenting,
   size = 'lesson',
@@ -139,8 +100,6 @@ function FigureContent({
   savedRuns,
 }: FigureContentProps) {
   const run = useRun();
-  const paintError = useRunState((s) => s.paintError);
-  if (paintError !== null) throw paintError;
   const details = useDetails(run);
   const [consistency, setConsistency] = useState<ConsistencyStatus>();
   // The annotations outlive the drawer that chose them, but belong to one branch.
@@ -208,7 +167,6 @@ function FigureContent({
 
   return (
     <TimestampsProvider>
-      {isPresenting && <PresentationHeader />}
       {isPartVisible('network') && (
         <FaultPickerProvider value={picker}>
           {hasToolbar && <FaultToolbar {...{ picker, hint, tools, menu }} />}
@@ -278,10 +236,6 @@ function useIsPresenting(figureRef: RefObject<HTMLElement | null>): boolean {
     wasPresenting.current = isPresenting;
   }, [isPresenting, figureRef]);
   return isPresenting;
-}
-
-function focusMenu(figureRef: RefObject<HTMLElement | null>): void {
-  figureRef.current?.querySelector<HTMLElement>('[data-menu]')?.focus({ preventScroll: true });
 }
 
 function PresentationHeader() {

@@ -1,5 +1,6 @@
 /** React views of a run. They read and control it through the interfaces in `run.ts`. */
 
+export { Stage } from './cards/Stage';
 export { clientLazy } from './client-lazy';
 export type { ShareSource } from './controls/FigureMenu';
 export { KnobFields } from './controls/KnobFields';
@@ -10,8 +11,9 @@ export {
   type KnobEffectSource,
 } from './controls/knob-effects';
 export { SelectedControls } from './controls/PrimaryControls';
-export { Figure, type FigureProps } from './Figure';
+export { Figure } from './Figure';
 export { FIGURE_PARTS, type FigurePart } from './figure-parts';
+export type { FigureProps } from './figure-props';
 export { formatEntry, formatEntryClause } from './format/entries';
 export { formatTime } from './format/time';
 export type { Prediction } from './narration/Caption';
@@ -24,7 +26,6 @@ export { StatusIcon } from './panels/StatusIcon';
 export { renderSnapshot } from './render-snapshot';
 export { RunProvider, useStateOfRun } from './run';
 export { SNAPSHOT_SIZE } from './snapshot-size';
-export { Stage } from './stage/Stage';
 
 export { useElementSize } from './use-element-size';
 export { useHasBeenVisible } from './use-has-been-visible';

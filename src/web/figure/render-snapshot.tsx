@@ -4,6 +4,8 @@
  */
 
 import type { ReactElement } from 'react';
+import { STAGE_SIZES } from '#/engine/contracts';
+import { StaticStage } from './cards/StaticStage';
 import { type Run, RunProvider, useRun } from './run';
 import {
   SNAPSHOT_MARGIN,
@@ -12,12 +14,18 @@ import {
   SNAPSHOT_TIMELINE_HEIGHT,
   SNAPSHOT_WIDTH,
 } from './snapshot-size';
-import { StaticStage } from './stage/StaticStage';
+import { StillStage } from './stage/Stage';
 import { renderTimelineSnapshot } from './timeline/render-timeline-snapshot';
 import styles from './timeline/Timeline.module.css';
 
 /** Asynchronous because it first loads the metrics and chart code that the scenario needs. */
 export async function renderSnapshot(run: Run): Promise<ReactElement> {
+  if (run.scene)
+    return (
+      <RunProvider value={run}>
+        <StageSnapshot />
+      </RunProvider>
+    );
   const timeline = await renderTimelineSnapshot(
     run,
     SNAPSHOT_WIDTH - 2 * SNAPSHOT_MARGIN,
@@ -27,6 +35,17 @@ export async function renderSnapshot(run: Run): Promise<ReactElement> {
     <RunProvider value={run}>
       <Snapshot>{timeline}</Snapshot>
     </RunProvider>
+  );
+}
+
+function StageSnapshot() {
+  const [width, height] = STAGE_SIZES.wide;
+  return (
+    <svg xmlns="http://www.w3.org/2000/svg" {...{ width, height }} viewBox={`0 0 ${width} ${height}`}>
+      <title>{useRun().result().text}</title>
+      <rect className={styles.background} {...{ width, height }} />
+      <StillStage layout="wide" />
+    </svg>
   );
 }
 

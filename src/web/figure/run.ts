@@ -5,7 +5,7 @@
  */
 
 import { createContext, useContext, useSyncExternalStore } from 'react';
-import type { Labels, RunChart, Statechart } from '#/engine/contracts';
+import type { Labels, RunChart, Scene, SceneRun, Statechart } from '#/engine/contracts';
 import type { FailureTable } from '#/engine/scenario/failure-table';
 import type { TimedCommand } from '#/engine/scenario/faults';
 import type { FullRun } from '#/engine/scenario/full-run';
@@ -13,6 +13,7 @@ import type { Scalar } from '#/engine/scenario/knobs';
 import type { Metrics } from '#/engine/scenario/metrics/buckets';
 import type { computeMeasure } from '#/engine/scenario/metrics/totals';
 import type { Result } from '#/engine/scenario/result';
+import type { Layout } from '#/engine/scenario/scenes';
 import type { Action, Knob, Scenario } from '#/engine/scenario/schema/scenario';
 import type {
   Branch,
@@ -23,6 +24,7 @@ import type {
   Json,
   Micros,
   OperationRecord,
+  Recording,
   View,
 } from '#/engine/sim';
 import type {
@@ -40,6 +42,7 @@ import type {
   Speed,
   StopCondition,
   TimeScale,
+  Tries,
 } from '#/web/player';
 
 /** The run up to the cursor. */
@@ -203,6 +206,24 @@ interface ProtocolDisplay {
   cards(now: Micros, includeMetrics?: boolean): CursorCards;
 }
 
+/** What the stage needs. */
+interface StageRun {
+  /** Null if the run is drawn as cards. */
+  readonly scene: Scene | null;
+  /** Null unless the run is played in tries. Commands then keep those that follow, and a knob starts a new try. */
+  readonly tries: Tries | null;
+  readonly recording: Recording;
+  sceneRun(layout: Layout): SceneRun;
+  /** The entries from a time up to the cursor. */
+  entriesSince(from: Micros): readonly Entry[];
+  /** The times at which something happens on the stage. Empty without a lookahead. */
+  activityTimes(): readonly Micros[];
+  /** Plays on, unless the run has ended. With `setPrefersStills`, a try shows its end instead. */
+  playAfterChange(): void;
+  /** Set for reduced motion: the story jumps from stop to stop, and no change starts playback. */
+  setPrefersStills(prefersStills: boolean): void;
+}
+
 /** Analyses whose code is loaded on demand. */
 interface RunAnalyses {
   /** True if the protocol has load metrics. */
@@ -235,6 +256,7 @@ export interface Run
     KnobControls,
     BranchControls,
     ProtocolDisplay,
+    StageRun,
     RunAnalyses {}
 
 /** Another branch of a run's recording. Its cursor moves only when `follow` is called. */

@@ -3,6 +3,7 @@
 import { type ComponentType, Fragment, type ReactNode, use, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { PictureVerdict } from '#/course/pictures/computed-picture';
+import { getStatusTone, toneClass } from '#/web/drawing/tones';
 import { Link } from '#/web/router';
 import { attachUnits, DownloadIcon } from '#/web/ui';
 import type { ExportDialogProps } from './ExportDialog';
@@ -11,7 +12,6 @@ import styles from './PictureFrame.module.css';
 import { PictureSourceContext } from './picture-source';
 import { Reserve } from './primitives/Reserve';
 import { StatusMark } from './primitives/StatusMark';
-import { getStatusTone, toneClass } from './primitives/tones';
 import type { PictureState } from './use-picture';
 
 interface Props {

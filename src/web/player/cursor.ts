@@ -6,6 +6,8 @@ import type { PlayerStore } from './store';
 /** Above this many events per frame, store updates are throttled. */
 const BUSY_EVENTS_PER_FRAME = 40;
 const THROTTLE_MS = 90;
+/** A stream of heavy traffic moves by itself, so its queues and numbers need fewer updates. */
+const STREAM_THROTTLE_MS = 140;
 
 /** The current position in a recording. Publishes it, and the state derived from it, to the store. */
 export class Cursor {
@@ -47,7 +49,7 @@ export class Cursor {
         at,
         frontier,
         isComplete,
-        hasEnded: this.isAtEnd() || (isComplete && index === frontier),
+        hasEnded: this.isAtEnd() || (isComplete && index === frontier && !this.preview.hasTail),
         canUndo: knobHistory.length > 0 || (lastStep?.index ?? -1) >= earliestIndex,
         canRedo: redoStack.length > 0,
         rejection: null,
@@ -65,7 +67,9 @@ export class Cursor {
     this.msSincePublish += elapsedMs;
     const eventCount = index - this.store.state.index;
     const isBusy = eventCount * elapsedMs > BUSY_EVENTS_PER_FRAME * this.msSincePublish;
-    const isThrottled = isBusy && this.msSincePublish < THROTTLE_MS;
+    const isThrottled = this.session.scene?.sampleEvery
+      ? this.msSincePublish < STREAM_THROTTLE_MS
+      : isBusy && this.msSincePublish < THROTTLE_MS;
     if ((eventCount !== 0 && !isThrottled) || this.preview.moveWindow(at))
       return this.moveTo(branch, index, at);
     this.isDirty ||= eventCount !== 0;

@@ -3,12 +3,15 @@
 import { compactHistory, compactPinnedEntries } from '#/engine/scenario/compact-history';
 import { MAX_STEPS } from '#/engine/scenario/link/constants';
 import type { Cursor } from './cursor';
+import { WINDOW_MS } from './run-preview';
 import type { RunReader } from './run-reader';
 import type { Session } from './session';
 import type { PlayerStore } from './store';
 
 /** At least this many events before the cursor can be rewound: minutes of playback. */
 const REWINDABLE_EVENTS = 1_500;
+/** Forgetting reads the whole history, so heavy traffic does it in batches. */
+const SLACK = 1.1;
 
 export function forgetOldEvents(
   store: PlayerStore,
@@ -17,13 +20,18 @@ export function forgetOldEvents(
   reader: RunReader,
 ): void {
   const { recording, module } = session;
-  const { branch, index } = store.state;
+  const { branch, index, at, narration } = store.state;
+  if (narration !== 'off') return;
+  // The scrubber of the stage reaches back by a time, however many events that takes.
+  const windowUs = session.scene ? (session.options.scenario.playbackUsPerSecond * WINDOW_MS) / 1000 : 0;
+  const findFirstKept = (durationUs: number) =>
+    Math.min(index - REWINDABLE_EVENTS, recording.indexAt(branch, Math.max(0, at - durationUs)));
   // The recording forgets up to a checkpoint, so wait until the next one is old enough.
   const next = recording.branch(branch).checkpoints[1];
-  if (!next || next.index >= index - REWINDABLE_EVENTS) return;
+  if (!next || next.index >= findFirstKept(SLACK * windowUs)) return;
   // Judging remembers a violation, whose evidence may be about to go.
   reader.result();
-  recording.forgetBefore(branch, index - REWINDABLE_EVENTS, {
+  recording.forgetBefore(branch, findFirstKept(windowUs), {
     compactHistory: (events) => compactHistory(events, module),
     compactPinnedEntries,
     maxSteps: MAX_STEPS,

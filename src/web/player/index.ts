@@ -13,5 +13,7 @@ export type { RunTimestamps } from './run-timestamps';
 export { isTooLongToSave, loadSavedRun, type SavedRun, toSavedRun } from './saved-run';
 export type { KnobValues, PlayerOptions } from './session';
 export { createShareLink } from './share-link';
-export type { Painter, PlayerState, Selection, Speed } from './store';
+export { EFFECT_MS } from './stage-time-scale';
+export type { Painter, PlayedTry, PlayerState, Selection, Speed, Try } from './store';
 export type { TimeScale } from './time-scale';
+export { getTryKey, type Tries } from './tries';

@@ -1,4 +1,5 @@
 import type { StoryStep } from '#/course/schema/lesson';
+import type { Micros } from '#/engine/sim';
 import type { Playback } from './playback';
 import type { RunNavigator } from './run-navigator';
 import type { RunPreview } from './run-preview';
@@ -19,7 +20,12 @@ function listStops({ story = [], hasPrediction = false }: PlayerOptions): readon
   const steps = story.map((step, index) => ({ kind: 'step', index, step }) as const);
   if (!hasPrediction) return steps;
   const isAskedAtStep = story.some(({ asks }) => asks !== undefined);
-  return [...(isAskedAtStep ? [] : [{ kind: 'question' } as const]), ...steps, { kind: 'answer' }];
+  const isAnsweredAtStep = story.some(({ answers }) => answers);
+  return [
+    ...(isAskedAtStep ? [] : [{ kind: 'question' } as const]),
+    ...steps,
+    ...(isAnsweredAtStep ? [] : [{ kind: 'answer' } as const]),
+  ];
 }
 
 /**
@@ -70,12 +76,15 @@ export class Narrator {
       const stop = this.stops[next];
       if (!stop) {
         this.end();
-        if (!hasEnded) this.playback.play();
-      } else if (stop.kind === 'question' || hasEnded) this.goToStop(next, 'holding');
+        if (this.session.scene) this.playback.playAfterChange();
+        else if (!hasEnded) this.playback.play();
+      } else if (stop.kind === 'question' || hasEnded || this.playback.prefersStills)
+        this.goToStop(next, 'holding');
       else {
         this.store.update({ narration: 'moving' });
         this.playback.play({
           index: this.getEventIndex(stop),
+          at: this.getHoldTime(stop) ?? 0,
           hurry: this.getHurry(stop),
           onArrive: () => this.goToStop(next, 'holding'),
         });
@@ -114,9 +123,16 @@ export class Narrator {
         case 'question':
           if (this.hasStarted) this.navigator.goToEvent(0);
           break;
-        case 'step':
-          this.navigator.goToEvent(this.getEventIndex(stop));
+        case 'step': {
+          const at = this.getHoldTime(stop);
+          if (at === null) this.navigator.goToEvent(this.getEventIndex(stop));
+          else {
+            // A seek that took several frames would look like the user's.
+            this.session.recording.advance(this.store.state.branch, at);
+            this.playback.seek(at);
+          }
           break;
+        }
         case 'answer':
           this.playback.seek(this.preview.end);
           break;
@@ -136,6 +152,12 @@ export class Narrator {
     return Math.min(MAX_HURRY, Math.max(1, distanceMs / LONG_DISTANCE_MS));
   }
 
+  /** Returns null for a stop that holds right at its event. */
+  private getHoldTime(stop: NarrationStop): Micros | null {
+    if (stop.kind !== 'step' || stop.step.afterUs === undefined) return null;
+    return (this.preview.findStoryEntry(stop.index)?.at ?? 0) + stop.step.afterUs;
+  }
+
   private getEventIndex(stop: NarrationStop): number {
     if (stop.kind !== 'step') return Number.POSITIVE_INFINITY;
     const entry = this.preview.findStoryEntry(stop.index);
@@ -146,7 +168,10 @@ export class Narrator {
   /** A figure opens part of the way into its run, which may be after the story has begun. */
   private rewindBeforeFirstStep(): void {
     const first = this.stops.find(({ kind }) => kind === 'step');
-    if (first && this.getEventIndex(first) <= this.store.state.index) this.navigator.goToEvent(0);
+    if (!first) return;
+    const { index, at } = this.store.state;
+    const holdAt = this.getHoldTime(first);
+    if (holdAt === null ? this.getEventIndex(first) <= index : holdAt <= at) this.navigator.goToEvent(0);
   }
 
   private isInterrupted(state: PlayerState, previous: PlayerState): boolean {

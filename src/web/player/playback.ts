@@ -15,6 +15,8 @@ const MAX_EVENTS_PER_FRAME = 4_000;
 interface Destination {
   /** An event index. Playback also arrives if the run ends first. */
   readonly index: number;
+  /** The earliest time of arrival, for a stop between two events. */
+  readonly at: Micros;
   /** Multiplies the top speed on the way. */
   readonly hurry: number;
   readonly onArrive: () => void;
@@ -31,6 +33,8 @@ export class Playback {
   destination: Destination | null = null;
   /** The wall-clock time spent playing. */
   playedMs = 0;
+  /** Set if the user prefers reduced motion. A change on the stage then starts no playback. */
+  prefersStills = false;
   private readonly playLoop: FrameLoop;
   private readonly seekLoop: FrameLoop;
   private seekBudget = new EventBudget();
@@ -55,10 +59,17 @@ export class Playback {
     const { branch, index, isComplete } = this.store.state;
     this.destination = destination;
     this.cancelSeek();
-    const isAtLastEvent = isComplete && index === this.session.recording.frontier(branch);
+    const isAtLastEvent =
+      isComplete && index === this.session.recording.frontier(branch) && !this.preview.hasTail;
     if (this.cursor.isAtEnd() || isAtLastEvent) this.goTo(branch, 0);
     this.store.update({ mode: 'playing' });
     this.resume();
+  }
+
+  /** Shows what a change on the stage leads to. */
+  playAfterChange(): void {
+    if (this.prefersStills && !this.session.isEndless) this.seek(this.preview.end);
+    else if (!this.prefersStills && !this.store.state.hasEnded) this.play();
   }
 
   animateOpening(): void {
@@ -157,24 +168,17 @@ export class Playback {
 
   /** Returns true to request another frame. */
   private playFrame(elapsedMs: number): boolean {
-    const { recording, module, isEndless } = this.session;
+    const { recording } = this.session;
     const { timeScale } = this.preview;
     const { branch, speed } = this.store.state;
     const nowMs = timeScale.msAt(this.cursor.time);
-    const keyMomentsMs = isEndless ? [] : this.preview.getKeyMoments().map(timeScale.msAt);
-    const pace = getPace(
-      module.meter && !isEndless ? 'load' : 'messages',
-      keyMomentsMs,
-      nowMs,
-      this.destination?.hurry,
-    );
-    const target = timeScale.timeAt(nowMs + elapsedMs * pace * (SPEEDS[speed]?.factor ?? 1));
+    const target = timeScale.timeAt(nowMs + elapsedMs * this.getPace(nowMs) * (SPEEDS[speed]?.factor ?? 1));
     this.playedMs += elapsedMs;
     recording.advance(branch, target, MAX_EVENTS_PER_FRAME);
     const at = recording.clampToRecorded(branch, target);
     const index = recording.indexAt(branch, at);
 
-    if (this.destination && index >= this.destination.index) {
+    if (this.destination && index >= this.destination.index && at >= this.destination.at) {
       this.destination.onArrive();
       return false;
     }
@@ -189,6 +193,14 @@ export class Playback {
 
     this.cursor.moveInFrame({ branch, index, at }, elapsedMs);
     return this.isVisible && this.store.state.mode === 'playing';
+  }
+
+  /** Things on the stage keep their speed. */
+  private getPace(nowMs: number): number {
+    const { module, isEndless, scene } = this.session;
+    if (scene || isEndless) return 1;
+    const keyMomentsMs = this.preview.getKeyMoments().map(this.preview.timeScale.msAt);
+    return getPace(module.meter ? 'load' : 'messages', keyMomentsMs, nowMs, this.destination?.hurry);
   }
 
   /** Simulates one slice of a long seek. Returns true to request another frame. */

@@ -44,8 +44,8 @@ export class PlayerRecording extends Recording {
   /** Commands not yet applied to branch 0, in order. */
   private pending: readonly PendingCommand[] = [];
   private isApplyingPending = false;
-  /** The number of scheduled commands that were rejected when their time came. */
-  skippedCommands = 0;
+  /** The scheduled commands that were rejected when their time came. */
+  readonly skipped: TimedCommand[] = [];
   /** The first violation that was seen on each branch of an endless run, and at which position. */
   private readonly violations = new Map<number, { readonly index: number; readonly result: Result }>();
 
@@ -188,7 +188,7 @@ export class PlayerRecording extends Recording {
     // A skipped command doesn't extend the run, so the next one may come too late.
     const limitUs = Math.max(this.config.stop?.atUs ?? at, this.viewAt(0, frontier).graceEndsAt);
     if (index === null && at > limitUs) {
-      this.skippedCommands++;
+      this.skipped.push({ at, command });
       return;
     }
     this.isApplyingPending = true;
@@ -196,7 +196,7 @@ export class PlayerRecording extends Recording {
       const { rejection } = super.applyCommand(0, frontier, at, command);
       if (rejection === null) return;
       if (index !== null) throw new SimulationError(`A recorded command cannot be replayed. ${rejection}`);
-      this.skippedCommands++;
+      this.skipped.push({ at, command });
     } finally {
       this.isApplyingPending = false;
     }

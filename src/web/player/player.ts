@@ -4,6 +4,7 @@ import { getDisplay } from '#/engine/scenario/cards';
 import type { TimedCommand } from '#/engine/scenario/faults';
 import { getLabels } from '#/engine/scenario/labels';
 import { getSpec } from '#/engine/scenario/result';
+import type { Layout } from '#/engine/scenario/scenes';
 import type { Action, Knob } from '#/engine/scenario/schema/scenario';
 import type { Command, Json, Micros, Pattern, Step } from '#/engine/sim';
 import type { FailureTableOptions } from './compute-failures';
@@ -21,6 +22,10 @@ import { RunPreview } from './run-preview';
 import { RunReader } from './run-reader';
 import { type KnobValues, type PlayerOptions, Session } from './session';
 import { type Painter, type PlayerState, PlayerStore, type Selection, SPEEDS } from './store';
+import { Tries } from './tries';
+
+/** In playback time. */
+const STAGE_STEP_SECONDS = 0.4;
 
 type RawMessage = { readonly kind: string; readonly body: Json };
 
@@ -34,6 +39,9 @@ export class Player {
   readonly speeds = SPEEDS;
   /** Null if the protocol's operations don't form a history that can be checked. */
   readonly loadChecker: (() => Promise<LiveChecker>) | null;
+
+  /** Null unless the run is played in tries on the stage. */
+  readonly tries: Tries | null;
 
   private readonly playerStore: PlayerStore;
   private readonly session: Session;
@@ -62,6 +70,10 @@ export class Player {
     this.navigator = new RunNavigator(store, session, cursor, this.playback);
     this.editor = new RunEditor(store, session, preview, cursor, this.reader, this.playback, this.navigator);
     this.explainer = new ResultExplainer(store, session, this.reader, this.editor);
+    this.tries =
+      session.scene && !session.isEndless
+        ? new Tries(store, session, cursor, this.reader, this.playback, this.editor)
+        : null;
     this.store = store.api;
     this.module = options.module;
     this.loadChecker = options.module.history
@@ -71,10 +83,11 @@ export class Player {
     // Replace `pace` (virtual µs per second of playback) with the actual rate, because views scale durations
     // by it.
     const { end, lengthMs } = preview.timeScale;
-    session.scenario = {
-      ...session.scenario,
-      playbackUsPerSecond: Math.max(100, Math.round((end * 1_000) / lengthMs)),
-    };
+    if (!session.scene)
+      session.scenario = {
+        ...session.scenario,
+        playbackUsPerSecond: Math.max(100, Math.round((end * 1_000) / lengthMs)),
+      };
     if (session.isEndless) store.api.subscribe(() => forgetOldEvents(store, session, cursor, this.reader));
     this.navigator.goToOpening();
     this.narrator = new Narrator(store, session, preview, this.playback, this.navigator);
@@ -89,6 +102,10 @@ export class Player {
 
   get isEndless(): boolean {
     return this.session.isEndless;
+  }
+
+  get scene() {
+    return this.session.scene;
   }
 
   get variant() {
@@ -121,7 +138,16 @@ export class Player {
   causalCones = () => this.reader.causalCones();
   findDivergence = (other: ComparableRun) => this.divergences.find(this, other);
 
+  sceneRun = (layout: Layout) => this.reader.sceneRun(layout);
+  entriesSince = (from: Micros) => {
+    const { branch, index, mode } = this.playerStore.state;
+    // The store lags behind a busy run that is playing.
+    const latest = mode === 'playing' ? this.recording.indexAt(branch, this.cursor.time) : index;
+    return this.reader.entriesSince(from, latest);
+  };
+
   // The complete run
+  activityTimes = () => this.preview.activityTimes;
   lookahead = () => this.preview.lookahead;
   timeScale = () => this.preview.timeScale;
   timeLimit = () => this.session.timeLimit();
@@ -143,6 +169,10 @@ export class Player {
   // Playback
   play = () => (this.playerStore.state.narration === 'off' ? this.playback.play() : this.narrator.play());
   pause = () => this.narrator.pause();
+  playAfterChange = () => this.playback.playAfterChange();
+  setPrefersStills = (prefersStills: boolean) => {
+    this.playback.prefersStills = prefersStills;
+  };
   animateOpening = () => this.playback.animateOpening();
   finishOpening = () => this.playback.opening.finish();
   toggle = () => {
@@ -158,9 +188,8 @@ export class Player {
   goTo = (branch: number, index: number) => this.playback.goTo(branch, index);
 
   // Navigation
-  step = (events = 1) => (this.narrator.hasStarted ? this.narrator.step(1) : this.navigator.step(events));
-  stepBack = (events = 1) =>
-    this.narrator.hasStarted ? this.narrator.step(-1) : this.navigator.step(-events);
+  step = (events = 1) => (this.narrator.hasStarted ? this.narrator.step(1) : this.stepBy(events));
+  stepBack = (events = 1) => (this.narrator.hasStarted ? this.narrator.step(-1) : this.stepBy(-events));
   rewind = () => this.navigator.rewind();
   runUntil = (condition: StopCondition) => this.navigator.runUntil(condition);
   runTo = (pattern: Pattern) => this.navigator.runTo(pattern);
@@ -169,13 +198,14 @@ export class Player {
   select = (selection: Selection) => this.playerStore.update({ selection });
 
   // Editing
-  dispatch = (command: Command) => this.editor.dispatch(command);
+  dispatch = (command: Command) => (this.tries ? this.tries.add(command) : this.editor.dispatch(command));
   validateCommand = (command: Command) => this.editor.validateCommand(command);
-  runAction = (action: Action) => this.editor.runAction(action);
+  runAction = (action: Action) => (this.tries ?? this.editor).runAction(action);
   validateAction = (action: Action) => this.editor.validateAction(action);
   userCommands = (): readonly TimedCommand[] => this.editor.getCommands();
   wouldReplay = () => this.editor.wouldReplay();
-  playFaults = (faults: readonly TimedCommand[]) => this.editor.playFaults(faults);
+  playFaults = (faults: readonly TimedCommand[]) =>
+    this.tries ? this.tries.play({ commands: faults }) : this.editor.playFaults(faults);
   canRepair = () => this.editor.canRepair();
   repair = () => this.editor.repair();
   isResetByRepair = (knob: Knob) => this.editor.isResetByRepair(knob);
@@ -185,14 +215,15 @@ export class Player {
   };
   getKnob = (id: string) => this.editor.getKnob(id);
   setKnobs = (values: KnobValues, isDragging?: boolean) => {
+    if (this.tries) return this.tries.setKnobs(values);
     const rejection = this.editor.setKnobs(values, isDragging);
     this.explainer.update();
     return rejection;
   };
   knobOverrides = () => this.session.knobs;
-  isFastToSimulate = () => this.editor.isFastToSimulate();
+  isFastToSimulate = () => (this.scene ? this.isEndless : this.editor.isFastToSimulate());
   isModified = () => this.editor.isModified();
-  undo = () => this.editor.undo();
+  undo = () => (this.tries ?? this.editor).undo();
   redo = () => this.editor.redo();
   reset = (steps?: readonly Step[]) => this.editor.reset(steps);
   load = (steps: readonly Step[], knobs: KnobValues) => this.editor.load(steps, knobs);
@@ -221,7 +252,7 @@ export class Player {
   }
 
   get isMetered(): boolean {
-    return this.module.meter !== undefined;
+    return this.session.isMetered;
   }
 
   // Analyses that are loaded on demand
@@ -239,6 +270,18 @@ export class Player {
     await this.session.metricsLoaded;
     return import('./attach-metrics');
   };
+
+  /** On the stage, goes to the next moment at which something visible happens, or else a little further. */
+  private stepBy(events: number): void {
+    if (!this.scene) return this.navigator.step(events);
+    const now = Math.round(this.cursor.time);
+    const { activityTimes, end } = this.preview;
+    const strideUs = Math.sign(events) * STAGE_STEP_SECONDS * this.scenario.playbackUsPerSecond;
+    if (activityTimes.length === 0) return this.playback.seek(Math.min(end, now + strideUs));
+    const next =
+      events > 0 ? (activityTimes.find((at) => at > now) ?? end) : activityTimes.findLast((at) => at < now);
+    this.playback.seek(Math.min(end, next ?? 0));
+  }
 
   onPaint(painter: Painter): () => void {
     const remove = this.playerStore.addPainter(painter);

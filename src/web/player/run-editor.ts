@@ -307,7 +307,7 @@ export class RunEditor {
     session.knobs = knobs;
     session.restart();
     session.recording.schedule(commands);
-    this.store.update({ skippedCommands: session.recording.skippedCommands });
+    this.store.update({ skippedCommands: session.recording.skipped.length });
     if (!hasStarted) return this.navigator.goToOpening();
     const target = hasEnded ? session.timeLimit() : at;
     this.preview.recordTowardsEnd(target, MAX_EVENTS_PER_SEEK);

@@ -13,6 +13,7 @@ import {
 } from '#/engine/sim';
 import type { PlayerRecording } from './player-recording';
 import type { Session } from './session';
+import { createStageTimeScale, EFFECT_MS, findActivityTimes } from './stage-time-scale';
 import type { PlayerStore } from './store';
 import { createLinearScale, createTimeScale, type TimeScale } from './time-scale';
 
@@ -30,7 +31,7 @@ const MAX_LOOKAHEAD_EVENTS = 20_000;
 /** The default `pace`, for scenarios that were not parsed by the schema. */
 const DEFAULT_PACE_US = 100_000;
 /** The playback time that the window of an endless run covers, and the number of moves that replace it. */
-const WINDOW_MS = 25_000;
+export const WINDOW_MS = 25_000;
 const MOVES_PER_WINDOW = 4;
 
 interface BranchPreview {
@@ -38,6 +39,7 @@ interface BranchPreview {
   readonly key: string;
   readonly lookahead: Lookahead | null;
   readonly timeScale: TimeScale;
+  readonly activityTimes?: readonly Micros[];
   /** The entry that each story step matches, or null if none does. Without a lookahead, found on demand. */
   storyEntries: readonly (Entry | null)[] | null;
   keyMoments?: readonly Micros[];
@@ -69,6 +71,16 @@ export class RunPreview {
   /** The time at which playback ends. */
   get end(): Micros {
     return this.session.isEndless ? this.session.timeLimit() : this.timeScale.end;
+  }
+
+  /** True if playback goes on after the last event, until everything on the stage has come to rest. */
+  get hasTail(): boolean {
+    return this.session.scene !== null && this.lookahead !== null;
+  }
+
+  /** The times at which something happens on the stage. Empty without a lookahead. */
+  get activityTimes(): readonly Micros[] {
+    return this.getCurrent().activityTimes ?? [];
   }
 
   /** Moves an endless run's window if it doesn't contain a time. Returns true if it has moved. */
@@ -147,15 +159,33 @@ export class RunPreview {
         storyEntries: isStoryRun ? null : [],
       };
     }
+    const storyEntries = ((isStoryRun && options.story) || []).map(
+      ({ until }) => findMatch(until, lookahead.trace) ?? null,
+    );
+    const { scene } = this.session;
+    if (scene) {
+      const context = { params: lookahead.view.params, getName: (id: string) => id };
+      const activityTimes = findActivityTimes(
+        lookahead.trace,
+        (message) => scene.drawMessage(message, context) !== null && !module.isRoutine?.(message),
+      );
+      const usPerSecond = scenario.playbackUsPerSecond;
+      const restsAt = lookahead.end + Math.round((EFFECT_MS * usPerSecond) / 1000);
+      const end = Math.min(this.session.timeLimit(branch), restsAt);
+      const waits = scenario.compressIdleTime === false ? [] : activityTimes;
+      return {
+        lookahead,
+        timeScale: createStageTimeScale(waits, end, usPerSecond),
+        activityTimes,
+        storyEntries,
+      };
+    }
     const timeScale = createTimeScale({
       trace: lookahead.trace,
       end: lookahead.end,
       compressIdleTime: scenario.compressIdleTime !== false,
       isRoutine: module.isRoutine ?? (() => false),
     });
-    const storyEntries = ((isStoryRun && options.story) || []).map(
-      ({ until }) => findMatch(until, lookahead.trace) ?? null,
-    );
     return { lookahead, timeScale, storyEntries };
   }
 }

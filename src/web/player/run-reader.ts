@@ -1,8 +1,9 @@
 import type { StoreApi } from 'zustand/vanilla';
-import type { DisplayRun, ProtocolModule, RunSnapshot } from '#/engine/contracts';
+import type { DisplayRun, ProtocolModule, RunSnapshot, SceneRun } from '#/engine/contracts';
 import { type Cards, createMarker, getCards, getDisplay } from '#/engine/scenario/cards';
 import type { Metrics } from '#/engine/scenario/metrics/buckets';
 import { createSnapshot, getResult, getSpec, type Result } from '#/engine/scenario/result';
+import { createSceneRun, type Layout } from '#/engine/scenario/scenes';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import {
   causalFuture,
@@ -184,6 +185,36 @@ export class RunReader {
     };
     const cards = getCards(scenario, getDisplay(scenario, module), run);
     return { ...cards, dependsOnTime };
+  }
+
+  /** @throws If the run has no scene. */
+  sceneRun(layout: Layout): SceneRun {
+    const { scenario, scene } = this.session;
+    if (!scene) throw new Error(`${scenario.title} has no scene.`);
+    const view = this.view();
+    const getSnapshot = () => this.getSnapshot(false);
+    const run = {
+      view,
+      hasEnded: this.store.state.hasEnded,
+      params: view.params,
+      getName: this.getName,
+      mark: createMarker(() => this.result(false)),
+      get history() {
+        return getSnapshot();
+      },
+    };
+    return createSceneRun(scenario, scene, layout, run, (us) => this.entriesSince(view.at - us, view.index));
+  }
+
+  /** Returns the entries from a time up to a position, without copying the trace before them. */
+  entriesSince(from: Micros, index: number): readonly Entry[] {
+    const { trace, entryCounts } = this.session.recording.branch(this.store.state.branch);
+    const isRetained = firstEntryId(trace) === 0 || (trace[0]?.at ?? 0) < from;
+    const source = isRetained ? trace : this.trace();
+    const end = Math.min(source.length, (entryCounts.at(index) ?? 0) - firstEntryId(source));
+    let start = end;
+    while (start > 0 && (source[start - 1] as Entry).at >= from) start--;
+    return source.slice(start, end);
   }
 
   messageLabel(message: { readonly kind: string; readonly body: Json }): string | null {

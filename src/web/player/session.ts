@@ -1,8 +1,9 @@
 import type { StoryStep } from '#/course/schema/lesson';
-import type { ProtocolModule } from '#/engine/contracts';
+import type { ProtocolModule, Scene } from '#/engine/contracts';
 import type { Scalar } from '#/engine/scenario/knobs';
 import type { Metrics } from '#/engine/scenario/metrics/buckets';
 import type { PlaygroundScenario } from '#/engine/scenario/playground-scenario';
+import { getScene, toSteadyScenario } from '#/engine/scenario/scenes';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { buildInteractiveConfig, getTimeLimit } from '#/engine/scenario/time-limit';
 import { MAX_TIME_US, type Micros, type Step } from '#/engine/sim';
@@ -49,6 +50,8 @@ const ENDLESS_TRACE_WINDOW = 3_000;
 export class Session {
   scenario: Scenario;
   readonly module: ProtocolModule;
+  /** Null if the run is drawn as cards. */
+  readonly scene: Scene | null;
   recording: PlayerRecording;
   /** The knobs that the user has set, by id. */
   knobs: KnobValues = {};
@@ -64,13 +67,20 @@ export class Session {
     readonly options: PlayerOptions,
     private readonly store: PlayerStore,
   ) {
-    this.scenario = options.playground?.scenario ?? options.scenario;
+    const scenario = options.playground?.scenario ?? options.scenario;
+    this.scenario = options.variant?.isSteady ? toSteadyScenario(scenario) : scenario;
+    this.scene = getScene(scenario, options.module);
     this.module = options.module;
     this.recording = this.createRecording(options.steps ?? []);
   }
 
   get isEndless(): boolean {
     return this.scenario.runLength === 'endless';
+  }
+
+  /** An endless run has no load metrics, because they would grow for ever. */
+  get isMetered(): boolean {
+    return this.module.meter !== undefined && !this.isEndless;
   }
 
   /** Changes whenever the run on the current branch does. */
@@ -125,11 +135,11 @@ export class Session {
     const {
       scenario,
       module,
-      traceWindow = this.isEndless ? ENDLESS_TRACE_WINDOW : DEFAULT_TRACE_WINDOW,
+      traceWindow = this.isEndless && !this.module.meter ? ENDLESS_TRACE_WINDOW : DEFAULT_TRACE_WINDOW,
     } = this.options;
     const config = buildInteractiveConfig(scenario, module, this.variant);
     const recording = new PlayerRecording(config, module.protocol, { steps, window: traceWindow });
-    if (module.meter) this.metricsLoaded = this.loadMetrics(recording);
+    if (this.isMetered) this.metricsLoaded = this.loadMetrics(recording);
     return recording;
   }
 

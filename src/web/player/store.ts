@@ -4,7 +4,9 @@
  */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Result } from '#/engine/scenario/result';
+import type { TimedCommand } from '#/engine/scenario/faults';
+import type { Scalar } from '#/engine/scenario/knobs';
+import type { DisplayStatus, Result } from '#/engine/scenario/result';
 import type { LinkRef, Micros, NodeId } from '#/engine/sim';
 
 export type Selection =
@@ -27,6 +29,19 @@ export const SPEEDS: readonly Speed[] = [
   { label: 'fast', factor: 2 },
   { label: 'very fast', factor: 5 },
 ];
+
+/** How a run on the stage differs from its default. */
+export interface Try {
+  readonly knobs: Readonly<Record<string, Scalar>>;
+  /** In time order. */
+  readonly commands: readonly TimedCommand[];
+}
+
+export interface PlayedTry extends Try {
+  readonly status: DisplayStatus;
+  /** The scene's summary of its end. */
+  readonly outcome: string;
+}
 
 export interface PlayerState {
   /** `seeking` lasts while the playhead is dragged or a long seek is in progress. */
@@ -84,6 +99,8 @@ export interface PlayerState {
   readonly skippedCommands: number;
   /** Truthy if the last knob change did not affect the run. A string says what to change first. */
   readonly noEffect: boolean | string;
+  /** The latest tries on the stage that were played to their end, oldest first. */
+  readonly tries: readonly PlayedTry[];
 }
 
 const INITIAL_STATE: PlayerState = {
@@ -115,6 +132,7 @@ const INITIAL_STATE: PlayerState = {
   replayedFaultAt: null,
   skippedCommands: 0,
   noEffect: false,
+  tries: [],
 };
 
 /** Draws the cursor's time directly to the DOM, bypassing React. */

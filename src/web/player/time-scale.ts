@@ -6,7 +6,7 @@
 import type { Entry, Json, Micros } from '#/engine/sim';
 
 /** A range of virtual time (µs) and the range of playback time (ms) that it maps to. */
-interface TimeSegment {
+export interface TimeSegment {
   readonly from: Micros;
   readonly to: Micros;
   readonly fromMs: number;
@@ -168,7 +168,7 @@ function findGaps(busySpans: readonly Span[], end: Micros): Span[] {
   return gaps;
 }
 
-function createPiecewiseScale(segments: readonly TimeSegment[], end: Micros): TimeScale {
+export function createPiecewiseScale(segments: readonly TimeSegment[], end: Micros): TimeScale {
   const last = segments.at(-1) as TimeSegment;
   const lengthMs = last.toMs;
   return {

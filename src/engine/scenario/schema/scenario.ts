@@ -162,6 +162,8 @@ export const variant = z.strictObject({
   script: z.optional(z.array(scriptItem).check(z.maxLength(200))),
   /** Replaces the scenario's workload. */
   workload: z.optional(calls),
+  /** Lets a player go on past the time limit, for ever. The script then ends at the user's first command. */
+  isSteady: z.optional(z.boolean()),
 });
 export type Variant = z.infer<typeof variant>;
 
@@ -269,7 +271,7 @@ export const scenario = z.strictObject({
    * Defaults to half of `stop.atUs`.
    */
   gracePeriodUs: z.optional(micros),
-  /** The playback speed, in virtual microseconds per real second. Only very long runs need to set it. */
+  /** The playback speed, in virtual microseconds per real second. Cards need it only for very long runs. */
   playbackUsPerSecond: z._default(z.int().check(z.minimum(100), z.maximum(60_000_000)), 100_000),
   /**
    * Used by the failure table: the suggested moment for a fault, how long a node stays down before it
@@ -307,6 +309,8 @@ export const scenario = z.strictObject({
   spec: z.optional(name),
   /** The name of one of the protocol's displays, which fill the cards. Defaults to `spec`, or else the first. */
   display: z.optional(name),
+  /** The name of one of the protocol's scenes. The run is then drawn on the stage, instead of as cards. */
+  scene: z.optional(name),
   /** Set to false where durations matter, so that playback doesn't skip idle time. */
   compressIdleTime: z.optional(z.boolean()),
   /**

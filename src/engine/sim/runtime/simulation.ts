@@ -209,8 +209,11 @@ export class Simulation {
     state.now = at;
     state.index++;
     const rejection = applyCommand(this.core, this.nodes, command, true);
-    if (rejection === null) state.userFaults = updateUserFaults(state.userFaults, command);
-    return rejection;
+    if (rejection !== null) return rejection;
+    state.userFaults = updateUserFaults(state.userFaults, command);
+    if (this.core.config.endsScriptOnCommand)
+      state.userFaults = updateUserFaults(state.userFaults, { verb: 'repair' });
+    return null;
   }
 
   /** Returns the reason a user's command would be rejected now, or null. */

@@ -37,6 +37,7 @@ export default defineScenario({
   seed: 24,
   nodes: chainNodes,
   display: 'retries',
+  scene: 'chain',
   links: chain.slice(1).map((id, i) => link(chain[i] as string, id, constantLatency(500))),
   params: {
     callsPerSecond: 50,
@@ -69,7 +70,7 @@ export default defineScenario({
       { scripted: 'slow-database', adjusts: 'value' },
       range(1, 10, 0.5, '×'),
       {
-        help: 'How many times as long the database takes for a request, from 6 s to 16 s.',
+        help: 'How many times as long the database takes for a request.',
         default: 3,
         healthy: 1,
       },
@@ -101,7 +102,7 @@ export default defineScenario({
       advanced: true,
     }),
   ],
-  primaryKnobs: ['slowdown', 'retries', 'budget'],
+  primaryKnobs: ['slowdown', 'retries'],
   actions: [
     {
       // Sheds all load: the queues are so full of retries that shedding only some of it for 5 s would not
@@ -120,8 +121,7 @@ export default defineScenario({
       when: { type: 'sent', kind: 'rejection', from: 'database' },
     },
   },
-  // The initial run plays for 13 s of real time.
-  playbackUsPerSecond: 2_900_000,
+  playbackUsPerSecond: second,
   // After the slowdown, when a restart can show whether it breaks the feedback loop.
   faultDefaults: { atUs: 20 * second, downtimeUs: 5 * second, delayUs: 100 * ms },
   opening: { atUs: 3 * second },

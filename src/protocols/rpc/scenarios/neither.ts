@@ -29,6 +29,8 @@ export default defineScenario({
   summary:
     'A browser asks a payment service to charge 10, and waits 200 ms for a reply. The service writes each charge first, then sends a receipt. Each message takes 50 ms, and at first every reply is lost.',
   seed: 1,
+  scene: 'charge',
+  playbackUsPerSecond: 36 * ms,
   nodes: [
     { id: 'browser', role: 'client', x: 2, y: 50, portrait: { x: 50, y: 0 } },
     { id: 'payment', role: 'server', x: 98, y: 50, portrait: { x: 50, y: 100 } },
@@ -47,7 +49,7 @@ export default defineScenario({
       help: 'How long the browser waits for a reply before it gives up.',
       default: 200,
     }),
-    slider('retries', 'Retries', param('retries'), range(0, 3, 1, 'tries'), {
+    slider('retries', 'Retries', param('retries'), range(0, 3, 1), {
       help: 'How many times the browser asks again when no reply came.',
       default: 0,
     }),
@@ -73,7 +75,7 @@ export default defineScenario({
       advanced: true,
     }),
   ],
-  primaryKnobs: ['requests-lost', 'replies-lost', 'timeout', 'retries'],
+  primaryKnobs: ['replies-lost', 'retries'],
   actions: [
     { id: 'cut', label: 'Cut the link', command: cut([requestLink, replyLink]), undo: 'heal' },
     { id: 'heal', label: 'Repair the link', command: heal([requestLink, replyLink]) },
@@ -86,7 +88,7 @@ export default defineScenario({
   },
   groundTruth: { client: 'browser', server: 'payment', key: 'ledger', unit: 'charge' },
   faultDefaults: { atUs: 30 * ms, downtimeUs: 100 * ms, delayUs: 200 * ms },
-  opening: { atUs: 30 * ms },
+  opening: { atUs: 24 * ms },
   explore: {
     maxLost: 2,
     maxDuplicated: 1,

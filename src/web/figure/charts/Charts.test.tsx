@@ -9,8 +9,9 @@ import serviceData from '#/protocols/service/scenarios/service';
 import { Player } from '#/web/player';
 import { ManualTicker } from '#/web/player/manual-ticker.fixture';
 import { selectMenuItem } from '../controls/menu.fixture';
+import { preloadDetails } from '../details/LazyDetails';
 import { preloadCharts } from '../details/sections';
-import { Figure, preloadDetails } from '../Figure';
+import { Figure } from '../Figure';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 

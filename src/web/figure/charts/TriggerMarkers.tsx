@@ -1,8 +1,8 @@
 /** Labels the triggers (faults and parameter changes) above the charts. A label that doesn't fit is omitted. */
 
 import { memo } from 'react';
+import { textWidth } from '#/web/drawing/text-metrics';
 import { formatTime } from '../format/time';
-import { textWidth } from '../text-metrics';
 import type { Viewport } from '../timeline/viewport';
 import styles from './Charts.module.css';
 import { FONT_SIZE } from './chart-layout';

@@ -6,7 +6,7 @@
 import { bisectLeft, bisectRight, max } from 'd3-array';
 import { scaleLinear, scaleLog } from 'd3-scale';
 import { line as createLineGenerator } from 'd3-shape';
-import { textWidth } from '../text-metrics';
+import { textWidth } from '#/web/drawing/text-metrics';
 import type { Viewport } from '../timeline/viewport';
 import { formatChartNumber } from './chart-definitions';
 import type { LineStyle } from './line-styles';

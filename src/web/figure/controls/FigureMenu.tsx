@@ -4,6 +4,7 @@ import { useRef } from 'react';
 import { capitalize } from '#/engine/text';
 import {
   DetailsIcon,
+  DuplicateIcon,
   FullScreenIcon,
   IconButton,
   LinkIcon,
@@ -35,6 +36,9 @@ interface FigureMenuProps {
   picker?: FaultPicker | undefined;
   share?: ShareSource | undefined;
   hasUndo?: boolean;
+  onOtherFaults?: (() => void) | undefined;
+  /** Defaults to discarding the commands. */
+  onStartOver?: () => void;
   onDetails?: (() => void) | undefined;
   onSettings?: (() => void) | undefined;
   onZoom?: (() => void) | undefined;
@@ -45,6 +49,8 @@ export function FigureMenu({
   picker,
   share,
   hasUndo,
+  onOtherFaults,
+  onStartOver,
   onDetails,
   onSettings,
   onZoom,
@@ -72,13 +78,14 @@ export function FigureMenu({
     onSelect: (() => void) | undefined,
   ): MenuAction[] => (onSelect ? [{ id: label, label, icon: Icon && <Icon size={18} />, onSelect }] : []);
   const runItems = [
+    ...createItem('Other faults', DuplicateIcon, onOtherFaults),
     ...createItem('Details', DetailsIcon, onDetails),
     ...createItem('More settings', null, onSettings),
     ...createItem('Undo', UndoIcon, hasUndo ? run.undo : undefined).map((item) => ({
       ...item,
       unavailable: !canUndo,
     })),
-    ...createItem('Start over', ResetIcon, () => run.reset()),
+    ...createItem('Start over', ResetIcon, onStartOver ?? (() => run.reset())),
     ...createItem('Zoom in on the timeline', ZoomInIcon, onZoom),
     ...createItem('Present', FullScreenIcon, onFullScreen),
     ...createItem('Copy link', LinkIcon, share && (() => void copy(share.createLink, 'Link copied.'))),

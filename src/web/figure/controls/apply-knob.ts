@@ -5,5 +5,6 @@ import type { Run } from '../run';
 export function applyKnob(run: Run, id: string, value: Scalar): void {
   const hadEnded = run.store.getState().hasEnded;
   if (run.setKnobs({ [id]: value }) !== null) return;
-  if (!hadEnded && !run.store.getState().hasEnded) run.play();
+  if (run.scene) run.playAfterChange();
+  else if (!hadEnded && !run.store.getState().hasEnded) run.play();
 }

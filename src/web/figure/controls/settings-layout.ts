@@ -2,7 +2,7 @@
 
 import type { Action, Knob, Scenario } from '#/engine/scenario/schema/scenario';
 import { formatNumber } from '#/engine/text';
-import { textWidth } from '../text-metrics';
+import { textWidth } from '#/web/drawing/text-metrics';
 
 /** The row's width in a 1280 px window, in CSS pixels. In a narrower figure, the row wraps. */
 const ROW_WIDTH = 726;

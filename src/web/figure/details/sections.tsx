@@ -14,7 +14,9 @@ import { Inspector, SubjectSelect } from '../panels/inspector/Inspector';
 import { LazyFailureTable } from '../panels/LazyFailureTable';
 import { LogPanel } from '../panels/LogPanel';
 import { type Run, useRun, useView } from '../run';
+import { Timeline } from '../timeline/Timeline';
 import { TimestampControl } from '../timeline/TimestampControl';
+import styles from './Details.module.css';
 import { AllEventsSwitch, FilterButton } from './EventControls';
 import { PropertyList } from './PropertyList';
 import type { DetailsControls, SectionId } from './use-details';
@@ -89,6 +91,19 @@ export function getSections(run: Run, options: SectionOptions): readonly Section
   });
   return [
     createSection(
+      'timeline',
+      'Timeline',
+      run.scene !== null &&
+        isPartVisible('timeline') && {
+          label: 'Timeline',
+          content: (
+            <div className={styles.timeline}>
+              <Timeline />
+            </div>
+          ),
+        },
+    ),
+    createSection(
       'events',
       'Events',
       isPartVisible('log') && {
@@ -135,12 +150,14 @@ export function getSections(run: Run, options: SectionOptions): readonly Section
     createSection(
       'failures',
       'Failures',
-      canInjectFaults && { label: 'Failures', content: <LazyFailureTable /> },
+      // The table is about the scripted run, and a fault in a steady run ends its script.
+      canInjectFaults &&
+        !(run.scene && run.isEndless) && { label: 'Failures', content: <LazyFailureTable /> },
     ),
     createSection(
       'runs',
       'Your runs',
-      isPartVisible('branches') && { label: 'Branches', content: <Branches /> },
+      isPartVisible('branches') && !run.scene && { label: 'Branches', content: <Branches /> },
       Boolean(savedRuns) && { label: 'Saved runs', content: savedRuns },
     ),
     createSection(

@@ -3,7 +3,7 @@ import type { Selection } from '#/web/player';
 import type { Run } from '../run';
 import type { EventFilter } from './event-filter';
 
-export type SectionId = 'events' | 'state' | 'checks' | 'failures' | 'runs' | 'settings';
+export type SectionId = 'timeline' | 'events' | 'state' | 'checks' | 'failures' | 'runs' | 'settings';
 
 interface DetailsState {
   readonly isOpen: boolean;
@@ -28,7 +28,7 @@ export function useDetails(run: Run): DetailsControls {
   const [state, setState] = useState<DetailsState>({
     isOpen: false,
     isExpanded: false,
-    section: 'events',
+    section: run.scene ? 'timeline' : 'events',
     view: null,
     filter: null,
     showsAllEvents: false,

@@ -1,10 +1,10 @@
 /** One chip for each active fault, with buttons to edit and end it. The user's own come first, and the others collapse first. */
 
 import { formatCount } from '#/engine/text';
+import { textWidth } from '#/web/drawing/text-metrics';
 import { ChevronDownIcon, CloseIcon, cx, Popover, RestartIcon } from '#/web/ui';
 import { clientLazy } from '../client-lazy';
 import { useRun, useRunState } from '../run';
-import { textWidth } from '../text-metrics';
 import { type ActiveFault, getActiveFaults } from './active-faults';
 import type { FaultEditorProps } from './FaultEditor';
 import styles from './FaultToolbar.module.css';

@@ -1,11 +1,11 @@
 import { useId, useRef } from 'react';
 import type { Cards } from '#/engine/scenario/cards';
+import type { Shape } from '../cards/card-canvas';
+import { layOutCard } from '../cards/card-layout';
+import { type Box, centerBox, inflate, round } from '../cards/geometry';
+import type { PlacedMessage } from '../cards/message-layout';
+import type { StageLayout } from '../cards/stage-layout';
 import { useIsomorphicLayoutEffect } from '../cursor-hooks';
-import type { Shape } from '../stage/card-canvas';
-import { layOutCard } from '../stage/card-layout';
-import { type Box, centerBox, inflate, round } from '../stage/geometry';
-import type { PlacedMessage } from '../stage/message-layout';
-import type { StageLayout } from '../stage/stage-layout';
 import styles from './Narration.module.css';
 import type { Subject } from './narration-state';
 

@@ -1,7 +1,7 @@
 /** Shows the run's result at the cursor: its status, one sentence, a second line and the properties' badges. */
 
 import { useEffect, useRef } from 'react';
-import { isCheckingRecovery, type PropertyVerdict } from '#/engine/scenario/result';
+import { getDisplayStatus, isCheckingRecovery, type PropertyVerdict } from '#/engine/scenario/result';
 import { attachUnits, Button, cx, HealIcon } from '#/web/ui';
 import { formatRepair } from '../format/commands';
 import { formatTime } from '../format/time';
@@ -139,7 +139,7 @@ export function ResultLine({ showsReason = false, offersRepair = false }: Result
       data-part="result"
       data-status={status}
     >
-      <StatusIcon status={status} />
+      <StatusIcon status={getDisplayStatus({ status, isNeutral: result.isNeutral })} />
       <div className={styles.text}>
         <p role="status" className={cx(styles.sentence, isLong && styles.long)}>
           {attachUnits(text)}

@@ -2,10 +2,11 @@
 
 import type { ReactNode } from 'react';
 import type { Harm } from '#/engine/contracts';
-import type { PropertyVerdict, Status } from '#/engine/scenario/result';
+import type { DisplayStatus, PropertyVerdict, Status } from '#/engine/scenario/result';
 import styles from './ResultLine.module.css';
 
-const STATUS_LABELS: Readonly<Record<Status, string>> = {
+const STATUS_LABELS: Readonly<Record<DisplayStatus, string>> = {
+  neutral: 'No promise broken',
   running: 'Running',
   ok: 'OK',
   degraded: 'Degraded',
@@ -26,7 +27,13 @@ export const getPropertyStatus = ({ verdict, harm }: PropertyVerdict): Status =>
     ? 'violated'
     : ({ ok: 'ok', violated: 'degraded', allowed: 'degraded', unchecked: 'untested' } as const)[verdict];
 
-const SHAPES: Readonly<Record<Status, ReactNode>> = {
+const SHAPES: Readonly<Record<DisplayStatus, ReactNode>> = {
+  neutral: (
+    <>
+      <circle className={styles.filled} cx="10" cy="10" r="9" />
+      <path d="M10 5v2.4m0 1.6v6" />
+    </>
+  ),
   running: <circle className={styles.filled} cx="10" cy="10" r="4.5" />,
   ok: (
     <>
@@ -54,7 +61,7 @@ const SHAPES: Readonly<Record<Status, ReactNode>> = {
   ),
 };
 
-export function StatusIcon({ status }: { status: Status }) {
+export function StatusIcon({ status }: { status: DisplayStatus }) {
   return (
     <svg
       className={styles.icon}

@@ -1,142 +1,161 @@
-/** The stage's cards and links. Messages are in a separate SVG, so that moving them doesn't repaint these. */
+/** The part of the stage that changes only with an event, as SVG. */
 
-import type { Cards } from '#/engine/scenario/cards';
-import type { Micros, NodeId, View } from '#/engine/sim';
-import { CARD_ICONS, cx } from '#/web/ui';
-import { findCutOffSide } from '../faults/partition';
-import { type Run, useRun } from '../run';
-import { CardDrawing } from './CardDrawing';
-import { GROUND_TRUTH_HEADER, getCardHeader } from './card-headers';
-import styles from './Drawing.module.css';
-import { type Box, round, toPath } from './geometry';
-import { getLinkStates, type LinkState } from './link-states';
-import { createMessagePlacer, type PlacedMessage } from './message-layout';
-import { findPartitionLine, type PartitionLine } from './partition-line';
-import { getRestartBox, type StageLayout } from './stage-layout';
-import { getStageMessages } from './stage-messages';
+import { memo, type ReactNode } from 'react';
+import type { Mark, Point } from '#/engine/contracts';
+import { getCurvePoint, getDirection, getNormal, move } from '#/web/drawing/geometry';
+import { SvgShapes } from '#/web/drawing/SvgShapes';
+import { curvePath, path, round, type Shape, zigzagPath } from '#/web/drawing/shapes';
+import { textWidth } from '#/web/drawing/text-metrics';
+import { cx } from '#/web/ui';
+import { drawBody, drawMark, drawTag } from './draw-marks';
+import styles from './Stage.module.css';
+import { type Crack, joins, type StageLink, type StageModel } from './stage-model';
 
-/** All that the stage shows at one position, except for the content of the cards. */
-export interface Scene {
-  readonly layout: StageLayout;
-  readonly view: View;
-  readonly links: readonly LinkState[];
-  readonly cutOffSide: readonly NodeId[];
-  readonly partitionLine: PartitionLine | null;
-  readonly placeMessages: (now: Micros) => readonly PlacedMessage[];
+/** Keeps a tag of this text inside the stage. */
+function keepInside([x, y]: Point, text: string, [width, height]: Point): Point {
+  const half = textWidth(text, 14, true) / 2 + 10;
+  return [Math.min(width - half, Math.max(half, x)), Math.min(height - 13, Math.max(13, y))];
 }
 
-export function createScene(run: Run, layout: StageLayout, view = run.view(), isPlaying = false): Scene {
-  const messages = getStageMessages(run, isPlaying);
-  const cutOffSide = findCutOffSide(view) ?? [];
-  const partitionLine = findPartitionLine(layout, cutOffSide);
-  const links = getLinkStates(layout, view, run.scenario, messages, partitionLine !== null);
-  const restartButtons = run.scenario.nodes.flatMap(({ id, host }) => {
-    const box = host === undefined && layout.nodes.get(id);
-    return box && view.nodes.some((node) => node.id === id && node.status === 'crashed')
-      ? getRestartBox(box, layout)
-      : [];
+/** Returns the place of a crack's button: at its upper or left end. */
+export function getCrackHandle({ line }: Crack, size: Point): Point {
+  const [x, y] = getDirection(line);
+  const isFirst = Math.abs(y) > 0.4 ? y > 0 : x > 0;
+  return keepInside(line[isFirst ? 0 : 1], 'was cut', size);
+}
+
+function drawLink({ segment, bend, isCut, isLossy, delayUs }: StageLink): Shape {
+  const dash = isCut ? ([1, 8] as const) : isLossy ? ([9, 8] as const) : undefined;
+  const isSlow = delayUs > 0 && !isCut;
+  return path(curvePath(segment, bend), {
+    stroke: isSlow ? '--amber' : '--edge',
+    width: 2.5,
+    dash,
+    opacity: isSlow ? 0.9 : 0.55,
   });
-  const obstacles = [layout.chipRow, ...restartButtons, ...links.map(({ tag }) => tag)].filter(
-    (box) => box !== null,
-  );
-  const placeMessages = createMessagePlacer(messages, layout, obstacles);
-  return { layout, view, links, cutOffSide, partitionLine, placeMessages };
 }
 
-/** With more links, those without traffic are faint. */
-const MAX_PROMINENT_LINKS = 8;
-/** With more links, those from clients are drawn only while they are in use. */
-const MAX_IDLE_LINKS = 12;
-/** Under load, a link has its full width at this many messages per second, unless another link has more. */
-const FULL_WIDTH_TRAFFIC = 400;
-const NO_KEYS: readonly string[] = [];
-
-export interface CardLayerProps {
-  scene: Scene;
-  cards: Cards;
-  /** The keys of the items that changed last, by node id. The ground truth panel's id is the empty string. */
-  changedKeys?: ReadonlyMap<string, readonly string[]> | undefined;
-  /** The key of a link to emphasize. */
-  selectedLink?: string | undefined;
-  /** True while links are offered as targets. */
-  showsAllLinks?: boolean;
+function drawLinkTag({ segment, bend, outward, tag }: StageLink, size: Point): Shape {
+  const normal = getNormal(segment);
+  // Beside the link, where messages don't cover it.
+  const distance = 54 + (Math.abs(normal[0]) * textWidth(tag, 14, true)) / 2;
+  const at = move(
+    getCurvePoint(segment, bend, 0.5),
+    normal,
+    (bend === 0 ? outward : Math.sign(bend)) * (distance - Math.abs(bend) / 2.4),
+  );
+  return drawTag(tag, keepInside(at, tag, size), 'plain');
 }
 
-export function CardLayer({
-  scene,
-  cards,
-  changedKeys,
-  selectedLink,
-  showsAllLinks = false,
-}: CardLayerProps) {
-  const { scenario, isMetered, clientRole } = useRun();
-  const { layout, view, links, cutOffSide, partitionLine } = scene;
-  const { density } = layout;
-  const fullTraffic = Math.max(FULL_WIDTH_TRAFFIC, ...links.map(({ traffic }) => traffic));
-  const isClient = (id: NodeId) => view.nodes.some((node) => node.id === id && node.role === clientRole);
-  const visibleLinks = links.filter(
-    ({ link: { a, b, key }, fault, traffic }) =>
-      showsAllLinks ||
-      links.length <= MAX_IDLE_LINKS ||
-      !(isClient(a) || isClient(b)) ||
-      fault === 'cut' ||
-      fault === 'delayed' ||
-      traffic > 0 ||
-      key === selectedLink,
-  );
-  return (
-    <g className={styles.layer}>
-      {partitionLine && <path className={styles.cutOffArea} d={`${toPath(partitionLine.side)}z`} />}
-      {visibleLinks.map(({ link, fault, traffic, isOverloaded }) => (
-        <path
-          key={link.key}
-          className={cx(
-            styles.link,
-            traffic > 0 ? !isMetered && styles.active : links.length > MAX_PROMINENT_LINKS && styles.faint,
-            isOverloaded && styles.overloaded,
-            fault && styles[`${fault}Link`],
-            link.key === selectedLink && styles.selectedLink,
-          )}
-          d={toPath(link.points, 10)}
-          strokeWidth={isMetered && !fault ? round(1.6 + 16 * (traffic / fullTraffic) ** 0.8) : 1.6}
-        />
-      ))}
-      {partitionLine && (
-        <path className={styles.crack} d={toPath(partitionLine.crack)} data-part="partition" />
-      )}
-      {cards.nodes.map((card) => (
-        <CardDrawing
-          key={card.id}
-          header={getCardHeader(card, view, scenario)}
-          panel={card}
-          box={layout.nodes.get(card.id) as Box}
-          density={density}
-          isCutOff={!partitionLine && cutOffSide.includes(card.id)}
-          changedKeys={changedKeys?.get(card.id) ?? NO_KEYS}
-        />
-      ))}
-      {cards.groundTruth && layout.groundTruth && (
-        <CardDrawing
-          header={GROUND_TRUTH_HEADER}
-          panel={cards.groundTruth}
-          box={layout.groundTruth}
-          density={density}
-          isCutOff={false}
-          changedKeys={changedKeys?.get('') ?? NO_KEYS}
-        />
-      )}
-      {links.map(({ link, fault, faultText, tag }) => {
-        if (!fault || !tag) return null;
-        const FaultIcon = CARD_ICONS[fault];
-        return (
-          <g key={link.key} className={cx(styles.tag, styles[`${fault}Tag`])}>
-            <FaultIcon x={round(tag.x)} y={round(tag.y + 1)} size={14} />
-            <text x={round(tag.x + 18)} y={round(tag.y + 8)} dy="0.34em">
-              {faultText}
-            </text>
-          </g>
-        );
-      })}
+function drawCrack({ line, isPast }: Crack): readonly Shape[] {
+  const d = zigzagPath(line);
+  if (isPast) return [path(d, { stroke: '--ink-3', width: 2, dash: [3, 6] })];
+  return [path(d, { stroke: '--well', width: 14 }), path(d, { stroke: '--ink', width: 3.5 })];
+}
+
+const isSameJson = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b);
+
+/** Most events change few marks, so the others are skipped. */
+const Layer = memo(
+  ({ shapes, className }: { shapes: readonly Shape[]; className?: string | undefined }) => (
+    <g className={className}>
+      <SvgShapes shapes={shapes} />
     </g>
+  ),
+  isSameJson,
+);
+
+const PlacedMark = memo(
+  ({
+    mark,
+    className,
+  }: {
+    mark: Exclude<Mark, { type: 'body' | 'timer' }>;
+    className: string | undefined;
+  }) => (
+    <g
+      className={cx(className, mark.key !== undefined && styles.gliding)}
+      transform={`translate(${mark.at.map(round).join(' ')})`}
+    >
+      <SvgShapes shapes={drawMark(mark)} />
+    </g>
+  ),
+  isSameJson,
+);
+
+interface StageDrawingProps {
+  model: StageModel;
+  /** The nodes that a caption is about. The others are faded. */
+  focus?: readonly string[] | undefined;
+  /** Draws a Repair button on each crack. */
+  isRepairable?: boolean;
+  /** Draws the quiet links too. */
+  showsAllLinks?: boolean;
+  /** Drawn above the links and below the nodes. */
+  highlights?: readonly Shape[];
+  className?: string | undefined;
+  children?: ReactNode;
+}
+
+export function StageDrawing({
+  model,
+  focus,
+  isRepairable,
+  showsAllLinks,
+  highlights = [],
+  className,
+  children,
+}: StageDrawingProps) {
+  const { size, nodes, links, cracks, marks, note, view, scene, sceneRun } = model;
+  const isBusy = (link: StageLink) =>
+    view.messages.some((message) => joins(link, message) && scene.drawMessage(message, sceneRun));
+  const shownLinks = links.filter(
+    (link) => !link.isQuiet || showsAllLinks || link.delayUs > 0 || isBusy(link),
+  );
+  const isFaded = (node: string | undefined) =>
+    node !== undefined && focus !== undefined && !focus.includes(node);
+  const isDown = (node: string | undefined) =>
+    nodes.some(({ id, status }) => id === node && status !== 'running');
+  const tags = [
+    ...shownLinks.flatMap((link) => (link.tag ? drawLinkTag(link, size) : [])),
+    ...nodes.flatMap(({ tag, place }) =>
+      tag
+        ? drawTag(tag.text, keepInside(move(place.at, [0, -place.size[1] / 2]), tag.text, size), tag.look)
+        : [],
+    ),
+    ...cracks.flatMap((crack) => {
+      const at = getCrackHandle(crack, size);
+      if (crack.isPast) return drawTag('was cut', at, 'plain');
+      return isRepairable ? drawTag('Repair', at, 'plum') : [];
+    }),
+    ...(note ? [drawTag(note, keepInside([0, 0], note, size), 'plain')] : []),
+  ];
+  return (
+    <svg className={cx(styles.drawing, className)} viewBox={`0 0 ${size.join(' ')}`} aria-hidden="true">
+      <Layer shapes={[...shownLinks.map(drawLink), ...cracks.flatMap(drawCrack)]} />
+      <Layer shapes={highlights} />
+      {nodes.map(({ id, place, status }) => {
+        const body = marks.findLast((mark) => mark.type === 'body' && mark.node === id);
+        const shapes = drawBody(place, body?.type === 'body' ? body : {}, status !== 'running');
+        return <Layer key={id} shapes={shapes} className={isFaded(id) ? styles.faded : undefined} />;
+      })}
+      {marks.map(
+        (mark, i) =>
+          'at' in mark && (
+            <PlacedMark
+              key={mark.key ?? i}
+              // The text of a solid body must stay readable on the grey one of a node that is down.
+              mark={
+                mark.type === 'text' && mark.isInverse && isDown(mark.node)
+                  ? { ...mark, isInverse: false }
+                  : mark
+              }
+              className={cx((isFaded(mark.node) || isDown(mark.node)) && styles.faded)}
+            />
+          ),
+      )}
+      <Layer shapes={tags} />
+      {children}
+    </svg>
   );
 }

@@ -5,11 +5,11 @@
 
 import { Fragment, useId, useMemo, useRef } from 'react';
 import type { Micros } from '#/engine/sim';
+import { wrapText } from '#/web/drawing/text-metrics';
 import { cx } from '#/web/ui';
 import { usePainter } from '../cursor-hooks';
 import { formatTime } from '../format/time';
 import { useRun, useRunState } from '../run';
-import { wrapText } from '../text-metrics';
 import { ChartLabels, ChartMarks } from './Chart';
 import { CAPTION_HEIGHT, getChartMax, layoutTimeChart } from './chart-layout';
 import { findHarmMarks } from './harm-marks';

@@ -1,6 +1,6 @@
 /** Greedy label placement. Positions are CSS pixels. */
 
-import { textWidth } from '../text-metrics';
+import { textWidth } from '#/web/drawing/text-metrics';
 import { FONT_SIZE, roundToTenth } from './viewport';
 
 export type Tone = 'ink' | 'slate' | 'teal' | 'blue' | 'plum' | 'amber' | 'vermilion';

@@ -4,7 +4,7 @@ import { tickStep } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import type { Micros } from '#/engine/sim';
 import { groupDigits } from '#/engine/text';
-import { textWidth } from '../text-metrics';
+import { textWidth } from '#/web/drawing/text-metrics';
 
 /** The size of all text on the timeline. */
 export const FONT_SIZE = 13;

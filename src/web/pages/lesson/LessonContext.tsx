@@ -13,6 +13,7 @@ import { type Actor, createActor } from 'xstate';
 import type { LessonData } from '#/course/schema/lesson';
 import type { Question } from '#/course/schema/quiz';
 import type { ProtocolModule } from '#/engine/contracts';
+import { getScene } from '#/engine/scenario/scenes';
 import type { Player } from '#/web/player';
 import type { LessonActivity, LessonProgress } from '#/web/progress/progress';
 import { getProgressStore, useLessonProgress } from '#/web/progress/use-progress';
@@ -110,7 +111,13 @@ function createLesson(
   const actor = createActor(lessonFlow).start();
   const updateProgress: Lesson['updateProgress'] = (update) => getProgressStore().update(slug, update);
   const simulator = createLessonSimulator(scenario, module);
-  const introPlayer = createPlayer({ scenario, module, story: data.story.steps, hasPrediction: true });
+  const introPlayer = createPlayer({
+    scenario,
+    module,
+    story: data.story.steps,
+    hasPrediction: true,
+    ...(getScene(scenario, module)?.drawStrip && { variant: { isSteady: true } }),
+  });
   return {
     introPlayer,
     slug,

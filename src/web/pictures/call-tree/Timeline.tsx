@@ -1,9 +1,9 @@
 /** Spans over time, in rows of lanes. */
 
 import type { CallTreePicture, TimelineDrawing } from '#/course/pictures/call-tree/call-tree';
+import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import { Reserve } from '../primitives/Reserve';
-import { toneClass } from '../primitives/tones';
 import styles from './CallTree.module.css';
 
 type Parts = CallTreePicture['shared']['parts'];

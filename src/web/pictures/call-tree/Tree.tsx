@@ -1,8 +1,8 @@
 /** Who called whom: a level for each service, and a box for each call. */
 
 import type { TreeDrawing } from '#/course/pictures/call-tree/call-tree';
+import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
-import { toneClass } from '../primitives/tones';
 import styles from './CallTree.module.css';
 
 /** In pixels. `.levels` in the style sheet has the same pitch. */

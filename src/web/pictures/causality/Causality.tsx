@@ -2,11 +2,11 @@
 
 import type { CausalityPicture } from '#/course/pictures/causality/causality';
 import type { Diagram } from '#/course/pictures/causality/diagram';
+import { toneClass } from '#/web/drawing/tones';
 import { PictureFrame } from '../PictureFrame';
 import { Handle } from '../primitives/Handle';
 import { findNearest, getHandleProps } from '../primitives/handle-props';
 import primitives from '../primitives/primitives.module.css';
-import { toneClass } from '../primitives/tones';
 import { type ControlState, usePicture } from '../use-picture';
 import styles from './Causality.module.css';
 import { type Geometry, SpaceTime } from './SpaceTime';

@@ -6,9 +6,9 @@
 import { type ReactNode, useId } from 'react';
 import type { Diagram } from '#/course/pictures/causality/diagram';
 import type { Tone } from '#/course/pictures/computed-picture';
+import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import { Token } from '../primitives/Card';
-import { toneClass } from '../primitives/tones';
 import styles from './Causality.module.css';
 import { getOffset, type Label, type Point, placeLabels } from './place-labels';
 

@@ -1,12 +1,12 @@
 import type { MouseEvent } from 'react';
 import type { Position } from '#/course/pictures/computed-picture';
 import type { CurvePicture } from '#/course/pictures/curve/curve';
+import { getStatusTone, toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import { PictureFrame } from '../PictureFrame';
 import { Handle } from '../primitives/Handle';
 import { findNearest } from '../primitives/handle-props';
 import { Reserve } from '../primitives/Reserve';
-import { getStatusTone, toneClass } from '../primitives/tones';
 import { type PictureState, usePicture } from '../use-picture';
 import styles from './Curve.module.css';
 import { Plot, type PlotLine, toY } from './Plot';

@@ -2,8 +2,8 @@
 
 import type { ReactNode } from 'react';
 import type { Tick } from '#/course/pictures/axis';
+import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
-import { toneClass } from '../primitives/tones';
 import styles from './Curve.module.css';
 import { type Label, type Point, placeLabels } from './place-labels';
 

@@ -2,9 +2,9 @@
 
 import { type ReactNode, useId } from 'react';
 import type { CellStatus } from '#/course/pictures/grid';
+import { getStatusTone, toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import { StatusMark } from '../primitives/StatusMark';
-import { getStatusTone, toneClass } from '../primitives/tones';
 import styles from './GridTable.module.css';
 
 const WORDS: Readonly<Record<CellStatus, string>> = { ok: 'Kept', violated: 'Broken', untested: 'Untested' };

@@ -11,12 +11,12 @@ import {
   type Replay,
   replay,
 } from '#/course/pictures/history/placement';
+import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import { PictureFrame } from '../PictureFrame';
 import { Handle } from '../primitives/Handle';
 import { findNearest, getHandleProps } from '../primitives/handle-props';
 import { StatusMark } from '../primitives/StatusMark';
-import { toneClass } from '../primitives/tones';
 import { type ControlState, usePicture } from '../use-picture';
 import styles from './History.module.css';
 import {

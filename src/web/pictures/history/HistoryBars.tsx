@@ -2,8 +2,8 @@
 
 import type { ReactNode, Ref, SVGProps } from 'react';
 import type { Tone } from '#/course/pictures/computed-picture';
+import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
-import { toneClass } from '../primitives/tones';
 import styles from './History.module.css';
 
 /** In pixels. `History.module.css` has the same heights. */

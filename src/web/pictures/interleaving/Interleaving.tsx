@@ -2,12 +2,12 @@
 
 import { useRef } from 'react';
 import type { InterleavingPicture } from '#/course/pictures/interleaving';
+import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import { PictureFrame } from '../PictureFrame';
 import { Icon, Token } from '../primitives/Card';
 import { getHandleProps } from '../primitives/handle-props';
 import { StatusMark } from '../primitives/StatusMark';
-import { toneClass } from '../primitives/tones';
 import { type PictureState, usePicture } from '../use-picture';
 import styles from './Interleaving.module.css';
 import { moveStep } from './move-step';

@@ -8,9 +8,9 @@ import {
   type LogRow,
   type LogSpan,
 } from '#/course/pictures/log-rows';
+import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import { Icon } from '../primitives/Card';
-import { toneClass } from '../primitives/tones';
 import styles from './LogRows.module.css';
 
 /** With more columns, a phone has no room for an entry's detail. */

@@ -1,9 +1,9 @@
 /** White cards with rows of tokens. */
 
 import type { PictureCard, PictureIcon, Token as TokenData } from '#/course/pictures/cards';
+import { toneClass } from '#/web/drawing/tones';
 import { CARD_ICONS, cx } from '#/web/ui';
 import styles from './primitives.module.css';
-import { toneClass } from './tones';
 
 interface IconProps {
   readonly name: PictureIcon;

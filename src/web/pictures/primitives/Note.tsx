@@ -1,7 +1,7 @@
 import type { Tone } from '#/course/pictures/computed-picture';
+import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import styles from './primitives.module.css';
-import { toneClass } from './tones';
 
 /** The height of a note with one line of text under its title, in pixels. */
 export const NOTE_HEIGHT = 40;

@@ -1,7 +1,7 @@
 import type { Status } from '#/engine/scenario/result';
+import { getStatusTone, toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import styles from './primitives.module.css';
-import { getStatusTone, toneClass } from './tones';
 
 const MARKS: Readonly<Record<Status, { readonly label: string; readonly path: string }>> = {
   running: { label: 'Running', path: 'M7 11h.01M11 11h.01M15 11h.01' },

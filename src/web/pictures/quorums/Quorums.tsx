@@ -2,10 +2,10 @@
 
 import { useState } from 'react';
 import type { QuorumsPicture } from '#/course/pictures/quorums';
+import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import { PictureFrame } from '../PictureFrame';
 import { Icon } from '../primitives/Card';
-import { toneClass } from '../primitives/tones';
 import { usePicture } from '../use-picture';
 import styles from './Quorums.module.css';
 import { isMember, type Slot, toggleMember } from './toggle-member';

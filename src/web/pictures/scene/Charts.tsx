@@ -1,9 +1,9 @@
 /** A run as charts over one time axis, with shaded periods and notes. */
 
 import { NAME_WIDTH, type SceneNote, type SceneSeries } from '#/course/pictures/scene/drawing';
+import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import { NoteNumber } from '../primitives/Note';
-import { toneClass } from '../primitives/tones';
 import { Box, describeNotes, Notes, TICK_HEIGHT, TIER_HEIGHT, Ticks, type ViewProps } from './annotations';
 import styles from './Scene.module.css';
 

@@ -3,10 +3,10 @@
 import { useId } from 'react';
 import type { Tone } from '#/course/pictures/computed-picture';
 import { NAME_WIDTH, type SceneBand, type SceneLayout, type SceneRun } from '#/course/pictures/scene/drawing';
+import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import { Icon } from '../primitives/Card';
 import { NoteNumber } from '../primitives/Note';
-import { toneClass } from '../primitives/tones';
 import { Box, describeNotes, Notes, TICK_HEIGHT, Ticks, type ViewProps } from './annotations';
 import {
   type Arrow,

@@ -2,10 +2,10 @@
 
 import { estimateWidth, type SceneRun } from '#/course/pictures/scene/drawing';
 import type { TwoWorldsPicture } from '#/course/pictures/two-worlds';
+import { getStatusTone, toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import { PictureFrame } from '../PictureFrame';
 import { StatusMark } from '../primitives/StatusMark';
-import { getStatusTone, toneClass } from '../primitives/tones';
 import { describeRun } from '../scene/Lanes';
 import { interpolate, type LaneGeometry, NARROW_WIDTH } from '../scene/lane-geometry';
 import { getSmallGeometry, SmallTimeline } from '../scene/SmallTimeline';

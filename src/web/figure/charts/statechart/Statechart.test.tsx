@@ -7,9 +7,9 @@ import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import serviceData from '#/protocols/service/scenarios/service';
+import { textWidth } from '#/web/drawing/text-metrics';
 import { nullTicker, Player } from '#/web/player';
 import { RunProvider } from '../../run';
-import { textWidth } from '../../text-metrics';
 import { getStateChanges, Statechart } from './Statechart';
 import { LABEL_FONT_SIZE, LINE_HEIGHT, layoutStatechart, type StatechartLayout } from './statechart-layout';
 

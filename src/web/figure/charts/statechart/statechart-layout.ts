@@ -3,7 +3,7 @@
 import { Graph, layout } from '@dagrejs/dagre';
 import { line as createLineGenerator, curveBasis } from 'd3-shape';
 import type { StateGraph, Transition } from '#/engine/contracts';
-import { textWidth, wrapText } from '../../text-metrics';
+import { textWidth, wrapText } from '#/web/drawing/text-metrics';
 
 export const NAME_FONT_SIZE = 15;
 export const LABEL_FONT_SIZE = 13;

@@ -7,8 +7,9 @@ import { type CheckVerdict, type ModelName, modelNames } from '#/engine/checkers
 import { buildHistory } from '#/engine/scenario/build-operation-history';
 import { nullTicker, Player, type Verdicts } from '#/web/player';
 import { selectMenuItem } from '../../controls/menu.fixture';
+import { preloadDetails } from '../../details/LazyDetails';
 import { preloadConsistency } from '../../details/sections';
-import { Figure, preloadDetails } from '../../Figure';
+import { Figure } from '../../Figure';
 import type { Run } from '../../run';
 import { boxesOverlap, getLabelBox } from '../../timeline/place-labels';
 import { module, twoClients } from './two-clients.fixture';

@@ -52,7 +52,7 @@ export function AllowedControls({ player, allowed }: AllowedControlsProps) {
     <>
       <p className={card.muted}>{formatRules(allowed)}</p>
       <div className={styles.controls}>
-        {(allowed.faults || allowed.actions) && <MomentSlider player={player} />}
+        {!player.scene && (allowed.faults || allowed.actions) && <MomentSlider player={player} />}
         <RunProvider value={player}>
           <SelectedControls knobIds={[]} actionIds={allowed.actions ?? []} />
         </RunProvider>

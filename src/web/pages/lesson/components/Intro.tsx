@@ -11,9 +11,32 @@ import { useOpeningAnimation } from '../lesson-figure/use-opening-animation';
 import styles from './Intro.module.css';
 import { NarrationText } from './NarrationText';
 import { getCommandUses, isTaskDone } from './task-progress';
+import { useDoneTasks } from './use-done-tasks';
+
+interface TaskListProps {
+  player: Player;
+  /** The indexes of the tasks that are done. Null leaves it to the controls that each task names. */
+  done: readonly number[] | null;
+  children: ReactNode;
+}
+
+const listTasks = (children: ReactNode) =>
+  Children.toArray(children).filter(isValidElement<{ children: ReactNode }>);
+
+/** The first task after the story that is still open. It repeats the list, so screen readers skip it. */
+function CurrentTask({ done, children }: { done: readonly number[]; children: ReactNode }) {
+  const tasks = listTasks(children);
+  const current = tasks.findIndex((_, i) => !done.includes(i) && (i > 0 || done.length === 0));
+  return (
+    <p aria-hidden="true" data-part="current-task">
+      <b className={styles.taskNumber}>{current < 0 ? 'Done.' : `Task ${current + 1}:`}</b>{' '}
+      {tasks[current]?.props.children ?? 'Break something else, or read on.'}
+    </p>
+  );
+}
 
 /** A numbered list of tasks. Each is ticked once it has been done. */
-function TaskList({ player, children }: { player: Player; children: ReactNode }) {
+function TaskList({ player, done, children }: TaskListProps) {
   const usedLabels = useUsedLabels(player);
   return (
     <ol
@@ -22,20 +45,20 @@ function TaskList({ player, children }: { player: Player; children: ReactNode })
       onPointerOver={highlightControl}
       onPointerLeave={({ pointerType }) => pointerType === 'mouse' && clearHighlight()}
     >
-      {Children.toArray(children)
-        .filter(isValidElement<{ children: ReactNode }>)
-        .map((item, i) => {
-          const task = item.props.children;
-          const isDone = isTaskDone(getText(task), getBoldText(task), player.scenario.nodes, usedLabels);
-          return (
-            <li key={item.key} className={cx(isDone && styles.done)} data-number={i + 1}>
-              <span>
-                {isDone && <span className="visually-hidden">Done: </span>}
-                {markControlNames(item.props.children)}
-              </span>
-            </li>
-          );
-        })}
+      {listTasks(children).map((item, i) => {
+        const task = item.props.children;
+        const isDone = done
+          ? done.includes(i)
+          : isTaskDone(getText(task), getBoldText(task), player.scenario.nodes, usedLabels);
+        return (
+          <li key={item.key} className={cx(isDone && styles.done)} data-number={i + 1}>
+            <span>
+              {isDone && <span className="visually-hidden">Done: </span>}
+              {markControlNames(item.props.children)}
+            </span>
+          </li>
+        );
+      })}
     </ol>
   );
 }
@@ -116,12 +139,14 @@ export interface IntroProps {
 }
 
 export function Intro({ children }: IntroProps) {
-  const { introPlayer } = useLesson();
+  const { introPlayer, data } = useLesson();
+  const done = useDoneTasks(introPlayer, data.tasks);
   const prediction = useNarration(introPlayer);
   useOpeningAnimation(introPlayer);
   useSaveIntroRun();
   const nodes = Children.toArray(children);
   const taskList = nodes.find((node) => isValidElement(node) && node.type === 'ol');
+  const tasks = isValidElement<{ children: ReactNode }>(taskList) && taskList.props.children;
   return (
     <div className={styles.intro} data-part="intro">
       <div className={styles.description}>{nodes.filter((node) => node !== taskList)}</div>
@@ -129,11 +154,17 @@ export function Intro({ children }: IntroProps) {
         {/* The targets of the links in "Left to do in this lesson". */}
         <div id="the-story" />
         <div id="the-prediction" />
-        <RunFigure player={introPlayer} prediction={prediction} />
+        <RunFigure
+          player={introPlayer}
+          prediction={prediction}
+          task={done && <CurrentTask done={done}>{tasks}</CurrentTask>}
+        />
       </div>
-      {isValidElement<{ children: ReactNode }>(taskList) && (
+      {tasks && (
         <div className={styles.instructions}>
-          <TaskList player={introPlayer}>{taskList.props.children}</TaskList>
+          <TaskList player={introPlayer} done={done}>
+            {tasks}
+          </TaskList>
         </div>
       )}
       <NarrationText />
@@ -159,7 +190,7 @@ function useSaveIntroRun(): void {
           lesson.isIntroTouched ? lesson : { ...lesson, isIntroTouched: true },
         );
       }
-      if (mode === 'playing' || mode === 'seeking') return;
+      if (mode === 'playing' || mode === 'seeking' || introPlayer.isEndless) return;
       const savedRun = toSavedRun(introPlayer);
       const json = JSON.stringify(savedRun);
       if (json !== lastSavedJson && savedRun.steps.length > 0)

@@ -17,7 +17,8 @@ export function useNarration(player: Player): Prediction {
   const stepCount = data.story.steps.length;
 
   useEffect(() => {
-    if (stop?.kind === 'answer' && chosenId !== null)
+    const isAnswer = stop?.kind === 'answer' || (stop?.kind === 'step' && stop.step.answers);
+    if (isAnswer && chosenId !== null)
       dispatch({ type: 'REVEAL' }, (progress) => ({ ...progress, isPredictionRevealed: true }));
     if (stop?.kind !== 'step') return;
     const isLast = stop.index === stepCount - 1;

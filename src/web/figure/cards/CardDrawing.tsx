@@ -1,12 +1,12 @@
 import { memo, useId } from 'react';
 import { shallow } from 'zustand/vanilla/shallow';
 import type { Panel } from '#/engine/contracts';
+import { GLYPH_GRID, GLYPHS } from '#/web/drawing/glyphs';
 import { CARD_ICONS, cx } from '#/web/ui';
 import { type Icon, measureText, type Shape, SMALL_TEXT } from './card-canvas';
 import { CARD_PADDING, type Density, getHeaderHeight, layOutCard } from './card-layout';
 import styles from './Drawing.module.css';
 import { type Box, round } from './geometry';
-import { GLYPH_GRID, GLYPHS } from './glyphs';
 
 const RADIUS = 11;
 const ICON_SIZE = 16;

@@ -156,6 +156,22 @@ export const GLYPHS: Readonly<Record<GlyphName, Glyph>> = {
     [DARK, `${circle(16, 20.5, 2.4)}M15 22.5h2v4h-2z`],
   ],
   key: [[CRUST, `M16.2 13.5H31v9h-3.5v-4h-2v3H22v-3h-5.8a7.8 7.8 0 1 1 0-5z${circle(7.5, 16, 2.6)}`]],
+  crown: [
+    [YELLOW, 'M5 26L2 9l8 7 6-11 6 11 8-7-3 17z'],
+    [CRUST, 'M5 26L2 9l8 7 6-11 6 11 8-7-3 17z', 1.4],
+  ],
+  heart: [[TONE, 'M16 28C-8 12 9-3 16 10 23-3 40 12 16 28z']],
+  door: [
+    [BROWN, box(7, 2, 18, 28, 1.5)],
+    [CARDBOARD, box(9.5, 4.5, 13, 23, 1)],
+    [DARK, circle(19.5, 17, 1.4)],
+  ],
+  browser: [
+    ...sheet(box(1.5, 4.5, 29, 23, 2.5)),
+    [STEEL, 'M1.5 10.5V7A2.5 2.5 0 0 1 4 4.5h24A2.5 2.5 0 0 1 30.5 7v3.5z'],
+    [PAPER, circle(5, 7.5, 1) + circle(8.2, 7.5, 1)],
+    [BLUE, box(9, 16, 14, 6, 2)],
+  ],
   phone: [
     [STEEL, box(8, 1.5, 16, 29, 3)],
     [TONE, box(10, 4.5, 12, 21, 1)],

@@ -6,7 +6,7 @@ import { ManualTicker } from '#/web/player/manual-ticker.fixture';
 import { checkStage } from './check-stage.fixture';
 import { getStageMessages } from './stage-messages';
 
-describe.each(sampledLessons)('the stage of %s', (_, scenario) => {
+describe.each(sampledLessons.filter(([, { scene }]) => !scene))('the cards of %s', (_, scenario) => {
   it('fits every window size without truncating text', async () => {
     expect(checkStage(scenario, await loadProtocol(scenario.protocol), 0)).toEqual([]);
   });

@@ -1,8 +1,8 @@
 /** Collects the shapes of a card. Layout needs no DOM, so the server and the tests get the same result. */
 
 import type { GlyphName, ItemStatus } from '#/engine/contracts';
+import { textWidth } from '#/web/drawing/text-metrics';
 import type { CARD_ICONS } from '#/web/ui';
-import { textWidth } from '../text-metrics';
 import { type Box, type Point, round } from './geometry';
 
 export type Icon = keyof typeof CARD_ICONS;

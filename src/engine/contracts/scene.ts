@@ -1,0 +1,164 @@
+/**
+ * A scene says what the stage shows of a run: where the nodes stand, the marks around them, and what each message
+ * looks like. It only returns data, which `web/figure/stage` draws. The README there is the guide for authors.
+ */
+
+import type { Entry, Json, Micros } from '#/engine/sim';
+import type { DisplayRun, GlyphName, Harmed } from './display';
+
+/** Each colour has one meaning: `stored` is blue, `ok` teal, `waiting` amber, `harm` red and `plain` grey. */
+export type Tone = 'plain' | 'stored' | 'ok' | 'waiting' | 'harm';
+
+/** A scene gets red only from `SceneRun.mark`, so that it can't disagree with the result. */
+export type SceneTone = Exclude<Tone, 'harm'> | Harmed;
+
+/** In stage units, from the top left corner. */
+export type Point = readonly [x: number, y: number];
+
+/** The two layouts, in stage units. The stage scales one of them to fit, by about 0.85 to 1.1. */
+export const STAGE_SIZES = { wide: [760, 380], narrow: [360, 400] } as const satisfies Record<string, Point>;
+
+export interface NodePlace {
+  /** The centre. */
+  readonly at: Point;
+  /** `none` draws no body, as for a person. Links end at its edge all the same. */
+  readonly shape: 'circle' | 'box' | 'database' | 'none';
+  readonly size: readonly [width: number, height: number];
+}
+
+/** A small thing: a message, a chat bubble or a log entry. Without `text`, `glyph` and `width`, it is a dot. */
+export interface Token {
+  readonly text?: string | undefined;
+  /** Drawn left of the text. Alone and without a `look`, it has no outline. */
+  readonly glyph?: GlyphName | undefined;
+  readonly tone?: SceneTone | undefined;
+  /** Defaults to `outline`. A `ghost` is the dashed outline of something that is missing. */
+  readonly look?: 'solid' | 'outline' | 'tint' | 'ghost' | undefined;
+  /** The font size (16), the size of a glyph that stands alone (40), or the diameter of a dot (10). */
+  readonly size?: number | undefined;
+  /** Makes it a box of this width, instead of a pill that fits its content. */
+  readonly width?: number | undefined;
+  readonly height?: number | undefined;
+}
+
+interface MarkBase {
+  /** The node that it belongs to. The mark then fades and is read out with that node. */
+  readonly node?: string | undefined;
+  /** What a screen reader says instead of the mark's text. An empty string says nothing. */
+  readonly alt?: string | undefined;
+}
+
+interface PlacedMark extends MarkBase {
+  readonly at: Point;
+  /** A mark with a key glides to its next position. */
+  readonly key?: string | undefined;
+}
+
+/** Which part of a mark stands at `at`. Defaults to `middle`. */
+type Align = 'start' | 'middle' | 'end';
+
+export type Mark =
+  /** Colours a node's body. */
+  | (MarkBase & {
+      readonly type: 'body';
+      readonly node: string;
+      readonly tone: SceneTone;
+      readonly isSolid?: boolean;
+    })
+  /** One line. Without a tone, it has the colour of ordinary text. */
+  | (PlacedMark & {
+      readonly type: 'text';
+      readonly text: string;
+      /** Defaults to 16, and is at least 14. */
+      readonly size?: number;
+      readonly tone?: SceneTone | undefined;
+      readonly align?: Align;
+      readonly isLight?: boolean;
+      /** Set if it stands on a solid body of its `tone`. */
+      readonly isInverse?: boolean;
+    })
+  /** A drawing, or a pile of them. A `count` of 0 is a dashed outline. */
+  | (PlacedMark & {
+      readonly type: 'glyph';
+      readonly glyph: GlyphName;
+      readonly size: number;
+      readonly count?: number;
+      readonly tone?: SceneTone | undefined;
+    })
+  /** A token at rest. With a `tail`, it is a speech bubble that points there. */
+  | (PlacedMark & Token & { readonly type: 'token'; readonly align?: Align; readonly tail?: Point })
+  /** Counted things in a grid: votes, a queue or a pool of workers. Null leaves a place free. */
+  | (PlacedMark & {
+      readonly type: 'dots';
+      readonly items: readonly (Pick<Token, 'tone' | 'look'> | null)[];
+      readonly size: number;
+      /** From `at`, where the first dot is, to the next in its row. */
+      readonly step: Point;
+      readonly rows?: { readonly length: number; readonly step: Point };
+    })
+  /** Joins a cause to its effect. A positive `bend` curves it to its right. */
+  | (PlacedMark & {
+      readonly type: 'arrow';
+      readonly to: Point;
+      readonly bend?: number;
+      readonly tone?: SceneTone;
+    })
+  /** An arc around a round node, which empties as a timer runs out. */
+  | (MarkBase & {
+      readonly type: 'timer';
+      readonly node: string;
+      readonly dueAt: Micros;
+      /** The time that a full circle stands for. */
+      readonly fullUs: Micros;
+    })
+  /** A node's wall clock, with a faint hand at true time. Dragging the hand sets the clock. */
+  | (PlacedMark & {
+      readonly type: 'dial';
+      readonly node: string;
+      readonly size: number;
+      /** One turn of the hand. */
+      readonly periodUs: Micros;
+    });
+
+/** A run after one of its events. It has no finer time: timers, dials and messages move by themselves. */
+export interface SceneRun extends Omit<DisplayRun, 'now'> {
+  /** Picks a value for the layout that is being drawn. */
+  readonly pick: <T>(wide: T, narrow: T) => T;
+  /** Returns the centre of a node, moved by some stage units. */
+  readonly at: (node: string, dx?: number, dy?: number) => Point;
+  /** Returns the trace entries of the last `durationUs`, oldest first. Heavy traffic keeps about a second. */
+  readonly getRecentEntries: (durationUs: Micros) => readonly Entry[];
+}
+
+export interface SceneMessage {
+  readonly from: string;
+  readonly to: string;
+  readonly kind: string;
+  readonly body: Json;
+}
+
+/** The latest outcomes of a steady system, oldest first. */
+export interface Strip {
+  readonly label: string;
+  /** What a screen reader says after the label. */
+  readonly alt: string;
+  /** Tokens, or bars that show the share of requests that succeeded. A bar without requests is null. */
+  readonly items: readonly (Token | { readonly okShare: number | null })[];
+}
+
+export interface Scene {
+  /** Places every node that has no `host`. */
+  place(pick: SceneRun['pick']): Readonly<Record<string, NodePlace>>;
+  /** Returns the marks from back to front. `node.state` is null while a node is down. */
+  draw(run: SceneRun): readonly Mark[];
+  /** Returns null to hide a message, such as an acknowledgement that no node waits for. */
+  drawMessage(message: SceneMessage, run: Pick<SceneRun, 'params' | 'getName'>): Token | null;
+  /** Says how a try ended, for its tile, in at most 28 characters: "$20 charged, no answer". */
+  summarize(run: SceneRun): string;
+  /** Makes the lesson's opening steady: it goes on after the story, with this strip instead of tiles. */
+  drawStrip?(run: SceneRun): Strip;
+  /** True for a link that is drawn only while it is in use, such as a client's to each server of a cluster. */
+  isQuietLink?(a: string, b: string): boolean;
+  /** For heavy traffic: draws one message in this many, as a dot with a fixed flight. The scene states the rate. */
+  readonly sampleEvery?: number;
+}

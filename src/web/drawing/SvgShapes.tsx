@@ -1,0 +1,51 @@
+import { BASELINE_OFFSET, type Colour, circlePath, round, type Shape } from './shapes';
+
+const toCss = (colour: Colour | undefined) => (colour?.startsWith('--') ? `var(${colour})` : colour);
+
+/** Draws shapes inside an `<svg>`, which should have round line caps and joins. */
+export function SvgShapes({ shapes }: { shapes: readonly Shape[] }) {
+  // biome-ignore lint/suspicious/noArrayIndexKey: shapes have no identity and no state.
+  return shapes.map((shape, i) => <SvgShape key={i} shape={shape} />);
+}
+
+function SvgShape({ shape }: { shape: Shape }) {
+  switch (shape.type) {
+    case 'group': {
+      const { at, rotation, scale, opacity, shapes } = shape;
+      const transform = `translate(${at.map(round).join(' ')})${rotation ? ` rotate(${round(rotation)})` : ''}${scale ? ` scale(${round(scale)})` : ''}`;
+      return (
+        <g transform={transform} opacity={opacity === undefined ? undefined : round(opacity)}>
+          <SvgShapes shapes={shapes} />
+        </g>
+      );
+    }
+    case 'text':
+      return (
+        <text
+          x={round(shape.at[0])}
+          y={round(shape.at[1] + BASELINE_OFFSET * shape.size)}
+          fontSize={shape.size}
+          fontWeight={shape.isBold ? 700 : 400}
+          textAnchor={shape.align}
+          fill={toCss(shape.fill)}
+        >
+          {shape.text}
+        </text>
+      );
+    case 'path':
+    case 'dots':
+      return (
+        <path
+          d={
+            shape.type === 'path' ? shape.d : shape.points.map((at) => circlePath(at, shape.radius)).join('')
+          }
+          fill={toCss(shape.fill) ?? 'none'}
+          fillRule={shape.type === 'path' ? 'evenodd' : undefined}
+          stroke={toCss(shape.stroke)}
+          strokeWidth={shape.stroke && round(shape.width ?? 2)}
+          strokeDasharray={shape.dash?.map(round).join(' ')}
+          opacity={shape.opacity === undefined ? undefined : round(shape.opacity)}
+        />
+      );
+  }
+}

@@ -1,0 +1,25 @@
+import type { Tone } from '#/engine/contracts';
+import type { Status } from '#/engine/scenario/result';
+import styles from './tones.module.css';
+
+const STATUS_TONES: Readonly<Record<Status, Tone>> = {
+  running: 'plain',
+  ok: 'ok',
+  degraded: 'waiting',
+  violated: 'harm',
+  untested: 'plain',
+};
+
+export const getStatusTone = (status: Status): Tone => STATUS_TONES[status];
+
+/** Returns a class that sets `--tone` for shapes, `--tone-text` for text and `--tone-tint` for backgrounds. */
+export const toneClass = (tone: Tone = 'plain'): string | undefined => styles[tone];
+
+/** The design tokens of a tone: for shapes, for text, and for text on a solid shape. */
+export const TONE_COLOURS: Readonly<Record<Tone, { shape: string; text: string; onShape: string }>> = {
+  plain: { shape: '--slate', text: '--ink-2', onShape: '--on-slate' },
+  stored: { shape: '--blue', text: '--blue-text', onShape: '--on-blue' },
+  ok: { shape: '--teal', text: '--teal-text', onShape: '--on-teal' },
+  waiting: { shape: '--amber', text: '--amber-text', onShape: '--on-amber' },
+  harm: { shape: '--vermilion', text: '--vermilion-text', onShape: '--on-vermilion' },
+};

@@ -1,0 +1,49 @@
+/** What a figure gets from its page, whether it draws a stage or cards. */
+
+import type { ReactNode, RefObject } from 'react';
+import type { ShareSource } from './controls/FigureMenu';
+import type { Tool } from './faults/tools';
+import type { FigurePart } from './figure-parts';
+import type { Prediction } from './narration/Caption';
+import type { Run } from './run';
+
+export interface FigureProps {
+  run: Run;
+  /** `lab` adds the advanced controls. `small` omits Details, as on the home page. Defaults to `lesson`. */
+  size?: 'lesson' | 'lab' | 'small' | undefined;
+  /** The ids of the primary knobs. Defaults to the scenario's. */
+  primaryKnobs?: readonly string[] | undefined;
+  /** A short hint in the fault toolbar. */
+  hint?: ReactNode;
+  /** Limits the fault toolbar to these tools. */
+  tools?: readonly Tool[] | undefined;
+  /** Replaces the primary controls. */
+  controls?: ReactNode;
+  hide?: readonly FigurePart[] | undefined;
+  /** Disables faults and knobs. The run can still be played and scrubbed. */
+  locked?: boolean | undefined;
+  /** The question that the narration asks, if the run has stops for one. */
+  prediction?: Prediction | undefined;
+  /** The virtual time at which a property is violated. */
+  violationAt?: number | undefined;
+  /** Virtual times to mark on the axis, instead of the story steps. */
+  markerTimes?: readonly number[] | undefined;
+  share?: ShareSource | undefined;
+  /** Listed in Details, under Your runs. */
+  savedRuns?: ReactNode;
+  /** The task that the learner is at. A phone shows it with the stage. */
+  task?: ReactNode;
+  /** The accessible name. Defaults to the scenario's title. */
+  label?: string | undefined;
+  caption?: ReactNode;
+  className?: string | undefined;
+}
+
+export interface FigureContentProps extends Omit<FigureProps, 'run' | 'label' | 'caption' | 'className'> {
+  figureRef: RefObject<HTMLElement | null>;
+  isPresenting: boolean;
+}
+
+export function focusMenu(figureRef: RefObject<HTMLElement | null>): void {
+  figureRef.current?.querySelector<HTMLElement>('[data-menu]')?.focus({ preventScroll: true });
+}

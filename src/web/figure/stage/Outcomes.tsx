@@ -1,0 +1,121 @@
+/** What has come out so far: a tile for each try, or the strip of a steady run. */
+
+import { useEffect, useRef } from 'react';
+import type { Strip } from '#/engine/contracts';
+import { formatCommand } from '#/engine/scenario/format-command';
+import type { FormatContext } from '#/engine/scenario/labels';
+import { capitalize, formatDuration } from '#/engine/text';
+import { SvgShapes } from '#/web/drawing/SvgShapes';
+import { boxPath, group, path, type Shape } from '#/web/drawing/shapes';
+import { getTryKey, type Try } from '#/web/player';
+import { formatWithUnit } from '../controls/settings-layout';
+import { StatusIcon } from '../panels/StatusIcon';
+import { useRun, useRunState } from '../run';
+import { drawToken, measureToken } from './draw-marks';
+import { usePosition } from './Stage';
+import styles from './StageFigure.module.css';
+
+/** Says how a try differs from the default, with values. Empty if it doesn't. */
+export function describeTry({ knobs, commands }: Try, context: FormatContext): string {
+  const settings = context.scenario.knobs.flatMap(({ id, label, kind }) => {
+    const value = knobs[id];
+    if (value === undefined) return [];
+    if (kind === 'switch') return `${label}: ${value ? 'on' : 'off'}`;
+    if (!Array.isArray(kind))
+      return `${label}: ${formatWithUnit(Number(value), kind.unit === 'tries' ? '' : kind.unit)}`;
+    const option = kind.find((candidate) => candidate.value === value)?.label;
+    return label.endsWith('?') ? `${option}` : `${label}: ${option}`;
+  });
+  const faults = commands.map(({ at, command }) => {
+    const hasTime = at > 0 && !('message' in command) && !('afterEffect' in command);
+    return (
+      capitalize(formatCommand(command, context)) +
+      (hasTime ? ` at ${formatDuration(Math.round(at / 1000) * 1000)}` : '')
+    );
+  });
+  return [...settings, ...faults].join(' · ');
+}
+
+export function Tiles() {
+  const run = useRun();
+  const tries = useRunState((s) => s.tries);
+  const currentKey = useRunState((s) => (run.tries && s.hasStarted ? getTryKey(run.tries.current) : null));
+  const ref = useRef<HTMLOListElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new tile may become the current one.
+  useEffect(() => {
+    const tile = ref.current?.querySelector<HTMLElement>('[aria-current=true]');
+    if (tile && ref.current)
+      ref.current.scrollLeft = tile.offsetLeft + tile.offsetWidth - ref.current.clientWidth + 4;
+  }, [tries, currentKey]);
+  return (
+    <ol ref={ref} className={styles.tiles} aria-label="Your tries" hidden={tries.length === 0}>
+      {tries.map((played) => {
+        const key = getTryKey(played);
+        const label =
+          describeTry(played, run) || (run.narrationStops.length > 0 ? 'As in the story' : 'No changes');
+        return (
+          <li key={key}>
+            <button
+              type="button"
+              aria-current={key === currentKey}
+              title={label}
+              data-part="tile"
+              data-status={played.status}
+              onClick={() => run.tries?.play({ knobs: played.knobs, commands: played.commands })}
+            >
+              <StatusIcon status={played.status} />
+              <span>{label}</span> <b>{played.outcome}</b>
+            </button>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+const STRIP_HEIGHT = 30;
+const BAR_WIDTH = 7;
+const GAP = 3;
+
+function drawStrip({ items }: Strip): { readonly shapes: readonly Shape[]; readonly width: number } {
+  const [ok, failed, empty] = [[], [], []] as [string[], string[], string[]];
+  const tokens: Shape[] = [];
+  let x = 0;
+  for (const item of items) {
+    const width = 'okShare' in item ? BAR_WIDTH : measureToken(item).width + GAP;
+    const centre = x + width / 2;
+    x += width + GAP;
+    if (!('okShare' in item)) tokens.push(group([centre, STRIP_HEIGHT / 2], drawToken(item)));
+    else if (item.okShare === null) empty.push(boxPath([centre, STRIP_HEIGHT - 1], width, 2, 0));
+    else {
+      const height = Math.round(item.okShare * STRIP_HEIGHT);
+      ok.push(boxPath([centre, STRIP_HEIGHT - height / 2], width, height, 0));
+      // Thinner than the others, so that colour isn't the only difference.
+      failed.push(boxPath([centre, (STRIP_HEIGHT - height) / 2], width - 4, STRIP_HEIGHT - height, 0));
+    }
+  }
+  const bars = [
+    path(ok.join(''), { fill: '--teal' }),
+    path(failed.join(''), { fill: '--amber' }),
+    path(empty.join(''), { fill: '--edge' }),
+  ];
+  return { shapes: [...bars, ...tokens], width: x };
+}
+
+export function OutcomeStrip() {
+  const run = useRun();
+  usePosition();
+  const strip = run.scene?.drawStrip?.(run.sceneRun('wide'));
+  if (!strip) return null;
+  const { shapes, width } = drawStrip(strip);
+  return (
+    <div className={styles.strip} data-part="strip">
+      <span>{strip.label}</span>
+      <div>
+        <svg role="img" aria-label={strip.alt} width={Math.ceil(width)} height={STRIP_HEIGHT}>
+          <SvgShapes shapes={shapes} />
+        </svg>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,183 @@
+// biome-ignore-all lint/nursery/noInlineStyles: the positioned elements are never prerendered.
+/** The position in the run, with a marker for each of the learner's commands. */
+
+import { type KeyboardEvent, type PointerEvent, useRef, useState } from 'react';
+import type { TimedCommand } from '#/engine/scenario/faults';
+import { formatCommand } from '#/engine/scenario/format-command';
+import { capitalize, formatDuration } from '#/engine/text';
+import { clamp } from '#/web/drawing/geometry';
+import {
+  CloseIcon,
+  CrashIcon,
+  cx,
+  DelayIcon,
+  DropIcon,
+  HealIcon,
+  Menu,
+  PartitionIcon,
+  Range,
+} from '#/web/ui';
+import { useCursorSelector, usePainter } from '../cursor-hooks';
+import { formatSpokenTime } from '../format/time';
+import { useRun, useRunState } from '../run';
+import styles from './StageFigure.module.css';
+
+const POSITIONS = 500;
+/** How far an arrow key moves a marker, in playback time. */
+const NUDGE_MS = 200;
+
+function MarkerIcon({ command }: Pick<TimedCommand, 'command'>) {
+  if (command.verb === 'crash') return <CrashIcon size={13} />;
+  if (command.verb === 'cut') return <PartitionIcon size={13} />;
+  if (command.verb === 'drop' || (command.verb === 'rule' && command.rules.loss))
+    return <DropIcon size={13} />;
+  if (command.verb === 'delay' || (command.verb === 'rule' && command.rules.delayUs))
+    return <DelayIcon size={13} />;
+  return ['heal', 'restart', 'resume', 'rule'].includes(command.verb) ? <HealIcon size={13} /> : '•';
+}
+
+/** A command of the try. Dragging it or the arrow keys move it, and its menu or Delete removes it. */
+function Marker({ index, commands }: { index: number; commands: readonly TimedCommand[] }) {
+  const run = useRun();
+  const [draggedTo, setDraggedTo] = useState<number | null>(null);
+  const press = useRef<{ x: number; hasDragged: boolean } | null>(null);
+  const { at, command } = commands[index] as TimedCommand;
+  const { msAt, timeAt, lengthMs } = run.timeScale();
+  // A command on a message, or between two steps, stays with its event.
+  const isMovable = !('message' in command) && !('afterEffect' in command);
+  const replace = (...added: TimedCommand[]) =>
+    run.tries?.play({ commands: commands.toSpliced(index, 1, ...added) });
+  const moveTo = (ms: number) =>
+    replace({ at: Math.round(timeAt(clamp(ms, 0, lengthMs)) / 1000) * 1000, command });
+  const getShare = ({ currentTarget, clientX }: PointerEvent) => {
+    const { left, width } = (currentTarget.parentElement as HTMLElement).getBoundingClientRect();
+    return clamp((clientX - left) / width);
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    const direction = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+    if (event.key === 'Delete' || event.key === 'Backspace') replace();
+    else if (direction && isMovable) moveTo(msAt(at) + direction * NUDGE_MS);
+    else return;
+    event.preventDefault();
+  };
+  const label = `${capitalize(formatCommand(command, run))}${isMovable ? ` at ${formatDuration(at)}` : ''}`;
+  const moves = ([-1, 1] as const).map((sign) => ({
+    id: String(sign),
+    label: sign < 0 ? 'Earlier' : 'Later',
+    onSelect: () => moveTo(msAt(at) + 2 * sign * NUDGE_MS),
+  }));
+  const stackedCount = commands
+    .slice(0, index)
+    .filter((other) => msAt(at) - msAt(other.at) < lengthMs / 60).length;
+  return (
+    <Menu
+      label={label}
+      items={[
+        { heading: label },
+        { id: 'remove', label: 'Remove', icon: <CloseIcon size={16} />, onSelect: () => replace() },
+        ...(isMovable ? moves : []),
+      ]}
+      renderTrigger={(trigger) => (
+        <button
+          {...trigger}
+          type="button"
+          className={styles.marker}
+          style={{
+            left: `${100 * (draggedTo ?? clamp(msAt(at) / lengthMs))}%`,
+            marginLeft: 16 * stackedCount,
+          }}
+          aria-label={label}
+          title={label}
+          data-part="marker"
+          onKeyDown={onKeyDown}
+          onPointerDown={({ clientX }) => {
+            press.current = { x: clientX, hasDragged: false };
+          }}
+          onPointerMove={(event) => {
+            if (!press.current || !isMovable || event.buttons === 0) return;
+            press.current.hasDragged ||= Math.abs(event.clientX - press.current.x) > 5;
+            if (!press.current.hasDragged) return;
+            event.currentTarget.setPointerCapture(event.pointerId);
+            setDraggedTo(getShare(event));
+          }}
+          onPointerUp={(event) => {
+            setDraggedTo(null);
+            if (press.current?.hasDragged) moveTo(getShare(event) * lengthMs);
+          }}
+          onPointerCancel={() => setDraggedTo(null)}
+          onClick={(event) => {
+            if (event.detail > 0 && press.current?.hasDragged) event.preventDefault();
+            press.current = null;
+          }}
+        >
+          <span>
+            <MarkerIcon command={command} />
+          </span>
+        </button>
+      )}
+    />
+  );
+}
+
+/** Shows the time while the run stands, and says so while a wait is fast-forwarded. */
+function Clock() {
+  const isPlaying = useRunState((s) => s.mode === 'playing');
+  const text = useCursorSelector((run) => {
+    const now = run.now();
+    if (!isPlaying) return formatDuration(Math.round(now / 1000) * 1000);
+    return run
+      .timeScale()
+      .segments.some(({ from, to, isCompressed }) => isCompressed && from < now && now < to)
+      ? '▸▸ fast'
+      : '';
+  });
+  return (
+    <span className={cx(styles.clock, isPlaying && styles.fast)} aria-hidden="true" data-part="clock">
+      {text}
+    </span>
+  );
+}
+
+export function Scrubber({ hasMarkers }: { hasMarkers: boolean }) {
+  const run = useRun();
+  const playheadRef = useRef<HTMLSpanElement>(null);
+  const inputRef = useRef<HTMLInputElement>(null);
+  useRunState((s) => `${s.recordingId} ${s.branch} ${run.userCommands().length}`);
+  // The input follows only while the run stands, because changing it costs a layout.
+  const restingAt = useRunState((s) => (s.mode === 'playing' ? null : s.at));
+  const getShare = (at: number) => clamp(run.timeScale().msAt(at) / run.timeScale().lengthMs);
+  usePainter((at) => {
+    if (playheadRef.current)
+      playheadRef.current.style.transform = `translateX(${(100 * getShare(at) - 100).toFixed(2)}%)`;
+  });
+  const at = restingAt ?? run.store.getState().at;
+  const commands = hasMarkers ? (run.tries?.current.commands ?? []) : [];
+  return (
+    <>
+      <div className={styles.scrubber} data-scrubber="">
+        <span className={styles.rail}>
+          <span ref={playheadRef} className={styles.playhead} />
+        </span>
+        <Range
+          ref={inputRef}
+          aria-label="Time"
+          aria-valuetext={formatSpokenTime(at)}
+          min={0}
+          max={POSITIONS}
+          value={Math.round(getShare(at) * POSITIONS)}
+          onChange={({ target }) => {
+            const { timeAt, lengthMs } = run.timeScale();
+            run.seek(Math.ceil(timeAt((Number(target.value) / POSITIONS) * lengthMs)));
+          }}
+        />
+        <div className={styles.markers}>
+          {commands.map((_, index) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: a marker keeps its focus while it is moved.
+            <Marker key={index} {...{ index, commands }} />
+          ))}
+        </div>
+      </div>
+      <Clock />
+    </>
+  );
+}

@@ -1,0 +1,260 @@
+/** The rows of a figure with a scene: tools, stage, one sentence, the outcomes, the play row and the settings. */
+
+import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import {
+  BackIcon,
+  Button,
+  CloseIcon,
+  cx,
+  HealIcon,
+  IconButton,
+  PauseIcon,
+  PlayIcon,
+  RestartIcon,
+  StepIcon,
+} from '#/web/ui';
+import { FigureMenu } from '../controls/FigureMenu';
+import { PrimaryControls } from '../controls/PrimaryControls';
+import { layOutSettings } from '../controls/settings-layout';
+import { LazyDetails } from '../details/LazyDetails';
+import { useDetails } from '../details/use-details';
+import { ToolIcon } from '../faults/ToolIcon';
+import { DETAILS_PARTS, type FigurePart } from '../figure-parts';
+import { type FigureContentProps, focusMenu } from '../figure-props';
+import { useRun, useRunState } from '../run';
+import { TimestampsProvider } from '../timeline/timestamps';
+import { useReducedMotion } from '../use-reduced-motion';
+import { repair } from './edit-faults';
+import type { StageTool } from './gestures';
+import { OutcomeStrip, Tiles } from './Outcomes';
+import { Scrubber } from './Scrubber';
+import { Stage } from './Stage';
+import styles from './StageFigure.module.css';
+import { Story } from './Story';
+import { listRepairs } from './stage-actions';
+import { createStageModel } from './stage-model';
+
+const TOOL_LABELS = { crash: 'Crash', partition: 'Partition', delay: 'Delay', drop: 'Drop' } as const;
+
+const TOOL_HINTS: Readonly<Record<StageTool, string>> = {
+  crash: 'Pick a node to crash or restart.',
+  partition: 'Draw a line across links, or pick a node to cut off.',
+  delay: 'Pull a link, or pick it.',
+  drop: 'Pick a message, or a link to choose from its messages.',
+  menu: 'Pick a node, link or message to see all its faults.',
+};
+
+const GESTURE_HINTS = {
+  crash: 'Click a node.',
+  partition: 'Draw a line across links.',
+  delay: 'Pull a link.',
+  drop: 'Click a message.',
+};
+
+function RepairButton({ onRepair }: { onRepair: () => void }) {
+  const run = useRun();
+  // Faults change only with pinned entries, so this is cheap between them.
+  const key = useRunState(
+    (s) =>
+      `${s.recordingId} ${s.branch} ${run.pinnedEntries().at(-1)?.id} ${s.hasEnded} ${s.narration === 'off'}`,
+  );
+  const cache = useRef({ key: '', hasFaults: false });
+  const getRepairs = () => listRepairs(createStageModel(run, 'wide'));
+  if (cache.current.key !== key)
+    cache.current = { key, hasFaults: run.store.getState().narration === 'off' && getRepairs().length > 0 };
+  if (!cache.current.hasFaults) return null;
+  const repairAll = () => {
+    onRepair();
+    repair(run, getRepairs());
+  };
+  return (
+    <button
+      type="button"
+      className={cx(styles.tool, styles.repair)}
+      data-control="Repair all"
+      onClick={repairAll}
+    >
+      <HealIcon size={18} />
+      Repair all
+    </button>
+  );
+}
+
+function PlayControls({ children }: { children: ReactNode }) {
+  const run = useRun();
+  const isPlaying = useRunState((s) => s.mode === 'playing' || s.narration === 'holding');
+  const hasEnded = useRunState((s) => s.hasEnded && s.narration === 'off');
+  const Icon = isPlaying ? PauseIcon : hasEnded ? RestartIcon : PlayIcon;
+  return (
+    <div className={styles.play} data-part="play">
+      <IconButton
+        variant="primary"
+        className={styles.playButton}
+        label={isPlaying ? 'Pause' : hasEnded ? 'Play again' : 'Play'}
+        data-control="Play"
+        icon={<Icon size={18} />}
+        onClick={() => (isPlaying ? run.pause() : run.play())}
+      />
+      <IconButton
+        label="Back"
+        data-control="Back"
+        icon={<BackIcon size={18} />}
+        onClick={() => run.stepBack()}
+      />
+      <IconButton
+        label="Step"
+        data-control="Step"
+        icon={<StepIcon size={18} />}
+        unavailable={hasEnded}
+        onClick={() => run.step()}
+      />
+      {children}
+    </div>
+  );
+}
+
+export function StageFigure({
+  figureRef,
+  isPresenting,
+  size = 'lesson',
+  primaryKnobs,
+  tools,
+  controls,
+  hide = [],
+  locked = false,
+  prediction,
+  share,
+  savedRuns,
+  task,
+}: FigureContentProps) {
+  const run = useRun();
+  const details = useDetails(run);
+  const [tool, setTool] = useState<StageTool | null>(null);
+  const wasPlaying = useRef(false);
+  const prefersReducedMotion = useReducedMotion();
+  useEffect(() => run.setPrefersStills(prefersReducedMotion), [run, prefersReducedMotion]);
+
+  const isPartVisible = (part: FigurePart) => !hide.includes(part);
+  const isLab = size === 'lab';
+  const canBreak = !locked && isPartVisible('faults');
+  const hasDetails = size !== 'small' && !isPresenting && DETAILS_PARTS.some(isPartVisible);
+  const hasSettings =
+    !locked &&
+    isPartVisible('knobs') &&
+    layOutSettings(run.scenario, primaryKnobs, isLab).overflow.length > 0;
+  const mainTools = (Object.keys(TOOL_LABELS) as (keyof typeof TOOL_LABELS)[]).filter(
+    (name) => canBreak && (tools?.includes(name) ?? true),
+  );
+  const hasRareTools = canBreak && (tools?.some((name) => !(name in TOOL_LABELS)) ?? true);
+
+  /** Messages stand still while one is being picked. */
+  function pick(next: StageTool | null): void {
+    const stopsTime = (candidate: StageTool | null) => candidate === 'drop' || candidate === 'menu';
+    if (stopsTime(next) && !stopsTime(tool)) {
+      wasPlaying.current = run.store.getState().mode === 'playing';
+      run.pause();
+    } else if (!stopsTime(next) && stopsTime(tool) && wasPlaying.current) run.play();
+    setTool(next);
+  }
+  function closeDetails(): void {
+    details.close();
+    focusMenu(figureRef);
+  }
+  function onKeyDown(event: KeyboardEvent): void {
+    if (event.key !== 'Escape' || (event.target as Element).closest('[popover]')) return;
+    if (tool) pick(null);
+    else if (details.isOpen) closeDetails();
+  }
+  /** A target's button may disappear with its tool, so the tool takes the focus back. */
+  function onAct(): void {
+    const figure = figureRef.current;
+    if (tool && document.activeElement?.matches(':focus-visible'))
+      figure?.querySelector<HTMLElement>(tool === 'menu' ? '[data-menu]' : '[aria-pressed=true]')?.focus();
+    setTool(null);
+  }
+
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: handles Escape for the controls inside.
+    <div
+      className={cx(styles.rows, isPresenting && styles.presenting)}
+      onKeyDown={onKeyDown}
+      data-mode={run.tries ? 'tries' : 'steady'}
+    >
+      <div className={styles.tools} data-part="tools">
+        {mainTools.map((name) => (
+          <button
+            key={name}
+            type="button"
+            className={styles.tool}
+            aria-pressed={tool === name}
+            data-control={TOOL_LABELS[name]}
+            onClick={() => pick(tool === name ? null : name)}
+          >
+            <ToolIcon tool={name} />
+            {TOOL_LABELS[name]}
+          </button>
+        ))}
+        <p className={cx(styles.hint, tool !== null && styles.activeHint)} aria-live="polite">
+          {tool
+            ? TOOL_HINTS[tool]
+            : mainTools
+                .slice(0, 3)
+                .map((name) => GESTURE_HINTS[name])
+                .join(' ')}
+        </p>
+        {canBreak && !tools && <RepairButton onRepair={() => focusMenu(figureRef)} />}
+        <FigureMenu
+          share={size === 'small' || isPresenting ? undefined : share}
+          onOtherFaults={hasRareTools ? () => pick('menu') : undefined}
+          onStartOver={run.narrationStops.length > 0 ? run.replayNarration : run.restoreDefaults}
+          onDetails={hasDetails ? () => details.update({ isOpen: true }) : undefined}
+          onSettings={
+            hasDetails && hasSettings
+              ? () => details.update({ isOpen: true, section: 'settings' })
+              : undefined
+          }
+          onFullScreen={
+            size === 'small' || isPresenting
+              ? undefined
+              : () => void figureRef.current?.requestFullscreen?.().catch(() => {})
+          }
+        />
+      </div>
+      <div className={styles.stage} data-part="stage-row" inert={details.isOpen && details.isExpanded}>
+        <Stage tool={tool} tools={canBreak ? tools : []} onAct={onAct} />
+      </div>
+      <Story {...{ prediction, isPresenting }}>{run.tries ? !locked && <Tiles /> : <OutcomeStrip />}</Story>
+      {hasDetails && details.isOpen && (
+        <div className={cx(styles.drawer, details.isExpanded && styles.expanded)} data-part="drawer">
+          <Button
+            variant="quiet"
+            className={styles.close}
+            icon={<CloseIcon size={16} />}
+            aria-label="Close details"
+            onClick={closeDetails}
+          >
+            Details
+          </Button>
+          <TimestampsProvider>
+            <LazyDetails
+              {...{ details, isPartVisible, locked, isLab, primaryKnobs, savedRuns }}
+              onConsistencyChange={ignore}
+            />
+          </TimestampsProvider>
+        </div>
+      )}
+      {isPartVisible('playback') && (
+        <PlayControls>
+          <Scrubber hasMarkers={!locked} />
+        </PlayControls>
+      )}
+      <div className={styles.settings}>
+        {controls ??
+          (!locked && isPartVisible('controls') && <PrimaryControls knobs={primaryKnobs} isLab={isLab} />)}
+      </div>
+      {task && <div className={styles.task}>{task}</div>}
+    </div>
+  );
+}
+
+function ignore(): void {}

@@ -1,0 +1,154 @@
+/** The sentence below the stage, and the row below that: the story's caption and buttons, or else the result. */
+
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { getDisplayStatus } from '#/engine/scenario/result';
+import { attachUnits, Button, CheckIcon, CloseIcon, cx, PlayIcon } from '#/web/ui';
+import type { Prediction } from '../narration/Caption';
+import { isAtStop } from '../narration/narration-state';
+import { PropertyBadges, useResult } from '../panels/ResultLine';
+import { StatusIcon } from '../panels/StatusIcon';
+import { useHeldValue } from '../panels/use-held-value';
+import { useRun, useRunState } from '../run';
+import { useReducedMotion } from '../use-reduced-motion';
+import styles from './StageFigure.module.css';
+
+/** The time to look at the stage, and then to read at about 170 words per minute. */
+const LOOKING_MS = 1_500;
+const READING_MS_PER_CHARACTER = 60;
+/** The numbers of heavy traffic change all the time, and must stay long enough to be read. */
+const STREAM_HOLD_MS = 700;
+
+function ResultSentence() {
+  const run = useRun();
+  const { result: latest, isSeeking } = useResult();
+  const isPlaying = useRunState((s) => s.mode === 'playing');
+  const error = useRunState((s) => s.simulationError);
+  const isStream = run.scene?.sampleEvery !== undefined;
+  const result = useHeldValue(latest, latest.text, isPlaying && isStream, STREAM_HOLD_MS);
+  const status = isSeeking ? 'running' : getDisplayStatus(result);
+  return (
+    <div className={styles.result} data-part="result" data-status={status}>
+      {status !== 'running' && <StatusIcon status={status} />}
+      {/* While it plays, a screen reader could never finish one sentence before the next. */}
+      <p
+        role="status"
+        aria-live={isPlaying ? 'off' : 'polite'}
+        className={cx(result.hasEnded && styles.final)}
+      >
+        <b>{attachUnits(error ?? (isSeeking ? 'Running…' : result.text))}</b>{' '}
+        {!isSeeking && attachUnits(result.why ?? '')}
+      </p>
+      {result.hasEnded && <PropertyBadges />}
+    </div>
+  );
+}
+
+function Feedback({ options, chosenId }: Prediction) {
+  const correct = options.find(({ isCorrect }) => isCorrect);
+  const chosen = options.find(({ id }) => id === chosenId);
+  const Icon = chosen?.isCorrect ? CheckIcon : CloseIcon;
+  return (
+    <p className={styles.feedback} role="status" data-part="prediction-feedback">
+      {chosen && <Icon size={18} />}
+      <span>
+        {chosen && <b>{chosen.isCorrect ? 'Right. ' : 'Not quite. '}</b>}
+        {`The answer: ${correct?.text}`}
+      </span>
+    </p>
+  );
+}
+
+interface StoryProps {
+  prediction: Prediction | undefined;
+  /** Waits for the presenter at every stop. */
+  isPresenting: boolean;
+  /** The tiles or the strip. */
+  children: ReactNode;
+}
+
+export function Story({ prediction, isPresenting, children }: StoryProps) {
+  const run = useRun();
+  const narration = useRunState((s) => s.narration);
+  const stopIndex = useRunState((s) => (isAtStop(s) ? s.narrationStop : -1));
+  const prefersReducedMotion = useReducedMotion();
+  const [isHovered, setIsHovered] = useState(false);
+  const rowRef = useRef<HTMLDivElement>(null);
+  const stop = run.narrationStops[stopIndex];
+  const step = stop?.kind === 'step' ? stop.step : undefined;
+  // A presenter asks each new audience again.
+  const question = step?.asks && (prediction?.chosenId === null || isPresenting) ? prediction : undefined;
+  const isLast = stopIndex === run.narrationStops.length - 1;
+  const textLength = `${step?.caption}${step?.asks ?? ''}`.length + (step?.answers ? 30 : 0);
+  const continuesByItself =
+    narration === 'holding' && !question && !isHovered && !prefersReducedMotion && !isPresenting;
+  useEffect(() => {
+    if (!continuesByItself || stopIndex < 0) return;
+    const timer = setTimeout(() => run.play(), LOOKING_MS + textLength * READING_MS_PER_CHARACTER);
+    return () => clearTimeout(timer);
+  }, [run, continuesByItself, stopIndex, textLength]);
+
+  /** The pressed button disappears, so Play takes the focus and the keys keep working. */
+  function proceed(): void {
+    const figure = rowRef.current?.closest('figure');
+    figure?.querySelector<HTMLElement>('[data-control=Play]')?.focus({ preventScroll: true });
+    run.play();
+  }
+
+  const isStarted = narration !== 'ready' && narration !== 'off';
+  useEffect(() => {
+    const behavior = matchMedia('(prefers-reduced-motion: reduce)').matches ? 'instant' : 'smooth';
+    if (isStarted) rowRef.current?.closest('figure')?.scrollIntoView({ block: 'nearest', behavior });
+  }, [isStarted]);
+
+  return (
+    <>
+      <div
+        className={styles.sentence}
+        onPointerMove={({ pointerType }) => setIsHovered(pointerType === 'mouse')}
+        onPointerLeave={() => setIsHovered(false)}
+      >
+        <p aria-live="polite" aria-atomic="true" data-part={step && 'caption'}>
+          {step && attachUnits(step.caption)} {step?.asks && <b>{step.asks}</b>}
+          {narration === 'ready' && <b>Watch what goes wrong, or break something yourself.</b>}
+        </p>
+        {!step && narration !== 'ready' && <ResultSentence />}
+      </div>
+      <div ref={rowRef} className={styles.row} data-part="narration">
+        {question ? (
+          // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
+          <div role="group" aria-label="Your prediction" className={styles.options}>
+            {question.options.map(({ id, text }) => (
+              <button
+                key={id}
+                type="button"
+                onClick={() => {
+                  question.onChoose(id);
+                  proceed();
+                }}
+              >
+                {text.replace(/\.$/, '')}
+              </button>
+            ))}
+            <button type="button" className={styles.skip} onClick={proceed}>
+              Skip
+            </button>
+          </div>
+        ) : narration === 'ready' ? (
+          <Button variant="primary" icon={<PlayIcon size={16} />} onClick={proceed}>
+            Watch the story
+          </Button>
+        ) : (
+          <>
+            {step?.answers && prediction ? <Feedback {...prediction} /> : children}
+            {stop && (
+              <Button className={styles.next} onClick={proceed}>
+                {isLast ? 'Your turn' : 'Continue'}
+                <small>{` ${stopIndex + 1} of ${run.narrationStops.length}`}</small>
+              </Button>
+            )}
+          </>
+        )}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,129 @@
+/** Checks that a scene can be read and tells the truth, in its own run and under the faults that a learner may add. */
+
+import type { Trial } from '#/course/results/result-oracle.fixture';
+import { type Point, type ProtocolModule, STAGE_SIZES } from '#/engine/contracts';
+import type { Layout } from '#/engine/scenario/scenes';
+import type { Scenario } from '#/engine/scenario/schema/scenario';
+import { getDistance, move } from '#/web/drawing/geometry';
+import { nullTicker, Player } from '#/web/player';
+import { describeMark, getTextBox, measureToken } from './draw-marks';
+import { createMotion } from './draw-motion';
+import { createStageModel, findRoute, type StageModel } from './stage-model';
+
+const LAYOUTS = Object.keys(STAGE_SIZES) as Layout[];
+const MIN_TEXT_SIZE = 14;
+const MIN_FLIGHT_MS = 600;
+/** "About 100 px", between the edges of two nodes. */
+const MIN_FLIGHT_LENGTH = 80;
+
+/** Seeks without animation frames, however far the target is. */
+export function seek(run: Player, at: number): void {
+  run.recording.advance(run.store.getState().branch, at);
+  run.seek(at);
+}
+
+function findLayoutProblems({ marks, nodes, size }: StageModel): string[] {
+  const boxes = marks.flatMap((mark) => {
+    if (mark.type === 'glyph')
+      return { name: mark.glyph, hasText: false, at: mark.at, width: mark.size, height: mark.size };
+    if (mark.type !== 'text' && mark.type !== 'token') return [];
+    const { centre, width, height } = getTextBox(mark);
+    return {
+      name: `“${mark.text ?? ''}”`,
+      hasText: Boolean(mark.text),
+      at: move(mark.at, centre),
+      width,
+      height,
+    };
+  });
+  const bodies = nodes.map(({ id, place }) => ({
+    name: id,
+    at: place.at,
+    width: place.size[0],
+    height: place.size[1],
+  }));
+  const isOutside = ({ at: [x, y], width, height }: { at: Point; width: number; height: number }) =>
+    x < width / 2 - 1 || y < height / 2 - 1 || x + width / 2 > size[0] + 1 || y + height / 2 > size[1] + 1;
+  const texts = boxes.filter(({ hasText }) => hasText);
+  return [
+    ...[...boxes, ...bodies].filter(isOutside).map(({ name }) => `${name} leaves the stage`),
+    ...texts.flatMap((a, i) =>
+      texts
+        .slice(i + 1)
+        .filter(
+          (b) =>
+            Math.abs(a.at[0] - b.at[0]) < (a.width + b.width) / 2 - 2 &&
+            Math.abs(a.at[1] - b.at[1]) < (a.height + b.height) / 2 - 2,
+        )
+        .map((b) => `${a.name} overlaps ${b.name}`),
+    ),
+    ...marks.flatMap((mark) => {
+      if ((mark.type !== 'text' && mark.type !== 'token') || !mark.text) return [];
+      const isTooLong =
+        mark.type === 'token' && measureToken(mark).contentWidth > measureToken(mark).width - 2;
+      return [
+        (mark.size ?? MIN_TEXT_SIZE) < MIN_TEXT_SIZE && `“${mark.text}” is too small`,
+        isTooLong && `“${mark.text}” is wider than its token`,
+      ].filter((problem) => problem !== false);
+    }),
+    ...marks
+      .map(describeMark)
+      .filter((text) => /undefined|NaN|null|\[object|Infinity/.test(text))
+      .map((text) => `shows “${text}”`),
+  ];
+}
+
+/** Returns the problems of a trial's frames, in both layouts. */
+export function checkTrial(
+  scenario: Scenario,
+  module: ProtocolModule,
+  { variant, commands }: Trial,
+  frameCount: number,
+): string[] {
+  const run = new Player({ scenario, module, variant, ticker: nullTicker });
+  run.tries?.play({ commands });
+  const problems = new Set<string>();
+  const { lengthMs, timeAt, end } = run.timeScale();
+  for (let frame = 0; frame <= frameCount; frame++) {
+    seek(run, frame === frameCount ? end : Math.round(timeAt((lengthMs * frame) / frameCount)));
+    for (const layout of LAYOUTS) {
+      const model = createStageModel(run, layout);
+      for (const problem of findLayoutProblems(model)) problems.add(`${layout}: ${problem}`);
+      if (
+        /NaN|"at":\[[^\]]*null/.test(JSON.stringify([model.cracks, createMotion(run, model).draw(run.now())]))
+      )
+        problems.add(`${layout}: a shape has no position`);
+      for (const link of model.links)
+        if (
+          link.isCut &&
+          !link.isQuiet &&
+          !model.cracks.some(({ links }) => links.some(({ a, b }) => a === link.a && b === link.b))
+        )
+          problems.add(`${layout}: the cut of ${link.a}–${link.b} has no crack`);
+    }
+  }
+  return [...problems];
+}
+
+/** Returns the messages of the default run that matter, but are too quick or too short to watch. */
+export function findUnwatchableMessages(scenario: Scenario, module: ProtocolModule): string[] {
+  const run = new Player({ scenario, module, ticker: nullTicker });
+  const { trace = [] } = run.lookahead() ?? {};
+  const { msAt, end } = run.timeScale();
+  const problems = LAYOUTS.flatMap((layout) => {
+    const model = createStageModel(run, layout);
+    return trace.flatMap((entry) => {
+      if (entry.type !== 'delivered' || entry.at > end || run.isRoutine(entry)) return [];
+      const route = findRoute(model, entry);
+      if (!route || !model.scene.drawMessage(entry, model.sceneRun)) return [];
+      const name = `${entry.kind} from ${entry.from} to ${entry.to}`;
+      const flightMs = Math.round(msAt(entry.at) - msAt(trace[entry.cause]?.at ?? entry.at));
+      const length = Math.round(getDistance(...route.link.segment));
+      return [
+        flightMs < MIN_FLIGHT_MS && `${name} flies for ${flightMs} ms`,
+        length < MIN_FLIGHT_LENGTH && `${layout}: ${name} flies ${length} units`,
+      ].filter((problem) => problem !== false);
+    });
+  });
+  return [...new Set(problems)];
+}

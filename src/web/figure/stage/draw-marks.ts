@@ -1,0 +1,216 @@
+/** Turns a scene's marks and tokens into shapes. The parts that move with time are in `draw-motion.ts`. */
+
+import type { Mark, NodePlace, Point, SceneTone, Token } from '#/engine/contracts';
+import { clamp, move, subtract } from '#/web/drawing/geometry';
+import {
+  arrowPath,
+  boxPath,
+  type Colour,
+  circlePath,
+  drawGlyph,
+  getCirclePoint,
+  group,
+  type Paint,
+  path,
+  polylinePath,
+  type Shape,
+} from '#/web/drawing/shapes';
+import { textWidth } from '#/web/drawing/text-metrics';
+import { TONE_COLOURS } from '#/web/drawing/tones';
+
+const ORIGIN: Point = [0, 0];
+const TEXT_SIZE = 16;
+const TINT_OPACITY = 0.16;
+const GLYPH_GAP = 5;
+const MAX_PILE = 5;
+
+export const getColours = (tone: SceneTone = 'plain') =>
+  TONE_COLOURS[(tone as string) === 'wrong' ? 'harm' : (tone as Exclude<SceneTone, 'wrong'>)];
+
+const drawText = (text: string, at: Point, size: number, fill: Colour): Shape => ({
+  type: 'text',
+  ...{ text, at, size, fill },
+  isBold: true,
+  align: 'middle',
+});
+
+const isBareGlyph = ({ glyph, text, look, width }: Token) => glyph && !text && !look && !width;
+const isDot = ({ glyph, text, width }: Token) => !glyph && !text && !width;
+
+/** Returns the width and height of a token, and the width of what it holds. */
+export function measureToken(token: Token): { width: number; height: number; contentWidth: number } {
+  if (isDot(token) || isBareGlyph(token)) {
+    const size = token.size ?? (token.glyph ? 40 : 10);
+    return { width: size, height: size, contentWidth: size };
+  }
+  const { text = '', glyph, size = TEXT_SIZE } = token;
+  const contentWidth = textWidth(text, size, true) + (glyph ? 1.4 * size + (text ? GLYPH_GAP : 0) : 0);
+  const height = token.height ?? size + 13;
+  return { width: token.width ?? Math.max(height, contentWidth + 1.2 * size), height, contentWidth };
+}
+
+/** Returns the layers that paint an outline in a token's look. */
+function getPaints({ tone, look = 'outline' }: Pick<Token, 'tone' | 'look'>): readonly Paint[] {
+  const { shape } = getColours(tone);
+  switch (look) {
+    case 'solid':
+      return [{ fill: shape }];
+    case 'outline':
+      return [{ fill: '--surface', stroke: tone ? shape : '--edge', width: tone ? 2 : 1.5 }];
+    case 'tint':
+      return [{ fill: '--surface' }, { fill: shape, opacity: TINT_OPACITY }];
+    case 'ghost':
+      return [{ stroke: tone ? shape : '--edge', width: 1.5, dash: [3, 5], opacity: 0.8 }];
+  }
+}
+
+/** Draws equal dots. Their look defaults to `solid`. */
+export const drawDots = (points: readonly Point[], token: Token): readonly Shape[] =>
+  getPaints({ ...token, look: token.look ?? 'solid' }).map((paint) => {
+    const radius = (token.size ?? 10) / 2 - (paint.stroke ? 0.8 : 0);
+    return { type: 'dots', points, radius, ...paint };
+  });
+
+/** Draws a token around the origin. */
+export function drawToken(token: Token): readonly Shape[] {
+  const { text, glyph, tone, look, size = TEXT_SIZE } = token;
+  const { width, height, contentWidth } = measureToken(token);
+  const colours = getColours(tone);
+  if (isDot(token)) return drawDots([ORIGIN], token);
+  if (glyph && isBareGlyph(token)) return [drawGlyph(glyph, ORIGIN, width, colours.shape)];
+  const outline = boxPath(
+    ORIGIN,
+    width,
+    height,
+    token.width ? clamp(Math.min(width, height) / 5, 5, 14) : height,
+  );
+  const ink = look === 'solid' ? colours.onShape : tone ? colours.text : '--ink';
+  const textAt: Point = [contentWidth / 2 - textWidth(text ?? '', size, true) / 2, 0];
+  return [
+    ...getPaints(token).map((paint) => path(outline, paint)),
+    ...(glyph ? [drawGlyph(glyph, [0.7 * size - contentWidth / 2, 0], 1.4 * size, ink)] : []),
+    ...(text ? [drawText(text, textAt, size, ink)] : []),
+  ];
+}
+
+/** Draws a small label about a fault. A plum one is something that the learner has placed or can press. */
+export function drawTag(text: string, at: Point, look: 'solid' | 'plain' | 'plum'): Shape {
+  const [fill, ink, stroke] = {
+    solid: ['--slate', '--on-slate', undefined],
+    plain: ['--well', '--ink-2', '--rule'],
+    plum: ['--surface', '--plum-text', '--plum'],
+  }[look];
+  const outline = path(boxPath(ORIGIN, textWidth(text, 14, true) + 16, 23, 12), { fill, stroke, width: 1.5 });
+  return group(at, [outline, drawText(text, ORIGIN, 14, ink as Colour)]);
+}
+
+export function getBodyPath({ at, shape, size: [width, height] }: NodePlace, margin = 0): string {
+  const isRound = shape === 'circle' || (shape === 'none' && width === height);
+  return isRound
+    ? circlePath(at, width / 2 + margin)
+    : boxPath(at, width + 2 * margin, height + 2 * margin, 14 + margin);
+}
+
+export function drawBody(
+  place: NodePlace,
+  { tone, isSolid }: { tone?: SceneTone; isSolid?: boolean },
+  isDown: boolean,
+): readonly Shape[] {
+  if (place.shape === 'none') return [];
+  const colour = tone ? getColours(tone).shape : '--slate';
+  const paint: Paint = isDown
+    ? { fill: '--rule', stroke: tone ? colour : '--edge', dash: [5, 6] }
+    : { fill: isSolid ? colour : '--surface', stroke: colour, width: tone ? 3 : 2 };
+  if (place.shape !== 'database') return [path(getBodyPath(place), paint)];
+  const [width, height] = place.size;
+  const [rx, ry] = [width / 2, Math.min(12, height / 8)];
+  const top = `M${place.at[0] - rx} ${place.at[1] - height / 2 + ry}`;
+  const [front, side] = [`a${rx} ${ry} 0 0 0 ${width} 0`, height - 2 * ry];
+  return [
+    path(`${top}v${side}${front}v${-side}a${rx} ${ry} 0 0 0 ${-width} 0z`, paint),
+    path(top + front, { ...paint, fill: undefined }),
+  ];
+}
+
+const ALIGN_SHIFTS = { start: 0.5, middle: 0, end: -0.5 };
+
+/** Returns the centre and size of a mark that has text, relative to its `at`. */
+export function getTextBox(mark: Extract<Mark, { type: 'text' | 'token' }>) {
+  const size = mark.size ?? TEXT_SIZE;
+  const { width, height } =
+    mark.type === 'token'
+      ? measureToken(mark)
+      : { width: textWidth(mark.text, size, !mark.isLight), height: size };
+  return { centre: [ALIGN_SHIFTS[mark.align ?? 'middle'] * width, 0] as Point, width, height };
+}
+
+/** Draws the tip of a speech bubble, on the side that faces `target`. */
+function drawTail(mark: Extract<Mark, { type: 'token' }>, target: Point): readonly Shape[] {
+  const { centre, width, height } = getTextBox(mark);
+  const [x, y] = subtract(target, centre);
+  const isVertical = Math.abs(y) > height / 2 + 2;
+  const room = Math.max(0, width / 2 - 18);
+  const outward: Point = isVertical ? [0, Math.sign(y)] : [Math.sign(x), 0];
+  const base = move(
+    centre,
+    isVertical ? [clamp(x, -room, room), (outward[1] * height) / 2] : [(outward[0] * width) / 2, 0],
+  );
+  const along: Point = [outward[1], outward[0]];
+  const inside = move(base, outward, -1.5);
+  const tip = polylinePath([move(inside, along, 6), move(base, outward, 8), move(inside, along, -6)]);
+  return getPaints(mark).map((paint) => path(tip, paint));
+}
+
+/** Draws a mark relative to its `at`. */
+export function drawMark(mark: Exclude<Mark, { type: 'body' | 'timer' }>): readonly Shape[] {
+  switch (mark.type) {
+    case 'text': {
+      const { text, size = TEXT_SIZE, tone, align = 'middle', isLight, isInverse } = mark;
+      const fill = isInverse ? getColours(tone).onShape : tone ? getColours(tone).text : '--ink';
+      return [{ type: 'text', at: ORIGIN, text, size, fill, align, isBold: !isLight }];
+    }
+    case 'glyph': {
+      const { glyph, size, count = 1, tone } = mark;
+      const { shape } = getColours(tone);
+      if (count === 0) return [drawGlyph(glyph, ORIGIN, size, tone ? shape : '--edge', true)];
+      const length = Math.min(MAX_PILE, count);
+      return Array.from({ length }, (_, i) =>
+        drawGlyph(glyph, move(ORIGIN, [0.06 * size, -0.12 * size], i - (length - 1) / 2), size, shape),
+      );
+    }
+    case 'token':
+      return [
+        group(getTextBox(mark).centre, drawToken(mark)),
+        ...(mark.tail ? drawTail(mark, subtract(mark.tail, mark.at)) : []),
+      ];
+    case 'dots': {
+      const { items, size, step, rows = { length: items.length, step: ORIGIN } } = mark;
+      const batches = new Map<string, { token: Token; points: Point[] }>();
+      items.forEach((item, i) => {
+        if (!item) return;
+        const key = `${item.tone} ${item.look}`;
+        if (!batches.has(key)) batches.set(key, { token: { ...item, size }, points: [] });
+        const rowStart = move(ORIGIN, rows.step, Math.floor(i / rows.length));
+        batches.get(key)?.points.push(move(rowStart, step, i % rows.length));
+      });
+      return [...batches.values()].flatMap(({ points, token }) => drawDots(points, token));
+    }
+    case 'arrow': {
+      const d = arrowPath([ORIGIN, subtract(mark.to, mark.at)], mark.bend ?? 0);
+      return [path(d, { stroke: getColours(mark.tone).shape, width: 2.5 })];
+    }
+    case 'dial': {
+      const radius = mark.size / 2;
+      const ticks = Array.from({ length: 12 }, (_, i) =>
+        polylinePath([radius - 7, radius - 3].map((r) => getCirclePoint(ORIGIN, r, i / 12))),
+      );
+      return [path(ticks.join(''), { stroke: '--edge', width: 1.5 })];
+    }
+  }
+}
+
+/** Returns what a screen reader says for a mark. May be empty. */
+export function describeMark(mark: Mark): string {
+  const text = mark.alt ?? ('text' in mark ? mark.text : undefined) ?? '';
+  return text && 'tone' in mark && (mark.tone as string) === 'wrong' ? `${text} (wrong)` : text;
+}

@@ -1,0 +1,227 @@
+/** Draws what moves, as a pure function of the run and the time: messages, timers, clock hands and ripples. */
+
+import type { Point, Token } from '#/engine/contracts';
+import { type Entry, getClockReadings, type MessageName, type MessageView, type Micros } from '#/engine/sim';
+import { clamp, getDistance, move } from '#/web/drawing/geometry';
+import {
+  arcPath,
+  circlePath,
+  getCirclePoint,
+  group,
+  path,
+  polylinePath,
+  type Shape,
+} from '#/web/drawing/shapes';
+import { EFFECT_MS } from '#/web/player';
+import type { Run } from '../run';
+import { drawDots, drawToken, getBodyPath, getColours, measureToken } from './draw-marks';
+import { findRoute, type Route, type StageModel } from './stage-model';
+
+/** The flight of a dot in a stream, at normal speed. */
+export const STREAM_FLIGHT_MS = 600;
+const RIPPLE_MS = 550;
+/** A timer's arc turns amber below this share. */
+const TIMER_WARNING = 0.3;
+
+export interface PlacedMessage {
+  readonly message: MessageView;
+  readonly at: Point;
+}
+
+export interface Motion {
+  /** The visible messages. Empty for a stream. */
+  placeMessages(now: Micros): readonly PlacedMessage[];
+  draw(now: Micros): readonly Shape[];
+}
+
+export const getMessageKey = ({ from, to, kind, nth }: Omit<MessageName, 'copy'>): string =>
+  `${from} ${to} ${kind} ${nth}`;
+
+/** Opposite messages pass each other, and a duplicate travels beside its original. */
+const getLane = (token: Token, copy: number): number =>
+  Math.min(13, measureToken(token).height / 2 + 1) + 12 * Math.min(copy, 2);
+
+/** The simulator loses a message halfway, which on a cut link is where it reaches the crack. */
+function toDrawnProgress({ crackAt, link }: Route, progress: number): number {
+  if (crackAt === null) return progress;
+  return Math.min(1, 2 * progress) * Math.max(0, crackAt - 14 / getDistance(...link.segment));
+}
+
+/** A lost thing hops back, tumbles and fades. `age` goes from 0 to 1. */
+const drawFall = (shapes: readonly Shape[], from: Point, side: number, age: number): Shape =>
+  group(move(from, [22 * side * age, 130 * age * age - 40 * age]), shapes, {
+    rotation: 45 * side * age,
+    opacity: clamp(1.6 * (1 - age)),
+  });
+
+const CROSS = [path('M-7-7L7 7M7-7L-7 7', { stroke: '--ink-2', width: 3 })];
+
+function drawTimersAndDials({ marks, nodes, view }: StageModel, now: Micros): Shape[] {
+  return marks.flatMap((mark): Shape[] => {
+    const node = nodes.find(({ id }) => id === mark.node);
+    if (!node) return [];
+    if (mark.type === 'timer' && node.status === 'running') {
+      const left = clamp((mark.dueAt - now) / mark.fullUs);
+      const stroke = left < TIMER_WARNING ? '--amber' : '--edge';
+      const d = arcPath(node.place.at, node.place.size[0] / 2 + 6, 0, left);
+      return left > 0.004 ? [path(d, { stroke, width: 6 })] : [];
+    }
+    const nodeView = view.nodes.find(({ id }) => id === mark.node);
+    if (mark.type !== 'dial' || !nodeView) return [];
+    const radius = mark.size / 2 - 10;
+    const trueTurns = now / mark.periodUs;
+    const turns = getClockReadings(nodeView, { from: view.at, at: now }).wall / mark.periodUs;
+    const getHand = (at: number) => polylinePath([mark.at, getCirclePoint(mark.at, radius, at)]);
+    const hands = [
+      path(`${arcPath(mark.at, radius, trueTurns, turns)}L${mark.at.join(' ')}z`, {
+        fill: '--amber',
+        opacity: 0.35,
+      }),
+      path(getHand(trueTurns), { stroke: '--edge', dash: [2, 5] }),
+      path(getHand(turns), { stroke: '--plum', width: 4 }),
+      path(circlePath(getCirclePoint(mark.at, radius, turns), 6), { fill: '--plum' }),
+    ];
+    return [group([0, 0], hands, { opacity: node.status === 'crashed' ? 0.3 : 1 })];
+  });
+}
+
+/** Draws a sample of the messages that were sent lately. Their real flight is too short to see. */
+function drawStream(
+  run: Run,
+  model: StageModel,
+  now: Micros,
+  getRoute: (entry: MessageName) => Route | null,
+) {
+  const { scene, sceneRun, view } = model;
+  const usPerMs = run.scenario.playbackUsPerSecond / 1000;
+  const flightUs = STREAM_FLIGHT_MS * usPerMs;
+  const maxDelayUs = Math.max(0, ...model.links.map(({ delayUs }) => delayUs));
+  const sample = run
+    .entriesSince(now - flightUs - Math.min(maxDelayUs, flightUs))
+    .filter(
+      (entry) =>
+        (entry.type === 'sent' || entry.type === 'dropped') && entry.nth % (scene.sampleEvery ?? 1) === 0,
+    );
+  const lostAt = new Map<string, number>();
+  for (const entry of sample) if (entry.type === 'dropped') lostAt.set(getMessageKey(entry), entry.progress);
+  const batches = new Map<string, { token: Token; points: Point[] }>();
+  for (const entry of sample) {
+    if (entry.type !== 'sent') continue;
+    const [token, route] = [scene.drawMessage(entry, sceneRun), getRoute(entry)];
+    if (!token || !route) continue;
+    const delayUs =
+      view.links.find(({ from, to }) => from === entry.from && to === entry.to)?.rules.delayUs ?? 0;
+    const progress = (now - entry.at) / (flightUs + Math.min(delayUs, flightUs));
+    if (progress < 0 || progress >= 1) continue;
+    const loss = lostAt.size > 0 ? lostAt.get(getMessageKey(entry)) : undefined;
+    const endsAt = loss === undefined ? 1 : toDrawnProgress(route, Math.min(loss, 0.7));
+    const point = route.getPoint(Math.min(progress, endsAt), 7 + ((entry.nth * 7) % 11) * 1.7);
+    const key = `${token.tone} ${token.look} ${token.size}`;
+    if (!batches.has(key)) batches.set(key, { token, points: [] });
+    batches.get(key)?.points.push(move(point, [0, 200], Math.max(0, progress - endsAt) ** 2));
+  }
+  return [...batches.values()].flatMap(({ points, token }) => drawDots(points, token));
+}
+
+/** Prepares the motion between the model's event and the next. */
+export function createMotion(run: Run, model: StageModel): Motion {
+  const { scene, sceneRun, view, nodes } = model;
+  const usPerMs = run.scenario.playbackUsPerSecond / 1000;
+  const { hasEnded } = sceneRun;
+  const routes = new Map<string, Route | null>();
+  const getRoute = (ref: MessageName) => {
+    const key = `${ref.from} ${ref.to}`;
+    if (!routes.has(key)) routes.set(key, findRoute(model, ref));
+    return routes.get(key) ?? null;
+  };
+  const isStream = scene.sampleEvery !== undefined;
+
+  const flights = (isStream ? [] : view.messages).flatMap((message) => {
+    const [token, route] = [scene.drawMessage(message, sceneRun), getRoute(message)];
+    if (!token || !route || (hasEnded && message.status === 'in flight')) return [];
+    return [{ message, route, shapes: drawToken(token), lane: getLane(token, message.copy) }];
+  });
+  const placeFlights = (now: Micros) =>
+    flights.map((flight) => {
+      const { status, leftAt, arrivesAt, progress: heldProgress } = flight.message;
+      const flown = clamp((now - leftAt) / Math.max(1, arrivesAt - leftAt));
+      const progress =
+        status === 'in flight' ? toDrawnProgress(flight.route, flown) : Math.min(0.85, heldProgress);
+      return { ...flight, progress, at: flight.route.getPoint(progress, flight.lane) };
+    });
+
+  const since = view.at - EFFECT_MS * usPerMs;
+  const recent: readonly Entry[] = isStream
+    ? run.pinnedEntries().filter(({ at }) => at >= since)
+    : sceneRun.getRecentEntries(EFFECT_MS * usPerMs);
+  const findToken = (entry: MessageName) => {
+    const key = getMessageKey(entry);
+    const sent = run.trace().findLast((other) => other.type === 'sent' && getMessageKey(other) === key);
+    return sent?.type === 'sent' ? scene.drawMessage(sent, sceneRun) : null;
+  };
+  const placeLoss = (entry: Entry) => {
+    if (entry.type !== 'dropped') return [];
+    const [token, route] = [findToken(entry), getRoute(entry)];
+    if (!token || !route) return [];
+    const isAtCrack = entry.reason === 'cut' && Math.abs(entry.progress - 0.5) < 0.01;
+    const progress = isAtCrack ? toDrawnProgress(route, entry.progress) : entry.progress;
+    const from = route.getPoint(progress, getLane(token, entry.copy));
+    const side = route.getPoint(0, 0)[0] > route.getPoint(1, 0)[0] ? 1 : -1;
+    return [{ startsAt: entry.at, shapes: drawToken(token), from, side, reason: entry.reason }];
+  };
+  const falls = recent.flatMap(placeLoss);
+  // A learner's drops explain the result, so their crosses stay at the end of a try.
+  const drops =
+    hasEnded && run.tries && !isStream
+      ? run
+          .trace()
+          .filter((entry) => entry.type === 'dropped' && entry.reason === 'dropped manually')
+          .flatMap(placeLoss)
+      : [];
+  const ripples = recent.flatMap((entry) => {
+    const place = nodes.find(({ id }) => id === entry.node)?.place;
+    const token =
+      entry.type === 'delivered' && !run.isRoutine(entry) ? scene.drawMessage(entry, sceneRun) : null;
+    if (!place || !(token || entry.type === 'crashed' || entry.type === 'restarted')) return [];
+    return [{ startsAt: entry.at, place, stroke: getColours(token?.tone).shape }];
+  });
+
+  return {
+    placeMessages: placeFlights,
+    draw(now) {
+      const getAge = (startsAt: Micros, durationMs: number) =>
+        hasEnded ? 1 : (now - startsAt) / (durationMs * usPerMs);
+      return [
+        ...ripples.flatMap(({ startsAt, place, stroke }) => {
+          const age = getAge(startsAt, RIPPLE_MS);
+          return age < 1
+            ? path(getBodyPath(place, 3 + 16 * Math.sqrt(clamp(age))), {
+                stroke,
+                width: 4,
+                opacity: 0.4 * (1 - age),
+              })
+            : [];
+        }),
+        ...drawTimersAndDials(model, now),
+        ...(isStream && !hasEnded ? drawStream(run, model, now, getRoute) : []),
+        ...drops.flatMap(({ from, shapes }) => [
+          group(move(from, [0, 26]), shapes, { rotation: 14, scale: 0.8, opacity: 0.45 }),
+          group(from, CROSS),
+        ]),
+        ...falls.flatMap(({ startsAt, shapes, from, side, reason }) => {
+          const age = clamp(getAge(startsAt, EFFECT_MS));
+          if (age === 1) return [];
+          const hasCross = reason === 'lost' || reason === 'dropped manually';
+          return [
+            ...(hasCross ? [group(from, CROSS, { opacity: clamp(3 * (1 - age)) })] : []),
+            drawFall(shapes, from, side, age),
+          ];
+        }),
+        // A message grows out of its sender and shrinks into its receiver.
+        ...placeFlights(now).map(({ at, shapes, progress }) =>
+          group(at, shapes, { scale: 0.45 + 0.55 * clamp(Math.min(progress, 1 - progress) / 0.14) }),
+        ),
+      ];
+    },
+  };
+}

@@ -1,0 +1,86 @@
+/** Finds the lines that show a partition. They follow from the cut links alone, so a share link draws the same. */
+
+import type { NodePlace, Point } from '#/engine/contracts';
+import {
+  clamp,
+  dot,
+  findCrossing,
+  getDirection,
+  getDistanceToSegment,
+  getNormal,
+  interpolate,
+  move,
+  type Segment,
+} from '#/web/drawing/geometry';
+
+/** How far a crack reaches past its outermost links. */
+const OVERHANG = 36;
+const ANGLE_COUNT = 36;
+const MAX_USEFUL_CLEARANCE = 36;
+const EDGE_MARGIN = 14;
+
+interface Crossable {
+  /** From the edge of one node to the edge of the other. */
+  readonly segment: Segment;
+  readonly isQuiet: boolean;
+}
+
+interface Surroundings {
+  readonly intactLinks: readonly Crossable[];
+  readonly places: readonly NodePlace[];
+  readonly size: Point;
+}
+
+/** Returns the best straight line that crosses all of `links`, and no node or visible intact link. */
+function findLine(links: readonly Crossable[], { intactLinks, places, size }: Surroundings): Segment | null {
+  let best: { line: Segment; score: number } | null = null;
+  for (let i = 0; i < ANGLE_COUNT; i++) {
+    const angle = (Math.PI * i) / ANGLE_COUNT;
+    const across: Point = [Math.cos(angle), Math.sin(angle)];
+    const along: Point = [-across[1], across[0]];
+    const spans = links.map(({ segment }) => segment.map((end) => dot(end, across)));
+    const low = Math.max(...spans.map((span) => Math.min(...span)));
+    const high = Math.min(...spans.map((span) => Math.max(...span)));
+    if (high - low < 1) continue;
+    const squareness = links.reduce(
+      (sum, { segment }) => sum + Math.abs(dot(getDirection(segment), across)),
+      0,
+    );
+    for (const share of [0.5, 0.3, 0.7]) {
+      const origin = move([0, 0], across, low + share * (high - low));
+      const endless: Segment = [move(origin, along, -1e4), move(origin, along, 1e4)];
+      const reach = links.map(({ segment }) =>
+        dot(interpolate(segment, findCrossing(segment, endless) ?? 0.5), along),
+      );
+      const toEnd = (distance: number): Point => {
+        const [x, y] = move(origin, along, distance);
+        return [clamp(x, EDGE_MARGIN, size[0] - EDGE_MARGIN), clamp(y, EDGE_MARGIN, size[1] - EDGE_MARGIN)];
+      };
+      const line: Segment = [toEnd(Math.min(...reach) - OVERHANG), toEnd(Math.max(...reach) + OVERHANG)];
+      const crossed = intactLinks.filter(({ segment }) => findCrossing(segment, line) !== null);
+      const clearance = Math.min(
+        ...places.map(({ at, size: [w, h] }) => getDistanceToSegment(at, line) - Math.min(w, h) / 2),
+      );
+      if (clearance < 0 || crossed.some(({ isQuiet }) => !isQuiet)) continue;
+      const score =
+        Math.min(clearance, MAX_USEFUL_CLEARANCE) + (60 * squareness) / links.length - 15 * crossed.length;
+      if (!best || score > best.score + 0.01) best = { line, score };
+    }
+  }
+  return best?.line ?? null;
+}
+
+/** Returns one crack through all links that were cut together, or else a short one across each visible link. */
+export function findCracks<Link extends Crossable>(
+  links: readonly Link[],
+  surroundings: Surroundings,
+): readonly { readonly line: Segment; readonly links: readonly Link[] }[] {
+  const visible = links.filter(({ isQuiet }) => !isQuiet);
+  const line = findLine(links, surroundings) ?? (visible.length > 0 ? findLine(visible, surroundings) : null);
+  if (line) return [{ line, links }];
+  return (visible.length > 0 ? visible : links).map((link) => {
+    const [middle, normal] = [interpolate(link.segment, 0.5), getNormal(link.segment)];
+    const hidden = links.filter(({ isQuiet }) => isQuiet && visible.length > 0);
+    return { line: [move(middle, normal, -20), move(middle, normal, 20)], links: [link, ...hidden] };
+  });
+}

@@ -1,0 +1,192 @@
+/** Finds what is under a pointer, and what a drag means. All points are in stage units. */
+
+import type { Mark, Point } from '#/engine/contracts';
+import type { Micros } from '#/engine/sim';
+import { formatDuration } from '#/engine/text';
+import {
+  clamp,
+  dot,
+  findCrossing,
+  getCurvePoint,
+  getDistance,
+  getDistanceToSegment,
+  getNormal,
+  move,
+  type Segment,
+  subtract,
+} from '#/web/drawing/geometry';
+import {
+  circlePath,
+  curvePath,
+  getCirclePoint,
+  path,
+  polylinePath,
+  type Shape,
+  zigzagPath,
+} from '#/web/drawing/shapes';
+import type { Tool } from '../faults/tools';
+import type { Run } from '../run';
+import { drawTag, getBodyPath } from './draw-marks';
+import type { PlacedMessage } from './draw-motion';
+import { getCrackHandle } from './StageDrawing';
+import { cutLinks, roundDelay, setClock, setDelay, type Target } from './stage-actions';
+import type { StageLink, StageModel } from './stage-model';
+
+/** `menu` opens the target's list of actions. */
+export type StageTool = 'crash' | 'partition' | 'delay' | 'drop' | 'menu';
+
+const MESSAGE_REACH = 26;
+const LINK_REACH = 18;
+const CURVE_PIECES = 8;
+/** A link that is let go closer than this to its straight line has no delay. */
+const MIN_BEND = 9;
+
+/** Splits a link's curve into straight pieces. */
+const getPieces = ({ segment, bend }: StageLink): readonly Segment[] =>
+  Array.from({ length: CURVE_PIECES }, (_, i) => [
+    getCurvePoint(segment, bend, i / CURVE_PIECES),
+    getCurvePoint(segment, bend, (i + 1) / CURVE_PIECES),
+  ]);
+
+function findNearest<T>(items: readonly T[], reach: number, getGap: (item: T) => number): T | undefined {
+  const [nearest] = items.map((item) => ({ item, gap: getGap(item) })).sort((a, b) => a.gap - b.gap);
+  return nearest && nearest.gap <= reach ? nearest.item : undefined;
+}
+
+/** Returns what a click at a point means with a tool, or without one. */
+export function findTarget(
+  model: StageModel,
+  messages: readonly PlacedMessage[],
+  point: Point,
+  tool: StageTool | null,
+): Target | null {
+  const isFor = (...tools: StageTool[]) => tool === null || tool === 'menu' || tools.includes(tool);
+  const handle = findNearest(model.cracks, 30, (crack) =>
+    getDistance(point, getCrackHandle(crack, model.size)),
+  );
+  if (handle) return { type: 'crack', crack: handle };
+  const node = findNearest(model.nodes, 4, ({ place: { at, size, shape } }) => {
+    const [x, y] = subtract(point, at);
+    if (shape === 'circle') return Math.hypot(x, y) - size[0] / 2;
+    return Math.max(Math.abs(x) - size[0] / 2, Math.abs(y) - size[1] / 2);
+  });
+  if (node && isFor('crash', 'partition', 'delay')) return { type: 'node', node };
+  const reach = tool === 'drop' ? 1.4 * MESSAGE_REACH : MESSAGE_REACH;
+  const placed = findNearest(messages, reach, ({ at }) => getDistance(point, at));
+  if (placed && isFor('drop')) return { type: 'message', message: placed.message };
+  const crack = findNearest(model.cracks, 10, ({ line }) => getDistanceToSegment(point, line));
+  if (crack && isFor('partition')) return { type: 'crack', crack };
+  const links = model.links.filter(
+    (link) => !link.isQuiet || link.delayUs > 0 || tool === 'drop' || tool === 'menu',
+  );
+  const link = findNearest(links, tool ? 1.4 * LINK_REACH : LINK_REACH, (candidate) =>
+    Math.min(...getPieces(candidate).map((piece) => getDistanceToSegment(point, piece))),
+  );
+  return link && isFor('partition', 'delay', 'drop') ? { type: 'link', link } : null;
+}
+
+const GLOW = { stroke: '--plum', opacity: 0.3 };
+
+export function drawHighlight(target: Target): readonly Shape[] {
+  switch (target.type) {
+    case 'node':
+      return [path(getBodyPath(target.node.place, 9), { fill: '--plum', opacity: 0.25 })];
+    case 'link':
+      return [path(curvePath(target.link.segment, target.link.bend), { ...GLOW, width: 12 })];
+    case 'crack':
+      return [path(zigzagPath(target.crack.line), { ...GLOW, width: 14 })];
+    case 'message':
+      return [];
+  }
+}
+
+/** A drag in progress. */
+export interface Drag {
+  /** What the pointer is doing, drawn above the stage. */
+  readonly preview: readonly Shape[];
+  /** The link that is drawn with another bend meanwhile. */
+  readonly pulled?: { readonly link: StageLink; readonly bend: number };
+  finish(): void;
+}
+
+function pullLink(run: Run, link: StageLink, to: Point): Drag {
+  const distance = clamp(
+    dot(subtract(to, link.segment[0]), getNormal(link.segment)),
+    -link.maxBend,
+    link.maxBend,
+  );
+  const bend = Math.abs(distance) < MIN_BEND ? 0 : distance;
+  const delayUs = roundDelay(link, link.maxDelayUs * (bend / link.maxBend) ** 2);
+  const middle = getCurvePoint(link.segment, bend, 0.5);
+  return {
+    pulled: { link, bend },
+    preview: [
+      path(curvePath(link.segment, bend), { stroke: '--plum', width: 4 }),
+      drawTag(
+        delayUs > 0 ? `+${formatDuration(delayUs)}` : 'no delay',
+        move(middle, [0, middle[1] < 50 ? 30 : -30]),
+        'plum',
+      ),
+    ],
+    finish: () => delayUs !== link.delayUs && setDelay(run, link, delayUs, Math.sign(bend) || 1),
+  };
+}
+
+function drawLine(run: Run, { links }: StageModel, line: Segment): Drag {
+  const crossed = links.filter((link) => getPieces(link).some((piece) => findCrossing(piece, line) !== null));
+  const visible = crossed.filter(({ isQuiet }) => !isQuiet);
+  return {
+    preview: [
+      ...visible.flatMap((link) => drawHighlight({ type: 'link', link })),
+      path(zigzagPath(line), { stroke: '--plum', width: 4 }),
+    ],
+    finish: () => cutLinks(run, crossed),
+  };
+}
+
+function turnHand(
+  run: Run,
+  model: StageModel,
+  dial: Extract<Mark, { type: 'dial' }>,
+  [from, to]: Segment,
+): Drag {
+  const getTurns = (point: Point) => Math.atan2(point[0] - dial.at[0], dial.at[1] - point[1]) / (2 * Math.PI);
+  const turns = ((getTurns(to) - getTurns(from) + 1.5) % 1) - 0.5;
+  const node = model.view.nodes.find(({ id }) => id === dial.node);
+  const stepUs = dial.periodUs / 100;
+  const offsetUs: Micros = Math.round(((node?.offsetUs ?? 0) + turns * dial.periodUs) / stepUs) * stepUs + 0;
+  const tip = getCirclePoint(dial.at, dial.size / 2 + 4, getTurns(to));
+  const text =
+    offsetUs === 0 ? 'on time' : `${formatDuration(Math.abs(offsetUs))} ${offsetUs < 0 ? 'slow' : 'fast'}`;
+  return {
+    preview: [
+      path(polylinePath([dial.at, tip]), { stroke: '--plum', width: 4, opacity: 0.6 }),
+      path(circlePath(tip, 8), { fill: '--plum' }),
+      drawTag(text, move(dial.at, [0, -dial.size / 2 - 4]), 'plum'),
+    ],
+    finish: () => node && setClock(run, node.id, offsetUs),
+  };
+}
+
+/**
+ * Returns what a drag along a line does: turn a clock's hand, pull a link, or draw a partition.
+ * @param isAllowed Whether the figure offers a tool.
+ */
+export function findDrag(
+  run: Run,
+  model: StageModel,
+  line: Segment,
+  tool: StageTool | null,
+  isAllowed: (tool: Tool) => boolean,
+): Drag | null {
+  const dial = model.marks.find(
+    (mark) => mark.type === 'dial' && getDistance(mark.at, line[0]) < mark.size / 2,
+  );
+  if (dial?.type === 'dial' && tool !== 'partition' && isAllowed('clock-forward'))
+    return turnHand(run, model, dial, line);
+  const target = findTarget(model, [], line[0], tool === 'delay' ? tool : null);
+  if (target?.type === 'link' && !target.link.isCut && tool !== 'partition' && isAllowed('delay')) {
+    return pullLink(run, target.link, line[1]);
+  }
+  return tool !== 'delay' && isAllowed('partition') ? drawLine(run, model, line) : null;
+}

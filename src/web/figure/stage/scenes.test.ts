@@ -1,0 +1,53 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { LearnerTrials } from '#/course/results/learner-trials.fixture';
+import { lessons } from '#/course/results/lesson-results.fixture';
+import type { LessonData } from '#/course/schema/lesson';
+import { isSampleRun } from '#/engine/sim/testing/sample.fixture';
+import { loadProtocol } from '#/protocols/load-protocol';
+import { checkTrial, findUnwatchableMessages } from './check-scene.fixture';
+
+const lessonModules = import.meta.glob<LessonData>('/lessons/*/lesson.ts');
+
+/** Three lines on a phone. */
+const MAX_CAPTION_LENGTH = 130;
+
+describe.each(lessons.filter(([, { scene }]) => scene))('the scene of %s', (slug, scenario) => {
+  it('fits both layouts in every frame of its own run', async () => {
+    const module = await loadProtocol(scenario.protocol);
+    expect(checkTrial(scenario, module, { variant: {}, commands: [] }, module.meter ? 12 : 80)).toEqual([]);
+  });
+
+  it('fits both layouts under faults and extreme settings', async () => {
+    const module = await loadProtocol(scenario.protocol);
+    const generator = new LearnerTrials(scenario, module);
+    const trials = [
+      ...generator.extremeSettings(),
+      ...Array.from({ length: 20 }, (_, i) => generator.randomTrial(i)),
+    ];
+    const stride = module.meter ? (isSampleRun ? 18 : 6) : isSampleRun ? 3 : 1;
+    const problems = trials
+      .filter((_, i) => i % stride === 0)
+      .flatMap((trial) =>
+        checkTrial(scenario, module, trial, 4).map((problem) => `${problem} with ${JSON.stringify(trial)}`),
+      );
+    expect(problems.slice(0, 5)).toEqual([]);
+  });
+
+  it('lets every message that matters fly long and far enough to be watched', async () => {
+    expect(findUnwatchableMessages(scenario, await loadProtocol(scenario.protocol))).toEqual([]);
+  });
+
+  it('has short captions, answers its prediction at a step, and has a goal for each task', async () => {
+    const { story, tasks } = await (
+      lessonModules[`/lessons/${slug}/lesson.ts`] as () => Promise<LessonData>
+    )();
+    const captions = story.steps.map(({ caption, asks }) => (asks ? `${caption} ${asks}` : caption));
+    expect(captions.filter(({ length }) => length > MAX_CAPTION_LENGTH)).toEqual([]);
+    const asked = story.steps.findIndex(({ asks }) => asks);
+    expect(asked).toBeGreaterThanOrEqual(0);
+    expect(story.steps.findIndex(({ answers }) => answers)).toBeGreaterThan(asked);
+    const intro = /<Intro>.*<\/Intro>/s.exec(readFileSync(`lessons/${slug}/lesson.mdx`, 'utf8'))?.[0];
+    expect(tasks).toHaveLength(intro?.match(/^\d\. /gm)?.length ?? -1);
+  });
+});

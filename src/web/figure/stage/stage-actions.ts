@@ -1,0 +1,294 @@
+/** What can be done to each thing on the stage. Clicks, tools, menus and the keyboard all use these lists. */
+
+import { getFaultDefaults, getNodeLinks, LINK_LOSS } from '#/engine/scenario/faults';
+import { formatNode } from '#/engine/scenario/labels';
+import type { Command, LinkRef, MessageName, Micros, NodeId } from '#/engine/sim';
+import { capitalize, formatDuration } from '#/engine/text';
+import type { Tool } from '../faults/tools';
+import { formatEntryClause } from '../format/entries';
+import { formatKind } from '../format/names';
+import type { Run } from '../run';
+import { inject, isResting, repair, schedule, setKnob } from './edit-faults';
+import { findCrashPoints } from './find-crash-points';
+import { type Crack, joins, type StageLink, type StageModel, type StageNode } from './stage-model';
+
+const MAX_LISTED_MESSAGES = 8;
+const SLOW_FACTOR = 4;
+
+export type Target =
+  | { readonly type: 'node'; readonly node: StageNode }
+  | { readonly type: 'link'; readonly link: StageLink }
+  | { readonly type: 'crack'; readonly crack: Crack }
+  | { readonly type: 'message'; readonly message: MessageName };
+
+export interface StageAction {
+  /** The tool that does it, which a challenge may forbid. */
+  readonly tool: Tool;
+  readonly label: string;
+  /** Set if it ends a fault. */
+  readonly isRepair?: boolean;
+  apply(): void;
+}
+
+/** Returns both directions. A delay bends the link to the right of the first. */
+export const getDirections = ({ a, b }: Pick<StageLink, 'a' | 'b'>, side = 1): readonly LinkRef[] =>
+  side > 0
+    ? [
+        { from: a, to: b },
+        { from: b, to: a },
+      ]
+    : [
+        { from: b, to: a },
+        { from: a, to: b },
+      ];
+
+export const formatLink = (run: Run, { a, b }: StageLink): string =>
+  `${formatNode(run.scenario, a)}–${formatNode(run.scenario, b)}`;
+
+/** Rounds a pulled delay to the step of the link's slider, or else to two digits. */
+export function roundDelay({ delayKnob }: StageLink, delayUs: Micros): Micros {
+  if (
+    !delayKnob ||
+    !('latency' in delayKnob.bind) ||
+    typeof delayKnob.kind !== 'object' ||
+    !('step' in delayKnob.kind)
+  )
+    return Math.round(Number(delayUs.toPrecision(2)) / 1000) * 1000;
+  const stepUs = delayKnob.kind.step * delayKnob.bind.scale;
+  return Math.round(delayUs / stepUs) * stepUs;
+}
+
+/** Sets a link's extra delay, through its slider if it has one. */
+export function setDelay(run: Run, link: StageLink, delayUs: Micros, side: number = link.outward): void {
+  const { delayKnob } = link;
+  const command: Command = { verb: 'rule', links: getDirections(link, side), rules: { delayUs } };
+  if (delayUs === 0) repair(run, [command]);
+  else if (delayKnob && 'latency' in delayKnob.bind)
+    setKnob(run, delayKnob, Number((Number(delayKnob.healthy) + delayUs / delayKnob.bind.scale).toFixed(6)));
+  else inject(run, command);
+}
+
+/** Sets a clock's offset, through its slider if it has one. */
+export function setClock(run: Run, node: NodeId, offsetUs: Micros): void {
+  const knob = run.scenario.knobs.find(
+    ({ bind }) => 'clock' in bind && bind.clock === 'offset' && bind.node === node,
+  );
+  if (!knob || !('clock' in knob.bind) || typeof knob.kind !== 'object' || !('step' in knob.kind)) {
+    const command: Command = { verb: 'clock', node, offsetUs, driftPpm: 0 };
+    return offsetUs === 0 ? repair(run, [command]) : inject(run, command);
+  }
+  const { min, max, step } = knob.kind;
+  setKnob(
+    run,
+    knob,
+    Math.min(max, Math.max(min, Math.round(offsetUs / (knob.bind.scale ?? 1) / step) * step)),
+  );
+}
+
+export function cutLinks(run: Run, links: readonly StageLink[]): void {
+  const intact = links.filter(({ isCut }) => !isCut);
+  if (intact.length > 0) inject(run, { verb: 'cut', links: intact.flatMap((link) => getDirections(link)) });
+}
+
+const createActions = (run: Run) => ({
+  fault: (tool: Tool, label: string, command: Command): StageAction => ({
+    tool,
+    label,
+    apply: () => inject(run, command),
+  }),
+  fix: (tool: Tool, label: string, command: Command): StageAction => ({
+    ...{ tool, label },
+    isRepair: true,
+    apply: () => repair(run, [command]),
+  }),
+});
+
+function listNodeActions(
+  run: Run,
+  model: StageModel,
+  { id: node, status, wasDown }: StageNode,
+): StageAction[] {
+  const { scenario, clientRole } = run;
+  const { fault, fix } = createActions(run);
+  const name = formatNode(scenario, node);
+  const { delayUs } = getFaultDefaults(scenario);
+  const { slowdown = 1, offsetUs = 0, hasDiskData } = model.view.nodes.find(({ id }) => id === node) ?? {};
+  const allLinks = model.links.filter(({ a, b }) => a === node || b === node);
+  // A user who can reach only this server stays on its side.
+  const isOwnClient = (id: NodeId) =>
+    id !== node &&
+    scenario.nodes.some((other) => other.id === id && other.role === clientRole) &&
+    getNodeLinks(scenario, id).length === 2;
+  const serverLinks = allLinks.filter(({ a, b }) => !isOwnClient(a) && !isOwnClient(b));
+  const links = serverLinks.length > 0 ? serverLinks : allLinks;
+  const refs = links.flatMap((link) => getDirections(link, link.outward));
+  const restart: Command = { verb: 'restart', node };
+  const canRestart = status === 'crashed' || wasDown;
+  return [
+    ...(status === 'paused' ? [fix('pause', `Resume ${name}`, { verb: 'resume', node })] : []),
+    canRestart
+      ? fix('crash', isResting(run) ? `Try again without the crash of ${name}` : `Restart ${name}`, restart)
+      : fault('crash', `Crash ${name}`, { verb: 'crash', node, disk: 'kept' }),
+    links.every(({ isCut }) => isCut)
+      ? fix('partition', `Reconnect ${name}`, { verb: 'heal', links: refs })
+      : { tool: 'partition', label: `Cut off ${name}`, apply: () => cutLinks(run, links) },
+    links.every((link) => link.delayUs > 0)
+      ? fix('delay', `Remove the delay of ${name}`, { verb: 'rule', links: refs, rules: { delayUs: 0 } })
+      : fault('delay', `Delay the links of ${name} by ${formatDuration(delayUs)}`, {
+          verb: 'rule',
+          links: refs,
+          rules: { delayUs },
+        }),
+    ...(status === 'running' ? [fault('pause', `Pause ${name}`, { verb: 'pause', node })] : []),
+    slowdown > 1
+      ? fix('slow', `Give ${name} its full speed`, { verb: 'slow', node, factor: 1 })
+      : fault('slow', `Make ${name} ${SLOW_FACTOR}× slower`, { verb: 'slow', node, factor: SLOW_FACTOR }),
+    ...(hasDiskData
+      ? [fault('lose-disk', `Crash ${name} and wipe its disk`, { verb: 'crash', node, disk: 'lost' })]
+      : []),
+    ...([1, -1] as const).map((sign) => ({
+      tool: sign > 0 ? ('clock-forward' as const) : ('clock-back' as const),
+      label: `Set its clock ${formatDuration(delayUs)} ${sign > 0 ? 'forward' : 'back'}`,
+      apply: () => setClock(run, node, offsetUs + sign * delayUs),
+    })),
+  ];
+}
+
+/** Names a message by what it shows: “commit”, or else by its kind. */
+function formatSent(run: Run, model: StageModel, message: MessageName & { readonly body?: unknown }): string {
+  const sent = model.view.messages.find((other) => isSameMessage(other, message)) ?? message;
+  const text = 'body' in sent ? model.scene.drawMessage(sent as never, model.sceneRun)?.text : undefined;
+  return `${text ? `“${text}”` : `the ${formatKind(run, message.kind)}`} to ${formatNode(run.scenario, message.to)}`;
+}
+
+const isSameMessage = (a: MessageName, b: MessageName) =>
+  a.from === b.from && a.to === b.to && a.kind === b.kind && a.nth === b.nth && a.copy === b.copy;
+
+function listMessageActions(
+  run: Run,
+  model: StageModel,
+  sent: MessageName & { readonly at?: Micros },
+): StageAction[] {
+  const { from, to, kind, nth, copy } = sent;
+  const message = { from, to, kind, nth, copy };
+  const flight = isResting(run)
+    ? undefined
+    : model.view.messages.find((other) => isSameMessage(other, message));
+  const name =
+    formatSent(run, model, sent) +
+    (flight || sent.at === undefined ? '' : `, sent at ${formatDuration(sent.at)}`);
+  const create = (tool: Tool, label: string, command: Command): StageAction => ({
+    ...{ tool, label },
+    // A time before its flight makes the try move the command into that flight.
+    apply: () =>
+      flight ? inject(run, command) : schedule(run, { at: Math.max(0, (sent.at ?? 0) - 1), command }),
+  });
+  const byUs = getFaultDefaults(run.scenario).delayUs;
+  if (flight?.status === 'held')
+    return [{ ...create('hold', `Release ${name}`, { verb: 'release', message }), isRepair: true }];
+  return [
+    create('drop', `Drop ${name}`, { verb: 'drop', message }),
+    create('delay', `Delay only ${name}`, { verb: 'delay', message, byUs }),
+    create('duplicate', `Duplicate ${name}`, { verb: 'duplicate', message }),
+    ...(flight ? [create('hold', `Hold ${name}`, { verb: 'hold', message })] : []),
+  ];
+}
+
+/** Returns the visible messages that a link carries in this try, or has in flight in a steady run. */
+function listLinkMessages(run: Run, { scene, sceneRun, view }: StageModel, link: StageLink) {
+  if (scene.sampleEvery) return [];
+  const planned = run.lookahead()?.trace.filter((entry) => entry.type === 'sent');
+  const visible = (planned ?? view.messages).filter(
+    (sent) => joins(link, sent) && scene.drawMessage(sent, sceneRun),
+  );
+  const notable = visible.filter((sent) => !run.isRoutine(sent));
+  return (notable.length > 0 ? notable : visible).slice(0, MAX_LISTED_MESSAGES);
+}
+
+function listLinkActions(run: Run, model: StageModel, link: StageLink): StageAction[] {
+  const { fault, fix } = createActions(run);
+  const name = formatLink(run, link);
+  const links = getDirections(link);
+  const delayUs = roundDelay(
+    link,
+    link.delayKnob ? link.maxDelayUs / 2 : getFaultDefaults(run.scenario).delayUs,
+  );
+  const partition: StageAction = link.isCut
+    ? fix('partition', `Repair ${name}`, { verb: 'heal', links })
+    : { tool: 'partition', label: `Cut ${name}`, apply: () => cutLinks(run, [link]) };
+  const delay: StageAction =
+    link.delayUs > 0
+      ? {
+          tool: 'delay',
+          label: `Remove the delay of ${name}`,
+          isRepair: true,
+          apply: () => setDelay(run, link, 0),
+        }
+      : {
+          tool: 'delay',
+          label: `Delay ${name} by ${formatDuration(delayUs)}`,
+          apply: () => setDelay(run, link, delayUs),
+        };
+  return [
+    ...(link.delayUs > 0 && !link.isCut ? [delay, partition] : [partition, delay]),
+    ...listLinkMessages(run, model, link).flatMap((sent) =>
+      listMessageActions(run, model, sent).filter(({ tool }) => tool !== 'hold'),
+    ),
+    link.isLossy
+      ? fix('drop', `Stop losing messages on ${name}`, { verb: 'rule', links, rules: { loss: 0 } })
+      : fault('drop', `Lose half of the messages on ${name}`, {
+          verb: 'rule',
+          links,
+          rules: { loss: LINK_LOSS },
+        }),
+  ];
+}
+
+/** Returns the actions on a target. A click without a tool does the first. */
+export function listActions(run: Run, model: StageModel, target: Target): readonly StageAction[] {
+  switch (target.type) {
+    case 'node':
+      return listNodeActions(run, model, target.node);
+    case 'link':
+      return listLinkActions(run, model, target.link);
+    case 'message':
+      return listMessageActions(run, model, target.message);
+    case 'crack': {
+      const links = target.crack.links.flatMap((link) => getDirections(link));
+      const label = isResting(run) ? 'Try again without this partition' : 'Repair the partition';
+      return [createActions(run).fix('partition', label, { verb: 'heal', links })];
+    }
+  }
+}
+
+/** Returns the crashes between two steps of a node. Slow, so only its menu asks for them. */
+export const listCrashPointActions = (run: Run, node: NodeId): readonly StageAction[] =>
+  findCrashPoints(run, node).map(({ at, command, after }) => ({
+    tool: 'crash',
+    label: capitalize(formatEntryClause(after, run)),
+    apply: () => schedule(run, { at, command }),
+  }));
+
+/** Returns the commands that end every fault that the stage shows. */
+export function listRepairs({ nodes, links, cracks, view }: StageModel): readonly Command[] {
+  const getRefs = (selected: readonly StageLink[]) => selected.flatMap((link) => getDirections(link));
+  const linkRepairs = [
+    { verb: 'heal', links: getRefs(cracks.flatMap((crack) => crack.links)) },
+    ...links.flatMap((link) => [
+      { verb: 'rule', links: getRefs(link.delayUs > 0 ? [link] : []), rules: { delayUs: 0 } } as const,
+      { verb: 'rule', links: getRefs(link.isLossy ? [link] : []), rules: { loss: 0 } } as const,
+    ]),
+  ] as const;
+  return [
+    ...linkRepairs.filter((command) => command.links.length > 0),
+    ...view.nodes.flatMap(({ id: node, status, slowdown, offsetUs }): Command[] =>
+      [
+        (status === 'crashed' || nodes.some(({ id, wasDown }) => id === node && wasDown)) &&
+          ({ verb: 'restart', node } as const),
+        status === 'paused' && ({ verb: 'resume', node } as const),
+        slowdown > 1 && ({ verb: 'slow', node, factor: 1 } as const),
+        offsetUs !== 0 && ({ verb: 'clock', node, offsetUs: 0, driftPpm: 0 } as const),
+      ].filter((command) => command !== false),
+    ),
+  ];
+}

@@ -1,0 +1,310 @@
+/** What the stage shows after one event: the scene's marks, and the faults of nodes and links. */
+
+import {
+  type Mark,
+  type NodePlace,
+  type Point,
+  type Scene,
+  type SceneRun,
+  STAGE_SIZES,
+} from '#/engine/contracts';
+import { getFaultDefaults } from '#/engine/scenario/faults';
+import { readKnobValue } from '#/engine/scenario/knobs';
+import { getPlaces, type Layout } from '#/engine/scenario/scenes';
+import type { Knob } from '#/engine/scenario/schema/scenario';
+import type { Command, LinkRef, LinkView, Micros, NodeId, NodeView, View } from '#/engine/sim';
+import { formatDuration, formatPercent } from '#/engine/text';
+import {
+  clamp,
+  dot,
+  findCrossing,
+  getCurvePoint,
+  getDirection,
+  getDistance,
+  getNormal,
+  interpolate,
+  move,
+  type Segment,
+  subtract,
+} from '#/web/drawing/geometry';
+import type { Run } from '../run';
+import { findCracks } from './find-cracks';
+
+/** A link that is pulled all the way has this many times the scenario's suggested delay. */
+const MAX_DELAY_FACTOR = 3;
+/** If more links lose the same share of their messages, one note says so for all. */
+const MAX_LOSS_TAGS = 2;
+
+export interface StageNode {
+  readonly id: NodeId;
+  readonly place: NodePlace;
+  readonly status: NodeView['status'];
+  /** Says what is, was or will be wrong with it. */
+  readonly tag: { readonly text: string; readonly look: 'solid' | 'plain' | 'plum' } | null;
+  /** True at the end of a try, if it crashed and has restarted. */
+  readonly wasDown: boolean;
+}
+
+export interface StageLink {
+  readonly a: NodeId;
+  readonly b: NodeId;
+  /** From the edge of `a` to the edge of `b`. */
+  readonly segment: Segment;
+  readonly isQuiet: boolean;
+  readonly isCut: boolean;
+  /** The extra delay of its slower direction. */
+  readonly delayUs: Micros;
+  readonly maxDelayUs: Micros;
+  /** The failure slider that sets this link's latency. Pulling the link moves it. */
+  readonly delayKnob: Knob | undefined;
+  /** How far its middle lies to the right of `segment`. */
+  readonly bend: number;
+  readonly maxBend: number;
+  /** 1 if its right side faces away from the other nodes, or else −1. */
+  readonly outward: 1 | -1;
+  readonly isLossy: boolean;
+  readonly tag: string;
+}
+
+export interface Crack {
+  readonly line: Segment;
+  readonly links: readonly StageLink[];
+  /** True at the end of a try, for a partition that is over but explains the result. */
+  readonly isPast: boolean;
+}
+
+export interface StageModel {
+  readonly scene: Scene;
+  readonly sceneRun: SceneRun;
+  readonly size: Point;
+  readonly view: View;
+  /** Only those without a `host`. */
+  readonly nodes: readonly StageNode[];
+  readonly links: readonly StageLink[];
+  readonly cracks: readonly Crack[];
+  readonly marks: readonly Mark[];
+  /** A fault of many links at once, or an empty string. */
+  readonly note: string;
+}
+
+export const joins = ({ a, b }: Pick<StageLink, 'a' | 'b'>, { from, to }: LinkRef): boolean =>
+  (a === from && b === to) || (a === to && b === from);
+
+/** Returns the distance from a node's centre to its edge, in a direction. */
+function getReach({ shape, size: [width, height] }: NodePlace, [x, y]: Point): number {
+  if (shape === 'circle' || (shape === 'none' && width === height)) return width / 2;
+  return Math.min(width / 2 / Math.abs(x), height / 2 / Math.abs(y));
+}
+
+function getArrow(segment: Segment): string {
+  const [x, y] = getDirection(segment);
+  return Math.abs(x) >= Math.abs(y) ? (x > 0 ? '→' : '←') : y > 0 ? '↓' : '↑';
+}
+
+/** Describes a rule of both directions: "+200 ms", or "→ 50 % lost" if only one has it. */
+function describeRule(
+  segment: Segment,
+  values: readonly number[],
+  format: (value: number) => string,
+): string[] {
+  const [forth = 0, back = 0] = values;
+  if (forth === back) return forth > 0 ? [format(forth)] : [];
+  return [
+    ...(forth > 0 ? [`${getArrow(segment)} ${format(forth)}`] : []),
+    ...(back > 0 ? [`${getArrow([segment[1], segment[0]])} ${format(back)}`] : []),
+  ];
+}
+
+const formatLoss = (loss: number) => `${formatPercent(loss)} lost`;
+
+/** Returns a knob's value, which `scale` turns into microseconds, above its healthy one. */
+function getKnobDelay(knob: Knob | undefined, value: number): Micros {
+  if (!knob || !('latency' in knob.bind)) return 0;
+  return Math.max(0, (value - Number(knob.healthy)) * knob.bind.scale);
+}
+
+function createLinks(run: Run, scene: Scene, places: ReadonlyMap<string, NodePlace>, sharedLoss: number) {
+  const { scenario } = run;
+  const view = run.view();
+  const centres = [...places.values()].map(({ at }) => at);
+  const centroid = centres.reduce((sum, at) => move(sum, at, 1 / centres.length), [0, 0]);
+  const pulls = run
+    .userCommands()
+    .flatMap(({ at, command }) =>
+      at <= view.at && command.verb === 'rule' && command.rules.delayUs ? [command] : [],
+    );
+
+  return scenario.links.flatMap(({ between: [a, b] }): StageLink[] => {
+    const [from, to] = [places.get(a), places.get(b)] as [NodePlace, NodePlace];
+    if (from === to) return [];
+    const direction = getDirection([from.at, to.at]);
+    const segment: Segment = [
+      move(from.at, direction, getReach(from, direction)),
+      move(to.at, direction, -getReach(to, direction)),
+    ];
+    const isOwn = (link: LinkRef) => joins({ a, b }, link);
+    const directions = [a, b].map(
+      (id) => view.links.find((link) => link.from === id && isOwn(link)) as LinkView,
+    );
+    const delayKnob = scenario.knobs.find(
+      ({ bind, healthy }) => healthy !== undefined && 'latency' in bind && bind.links.every(isOwn),
+    );
+    const knobDelayUs = delayKnob ? getKnobDelay(delayKnob, Number(readKnobValue(delayKnob, view))) : 0;
+    const knobLinks = delayKnob && 'links' in delayKnob.bind ? delayKnob.bind.links : [];
+    const delays = directions.map(
+      (link) => link.rules.delayUs + (knobLinks.some((other) => other.from === link.from) ? knobDelayUs : 0),
+    );
+    const delayUs = Math.max(...delays);
+    const maxDelayUs =
+      delayKnob && typeof delayKnob.kind === 'object' && 'max' in delayKnob.kind
+        ? getKnobDelay(delayKnob, delayKnob.kind.max)
+        : MAX_DELAY_FACTOR * getFaultDefaults(scenario).delayUs;
+    const side = dot(subtract(interpolate(segment, 0.5), centroid), getNormal(segment));
+    const outward = side > 1 ? 1 : -1;
+    // A pull lists first the direction to whose right it went, so that a share link bends the same way.
+    const pulled = pulls.findLast(({ links }) => links.some(isOwn))?.links.find(isOwn);
+    const maxBend = Math.min(64, 0.45 * getDistance(...segment));
+    const isCut = directions.some(({ cut }) => cut);
+    const losses = directions.map(({ rules }) => rules.loss);
+    // With a slider, the tag has the slider's value.
+    const baseUs =
+      knobDelayUs > 0 && delayKnob && 'scale' in delayKnob.bind
+        ? Number(delayKnob.healthy) * Number(delayKnob.bind.scale)
+        : 0;
+    const tag = [
+      ...describeRule(segment, delays, (us) =>
+        baseUs > 0 ? formatDuration(us + baseUs) : `+${formatDuration(us)}`,
+      ),
+      ...describeRule(
+        segment,
+        losses.map((loss) => (loss === sharedLoss ? 0 : loss)),
+        formatLoss,
+      ),
+    ].join(', ');
+    const bend =
+      (pulled ? (pulled.from === a ? 1 : -1) : outward) * maxBend * Math.sqrt(clamp(delayUs / maxDelayUs));
+    return [
+      {
+        ...{ a, b, segment, isCut, delayUs, maxDelayUs, delayKnob, maxBend, outward },
+        isQuiet: scene.isQuietLink?.(a, b) ?? false,
+        bend: isCut ? 0 : bend,
+        isLossy: losses.some((loss) => loss > 0),
+        tag: isCut ? '' : tag,
+      },
+    ];
+  });
+}
+
+/** Returns the share of messages that many links lose alike, or 0. */
+function findSharedLoss({ links }: View): number {
+  const losses = links.map(({ rules }) => rules.loss).filter((loss) => loss > 0);
+  return losses.find((loss) => losses.filter((other) => other === loss).length > 2 * MAX_LOSS_TAGS) ?? 0;
+}
+
+/** The cracks of each run's latest partitions, because finding them takes longer than a frame may. */
+const crackCache = new WeakMap<Run, { readonly key: string; readonly cracks: readonly Crack[] }>();
+
+function createCracks(run: Run, links: readonly StageLink[], places: readonly NodePlace[], size: Point) {
+  const isResting = run.tries !== null && run.store.getState().hasEnded;
+  const cuts = run
+    .pinnedEntries()
+    .flatMap((entry) =>
+      entry.type === 'command' && entry.rejection === null && entry.command.verb === 'cut'
+        ? [entry.command.links]
+        : [],
+    );
+  const groups = new Map<string, StageLink[]>();
+  for (const link of links) {
+    const cut = cuts.findLastIndex((refs) => refs.some((ref) => joins(link, ref)));
+    const key = `${cut} ${link.isCut}`;
+    if (link.isCut || (isResting && cut >= 0)) groups.set(key, [...(groups.get(key) ?? []), link]);
+  }
+  const key = [size, ...[...groups].map(([name, group]) => [name, group.map(({ a, b }) => [a, b])])].join(
+    ' ',
+  );
+  if (crackCache.get(run)?.key !== key) {
+    const shown = [...groups.values()].flat();
+    const surroundings = { intactLinks: links.filter((link) => !shown.includes(link)), places, size };
+    const cracks = [...groups.values()].flatMap((group) =>
+      findCracks(group, surroundings).map((crack) => ({ ...crack, isPast: !group[0]?.isCut })),
+    );
+    crackCache.set(run, { key, cracks });
+  }
+  return crackCache.get(run)?.cracks ?? [];
+}
+
+function createNode(run: Run, node: NodeView, place: NodePlace, hasDial: boolean): StageNode {
+  const { id, status, slowdown, offsetUs } = node;
+  const { hasEnded } = run.store.getState();
+  const entries = run.pinnedEntries().filter((entry) => entry.node === id);
+  const lastCrash = entries.findLast((entry) => entry.type === 'crashed');
+  const wasDown = run.tries !== null && hasEnded && status !== 'crashed' && lastCrash !== undefined;
+  const isApplied = (command: Command) =>
+    entries.some((entry) => entry.type === 'command' && entry.command === command);
+  const plannedCrash = (run.tries?.current.commands ?? []).find(
+    ({ at, command }) =>
+      command.verb === 'crash' &&
+      command.node === id &&
+      (command.afterEffect !== undefined && node.armed ? true : at >= run.view().at && !isApplied(command)),
+  );
+  const tag = ((): StageNode['tag'] => {
+    if (status === 'crashed')
+      return { text: lastCrash?.disk === 'lost' ? 'disk lost' : 'crashed', look: 'solid' };
+    if (status === 'paused') return { text: 'paused', look: 'solid' };
+    if (plannedCrash && !hasEnded) return { text: 'will crash', look: 'plum' };
+    if (slowdown > 1) return { text: `${slowdown}× slower`, look: 'solid' };
+    if (offsetUs !== 0 && !hasDial)
+      return {
+        text: `clock ${formatDuration(Math.abs(offsetUs))} ${offsetUs < 0 ? 'slow' : 'fast'}`,
+        look: 'plain',
+      };
+    return wasDown ? { text: 'was down', look: 'plain' } : null;
+  })();
+  return { id, place, status, tag, wasDown };
+}
+
+/** @throws If the run has no scene. */
+export function createStageModel(run: Run, layout: Layout): StageModel {
+  const sceneRun = run.sceneRun(layout);
+  const scene = run.scene as Scene;
+  const { view } = sceneRun;
+  const size = STAGE_SIZES[layout];
+  const places = getPlaces(run.scenario, scene, layout);
+  const sharedLoss = findSharedLoss(view);
+  const links = createLinks(run, scene, places, sharedLoss);
+  const marks = scene.draw(sceneRun);
+  const nodes = view.nodes
+    .filter((_, i) => run.scenario.nodes[i]?.host === undefined)
+    .map((node) => {
+      const hasDial = marks.some((mark) => mark.type === 'dial' && mark.node === node.id);
+      return createNode(run, node, places.get(node.id) as NodePlace, hasDial);
+    });
+  const cracks = createCracks(run, links, [...places.values()], size);
+  const note = sharedLoss > 0 ? `${formatPercent(sharedLoss)} of messages lost` : '';
+  return { scene, sceneRun, size, view, nodes, links, cracks, marks, note };
+}
+
+/** A link as a message travels it. */
+export interface Route {
+  /** Returns the place at a share of the way. Traffic keeps right, by `lane` stage units. */
+  getPoint(progress: number, lane: number): Point;
+  /** The share of the way at which a crack stops messages, or null if the link isn't cut. */
+  readonly crackAt: number | null;
+  readonly link: StageLink;
+}
+
+/** Returns null for a message between two nodes that share a place. */
+export function findRoute({ links, cracks }: StageModel, ref: LinkRef): Route | null {
+  const link = links.find((candidate) => joins(candidate, ref));
+  if (!link) return null;
+  const isForward = link.a === ref.from;
+  const segment: Segment = isForward ? link.segment : [link.segment[1], link.segment[0]];
+  const bend = isForward ? link.bend : -link.bend;
+  const normal = getNormal(segment);
+  const crack = cracks.find((candidate) => candidate.links.some((other) => joins(other, ref)));
+  return {
+    link,
+    getPoint: (progress, lane) => move(getCurvePoint(segment, bend, progress), normal, lane),
+    crackAt: link.isCut ? ((crack && findCrossing(segment, crack.line)) ?? 0.5) : null,
+  };
+}

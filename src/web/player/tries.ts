@@ -1,0 +1,142 @@
+/**
+ * Edits a run on the stage as a series of tries. A try is an ordinary run: knob values and timed commands. Every
+ * change keeps the other commands, and each try that is played to its end leaves a record.
+ */
+
+import { getActionCommands } from '#/engine/scenario/action-commands';
+import { getInitialKnobValue, validateKnobValue } from '#/engine/scenario/knobs';
+import { getDisplayStatus } from '#/engine/scenario/result';
+import { retimeCommands } from '#/engine/scenario/retime-commands';
+import type { Action } from '#/engine/scenario/schema/scenario';
+import { type Command, canonicalJson } from '#/engine/sim';
+import type { Cursor } from './cursor';
+import type { Playback } from './playback';
+import type { RunEditor } from './run-editor';
+import type { RunReader } from './run-reader';
+import type { KnobValues, Session } from './session';
+import type { PlayedTry, PlayerStore, Try } from './store';
+
+const MAX_PLAYED_TRIES = 12;
+
+/** Equal for tries that give the same run. */
+export const getTryKey = ({ knobs, commands }: Try): string => canonicalJson({ knobs, commands });
+
+export class Tries {
+  private readonly undoStack: Try[] = [];
+
+  constructor(
+    private readonly store: PlayerStore,
+    private readonly session: Session,
+    private readonly cursor: Cursor,
+    private readonly reader: RunReader,
+    private readonly playback: Playback,
+    private readonly editor: RunEditor,
+  ) {
+    let recordedRunKey: string | null = null;
+    store.api.subscribe(({ hasStarted, hasEnded, mode, simulationError }) => {
+      if (!hasStarted || !hasEnded || mode === 'seeking' || simulationError) return;
+      if (recordedRunKey === session.runKey) return;
+      recordedRunKey = session.runKey;
+      this.record();
+    });
+  }
+
+  /** The try on the stage. It includes commands that had no effect, because they may have one in the next. */
+  get current(): Try {
+    const { recording, knobs, scenario, options } = this.session;
+    const commands = [...recording.plannedSteps(this.store.state.branch), ...recording.skipped]
+      .flatMap((step) => ('command' in step ? { at: step.at, command: step.command } : []))
+      .sort((a, b) => a.at - b.at);
+    const isChanged = ([id, value]: [string, unknown]) =>
+      scenario.knobs.some(
+        (knob) => knob.id === id && getInitialKnobValue(knob, options.variant?.knobs) !== value,
+      );
+    return { knobs: Object.fromEntries(Object.entries(knobs).filter(isChanged)), commands };
+  }
+
+  /** Plays a new try from its start: the current one, with these changes. */
+  play(changes: Partial<Try>): void {
+    this.undoStack.push(this.current);
+    this.start({ ...this.current, ...changes });
+  }
+
+  undo(): void {
+    const previous = this.undoStack.pop();
+    if (previous) this.start(previous);
+  }
+
+  /** Applies a command at the cursor, and keeps those that follow it. Returns the reason for a rejection, or null. */
+  add(command: Command): string | null {
+    const before = this.current;
+    const { at } = this.cursor.getPosition();
+    const isLast = this.session.recording.skipped.length === 0 && before.commands.every((c) => c.at <= at);
+    if (isLast || this.editor.validateCommand(command) !== null) {
+      const rejection = this.editor.dispatch(command);
+      if (rejection === null) this.undoStack.push(before);
+      return rejection;
+    }
+    this.undoStack.push(before);
+    this.store.batch(() => {
+      this.load({ ...before, commands: [...before.commands, { at, command }] });
+      const { recording } = this.session;
+      recording.advance(0, at);
+      this.cursor.moveTo(0, recording.indexAt(0, at), at);
+    });
+    return null;
+  }
+
+  setKnobs(values: KnobValues): string | null {
+    for (const [id, value] of Object.entries(values)) {
+      const knob = this.session.scenario.knobs.find((candidate) => candidate.id === id);
+      const rejection = knob ? validateKnobValue(knob, value) : `There is no knob called ${id}.`;
+      if (rejection !== null) return rejection;
+    }
+    this.play({ knobs: { ...this.session.knobs, ...values } });
+    return null;
+  }
+
+  /** Applies an action at the cursor, also after the end, and plays on. */
+  runAction(action: Action): string | null {
+    if (action.setKnobs) this.setKnobs(action.setKnobs);
+    const { at } = this.cursor.getPosition();
+    const added = getActionCommands(action).map(({ afterUs, command }) => ({ at: at + afterUs, command }));
+    if (added.length === 0) return null;
+    const before = this.current;
+    this.undoStack.push(before);
+    this.store.batch(() => {
+      this.load({ ...before, commands: [...before.commands, ...added] });
+      this.playback.seek(at);
+      this.playback.playAfterChange();
+    });
+    return null;
+  }
+
+  private start(next: Try): void {
+    this.store.batch(() => {
+      this.playback.stop();
+      this.load(next);
+      this.playback.goTo(0, 0);
+      this.playback.playAfterChange();
+    });
+  }
+
+  private load({ knobs, commands }: Try): void {
+    const { session } = this;
+    session.knobs = knobs;
+    session.restart();
+    const { recording } = session;
+    recording.schedule(retimeCommands(recording.config, recording.protocol, commands));
+  }
+
+  private record(): void {
+    const result = this.reader.result();
+    const played: PlayedTry = {
+      ...this.current,
+      status: getDisplayStatus(result),
+      outcome: this.session.scene?.summarize(this.reader.sceneRun('wide')) ?? result.text,
+    };
+    const { tries } = this.store.state;
+    if (tries.some((other) => getTryKey(other) === getTryKey(played))) return;
+    this.store.update({ tries: [...tries, played].slice(-MAX_PLAYED_TRIES) });
+  }
+}
