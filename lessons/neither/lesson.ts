@@ -232,7 +232,7 @@ export const quiz = [
     hints: [
       'One request leaves the browser. How could two arrive?',
       'A network may deliver a message twice.',
-      'While the request is on its way, open More, choose “Duplicate a message”, and pick the request.',
+      'Open More and choose “Other faults”. Then pick the link, and duplicate the request.',
     ],
     reason:
       'The network delivered one request twice, and the service charged for each. Even a browser that never retries can cause two charges.',
@@ -244,44 +244,28 @@ export const quiz = [
 
 /** The learner fills in the outcome table by producing runs. */
 export const challenge = ask.challenge('outcome-table', 'What the browser saw, and what was charged', {
-  goal: 'Each run you make fills one cell of this table. Fill them all. One cell can’t be filled: find it, and press “Never?”.',
+  goal: 'One charge is what should happen. Make a run for each of these other endings. One of the four can’t happen: find it, and press “Never?”.',
   explanation:
-    'A timeout fits zero, one or two charges, and so does an error reply. Only a receipt rules something out, and even a receipt can hide a second charge.',
+    'A timeout can hide no charge or several. Only a receipt rules something out, and even a receipt can hide a second charge.',
   start: variants.faultFree,
-  allowed: {
-    knobs: ['requests-lost', 'replies-lost', 'account', 'receipts'],
-    faults: ['drop', 'duplicate', 'delay', 'crash'],
-  },
+  allowed: { knobs: ['replies-lost', 'retries'], faults: ['crash', 'partition', 'delay', 'drop'] },
   hints: [
-    'Press Drop or Duplicate in the figure, then pick a message in flight. For an error reply, change Account or Receipt printer.',
-    'The rows are what the browser got before it gave up. The columns count the requests that reached the service.',
-    'For a timeout with two charges: duplicate the request on its way, then lose both receipts.',
+    'The rows are what the browser got in the end. The columns count the requests that reached the service.',
+    'The service charges twice only if the browser asks twice, so allow a retry.',
+    'For a receipt with two charges, set Retries to 1 and click the first receipt to drop it.',
   ],
   target: {
     outcomes: 'all reachable',
-    rows: {
-      receipt: { response: 'receipt' },
-      'error reply': { response: 'error' },
-      timeout: { response: 'timeout' },
-    },
-    columns: { '0 charges': { charges: 0 }, '1 charge': { charges: 1 }, '2 charges': { charges: 2 } },
+    rows: { receipt: { response: 'receipt' }, timeout: { response: 'timeout' } },
+    columns: { '0 charges': { charges: 0 }, '2 charges': { charges: 2 } },
     impossible: {
       'receipt, 0 charges':
         'The service writes the charge before it sends the receipt. So a receipt always means a charge.',
     },
   },
-  solution: [
-    variants.faultFree,
-    variants.requestDuplicated,
-    variants.declined,
-    variants.printerFails,
-    variants.duplicatedAndPrinterFails,
-    variants.requestLost,
-    variants.receiptLost,
-    variants.duplicatedAndReceiptsLost,
-  ],
+  solution: [variants.retryAfterLostReceipt, variants.requestLost, variants.everyReceiptLost],
   nearMisses: [
-    nearMiss(variants.slowReply).because('It fills one cell. Seven others are left.'),
-    nearMiss(variants.crashAfterWrite).because('It fills a cell that a lost receipt fills as well.'),
+    nearMiss(variants.bothRequestsLost).because('It fills one cell. Two others are left.'),
+    nearMiss(variants.crashAfterWrite).because('It ends with one charge, which has no cell.'),
   ],
 });

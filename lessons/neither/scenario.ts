@@ -42,7 +42,6 @@ export const duplicatedAndReceiptsLost = withReplies({}, duplicateRequest, loseR
 export const declined = withReplies({ account: 'empty' });
 export const declinedAndReplyLost: Variant = { knobs: { account: 'empty' } };
 export const printerFails = withReplies({ receipts: 'fail' });
-export const duplicatedAndPrinterFails = withReplies({ receipts: 'fail' }, duplicateRequest);
 export const crashBeforeWrite = withReplies({}, crashPayment(0));
 export const crashAfterWrite = withReplies({}, crashPayment(1));
 export const slowReply = withReplies({ latency: 150 });
@@ -50,6 +49,7 @@ export const slowReceiptLost = withReplies({ latency: 150 }, lose(receipt(), 75 
 
 export const retryAfterLostRequest = withReplies({ retries: 1 }, loseRequest());
 export const retryAfterLostReceipt = withReplies({ retries: 1 }, loseReceipt());
+export const everyReceiptLost: Variant = { knobs: { retries: 1 } };
 export const bothRequestsLost = withReplies({ retries: 1 }, loseRequest(1), loseRequest(2));
 
 /** Three payments: the first gets a receipt, the second is declined, and the third gets no reply. */

@@ -84,7 +84,8 @@ function verifyTableTarget(
 ): Verdict {
   const exploration = runner.explore({ outcomeFacts: getOutcomeFacts(table) });
   const { complete } = exploration;
-  const reachable = Object.keys(exploration.outcomes).map((outcome) => findCell(table, outcome) ?? outcome);
+  // A table may leave out the ordinary outcomes.
+  const reachable = Object.keys(exploration.outcomes).flatMap((outcome) => findCell(table, outcome) ?? []);
   const coverage = formatCoverage(exploration);
   const cells = listCells(table);
   const impossible = Object.keys(table.impossible);
@@ -98,10 +99,6 @@ function verifyTableTarget(
   const report = (names: readonly string[], template: string) => {
     if (names.length > 0) errors.push(template.replace('%', quoteAll(names)));
   };
-  report(
-    reachable.filter((name) => !cells.includes(name)),
-    'The table has no cell for %, which can be reached.',
-  );
   report(
     impossible.filter((name) => !cells.includes(name)),
     'These are marked as impossible, but are not cells of the table: %.',

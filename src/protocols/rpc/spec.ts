@@ -102,7 +102,7 @@ export const chargeSpec = defineSpec({
     if (call.outcome === 'ok') return `The ${client} has a receipt.`;
     if (call.outcome === 'failed') return 'The payment was declined.';
     if (call.outcome === 'open' && call.charges === 0)
-      return `The ${client} has asked for a charge of ${call.value}.`;
+      return `The ${client} has asked for a charge of $${call.value}.`;
     if (call.outcome === 'open' && isReplyInFlight) return 'The card is charged. A reply is on its way.';
     if (call.charges > 0) return `The card is charged. The ${client} doesn’t know.`;
     return `The ${client} has stopped waiting. No charge so far.`;

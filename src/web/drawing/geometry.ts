@@ -35,7 +35,7 @@ export const getCurvePoint = (segment: Segment, bend: number, t: number): Point 
 export function findCrossing(segment: Segment, other: Segment): number | null {
   const getSide = (point: Point, line: Segment) => dot(subtract(point, line[0]), getNormal(line));
   const [start, end] = [getSide(segment[0], other), getSide(segment[1], other)];
-  const isCrossing = start * end < 0 && getSide(other[0], segment) * getSide(other[1], segment) < 0;
+  const isCrossing = start < 0 !== end < 0 && getSide(other[0], segment) * getSide(other[1], segment) < 0;
   return isCrossing ? start / (start - end) : null;
 }
 

@@ -38,6 +38,8 @@ export interface Try {
 }
 
 export interface PlayedTry extends Try {
+  /** The commands that could be applied in this run. */
+  readonly applied: readonly TimedCommand[];
   readonly status: DisplayStatus;
   /** The scene's summary of its end. */
   readonly outcome: string;

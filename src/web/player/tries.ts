@@ -132,6 +132,7 @@ export class Tries {
     const result = this.reader.result();
     const played: PlayedTry = {
       ...this.current,
+      applied: this.editor.getCommands(),
       status: getDisplayStatus(result),
       outcome: this.session.scene?.summarize(this.reader.sceneRun('wide')) ?? result.text,
     };

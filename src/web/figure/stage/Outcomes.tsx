@@ -2,12 +2,12 @@
 
 import { useEffect, useRef } from 'react';
 import type { Strip } from '#/engine/contracts';
-import { formatCommand } from '#/engine/scenario/format-command';
+import { formatBriefCommand } from '#/engine/scenario/format-command';
 import type { FormatContext } from '#/engine/scenario/labels';
 import { capitalize, formatDuration } from '#/engine/text';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { boxPath, group, path, type Shape } from '#/web/drawing/shapes';
-import { getTryKey, type Try } from '#/web/player';
+import { getTryKey, type PlayedTry } from '#/web/player';
 import { formatWithUnit } from '../controls/settings-layout';
 import { StatusIcon } from '../panels/StatusIcon';
 import { useRun, useRunState } from '../run';
@@ -15,8 +15,8 @@ import { drawToken, measureToken } from './draw-marks';
 import { usePosition } from './Stage';
 import styles from './StageFigure.module.css';
 
-/** Says how a try differs from the default, with values. Empty if it doesn't. */
-export function describeTry({ knobs, commands }: Try, context: FormatContext): string {
+/** Lists how a try differs from the default, with values. */
+export function listChanges({ knobs, applied }: PlayedTry, context: FormatContext): readonly string[] {
   const settings = context.scenario.knobs.flatMap(({ id, label, kind }) => {
     const value = knobs[id];
     if (value === undefined) return [];
@@ -26,14 +26,14 @@ export function describeTry({ knobs, commands }: Try, context: FormatContext): s
     const option = kind.find((candidate) => candidate.value === value)?.label;
     return label.endsWith('?') ? `${option}` : `${label}: ${option}`;
   });
-  const faults = commands.map(({ at, command }) => {
+  const faults = applied.map(({ at, command }) => {
     const hasTime = at > 0 && !('message' in command) && !('afterEffect' in command);
     return (
-      capitalize(formatCommand(command, context)) +
+      capitalize(formatBriefCommand(command, context)) +
       (hasTime ? ` at ${formatDuration(Math.round(at / 1000) * 1000)}` : '')
     );
   });
-  return [...settings, ...faults].join(' · ');
+  return [...settings, ...faults];
 }
 
 export function Tiles() {
@@ -49,10 +49,16 @@ export function Tiles() {
   }, [tries, currentKey]);
   return (
     <ol ref={ref} className={styles.tiles} aria-label="Your tries" hidden={tries.length === 0}>
-      {tries.map((played) => {
+      {tries.map((played, i) => {
         const key = getTryKey(played);
+        const previous = tries[i - 1];
+        const earlier = previous ? listChanges(previous, run) : [];
+        // What is new comes first, because a long label is cut off.
+        const changes = listChanges(played, run).toSorted(
+          (a, b) => Number(earlier.includes(a)) - Number(earlier.includes(b)),
+        );
         const label =
-          describeTry(played, run) || (run.narrationStops.length > 0 ? 'As in the story' : 'No changes');
+          changes.join(' · ') || (run.narrationStops.length > 0 ? 'As in the story' : 'No changes');
         return (
           <li key={key}>
             <button

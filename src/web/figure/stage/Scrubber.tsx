@@ -60,7 +60,10 @@ function Marker({ index, commands }: { index: number; commands: readonly TimedCo
     else return;
     event.preventDefault();
   };
-  const label = `${capitalize(formatCommand(command, run))}${isMovable ? ` at ${formatDuration(at)}` : ''}`;
+  const isIneffective =
+    run.lookahead() !== null && !run.userCommands().some((step) => step.command === command);
+  const time = isMovable ? ` at ${formatDuration(at)}` : '';
+  const label = `${capitalize(formatCommand(command, run))}${time}${isIneffective ? ' (no effect in this try)' : ''}`;
   const moves = ([-1, 1] as const).map((sign) => ({
     id: String(sign),
     label: sign < 0 ? 'Earlier' : 'Later',
@@ -81,7 +84,7 @@ function Marker({ index, commands }: { index: number; commands: readonly TimedCo
         <button
           {...trigger}
           type="button"
-          className={styles.marker}
+          className={cx(styles.marker, isIneffective && styles.ineffective)}
           style={{
             left: `${100 * (draggedTo ?? clamp(msAt(at) / lengthMs))}%`,
             marginLeft: 16 * stackedCount,

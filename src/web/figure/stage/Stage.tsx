@@ -8,7 +8,7 @@ import type { Layout } from '#/engine/scenario/scenes';
 import { getCurvePoint, getDistance } from '#/web/drawing/geometry';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { circlePath, path } from '#/web/drawing/shapes';
-import { cx, Menu, type MenuEntry, type MenuHandle } from '#/web/ui';
+import { attachUnits, cx, Menu, type MenuEntry, type MenuHandle } from '#/web/ui';
 import type { Tool } from '../faults/tools';
 import { isAtStop } from '../narration/narration-state';
 import { type Run, useRun, useRunState } from '../run';
@@ -18,7 +18,7 @@ import { createMotion } from './draw-motion';
 import { type Drag, drawHighlight, findDrag, findTarget, type StageTool } from './gestures';
 import { MotionCanvas } from './MotionCanvas';
 import styles from './Stage.module.css';
-import { getCrackHandle, StageDrawing } from './StageDrawing';
+import { getCrackHandle, StageDrawing, StageTags } from './StageDrawing';
 import {
   formatLink,
   listActions,
@@ -52,6 +52,7 @@ export function StillStage({ layout, className }: { layout: Layout; className?: 
   return (
     <StageDrawing model={model} className={className}>
       <SvgShapes shapes={createMotion(run, model).draw(run.now())} />
+      <StageTags model={model} />
     </StageDrawing>
   );
 }
@@ -200,7 +201,7 @@ function LiveStage({ tool, tools, onAct, layout, scale }: StageProps & { layout:
     const hasCrashPoints = target.type === 'node' && isAllowed('crash');
     const toItem = (action: StageAction) => ({
       id: action.label,
-      label: action.label,
+      label: attachUnits(action.label),
       onSelect: () => apply(action),
     });
     run.pause();
@@ -319,12 +320,13 @@ function LiveStage({ tool, tools, onAct, layout, scale }: StageProps & { layout:
           <StageDrawing
             {...{ focus, highlights }}
             model={drawnModel}
-            isRepairable={isAllowed('partition')}
             showsAllLinks={tool === 'drop' || tool === 'menu'}
-          >
-            {drag && <SvgShapes shapes={drag.preview} />}
-          </StageDrawing>
+          />
           <MotionCanvas {...{ motion, scale }} size={model.size} />
+          <svg className={styles.drawing} viewBox={`0 0 ${model.size.join(' ')}`} aria-hidden="true">
+            <StageTags model={drawnModel} isRepairable={isAllowed('partition')} />
+            {drag && <SvgShapes shapes={drag.preview} />}
+          </svg>
           {targets.map((target) => {
             const [first, second] = getActions(target);
             const hasMenu = second !== undefined || tool === 'menu';

@@ -87,8 +87,6 @@ interface StageDrawingProps {
   model: StageModel;
   /** The nodes that a caption is about. The others are faded. */
   focus?: readonly string[] | undefined;
-  /** Draws a Repair button on each crack. */
-  isRepairable?: boolean;
   /** Draws the quiet links too. */
   showsAllLinks?: boolean;
   /** Drawn above the links and below the nodes. */
@@ -100,13 +98,12 @@ interface StageDrawingProps {
 export function StageDrawing({
   model,
   focus,
-  isRepairable,
   showsAllLinks,
   highlights = [],
   className,
   children,
 }: StageDrawingProps) {
-  const { size, nodes, links, cracks, marks, note, view, scene, sceneRun } = model;
+  const { size, nodes, links, cracks, marks, view, scene, sceneRun } = model;
   const isBusy = (link: StageLink) =>
     view.messages.some((message) => joins(link, message) && scene.drawMessage(message, sceneRun));
   const shownLinks = links.filter(
@@ -116,20 +113,6 @@ export function StageDrawing({
     node !== undefined && focus !== undefined && !focus.includes(node);
   const isDown = (node: string | undefined) =>
     nodes.some(({ id, status }) => id === node && status !== 'running');
-  const tags = [
-    ...shownLinks.flatMap((link) => (link.tag ? drawLinkTag(link, size) : [])),
-    ...nodes.flatMap(({ tag, place }) =>
-      tag
-        ? drawTag(tag.text, keepInside(move(place.at, [0, -place.size[1] / 2]), tag.text, size), tag.look)
-        : [],
-    ),
-    ...cracks.flatMap((crack) => {
-      const at = getCrackHandle(crack, size);
-      if (crack.isPast) return drawTag('was cut', at, 'plain');
-      return isRepairable ? drawTag('Repair', at, 'plum') : [];
-    }),
-    ...(note ? [drawTag(note, keepInside([0, 0], note, size), 'plain')] : []),
-  ];
   return (
     <svg className={cx(styles.drawing, className)} viewBox={`0 0 ${size.join(' ')}`} aria-hidden="true">
       <Layer shapes={[...shownLinks.map(drawLink), ...cracks.flatMap(drawCrack)]} />
@@ -154,8 +137,32 @@ export function StageDrawing({
             />
           ),
       )}
-      <Layer shapes={tags} />
       {children}
     </svg>
   );
+}
+
+/**
+ * Draws the labels of faults, which belong above what moves.
+ * @param isRepairable Draws a Repair button on each crack.
+ */
+export function StageTags({ model, isRepairable = false }: { model: StageModel; isRepairable?: boolean }) {
+  const { size, nodes, links, cracks, note } = model;
+  const tags = [
+    ...links.flatMap((link) =>
+      link.tag && (!link.isQuiet || link.delayUs > 0) ? drawLinkTag(link, size) : [],
+    ),
+    ...nodes.flatMap(({ tag, place }) =>
+      tag
+        ? drawTag(tag.text, keepInside(move(place.at, [0, -place.size[1] / 2]), tag.text, size), tag.look)
+        : [],
+    ),
+    ...cracks.flatMap((crack) => {
+      const at = getCrackHandle(crack, size);
+      if (crack.isPast) return drawTag('was cut', at, 'plain');
+      return isRepairable ? drawTag('Repair', at, 'plum') : [];
+    }),
+    ...(note ? [drawTag(note, keepInside([0, 0], note, size), 'plain')] : []),
+  ];
+  return <Layer shapes={tags} />;
 }

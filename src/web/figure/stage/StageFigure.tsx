@@ -24,7 +24,7 @@ import { type FigureContentProps, focusMenu } from '../figure-props';
 import { useRun, useRunState } from '../run';
 import { TimestampsProvider } from '../timeline/timestamps';
 import { useReducedMotion } from '../use-reduced-motion';
-import { repair } from './edit-faults';
+import { findFailingKnobs, isResting, repair } from './edit-faults';
 import type { StageTool } from './gestures';
 import { OutcomeStrip, Tiles } from './Outcomes';
 import { Scrubber } from './Scrubber';
@@ -45,10 +45,10 @@ const TOOL_HINTS: Readonly<Record<StageTool, string>> = {
 };
 
 const GESTURE_HINTS = {
-  crash: 'Click a node.',
-  partition: 'Draw a line across links.',
-  delay: 'Pull a link.',
-  drop: 'Click a message.',
+  crash: 'Click a node to crash it.',
+  partition: 'Draw a line to cut links.',
+  delay: 'Pull a link to delay it.',
+  drop: 'Click a message to drop it.',
 };
 
 function RepairButton({ onRepair }: { onRepair: () => void }) {
@@ -60,12 +60,16 @@ function RepairButton({ onRepair }: { onRepair: () => void }) {
   );
   const cache = useRef({ key: '', hasFaults: false });
   const getRepairs = () => listRepairs(createStageModel(run, 'wide'));
+  const hasFaults = () =>
+    getRepairs().length > 0 ||
+    findFailingKnobs(run).length > 0 ||
+    (isResting(run) && run.userCommands().some(({ command }) => 'message' in command));
   if (cache.current.key !== key)
-    cache.current = { key, hasFaults: run.store.getState().narration === 'off' && getRepairs().length > 0 };
+    cache.current = { key, hasFaults: run.store.getState().narration === 'off' && hasFaults() };
   if (!cache.current.hasFaults) return null;
   const repairAll = () => {
     onRepair();
-    repair(run, getRepairs());
+    repair(run, getRepairs(), true);
   };
   return (
     <button
@@ -195,12 +199,7 @@ export function StageFigure({
           </button>
         ))}
         <p className={cx(styles.hint, tool !== null && styles.activeHint)} aria-live="polite">
-          {tool
-            ? TOOL_HINTS[tool]
-            : mainTools
-                .slice(0, 3)
-                .map((name) => GESTURE_HINTS[name])
-                .join(' ')}
+          {tool ? TOOL_HINTS[tool] : mainTools.map((name) => GESTURE_HINTS[name]).join(' ')}
         </p>
         {canBreak && !tools && <RepairButton onRepair={() => focusMenu(figureRef)} />}
         <FigureMenu

@@ -33,7 +33,7 @@ function ResultSentence() {
       <p
         role="status"
         aria-live={isPlaying ? 'off' : 'polite'}
-        className={cx(result.hasEnded && styles.final)}
+        className={cx((result.hasEnded || run.isEndless) && styles.final)}
       >
         <b>{attachUnits(error ?? (isSeeking ? 'Running…' : result.text))}</b>{' '}
         {!isSeeking && attachUnits(result.why ?? '')}

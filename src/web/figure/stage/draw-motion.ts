@@ -2,7 +2,7 @@
 
 import type { Point, Token } from '#/engine/contracts';
 import { type Entry, getClockReadings, type MessageName, type MessageView, type Micros } from '#/engine/sim';
-import { clamp, getDistance, move } from '#/web/drawing/geometry';
+import { clamp, getDirection, getDistance, move } from '#/web/drawing/geometry';
 import {
   arcPath,
   circlePath,
@@ -42,9 +42,12 @@ const getLane = (token: Token, copy: number): number =>
   Math.min(13, measureToken(token).height / 2 + 1) + 12 * Math.min(copy, 2);
 
 /** The simulator loses a message halfway, which on a cut link is where it reaches the crack. */
-function toDrawnProgress({ crackAt, link }: Route, progress: number): number {
+function toDrawnProgress({ crackAt, link }: Route, progress: number, token: Token): number {
   if (crackAt === null) return progress;
-  return Math.min(1, 2 * progress) * Math.max(0, crackAt - 14 / getDistance(...link.segment));
+  const { width, height } = measureToken(token);
+  const [x, y] = getDirection(link.segment);
+  const reach = 4 + (Math.abs(x) * width + Math.abs(y) * height) / 2;
+  return Math.min(1, 2 * progress) * Math.max(crackAt / 2, crackAt - reach / getDistance(...link.segment));
 }
 
 /** A lost thing hops back, tumbles and fades. `age` goes from 0 to 1. */
@@ -114,7 +117,7 @@ function drawStream(
     const progress = (now - entry.at) / (flightUs + Math.min(delayUs, flightUs));
     if (progress < 0 || progress >= 1) continue;
     const loss = lostAt.size > 0 ? lostAt.get(getMessageKey(entry)) : undefined;
-    const endsAt = loss === undefined ? 1 : toDrawnProgress(route, Math.min(loss, 0.7));
+    const endsAt = loss === undefined ? 1 : toDrawnProgress(route, Math.min(loss, 0.7), token);
     const point = route.getPoint(Math.min(progress, endsAt), 7 + ((entry.nth * 7) % 11) * 1.7);
     const key = `${token.tone} ${token.look} ${token.size}`;
     if (!batches.has(key)) batches.set(key, { token, points: [] });
@@ -139,14 +142,16 @@ export function createMotion(run: Run, model: StageModel): Motion {
   const flights = (isStream ? [] : view.messages).flatMap((message) => {
     const [token, route] = [scene.drawMessage(message, sceneRun), getRoute(message)];
     if (!token || !route || (hasEnded && message.status === 'in flight')) return [];
-    return [{ message, route, shapes: drawToken(token), lane: getLane(token, message.copy) }];
+    return [{ message, route, token, shapes: drawToken(token), lane: getLane(token, message.copy) }];
   });
   const placeFlights = (now: Micros) =>
     flights.map((flight) => {
       const { status, leftAt, arrivesAt, progress: heldProgress } = flight.message;
       const flown = clamp((now - leftAt) / Math.max(1, arrivesAt - leftAt));
       const progress =
-        status === 'in flight' ? toDrawnProgress(flight.route, flown) : Math.min(0.85, heldProgress);
+        status === 'in flight'
+          ? toDrawnProgress(flight.route, flown, flight.token)
+          : Math.min(0.85, heldProgress);
       return { ...flight, progress, at: flight.route.getPoint(progress, flight.lane) };
     });
 
@@ -164,7 +169,7 @@ export function createMotion(run: Run, model: StageModel): Motion {
     const [token, route] = [findToken(entry), getRoute(entry)];
     if (!token || !route) return [];
     const isAtCrack = entry.reason === 'cut' && Math.abs(entry.progress - 0.5) < 0.01;
-    const progress = isAtCrack ? toDrawnProgress(route, entry.progress) : entry.progress;
+    const progress = isAtCrack ? toDrawnProgress(route, entry.progress, token) : entry.progress;
     const from = route.getPoint(progress, getLane(token, entry.copy));
     const side = route.getPoint(0, 0)[0] > route.getPoint(1, 0)[0] ? 1 : -1;
     return [{ startsAt: entry.at, shapes: drawToken(token), from, side, reason: entry.reason }];

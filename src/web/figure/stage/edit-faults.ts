@@ -74,18 +74,22 @@ function cancelScriptedFaults(run: Run, repair: Command): readonly TimedCommand[
 /**
  * Ends the faults that these commands would end. A fault that a slider causes moves that slider, so that the two
  * always agree. After the end of a try, the faults are left out of the next one.
+ * @param isEverything Also resets every failure knob that is in force, and leaves out the commands on messages.
  */
-export function repair(run: Run, repairs: readonly Command[]): void {
+export function repair(run: Run, repairs: readonly Command[], isEverything = false): void {
   const findKnobs = (command: Command) => run.scenario.knobs.filter((knob) => isCausedBy(run, knob, command));
   const knobs = Object.fromEntries(
-    repairs.flatMap(findKnobs).map(({ id, healthy }) => [id, healthy as Scalar]),
+    [...repairs.flatMap(findKnobs), ...(isEverything ? findFailingKnobs(run) : [])].map(({ id, healthy }) => [
+      id,
+      healthy as Scalar,
+    ]),
   );
   const others = repairs.filter((command) => findKnobs(command).length === 0);
   if (run.tries && (isResting(run) || Object.keys(knobs).length > 0)) {
     const { current } = run.tries;
-    const kept = repairs.reduce(
+    const kept = repairs.reduce<readonly TimedCommand[]>(
       (commands, command) => clearSettingsFrom(commands, 0, command),
-      current.commands,
+      current.commands.filter(({ command }) => !isEverything || !('message' in command)),
     );
     const cancellations = others.flatMap((command) => cancelScriptedFaults(run, command));
     run.tries.play({ knobs: { ...current.knobs, ...knobs }, commands: [...kept, ...cancellations] });
@@ -94,3 +98,10 @@ export function repair(run: Run, repairs: readonly Command[]): void {
   if (Object.keys(knobs).length > 0) run.setKnobs(knobs);
   applyNow(run, others);
 }
+
+/** Returns the failure knobs that make something fail now or, after the end of a try, did so in it. */
+export const findFailingKnobs = (run: Run): readonly Knob[] =>
+  run.scenario.knobs.filter(
+    ({ id, healthy, bind }) =>
+      healthy !== undefined && run.getKnob(id) !== healthy && (isResting(run) || !('scripted' in bind)),
+  );

@@ -15,6 +15,8 @@ import {
 
 /** How far a crack reaches past its outermost links. */
 const OVERHANG = 36;
+/** A crack through few links is made this long, to look like a wall. */
+const MIN_LENGTH = 130;
 const ANGLE_COUNT = 36;
 const MAX_USEFUL_CLEARANCE = 36;
 const EDGE_MARGIN = 14;
@@ -32,7 +34,11 @@ interface Surroundings {
 }
 
 /** Returns the best straight line that crosses all of `links`, and no node or visible intact link. */
-function findLine(links: readonly Crossable[], { intactLinks, places, size }: Surroundings): Segment | null {
+function findLine(
+  links: readonly Crossable[],
+  { intactLinks, places, size }: Surroundings,
+  minLength = 0,
+): Segment | null {
   let best: { line: Segment; score: number } | null = null;
   for (let i = 0; i < ANGLE_COUNT; i++) {
     const angle = (Math.PI * i) / ANGLE_COUNT;
@@ -56,7 +62,9 @@ function findLine(links: readonly Crossable[], { intactLinks, places, size }: Su
         const [x, y] = move(origin, along, distance);
         return [clamp(x, EDGE_MARGIN, size[0] - EDGE_MARGIN), clamp(y, EDGE_MARGIN, size[1] - EDGE_MARGIN)];
       };
-      const line: Segment = [toEnd(Math.min(...reach) - OVERHANG), toEnd(Math.max(...reach) + OVERHANG)];
+      const [first, last] = [Math.min(...reach), Math.max(...reach)];
+      const overhang = Math.max(OVERHANG, (minLength - (last - first)) / 2);
+      const line: Segment = [toEnd(first - overhang), toEnd(last + overhang)];
       const crossed = intactLinks.filter(({ segment }) => findCrossing(segment, line) !== null);
       const clearance = Math.min(
         ...places.map(({ at, size: [w, h] }) => getDistanceToSegment(at, line) - Math.min(w, h) / 2),
@@ -76,7 +84,10 @@ export function findCracks<Link extends Crossable>(
   surroundings: Surroundings,
 ): readonly { readonly line: Segment; readonly links: readonly Link[] }[] {
   const visible = links.filter(({ isQuiet }) => !isQuiet);
-  const line = findLine(links, surroundings) ?? (visible.length > 0 ? findLine(visible, surroundings) : null);
+  const line =
+    findLine(links, surroundings, MIN_LENGTH) ??
+    findLine(links, surroundings) ??
+    (visible.length > 0 ? findLine(visible, surroundings) : null);
   if (line) return [{ line, links }];
   return (visible.length > 0 ? visible : links).map((link) => {
     const [middle, normal] = [interpolate(link.segment, 0.5), getNormal(link.segment)];

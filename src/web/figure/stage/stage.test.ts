@@ -1,0 +1,220 @@
+import { describe, expect, it } from 'vitest';
+import { getLessonScenario } from '#/course/results/lesson-results.fixture';
+import { openLink } from '#/engine/scenario/link/open';
+import type { Variant } from '#/engine/scenario/schema/scenario';
+import { loadProtocol } from '#/protocols/load-protocol';
+import { createShareLink, Player } from '#/web/player';
+import { ManualTicker } from '#/web/player/manual-ticker.fixture';
+import { seek } from './check-scene.fixture';
+import { createMotion } from './draw-motion';
+import { repair } from './edit-faults';
+import { findDrag, findTarget } from './gestures';
+import { listChanges } from './Outcomes';
+import { listActions, listRepairs } from './stage-actions';
+import { createStageModel } from './stage-model';
+
+const MS = 1_000;
+const SECOND = 1_000_000;
+const [BROWSER, PAYMENT, LINK] = [
+  [110, 156],
+  [650, 156],
+  [250, 156],
+] as const;
+
+async function setUp(slug: string, variant: Variant = {}) {
+  const scenario = getLessonScenario(slug);
+  const ticker = new ManualTicker();
+  const run = new Player({ scenario, module: await loadProtocol(scenario.protocol), variant, ticker });
+  const getModel = () => createStageModel(run, 'wide');
+  return {
+    run,
+    getModel,
+    /** Plays for some milliseconds of real time, or to the end. */
+    play(durationMs = 120_000) {
+      for (let ms = 0; ms < durationMs && ticker.isPending; ms += 50) ticker.next(50);
+    },
+    click(point: readonly [number, number]) {
+      const model = getModel();
+      const target = findTarget(model, createMotion(run, model).placeMessages(run.now()), point, null);
+      if (!target) throw new Error(`There is nothing at ${point}.`);
+      listActions(run, model, target)[0]?.apply();
+    },
+    drag: (from: readonly [number, number], to: readonly [number, number]) =>
+      findDrag(run, getModel(), [from, to], null, () => true)?.finish(),
+    getTiles: () =>
+      run.store
+        .getState()
+        .tries.map((played) => [listChanges(played, run).join(', '), played.outcome, played.status]),
+    getCommands: () => run.userCommands().map(({ at, command }) => `${command.verb} ${at / MS}`),
+  };
+}
+
+/** Everything that the stage draws at the cursor. */
+function getFrame(run: Player) {
+  const model = createStageModel(run, 'wide');
+  const { marks, nodes, links, cracks } = model;
+  return JSON.stringify({ marks, nodes, links, cracks, motion: createMotion(run, model).draw(run.now()) });
+}
+
+describe('tries', () => {
+  it('plays a new try from its start after a knob change, and leaves a tile for each', async () => {
+    const { run, play, getTiles } = await setUp('neither');
+    run.play();
+    play();
+    run.setKnobs({ retries: 1 });
+    expect(run.store.getState()).toMatchObject({ at: 0, mode: 'playing', hasEnded: false });
+    expect(getTiles()).toHaveLength(1);
+    play();
+    expect(getTiles()).toEqual([
+      ['', '$10 charged, no answer', 'degraded'],
+      ['Retries: 1', '$20 charged, no answer', 'violated'],
+    ]);
+  });
+
+  it('applies a fault during a try now, and keeps its moment in the next', async () => {
+    const { run, click, getCommands } = await setUp('neither');
+    run.seek(40 * MS);
+    click(PAYMENT);
+    expect(run.view().nodes[1]?.status).toBe('crashed');
+    expect(run.now()).toBe(40 * MS);
+    run.setKnobs({ retries: 2 });
+    expect(getCommands()).toEqual(['crash 40']);
+  });
+
+  it('keeps a later fault when an earlier one is added', async () => {
+    const { run, click, play, getCommands } = await setUp('neither');
+    run.seek(100 * MS);
+    click(PAYMENT);
+    run.seek(30 * MS);
+    click(BROWSER);
+    expect(run.now()).toBe(30 * MS);
+    expect(run.view().nodes.map(({ status }) => status)).toEqual(['crashed', 'running']);
+    play();
+    expect(getCommands()).toEqual(['crash 30', 'crash 100']);
+    expect(run.result().nodesDown).toEqual(['browser', 'payment']);
+  });
+
+  it('after the end, cuts from the start, crashes at the suggested moment, and removes what is repaired', async () => {
+    const { run, click, drag, play, getCommands, getModel } = await setUp('neither');
+    run.play();
+    play();
+    drag([380, 40], [380, 300]);
+    play();
+    click(PAYMENT);
+    expect(getModel().nodes[1]?.tag?.text).toBe('will crash');
+    play();
+    expect(getCommands()).toEqual(['cut 0', 'crash 30']);
+    click(LINK);
+    expect(getCommands()).toEqual(['crash 30']);
+  });
+
+  it('keeps a drop with its message when a delay moves that message', async () => {
+    const { run, click, drag, play, getTiles } = await setUp('neither', {
+      knobs: { 'replies-lost': 0, timeout: 1000 },
+    });
+    run.seek(85 * MS);
+    click([380, 145]);
+    play();
+    drag(LINK, [250, 120]);
+    play();
+    const drop = run.trace().find((entry) => entry.type === 'dropped');
+    expect(drop).toMatchObject({ kind: 'receipt', reason: 'dropped manually' });
+    expect(drop?.at).toBeGreaterThan(250 * MS);
+    expect(getTiles().at(-1)?.[0]).toBe('Delay the link by 190 ms, Drop receipt 1');
+  });
+
+  it('leaves a drop whose message was never sent off the tile, but keeps it for the next try', async () => {
+    const { run, click, drag, play, getTiles } = await setUp('neither', { knobs: { 'replies-lost': 0 } });
+    run.seek(85 * MS);
+    click([380, 145]);
+    play();
+    drag([380, 40], [380, 300]);
+    play();
+    expect(getTiles().at(-1)).toEqual(['Cut the link', '$0 charged, no answer', 'degraded']);
+    click(LINK);
+    play();
+    expect(run.result().text).toBe('The card was charged. The browser doesn’t know.');
+  });
+
+  it('is neutral if the browser crashes after the card was charged', async () => {
+    const { run, click, play, getTiles } = await setUp('neither', { knobs: { 'replies-lost': 0 } });
+    click(BROWSER);
+    play();
+    expect(run.result().text).toBe('Charged once. The browser crashed before it found out.');
+    expect(getTiles()).toEqual([['Crash browser at 24 ms', '$10 charged, no answer', 'neutral']]);
+  });
+
+  it('moves the failure slider when everything is repaired', async () => {
+    const { run, click, play, getModel, getCommands } = await setUp('neither');
+    click(PAYMENT);
+    play();
+    repair(run, listRepairs(getModel()), true);
+    play();
+    expect([run.getKnob('replies-lost'), getCommands(), run.result().status]).toEqual([0, [], 'ok']);
+  });
+
+  it('shows the end of a new try without playing, for reduced motion', async () => {
+    const { run } = await setUp('neither');
+    run.setPrefersStills(true);
+    run.setKnobs({ retries: 1 });
+    expect(run.store.getState()).toMatchObject({ mode: 'paused', hasEnded: true });
+  });
+});
+
+describe('a steady run', () => {
+  const getServed = (run: Player) => run.result().numbers['per cent served now'];
+
+  it('goes on past the time limit, forgets its distant past, and recovers as soon as retries are off', async () => {
+    const { run, play } = await setUp('cascading', { isSteady: true });
+    run.play();
+    play(45_000);
+    expect(run.now()).toBeGreaterThan(run.scenario.stop.atUs);
+    expect(run.store.getState().earliestIndex).toBeGreaterThan(0);
+    expect(getServed(run)).toBe(0);
+    const { recordingId } = run.store.getState();
+    run.setKnobs({ retries: 0 });
+    play(15_000);
+    expect(run.store.getState().recordingId).toBe(recordingId);
+    expect(getServed(run)).toBe(100);
+  });
+
+  it('ends the script at the first command, and its slider shows the value in force', async () => {
+    const { run } = await setUp('cascading', { isSteady: true });
+    expect(run.getKnob('slowdown')).toBe(1);
+    seek(run, 7 * SECOND);
+    expect(run.getKnob('slowdown')).toBe(3);
+    run.setKnobs({ retries: 0 });
+    seek(run, 17 * SECOND);
+    expect(run.getKnob('slowdown')).toBe(3);
+  });
+});
+
+describe.each([
+  ['neither', {}, 1_100],
+  ['cascading', { isSteady: true }, 2_500],
+] as const)('a frame of %s', (slug, variant, playMs) => {
+  it('is the same after playing, after seeking and from a share link', async () => {
+    const { run, play, drag, getModel } = await setUp(slug, variant);
+    const [from, to] = getModel().links[0]?.segment ?? [LINK, LINK];
+    const middle = (from[0] + to[0]) / 2;
+    drag([middle, from[1]], [middle, from[1] + 20]);
+    play(playMs);
+    run.pause();
+    const [at, played] = [run.now(), getFrame(run)];
+    expect(getModel().links[0]?.bend).toBeGreaterThan(0);
+
+    const link = await openLink(
+      String(createShareLink(run)),
+      { scenarios: { [slug]: run.options.scenario } },
+      loadProtocol,
+    );
+    if (!link.ok) throw new Error(link.reason);
+    const { steps, cursor: opening, variant: linked = {} } = link.payload;
+    expect(getFrame(new Player({ ...run.options, steps, opening, variant: linked }))).toBe(played);
+
+    run.seek(0);
+    expect(getFrame(run)).not.toBe(played);
+    run.seek(at);
+    expect(getFrame(run)).toBe(played);
+  });
+});
