@@ -1,7 +1,8 @@
 // The page for the figure benchmark: five nodes, each with `?tokens=` messages in flight (a token is a
-// message's moving SVG shape). Two baselines: `?plain` animates as many shapes without React, and `?idle`
+// message's moving shape). Two baselines: `?plain` animates as many SVG shapes without React, and `?idle`
 // runs an empty frame loop.
 import { createRoot } from 'react-dom/client';
+import type { Scene } from '#/engine/contracts';
 import { Figure } from '#/web/figure';
 import { animationTicker, Player } from '#/web/player';
 import '#/web/ui/global.css';
@@ -17,10 +18,23 @@ const query = new URLSearchParams(location.search);
 const tokensPerNode = Number(query.get('tokens') ?? 8);
 const root = document.getElementById('root') as HTMLElement;
 
+const ring: Scene = {
+  place: () =>
+    Object.fromEntries(
+      busyScenario.nodes.map(({ id, x, y }) => [
+        id,
+        { at: [7.6 * x, 3.8 * y], shape: 'circle', size: [64, 64] },
+      ]),
+    ),
+  draw: ({ view, at }) => view.nodes.map(({ id }) => ({ type: 'text', node: id, at: at(id), text: id })),
+  drawMessage: () => ({ text: 'PING' }),
+  summarize: () => 'never ends',
+};
+
 function startFigure(): void {
   const player = new Player({
-    scenario: busyScenario,
-    module: createBusyModule(tokensPerNode),
+    scenario: { ...busyScenario, scene: 'ring' },
+    module: { ...createBusyModule(tokensPerNode), scenes: { ring } },
     ticker: animationTicker,
   });
   createRoot(root).render(<Figure run={player} />);

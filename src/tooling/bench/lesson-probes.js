@@ -17,6 +17,28 @@
       return timestamps.slice(1).map((timestamp, i) => timestamp - timestamps[i]);
     },
 
+    /** Counts the tasks that change a figure's DOM from now on, other than by moving the playhead. */
+    countUpdates(figure) {
+      let count = 0;
+      const observer = new MutationObserver((records) => {
+        if (records.some(({ attributeName }) => attributeName !== 'style')) count++;
+      });
+      observer.observe(figure, { subtree: true, childList: true, attributes: true, characterData: true });
+      window.lessonProbes.getUpdateCount = () => count;
+    },
+
+    /** Presses a node's button. Returns how many frames it takes until the stage shows the crash. */
+    async crashNode(button) {
+      const stage = button.closest('[data-part=stage]');
+      const countCrashes = () => stage.textContent.split('crashed').length;
+      const before = countCrashes();
+      await afterPaint();
+      button.click();
+      let frames = 1;
+      for (await nextFrame(); countCrashes() === before && frames < 60; await nextFrame()) frames++;
+      return frames;
+    },
+
     /** Drags a slider to a share of its range, releases it a frame later, and times the change of the stage or result. */
     async moveSlider(slider, share) {
       const views = slider.closest('figure').querySelectorAll('[data-part=stage], [data-part=result]');

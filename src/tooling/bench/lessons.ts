@@ -1,6 +1,6 @@
-// Measures the built lessons: late frames in the heaviest ones beside an idle page, and how fast every lesson
-// redraws after slider input. Run `npm run build` first.
-import { readdirSync } from 'node:fs';
+// Measures the built lessons: late frames, layouts and the delay of a fault on each stage beside an idle page, and
+// how fast every lesson redraws after slider input. Run `npm run build` first.
+import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { type Browser, chromium, type Locator, type Page } from '@playwright/test';
 import { ensureBrowser } from '../scripts/browsers.mjs';
@@ -12,6 +12,9 @@ declare global {
     /** See lesson-probes.js. */
     lessonProbes: {
       sampleFrames(ms: number, pauseButton?: Element): Promise<number[]>;
+      countUpdates(figure: Element): void;
+      getUpdateCount(): number;
+      crashNode(button: Element): Promise<number>;
       moveSlider(slider: Element, share: number): Promise<SliderMove>;
     };
   }
@@ -24,7 +27,8 @@ interface SliderMove {
   readonly longestTaskMs: number;
 }
 
-const HEAVIEST_LESSONS = ['cascading', 'retries', 'raft-log'];
+/** The heaviest of the lessons that are drawn as cards. */
+const CARD_LESSON = 'retries';
 const SAMPLE_MS = 6_000;
 /** Frames are sampled at about the speed of a mid-range phone. */
 const CPU_SLOWDOWN = 4;
@@ -56,18 +60,39 @@ async function withLesson<T>(
   }
 }
 
-/** Returns the frame intervals of one page, at rest and then playing until the run or the sample ends. */
+const hasStage = (slug: string) =>
+  readFileSync(`${dist}learn/${slug}/index.html`, 'utf8').includes('data-mode=');
+
+/** Measures one page at rest, and then playing until the run or the sample ends. */
 async function sampleIdleAndPlaying(page: Page, figure: Locator) {
   // Seeking ends the narration, which would otherwise hold at its first step.
-  await figure.getByRole('slider', { name: 'Time', exact: true }).press('Home');
+  const time = figure.getByRole('slider', { name: 'Time', exact: true });
+  await time.press('Home');
+  // The middle of a steady run's first window, which in `cascading` is the outage.
+  if (await figure.locator('[data-mode=steady]').count()) await time.fill('250');
   const devTools = await page.context().newCDPSession(page);
+  await devTools.send('Performance.enable');
+  const countLayouts = async () =>
+    (await devTools.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'LayoutCount')
+      ?.value ?? 0;
   await devTools.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
   const idleMs = await page.evaluate((ms) => window.lessonProbes.sampleFrames(ms), SAMPLE_MS / 2);
   await figure.getByRole('button', { name: /^Play/ }).click();
-  const playingMs = await figure
-    .getByRole('button', { name: 'Pause', exact: true })
-    .evaluate((pause, ms) => window.lessonProbes.sampleFrames(ms, pause), SAMPLE_MS);
-  return { idleMs, playingMs };
+  const pause = await figure.getByRole('button', { name: 'Pause', exact: true }).elementHandle();
+  await figure.evaluate((element) => window.lessonProbes.countUpdates(element));
+  const layoutsBefore = await countLayouts();
+  const playingMs = await pause.evaluate(
+    (button, ms) => window.lessonProbes.sampleFrames(ms, button),
+    SAMPLE_MS,
+  );
+  const layouts = (await countLayouts()) - layoutsBefore;
+  const updates = await page.evaluate(() => window.lessonProbes.getUpdateCount());
+  await time.press('Home');
+  const node = figure.locator('[data-target]').first();
+  const faultFrames = (await node.count())
+    ? await node.evaluate((button) => window.lessonProbes.crashNode(button))
+    : null;
+  return { idleMs, playingMs, layouts, updates, faultFrames };
 }
 
 /** Moves the first slider while the run is at its end, where the result updates at once. */
@@ -75,7 +100,9 @@ async function moveFirstSlider(_page: Page, figure: Locator): Promise<SliderMove
   const slider = figure.locator('[data-part=primary-controls]').getByRole('slider').first();
   const moves: SliderMove[] = [];
   for (const position of SLIDER_POSITIONS) {
-    await figure.getByRole('slider', { name: 'Time', exact: true }).press('End');
+    const time = figure.getByRole('slider', { name: 'Time', exact: true });
+    // The end of a steady run's scrubber is always further on.
+    await time.press((await figure.locator('[data-mode=steady]').count()) ? 'ArrowRight' : 'End');
     moves.push(
       await slider.evaluate((input, share) => window.lessonProbes.moveSlider(input, share), position),
     );
@@ -90,8 +117,15 @@ export async function run(): Promise<ReportRow[]> {
   try {
     const rows: ReportRow[] = [];
     const idleFramesMs: number[] = [];
-    for (const slug of HEAVIEST_LESSONS) {
-      const { idleMs, playingMs } = await withLesson(browser, getUrl(slug), sampleIdleAndPlaying);
+    const slugs = process.env.FAULTLINE_BENCH_LESSONS?.split(',') ?? readdirSync(`${dist}learn`);
+    const stages: { slug: string; layouts: number; updates: number; faultFrames: number }[] = [];
+    for (const slug of slugs.filter((name) => hasStage(name) || name === CARD_LESSON)) {
+      const { idleMs, playingMs, faultFrames, ...counts } = await withLesson(
+        browser,
+        getUrl(slug),
+        sampleIdleAndPlaying,
+      );
+      if (faultFrames !== null) stages.push({ slug, faultFrames, ...counts });
       idleFramesMs.push(...idleMs);
       const lateMs = LATE_FACTOR * median(idleMs);
       const getLateFraction = (intervalsMs: number[]) =>
@@ -105,7 +139,7 @@ export async function run(): Promise<ReportRow[]> {
     }
 
     const lessons: { slug: string; frames: number; longestTaskMs: number }[] = [];
-    for (const slug of process.env.FAULTLINE_BENCH_LESSONS?.split(',') ?? readdirSync(`${dist}learn`)) {
+    for (const slug of slugs) {
       const moves = await withLesson(browser, getUrl(slug), moveFirstSlider);
       const redrawsMs = moves.flatMap(({ redrawMs }) => redrawMs ?? []);
       lessons.push({
@@ -123,6 +157,18 @@ export async function run(): Promise<ReportRow[]> {
     const medianFrames = median(lessons.map(({ frames }) => frames));
     return [
       ...rows,
+      {
+        label: 'layouts while playing, against updates of the figure',
+        measured: stages.map(({ slug, layouts, updates }) => `${slug} ${layouts}/${updates}`).join(', '),
+        goal: 'none without an update',
+        isMet: stages.every(({ layouts, updates }) => layouts <= updates),
+      },
+      {
+        label: 'frames until a crash is on the stage',
+        measured: stages.map(({ slug, faultFrames }) => `${slug} ${faultFrames}`).join(', '),
+        goal: '1',
+        isMet: stages.every(({ faultFrames }) => faultFrames === 1),
+      },
       {
         label: 'slider input to redraw, median lesson',
         measured: `${medianFrames.toFixed(1)} idle frames (slowest: ${listWorst('frames', 1)})`,
