@@ -48,8 +48,8 @@ export const story = defineStory(variants.collapse, [
 export const tasks = [
   {},
   { knobs: { retries: 0 }, numbers: { 'per cent served now': [95, 100] } },
-  { knobs: { retries: 0, slowdown: [3, 10] }, numbers: { 'per cent served now': [0, 50] } },
-  { knobs: { slowdown: 1, retries: [2, 4] }, commands: [{ verb: 'crash' }] },
+  { knobs: { retries: [1, 4] }, commands: [{ verb: 'crash' }, { verb: 'restart' }] },
+  { commands: [{ verb: 'set' }, { verb: 'rule' }], numbers: { 'per cent served now': [0, 50] } },
 ];
 
 export const claims = [

@@ -15,7 +15,7 @@ const storyStep = z.strictObject({
   caption: shortText,
   /**
    * The ids of the nodes that the caption points at. By default it points at the node or message of the matched
-   * event, or into the chart if the figure has one.
+   * event, or into the chart if the figure has one. The stage fades the other nodes, and by default none.
    */
   pointsAt: z.optional(z.array(z.string()).check(z.minLength(1))),
   /**

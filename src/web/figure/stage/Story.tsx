@@ -17,6 +17,8 @@ const LOOKING_MS = 1_500;
 const READING_MS_PER_CHARACTER = 60;
 /** The numbers of heavy traffic change all the time, and must stay long enough to be read. */
 const STREAM_HOLD_MS = 700;
+/** A steady run never ends, so a screen reader gets its sentence this often at most. */
+const SPOKEN_HOLD_MS = 5_000;
 
 function ResultSentence() {
   const run = useRun();
@@ -25,6 +27,7 @@ function ResultSentence() {
   const error = useRunState((s) => s.simulationError);
   const isStream = run.scene?.sampleEvery !== undefined;
   const result = useHeldValue(latest, latest.text, isPlaying && isStream, STREAM_HOLD_MS);
+  const spoken = useHeldValue(latest.text, latest.text, isPlaying, SPOKEN_HOLD_MS);
   const status = isSeeking ? 'running' : getDisplayStatus(result);
   return (
     <div className={styles.result} data-part="result" data-status={status}>
@@ -38,6 +41,11 @@ function ResultSentence() {
         <b>{attachUnits(error ?? (isSeeking ? 'Running…' : result.text))}</b>{' '}
         {!isSeeking && attachUnits(result.why ?? '')}
       </p>
+      {run.isEndless && (
+        <p className="visually-hidden" aria-live="polite">
+          {isPlaying && spoken}
+        </p>
+      )}
       {result.hasEnded && <PropertyBadges />}
     </div>
   );
