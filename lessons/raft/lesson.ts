@@ -1,42 +1,57 @@
-import { answer, ask, claim, defineStory, exhibit, nearMiss, option, run, step } from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, nearMiss, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 const elected = { type: 'persisted', key: 'leaderships' } as const;
 
 /** An election, a crash, a split vote, and the election that ends it. */
 export const story = defineStory(variants.splitVote, [
-  step('S1’s timeout runs out first', { type: 'sent', kind: 'RequestVote' }).caption(
-    'No server has heard from a leader, so each counts down a random time. S1 is the first to reach zero. It starts election number 1, called term 1, votes for itself, and asks the others.',
+  step('S1’s timeout runs out first', { type: 'sent', kind: 'RequestVote' }, { afterUs: 80 * ms }).caption(
+    'Each ring is a random timeout. S1’s ran out first, so S1 starts term 1 and asks for votes.',
   ),
-  step('Two of three votes win', elected).caption(
-    'S1 has a majority, so it leads term 1. From now on it sends heartbeats, and each heartbeat restarts the others’ countdown.',
+  step(
+    'Two of three votes win',
+    { type: 'sent', kind: 'AppendEntries', message: 2 },
+    { afterUs: 80 * ms },
+  ).caption(
+    'A majority voted for S1, so it leads. Its heartbeats refill the others’ rings before they run out.',
   ),
-  step('The leader crashes', { type: 'crashed', node: 'S1' }).caption(
-    'Nothing tells S2 and S3. But the heartbeats stop, so their countdowns keep running.',
+  step('The leader crashes', { type: 'crashed', node: 'S1' }, { afterUs: 900 * ms }).caption(
+    'S1 has crashed. Nothing tells S2 and S3, but no heartbeat refills their rings.',
   ),
   step(
     'Two candidates at once',
     { type: 'sent', from: 'S3', kind: 'RequestVote' },
-    { asks: 'Which server will lead term 2?', pointsAt: ['S2', 'S3'] },
-  ).caption('S2 starts term 2. A moment later, before S2’s request has arrived, S3 starts term 2 as well.'),
+    { afterUs: 22 * ms, asks: 'Who will lead term 2?', pointsAt: ['S2', 'S3'] },
+  ).caption('S2’s ring ran out, and a moment later S3’s. Both ask for votes.'),
   step(
     'Nobody wins term 2',
-    { type: 'delivered', to: 'S3', from: 'S2', kind: 'Vote' },
-    { pointsAt: ['S2', 'S3'] },
+    { type: 'sent', from: 'S2', to: 'S3', kind: 'Vote' },
+    { afterUs: 75 * ms, answers: true, pointsAt: ['S2', 'S3'] },
   ).caption(
-    'A server has one vote per term, and both have voted for themselves. So both say no, and wait for a new random time.',
+    'A server has one vote per term, and both have used theirs. They must wait for new random timeouts.',
   ),
-  step('S2 wins term 3', { ...elected, node: 'S2' }).caption(
-    'This time S2 was well ahead. A new term brings a new vote, and S3 gave it to S2. The tie cost time, but no term had two leaders.',
+  step('S2 wins term 3', { ...elected, node: 'S2' }, { afterUs: 190 * ms }).caption(
+    'This time S2 was well ahead, and won term 3. S1 has restarted, and follows the new leader.',
   ),
 ]);
+
+export const tasks = [
+  {},
+  { commands: [{ verb: 'crash' }], numbers: { 'crashed leaders replaced': [1, 2] } },
+  { commands: [{ verb: 'cut' }], numbers: { 'servers that act as leader': [2, 3] } },
+  {
+    knobs: { 'election-max': 1000 },
+    commands: [{ verb: 'crash' }],
+    numbers: { 'terms since the last win': [2, 1000], 'servers that act as leader': [0, 0] },
+  },
+];
 
 export const claims = [
   claim.run('same-timeouts', variants.sameTimeouts, {
     text: 'If all three servers have the same election timeout, none of them is elected.',
     checks: [run.has(elected, 0)],
   }),
-  claim.run('returns-as-follower', variants.leaderReturns, {
+  claim.run('returns-as-follower', variants.splitVote, {
     text: 'When S1 restarts, it follows S2.',
     checks: [run.has({ ...elected, node: 'S1' }, 1), run.counts('elections won', 2), run.hasStatus('ok')],
   }),
@@ -51,13 +66,13 @@ export const prediction = ask.predict('two-candidates', 'Two candidates in one t
   hints: ['A winner needs two of the three votes.', 'For whom have S2 and S3 already voted in term 2?'],
   reason: 'Each server has one vote per term. If no candidate gets a majority, the term has no leader.',
   options: [
-    option('first', 'S2, which asked first', expectSecondLeader('S2'))
+    option('first', 'S2', expectSecondLeader('S2'))
       .because('S3 had voted for itself before S2’s request arrived, and it can’t vote twice in a term.')
       .rightIf('S2’s request arrives before S3’s timeout ends', variants.s2MissesLastHeartbeat),
-    option('last', 'S3, which asked last', expectSecondLeader('S3'))
+    option('last', 'S3', expectSecondLeader('S3'))
       .because('Both ask for the same term, and S2 has already used its vote in that term.')
       .rightIf('S3’s timeout ends well before S2’s', variants.s3MissesLastHeartbeat),
-    option('neither', 'Neither of them', run.hasFacts({ 'winner of term 2': null })).because(
+    option('neither', 'Neither', run.hasFacts({ 'winner of term 2': null })).because(
       'Each has only its own vote, and one of three is no majority.',
     ),
   ],
@@ -105,10 +120,10 @@ export const quiz = [
       ),
       option('one', 'One, a little later than usual', run.counts('elections won', 1))
         .because('A candidate doesn’t wait longer than its timeout, and a late vote belongs to an old term.')
-        .rightIf('messages take 100 ms', variants.noCrash),
+        .rightIf('messages take 150 ms', variants.noCrash),
       option('several', 'Two, one after the other', run.counts('elections won', 2))
         .because('No candidate gets even one vote back in time.')
-        .rightIf('messages take 100 ms, and the first leader crashes', variants.splitVote),
+        .rightIf('messages take 150 ms, and the first leader crashes', variants.splitVote),
     ],
   }),
   ask.transfer('leader-only-job', 'A job that only the leader runs', {
@@ -168,14 +183,14 @@ export const quiz = [
 
 /** A follower's timeout runs from the last heartbeat that it got, so a lost one gives it a head start. */
 export const challenge = ask.challenge('choose-the-winner', 'Choose the winner', {
-  goal: 'This is the opening run again: S1 crashes, and S2 and S3 split the vote. Drop a single message, so that S3 wins term 2.',
+  goal: 'This is the story again: S1 crashes, and S2 and S3 split the vote. Drop a single message, so that S3 wins term 2.',
   explanation:
     'A follower counts from the last heartbeat that it received. Without S1’s last one, S3 started 400 ms earlier, and its request reached S2 before S2 had voted for itself. Raft doesn’t look for the best server: a head start is enough.',
   allowed: { faults: ['drop'], maxFaults: 1 },
   hints: [
     'Once both have voted for themselves, it is too late. S3 must ask before S2’s timeout ends.',
-    'What restarts S3’s timeout for the last time?',
-    'Step until S1’s last heartbeat before the crash is on its way, at about 2.3 s. Drop the one to S3.',
+    'What refills S3’s ring for the last time?',
+    'Pause, and drag the scrubber to about 2.4 s, just before the crash. Click the heart that flies to S3.',
   ],
   must: { 'S3 leads term 2': expectSecondLeader('S3') },
   solution: [variants.s3MissesLastHeartbeat],

@@ -6,6 +6,9 @@ import type { Leadership, RaftMessages, TermAndVote } from '#/protocols/raft/typ
 
 const elected = { type: 'persisted', key: 'leaderships' } as const;
 
+/** The pictures' times are chosen for messages that take 100 ms. */
+const latency = 100;
+
 /** With this seed, S1 wins term 1, and S2 has the next shortest timeout by far. */
 const clearWinner = { seed: 72 } as const;
 
@@ -30,7 +33,7 @@ const lastHeartbeat = { type: 'delivered', from: 'S1', to: 'S2', kind: 'AppendEn
 const candidacy = { type: 'sent', from: 'S2', to: 'S3', kind: 'RequestVote' } as const;
 
 export const election = picture.scene({
-  variant: clearWinner,
+  variant: { ...clearWinner, knobs: { latency, down: 8 } },
   lanes: ['S1', 'S2', 'S3'],
   from: 2100 * ms,
   until: 3900 * ms,
@@ -126,7 +129,8 @@ export const savedVote = picture.crashPoint({
   after: 'S1 restarts, and S3 asks for its vote',
   // S1 is back in time for the split vote. It stores the new term, stores the vote, sets a timer and replies.
   variant: ({ place, gap }) => ({
-    knobs: { down: 1 },
+    seed: 68,
+    knobs: { latency, down: 1 },
     params: { mutant: place === 'memory' ? 'forgets-vote' : 'none' },
     script: [
       { at: 4 * second, command: crash('S1', { on: 'RequestVote', afterEffect: gap === 2 ? 4 : gap + 1 }) },
@@ -157,7 +161,7 @@ const stepDown = { type: 'persisted', node: 'S1', key: 'term and vote', nth: 2 }
 export const oldLeader = picture.scene({
   variant: {
     ...clearWinner,
-    knobs: { down: 0 },
+    knobs: { latency, down: 0 },
     script: [
       { at: 2500 * ms, command: cut(aroundS1) },
       { at: 4530 * ms, command: heal(aroundS1) },
@@ -196,6 +200,9 @@ export const oldLeader = picture.scene({
   ],
 });
 
+/** Up to this chance, a second try almost always ends a split vote. */
+const RARE_PERCENT = 20;
+
 export const ties = picture.curve({
   controls: {
     delay: control.choice('A message takes', { slow: '100 ms', fast: '10 ms' }, 'slow'),
@@ -210,20 +217,26 @@ export const ties = picture.curve({
   formula({ x, delay }) {
     const delayMs = delay === 'slow' ? 100 : 10;
     const percent = x <= delayMs ? 100 : Math.round(100 * (1 - (1 - delayMs / x) ** 2));
-    return { status: percent === 100 ? ('degraded' as const) : ('ok' as const), percent };
+    return { status: percent > RARE_PERCENT ? ('degraded' as const) : ('ok' as const), percent };
   },
   plots: [{ title: 'Chance of a split vote', unit: '%', value: ({ percent }) => percent }],
   verdict: ({ percent }) =>
     percent === 100
       ? ['The vote is split for certain.', 'Both timeouts end before a request can arrive.']
-      : [
-          `${percent} % of these elections are split.`,
-          'In the others, one request arrives before the second timeout ends.',
-        ],
+      : percent > RARE_PERCENT
+        ? [
+            `${percent} % of these elections are split.`,
+            'In the others, one request arrives before the second timeout ends.',
+          ]
+        : [
+            `${100 - percent} % of these elections have a winner.`,
+            'One request usually arrives before the second timeout ends.',
+          ],
   caption:
     'From a formula: two servers are left, and got their last heartbeat together. The vote is split if their timeouts end less than one message delay apart.',
   checks: [
     { at: { x: 0 }, expect: [run.counts('percent', 100)] },
+    { at: { x: 200, delay: 'slow' }, expect: [run.counts('percent', 75), run.hasStatus('degraded')] },
     { at: { x: 1000, delay: 'slow' }, expect: [run.counts('percent', 19)] },
     { at: { x: 1000, delay: 'fast' }, expect: [run.counts('percent', 2)] },
   ],
@@ -264,7 +277,7 @@ const DEAF_FROM_US = 2500 * ms;
 /** From some time on, no message reaches this server. Its own messages still arrive. */
 const deafen = (to: string, knobs: Readonly<Record<string, boolean>>): Variant => ({
   ...clearWinner,
-  knobs: { ...knobs, down: 0 },
+  knobs: { ...knobs, latency, down: 0 },
   script: [
     {
       at: DEAF_FROM_US,

@@ -2,12 +2,11 @@ import { crash, lose, message, ms, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/raft/scenarios/raft';
 
-/** S1 leads and crashes. S2 and S3 split the vote in term 2, and S2 wins term 3. */
+/** S1 leads and crashes. S2 and S3 split the vote in term 2, S2 wins term 3, and S1 returns. */
 export const splitVote: Variant = {};
-export const sameTimeouts: Variant = { knobs: { 'election-max': 1000 } };
-export const leaderReturns: Variant = { knobs: { down: 4 } };
+export const sameTimeouts: Variant = { knobs: { 'election-max': 1000, down: 0 } };
 export const noCrash: Variant = { knobs: { down: 0 } };
-export const twoDown: Variant = { script: [{ at: 2500 * ms, command: crash('S2') }] };
+export const twoDown: Variant = { knobs: { down: 8 }, script: [{ at: 2500 * ms, command: crash('S2') }] };
 export const slowNetwork: Variant = { knobs: { down: 0, latency: 1000 } };
 
 /** S1 sends three heartbeats before it crashes. */

@@ -193,44 +193,9 @@ export const clusterDisplay: Display = {
   },
 };
 
-/** Leaves out the log, and shows what an election depends on: the term, the vote and the timeout. */
-function getElectionCard(node: NodeView, run: DisplayRun): Card {
-  const state = getNodeState<ServerState>(node);
-  const { currentTerm, votedFor } = getTermAndVote(getNodeDisk<RaftDisk>(node));
-  const timer = node.timers.find(({ name }) => name === ELECTION_TIMER);
-  const isLeader = state?.role === 'leader';
-  const own = run.history.effects.filter((effect) => effect.node === node.id);
-  return {
-    icon: 'server',
-    role: state?.role ?? '',
-    isLeader,
-    width: 180,
-    narrowWidth: 150,
-    views: [
-      fields([
-        { label: 'term', value: currentTerm, status: run.mark(own, undefined) },
-        { label: 'voted for', value: votedFor === node.id ? 'itself' : votedFor || '–' },
-      ]),
-      meter({
-        label: timer
-          ? isLeader
-            ? 'quorum check'
-            : 'election timeout'
-          : isLeader
-            ? 'sends heartbeats'
-            : 'stopped',
-        text: '',
-        value: timer ? timer.dueAt - run.now : 0,
-        max: Math.max(Number(run.params.electionMaxUs), state?.electionTimeoutUs ?? 0),
-        status: 'waiting',
-      }),
-    ],
-  };
-}
-
+/** Words messages for a reader who knows only the election. */
 export const electionDisplay: Display = {
   ...clusterDisplay,
-  cards: { ...clusterDisplay.cards, server: getElectionCard },
   formatMessage(message, context) {
     const { kind, body } = asMessage<RaftMessages>(message);
     if (kind === 'RequestVote') return 'vote for me?';

@@ -1,39 +1,22 @@
 /** The spec of elections alone, for a cluster without clients: one leader per term, and a leader that can work. */
 
-import { getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
+import { getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, type RunSnapshot } from '#/engine/contracts/spec';
-import type { View } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import { TERM_AND_VOTE } from './disk';
-import { describeElection } from './progress';
-import { getCommits, getLeaders, type Leader } from './safety';
+import {
+  findCrashedLeaders,
+  findLeader,
+  getHighestTerm,
+  getServers,
+  isVoting,
+  reachesMajority,
+  type Server,
+} from './election-state';
+import { describeMinority, spellNumber } from './progress';
+import { findTwoLeaders, getCommits, getLeaders, type Leader } from './safety';
 import { figure3Safety, findBrokenAssumption } from './spec';
-import type { ServerState } from './state';
-import type { TermAndVote } from './types';
-
-/** Returns the running server that leads the latest term, and whether a majority follows it and can answer it. */
-function findLeader(view: View) {
-  const servers = getRoleNodes(view, 'server').flatMap((node) => {
-    const state = getNodeState<ServerState>(node);
-    return state && node.status === 'running' ? [{ ...state, id: node.id as string }] : [];
-  });
-  const [leader] = servers
-    .filter(({ role }) => role === 'leader')
-    .sort((a, b) => b.currentTerm - a.currentTerm);
-  if (!leader) return null;
-  const isOpen = (from: string, to: string) =>
-    from === to ||
-    view.links.some((link) => link.from === from && link.to === to && !link.cut && link.rules.loss < 1);
-  const followers = servers.filter(
-    ({ id, currentTerm }) =>
-      currentTerm === leader.currentTerm && isOpen(id, leader.id) && isOpen(leader.id, id),
-  );
-  return {
-    id: leader.id,
-    term: leader.currentTerm,
-    hasMajority: 2 * followers.length > leader.members.length,
-  };
-}
+import type { RaftParams, TermAndVote } from './types';
 
 /** Returns the writes with which the latest leader, while it was up, gave way to a term that nobody won. */
 function findInterruptions(run: RunSnapshot, leaders: readonly Leader[]) {
@@ -53,22 +36,116 @@ function measure(run: RunSnapshot) {
   const leaders = getLeaders(run);
   const terms = getEffects<TermAndVote>(run, TERM_AND_VOTE);
   const interruptingWrites = findInterruptions(run, leaders);
+  const servers = getServers(run.view);
+  const current = findLeader(run.view);
+  const lastWonTerm = Math.max(0, ...leaders.map(({ value }) => value.term));
   return {
     run,
+    servers,
     leaders,
     commits: getCommits(run),
     terms,
     interruptingWrites,
-    current: findLeader(run.view),
+    current,
     'elections won': leaders.length,
     /** The first term that can be contested after a first leader. */
     'winner of term 2': leaders.find(({ value }) => value.term === 2)?.node ?? null,
     'highest term': Math.max(0, ...terms.map(({ value }) => value.currentTerm)),
     interruptions: interruptingWrites.length,
+    'servers that act as leader': servers.filter(({ role }) => role === 'leader').length,
+    'crashed leaders replaced': findCrashedLeaders(run.view, leaders).filter(
+      ({ value }) => current !== null && value.term < current.term,
+    ).length,
+    'terms since the last win': getHighestTerm(run.view, leaders) - lastWonTerm,
   };
 }
 
-export const electionSpec = defineSpec<ReturnType<typeof measure>>({
+type Facts = ReturnType<typeof measure>;
+
+const joinNames = ({ getName }: RunSnapshot, ids: readonly string[]): string =>
+  ids
+    .map(getName)
+    .sort()
+    .join(', ')
+    .replace(/, (?=[^,]*$)/, ' and ');
+
+function describeLeader({ run, servers, current }: Facts, leader: Server): string {
+  const name = run.getName(leader.id);
+  const leads = `${name} leads term ${leader.currentTerm}.`;
+  if (!leader.isRunning) return `${name} is paused, and still thinks that it leads.`;
+  if (!reachesMajority(run.view, leader, servers))
+    return `${name} still thinks it leads, but can’t reach a majority.`;
+  const [newest = leader] = servers;
+  if (newest.currentTerm > leader.currentTerm)
+    return current?.hasMajority
+      ? `${leads} ${run.getName(newest.id)} has moved on to term ${newest.currentTerm}.`
+      : `${name} still thinks it leads, but term ${newest.currentTerm} has begun.`;
+  if (servers.length < leader.members.length)
+    return `${name} leads term ${leader.currentTerm} with ${spellNumber(servers.length)} of ${spellNumber(leader.members.length)} servers.`;
+  const isHealthy =
+    servers.every(({ isRunning }) => isRunning) &&
+    run.view.links.every(({ from, cut, rules }) => from !== leader.id || (!cut && rules.loss === 0));
+  return `${leads} ${isHealthy ? 'Each heartbeat refills a ring.' : 'Not all heartbeats get through.'}`;
+}
+
+/** Describes what is true now. It needs no old history, which an endless run forgets. */
+function describeProgress(facts: Facts): string {
+  const { run, servers, leaders, 'terms since the last win': failedTerms } = facts;
+  const [leader, ...oldLeaders] = servers.filter(({ role }) => role === 'leader');
+  if (leader && oldLeaders.length > 0) {
+    const names = joinNames(
+      run,
+      oldLeaders.map(({ id }) => id),
+    );
+    const claim = oldLeaders.length === 1 ? 'still thinks it leads' : 'still think they lead';
+    return `${names} ${claim}, but ${run.getName(leader.id)} has won term ${leader.currentTerm}.`;
+  }
+  if (leader) return describeLeader(facts, leader);
+  const minority = describeMinority(run.view);
+  if (minority) return minority;
+  if (!servers.some((server) => server.isRunning && reachesMajority(run.view, server, servers)))
+    return 'No server leads, and none can reach a majority.';
+
+  const term = getHighestTerm(run.view, leaders);
+  const crashed = findCrashedLeaders(run.view, leaders).find(({ value }) => value.term === term);
+  if (crashed) return `${run.getName(crashed.node)} has crashed, so no heartbeats refill the rings.`;
+  const candidates = servers.filter(({ role, currentTerm }) => role === 'candidate' && currentTerm === term);
+  const names = joinNames(
+    run,
+    candidates.map(({ id }) => id),
+  );
+  if (candidates.length > 0 && isVoting(run.view, term))
+    return `${names} ${candidates.length === 1 ? 'asks' : 'ask'} for votes in term ${term}.`;
+  if (failedTerms > 1) return `No server leads: ${failedTerms} terms in a row had no winner.`;
+  if (candidates.length > 1) return `Split vote: ${names} each voted for itself.`;
+  return candidates.length === 1
+    ? `${names} has too few votes to win term ${term}.`
+    : 'No server leads. Each waits for its ring to run out.';
+}
+
+function explain({ run, servers, leaders, terms, current, 'terms since the last win': failedTerms }: Facts) {
+  if (findTwoLeaders(leaders) || run.outages.some(({ isDiskLost }) => isDiskLost)) return null;
+  const getCandidates = (term: number) =>
+    terms.flatMap(({ node, value }) => (value.currentTerm === term && value.votedFor === node ? node : []));
+  if (current?.hasMajority) {
+    const previous = current.term - 1;
+    const rivals = getCandidates(previous);
+    return rivals.length > 1 && !leaders.some(({ value }) => value.term === previous)
+      ? `${joinNames(run, rivals)} split the vote in term ${previous}.`
+      : null;
+  }
+  if (current) return null;
+  if (describeMinority(run.view))
+    return 'A winner needs a majority of all servers, also counting those that are down.';
+  const { electionMinUs, electionMaxUs } = getRunParams<RaftParams>(run.view);
+  const lastFullTerm = getHighestTerm(run.view, leaders) - 1;
+  const isTied = failedTerms > 1 && getCandidates(lastFullTerm).length >= servers.length;
+  return isTied && electionMinUs === electionMaxUs
+    ? 'All timeouts are equal, and each server votes for itself.'
+    : null;
+}
+
+export const electionSpec = defineSpec<Facts>({
   requests: { noun: ['request', 'requests'] },
   dependsOnRoutineTimers: () => true,
   measure,
@@ -99,8 +176,8 @@ export const electionSpec = defineSpec<ReturnType<typeof measure>>({
       isExercised: ({ leaders }) => leaders.length > 0,
     },
   },
-  describeProgress: ({ run, leaders }) =>
-    describeElection(run, leaders, (leaderText) => `${leaderText} It sends heartbeats.`),
+  describeProgress,
+  explain,
   describeSuccess: ({ run, current }) =>
     current && `${run.getName(current.id)} leads term ${current.term}. No term had two leaders.`,
   findBrokenAssumption: ({ run }) => findBrokenAssumption(run),

@@ -10,9 +10,11 @@ import { client } from './client';
 import { isRoutine } from './describe';
 import { clusterDisplay, electionDisplay, logDisplay } from './display';
 import { electionSpec } from './election-spec';
+import { selectRecentLeaders } from './election-state';
 import { goals, invariants } from './invariants';
 import { raftLabels } from './labels';
 import { mutants } from './mutants';
+import { electionScene } from './scenes/election-scene';
 import { server } from './server';
 import { clusterSpec } from './spec';
 import { INITIAL_VALUE } from './state';
@@ -60,6 +62,8 @@ export const raft: ProtocolModule = {
   labels: raftLabels,
   clientRole: 'client',
   displays: { cluster: clusterDisplay, election: electionDisplay, logs: logDisplay },
+  scenes: { election: electionScene },
+  selectLastingEffects: selectRecentLeaders,
   invariants,
   goals,
   isRoutine,

@@ -1,16 +1,16 @@
 /** Describes a Raft run while it plays: the state of the election, or of the latest request. */
 
-import { getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
+import { getRoleNodes } from '#/engine/contracts/selectors';
 import type { RunSnapshot } from '#/engine/contracts/spec';
-import type { Json, RequestRecord } from '#/engine/sim';
+import type { Json, RequestRecord, View } from '#/engine/sim';
 import { capitalize } from '#/engine/text';
 import { getLog } from './cluster-state';
 import { formatCommand } from './describe';
+import { getServers, type Server } from './election-state';
 import { type Commit, getLeaders, type Leader } from './safety';
-import type { ServerState } from './state';
 
 const NUMBER_WORDS = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
-const spellNumber = (count: number): string => NUMBER_WORDS[count] ?? String(count);
+export const spellNumber = (count: number): string => NUMBER_WORDS[count] ?? String(count);
 
 export const quote = (value: Json = null): string =>
   typeof value === 'string' ? `“${value}”` : JSON.stringify(value);
@@ -44,31 +44,29 @@ function describeRequest(run: RunSnapshot, commits: readonly Commit[], leaderTex
   return `${command} is on ${spellNumber(stored)} of ${spellNumber(servers.length)} servers. ${client} is waiting.`;
 }
 
-export const describeProgress = (
+/** Says that too few servers are up for a majority, or returns null if enough are. */
+export function describeMinority(view: View): string | null {
+  const servers = getServers(view);
+  const total = servers[0]?.members.length;
+  if (total === undefined) return 'No server is up.';
+  return 2 * servers.length <= total
+    ? `Only ${spellNumber(servers.length)} of ${spellNumber(total)} servers ${servers.length === 1 ? 'is' : 'are'} up. That is no majority.`
+    : null;
+}
+
+export function describeProgress(
   run: RunSnapshot,
   elected: readonly Leader[],
   commits: readonly Commit[],
-): string => describeElection(run, elected, (leaderText) => describeRequest(run, commits, leaderText));
-
-/** @param describeWork Continues the sentence that names the leader, if there is exactly one. */
-export function describeElection(
-  run: RunSnapshot,
-  elected: readonly Leader[],
-  describeWork: (leaderText: string) => string,
 ): string {
   const getName = (id: string) => capitalize(run.getName(id));
-  const servers = getRoleNodes(run.view, 'server');
-  const states = servers
-    .flatMap((server) => {
-      const state = getNodeState<ServerState>(server);
-      return state ? [{ ...state, id: server.id }] : [];
-    })
-    .sort((a, b) => b.currentTerm - a.currentTerm || b.votes.length - a.votes.length);
-  if (!states[0]) return 'No server is up.';
-  const { currentTerm: latestTerm, members } = states[0];
+  const minority = describeMinority(run.view);
+  if (minority) return minority;
+  const states = getServers(run.view).toSorted(
+    (a, b) => b.currentTerm - a.currentTerm || b.votes.length - a.votes.length,
+  );
+  const { currentTerm: latestTerm, members } = states[0] as Server;
   const total = spellNumber(members.length);
-  if (2 * states.length <= members.length)
-    return `Only ${spellNumber(states.length)} of ${total} servers ${states.length === 1 ? 'is' : 'are'} up. That is no majority.`;
 
   const [leader, staleLeader] = states.filter(({ role }) => role === 'leader');
   const candidates = states.filter(
@@ -98,5 +96,5 @@ export function describeElection(
   const leaderText = `${getName(leader.id)} leads term ${leader.currentTerm}.`;
   return staleLeader
     ? `${leaderText} ${getName(staleLeader.id)} still acts as leader of term ${staleLeader.currentTerm}.`
-    : describeWork(leaderText);
+    : describeRequest(run, commits, leaderText);
 }

@@ -25,6 +25,9 @@ export function randomizeElectionTimeout(ctx: RaftContext, state: ServerState): 
 }
 
 export function resetElectionTimer(ctx: RaftContext, state: ServerState): void {
+  // The bounds may have been lowered since the timeout was drawn.
+  const { electionMinUs, electionMaxUs } = ctx.params;
+  if (state.electionTimeoutUs > Math.max(electionMinUs, electionMaxUs)) randomizeElectionTimeout(ctx, state);
   ctx.after(ELECTION_TIMER, state.electionTimeoutUs);
 }
 

@@ -56,7 +56,7 @@ describe('Repair everything', () => {
   );
 
   it('is one step for undo and redo, and replays from a link', async () => {
-    const scenario = getLessonScenario('raft');
+    const scenario = getLessonScenario('outbox');
     const { player } = await playWithFaults(scenario);
     const getState = () => [player.now(), player.userCommands(), player.result(), player.canRepair()];
     const before = structuredClone(getState());

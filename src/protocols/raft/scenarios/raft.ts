@@ -1,6 +1,6 @@
 /**
  * Three servers and no clients, on a network that is slow enough to watch. With this seed, S1 wins term 1 and
- * crashes, S2 and S3 split the vote in term 2, and S2 wins term 3.
+ * crashes, S2 and S3 split the vote in term 2, S2 wins term 3, and S1 returns as a follower.
  */
 
 import {
@@ -31,25 +31,25 @@ const allLinks = pairs.flatMap(([a, b]) => bothWays(a, b));
 export default defineScenario({
   protocol: 'raft',
   spec: 'election',
+  scene: 'election',
   name: 'raft',
   title: 'Three servers elect a leader',
   summary:
-    'Three servers need one leader. Each waits for a random time between 1 and 2 s, and then asks the others for their votes. The first leader, S1, crashes after 2.5 s. Each message takes 100 ms.',
-  seed: 68,
+    'Three servers need one leader. Each waits for a random time between 1 and 2 s, and then asks the others for their votes. The first leader, S1, crashes after 2.5 s and is down for 3 s. Each message takes 150 ms.',
+  seed: 15_642,
   nodes: [
     { id: 'S1', role: 'server', x: 50, y: 0, portrait: { x: 50, y: 0 } },
     { id: 'S2', role: 'server', x: 0, y: 100, portrait: { x: 0, y: 100 } },
     { id: 'S3', role: 'server', x: 100, y: 100, portrait: { x: 100, y: 100 } },
   ],
-  links: pairs.map(([a, b]) => link(a, b, constantLatency(100 * ms))),
+  links: pairs.map(([a, b]) => link(a, b, constantLatency(150 * ms))),
   params: { electionMinUs: second, heartbeatUs: 400 * ms },
-  script: [timedFault('crash', 2500 * ms, 8 * second, crash('S1'))],
+  script: [timedFault('crash', 2500 * ms, 3 * second, crash('S1'))],
   stop: { atUs: 9 * second },
   gracePeriodUs: 6 * second,
-  playbackUsPerSecond: 400 * ms,
-  compressIdleTime: false,
+  playbackUsPerSecond: 240 * ms,
   knobs: [
-    slider('down', 'S1 is down for', durationOf('crash'), range(0, 8, 1, 's'), { default: 8, healthy: 0 }),
+    slider('down', 'S1 is down for', durationOf('crash'), range(0, 8, 1, 's'), { default: 3, healthy: 0 }),
     slider('election-max', 'Longest timeout', param('electionMaxUs'), range(1000, 2000, 100, 'ms'), {
       help: 'Each server draws its election timeout at random, between 1,000 ms and this.',
       default: 2000,
@@ -57,13 +57,13 @@ export default defineScenario({
     slider('loss', 'Messages lost', loss(allLinks), range(0, 100, 5, '%'), { default: 0, healthy: 0 }),
     slider('latency', 'Network delay', latency(allLinks), range(10, 1000, 10, 'ms'), {
       help: 'How long each message takes.',
-      default: 100,
+      default: 150,
       advanced: true,
     }),
     knobs.preVote,
     knobs.checkQuorum,
   ],
-  primaryKnobs: ['down', 'election-max', 'loss'],
+  primaryKnobs: ['loss', 'election-max'],
   kinds: { AppendEntries: { label: 'heartbeat' }, Appended: { label: 'reply to a heartbeat' } },
   actions: [],
   moments: {
@@ -74,7 +74,7 @@ export default defineScenario({
       when: { type: 'persisted', key: 'leaderships', nth: 2 },
     },
   },
-  opening: { atUs: 1270 * ms },
-  faultDefaults: { atUs: 2 * second, downtimeUs: 3 * second, delayUs: second },
+  opening: { atUs: 1290 * ms },
+  faultDefaults: { atUs: 2 * second, downtimeUs: 3 * second, delayUs: 500 * ms },
   checks: ['election safety'],
 });

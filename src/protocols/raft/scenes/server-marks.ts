@@ -1,0 +1,49 @@
+/** The marks and messages that both Raft scenes share: a server's crown, timer and votes, and the election. */
+
+import type { Mark, Point, SceneRun, Token } from '#/engine/contracts/scene';
+import type { NodeView } from '#/engine/sim';
+import type { ServerState } from '../state';
+import { ELECTION_TIMER } from '../term-and-timers';
+
+export const isCampaigning = (state: ServerState | null): state is ServerState =>
+  state?.role === 'candidate' || state?.role === 'pre-candidate';
+
+export const findElectionTimer = ({ timers }: NodeView) => timers.find(({ name }) => name === ELECTION_TIMER);
+
+/** Draws a leader as a solid body with a crown, and any other server with its election timeout. */
+export function drawRole(
+  run: SceneRun,
+  server: NodeView,
+  state: ServerState | null,
+  crown: { readonly dy: number; readonly size: number },
+): Mark[] {
+  const node = server.id;
+  if (state?.role === 'leader')
+    return [
+      { type: 'body', node, tone: 'stored', isSolid: true },
+      { type: 'glyph', node, at: run.at(node, 0, crown.dy), glyph: 'crown', size: crown.size, alt: 'crown' },
+    ];
+  const timer = findElectionTimer(server);
+  if (!timer) return [];
+  // All arcs empty at the same speed, so the shortest runs out first.
+  const fullUs = Math.max(Number(run.params.electionMaxUs), timer.dueAt - timer.setAt);
+  return [
+    ...(isCampaigning(state) ? [{ type: 'body', node, tone: 'waiting' } as const] : []),
+    { type: 'timer', node, dueAt: timer.dueAt, fullUs },
+  ];
+}
+
+/** Draws one pip for each member, filled for each vote that a candidate has. */
+export function drawVotes(node: string, { members, votes }: ServerState, [x, y]: Point, size: number): Mark {
+  const step = 1.25 * size;
+  return {
+    ...{ type: 'dots', node, size },
+    at: [x - (step * (members.length - 1)) / 2, y],
+    step: [step, 0],
+    items: members.map((_, i) => (i < votes.length ? { tone: 'ok' } : { tone: 'plain', look: 'outline' })),
+    alt: `candidate with ${votes.length} of ${members.length} votes`,
+  };
+}
+
+export const drawVote = (isGranted: boolean, size: number): Token =>
+  isGranted ? { text: 'yes', tone: 'ok', look: 'solid', size } : { text: 'no', look: 'solid', size };
