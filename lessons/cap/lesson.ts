@@ -14,19 +14,41 @@ import * as variants from './scenario';
 
 /** Any replica may approve a withdrawal, so both sides of the partition do. */
 export const story = defineStory(variants.anyReplica, [
-  step('B is cut off', { type: 'command', verb: 'cut' }, { pointsAt: ['B'] }).caption(
-    'The network splits, and B can’t reach A or C. Every replica keeps running, and none is told.',
+  step('B is cut off', { type: 'invoked', op: 'alice-withdraws' }, { afterUs: 17 * ms }).caption(
+    'Three replicas each keep a copy of one account. A partition has cut B off. Alice asks A for $60.',
   ),
-  step('Alice gets $60', { type: 'completed', op: 'alice-withdraws' }, { pointsAt: ['A', 'alice'] }).caption(
-    'A pays, and sets its balance to $40. Its update can reach C, but not B.',
+  step('A pays Alice', { type: 'sent', kind: 'answer' }, { afterUs: 18 * ms }).caption(
+    'A pays Alice, and sends the new balance, $40, to B and C.',
   ),
-  step('Bob asks B', { type: 'invoked', op: 'bob-withdraws' }, { asks: 'What does Bob get?' }).caption(
-    'Bob wants $60 too. In this bank, any replica may approve a withdrawal.',
-  ),
-  step('Bob gets $60 too', { type: 'completed', op: 'bob-withdraws' }, { pointsAt: ['B', 'bob'] }).caption(
-    'B’s copy still said $100. Both replicas followed the rules, and the bank has paid out $120.',
+  step(
+    'The update doesn’t reach B',
+    { type: 'dropped', kind: 'replicate' },
+    { afterUs: 20 * ms, pointsAt: ['A', 'B'] },
+  ).caption('The update for B is lost at the partition. Nothing tells B that its copy is out of date.'),
+  step(
+    'Bob asks B',
+    { type: 'invoked', op: 'bob-withdraws' },
+    { afterUs: 15 * ms, pointsAt: ['B', 'bob'], asks: 'What does Bob get?' },
+  ).caption('Now Bob asks B for $60. In this bank, any replica may approve.'),
+  step(
+    'Bob gets $60 too',
+    { type: 'completed', op: 'bob-withdraws' },
+    { afterUs: 33 * ms, answers: true },
+  ).caption(
+    'B’s copy still said $100, so B paid too. Every replica followed the rules, and the bank has paid $120 out of $100.',
   ),
 ]);
+
+export const tasks = [
+  {},
+  { knobs: { policy: 'majority', cut: [0.1, 2] } },
+  { knobs: { cut: 0 }, numbers: { declinedCount: [1, 1] } },
+  {
+    knobs: { policy: 'available', cut: 0 },
+    commands: [{ verb: 'rule', nodes: ['A', 'B'] }],
+    numbers: { paid: [120, 120] },
+  },
+];
 
 export const claims = [];
 
@@ -187,15 +209,15 @@ export const quiz = [
 
 /** A replica that answers without coordination may be correct by luck. */
 export const challenge = ask.challenge('lucky', 'Get away with it', {
-  goal: 'Bob asks B for money while B is cut off. Make a run in which Alice and Bob still get an answer each, and no more than $100 is paid out.',
+  goal: 'Cut B off from A and C before Bob asks for money. Can Alice and Bob still get an answer each, with no more than $100 paid out?',
   explanation:
     'B heard about Alice’s withdrawal just before the partition, so its answer happened to be right. That was luck: B can’t tell this run from one in which it missed an update.',
   start: variants.noPartition,
-  allowed: { knobs: ['policy', 'cut', 'cut-start'], faults: ['partition'] },
+  allowed: { knobs: ['policy'], faults: ['partition'] },
   hints: [
     'B has to answer alone. What would it need to know to answer correctly?',
-    'The update about Alice’s withdrawal needs 50 ms from A to B. Let it arrive before the partition starts.',
-    'Let any replica approve. Set “Partition lasts” to 1 s, and “Partition starts at” to 80 ms.',
+    'The moment of the cut matters. You can pause, move the scrubber, and cut there.',
+    'Let any replica approve. Move the scrubber to about 105 ms, where B says $40 and Bob hasn’t asked yet. Draw a line across B’s links to A and C, and play on.',
   ],
   must: {
     'B is cut off from A and C from Bob’s request until his answer': {
@@ -209,8 +231,8 @@ export const challenge = ask.challenge('lucky', 'Get away with it', {
   },
   solution: [variants.cutLater],
   nearMisses: [
-    nearMiss(variants.anyReplica).because('B hasn’t heard about Alice’s withdrawal, so $120 is paid out.'),
-    nearMiss(variants.byMajority).because('The account is right, but Bob gets an error.'),
+    nearMiss(variants.cutEarly).because('B hasn’t heard about Alice’s withdrawal, so $120 is paid out.'),
+    nearMiss(variants.cutLaterByMajority).because('The account is right, but Bob gets an error.'),
     nearMiss(variants.noPartition).because('There was no partition.'),
   ],
 });

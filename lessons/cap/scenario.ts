@@ -7,19 +7,27 @@ const FAULT_AT_US = 15_000;
 const cutLinks = (links: typeof partitionLinks): ScriptItem => ({ at: FAULT_AT_US, command: cut(links) });
 const majority = { policy: 'majority', cut: 0 };
 
-/** The default: any replica may approve, and B is cut off for 1 s. */
+/** The default: any replica may approve, and B is cut off for the whole run. */
 export const anyReplica: Variant = {};
 export const noPartition: Variant = { knobs: { cut: 0 } };
-export const byMajority: Variant = { knobs: { ...majority, cut: 1 } };
+export const byMajority: Variant = { knobs: { policy: 'majority' } };
 export const byMajorityNoPartition: Variant = { knobs: majority };
-/** The update for Alice's withdrawal reaches B just before the partition. */
-export const cutLater: Variant = { knobs: { cut: 1, 'cut-start': 80 } };
 
-const bobOnlyWorkload = [{ id: 'bob-withdraws', at: 90 * ms, node: 'bob', op: withdrawal }];
+const withCutAt = (at: number, policy = 'available'): Variant => ({
+  knobs: { policy, cut: 0 },
+  script: [{ at, command: cut(partitionLinks) }],
+});
+export const cutEarly = withCutAt(FAULT_AT_US);
+/** The update for Alice's withdrawal reaches B just before the partition. */
+export const cutLater = withCutAt(105 * ms);
+export const cutLaterByMajority = withCutAt(105 * ms, 'majority');
+
+const bobOnlyWorkload = [{ id: 'bob-withdraws', at: 120 * ms, node: 'bob', op: withdrawal }];
 
 /** B is cut off for good. */
 export const withPartition = (policy: string, hasAliceWithdrawn: boolean): Variant => ({
-  knobs: { policy, cut: 0 },
+  knobs: { cut: 0 },
+  params: { policy },
   script: [cutLinks(partitionLinks)],
   ...(!hasAliceWithdrawn && { workload: bobOnlyWorkload }),
 });
@@ -54,9 +62,9 @@ export const withMixedWorkload = (policy: string, extraParams: Variant['params']
 /** Only A approves withdrawals, but B answers reads from its copy. */
 export const readReplica = (op: typeof readBalance): Variant => ({
   ...withPartition('leader', true),
-  params: { followerReads: true },
+  params: { policy: 'leader', followerReads: true },
   workload: [
     { at: 10 * ms, node: 'alice', op: withdrawal },
-    { at: 90 * ms, node: 'bob', op },
+    { at: 120 * ms, node: 'bob', op },
   ],
 });

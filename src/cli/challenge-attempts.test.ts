@@ -87,13 +87,13 @@ describe('conditions', () => {
   const [toA, toC] = [bothWays('B', 'A'), bothWays('B', 'C')];
 
   it('accepts a partition that is never repaired', async () => {
-    const result = await grade('cap', {}, [74, cut(toA)], [74, cut(toC)]);
+    const result = await grade('cap', {}, [104, cut(toA)], [104, cut(toC)]);
     expect(result).toMatchObject({ brokenRules: [], areMet: [true, true, true, true] });
   });
 
   it('rejects a partition that is partial or repaired too early', async () => {
-    expect((await grade('cap', {}, [74, cut(toA)])).areMet[0]).toBe(false);
-    expect((await grade('cap', {}, [74, cut([...toA, ...toC])], [75, heal(toA)])).areMet[0]).toBe(false);
+    expect((await grade('cap', {}, [104, cut(toA)])).areMet[0]).toBe(false);
+    expect((await grade('cap', {}, [104, cut([...toA, ...toC])], [105, heal(toA)])).areMet[0]).toBe(false);
   });
 
   it('rejects a saga that times out before the site crashes', async () => {

@@ -4,16 +4,13 @@ import { type Display, type DisplayRun, type Item, list, meter, thing } from '#/
 import { asMessage, getNodeState } from '#/engine/contracts/selectors';
 import type { NodeView, RequestRecord } from '#/engine/sim';
 import { formatValue } from '#/engine/text';
+import { getDebit, isPayout, sumDebits } from './bank-facts';
 import { createCell, getLatestVersion } from './cell';
 import { formatCell } from './describe';
-import { getDebit, sumDebits } from './spec';
 import { getCells } from './stored-cells';
 import type { RegisterMessages, ReplicaRecord, ReplicaState } from './types';
 
 const BANKNOTE = 20;
-
-const isPayout = (request: RequestRecord): boolean =>
-  request.observation?.value === true && getDebit(request) > 0;
 
 /** Lists the withdrawals that a replica has stored since it last lost its disk. */
 function getWithdrawals(

@@ -9,6 +9,7 @@ import type { ProtocolModule } from '#/engine/contracts/module';
 import type { Spec } from '#/engine/contracts/spec';
 import { defineProtocol, type Protocol } from '#/engine/sim';
 import { createBankDisplay } from './bank-display';
+import { createBankScene } from './bank-scene';
 import { createClient } from './client';
 import { createLampDisplay, createPriceDisplay, createRegisterDisplay } from './display';
 import { createListDisplay, createPlanDisplay } from './edit-display';
@@ -101,6 +102,7 @@ export const register: ProtocolModule = {
 export const bank: ProtocolModule = {
   protocol: createProtocol('bank', bankSpec),
   displays: { payouts: createBankDisplay(bankSpec.initial) },
+  scenes: { account: createBankScene(bankSpec.initial) },
   labels: createBankLabels(bankSpec),
   clientRole: 'client',
   specs: { payouts: createPayoutSpec(bankSpec.initial) },

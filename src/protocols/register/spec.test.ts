@@ -14,7 +14,7 @@ describe('account', async () => {
   const { run, judge, fault, cut, wipe } = await load({ ...cashMachines, knobs });
   const majority = { policy: 'majority' };
   it.each([
-    ['ok: Alice got $60. Bob got nothing: $40 left.', {}, []],
+    ['ok: Alice got $60. Bob heard “only $40 left”.', {}, []],
     ['violated: Paid out: $60 + $60 = $120 of $100.', { cut: 1 }, []],
     ['degraded: Alice got $60. Bob got an error.', { ...majority, cut: 1 }, []],
     [
@@ -27,11 +27,11 @@ describe('account', async () => {
       majority,
       fault('A', 'crash', 0),
     ],
-    ['ok: Alice got $60. Bob got nothing: $40 left.', majority, fault('C', 'crash', 0)],
+    ['ok: Alice got $60. Bob heard “only $40 left”.', majority, fault('C', 'crash', 0)],
     ['ok: Nothing was paid out. $60 was deducted for Alice.', {}, fault('alice', 'restart', 15)],
     ['ok: Alice got $60. Bob crashed, so 1 request doesn’t count.', {}, fault('bob', 'crash', 0)],
-    ['ok: Alice got $60. Bob got nothing: $40 left.', {}, wipe('bob', 0)],
-    ['violated: Paid out: $60 + $60 = $120 of $100. Cause: B lost its disk.', {}, wipe('B', 80)],
+    ['ok: Alice got $60. Bob heard “only $40 left”.', {}, wipe('bob', 0)],
+    ['violated: Paid out: $60 + $60 = $120 of $100. Cause: B lost its disk.', {}, wipe('B', 100)],
     [
       'violated: $60 was paid out, but every replica says $100.',
       {},
@@ -46,6 +46,26 @@ describe('account', async () => {
     const { status, properties } = judge({ policy }, fault('A', 'crash', 0));
     expect(status).toBe('degraded');
     expect(properties.find(({ property }) => property === 'available')?.verdict).toBe(verdict);
+  });
+
+  it.each([
+    ['B’s copy still said $100.', { cut: 2 }, []],
+    ['B’s copy already said $40.', {}, []],
+    ['B lost its disk, so its copy said $100 again.', {}, wipe('B', 100)],
+    ['B may not decide alone, and got no reply from A in time.', { ...majority, cut: 2 }, []],
+    ['Replica A checked the balance with a majority.', majority, []],
+    ['A didn’t hear from a majority in time.', { ...majority, cut: 2 }, fault('C', 'crash', 0)],
+    ['A approved, but no answer reached Alice in time.', {}, cut('alice', 'A', 45)],
+    ['Bob crashed, and never got an answer.', {}, fault('bob', 'crash', 0)],
+    [null, {}, cut('bob', 'B', 0)],
+  ])('explains: %s', (why, knobs, commands) => expect(judge(knobs, commands).why).toBe(why));
+
+  it('says only what happened if B crashes during the partition', () => {
+    expect(judge({ cut: 2 }, fault('B', 'crash', 15))).toMatchObject({
+      status: 'degraded',
+      text: 'Alice got $60. Bob timed out: outcome unknown.',
+      why: 'Bob can only ask B, which was down.',
+    });
   });
 
   it('does not blame the replicas if a client’s own link is cut', () => {

@@ -5,6 +5,7 @@ import { defineSpec, type RunSnapshot, type Violation } from '#/engine/contracts
 import { formatShortfall } from '#/engine/scenario/format-result';
 import type { Json, OperationRecord, RequestRecord } from '#/engine/sim';
 import { formatCount, formatValue } from '#/engine/text';
+import { explainWithdrawals, getDebit, sumDebits, wasDownDuring } from './bank-facts';
 import { isEqual } from './cell';
 import {
   describeFailures,
@@ -63,12 +64,6 @@ function hasWorkingServer(
   );
 }
 
-/** Returns the amount that a call withdraws: negative for a deposit, and 0 for a read. */
-export const getDebit = ({ f, value }: Pick<RequestRecord, 'f' | 'value'>): number =>
-  f === 'cas' && Array.isArray(value) ? Number(value[0]) - Number(value[1]) : 0;
-export const sumDebits = (calls: readonly RequestRecord[]): number =>
-  calls.reduce((sum, call) => sum + getDebit(call), 0);
-
 /** Describes the first payout that exceeded the balance, counting every deposit that may have taken effect. */
 function findOverdraft(
   run: RunSnapshot,
@@ -94,7 +89,8 @@ function findOverdraft(
 }
 
 /** Explains failed withdrawals that needed the first replica. */
-function explainLeaderFailure({ view, outages, shortfall, getName }: RunSnapshot): string | null {
+function explainLeaderFailure(run: RunSnapshot): string | null {
+  const { view, shortfall, getName } = run;
   const [leader, ...followers] = getRoleNodes(view, 'replica');
   const failed = shortfall.filter((call) => call.f === 'cas' && call.id !== null);
   if (!leader || view.params.policy === 'available' || failed.length === 0) return null;
@@ -102,11 +98,7 @@ function explainLeaderFailure({ view, outages, shortfall, getName }: RunSnapshot
   const isCutOff = followers.every(({ id }) =>
     view.links.some(({ from, to, cut }) => cut && from === id && to === leader.id),
   );
-  const wasDown = outages.some(
-    ({ node, from, to }) =>
-      node === leader.id &&
-      failed.some(({ startedAt, endedAt }) => from <= (endedAt ?? from) && startedAt <= (to ?? startedAt)),
-  );
+  const wasDown = failed.some((call) => wasDownDuring(run, leader.id, call));
   if (wasDown || isCutOff || leader.status === 'paused')
     return view.params.policy === 'majority'
       ? `Even a majority can’t pay out without ${name}: there is no failover.`
@@ -135,6 +127,7 @@ export const createPayoutSpec = (initial: number) =>
         balance: remaining + paid,
         remaining,
         payouts,
+        declinedCount: declined.length,
         declined: formatClients(
           run,
           declined.filter((call) => !isPaid(call)),
@@ -203,7 +196,7 @@ export const createPayoutSpec = (initial: number) =>
       const isBalanceKnown = run.counts.answered === run.counts.total;
       if (paid === 0) return null;
       return declined && isBalanceKnown
-        ? `${paidText} ${declined} got nothing: $${remaining} left.`
+        ? `${paidText} ${declined} heard “only $${remaining} left”.`
         : paidText;
     },
     describeSuccess({ run, paidText, declined, remaining, bookedUnpaid }) {
@@ -213,9 +206,10 @@ export const createPayoutSpec = (initial: number) =>
         );
       const isBalanceKnown = run.abandoned.every(({ id }) => id === null);
       return declined && isBalanceKnown
-        ? findFitting(`${paidText} ${declined} got nothing: $${remaining} left.`)
+        ? findFitting(`${paidText} ${declined} heard “only $${remaining} left”.`)
         : paidText;
     },
+    explain: ({ run }) => explainWithdrawals(run, initial),
     findBrokenAssumption: (facts) => findLostDisk(facts) ?? explainLeaderFailure(facts.run),
   });
 

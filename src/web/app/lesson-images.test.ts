@@ -12,9 +12,9 @@ test('renders an image of each story step', async () => {
   expect(receiptLostStep).toContain('receipt lost');
 });
 
-test("uses the scenario's label for a call", async () => {
+test('draws the scene of a lesson on the stage', async () => {
   const lastImage = stripTags((await renderLessonImages('cap')).at(-1)?.svg);
-  expect(lastImage).toContain('gets $60');
+  expect(lastImage).toContain('My copy said $100');
   expect(lastImage).not.toMatch(/\bcas\b/);
 });
 

@@ -15,7 +15,6 @@ import {
   range,
   second,
   slider,
-  startOf,
   timedFault,
 } from '#/engine/scenario/builders';
 
@@ -24,7 +23,7 @@ export const partitionLinks = [...bothWays('A', 'B'), ...bothWays('B', 'C')];
 /** Withdraws 60 if the balance is 100. */
 export const withdrawal = { f: 'cas', value: [100, 40] };
 
-const clientLink = constantLatency(10 * ms);
+const clientLink = constantLatency(30 * ms);
 const replicaLink = constantLatency(50 * ms);
 
 export default defineScenario({
@@ -32,8 +31,10 @@ export default defineScenario({
   name: 'cap',
   title: 'One account, two cash machines',
   summary:
-    'Three replicas, A, B and C, each keep a copy of an account with $100 in it. Alice takes out $60 through A. 80 ms later Bob takes out $60 through B. Messages between replicas take 50 ms, but B is cut off from A and C for 1 s.',
+    'Three replicas, A, B and C, each keep a copy of an account with $100 in it. Alice takes out $60 through A. 110 ms later Bob takes out $60 through B. Messages between replicas take 50 ms, but B is cut off from A and C for the whole run.',
   seed: 1,
+  scene: 'account',
+  playbackUsPerSecond: 42 * ms,
   nodes: [
     { id: 'alice', role: 'client', label: 'Alice', x: 0, y: 0, portrait: { x: 0, y: 0 } },
     { id: 'A', role: 'replica', x: 40, y: 0, portrait: { x: 0, y: 50 } },
@@ -41,7 +42,6 @@ export default defineScenario({
     { id: 'B', role: 'replica', x: 100, y: 0, portrait: { x: 100, y: 50 } },
     { id: 'bob', role: 'client', label: 'Bob', x: 98, y: 100, portrait: { x: 100, y: 0 } },
   ],
-  groundTruthPanel: { x: 0, y: 96, portrait: { x: 100, y: 100 } },
   links: [
     link('alice', 'A', clientLink),
     link('A', 'C', replicaLink),
@@ -49,17 +49,17 @@ export default defineScenario({
     link('C', 'B', replicaLink),
     link('B', 'bob', clientLink),
   ],
-  params: { peerTimeoutUs: 220_000, timeoutUs: 800_000, resendUs: 400_000 },
+  params: { peerTimeoutUs: 220_000, timeoutUs: 800_000, resendUs: 600_000 },
   workload: [
     { id: 'alice-withdraws', at: 10 * ms, node: 'alice', op: withdrawal },
-    { id: 'bob-withdraws', at: 90 * ms, node: 'bob', op: withdrawal },
+    { id: 'bob-withdraws', at: 120 * ms, node: 'bob', op: withdrawal },
   ],
-  script: [timedFault('cut', 15 * ms, second, cut(partitionLinks))],
-  stop: { atUs: 4 * second },
+  script: [timedFault('cut', 15 * ms, 2 * second, cut(partitionLinks))],
+  stop: { atUs: 2 * second },
   knobs: [
     slider('cut', 'Partition lasts', durationOf('cut'), range(0, 2, 0.1, 's'), {
       help: 'How long B can’t reach A and C.',
-      default: 1,
+      default: 2,
     }),
     slider(
       'latency',
@@ -71,13 +71,9 @@ export default defineScenario({
         default: 50,
       },
     ),
-    choice('policy', 'Who approves a withdrawal?', param('policy'), {
-      options: { leader: 'Only A', majority: 'A majority', available: 'Any replica' },
+    choice('policy', 'Who approves?', param('policy'), {
+      options: { available: 'Any replica', majority: 'A majority' },
       default: 'available',
-    }),
-    slider('cut-start', 'Partition starts at', startOf('cut'), range(0, 300, 5, 'ms'), {
-      default: 15,
-      advanced: true,
     }),
     slider('peer-timeout', 'Replica timeout', param('peerTimeoutUs'), range(20, 1000, 20, 'ms'), {
       help: 'How long a replica waits for a majority. It waits twice as long for A.',
@@ -100,8 +96,8 @@ export default defineScenario({
     answered: { label: 'Alice has her answer', when: { type: 'completed', op: 'alice-withdraws' } },
     requested: { label: 'Bob asks for $60', when: { type: 'invoked', op: 'bob-withdraws' } },
   },
-  faultDefaults: { atUs: 15 * ms, downtimeUs: 100 * ms, delayUs: 100 * ms },
-  opening: { atUs: 14 * ms },
+  faultDefaults: { atUs: 15 * ms, downtimeUs: 100 * ms, delayUs: 70 * ms },
+  opening: { atUs: 23 * ms },
   explore: {
     depth: 80,
     states: 400_000,

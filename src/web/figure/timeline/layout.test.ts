@@ -114,7 +114,7 @@ describe('the axis', () => {
   });
 
   it('gives most of its width to the calls, if a long tail follows them', async () => {
-    const content = await loadContent(getLessonScenario('cap'));
+    const content = await loadContent(getLessonScenario('cap'), { knobs: { cut: 1.9 } });
     const { x, left, right, to, timeAt } = layOut(content).pane.viewport;
     const lastAnswerAt = Math.max(...content.model.operations.map(({ end }) => end?.at ?? 0));
     expect(lastAnswerAt).toBeLessThan(to / 10);
@@ -142,7 +142,7 @@ describe('a lasting partition in the CAP lesson', async () => {
 
   it('ends before the time limit, although the retries don’t', () => {
     expect(content.run.lookahead()?.trace.at(-1)?.at).toBeGreaterThan(scenario.stop.atUs * 0.8);
-    expect(pane.viewport.to).toBeLessThanOrEqual(200_000);
+    expect(pane.viewport.to).toBeLessThanOrEqual(250_000);
   });
 
   it('is one band between the two sides, in which the lost messages end', () => {

@@ -1,0 +1,192 @@
+/** The scene of a shared account: the banknotes in each replica's copy, and the cash in each client's hands. */
+
+import type { Mark, NodePlace, Point, Scene, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
+import { asMessage, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
+import type { NodeView, RequestRecord } from '#/engine/sim';
+import { getDebit, getDecisions, getHomeReplica, isPayout, sumDebits } from './bank-facts';
+import { createCell, getLatestVersion } from './cell';
+import { formatCell } from './describe';
+import { getClient } from './replica-context';
+import { getCells } from './stored-cells';
+import type { RegisterMessages, ReplicaState } from './types';
+
+const BANKNOTE = 20;
+
+type Phrase = readonly [text: string, tone: SceneTone];
+
+const getVersion = (node: NodeView, initial: number) =>
+  getLatestVersion(getCells(node)[''] ?? createCell(initial));
+const getRequests = ({ history }: SceneRun, client: string) =>
+  history.requests.filter(({ node }) => node === client);
+/** 1 for a node in the left half of the stage, and −1 in the right half. */
+const getInwardSign = ({ at }: SceneRun, node: string) => (at(node)[0] < at('C')[0] ? 1 : -1);
+
+/** Says how a request went, if it brought no cash. */
+function describeRequest({ id, outcome, observation }: RequestRecord): Phrase {
+  if (id === null) return ['not sent', 'plain'];
+  if (outcome === 'open') return ['waiting', 'waiting'];
+  if (outcome === 'ok') return [observation?.value === false ? 'declined' : 'answered', 'plain'];
+  return [observation?.as === 'error' ? 'error' : 'no answer', 'waiting'];
+}
+
+function drawClient(run: SceneRun, { id: node }: NodeView): Mark[] {
+  const { at, pick, mark, getName } = run;
+  const requests = getRequests(run, node);
+  const payouts = requests.filter(isPayout);
+  const cash = sumDebits(payouts);
+  const request = requests.at(-1);
+  const [text, ownTone]: Phrase =
+    cash > 0 ? [`$${cash}`, 'ok'] : request ? describeRequest(request) : ['$0', 'plain'];
+  const tone = mark(requests, ownTone);
+  const dx = 76 * getInwardSign(run, node);
+  return [
+    { type: 'text', node, at: at(node, 0, pick(-55, -45)), text: getName(node), size: pick(19, 16) },
+    { type: 'glyph', node, at: at(node), glyph: 'user', size: pick(62, 48), tone },
+    {
+      type: 'glyph',
+      node,
+      at: pick(at(node, 0, 82), at(node, dx, -18)),
+      glyph: 'banknote',
+      size: pick(68, 54),
+      count: Math.ceil(cash / BANKNOTE),
+    },
+    {
+      type: 'text',
+      node,
+      at: pick(at(node, 0, 132), at(node, dx, 20)),
+      text,
+      size: text.startsWith('$') ? pick(26, 20) : pick(18, 16),
+      tone,
+    },
+  ];
+}
+
+/** Returns what a replica waits for, or else why it answered its client as it did. */
+function getSpeech(run: SceneRun, node: NodeView, initial: number): Phrase | null {
+  const { view, history, params, getName } = run;
+  const state = getNodeState<ReplicaState>(node);
+  if (!state || node.status !== 'running') return null;
+  const leader = getName(getRoleNodes(view, 'replica')[0]?.id ?? '');
+  if (Object.keys(state.rounds).length > 0) return ['I need 2 of 3', 'waiting'];
+  if (Object.keys(state.forwarded).length > 0) return [`Waiting for ${leader}`, 'waiting'];
+
+  const request = history.requests.findLast((other) => getHomeReplica(run, other.node) === node.id);
+  if (!request) return null;
+  const reply = view.messages
+    .filter(({ to }) => to === request.node)
+    .map((message) => asMessage<RegisterMessages>(message))
+    .find(({ body }) => 'call' in body && body.call === request.id);
+  const result = request.observation?.value ?? (reply?.kind === 'rejection' ? reply.body.reason : null);
+  if (result === 'unavailable') return ['No majority', 'waiting'];
+  if (result === 'the leader does not answer') return [`No reply from ${leader}`, 'waiting'];
+
+  // Only the latest decision speaks, so that there is one place to look.
+  const decision = getDecisions(history, initial).at(-1);
+  if (decision?.request !== request) return null;
+  if (params.policy === 'majority')
+    return reply || request.outcome === 'ok' ? ['2 of 3 agreed', 'plain'] : null;
+  return decision.replica === node.id
+    ? [`My copy said $${decision.balance}`, run.mark(request, 'plain')]
+    : null;
+}
+
+function drawReplica(run: SceneRun, replica: NodeView, initial: number): Mark[] {
+  const { at, pick, view, getName } = run;
+  const node = replica.id;
+  const { value, versionNumber } = getVersion(replica, initial);
+  const isStale = getRoleNodes(view, 'replica').some(
+    (other) => getVersion(other, initial).versionNumber > versionNumber,
+  );
+  const tone = isStale ? 'waiting' : 'stored';
+  // A tag such as "crashed" covers the lid, so the name moves down.
+  const hasTag = replica.status !== 'running' || run.history.outages.some((outage) => outage.node === node);
+  const nameAt = hasTag ? pick(at(node, -41, -22), at(node, -30, -14)) : at(node, 0, pick(-49, -35));
+  const marks: Mark[] = [
+    { type: 'body', node, tone },
+    { type: 'text', node, at: nameAt, text: getName(node), size: pick(18, 16) },
+    {
+      type: 'glyph',
+      node,
+      at: at(node, 0, -1),
+      glyph: 'banknote',
+      size: pick(56, 38),
+      count: Math.ceil(Number(value) / BANKNOTE),
+    },
+    {
+      type: 'text',
+      node,
+      at: at(node, 0, pick(43, 31)),
+      text: `$${value}`,
+      alt: `balance $${value}${isStale ? ', out of date' : ''}`,
+      size: pick(24, 19),
+      tone,
+    },
+  ];
+  const speech = getSpeech(run, replica, initial);
+  if (!speech) return marks;
+  const sign = getInwardSign(run, node);
+  return [
+    ...marks,
+    {
+      type: 'token',
+      node,
+      at: pick(at(node, 0, -100), at(node, 20 * sign, -69)),
+      align: pick('middle', sign > 0 ? 'start' : 'end'),
+      tail: at(node),
+      text: speech[0],
+      tone: speech[1],
+      size: pick(17, 14),
+    },
+  ];
+}
+
+/** Expects the replicas A, B and C, with Alice at A and Bob at B. */
+export const createBankScene = (initial: number): Scene => ({
+  place(pick) {
+    const person = (at: Point): NodePlace => ({ at, shape: 'none', size: pick([64, 64], [50, 50]) });
+    const replica = (at: Point): NodePlace => ({ at, shape: 'database', size: pick([108, 124], [80, 92]) });
+    return {
+      alice: person(pick([48, 120], [44, 54])),
+      A: replica(pick([238, 120], [44, 207])),
+      C: replica(pick([380, 308], [180, 353])),
+      B: replica(pick([522, 120], [316, 207])),
+      bob: person(pick([712, 120], [316, 54])),
+    };
+  },
+
+  draw: (run) =>
+    run.view.nodes.flatMap((node) =>
+      node.role === 'client' ? drawClient(run, node) : drawReplica(run, node, initial),
+    ),
+
+  drawMessage(message): Token | null {
+    const { kind, body } = asMessage<RegisterMessages>(message);
+    if (kind === 'replicated') return null;
+    if (kind === 'replicate' || kind === 'store')
+      return { text: `$${formatCell(body.cell)}`, tone: 'stored', look: 'solid', size: 19 };
+    if (kind === 'value') return { text: `$${formatCell(body.cell)}`, tone: 'stored' };
+    if (kind === 'stored') return { text: 'stored', tone: 'stored' };
+    if (kind === 'rejection') return { text: 'error', tone: 'waiting', size: 17 };
+    if (kind !== 'answer')
+      return 'f' in body && body.f === 'cas'
+        ? { text: `$${getDebit(body)}?`, size: 17 }
+        : { text: 'balance?' };
+    if (body.value === false) return { text: 'no', size: 17 };
+    if (body.value !== true) return { text: `$${body.value}`, tone: 'stored' };
+    return message.to === getClient(body.call)
+      ? { glyph: 'banknote', size: 64 }
+      : { text: 'yes', tone: 'ok' };
+  },
+
+  summarize({ history }) {
+    const { requests } = history;
+    const paid = `$${sumDebits(requests.filter(isPayout))} paid`;
+    const others = requests.filter((request) => !isPayout(request));
+    const errors = others.filter(({ observation }) => observation?.as === 'error').length;
+    const unanswered = others.filter(({ outcome }) => outcome !== 'ok').length - errors;
+    if (unanswered > 0) return `${paid}, ${unanswered + errors} not served`;
+    if (errors > 0) return `${paid}, ${errors} ${errors === 1 ? 'error' : 'errors'}`;
+    const declined = others.filter(({ observation }) => observation?.value === false).length;
+    return declined > 0 ? `${paid}, ${declined} declined` : paid;
+  },
+});
