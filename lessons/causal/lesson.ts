@@ -13,28 +13,41 @@ import {
 } from '#/course/author';
 import * as variants from './scenario';
 
+const everyone = ['Ann', 'Bob', 'Cem'];
+
 /** A "yes" arrives before its question, and a table is deleted. */
 export const story = defineStory(variants.immediateDelivery, [
-  step('Ann asks back', { type: 'invoked', op: 'ann-asks' }).caption(
-    'Do customers still use the table? Her question needs 0.1 s to reach Bob, but 5 s to reach Cem.',
-  ),
+  step(
+    'Ann asks back',
+    { type: 'invoked', op: 'ann-asks' },
+    { afterUs: 600 * ms, pointsAt: everyone },
+  ).caption('Cem wants to delete a table. Ann asks whether it’s still used, but her link to Cem is slow.'),
   step(
     'Bob answers Ann',
     { type: 'sent', from: 'Bob', to: 'Cem', kind: 'post' },
-    { asks: 'What appears next on Cem’s screen?' },
-  ).caption(
-    'Yes, the table is still used. His answer travels to Cem on another connection than the question.',
-  ),
-  step('The answer overtakes the question', variants.screenUpdate(variants.ANSWER)).caption(
-    'Cem’s phone shows messages as they arrive. He reads “Delete it? Yes.”, and nothing says that a message is missing.',
-  ),
-  step('Cem deletes the table', variants.screenUpdate('Deleted.')).caption(
-    'He takes the “Yes.” for an answer to his own question. Customers were still using the table.',
-  ),
-  step('The question comes too late', variants.screenUpdate(variants.QUESTION)).caption(
-    'No message was lost. But the answer didn’t wait for the question that Bob had seen.',
-  ),
+    { afterUs: 350 * ms, pointsAt: everyone, asks: 'What appears next on Cem’s phone?' },
+  ).caption('Bob answers Ann: yes, customers still use it.'),
+  step('The answer overtakes the question', variants.screenUpdate(variants.ANSWER), {
+    afterUs: 200 * ms,
+    pointsAt: ['Cem'],
+    answers: true,
+  }).caption('“Yes.” has overtaken the question. On Cem’s phone, it seems to answer “Delete it?”'),
+  step('Cem deletes the table', variants.screenUpdate('Deleted.'), {
+    afterUs: 350 * ms,
+    pointsAt: ['Cem'],
+  }).caption('So Cem deletes the table. Ann’s question is still on its way.'),
+  step('The question comes too late', variants.screenUpdate(variants.QUESTION), {
+    afterUs: 500 * ms,
+    pointsAt: everyone,
+  }).caption('Every phone has every message. But on Cem’s, the answer didn’t wait for its question.'),
 ]);
+
+export const tasks = [
+  {},
+  { knobs: { hold: 'causal' }, numbers: { released: [1, 4] } },
+  { knobs: { hold: 'causal' }, commands: [{ verb: 'cut', nodes: ['Ann', 'Cem'] }] },
+  { knobs: { hold: 'arrival', 'ann-to-cem': [3.5, 4] }, numbers: { early: [1, 4], acted: [0, 0] } },
+];
 
 export const claims = [
   claim.always('never-alone', 'no reply comes first', {
@@ -45,20 +58,20 @@ export const claims = [
 
 export const prediction = ask.predict('bet', 'A fast answer to a slow question', variants.immediateDelivery, {
   question:
-    'Ann’s question needs 5 s to reach Cem. Bob answers it after 2 s, and his answer needs 0.1 s. Every connection keeps its messages in order. What appears next on Cem’s screen?',
+    'Ann’s question needs 5 s to reach Cem. Bob answers 2 s after she asked, and his answer needs 1 s. Every connection keeps its messages in order. What appears next on Cem’s screen?',
   section: 'Ordered connections don’t keep a conversation in order',
   hints: [
     'Which connection does each message use?',
     'A connection orders only its own messages.',
-    'The answer arrives almost 3 s before the question.',
+    'The answer arrives 2 s before the question.',
   ],
   reason: 'A cause and its effect can take different paths, and the effect’s path can be faster.',
   options: [
-    option('question', 'Ann’s question, “Still used?”', variants.questionFirst)
-      .because('It was sent first, but on a slower connection.', 'copies-order-messages')
+    option('question', '“Still used?”', variants.questionFirst)
+      .because('Ann’s question was sent first, but on a slower connection.', 'copies-order-messages')
       .rightIf('the phones show messages in causal order', variants.causalOrder),
-    option('answer', 'Bob’s answer, “Yes.”', variants.answerFirst).because(
-      'It arrives first, and Cem’s phone doesn’t know that it should wait.',
+    option('answer', '“Yes.”', variants.answerFirst).because(
+      'Bob’s answer arrives first, and Cem’s phone doesn’t know that it should wait.',
     ),
   ],
 });
@@ -68,12 +81,12 @@ const questionShown = variants.screenUpdate(variants.QUESTION);
 
 const greeting = ask.predict('greeting', 'A message about something else', variants.greeting, {
   question:
-    'The phones show messages in causal order. Bob reads Ann’s question. Before he answers, he writes “Happy birthday.” Ann’s question is still on its way to Cem. When does Cem see the greeting?',
+    'The phones show messages in causal order. Bob reads Ann’s question. Before he answers, he writes “Hi, all.” Ann’s question is still on its way to Cem. When does Cem see the greeting?',
   section: 'A message waits for its causes',
   hints: [
     'How can an app tell which messages are replies?',
     'It doesn’t know what Bob meant. It knows what was on his screen.',
-    'To the app, “Happy birthday.” and “Yes.” look alike.',
+    'To the app, “Hi, all.” and “Yes.” look alike.',
   ],
   reason: 'Causal order follows what the author had seen, not what the message is about.',
   options: [
@@ -99,12 +112,12 @@ const greeting = ask.predict('greeting', 'A message about something else', varia
 export const quiz = [
   greeting,
   ask.adversary('overtake', 'Making Cem delete the table', variants.notDelayed, {
-    question: 'Now every message takes 0.1 s. You are the network. Make Cem delete the table.',
+    question: 'Now every message takes 1 s. You are the network. Make Cem delete the table.',
     section: 'Ordered connections don’t keep a conversation in order',
     hints: [
       'Which message keeps Cem from deleting the table?',
       'Ann’s question must reach Cem later than Bob’s answer, and by more than 1 s.',
-      'Pause while Ann’s question is on its way to Cem, and delay or hold it.',
+      'Pick Delay, then the link between Ann and Cem, and delay only “Still used?”.',
     ],
     reason: 'Delaying a single message is enough. Nothing has to be lost or changed.',
     goal: numbers({ acted: 1 }),
@@ -171,7 +184,7 @@ export const quiz = [
       'The phones show messages in causal order, but never resend one. Ann’s question to Cem gets lost. What does Cem see of Bob’s “Yes.”?',
     section: 'A message waits for its causes',
     hints: [
-      'Bob’s answer arrives after 0.1 s. What is it waiting for?',
+      'Bob’s answer arrives after 1 s. What is it waiting for?',
       'Cem’s app holds it back until the question is on the screen.',
       'The question never comes.',
     ],
@@ -208,17 +221,17 @@ export const quiz = [
 
 /** Every message has causes, not only those that look like replies. */
 export const challenge = ask.challenge('held-question', 'Make the question wait', {
-  goal: 'The phones show messages in causal order, and every message takes 0.1 s. With a single delay, make Bob’s phone receive Ann’s question and hold it back.',
+  goal: 'The phones show messages in causal order, and every message takes 1 s. With a single delay, make Bob’s phone receive Ann’s question and hold it back.',
   explanation:
     'Ann had seen Cem’s “Delete it?”, so her question depends on it, and Bob’s phone had to wait for it. A slow connection between two people can hold up the messages of a third.',
   allowed: { faults: ['delay'], maxFaults: 1 },
   hints: [
     'A phone holds a message back while one of its causes is missing. What had Ann seen when she asked?',
     'Ann must get “Delete it?” in time, and Bob must not.',
-    'Set Act at to 250 ms. Press Delay, and pick “Delete it?” on its way from Cem to Bob.',
+    'Pick Delay, then the link between Bob and Cem, and delay only “Delete it?”.',
   ],
   start: variants.causalAndFast,
-  opening: { atUs: 250 * ms },
+  opening: { atUs: 700 * ms },
   must: {
     'Ann’s question reaches Bob’s phone while one of its causes is missing there': run.inOrder(
       { type: 'delivered', from: 'Ann', to: 'Bob', kind: 'post' },

@@ -1,4 +1,4 @@
-import { delay, inFlight, invoke, message, ms, numbers, run } from '#/course/author';
+import { invoke, ms, numbers, run } from '#/course/author';
 import { control, type PictureRun, picture } from '#/course/author/pictures';
 import type { EntryOf } from '#/engine/sim';
 import { formatList } from '#/engine/text';
@@ -43,10 +43,7 @@ const quote = (events: readonly { readonly id: string }[]) => formatList(events.
 export const happenedBefore = picture.causality({
   variant: {
     ...variants.causalOrder,
-    script: [
-      { at: 2000 * ms, command: invoke('Cem', 'post', 'Lunch?') },
-      inFlight(delay(message('Cem', 'Bob', 'post', 2), 2000 * ms)),
-    ],
+    script: [{ at: 2800 * ms, command: invoke('Cem', 'post', 'Lunch?') }],
   },
   lanes,
   events: {
@@ -79,8 +76,8 @@ export const happenedBefore = picture.causality({
   ],
 });
 
-const BEFORE_ANSWER = [0.6, 1, 1.4];
-const AFTER_DELETION = [4, 4.5, 5];
+const BEFORE_ANSWER = [1.5, 2, 2.5];
+const AFTER_DELETION = [4.5, 5, 5.5];
 
 const getHeldMs = (facts: PictureRun) =>
   (Number(facts.find(screenUpdate(ANSWER))?.at) - Number(facts.find(postDelivery(ANSWER))?.at)) / ms;
@@ -144,7 +141,7 @@ export const concurrent = picture.causality({
     ...variants.causalAndFast,
     workload: [
       { at: 0, node: 'Ann', op: { f: 'post', value: 'Pizza?' } },
-      { at: 30 * ms, node: 'Bob', op: { f: 'post', value: 'Sushi?' } },
+      { at: 300 * ms, node: 'Bob', op: { f: 'post', value: 'Sushi?' } },
     ],
   },
   properties: ['every message reaches every screen'],
@@ -161,7 +158,10 @@ export const concurrent = picture.causality({
       tone: 'stored',
     }),
   },
-  verdict: () => ['Two orders, and both are allowed.', 'Neither author had seen the other’s message.'],
+  verdict: () => [
+    'No message has to wait.',
+    'Neither author had seen the other’s message, so both orders are allowed.',
+  ],
   caption:
     'Causal order is switched on. Each phone shows its own message at once, and the other when it arrives.',
   checks: [

@@ -20,17 +20,17 @@ export const ANSWER = 'Yes.';
 
 const causalDelivery = { hold: 'causal' };
 
-/** Ann's question takes 5 s to reach Cem, and Bob's answer takes 0.1 s. */
+/** Ann's question takes 5 s to reach Cem, and Bob's answer takes 1 s. */
 export const immediateDelivery: Variant = {};
 export const causalOrder: Variant = { knobs: causalDelivery };
-export const notDelayed: Variant = { knobs: { 'ann-to-cem': 0.1 } };
+export const notDelayed: Variant = { knobs: { 'ann-to-cem': 1 } };
 
-export const GREETING = 'Happy birthday.';
+export const GREETING = 'Hi, all.';
 
 /** Bob has read Ann's question, and writes about something else before he answers it. */
 export const greeting: Variant = {
   knobs: causalDelivery,
-  script: [{ at: 2 * second, command: invoke('Bob', 'post', GREETING) }],
+  script: [{ at: 3 * second, command: invoke('Bob', 'post', GREETING) }],
 };
 export const greetingBeforeQuestion: Variant = {
   knobs: causalDelivery,
@@ -38,20 +38,20 @@ export const greetingBeforeQuestion: Variant = {
 };
 
 const delayPost = (from: string, to: string) =>
-  inFlight(delay(message(from, to, 'post'), 5_000_000), 50 * ms);
+  inFlight(delay(message(from, to, 'post'), 4 * second), 500 * ms);
 export const questionToCemDelayed: Variant = { ...notDelayed, script: [delayPost('Ann', 'Cem')] };
 export const questionToBobDelayed: Variant = { ...notDelayed, script: [delayPost('Ann', 'Bob')] };
 export const answerDelayed: Variant = { ...notDelayed, script: [delayPost('Bob', 'Cem')] };
 
-const loseQuestion = lose(message('Ann', 'Cem', 'post'), 50 * ms);
+const loseQuestion = lose(message('Ann', 'Cem', 'post'), 500 * ms);
 export const lostImmediate: Variant = { params: { resendUs: 0 }, script: [loseQuestion] };
 export const lostCausal: Variant = { ...lostImmediate, ...causalOrder };
 
-export const causalAndFast: Variant = { knobs: { ...causalDelivery, 'ann-to-cem': 0.1 } };
-/** In causal order, the first message from one person to another is 3 s late. */
+export const causalAndFast: Variant = { knobs: { ...causalDelivery, 'ann-to-cem': 1 } };
+/** In causal order, the first message from one person to another is 4 s late. */
 export const withCausalDelay = (from: string, to: string): Variant => ({
   ...causalAndFast,
-  script: [inFlight(delay(message(from, to, 'post'), 3 * second), 50 * ms)],
+  script: [inFlight(delay(message(from, to, 'post'), 4 * second), 500 * ms)],
 });
 
 export const screenUpdate = (text: string) =>

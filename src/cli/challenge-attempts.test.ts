@@ -127,7 +127,7 @@ describe('conditions', () => {
       25,
       delay(message('Bob', 'Cem', 'post'), 200 * ms),
     ],
-    ['causal', '“Delete it?” gets a longer delay', {}, 250, delay(message('Cem', 'Bob', 'post'), 5000 * ms)],
+    ['causal', '“Delete it?” gets a longer delay', {}, 700, delay(message('Cem', 'Bob', 'post'), 5000 * ms)],
     ['eventual', 'Sam’s update is lost once', { sam: 0.5 }, 525, drop(message('S', 'K', 'replicate'))],
   ])('accepts a run of %s in which %s', async (slug, _, knobs, atMs, command) => {
     const { brokenRules, areMet } = await grade(slug, knobs, [atMs, command]);
@@ -172,22 +172,22 @@ describe('verification', () => {
 
   it('carries the settings of an opening step over to the fault of the next', async () => {
     const { challenge, runner } = await loadLesson('causal');
-    const drag = { text: 'Drag Bob answers after to 1 s.', names: ['Bob answers after'] };
+    const drag = { text: 'Drag Bob answers after to 0.5 s.', names: ['Bob answers after'] };
     const pick = { text: 'Pick Delay, then click a link.', names: ['Delay'] };
     const early: typeof challenge = {
       ...challenge,
       allowed: { ...challenge.allowed, knobs: ['reply'] },
-      start: { knobs: { 'ann-to-cem': 0.1 } },
+      start: { knobs: { 'ann-to-cem': 1, reply: 3 } },
       opening: { atUs: 0 },
       target: { conditions: [{ label: 'Cem deletes the table', check: { number: 'acted', is: 1 } }] },
       solution: [
         variantSchema.parse({
-          knobs: { 'ann-to-cem': 0.1, reply: 1 },
-          script: [{ at: 1005 * ms, command: delay(message('Ann', 'Cem', 'post'), 3000 * ms) }],
+          knobs: { 'ann-to-cem': 1, reply: 0.5 },
+          script: [{ at: 1505 * ms, command: delay(message('Ann', 'Cem', 'post'), 3000 * ms) }],
         }),
       ],
       nearMisses: [
-        { variant: { knobs: { 'ann-to-cem': 0.1, reply: 1 } }, because: 'The question is first.' },
+        { variant: { knobs: { 'ann-to-cem': 1, reply: 0.5 } }, because: 'The question is first.' },
       ],
     };
     expect(verifyChallenge(runner, early, { openingSteps: [pick] }).verdict).toBe('passed');

@@ -30,7 +30,7 @@ export type IconName =
 export type GlyphName =
   | ('pizza' | 'raw-pizza' | 'burnt-pizza' | 'sushi' | 'taco' | 'dish' | 'parcel' | 'lamp-on' | 'lamp-off')
   | ('coin' | 'banknote' | 'card' | 'receipt' | 'ticket' | 'seat' | 'bed' | 'plane' | 'car')
-  | ('document' | 'mail' | 'photo' | 'chat' | 'lock' | 'key' | 'phone' | 'user')
+  | ('document' | 'table' | 'mail' | 'photo' | 'chat' | 'lock' | 'key' | 'phone' | 'user')
   | ('crown' | 'heart' | 'door' | 'browser');
 
 export interface Item {

@@ -10,16 +10,13 @@ import {
   list,
   meter,
 } from '#/engine/contracts/display';
-import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
+import { asMessage } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
 import { formatCount, formatDuration } from '#/engine/text';
 import { findMissingCause, findOrderConflict, findStaleRead, getReads } from './anomalies';
-import { getNodePosts, hasAllDependencies } from './posts';
-import type { ScreenState } from './screen';
+import { getHeldPosts, getNodePosts } from './posts';
 import { findMissingPosts, getScreenHistory } from './spec';
-import type { BroadcastDisk, BroadcastMessages, Post } from './types';
-
-const getHeldBack = (node: NodeView): readonly Post[] => getNodeState<ScreenState>(node)?.holdback ?? [];
+import type { BroadcastMessages, Post } from './types';
 
 function isSequencer({ id }: NodeView, { view, params }: DisplayRun): boolean {
   if (params.order === 'first is sequencer') return id === view.nodes[0]?.id;
@@ -33,7 +30,7 @@ function toBubble(node: NodeView, { author, text }: Pick<Post, 'author' | 'text'
 
 /** Lists the posts that a screen holds back, and those that it will never get. */
 function getUndelivered(node: NodeView, { history, mark }: DisplayRun): readonly Item[] {
-  const heldBack = getHeldBack(node).map(({ text }) => text);
+  const heldBack = getHeldPosts(node).map(({ text }) => text);
   const lost = findMissingPosts(history, node).filter((post) => mark(post, false));
   return [...new Set([...heldBack, ...lost.map(({ value }) => value.text)])].map((text) => ({
     text,
@@ -115,39 +112,9 @@ export const quizDisplay: Display = {
   formatMessage,
 };
 
+/** The conversation has a scene. Its pictures take only their lanes' icon and the messages' wording from here. */
 export const conversationDisplay: Display = {
-  cards: {
-    screen(node, run) {
-      const posts = getNodePosts(node);
-      const deletion = run.view.nodes
-        .map((other) => getNodeDisk<BroadcastDisk>(other).autoReply)
-        .find((reply) => reply?.unless !== undefined)?.text;
-      const states = getStates(node, run);
-      const markPost = (text: string) =>
-        run.mark(
-          states.filter(({ value }) => value.at(-1) === text),
-          undefined,
-        );
-      const bubbles = posts.map((post, i): Item => {
-        const bubble = { ...toBubble(node, post, run), status: markPost(post.text) };
-        if (post.text === deletion && bubble.isOwn) return { ...bubble, note: 'table in use' };
-        if (hasAllDependencies(post, posts.slice(0, i))) return bubble;
-        return { ...bubble, note: `${run.getName(post.author)}, too early` };
-      });
-      const undelivered = getUndelivered(node, run);
-      // Losing a disk doesn't undo what the screen has shown.
-      const erased = [...new Set(states.flatMap(({ value }) => value))]
-        .filter((text) => markPost(text) && ![...posts, ...undelivered].some((post) => post.text === text))
-        .map((text): Item => ({ text, note: 'erased', status: markPost(text) }));
-      const items = [...erased, ...bubbles, ...undelivered];
-      return {
-        icon: 'phone',
-        width: 190,
-        narrowWidth: 170,
-        views: [list({ rows: 4, compactRows: 4, isChat: true, items })],
-      };
-    },
-  },
+  cards: { screen: () => ({ icon: 'phone', width: 190, views: [] }) },
   formatMessage,
 };
 

@@ -4,6 +4,7 @@ import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol, type Protocol } from '#/engine/sim';
 import { conversationDisplay, quizDisplay } from './display';
 import { broadcastLabels } from './labels';
+import { conversationScene } from './scene';
 import { screen } from './screen';
 import { conversationSpec, quizSpec } from './spec';
 import { type BroadcastDisk, type BroadcastMessages, type BroadcastParams, DELIVERY_ORDERS } from './types';
@@ -21,6 +22,7 @@ export const orderedBroadcast: ProtocolModule = {
   specs: { winners: quizSpec, conversation: conversationSpec },
   labels: broadcastLabels,
   displays: { winners: quizDisplay, conversation: conversationDisplay },
+  scenes: { conversation: conversationScene },
   limitations: [
     'Only the server that broadcast a message sends it again. The others don’t pass it on.',
     'No other server takes over when the sequencer is down or cut off.',

@@ -84,16 +84,16 @@ describe('causal scenario: a question is delayed', () => {
         'Ann: Delete it?, Still used?, Yes., Deleted.; Bob: Delete it?, Still used?, Yes., Deleted.; Cem: Delete it?, Yes., Deleted., Still used?',
       text: 'Cem saw only “Yes.” and deleted a table in use.',
     });
-    expect(runScenario(tableScenario, { 'ann-to-cem': 0.1 }).text).toBe(
+    expect(runScenario(tableScenario, { 'ann-to-cem': 1 }).text).toBe(
       'Everybody saw the question first. The table is safe.',
     );
     expect(runScenario(tableScenario, { hold: 'causal' }).text).toBe(
       'Everybody saw the question first. The table is safe.',
     );
-    expect(runScenario(tableScenario, { 'ann-to-cem': 2.5 }).text).toBe(
+    expect(runScenario(tableScenario, { 'ann-to-cem': 3.5 }).text).toBe(
       'Cem saw “Yes.” first. The question came just in time.',
     );
-    expect(runScenario({ ...tableScenario, stop: { atUs: 4_000_000 } }).text).toBe(
+    expect(runScenario({ ...tableScenario, stop: { atUs: 5_000_000 } }).text).toBe(
       'Cem’s screen showed “Yes.” without “Still used?”.',
     );
   });

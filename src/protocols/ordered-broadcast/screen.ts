@@ -1,7 +1,14 @@
 /** The screen role: a server that broadcasts its user's posts, and delivers posts in the configured order. */
 
 import type { NodeId } from '#/engine/sim';
-import { countByAuthor, deliverPost, getDeliveredPosts, hasAllDependencies, isSamePost } from './posts';
+import {
+  AUTO_REPLY_TIMER,
+  countByAuthor,
+  deliverPost,
+  getDeliveredPosts,
+  hasAllDependencies,
+  isSamePost,
+} from './posts';
 import type { BroadcastContext, BroadcastRole, Post, PostId, WrittenPost } from './types';
 
 const RESEND_TIMER = 'resend';
@@ -26,7 +33,7 @@ function canDeliver(ctx: BroadcastContext, post: Post, delivered: readonly Post[
 /** Starts the reply timer if a newly delivered post triggers this screen's scripted reply. */
 function scheduleAutoReply(ctx: BroadcastContext, { text }: Post): void {
   const autoReply = ctx.durable('autoReply');
-  if (autoReply?.to === text) ctx.after('auto-reply', autoReply.afterUs ?? ctx.params.replyUs);
+  if (autoReply?.to === text) ctx.after(AUTO_REPLY_TIMER, autoReply.afterUs ?? ctx.params.replyUs);
 }
 
 /** Returns null if the post that cancels the reply has appeared in the meantime. */

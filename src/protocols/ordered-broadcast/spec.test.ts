@@ -28,7 +28,7 @@ it.each([
 });
 
 it('resends a post that a crashed server had held back, also after a crash of its author', async () => {
-  const faults = [crash('Cem', 4000), crash('Bob', 4000), restart('Cem', 4500), restart('Bob', 5000)];
+  const faults = [crash('Cem', 5000), crash('Bob', 5000), restart('Cem', 5500), restart('Bob', 6000)];
   expect((await runWithFaults(oldTable, { hold: 'causal' }, faults)).status).toBe('ok');
 });
 
@@ -40,15 +40,43 @@ it('does not reuse a sequence number after a restart', async () => {
 
 it.each([
   ['violated: Cem saw only “Yes.” and deleted a table in use.', {}, [cut('Ann', 'Cem')]],
-  ['degraded: 2 messages are missing on Cem’s phone.', { hold: 'causal' }, [cut('Ann', 'Cem', 500)]],
-  ['degraded: Bob didn’t answer “Still used?”.', {}, [crash('Bob', 2000)]],
+  ['degraded: 2 messages are missing on Cem’s phone.', { hold: 'causal' }, [cut('Ann', 'Cem', 1400)]],
+  ['degraded: Bob didn’t answer “Still used?”.', {}, [crash('Bob', 3000)]],
   [
     'ok: Everybody saw the question first. The table is safe.',
     {},
-    [crash('Bob', 2000), restart('Bob', 5000)],
+    [crash('Bob', 3000), restart('Bob', 5000)],
   ],
 ] as const)('conversation %#: %s', async (line, knobs, faults) => {
   expect((await runWithFaults(oldTable, knobs, faults)).line).toBe(line);
+});
+
+it.each([
+  ['“Yes.” overtook the question.', {}, []],
+  ['He never got the question.', {}, [cut('Ann', 'Cem')]],
+  ['The phones show messages on arrival.', { 'ann-to-cem': 4 }, []],
+  ['The question happened to arrive first.', { 'ann-to-cem': 1 }, []],
+  ['“Yes.” waited at Cem’s phone.', { hold: 'causal' }, []],
+  [null, { hold: 'causal', 'ann-to-cem': 1 }, []],
+  [
+    'Cem’s phone holds “Yes.” back until “Still used?” arrives.',
+    { hold: 'causal' },
+    [cut('Ann', 'Cem', 1400)],
+  ],
+  [
+    'Ann’s and Cem’s phones hold messages back until their causes arrive.',
+    { hold: 'causal' },
+    [cut('Ann', 'Cem')],
+  ],
+  ['Bob’s phone is down.', {}, [crash('Bob', 3000)]],
+  ['Phones don’t pass messages on, so nothing gets around the cut.', {}, [cut('Bob', 'Cem', 3000)]],
+  [
+    'His phone had lost the question with its disk.',
+    { 'ann-to-cem': 1 },
+    [crash('Cem', 3600, 'lost'), restart('Cem', 3700)],
+  ],
+] as const)('explains the conversation %#: %s', async (why, knobs, faults) => {
+  expect((await runWithFaults(oldTable, knobs, faults)).why).toBe(why);
 });
 
 it.each([

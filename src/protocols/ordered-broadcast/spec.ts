@@ -11,7 +11,7 @@ import {
 import type { Effect, NodeView, OperationRecord, RequestRecord } from '#/engine/sim';
 import { formatList } from '#/engine/text';
 import { findMissingCause, findOrderConflict, findStaleRead } from './anomalies';
-import { getNodePosts } from './posts';
+import { getHeldPosts, getNodePosts } from './posts';
 import type { BroadcastDisk, BroadcastParams, Post, WrittenPost } from './types';
 
 const getTexts = (posts: readonly Post[]): readonly string[] => posts.map(({ text }) => text);
@@ -164,68 +164,132 @@ export const quizSpec = defineSpec({
   findBrokenAssumption: ({ assumption }) => assumption,
 });
 
+/** Returns the scripted replies: the answer to the question, and the action that the question would cancel. */
+function getAutoReplies({ view }: RunSnapshot) {
+  const replies = getRoleNodes(view, 'screen').flatMap((node) => {
+    const reply = getNodeDisk<BroadcastDisk>(node).autoReply;
+    return reply ? [{ ...reply, node: node.id }] : [];
+  });
+  return {
+    answer: replies.find(({ unless }) => unless === undefined),
+    action: replies.find(({ unless }) => unless !== undefined),
+  };
+}
+
+const findWritten = (run: RunSnapshot, text?: string) =>
+  getEffects<WrittenPost>(run, 'written').find(({ value }) => value.text === text);
+
+/** Returns the screen states in which a person reports that they have deleted the table. */
+export function findDeletions(run: RunSnapshot) {
+  const { action } = getAutoReplies(run);
+  return getScreenHistory(run).filter(
+    ({ node, value }) => node === action?.node && value.at(-1) === action.text,
+  );
+}
+
+/** Returns the screen states whose newest post lacks one of its causes. */
+export const findMisorderings = (run: RunSnapshot) =>
+  getScreenHistory(run).flatMap((state) => {
+    const post = state.value.at(-1) ?? '';
+    const cause = findWritten(run, post)?.value.causes.findLast((text) => !state.value.includes(text));
+    return cause === undefined ? [] : { state, post, cause };
+  });
+
+/** Returns the posts that were held back. Such a post is shown in the event that brings its missing cause. */
+export function findReleases(run: RunSnapshot) {
+  const states = getScreenHistory(run);
+  return states.flatMap((state) => {
+    const first = states.find(({ node, event }) => node === state.node && event === state.event);
+    return first === state ? [] : { node: state.node, post: state.value.at(-1) };
+  });
+}
+
+/** Returns the posts that are held back now, each with a cause that has not arrived. */
+const findHolds = (run: RunSnapshot) =>
+  run.view.nodes.flatMap((node) => {
+    const held = getTexts(getHeldPosts(node));
+    const received = [...getTexts(getNodePosts(node)), ...held];
+    return held.flatMap((post) => {
+      const cause = findWritten(run, post)?.value.causes.findLast((text) => !received.includes(text));
+      return cause === undefined ? [] : { node: node.id, post, cause };
+    });
+  });
+
+/** Says why some phone lacks a message or doesn't answer, or returns null. */
+function explainStall(run: RunSnapshot, silentNode: string | undefined): string | null {
+  const { nodes, links } = run.view;
+  const holds = findHolds(run);
+  const owners = [...new Set(holds.map(({ node }) => `${run.getName(node)}’s`))];
+  if (owners.length > 1) return `${formatList(owners)} phones hold messages back until their causes arrive.`;
+  const [hold] = holds;
+  if (hold)
+    return `${run.getName(hold.node)}’s phone holds “${hold.post}” back until “${hold.cause}” arrives.`;
+  const gaps = nodes.flatMap((phone) =>
+    findMissingPosts(run, phone).map(({ node }) => ({ from: node, to: phone.id })),
+  );
+  const down = nodes.find(
+    ({ id, status }) =>
+      status === 'crashed' && (id === silentNode || gaps.some(({ from, to }) => from === id || to === id)),
+  );
+  if (down) return `${run.getName(down.id)}’s phone is down.`;
+  return gaps.some(({ from, to }) => links.some((link) => link.cut && link.from === from && link.to === to))
+    ? 'Phones don’t pass messages on, so nothing gets around the cut.'
+    : null;
+}
+
 /** One person answers a question, and another acts on the answer unless they have seen the question. */
 export const conversationSpec = defineSpec({
   requests: { noun: ['message', 'messages'], serverRoles: ['screen'] },
   measure(run) {
     const states = getScreenHistory(run);
     const written = getEffects<WrittenPost>(run, 'written');
-    const replies = getRoleNodes(run.view, 'screen').flatMap((node) => {
-      const reply = getNodeDisk<BroadcastDisk>(node).autoReply;
-      return reply ? [{ ...reply, node: node.id }] : [];
-    });
-    const answer = replies.find(({ unless }) => unless === undefined);
-    const action = replies.find(({ unless }) => unless !== undefined);
-    const findWritten = (text?: string) => written.find(({ value }) => value.text === text);
+    const { answer, action } = getAutoReplies(run);
     const findShown = (node: string, text?: string) =>
       states.find((state) => state.node === node && state.value.at(-1) === text);
 
-    const deletion = findWritten(action?.text);
+    const deletion = findWritten(run, action?.text);
     const warning = action && findShown(action.node, action.unless);
-    const misorderings = states.flatMap((state) => {
-      const { node, event, value: shown } = state;
-      const post = shown.at(-1) ?? '';
-      const cause = findWritten(post)?.value.causes.findLast((text) => !shown.includes(text));
-      if (cause === undefined) return [];
+    const misorderings = findMisorderings(run).map(({ state, post, cause }) => {
+      const { node, event } = state;
       const isLate = (findShown(node, cause)?.event ?? -1) > event;
-      return [
-        {
-          state,
-          reader: run.getName(node),
-          post,
-          cause,
-          isLate,
-          isWarning: node === action?.node && cause === action.unless,
-        },
-      ];
+      const isWarning = node === action?.node && cause === action.unless;
+      return { state, reader: run.getName(node), post, cause, isLate, isWarning };
     });
     const [misordered] = misorderings;
     const last = written.at(-1);
+    const hold = findHolds(run).at(-1);
+    const releases = findReleases(run);
     const latenciesUs = run.view.links.map(({ rules: { latency } }) =>
       latency.profile === 'constant' ? latency.us : 0,
     );
     return {
       acted: deletion ? 1 : 0,
+      /** How often a post was shown without one of its causes. */
+      early: misorderings.length,
+      /** How many posts were held back, and then shown. */
+      released: releases.length,
       /** The highest latency of any link, in seconds. */
       slowest: Math.max(0, ...latenciesUs) / 1_000_000,
       actor: run.getName(action?.node ?? ''),
       trigger: action?.to,
       wasWarned: deletion && warning && warning.event < deletion.event,
+      hasSeenWarning: warning !== undefined,
+      release: releases[0],
       hasSeenAnswer: states.some(
         ({ node, value }) => node !== answer?.node && value.includes(answer?.text ?? ''),
       ),
       unanswered: answer &&
-        findWritten(answer.to) &&
-        !findWritten(answer.text) && { ...answer, name: run.getName(answer.node) },
+        findWritten(run, answer.to) &&
+        !findWritten(run, answer.text) && { ...answer, name: run.getName(answer.node) },
       misordered,
       misorderedStates: misorderings.map(({ state }) => state),
-      deletionStates: states.filter(
-        ({ node, value }) => node === action?.node && value.at(-1) === action.text,
-      ),
+      deletionStates: findDeletions(run),
       run,
-      progress: last
-        ? `${run.getName(last.node)} wrote ${quoteLast(last.value.text)}`
-        : 'Nobody has written anything yet.',
+      progress: hold
+        ? `${run.getName(hold.node)}’s phone holds “${hold.post}” back.`
+        : last
+          ? `${run.getName(last.node)} wrote “${last.value.text}”`
+          : 'Nobody has written anything yet.',
       assumption: findBrokenAssumption(run, Boolean(deletion || misordered), 'phone'),
     };
   },
@@ -251,7 +315,6 @@ export const conversationSpec = defineSpec({
         return { text, involved };
       },
       isExercised: ({ hasSeenAnswer }) => hasSeenAnswer,
-      badge: { holds: 'Causal', violated: 'Not causal' },
     },
   },
   liveness: {
@@ -269,6 +332,28 @@ export const conversationSpec = defineSpec({
   describeProgress: ({ progress }) => progress,
   describeSuccess: ({ hasSeenAnswer }) =>
     hasSeenAnswer ? 'Everybody saw the question first. The table is safe.' : null,
+  explain({
+    run,
+    acted,
+    trigger,
+    wasWarned,
+    hasSeenWarning,
+    hasSeenAnswer,
+    misordered,
+    unanswered,
+    release,
+  }) {
+    const isArrivalOrder = run.view.params.order === 'arrival';
+    if (wasWarned) return 'His phone had lost the question with its disk.';
+    if ((acted > 0 || misordered) && (!isArrivalOrder || hasLostDisk(run))) return null;
+    if (acted > 0)
+      return hasSeenWarning ? `“${trigger}” overtook the question.` : `He never got the question.`;
+    if (misordered) return 'The phones show messages on arrival.';
+    if (unanswered || run.view.nodes.some((node) => findMissingPosts(run, node).length > 0))
+      return explainStall(run, unanswered ? unanswered.node : undefined);
+    if (release) return `“${release.post}” waited at ${run.getName(release.node)}’s phone.`;
+    return isArrivalOrder && hasSeenAnswer ? 'The question happened to arrive first.' : null;
+  },
   findBrokenAssumption: ({ assumption }) => assumption,
 });
 

@@ -150,6 +150,11 @@ export const GLYPHS: Readonly<Record<GlyphName, Glyph>> = {
     [BLUE, 'M7 4h18a5 5 0 0 1 5 5v9a5 5 0 0 1-5 5H14l-7 6v-6a5 5 0 0 1-5-5V9a5 5 0 0 1 5-5z'],
     [PAPER, 'M8.5 11h15M8.5 16h10', 1.8],
   ],
+  table: [
+    ...sheet(box(1.5, 4.5, 29, 23, 2.5)),
+    [BLUE, 'M1.5 10.5V7A2.5 2.5 0 0 1 4 4.5h24A2.5 2.5 0 0 1 30.5 7v3.5z'],
+    [STEEL, 'M1.5 16.2h29M1.5 21.8h29M11 11v16.5M21 11v16.5', 0.8],
+  ],
   lock: [
     [STEEL, 'M8.5 14v-4a7.5 7.5 0 0 1 15 0v4H27v16H5V14zm3.2 0h8.6v-4a4.3 4.3 0 0 0-8.6 0z'],
     [YELLOW, 'M5 14h22v16H5z'],

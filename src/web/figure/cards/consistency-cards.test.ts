@@ -6,7 +6,6 @@ import { type Scenario, scenario as schema, type Variant } from '#/engine/scenar
 import { loadProtocol } from '#/protocols/load-protocol';
 import pizzaLogs from '#/protocols/logical-clocks/scenarios/lamport';
 import twoPhones from '#/protocols/or-set/scenarios/crdts';
-import oldTable from '#/protocols/ordered-broadcast/scenarios/causal';
 import quizShow from '#/protocols/ordered-broadcast/scenarios/sequential';
 import groupChat from '#/protocols/ordered-broadcast/scenarios/spectrum';
 import sharedShoppingList from '#/protocols/register/scenarios/eventual';
@@ -46,7 +45,6 @@ it.each<[string, object, Knobs, Knobs]>([
   ['ann: stale $10', geoReplicas, {}, { 'write-quorum': 3 }],
   ['bob: stale 0', twoReplicas, {}, { 'bob-start': 20 }],
   ['Oslo: Lisbon has Ben first', quizShow, {}, { order: 'last is sequencer' }],
-  ['Cem: Yes.', oldTable, {}, { hold: 'causal' }],
   ['K: cheese is lost', sharedShoppingList, {}, { merge: 'siblings' }],
   ['B: off, 360 ms', replicatedLamp, { 'b-clock': -120 }, { 'b-clock': -120, gap: 300 }],
   ['groundTruth: 440 ms: pizza 1 paid', pizzaLogs, {}, { sort: 'number' }],

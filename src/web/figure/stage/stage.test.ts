@@ -57,6 +57,24 @@ function getFrame(run: Player) {
 }
 
 describe('tries', () => {
+  it('plays the causal lesson again in causal order, with “Yes.” waiting at Cem’s phone', async () => {
+    const { run, play, getModel, getTiles } = await setUp('causal');
+    const getTexts = () =>
+      getModel().marks.flatMap((mark) => (mark.node === 'Cem' && 'text' in mark ? mark.text : []));
+    run.play();
+    play();
+    run.setKnobs({ hold: 'causal' });
+    expect(run.now()).toBe(0);
+    play(6_500);
+    expect(getTexts()).toEqual(['Cem', 'Delete it?', 'A', 'missing', 'Yes.', 'held back']);
+    play();
+    expect(getTexts()).toEqual(['Cem', 'Delete it?', 'A', 'Still used?', 'B', 'Yes.']);
+    expect(getTiles().map(([, outcome]) => outcome)).toEqual([
+      'table deleted',
+      'table kept, a message waited',
+    ]);
+  });
+
   it('plays a new try from its start after a knob change, and leaves a tile for each', async () => {
     const { run, play, getTiles } = await setUp('neither');
     run.play();
