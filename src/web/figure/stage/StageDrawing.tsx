@@ -37,8 +37,8 @@ function drawLink({ segment, bend, isCut, isLossy, delayUs }: StageLink): Shape 
 
 function drawLinkTag({ segment, bend, outward, tag }: StageLink, size: Point): Shape {
   const normal = getNormal(segment);
-  // Beside the link, where messages don't cover it.
-  const distance = 54 + (Math.abs(normal[0]) * textWidth(tag, 14, true)) / 2;
+  // Beside the link, clear of its messages. These are wider than tall, so a steep link needs more room.
+  const distance = 54 + Math.abs(normal[0]) * (textWidth(tag, 14, true) / 2 + Math.abs(bend) / 1.5);
   const at = move(
     getCurvePoint(segment, bend, 0.5),
     normal,
