@@ -8,7 +8,7 @@ import { getInitialKnobValue, validateKnobValue } from '#/engine/scenario/knobs'
 import { getDisplayStatus } from '#/engine/scenario/result';
 import { retimeCommands } from '#/engine/scenario/retime-commands';
 import type { Action } from '#/engine/scenario/schema/scenario';
-import { type Command, canonicalJson } from '#/engine/sim';
+import { type Command, canonicalJson, type Micros, type Pattern } from '#/engine/sim';
 import type { Cursor } from './cursor';
 import type { Playback } from './playback';
 import type { RunEditor } from './run-editor';
@@ -17,6 +17,7 @@ import type { KnobValues, Session } from './session';
 import type { PlayedTry, PlayerStore, Try } from './store';
 
 const MAX_PLAYED_TRIES = 12;
+const MAX_SEARCH_EVENTS = 20_000;
 
 /** Equal for tries that give the same run. */
 export const getTryKey = ({ knobs, commands }: Try): string => canonicalJson({ knobs, commands });
@@ -91,24 +92,51 @@ export class Tries {
       const rejection = knob ? validateKnobValue(knob, value) : `There is no knob called ${id}.`;
       if (rejection !== null) return rejection;
     }
-    this.play({ knobs: { ...this.session.knobs, ...values } });
+    const knobs = { ...this.session.knobs, ...values };
+    const keepsEvents = this.session.scenario.knobs.every((knob) => knob.keepsEvents || !(knob.id in values));
+    if (keepsEvents && this.store.state.hasStarted) this.continueWith({ knobs });
+    else this.play({ knobs });
     return null;
   }
 
-  /** Applies an action at the cursor, also after the end, and plays on. */
+  /**
+   * Applies an action at the cursor, and plays on. After the end, an action that names its event waits for that
+   * event in a new try, in place of its earlier uses.
+   */
   runAction(action: Action): string | null {
     if (action.setKnobs) this.setKnobs(action.setKnobs);
-    const { at } = this.cursor.getPosition();
-    const added = getActionCommands(action).map(({ afterUs, command }) => ({ at: at + afterUs, command }));
+    const added = getActionCommands(action);
     if (added.length === 0) return null;
+    const startAt = (at: Micros) => added.map(({ afterUs, command }) => ({ at: at + afterUs, command }));
+    const { commands } = this.current;
+    const eventAt = this.store.state.hasEnded && action.at ? this.findEventTime(action.at) : null;
+    if (eventAt === null) {
+      this.continueWith({ commands: [...commands, ...startAt(this.cursor.getPosition().at)] });
+      return null;
+    }
+    const addedKeys = added.map(({ command }) => canonicalJson(command));
+    const others = commands.filter(({ command }) => !addedKeys.includes(canonicalJson(command)));
+    this.play({ commands: [...others, ...startAt(eventAt)] });
+    return null;
+  }
+
+  private findEventTime(pattern: Pattern): Micros | null {
+    const { recording } = this.session;
+    const { branch } = this.store.state;
+    const match = recording.advanceToMatch(branch, pattern, MAX_SEARCH_EVENTS);
+    return match && recording.timeAt(branch, match.event);
+  }
+
+  /** Changes the try without moving the cursor, and plays on. */
+  private continueWith(changes: Partial<Try>): void {
     const before = this.current;
+    const { at } = this.cursor.getPosition();
     this.undoStack.push(before);
     this.store.batch(() => {
-      this.load({ ...before, commands: [...before.commands, ...added] });
+      this.load({ ...before, ...changes });
       this.playback.seek(at);
       this.playback.playAfterChange();
     });
-    return null;
   }
 
   private start(next: Try): void {

@@ -79,6 +79,8 @@ const knob = z.strictObject({
   healthy: z.optional(scalar),
   /** Set if the label and an option read as one clause, such as "A lies to C". A result's cause then uses it. */
   isClause: z.optional(z.boolean()),
+  /** Set if it changes how a run is shown and judged, but no event. A try then stays at its moment. */
+  keepsEvents: z.optional(z.boolean()),
   /** Hides the knob under "More settings". */
   advanced: z.optional(z.boolean()),
   /**
