@@ -15,7 +15,7 @@ import { type Run, useRun, useRunState } from '../run';
 import { useElementSize } from '../use-element-size';
 import { describeMark } from './draw-marks';
 import { createMotion } from './draw-motion';
-import { type Drag, drawHighlight, findDrag, findTarget, type StageTool } from './gestures';
+import { type Drag, drawHighlight, findDial, findDrag, findTarget, type StageTool } from './gestures';
 import { MotionCanvas } from './MotionCanvas';
 import styles from './Stage.module.css';
 import { getCrackHandle, StageDrawing, StageTags } from './StageDrawing';
@@ -26,7 +26,7 @@ import {
   type StageAction,
   type Target,
 } from './stage-actions';
-import { createStageModel, type StageModel } from './stage-model';
+import { createStageModel, formatOffset, type StageModel } from './stage-model';
 
 /** A stage that is wider than this, for its height, gets the wide layout. Must match `Stage.module.css`. */
 const WIDE_ASPECT = 1.45;
@@ -131,15 +131,20 @@ function LiveStage({ tool, tools, onAct, layout, scale }: StageProps & { layout:
   // biome-ignore lint/correctness/useExhaustiveDependencies: the model is read from the run at this position.
   const model = useMemo(() => createStageModel(run, layout), [run, layout, position]);
   const [drag, setDrag] = useState<Drag | null>(null);
-  const pulled = drag?.pulled;
+  const { pulled, turned } = drag ?? {};
   const drawnModel = useMemo(() => {
+    if (turned) {
+      const tag = { text: formatOffset(turned.offsetUs), look: 'plum' } as const;
+      const nodes = model.nodes.map((node) => (node.id === turned.node ? { ...node, tag } : node));
+      return { ...model, nodes, turned };
+    }
     if (!pulled) return model;
     const isPulled = ({ a, b }: { a: string; b: string }) => a === pulled.link.a && b === pulled.link.b;
     return {
       ...model,
       links: model.links.map((link) => (isPulled(link) ? { ...link, bend: pulled.bend, tag: '' } : link)),
     };
-  }, [model, pulled]);
+  }, [model, pulled, turned]);
   const motion = useMemo(() => createMotion(run, drawnModel), [run, drawnModel]);
   const focus = useRunState((s) => {
     const stop = isAtStop(s) ? run.narrationStops[s.narrationStop] : undefined;
@@ -242,7 +247,10 @@ function LiveStage({ tool, tools, onAct, layout, scale }: StageProps & { layout:
     if (!current.hasDragged) event.currentTarget.setPointerCapture(event.pointerId);
     current.hasDragged = true;
     setHoverPoint(null);
-    setDrag(findDrag(run, model, [current.from, point], tool, isAllowed));
+    const next = findDrag(run, model, [current.from, point], tool, isAllowed);
+    // Time stands still while a hand is held, or the offset would change under a resting pointer.
+    if (next?.turned && isPlaying) run.pause();
+    setDrag(next);
   }
 
   function onPointerUp(event: PointerEvent): void {
@@ -271,6 +279,7 @@ function LiveStage({ tool, tools, onAct, layout, scale }: StageProps & { layout:
   const hovered = hoverPoint && !isReadOnly ? getTarget(hoverPoint) : null;
   const hoveredActions = hovered ? getActions(hovered) : [];
   const canPull = hovered?.type === 'link' && !hovered.link.isCut && tool === null && isAllowed('delay');
+  const canTurn = hoverPoint && tool === null && isAllowed('clock-forward') && findDial(model, hoverPoint);
   const hint = hoveredActions.length > 1 ? 'Choose a fault' : hoveredActions[0]?.label;
   const links = model.links.filter(({ isQuiet }) => !isQuiet || tool === 'drop' || tool === 'menu');
   const targets: readonly Target[] = isReadOnly
@@ -361,7 +370,7 @@ function LiveStage({ tool, tools, onAct, layout, scale }: StageProps & { layout:
               aria-hidden="true"
               data-part="stage-hint"
             >
-              {canPull ? `${hint}, or pull to delay` : hint}
+              {canPull ? `${hint}, or pull to delay` : canTurn ? `${hint}, or drag its hand` : hint}
             </span>
           )}
         </div>

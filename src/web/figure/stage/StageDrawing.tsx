@@ -74,7 +74,11 @@ const PlacedMark = memo(
     className: string | undefined;
   }) => (
     <g
-      className={cx(className, mark.key !== undefined && styles.gliding)}
+      className={cx(
+        className,
+        mark.key !== undefined && styles.gliding,
+        mark.type === 'arrow' && styles.arrow,
+      )}
       transform={`translate(${mark.at.map(round).join(' ')})`}
     >
       <SvgShapes shapes={drawMark(mark)} />

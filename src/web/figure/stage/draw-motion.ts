@@ -59,7 +59,7 @@ const drawFall = (shapes: readonly Shape[], from: Point, side: number, age: numb
 
 const CROSS = [path('M-7-7L7 7M7-7L-7 7', { stroke: '--ink-2', width: 3 })];
 
-function drawTimersAndDials({ marks, nodes, view }: StageModel, now: Micros): Shape[] {
+function drawTimersAndDials({ marks, nodes, view, turned }: StageModel, now: Micros): Shape[] {
   return marks.flatMap((mark): Shape[] => {
     const node = nodes.find(({ id }) => id === mark.node);
     if (!node) return [];
@@ -71,18 +71,23 @@ function drawTimersAndDials({ marks, nodes, view }: StageModel, now: Micros): Sh
     }
     const nodeView = view.nodes.find(({ id }) => id === mark.node);
     if (mark.type !== 'dial' || !nodeView) return [];
-    const radius = mark.size / 2 - 10;
+    const radius = 0.33 * mark.size;
     const trueTurns = now / mark.periodUs;
-    const turns = getClockReadings(nodeView, { from: view.at, at: now }).wall / mark.periodUs;
+    const isHeld = turned?.node === node.id;
+    const wall = isHeld ? now + turned.offsetUs : getClockReadings(nodeView, { from: view.at, at: now }).wall;
+    const turns = wall / mark.periodUs;
     const getHand = (at: number) => polylinePath([mark.at, getCirclePoint(mark.at, radius, at)]);
     const hands = [
       path(`${arcPath(mark.at, radius, trueTurns, turns)}L${mark.at.join(' ')}z`, {
         fill: '--amber',
         opacity: 0.35,
       }),
-      path(getHand(trueTurns), { stroke: '--edge', dash: [2, 5] }),
-      path(getHand(turns), { stroke: '--plum', width: 4 }),
-      path(circlePath(getCirclePoint(mark.at, radius, turns), 6), { fill: '--plum' }),
+      path(getHand(trueTurns), { stroke: '--ink-3', width: 1.5, dash: [2, 4] }),
+      path(getHand(turns), { stroke: '--ink', width: 2 + mark.size / 50 }),
+      path(circlePath(mark.at, 2 + mark.size / 40), { fill: '--ink' }),
+      path(circlePath(getCirclePoint(mark.at, radius, turns), 2.5 + mark.size / (isHeld ? 14 : 24)), {
+        fill: '--plum',
+      }),
     ];
     return [group([0, 0], hands, { opacity: node.status === 'crashed' ? 0.3 : 1 })];
   });

@@ -1,7 +1,7 @@
 /** Finds what is under a pointer, and what a drag means. All points are in stage units. */
 
 import type { Mark, Point } from '#/engine/contracts';
-import type { Micros } from '#/engine/sim';
+import { type NodeId, nodeId } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import {
   clamp,
@@ -15,21 +15,13 @@ import {
   type Segment,
   subtract,
 } from '#/web/drawing/geometry';
-import {
-  circlePath,
-  curvePath,
-  getCirclePoint,
-  path,
-  polylinePath,
-  type Shape,
-  zigzagPath,
-} from '#/web/drawing/shapes';
+import { curvePath, path, type Shape, zigzagPath } from '#/web/drawing/shapes';
 import type { Tool } from '../faults/tools';
 import type { Run } from '../run';
 import { drawTag, getBodyPath } from './draw-marks';
 import type { PlacedMessage } from './draw-motion';
 import { getCrackHandle } from './StageDrawing';
-import { cutLinks, roundDelay, setClock, setDelay, type Target } from './stage-actions';
+import { cutLinks, roundDelay, roundOffset, setClock, setDelay, type Target } from './stage-actions';
 import type { StageLink, StageModel } from './stage-model';
 
 /** `menu` opens the target's list of actions. */
@@ -40,6 +32,9 @@ const LINK_REACH = 18;
 const CURVE_PIECES = 8;
 /** A link that is let go closer than this to its straight line has no delay. */
 const MIN_BEND = 9;
+const DIAL_STEPS = 100;
+/** A hand that is let go closer than this share of a turn to true time is set right. */
+const MIN_TURN = 0.018;
 
 /** Splits a link's curve into straight pieces. */
 const getPieces = ({ segment, bend }: StageLink): readonly Segment[] =>
@@ -85,6 +80,11 @@ export function findTarget(
   return link && isFor('partition', 'delay', 'drop') ? { type: 'link', link } : null;
 }
 
+type Dial = Extract<Mark, { type: 'dial' }>;
+
+export const findDial = ({ marks }: StageModel, point: Point): Dial | undefined =>
+  marks.find((mark): mark is Dial => mark.type === 'dial' && getDistance(mark.at, point) < mark.size / 2 + 4);
+
 const GLOW = { stroke: '--plum', opacity: 0.3 };
 
 export function drawHighlight(target: Target): readonly Shape[] {
@@ -106,6 +106,8 @@ export interface Drag {
   readonly preview: readonly Shape[];
   /** The link that is drawn with another bend meanwhile. */
   readonly pulled?: { readonly link: StageLink; readonly bend: number };
+  /** The clock that is drawn with another offset meanwhile. */
+  readonly turned?: StageModel['turned'];
   finish(): void;
 }
 
@@ -144,28 +146,13 @@ function drawLine(run: Run, { links }: StageModel, line: Segment): Drag {
   };
 }
 
-function turnHand(
-  run: Run,
-  model: StageModel,
-  dial: Extract<Mark, { type: 'dial' }>,
-  [from, to]: Segment,
-): Drag {
-  const getTurns = (point: Point) => Math.atan2(point[0] - dial.at[0], dial.at[1] - point[1]) / (2 * Math.PI);
-  const turns = ((getTurns(to) - getTurns(from) + 1.5) % 1) - 0.5;
-  const node = model.view.nodes.find(({ id }) => id === dial.node);
-  const stepUs = dial.periodUs / 100;
-  const offsetUs: Micros = Math.round(((node?.offsetUs ?? 0) + turns * dial.periodUs) / stepUs) * stepUs + 0;
-  const tip = getCirclePoint(dial.at, dial.size / 2 + 4, getTurns(to));
-  const text =
-    offsetUs === 0 ? 'on time' : `${formatDuration(Math.abs(offsetUs))} ${offsetUs < 0 ? 'slow' : 'fast'}`;
-  return {
-    preview: [
-      path(polylinePath([dial.at, tip]), { stroke: '--plum', width: 4, opacity: 0.6 }),
-      path(circlePath(tip, 8), { fill: '--plum' }),
-      drawTag(text, move(dial.at, [0, -dial.size / 2 - 4]), 'plum'),
-    ],
-    finish: () => node && setClock(run, node.id, offsetUs),
-  };
+/** Points a clock's hand at the pointer. The clock is then at most half a turn from true time. */
+function turnHand(run: Run, node: NodeId, { at, periodUs }: Dial, to: Point): Drag {
+  const fromTrueTime = Math.atan2(to[0] - at[0], at[1] - to[1]) / (2 * Math.PI) - run.now() / periodUs;
+  const turns = fromTrueTime - Math.round(fromTrueTime);
+  const steps = Math.abs(turns) < MIN_TURN ? 0 : Math.round(turns * DIAL_STEPS);
+  const offsetUs = roundOffset(run, node, (steps * periodUs) / DIAL_STEPS);
+  return { preview: [], turned: { node, offsetUs }, finish: () => setClock(run, node, offsetUs) };
 }
 
 /**
@@ -179,11 +166,9 @@ export function findDrag(
   tool: StageTool | null,
   isAllowed: (tool: Tool) => boolean,
 ): Drag | null {
-  const dial = model.marks.find(
-    (mark) => mark.type === 'dial' && getDistance(mark.at, line[0]) < mark.size / 2,
-  );
-  if (dial?.type === 'dial' && tool !== 'partition' && isAllowed('clock-forward'))
-    return turnHand(run, model, dial, line);
+  const dial = findDial(model, line[0]);
+  if (dial && tool !== 'partition' && isAllowed('clock-forward'))
+    return turnHand(run, nodeId(dial.node), dial, line[1]);
   const target = findTarget(model, [], line[0], tool === 'delay' ? tool : null);
   if (target?.type === 'link' && !target.link.isCut && tool !== 'partition' && isAllowed('delay')) {
     return pullLink(run, target.link, line[1]);

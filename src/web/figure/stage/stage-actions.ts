@@ -4,6 +4,7 @@ import { getFaultDefaults, getNodeLinks, LINK_LOSS } from '#/engine/scenario/fau
 import { formatNode } from '#/engine/scenario/labels';
 import type { Command, LinkRef, MessageName, Micros, NodeId } from '#/engine/sim';
 import { capitalize, formatDuration } from '#/engine/text';
+import { clamp } from '#/web/drawing/geometry';
 import type { Tool } from '../faults/tools';
 import { formatEntryClause } from '../format/entries';
 import { formatKind } from '../format/names';
@@ -68,21 +69,32 @@ export function setDelay(run: Run, link: StageLink, delayUs: Micros, side: numbe
   else inject(run, command);
 }
 
+/** Returns the slider that sets a node's clock offset, with its range in microseconds. */
+function findClockSlider(run: Run, node: NodeId) {
+  for (const knob of run.scenario.knobs) {
+    const { bind, kind } = knob;
+    if (!('clock' in bind) || bind.clock !== 'offset' || bind.node !== node) continue;
+    if (typeof kind !== 'object' || !('step' in kind)) continue;
+    const scale = bind.scale ?? 1;
+    return { knob, scale, minUs: kind.min * scale, maxUs: kind.max * scale, stepUs: kind.step * scale };
+  }
+  return null;
+}
+
+/** Returns the nearest offset that the clock's slider can show, if it has one. */
+export function roundOffset(run: Run, node: NodeId, offsetUs: Micros): Micros {
+  const slider = findClockSlider(run, node);
+  if (!slider) return offsetUs;
+  return clamp(Math.round(offsetUs / slider.stepUs) * slider.stepUs, slider.minUs, slider.maxUs) + 0;
+}
+
 /** Sets a clock's offset, through its slider if it has one. */
 export function setClock(run: Run, node: NodeId, offsetUs: Micros): void {
-  const knob = run.scenario.knobs.find(
-    ({ bind }) => 'clock' in bind && bind.clock === 'offset' && bind.node === node,
-  );
-  if (!knob || !('clock' in knob.bind) || typeof knob.kind !== 'object' || !('step' in knob.kind)) {
-    const command: Command = { verb: 'clock', node, offsetUs, driftPpm: 0 };
-    return offsetUs === 0 ? repair(run, [command]) : inject(run, command);
-  }
-  const { min, max, step } = knob.kind;
-  setKnob(
-    run,
-    knob,
-    Math.min(max, Math.max(min, Math.round(offsetUs / (knob.bind.scale ?? 1) / step) * step)),
-  );
+  const slider = findClockSlider(run, node);
+  const command: Command = { verb: 'clock', node, offsetUs, driftPpm: 0 };
+  if (slider) setKnob(run, slider.knob, roundOffset(run, node, offsetUs) / slider.scale);
+  else if (offsetUs === 0) repair(run, [command]);
+  else inject(run, command);
 }
 
 export function cutLinks(run: Run, links: readonly StageLink[]): void {

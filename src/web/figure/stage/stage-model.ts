@@ -74,6 +74,8 @@ export interface Crack {
 }
 
 export interface StageModel {
+  /** Set while a clock's hand is being dragged. */
+  readonly turned?: { readonly node: NodeId; readonly offsetUs: Micros } | undefined;
   readonly scene: Scene;
   readonly sceneRun: SceneRun;
   readonly size: Point;
@@ -233,6 +235,9 @@ function createCracks(run: Run, links: readonly StageLink[], places: readonly No
   return crackCache.get(run)?.cracks ?? [];
 }
 
+export const formatOffset = (offsetUs: Micros): string =>
+  offsetUs === 0 ? 'on time' : `${formatDuration(Math.abs(offsetUs))} ${offsetUs < 0 ? 'slow' : 'fast'}`;
+
 function createNode(run: Run, node: NodeView, place: NodePlace, hasDial: boolean): StageNode {
   const { id, status, slowdown, offsetUs } = node;
   const { hasEnded } = run.store.getState();
@@ -253,11 +258,9 @@ function createNode(run: Run, node: NodeView, place: NodePlace, hasDial: boolean
     if (status === 'paused') return { text: 'paused', look: 'solid' };
     if (plannedCrash && !hasEnded) return { text: 'will crash', look: 'plum' };
     if (slowdown > 1) return { text: `${slowdown}× slower`, look: 'solid' };
-    if (offsetUs !== 0 && !hasDial)
-      return {
-        text: `clock ${formatDuration(Math.abs(offsetUs))} ${offsetUs < 0 ? 'slow' : 'fast'}`,
-        look: 'plain',
-      };
+    // A dial shows its offset anyway, so a past crash matters more.
+    if (offsetUs !== 0 && !(hasDial && wasDown))
+      return { text: `${hasDial ? '' : 'clock '}${formatOffset(offsetUs)}`, look: 'plain' };
     return wasDown ? { text: 'was down', look: 'plain' } : null;
   })();
   return { id, place, status, tag, wasDown };
