@@ -1,9 +1,9 @@
-/** The pizza shop from the lesson on Lamport clocks without its door, plus a point-in-time backup of all logs. */
+/** The shop from the lesson on Lamport clocks without its door, plus a point-in-time backup of all logs. */
 
-import { adapt, choice, param, range, slider, type Variant } from '#/course/author';
+import { adapt, choice, ms, param, range, slider, type Variant } from '#/course/author';
 import pizzaLogs from '#/protocols/logical-clocks/scenarios/lamport';
 
-const { nodes, links, durable, workload, knobs, ...shop } = pizzaLogs;
+const { nodes, links, durable, workload, knobs, scene, playbackUsPerSecond, ...shop } = pizzaLogs;
 const isServer = (id: string): boolean => id !== 'door';
 const positions: Readonly<Record<string, object>> = {
   shop: { x: 0, y: 0, portrait: { x: 0, y: 0 } },
@@ -19,8 +19,16 @@ export default adapt(shop, {
     'A pizza shop’s server passes each order on to Payment, and Payment to the kitchen. Each of them writes a line with a timestamp to its own log. Payment’s clock is 200 ms slow. A backup has all lines with a timestamp up to 1,000 ms.',
   nodes: nodes.filter(({ id }) => isServer(id)).map((node) => ({ ...node, ...positions[node.id] })),
   links: links.filter(({ between }) => between.every(isServer)),
-  durable: { shop: durable?.shop ?? {}, payment: durable?.payment ?? {}, kitchen: durable?.kitchen ?? {} },
-  workload: (workload ?? []).filter(({ node }) => isServer(node)),
+  durable: {
+    shop: durable?.shop ?? {},
+    payment: durable?.payment ?? {},
+    kitchen: { task: { text: 'in the oven' } },
+  },
+  workload: (workload ?? [])
+    .filter(({ node }) => isServer(node))
+    .map((call, i) => ({ ...call, op: { f: 'order', value: `pizza ${i + 1}` } })),
+  groundTruthPanel: { x: 100, y: 50, portrait: { x: 0, y: 100 } },
+  faultDefaults: { atUs: 500 * ms, downtimeUs: 300 * ms, delayUs: 200 * ms },
   params: { sort: 'timestamp' },
   primaryKnobs: ['backup', 'payment-clock', 'timestamps'],
   knobs: [

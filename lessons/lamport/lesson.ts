@@ -18,22 +18,39 @@ import * as variants from './scenario';
 /** Sorted by wall clock, each payment stands above its order. */
 export const story = defineStory(variants.byClock, [
   step(
-    'Pizza 1 is ordered',
+    'A pizza is ordered',
     { type: 'persisted', node: 'shop' },
-    { asks: 'Where will “pizza 1 paid” appear in the list?' },
+    { afterUs: 20 * ms, asks: 'Where will “paid” land in the log?' },
+  ).caption('Shop logs an order at 600 ms. Payment gets it 40 ms later, but its clock is 200 ms slow.'),
+  step(
+    'Paid before it was ordered?',
+    { type: 'persisted', node: 'payment' },
+    { afterUs: 20 * ms, answers: true },
   ).caption(
-    'Shop logs the order at 600 ms, and tells Payment. The message takes 40 ms, and Payment’s clock is 200 ms slow.',
+    'Payment’s clock said 440 ms. The arrow from cause to effect points backwards: paid, then ordered.',
   ),
-  step('Paid before it was ordered?', { type: 'persisted', node: 'payment' }).caption(
-    'Payment’s slow clock reads 440 ms. The list is sorted by these readings, so the payment jumps above the order that caused it.',
+  step(
+    'The counter travels along',
+    { type: 'persisted', node: 'payment', nth: 2 },
+    { afterUs: 20 * ms },
+  ).caption(
+    'The taco too. But each order also carries a blue counter. Payment received 2, so it logged 3 and passes that on.',
   ),
-  step('It happens to every pizza', { type: 'persisted', node: 'payment', nth: 2 }).caption(
-    'Each server’s own log is right. The order goes wrong only when you compare readings from different clocks.',
-  ),
-  step('The counters got it right', { type: 'persisted', node: 'kitchen', nth: 2 }).caption(
-    'Each server also keeps a counter that travels with the messages, its Lamport clock. For pizza 2, they read 2, 3 and 4: ordered, paid, in the oven.',
+  step('The counters got it right', { type: 'persisted', node: 'door' }).caption(
+    'Follow any arrow, even a red one: the counter always goes up. What if you sort by counter?',
   ),
 ]);
+
+export const tasks = [
+  {},
+  { knobs: { sort: 'number' } },
+  { knobs: { 'payment-clock': [100, 500] } },
+  {
+    knobs: { sort: 'clock', 'payment-clock': [100, 500] },
+    commands: [{ verb: 'rule', nodes: ['payment', 'kitchen'] }],
+    numbers: { misplaced: [0, 0], effects: [4, 4] },
+  },
+];
 
 export const claims = [
   claim.survives('whatever-fails', {
@@ -45,11 +62,11 @@ export const claims = [
 ];
 
 const secondOrderLogged = { type: 'persisted', node: 'shop', nth: 2 } as const;
-const bakingLogged = { type: 'persisted', node: 'kitchen' } as const;
+const cookingLogged = { type: 'persisted', node: 'kitchen' } as const;
 
 export const prediction = ask.predict('bet', 'A log line from a slow clock', variants.byClock, {
   question:
-    'Shop logs “pizza 1 ordered” at 600 ms. Payment logs “pizza 1 paid” 40 ms later, but its clock is 200 ms slow. The list is sorted by wall clock. Where does the payment appear?',
+    'Shop logs “pizza ordered” at 600 ms. Payment logs “pizza paid” 40 ms later, but its clock is 200 ms slow. The list is sorted by wall clock. Where does the payment appear?',
   section: 'A merged log can put an effect before its cause',
   hints: [
     'Whose clock gives the payment its time?',
@@ -80,12 +97,12 @@ export const quiz = [
     reason: 'Timestamp 1 says that no message has reached you. It doesn’t say that nothing has happened.',
     node: 'door',
     candidates: [
-      candidate('nothing', 'Nothing. Nobody has ordered a pizza.', variants.doorOnly).possible(
+      candidate('nothing', 'Nothing. Nobody has ordered anything.', variants.doorOnly).possible(
         'You haven’t heard anything, and there was nothing to hear.',
       ),
       candidate(
         'two-pizzas',
-        'Two pizzas were ordered, and both are in the oven.',
+        'A pizza and a taco were ordered, and both are cooked.',
         variants.byLamportTimestamp,
       ).possible('Six lines were written, and none of the messages went to you.', 'smaller-lamport-is-cause'),
       candidate('lost', 'The kitchen sent you a message, and it got lost.', variants.unlockLost).possible(
@@ -158,48 +175,48 @@ export const quiz = [
   }),
   ask.order('possible-order', 'Five lines without timestamps', variants.byLamportTimestamp, {
     question:
-      'You find five lines without timestamps. Pizza 1 is the shop’s first order, and the kitchen bakes only pizzas that are paid for. Put the lines in an order that can have happened.',
+      'You find five lines without timestamps. The pizza is the shop’s first order, and the kitchen cooks only what is paid for. Put the lines in an order that can have happened.',
     section: 'A cause always has the smaller timestamp',
     hints: [
       'Which lines led to which other lines?',
-      'A pizza is ordered, then paid for, then baked. Shop writes its own lines one after the other.',
-      'Start with “pizza 1 ordered”. The door may stand anywhere.',
+      'A pizza is ordered, then paid for, then cooked. Shop writes its own lines one after the other.',
+      'Start with “pizza ordered”. The door may stand anywhere.',
     ],
     events: [
-      event('oven-1', bakingLogged, ['paid-1']).label('Kitchen: pizza 1 in the oven'),
+      event('oven-1', cookingLogged, ['paid-1']).label('Kitchen: pizza cooked'),
       event('door', { type: 'persisted', node: 'door' }).label('Door: opened'),
-      event('ordered-2', secondOrderLogged, ['ordered-1']).label('Shop: pizza 2 ordered'),
-      event('paid-1', { type: 'persisted', node: 'payment' }, ['ordered-1']).label('Payment: pizza 1 paid'),
-      event('ordered-1', { type: 'persisted', node: 'shop' }).label('Shop: pizza 1 ordered'),
+      event('ordered-2', secondOrderLogged, ['ordered-1']).label('Shop: taco ordered'),
+      event('paid-1', { type: 'persisted', node: 'payment' }, ['ordered-1']).label('Payment: pizza paid'),
+      event('ordered-1', { type: 'persisted', node: 'shop' }).label('Shop: pizza ordered'),
     ],
     reason: 'Several orders are possible. All of them put causes before effects.',
   }),
 ];
 
-/** The same log lines get larger timestamps if one pizza overtakes the other. */
+/** The same log lines get larger timestamps if one order overtakes the other. */
 export const challenge = ask.challenge('door-six', 'Give the door timestamp 6', {
-  goal: 'The largest Lamport timestamp in the log is 4. If you press Unlock, the kitchen sends its timestamp to the door. Make the door’s line get timestamp 6, with the same two pizzas. Each delay adds 200 ms.',
+  goal: 'No counter here gets past 4. “Unlock the door” sends the kitchen’s counter to the door. Make the door’s line get timestamp 6, with the same two orders.',
   explanation:
-    'Pizza 2 overtook pizza 1, so the late line had to count on from pizza 2’s timestamps, and the kitchen reached 5. A Lamport timestamp is the length of the longest chain of lines that leads to a line. It doesn’t measure time.',
+    'The taco overtook the pizza, so the pizza’s late lines had to count on from the taco’s, and the kitchen reached 5. A Lamport timestamp is the length of the longest chain of lines that leads to a line. It doesn’t measure time.',
   allowed: { actions: ['unlock'], faults: ['delay'], maxFaults: 3 },
   hints: [
-    'The kitchen must reach 5 before you press Unlock. Which timestamps does Payment write if pizza 2 arrives first?',
-    'Pizza 2 is ordered 500 ms after pizza 1. A delay on a whole link slows down both pizzas.',
-    'At 625 ms, delay the message from Shop to Payment three times. Then set Act at to 1,400 ms, and press Unlock.',
+    'The kitchen must reach 5 before it unlocks the door. Which timestamps does Payment write if the taco arrives first?',
+    'Pulling a link slows down both orders. Delay only the pizza.',
+    'Pick Delay, then the link from Shop to Payment, and delay only the first message. When that try has ended, press “Unlock the door”.',
   ],
   start: variants.byLamportTimestamp,
   must: {
     'the door’s line gets timestamp 6': [run.counts('number of door', 6), 'It got timestamp {n}.'],
     'nothing is missing or out of order': run.hasStatus('ok'),
   },
-  solution: [variants.withFirstOrderDelayed(3, 1400 * ms)],
+  solution: [variants.withPizzaDelayed(600 * ms, 1300 * ms)],
   nearMisses: [
     nearMiss(variants.unlocked).because('The kitchen is at 4, so the door gets 5.'),
-    nearMiss(variants.withFirstOrderDelayed(2, 1400 * ms)).because(
-      'Pizza 1 is late, but still first. Time alone changes no timestamp.',
+    nearMiss(variants.withPizzaDelayed(400 * ms, 1400 * ms)).because(
+      'The pizza is late, but still first. Time alone changes no timestamp.',
     ),
-    nearMiss(variants.withFirstOrderDelayed(3, 1250 * ms)).because(
-      'The kitchen sends its timestamp before pizza 1 has arrived.',
+    nearMiss(variants.withPizzaDelayed(600 * ms, 1250 * ms)).because(
+      'The kitchen sends its timestamp before the pizza has arrived.',
     ),
   ],
 });

@@ -27,15 +27,15 @@ function getTone(entry: Entry, facts: PictureRun) {
   return line?.misplacedCause ? 'harm' : 'stored';
 }
 
-const getFirstPizza = (stamp: (entry: Entry) => string) => ({
+const getPizzaEvents = (stamp: (entry: Entry) => string) => ({
   ordered: { at: logs('shop'), stamp, tone: getTone },
   paid: { at: logs('payment'), stamp, tone: getTone },
-  'in the oven': { at: logs('kitchen'), stamp, tone: getTone },
+  cooked: { at: logs('kitchen'), stamp, tone: getTone },
 });
 
 const readLog = (facts: PictureRun) =>
   mergeLines(facts.finished.view)
-    .filter(({ job }) => job === 'pizza 1')
+    .filter(({ job }) => job === 'pizza')
     .map(({ text }) => text)
     .join(', then ');
 
@@ -46,8 +46,8 @@ export const byWallClock = picture.causality({
   },
   variant: ({ offset, latency }) => ({ knobs: { 'payment-clock': offset, latency } }),
   lanes: LANES,
-  events: getFirstPizza(getWallTime),
-  messages: { job: (sent) => (getBody(sent).job === 'pizza 1' ? '' : null) },
+  events: getPizzaEvents(getWallTime),
+  messages: { job: (sent) => (getBody(sent).job === 'pizza' ? '' : null) },
   verdict: ({ run: facts }) => [
     `The log says: ${readLog(facts)}.`,
     facts.status === 'ok'
@@ -66,8 +66,8 @@ export const byCounter = picture.causality({
   controls: { offset: paymentClock },
   variant: ({ offset }) => ({ knobs: { sort: 'number', 'payment-clock': offset } }),
   lanes: LANES,
-  events: getFirstPizza((entry) => `timestamp ${getTimestamp(entry)}`),
-  messages: { job: (sent) => (getBody(sent).job === 'pizza 1' ? `carries ${getBody(sent).number}` : null) },
+  events: getPizzaEvents((entry) => `timestamp ${getTimestamp(entry)}`),
+  messages: { job: (sent) => (getBody(sent).job === 'pizza' ? `carries ${getBody(sent).number}` : null) },
   verdict: ({ run: facts }, { offset }) => [
     `The log says: ${readLog(facts)}.`,
     `Payment’s clock is ${formatOffset(offset)}, but each server only counts on from the timestamp that it receives.`,
@@ -88,16 +88,16 @@ export const causes = picture.causality({
   variant: variants.byLamportTimestamp,
   lanes: [...LANES, 'door'],
   events: {
-    'The first order': line('shop', 1, 'ordered'),
-    'The first payment': line('payment', 1, 'paid'),
-    'The first baking': line('kitchen', 1, 'in the oven'),
-    'The second order': line('shop', 2, 'ordered'),
-    'The second payment': line('payment', 2, 'paid'),
-    'The second baking': line('kitchen', 2, 'in the oven'),
+    'The pizza’s order': line('shop', 1, 'ordered'),
+    'The pizza’s payment': line('payment', 1, 'paid'),
+    'The pizza’s cooking': line('kitchen', 1, 'cooked'),
+    'The taco’s order': line('shop', 2, 'ordered'),
+    'The taco’s payment': line('payment', 2, 'paid'),
+    'The taco’s cooking': line('kitchen', 2, 'cooked'),
     'The door’s line': line('door', 1, 'opened'),
   },
   messages: { job: '' },
-  pick: 'The second payment',
+  pick: 'The taco’s payment',
   verdict({ get, past, future, concurrent }, { event }) {
     const list = (name: string, lines: typeof past) =>
       `${name}: ${
@@ -128,12 +128,12 @@ export const causes = picture.causality({
   checks: [{ expect: numbers({ exceptions: 0 }) }],
 });
 
-const STEPS = ['order', 'pay', 'bake'];
+const STEPS = ['order', 'pay', 'cook'];
 
 const toEntry = ({ job, step, number }: LogLine): LogEntry =>
   job === 'door'
     ? { text: String(number), detail: 'door', tone: 'waiting', look: 'solid' }
-    : { text: String(number), detail: STEPS[step] as string, tone: job === 'pizza 1' ? 'stored' : 'ok' };
+    : { text: String(number), detail: STEPS[step] as string, tone: job === 'pizza' ? 'stored' : 'ok' };
 
 export const notAHistory = picture.logs({
   variant: variants.byLamportTimestamp,
@@ -152,12 +152,12 @@ export const notAHistory = picture.logs({
     },
   ],
   legend: [
-    { text: 'pizza 1', tone: 'stored' },
-    { text: 'pizza 2', tone: 'ok' },
+    { text: 'pizza', tone: 'stored' },
+    { text: 'taco', tone: 'ok' },
     { text: 'the door', tone: 'waiting', look: 'solid' },
   ],
   verdict: (facts) => [
-    'Each pizza’s steps are in order.',
+    'Each order’s steps are in order.',
     `But the door opened last, and the log puts it before ${formatCount(facts.number('below door'), 'other line')}.`,
   ],
   caption: 'The door has received no message, so its line gets timestamp 1, however late it opens.',

@@ -1,4 +1,4 @@
-/** A pizza shop's servers and its door each write a log. Payment's clock is slow. */
+/** A food shop's servers and its door each write a log. Payment's clock is slow. */
 
 import { delay, inFlight, invoke, lose, message, ms, type Variant } from '#/course/author';
 
@@ -19,13 +19,11 @@ export const unlockLost: Variant = {
   script: [...(unlocked.script ?? []), lose(message('kitchen', 'door', 'notify'), 10 * ms)],
 };
 
-/** Delays the order of pizza 1 on its way to Payment `count` times by 200 ms, and then unlocks the door. */
-export const withFirstOrderDelayed = (count: number, unlockAt: number): Variant => ({
+/** Delays the pizza's order on its way to Payment, and then unlocks the door. */
+export const withPizzaDelayed = (byUs: number, unlockAt: number): Variant => ({
   ...byLamportTimestamp,
   script: [
-    ...Array.from({ length: count }, (_, i) =>
-      inFlight(delay(message('shop', 'payment', 'job'), 200 * ms), (25 + 5 * i) * ms),
-    ),
+    inFlight(delay(message('shop', 'payment', 'job'), byUs), 25 * ms),
     ...(withUnlockAt(unlockAt).script ?? []),
   ],
 });

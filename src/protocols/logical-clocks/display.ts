@@ -1,38 +1,12 @@
-/** The cards of the servers, each with its logical clock and its wall clock, and the merged log. */
+/** The cards of the servers, each with its timestamp and its wall clock, and the backup. */
 
-import {
-  type Card,
-  cells,
-  clock,
-  type Display,
-  type DisplayRun,
-  fields,
-  type Item,
-  list,
-  type StateView,
-} from '#/engine/contracts/display';
-import { asMessage, getNodeDisk, getNodeState, getRunParams } from '#/engine/contracts/selectors';
-import type { NodeView } from '#/engine/sim';
+import { cells, clock, type Display, type DisplayRun, type Item, list } from '#/engine/contracts/display';
+import { asMessage, getNodeState, getRunParams } from '#/engine/contracts/selectors';
 import { formatRoundedClock } from '../time/timestamp';
-import { findLaterCause, type MergedLine, mergeLines } from './merged-log';
+import { type MergedLine, mergeLines } from './merged-log';
 import { findMissingLines, getErasedWrites, getLineWrites } from './spec';
 import { ZERO_TIME } from './timestamps';
-import {
-  type ClockDisk,
-  type ClockMessages,
-  type ClockParams,
-  formatLine,
-  type ServerState,
-  type SortKey,
-} from './types';
-
-/** Only the servers that pass jobs along show their wall clock, which leaves room for the log. */
-function createCard(node: NodeView, run: DisplayRun, logicalClock: StateView): Card {
-  const getNext = (server: NodeView) => getNodeDisk<ClockDisk>(server).task?.next;
-  const isInChain = getNext(node) !== undefined || run.view.nodes.some((other) => getNext(other) === node.id);
-  const wallClock = isInChain ? [clock(node, run, { periodUs: 2_000_000, isSmall: true })] : [];
-  return { icon: 'server', width: 148, narrowWidth: 142, views: [logicalClock, ...wallClock] };
-}
+import { type ClockMessages, type ClockParams, formatLine, type ServerState, type SortKey } from './types';
 
 function formatSortedLine(line: MergedLine, sort: SortKey): string {
   const time = sort === 'clock' ? { l: line.clock, c: 0 } : (line.time ?? ZERO_TIME);
@@ -65,39 +39,9 @@ const formatMessage: Display['formatMessage'] = (message, { params }) => {
   return 'job' in body ? body.job : null;
 };
 
+/** The merged log is drawn by its scene. Pictures take their icons and message wording from here. */
 export const mergedLogDisplay: Display = {
-  cards: {
-    server(node, run) {
-      const value = getNodeState<ServerState>(node)?.number ?? '–';
-      return createCard(node, run, fields([{ label: 'Lamport clock', value, isLarge: true }]));
-    },
-  },
-  groundTruth(run) {
-    const { view } = run;
-    const { sort } = getRunParams<ClockParams>(view);
-    const lines = mergeLines(view);
-    const items = lines.map((line, i): Item => {
-      const [text, cause] = [formatSortedLine(line, sort), findLaterCause(lines, i)];
-      const status = markLine(run, line);
-      if (!cause) return { text, status };
-      const note = cause.call === line.call ? `before ${cause.text}` : 'too early';
-      return { text, note, shortNote: 'too early', status };
-    });
-    const label = `all logs, sorted by ${sort === 'number' ? 'Lamport timestamp' : sort === 'clock' ? 'wall-clock time' : sort}`;
-    return {
-      width: 304,
-      narrowWidth: 226,
-      views: [
-        list({
-          label,
-          rows: 7,
-          compactRows: 7,
-          items: [...items, ...getLostLines(run)],
-          emptyText: 'no line yet',
-        }),
-      ],
-    };
-  },
+  cards: { server: () => ({ icon: 'server', width: 148, views: [] }) },
   formatMessage,
 };
 
@@ -111,7 +55,13 @@ export const backupDisplay: Display = {
       const time = { text, compactText, note: 'timestamp' };
       const counter = { text: l === 0 ? '–' : `+ ${c}`, note: 'counter', isCurrent: c > 0 };
       const items = isHybrid ? [time, counter] : [time];
-      return { ...createCard(node, run, cells({ items, hasNotes: true })), width: 150 };
+      const wallClock = clock(node, run, { periodUs: 2_000_000, isSmall: true });
+      return {
+        icon: 'server',
+        width: 150,
+        narrowWidth: 142,
+        views: [cells({ items, hasNotes: true }), wallClock],
+      };
     },
   },
   groundTruth(run) {

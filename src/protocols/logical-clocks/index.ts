@@ -4,6 +4,7 @@ import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol } from '#/engine/sim';
 import { backupDisplay, mergedLogDisplay } from './display';
 import { clockLabels } from './labels';
+import { mergedLogScene } from './scene';
 import { server } from './server';
 import { backupSpec, mergedLogSpec } from './spec';
 import { type ClockDisk, type ClockMessages, type ClockParams, SORT_KEYS, TIMESTAMP_MODES } from './types';
@@ -33,6 +34,7 @@ export const logicalClocks: ProtocolModule = {
   specs: { 'merged log': mergedLogSpec, backup: backupSpec },
   labels: clockLabels,
   displays: { 'merged log': mergedLogDisplay, backup: backupDisplay },
+  scenes: { 'merged log': mergedLogScene },
   limitations: ['A lost message isn’t sent again, so the later steps of its job never happen.'],
   choices: { sort: SORT_KEYS, timestamps: TIMESTAMP_MODES },
 };

@@ -31,23 +31,21 @@ describe('the merged log', () => {
   it('sorted by wall clock, puts effects first if a clock is off by more than the latency', () => {
     expect(runScenario()).toEqual({
       log: [
-        ...['! pizza 1 paid', 'pizza 1 ordered', 'pizza 1 in the oven'],
-        ...['! pizza 2 paid', 'pizza 2 ordered', 'pizza 2 in the oven', 'door opened'],
+        ...['! pizza paid', 'pizza ordered', 'pizza cooked'],
+        ...['! taco paid', 'taco ordered', 'taco cooked', 'door opened'],
       ],
       lamportNumbers: '2 1 3 3 2 4 1',
-      text: 'The log says: pizza 1 paid, then pizza 1 ordered.',
+      text: 'The log says: pizza paid, then pizza ordered.',
     });
-    expect(runScenario({ 'payment-clock': 200 }).text).toBe(
-      'The log says: pizza 1 in the oven, then pizza 1 paid.',
-    );
+    expect(runScenario({ 'payment-clock': 200 }).text).toBe('The log says: pizza cooked, then pizza paid.');
     expect(runScenario({ 'payment-clock': -40 }).text).toBe('Every line comes after its cause.');
   });
 
   it('sorted by Lamport timestamp, puts causes first and orders concurrent lines arbitrarily', () => {
     expect(runScenario({ sort: 'number' })).toEqual({
       log: [
-        ...['pizza 1 ordered', 'door opened', 'pizza 2 ordered', 'pizza 1 paid'],
-        ...['pizza 2 paid', 'pizza 1 in the oven', 'pizza 2 in the oven'],
+        ...['pizza ordered', 'door opened', 'taco ordered', 'pizza paid'],
+        ...['taco paid', 'pizza cooked', 'taco cooked'],
       ],
       lamportNumbers: '1 1 2 2 3 3 4',
       text: 'Every line comes after its cause.',
@@ -75,23 +73,18 @@ describe('a backup as of 1,000 ms, sorted by timestamp', () => {
   };
   it('contains a payment without its order if a wall clock is slow', () => {
     expect(takeBackup('clock')).toEqual({
-      saved: [
-        'pizza 1 paid, 440 ms',
-        'pizza 1 ordered, 600 ms',
-        'pizza 1 in the oven, 680 ms',
-        'pizza 2 paid, 940 ms',
-      ],
-      text: 'In the backup, pizza 2 is paid, but not ordered.',
+      saved: ['pizza paid, 440 ms', 'pizza ordered, 600 ms', 'pizza cooked, 680 ms', 'taco paid, 940 ms'],
+      text: 'In the backup, taco is paid, but not ordered.',
     });
   });
   it('contains the cause of every effect with hybrid timestamps', () => {
     expect(takeBackup('hybrid')).toEqual({
-      saved: ['pizza 1 ordered, 600 ms', 'pizza 1 paid, 600 ms + 1', 'pizza 1 in the oven, 680 ms'],
+      saved: ['pizza ordered, 600 ms', 'pizza paid, 600 ms + 1', 'pizza cooked, 680 ms'],
       text: 'The backup makes sense.',
     });
   });
   it('omits lines whose timestamps a fast clock has pushed past the cutoff', () => {
-    expect(takeBackup('hybrid', 400).saved).toEqual(['pizza 1 ordered, 600 ms']);
+    expect(takeBackup('hybrid', 400).saved).toEqual(['pizza ordered, 600 ms']);
   });
 });
 

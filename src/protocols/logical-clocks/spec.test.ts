@@ -8,7 +8,7 @@ const unlock = invoke('kitchen', 1300, 'notify', 'door');
 it.each([
   ['ok: Every line comes after its cause.', [crash('payment', 700), restart('payment', 800)]],
   ['ok: Every line comes after its cause.', [crash('payment', 0, 'lost'), restart('payment', 10)]],
-  ['violated: The log never gets “pizza 2 paid” and 1 more line.', [crash('payment', 700)]],
+  ['violated: The log never gets “taco paid” and 1 more line.', [crash('payment', 700)]],
   ['degraded: The log is missing “door opened”.', [crash('door', 0)]],
   ['degraded: A message from Kitchen didn’t reach Door.', [cut('kitchen', 'door'), unlock]],
   ['violated: 1 log line was written and then lost.', [crash('shop', 700, 'lost'), restart('shop', 800)]],
@@ -28,5 +28,16 @@ it('keeps a number that it has only received across a restart', async () => {
 it('reports a server’s own lines that a clock step has reordered', async () => {
   const step = apply(800, { verb: 'clock', node: nodeId('shop'), stepUs: -600_000 });
   const { text } = await runWithFaults(pizzaLogs, { 'payment-clock': 0 }, [step]);
-  expect(text).toBe('The log says: pizza 2 ordered, then pizza 1 ordered.');
+  expect(text).toBe('The log says: taco ordered, then pizza ordered.');
+});
+
+it.each([
+  ['Payment’s clock was 200 ms slow, and the lines were only 40 ms apart.', {}, []],
+  ['Payment’s clock was 100 ms fast, and the lines were only 40 ms apart.', { 'payment-clock': 100 }, []],
+  ['Payment’s clock was 30 ms slow, but the lines were 40 ms apart.', { 'payment-clock': -30 }, []],
+  ['All clocks agreed.', { 'payment-clock': 0 }, []],
+  ['Each server counted on from the number that it received.', { sort: 'number' }, []],
+  ['These servers never send a lost message again.', {}, [cut('shop', 'payment')]],
+] as const)('explains: %s', async (why, knobs, faults) => {
+  expect((await runWithFaults(pizzaLogs, knobs, faults)).why).toBe(why);
 });

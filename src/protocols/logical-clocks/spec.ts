@@ -3,13 +3,15 @@
 import { getNodeDisk, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import {
   defineSpec,
+  type Effect,
   getEffects,
   type LivenessProperty,
   type RunSnapshot,
   type SpecProperty,
   type Violation,
 } from '#/engine/contracts/spec';
-import { formatCount } from '#/engine/text';
+import type { Micros } from '#/engine/sim';
+import { formatCount, formatNumber } from '#/engine/text';
 import { findLaterCause, type MergedLine, sortLines } from './merged-log';
 import { isBefore, ZERO_TIME } from './timestamps';
 import { type ClockDisk, type ClockParams, formatLine, isCause, type LogLine } from './types';
@@ -45,16 +47,24 @@ export const getErasedWrites = (run: RunSnapshot) =>
       ),
   );
 
-function measureLogs(run: RunSnapshot) {
-  const written = getEffects<LogLine>(run, 'log');
-  const servers = getRoleNodes(run.view, 'server').map(({ id }) => ({
+const getServerLogs = (run: RunSnapshot) =>
+  getRoleNodes(run.view, 'server').map(({ id }) => ({
     id,
-    log: written.filter(({ node }) => node === id).map(({ node, value }) => ({ ...value, node })),
+    log: getEffects<LogLine>(run, 'log').flatMap(({ node, value }) =>
+      node === id ? { ...value, node } : [],
+    ),
   }));
-  const merged = sortLines(
-    servers.flatMap(({ log }) => log),
+
+/** Returns every line that has been written, sorted. That includes the erased ones. */
+export const mergeWrittenLines = (run: RunSnapshot): readonly MergedLine[] =>
+  sortLines(
+    getServerLogs(run).flatMap(({ log }) => log),
     getRunParams<ClockParams>(run.view),
   );
+
+function measureLogs(run: RunSnapshot) {
+  const servers = getServerLogs(run);
+  const merged = mergeWrittenLines(run);
   const notifications = run.requests.filter(({ f, outcome }) => f === 'notify' && outcome === 'ok');
   // A server writes its clocks to disk for every notification that it receives.
   const lostNotification = notifications[getEffects(run, 'clocks').length];
@@ -167,7 +177,54 @@ function measureMergedLog(run: RunSnapshot) {
   };
 }
 
-export const mergedLogSpec = defineSpec<ReturnType<typeof measureMergedLog>>({
+type MergedLogFacts = ReturnType<typeof measureMergedLog>;
+
+/** Compares the clocks that stamped a cause and its effect. `skewUs` is how far the cause's clock was ahead. */
+function compareClocks(run: RunSnapshot, causeLine: LogLine, effectLine: LogLine) {
+  const [cause, effect] = [causeLine, effectLine].map((line) => {
+    const { node, at } = getEffects<LogLine>(run, 'log').find(
+      ({ value }) => value.call === line.call && value.step === line.step,
+    ) as Effect<LogLine>;
+    return { name: run.getName(node), at, offsetUs: line.clock - at };
+  }) as [Stamp, Stamp];
+  const skewUs = cause.offsetUs - effect.offsetUs;
+  const text = (() => {
+    if (cause.offsetUs === 0) return `${effect.name}’s clock was ${formatMs(skewUs)} slow`;
+    if (effect.offsetUs === 0) return `${cause.name}’s clock was ${formatMs(skewUs)} fast`;
+    return `Two clocks differed by ${formatMs(skewUs)}`;
+  })();
+  return { skewUs, text, gap: formatMs(effect.at - cause.at) };
+}
+
+interface Stamp {
+  readonly name: string;
+  readonly at: Micros;
+  readonly offsetUs: Micros;
+}
+
+const formatMs = (us: Micros) => `${formatNumber(Math.round(us / 1000))} ms`;
+
+function explainMergedLog(facts: MergedLogFacts): string | null {
+  const { run, firstMisplaced: first, causalPairs } = facts;
+  if (facts.erased > 0) return findBrokenAssumption(facts);
+  if (first) {
+    if (facts.numbered) return null;
+    if (!isCause(first.cause, first.line)) return `${run.getName(first.line.node)}’s clock was set back.`;
+    const { text, gap } = compareClocks(run, first.cause, first.line);
+    return `${text}, and the lines were only ${gap} apart.`;
+  }
+  if (facts.missingLines.length > 0 || facts.lostNotification) return findBrokenAssumption(facts);
+  if (causalPairs.length === 0) return null;
+  if (facts.numbered) return 'Each server counted on from the number that it received.';
+  const [worst] = causalPairs
+    .map(({ cause, line }) => compareClocks(run, cause, line))
+    .sort((a, b) => b.skewUs - a.skewUs);
+  if (worst && worst.skewUs > 0) return `${worst.text}, but the lines were ${worst.gap} apart.`;
+  const isExact = getEffects<LogLine>(run, 'log').every(({ at, value }) => value.clock === at);
+  return isExact ? 'All clocks agreed.' : null;
+}
+
+export const mergedLogSpec = defineSpec<MergedLogFacts>({
   requests: { noun: ['request', 'requests'], serverRoles: ['server'] },
   effect: 'log',
   measure: measureMergedLog,
@@ -190,6 +247,7 @@ export const mergedLogSpec = defineSpec<ReturnType<typeof measureMergedLog>>({
   describeProgress: ({ lines }) =>
     lines === 0 ? 'No server has written a line yet.' : 'So far, every line comes after its cause.',
   describeSuccess: () => 'Every line comes after its cause.',
+  explain: explainMergedLog,
   findBrokenAssumption,
 });
 

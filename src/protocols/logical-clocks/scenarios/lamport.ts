@@ -25,15 +25,16 @@ export default defineScenario({
   name: 'lamport',
   title: 'Four logs in one list',
   summary:
-    'A pizza shop’s server passes each order on to Payment, and Payment to the kitchen. Each of them writes a line to its own log. The door writes one too, but receives no messages. Payment’s clock is 200 ms slow, and the four logs are merged into one list.',
+    'A food shop’s server passes each order on to Payment, and Payment to the kitchen. Each of them writes a line to its own log. The door writes one too, but receives no messages. Payment’s clock is 200 ms slow, and the four logs are merged into one list.',
   seed: 1,
+  scene: 'merged log',
+  playbackUsPerSecond: 42 * ms,
   nodes: [
     { id: 'shop', role: 'server', label: 'Shop', x: 0, y: 0, portrait: { x: 0, y: 0 } },
     { id: 'payment', role: 'server', label: 'Payment', x: 45, y: 0, portrait: { x: 100, y: 0 } },
     { id: 'kitchen', role: 'server', label: 'Kitchen', x: 45, y: 100, portrait: { x: 100, y: 62 } },
     { id: 'door', role: 'server', label: 'Door', x: 0, y: 90, portrait: { x: 100, y: 100 } },
   ],
-  groundTruthPanel: { x: 100, y: 50, portrait: { x: 0, y: 100 } },
   links: [
     link('shop', 'payment', constantLatency(40 * ms)),
     link('payment', 'kitchen', constantLatency(40 * ms)),
@@ -42,19 +43,19 @@ export default defineScenario({
   durable: {
     shop: { task: { text: 'ordered', next: 'payment' } },
     payment: { task: { text: 'paid', next: 'kitchen' } },
-    kitchen: { task: { text: 'in the oven' } },
+    kitchen: { task: { text: 'cooked' } },
     door: { task: { text: 'opened' } },
   },
   workload: [
-    createOperation('first-order', 600_000, 'shop', 'order', 'pizza 1'),
-    createOperation('second-order', 1_100_000, 'shop', 'order', 'pizza 2'),
+    createOperation('first-order', 600_000, 'shop', 'order', 'pizza'),
+    createOperation('second-order', 1_100_000, 'shop', 'order', 'taco'),
     createOperation('door-opens', 1_600_000, 'door', 'open', 'door'),
   ],
   stop: { atUs: 5 * second },
-  faultDefaults: { atUs: 500 * ms, downtimeUs: 300 * ms, delayUs: 200 * ms },
+  faultDefaults: { atUs: 500 * ms, downtimeUs: 300 * ms, delayUs: 600 * ms },
   opening: { atUs: 620 * ms },
-  primaryKnobs: ['payment-clock', 'latency', 'sort'],
-  primaryActions: ['unlock'],
+  primaryKnobs: ['payment-clock', 'sort'],
+  primaryActions: [],
   knobs: [
     slider('payment-clock', 'Payment’s clock', clockOffsetOf('payment'), range(-500, 500, 10, 'ms'), {
       help: 'How far it is off. Below zero it is slow, above zero it is fast.',
@@ -72,23 +73,23 @@ export default defineScenario({
       { help: 'How long every message takes.', default: 40 },
     ),
     choice('sort', 'Sort by', param('sort'), {
-      options: { clock: 'Wall clock', number: 'Lamport clock' },
-      help: 'What the merged log is sorted by. Ties go in this order: Shop, Payment, Kitchen, Door.',
+      options: { clock: 'Clock', number: 'Counter' },
+      help: 'The servers’ wall clocks, or their Lamport clocks. Ties go in this order: Shop, Payment, Kitchen, Door.',
       default: 'clock',
+      keepsEvents: true,
     }),
   ],
   actions: [
     {
       id: 'unlock',
-      label: 'Unlock',
+      label: 'Unlock the door',
       command: invoke('kitchen', 'notify', 'door'),
       at: { type: 'persisted', node: 'kitchen', nth: 2 },
     },
-    { id: 'open', label: 'Open the door', command: invoke('door', 'open', 'door') },
   ],
   moments: {
-    ordered: { label: 'Pizza 1 is ordered', when: { type: 'persisted', node: 'shop' } },
-    baked: { label: 'Pizza 1 is in the oven', when: { type: 'persisted', node: 'kitchen' } },
+    ordered: { label: 'The pizza is ordered', when: { type: 'persisted', node: 'shop' } },
+    baked: { label: 'The pizza is cooked', when: { type: 'persisted', node: 'kitchen' } },
     door: { label: 'The door opens', when: { type: 'persisted', node: 'door', key: 'log' } },
   },
 });

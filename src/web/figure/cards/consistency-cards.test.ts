@@ -4,7 +4,6 @@ import { expect, it } from 'vitest';
 import type { Field, Item } from '#/engine/contracts';
 import { type Scenario, scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '#/protocols/load-protocol';
-import pizzaLogs from '#/protocols/logical-clocks/scenarios/lamport';
 import twoPhones from '#/protocols/or-set/scenarios/crdts';
 import quizShow from '#/protocols/ordered-broadcast/scenarios/sequential';
 import groupChat from '#/protocols/ordered-broadcast/scenarios/spectrum';
@@ -47,7 +46,6 @@ it.each<[string, object, Knobs, Knobs]>([
   ['Oslo: Lisbon has Ben first', quizShow, {}, { order: 'last is sequencer' }],
   ['K: cheese is lost', sharedShoppingList, {}, { merge: 'siblings' }],
   ['B: off, 360 ms', replicatedLamp, { 'b-clock': -120 }, { 'b-clock': -120, gap: 300 }],
-  ['groundTruth: 440 ms: pizza 1 paid', pizzaLogs, {}, { sort: 'number' }],
   ['A: pizza lost silently', sharedDinnerPlan, {}, { gap: 150 }],
   ['A: cancelled, 28 ms', cancelledOrder, {}, { wait: 14 }],
   ['kim: cheese is back', twoPhones, {}, { merge: 'observed-remove set' }],
