@@ -91,10 +91,9 @@ export function roundOffset(run: Run, node: NodeId, offsetUs: Micros): Micros {
 /** Sets a clock's offset, through its slider if it has one. */
 export function setClock(run: Run, node: NodeId, offsetUs: Micros): void {
   const slider = findClockSlider(run, node);
-  const command: Command = { verb: 'clock', node, offsetUs, driftPpm: 0 };
   if (slider) setKnob(run, slider.knob, roundOffset(run, node, offsetUs) / slider.scale);
-  else if (offsetUs === 0) repair(run, [command]);
-  else inject(run, command);
+  else if (offsetUs === 0) repair(run, [{ verb: 'clock', node, offsetUs, driftPpm: 0 }]);
+  else inject(run, { verb: 'clock', node, offsetUs });
 }
 
 export function cutLinks(run: Run, links: readonly StageLink[]): void {
