@@ -41,9 +41,9 @@ function drawServer({ at, pick, getName }: SceneRun, server: NodeView): Mark[] {
   const [x, y] = at(node);
   const isAbove = y < 190;
   const counter = getNodeState<ServerState>(server)?.number;
-  // The counter stands between the links, towards the middle of the servers.
-  const corner = pick<Point>([x < 190 ? 46 : -46, isAbove ? 46 : -46], [-19, isAbove ? 35 : -35]);
-  const nameAt = at(node, 0, isAbove ? pick(-77, -53) : pick(72, 46));
+  // The counter is clear of the links, and of the tag on the top edge.
+  const corner = pick<Point>([x < 190 ? 46 : -46, 46], [-19, 35]);
+  const nameAt = at(node, 0, isAbove ? pick(-77, -53) : pick(72, 62));
   return [
     { type: 'text', node, at: nameAt, text: getName(node), size: pick(18, 15) },
     { type: 'dial', node, at: at(node), size, periodUs: DIAL_PERIOD_US },

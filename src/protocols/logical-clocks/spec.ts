@@ -3,14 +3,13 @@
 import { getNodeDisk, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import {
   defineSpec,
-  type Effect,
   getEffects,
   type LivenessProperty,
   type RunSnapshot,
   type SpecProperty,
   type Violation,
 } from '#/engine/contracts/spec';
-import type { Micros } from '#/engine/sim';
+import type { Effect, Micros } from '#/engine/sim';
 import { formatCount, formatNumber } from '#/engine/text';
 import { findLaterCause, type MergedLine, sortLines } from './merged-log';
 import { isBefore, ZERO_TIME } from './timestamps';

@@ -28,7 +28,7 @@ export default defineScenario({
     'A food shop’s server passes each order on to Payment, and Payment to the kitchen. Each of them writes a line to its own log. The door writes one too, but receives no messages. Payment’s clock is 200 ms slow, and the four logs are merged into one list.',
   seed: 1,
   scene: 'merged log',
-  playbackUsPerSecond: 42 * ms,
+  playbackUsPerSecond: 46 * ms,
   nodes: [
     { id: 'shop', role: 'server', label: 'Shop', x: 0, y: 0, portrait: { x: 0, y: 0 } },
     { id: 'payment', role: 'server', label: 'Payment', x: 45, y: 0, portrait: { x: 100, y: 0 } },

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { formatCommand } from '#/engine/scenario/format-command';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '#/protocols/load-protocol';
 import foodShop from '#/protocols/logical-clocks/scenarios/lamport';
@@ -7,7 +8,6 @@ import { nullTicker, Player } from '#/web/player';
 import { seek } from './check-scene.fixture';
 import { repair } from './edit-faults';
 import { findDrag } from './gestures';
-import { describeTry } from './Outcomes';
 import { listRepairs } from './stage-actions';
 import { createStageModel } from './stage-model';
 
@@ -44,7 +44,8 @@ describe('dragging a clock’s hand', () => {
   it('sets a clock without a slider from the start of the next try', () => {
     const run = playToEnd();
     dragHand(run, 'kitchen', -0.25)?.finish();
-    expect(run.tries?.current.commands).toMatchObject([{ at: 0, command: { offsetUs: -250_000 } }]);
+    const commands = run.tries?.current.commands.map(({ at, command }) => [at, formatCommand(command, run)]);
+    expect(commands).toEqual([[0, 'set the clock of Kitchen 250 ms slow']]);
   });
 });
 
@@ -53,10 +54,7 @@ it('repairs the scenario’s slow clock with its slider, and mentions no other f
   repair(run, listRepairs(createStageModel(run, 'wide')));
   const { text, why } = playToEnd(run).result();
   expect([text, why]).toEqual(['Every line comes after its cause.', 'All clocks agreed.']);
-  expect(run.store.getState().tries.map((played) => describeTry(played, run))).toEqual([
-    '',
-    'Payment’s clock: 0 ms',
-  ]);
+  expect(run.tries?.current).toEqual({ knobs: { 'payment-clock': 0 }, commands: [] });
 });
 
 it('stays at the end of a try when a knob changes no event, and leaves a tile', () => {
