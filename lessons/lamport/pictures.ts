@@ -1,7 +1,6 @@
 import { ms, numbers, run } from '#/course/author';
 import { control, type LogEntry, type PictureRun, picture } from '#/course/author/pictures';
 import type { Entry } from '#/engine/sim';
-import { formatCount } from '#/engine/text';
 import { mergeLines } from '#/protocols/logical-clocks/merged-log';
 import type { Job, LogLine, ServerState } from '#/protocols/logical-clocks/types';
 import * as variants from './scenario';
@@ -156,11 +155,9 @@ export const notAHistory = picture.logs({
     { text: 'taco', tone: 'ok' },
     { text: 'the door', tone: 'waiting', look: 'solid' },
   ],
-  verdict: (facts) => [
-    'Each order’s steps are in order.',
-    `But the door opened last, and the log puts it before ${formatCount(facts.number('below door'), 'other line')}.`,
-  ],
-  caption: 'The door has received no message, so its line gets timestamp 1, however late it opens.',
+  verdict: () => ['Every cause comes before its effects.', 'That is all that the timestamps promise.'],
+  caption:
+    'The door opened last, but the log puts it before 5 other lines. It has received no message, so it gets timestamp 1.',
   checks: [
     {
       expect: [
