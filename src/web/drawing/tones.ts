@@ -19,7 +19,8 @@ export const toneClass = (tone: Tone = 'plain'): string | undefined => styles[to
 export const TONE_COLOURS: Readonly<Record<Tone, { shape: string; text: string; onShape: string }>> = {
   plain: { shape: '--slate', text: '--ink-2', onShape: '--on-slate' },
   stored: { shape: '--blue', text: '--blue-text', onShape: '--on-blue' },
-  ok: { shape: '--teal', text: '--teal-text', onShape: '--on-teal' },
+  // The darker teal, because dark text on the lighter one looks muddy.
+  ok: { shape: '--teal-text', text: '--teal-text', onShape: '--paper' },
   waiting: { shape: '--amber', text: '--amber-text', onShape: '--on-amber' },
   harm: { shape: '--vermilion', text: '--vermilion-text', onShape: '--on-vermilion' },
 };

@@ -46,8 +46,8 @@ const TOOL_HINTS: Readonly<Record<StageTool, string>> = {
 
 const GESTURE_HINTS = {
   crash: 'Click a node to crash it.',
-  partition: 'Draw a line to cut links.',
-  delay: 'Pull a link to delay it.',
+  partition: 'Draw a line to cut.',
+  delay: 'Pull a link to delay.',
   drop: 'Click a message to drop it.',
 };
 
@@ -199,7 +199,12 @@ export function StageFigure({
           </button>
         ))}
         <p className={cx(styles.hint, tool !== null && styles.activeHint)} aria-live="polite">
-          {tool ? TOOL_HINTS[tool] : mainTools.map((name) => GESTURE_HINTS[name]).join(' ')}
+          {tool
+            ? TOOL_HINTS[tool]
+            : mainTools
+                .slice(0, 3)
+                .map((name) => GESTURE_HINTS[name])
+                .join(' ')}
         </p>
         {canBreak && !tools && <RepairButton onRepair={() => focusMenu(figureRef)} />}
         <FigureMenu

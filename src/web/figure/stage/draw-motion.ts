@@ -65,7 +65,7 @@ function drawTimersAndDials({ marks, nodes, view, turned }: StageModel, now: Mic
     if (!node) return [];
     if (mark.type === 'timer' && node.status === 'running') {
       const left = clamp((mark.dueAt - now) / mark.fullUs);
-      const stroke = left < TIMER_WARNING ? '--amber' : '--edge';
+      const stroke = left < TIMER_WARNING ? '--amber' : '--ink-3';
       const d = arcPath(node.place.at, node.place.size[0] / 2 + 6, 0, left);
       return left > 0.004 ? [path(d, { stroke, width: 6 })] : [];
     }

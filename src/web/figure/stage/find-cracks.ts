@@ -6,11 +6,11 @@ import {
   dot,
   findCrossing,
   getDirection,
-  getDistanceToSegment,
   getNormal,
   interpolate,
   move,
   type Segment,
+  subtract,
 } from '#/web/drawing/geometry';
 
 /** How far a crack reaches past its outermost links. */
@@ -19,6 +19,7 @@ const OVERHANG = 36;
 const MIN_LENGTH = 130;
 const ANGLE_COUNT = 36;
 const MAX_USEFUL_CLEARANCE = 36;
+const CLEARANCE_SAMPLES = 12;
 const EDGE_MARGIN = 14;
 
 interface Crossable {
@@ -31,6 +32,13 @@ interface Surroundings {
   readonly intactLinks: readonly Crossable[];
   readonly places: readonly NodePlace[];
   readonly size: Point;
+}
+
+/** Returns the distance from a node's edge to a point, which is negative inside the node. */
+export function getGap({ at, size, shape }: NodePlace, point: Point): number {
+  const [x, y] = subtract(point, at);
+  if (shape === 'circle') return Math.hypot(x, y) - size[0] / 2;
+  return Math.max(Math.abs(x) - size[0] / 2, Math.abs(y) - size[1] / 2);
 }
 
 /** Returns the best straight line that crosses all of `links`, and no node or visible intact link. */
@@ -48,11 +56,17 @@ function findLine(
     const low = Math.max(...spans.map((span) => Math.min(...span)));
     const high = Math.min(...spans.map((span) => Math.max(...span)));
     if (high - low < 1) continue;
+    if (
+      minLength > 0 &&
+      links.length === 1 &&
+      Math.abs(dot(getDirection(links[0]?.segment as Segment), across)) < 0.9
+    )
+      continue;
     const squareness = links.reduce(
       (sum, { segment }) => sum + Math.abs(dot(getDirection(segment), across)),
       0,
     );
-    for (const share of [0.5, 0.3, 0.7]) {
+    for (const share of minLength > 0 ? [0.5] : [0.5, 0.3, 0.7]) {
       const origin = move([0, 0], across, low + share * (high - low));
       const endless: Segment = [move(origin, along, -1e4), move(origin, along, 1e4)];
       const reach = links.map(({ segment }) =>
@@ -66,12 +80,20 @@ function findLine(
       const overhang = Math.max(OVERHANG, (minLength - (last - first)) / 2);
       const line: Segment = [toEnd(first - overhang), toEnd(last + overhang)];
       const crossed = intactLinks.filter(({ segment }) => findCrossing(segment, line) !== null);
-      const clearance = Math.min(
-        ...places.map(({ at, size: [w, h] }) => getDistanceToSegment(at, line) - Math.min(w, h) / 2),
+      const samples = Array.from({ length: CLEARANCE_SAMPLES + 1 }, (_, j) =>
+        interpolate(line, j / CLEARANCE_SAMPLES),
       );
-      if (clearance < 0 || crossed.some(({ isQuiet }) => !isQuiet)) continue;
+      const clearance = Math.min(...places.flatMap((place) => samples.map((point) => getGap(place, point))));
+      if (
+        clearance < (minLength > 0 ? MAX_USEFUL_CLEARANCE / 2 : 0) ||
+        crossed.some(({ isQuiet }) => !isQuiet)
+      )
+        continue;
       const score =
-        Math.min(clearance, MAX_USEFUL_CLEARANCE) + (60 * squareness) / links.length - 15 * crossed.length;
+        Math.min(clearance, MAX_USEFUL_CLEARANCE) +
+        (60 * squareness) / links.length -
+        15 * crossed.length -
+        (share === 0.5 ? 0 : 20);
       if (!best || score > best.score + 0.01) best = { line, score };
     }
   }

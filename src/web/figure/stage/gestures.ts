@@ -20,6 +20,7 @@ import type { Tool } from '../faults/tools';
 import type { Run } from '../run';
 import { drawTag, getBodyPath } from './draw-marks';
 import type { PlacedMessage } from './draw-motion';
+import { getGap } from './find-cracks';
 import { getCrackHandle } from './StageDrawing';
 import { cutLinks, roundDelay, roundOffset, setClock, setDelay, type Target } from './stage-actions';
 import type { StageLink, StageModel } from './stage-model';
@@ -60,11 +61,7 @@ export function findTarget(
     getDistance(point, getCrackHandle(crack, model.size)),
   );
   if (handle) return { type: 'crack', crack: handle };
-  const node = findNearest(model.nodes, 4, ({ place: { at, size, shape } }) => {
-    const [x, y] = subtract(point, at);
-    if (shape === 'circle') return Math.hypot(x, y) - size[0] / 2;
-    return Math.max(Math.abs(x) - size[0] / 2, Math.abs(y) - size[1] / 2);
-  });
+  const node = findNearest(model.nodes, 4, ({ place }) => getGap(place, point));
   if (node && isFor('crash', 'partition', 'delay')) return { type: 'node', node };
   const reach = tool === 'drop' ? 1.4 * MESSAGE_REACH : MESSAGE_REACH;
   const placed = findNearest(messages, reach, ({ at }) => getDistance(point, at));
