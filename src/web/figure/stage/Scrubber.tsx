@@ -36,8 +36,15 @@ function MarkerIcon({ command }: Pick<TimedCommand, 'command'>) {
   return ['heal', 'restart', 'resume', 'rule'].includes(command.verb) ? <HealIcon size={13} /> : '•';
 }
 
+interface MarkerProps {
+  index: number;
+  commands: readonly TimedCommand[];
+  /** Called before the marker disappears, to move the focus. */
+  onRemove: () => void;
+}
+
 /** A command of the try. Dragging it or the arrow keys move it, and its menu or Delete removes it. */
-function Marker({ index, commands }: { index: number; commands: readonly TimedCommand[] }) {
+function Marker({ index, commands, onRemove }: MarkerProps) {
   const run = useRun();
   const [draggedTo, setDraggedTo] = useState<number | null>(null);
   const press = useRef<{ x: number; hasDragged: boolean } | null>(null);
@@ -47,6 +54,10 @@ function Marker({ index, commands }: { index: number; commands: readonly TimedCo
   const isMovable = !('message' in command) && !('afterEffect' in command);
   const replace = (...added: TimedCommand[]) =>
     run.tries?.play({ commands: commands.toSpliced(index, 1, ...added) });
+  const remove = () => {
+    onRemove();
+    replace();
+  };
   const moveTo = (ms: number) =>
     replace({ at: Math.round(timeAt(clamp(ms, 0, lengthMs)) / 1000) * 1000, command });
   const getShare = ({ currentTarget, clientX }: PointerEvent) => {
@@ -55,7 +66,7 @@ function Marker({ index, commands }: { index: number; commands: readonly TimedCo
   };
   const onKeyDown = (event: KeyboardEvent) => {
     const direction = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
-    if (event.key === 'Delete' || event.key === 'Backspace') replace();
+    if (event.key === 'Delete' || event.key === 'Backspace') remove();
     else if (direction && isMovable) moveTo(msAt(at) + direction * NUDGE_MS);
     else return;
     event.preventDefault();
@@ -77,7 +88,7 @@ function Marker({ index, commands }: { index: number; commands: readonly TimedCo
       label={label}
       items={[
         { heading: label },
-        { id: 'remove', label: 'Remove', icon: <CloseIcon size={16} />, onSelect: () => replace() },
+        { id: 'remove', label: 'Remove', icon: <CloseIcon size={16} />, onSelect: remove },
         ...(isMovable ? moves : []),
       ]}
       renderTrigger={(trigger) => (
@@ -93,15 +104,15 @@ function Marker({ index, commands }: { index: number; commands: readonly TimedCo
           title={label}
           data-part="marker"
           onKeyDown={onKeyDown}
-          onPointerDown={({ clientX }) => {
+          onPointerDown={({ clientX, currentTarget, pointerId }) => {
             press.current = { x: clientX, hasDragged: false };
+            // The first move of a quick drag is already beside the marker.
+            currentTarget.setPointerCapture(pointerId);
           }}
           onPointerMove={(event) => {
             if (!press.current || !isMovable || event.buttons === 0) return;
             press.current.hasDragged ||= Math.abs(event.clientX - press.current.x) > 5;
-            if (!press.current.hasDragged) return;
-            event.currentTarget.setPointerCapture(event.pointerId);
-            setDraggedTo(getShare(event));
+            if (press.current.hasDragged) setDraggedTo(getShare(event));
           }}
           onPointerUp={(event) => {
             setDraggedTo(null);
@@ -176,7 +187,7 @@ export function Scrubber({ hasMarkers }: { hasMarkers: boolean }) {
         <div className={styles.markers}>
           {commands.map((_, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: a marker keeps its focus while it is moved.
-            <Marker key={index} {...{ index, commands }} />
+            <Marker key={index} {...{ index, commands }} onRemove={() => inputRef.current?.focus()} />
           ))}
         </div>
       </div>
