@@ -78,8 +78,8 @@ export class Narrator {
         this.end();
         if (this.session.scene) this.playback.playAfterChange();
         else if (!hasEnded) this.playback.play();
-      } else if (stop.kind === 'question' || hasEnded || this.playback.prefersStills)
-        this.goToStop(next, 'holding');
+      } else if (this.playback.prefersStills) this.goToStop(next, 'waiting');
+      else if (stop.kind === 'question' || hasEnded) this.goToStop(next, 'holding');
       else {
         this.store.update({ narration: 'moving' });
         this.playback.play({
