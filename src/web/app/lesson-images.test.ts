@@ -6,10 +6,11 @@ const stripTags = (svg = '') => svg.replaceAll(/<[^>]+>/g, ' ');
 test('renders an image of each story step', async () => {
   const images = await renderLessonImages('neither');
   expect(images.map(({ name }) => name)).toEqual(['step-1.svg', 'step-2.svg', 'step-3.svg', 'step-4.svg']);
-  const [, chargedStep, receiptLostStep] = images.map(({ svg }) => stripTags(svg));
-  expect(chargedStep).toContain('1 charge');
-  expect(chargedStep).not.toContain('receipt lost');
-  expect(receiptLostStep).toContain('receipt lost');
+  const [askedStep, chargedStep, , lastStep] = images.map(({ svg }) => stripTags(svg));
+  expect(askedStep).toContain('$0 charged');
+  expect(chargedStep).toContain('$10 charged');
+  expect(chargedStep).not.toContain('no answer');
+  expect(lastStep).toContain('no answer');
 });
 
 test('draws the scene of a lesson on the stage', async () => {
@@ -19,7 +20,7 @@ test('draws the scene of a lesson on the stage', async () => {
 });
 
 test('includes the load chart of a lesson about load', async () => {
-  const lastImage = (await renderLessonImages('cascading')).at(-1);
+  const lastImage = (await renderLessonImages('timeouts')).at(-1);
   expect(lastImage?.svg).toContain('data-series="answered"');
 });
 

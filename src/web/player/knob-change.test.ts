@@ -8,7 +8,7 @@ import { loadProtocol } from '#/protocols/load-protocol';
 import { nullTicker, Player } from './index';
 
 const lessonScenarios = import.meta.glob(
-  '/lessons/{neither,network-is-reliable,latency-is-zero,bandwidth-is-infinite,network-is-secure,topology-does-not-change}/scenario.ts',
+  '/lessons/{idempotency-keys,network-is-reliable,latency-is-zero,bandwidth-is-infinite,network-is-secure,topology-does-not-change}/scenario.ts',
   { eager: true, import: 'default' },
 );
 
@@ -57,8 +57,8 @@ const positions: Record<string, (player: Player) => void> = {
   'at the end': (player) => player.seek(player.timeScale().end),
 };
 
-it('covers the first lesson and at least two more', () => {
-  expect(cases.map(({ name }) => name)).toContain('neither');
+it('covers at least three lessons, all with cards', () => {
+  expect(cases.filter(({ scenario }) => scenario.scene)).toEqual([]);
   expect(cases.length).toBeGreaterThan(2);
 });
 

@@ -33,7 +33,7 @@ async function playWithFaults(scenario: Scenario) {
 }
 
 describe('Repair everything', () => {
-  it.each(['outbox', 'cap', 'raft', 'paxos', 'two-phase-commit', 'cascading'])(
+  it.each(['outbox', 'pacelc', 'split-brain', 'paxos', 'sagas', 'timeouts'])(
     'plays the continuation that was judged in %s',
     async (slug) => {
       const scenario = getLessonScenario(slug);
@@ -88,7 +88,7 @@ describe('Repair everything', () => {
   });
 
   it('takes a failure slider out of force until the next change of a setting', async () => {
-    const scenario = getLessonScenario('neither');
+    const scenario = getLessonScenario('network-is-reliable');
     const knob = scenario.knobs.find(({ bind }) => 'rule' in bind && bind.rule === 'loss');
     if (!knob) expect.fail('The lesson has a slider for loss.');
     const player = new Player({

@@ -14,9 +14,20 @@ import { prepareLesson } from './prepare-lesson';
 import { RemainingActivities } from './RemainingActivities';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
-const prepared = await prepareLesson(neitherLesson);
+const stageLesson = await prepareLesson(neitherLesson);
+/** The same lesson without what only the stage uses. */
+const cardLesson = await prepareLesson({
+  ...neitherLesson,
+  scenario: { ...neitherLesson.scenario, scene: undefined },
+  story: {
+    ...neitherLesson.story,
+    steps: neitherLesson.story.steps.map((step) => ({ ...step, afterUs: undefined, answers: undefined })),
+  },
+  tasks: undefined,
+});
 const { Intro, Challenge, Quiz, Chip } = mdxComponents;
 
+let prepared: typeof stageLesson;
 let root: Root;
 let page: HTMLElement;
 let lesson: Lesson;
@@ -59,12 +70,13 @@ const choose = (text: string | RegExp, within: ParentNode = page) => {
 const getProgress = () => getProgressStore().getLesson('neither');
 const getPart = (name: string) => page.querySelector(`[data-part=${name}]`) as HTMLElement;
 const getFocusedText = () => document.activeElement?.textContent;
-const runToEnd = (player: Player) => act(() => player.runUntil('end'));
+const runToEnd = (player: Player) => act(() => player.seek(player.timeScale().end));
 
 /** Tells every observed element that it is in the window. */
 let scrollThroughPage: () => void;
 
 beforeEach(() => {
+  prepared = stageLesson;
   const callbacks: ((entries: object[]) => void)[] = [];
   vi.stubGlobal(
     'IntersectionObserver',
@@ -99,14 +111,18 @@ describe('lesson page', () => {
     </>
   );
 
-  it('renders on the server without inline styles or saved progress, and hydrates cleanly', () => {
+  it.each([
+    ['the stage', stageLesson, 'Watch the story'],
+    ['cards', cardLesson, 'Make it fail'],
+  ])('renders %s on the server without inline styles or saved progress, and hydrates', (_, shown, text) => {
+    prepared = shown;
     getProgressStore().update('neither', (lesson) => ({
       ...lesson,
       prediction: { option: 'none', confidence: 'certain' },
     }));
     const html = renderToString(<Page>{components}</Page>);
     expect(html).not.toMatch(/ style=/);
-    expect(html).toContain('Make it fail');
+    expect(html).toContain(text);
     page = document.createElement('div');
     page.innerHTML = html;
     document.body.append(page);
@@ -124,8 +140,54 @@ describe('lesson page', () => {
   });
 });
 
-describe('narration', () => {
+describe('the story on the stage', () => {
   function startStory() {
+    render(<Intro key="intro">Play.</Intro>);
+    press('Watch the story');
+  }
+
+  it('stores the prediction at one click, and judges it at the step that answers it', () => {
+    startStory();
+    expect(getProgress().isPredictionRevealed).toBe(false);
+    press('Not at all');
+    expect(document.activeElement).toBe(getButton('Play'));
+    expect(getPart('prediction-feedback').textContent).toMatch(/^Not quite\. The answer: Once/);
+    expect(getProgress()).toMatchObject({
+      prediction: { option: 'none' },
+      isPredictionRevealed: true,
+      isStoryFinished: false,
+    });
+    press('Continue 2 of 4');
+    press('Continue 3 of 4');
+    expect(getProgress()).toMatchObject({ isStoryFinished: true, storyStepsSeen: 4 });
+  });
+
+  it('gives the answer to a learner who skips the question, and asks again in a replay', () => {
+    startStory();
+    press('Skip');
+    expect(getPart('prediction-feedback').textContent).toMatch(/^The answer: Once/);
+    expect(getProgress()).toMatchObject({ prediction: null, isPredictionRevealed: false });
+    act(() => lesson.introPlayer.replayNarration());
+    getButton('Not at all');
+  });
+
+  it('asks only once', () => {
+    getProgressStore().update('neither', (before) => ({ ...before, prediction: { option: 'none' } }));
+    startStory();
+    expect([...getPart('narration').querySelectorAll('button')]).toEqual([getButton('Continue 1 of 4')]);
+  });
+
+  it('ends with a fault, even during the question', () => {
+    startStory();
+    press('Crash payment');
+    expect(getPart('caption')).toBeNull();
+    expect(getPart('result').textContent).toContain('Nothing was charged.');
+  });
+});
+
+describe('the narration of cards', () => {
+  function startStory() {
+    prepared = cardLesson;
     render(<Intro key="intro">Play.</Intro>);
     press('Play');
     press('Step');
@@ -192,19 +254,20 @@ describe('figures', () => {
   });
 
   it('plays only one figure at a time', () => {
+    // With reduced motion, the story wouldn't play.
+    vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener() {}, removeEventListener() {} }));
     renderFigures();
     scrollThroughPage();
     const figures = queryAll('figure');
     const getPlayButton = (figure: Element) => figure.querySelector('[data-part=play] button') as HTMLElement;
     for (const figure of [...figures, ...figures]) {
       act(() => getPlayButton(figure).click());
-      expect(figures.filter((other) => getPlayButton(other).textContent?.includes('Pause'))).toEqual([
-        figure,
-      ]);
+      expect(figures.filter((other) => getPlayButton(other).matches('[aria-label=Pause]'))).toEqual([figure]);
     }
   });
 
-  it('ticks off intro tasks as they are completed', () => {
+  it('ticks off the tasks of cards as their controls are used', () => {
+    prepared = cardLesson;
     render(
       <Intro key="intro">
         <ol>
@@ -231,14 +294,17 @@ describe('Challenge', () => {
   it('fills cells from runs in any figure, and only rules out impossible cells', () => {
     render(<Intro key="intro">Cut it.</Intro>, <Challenge key="challenge" />);
     runToEnd(lesson.introPlayer);
-    expect(Object.keys(getProgress().challenge.cells)).toEqual(['timeout, 1 charge']);
-    press('Say that no run can end in timeout, 2 charges');
+    expect(getProgress().challenge.cells).toEqual({});
+    act(() => void lesson.introPlayer.setKnobs({ retries: 1 }));
+    runToEnd(lesson.introPlayer);
+    expect(Object.keys(getProgress().challenge.cells)).toEqual(['timeout, 2 charges']);
+    press('Say that no run can end in timeout, 0 charges');
     expect(getProgress().challenge.ruledOut).toEqual([]);
     expect(getPart('challenge').textContent).toContain('Some run does end there');
     press('Say that no run can end in receipt, 0 charges');
     expect(getProgress().challenge.ruledOut).toEqual(['receipt, 0 charges']);
     expect(getPart('challenge').textContent).toContain('a receipt always means a charge');
-    getButton('Play again the run that ended in timeout, 1 charge');
+    getButton('Play again the run that ended in timeout, 2 charges');
   });
 
   it('saves the intro run and marks the lesson as touched', () => {

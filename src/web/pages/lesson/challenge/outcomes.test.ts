@@ -13,7 +13,7 @@ describe('outcome table', () => {
     expect(getTableStatus(target, { cells: createFilledCells(...reachable.slice(1)), ruledOut: [] })).toEqual(
       {
         isSolved: false,
-        message: '7 of 9 cells are settled.',
+        message: '2 of 4 cells are settled.',
       },
     );
     expect(getTableStatus(target, { cells: createFilledCells(...reachable), ruledOut: [] })).toMatchObject({

@@ -12,6 +12,7 @@ import { onRunEnd } from './on-run-end';
 
 const { data, module } = await prepareLesson(neitherLesson);
 const createPlayer = () => new Player({ scenario: data.scenario, module, ticker: nullTicker });
+const seekToEnd = (player: Player) => player.seek(player.timeScale().end);
 
 describe('onRunEnd', () => {
   it('fires once each time the end is reached', () => {
@@ -20,16 +21,16 @@ describe('onRunEnd', () => {
     const unsubscribe = onRunEnd(player, listener);
     player.step();
     expect(listener).not.toHaveBeenCalled();
-    player.runUntil('end');
+    seekToEnd(player);
     expect(listener).toHaveBeenCalledTimes(1);
     player.select(null);
     expect(listener).toHaveBeenCalledTimes(1);
     player.rewind();
-    player.runUntil('end');
+    seekToEnd(player);
     expect(listener).toHaveBeenCalledTimes(2);
     unsubscribe();
     player.reset();
-    player.runUntil('end');
+    seekToEnd(player);
     expect(listener).toHaveBeenCalledTimes(2);
   });
 
