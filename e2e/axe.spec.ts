@@ -1,9 +1,21 @@
 // Accessibility checks of the home page, Review and the first lesson, in each figure and quiz state and in both themes.
 
-import { button, closeDetails, forEachPanel, lessonFigure, seekToEnd, waitForPage } from './support/actions';
+import {
+  button,
+  closeDetails,
+  forEachPanel,
+  getByPart,
+  lessonFigure,
+  narrateUntil,
+  openLabScenario,
+  predict,
+  seekToEnd,
+  waitForPage,
+} from './support/actions';
 import { expect, test } from './support/fixtures';
 import { pointerDriver } from './support/input-driver';
 import { answerCorrectly, answerIncorrectly } from './support/quiz';
+import { markers } from './support/stage';
 import { selectTheme, themes } from './support/themes';
 
 for (const theme of themes) {
@@ -48,20 +60,38 @@ for (const theme of themes) {
     await scanFigure('menu open');
     await page.keyboard.press('Escape');
     await button(figure, 'Crash').click();
+    await scanFigure('a tool picked');
+    await button(figure, 'Crash payment').click();
+    await seekToEnd(figure, pointerDriver(page));
+    await markers(figure).click();
+    await expect(page.getByRole('menuitem', { name: 'Remove' })).toBeVisible();
+    await scanFigure('node crashed and its marker open');
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('menuitem')).toHaveCount(0);
+    await forEachPanel(figure, (name) => scanFigure(`${name} open`));
+    await closeDetails(figure);
+    await predict(page, 'Once');
+    await narrateUntil(figure, getByPart(page, 'prediction-feedback'), pointerDriver(page));
+    await scanFigure('prediction answered');
+    await answerIncorrectly(page, pointerDriver(page));
+    await axe(`lesson, ${theme}, quiz wrong`, '[data-question=retry]');
+    await answerCorrectly(page, pointerDriver(page));
+    await axe(`lesson, ${theme}, quiz right`);
+  });
+
+  test(`cards have no axe violations (${theme.toLowerCase()})`, async ({ page, axe }) => {
+    const figure = await openLabScenario(page, 'call');
+    await selectTheme(page, theme);
+    const scanFigure = (state: string) => axe(`cards, ${theme}, ${state}`, '[data-part=figure]');
+    await button(figure, 'Crash').click();
     await button(figure, 'Crash payment').click();
     await button(figure, 'Edit: payment crashed').click();
     await expect(figure.getByLabel('Duration')).toBeVisible();
     await scanFigure('node crashed and its chip open');
     await page.keyboard.press('Escape');
     await expect(figure.getByLabel('Duration')).toBeHidden();
-    await forEachPanel(figure, (name) => scanFigure(`${name} open`));
-    await closeDetails(figure);
     await seekToEnd(figure, pointerDriver(page));
     await scanFigure('at its end');
-    await answerIncorrectly(page, pointerDriver(page));
-    await axe(`lesson, ${theme}, quiz wrong`, '[data-question=retry]');
-    await answerCorrectly(page, pointerDriver(page));
-    await axe(`lesson, ${theme}, quiz right`);
   });
 }
 

@@ -12,6 +12,7 @@ import {
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { modelButton, openHistoryLab, operationBar } from './support/history-lab';
+import { markers, stageText } from './support/stage';
 
 async function leaveAndGoBack(page: Page): Promise<void> {
   await openCoursePage(page);
@@ -57,8 +58,17 @@ for (const [name, restorePage] of Object.entries({ Back: leaveAndGoBack, reload 
     await expect(setting).toHaveValue(value);
   });
 
+  test(`${name} restores a fault on the lab's stage`, async ({ page }) => {
+    const figure = await openLabScenario(page, 'neither');
+    await button(figure, 'Crash payment').click();
+    await timeSlider(figure).press('End');
+    await restorePage(page);
+    await expect(stageText(figure)).toContainText('payment: crashed');
+    await expect(markers(figure)).toHaveCount(1);
+  });
+
   test(`${name} restores a fault that is the only change in the lab`, async ({ page }) => {
-    await openLabScenario(page, 'neither');
+    await openLabScenario(page, 'call');
     await cutFirstLink(page);
     await restorePage(page);
     await expect(cutLinks(page)).toHaveCount(1);

@@ -3,6 +3,7 @@
 import {
   button,
   lessonFigure,
+  openLesson,
   resultLine,
   routeFigureScripts,
   timeSlider,
@@ -10,7 +11,9 @@ import {
   waitForShell,
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
+import { stageSlugs } from './support/lesson-slugs';
 import { question } from './support/quiz';
+import { markers, nodeTarget } from './support/stage';
 
 /** Opens a page with its scripts blocked. Returns a function that unblocks them. */
 async function openWithScriptsBlocked(page: Page, route: string): Promise<() => void> {
@@ -32,14 +35,14 @@ test('replays clicks and slider changes made before hydration', {
 }, async ({ page }) => {
   const unblockScripts = await openWithScriptsBlocked(page, 'learn/neither/');
   const figure = lessonFigure(page);
-  await figure.getByRole('slider', { name: 'Requests lost' }).press('End');
+  await figure.getByRole('slider', { name: 'Replies lost' }).press('Home');
   await button(figure, 'Crash').click();
   unblockScripts();
   await waitForPage(page);
   await expect(button(figure, 'Crash')).toHaveAttribute('aria-pressed', 'true');
-  await expect(figure.getByRole('slider', { name: 'Requests lost' })).toHaveValue('100');
+  await expect(figure.getByRole('slider', { name: 'Replies lost' })).toHaveValue('0');
   await timeSlider(figure).press('End');
-  await expect(resultLine(figure)).toHaveText('Nothing was charged. The browser doesn’t know.');
+  await expect(resultLine(figure)).toHaveText('Charged once, and the browser has the receipt.');
 });
 
 test('keeps an answer selected before hydration', async ({ page }) => {
@@ -52,19 +55,34 @@ test('keeps an answer selected before hydration', async ({ page }) => {
   await expect(card).toHaveAttribute('data-state', 'right');
 });
 
-test('replays a click on the prerendered figure', { tag: '@firefox' }, async ({ page }) => {
+/** A second click would add a restart. */
+async function expectBrowserCrashed(page: Page): Promise<void> {
+  await expect(markers(lessonFigure(page))).toHaveAccessibleName(/^Crash browser at/);
+}
+
+test('replays a click on prerendered cards', async ({ page }) => {
+  const figure = await openLesson(page, 'outbox');
+  const box = await figure.locator('[data-hit-target=node]').first().boundingBox();
+  if (!box) throw new Error('The node has no bounding box.');
+  const unblockScripts = await openWithScriptsBlocked(page, 'learn/outbox/');
+  await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
+  unblockScripts();
+  await expect(button(page, /^Only /)).toBeVisible();
+});
+
+test('replays a click on the prerendered stage', { tag: '@firefox' }, async ({ page }) => {
   const [x, y] = await findNodeCenter(page);
   const unblockScripts = await openWithScriptsBlocked(page, 'learn/neither/');
   await page.mouse.click(x, y);
   unblockScripts();
-  await expect(button(page, /^Only browser/)).toBeVisible();
+  await expectBrowserCrashed(page);
 });
 
 /** Returns the centre of the first lesson's first node, once the figure has loaded. */
 async function findNodeCenter(page: Page): Promise<[number, number]> {
   await page.goto('learn/neither/');
   await waitForPage(page);
-  const box = await page.locator('[data-hit-target=node]').first().boundingBox();
+  const box = await nodeTarget(lessonFigure(page), 'browser').boundingBox();
   if (!box) throw new Error('The node has no bounding box.');
   return [Math.round(box.x + box.width / 2), Math.round(box.y + box.height / 2)];
 }
@@ -83,7 +101,7 @@ test('replays a click at its place on the page, after scrolling away', async ({ 
     });
   unblockScripts();
   await expect.poll(() => clicks.jsonValue()).toEqual([[x, y, 1]]);
-  await expect(button(page, /^Only browser/)).toBeVisible();
+  await expectBrowserCrashed(page);
 });
 
 test('keeps a click whose press began before hydration', async ({ page }) => {
@@ -94,7 +112,7 @@ test('keeps a click whose press began before hydration', async ({ page }) => {
   unblockScripts();
   await waitForPage(page);
   await page.mouse.up();
-  await expect(button(page, /^Only browser/)).toBeVisible();
+  await expectBrowserCrashed(page);
 });
 
 test('replays a fault tool and its target while only the shell has hydrated', async ({ page }) => {
@@ -109,7 +127,7 @@ test('replays a fault tool and its target while only the shell has hydrated', as
   await button(lessonFigure(page), 'Crash').click();
   await page.mouse.click(x, y);
   unblock();
-  await expect(button(lessonFigure(page), 'Restart browser')).toBeVisible();
+  await expectBrowserCrashed(page);
 });
 
 const PHONE = { width: 390, height: 844 };
@@ -165,10 +183,10 @@ for (const size of VIEWPORTS) {
       return box.offsetWidth - box.clientWidth;
     });
     await page.setViewportSize({ width: width + (size === PHONE ? scrollbarPx : 0), height });
-    for (const slug of ['neither', 'raft']) {
+    for (const slug of ['neither', 'cascading', 'idempotency-keys', 'paxos']) {
       const unblockScripts = await openWithScriptsBlocked(page, `learn/${slug}/`);
       await page.evaluate(() => document.fonts.ready);
-      expect(await page.evaluate(findClippedLabels)).toEqual([]);
+      if (!stageSlugs.includes(slug)) expect(await page.evaluate(findClippedLabels)).toEqual([]);
       const before = await page.evaluate(measureParts);
       unblockScripts();
       await waitForPage(page);
@@ -179,7 +197,7 @@ for (const size of VIEWPORTS) {
         return newTop !== undefined && Math.abs(newTop - (before[item] as number)) > 2;
       });
       expect(shiftedParts, slug).toEqual([]);
-      expect(Object.keys(after).filter((item) => item in before).length).toBeGreaterThan(6);
+      expect(Object.keys(after).filter((item) => item in before).length).toBeGreaterThan(5);
       await page.unroute('**/assets/*.js');
     }
     // Check that the helper can detect clipping.

@@ -6,6 +6,7 @@ import { getActionCommands } from '../src/engine/scenario/action-commands';
 import type { TimedCommand } from '../src/engine/scenario/faults';
 import { runToEnd } from '../src/engine/scenario/finished-run';
 import { getInitialKnobValue, type Scalar } from '../src/engine/scenario/knobs';
+import { formatNode } from '../src/engine/scenario/labels';
 import {
   type Knob,
   type Scenario,
@@ -13,10 +14,12 @@ import {
   type Variant,
 } from '../src/engine/scenario/schema/scenario';
 import { type Command, canonicalJson } from '../src/engine/sim';
+import { capitalize } from '../src/engine/text';
 import { loadProtocol } from '../src/protocols/load-protocol';
 import { button, getByPart, openLesson, revealFigure } from './support/actions';
 import { expect, test } from './support/fixtures';
 import { lessonSlugs, sampleSlugs } from './support/lesson-slugs';
+import { linkTarget, nodeTarget, scrubTo } from './support/stage';
 
 const VIEWPORTS = { desktop: { width: 1280, height: 800 }, phone: { width: 390, height: 844 } };
 
@@ -49,7 +52,7 @@ function getToolAndTarget(command: Command): readonly [string, string] {
   }
   if (!('message' in command)) throw new Error(`This test has no tool for ${command.verb}.`);
   const { from, to, kind, nth, copy = 0 } = command.message;
-  const tool = command.verb.replace(/^./, (letter) => letter.toUpperCase());
+  const tool = capitalize(command.verb);
   return [tool, `[data-name="${from}→${to} ${kind} ${nth} ${copy}"]`];
 }
 
@@ -61,16 +64,47 @@ async function repairFault(figure: Locator): Promise<void> {
   await repair.click();
 }
 
+/** Applies a command on the stage, with its tool and the keyboard. */
+async function applyOnStage(figure: Locator, scenario: Scenario, command: Command): Promise<void> {
+  const pick = async (tool: string, target: Locator, item?: RegExp) => {
+    await button(figure, tool).click();
+    const hasMenu = (await target.getAttribute('aria-haspopup')) !== null;
+    await target.press('Enter');
+    if (hasMenu)
+      await figure
+        .getByRole('menuitem', item && { name: item })
+        .first()
+        .click();
+  };
+  if (command.verb === 'heal') return button(figure, 'Repair the partition').first().press('Enter');
+  if (command.verb === 'crash' || command.verb === 'restart')
+    return pick('Crash', nodeTarget(figure, command.node));
+  if ('message' in command) {
+    const { from, to } = command.message;
+    // Only a message in flight is listed without the time at which it is sent.
+    const item = new RegExp(`^${capitalize(command.verb)} .* to ${formatNode(scenario, to)}$`);
+    return pick(capitalize(command.verb), linkTarget(figure, from, to), item);
+  }
+  const [first, , third] = 'links' in command ? command.links : [];
+  if (!first) throw new Error(`This test has no tool for ${command.verb}.`);
+  // A solution changes one link, or those of the node with which its first link starts.
+  const target = third ? nodeTarget(figure, first.from) : linkTarget(figure, first.from, first.to);
+  await pick(command.verb === 'cut' ? 'Partition' : 'Delay', target);
+}
+
 async function applyCommand(
   { card, figure }: Record<'card' | 'figure', Locator>,
+  scenario: Scenario,
   actions: Scenario['actions'],
   { at, command }: TimedCommand,
 ): Promise<void> {
   const action = actions.find((other) => isSame(other.command, command));
   const isFollowUp = actions.flatMap(getActionCommands).some((step) => isSame(step.command, command));
   if (!action && isFollowUp) return;
-  await card.getByRole('slider', { name: 'Act at' }).fill(String(Math.round(at / 1000)));
+  if (scenario.scene) await scrubTo(figure, at);
+  else await card.getByRole('slider', { name: 'Act at' }).fill(String(Math.round(at / 1000)));
   if (action) return button(card, action.label).click();
+  if (scenario.scene) return applyOnStage(figure, scenario, command);
   if (command.verb === 'restart')
     return figure
       .locator('[data-part=stage]')
@@ -106,7 +140,7 @@ for (const slug of lessonSlugs) {
           if (value !== getInitialKnobValue(knob, start?.knobs)) await setKnob(card, knob, value);
         }
         for (const command of await listCommands(scenario, challenge, variant))
-          await applyCommand({ card, figure }, actions, command);
+          await applyCommand({ card, figure }, scenario, actions, command);
         await button(card, 'Run to the end').click();
       }
       await expect(banner).toBeVisible();

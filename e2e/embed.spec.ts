@@ -36,9 +36,17 @@ test('an embedded figure plays, hides the listed panels and has no fault control
   await selectInMenu(figure, 'Details', pointerDriver(frame));
   await expect(figure.getByRole('tab')).toHaveText(['State', 'Checks', 'Your runs']);
   await expect(figure.getByRole('group', { name: 'Settings', exact: true })).toHaveCount(0);
-  await expect(figure.locator('[data-hit-target]')).toHaveCount(0);
+  await expect(figure.locator('[data-target]')).toHaveCount(0);
+  await expect(button(figure, 'Crash')).toHaveCount(0);
   await timeSlider(figure).press('End');
-  await expect(resultLine(figure)).toHaveText('The card was charged. The browser doesn’t know.');
+  await expect(resultLine(figure)).toContainText('The card was charged. The browser doesn’t know.');
+});
+
+test('embedded cards have no fault controls when locked', async ({ page }) => {
+  const figure = (await openInFrame(page, 'embed/call/?lock')).getByRole('figure');
+  await timeSlider(figure).press('End');
+  await expect(resultLine(figure)).toHaveText('Charged once, and the browser has the receipt.');
+  await expect(figure.locator('[data-hit-target]')).toHaveCount(0);
 });
 
 test('ignores unknown panel names', async ({ page }) => {
@@ -46,9 +54,9 @@ test('ignores unknown panel names', async ({ page }) => {
   const figure = frame.getByRole('figure');
   await selectInMenu(figure, 'Details', pointerDriver(frame));
   await expect(figure.getByRole('tab')).toHaveCount(6);
-  await figure.getByRole('slider', { name: 'Requests lost' }).press('End');
+  await figure.getByRole('slider', { name: 'Replies lost' }).press('Home');
   await timeSlider(figure).press('End');
-  await expect(resultLine(figure)).toHaveText('Nothing was charged. The browser doesn’t know.');
+  await expect(resultLine(figure)).toHaveText('Charged once, and the browser has the receipt.');
 });
 
 test('the embed code reproduces the current run', async ({ page }) => {
@@ -85,7 +93,7 @@ test.describe('with storage blocked', () => {
   test('an embedded figure works', async ({ page }) => {
     const frame = await openInFrame(page, 'embed/neither/');
     await timeSlider(frame.getByRole('figure')).press('End');
-    await expect(resultLine(frame.getByRole('figure'))).toHaveText(
+    await expect(resultLine(frame.getByRole('figure'))).toContainText(
       'The card was charged. The browser doesn’t know.',
     );
   });

@@ -1,9 +1,11 @@
 // Off-script faults: the failure table, link faults, and the end of a run.
 
+import type { Locator } from '@playwright/test';
 import {
   button,
   closeDetails,
   getByPart,
+  openLabScenario,
   openLesson,
   openPanel,
   resultLine,
@@ -11,24 +13,29 @@ import {
   selectInMenu,
   timeSlider,
 } from './support/actions';
-import { expect, test } from './support/fixtures';
+import { expect, type Page, test } from './support/fixtures';
 
 const CHARGED_UNKNOWN = 'The card was charged. The browser doesn’t know.';
 
+/** Opens cards with one charge, which the browser doesn't retry. */
+async function openCall(page: Page): Promise<Locator> {
+  const figure = await openLabScenario(page, 'call');
+  await figure.getByRole('slider', { name: 'Retries after a timeout' }).press('Home');
+  return figure;
+}
+
 test('a run goes on after the timeout, until the request has arrived', async ({ page }) => {
-  const figure = await openLesson(page, 'neither');
-  await figure.getByRole('slider', { name: 'Replies lost' }).press('Home');
-  await figure.getByRole('slider', { name: 'Timeout' }).press('Home');
+  const figure = await openCall(page);
+  await figure.getByRole('slider', { name: 'Browser timeout' }).press('Home');
   await timeSlider(figure).press('End');
-  await expect(resultLine(figure)).toHaveText(CHARGED_UNKNOWN);
+  await expect(resultLine(figure)).toContainText(CHARGED_UNKNOWN);
   await expect(figure.locator('[data-part=result]')).toHaveAttribute('data-status', 'degraded');
 });
 
 test('a cell of the failure table plays its run, and the table follows the settings', {
   tag: '@firefox',
 }, async ({ page }) => {
-  const figure = await openLesson(page, 'neither');
-  await figure.getByRole('slider', { name: 'Replies lost' }).press('Home');
+  const figure = await openCall(page);
   const panel = await openPanel(figure, 'Failures');
   await expect(panel.getByRole('status')).toContainText(/\d only delays? or refuses? work/);
   await expect(panel.locator('[data-baseline]').getByRole('button')).toBeVisible();
@@ -37,18 +44,17 @@ test('a cell of the failure table plays its run, and the table follows the setti
   await expect(figure.locator('[data-part=result-detail]')).toContainText(/Browser (crashed|is down)/);
   await expect(resultLine(figure)).toHaveText('Charged once. The browser crashed before it found out.');
 
-  await figure.getByRole('slider', { name: 'Timeout' }).press('End');
+  await figure.getByRole('slider', { name: 'Browser timeout' }).press('End');
   await expect(panel.locator('[data-node=payment][data-fault=delay]')).toHaveAttribute('data-status', 'ok');
 });
 
 test('a link can be delayed, and then states its delay', async ({ page }) => {
-  const figure = await openLesson(page, 'neither');
-  await figure.getByRole('slider', { name: 'Replies lost' }).press('Home');
+  const figure = await openCall(page);
   await button(figure, 'Delay').click();
-  await button(figure, /^Delay the link .* by 200/).click();
-  await expect(figure.locator('[data-hit-target=link]')).toHaveAccessibleName(/: .*200/);
+  await button(figure, /^Delay the link .* by \d/).click();
+  await expect(figure.locator('[data-hit-target=link]')).toHaveAccessibleName(/: .*\d/);
   await timeSlider(figure).press('End');
-  await expect(resultLine(figure)).toHaveText(CHARGED_UNKNOWN);
+  await expect(resultLine(figure)).toContainText(CHARGED_UNKNOWN);
 });
 
 test('lesson correct: the failure table in the text changes with the fix', async ({ page }) => {

@@ -1,7 +1,7 @@
-// The fault toolbar: picking tools and targets by pointer and keyboard, and the chips of active faults.
+// The fault toolbar of cards: picking tools and targets by pointer and keyboard, and the chips of active faults.
 
 import type { Locator } from '@playwright/test';
-import { button, getByPart, openLesson, resultLine, timeSlider } from './support/actions';
+import { button, getByPart, openLabScenario, openLesson, resultLine, timeSlider } from './support/actions';
 import { expect, test } from './support/fixtures';
 
 const chips = (figure: Locator) => figure.locator('[data-part=fault-chip]');
@@ -9,31 +9,29 @@ const chips = (figure: Locator) => figure.locator('[data-part=fault-chip]');
 test('partitions a node after the run, says that it replays, and repairs the fault now', {
   tag: '@smoke',
 }, async ({ page }) => {
-  const figure = await openLesson(page, 'cap');
-  await figure.getByRole('slider', { name: 'Partition lasts' }).press('Home');
+  const figure = await openLesson(page, 'spectrum');
   await timeSlider(figure).press('End');
+  const faultFreeResult = await resultLine(figure).innerText();
   await button(figure, 'Partition').click();
-  await button(figure, 'Cut off B and Bob').click();
+  await button(figure, /^Cut off Cem/).click();
   await expect(button(figure, 'Partition')).toHaveAttribute('aria-pressed', 'false');
   await expect(figure.locator('[data-part=replay-notice]')).toContainText('replays with your fault');
   await timeSlider(figure).press('End');
-  await expect(resultLine(figure)).toContainText('120');
+  await expect(resultLine(figure)).not.toHaveText(faultFreeResult);
   await expect(getByPart(page, 'tasks').getByRole('listitem').nth(2)).toContainText('Done:');
 
-  await button(figure, 'Repair: B and Bob cut off').click();
+  await button(figure, /^Repair: Cem.* cut off$/).click();
   await timeSlider(figure).press('End');
-  await expect(resultLine(figure)).toContainText('120');
   await expect(chips(figure)).toHaveCount(0);
 });
 
 test('picks a target with Tab and Enter, and cancels with Escape', async ({ page, axe }) => {
-  const figure = await openLesson(page, 'neither');
-  await figure.getByRole('slider', { name: 'Replies lost' }).press('Home');
+  const figure = await openLabScenario(page, 'call');
   const crash = button(figure, 'Crash');
   await crash.press('Enter');
   await expect(button(figure, 'Crash browser')).toBeFocused();
   await expect(figure.locator('[data-hit-target=link]')).toHaveCount(0);
-  await axe('a tool is picked', '[data-lesson-figure]');
+  await axe('a tool is picked', '[data-part=figure]');
   await page.keyboard.press('Escape');
   await expect(crash).toBeFocused();
   await expect(getByPart(page, 'fault-targets')).toHaveCount(0);
@@ -46,21 +44,20 @@ test('picks a target with Tab and Enter, and cancels with Escape', async ({ page
 });
 
 test('picking a tool pauses the run, and applying it resumes', async ({ page }) => {
-  const figure = await openLesson(page, 'cascading');
+  const figure = await openLesson(page, 'timeouts');
   await button(figure, 'Play').click();
   await button(figure, 'More').click();
   await page.getByRole('menuitem', { name: 'Pause a node' }).click();
   await expect(button(figure, 'Play')).toBeVisible();
-  await button(figure, 'Pause stock').click();
+  await button(figure, 'Pause database').click();
   await expect(button(figure, 'Pause')).toBeVisible();
-  await button(figure, 'Resume: stock paused').click();
+  await button(figure, 'Resume: database paused').click();
   await expect(chips(figure)).toHaveCount(0);
 });
 
 test('collapses chips that don’t fit, without moving the drawing', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  const figure = await openLesson(page, 'raft');
-  await figure.getByRole('slider', { name: 'S1 is down for' }).press('Home');
+  const figure = await openLesson(page, 'paxos');
   const toolbar = getByPart(page, 'fault-toolbar');
   const height = (await toolbar.boundingBox())?.height;
   for (const server of ['S1', 'S2', 'S3']) {
@@ -76,8 +73,7 @@ test('collapses chips that don’t fit, without moving the drawing', async ({ pa
 });
 
 test('edits the amount of a fault from its chip', async ({ page }) => {
-  const figure = await openLesson(page, 'neither');
-  await figure.getByRole('slider', { name: 'Replies lost' }).press('Home');
+  const figure = await openLabScenario(page, 'call');
   await button(figure, 'Delay').click();
   await button(figure, /^Delay the link/).click();
   await button(figure, /^Edit: .* delay$/).click();

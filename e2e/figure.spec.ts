@@ -6,6 +6,7 @@ import {
   goTo,
   lessonFigure,
   openLabScenario,
+  openLesson,
   openPanel,
   readFigureState,
   resultLine,
@@ -41,42 +42,42 @@ const countRequestedFrames = (page: Page): Promise<number> =>
     return counter.frames - before;
   });
 
-async function openLesson(page: Page): Promise<Locator> {
-  await page.goto('learn/neither/');
-  await waitForPage(page);
-  return lessonFigure(page);
+/** A lesson on the stage, and one with cards. */
+const LESSONS = ['neither', 'outbox'];
+
+/** In the lab, cards have controls that lessons omit: Redo, Go to and Run until. */
+const openLab = (page: Page): Promise<Locator> => openLabScenario(page, 'call');
+
+for (const slug of LESSONS) {
+  test(`${slug}: requests no animation frames while paused or off screen`, { tag: '@firefox' }, async ({
+    page,
+  }) => {
+    await countFrames(page);
+    const figure = await openLesson(page, slug);
+    await expect.poll(() => countRequestedFrames(page), 'at rest').toBe(0);
+    // The run must not end during the test.
+    await skipNarration(figure);
+    await selectInMenu(figure, 'Very slow 0.25×');
+    await button(figure, 'Play').click();
+    await expect.poll(() => countRequestedFrames(page), 'playing').toBeGreaterThan(15);
+    await page.getByRole('contentinfo').scrollIntoViewIfNeeded();
+    await expect.poll(() => countRequestedFrames(page), 'off screen').toBe(0);
+    await figure.scrollIntoViewIfNeeded();
+    await expect.poll(() => countRequestedFrames(page), 'on screen again').toBeGreaterThan(15);
+    await button(figure, 'Pause').click();
+    await expect.poll(() => countRequestedFrames(page), 'paused').toBe(0);
+  });
 }
-
-/** The lab's figure has controls that lessons omit: Redo, Go to and Run until. */
-const openLab = (page: Page): Promise<Locator> => openLabScenario(page, 'neither');
-
-test('requests no animation frames while paused or off screen', { tag: '@firefox' }, async ({ page }) => {
-  await countFrames(page);
-  const figure = await openLesson(page);
-  await expect.poll(() => countRequestedFrames(page), 'at rest').toBe(0);
-  // The run must not end during the test.
-  await skipNarration(figure);
-  await selectInMenu(figure, 'Very slow 0.25×');
-  await button(figure, 'Play').click();
-  await expect.poll(() => countRequestedFrames(page), 'playing').toBeGreaterThan(15);
-  await page.getByRole('contentinfo').scrollIntoViewIfNeeded();
-  await expect.poll(() => countRequestedFrames(page), 'off screen').toBe(0);
-  await figure.scrollIntoViewIfNeeded();
-  await expect.poll(() => countRequestedFrames(page), 'on screen again').toBeGreaterThan(15);
-  await button(figure, 'Pause').click();
-  await expect.poll(() => countRequestedFrames(page), 'paused').toBe(0);
-});
 
 test('arrow keys and the time field seek to the same position', async ({ page }) => {
   const figure = await openLab(page);
   await seekToEnd(figure, pointerDriver(page));
   await timeSlider(figure).press('Home');
   await timeSlider(figure).press('ArrowRight');
-  await timeSlider(figure).press('ArrowRight');
   const stateAfterArrowKeys = await readFigureState(figure);
   await goTo(figure, 0);
   expect(await readFigureState(figure)).not.toEqual(stateAfterArrowKeys);
-  await goTo(figure, 60_000);
+  await goTo(figure, 10_000);
   expect(await readFigureState(figure)).toEqual(stateAfterArrowKeys);
 });
 
@@ -86,7 +87,7 @@ test('undoes and redoes a fault by button and by keyboard', async ({ page }) => 
   await button(figure, 'Cut the link').click();
   await seekToEnd(figure, pointerDriver(page));
   const after = await readFigureState(figure);
-  expect(after.result).toBe('Nothing was charged. The browser doesn’t know.');
+  expect(after.result).toContain('Nothing was charged. The browser doesn’t know.');
   await button(figure, 'Undo').click();
   await expect(resultLine(figure)).not.toHaveText(after.result);
   await page.keyboard.press('Control+y');
@@ -94,7 +95,7 @@ test('undoes and redoes a fault by button and by keyboard', async ({ page }) => 
   expect(await readFigureState(figure)).toEqual(after);
   await page.keyboard.press('Control+z');
   await seekToEnd(figure, pointerDriver(page));
-  await expect(resultLine(figure)).toHaveText('The card was charged. The browser doesn’t know.');
+  await expect(resultLine(figure)).toHaveText('Charged once, and the browser has the receipt.');
   await selectInMenu(figure, 'Start over');
   expect(await readFigureState(figure)).toEqual(before);
 });
@@ -103,7 +104,7 @@ test('keeps the replaced branch and compares it with the current one', async ({ 
   const figure = await openLab(page);
   await seekToEnd(figure, pointerDriver(page));
   const faultFreeState = await readFigureState(figure);
-  await goTo(figure, 34_000);
+  await goTo(figure, 25_000);
   await button(figure, 'Cut the link').click();
   await seekToEnd(figure, pointerDriver(page));
   await openPanel(figure, 'Branches');
@@ -121,19 +122,19 @@ test('keeps the replaced branch and compares it with the current one', async ({ 
   expect(await readFigureState(figure)).toEqual(faultFreeState);
 });
 
-test('does not animate messages with reduced motion', { tag: '@firefox' }, async ({ page }) => {
+test('cards do not animate messages with reduced motion', { tag: '@firefox' }, async ({ page }) => {
   // Debian's Firefox ignores the emulated preference, so stub `matchMedia`.
   await page.addInitScript(() => {
     const matchMedia = window.matchMedia.bind(window);
     window.matchMedia = (query) => matchMedia(/reduced-motion/.test(query) ? 'all' : query);
   });
   const countPositions = async (): Promise<number> => {
-    const figure = await openLesson(page);
-    await skipNarration(figure);
+    const figure = await openLab(page);
+    await selectInMenu(figure, 'Very slow 0.25×');
     await button(figure, 'Play').click();
     return page.evaluate(async () => {
       const seen = new Set<string>();
-      const figure = document.querySelector('[data-lesson-figure] figure');
+      const figure = document.querySelector('[data-part=figure]');
       for (let i = 0; i < 15; i++) {
         await new Promise(requestAnimationFrame);
         seen.add(figure?.querySelector('[data-messages]')?.innerHTML || `no message in frame ${i}`);
@@ -144,14 +145,16 @@ test('does not animate messages with reduced motion', { tag: '@firefox' }, async
   expect(await countPositions()).toBe(1);
 });
 
-test('causes no horizontal scrolling at 320 px', { tag: '@firefox' }, async ({ page }) => {
-  await page.setViewportSize({ width: 320, height: 640 });
-  const figure = await openLesson(page);
-  await forEachPanel(figure, async (name) => {
-    const width = await page.evaluate(() => document.documentElement.scrollWidth);
-    expect(width, `with ${name} open`).toBeLessThanOrEqual(320);
+for (const slug of LESSONS) {
+  test(`${slug}: causes no horizontal scrolling at 320 px`, { tag: '@firefox' }, async ({ page }) => {
+    await page.setViewportSize({ width: 320, height: 640 });
+    const figure = await openLesson(page, slug);
+    await forEachPanel(figure, async (name) => {
+      const width = await page.evaluate(() => document.documentElement.scrollWidth);
+      expect(width, `with ${name} open`).toBeLessThanOrEqual(320);
+    });
   });
-});
+}
 
 test('fits a short viewport while showing the previous result and a long new one', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
@@ -171,7 +174,7 @@ test('fits a short viewport while showing the previous result and a long new one
 
 for (const [slug, width, height] of [
   ['neither', 1280, 800],
-  ['cap', 1024, 768],
+  ['outbox', 1024, 768],
 ] as const) {
   test(`fits in full screen (${width} × ${height}) and steps with PageUp and PageDown`, async ({ page }) => {
     await page.setViewportSize({ width, height });
@@ -184,9 +187,9 @@ for (const [slug, width, height] of [
     for (const element of [button(figure, 'Leave full screen'), button(figure, 'Play'), resultLine(figure)]) {
       await expect(element).toBeInViewport({ ratio: 1 });
     }
-    for (const node of await figure.locator('[data-hit-target=node]').all()) {
-      await expect(node).toBeInViewport({ ratio: 1 });
-    }
+    const nodes = await figure.locator('[data-hit-target=node], [data-target]').all();
+    expect(nodes.length).toBeGreaterThan(1);
+    for (const node of nodes) await expect(node).toBeInViewport({ ratio: 1 });
     await expect(timeSlider(figure)).toBeInViewport();
     const getTimeText = () => timeSlider(figure).getAttribute('aria-valuetext');
     const times = [await getTimeText()];
@@ -217,7 +220,7 @@ test('animates up to the opening moment, which does not count as playing', async
     }).observe(document, { childList: true, characterData: true, subtree: true });
   });
   const getTimes = () => page.evaluate(() => (window as unknown as { times: string[] }).times);
-  await page.goto('learn/neither/');
+  await page.goto('learn/idempotency-keys/');
   await expect.poll(async () => (await getTimes()).length, { timeout: 60_000 }).toBeGreaterThan(2);
   await expect(page.locator('[data-part=result][aria-busy]')).toHaveCount(0);
   const times = await getTimes();
@@ -226,18 +229,20 @@ test('animates up to the opening moment, which does not count as playing', async
   expect(await page.evaluate(() => JSON.stringify({ ...localStorage }))).not.toContain('isIntroTouched');
 });
 
-test('Details leaves the stage in place, and expands for the failure table', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 650 });
-  const figure = await openLesson(page);
-  const stage = figure.locator('[data-part=stage]');
-  const getHeight = () => stage.evaluate((element) => element.clientHeight);
-  const height = await getHeight();
-  await openPanel(figure, 'Events');
-  expect(Math.abs((await getHeight()) - height)).toBeLessThanOrEqual(1);
-  await expect(timeSlider(figure)).toBeInViewport();
-  const panel = await openPanel(figure, 'Failures');
-  const lastCell = panel.getByRole('button').nth(7);
-  await expect(lastCell).toBeInViewport({ ratio: 1 });
-  await lastCell.click();
-  await expect(stage).toBeVisible();
-});
+for (const slug of LESSONS) {
+  test(`${slug}: Details leaves the stage in place, and expands for the failure table`, async ({ page }) => {
+    await page.setViewportSize({ width: 1366, height: 650 });
+    const figure = await openLesson(page, slug);
+    const stage = figure.locator('[data-part=stage]');
+    const getHeight = () => stage.evaluate((element) => element.clientHeight);
+    const height = await getHeight();
+    await openPanel(figure, 'Events');
+    expect(Math.abs((await getHeight()) - height)).toBeLessThanOrEqual(1);
+    await expect(timeSlider(figure)).toBeInViewport();
+    const panel = await openPanel(figure, 'Failures');
+    const lastCell = panel.getByRole('button').nth(7);
+    await expect(lastCell).toBeInViewport({ ratio: 1 });
+    await lastCell.click();
+    await expect(stage).toBeVisible();
+  });
+}

@@ -8,7 +8,7 @@ const press = (target: Locator, key: string, code: string, ctrlKey = false) =>
   target.dispatchEvent('keydown', { key, code, ctrlKey });
 
 test('fault, undo, redo and menu keys work on a Cyrillic layout', async ({ page }) => {
-  await openLabScenario(page, 'neither');
+  await openLabScenario(page, 'call');
   const node = page.locator('[data-hit-target=node]').last();
   await press(node, 'с', 'KeyC');
   await expect(node).toHaveAccessibleName(/crashed|down/);

@@ -3,13 +3,18 @@
 import { readFileSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
 import {
+  button,
   caption,
+  expectEnded,
   getByPart,
+  isStage,
   narrateUntil,
   openLesson,
+  predictionOptions,
   resultLine,
   revealFigure,
   revealIntroFigure,
+  selectInMenu,
   skipNarration,
   timeSlider,
 } from './support/actions';
@@ -92,11 +97,11 @@ async function expectReadableText(figure: Locator, position: string): Promise<vo
 async function seekToFraction(figure: Locator, fraction: number): Promise<void> {
   const slider = timeSlider(figure);
   await slider.fill(String(Math.round(fraction * Number(await slider.getAttribute('max')))));
-  await expect(figure.locator('[data-part=readout]')).not.toContainText('running to', { timeout: 60_000 });
+  await expect(figure).not.toContainText(/running to|Running…/);
 }
 
 test('findOverlaps detects overlapping text and a line through text', async ({ page }) => {
-  const figure = await openLesson(page, 'neither');
+  const figure = await openLesson(page, 'idempotency-keys');
   await skipNarration(figure);
   expect(await findOverlaps(figure)).toEqual([]);
   await figure.evaluate((element) => {
@@ -114,7 +119,7 @@ test('findOverlaps detects overlapping text and a line through text', async ({ p
   });
   const problems = await findOverlaps(figure);
   expect(problems).toContainEqual(expect.stringMatching(/^“.+” .* and “Laid over it”/));
-  expect(problems).toContainEqual(expect.stringMatching(/^“Browser”.* and the playhead/i));
+  expect(problems).toContainEqual(expect.stringMatching(/^“.+” .* and the playhead/));
 });
 
 test('findClippedText detects scrolling parts and clipped text', async ({ page }) => {
@@ -124,11 +129,11 @@ test('findClippedText detects scrolling parts and clipped text', async ({ page }
   });
   const problems = await findClippedText(figure);
   expect(problems).toContainEqual(expect.stringMatching(/^scrolls: /));
-  expect(problems).toContain('cut off: Timeout');
+  expect(problems).toContain('cut off: Retries');
 });
 
 test('findTruncatedLabels detects shortened and overflowing labels', async ({ page }) => {
-  const figure = await openLesson(page, 'neither');
+  const figure = await openLesson(page, 'idempotency-keys');
   await figure.locator('[data-part=card]').evaluateAll((cards) => {
     for (const [i, text] of ['Shortened…', 'Long '.repeat(12)].entries())
       (cards[i]?.querySelector('text') as SVGTextElement).textContent = text;
@@ -208,9 +213,20 @@ for (const slug of lessonSlugs) {
       const stepCount = await getByPart(page, 'narration-text').locator('ol > li').count();
       const getTime = async () => Number(await timeSlider(storyFigure).inputValue());
       const times: number[] = [];
+      const input = pointerDriver(page);
+      const hasScene = await isStage(storyFigure);
+      if (hasScene) {
+        // On the stage, the options take the place of their step's counter.
+        await narrateUntil(storyFigure, predictionOptions(storyFigure), input);
+        await predictionOptions(storyFigure).getByRole('button').first().click();
+        await selectInMenu(storyFigure, 'Start over');
+      }
       for (let step = 1; step <= stepCount; step++) {
-        const counter = caption(storyFigure).getByText(`${step} of ${stepCount}`, { exact: true });
-        await narrateUntil(storyFigure, counter, pointerDriver(page));
+        const count = `${step} of ${stepCount}`;
+        const counter = hasScene
+          ? button(storyFigure, new RegExp(` ${count}$`))
+          : caption(storyFigure).getByText(count, { exact: true });
+        await narrateUntil(storyFigure, counter, input);
         expect(await getTime(), `step ${step} is later`).toBeGreaterThanOrEqual(times.at(-1) ?? 0);
         times.push(await getTime());
         await expect
@@ -225,10 +241,10 @@ for (const slug of lessonSlugs) {
     await test.step('the challenge run plays to its end', async () => {
       const challengeFigure = await revealFigure(getByPart(page, 'challenge'));
       await timeSlider(challengeFigure).press('End');
-      await expect(challengeFigure).toContainText('the end');
+      await expectEnded(challengeFigure);
       await expect.poll(() => findOverlaps(challengeFigure)).toEqual([]);
     });
-    await expect(resultLine(figure)).not.toBeEmpty();
+    await expect(resultLine(figure).or(caption(figure)).first()).not.toBeEmpty();
 
     // The dark theme only changes colours, which all lessons share.
     for (const theme of themes.filter((name) => name !== 'Dark' || sampleSlugs.includes(slug))) {

@@ -1,4 +1,4 @@
-// The narrated first Play, and the controls that are in sight around it.
+// The narrated first Play of cards, and the controls that are in sight around it.
 
 import { button, caption, getByPart, openLesson, resultLine, selectInMenu } from './support/actions';
 import { expect, test } from './support/fixtures';
@@ -49,7 +49,7 @@ test('a presenter’s clicker goes through the story, which waits at each step',
   await expect(caption(figure)).toContainText('1 of 5');
 });
 
-for (const slug of ['paxos', 'cascading']) {
+for (const slug of ['paxos', 'timeouts']) {
   test(`keeps each caption of ${slug} in sight on a phone`, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.emulateMedia({ reducedMotion: 'reduce' });

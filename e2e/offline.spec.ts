@@ -1,7 +1,7 @@
 // The labs, and lessons that were opened or downloaded, work offline, also after an update.
 import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { button, openLesson, resultLine, waitForPage, watchClipboard } from './support/actions';
+import { button, openLesson, resultLine, timeSlider, waitForPage, watchClipboard } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { pointerDriver } from './support/input-driver';
 import { startIsolatedSite } from './support/isolated-site';
@@ -34,8 +34,12 @@ test('a new user completes the first lesson offline after one visit', { tag: '@f
 
 const OFFLINE_ERRORS = /learn\/|assets\/lesson\.|REFUSED|ERR_FAILED/;
 const downloadButton = (page: Page) => button(page, /^Download the course \(\d(\.\d)? MB\)$/);
-const expectLessonWorks = async (page: Page, slug: string) =>
-  expect(resultLine(await openLesson(page, slug))).not.toBeEmpty();
+
+async function expectLessonWorks(page: Page, slug: string): Promise<void> {
+  const figure = await openLesson(page, slug);
+  await timeSlider(figure).press('End');
+  await expect(resultLine(figure)).not.toBeEmpty();
+}
 
 async function expectLessonMissing(page: Page, slug: string): Promise<void> {
   await page.goto(`learn/${slug}/`);

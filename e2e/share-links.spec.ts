@@ -2,10 +2,12 @@
 
 import {
   button,
+  expectEnded,
   lessonFigure,
   predict,
   readFigureState,
   resultLine,
+  skipNarration,
   timeSlider,
   waitForPage,
   watchClipboard,
@@ -50,7 +52,7 @@ interface CopiedRun {
   readonly resultText: string;
 }
 
-/** Moves a lesson's first slider, seeks to the end and copies the link or embed code. */
+/** Moves a lesson's last slider, seeks to the end and copies the link or embed code. */
 async function copyRun(
   page: Page,
   slug: string,
@@ -60,8 +62,9 @@ async function copyRun(
   await page.goto(`learn/${slug}/`);
   await waitForPage(page);
   const figure = lessonFigure(page);
+  await skipNarration(figure);
   const initialResult = await resultLine(figure).innerText();
-  await figure.getByRole('group', { name: 'Settings', exact: true }).getByRole('slider').first().press('End');
+  await figure.getByRole('group', { name: 'Settings', exact: true }).getByRole('slider').last().press('End');
   await timeSlider(figure).press('End');
   await expect(resultLine(figure)).not.toHaveText(initialResult);
   await pointerDriver(page).selectMenuItem(button(figure, 'More'), menuItem);
@@ -114,19 +117,18 @@ test('the frame recorder detects a prerendered run that is shown first', async (
 
 test('a link reproduces the end of a long run', async ({ page }) => {
   const readClipboard = await watchClipboard(page);
-  await page.goto('learn/cascading/');
+  await page.goto('learn/timeouts/');
   await waitForPage(page);
   const figure = lessonFigure(page);
   await timeSlider(figure).press('End');
-  await expect(timeSlider(figure)).toHaveAttribute('aria-valuetext', /^38 seconds/);
-  await expect(figure.locator('[data-part=result]')).toHaveAttribute('data-status', 'violated');
+  await expectEnded(figure);
   const snapshot = await readFigureState(figure);
   await pointerDriver(page).selectMenuItem(button(figure, 'More'), 'Copy link');
   await expect.poll(readClipboard).toContain('/lab/#s=v2.');
   const link = await readClipboard();
   await page.goto(link);
   await waitForPage(page);
-  const labFigure = page.getByRole('figure', { name: 'Four tiers and a database that slows down' });
+  const labFigure = page.getByRole('figure').first();
   await expect.poll(() => readFigureState(labFigure)).toEqual(snapshot);
   await expect(page.getByText('This run came out differently here')).toHaveCount(0);
   await pointerDriver(page).selectMenuItem(button(labFigure, 'More'), 'Copy link');

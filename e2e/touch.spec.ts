@@ -1,42 +1,11 @@
-// A finger that lands on a slider may be about to scroll. These tests send real touch input through CDP.
+// A finger that lands on a slider may be about to scroll.
 
 import type { Locator } from '@playwright/test';
 import { lessonFigure, openLesson, routeFigureScripts, timeSlider, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
+import { SWIPE_UP, touch } from './support/touch';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-
-const MOVE_COUNT = 12;
-/** Drifts sideways, as a real thumb does. */
-const SWIPE_UP = { x: 14, y: -180 };
-
-/** Touches `target` at a fraction of its width, moves by `distance` in pixels, and returns how far the page scrolled. */
-async function touch(
-  target: Locator,
-  fraction: number,
-  distance?: { x: number; y: number },
-): Promise<number> {
-  const page = target.page();
-  const start = await target.evaluate((element, fraction) => {
-    element.scrollIntoView({ block: 'center', behavior: 'instant' });
-    const { left, top, width, height } = element.getBoundingClientRect();
-    return { x: left + 8 + fraction * (width - 16), y: top + height / 2, scrollY };
-  }, fraction);
-  const cdp = await page.context().newCDPSession(page);
-  const send = (type: 'touchStart' | 'touchMove' | 'touchEnd', touchPoints: { x: number; y: number }[]) =>
-    cdp.send('Input.dispatchTouchEvent', { type, touchPoints });
-  await send('touchStart', [{ x: start.x, y: start.y }]);
-  for (let i = 1; distance && i <= MOVE_COUNT; i++) {
-    // Slows down, because a fling would swallow the next touch.
-    const progress = 1 - (1 - i / MOVE_COUNT) ** 4;
-    await send('touchMove', [{ x: start.x + progress * distance.x, y: start.y + progress * distance.y }]);
-  }
-  await send('touchEnd', []);
-  await page.evaluate(
-    () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))),
-  );
-  return (await page.evaluate(() => scrollY)) - start.scrollY;
-}
 
 const knobSlider = (page: Page) =>
   lessonFigure(page).locator('[data-part=primary-controls] input[type=range]').first();

@@ -84,8 +84,17 @@ const journeys: Record<string, Step[]> = {
   lesson: [
     visit('learn/neither/'),
     seek('End'),
-    (page) => lessonFigure(page).getByRole('slider', { name: 'Requests lost' }).press('End'),
+    (page) => lessonFigure(page).getByRole('slider', { name: 'Retries' }).press('End'),
+    press('Crash payment'),
+    press('Repair all'),
     (page) => predict(page, 'Once'),
+    (page) => revealIntroFigure(page).then((figure) => button(figure, 'Step').click()),
+  ],
+  cards: [
+    visit('learn/outbox/'),
+    seek('End'),
+    (page) => lessonFigure(page).getByRole('slider', { name: 'Messages lost' }).press('End'),
+    (page) => predict(page, 'An order, but no lamp'),
     (page) => revealIntroFigure(page).then((figure) => button(figure, 'Step').click()),
   ],
   quiz: [

@@ -21,12 +21,11 @@ test.describe('WebKit', { tag: '@webkit' }, () => {
       await expectText(page, PREDICTION).toContain('Not at all');
       await page.press(`${PREDICTION} button`, 'Enter');
       await expectText(page, `${FIGURE} [data-part=prediction-feedback]`).toContain('The answer: Once');
-      await expectText(page, FIGURE).toContain('the end');
-      await page.press(PLAY, 'Enter');
+      await page.press(`${FIGURE} [aria-label=Time]`, 'End');
       await expectText(page, `${FIGURE} [data-part=result] p`).toContain('The card was charged');
-      // The first slider is "Requests lost".
-      await page.press(`${FIGURE} [data-part=primary-controls] input[type=range]`, 'End');
-      await expectText(page, `${FIGURE} [data-part=result] p`).toContain('Nothing was charged');
+      await page.press(`${FIGURE} [data-control=Retries] input[type=range]`, 'End');
+      await page.press(`${FIGURE} [aria-label=Time]`, 'End');
+      await expectText(page, `${FIGURE} [data-part=result] p`).toContain('charged 4 times');
     }));
 
   test('computes the same digests as Node', () =>

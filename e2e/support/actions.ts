@@ -53,23 +53,61 @@ export const resultLine = (figure: Locator): Locator => figure.locator('[data-pa
 export const selectInMenu = (figure: Locator, label: string, input = pointerDriver(figure.page())) =>
   input.selectMenuItem(button(figure, 'More'), label);
 
-/** Leaves a figure at its opening, with a Play that isn't narrated. */
-export const skipNarration = (figure: Locator) => selectInMenu(figure, 'Start over');
+/** True if the figure draws a scene on the stage, and false if it draws cards. */
+export async function isStage(figure: Locator): Promise<boolean> {
+  await figure.locator('[data-part=stage]').waitFor({ state: 'attached' });
+  return (await figure.locator('[data-mode=tries], [data-mode=steady]').count()) > 0;
+}
+
+/** Leaves a figure at its opening or its start, with a Play that isn't narrated. */
+export async function skipNarration(figure: Locator): Promise<void> {
+  // On the stage, Start over plays the story.
+  if (await isStage(figure)) await button(figure, 'Step').press('Home');
+  else await selectInMenu(figure, 'Start over');
+}
+
+/** Waits until a finite run stands at its end. */
+export async function expectEnded(figure: Locator): Promise<void> {
+  if (await isStage(figure)) await expect(button(figure, 'Play again')).toBeVisible();
+  else await expect(figure).toContainText('the end');
+}
 
 /** Scrolls to a lesson's first figure, which narrates its story and asks its prediction. */
 export const revealIntroFigure = (page: Page): Promise<Locator> => revealFigure(page.locator('#the-intro'));
 
 export const caption = (figure: Locator): Locator => figure.locator('[data-part=caption]');
 
-/** Starts a figure's narration, again if need be, and jumps from stop to stop until `target` shows. */
-export async function narrateUntil(figure: Locator, target: Locator, input: InputDriver): Promise<void> {
+export const predictionOptions = (figure: Locator): Locator =>
+  figure.getByRole('group', { name: 'Your prediction' });
+
+/** Starts the narration of cards, unless it runs. Returns what shows at each of its stops. */
+async function startCardNarration(figure: Locator, input: InputDriver): Promise<Locator> {
   if (!(await button(figure, 'Skip story').isVisible())) {
     const replay = button(figure, 'Replay story');
     await input.press((await replay.isVisible()) ? replay : button(figure, 'Play'));
   }
+  return button(figure, 'Continue');
+}
+
+/** Starts the story on the stage, unless it waits at a stop. Returns what shows at each of its stops. */
+async function startStageNarration(figure: Locator, input: InputDriver): Promise<Locator> {
+  const stop = button(figure, /^(Continue|Your turn) /).or(predictionOptions(figure));
+  if (!(await stop.isVisible()) || !(await button(figure, 'Play').isVisible())) {
+    const watch = button(figure, 'Watch the story');
+    if (await watch.isVisible()) await input.press(watch);
+    else await selectInMenu(figure, 'Start over', input);
+    // Waits at the first stop, so that the story can't go on by itself.
+    await input.press(button(figure, 'Back'));
+  }
+  return stop;
+}
+
+/** Starts a figure's narration, again if need be, and jumps from stop to stop until `target` shows. */
+export async function narrateUntil(figure: Locator, target: Locator, input: InputDriver): Promise<void> {
+  const stop = await ((await isStage(figure)) ? startStageNarration : startCardNarration)(figure, input);
   for (let i = 0; i < 15; i++) {
     // Look only at a stop. Otherwise playback could reach the target just before Step, which would skip it.
-    await expect(button(figure, 'Continue')).toBeVisible();
+    await expect(stop).toBeVisible();
     if (await target.isVisible()) return;
     await input.press(button(figure, 'Step'));
   }
@@ -81,7 +119,7 @@ export async function predict(page: Page, option: string, input = pointerDriver(
   const figure = await revealIntroFigure(page);
   await narrateUntil(figure, button(figure, option), input);
   await input.press(button(figure, option));
-  await expect(figure.getByRole('group', { name: 'Your prediction' })).toHaveCount(0);
+  await expect(predictionOptions(figure)).toHaveCount(0);
 }
 
 /** The section of Details that each view belongs to. */
@@ -137,8 +175,8 @@ export async function readFigureState(figure: Locator) {
     timeText: await timeSlider(figure).getAttribute('aria-valuetext'),
     result: await resultLine(figure).innerText(),
     nodes: await figure
-      .locator('[data-hit-target=node]')
-      .evaluateAll((all) => all.map((node) => node.ariaLabel)),
+      .locator('[data-hit-target=node], [data-part=stage-text]')
+      .evaluateAll((all) => all.map((node) => node.ariaLabel ?? node.textContent)),
   };
 }
 
@@ -165,7 +203,7 @@ export async function cutLinkOnHomePage(page: Page, input: InputDriver): Promise
   await expect(button(figure, 'Repair the link')).toBeVisible();
 }
 
-/** Follows the first lesson's story to its end, where it judges the prediction "Not at all". */
+/** Follows the first lesson's story until it judges the prediction "Not at all". */
 export async function expectWrongPrediction(page: Page, input: InputDriver): Promise<void> {
   const feedback = getByPart(page, 'prediction-feedback');
   await narrateUntil(await revealIntroFigure(page), feedback, input);
@@ -176,25 +214,7 @@ export async function seekToEnd(figure: Locator, input: InputDriver): Promise<vo
   await input.seekToEnd(timeSlider(figure));
 }
 
-/** Applies the picked tool to the first lesson's request. */
-async function pickRequest(figure: Locator, input: InputDriver): Promise<void> {
-  await input.press(figure.locator('[data-part=fault-targets] [data-hit-target=message]').first());
-}
-
-export async function dropRequest(figure: Locator, input: InputDriver): Promise<void> {
-  await input.press(button(figure, 'Drop'));
-  await pickRequest(figure, input);
-}
-
-export async function duplicateRequest(figure: Locator, input: InputDriver): Promise<void> {
-  // A challenge shows its few tools as buttons, without the menu.
-  const tool = button(figure, 'Duplicate');
-  if (await tool.isVisible()) await input.press(tool);
-  else await selectInMenu(figure, 'Duplicate a message', input);
-  await pickRequest(figure, input);
-}
-
-/** Seeks to a time in microseconds by typing it into the Go to field. */
+/** Seeks cards in the lab to a time in microseconds, by typing it into the Go to field. */
 export async function goTo(figure: Locator, us: number): Promise<void> {
   await button(figure, 'Go to').click();
   const page = figure.page();

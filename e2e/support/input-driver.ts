@@ -7,10 +7,12 @@ export type InputDriver = {
   press(target: Locator): Promise<void>;
   /** Selects a radio button. */
   selectRadio(radio: Locator): Promise<void>;
-  /** Opens a menu and selects an item. */
+  /** Opens a menu and selects an item. `label` is the source of a regular expression. */
   selectMenuItem(button: Locator, label: string): Promise<void>;
   /** Moves a slider to its maximum. */
   maximize(slider: Locator): Promise<void>;
+  /** Moves a slider by one step or to its minimum, with the keyboard. */
+  pressKey(slider: Locator, key: 'ArrowRight' | 'Home'): Promise<void>;
   /** Seeks to the end of a run. */
   seekToEnd(timeSlider: Locator): Promise<void>;
 };
@@ -36,6 +38,7 @@ export function pointerDriver(page: Page | FrameLocator): InputDriver {
       if (!box) throw new Error('The slider has no bounding box.');
       await slider.click({ position: { x: box.width - 2, y: box.height / 2 } });
     },
+    pressKey: (slider, key) => slider.press(key),
     // The timeline covers the time slider, so use the keyboard.
     seekToEnd: (timeSlider) => timeSlider.press('End'),
   };
@@ -117,6 +120,10 @@ export function keyboardDriver(page: Page): InputDriver {
     async maximize(slider) {
       await tabTo(slider);
       await keys.press('End');
+    },
+    async pressKey(slider, key) {
+      await tabTo(slider);
+      await keys.press(key);
     },
     async seekToEnd(timeSlider) {
       await tabTo(timeSlider);

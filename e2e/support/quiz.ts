@@ -1,7 +1,8 @@
 // Answers the quiz of the first lesson.
 import { expect, type Locator, type Page } from '@playwright/test';
-import { button, duplicateRequest, revealFigure, seekToEnd } from './actions';
+import { button, revealFigure, seekToEnd } from './actions';
 import type { InputDriver } from './input-driver';
+import { duplicateRequest } from './stage';
 
 export const question = (page: Page, id: string): Locator => page.locator(`[data-question="${id}"]`);
 

@@ -3,11 +3,10 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import {
   button,
   cutLinkOnHomePage,
-  dropRequest,
-  duplicateRequest,
   expectWrongPrediction,
   getByPart,
   lessonFigure,
+  narrateUntil,
   predict,
   readFigureState,
   resultLine,
@@ -18,28 +17,19 @@ import {
 } from './actions';
 import { type InputDriver, pointerDriver } from './input-driver';
 import { completeQuiz } from './quiz';
+import { dropReceipt, dropRequest } from './stage';
 
 type Action = (figure: Locator, input: InputDriver) => Promise<void>;
 
-/** Selects the second option of a select in the challenge. */
-const changeSetting =
-  (name: string): Action =>
-  async (figure) => {
-    await getByPart(figure.page(), 'challenge').getByLabel(name).selectOption({ index: 1 });
-  };
-const loseReplies: Action = (figure, input) =>
-  input.maximize(getByPart(figure.page(), 'challenge').getByRole('slider', { name: 'Replies lost' }));
+const slider = (figure: Locator, name: string) => figure.getByRole('slider', { name });
+const loseReplies: Action = (figure, input) => input.maximize(slider(figure, 'Replies lost'));
+const allowRetry: Action = (figure, input) => input.pressKey(slider(figure, 'Retries'), 'ArrowRight');
 
 /** Each reachable cell of the first lesson's outcome table, with the actions that lead to it. */
 const runs: readonly { readonly cell: string; readonly actions: readonly Action[] }[] = [
   { cell: 'timeout, 0 charges', actions: [dropRequest] },
-  { cell: 'timeout, 1 charge', actions: [loseReplies] },
-  { cell: 'timeout, 2 charges', actions: [duplicateRequest, loseReplies] },
-  { cell: 'receipt, 1 charge', actions: [] },
-  { cell: 'receipt, 2 charges', actions: [duplicateRequest] },
-  { cell: 'error reply, 0 charges', actions: [changeSetting('Account')] },
-  { cell: 'error reply, 1 charge', actions: [changeSetting('Receipt printer')] },
-  { cell: 'error reply, 2 charges', actions: [duplicateRequest, changeSetting('Receipt printer')] },
+  { cell: 'timeout, 2 charges', actions: [loseReplies, allowRetry] },
+  { cell: 'receipt, 2 charges', actions: [allowRetry, dropReceipt] },
 ];
 
 async function fillOutcomeTable(page: Page, input: InputDriver): Promise<void> {
@@ -68,12 +58,13 @@ export async function completeLesson(page: Page, input: InputDriver): Promise<vo
 
   const figure = lessonFigure(page);
   await seekToEnd(figure, input);
-  await expect(resultLine(figure)).toHaveText('The card was charged. The browser doesn’t know.');
-  await input.maximize(figure.getByRole('slider', { name: 'Requests lost' }));
+  await expect(resultLine(figure)).toContainText('The card was charged. The browser doesn’t know.');
+  await allowRetry(figure, input);
   await seekToEnd(figure, input);
-  await expect(resultLine(figure)).toHaveText('Nothing was charged. The browser doesn’t know.');
+  await expect(resultLine(figure)).toContainText('The card was charged twice for one payment.');
   await predict(page, 'Not at all', input);
   await expectWrongPrediction(page, input);
+  await narrateUntil(figure, button(figure, /^Your turn/), input);
   await fillOutcomeTable(page, input);
   await completeQuiz(page, input);
   await expectLessonDone(page);
@@ -84,7 +75,7 @@ export async function expectProgressRestored(page: Page): Promise<void> {
   await waitForPage(page);
   await expectWrongPrediction(page, pointerDriver(page));
   await expect(getByPart(page, 'challenge').getByRole('button', { name: /^Play again the run/ })).toHaveCount(
-    8,
+    runs.length,
   );
   await expect(getByPart(page, 'challenge')).toContainText('Challenge solved');
   await expectLessonDone(page);
@@ -93,7 +84,7 @@ export async function expectProgressRestored(page: Page): Promise<void> {
 /** Changes the opening run and copies its link. Returns the link and the figure's state. */
 export async function copyRunLink(page: Page, input: InputDriver, readClipboard: () => Promise<string>) {
   const figure = lessonFigure(page);
-  await input.maximize(figure.getByRole('slider', { name: 'Requests lost' }));
+  await input.pressKey(slider(figure, 'Replies lost'), 'Home');
   await seekToEnd(figure, input);
   await selectInMenu(figure, 'Copy link', input);
   await expect.poll(readClipboard).toContain('/lab/#s=v2.');

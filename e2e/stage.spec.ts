@@ -1,0 +1,453 @@
+// The stage: faults by mouse, keyboard and touch, markers and tiles, the story, and the layout of every scene.
+// `before-hydration`, `translation` and `axe` cover it too, because the first lesson is on the stage.
+
+import type { Locator } from '@playwright/test';
+import {
+  button,
+  caption,
+  expectEnded,
+  getByPart,
+  narrateUntil,
+  openLesson,
+  openPanel,
+  predictionOptions,
+  readFigureState,
+  resultLine,
+  selectInMenu,
+  timeSlider,
+  waitForPage,
+  watchClipboard,
+} from './support/actions';
+import { expect, type Page, test } from './support/fixtures';
+import { keyboardDriver, pointerDriver } from './support/input-driver';
+import { stageSlugs } from './support/lesson-slugs';
+import {
+  dropRequest,
+  linkTarget,
+  markers,
+  nodeTarget,
+  readTimeUs,
+  scrubTo,
+  stageText,
+  tiles,
+} from './support/stage';
+import { findClippedText, findOverlaps, findTruncatedLabels } from './support/text-layout';
+import { SWIPE_UP, touch } from './support/touch';
+
+const NOT_CHARGED = 'Nothing was charged. The browser doesn’t know.';
+const RECEIPT = 'Charged once, and the browser has the receipt.';
+const TOO_LATE = 'The reply came after the timeout.';
+/** The first lesson's request is halfway along its link. */
+const HALFWAY_US = 35_000;
+
+type Point = { readonly x: number; readonly y: number };
+
+const move = ({ x, y }: Point, dx: number, dy: number): Point => ({ x: x + dx, y: y + dy });
+const slider = (figure: Locator, name: string) => figure.getByRole('slider', { name });
+
+async function getBox(element: Locator) {
+  const box = await element.boundingBox();
+  if (!box) throw new Error(`${element} has no bounding box.`);
+  return box;
+}
+
+/** Returns the point in the middle of these elements. */
+async function getCentre(...elements: Locator[]): Promise<Point> {
+  const boxes = await Promise.all(elements.map(getBox));
+  return boxes.reduce(
+    (sum, { x, y, width, height }) =>
+      move(sum, (x + width / 2) / boxes.length, (y + height / 2) / boxes.length),
+    { x: 0, y: 0 },
+  );
+}
+
+const getLinkCentre = (figure: Locator, a = 'browser', b = 'payment') =>
+  getCentre(nodeTarget(figure, a), nodeTarget(figure, b));
+
+async function drag({ mouse }: Page, from: Point, to: Point): Promise<void> {
+  await mouse.move(from.x, from.y);
+  await mouse.down();
+  await mouse.move(to.x, to.y, { steps: 4 });
+  await mouse.up();
+}
+
+async function expectOutcome(figure: Locator, text: string): Promise<void> {
+  await timeSlider(figure).press('End');
+  await expect(resultLine(figure)).toContainText(text);
+}
+
+/** Opens the first lesson at the end of a try without faults. */
+async function openHealthyTry(page: Page): Promise<Locator> {
+  const figure = await openLesson(page, 'neither');
+  await slider(figure, 'Replies lost').press('Home');
+  await expectOutcome(figure, RECEIPT);
+  return figure;
+}
+
+async function repairAll(figure: Locator): Promise<void> {
+  await button(figure, 'Repair all').click();
+  await expectOutcome(figure, RECEIPT);
+  await expect(markers(figure)).toHaveCount(0);
+}
+
+test('a mouse crashes, partitions, delays and drops', { tag: ['@smoke', '@firefox'] }, async ({ page }) => {
+  const figure = await openHealthyTry(page);
+  await nodeTarget(figure, 'payment').hover();
+  await expect(getByPart(page, 'stage-hint')).toHaveText('Crash payment');
+  await nodeTarget(figure, 'payment').click();
+  await expectOutcome(figure, NOT_CHARGED);
+  await expect(stageText(figure)).toContainText('payment: crashed');
+  await repairAll(figure);
+
+  const link = await getLinkCentre(figure);
+  await drag(page, move(link, 0, -70), move(link, 10, 70));
+  await expectOutcome(figure, NOT_CHARGED);
+  await expect(stageText(figure)).toContainText('browser–payment: cut');
+  await repairAll(figure);
+
+  await drag(page, link, move(link, 0, 90));
+  await expectOutcome(figure, TOO_LATE);
+  await expect(stageText(figure)).toContainText(/browser–payment: \+\d/);
+  await repairAll(figure);
+
+  await scrubTo(figure, HALFWAY_US);
+  await page.mouse.click(link.x, link.y);
+  await expectOutcome(figure, NOT_CHARGED);
+  await expect(markers(figure)).toHaveAccessibleName(/^Drop /);
+  await expect(tiles(figure)).toHaveCount(5);
+});
+
+test('the keyboard alone crashes, partitions, delays and drops', { tag: '@firefox' }, async ({ page }) => {
+  const figure = await openLesson(page, 'neither');
+  const input = keyboardDriver(page);
+  const useTool = async (tool: string, target: Locator) => {
+    await input.press(button(figure, tool));
+    await input.press(target);
+  };
+  const link = linkTarget(figure, 'browser', 'payment');
+  const faults = [
+    ['Crash', () => useTool('Crash', nodeTarget(figure, 'payment')), NOT_CHARGED],
+    ['Partition', () => useTool('Partition', link), NOT_CHARGED],
+    ['Delay', () => useTool('Delay', link), TOO_LATE],
+    ['Drop', () => dropRequest(figure, input), NOT_CHARGED],
+  ] as const;
+  for (const [tool, apply, outcome] of faults) {
+    await input.seekToEnd(timeSlider(figure));
+    await input.press(button(figure, 'Repair all'));
+    await input.seekToEnd(timeSlider(figure));
+    await expect(resultLine(figure)).toHaveText(RECEIPT);
+    await apply();
+    await expect(button(figure, tool)).toBeFocused();
+    await input.seekToEnd(timeSlider(figure));
+    await expect(resultLine(figure), tool).toContainText(outcome);
+  }
+  await input.press(button(figure, 'Partition'));
+  await expect(link).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(link).toHaveCount(0);
+});
+
+test('in a steady run, a fault and its repair act now', { tag: '@firefox' }, async ({ page }) => {
+  const figure = await openLesson(page, 'cascading');
+  const openingUs = await readTimeUs(figure);
+  await nodeTarget(figure, 'stock').click();
+  await expect(stageText(figure)).toContainText('stock: crashed');
+  await expect(stageText(figure)).toContainText(/\b0\s% served/);
+  const link = await getLinkCentre(figure, 'web', 'orders');
+  await drag(page, move(link, 0, -60), move(link, 0, 60));
+  await expect(stageText(figure)).toContainText('web–orders: cut');
+  await button(figure, 'Repair all').click();
+  await expect(stageText(figure)).not.toContainText(/crashed|cut/);
+  await button(figure, 'Pause').click();
+  expect(await readTimeUs(figure)).toBeGreaterThan(openingUs);
+  await expect(getByPart(page, 'strip').getByRole('img')).toBeVisible();
+  await expect(tiles(figure)).toHaveCount(0);
+});
+
+test.describe('on a touch screen', () => {
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
+
+  test('a finger crashes, partitions, delays and drops with a picked tool', async ({ page }) => {
+    const figure = await openHealthyTry(page);
+    const link = linkTarget(figure, 'browser', 'payment');
+    await button(figure, 'Crash').tap();
+    await nodeTarget(figure, 'payment').tap();
+    await expectOutcome(figure, NOT_CHARGED);
+    await repairAll(figure);
+
+    await button(figure, 'Partition').tap();
+    expect(await touch(link, -1.5, { x: 140, y: -40 }), 'scrolled').toBe(0);
+    await expectOutcome(figure, NOT_CHARGED);
+    await expect(stageText(figure)).toContainText('browser–payment: cut');
+    await repairAll(figure);
+
+    await button(figure, 'Delay').tap();
+    expect(await touch(link, 0.5, { x: -70, y: -40 }), 'scrolled').toBe(0);
+    await expectOutcome(figure, TOO_LATE);
+    await repairAll(figure);
+
+    await scrubTo(figure, HALFWAY_US);
+    await button(figure, 'Drop').tap();
+    await link.tap();
+    await expectOutcome(figure, NOT_CHARGED);
+    await expect(markers(figure)).toHaveAccessibleName(/^Drop /);
+  });
+
+  for (const [slug, node] of [
+    ['neither', 'payment'],
+    ['cascading', 'stock'],
+  ] as const) {
+    test(`twenty swipes over ${slug} only scroll`, async ({ page }) => {
+      const figure = await openLesson(page, slug);
+      const sliders = await figure.getByRole('slider').all();
+      expect(sliders).toHaveLength(3);
+      const targets = [figure.locator('[data-part=stage]'), nodeTarget(figure, node), ...sliders];
+      const readState = async () => [
+        await figure.ariaSnapshot(),
+        await getByPart(page, 'tasks').textContent(),
+      ];
+      const before = await readState();
+      for (const target of targets)
+        for (const fraction of [0.05, 0.3, 0.5, 0.9])
+          expect(await touch(target, fraction, SWIPE_UP), `${target} at ${fraction}`).toBeGreaterThan(50);
+      expect(await readState()).toEqual(before);
+      await expect(button(figure, 'Watch the story')).toBeVisible();
+    });
+  }
+});
+
+test('a marker moves by mouse and keys, and is removed', { tag: '@firefox' }, async ({ page }) => {
+  const figure = await openHealthyTry(page);
+  const marker = markers(figure);
+  const readMs = async () => Number(/ at (\d+)/.exec((await marker.getAttribute('aria-label')) ?? '')?.[1]);
+  await nodeTarget(figure, 'payment').click();
+  await expectOutcome(figure, NOT_CHARGED);
+  const firstMs = await readMs();
+  await marker.press('ArrowRight');
+  await expect.poll(readMs).toBeGreaterThan(firstMs);
+  await expect(marker).toBeFocused();
+
+  // By then, the service has sent its receipt.
+  await drag(page, await getCentre(marker), await getCentre(timeSlider(figure)));
+  await expectOutcome(figure, 'Charged once');
+  await expect(page.getByRole('menuitem')).toHaveCount(0);
+  await expect(stageText(figure)).toContainText('payment: crashed');
+
+  await pointerDriver(page).selectMenuItem(marker, 'Remove');
+  await expect(marker).toHaveCount(0);
+  await expectOutcome(figure, RECEIPT);
+  await nodeTarget(figure, 'payment').click();
+  await marker.press('Delete');
+  await expect(marker).toHaveCount(0);
+  await expect(figure.locator(':focus')).toHaveCount(1);
+});
+
+test('a tile describes its try, and plays it again', async ({ page }) => {
+  const figure = await openHealthyTry(page);
+  await nodeTarget(figure, 'payment').click();
+  await expectOutcome(figure, NOT_CHARGED);
+  await slider(figure, 'Replies lost').press('End');
+  await markers(figure).press('Delete');
+  await expectOutcome(figure, 'The card was charged.');
+  await expect(tiles(figure)).toHaveText([
+    /^Replies lost: 0\s% \$10 charged, receipt$/,
+    /^Crash payment at 30\sms · Replies lost: 0\s% \$0 charged, no answer$/,
+    'As in the story $10 charged, no answer',
+  ]);
+  await tiles(figure).nth(1).click();
+  await expect(slider(figure, 'Replies lost')).toHaveValue('0');
+  await expect(stageText(figure)).toContainText('payment: crashed');
+  await expectEnded(figure);
+  await expect(resultLine(figure)).toContainText(NOT_CHARGED);
+  await expect(tiles(figure).nth(1)).toHaveAttribute('aria-current', 'true');
+  await expect(tiles(figure)).toHaveCount(3);
+});
+
+test('a cell of the failure table plays as a try', async ({ page }) => {
+  const figure = await openHealthyTry(page);
+  const panel = await openPanel(figure, 'Failures');
+  await panel.locator('[data-node=browser][data-fault=crash]').getByRole('button').click();
+  await expectOutcome(figure, 'Charged once. The browser crashed before it found out.');
+  await expect(figure.locator('[data-part=result]')).not.toHaveAttribute('data-status', 'ok');
+  await expect(markers(figure).first()).toHaveAccessibleName(/^Crash browser/);
+});
+
+test('the story asks its prediction, answers it and goes on by itself', { tag: '@smoke' }, async ({
+  page,
+  axe,
+}) => {
+  const figure = await openLesson(page, 'neither');
+  await button(figure, 'Watch the story').click();
+  await expect(caption(figure)).toContainText('How many times is the card charged?');
+  await expect(stageText(figure)).toContainText('$0 charged');
+  await axe('the prediction', '[data-lesson-figure]');
+  await button(predictionOptions(figure), 'Once').click();
+  await expect(getByPart(page, 'prediction-feedback')).toContainText('Right. The answer: Once');
+  await expect(stageText(figure)).toContainText('$10 charged');
+  await expect(button(figure, 'Continue 3 of 4')).toBeVisible();
+  await button(figure, 'Step').click();
+  await button(figure, 'Your turn 4 of 4').click();
+  await expect(resultLine(figure)).toContainText('The card was charged. The browser doesn’t know.');
+  await expect(tiles(figure)).toHaveText([/^As in the story/]);
+  await expect(getByPart(page, 'tasks').getByRole('listitem').first()).toContainText('Done:');
+});
+
+test('with reduced motion, the story goes by stills and nothing starts by itself', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.clock.install();
+  const expectStill = async (figure: Locator) => {
+    const readFrame = async () => [
+      await figure.ariaSnapshot(),
+      await figure.locator('canvas').evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL()),
+    ];
+    const before = await readFrame();
+    await page.clock.runFor(20_000);
+    expect(await readFrame()).toEqual(before);
+    await expect(button(figure, 'Pause')).toHaveCount(0);
+  };
+  for (const slug of ['neither', 'cascading']) {
+    const figure = await openLesson(page, slug);
+    await expectStill(figure);
+    await button(figure, 'Watch the story').click();
+    const captions = new Set<string>();
+    // Play has the focus, and each press shows the next still.
+    while (await caption(figure).isVisible()) {
+      captions.add(await caption(figure).innerText());
+      await expectStill(figure);
+      await page.keyboard.press('Enter');
+    }
+    expect(captions.size).toBe(await getByPart(page, 'narration-text').locator('ol > li').count());
+    await expectStill(figure);
+    await slider(figure, 'Retries').press('ArrowRight');
+    await expect(resultLine(figure)).not.toHaveText('Running…');
+    await expectStill(figure);
+  }
+});
+
+for (const [slug, node] of [
+  ['neither', 'payment'],
+  ['cascading', 'stock'],
+] as const) {
+  test(`a link and an embed of ${slug} draw the frame that was shared`, async ({ page }) => {
+    const readClipboard = await watchClipboard(page);
+    const figure = await openLesson(page, slug);
+    await slider(figure, 'Retries').press('ArrowRight');
+    await nodeTarget(figure, node).click();
+    await expect(stageText(figure)).toContainText(`${node}: crashed`);
+    await button(figure, 'Step').click();
+    await expect(button(figure, 'Pause')).toHaveCount(0);
+    const shared = await readFigureState(figure);
+    await selectInMenu(figure, 'Copy link');
+    await expect.poll(readClipboard).toContain('/lab/#s=');
+    const link = await readClipboard();
+    await selectInMenu(figure, 'Copy embed code');
+    await expect.poll(readClipboard).toContain('<iframe');
+    for (const url of [link, /src="([^"]+)"/.exec(await readClipboard())?.[1] ?? '']) {
+      await page.goto(url);
+      await waitForPage(page);
+      await expect.poll(() => readFigureState(page.getByRole('figure').first()), url).toEqual(shared);
+      await expect(page.getByText('This run came out differently here')).toHaveCount(0);
+    }
+  });
+}
+
+test('a steady run has no axe violations', async ({ page, axe }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await openLesson(page, 'cascading');
+  await button(figure, 'Partition').click();
+  await axe('a tool picked', '[data-lesson-figure]');
+  await linkTarget(figure, 'web', 'orders').click();
+  await nodeTarget(figure, 'stock').click({ button: 'right' });
+  await expect(page.getByRole('menuitem', { name: 'Pause stock' })).toBeVisible();
+  await axe('a partition, and a node’s menu', '[data-lesson-figure]');
+});
+
+const LAPTOP = { width: 1366, height: 650 };
+const PHONE = { width: 390, height: 664 };
+const PHONE_ON_ITS_SIDE = { width: 844, height: 390 };
+
+/** Reports all of a lesson's layout problems in one run. */
+const softExpect = expect.configure({ soft: true, timeout: 5_000 });
+
+/** Opens a lesson as a new learner, and visits its opening, each stop of its story, and a try with a fault. */
+async function forEachState(
+  page: Page,
+  slug: string,
+  visit: (figure: Locator, state: string) => Promise<void>,
+) {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.addInitScript(() => location.protocol === 'http:' && localStorage.clear());
+  const figure = await openLesson(page, slug);
+  const label = (state: string) => `${state}, ${Object.values(page.viewportSize() ?? {}).join(' × ')}`;
+  await visit(figure, label('the opening'));
+  await button(figure, 'Watch the story').click();
+  await expect(caption(figure)).toBeVisible();
+  for (let stop = 1; await caption(figure).isVisible(); stop++) {
+    await visit(figure, label(`stop ${stop}`));
+    await figure.locator('[data-part=narration] button:not([data-part=tile])').first().click();
+  }
+  await visit(figure, label('after the story'));
+  await figure.locator('[data-target]').first().press('Enter');
+  await expect(button(figure, 'Repair all')).toBeVisible();
+  await visit(figure, label('with a fault'));
+}
+
+async function expectReadable(figure: Locator, state: string): Promise<void> {
+  const findProblems = async () => {
+    // The options are opaque, and may cover the controls below them.
+    const isAsking = await predictionOptions(figure).isVisible();
+    const parts = isAsking ? [figure.locator('[data-part=stage]'), predictionOptions(figure)] : [figure];
+    const scans = [...parts.map(findOverlaps), findClippedText(figure), findTruncatedLabels(figure)];
+    return (await Promise.all(scans)).flat();
+  };
+  await softExpect.poll(findProblems, state).toEqual([]);
+}
+
+for (const slug of stageSlugs) {
+  const tag = slug === 'neither' ? '@firefox' : [];
+  test(`lesson ${slug}: the stage fits a low window and a phone`, { tag }, async ({ page }) => {
+    for (const size of [LAPTOP, PHONE, PHONE_ON_ITS_SIDE]) {
+      await page.setViewportSize(size);
+      await forEachState(page, slug, async (figure, state) => {
+        const { width, height } = await getBox(figure);
+        // The figure's border is transparent.
+        softExpect(height, `height at ${state}`).toBeLessThanOrEqual(size.height + 2);
+        softExpect(width, `width at ${state}`).toBeLessThanOrEqual(size.width);
+        await expectReadable(figure, state);
+      });
+    }
+  });
+
+  test(`lesson ${slug}: the stage is readable with a 24 px default font`, async ({ page }) => {
+    const cdp = await page.context().newCDPSession(page);
+    await cdp.send('Page.setFontSizes', { fontSizes: { standard: 24 } });
+    for (const size of [LAPTOP, PHONE]) {
+      await page.setViewportSize(size);
+      await forEachState(page, slug, expectReadable);
+      await expect(page.locator('html')).toHaveCSS('font-size', '24px');
+    }
+  });
+
+  test(`lesson ${slug}: the stage is readable from right to left`, async ({ page }) => {
+    await page.addInitScript(() => addEventListener('DOMContentLoaded', () => (document.dir = 'rtl')));
+    for (const size of [LAPTOP, PHONE]) {
+      await page.setViewportSize(size);
+      await forEachState(page, slug, expectReadable);
+      await expect(resultLine(page.locator('main'))).toHaveCSS('direction', 'rtl');
+    }
+  });
+
+  test(`lesson ${slug}: a presented prediction covers no part of the stage`, async ({ page }) => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    const figure = await openLesson(page, slug);
+    await selectInMenu(figure, 'Present');
+    await expect(button(figure, 'Leave full screen')).toBeVisible();
+    await narrateUntil(figure, predictionOptions(figure), pointerDriver(page));
+    const stage = await getBox(figure.locator('[data-part=stage]'));
+    expect(stage.height).toBeGreaterThan(300);
+    for (const part of [caption(figure), predictionOptions(figure)]) {
+      await expect(part).toBeInViewport({ ratio: 0.99 });
+      expect((await getBox(part)).y).toBeGreaterThanOrEqual(stage.y + stage.height - 1);
+    }
+  });
+}

@@ -1,0 +1,56 @@
+// Locators and actions for figures that draw a scene on the stage.
+import { expect, type Locator } from '@playwright/test';
+import { button, selectInMenu, timeSlider } from './actions';
+import type { InputDriver } from './input-driver';
+
+/** Finds the description of the nodes and faults that a screen reader gets. */
+export const stageText = (figure: Locator): Locator => figure.locator('[data-part=stage-text]');
+export const markers = (figure: Locator): Locator => figure.locator('[data-part=marker]');
+export const tiles = (figure: Locator): Locator => figure.locator('[data-part=tile]');
+
+export const nodeTarget = (figure: Locator, id: string): Locator => figure.locator(`[data-target="${id}"]`);
+/** Only a picked tool gives links a button. */
+export const linkTarget = (figure: Locator, a: string, b: string): Locator =>
+  figure.locator(`[data-target="link ${a} ${b}"], [data-target="link ${b} ${a}"]`);
+
+/** Returns the time that the scrubber announces, in microseconds. */
+export async function readTimeUs(figure: Locator): Promise<number> {
+  const text = (await timeSlider(figure).getAttribute('aria-valuetext')) ?? '';
+  return Number(text.replace(/[^\d.]/g, '')) * (text.endsWith('milliseconds') ? 1e3 : 1e6);
+}
+
+/** Moves the scrubber to its first position at or after a time. It skips idle time, so this has to search. */
+export async function scrubTo(figure: Locator, us: number): Promise<void> {
+  const slider = timeSlider(figure);
+  const moveTo = async (position: number) => {
+    await slider.fill(String(position));
+    await expect(figure).not.toContainText('Running…');
+  };
+  let [low, high] = [0, Number(await slider.getAttribute('max'))];
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    await moveTo(middle);
+    if ((await readTimeUs(figure)) < us) low = middle + 1;
+    else high = middle;
+  }
+  await moveTo(low);
+}
+
+/** Picks the first lesson's link with the picked tool, and then one of its faults. */
+const selectLinkFault = (figure: Locator, label: string, input: InputDriver) =>
+  input.selectMenuItem(linkTarget(figure, 'browser', 'payment'), label);
+
+export async function dropRequest(figure: Locator, input: InputDriver): Promise<void> {
+  await input.press(button(figure, 'Drop'));
+  await selectLinkFault(figure, 'Drop “charge.*', input);
+}
+
+export async function dropReceipt(figure: Locator, input: InputDriver): Promise<void> {
+  await input.press(button(figure, 'Drop'));
+  await selectLinkFault(figure, 'Drop the receipt.*', input);
+}
+
+export async function duplicateRequest(figure: Locator, input: InputDriver): Promise<void> {
+  await selectInMenu(figure, 'Other faults', input);
+  await selectLinkFault(figure, 'Duplicate “charge.*', input);
+}
