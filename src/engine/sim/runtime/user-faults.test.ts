@@ -43,6 +43,11 @@ describe('a script', () => {
     expect(runWithUser(crash, restart, restart, { verb: 'pause', node: a }).node?.status).toBe('paused');
   });
 
+  it('goes on while the user’s crash is only armed', () => {
+    const armed: Command = { ...crash, afterEffect: 1, on: 'ping' };
+    expect(runWithUser(cut, crash, armed).node?.status).toBe('crashed');
+  });
+
   it('keeps the user’s loss rate, and still changes other rules and links', () => {
     const { toB, toC } = runWithUser(
       { verb: 'rule', links: [ab, ac], rules: { loss: 1, duplicate: 1 } },

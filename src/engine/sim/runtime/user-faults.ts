@@ -39,6 +39,8 @@ export function updateUserFaults(faults: UserFaults, command: Command): UserFaul
     case 'release':
       return update(faults, [getHoldKey(command.message)], command.verb === 'hold');
     case 'crash':
+      // An armed crash may never strike, so the script goes on, and its restart also ends this crash.
+      return command.afterEffect === undefined ? update(faults, [getStatusKey(command.node)], true) : faults;
     case 'pause':
       return update(faults, [getStatusKey(command.node)], true);
     case 'restart':
