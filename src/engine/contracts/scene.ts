@@ -159,6 +159,8 @@ export interface Scene {
   drawStrip?(run: SceneRun): Strip;
   /** True for a link that is drawn only while it is in use, such as a client's to each server of a cluster. */
   isQuietLink?(a: string, b: string): boolean;
+  /** Makes the Crash tool ask after which of its steps a node crashes. Otherwise only the node's menu offers that. */
+  readonly offersCrashPoints?: boolean;
   /** For heavy traffic: draws one message in this many, as a dot with a fixed flight. The scene states the rate. */
   readonly sampleEvery?: number;
 }

@@ -2,10 +2,12 @@
 
 export { coalesceSteps } from './coalesce-steps';
 export type { FailureTableOptions } from './compute-failures';
+export { findStepBeforeCrash, isArmedCrash, isNodeStep, type NodeStep } from './crash-steps';
 export { animationTicker, nullTicker, type Ticker } from './frame-loop';
 export type { LiveChecker, Verdicts } from './live-checker';
 export type { NarrationStop } from './narrator';
 export { Player } from './player';
+export { PlayerRecording } from './player-recording';
 export type { StopCondition } from './run-navigator';
 export type { Lookahead } from './run-preview';
 export type { CausalCones, CursorCards } from './run-reader';

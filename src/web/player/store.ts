@@ -8,6 +8,7 @@ import type { TimedCommand } from '#/engine/scenario/faults';
 import type { Scalar } from '#/engine/scenario/knobs';
 import type { DisplayStatus, Result } from '#/engine/scenario/result';
 import type { LinkRef, Micros, NodeId } from '#/engine/sim';
+import type { NodeStep } from './crash-steps';
 
 export type Selection =
   | { readonly on: 'entry'; readonly id: number }
@@ -43,6 +44,8 @@ export interface PlayedTry extends Try {
   readonly status: DisplayStatus;
   /** The scene's summary of its end. */
   readonly outcome: string;
+  /** For each applied command, the step after which it crashed its node, or null. */
+  readonly crashSteps: readonly (NodeStep | null)[];
 }
 
 export interface PlayerState {

@@ -9,6 +9,7 @@ import { getDisplayStatus } from '#/engine/scenario/result';
 import { retimeCommands } from '#/engine/scenario/retime-commands';
 import type { Action } from '#/engine/scenario/schema/scenario';
 import { type Command, canonicalJson, type Micros, type Pattern } from '#/engine/sim';
+import { findStepBeforeCrash } from './crash-steps';
 import type { Cursor } from './cursor';
 import type { Playback } from './playback';
 import type { RunEditor } from './run-editor';
@@ -158,11 +159,13 @@ export class Tries {
 
   private record(): void {
     const result = this.reader.result();
+    const applied = this.editor.getCommands();
     const played: PlayedTry = {
       ...this.current,
-      applied: this.editor.getCommands(),
+      applied,
       status: getDisplayStatus(result),
       outcome: this.session.scene?.summarize(this.reader.sceneRun('wide')) ?? result.text,
+      crashSteps: applied.map((timed) => findStepBeforeCrash(this.reader.trace(), timed)),
     };
     const { tries } = this.store.state;
     if (tries.some((other) => getTryKey(other) === getTryKey(played))) return;

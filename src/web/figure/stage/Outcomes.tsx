@@ -3,21 +3,21 @@
 import { useEffect, useRef } from 'react';
 import type { Strip } from '#/engine/contracts';
 import { formatBriefCommand } from '#/engine/scenario/format-command';
-import type { FormatContext } from '#/engine/scenario/labels';
 import { capitalize, formatDuration } from '#/engine/text';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { boxPath, group, path, type Shape } from '#/web/drawing/shapes';
 import { getTryKey, type PlayedTry } from '#/web/player';
 import { formatWithUnit } from '../controls/settings-layout';
 import { StatusIcon } from '../panels/StatusIcon';
-import { useRun, useRunState } from '../run';
+import { type Run, useRun, useRunState } from '../run';
 import { drawToken, measureToken } from './draw-marks';
+import { formatCrashPoint } from './find-crash-points';
 import { usePosition } from './Stage';
 import styles from './StageFigure.module.css';
 
 /** Lists how a try differs from the default, with values. */
-export function listChanges({ knobs, applied }: PlayedTry, context: FormatContext): readonly string[] {
-  const settings = context.scenario.knobs.flatMap(({ id, label, kind }) => {
+export function listChanges({ knobs, applied, crashSteps }: PlayedTry, run: Run): readonly string[] {
+  const settings = run.scenario.knobs.flatMap(({ id, label, kind }) => {
     const value = knobs[id];
     if (value === undefined) return [];
     if (kind === 'switch') return `${label}: ${value ? 'on' : 'off'}`;
@@ -26,11 +26,12 @@ export function listChanges({ knobs, applied }: PlayedTry, context: FormatContex
     const option = kind.find((candidate) => candidate.value === value)?.label;
     return label.endsWith('?') ? `${option}` : `${label}: ${option}`;
   });
-  const faults = applied.map(({ at, command }) => {
-    const hasTime = at > 0 && !('message' in command) && !('afterEffect' in command);
+  const faults = applied.map(({ at, command }, i) => {
+    const hasTime = at > 0 && !('message' in command);
     return (
-      capitalize(formatBriefCommand(command, context)) +
-      (hasTime ? ` at ${formatDuration(Math.round(at / 1000) * 1000)}` : '')
+      formatCrashPoint(run, command, crashSteps[i] ?? null) ??
+      capitalize(formatBriefCommand(command, run)) +
+        (hasTime ? ` at ${formatDuration(Math.round(at / 1000) * 1000)}` : '')
     );
   });
   return [...settings, ...faults];

@@ -6,6 +6,7 @@ import type { TimedCommand } from '#/engine/scenario/faults';
 import { formatCommand } from '#/engine/scenario/format-command';
 import { capitalize, formatDuration } from '#/engine/text';
 import { clamp } from '#/web/drawing/geometry';
+import { findStepBeforeCrash } from '#/web/player';
 import {
   CloseIcon,
   CrashIcon,
@@ -20,6 +21,7 @@ import {
 import { useCursorSelector, usePainter } from '../cursor-hooks';
 import { formatSpokenTime } from '../format/time';
 import { useRun, useRunState } from '../run';
+import { formatCrashPoint } from './find-crash-points';
 import styles from './StageFigure.module.css';
 
 const POSITIONS = 500;
@@ -74,7 +76,9 @@ function Marker({ index, commands, onRemove }: MarkerProps) {
   const isIneffective =
     run.lookahead() !== null && !run.userCommands().some((step) => step.command === command);
   const time = isMovable ? ` at ${formatDuration(at)}` : '';
-  const label = `${capitalize(formatCommand(command, run))}${time}${isIneffective ? ' (no effect in this try)' : ''}`;
+  const step = findStepBeforeCrash(run.lookahead()?.trace ?? [], { at, command });
+  const action = formatCrashPoint(run, command, step) ?? capitalize(formatCommand(command, run));
+  const label = `${action}${time}${isIneffective ? ' (no effect in this try)' : ''}`;
   const moves = ([-1, 1] as const).map((sign) => ({
     id: String(sign),
     label: sign < 0 ? 'Earlier' : 'Later',
@@ -97,7 +101,7 @@ function Marker({ index, commands, onRemove }: MarkerProps) {
           type="button"
           className={cx(styles.marker, isIneffective && styles.ineffective)}
           style={{
-            left: `${100 * (draggedTo ?? clamp(msAt(at) / lengthMs))}%`,
+            left: `${100 * (draggedTo ?? clamp(msAt(step?.at ?? at) / lengthMs))}%`,
             marginLeft: 16 * stackedCount,
           }}
           aria-label={label}

@@ -195,13 +195,18 @@ function LiveStage({ tool, tools, onAct, layout, scale }: StageProps & { layout:
       : actions.slice(0, 1);
   }
 
+  /** True if a click opens the target's menu even for a single action. */
+  const opensMenu = (target: Target, withTool = tool) =>
+    withTool === 'menu' ||
+    (withTool === 'crash' && target.type === 'node' && model.scene.offersCrashPoints === true);
+
   function act(target: Target, anchor: HTMLElement | null, withTool = tool): void {
     const actions = getActions(target, withTool);
     const apply = (action: StageAction) => {
       action.apply();
       onAct();
     };
-    if (actions[0] && actions.length === 1 && withTool !== 'menu') return apply(actions[0]);
+    if (actions[0] && actions.length === 1 && !opensMenu(target, withTool)) return apply(actions[0]);
     if (actions.length === 0 || !anchor) return;
     const hasCrashPoints = target.type === 'node' && isAllowed('crash');
     const toItem = (action: StageAction) => ({
@@ -214,7 +219,7 @@ function LiveStage({ tool, tools, onAct, layout, scale }: StageProps & { layout:
       label: `Faults of ${getTargetName(run, target)}`,
       items: [
         ...actions.map(toItem),
-        { heading: 'Crash it right after' },
+        { heading: `Crash ${getTargetName(run, target)} right after it…` },
         ...(hasCrashPoints ? listCrashPointActions(run, target.node.id).map(toItem) : []),
       ],
     });
@@ -280,7 +285,8 @@ function LiveStage({ tool, tools, onAct, layout, scale }: StageProps & { layout:
   const hoveredActions = hovered ? getActions(hovered) : [];
   const canPull = hovered?.type === 'link' && !hovered.link.isCut && tool === null && isAllowed('delay');
   const canTurn = hoverPoint && tool === null && isAllowed('clock-forward') && findDial(model, hoverPoint);
-  const hint = hoveredActions.length > 1 ? 'Choose a fault' : hoveredActions[0]?.label;
+  const hasChoice = hoveredActions.length > (hovered && opensMenu(hovered) ? 0 : 1);
+  const hint = hasChoice ? 'Choose a fault' : hoveredActions[0]?.label;
   const links = model.links.filter(({ isQuiet }) => !isQuiet || tool === 'drop' || tool === 'menu');
   const targets: readonly Target[] = isReadOnly
     ? []
@@ -338,7 +344,7 @@ function LiveStage({ tool, tools, onAct, layout, scale }: StageProps & { layout:
           </svg>
           {targets.map((target) => {
             const [first, second] = getActions(target);
-            const hasMenu = second !== undefined || tool === 'menu';
+            const hasMenu = second !== undefined || opensMenu(target);
             const size = target.type === 'node' ? target.node.place.size : [40, 40];
             return (
               first && (
@@ -376,7 +382,7 @@ function LiveStage({ tool, tools, onAct, layout, scale }: StageProps & { layout:
         </div>
       </div>
       <StageText model={model} />
-      <Menu ref={menuRef} {...menu} renderTrigger={() => null} />
+      <Menu ref={menuRef} {...menu} hasColumns={tool !== 'crash'} renderTrigger={() => null} />
     </>
   );
 }

@@ -1,56 +1,88 @@
+/** Finds and names the places between two steps of a node at which a learner can crash it. */
+
 import type { TimedCommand } from '#/engine/scenario/faults';
-import { type Entry, type NodeId, Recording } from '#/engine/sim';
+import { formatNode } from '#/engine/scenario/labels';
+import { retimeCommands } from '#/engine/scenario/retime-commands';
+import type { Command, Entry, Micros, NodeId } from '#/engine/sim';
+import { findStepBeforeCrash, isArmedCrash, isNodeStep, type NodeStep, PlayerRecording } from '#/web/player';
+import { formatKind } from '../format/names';
 import type { Run } from '../run';
 
 const MAX_EFFECTS = 12;
 const MAX_POINTS = 8;
+const MAX_EVENTS = 2_000;
 
-export interface CrashPoint extends TimedCommand {
-  /** The last thing that the node does before it crashes. */
-  readonly after: Entry;
+export interface CrashPoint {
+  /** The last thing that the node does before it crashes: "sends “commit” to Hotel". */
+  readonly label: string;
+  /** The commands of the try with this crash. It replaces an earlier crash point of the same node. */
+  readonly commands: readonly TimedCommand[];
+}
+
+/** Returns a verb phrase. A message is named by what it shows on the stage, or else by its kind. */
+function formatStep(run: Run, step: NodeStep): string {
+  if (step.type === 'persisted') return run.labels.formatWrite(step);
+  const text = run.scene?.drawMessage(step, run.sceneRun('wide'))?.text;
+  return `sends ${text ? `“${text}”` : `the ${formatKind(run, step.kind)}`} to ${formatNode(run.scenario, step.to)}`;
 }
 
 /**
- * Returns the gaps between two steps of a node's handlers in the current try, each with the command that crashes it
- * there. Only the first handler of each message kind or timer is offered.
+ * Names a crash between two steps, for its marker or tile. Returns null for any other command.
+ * @param step The step after which it struck, if it did.
+ */
+export function formatCrashPoint(run: Run, command: Command, step: NodeStep | null): string | null {
+  if (!isArmedCrash(command)) return null;
+  const timing = step ? `after it ${formatStep(run, step)}` : 'between two steps';
+  return `Crash ${formatNode(run.scenario, command.node)} ${timing}`;
+}
+
+function simulate(run: Run, commands: readonly TimedCommand[], untilUs: Micros): readonly Entry[] {
+  const { config, protocol } = run.recording;
+  const recording = new PlayerRecording(config, protocol);
+  recording.schedule(retimeCommands(config, protocol, commands));
+  recording.advance(0, untilUs, MAX_EVENTS);
+  return recording.traceAt(0, recording.frontier(0));
+}
+
+/** Returns the name by which a crash can wait for the handler that this entry starts, or null. */
+function getTrigger(entry: Entry): string | null {
+  if (entry.type === 'invoked') return 'invoke';
+  return entry.type === 'delivered' ? entry.kind : entry.type === 'timer fired' ? entry.name : null;
+}
+
+/**
+ * Returns a crash after each step that a node takes in the current try, in order. Only the first handler with a step
+ * is offered for each message kind or timer. A steady run has no crash points.
  */
 export function findCrashPoints(run: Run, node: NodeId): readonly CrashPoint[] {
-  const trace = run.lookahead()?.trace ?? [];
-  const isStep = (entry: Entry) =>
-    entry.node === node && (entry.type === 'persisted' || (entry.type === 'sent' && !run.isRoutine(entry)));
-  const { config, protocol } = run.recording;
-  const { steps } = run.recording.branch(run.store.getState().branch);
-  const points: CrashPoint[] = [];
-  const lastSeenAt = new Map<string, number>();
-  const offered = new Set<string>();
-  for (const entry of trace) {
-    if (entry.node !== node || (entry.type !== 'delivered' && entry.type !== 'timer fired')) continue;
-    const on = entry.type === 'delivered' ? entry.kind : entry.name;
+  if (!run.tries) return [];
+  const others = run.tries.current.commands.filter(
+    ({ command }) => !(isArmedCrash(command) && command.node === node),
+  );
+  const trace = simulate(run, others, run.timeLimit()).filter((entry) => entry.node === node);
+  const isOffered = (step: NodeStep) => step.type === 'persisted' || !run.isRoutine(step);
+  const steps = trace.filter(isNodeStep).filter(isOffered);
+  const points = new Map<string, CrashPoint>();
+  const offeredTriggers = new Set<string>();
+  for (const [i, entry] of trace.entries()) {
+    const on = getTrigger(entry);
+    if (on === null || offeredTriggers.has(on) || points.size >= MAX_POINTS) continue;
+    const missing = new Set(
+      steps.filter(({ event }) => event === entry.event).map((step) => formatStep(run, step)),
+    );
+    if (missing.size === 0) continue;
+    offeredTriggers.add(on);
     // Armed as early as possible, so that it stays with its handler when other faults delay that.
-    const at = lastSeenAt.get(on) ?? 0;
-    lastSeenAt.set(on, entry.at);
-    if (offered.has(on) || at === entry.at || points.length >= MAX_POINTS) continue;
-    const stepCount = trace.filter((other) => other.event === entry.event && isStep(other)).length;
-    if (stepCount < 2) continue;
-    offered.add(on);
+    const at =
+      trace.slice(0, i).findLast((other) => other.type === 'restarted' || getTrigger(other) === on)?.at ?? 0;
     // Timers count as effects too, so only a simulation tells which count ends after which step.
-    const recording = new Recording(config, protocol, {
-      steps: steps.filter(({ index }) => index < entry.event),
-    });
-    const index = recording.advance(0, undefined, entry.event - 1 - recording.frontier(0));
-    for (
-      let afterEffect = 1, doneCount = 0;
-      afterEffect <= MAX_EFFECTS && doneCount < stepCount - 1;
-      afterEffect++
-    ) {
-      const command = { verb: 'crash', node, disk: 'kept', afterEffect, on } as const;
-      const { branch, rejection } = recording.applyCommand(0, index, recording.timeAt(0, index), command);
-      if (rejection !== null || !recording.step(branch)) break;
-      const done = recording.entriesAt(branch, index + 2).filter(isStep);
-      const after = done.at(-1);
-      if (after && done.length > doneCount && done.length < stepCount) points.push({ at, command, after });
-      doneCount = done.length;
+    for (let afterEffect = 1; afterEffect <= MAX_EFFECTS && missing.size > 0; afterEffect++) {
+      const crash: TimedCommand = { at, command: { verb: 'crash', node, disk: 'kept', afterEffect, on } };
+      const commands = [...others, crash];
+      const step = findStepBeforeCrash(simulate(run, commands, entry.at), crash);
+      const label = step && formatStep(run, step);
+      if (label && missing.delete(label) && !points.has(label)) points.set(label, { label, commands });
     }
   }
-  return points.slice(0, MAX_POINTS);
+  return [...points.values()].slice(0, MAX_POINTS);
 }

@@ -3,10 +3,9 @@
 import { getFaultDefaults, getNodeLinks, LINK_LOSS } from '#/engine/scenario/faults';
 import { formatNode } from '#/engine/scenario/labels';
 import type { Command, LinkRef, MessageName, Micros, NodeId } from '#/engine/sim';
-import { capitalize, formatDuration } from '#/engine/text';
+import { formatDuration } from '#/engine/text';
 import { clamp } from '#/web/drawing/geometry';
 import type { Tool } from '../faults/tools';
-import { formatEntryClause } from '../format/entries';
 import { formatKind } from '../format/names';
 import type { Run } from '../run';
 import { inject, isResting, repair, schedule, setKnob } from './edit-faults';
@@ -274,10 +273,10 @@ export function listActions(run: Run, model: StageModel, target: Target): readon
 
 /** Returns the crashes between two steps of a node. Slow, so only its menu asks for them. */
 export const listCrashPointActions = (run: Run, node: NodeId): readonly StageAction[] =>
-  findCrashPoints(run, node).map(({ at, command, after }) => ({
+  findCrashPoints(run, node).map(({ label, commands }) => ({
     tool: 'crash',
-    label: capitalize(formatEntryClause(after, run)),
-    apply: () => schedule(run, { at, command }),
+    label,
+    apply: () => run.tries?.play({ commands }),
   }));
 
 /** Returns the commands that end every fault that the stage shows. */
