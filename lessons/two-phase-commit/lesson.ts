@@ -1,26 +1,47 @@
-import { answer, ask, candidate, defineStory, exhibit, nearMiss, option, run, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  candidate,
+  defineStory,
+  exhibit,
+  ms,
+  nearMiss,
+  option,
+  run,
+  second,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 /** The site crashes between its two commit messages, and the airline gives up. */
 export const story = defineStory(variants.airlineGivesUp, [
-  step('Both vote yes', { type: 'sent', from: 'airline', kind: 'vote' }).caption(
+  step('Both vote yes', { type: 'sent', from: 'airline', kind: 'vote' }, { afterUs: 90 * ms }).caption(
     'The hotel locks the room, and the airline locks the seat. A yes vote means: I will commit if you say so.',
   ),
-  step('The site crashes halfway', { type: 'crashed' }).caption(
-    'It has decided to commit, and told Nora “booked”. Its commit message has left for the hotel, but not for the airline.',
+  step('The site decides', { type: 'sent', to: 'hotel', kind: 'commit' }, { afterUs: 70 * ms }).caption(
+    'Two yes votes. The site logs “commit”, tells Nora, and sends “commit” to the hotel. The airline is next.',
   ),
   step(
-    'The airline is in doubt',
+    'The site crashes halfway',
     { type: 'delivered', kind: 'purchase' },
-    { asks: 'The airline will give up after 2 s, and the site is back after 4 s. What will Nora have?' },
-  ).caption('Ben wants the same seat. The airline doesn’t know the decision, so he has to wait.'),
-  step('The airline gives up', { type: 'persisted', key: 'buyer' }).caption(
-    'It takes the silence for an abort, and sells the seat to Ben. But the hotel has already committed.',
-  ),
-  step('A room, but no seat', { type: 'delivered', to: 'airline', kind: 'commit' }).caption(
-    'The restarted site sends “commit”, too late. After voting yes, the airline should never have decided alone.',
+    { afterUs: 160 * ms, asks: 'The airline gives up when its ring runs out. What will Nora have?' },
+  ).caption('The site crashed before it told the airline, so Ben waits.'),
+  step(
+    'The airline gives up',
+    { type: 'persisted', key: 'buyer' },
+    { afterUs: 110 * ms, answers: true },
+  ).caption('After 2 s, the airline takes the silence for an abort, and sells the seat to Ben.'),
+  step('A room, but no seat', { type: 'sent', to: 'airline', kind: 'commit' }, { afterUs: 110 * ms }).caption(
+    'The site is back, but “commit” comes too late. After a yes vote, you can’t decide alone.',
   ),
 ]);
+
+export const tasks = [
+  {},
+  { knobs: { 'gives-up': false }, numbers: { purchaseUs: [second, 60 * second] } },
+  { commands: [{ verb: 'crash', nodes: ['site'] }], numbers: { unacknowledgedCommits: [1, 1] } },
+  { commands: [{ verb: 'cut', nodes: ['site', 'airline'] }], knobs: { downtime: 0 } },
+];
 
 export const claims = [];
 
@@ -37,16 +58,16 @@ export const prediction = ask.predict('bet', 'A participant stops waiting', vari
   ],
   reason: 'A participant that rolls back after voting yes can contradict a commit that has already happened.',
   options: [
-    option('both', 'The room and the seat', expectStatuses('committed', 'committed'))
+    option('both', 'Both', expectStatuses('committed', 'committed'))
       .because(
         'The repeated commit comes too late. The airline has rolled back, and sold the seat to Ben.',
         'two-phase-commit-is-tolerant',
       )
       .rightIf('the airline never gives up', variants.airlineWaits),
-    option('room', 'The room, but no seat', expectStatuses('committed', 'gave up')).because(
+    option('room', 'Only the room', expectStatuses('committed', 'gave up')).because(
       'The hotel committed, and the airline rolled back. The site can undo neither.',
     ),
-    option('nothing', 'No room and no seat', expectStatuses('gave up', 'gave up'))
+    option('nothing', 'Neither', expectStatuses('gave up', 'gave up'))
       .because(
         'The airline’s rollback covers only its own database. The hotel has already committed.',
         'rollback-after-timeout',
@@ -201,11 +222,12 @@ export const challenge = ask.challenge('seat-without-room', 'A seat, but no room
   goal: 'Participants give up after 2 s. The site always tells the hotel first. Even so, leave Nora with a seat and no room.',
   explanation:
     'The hotel missed the commit, and none of its requests for the decision got a reply within 2 s. So it gave up on a transaction that the airline had committed. No order of sending makes giving up safe.',
-  allowed: { knobs: ['downtime', 'crash-at'], faults: ['drop'], maxFaults: 1 },
+  start: variants.noOutage,
+  allowed: { faults: ['crash', 'drop'], maxFaults: 2 },
   hints: [
     'The airline must get its commit message, and the hotel must not.',
     'A participant in doubt asks the site for the decision every second. What could keep the site from answering?',
-    'Let the outage start at 350 ms. Then drop the hotel’s commit message while it is on its way.',
+    'Pause while “commit” travels to the hotel, and click it. Then press Crash, pick the site, and crash it right after it sends “commit” to the airline.',
   ],
   must: {
     'Nora is told “booked”': run.endsWith('nora-books', 'ok'),
@@ -216,9 +238,7 @@ export const challenge = ask.challenge('seat-without-room', 'A seat, but no room
   solution: [variants.hotelGivesUp],
   nearMisses: [
     nearMiss(variants.hotelCommitLost).because('The hotel asks for the decision after 1 s, and commits.'),
-    nearMiss({ knobs: { 'crash-at': 350 } }).because(
-      'Both commit messages left before the crash, and both arrived.',
-    ),
+    nearMiss(variants.lateCrash).because('Both commit messages left before the crash, and both arrived.'),
     nearMiss(variants.hotelCommitLostEarlyCrash).because('Neither gets the commit in time, so both give up.'),
   ],
 });

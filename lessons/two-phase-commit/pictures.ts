@@ -1,4 +1,4 @@
-import { crash, delay, inFlight, message, ms, restart, run, second } from '#/course/author';
+import { crash, ms, restart, run, second } from '#/course/author';
 import { control, type PictureRun, picture, type Token, type Wording } from '#/course/author/pictures';
 import * as variants from './scenario';
 
@@ -55,7 +55,7 @@ export const protocol = picture.scene({
   verdict: (facts) =>
     read(facts, 'site', 'log') === 'commit'
       ? ['Nora has a room and a seat.', 'Both voted yes, so both commit.']
-      : ['Nora has neither.', 'One no vote aborts the whole trip.'],
+      : ['Nothing is half booked.', 'One no vote aborts the whole trip.'],
   caption: 'Two yes votes book both. Make the hotel full, and the airline releases its seat too.',
   checks: [
     { at: { isFull: false }, expect: [ends('committed', 'committed')] },
@@ -65,13 +65,13 @@ export const protocol = picture.scene({
 
 const RESTART_US = 3 * second;
 
-/** The crash for each gap. The hotel's vote arrives at 210 ms. The airline's, at 230 ms, cancels a timer and writes the log. */
+/** The crash for each gap. The hotel's vote arrives at 380 ms. The airline's, at 420 ms, cancels a timer and writes the log. */
 const CRASHES = [
   { at: 0, command: crash('site', { afterEffect: 1 }) },
-  { at: 220 * ms, command: crash('site', { afterEffect: 0, on: 'vote' }) },
-  { at: 220 * ms, command: crash('site', { afterEffect: 2, on: 'vote' }) },
-  variants.crashSite(280 * ms),
-  variants.crashSite(380 * ms),
+  { at: 400 * ms, command: crash('site', { afterEffect: 0, on: 'vote' }) },
+  { at: 400 * ms, command: crash('site', { afterEffect: 2, on: 'vote' }) },
+  variants.crashSite(500 * ms),
+  variants.crashSite(700 * ms),
 ];
 
 function getLists(facts: PictureRun, atUs: number) {
@@ -106,12 +106,8 @@ export const recovery = picture.crashPoint({
   start: 3,
   after: 'The site crashes, and comes back',
   variant: ({ gap }) => ({
-    ...variants.withScript([
-      ...CRASHES.slice(gap, gap + 1),
-      ...(gap > 0 ? [inFlight(delay(message('airline', 'site', 'vote'), 20 * ms), ms)] : []),
-      { at: RESTART_US, command: restart('site') },
-    ]),
-    workload: [{ at: 10 * ms, node: 'site', op: { f: 'book', value: 'trip' } }],
+    ...variants.withScript([...CRASHES.slice(gap, gap + 1), { at: RESTART_US, command: restart('site') }]),
+    workload: [{ at: 20 * ms, node: 'site', op: { f: 'book', value: 'trip' } }],
   }),
   properties: ['atomic', 'locks are short'],
   cards: (facts) => [
@@ -148,7 +144,7 @@ export const inDoubt = picture.twoWorlds({
   hidden: ['site', 'hotel'],
   runs({ policy }) {
     const createRun = (isFull: boolean) =>
-      variants.withScript([variants.crashSite(250 * ms)], {
+      variants.withScript([variants.crashSite(500 * ms)], {
         'gives-up': policy === 'givesUp',
         'hotel-full': isFull,
       });

@@ -1,4 +1,4 @@
-/** Nora's trip needs a room and the last seat. The site decides at 200 ms, and tells the airline at 300 ms. */
+/** Nora's trip needs a room and the last seat. The site decides at 420 ms, and tells the airline at 620 ms. */
 
 import {
   bothWays,
@@ -18,7 +18,7 @@ export { default } from '#/protocols/two-phase-commit/scenarios/two-phase-commit
 /** The site crashes between its two commit messages, and is down for 4 s. */
 export const airlineGivesUp: Variant = {};
 export const airlineWaits: Variant = { knobs: { 'gives-up': false } };
-export const bothGiveUp: Variant = { knobs: { 'crash-at': 150 } };
+export const bothGiveUp: Variant = { knobs: { 'crash-at': 300 } };
 
 /** Replaces the scenario's own outage with this script. Participants wait, unless the knobs say otherwise. */
 export const withScript = (script: readonly ScriptItem[], knobs: Variant['knobs'] = {}): Variant => ({
@@ -29,28 +29,34 @@ export const faultFree = withScript([]);
 
 /** The site never restarts. */
 export const crashSite = (at: number) => ({ at, command: crash('site') });
-export const crashBeforeDecision = withScript([crashSite(150 * ms)]);
-export const crashAfterCommit = withScript([crashSite(250 * ms)]);
-export const crashAfterAbort = withScript([crashSite(250 * ms)], { 'hotel-full': true });
+export const crashBeforeDecision = withScript([crashSite(300 * ms)]);
+export const crashAfterCommit = withScript([crashSite(500 * ms)]);
+export const crashAfterAbort = withScript([crashSite(500 * ms)], { 'hotel-full': true });
 
-export const airlineCutOff = withScript([{ at: 250 * ms, command: cut(bothWays('site', 'airline')) }]);
+export const airlineCutOff = withScript([{ at: 500 * ms, command: cut(bothWays('site', 'airline')) }]);
 
-const loseVote = lose(message('hotel', 'site', 'vote'), 50 * ms);
+const loseVote = lose(message('hotel', 'site', 'vote'), 90 * ms);
 export const voteLost = withScript([loseVote]);
-export const voteLostAndCrash = withScript([loseVote, crashSite(500 * ms)]);
+export const voteLostAndCrash = withScript([loseVote, crashSite(700 * ms)]);
 
 const restartAirline = [
   { at: second, command: crash('airline') },
   { at: 2 * second, command: restart('airline') },
 ];
-export const airlineRestarts = withScript([crashSite(250 * ms), ...restartAirline]);
-export const airlineRestartsAndGivesUp = withScript([crashSite(250 * ms), ...restartAirline], {
+export const airlineRestarts = withScript([crashSite(500 * ms), ...restartAirline]);
+export const airlineRestartsAndGivesUp = withScript([crashSite(500 * ms), ...restartAirline], {
   'gives-up': true,
 });
 export const bothRestart: Variant = { ...airlineWaits, script: restartAirline };
 
+/** Participants give up, and nothing fails. */
+export const noOutage: Variant = { knobs: { downtime: 0 } };
+const loseHotelCommit = lose(message('site', 'hotel', 'commit'), 50 * ms);
+const crashAfterBothCommits = { at: 0, command: crash('site', { afterEffect: 1, on: 'send' }) };
+export const hotelCommitLost: Variant = { ...noOutage, script: [loseHotelCommit] };
+export const lateCrash: Variant = { ...noOutage, script: [crashAfterBothCommits] };
 export const hotelCommitLostEarlyCrash: Variant = {
-  script: [lose(message('site', 'hotel', 'commit'), 25 * ms)],
+  ...noOutage,
+  script: [loseHotelCommit, crashSite(500 * ms)],
 };
-export const hotelCommitLost: Variant = { ...hotelCommitLostEarlyCrash, knobs: { downtime: 0 } };
-export const hotelGivesUp: Variant = { ...hotelCommitLostEarlyCrash, knobs: { 'crash-at': 350 } };
+export const hotelGivesUp: Variant = { ...noOutage, script: [loseHotelCommit, crashAfterBothCommits] };

@@ -117,7 +117,7 @@ describe('conditions', () => {
       'two-phase-commit',
       'the hotel’s link loses everything',
       { downtime: 0 },
-      150,
+      400,
       rule(bothWays('site', 'hotel'), { loss: 1 }),
     ],
     [

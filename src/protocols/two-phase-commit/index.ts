@@ -11,6 +11,7 @@ import { customer } from './customer';
 import { bookingDisplay } from './display';
 import { bookingLabels } from './labels';
 import { participant } from './participant';
+import { bookingScene } from './scene';
 import { bookingSpec, isAborted } from './spec';
 import type { BookingDisk, BookingMessages, BookingParams } from './types';
 
@@ -25,7 +26,7 @@ export const twoPhaseCommit: ProtocolModule = {
     ],
     params: {
       voteTimeoutUs: 1_000_000,
-      sendIntervalUs: 100_000,
+      sendIntervalUs: 200_000,
       inquiryIntervalUs: 1_000_000,
       maxInquiries: 0,
       givesUp: false,
@@ -35,6 +36,7 @@ export const twoPhaseCommit: ProtocolModule = {
   }),
   labels: bookingLabels,
   displays: { booking: bookingDisplay },
+  scenes: { booking: bookingScene },
   specs: { booking: bookingSpec },
   invariants: {
     'no commit beside an abort': {

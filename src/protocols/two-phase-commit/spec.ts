@@ -9,13 +9,13 @@ import { type BookingDisk, type ParticipantStatus, SOLD_OUT } from './types';
 /** A lock that is held for this long makes the run degraded. */
 export const LONG_LOCK_US = 1_000_000;
 
-export const getItemName = (participant: string): string => (participant === 'airline' ? 'seat' : 'room');
+const getItemName = (participant: string): string => (participant === 'airline' ? 'seat' : 'room');
 
 export const isAborted = (status: ParticipantStatus | undefined): boolean =>
   status === 'aborted' || status === 'voted no' || status === 'gave up';
 
 /** Returns how long a participant has held its latest lock by `now`, or null if it never took one. */
-export function getLockDuration(history: RunHistory, participant: NodeId, now: Micros): Micros | null {
+function getLockDuration(history: RunHistory, participant: NodeId, now: Micros): Micros | null {
   const writes = getEffects<ParticipantStatus>(history, 'status').filter(({ node }) => node === participant);
   const lock = writes.findLast(({ value }) => value === 'prepared');
   if (!lock) return null;
@@ -47,6 +47,8 @@ function measureBooking(run: RunSnapshot) {
   const log = getEffects<BookingDisk['log']>(run, 'log');
   const trip = run.requests.find(({ f }) => f === 'book');
   const purchase = run.requests.find(({ f }) => f === 'buy');
+  const decision = log.find(({ value }) => value !== 'started');
+  const restartedAt = run.outages.find(({ node }) => node === log[0]?.node)?.to ?? null;
   const isPurchaseAnswered = purchase?.outcome === 'ok' || purchase?.outcome === 'failed';
   const getLockedMs = (item: string) =>
     Math.round((participants.find((other) => other.item === item)?.lockedUs ?? 0) / 1000);
@@ -63,6 +65,15 @@ function measureBooking(run: RunSnapshot) {
     isStarted: log.length > 0,
     isCommitLogged: log.some(({ value }) => value === 'commit'),
     isTripBooked: trip?.outcome === 'ok',
+    /** Commits that are in the log although the site crashed before it answered Nora. */
+    unacknowledgedCommits: Number(decision?.value === 'commit' && trip?.outcome === 'unknown'),
+    isAbortedAtRestart: decision?.value === 'abort' && decision.at === restartedAt,
+    isCommittedAfterRestart:
+      decision !== undefined &&
+      restartedAt !== null &&
+      decision.at < restartedAt &&
+      writes.some(({ value, at }) => value === 'committed' && at > restartedAt) &&
+      run.outages.length === 1,
     hasVoteTimedOut: trip?.observation?.value === 'aborted',
     purchaseUs: isPurchaseAnswered ? (purchase.endedAt ?? 0) - purchase.startedAt : 0,
     lostSales: getEffects(run, 'buyer').filter((write) => isErased(run, write)),
@@ -98,7 +109,23 @@ function describeTrip({ participants, inDoubt }: Booking): string {
 function describeOutcome({ participants, isTripBooked }: Booking): string | null {
   if (isTripBooked) return 'Both committed. Nora has a room and a seat.';
   const refusers = participants.filter(({ hasVotedNo }) => hasVotedNo);
-  return refusers.length > 0 ? `${formatNames(refusers)} voted no, so Nora’s trip is aborted.` : null;
+  return refusers.length > 0 ? `${formatNames(refusers)} voted no, so nothing is half booked.` : null;
+}
+
+function explainOutcome(booking: Booking): string | null {
+  const { participants, inDoubt, isCommitLogged } = booking;
+  if (booking.hasLostDisk) return null;
+  const quitters = participants.filter(({ status }) => status === 'gave up');
+  if (quitters.length > 0 && isCommitLogged)
+    return `${formatNames(quitters)} gave up before “commit” arrived.`;
+  if (inDoubt.length > 0) return 'After a yes vote, only the decision may release the lock.';
+  if (quitters.length > 0) return 'Giving up was right by luck: Site hadn’t logged “commit”.';
+  if (booking.isAbortedAtRestart) return 'The restarted site found no decision in its log, so it aborted.';
+  if (booking.hasVoteTimedOut) return 'Site hadn’t decided yet, so it could abort after its timeout.';
+  if (participants.every(({ lockedUs }) => lockedUs < LONG_LOCK_US)) return null;
+  return booking.isCommittedAfterRestart
+    ? 'The restarted site found “commit” in its log.'
+    : 'A yes vote keeps its lock until the decision arrives.';
 }
 
 export const bookingSpec = defineSpec({
@@ -195,6 +222,7 @@ export const bookingSpec = defineSpec({
     return describeInDoubt(booking) ?? 'Nothing is locked now.';
   },
   describeSuccess: describeOutcome,
+  explain: explainOutcome,
   findBrokenAssumption({ hasLostDisk, hasGivenUp }) {
     if (hasLostDisk) return 'Two-phase commit assumes that disks survive a crash.';
     return hasGivenUp ? 'A participant gave up after voting yes, which two-phase commit forbids.' : null;

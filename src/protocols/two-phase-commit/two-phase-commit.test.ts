@@ -2,31 +2,33 @@ import { expect, it } from 'vitest';
 import { adapt } from '#/engine/scenario/builders';
 import { exploreScenario } from '#/engine/scenario/explore';
 import { runToEnd } from '#/engine/scenario/finished-run';
+import { simulateFullRun } from '#/engine/scenario/full-run';
+import { getResult } from '#/engine/scenario/result';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { testSpecCases } from '../spec-cases.fixture';
 import { twoPhaseCommit } from '.';
 import lessonScenario from './scenarios/two-phase-commit';
 
 const lastSeat = adapt(lessonScenario, {
-  knobs: { downtime: { default: 0 }, 'crash-at': { default: 150 }, 'gives-up': { default: false } },
+  knobs: { downtime: { default: 0 }, 'crash-at': { default: 300 }, 'gives-up': { default: false } },
 });
 const scenario = schema.parse(lastSeat);
 const givesUp = { 'gives-up': true };
 
 await testSpecCases(lastSeat, [
   ['commits without faults', {}, [], 'ok: Both committed. Nora has a room and a seat.'],
-  ['aborts after a no vote', { 'hotel-full': true }, [], 'ok: Hotel voted no, so Nora’s trip is aborted.'],
+  ['aborts after a no vote', { 'hotel-full': true }, [], 'ok: Hotel voted no, so nothing is half booked.'],
   [
     'blocks while the coordinator is down',
     {},
-    [[150, 'crash', 'site']],
+    [[300, 'crash', 'site']],
     'degraded: Nora’s trip is open. Hotel and Airline are in doubt.',
   ],
   [
     'aborts after a restart without a decision',
     { downtime: 4 },
     [],
-    'degraded: Nora has no trip. Ben waited 4.2 s for the locked seat.',
+    'degraded: Nora has no trip. Ben waited 4.3 s for the locked seat.',
   ],
   [
     'aborts when a vote is missing',
@@ -37,50 +39,61 @@ await testSpecCases(lastSeat, [
   [
     'asks for a decision that it missed while it was down',
     {},
-    [[250, 'restart', 'hotel']],
-    'degraded: Nora has her trip. The room was locked for 4.4 s.',
+    [[500, 'restart', 'hotel']],
+    'degraded: Nora has her trip. The room was locked for 4.7 s.',
   ],
   [
     'splits the trip when one participant gives up',
     givesUp,
-    [[250, 'crash', 'site']],
+    [[500, 'crash', 'site']],
     'violated: wrong: Nora has a room, but her seat was sold to Ben.',
   ],
   [
     'is violated when both give up after the decision to commit',
     givesUp,
     [
-      [250, { verb: 'cut', links: [{ from: 'site', to: 'hotel' }] }],
-      [260, 'crash', 'site'],
+      [500, { verb: 'cut', links: [{ from: 'site', to: 'hotel' }] }],
+      [510, 'crash', 'site'],
     ],
     'violated: wrong: Site decided to commit, but Hotel and Airline aborted.',
   ],
   [
     'stays atomic when both give up before any decision',
     givesUp,
-    [[150, 'crash', 'site']],
-    'degraded: Nora has no trip. Ben waited 2 s for the locked seat.',
+    [[300, 'crash', 'site']],
+    'degraded: Nora has no trip. Ben waited 1.9 s for the locked seat.',
   ],
   [
     'presumes abort after the coordinator loses its log',
     {},
-    [[250, 'wipe', 'site']],
+    [[500, 'wipe', 'site']],
     'violated: wrong: Nora has a room, but her seat was sold to Ben.',
   ],
   [
     'reports a lost commit',
     {},
-    [[500, 'wipe', 'hotel']],
+    [[900, 'wipe', 'hotel']],
     'violated: wrong: Hotel lost Nora’s committed booking.',
   ],
   [
     'reports a customer without an answer',
     {},
-    [[250, 'partition', 'ben']],
+    [[500, 'partition', 'ben']],
     'degraded: Nora has her trip. Ben got no answer.',
   ],
-  ['doesn’t blame the system for a crashed customer', {}, [[250, 'crash', 'ben']], 'ok: Both committed.'],
+  ['doesn’t blame the system for a crashed customer', {}, [[600, 'crash', 'ben']], 'ok: Both committed.'],
 ]);
+
+it.each([
+  [{ downtime: 4, 'crash-at': 500, ...givesUp }, 'Airline gave up before “commit” arrived.'],
+  [{ downtime: 4, ...givesUp }, 'Giving up was right by luck: Site hadn’t logged “commit”.'],
+  [{ downtime: 4, 'crash-at': 500 }, 'The restarted site found “commit” in its log.'],
+  [{ downtime: 4 }, 'The restarted site found no decision in its log, so it aborted.'],
+  [{ downtime: 4, 'crash-at': 700 }, null],
+])('explains the outage %j', (knobs, why) => {
+  const run = simulateFullRun(scenario, twoPhaseCommit, { knobs }, []);
+  expect(getResult(scenario, twoPhaseCommit, run).why).toBe(why);
+});
 
 it.each([1, 2, 5])('sends three messages for each of %i participants', (count) => {
   const ids = Array.from({ length: count }, (_, i) => `p${i}`);

@@ -16,38 +16,46 @@ import {
   toggle,
 } from '#/engine/scenario/builders';
 
-const latency = constantLatency(100 * ms);
+const latency = constantLatency(200 * ms);
+/** The hotel is closer, so that the votes arrive one after the other. */
+const hotelLatency = constantLatency(180 * ms);
 
 export default defineScenario({
   protocol: 'two-phase-commit',
   name: 'two-phase-commit',
   title: 'A room and the last seat',
   summary:
-    'A travel site uses two-phase commit to book a room and the last seat on a flight for Nora. Ben asks the airline for the same seat. Messages take 100 ms. The site sends its decision to the hotel first, and to the airline 100 ms later. It crashes between the two.',
+    'A travel site uses two-phase commit to book a room and the last seat on a flight for Nora. Ben asks the airline for the same seat. Messages take about 200 ms. The site sends its decision to the hotel first, and to the airline 200 ms later. It crashes between the two.',
+  scene: 'booking',
+  playbackUsPerSecond: 280 * ms,
   nodes: [
     { id: 'site', role: 'coordinator', label: 'Site', x: 38, y: 0, portrait: { x: 0, y: 25 } },
     { id: 'hotel', role: 'participant', label: 'Hotel', x: 0, y: 100, portrait: { x: 100, y: 0 } },
     { id: 'airline', role: 'participant', label: 'Airline', x: 76, y: 100, portrait: { x: 100, y: 100 } },
     { id: 'ben', role: 'customer', label: 'Ben', x: 100, y: 0, portrait: { x: 0, y: 100 } },
   ],
-  links: [link('site', 'hotel', latency), link('site', 'airline', latency), link('ben', 'airline', latency)],
-  workload: [
-    { id: 'nora-books', at: 0, node: 'site', op: { f: 'book', value: 'trip' } },
-    { id: 'ben-buys', at: 220 * ms, node: 'ben', op: { f: 'buy', value: 'seat' } },
+  links: [
+    link('site', 'hotel', hotelLatency),
+    link('site', 'airline', latency),
+    link('ben', 'airline', latency),
   ],
-  script: [timedFault('outage', 250 * ms, 4 * second, crash('site'))],
+  workload: [
+    { id: 'nora-books', at: 20 * ms, node: 'site', op: { f: 'book', value: 'trip' } },
+    { id: 'ben-buys', at: 560 * ms, node: 'ben', op: { f: 'buy', value: 'seat' } },
+  ],
+  script: [timedFault('outage', 500 * ms, 4 * second, crash('site'))],
   stop: { atUs: 10 * second },
-  opening: { atUs: 50 * ms },
-  faultDefaults: { atUs: 250 * ms, downtimeUs: 3 * second, delayUs: second },
-  primaryKnobs: ['downtime', 'gives-up', 'limit'],
+  opening: { atUs: 120 * ms },
+  faultDefaults: { atUs: 500 * ms, downtimeUs: 3 * second, delayUs: second },
+  primaryKnobs: ['downtime', 'gives-up'],
   knobs: [
     slider('downtime', 'Site is down for', durationOf('outage'), range(0, 8, 0.5, 's'), {
       help: 'The time from the site’s crash to its restart. At 0 s, the site doesn’t crash.',
       default: 4,
     }),
-    slider('crash-at', 'Outage starts at', startOf('outage'), range(10, 490, 20, 'ms'), {
-      help: 'The site decides and tells the hotel at 200 ms. It tells the airline at 300 ms.',
-      default: 250,
+    slider('crash-at', 'Outage starts at', startOf('outage'), range(50, 950, 50, 'ms'), {
+      help: 'The site decides and tells the hotel at 420 ms. It tells the airline at 620 ms.',
+      default: 500,
       advanced: true,
     }),
     toggle('gives-up', 'Participants give up', param('givesUp'), {

@@ -53,7 +53,7 @@ describe('free play in the lab', () => {
 const lessons = import.meta.glob('/lessons/*/scenario.ts', { import: 'default' });
 
 describe('free play in a lesson', () => {
-  it.each(['neither', 'cap', 'raft', 'outbox', 'two-phase-commit'])('%s keeps its past', async (slug) => {
+  it.each(['neither', 'cap', 'raft', 'outbox', 'sagas'])('%s keeps its past', async (slug) => {
     const scenario = schema.parse(await lessons[`/lessons/${slug}/scenario.ts`]?.());
     const { player, watched } = await playFreely(scenario, { seed: 7, minutes: 2, losesDisks: true });
     expect(player.userCommands().length).toBeGreaterThan(10);

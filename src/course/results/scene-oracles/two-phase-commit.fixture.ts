@@ -1,0 +1,55 @@
+import type { SceneOracle } from '../scene-oracle.fixture';
+
+const oracle: SceneOracle = ({ history, summary, result, marks, getTexts }) => {
+  const getWrites = (node: string, key: string) =>
+    history.flatMap((item) =>
+      item.type === 'persisted' && item.node === node && item.key === key ? item : [],
+    );
+  /** Returns the latest write that no wiped disk has erased. */
+  const read = (node: string, key: string) => {
+    const wipe = history.findLast(
+      (item) => item.type === 'crashed' && item.node === node && item.disk === 'lost',
+    );
+    return getWrites(node, key).findLast(({ event }) => event > (wipe?.event ?? -1))?.value;
+  };
+  const says = (text: string) => Boolean(result.why?.includes(text));
+  const shows = (alt: string) => marks.some((mark) => mark.alt === alt);
+  const log = read('site', 'log');
+  const isCommitLogged = getWrites('site', 'log').some(({ value }) => value === 'commit');
+  const hasRestarted = history.some((item) => item.type === 'restarted' && item.node === 'site');
+  const statuses = [read('hotel', 'status'), read('airline', 'status')];
+  const bookedCount = statuses.filter((status) => status === 'committed').length;
+  const hasBenSeat = history.some(
+    (item) => item.type === 'completed' && item.node === 'ben' && item.outcome === 'ok',
+  );
+  const parts = [
+    ['hotel', 'Hotel', 'room'],
+    ['airline', 'Airline', 'seat'],
+  ] as const;
+  return [
+    ...parts.flatMap(([node, name, item]) => {
+      const status = read(node, 'status');
+      const hasItem = status === 'committed';
+      return [
+        getTexts(node).includes(`${item} locked`) !== (status === 'prepared') &&
+          `${name} is wrong about its lock`,
+        getTexts(node).includes(`${item} booked`) !== hasItem && `${name} is wrong about its booking`,
+        shows(`Nora has a ${item}`) !== hasItem && `Nora is wrong about her ${item}`,
+        summary.startsWith(`a ${item}, but`) &&
+          !(hasItem && bookedCount === 1) &&
+          `the tile says “${summary}”`,
+        says('gave up before') && says(name) !== (status === 'gave up') && `is wrong about ${name} giving up`,
+      ];
+    }),
+    summary.endsWith('locked') !== statuses.includes('prepared') && 'the tile is wrong about the locks',
+    /^(booked|room and seat$)/.test(summary) !== (bookedCount === 2) && 'the tile is wrong about the trip',
+    summary.startsWith('no trip') && bookedCount > 0 && 'the tile hides a booking',
+    shows('has the seat') !== hasBenSeat && 'Ben is wrong about the seat',
+    !shows(`Site’s log: ${log === 'commit' || log === 'abort' ? log : 'no decision'}`) && 'the log is wrong',
+    (says('gave up before') || says('found “commit”')) && !isCommitLogged && 'says that a commit was logged',
+    (says('by luck') || says('abort')) && isCommitLogged && 'says that no commit was logged',
+    says('restarted') && !hasRestarted && 'says that the site restarted',
+  ];
+};
+
+export default oracle;

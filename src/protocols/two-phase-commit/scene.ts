@@ -1,0 +1,220 @@
+/** The scene of Nora's trip: the site's votes and log, the locked room and seat, and who has them in the end. */
+
+import type { Mark, Point, Scene, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
+import { asMessage, getNodeDisk, getNodeState, getRunParams } from '#/engine/contracts/selectors';
+import { getEffects } from '#/engine/contracts/spec';
+import type { NodeView, RequestRecord } from '#/engine/sim';
+import { formatDuration } from '#/engine/text';
+import type { CoordinatorState } from './coordinator';
+import { LONG_LOCK_US } from './spec';
+import { type BookingDisk, type BookingMessages, type BookingParams, SOLD_OUT } from './types';
+
+const ITEMS = [
+  { node: 'hotel', name: 'room', glyph: 'bed' },
+  { node: 'airline', name: 'seat', glyph: 'seat' },
+] as const;
+type Item = (typeof ITEMS)[number];
+
+const getNode = ({ view }: SceneRun, id: string) => view.nodes.find((node) => node.id === id) as NodeView;
+const getDisk = (run: SceneRun, id: string) => getNodeDisk<BookingDisk>(getNode(run, id));
+const findRequest = ({ history }: SceneRun, id: string) => history.requests.find(({ node }) => node === id);
+const getItemSize = ({ pick }: SceneRun) => pick(60, 48);
+const getItemPoint = ({ at }: SceneRun, { node }: Item) => at(node, 0, 14);
+
+function drawTimer(run: SceneRun, node: string, name: string): Mark[] {
+  const timer = getNode(run, node).timers.find((candidate) => candidate.name === name);
+  return timer ? [{ type: 'timer', node, dueAt: timer.dueAt, fullUs: timer.dueAt - timer.setAt }] : [];
+}
+
+function drawSite(run: SceneRun): Mark[] {
+  const { at, pick } = run;
+  const node = 'site';
+  const votes = getNodeState<CoordinatorState>(getNode(run, node))?.votes ?? {};
+  const { log } = getDisk(run, node);
+  const isDecided = log === 'commit' || log === 'abort';
+  const pips = ITEMS.map((item, i): Mark => {
+    const vote = votes[item.node];
+    return {
+      ...{ type: 'token', node, text: vote, size: pick(17, 15), width: pick(44, 38), height: pick(36, 32) },
+      at: at(node, (i - 0.5) * pick(50, 43), pick(6, 4)),
+      ...(vote ? { look: 'solid', tone: vote === 'yes' ? 'ok' : 'waiting' } : { look: 'ghost' }),
+      alt: vote ? `the ${item.node} voted ${vote}` : '',
+    };
+  });
+  return [
+    { type: 'text', node, at: at(node, 0, pick(-34, -28)), text: 'Site', size: pick(20, 17) },
+    ...pips,
+    { type: 'text', node, at: at(node, 0, pick(40, 33)), text: 'votes', size: 14, isLight: true, alt: '' },
+    ...drawTimer(run, node, 'timeout'),
+    // The log is on disk, so it doesn't fade with a crashed site.
+    { type: 'text', at: pick(at(node, 0, 128), at(node, 95, -24)), text: 'log', isLight: true, alt: '' },
+    {
+      ...{ type: 'token', size: pick(17, 14), width: pick(88, 62), height: 32 },
+      at: pick(at(node, 0, 98), at(node, 95, 4)),
+      ...(isDecided ? { text: log, tone: 'stored', look: 'tint' } : { look: 'ghost' }),
+      alt: `Site’s log: ${isDecided ? log : 'no decision'}`,
+    },
+  ];
+}
+
+function drawParticipant(run: SceneRun, item: Item): Mark[] {
+  const { at, pick, mark, history, view } = run;
+  const { node, glyph, name } = item;
+  const { status, buyer } = getDisk(run, node);
+  const writes = getEffects(history, 'status').filter((write) => write.node === node);
+  const isFull = node === 'hotel' && getRunParams<BookingParams>(view).isFirstSoldOut;
+  const isLocked = status === 'prepared';
+  const tone = status === 'committed' ? 'ok' : mark(writes, isLocked ? 'waiting' : undefined);
+  const isGone = isFull || buyer !== undefined;
+  const text = isLocked ? `${name} locked` : status === 'committed' ? `${name} booked` : status;
+  const marks: (Mark | false)[] = [
+    tone !== undefined && { type: 'body', node, tone },
+    { type: 'text', node, at: at(node, 0, pick(-30, -24)), text: run.getName(node), size: pick(18, 16) },
+    {
+      ...{ type: 'glyph', node, glyph, size: getItemSize(run), count: isGone ? 0 : 1 },
+      at: getItemPoint(run, item),
+      alt: isGone ? `no ${name} left` : '',
+    },
+    isLocked && { type: 'glyph', node, glyph: 'lock', size: pick(38, 32), at: at(node, pick(22, 18), 22) },
+    text !== undefined && { type: 'token', node, at: at(node, 0, pick(86, 76)), text, tone, look: 'tint' },
+  ];
+  return [...marks.filter((shown) => shown !== false), ...drawTimer(run, node, 'give-up')];
+}
+
+/** Returns what a customer says about a request. */
+function describeAnswer(request: RequestRecord): { text: string; tone: SceneTone } {
+  if (request.outcome === 'open') return { text: 'Waiting…', tone: 'waiting' };
+  if (request.outcome === 'unknown') return { text: 'No answer', tone: 'waiting' };
+  if (request.outcome === 'ok') return { text: 'Booked!', tone: 'ok' };
+  return { text: request.observation?.value === SOLD_OUT ? 'Sold out' : 'Aborted', tone: 'plain' };
+}
+
+/** Nora is no node: she stands beside the site, with a place for each part of her trip. */
+function drawNora(run: SceneRun): Mark[] {
+  const { pick, mark } = run;
+  const at = pick<Point>([84, 164], [34, 72]);
+  const trip = findRequest(run, 'site');
+  const answer = trip && describeAnswer(trip);
+  const parts = ITEMS.flatMap((item, i): Mark[] => {
+    const { status } = getDisk(run, item.node);
+    const isBooked = status === 'committed';
+    const slot = pick<Point>([50 + 68 * i, 276], [86 + 56 * i, 72]);
+    const glyph = { type: 'glyph', glyph: item.glyph, size: getItemSize(run) } as const;
+    const tone = status === 'prepared' ? undefined : mark(trip, undefined);
+    return [
+      ...(isBooked ? [] : [{ ...glyph, at: slot, count: 0, tone, alt: `Nora has no ${item.name}` }]),
+      ...(!isBooked && tone
+        ? [
+            {
+              type: 'text',
+              at: [slot[0], slot[1] + pick(46, 36)],
+              text: `no ${item.name}`,
+              size: pick(16, 14),
+              tone,
+              alt: '',
+            } as const,
+          ]
+        : []),
+      // It waits behind the participant's own drawing, so that it glides to Nora with the commit.
+      ...(isBooked || status === 'prepared'
+        ? [
+            {
+              ...glyph,
+              key: item.name,
+              at: isBooked ? slot : getItemPoint(run, item),
+              alt: isBooked ? `Nora has a ${item.name}` : '',
+            },
+          ]
+        : []),
+    ];
+  });
+  return [
+    { type: 'glyph', at, glyph: 'user', size: pick(60, 44), tone: 'stored' },
+    { type: 'text', at: [at[0], at[1] + pick(48, 36)], text: 'Nora', size: pick(18, 16) },
+    ...(answer
+      ? [
+          {
+            type: 'token',
+            at: pick<Point>([84, 102], [56, 22]),
+            tail: at,
+            ...answer,
+            tone: mark(trip, answer.tone),
+          } as const,
+        ]
+      : []),
+    ...parts,
+  ];
+}
+
+function drawBen(run: SceneRun): Mark[] {
+  const { at, pick, mark, history } = run;
+  const node = 'ben';
+  const purchase = findRequest(run, node);
+  const answer = purchase && describeAnswer(purchase);
+  const marks: (Mark | false)[] = [
+    { type: 'glyph', node, at: at(node), glyph: 'user', size: pick(60, 44), tone: 'plain' },
+    { type: 'text', node, at: pick(at(node, 0, 48), at(node, 0, 34)), text: 'Ben', size: pick(18, 16) },
+    answer !== undefined && {
+      ...{ type: 'token', node, text: answer.text, tail: at(node) },
+      at: pick(at(node, 0, -66), at(node, -80, 4)),
+      tone: mark(getEffects(history, 'buyer'), answer.tone),
+    },
+    purchase?.outcome === 'ok' && {
+      ...{ type: 'glyph', node, glyph: 'seat', size: pick(46, 44), alt: 'has the seat' },
+      at: pick(at(node, 0, 84), at(node, 54, 18)),
+    },
+  ];
+  return marks.filter((shown) => shown !== false);
+}
+
+function summarize(run: SceneRun): string {
+  const listItems = (status: string) =>
+    ITEMS.filter(({ node }) => getDisk(run, node).status === status).map(({ name }) => name);
+  const [booked, locked] = [listItems('committed'), listItems('prepared')];
+  if (locked.length > 0)
+    return [...booked.map((name) => `${name} booked`), `${locked.join(' and ')} locked`].join(', ');
+  if (booked.length === 1) return booked[0] === 'room' ? 'a room, but no seat' : 'a seat, but no room';
+  const { outcome, startedAt = 0, endedAt } = findRequest(run, 'ben') ?? {};
+  const waitedUs = outcome === 'ok' || outcome === 'failed' ? (endedAt ?? 0) - startedAt : 0;
+  if (waitedUs < LONG_LOCK_US) return booked.length > 0 ? 'room and seat' : 'no trip';
+  return `${booked.length > 0 ? 'booked' : 'no trip'}, Ben waited ${formatDuration(waitedUs)}`;
+}
+
+export const bookingScene: Scene = {
+  offersCrashPoints: true,
+
+  place: (pick) => ({
+    site: { at: pick([236, 172], [228, 66]), shape: 'circle', size: pick([132, 132], [104, 104]) },
+    hotel: { at: pick([496, 72], [66, 212]), shape: 'circle', size: pick([116, 116], [96, 96]) },
+    airline: { at: pick([496, 272], [288, 250]), shape: 'circle', size: pick([116, 116], [96, 96]) },
+    ben: { at: pick([698, 272], [138, 354]), shape: 'none', size: pick([68, 68], [52, 52]) },
+  }),
+
+  draw: (run) => [
+    ...drawNora(run),
+    ...drawSite(run),
+    ...ITEMS.flatMap((item) => drawParticipant(run, item)),
+    ...drawBen(run),
+  ],
+
+  drawMessage(message): Token {
+    const { kind, body } = asMessage<BookingMessages>(message);
+    switch (kind) {
+      case 'prepare':
+        return { text: kind, tone: 'stored' };
+      case 'vote':
+        return { text: body, tone: body === 'yes' ? 'ok' : 'waiting', look: 'solid' };
+      case 'commit':
+      case 'abort':
+        return { text: kind, tone: 'stored', look: 'solid', size: 17 };
+      case 'inquiry':
+        return { text: 'decision?', tone: 'waiting' };
+      case 'purchase':
+        return { text: 'buy seat' };
+      case 'result':
+        return body.isBooked ? { glyph: 'seat', size: 48 } : { text: SOLD_OUT };
+    }
+  },
+
+  summarize,
+};
