@@ -158,7 +158,7 @@ export function StageTags({ model, isRepairable = false }: { model: StageModel; 
     ),
     ...nodes.flatMap(({ tag, place }) =>
       tag
-        ? drawTag(tag.text, keepInside(move(place.at, [0, -place.size[1] / 2 - 5]), tag.text, size), tag.look)
+        ? drawTag(tag.text, keepInside(move(place.at, [0, -place.size[1] / 2]), tag.text, size), tag.look)
         : [],
     ),
     ...cracks.flatMap((crack) => {

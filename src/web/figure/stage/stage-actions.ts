@@ -167,8 +167,10 @@ function listNodeActions(
 /** Names a message by what it shows: “commit”, or else by its kind. */
 function formatSent(run: Run, model: StageModel, message: MessageName & { readonly body?: unknown }): string {
   const sent = model.view.messages.find((other) => isSameMessage(other, message)) ?? message;
-  const text = 'body' in sent ? model.scene.drawMessage(sent as never, model.sceneRun)?.text : undefined;
-  return `${text ? `“${text}”` : `the ${formatKind(run, message.kind)}`} to ${formatNode(run.scenario, message.to)}`;
+  const { text, glyph } = ('body' in sent && model.scene.drawMessage(sent as never, model.sceneRun)) || {};
+  // Beside a drawing, the text is only a stamp.
+  const name = text && glyph ? `the ${glyph}` : text ? `“${text}”` : `the ${formatKind(run, message.kind)}`;
+  return `${name} to ${formatNode(run.scenario, message.to)}`;
 }
 
 const isSameMessage = (a: MessageName, b: MessageName) =>
