@@ -214,7 +214,8 @@ function listLinkMessages(run: Run, { scene, sceneRun, view }: StageModel, link:
     (sent) => joins(link, sent) && scene.drawMessage(sent, sceneRun),
   );
   const notable = visible.filter((sent) => !run.isRoutine(sent));
-  return (notable.length > 0 ? notable : visible).slice(0, MAX_LISTED_MESSAGES);
+  const omitsRoutine = visible.length > MAX_LISTED_MESSAGES && notable.length > 0;
+  return (omitsRoutine ? notable : visible).slice(0, MAX_LISTED_MESSAGES);
 }
 
 function listLinkActions(run: Run, model: StageModel, link: StageLink): StageAction[] {
