@@ -161,6 +161,8 @@ export interface Scene {
   isQuietLink?(a: string, b: string): boolean;
   /** Makes the Crash tool ask after which of its steps a node crashes. Otherwise only the node's menu offers that. */
   readonly offersCrashPoints?: boolean;
+  /** Leaves out the entries of a try that only repeat what was seen, so that playback fast-forwards through them. */
+  omitRepetition?(trace: readonly Entry[]): readonly Entry[];
   /** For heavy traffic: draws one message in this many, as a dot with a fixed flight. The scene states the rate. */
   readonly sampleEvery?: number;
 }

@@ -61,7 +61,7 @@ export class Playback {
     this.cancelSeek();
     const isAtLastEvent =
       isComplete && index === this.session.recording.frontier(branch) && !this.preview.hasTail;
-    if (this.cursor.isAtEnd() || isAtLastEvent) this.goTo(branch, 0);
+    if (this.cursor.isAtEnd() || isAtLastEvent) this.goToStart(branch);
     this.store.update({ mode: 'playing' });
     this.resume();
   }
@@ -131,6 +131,20 @@ export class Playback {
     this.markStarted();
     recording.advance(branch, 0);
     this.cursor.moveTo(branch, index, recording.timeAt(branch, index));
+  }
+
+  /** Moves the cursor to where a try starts. A command that is timed before the scenario's start must still be seen. */
+  goToStart(branch: number): void {
+    const { recording, scenario } = this.session;
+    const startUs = scenario.tryStartUs ?? 0;
+    const hasEarlyCommand = recording
+      .plannedSteps(branch)
+      .some((step) => 'command' in step && 0 < step.at && step.at < startUs);
+    if (startUs === 0 || hasEarlyCommand) return this.goTo(branch, 0);
+    this.markStarted();
+    recording.advance(branch, startUs);
+    const at = recording.clampToRecorded(branch, Math.min(startUs, this.preview.end));
+    this.cursor.moveTo(branch, recording.indexAt(branch, at), at);
   }
 
   /** Moves the cursor to another player's time. */

@@ -166,7 +166,7 @@ export class RunPreview {
     if (scene) {
       const context = { params: lookahead.view.params, getName: (id: string) => id };
       const activityTimes = findActivityTimes(
-        lookahead.trace,
+        scene.omitRepetition?.(lookahead.trace) ?? lookahead.trace,
         (message) => scene.drawMessage(message, context) !== null && !module.isRoutine?.(message),
       );
       const usPerSecond = scenario.playbackUsPerSecond;

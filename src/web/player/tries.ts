@@ -144,7 +144,7 @@ export class Tries {
     this.store.batch(() => {
       this.playback.stop();
       this.load(next);
-      this.playback.goTo(0, 0);
+      this.playback.goToStart(0);
       this.playback.playAfterChange();
     });
   }

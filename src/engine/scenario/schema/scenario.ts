@@ -290,6 +290,8 @@ export const scenario = z.strictObject({
   moments: z.record(name, z.strictObject({ label: shortText, when: pattern })),
   /** Where the figure is paused when it first appears: at a virtual time, or at one of the `moments`. */
   opening: z.optional(z.union([z.strictObject({ atUs: micros }), z.strictObject({ moment: name })])),
+  /** Where a try on the stage starts to play, if the run needs time to set itself up. Defaults to 0. */
+  tryStartUs: z.optional(micros),
   /** The timestamps that the timeline shows initially. Defaults to none. */
   timestamps: z.optional(z.enum(timestampKinds)),
   /** The initial clock uncertainty of each node, for interval timestamps. */
