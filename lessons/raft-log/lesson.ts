@@ -1,60 +1,44 @@
-import { answer, ask, claim, defineStory, exhibit, nearMiss, option, run, step } from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, nearMiss, option, run, step } from '#/course/author';
 import figure7 from '#/protocols/raft/scenarios/raft-figure-7';
 import figure8 from '#/protocols/raft/scenarios/raft-figure-8';
 import * as variants from './scenario';
 
 /** A write that reaches a bare majority, and the election that it survives. */
 export const story = defineStory(variants.storedOnThree, [
-  step('Alice writes “pizza”', { type: 'persisted', node: 'S1', key: 'log', nth: 2 }).caption(
-    'Each box is a log entry, and its number is the term in which it was written. S1 leads term 1. It adds “pizza” and sends it on, but can’t reach S4 and S5.',
+  step(
+    'Alice writes “pizza”',
+    { type: 'persisted', node: 'S1', key: 'log', nth: 2 },
+    { afterUs: 4 * ms },
+  ).caption('S1 adds Alice’s pizza to its log and sends out copies. But it can’t reach S4 and S5.'),
+  step('Three of five have stored it', { type: 'sent', kind: 'answer' }, { afterUs: 5 * ms }).caption(
+    'Three of five logs have the pizza. That is a majority, so it is committed, and S1 tells Alice.',
   ),
   step(
-    'Three of five have stored it',
-    {
-      type: 'delivered',
-      kind: 'Appended',
-      from: 'S3',
-      to: 'S1',
-      message: 6,
-    },
-    { pointsAt: ['S1', 'S2', 'S3'] },
-  ).caption(
-    'S1, S2 and S3 are a majority, so the entry is committed. It turns green on S1, and only now does S1 answer Alice.',
-  ),
-  step(
-    'S1 crashes',
-    { type: 'crashed', node: 'S1' },
-    { asks: 'What will Bob read?', pointsAt: ['S4', 'S1', 'S2', 'S3', 'S5'] },
-  ).caption(
-    'When a server’s yellow bar runs out, it asks for votes. S4 will be first, and it doesn’t have “pizza”.',
-  ),
+    'S1 crashes, and S4 asks for votes',
+    { type: 'sent', from: 'S4', kind: 'RequestVote' },
+    { afterUs: 5 * ms, asks: 'What will Bob read later?' },
+  ).caption('S1 has crashed. S4 asks for votes first, and its log has no pizza.'),
   step(
     'Two servers say no',
     { type: 'sent', kind: 'Vote', from: 'S5', to: 'S4' },
-    { pointsAt: ['S3', 'S2', 'S4', 'S5'] },
-  ).caption(
-    'Each voter compares S4’s log with its own. S2 and S3 have “pizza” and S4 doesn’t, so they refuse. Only S5 says yes.',
-  ),
-  step(
-    'S4 can’t win',
-    { type: 'delivered', kind: 'Vote', from: 'S5', to: 'S4' },
-    { pointsAt: ['S4', 'S5'] },
-  ).caption('S4 has two votes: its own and S5’s. It needs three, and all the other servers have “pizza”.'),
+    { afterUs: 4 * ms, pointsAt: ['S2', 'S3', 'S4', 'S5'] },
+  ).caption('Each voter compares S4’s log with its own. S2 and S3 say no, so S4 can’t get three votes.'),
   step(
     'S3 leads term 3',
-    { type: 'persisted', node: 'S3', key: 'leaderships' },
-    { pointsAt: ['S3'] },
-  ).caption(
-    'S3 has “pizza”, so no server refuses it. It starts its term with an empty entry, the box “3”, and will send S4 and S5 what they missed.',
-  ),
-  step(
-    'Bob reads “pizza”',
-    { type: 'completed', op: 'bob-reads' },
-    { pointsAt: ['bob', 'S2', 'S3', 'S4', 'S5'] },
-  ).caption(
-    'The leader that answered Alice is gone, but her write isn’t: no server could win without a vote from a server that had it.',
+    { type: 'sent', from: 'S3', to: 'S4', kind: 'AppendEntries', message: 2 },
+    { afterUs: 5 * ms },
+  ).caption('S3 has the pizza, so it could win term 3. It now sends S4 and S5 what they missed.'),
+  step('Bob reads “pizza”', { type: 'completed', op: 'bob-reads' }, { answers: true }).caption(
+    'Bob reads pizza. No server could win without a vote from a server that had it.',
   ),
 ]);
+
+export const tasks = [
+  {},
+  { knobs: { voters: 'votes-for-any-log' } },
+  { knobs: { voters: 'none' }, commands: [{ verb: 'crash', nodes: ['S2'] }] },
+  { knobs: { voters: 'none' }, commands: [{ verb: 'cut' }] },
+];
 
 /** The logs of Figures 7 and 8 of the Raft paper. */
 export const extraScenarios = [figure7, figure8];
@@ -82,14 +66,14 @@ export const prediction = ask.predict('bet', 'The leader answers and crashes', v
   reason:
     'Any two majorities share a server. That server has the committed entry, and refuses a candidate that lacks it.',
   options: [
-    option('nothing', 'The initial value, 0', run.returns('bob-reads', 0))
+    option('nothing', 'The old 0', run.returns('bob-reads', 0))
       .because('Asking first isn’t enough. S2 and S3 have “pizza” in their logs and refuse to vote for S4.')
       .rightIf('servers vote without comparing logs', variants.votesForAnyLog),
-    option('kept', 'The value “pizza”', [
+    option('kept', '“pizza”', [
       run.returns('bob-reads', 'pizza'),
       run.has({ type: 'persisted', node: 'S4', key: 'leaderships' }, 0),
     ]).because('S4 gets only two votes. S3 asks next, has “pizza”, and is elected.'),
-    option('silence', 'No answer at all', run.endsWith('bob-reads', 'unknown'))
+    option('silence', 'No answer', run.endsWith('bob-reads', 'unknown'))
       .because(
         'The others don’t need S1. “pizza” is in the logs of S2 and S3, and four servers are still up.',
         'restart-is-all-or-nothing',
@@ -219,7 +203,7 @@ export const quiz = [
 
 /** A leader never deletes its own entries, so it must first be replaced without noticing. */
 export const challenge = ask.challenge('take-it-back', 'Make S1 take it back', {
-  goal: 'Alice’s “pizza” reaches S1 at 410 ms. Without a crash, make S1 store it, and later delete it from its own log. Bob must read 0.',
+  goal: 'Without a crash, make S1 store Alice’s “pizza”, and later delete it from its own log. Bob must read 0.',
   explanation:
     'S1 was cut off before a majority had the entry, so it never answered Alice. The others elected a leader without it. When the network came back, S1 saw a higher term, became a follower, and made its log match the new leader’s.',
   allowed: { faults: ['partition', 'drop'] },
@@ -227,7 +211,7 @@ export const challenge = ask.challenge('take-it-back', 'Make S1 take it back', {
   hints: [
     'Only a follower deletes entries. Who must lead instead, and what must that server lack?',
     'The others must stop hearing from S1 before “pizza” reaches them. Later, S1 must hear from them again.',
-    'Step until S1 has stored “pizza”, and cut S1 off. When another server leads, end the partition, and run to the end.',
+    'Press Step until “pizza” is in S1’s log. Pick Partition, then S1. Once another server has a crown, pause or scrub back to that moment, and click Repair on the crack.',
   ],
   must: {
     'S1 stores “pizza”': run.has({ type: 'persisted', node: 'S1', key: 'log', contains: 'pizza' }),

@@ -190,7 +190,7 @@ export const challenge = ask.challenge('choose-the-winner', 'Choose the winner',
   hints: [
     'Once both have voted for themselves, it is too late. S3 must ask before S2’s timeout ends.',
     'What refills S3’s ring for the last time?',
-    'Pause, and drag the scrubber to about 2.4 s, just before the crash. Click the heart that flies to S3.',
+    'Pick Drop, then the link from S1 to S3. Choose the last heartbeat before the crash, sent at 2.3 s.',
   ],
   must: { 'S3 leads term 2': expectSecondLeader('S3') },
   solution: [variants.s3MissesLastHeartbeat],

@@ -15,6 +15,7 @@ import { goals, invariants } from './invariants';
 import { raftLabels } from './labels';
 import { mutants } from './mutants';
 import { electionScene } from './scenes/election-scene';
+import { logScene } from './scenes/log-scene';
 import { server } from './server';
 import { clusterSpec } from './spec';
 import { INITIAL_VALUE } from './state';
@@ -62,7 +63,7 @@ export const raft: ProtocolModule = {
   labels: raftLabels,
   clientRole: 'client',
   displays: { cluster: clusterDisplay, election: electionDisplay, logs: logDisplay },
-  scenes: { election: electionScene },
+  scenes: { election: electionScene, log: logScene },
   selectLastingEffects: selectRecentLeaders,
   invariants,
   goals,

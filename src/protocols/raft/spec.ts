@@ -8,6 +8,7 @@ import { capitalize } from '#/engine/text';
 import { hasServingLeader } from './cluster-state';
 import { getEntryId } from './commit';
 import { TERM_AND_VOTE } from './disk';
+import { explain } from './explain';
 import { describeProgress, formatRequest, quote } from './progress';
 import {
   type Commit,
@@ -229,6 +230,7 @@ export const clusterSpec = defineSpec({
     },
   },
   describeProgress: ({ run, leaders, commits }) => describeProgress(run, leaders, commits),
+  explain: ({ run, leaders, commits }) => explain(run, leaders, commits),
   describeSuccess({ run, leaders: [leader] }) {
     const [write, read, ...others] = run.requests;
     if (!write && leader)

@@ -30,7 +30,8 @@ const allLinks = pairs.flatMap(([a, b]) => bothWays(a, b));
 
 export default defineScenario({
   protocol: 'raft',
-  playbackUsPerSecond: 100_000,
+  scene: 'log',
+  playbackUsPerSecond: 16 * ms,
   name: 'raft-log',
   title: 'Five servers, one log',
   summary:
@@ -54,13 +55,13 @@ export default defineScenario({
     { id: 'bob-reads', at: 1100 * ms, node: 'bob', op: { f: 'read' } },
   ],
   script: [
-    timedFault('cut', 395 * ms, 100 * ms, cut(['S4', 'S5'].map((to) => ({ from: 'S1', to })))),
+    timedFault('cut', 395 * ms, 50 * ms, cut(['S4', 'S5'].map((to) => ({ from: 'S1', to })))),
     timedFault('crash', 445 * ms, 3000 * ms, crash('S1')),
   ],
   stop: { atUs: 2500 * ms },
   knobs: [
     choice('voters', 'Voters compare logs', param('mutant'), {
-      options: { none: 'yes (Raft)', 'votes-for-any-log': 'no' },
+      options: { none: 'yes', 'votes-for-any-log': 'no' },
       help: 'In Raft, a server refuses a candidate whose log is less up to date than its own.',
       default: 'none',
     }),
@@ -70,7 +71,7 @@ export default defineScenario({
     }),
     slider('loss', 'Messages lost', loss(allLinks), range(0, 100, 5, '%'), { default: 0, healthy: 0 }),
     slider('cut', 'S4 and S5 can’t hear S1 for', durationOf('cut'), range(0, 1000, 50, 'ms'), {
-      default: 100,
+      default: 50,
       healthy: 0,
       advanced: true,
     }),
@@ -98,7 +99,7 @@ export default defineScenario({
       advanced: true,
     }),
   ],
-  primaryKnobs: ['voters', 'down', 'loss'],
+  primaryKnobs: ['voters', 'loss'],
   actions: [],
   moments: {
     'election started': { label: 'a server asks for votes', when: { type: 'sent', kind: 'RequestVote' } },
@@ -109,7 +110,8 @@ export default defineScenario({
     },
     answered: { label: 'Alice has her answer', when: { type: 'completed', op: 'alice-writes' } },
   },
-  opening: { atUs: 390 * ms },
-  faultDefaults: { atUs: 415 * ms, downtimeUs: 500 * ms, delayUs: 200 * ms },
+  opening: { atUs: 404 * ms },
+  tryStartUs: 394 * ms,
+  faultDefaults: { atUs: 445 * ms, downtimeUs: 500 * ms, delayUs: 200 * ms },
   checks: ['election safety', 'log matching'],
 });

@@ -5,7 +5,7 @@ import type { NodeView } from '#/engine/sim';
 import type { ServerState } from '../state';
 import { ELECTION_TIMER } from '../term-and-timers';
 
-export const isCampaigning = (state: ServerState | null): state is ServerState =>
+export const isCampaigning = (state: ServerState | null): boolean =>
   state?.role === 'candidate' || state?.role === 'pre-candidate';
 
 export const findElectionTimer = ({ timers }: NodeView) => timers.find(({ name }) => name === ELECTION_TIMER);

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { getLessonScenario } from '#/course/results/lesson-results.fixture';
 import { openLink } from '#/engine/scenario/link/open';
 import type { Variant } from '#/engine/scenario/schema/scenario';
+import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { createShareLink, Player } from '#/web/player';
 import { ManualTicker } from '#/web/player/manual-ticker.fixture';
@@ -179,6 +180,36 @@ describe('tries', () => {
   });
 });
 
+describe('the menu of a link', () => {
+  it('lists heartbeats too if there is room, so that the Raft challenge needs no timing', async () => {
+    const { run, getModel, play } = await setUp('raft');
+    const link = getModel().links.find(({ a, b }) => a === 'S1' && b === 'S3');
+    if (!link) expect.fail('S1 and S3 have a link.');
+    listActions(run, getModel(), { type: 'link', link })
+      .find(({ label }) => label === 'Drop the heartbeat to S3, sent at 2.3 s')
+      ?.apply();
+    play();
+    expect(run.result().text).toContain('S3 leads term 2.');
+  });
+});
+
+describe('a try whose scenario needs time to set itself up', () => {
+  it('starts after that time, unless a fault is timed within it', async () => {
+    const { run } = await setUp('raft-log');
+    const crash = { verb: 'crash', node: nodeId('S2'), disk: 'kept' } as const;
+    run.tries?.play({ commands: [{ at: 0, command: crash }] });
+    expect(run.now()).toBe(run.scenario.tryStartUs);
+    run.tries?.play({ commands: [{ at: 100 * MS, command: crash }] });
+    expect(run.now()).toBe(0);
+  });
+
+  it('fast-forwards through elections that fail again and again', async () => {
+    const { run } = await setUp('raft-log', { knobs: { loss: 100 } });
+    const { lengthMs, msAt } = run.timeScale();
+    expect(lengthMs - msAt(run.scenario.tryStartUs ?? 0)).toBeLessThan(35_000);
+  });
+});
+
 describe('a steady run', () => {
   const getServed = (run: Player) => run.result().numbers['per cent served now'];
 
@@ -194,6 +225,14 @@ describe('a steady run', () => {
     play(15_000);
     expect(run.store.getState().recordingId).toBe(recordingId);
     expect(getServed(run)).toBe(100);
+  });
+
+  it('cuts off the Raft leader at once, however long ago the story ended', async () => {
+    const { run, drag } = await setUp('raft', { isSteady: true });
+    seek(run, 20 * SECOND);
+    drag([240, 170], [380, 370]);
+    expect(run.userCommands()).toMatchObject([{ at: 20 * SECOND, command: { verb: 'cut' } }]);
+    expect(run.result().text).toBe('S2 still thinks it leads, but can’t reach a majority.');
   });
 
   it('ends the script at the first command, and its slider shows the value in force', async () => {
