@@ -92,7 +92,7 @@ test('replays a click at its place on the page, after scrolling away', async ({ 
   const unblockScripts = await openWithScriptsBlocked(page, 'learn/neither/');
   await page.mouse.click(x, y);
   const clicks = await lessonFigure(page)
-    .locator('[data-part=stage]')
+    .locator('[data-part=stage-row]')
     .evaluateHandle((stage: HTMLElement) => {
       const clicks: number[][] = [];
       stage.addEventListener('click', ({ pageX, pageY, detail }) => clicks.push([pageX, pageY, detail]));

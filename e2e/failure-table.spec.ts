@@ -20,7 +20,9 @@ const CHARGED_UNKNOWN = 'The card was charged. The browser doesn’t know.';
 /** Opens cards with one charge, which the browser doesn't retry. */
 async function openCall(page: Page): Promise<Locator> {
   const figure = await openLabScenario(page, 'call');
+  await selectInMenu(figure, 'More settings');
   await figure.getByRole('slider', { name: 'Retries after a timeout' }).press('Home');
+  await closeDetails(figure);
   return figure;
 }
 

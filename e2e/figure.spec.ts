@@ -174,7 +174,7 @@ test('fits a short viewport while showing the previous result and a long new one
 
 for (const [slug, width, height] of [
   ['neither', 1280, 800],
-  ['outbox', 1024, 768],
+  ['idempotency-keys', 1024, 768],
 ] as const) {
   test(`fits in full screen (${width} × ${height}) and steps with PageUp and PageDown`, async ({ page }) => {
     await page.setViewportSize({ width, height });

@@ -367,7 +367,7 @@ const PHONE = { width: 390, height: 664 };
 const PHONE_ON_ITS_SIDE = { width: 844, height: 390 };
 
 /** Reports all of a lesson's layout problems in one run. */
-const softExpect = expect.configure({ soft: true, timeout: 5_000 });
+const softExpect = expect.configure({ soft: true, timeout: 2_000 });
 
 /** Opens a lesson as a new learner, and visits its opening, each stop of its story, and a try with a fault. */
 async function forEachState(
