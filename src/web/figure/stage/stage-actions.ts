@@ -215,7 +215,11 @@ function listLinkMessages(run: Run, { scene, sceneRun, view }: StageModel, link:
   );
   const notable = visible.filter((sent) => !run.isRoutine(sent));
   const omitsRoutine = visible.length > MAX_LISTED_MESSAGES && notable.length > 0;
-  return (omitsRoutine ? notable : visible).slice(0, MAX_LISTED_MESSAGES);
+  const listed = (omitsRoutine ? notable : visible).slice(0, MAX_LISTED_MESSAGES);
+  // The keyboard must reach each message that a click can.
+  return visible.filter(
+    (sent) => listed.includes(sent) || view.messages.some((other) => isSameMessage(other, sent)),
+  );
 }
 
 function listLinkActions(run: Run, model: StageModel, link: StageLink): StageAction[] {
