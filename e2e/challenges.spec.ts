@@ -13,7 +13,7 @@ import {
   scenario as scenarioSchema,
   type Variant,
 } from '../src/engine/scenario/schema/scenario';
-import { type Command, canonicalJson } from '../src/engine/sim';
+import { type Command, canonicalJson, type MessageName } from '../src/engine/sim';
 import { capitalize } from '../src/engine/text';
 import { loadProtocol } from '../src/protocols/load-protocol';
 import { button, getByPart, openLesson, revealFigure } from './support/actions';
@@ -25,12 +25,25 @@ const VIEWPORTS = { desktop: { width: 1280, height: 800 }, phone: { width: 390, 
 
 const isSame = (a: Command | undefined, b: Command) => a && canonicalJson(a) === canonicalJson(b);
 
+interface SolutionCommand extends TimedCommand {
+  /** The last message before the solution's crash, by which the stage names a crash between two steps. */
+  readonly lastSent: MessageName | undefined;
+}
+
 /** Returns the commands that a solution adds to the start, with the times at which they apply. */
-async function listCommands(scenario: Scenario, { start }: Challenge, solution: Variant) {
+async function listCommands(
+  scenario: Scenario,
+  { start }: Challenge,
+  solution: Variant,
+): Promise<SolutionCommand[]> {
   const added = (solution.script ?? []).slice(start?.script?.length ?? 0);
   if (added.length === 0) return [];
-  const { commands = [] } = runToEnd(scenario, await loadProtocol(scenario.protocol), solution);
-  return commands.filter((entry) => added.some(({ command }) => isSame(entry.command, command)));
+  const { commands = [], trace } = runToEnd(scenario, await loadProtocol(scenario.protocol), solution);
+  const crashIndex = trace?.findIndex(({ type }) => type === 'crashed');
+  const lastSent = trace?.slice(0, crashIndex).findLast((entry) => entry.type === 'sent');
+  return commands
+    .filter((entry) => added.some(({ command }) => isSame(entry.command, command)))
+    .map((entry) => ({ ...entry, lastSent }));
 }
 
 async function setKnob(card: Locator, { kind, label }: Knob, value: Scalar): Promise<void> {
@@ -65,7 +78,11 @@ async function repairFault(figure: Locator): Promise<void> {
 }
 
 /** Applies a command on the stage, with its tool and the keyboard. */
-async function applyOnStage(figure: Locator, scenario: Scenario, command: Command): Promise<void> {
+async function applyOnStage(
+  figure: Locator,
+  scenario: Scenario,
+  { command, lastSent }: SolutionCommand,
+): Promise<void> {
   const pick = async (tool: string, target: Locator, item?: RegExp) => {
     await button(figure, tool).click();
     const hasMenu = (await target.getAttribute('aria-haspopup')) !== null;
@@ -77,6 +94,10 @@ async function applyOnStage(figure: Locator, scenario: Scenario, command: Comman
         .click();
   };
   if (command.verb === 'heal') return button(figure, 'Repair the partition').first().press('Enter');
+  if (command.verb === 'crash' && command.afterEffect !== undefined && lastSent) {
+    const item = new RegExp(`^sends .*${lastSent.kind}.* to ${formatNode(scenario, lastSent.to)}$`);
+    return pick('Crash', nodeTarget(figure, command.node), item);
+  }
   if (command.verb === 'crash' || command.verb === 'restart')
     return pick('Crash', nodeTarget(figure, command.node));
   if ('message' in command) {
@@ -85,10 +106,13 @@ async function applyOnStage(figure: Locator, scenario: Scenario, command: Comman
     const item = new RegExp(`^${capitalize(command.verb)} .* to ${formatNode(scenario, to)}$`);
     return pick(capitalize(command.verb), linkTarget(figure, from, to), item);
   }
-  const [first, , third] = 'links' in command ? command.links : [];
+  const links = 'links' in command ? command.links : [];
+  const [first] = links;
   if (!first) throw new Error(`This test has no tool for ${command.verb}.`);
-  // A solution changes one link, or those of the node with which its first link starts.
-  const target = third ? nodeTarget(figure, first.from) : linkTarget(figure, first.from, first.to);
+  // A solution changes one link, or all links of one node.
+  const ends = [first.from, first.to];
+  const [hub, other] = ends.filter((id) => links.every(({ from, to }) => from === id || to === id));
+  const target = hub && !other ? nodeTarget(figure, hub) : linkTarget(figure, first.from, first.to);
   await pick(command.verb === 'cut' ? 'Partition' : 'Delay', target);
 }
 
@@ -96,15 +120,16 @@ async function applyCommand(
   { card, figure }: Record<'card' | 'figure', Locator>,
   scenario: Scenario,
   actions: Scenario['actions'],
-  { at, command }: TimedCommand,
+  step: SolutionCommand,
 ): Promise<void> {
+  const { at, command } = step;
   const action = actions.find((other) => isSame(other.command, command));
-  const isFollowUp = actions.flatMap(getActionCommands).some((step) => isSame(step.command, command));
+  const isFollowUp = actions.flatMap(getActionCommands).some((other) => isSame(other.command, command));
   if (!action && isFollowUp) return;
   if (scenario.scene) await scrubTo(figure, at);
   else await card.getByRole('slider', { name: 'Act at' }).fill(String(Math.round(at / 1000)));
   if (action) return button(card, action.label).click();
-  if (scenario.scene) return applyOnStage(figure, scenario, command);
+  if (scenario.scene) return applyOnStage(figure, scenario, step);
   if (command.verb === 'restart')
     return figure
       .locator('[data-part=stage]')
