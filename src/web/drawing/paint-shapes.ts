@@ -1,4 +1,4 @@
-import { BASELINE_OFFSET, type Colour, type Shape } from './shapes';
+import { BASELINE_OFFSET, type Colour, circlePath, type Shape } from './shapes';
 
 /** Looks up design tokens, such as `--blue` and `--font-ui`. Other values pass through. */
 export type TokenResolver = (token: Colour) => string;
@@ -16,17 +16,44 @@ export function createTokenResolver(element: Element): TokenResolver {
 /** Shapes that are reused from frame to frame are parsed once. */
 const parsedPaths = new WeakMap<Shape, Path2D>();
 
-function getPath(shape: Extract<Shape, { type: 'path' | 'dots' }>): Path2D {
-  const cached = parsedPaths.get(shape);
-  if (cached) return cached;
-  const parsed = shape.type === 'path' ? new Path2D(shape.d) : new Path2D();
-  if (shape.type === 'dots')
-    for (const [x, y] of shape.points) {
-      parsed.moveTo(x + shape.radius, y);
-      parsed.arc(x, y, shape.radius, 0, 2 * Math.PI);
-    }
-  parsedPaths.set(shape, parsed);
-  return parsed;
+function getPath(shape: Extract<Shape, { type: 'path' }>): Path2D {
+  if (!parsedPaths.has(shape)) parsedPaths.set(shape, new Path2D(shape.d));
+  return parsedPaths.get(shape) as Path2D;
+}
+
+const MAX_SPRITES = 64;
+const sprites = new Map<string, HTMLCanvasElement>();
+
+/** Copies one small image to each point. Without a GPU, that is several times faster than filling circles. */
+function paintDots(
+  context: CanvasRenderingContext2D,
+  shape: Extract<Shape, { type: 'dots' }>,
+  resolve: TokenResolver,
+): void {
+  const { radius, width = 2, points } = shape;
+  const [fill, stroke] = [shape.fill && resolve(shape.fill), shape.stroke && resolve(shape.stroke)];
+  const transform = context.getTransform();
+  const scale = Math.round(Math.hypot(transform.a, transform.b) * 20) / 20;
+  const half = Math.ceil((radius + width) * scale);
+  const key = [fill, stroke, radius, width, scale, shape.dash].join();
+  let sprite = sprites.get(key);
+  if (!sprite) {
+    if (sprites.size >= MAX_SPRITES) sprites.clear();
+    sprite = Object.assign(document.createElement('canvas'), { width: 2 * half, height: 2 * half });
+    sprites.set(key, sprite);
+    const spriteContext = sprite.getContext('2d') as CanvasRenderingContext2D;
+    spriteContext.setTransform(scale, 0, 0, scale, half, half);
+    paintShapes(
+      spriteContext,
+      [{ ...shape, type: 'path', d: circlePath([0, 0], radius), opacity: 1 }],
+      resolve,
+    );
+  }
+  const { a, b, c, d, e, f } = transform;
+  context.resetTransform();
+  for (const [x, y] of points)
+    context.drawImage(sprite, Math.round(a * x + c * y + e) - half, Math.round(b * x + d * y + f) - half);
+  context.setTransform(transform);
 }
 
 /** Draws shapes on a canvas, as `SvgShapes` does in SVG. */
@@ -52,9 +79,13 @@ export function paintShapes(
       context.fillText(shape.text, shape.at[0], shape.at[1] + BASELINE_OFFSET * shape.size);
     } else {
       context.globalAlpha = opacity * (shape.opacity ?? 1);
+      if (shape.type === 'dots') {
+        paintDots(context, shape, resolve);
+        continue;
+      }
       if (shape.fill) {
         context.fillStyle = resolve(shape.fill);
-        context.fill(getPath(shape), shape.type === 'path' ? 'evenodd' : 'nonzero');
+        context.fill(getPath(shape), 'evenodd');
       }
       if (shape.stroke) {
         context.strokeStyle = resolve(shape.stroke);

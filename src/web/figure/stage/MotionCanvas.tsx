@@ -1,8 +1,9 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Point } from '#/engine/contracts';
+import type { Micros } from '#/engine/sim';
 import { createTokenResolver, paintShapes, type TokenResolver } from '#/web/drawing/paint-shapes';
+import type { Shape } from '#/web/drawing/shapes';
 import { usePainter } from '../cursor-hooks';
-import type { Motion } from './draw-motion';
 import styles from './Stage.module.css';
 
 /** Sharper than this costs frames on a phone, and shows no difference in things that move. */
@@ -30,15 +31,18 @@ function useTokenResolver(): TokenResolver {
 }
 
 interface MotionCanvasProps {
-  motion: Motion;
-  /** In stage units. */
+  draw: (now: Micros) => readonly Shape[];
+  /** In the units of the shapes. */
   size: Point;
-  /** CSS pixels per stage unit. */
+  /** CSS pixels per unit. */
   scale: number;
 }
 
-/** Paints what moves on every frame of playback. It touches no DOM, so a frame needs no style or layout. */
-export function MotionCanvas({ motion, size, scale }: MotionCanvasProps) {
+/**
+ * Paints what moves on every frame of playback. Any change to the DOM, even of a transform, would cost more than the
+ * drawing, because the browser then walks the whole page.
+ */
+export function MotionCanvas({ draw, size, scale }: MotionCanvasProps) {
   const ref = useRef<HTMLCanvasElement>(null);
   const resolve = useTokenResolver();
   const pixels = scale * Math.min(MAX_PIXEL_RATIO, devicePixelRatio);
@@ -49,7 +53,7 @@ export function MotionCanvas({ motion, size, scale }: MotionCanvasProps) {
     context.clearRect(-1, -1, size[0] + 2, size[1] + 2);
     context.lineCap = 'round';
     context.lineJoin = 'round';
-    paintShapes(context, motion.draw(at), resolve);
+    paintShapes(context, draw(at), resolve);
   });
   return (
     <canvas

@@ -1,6 +1,6 @@
 /** What has come out so far: a tile for each try, or the strip of a steady run. */
 
-import { useEffect, useRef } from 'react';
+import { memo, useEffect, useRef } from 'react';
 import type { Strip } from '#/engine/contracts';
 import { formatBriefCommand } from '#/engine/scenario/format-command';
 import { capitalize, formatDuration } from '#/engine/text';
@@ -12,8 +12,8 @@ import { StatusIcon } from '../panels/StatusIcon';
 import { type Run, useRun, useRunState } from '../run';
 import { drawToken, measureToken } from './draw-marks';
 import { formatCrashPoint } from './find-crash-points';
-import { usePosition } from './Stage';
 import styles from './StageFigure.module.css';
+import { usePosition } from './use-position';
 
 /** Lists how a try differs from the default, with values. */
 export function listChanges({ knobs, applied, crashSteps }: PlayedTry, run: Run): readonly string[] {
@@ -83,6 +83,7 @@ export function Tiles() {
 const STRIP_HEIGHT = 30;
 const BAR_WIDTH = 7;
 const GAP = 3;
+const STRIP_PERIOD_MS = 500;
 
 function drawStrip({ items }: Strip): { readonly shapes: readonly Shape[]; readonly width: number } {
   const [ok, failed, empty] = [[], [], []] as [string[], string[], string[]];
@@ -109,9 +110,9 @@ function drawStrip({ items }: Strip): { readonly shapes: readonly Shape[]; reado
   return { shapes: [...bars, ...tokens], width: x };
 }
 
-export function OutcomeStrip() {
+export const OutcomeStrip = memo(function OutcomeStrip() {
   const run = useRun();
-  usePosition();
+  usePosition(STRIP_PERIOD_MS);
   const strip = run.scene?.drawStrip?.(run.sceneRun('wide'));
   if (!strip) return null;
   const { shapes, width } = drawStrip(strip);
@@ -125,4 +126,4 @@ export function OutcomeStrip() {
       </div>
     </div>
   );
-}
+});

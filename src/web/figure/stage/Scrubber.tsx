@@ -2,10 +2,12 @@
 /** The position in the run, with a marker for each of the learner's commands. */
 
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from 'react';
+import type { Point } from '#/engine/contracts';
 import type { TimedCommand } from '#/engine/scenario/faults';
 import { formatCommand } from '#/engine/scenario/format-command';
 import { capitalize, formatDuration } from '#/engine/text';
 import { clamp } from '#/web/drawing/geometry';
+import { circlePath, path, polylinePath } from '#/web/drawing/shapes';
 import { findStepBeforeCrash } from '#/web/player';
 import {
   CloseIcon,
@@ -18,13 +20,18 @@ import {
   PartitionIcon,
   Range,
 } from '#/web/ui';
-import { useCursorSelector, usePainter } from '../cursor-hooks';
+import { useCursorSelector } from '../cursor-hooks';
 import { formatSpokenTime } from '../format/time';
 import { useRun, useRunState } from '../run';
+import { useElementSize } from '../use-element-size';
 import { formatCrashPoint } from './find-crash-points';
+import { MotionCanvas } from './MotionCanvas';
 import styles from './StageFigure.module.css';
 
 const POSITIONS = 500;
+/** In CSS pixels. These must match `StageFigure.module.css`. */
+const RAIL_INSET = 8;
+const PLAYHEAD_SIZE = 16;
 /** How far an arrow key moves a marker, in playback time. */
 const NUDGE_MS = 200;
 
@@ -158,23 +165,29 @@ function Clock() {
 
 export function Scrubber({ hasMarkers }: { hasMarkers: boolean }) {
   const run = useRun();
-  const playheadRef = useRef<HTMLSpanElement>(null);
+  const boxRef = useRef<HTMLDivElement>(null);
   const inputRef = useRef<HTMLInputElement>(null);
   useRunState((s) => `${s.recordingId} ${s.branch} ${run.userCommands().length}`);
   // The input follows only while the run stands, because changing it costs a layout.
   const restingAt = useRunState((s) => (s.mode === 'playing' ? null : s.at));
   const getShare = (at: number) => clamp(run.timeScale().msAt(at) / run.timeScale().lengthMs);
-  usePainter((at) => {
-    if (playheadRef.current)
-      playheadRef.current.style.transform = `translateX(${(100 * getShare(at) - 100).toFixed(2)}%)`;
-  });
+  const width = useElementSize(boxRef, 'clientWidth');
+  const drawPlayhead = (now: number) => {
+    const head: Point = [RAIL_INSET + getShare(now) * ((width ?? 0) - 2 * RAIL_INSET), PLAYHEAD_SIZE / 2];
+    return [
+      path(polylinePath([[RAIL_INSET, head[1]], head]), { stroke: '--ink-2', width: 4 }),
+      path(circlePath(head, PLAYHEAD_SIZE / 2 - 1), { fill: '--ink' }),
+    ];
+  };
   const at = restingAt ?? run.store.getState().at;
   const commands = hasMarkers ? (run.tries?.current.commands ?? []) : [];
   return (
     <>
-      <div className={styles.scrubber} data-scrubber="">
+      <div ref={boxRef} className={styles.scrubber} data-scrubber="">
         <span className={styles.rail}>
-          <span ref={playheadRef} className={styles.playhead} />
+          {Boolean(width) && (
+            <MotionCanvas draw={drawPlayhead} size={[Number(width), PLAYHEAD_SIZE]} scale={1} />
+          )}
         </span>
         <Range
           ref={inputRef}

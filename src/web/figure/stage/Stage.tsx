@@ -27,6 +27,7 @@ import {
   type Target,
 } from './stage-actions';
 import { createStageModel, formatOffset, type StageModel } from './stage-model';
+import { usePosition } from './use-position';
 
 /** A stage that is wider than this, for its height, gets the wide layout. Must match `Stage.module.css`. */
 const WIDE_ASPECT = 1.45;
@@ -40,10 +41,6 @@ export interface StageProps {
   /** Called after a fault or a repair. */
   onAct: () => void;
 }
-
-/** Re-renders at each event of the run, and returns a value that changes with it. */
-export const usePosition = (): string =>
-  useRunState((s) => `${s.recordingId} ${s.branch} ${s.index} ${s.hasEnded}`);
 
 /** Draws the cursor's frame as one SVG element, for prerendering and for images. */
 export function StillStage({ layout, className }: { layout: Layout; className?: string | undefined }) {
@@ -337,7 +334,7 @@ function LiveStage({ tool, tools, onAct, layout, scale }: StageProps & { layout:
             model={drawnModel}
             showsAllLinks={tool === 'drop' || tool === 'menu'}
           />
-          <MotionCanvas {...{ motion, scale }} size={model.size} />
+          <MotionCanvas draw={motion.draw} scale={scale} size={model.size} />
           <svg className={styles.drawing} viewBox={`0 0 ${model.size.join(' ')}`} aria-hidden="true">
             <StageTags model={drawnModel} isRepairable={isAllowed('partition')} />
             {drag && <SvgShapes shapes={drag.preview} />}

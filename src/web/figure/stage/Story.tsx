@@ -5,12 +5,13 @@ import { getDisplayStatus } from '#/engine/scenario/result';
 import { attachUnits, Button, CheckIcon, CloseIcon, cx, PlayIcon } from '#/web/ui';
 import type { Prediction } from '../narration/Caption';
 import { isAtStop } from '../narration/narration-state';
-import { PropertyBadges, useResult } from '../panels/ResultLine';
+import { PropertyBadges } from '../panels/ResultLine';
 import { StatusIcon } from '../panels/StatusIcon';
 import { useHeldValue } from '../panels/use-held-value';
-import { useRun, useRunState } from '../run';
+import { useHasMetrics, useRun, useRunState } from '../run';
 import { useReducedMotion } from '../use-reduced-motion';
 import styles from './StageFigure.module.css';
+import { usePosition } from './use-position';
 
 /** The time to look at the stage, and then to read at about 170 words per minute. */
 const LOOKING_MS = 1_500;
@@ -22,12 +23,12 @@ const SPOKEN_HOLD_MS = 5_000;
 
 function ResultSentence() {
   const run = useRun();
-  const { result: latest, isSeeking } = useResult();
+  usePosition(STREAM_HOLD_MS);
+  const result = run.result(useHasMetrics());
+  const isSeeking = useRunState((s) => s.seekTarget !== null);
   const isPlaying = useRunState((s) => s.mode === 'playing');
   const error = useRunState((s) => s.simulationError);
-  const isStream = run.scene?.sampleEvery !== undefined;
-  const result = useHeldValue(latest, latest.text, isPlaying && isStream, STREAM_HOLD_MS);
-  const spoken = useHeldValue(latest.text, latest.text, isPlaying, SPOKEN_HOLD_MS);
+  const spoken = useHeldValue(result.text, result.text, isPlaying, SPOKEN_HOLD_MS);
   const status = isSeeking ? 'running' : getDisplayStatus(result);
   return (
     <div className={styles.result} data-part="result" data-status={status}>

@@ -96,42 +96,62 @@ function drawTimersAndDials({ marks, nodes, view, turned }: StageModel, now: Mic
   });
 }
 
-/** Draws a sample of the messages that were sent lately. Their real flight is too short to see. */
-function drawStream(
-  run: Run,
-  model: StageModel,
-  now: Micros,
-  getRoute: (entry: MessageName) => Route | null,
-) {
+interface StreamDot {
+  readonly sentAt: Micros;
+  readonly flightUs: Micros;
+  readonly route: Route;
+  readonly lane: number;
+  /** The share of the way at which it is lost, or 1. */
+  endsAt: number;
+}
+
+/**
+ * Returns a function that draws a sample of the messages that were sent lately. Their real flight is too short to
+ * see. Each call reads only the entries that are new since the last.
+ */
+function createStream(run: Run, model: StageModel, getRoute: (entry: MessageName) => Route | null) {
   const { scene, sceneRun, view } = model;
-  const usPerMs = run.scenario.playbackUsPerSecond / 1000;
-  const flightUs = STREAM_FLIGHT_MS * usPerMs;
-  const maxDelayUs = Math.max(0, ...model.links.map(({ delayUs }) => delayUs));
-  const sample = run
-    .entriesSince(now - flightUs - Math.min(maxDelayUs, flightUs))
-    .filter(
-      (entry) =>
-        (entry.type === 'sent' || entry.type === 'dropped') && entry.nth % (scene.sampleEvery ?? 1) === 0,
-    );
-  const lostAt = new Map<string, number>();
-  for (const entry of sample) if (entry.type === 'dropped') lostAt.set(getMessageKey(entry), entry.progress);
-  const batches = new Map<string, { token: Token; points: Point[] }>();
-  for (const entry of sample) {
-    if (entry.type !== 'sent') continue;
+  const baseFlightUs = (STREAM_FLIGHT_MS * run.scenario.playbackUsPerSecond) / 1000;
+  const hasDelay = model.links.some(({ delayUs }) => delayUs > 0);
+  const batches = new Map<string, { token: Token; dots: StreamDot[] }>();
+  const byMessage = new Map<string, { token: Token; dot: StreamDot }>();
+  let last = { id: -1, at: view.at - (hasDelay ? 2 : 1) * baseFlightUs };
+
+  function add(entry: Entry): void {
+    if ((entry.type !== 'sent' && entry.type !== 'dropped') || entry.nth % (scene.sampleEvery ?? 1) !== 0)
+      return;
+    if (entry.type === 'dropped') {
+      const lost = byMessage.get(getMessageKey(entry));
+      if (lost) lost.dot.endsAt = toDrawnProgress(lost.dot.route, Math.min(entry.progress, 0.7), lost.token);
+      return;
+    }
     const [token, route] = [scene.drawMessage(entry, sceneRun), getRoute(entry)];
-    if (!token || !route) continue;
-    const delayUs =
-      view.links.find(({ from, to }) => from === entry.from && to === entry.to)?.rules.delayUs ?? 0;
-    const progress = (now - entry.at) / (flightUs + Math.min(delayUs, flightUs));
-    if (progress < 0 || progress >= 1) continue;
-    const loss = lostAt.size > 0 ? lostAt.get(getMessageKey(entry)) : undefined;
-    const endsAt = loss === undefined ? 1 : toDrawnProgress(route, Math.min(loss, 0.7), token);
-    const point = route.getPoint(Math.min(progress, endsAt), 7 + ((entry.nth * 7) % 11) * 1.7);
+    if (!token || !route) return;
+    const flightUs = baseFlightUs + Math.min(route.link.delayUs, baseFlightUs);
+    const dot = { sentAt: entry.at, flightUs, route, lane: 7 + ((entry.nth * 7) % 11) * 1.7, endsAt: 1 };
     const key = `${token.tone} ${token.look} ${token.size}`;
-    if (!batches.has(key)) batches.set(key, { token, points: [] });
-    batches.get(key)?.points.push(move(point, [0, 200], Math.max(0, progress - endsAt) ** 2));
+    if (!batches.has(key)) batches.set(key, { token, dots: [] });
+    batches.get(key)?.dots.push(dot);
+    byMessage.set(getMessageKey(entry), { token, dot });
   }
-  return [...batches.values()].flatMap(({ points, token }) => drawDots(points, token));
+
+  return (now: Micros): readonly Shape[] => {
+    const entries = run.entriesSince(last.at);
+    for (const entry of entries) if (entry.id > last.id) add(entry);
+    last = entries.at(-1) ?? last;
+    // Sorted, so that the order doesn't depend on when reading began.
+    return [...batches.keys()].sort().flatMap((key) => {
+      const { token, dots } = batches.get(key) as { token: Token; dots: StreamDot[] };
+      const points: Point[] = [];
+      for (const { sentAt, flightUs, route, lane, endsAt } of dots) {
+        const progress = (now - sentAt) / flightUs;
+        if (progress < 0 || progress >= 1) continue;
+        const point = route.getPoint(Math.min(progress, endsAt), lane);
+        points.push(progress > endsAt ? move(point, [0, 200], (progress - endsAt) ** 2) : point);
+      }
+      return points.length > 0 ? drawDots(points, token) : [];
+    });
+  };
 }
 
 /** Prepares the motion between the model's event and the next. */
@@ -146,6 +166,7 @@ export function createMotion(run: Run, model: StageModel): Motion {
     return routes.get(key) ?? null;
   };
   const isStream = scene.sampleEvery !== undefined;
+  const drawStream = isStream && !hasEnded ? createStream(run, model, getRoute) : null;
 
   const flights = (isStream ? [] : view.messages).flatMap((message) => {
     const [token, route] = [scene.drawMessage(message, sceneRun), getRoute(message)];
@@ -216,7 +237,7 @@ export function createMotion(run: Run, model: StageModel): Motion {
             : [];
         }),
         ...drawTimersAndDials(model, now),
-        ...(isStream && !hasEnded ? drawStream(run, model, now, getRoute) : []),
+        ...(drawStream?.(now) ?? []),
         ...drops.flatMap(({ from, shapes }) => [
           group(move(from, [0, 26]), shapes, { rotation: 14, scale: 0.8, opacity: 0.45 }),
           group(from, CROSS),

@@ -18,7 +18,6 @@ import {
   clamp,
   dot,
   findCrossing,
-  getCurvePoint,
   getDirection,
   getDistance,
   getNormal,
@@ -307,7 +306,8 @@ export function findRoute({ links, cracks }: StageModel, ref: LinkRef): Route | 
   const crack = cracks.find((candidate) => candidate.links.some((other) => joins(other, ref)));
   return {
     link,
-    getPoint: (progress, lane) => move(getCurvePoint(segment, bend, progress), normal, lane),
+    getPoint: (progress, lane) =>
+      move(interpolate(segment, progress), normal, lane + 4 * bend * progress * (1 - progress)),
     crackAt: link.isCut ? ((crack && findCrossing(segment, crack.line)) ?? 0.5) : null,
   };
 }
