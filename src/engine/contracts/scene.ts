@@ -165,4 +165,9 @@ export interface Scene {
   omitRepetition?(trace: readonly Entry[]): readonly Entry[];
   /** For heavy traffic: draws one message in this many, as a dot with a fixed flight. The scene states the rate. */
   readonly sampleEvery?: number;
+  /**
+   * For heavy traffic: the queues and pools, which are redrawn more often than the other marks. It must be cheap, so
+   * it should read only the view.
+   */
+  drawQueues?(run: SceneRun): readonly Extract<Mark, { type: 'dots' }>[];
 }

@@ -1,7 +1,7 @@
 /** The scene of a chain of tiers: requests flow through workers and pile up in queues. Retries are hollow. */
 
 import type { Mark, NodePlace, Point, Scene, SceneRun, Token } from '#/engine/contracts/scene';
-import { asMessage, getNodeState, getRunParams } from '#/engine/contracts/selectors';
+import { asMessage, getNodeState, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import type { Micros, NodeView } from '#/engine/sim';
 import { capitalize, formatNumber } from '#/engine/text';
 import { GOODPUT_WINDOW_US, toPercent } from '../service/traffic-spec';
@@ -52,36 +52,22 @@ function drawUsers(run: SceneRun, node: string): Mark[] {
   ];
 }
 
-function drawTier(run: SceneRun, tier: NodeView, isDatabase: boolean): Mark[] {
-  const { at, pick } = run;
-  const node = tier.id;
-  const params = getRunParams<CascadeParams>(run.view);
+function readTier({ view, pick }: SceneRun, tier: NodeView) {
+  const params = getRunParams<CascadeParams>(view);
   const { queue = [], running = {} } = getNodeState<TierState>(tier)?.pool ?? {};
   const perDot = Math.ceil(params.queueCapacity / MAX_QUEUE_DOTS) || 1;
   const rowLength = pick(3, 2);
   const rowCount = Math.max(1, Math.ceil(params.queueCapacity / perDot / rowLength));
-  const pitch = pick(12, 9.5);
-  const length = rowCount * pitch + 8;
-  const isFull = queue.length > 0 && queue.length >= 0.9 * params.queueCapacity;
+  const isDatabase = view.nodes.at(-1)?.id === tier.id;
+  return { params, queue, running, perDot, rowLength, rowCount, isDatabase, pitch: pick(12, 9.5) };
+}
+
+function drawJobs(run: SceneRun, tier: NodeView): Extract<Mark, { type: 'dots' }>[] {
+  const { at, pick } = run;
+  const node = tier.id;
+  const { queue, running, perDot, rowLength, rowCount, isDatabase, pitch } = readTier(run, tier);
   const workerPitch = pick(9.5, 6.2);
-  const align = pick('middle', 'start');
-  const marks: Mark[] = [
-    {
-      type: 'text',
-      node,
-      at: pick(at(node, 0, 56), at(node, 36, -17)),
-      text: capitalize(node),
-      size: 17,
-      align,
-    },
-    {
-      type: 'token',
-      node,
-      at: pick(at(node, 0, -42 - length / 2), at(node, 36 + length / 2, 10)),
-      width: pick(46, length),
-      height: pick(length, 27),
-      tone: isFull ? 'waiting' : undefined,
-    },
+  return [
     {
       type: 'dots',
       node,
@@ -102,6 +88,33 @@ function drawTier(run: SceneRun, tier: NodeView, isDatabase: boolean): Mark[] {
       size: isDatabase ? 14 : workerPitch - 1.2,
       step: [workerPitch, 0],
       rows: { length: 7, step: [0, -workerPitch] },
+    },
+  ];
+}
+
+function drawTier(run: SceneRun, tier: NodeView): Mark[] {
+  const { at, pick } = run;
+  const node = tier.id;
+  const { params, queue, rowCount, isDatabase, pitch } = readTier(run, tier);
+  const length = rowCount * pitch + 8;
+  const isFull = queue.length > 0 && queue.length >= 0.9 * params.queueCapacity;
+  const align = pick('middle', 'start');
+  const marks: Mark[] = [
+    {
+      type: 'text',
+      node,
+      at: pick(at(node, 0, 56), at(node, 36, -17)),
+      text: capitalize(node),
+      size: 17,
+      align,
+    },
+    {
+      type: 'token',
+      node,
+      at: pick(at(node, 0, -42 - length / 2), at(node, 36 + length / 2, 10)),
+      width: pick(46, length),
+      height: pick(length, 27),
+      tone: isFull ? 'waiting' : undefined,
     },
   ];
   const count = { type: 'text', node, text: `${queue.length} queued`, size: 14, isLight: !isFull } as const;
@@ -172,10 +185,12 @@ export const chainScene: Scene = {
 
   draw: (run) => [
     ...drawLegend(run),
-    ...run.view.nodes.flatMap((node, i) =>
-      node.role === 'client' ? drawUsers(run, node.id) : drawTier(run, node, i === run.view.nodes.length - 1),
+    ...run.view.nodes.flatMap((node) =>
+      node.role === 'client' ? drawUsers(run, node.id) : drawTier(run, node),
     ),
   ],
+
+  drawQueues: (run) => getRoleNodes(run.view, 'tier').flatMap((tier) => drawJobs(run, tier)),
 
   drawMessage(message) {
     const { kind, body } = asMessage<CascadeMessages>(message);

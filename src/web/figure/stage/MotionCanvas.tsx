@@ -46,21 +46,19 @@ export function MotionCanvas({ draw, size, scale }: MotionCanvasProps) {
   const ref = useRef<HTMLCanvasElement>(null);
   const resolve = useTokenResolver();
   const pixels = scale * Math.min(MAX_PIXEL_RATIO, devicePixelRatio);
+  const [width, height] = size.map((length) => Math.round(length * pixels));
+  const painted = useRef<readonly unknown[]>([]);
   usePainter((at) => {
     const context = ref.current?.getContext('2d');
-    if (!context) return;
+    const shapes = draw(at);
+    const inputs = [shapes, resolve, width, height];
+    if (!context || inputs.every((input, i) => input === painted.current[i])) return;
+    painted.current = inputs;
     context.setTransform(pixels, 0, 0, pixels, 0, 0);
     context.clearRect(-1, -1, size[0] + 2, size[1] + 2);
     context.lineCap = 'round';
     context.lineJoin = 'round';
-    paintShapes(context, draw(at), resolve);
+    paintShapes(context, shapes, resolve);
   });
-  return (
-    <canvas
-      ref={ref}
-      className={styles.canvas}
-      width={Math.round(size[0] * pixels)}
-      height={Math.round(size[1] * pixels)}
-    />
-  );
+  return <canvas ref={ref} className={styles.canvas} {...{ width, height }} />;
 }

@@ -83,7 +83,6 @@ export function Tiles() {
 const STRIP_HEIGHT = 30;
 const BAR_WIDTH = 7;
 const GAP = 3;
-const STRIP_PERIOD_MS = 500;
 
 function drawStrip({ items }: Strip): { readonly shapes: readonly Shape[]; readonly width: number } {
   const [ok, failed, empty] = [[], [], []] as [string[], string[], string[]];
@@ -112,7 +111,7 @@ function drawStrip({ items }: Strip): { readonly shapes: readonly Shape[]; reado
 
 export const OutcomeStrip = memo(function OutcomeStrip() {
   const run = useRun();
-  usePosition(STRIP_PERIOD_MS);
+  usePosition();
   const strip = run.scene?.drawStrip?.(run.sceneRun('wide'));
   if (!strip) return null;
   const { shapes, width } = drawStrip(strip);

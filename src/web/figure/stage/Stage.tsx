@@ -14,7 +14,7 @@ import { isAtStop } from '../narration/narration-state';
 import { type Run, useRun, useRunState } from '../run';
 import { useElementSize } from '../use-element-size';
 import { describeMark } from './draw-marks';
-import { createMotion } from './draw-motion';
+import { createMotion, createQueueDrawer } from './draw-motion';
 import { type Drag, drawHighlight, findDial, findDrag, findTarget, type StageTool } from './gestures';
 import { MotionCanvas } from './MotionCanvas';
 import styles from './Stage.module.css';
@@ -48,7 +48,9 @@ export function StillStage({ layout, className }: { layout: Layout; className?: 
   const model = createStageModel(run, layout);
   return (
     <StageDrawing model={model} className={className}>
-      <SvgShapes shapes={createMotion(run, model).draw(run.now())} />
+      <SvgShapes
+        shapes={[...createQueueDrawer(run, layout)(), ...createMotion(run, model).draw(run.now())]}
+      />
       <StageTags model={model} />
     </StageDrawing>
   );
@@ -143,6 +145,7 @@ function LiveStage({ tool, tools, onAct, layout, scale }: StageProps & { layout:
     };
   }, [model, pulled, turned]);
   const motion = useMemo(() => createMotion(run, drawnModel), [run, drawnModel]);
+  const drawQueues = useMemo(() => createQueueDrawer(run, layout), [run, layout]);
   const focus = useRunState((s) => {
     const stop = isAtStop(s) ? run.narrationStops[s.narrationStop] : undefined;
     return stop?.kind === 'step' ? stop.step.pointsAt : undefined;
@@ -334,6 +337,7 @@ function LiveStage({ tool, tools, onAct, layout, scale }: StageProps & { layout:
             model={drawnModel}
             showsAllLinks={tool === 'drop' || tool === 'menu'}
           />
+          {model.scene.drawQueues && <MotionCanvas draw={drawQueues} scale={scale} size={model.size} />}
           <MotionCanvas draw={motion.draw} scale={scale} size={model.size} />
           <svg className={styles.drawing} viewBox={`0 0 ${model.size.join(' ')}`} aria-hidden="true">
             <StageTags model={drawnModel} isRepairable={isAllowed('partition')} />

@@ -16,14 +16,12 @@ import { usePosition } from './use-position';
 /** The time to look at the stage, and then to read at about 170 words per minute. */
 const LOOKING_MS = 1_500;
 const READING_MS_PER_CHARACTER = 60;
-/** The numbers of heavy traffic change all the time, and must stay long enough to be read. */
-const STREAM_HOLD_MS = 700;
 /** A steady run never ends, so a screen reader gets its sentence this often at most. */
 const SPOKEN_HOLD_MS = 5_000;
 
 function ResultSentence() {
   const run = useRun();
-  usePosition(STREAM_HOLD_MS);
+  usePosition();
   const result = run.result(useHasMetrics());
   const isSeeking = useRunState((s) => s.seekTarget !== null);
   const isPlaying = useRunState((s) => s.mode === 'playing');
@@ -118,7 +116,7 @@ export function Story({ prediction, isPresenting, children }: StoryProps) {
       >
         <p aria-live="polite" aria-atomic="true" data-part={step && 'caption'}>
           {step && attachUnits(step.caption)} {step?.asks && <b>{step.asks}</b>}
-          {narration === 'ready' && <b>Watch what goes wrong, or break something yourself.</b>}
+          {narration === 'ready' && <b>Watch what happens, or break something yourself.</b>}
         </p>
         {!step && narration !== 'ready' && <ResultSentence />}
       </div>

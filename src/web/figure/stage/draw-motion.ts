@@ -1,7 +1,15 @@
 /** Draws what moves, as a pure function of the run and the time: messages, timers, clock hands and ripples. */
 
 import type { Point, Token } from '#/engine/contracts';
-import { type Entry, getClockReadings, type MessageName, type MessageView, type Micros } from '#/engine/sim';
+import type { Layout } from '#/engine/scenario/scenes';
+import {
+  type Entry,
+  getClockReadings,
+  type MessageName,
+  type MessageView,
+  type Micros,
+  type View,
+} from '#/engine/sim';
 import { clamp, getDirection, getDistance, move } from '#/web/drawing/geometry';
 import {
   arcPath,
@@ -14,7 +22,7 @@ import {
 } from '#/web/drawing/shapes';
 import { EFFECT_MS } from '#/web/player';
 import type { Run } from '../run';
-import { drawDots, drawTag, drawToken, getBodyPath, getColours, measureToken } from './draw-marks';
+import { drawDots, drawMark, drawTag, drawToken, getBodyPath, getColours, measureToken } from './draw-marks';
 import { findRoute, type Route, type StageModel } from './stage-model';
 
 /** The flight of a dot in a stream, at normal speed. */
@@ -151,6 +159,19 @@ function createStream(run: Run, model: StageModel, getRoute: (entry: MessageName
       }
       return points.length > 0 ? drawDots(points, token) : [];
     });
+  };
+}
+
+/** Returns a function that draws the scene's queues at the cursor. Its result is the same array until they change. */
+export function createQueueDrawer(run: Run, layout: Layout): () => readonly Shape[] {
+  let last: { readonly view: View; readonly shapes: readonly Shape[] } | undefined;
+  return () => {
+    const view = run.view();
+    if (last?.view !== view) {
+      const marks = run.scene?.drawQueues?.(run.sceneRun(layout)) ?? [];
+      last = { view, shapes: marks.map((mark) => group(mark.at, drawMark(mark))) };
+    }
+    return last.shapes;
   };
 }
 

@@ -226,7 +226,13 @@ function createCracks(run: Run, links: readonly StageLink[], places: readonly No
   if (crackCache.get(run)?.key !== key) {
     const shown = [...groups.values()].flat();
     const surroundings = { intactLinks: links.filter((link) => !shown.includes(link)), places, size };
-    const cracks = [...groups.values()].flatMap((group) =>
+    // Links that were cut one after another may still form one wall.
+    const current = shown.filter(({ isCut }) => isCut);
+    const isOneWall = groups.size > 1 && current.length > 1 && findCracks(current, surroundings).length === 1;
+    const walls = isOneWall
+      ? [current, ...[...groups.values()].filter((group) => !group[0]?.isCut)]
+      : [...groups.values()];
+    const cracks = walls.flatMap((group) =>
       findCracks(group, surroundings).map((crack) => ({ ...crack, isPast: !group[0]?.isCut })),
     );
     crackCache.set(run, { key, cracks });

@@ -7,7 +7,7 @@ import { loadProtocol } from '#/protocols/load-protocol';
 import { createShareLink, Player } from '#/web/player';
 import { ManualTicker } from '#/web/player/manual-ticker.fixture';
 import { seek } from './check-scene.fixture';
-import { createMotion } from './draw-motion';
+import { createMotion, createQueueDrawer } from './draw-motion';
 import { repair } from './edit-faults';
 import { findDrag, findTarget } from './gestures';
 import { listChanges } from './Outcomes';
@@ -54,7 +54,14 @@ async function setUp(slug: string, variant: Variant = {}) {
 function getFrame(run: Player) {
   const model = createStageModel(run, 'wide');
   const { marks, nodes, links, cracks } = model;
-  return JSON.stringify({ marks, nodes, links, cracks, motion: createMotion(run, model).draw(run.now()) });
+  return JSON.stringify({
+    queues: createQueueDrawer(run, 'wide')(),
+    marks,
+    nodes,
+    links,
+    cracks,
+    motion: createMotion(run, model).draw(run.now()),
+  });
 }
 
 describe('tries', () => {

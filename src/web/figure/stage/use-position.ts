@@ -1,14 +1,18 @@
 import { useRun, useRunState } from '../run';
 
+/** Changing the DOM makes a frame late on a slow CPU, and numbers that change faster can't be read. */
+const STREAM_PERIOD_MS = 650;
+
 /**
- * Re-renders at each event of the run, and returns a value that changes with it.
- * @param streamPeriodMs While heavy traffic plays, re-renders only this often, in playback time.
+ * Re-renders at each event of the run, and returns a value that changes with it. While heavy traffic plays, it does
+ * so only now and then, and at each fault.
  */
-export function usePosition(streamPeriodMs = 0): string {
-  const { scene, scenario } = useRun();
-  const periodUs = scene?.sampleEvery ? (streamPeriodMs * scenario.playbackUsPerSecond) / 1000 : 0;
+export function usePosition(): string {
+  const run = useRun();
+  const periodUs = run.scene?.sampleEvery ? (STREAM_PERIOD_MS * run.scenario.playbackUsPerSecond) / 1000 : 0;
   return useRunState(({ recordingId, branch, index, at, mode, hasEnded }) => {
-    const position = periodUs > 0 && mode === 'playing' ? `period ${Math.floor(at / periodUs)}` : index;
+    const isCoarse = periodUs > 0 && mode === 'playing';
+    const position = isCoarse ? `${Math.floor(at / periodUs)} ${run.pinnedEntries().at(-1)?.id}` : index;
     return `${recordingId} ${branch} ${position} ${hasEnded}`;
   });
 }

@@ -45,6 +45,7 @@ export function watchTasks(
   const open = new Set(goals.keys());
   const isStory = (task: number) => Object.keys(goals[task] ?? {}).length === 0;
   let doneAt = -1;
+  let lastCheck = '';
   return player.store.subscribe(({ hasStarted, hasEnded, mode, narrationStop, at }) => {
     const finish = (task: number) => {
       open.delete(task);
@@ -54,6 +55,10 @@ export function watchTasks(
       [...open].filter(isStory).forEach(finish);
     const others = [...open].filter((task) => !isStory(task));
     if (others.length === 0 || !hasStarted || mode === 'seeking' || !(player.isEndless || hasEnded)) return;
+    // Judging heavy traffic at every update would cost frames.
+    const check = `${Math.floor(at / player.scenario.playbackUsPerSecond)} ${player.userCommands().length}`;
+    if (player.scene?.sampleEvery && check === lastCheck) return;
+    lastCheck = check;
     if (at < doneAt) doneAt = -1;
     const given = player
       .userCommands()
