@@ -2,6 +2,7 @@
 
 import {
   button,
+  closeDetails,
   lessonFigure,
   predict,
   resultLine,
@@ -34,7 +35,8 @@ test('an embedded figure plays, hides the listed panels and has no fault control
   const frame = await openInFrame(page, 'embed/neither/?hide=log&lock');
   const figure = frame.getByRole('figure');
   await selectInMenu(figure, 'Details', pointerDriver(frame));
-  await expect(figure.getByRole('tab')).toHaveText(['State', 'Checks', 'Your runs']);
+  await expect(figure.getByRole('tab')).toHaveText(['Timeline', 'State', 'Checks']);
+  await closeDetails(figure);
   await expect(figure.getByRole('group', { name: 'Settings', exact: true })).toHaveCount(0);
   await expect(figure.locator('[data-target]')).toHaveCount(0);
   await expect(button(figure, 'Crash')).toHaveCount(0);
@@ -54,6 +56,7 @@ test('ignores unknown panel names', async ({ page }) => {
   const figure = frame.getByRole('figure');
   await selectInMenu(figure, 'Details', pointerDriver(frame));
   await expect(figure.getByRole('tab')).toHaveCount(6);
+  await closeDetails(figure);
   await figure.getByRole('slider', { name: 'Replies lost' }).press('Home');
   await timeSlider(figure).press('End');
   await expect(resultLine(figure)).toHaveText('Charged once, and the browser has the receipt.');

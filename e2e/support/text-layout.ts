@@ -191,7 +191,9 @@ function scanTruncatedLabels(root: Element): string[] {
     const container = label.closest('[data-part=card], [data-part=message]')?.querySelector('rect');
     const bounds = (container ?? (label.ownerSVGElement as Element)).getBoundingClientRect();
     if (width === 0) continue;
-    if (/.…$/.test(text)) problems.push(`shortened: ${text}`);
+    // The stage shortens nothing, so an ellipsis there is its scene's own text.
+    const isOnStage = label.closest('[data-mode] [data-part=stage]') !== null;
+    if (!isOnStage && /.…$/.test(text)) problems.push(`shortened: ${text}`);
     if (Math.max(bounds.left - left, right - bounds.right) > TOLERANCE_PX)
       problems.push(`overflows: ${text}`);
   }
