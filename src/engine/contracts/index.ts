@@ -27,7 +27,6 @@ export type {
   NodePlace,
   Point,
   Scene,
-  SceneMessage,
   SceneRun,
   SceneTone,
   Strip,

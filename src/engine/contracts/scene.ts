@@ -130,7 +130,7 @@ export interface SceneRun extends Omit<DisplayRun, 'now'> {
   readonly getRecentEntries: (durationUs: Micros) => readonly Entry[];
 }
 
-export interface SceneMessage {
+interface SceneMessage {
   readonly from: string;
   readonly to: string;
   readonly kind: string;

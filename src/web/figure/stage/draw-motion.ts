@@ -26,7 +26,7 @@ import { drawDots, drawMark, drawTag, drawToken, getBodyPath, getColours, measur
 import { findRoute, type Route, type StageModel } from './stage-model';
 
 /** The flight of a dot in a stream, at normal speed. */
-export const STREAM_FLIGHT_MS = 600;
+const STREAM_FLIGHT_MS = 600;
 const RIPPLE_MS = 550;
 /** A timer's arc turns amber below this share. */
 const TIMER_WARNING = 0.3;
@@ -42,7 +42,7 @@ export interface Motion {
   draw(now: Micros): readonly Shape[];
 }
 
-export const getMessageKey = ({ from, to, kind, nth }: Omit<MessageName, 'copy'>): string =>
+const getMessageKey = ({ from, to, kind, nth }: Omit<MessageName, 'copy'>): string =>
   `${from} ${to} ${kind} ${nth}`;
 
 /** Opposite messages pass each other, and a duplicate travels beside its original. */

@@ -31,7 +31,7 @@ export interface StageAction {
 }
 
 /** Returns both directions. A delay bends the link to the right of the first. */
-export const getDirections = ({ a, b }: Pick<StageLink, 'a' | 'b'>, side = 1): readonly LinkRef[] =>
+const getDirections = ({ a, b }: Pick<StageLink, 'a' | 'b'>, side = 1): readonly LinkRef[] =>
   side > 0
     ? [
         { from: a, to: b },

@@ -39,10 +39,11 @@ export function LogRows({ rows, columns, legend, indexLabel }: Props) {
           </div>
         </div>
       )}
-      {rows.map((row) => {
+      {rows.map((row, position) => {
         const { label, icon, note, entries, span } = cropRow(row, columns);
         return (
-          <div key={label} className={styles.row} data-log={label}>
+          // biome-ignore lint/suspicious/noArrayIndexKey: several rows may have the same label.
+          <div key={position} className={styles.row} data-log={label}>
             <p className={styles.label}>
               <Icon name={icon} size={18} />
               <b>{label}</b> <span className={styles.note}>{note}</span>

@@ -7,9 +7,9 @@ import styles from './InlineFigure.module.css';
 import { RunFigure, type RunFigureProps } from './RunFigure';
 import { WhenNear } from './WhenNear';
 
-function getClassName({ controls, hide, locked }: RunFigureProps) {
+function getClassName({ player, controls, hide, locked }: RunFigureProps) {
   const hasSettings = Boolean(controls) || !(locked || hide?.includes('controls'));
-  return cx(styles.figure, hasSettings && styles.withSettings);
+  return cx(styles.figure, player.scene ? styles.withStage : hasSettings && styles.withSettings);
 }
 
 /** A figure of picture width. Use it for a run that the learner has asked for. */
