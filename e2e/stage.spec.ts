@@ -387,7 +387,7 @@ async function forEachState(
     await figure.locator('[data-part=narration] button:not([data-part=tile])').first().click();
   }
   await visit(figure, label('after the story'));
-  await figure.locator('[data-target]').first().press('Enter');
+  await figure.locator('[data-target][aria-label^="Crash "]').first().press('Enter');
   await expect(button(figure, 'Repair all')).toBeVisible();
   await visit(figure, label('with a fault'));
 }
