@@ -35,7 +35,7 @@ export const story = defineStory(variants.anyReplica, [
     { type: 'completed', op: 'bob-withdraws' },
     { afterUs: 33 * ms, answers: true },
   ).caption(
-    'B’s copy still said $100, so B paid too. Every replica followed the rules, and the bank has paid $120 out of $100.',
+    'B’s copy still said $100, so B paid too. Every copy now says $40, but the bank has paid out $120.',
   ),
 ]);
 

@@ -77,7 +77,7 @@ export const prediction = ask.predict('recovery', 'After ten slow seconds', vari
     option('at-once', 'Within 2 s', [run.measures('goodput', [18, 24], { atLeast: 45 })])
       .because('Users make only 50 calls per second, but retries turn them into about 200 requests.')
       .rightIf('no service retries', variants.noRetries),
-    option('slowly', 'After about 10 s', [
+    option('slowly', 'In about 10 s', [
       run.measures('goodput', [18, 24], { atMost: 30 }),
       run.measures('goodput', [27, 38], { atLeast: 45 }),
     ])

@@ -25,7 +25,7 @@ export const story = defineStory(variants.receiptLost, [
     { type: 'persisted', key: 'ledger' },
     { afterUs: 13 * ms, answers: true },
   ).caption('The service takes the $10 first, and then sends a receipt.'),
-  step('The receipt is lost', { type: 'dropped', kind: 'receipt' }, { afterUs: 11 * ms }).caption(
+  step('The receipt is lost', { type: 'dropped', kind: 'receipt' }, { afterUs: 19 * ms }).caption(
     'The network loses the receipt. The money stays charged, and neither side gets an error.',
   ),
   step(

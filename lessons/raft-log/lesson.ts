@@ -17,7 +17,9 @@ export const story = defineStory(variants.storedOnThree, [
     'S1 crashes, and S4 asks for votes',
     { type: 'sent', from: 'S4', kind: 'RequestVote' },
     { afterUs: 5 * ms, asks: 'What will Bob read later?' },
-  ).caption('S1 has crashed. S4 asks for votes first, and its log has no pizza.'),
+  ).caption(
+    'The network works again, but S1 has crashed. S4 asks for votes first, and its log has no pizza.',
+  ),
   step(
     'Two servers say no',
     { type: 'sent', kind: 'Vote', from: 'S5', to: 'S4' },
@@ -27,7 +29,9 @@ export const story = defineStory(variants.storedOnThree, [
     'S3 leads term 3',
     { type: 'sent', from: 'S3', to: 'S4', kind: 'AppendEntries', message: 2 },
     { afterUs: 5 * ms },
-  ).caption('S3 has the pizza, so it could win term 3. It now sends S4 and S5 what they missed.'),
+  ).caption(
+    'S3 has the pizza, and wins term 3. It adds an empty entry, the “3”, and sends S4 and S5 what they missed.',
+  ),
   step('Bob reads “pizza”', { type: 'completed', op: 'bob-reads' }, { answers: true }).caption(
     'Bob reads pizza. No server could win without a vote from a server that had it.',
   ),
@@ -66,7 +70,7 @@ export const prediction = ask.predict('bet', 'The leader answers and crashes', v
   reason:
     'Any two majorities share a server. That server has the committed entry, and refuses a candidate that lacks it.',
   options: [
-    option('nothing', 'The old 0', run.returns('bob-reads', 0))
+    option('nothing', 'The old value, 0', run.returns('bob-reads', 0))
       .because('Asking first isn’t enough. S2 and S3 have “pizza” in their logs and refuse to vote for S4.')
       .rightIf('servers vote without comparing logs', variants.votesForAnyLog),
     option('kept', '“pizza”', [

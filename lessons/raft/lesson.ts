@@ -6,7 +6,7 @@ const elected = { type: 'persisted', key: 'leaderships' } as const;
 /** An election, a crash, a split vote, and the election that ends it. */
 export const story = defineStory(variants.splitVote, [
   step('S1’s timeout runs out first', { type: 'sent', kind: 'RequestVote' }, { afterUs: 80 * ms }).caption(
-    'Each ring is a random timeout. S1’s ran out first, so S1 starts term 1 and asks for votes.',
+    'Each ring is a random timeout. S1’s timeout ended first, so S1 starts term 1 and asks for votes.',
   ),
   step(
     'Two of three votes win',

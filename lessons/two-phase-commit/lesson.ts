@@ -24,15 +24,18 @@ export const story = defineStory(variants.airlineGivesUp, [
   step(
     'The site crashes halfway',
     { type: 'delivered', kind: 'purchase' },
-    { afterUs: 160 * ms, asks: 'The airline gives up when its ring runs out. What will Nora have?' },
-  ).caption('The site crashed before it told the airline, so Ben waits.'),
+    {
+      afterUs: 160 * ms,
+      asks: 'This airline breaks the protocol and gives up after 2 s. What will Nora have?',
+    },
+  ).caption('The site crashed before it told the airline.'),
   step(
     'The airline gives up',
     { type: 'persisted', key: 'buyer' },
     { afterUs: 110 * ms, answers: true },
-  ).caption('After 2 s, the airline takes the silence for an abort, and sells the seat to Ben.'),
+  ).caption('The airline treats the silence as an abort, and sells the seat to Ben.'),
   step('A room, but no seat', { type: 'sent', to: 'airline', kind: 'commit' }, { afterUs: 110 * ms }).caption(
-    'The site is back, but “commit” comes too late. After a yes vote, you can’t decide alone.',
+    'The site is back, but “commit” comes too late. After a yes vote, a participant must wait for the decision.',
   ),
 ]);
 

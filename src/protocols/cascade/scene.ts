@@ -95,9 +95,8 @@ function drawJobs(run: SceneRun, tier: NodeView): Extract<Mark, { type: 'dots' }
 function drawTier(run: SceneRun, tier: NodeView): Mark[] {
   const { at, pick } = run;
   const node = tier.id;
-  const { params, queue, rowCount, isDatabase, pitch } = readTier(run, tier);
+  const { params, queue, perDot, rowCount, isDatabase, pitch } = readTier(run, tier);
   const length = rowCount * pitch + 8;
-  const isFull = queue.length > 0 && queue.length >= 0.9 * params.queueCapacity;
   const align = pick('middle', 'start');
   const marks: Mark[] = [
     {
@@ -114,21 +113,22 @@ function drawTier(run: SceneRun, tier: NodeView): Mark[] {
       at: pick(at(node, 0, -42 - length / 2), at(node, 36 + length / 2, 10)),
       width: pick(46, length),
       height: pick(length, 27),
-      tone: isFull ? 'waiting' : undefined,
+      alt: `${queue.length} queued`,
     },
   ];
-  const count = { type: 'text', node, text: `${queue.length} queued`, size: 14, isLight: !isFull } as const;
-  const countTone = isFull ? 'waiting' : 'plain';
+  // No count, because the dots change more often than a text.
+  const queueLabel = {
+    type: 'text',
+    node,
+    text: perDot > 1 ? `queue, ${perDot} per dot` : 'queue',
+    alt: '',
+    size: 14,
+    tone: 'plain',
+    isLight: true,
+  } as const;
+  const wideLabel = { ...queueLabel, at: at(node, 0, -52 - length) };
   if (!isDatabase)
-    return [
-      ...marks,
-      {
-        ...count,
-        at: pick(at(node, 0, 79), [352, at(node)[1] - 16]),
-        tone: countTone,
-        align: pick('middle', 'end'),
-      },
-    ];
+    return [...marks, pick<Mark>(wideLabel, { ...queueLabel, at: [334, at(node)[1] - 15], align: 'end' })];
 
   const load = run
     .getRecentEntries(SECOND_US)
@@ -143,7 +143,12 @@ function drawTier(run: SceneRun, tier: NodeView): Mark[] {
   } as const;
   const [gets, can] = [`gets ${formatNumber(load)}/s`, `can do ${formatNumber(limit)}/s`];
   return pick<Mark[]>(
-    [...marks, { ...rates, at: at(node, 0, 77), text: gets }, { ...rates, at: at(node, 0, 96), text: can }],
+    [
+      ...marks,
+      { ...wideLabel, text: 'queue' },
+      { ...rates, at: at(node, 0, 77), text: gets },
+      { ...rates, at: at(node, 0, 96), text: can },
+    ],
     [...marks, { ...rates, size: 14, at: [352, at(node)[1] - 16], text: `${gets}, ${can}` }],
   );
 }
@@ -176,7 +181,7 @@ export const chainScene: Scene = {
       CHAIN.map((id, i): [string, NodePlace] => [
         id,
         {
-          at: pick([58 + 160 * i, 272], [52, 28 + 86 * i]),
+          at: pick([58 + 160 * i, 274], [52, 28 + 86 * i]),
           shape: i === 0 ? 'none' : i === CHAIN.length - 1 ? 'database' : 'box',
           size: pick([76, 72], [52, 46]),
         },

@@ -79,7 +79,7 @@ function explainFailure(run: RunSnapshot, request: RequestRecord, decision?: Dec
   if (reason === 'the leader does not answer')
     return wasDownDuring(run, leader, request)
       ? `Every withdrawal goes through ${getName(leader)}, which was down.`
-      : `${getName(home)} may not decide alone, and got no reply from ${getName(leader)} in time.`;
+      : `Only the leader can decide, and ${getName(home)} got no reply from ${getName(leader)} in time.`;
   if (decision)
     return `${getName(decision.replica)} ${decision.isApproved ? 'approved' : 'declined'}, but no answer reached ${client} in time.`;
   return wasDownDuring(run, home, request)

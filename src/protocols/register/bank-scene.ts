@@ -37,7 +37,15 @@ function drawClient(run: SceneRun, { id: node }: NodeView): Mark[] {
   const request = requests.at(-1);
   const [text, ownTone]: Phrase =
     cash > 0 ? [`$${cash}`, 'ok'] : request ? describeRequest(request) : ['$0', 'plain'];
-  const tone = mark(requests, ownTone);
+  // The first payout was right, so only a later one is red.
+  const first = run.history.requests
+    .filter(isPayout)
+    .toSorted((a, b) => Number(a.endedAt) - Number(b.endedAt))[0];
+  const harmed = run.history.requests.filter((other) => mark(other, false));
+  const tone = mark(
+    requests.filter((own) => own !== first || harmed.length === 1),
+    ownTone,
+  );
   const dx = 76 * getInwardSign(run, node);
   return [
     { type: 'text', node, at: at(node, 0, pick(-55, -45)), text: getName(node), size: pick(19, 16) },
@@ -122,6 +130,10 @@ function drawReplica(run: SceneRun, replica: NodeView, initial: number): Mark[] 
       tone,
     },
   ];
+  if (run.params.policy === 'majority' && getRoleNodes(view, 'replica')[0] === replica) {
+    const place = pick(at(node, -52, -62), at(node, -28, -49));
+    marks.push({ type: 'glyph', node, at: place, glyph: 'crown', size: pick(38, 28), alt: 'leader' });
+  }
   const speech = getSpeech(run, replica, initial);
   if (!speech) return marks;
   const sign = getInwardSign(run, node);

@@ -52,7 +52,7 @@ describe('account', async () => {
     ['B’s copy still said $100.', { cut: 2 }, []],
     ['B’s copy already said $40.', {}, []],
     ['B lost its disk, so its copy said $100 again.', {}, wipe('B', 100)],
-    ['B may not decide alone, and got no reply from A in time.', { ...majority, cut: 2 }, []],
+    ['Only the leader can decide, and B got no reply from A in time.', { ...majority, cut: 2 }, []],
     ['Replica A checked the balance with a majority.', majority, []],
     ['A didn’t hear from a majority in time.', { ...majority, cut: 2 }, fault('C', 'crash', 0)],
     ['A approved, but no answer reached Alice in time.', {}, cut('alice', 'A', 45)],

@@ -122,8 +122,8 @@ export const chargeSpec = defineSpec({
     if (!call || call.id === null) return null;
     if (call.charges > 1) {
       if (allowsRetries && isDuplicated)
-        return 'The service took each copy of the request for a new payment.';
-      return `The service took ${isDuplicated ? 'the duplicate' : 'each retry'} for a new payment.`;
+        return 'The service treated each copy of the request as a new payment.';
+      return `The service treated ${isDuplicated ? 'the duplicate' : 'each retry'} as a new payment.`;
     }
     if (call.observation?.as !== 'timeout' || !isSettled) return null;
     if (hasLateReply) return 'The reply came after the timeout.';

@@ -97,8 +97,9 @@ function drawStrip({ items }: Strip): { readonly shapes: readonly Shape[]; reado
     else {
       const height = Math.round(item.okShare * STRIP_HEIGHT);
       ok.push(boxPath([centre, STRIP_HEIGHT - height / 2], width, height, 0));
-      // Thinner than the others, so that colour isn't the only difference.
-      failed.push(boxPath([centre, (STRIP_HEIGHT - height) / 2], width - 4, STRIP_HEIGHT - height, 0));
+      // Only a stub, so that the height of a bar is what was served.
+      if (height < STRIP_HEIGHT)
+        failed.push(boxPath([centre, Math.max(2, STRIP_HEIGHT - height - 2)], width, 4, 0));
     }
   }
   const bars = [

@@ -27,6 +27,7 @@ import { useElementSize } from '../use-element-size';
 import { formatCrashPoint } from './find-crash-points';
 import { MotionCanvas } from './MotionCanvas';
 import styles from './StageFigure.module.css';
+import { listScriptedFaults } from './stage-model';
 
 const POSITIONS = 500;
 /** In CSS pixels. These must match `StageFigure.module.css`. */
@@ -167,7 +168,7 @@ export function Scrubber({ hasMarkers }: { hasMarkers: boolean }) {
   const run = useRun();
   const boxRef = useRef<HTMLDivElement>(null);
   const inputRef = useRef<HTMLInputElement>(null);
-  useRunState((s) => `${s.recordingId} ${s.branch} ${run.userCommands().length}`);
+  useRunState((s) => `${s.recordingId} ${s.branch} ${run.userCommands().length} ${s.narration === 'off'}`);
   // The input follows only while the run stands, because changing it costs a layout.
   const restingAt = useRunState((s) => (s.mode === 'playing' ? null : s.at));
   const getShare = (at: number) => clamp(run.timeScale().msAt(at) / run.timeScale().lengthMs);
@@ -202,6 +203,17 @@ export function Scrubber({ hasMarkers }: { hasMarkers: boolean }) {
           }}
         />
         <div className={styles.markers}>
+          {listScriptedFaults(run).map(({ id, at: faultAt, command }) => (
+            <span
+              key={id}
+              className={styles.scripted}
+              style={{ left: `${100 * getShare(faultAt)}%` }}
+              hidden={faultAt > run.timeScale().end}
+              title={`In the story: ${formatCommand(command, run)}`}
+            >
+              <MarkerIcon command={command} />
+            </span>
+          ))}
           {commands.map((_, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: a marker keeps its focus while it is moved.
             <Marker key={index} {...{ index, commands }} onRemove={() => inputRef.current?.focus()} />

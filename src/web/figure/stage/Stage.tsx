@@ -77,11 +77,11 @@ export function Stage(props: StageProps) {
   );
 }
 
-function getTargetPoint(target: Target, { size }: StageModel): Point | null {
+function getTargetPoint(target: Target, model: StageModel): Point | null {
   if (target.type === 'message') return null;
   if (target.type === 'node') return target.node.place.at;
   return target.type === 'crack'
-    ? getCrackHandle(target.crack, size)
+    ? getCrackHandle(target.crack, model)
     : getCurvePoint(target.link.segment, target.link.bend, 0.5);
 }
 
@@ -150,6 +150,7 @@ function LiveStage({ tool, tools, onAct, layout, scale }: StageProps & { layout:
     const stop = isAtStop(s) ? run.narrationStops[s.narrationStop] : undefined;
     return stop?.kind === 'step' ? stop.step.pointsAt : undefined;
   });
+  const isNarrated = useRunState((s) => s.narration !== 'off' && s.narration !== 'ready');
   const isPlaying = useRunState((s) => s.mode === 'playing');
   const [hoverPoint, setHoverPoint] = useState<Point | null>(null);
   const [menu, setMenu] = useState<{ label: string; items: readonly MenuEntry[] }>({
@@ -340,7 +341,7 @@ function LiveStage({ tool, tools, onAct, layout, scale }: StageProps & { layout:
           {model.scene.drawQueues && <MotionCanvas draw={drawQueues} scale={scale} size={model.size} />}
           <MotionCanvas draw={motion.draw} scale={scale} size={model.size} />
           <svg className={styles.drawing} viewBox={`0 0 ${model.size.join(' ')}`} aria-hidden="true">
-            <StageTags model={drawnModel} isRepairable={isAllowed('partition')} />
+            <StageTags model={drawnModel} isRepairable={isAllowed('partition') && !isNarrated} />
             {drag && <SvgShapes shapes={drag.preview} />}
           </svg>
           {targets.map((target) => {

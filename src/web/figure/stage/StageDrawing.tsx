@@ -3,25 +3,32 @@
 import { memo, type ReactNode } from 'react';
 import type { Mark, Point } from '#/engine/contracts';
 import { getCurvePoint, getDirection, getNormal, move } from '#/web/drawing/geometry';
+import { type Box, placeLabel } from '#/web/drawing/place-label';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { curvePath, path, round, type Shape, zigzagPath } from '#/web/drawing/shapes';
-import { textWidth } from '#/web/drawing/text-metrics';
 import { cx } from '#/web/ui';
-import { drawBody, drawMark, drawTag } from './draw-marks';
+import { drawBody, drawMark, drawTag, getTextBox, measureTag, type TagLook } from './draw-marks';
 import styles from './Stage.module.css';
 import { type Crack, joins, type StageLink, type StageModel } from './stage-model';
 
-/** Keeps a tag of this text inside the stage. */
-function keepInside([x, y]: Point, text: string, [width, height]: Point): Point {
-  const half = textWidth(text, 14, true) / 2 + 10;
-  return [Math.min(width - half, Math.max(half, x)), Math.min(height - 13, Math.max(13, y))];
-}
+const listBodies = ({ nodes }: StageModel): readonly Box[] => nodes.map(({ place }) => place);
 
-/** Returns the place of a crack's button: at its upper or left end. */
-export function getCrackHandle({ line }: Crack, size: Point): Point {
-  const [x, y] = getDirection(line);
-  const isFirst = Math.abs(y) > 0.4 ? y > 0 : x > 0;
-  return keepInside(line[isFirst ? 0 : 1], 'was cut', size);
+/** Returns the boxes of the texts and dials, which a tag must not cover. */
+const listContent = ({ marks }: StageModel): readonly Box[] =>
+  marks.flatMap((mark): Box[] => {
+    if (mark.type === 'dial') return [{ at: mark.at, size: [0.7 * mark.size, 0.8 * mark.size] }];
+    if ((mark.type !== 'text' && mark.type !== 'token') || !mark.text) return [];
+    const { centre, width, height } = getTextBox(mark);
+    return [{ at: move(mark.at, centre), size: [width, height] }];
+  });
+
+/** Returns the place of a crack's button: at an end, by preference the upper or left one. */
+export function getCrackHandle({ line }: Crack, model: StageModel): Point {
+  const direction = getDirection(line);
+  const isFirst = Math.abs(direction[1]) > 0.4 ? direction[1] > 0 : direction[0] > 0;
+  const beyond = [move(line[0], direction, -24), move(line[1], direction, 24)];
+  const candidates = [line, beyond].flatMap((ends) => (isFirst ? ends : ends.toReversed()));
+  return placeLabel(candidates, measureTag('was cut'), listBodies(model), model.size);
 }
 
 function drawLink({ segment, bend, isCut, isLossy, delayUs }: StageLink): Shape {
@@ -35,16 +42,15 @@ function drawLink({ segment, bend, isCut, isLossy, delayUs }: StageLink): Shape 
   });
 }
 
-function drawLinkTag({ segment, bend, outward, tag }: StageLink, size: Point): Shape {
+/** Returns places beside a link, clear of its messages. These are wider than tall, so a steep link needs more room. */
+function listLinkTagPlaces({ segment, bend, outward, tag }: StageLink): readonly Point[] {
   const normal = getNormal(segment);
-  // Beside the link, clear of its messages. These are wider than tall, so a steep link needs more room.
-  const distance = 54 + Math.abs(normal[0]) * (textWidth(tag, 14, true) / 2 + Math.abs(bend) / 1.5);
-  const at = move(
-    getCurvePoint(segment, bend, 0.5),
-    normal,
-    (bend === 0 ? outward : Math.sign(bend)) * (distance - Math.abs(bend) / 2.4),
+  const distance =
+    54 + Math.abs(normal[0]) * (measureTag(tag)[0] / 2 + Math.abs(bend) / 1.5) - Math.abs(bend) / 2.4;
+  const side = bend === 0 ? outward : Math.sign(bend);
+  return [side * distance, -side * distance, side * 24, 0].map((by) =>
+    move(getCurvePoint(segment, bend, 0.5), normal, by),
   );
-  return drawTag(tag, keepInside(at, tag, size), 'plain');
 }
 
 function drawCrack({ line, isPast }: Crack): readonly Shape[] {
@@ -152,21 +158,40 @@ export function StageDrawing({
  */
 export function StageTags({ model, isRepairable = false }: { model: StageModel; isRepairable?: boolean }) {
   const { size, nodes, links, cracks, note } = model;
+  const content = listContent(model);
+  const place = (text: string, look: TagLook, candidates: readonly Point[], obstacles = content) =>
+    drawTag(text, placeLabel(candidates, measureTag(text), obstacles, size), look);
+  const everything = [...content, ...listBodies(model)];
   const tags = [
     ...links.flatMap((link) =>
-      link.tag && (!link.isQuiet || link.delayUs > 0) ? drawLinkTag(link, size) : [],
-    ),
-    ...nodes.flatMap(({ tag, place }) =>
-      tag
-        ? drawTag(tag.text, keepInside(move(place.at, [0, -place.size[1] / 2]), tag.text, size), tag.look)
+      link.tag && (!link.isQuiet || link.delayUs > 0)
+        ? place(link.tag, 'plain', listLinkTagPlaces(link), everything)
         : [],
     ),
+    ...nodes.flatMap(
+      ({
+        tag,
+        place: {
+          at,
+          size: [, height],
+        },
+      }) => {
+        const offsets = [0, 9, -height, -height - 9].map((dy) => -height / 2 - dy);
+        return tag
+          ? place(
+              tag.text,
+              tag.look,
+              offsets.map((dy) => move(at, [0, dy])),
+            )
+          : [];
+      },
+    ),
     ...cracks.flatMap((crack) => {
-      const at = getCrackHandle(crack, size);
+      const at = getCrackHandle(crack, model);
       if (crack.isPast) return drawTag('was cut', at, 'plain');
       return isRepairable ? drawTag('Repair', at, 'plum') : [];
     }),
-    ...(note ? [drawTag(note, keepInside([0, 0], note, size), 'plain')] : []),
+    ...(note ? [place(note, 'plain', [[0, 0], [size[0], 0], [0, size[1]], size], everything)] : []),
   ];
   return <Layer shapes={tags} />;
 }

@@ -39,7 +39,7 @@ const TOOL_LABELS = { crash: 'Crash', partition: 'Partition', delay: 'Delay', dr
 const TOOL_HINTS: Readonly<Record<StageTool, string>> = {
   crash: 'Pick a node to crash or restart.',
   partition: 'Draw a line across links, or pick a node to cut off.',
-  delay: 'Pull a link, or pick it.',
+  delay: 'Drag a link to the side to delay it. Further is slower.',
   drop: 'Pick a message, or a link to choose from its messages.',
   menu: 'Pick a node, link or message to see all its faults.',
 };

@@ -94,6 +94,13 @@ export function Story({ prediction, isPresenting, children }: StoryProps) {
     return () => clearTimeout(timer);
   }, [run, continuesByItself, stopIndex, textLength]);
 
+  // Play must not look as if the story went on by itself.
+  useEffect(() => {
+    if (question && narration === 'holding') run.pause();
+  }, [run, question, narration]);
+  const [hasSeenEnd, setHasSeenEnd] = useState(false);
+  if (stop && isLast && !hasSeenEnd) setHasSeenEnd(true);
+
   /** The pressed button disappears, so Play takes the focus and the keys keep working. */
   function proceed(): void {
     const figure = rowRef.current?.closest('figure');
@@ -147,6 +154,17 @@ export function Story({ prediction, isPresenting, children }: StoryProps) {
         ) : (
           <>
             {step?.answers && prediction ? <Feedback {...prediction} /> : children}
+            {narration === 'off' && !hasSeenEnd && run.narrationStops.length > 0 && (
+              <Button
+                className={styles.next}
+                variant="quiet"
+                icon={<PlayIcon size={14} />}
+                aria-label="Story from the start"
+                onClick={run.replayNarration}
+              >
+                Story
+              </Button>
+            )}
             {stop && (
               <Button className={styles.next} onClick={proceed}>
                 {isLast ? 'Your turn' : 'Continue'}

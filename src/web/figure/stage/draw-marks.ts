@@ -93,14 +93,18 @@ export function drawToken(token: Token): readonly Shape[] {
   ];
 }
 
+export type TagLook = 'solid' | 'plain' | 'plum';
+
+export const measureTag = (text: string): Point => [textWidth(text, 14, true) + 16, 23];
+
 /** Draws a small label about a fault. A plum one is something that the learner has placed or can press. */
-export function drawTag(text: string, at: Point, look: 'solid' | 'plain' | 'plum'): Shape {
+export function drawTag(text: string, at: Point, look: TagLook): Shape {
   const [fill, ink, stroke] = {
     solid: ['--slate', '--on-slate', undefined],
     plain: ['--well', '--ink-2', '--rule'],
     plum: ['--surface', '--plum-text', '--plum'],
   }[look];
-  const outline = path(boxPath(ORIGIN, textWidth(text, 14, true) + 16, 23, 12), { fill, stroke, width: 1.5 });
+  const outline = path(boxPath(ORIGIN, ...measureTag(text), 12), { fill, stroke, width: 1.5 });
   return group(at, [outline, drawText(text, ORIGIN, 14, ink as Colour)]);
 }
 

@@ -57,9 +57,7 @@ export function findTarget(
   tool: StageTool | null,
 ): Target | null {
   const isFor = (...tools: StageTool[]) => tool === null || tool === 'menu' || tools.includes(tool);
-  const handle = findNearest(model.cracks, 30, (crack) =>
-    getDistance(point, getCrackHandle(crack, model.size)),
-  );
+  const handle = findNearest(model.cracks, 30, (crack) => getDistance(point, getCrackHandle(crack, model)));
   if (handle) return { type: 'crack', crack: handle };
   const node = findNearest(model.nodes, 4, ({ place }) => getGap(place, point));
   if (node && isFor('crash', 'partition', 'delay')) return { type: 'node', node };
