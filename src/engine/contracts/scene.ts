@@ -120,8 +120,11 @@ export type Mark =
       readonly periodUs: Micros;
     });
 
-/** A run after one of its events. It has no finer time: timers, dials and messages move by themselves. */
-export interface SceneRun extends Omit<DisplayRun, 'now'> {
+/**
+ * A run after one of its events. Timers, dials and messages move by themselves, so `now` is the time of that event.
+ * Only under heavy traffic is it the cursor's, so that rates fall when the traffic stops.
+ */
+export interface SceneRun extends DisplayRun {
   /** Picks a value for the layout that is being drawn. */
   readonly pick: <T>(wide: T, narrow: T) => T;
   /** Returns the centre of a node, moved by some stage units. */

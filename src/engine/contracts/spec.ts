@@ -186,6 +186,8 @@ export interface Spec<Facts = unknown> {
    * The stage shows it after the result. Return null unless the facts prove it.
    */
   explain?(facts: Facts): string | null;
+  /** Says what is still wrong at the end of a run that has kept every promise. The result is then neutral. */
+  findCaveat?(facts: Facts): string | null;
   /**
    * Names an assumption of the protocol that the faults break. It gets the facts of the run with only the faults
    * that cause the result, and is not asked if the run ends well.

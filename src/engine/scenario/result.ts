@@ -80,7 +80,7 @@ export interface Result {
   readonly detail: string;
   /** The spec's reason for the final result, or null. The stage shows it instead of `detail`. */
   readonly why: string | null;
-  /** True if the status is `ok` although something bad happened: an allowed anomaly, or a client's crash. */
+  /** True if the status is `ok` although something bad happened: an allowed anomaly, a client's crash or a caveat. */
   readonly isNeutral: boolean;
   /** Precedes `detail` if `explainResult` finds the same result without the faults that were added to the scenario. */
   readonly noChangeNote?: string;
@@ -310,6 +310,7 @@ export function getResult(
           Math.max(scenario.stop.atUs, view.graceEndsAt),
         ),
   ];
+  const caveat = status === 'ok' ? (spec.findCaveat?.(facts) ?? null) : null;
   const isOpen = !harm && 'isDeferred' in recovery;
   return {
     status: isOpen ? 'running' : status,
@@ -321,8 +322,8 @@ export function getResult(
     bareText,
     text: isAfterRepair ? `Once the faults end: ${bareText}` : bareText,
     detail: isOpen ? 'Checking whether this lasts…' : hasEnded ? details.filter(Boolean).join(' ') : '',
-    why: hasEnded && !isAfterRepair ? (spec.explain?.(facts) ?? null) : null,
-    isNeutral: status === 'ok' && (allowed.length > 0 || counts.abandoned > 0),
+    why: hasEnded && !isAfterRepair ? (caveat ?? spec.explain?.(facts) ?? null) : null,
+    isNeutral: status === 'ok' && (allowed.length > 0 || counts.abandoned > 0 || caveat !== null),
     properties,
     requests: counts,
     effects: spec.effect ? snapshot.effects.filter(({ name }) => name === spec.effect).length : null,

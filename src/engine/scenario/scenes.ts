@@ -41,13 +41,13 @@ export function createSceneRun(
   scenario: Scenario,
   scene: Scene,
   layout: Layout,
-  run: Omit<DisplayRun, 'now'>,
+  run: DisplayRun,
   getRecentEntries: SceneRun['getRecentEntries'],
 ): SceneRun {
   const places = getPlaces(scenario, scene, layout);
-  const { view, hasEnded, params, getName, mark } = run;
+  const { view, now, hasEnded, params, getName, mark } = run;
   return {
-    ...{ view, hasEnded, params, getName, mark, getRecentEntries },
+    ...{ view, now, hasEnded, params, getName, mark, getRecentEntries },
     get history() {
       return run.history;
     },

@@ -31,8 +31,8 @@ function countCalls({ history }: SceneRun, from: Micros, to: Micros) {
 }
 
 function drawUsers(run: SceneRun, node: string): Mark[] {
-  const { at, pick, view } = run;
-  const { calls, served } = countCalls(run, view.at - GOODPUT_WINDOW_US, view.at);
+  const { at, pick, now } = run;
+  const { calls, served } = countCalls(run, now - GOODPUT_WINDOW_US, now);
   const failed = calls.filter(({ outcome }) => outcome !== 'ok');
   const share = calls.length > 0 ? served / calls.length : 0;
   const failedTone = calls.length > 0 ? run.mark(failed, 'waiting' as const) : 'plain';
@@ -203,14 +203,14 @@ export const chainScene: Scene = {
   },
 
   summarize(run) {
-    const { calls, served } = countCalls(run, run.view.at - GOODPUT_WINDOW_US, run.view.at);
+    const { calls, served } = countCalls(run, run.now - GOODPUT_WINDOW_US, run.now);
     return calls.length > 0
       ? `${toPercent(served, calls.length)} % served at the end`
       : 'no answers at the end';
   },
 
-  drawStrip({ history, view }) {
-    const end = Math.floor(view.at / BAR_US);
+  drawStrip({ history, now }) {
+    const end = Math.floor(now / BAR_US);
     const first = Math.max(0, end - BAR_COUNT);
     const bars = Array.from({ length: end - first }, () => ({ served: 0, total: 0 }));
     for (const { endedAt, outcome } of history.requests) {

@@ -32,8 +32,8 @@ it('reports a server’s own lines that a clock step has reordered', async () =>
 });
 
 it.each([
-  ['Payment’s clock was 200 ms slow, and the lines were only 40 ms apart.', {}, []],
-  ['Payment’s clock was 100 ms fast, and the lines were only 40 ms apart.', { 'payment-clock': 100 }, []],
+  ['Payment’s clock was 200 ms slow, and the events were really 40 ms apart.', {}, []],
+  ['Payment’s clock was 100 ms fast, and the events were really 40 ms apart.', { 'payment-clock': 100 }, []],
   ['Payment’s clock was 30 ms slow, but the lines were 40 ms apart.', { 'payment-clock': -30 }, []],
   ['All clocks agreed.', { 'payment-clock': 0 }, []],
   ['Each server counted on from the number that it received.', { sort: 'number' }, []],

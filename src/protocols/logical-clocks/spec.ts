@@ -210,7 +210,7 @@ function explainMergedLog(facts: MergedLogFacts): string | null {
     if (facts.numbered) return null;
     if (!isCause(first.cause, first.line)) return `${run.getName(first.line.node)}’s clock was set back.`;
     const { text, gap } = compareClocks(run, first.cause, first.line);
-    return `${text}, and the lines were only ${gap} apart.`;
+    return `${text}, and the events were really ${gap} apart.`;
   }
   if (facts.missingLines.length > 0 || facts.lostNotification) return findBrokenAssumption(facts);
   if (causalPairs.length === 0) return null;

@@ -26,7 +26,15 @@ function simulate(untilMs: number, commands: readonly TimedCommand[] = [], varia
       scenario,
       electionScene,
       'wide',
-      { view, history, getName, params: view.params, hasEnded: false, mark: (_, otherwise) => otherwise },
+      {
+        view,
+        now: view.at,
+        history,
+        getName,
+        params: view.params,
+        hasEnded: false,
+        mark: (_, otherwise) => otherwise,
+      },
       () => [],
     );
     return {

@@ -230,6 +230,10 @@ export const clusterSpec = defineSpec({
     },
   },
   describeProgress: ({ run, leaders, commits }) => describeProgress(run, leaders, commits),
+  findCaveat: ({ run }) =>
+    run.requests.length > 0 && !hasServingLeader(run.view)
+      ? 'But at the end, no leader has a majority.'
+      : null,
   explain: ({ run, leaders, commits }) => explain(run, leaders, commits),
   describeSuccess({ run, leaders: [leader] }) {
     const [write, read, ...others] = run.requests;

@@ -67,10 +67,11 @@ export class Cursor {
     this.msSincePublish += elapsedMs;
     const eventCount = index - this.store.state.index;
     const isBusy = eventCount * elapsedMs > BUSY_EVENTS_PER_FRAME * this.msSincePublish;
-    const isThrottled = this.session.scene?.sampleEvery
+    const isStream = this.session.scene?.sampleEvery !== undefined;
+    const isThrottled = isStream
       ? this.msSincePublish < STREAM_THROTTLE_MS
       : isBusy && this.msSincePublish < THROTTLE_MS;
-    if ((eventCount !== 0 && !isThrottled) || this.preview.moveWindow(at))
+    if (((eventCount !== 0 || isStream) && !isThrottled) || this.preview.moveWindow(at))
       return this.moveTo(branch, index, at);
     this.isDirty ||= eventCount !== 0;
     this.setTime(at);

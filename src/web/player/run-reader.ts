@@ -193,8 +193,11 @@ export class RunReader {
     if (!scene) throw new Error(`${scenario.title} has no scene.`);
     const view = this.view();
     const getSnapshot = () => this.getSnapshot(false);
+    const { at, hasEnded } = this.store.state;
+    const now = scene.sampleEvery && !hasEnded ? Math.max(view.at, at) : view.at;
     const run = {
       view,
+      now,
       hasEnded: this.store.state.hasEnded,
       params: view.params,
       getName: this.getName,
@@ -203,7 +206,7 @@ export class RunReader {
         return getSnapshot();
       },
     };
-    return createSceneRun(scenario, scene, layout, run, (us) => this.entriesSince(view.at - us, view.index));
+    return createSceneRun(scenario, scene, layout, run, (us) => this.entriesSince(now - us, view.index));
   }
 
   /** Returns the entries from a time up to a position, without copying the trace before them. */

@@ -71,7 +71,7 @@ const oracle: SceneOracle = ({ history, view, marks, summary, result }) => {
       ) &&
       `no line shows that “${why}”`,
     gapMs !== undefined && !hasGap && `no cause and effect were ${gapMs} ms apart`,
-    why.includes('only') && early.length === 0 && 'explains an early line, but there is none',
+    why.includes('really') && early.length === 0 && 'explains an early line, but there is none',
     why.includes('agreed') && lines.some(({ clock, at }) => clock !== at) && 'says that the clocks agreed',
     why.includes('lost message') && !hasLostMessage && 'says that a message was lost',
   ];

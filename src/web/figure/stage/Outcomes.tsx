@@ -34,7 +34,7 @@ export function listChanges({ knobs, applied, crashSteps }: PlayedTry, run: Run)
         (hasTime ? ` at ${formatDuration(Math.round(at / 1000) * 1000)}` : '')
     );
   });
-  return [...settings, ...faults];
+  return [...faults, ...settings];
 }
 
 export function Tiles() {

@@ -170,6 +170,25 @@ describe('tries', () => {
     expect(getTiles()).toEqual([['Crash browser at 24 ms', '$10 charged, no answer', 'neutral']]);
   });
 
+  it('is neutral if Raft has answered everything, but has no majority left', async () => {
+    const { run, play } = await setUp('raft-log');
+    run.play();
+    play();
+    expect(run.result().isNeutral).toBe(false);
+    const at = run.now();
+    const crashes = ['S2', 'S3'].map((node) => ({
+      at,
+      command: { verb: 'crash', node: nodeId(node), disk: 'kept' } as const,
+    }));
+    run.tries?.play({ commands: crashes });
+    play();
+    expect(run.result()).toMatchObject({
+      status: 'ok',
+      isNeutral: true,
+      why: 'But at the end, no leader has a majority.',
+    });
+  });
+
   it('moves the failure slider when everything is repaired', async () => {
     const { run, click, play, getModel, getCommands } = await setUp('neither');
     click(PAYMENT);
@@ -240,6 +259,18 @@ describe('a steady run', () => {
     drag([240, 170], [380, 370]);
     expect(run.userCommands()).toMatchObject([{ at: 20 * SECOND, command: { verb: 'cut' } }]);
     expect(run.result().text).toBe('S2 still thinks it leads, but can’t reach a majority.');
+  });
+
+  it('lets its rates fall to zero when the traffic stops', async () => {
+    const { run, play, click, getModel } = await setUp('cascading', { isSteady: true });
+    const getRate = () =>
+      getModel().marks.flatMap((mark) =>
+        mark.type === 'text' && mark.text.startsWith('gets') ? mark.text : [],
+      );
+    expect(getRate()).not.toEqual(['gets 0/s']);
+    click(run.sceneRun('wide').at('users'));
+    play(6_000);
+    expect(getRate()).toEqual(['gets 0/s']);
   });
 
   it('ends the script at the first command, and its slider shows the value in force', async () => {

@@ -12,7 +12,11 @@ export function usePosition(): string {
   const periodUs = run.scene?.sampleEvery ? (STREAM_PERIOD_MS * run.scenario.playbackUsPerSecond) / 1000 : 0;
   return useRunState(({ recordingId, branch, index, at, mode, hasEnded }) => {
     const isCoarse = periodUs > 0 && mode === 'playing';
-    const position = isCoarse ? `${Math.floor(at / periodUs)} ${run.pinnedEntries().at(-1)?.id}` : index;
+    const position = isCoarse
+      ? `${Math.floor(at / periodUs)} ${run.pinnedEntries().at(-1)?.id}`
+      : periodUs > 0
+        ? `${index} ${at}`
+        : index;
     return `${recordingId} ${branch} ${position} ${hasEnded}`;
   });
 }
