@@ -186,7 +186,9 @@ export class Playback {
     const { timeScale } = this.preview;
     const { branch, speed } = this.store.state;
     const nowMs = timeScale.msAt(this.cursor.time);
-    const target = timeScale.timeAt(nowMs + elapsedMs * this.getPace(nowMs) * (SPEEDS[speed]?.factor ?? 1));
+    const targetMs = nowMs + elapsedMs * this.getPace(nowMs) * (SPEEDS[speed]?.factor ?? 1);
+    // Rounding could otherwise move the cursor back across the event at which it stands.
+    const target = Math.max(this.cursor.time, timeScale.timeAt(targetMs));
     this.playedMs += elapsedMs;
     recording.advance(branch, target, MAX_EVENTS_PER_FRAME);
     const at = recording.clampToRecorded(branch, target);
