@@ -105,6 +105,9 @@ export class Tries {
    * event in a new try, in place of its earlier uses.
    */
   runAction(action: Action): string | null {
+    // The editor shows the reason for a rejection.
+    if (!this.store.state.hasEnded && this.editor.validateAction(action) !== null)
+      return this.editor.runAction(action);
     if (action.setKnobs) this.setKnobs(action.setKnobs);
     const added = getActionCommands(action);
     if (added.length === 0) return null;
