@@ -114,7 +114,7 @@ function verifyTableTarget(
   }
   const meetsTarget = (variants: readonly Variant[]) => {
     const filled = collectCells(variants);
-    return reachable.every((name) => filled.has(name));
+    return cells.every((name) => impossible.includes(name) || filled.has(name));
   };
   if (meetsTarget([challenge.start ?? {}])) errors.push('The start meets the challenge already.');
   if (meetsTarget(challenge.nearMisses.map((d) => d.variant)))

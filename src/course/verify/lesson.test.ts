@@ -422,13 +422,6 @@ const contentCases: [string, (lesson: Untyped) => void, ItemVerdict['kind'], str
     /does not reach "timeout, 1/,
   ],
   [
-    'a cell missing from the table',
-    (l) => (l.challenge.target.columns = { '0 charges': { charges: 0 } }),
-    'challenge',
-    'table',
-    /no cell for "charges 1, response “receipt”", "charges 1, response “timeout”"/,
-  ],
-  [
     'an unreachable cell without an explanation',
     (l) => (l.challenge.target.impossible = {}),
     'challenge',

@@ -11,7 +11,7 @@ import type { CascadeMessages, CascadeParams } from './types';
 
 const CHAIN = ['users', 'web', 'orders', 'stock', 'database'];
 const SECOND_US = 1_000_000;
-const SAMPLE_EVERY = 5;
+const SAMPLE_EVERY = 8;
 /** A longer queue has several requests to a dot. */
 const MAX_QUEUE_DOTS = 50;
 const BAR_US = 500_000;

@@ -85,7 +85,7 @@ function drawParticipant(run: SceneRun, item: Item): Mark[] {
 function describeAnswer(request: RequestRecord): { text: string; tone: SceneTone } {
   if (request.outcome === 'open') return { text: 'Waiting…', tone: 'waiting' };
   if (request.outcome === 'unknown') return { text: 'No answer', tone: 'waiting' };
-  if (request.outcome === 'ok') return { text: 'Booked!', tone: 'ok' };
+  if (request.outcome === 'ok') return { text: 'Booked', tone: 'ok' };
   return { text: request.observation?.value === SOLD_OUT ? 'Sold out' : 'Aborted', tone: 'plain' };
 }
 

@@ -234,7 +234,7 @@ describe('playback controls', () => {
     const { query, button, click } = mount(run);
     const range = query<HTMLInputElement>(PLAYHEAD);
     expect(range.getAttribute('aria-valuetext')).toBe(
-      '34 milliseconds. The browser has asked for a charge of 10.',
+      '34 milliseconds. The browser has asked for a charge of $10.',
     );
     click(button('Step'));
     expect(run.now()).toBe(60_000);

@@ -7,7 +7,7 @@ import type { PlayerStore } from './store';
 const BUSY_EVENTS_PER_FRAME = 40;
 const THROTTLE_MS = 90;
 /** A stream of heavy traffic moves by itself, so its queues and numbers need fewer updates. */
-const STREAM_THROTTLE_MS = 125;
+const STREAM_THROTTLE_MS = 160;
 
 /** The current position in a recording. Publishes it, and the state derived from it, to the store. */
 export class Cursor {

@@ -224,7 +224,7 @@ export class Player {
   isFastToSimulate = () => (this.scene ? this.isEndless : this.editor.isFastToSimulate());
   isModified = () => this.editor.isModified();
   undo = () => (this.tries ?? this.editor).undo();
-  redo = () => this.editor.redo();
+  redo = () => (this.tries ?? this.editor).redo();
   reset = (steps?: readonly Step[]) => this.editor.reset(steps);
   load = (steps: readonly Step[], knobs: KnobValues) => this.editor.load(steps, knobs);
   restoreDefaults = () => this.editor.restoreDefaults();

@@ -25,6 +25,8 @@ export const getTryKey = ({ knobs, commands }: Try): string => canonicalJson({ k
 
 export class Tries {
   private readonly undoStack: Try[] = [];
+  /** The tries that were undone, each with the try that replaced it. */
+  private readonly redoStack: { readonly undone: Try; readonly restoredKey: string }[] = [];
 
   constructor(
     private readonly store: PlayerStore,
@@ -64,7 +66,15 @@ export class Tries {
 
   undo(): void {
     const previous = this.undoStack.pop();
-    if (previous) this.start(previous);
+    if (!previous) return;
+    this.redoStack.push({ undone: this.current, restoredKey: getTryKey(previous) });
+    this.start(previous);
+  }
+
+  /** Does nothing if the try has changed since the undo. */
+  redo(): void {
+    const last = this.redoStack.pop();
+    if (last?.restoredKey === getTryKey(this.current)) this.play(last.undone);
   }
 
   /** Applies a command at the cursor, and keeps those that follow it. Returns the reason for a rejection, or null. */

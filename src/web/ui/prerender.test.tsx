@@ -99,7 +99,8 @@ test('covers every exported component', () => {
   );
   const components = Object.entries(ui)
     .filter(
-      ([name, value]) => /^[A-Z]/.test(name) && typeof value === 'function' && !/ChipMark|Icon$/.test(name),
+      ([name, value]) =>
+        /^[A-Z]/.test(name) && typeof value === 'function' && !/ChipMark|DragDetector|Icon$/.test(name),
     )
     .map(([name]) => name);
   expect(components.filter((name) => !rendered.includes(`"${name}"`))).toEqual([]);

@@ -21,7 +21,7 @@ function getSpeech(run: SceneRun, node: string, state: ServerState, recent: read
     .slice(own.findLastIndex(({ type }) => type === 'restarted') + 1)
     .flatMap((entry) => (entry.type === 'sent' ? asMessage<RaftMessages>(entry) : []));
   if (role === 'leader')
-    return getLeaders(run.history).some(({ value }) => value.term > currentTerm) ? 'I still lead!' : null;
+    return getLeaders(run.history).some(({ value }) => value.term > currentTerm) ? 'I still lead' : null;
   if (role === 'pre-candidate') return 'Could I win?';
   if (role === 'follower' && sent.some(({ kind }) => kind === 'AppendEntries')) return 'I step down';
   if (leader !== '' || votedFor === '') return null;

@@ -189,6 +189,15 @@ describe('tries', () => {
     });
   });
 
+  it('undoes and redoes a change', async () => {
+    const { run, click, getCommands } = await setUp('neither');
+    click(PAYMENT);
+    run.undo();
+    expect(getCommands()).toEqual([]);
+    run.redo();
+    expect(getCommands()).toEqual(['crash 24']);
+  });
+
   it('moves the failure slider when everything is repaired', async () => {
     const { run, click, play, getModel, getCommands } = await setUp('neither');
     click(PAYMENT);

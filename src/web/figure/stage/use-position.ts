@@ -1,7 +1,7 @@
 import { useRun, useRunState } from '../run';
 
 /** Changing the DOM makes a frame late on a slow CPU, and numbers that change faster can't be read. */
-const STREAM_PERIOD_MS = 650;
+const STREAM_PERIOD_MS = 800;
 
 /**
  * Re-renders at each event of the run, and returns a value that changes with it. While heavy traffic plays, it does

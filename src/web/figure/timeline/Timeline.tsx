@@ -208,7 +208,7 @@ function TimeSlider({ ref, zoom }: { ref: RefObject<HTMLInputElement | null>; zo
       max={Math.round(timeScale.lengthMs)}
       step={1}
       value={Math.round(Math.min(timeScale.lengthMs, timeScale.msAt(at)))}
-      aria-label="Time"
+      aria-label={run.scene ? 'Time on the timeline' : 'Time'}
       aria-valuetext={`${formatSpokenTime(at)}. ${resultText}`}
       onKeyDown={handleKeyDown}
       onChange={(event) => run.seek(Math.round(timeScale.timeAt(Number(event.target.value))))}
