@@ -70,10 +70,10 @@ describe('goodput', () => {
       /^degraded: Every call now fails/,
     ],
     [
-      'the slowdown after the database has restarted',
+      'nothing about the slowdown after a later restart',
       { knobs: { retries: 0 } },
       fault('database', 'restart'),
-      /^degraded: The database is fast again\. Everybody/,
+      /^degraded: Everybody gets an answer again\./,
     ],
     [
       'a restarted tier',

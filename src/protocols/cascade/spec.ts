@@ -115,10 +115,12 @@ const hasOtherFault = ({ nodes, links }: View): boolean =>
   nodes.some(({ status, slowdown }) => status !== 'running' || slowdown > 1) ||
   links.some(({ cut, rules }) => cut || rules.loss > 0 || rules.delayUs > 0);
 
-function describeDatabase({ view, effects }: RunSnapshot): string {
+function describeDatabase({ view, effects, outages }: RunSnapshot): string {
   if (hasOtherFault(view)) return '';
   if (getRunParams<CascadeParams>(view).slowdown > 1) return 'The database is slow. ';
-  return effects.some(({ name }) => name === SLOWDOWN_EFFECT) ? 'The database is fast again. ' : '';
+  const slowJob = effects.findLast(({ name }) => name === SLOWDOWN_EFFECT);
+  // A later crash is the more likely cause of what happens now.
+  return slowJob && outages.every(({ from }) => from <= slowJob.at) ? 'The database is fast again. ' : '';
 }
 
 function describeGoodput(run: RunSnapshot, { answered, failed, hasErrors, stalled }: RecentCalls): string {

@@ -64,6 +64,7 @@ function measureBooking(run: RunSnapshot) {
     shortfall: run.shortfall,
     isStarted: log.length > 0,
     isCommitLogged: log.some(({ value }) => value === 'commit'),
+    isAbortLogged: decision?.value === 'abort',
     isTripBooked: trip?.outcome === 'ok',
     /** Commits that are in the log although the site crashed before it answered Nora. */
     unacknowledgedCommits: Number(decision?.value === 'commit' && trip?.outcome === 'unknown'),
@@ -101,9 +102,12 @@ function describeInDoubt({ inDoubt }: Booking): string | null {
     : `${first.name} is in doubt, and keeps the ${first.item} locked.`;
 }
 
-function describeTrip({ participants, inDoubt }: Booking): string {
-  if (participants.every(({ status }) => status === 'committed')) return 'Nora has her trip.';
-  return inDoubt.length > 0 ? 'Nora’s trip is open.' : 'Nora has no trip.';
+function describeTrip(booking: Booking): string {
+  const { participants, inDoubt, isCommitLogged, isAbortLogged, unacknowledgedCommits } = booking;
+  if (participants.every(({ status }) => status === 'committed'))
+    return unacknowledgedCommits > 0 ? 'Nora’s trip is booked, but she doesn’t know.' : 'Nora has her trip.';
+  if (inDoubt.length === 0 || isAbortLogged) return 'Nora has no trip.';
+  return isCommitLogged ? 'Site decided to commit.' : 'Nora’s trip is open.';
 }
 
 function describeOutcome({ participants, isTripBooked }: Booking): string | null {

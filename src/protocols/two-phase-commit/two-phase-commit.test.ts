@@ -25,6 +25,21 @@ await testSpecCases(lastSeat, [
     'degraded: Nora’s trip is open. Hotel and Airline are in doubt.',
   ],
   [
+    'doesn’t call the trip open after the decision to abort',
+    {},
+    [
+      [0, { verb: 'cut', links: [{ from: 'site', to: 'airline' }] }],
+      [500, 'crash', 'hotel'],
+    ],
+    'degraded: Nora has no trip. Hotel is in doubt.',
+  ],
+  [
+    'doesn’t call the trip open after the decision to commit',
+    {},
+    [[500, 'crash', 'airline']],
+    'degraded: Site decided to commit. Airline is in doubt.',
+  ],
+  [
     'aborts after a restart without a decision',
     { downtime: 4 },
     [],

@@ -22,7 +22,7 @@ import {
 } from '#/web/drawing/shapes';
 import { EFFECT_MS } from '#/web/player';
 import type { Run } from '../run';
-import { drawDots, drawMark, drawTag, drawToken, getBodyPath, getColours, measureToken } from './draw-marks';
+import { drawDots, drawMark, drawToken, getBodyPath, getColours, measureToken } from './draw-marks';
 import { findRoute, type Route, type StageModel } from './stage-model';
 
 /** The flight of a dot in a stream, at normal speed. */
@@ -75,10 +75,7 @@ function drawTimersAndDials({ marks, nodes, view, turned }: StageModel, now: Mic
       const left = clamp((mark.dueAt - now) / mark.fullUs);
       const stroke = left < TIMER_WARNING ? '--amber' : '--ink-3';
       const d = arcPath(node.place.at, node.place.size[0] / 2 + 6, 0, left);
-      // The arc is painted above the drawing, so the tag that it crosses is painted again.
-      const { tag, place } = node;
-      const tags = tag ? [drawTag(tag.text, move(place.at, [0, -place.size[1] / 2]), tag.look)] : [];
-      return left > 0.004 ? [path(d, { stroke, width: 6 }), ...tags] : [];
+      return left > 0.004 ? [path(d, { stroke, width: 6 })] : [];
     }
     const nodeView = view.nodes.find(({ id }) => id === mark.node);
     if (mark.type !== 'dial' || !nodeView) return [];
