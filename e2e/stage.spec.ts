@@ -298,7 +298,9 @@ test('with reduced motion, the story goes by stills and nothing starts by itself
   const expectStill = async (figure: Locator) => {
     const readFrame = async () => [
       await figure.ariaSnapshot(),
-      await figure.locator('canvas').evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL()),
+      await figure
+        .locator('canvas')
+        .evaluateAll((all: HTMLCanvasElement[]) => all.map((canvas) => canvas.toDataURL())),
     ];
     const before = await readFrame();
     await page.clock.runFor(20_000);
