@@ -165,7 +165,7 @@ const USUAL_LATENCY = 'Normally a message takes 20 to 40 ms.';
 
 const CALL_RULES = `Users’ calls come at any time, but on one node they run one after another. ${USUAL_LATENCY}`;
 
-export const DESIGN_TIMING_RULES = `${CALL_RULES} Use your real timeouts: waiting is free, even for days. Only a timer that fires very often beside a long timeout makes the test too long, and the result then names both.`;
+export const DESIGN_TIMING_RULES = `${CALL_RULES} Use your real timeouts: idle time is free, even for days. Repeated work isn’t. A heartbeat or a redelivery every minute beside a timeout of a day makes the test too long, and the result then names both.`;
 
 const TIMING_RULES = `${CALL_RULES} Your code has 30 s after the last call to finish. If a fault ends at time t, it has at least until 2 × t + 30 s, so a wait that doubles needs no cap.`;
 

@@ -109,7 +109,7 @@ export function describePass(declaration: Declaration, coverage: Coverage): stri
 /** The longest duration that fits into a run several times, for the fault and for the recovery. */
 export const MAX_DURATION_US = 20 * 365 * 86_400_000_000;
 /** A ratio of two durations that the budget is sure to cover. */
-const AFFORDABLE_RATIO = 100;
+const AFFORDABLE_RATIO = 20;
 
 /** Says which durations kept a test from finishing, and how to change them. */
 export function describeInconclusive({ durations }: Coverage): string {
@@ -122,5 +122,5 @@ export function describeInconclusive({ durations }: Coverage): string {
   if (!fast) return `${start} The nodes never stop sending messages. Make them wait between rounds.`;
   if (!slow || slow.minUs <= AFFORDABLE_RATIO * fast.minUs)
     return `${start} ${capitalize(describeDuration(fast))} fires too often, or causes too much work. Make it longer, or use fewer calls.`;
-  return `${start} ${capitalize(describeDuration(fast))} fires too often to wait for ${describeDuration(slow)}. For the test, raise the ${fast.type} to ${formatDuration(slow.minUs / AFFORDABLE_RATIO)}, or lower the ${slow.type} to ${formatDuration(fast.minUs * AFFORDABLE_RATIO)}.`;
+  return `${start} ${capitalize(describeDuration(fast))} fires too often to wait for ${describeDuration(slow)}. For the test, raise the first to ${formatDuration(slow.minUs / AFFORDABLE_RATIO)}, or lower the second to ${formatDuration(fast.minUs * AFFORDABLE_RATIO)}.`;
 }

@@ -41,6 +41,8 @@ const FIXES = {
   failover: ['epochs.add(writer)', 'writer >= (epochs.list().at(-1) ?? 0) && $&'],
   'seat-hold': ['tickets.add(buyer)', 'hold?.buyer === buyer && $&'],
   'key-expiry': ['Date.now() < expiries.get(key)', '$& || Date.now() - createdAt >= DAY'],
+  'stale-confirmation': ["{ id: 'A1', state: 'held' }", "{ id: 'A1', state: 'held', owner: user }"],
+  'sliding-expiry': ['entry.until = now + TTL;', ''],
 } as const;
 
 describe.each([1, 1_000])('with all durations multiplied by %i', (factor) => {
@@ -57,6 +59,8 @@ describe.each([1, 1_000])('with all durations multiplied by %i', (factor) => {
     ['failover', 'No write from an old primary'],
     ['seat-hold', 'The seat is sold once'],
     ['key-expiry', 'An order is charged once'],
+    ['stale-confirmation', 'Ticket holder owns the seat'],
+    ['sliding-expiry', 'Revoked within TTL'],
   ])('finds the flaw of %s', async (name, property) => {
     expect(await testDesign(readScaled(name))).toMatchObject({ verdict: 'failed', property });
   });

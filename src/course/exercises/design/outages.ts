@@ -112,10 +112,16 @@ export function listOutages(model: FaultModel, baseline: Trial, trace: readonly 
     }));
 }
 
-/** Postpones the calls that follow the start of a trial's fault. Returns null if there are none. */
-export function postponeCalls(trial: NamedTrial, byUs: Micros): NamedTrial | null {
+/**
+ * Postpones the calls that follow the start of a trial's fault. Returns null if there are none.
+ * @param gapUs Added to the time between the postponed calls.
+ */
+export function postponeCalls(trial: NamedTrial, byUs: Micros, gapUs: Micros = 0): NamedTrial | null {
   const start = trial.faults[0]?.at ?? 0;
-  if (!trial.calls.some(({ at }) => at > start + 1)) return null;
-  const calls = trial.calls.map((call) => (call.at > start + 1 ? { ...call, at: call.at + byUs } : call));
+  const first = trial.calls.findIndex(({ at }) => at > start + 1);
+  if (first < 0) return null;
+  const calls = trial.calls.map((call, i) =>
+    i < first ? call : { ...call, at: call.at + byUs + (i - first) * gapUs },
+  );
   return { ...trial, name: `${trial.name}, with calls during it`, calls };
 }

@@ -5,7 +5,7 @@
 
 import { createRng, pickOne, type Rng } from '#/engine/search/fuzz/rng';
 import type { Trial } from '#/engine/search/trial';
-import { MAX_TIME_US, type Micros } from '#/engine/sim';
+import { MAX_TIME_US, type Micros, type Verb } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import type { Search } from '../exercise';
 import type { NamedTrial, Schedules, SearchContext, TestPart } from '../generate-schedules';
@@ -13,7 +13,7 @@ import { getLastFaultEnd, judgeTrial, type TrialResult } from '../judge-trial';
 import { generateTargetedTrials } from '../targeted-faults';
 import { type Coverage, MAX_DURATION_US, mergeCoverage, NO_COVERAGE } from './coverage';
 import { listDistinctHandlers, listOutages, type Outage, postponeCalls } from './outages';
-import { alignCalls, generateSpacedCalls } from './timing-search';
+import { alignCalls, generateSpacedCalls, listOrigins } from './timing-search';
 
 /** In the units of `WORK`. A part stops once it has spent its share. */
 const BUDGET = { discovery: 60_000, share: 45_000, required: 1_200_000 };
@@ -32,6 +32,9 @@ const RETRY_FACTOR = 30;
 /** Leaves the rest of the simulator's time for the recovery. */
 const MAX_FAULT_US = 0.45 * MAX_TIME_US;
 const ALIGNMENTS_PER_WORKLOAD = 5;
+const ENDS_PER_OUTAGE = 4;
+/** Of a duration. One gap between calls is then shorter than the duration, and two are longer. */
+const RENEWAL_GAP = 0.6;
 
 /** Returns a few items that are spread over the list, with its last. */
 const takeSpread = <Item>(items: readonly Item[], count: number): readonly Item[] =>
@@ -166,6 +169,29 @@ function planTiming({ seed, model }: SearchContext, gapsUs: readonly Micros[], s
   return { category: 'random', size, generate } satisfies TestPart;
 }
 
+/**
+ * Ends each outage in the middle of a later call. A node or a message from before an expiry then acts while its
+ * successor is at work, which is a window of milliseconds.
+ */
+function planOverlaps(outages: readonly Outage[], longUs: Micros, lateUs: Micros): TestPart {
+  function* generate(): Schedules {
+    for (const outage of outages) {
+      const trial = postponeCalls(outage(longUs), lateUs);
+      if (!trial) continue;
+      const { trace } = yield trial;
+      const startUs = trial.faults[0]?.at ?? 0;
+      const later = new Set(trial.calls.filter(({ at }) => at > lateUs).map(({ id }) => id));
+      const origins = listOrigins(trace);
+      const deliveries = trace.filter(
+        ({ type, id, at }) => type === 'delivered' && at < startUs + longUs && later.has(origins[id] ?? ''),
+      );
+      for (const { at } of takeSpread(deliveries.slice(0, -1), ENDS_PER_OUTAGE))
+        yield { ...outage(at - startUs), calls: trial.calls };
+    }
+  }
+  return { category: 'authored', size: outages.length, generate };
+}
+
 /** Adds further faults and calls to long ones, aimed at the events that those bring about. */
 function planCombinations(
   { seed, model }: SearchContext,
@@ -221,7 +247,13 @@ export function planDesign(
   const furtherUs = [...listNear(all.filter((us) => !required.includes(us))), getLongerThanRetries(all)];
   const listTrials = (lengths: readonly Micros[]) => outages.flatMap((outage) => lengths.map(outage));
   const longest = listTrials([longUs]);
-  const withLateCalls = longest.flatMap((trial) => postponeCalls(trial, Math.floor(0.75 * longUs)) ?? []);
+  const lateUs = Math.floor(0.75 * longUs);
+  const withLateCalls = longest.flatMap((trial) => postponeCalls(trial, lateUs) ?? []);
+  // Calls that keep coming can renew what should expire during the outage.
+  const renewalUs = Math.floor(RENEWAL_GAP * (required.at(-1) ?? longUs));
+  const withSteadyCalls = longest.flatMap((trial) => postponeCalls(trial, renewalUs, renewalUs) ?? []);
+  const listOutagesBy = (verb: Verb) =>
+    outages.filter((outage) => outage(longUs).faults[0]?.command.verb === verb);
   const gaps = listGaps(context, lengthsUs);
 
   // Periodic messages would crowd out those that matter.
@@ -243,6 +275,11 @@ export function planDesign(
     ['all', shuffle(gaps)],
     ['all', shuffle(longest)],
     ['all', shuffle(withLateCalls)],
+    ['optional', shuffle(withSteadyCalls)],
+    [
+      'optional',
+      (['pause', 'delay'] as const).map((verb) => planOverlaps(listOutagesBy(verb), longUs, lateUs)),
+    ],
     ['finished', streams(2).flatMap((half) => shuffle(nearTrials.filter((_, i) => i % 2 === half)))],
     [
       'finished',

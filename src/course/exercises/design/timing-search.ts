@@ -24,6 +24,13 @@ export function generateSpacedCalls(
   });
 }
 
+/** Returns the id of the call that caused each entry, if a call did. */
+export function listOrigins(trace: readonly Entry[]): readonly (string | undefined)[] {
+  const origins: (string | undefined)[] = [];
+  for (const entry of trace) origins.push(entry.type === 'invoked' ? entry.call : origins[entry.cause]);
+  return origins;
+}
+
 /**
  * Moves one call, or all of them, so that a handler that it causes runs just before or after an unrelated one
  * on the same node, such as a poll. Chance would miss a gap of milliseconds in a period of minutes.
@@ -31,9 +38,7 @@ export function generateSpacedCalls(
  * @returns Null if no node has such a pair of handlers.
  */
 export function alignCalls(rng: Rng, trial: Trial, trace: readonly Entry[]): Trial | null {
-  /** The id of the call that caused each entry. */
-  const origins: (string | undefined)[] = [];
-  for (const entry of trace) origins.push(entry.type === 'invoked' ? entry.call : origins[entry.cause]);
+  const origins = listOrigins(trace);
   const starts = trace.filter(({ type }) => ['delivered', 'invoked', 'timer fired'].includes(type));
   const getRivals = ({ id, node, at }: Entry) =>
     starts.filter((other) => other.node === node && origins[other.id] !== origins[id] && other.at > at);
