@@ -13,6 +13,7 @@ import { headingIds } from './src/tooling/vite/heading-ids';
 import { chunkFileNames, lessonModules } from './src/tooling/vite/lesson-modules';
 import { liveVerification } from './src/tooling/vite/lesson-verification';
 import { licences } from './src/tooling/vite/licences';
+import { omitScenes } from './src/tooling/vite/omit-scenes';
 import { prerender } from './src/tooling/vite/prerender';
 import { searchPassages } from './src/tooling/vite/search-passages';
 import { serviceWorker } from './src/tooling/vite/service-worker';
@@ -62,6 +63,7 @@ export default defineConfig(
     // Workers import protocols lazily, which needs ES modules.
     worker: {
       format: 'es',
+      plugins: () => [omitScenes()],
       rolldownOptions: { checks: { bundlerTimings: false }, output: { chunkFileNames } },
     },
     server: { port: 5173 },

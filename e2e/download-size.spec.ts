@@ -81,4 +81,6 @@ test('a protocol is bundled once for the page and once for workers', { tag: '@sm
       readFileSync(join(assets, name)).includes('The lock service is a single server.'),
   );
   expect(copies).toHaveLength(2);
+  const withScene = copies.filter((name) => readFileSync(join(assets, name)).includes('drawMessage'));
+  expect(withScene, 'workers draw nothing').toHaveLength(1);
 });

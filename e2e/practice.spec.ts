@@ -19,7 +19,7 @@ test('a review starts with the missed question, links to its section, and rememb
     await waitForPage(page);
     await expect(page.getByText('4 questions to review')).toBeVisible();
   }
-  await page.getByRole('link', { name: 'Review', exact: true }).click();
+  await page.getByRole('link', { name: 'Review', exact: true }).last().click();
   await button(page, 'Start today’s review').click();
   await expect(page.getByRole('heading', { name: /^Question 1 of 4/ })).toBeFocused();
   await expect(page.getByRole('article')).toContainText('A browser asks a payment service');

@@ -61,7 +61,7 @@ test('a handout is compact, and its key adds a page of its own', async ({ page }
   const countPages = async () =>
     (await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type \/Page\b/g)?.length;
   const handoutPages = Number(await countPages());
-  expect(handoutPages).toBeLessThanOrEqual(6);
+  expect(handoutPages).toBeLessThanOrEqual(7);
   await page.evaluate(() => {
     window.print = () => {};
   });

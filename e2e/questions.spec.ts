@@ -72,7 +72,7 @@ test('tuning and clock questions can be answered by keyboard', async ({ page }) 
   await expect(tuneQuestion).toHaveAttribute('data-state', 'right');
   await expect(page.locator(':focus')).toHaveText('Right.');
   const clockQuestion = question(page, 'filled');
-  await clockQuestion.getByRole('textbox', { name: 'l of a2' }).focus();
+  await clockQuestion.getByRole('textbox', { name: 'time of a2' }).focus();
   for (const [i, text] of ['11', '1', '11', '2', '15', '0'].entries()) {
     if (i > 0) await page.keyboard.press('Tab');
     await page.keyboard.type(text);
@@ -103,19 +103,17 @@ for (const theme of themes) {
     await page.goto('gallery/');
     await waitForPage(page);
     await selectTheme(page, theme);
-    const confidenceQuestionIds = ['stale', 'strongest', 'points', 'nowhere', 'partition', 'filled', 'logs'];
+    const confidenceQuestionIds = ['strongest', 'points', 'nowhere', 'partition', 'filled'];
     const allQuestionIds = [...confidenceQuestionIds, 'tuned'];
     for (const id of allQuestionIds) await question(page, id).scrollIntoViewIfNeeded();
     // One scan for all questions, because each scan reads the whole page.
     await axe(`questions, ${theme}`, '[data-question]');
-    await question(page, 'stale').getByLabel('4, read').check();
     await question(page, 'strongest').getByLabel('Linearizable').check();
     await question(page, 'points').getByLabel('There is no such placement').check();
     await question(page, 'nowhere').getByLabel('There is no such placement').check();
     await question(page, 'partition').getByRole('radio', { name: 'Side 2' }).first().check({ force: true });
     const cells = question(page, 'filled').getByRole('textbox');
     for (const cell of await cells.all()) await cell.pressSequentially('4');
-    await question(page, 'logs').getByRole('button', { name: 'Begin with the logs above' }).click();
     for (const id of confidenceQuestionIds) {
       await question(page, id).getByRole('button', { name: 'Certain' }).click();
       await expect(question(page, id)).toHaveAttribute('data-state', id === 'nowhere' ? 'right' : 'wrong');

@@ -13,28 +13,26 @@ import {
 } from '#/course/author';
 import * as variants from './scenario';
 
-/** A hybrid clock keeps a payment out of the backup that lacks its order. */
-export const story = defineStory(variants.hybrid, [
+/** With wall clocks, the backup has a payment without its order. */
+export const story = defineStory(variants.byClock, [
   step(
     'The order misses the backup',
     { type: 'persisted', node: 'shop' },
-    { afterUs: 20 * ms, asks: 'Which timestamp will the payment get?' },
-  ).caption('The order, at 1,100, misses the backup. When it arrives, Payment’s slow clock will say 940.'),
+    { afterUs: 20 * ms, asks: 'What will be in the backup?' },
+  ).caption('The order, at 1,100 ms, is too late for the backup. Payment’s clock is 200 ms slow.'),
   step(
-    'Payment counts instead',
+    'The payment gets in',
     { type: 'persisted', node: 'payment' },
     { afterUs: 16 * ms, answers: true },
-  ).caption(
-    'At 940 (dashed), the backup would have a payment without its order. A hybrid clock keeps 1,100 and adds a counter: + 1.',
-  ),
-  step('The kitchen uses its clock', { type: 'persisted', node: 'kitchen' }).caption(
-    'The kitchen’s clock is past 1,100, so it needs no counter. Causes come first, and the timestamps still tell the time.',
+  ).caption('The payment comes after the order, but Payment’s clock says 940 ms. That is early enough.'),
+  step('A state that never existed', { type: 'persisted', node: 'kitchen' }).caption(
+    'If you restore this backup, somebody has paid for a pizza that nobody ordered.',
   ),
 ]);
 
 export const tasks = [
   {},
-  { knobs: { timestamps: 'clock' }, numbers: { broken: [1, 2] } },
+  { knobs: { timestamps: 'hybrid' }, numbers: { 'count of payment': [1, 1] } },
   { knobs: { timestamps: 'hybrid', 'payment-clock': [50, 500] }, numbers: { 'count of kitchen': [1, 1] } },
   {
     knobs: { timestamps: 'hybrid', 'payment-clock': [50, 500] },
@@ -63,30 +61,26 @@ export const claims = [
 const expectBackupLines = (shop: number, payment: number, kitchen: number) =>
   numbers({ 'saved of shop': shop, 'saved of payment': payment, 'saved of kitchen': kitchen });
 
-const expectPaymentStamp = (time: number, count: number) =>
-  numbers({ 'time of payment': time, 'count of payment': count });
-
-export const prediction = ask.predict('bet', 'A hybrid timestamp from a slow clock', variants.hybrid, {
+export const prediction = ask.predict('bet', 'A backup with a slow clock', variants.byClock, {
   question:
-    'An order with the timestamp 1,100 ms reaches Payment at 1,140 ms. Payment’s clock is slow, and says 940 ms. Which hybrid timestamp does the payment get?',
-  section: 'Take the largest time that you know',
+    'A backup has every line with a timestamp up to 1,000 ms. A pizza is ordered at 1,100 ms, and paid for at 1,140 ms. Payment’s clock is 200 ms slow. What is in the backup?',
+  section: 'Wall clocks can back up a state that never existed',
   hints: [
-    'The payment must get a later timestamp than its order.',
-    'Payment knows two times: its own clock’s, and the one in the message.',
-    'Payment can’t know that it is really 1,140 ms.',
+    'Each server stamps its line with its own clock.',
+    'What does Payment’s clock say at 1,140 ms?',
+    'Compare each timestamp with 1,000 ms.',
   ],
-  reason: 'A hybrid clock takes the largest time that it knows, and counts if that time isn’t new.',
-  isScale: true,
+  reason: 'A slow clock gives an effect an earlier timestamp than its cause.',
   options: [
-    option('clock', '940', expectPaymentStamp(940, 0))
-      .because('With 940, the payment would come before its order.', 'timestamps-give-order')
-      .rightIf('timestamps come from the wall clock', variants.byClock),
-    option('counted', 'Just after 1,100', expectPaymentStamp(1100, 1)).because(
-      'The order’s time is the largest that Payment knows, so Payment keeps it and adds 1 to a counter.',
+    option('nothing', 'Nothing', expectBackupLines(0, 0, 0))
+      .because('The payment happens after 1,000 ms, but its timestamp is 940 ms.', 'timestamps-give-order')
+      .rightIf('timestamps are hybrid', variants.hybrid),
+    option('payment', 'Only the payment', expectBackupLines(0, 1, 0)).because(
+      'The payment’s timestamp is 940 ms, and the order’s is 1,100 ms.',
     ),
-    option('true', '1,140', expectPaymentStamp(1140, 0))
-      .because('1,140 ms is the real time, but neither Payment’s clock nor the message says so.')
-      .rightIf('Payment’s clock is right', variants.withClock(0)),
+    option('both', 'Order and payment', expectBackupLines(1, 1, 0))
+      .because('The backup looks only at timestamps. It doesn’t know that a payment needs its order.')
+      .rightIf('the backup goes up to 1,120 ms', variants.withBackupAt(1120)),
   ],
 });
 

@@ -10,7 +10,7 @@ export default adapt(shop, {
   name: 'hybrid-clocks',
   title: 'A backup as of one moment',
   summary:
-    'A pizza shop’s server passes an order on to Payment, and Payment to the kitchen. Each of them writes a line with a hybrid timestamp to its own log. Payment’s clock is 200 ms slow. A backup has all lines with a timestamp up to 1,000 ms.',
+    'A pizza shop’s server passes an order on to Payment, and Payment to the kitchen. Each of them writes a line with a timestamp to its own log. Payment’s clock is 200 ms slow. A backup has all lines with a timestamp up to 1,000 ms.',
   scene: 'backup',
   playbackUsPerSecond: 22 * ms,
   tryStartUs: 1_090 * ms,
@@ -34,9 +34,9 @@ export default adapt(shop, {
     }),
     ...knobs.filter(({ id }) => id === 'payment-clock'),
     choice('timestamps', 'Timestamps', param('timestamps'), {
-      options: { hybrid: 'Hybrid', clock: 'Wall clock' },
+      options: { clock: 'Wall clock', hybrid: 'Hybrid' },
       help: 'Wall clock: what the server’s own clock shows. Hybrid: that, or more if the server has heard of a later timestamp.',
-      default: 'hybrid',
+      default: 'clock',
     }),
   ],
   actions: [],
@@ -48,9 +48,9 @@ export default adapt(shop, {
   checks: ['Lamport timestamps follow causes'],
 });
 
-/** Payment's clock is 200 ms slow, and timestamps are hybrid. */
-export const hybrid: Variant = {};
-export const byClock: Variant = { knobs: { timestamps: 'clock' } };
+/** Payment's clock is 200 ms slow, and timestamps come from the wall clocks. */
+export const byClock: Variant = {};
+export const hybrid: Variant = { knobs: { timestamps: 'hybrid' } };
 
 export const withClock = (offsetMs: number, timestamps: 'clock' | 'hybrid' = 'hybrid'): Variant => ({
   knobs: { timestamps, 'payment-clock': offsetMs },

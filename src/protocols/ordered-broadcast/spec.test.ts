@@ -111,7 +111,7 @@ it.each([
 });
 
 it.each([
-  ['arrival', true, 'With no model, each server shows messages as they arrive.'],
+  ['arrival', true, 'Each server shows messages as they arrive.'],
   ['causal', true, 'Causal consistency lets concurrent messages appear in either order.'],
   ['first is sequencer', true, 'Each server answers reads from its own copy, which may lag.'],
   ['one copy', false, 'Every read travels to the only copy, and back.'],

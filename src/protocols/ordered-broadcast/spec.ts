@@ -535,7 +535,7 @@ export const chatSpec = defineSpec({
     const { order } = run.view.params;
     if (order === 'one copy') return waited > 0 ? 'Every read travels to the only copy, and back.' : null;
     if (order === 'arrival' && (missingCause || orderConflict))
-      return 'With no model, each server shows messages as they arrive.';
+      return 'Each server shows messages as they arrive.';
     if (orderConflict) return 'Causal consistency lets concurrent messages appear in either order.';
     return staleReadText ? 'Each server answers reads from its own copy, which may lag.' : null;
   },

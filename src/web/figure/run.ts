@@ -92,7 +92,7 @@ interface NarrationControls {
   endNarration(): void;
   /** Discards all knob changes and commands, and narrates the run again. */
   replayNarration(): void;
-  /** Like `stepBack`, but an unchanged run whose narration has ended goes back into it, at the last stop reached. */
+  /** Like `stepBack`, but an unchanged run that is past the end of its story goes back to the last stop. */
   stepBackInStory(): void;
 }
 

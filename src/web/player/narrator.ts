@@ -53,9 +53,9 @@ export class Narrator {
     this.goToStop(stop, 'waiting');
   }
 
-  /** Returns the last stop at or before the cursor of an unchanged run, or -1. */
-  findLastReachedStop(): number {
-    return this.stops.findLastIndex((_, stop) => this.store.state.hasEnded || this.hasReached(stop));
+  /** Tells whether the cursor of an unchanged run is at or after the last stop. */
+  hasPassedLastStop(): boolean {
+    return this.stops.length > 0 && (this.store.state.hasEnded || this.hasReached(this.stops.length - 1));
   }
 
   /** Plays to the next stop. After the last one, ends the narration and plays the rest of the run. */

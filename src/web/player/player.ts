@@ -142,11 +142,10 @@ export class Player {
 
   stepBackInStory = () => {
     const canResume = this.playerStore.state.narration === 'off' && !this.isModified();
-    const stop = canResume ? this.narrator.findLastReachedStop() : -1;
-    if (stop < 0) return this.stepBack();
+    if (!canResume || !this.narrator.hasPassedLastStop()) return this.stepBack();
     // An endless run may have forgotten the story's events.
     if (this.isEndless) this.editor.restoreDefaults();
-    this.narrator.resumeAt(stop);
+    this.narrator.resumeAt(this.narrator.stops.length - 1);
   };
 
   get narrationStops() {
