@@ -13,7 +13,8 @@ const BUDGET_KB = {
   allScripts: 400,
   fonts: 180,
   preloadedFonts: 90,
-  offline: 1550 + 5 * lessonSlugs.length,
+  /** A lesson adds its text for the search, and a scene. */
+  offline: 1550 + 7 * lessonSlugs.length,
 };
 
 const dist = fileURLToPath(new URL('../dist/', import.meta.url));
