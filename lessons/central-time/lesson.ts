@@ -15,7 +15,7 @@ import * as variants from './scenario';
 /** The cancellation is caused by the order, and still gets the earlier timestamp. */
 export const story = defineStory(variants.byClock, [
   step('A stamps “ordered”', { type: 'delivered', kind: 'write', to: 'A' }, { afterUs: 1_500 }).caption(
-    'A’s fast clock stamps “ordered” with 35, and A says “done” at once. Look at B’s clock: its hand hasn’t reached 35 yet.',
+    'A’s fast clock stamps “ordered” with 35, and A says “done”. A pin marks 35 on B’s clock. B’s hand isn’t there yet.',
   ),
   step(
     'The bank declines',
@@ -23,15 +23,13 @@ export const story = defineStory(variants.byClock, [
     { afterUs: 1_500, asks: 'Which value will the servers keep?' },
   ).caption('After “done”, the shop charges the card. The bank declines, so Billing cancels at B.'),
   step('B stamps “cancelled”', { type: 'delivered', kind: 'write', to: 'B' }, { afterUs: 1_500 }).caption(
-    'B hasn’t heard from A, and its hand is still short of 35. It stamps “cancelled” with 28, so the effect looks older.',
+    'Nobody has told B about 35, and its clock says 28. So the later write gets the earlier timestamp.',
   ),
   step(
     'Both servers keep “ordered”',
     { type: 'delivered', kind: 'gossip', nth: 2 },
     { answers: true },
-  ).caption(
-    '35 beats 28, so an unpaid pizza gets baked. A said “done” while its timestamp was still in the future for B.',
-  ),
+  ).caption('35 beats 28, so an unpaid pizza gets baked. A said “done” before B’s clock had reached 35.'),
 ]);
 
 export const tasks = [

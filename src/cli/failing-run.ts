@@ -21,7 +21,10 @@ const MAX_LINES = 60;
 const MAX_LINES_AFTER_VIOLATION = 10;
 
 const isInSchedule = ({ type, isScheduled }: DebugStep) =>
-  isScheduled || type === 'answer' || type === 'violation';
+  isScheduled || type === 'answer' || type === 'output' || type === 'violation';
+
+/** What a long schedule leaves out, first to last. Faults matter most. */
+const OPTIONAL_STEPS: readonly DebugStep['type'][] = ['output', 'answer', 'call'];
 
 const CONFLICT_MARK = '(!)';
 
@@ -59,14 +62,15 @@ export async function describeFailingRun(
       isAbridged ||= selected.length < steps.filter(isWanted).length;
       return selected;
     }
-    // Faults matter more than calls, so answers are left out first, and then calls.
-    const omitted = [[], ['answer'], ['answer', 'call']].find(
-      (types, i) =>
-        i === 2 ||
-        steps.filter((step) => isInSchedule(step) && !types.includes(step.type)).length <= MAX_LINES,
-    ) as string[];
-    isAbridged ||= omitted.length > 0;
-    const schedule = select((step) => isInSchedule(step) && !omitted.includes(step.type));
+    // A comparison already shows the outputs.
+    let wanted = steps.filter((step) => isInSchedule(step) && !(comparison && step.type === 'output'));
+    for (const optional of OPTIONAL_STEPS) {
+      if (wanted.length <= MAX_LINES) break;
+      wanted = wanted.filter(({ type }) => type !== optional);
+      isAbridged = true;
+    }
+    const wantedSet = new Set(wanted);
+    const schedule = select((step) => wantedSet.has(step));
     const logs = select(({ type }) => type === 'log');
     return {
       steps: schedule.map(({ at, type, text }) => ({ atMs: at / 1000, type, text })),

@@ -418,7 +418,9 @@ const exerciseOutput = z.union([
           steps: z
             .array(z.strictObject({ atMs: z.number(), type: z.string(), text: z.string() }))
             .optional()
-            .describe('The calls, answers and faults of the shrunk run, and its violation. At most 60.'),
+            .describe(
+              'The calls, answers, outputs and faults of the shrunk run, and its violation. At most 60.',
+            ),
           console: z
             .array(
               z.strictObject({

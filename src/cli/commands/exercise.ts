@@ -226,7 +226,7 @@ const formatReport = ({
 }: FileReport): string[] => [
   `${file}${line ? `:${line}` : ''}: ${verdict}. ${result}`,
   ...(cost ? formatCost(cost) : []),
-  ...(property ? [`  That breaks “${property}”. The run was shrunk from one with ${foundWith}.`] : []),
+  ...(property ? [`  That breaks “${property}”. It was first found with ${foundWith}.`] : []),
   ...formatFailingRun(run).map((text) => `  ${text}`),
   ...(link ? [`  Watch it: ${link}`] : []),
 ];

@@ -21,8 +21,8 @@ describe('lab fuzz', () => {
     expect(data).toMatchObject({ found: true, property: 'consistent', shrunkSteps: 2, calls: 0 });
     expect(data.steps).toBeGreaterThan(2);
     expect(data.run?.commands.map((line) => line.replace(/^.*: (\w+ \w+).*$/, '$1'))).toEqual([
-      'crash tm',
-      'restart tm',
+      'crash manager',
+      'restart manager',
     ]);
     const opened = await openLink(data.link as string, parseContent(rawContent).content, loadProtocol);
     expect(opened.ok).toBe(true);

@@ -38,14 +38,14 @@ export function explainOrder(
   if (isLost)
     return commitWaitUs > 0
       ? `${clocks}, and the wait was only ${wait}.`
-      : `${clocks}, and the writes only ${gap}.`;
+      : `${clocks}, but the writes only ${gap} apart.`;
   if (newer.value.timestamp.l > newer.value.wall)
     return `${name} had heard of a later timestamp, and counted on from it.`;
   if (skewUs === 0) return 'The two clocks agreed.';
   if (skewUs < 0) return 'The newer write got its timestamp from the clock that was ahead.';
   if (commitWaitUs >= skewUs) return `${clocks}, and the wait of ${wait} covered that.`;
   return commitWaitUs > 0
-    ? `${clocks}, more than the wait. Slow messages saved you.`
+    ? `${clocks}, more than the wait. It was luck that messages were slow.`
     : `${clocks}, but the writes were ${gap} apart.`;
 }
 

@@ -35,7 +35,7 @@ it.each([
 });
 
 it.each([
-  ['The clocks were 100 ms apart, and the writes only 60 ms.', replicatedLamp, {}, []],
+  ['The clocks were 100 ms apart, but the writes only 60 ms apart.', replicatedLamp, {}, []],
   ['The two clocks agreed.', replicatedLamp, { 'a-clock': -100 }, []],
   ['Both timestamps came from one clock: A’s.', replicatedLamp, { 'both-replicas': false }, []],
   ['A replication message never arrived, and none is sent twice.', replicatedLamp, {}, [cut('A', 'B')]],
@@ -48,7 +48,7 @@ it.each([
   ],
   ['The clocks were 14 ms apart, and the wait was only 4 ms.', cancelledOrder, { wait: 4 }, []],
   [
-    'The clocks were 14 ms apart, more than the wait. Slow messages saved you.',
+    'The clocks were 14 ms apart, more than the wait. It was luck that messages were slow.',
     cancelledOrder,
     { wait: 8 },
     [],

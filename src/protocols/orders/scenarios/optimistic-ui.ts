@@ -39,7 +39,7 @@ export default defineScenario({
   script: [timedFault('tunnel', 300 * ms, 500 * ms, cut(bothDirections))],
   stop: { atUs: 40 * second },
   primaryKnobs: ['after-timeout', 'no-signal'],
-  primaryActions: ['resend', 'deduplicate'],
+  primaryActions: ['resend', 'safe'],
   knobs: [
     slider('no-signal', 'No signal', durationOf('tunnel'), range(0, 3, 0.5, 's'), {
       help: 'How long your phone can’t reach the server. It begins while the answer is on its way.',
@@ -76,7 +76,11 @@ export default defineScenario({
       command: invoke('phone', 'resend'),
       at: { type: 'completed', observation: 'timeout' },
     },
-    { id: 'deduplicate', label: 'Ignore repeats', setKnobs: { deduplication: 'with the work' } },
+    {
+      id: 'safe',
+      label: 'Retry safely',
+      setKnobs: { 'after-timeout': 'until confirmed', deduplication: 'with the work' },
+    },
     { id: 'refuse', label: 'Refuse new comments', command: invoke('server', 'move out') },
   ],
   moments: {

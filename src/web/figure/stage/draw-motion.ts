@@ -208,7 +208,10 @@ export function createMotion(run: Run, model: StageModel): Motion {
   const flights = (isStream ? [] : view.messages).flatMap((message) => {
     const [token, route] = [scene.drawMessage(message, sceneRun), getRoute(message)];
     if (!token || !route || (hasEnded && message.status === 'in flight')) return [];
-    return [{ message, route, token, shapes: drawToken(token), lane: getLane(route, token, message.copy) }];
+    const lane = getLane(route, token, message.copy);
+    // A wide message beside an outer link would leave the stage.
+    const margin = measureToken(token).width / 2 + 1;
+    return [{ message, route, token, shapes: drawToken(token), lane, margin }];
   });
   const placeFlights = (now: Micros) =>
     flights.map((flight) => {
@@ -218,7 +221,9 @@ export function createMotion(run: Run, model: StageModel): Motion {
         status === 'in flight'
           ? toDrawnProgress(flight.route, flown, flight.token)
           : Math.min(0.85, heldProgress);
-      return { ...flight, progress, at: flight.route.getPoint(progress, flight.lane) };
+      const [x, y] = flight.route.getPoint(progress, flight.lane);
+      const at: Point = [Math.min(Math.max(x, flight.margin), model.size[0] - flight.margin), y];
+      return { ...flight, progress, at };
     });
 
   const since = view.at - EFFECT_MS * usPerMs;
