@@ -141,7 +141,7 @@ function drawService(run: SceneRun, { node, glyph }: (typeof SERVICES)[number], 
 
 function drawHeldRequest({ view, pick }: SceneRun): Mark[] {
   const isHeld = view.messages.some(({ to, status }) => to === 'flight' && status === 'held');
-  return isHeld ? [{ type: 'text', at: pick([432, 118], [92, 166]), text: 'stuck', tone: 'waiting' }] : [];
+  return isHeld ? [{ type: 'text', at: pick([432, 118], [76, 176]), text: 'stuck', tone: 'waiting' }] : [];
 }
 
 export const tripScene: Scene = {

@@ -18,6 +18,14 @@ it('takes the candidate that covers least if none is free', () => {
   expect(place({ at: [50, 20], size: [10, 10] }, { at: [50, 60], size: [30, 10] })).toEqual([50, 20]);
 });
 
+it('keeps a single label off lines', () => {
+  const line: Segment = [
+    [50, 0],
+    [50, 35],
+  ];
+  expect(placeLabel(candidates, [40, 20], [], [200, 100], [line])).toEqual([50, 60]);
+});
+
 it('keeps the label inside the bounds', () => {
   expect(placeLabel([[0, 500]], [40, 20], [], [200, 100])).toEqual([21, 89]);
 });

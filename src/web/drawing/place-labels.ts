@@ -100,11 +100,12 @@ export function placeLabel(
   size: Point,
   boxes: readonly Box[],
   bounds: Point,
+  lines: readonly Segment[] = [],
 ): Point {
   const places = candidates.map((candidate): Box => {
     const moveInside = (axis: 0 | 1) =>
       clamp(candidate[axis], size[axis] / 2 + 1, bounds[axis] - size[axis] / 2 - 1);
     return { at: [moveInside(0), moveInside(1)], size: move(size, [-2, -2]) };
   });
-  return placeLabels([{ places }], { boxes })[0]?.at ?? [0, 0];
+  return placeLabels([{ places }], { boxes, lines })[0]?.at ?? [0, 0];
 }

@@ -2,7 +2,7 @@
 
 import { memo, type ReactNode } from 'react';
 import type { Mark, Point } from '#/engine/contracts';
-import { getCurvePoint, getDirection, getNormal, move } from '#/web/drawing/geometry';
+import { getCurvePoint, getDirection, getNormal, move, type Segment } from '#/web/drawing/geometry';
 import { type Box, placeLabel } from '#/web/drawing/place-labels';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { curvePath, path, round, type Shape, zigzagPath } from '#/web/drawing/shapes';
@@ -22,13 +22,23 @@ const listContent = ({ marks }: StageModel): readonly Box[] =>
     return [{ at: move(mark.at, centre), size: [width, height] }];
   });
 
+/** Returns the links that a tag must keep off, or it would seem to belong to them. */
+const listOtherLinks = ({ links }: StageModel, own: readonly StageLink[]) =>
+  links.filter((link) => !link.isQuiet && !own.includes(link)).map(({ segment }) => segment);
+
 /** Returns the place of a crack's button: at an end, by preference the upper or left one. */
-export function getCrackHandle({ line }: Crack, model: StageModel): Point {
+export function getCrackHandle({ line, links }: Crack, model: StageModel): Point {
   const direction = getDirection(line);
   const isFirst = Math.abs(direction[1]) > 0.4 ? direction[1] > 0 : direction[0] > 0;
   const beyond = [move(line[0], direction, -24), move(line[1], direction, 24)];
   const candidates = [line, beyond].flatMap((ends) => (isFirst ? ends : ends.toReversed()));
-  return placeLabel(candidates, measureTag('was cut'), listBodies(model), model.size);
+  return placeLabel(
+    candidates,
+    measureTag('was cut'),
+    listBodies(model),
+    model.size,
+    listOtherLinks(model, links),
+  );
 }
 
 function drawLink({ segment, bend, isCut, isLossy, delayUs }: StageLink): Shape {
@@ -159,13 +169,18 @@ export function StageDrawing({
 export function StageTags({ model, isRepairable = false }: { model: StageModel; isRepairable?: boolean }) {
   const { size, nodes, links, cracks, note } = model;
   const content = listContent(model);
-  const place = (text: string, look: TagLook, candidates: readonly Point[], obstacles = content) =>
-    drawTag(text, placeLabel(candidates, measureTag(text), obstacles, size), look);
+  const place = (
+    text: string,
+    look: TagLook,
+    candidates: readonly Point[],
+    obstacles = content,
+    lines?: readonly Segment[],
+  ) => drawTag(text, placeLabel(candidates, measureTag(text), obstacles, size, lines), look);
   const everything = [...content, ...listBodies(model)];
   const tags = [
     ...links.flatMap((link) =>
       link.tag && (!link.isQuiet || link.delayUs > 0)
-        ? place(link.tag, 'plain', listLinkTagPlaces(link), everything)
+        ? place(link.tag, 'plain', listLinkTagPlaces(link), everything, listOtherLinks(model, [link]))
         : [],
     ),
     ...nodes.flatMap(
