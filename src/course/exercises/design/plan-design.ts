@@ -253,7 +253,10 @@ export function planDesign(
   const renewalUs = Math.floor(RENEWAL_GAP * (required.at(-1) ?? longUs));
   const withSteadyCalls = longest.flatMap((trial) => postponeCalls(trial, renewalUs, renewalUs) ?? []);
   const listOutagesBy = (verb: Verb) =>
-    outages.filter((outage) => outage(longUs).faults[0]?.command.verb === verb);
+    outages.filter((outage) => {
+      const [first] = outage(longUs).faults;
+      return first && 'command' in first && first.command.verb === verb;
+    });
   const gaps = listGaps(context, lengthsUs);
 
   // Periodic messages would crowd out those that matter.
