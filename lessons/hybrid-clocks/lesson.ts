@@ -71,6 +71,7 @@ export const prediction = ask.predict('bet', 'A backup with a slow clock', varia
     'Compare each timestamp with 1,000 ms.',
   ],
   reason: 'A slow clock gives an effect an earlier timestamp than its cause.',
+  isScale: true,
   options: [
     option('nothing', 'Nothing', expectBackupLines(0, 0, 0))
       .because('The payment happens after 1,000 ms, but its timestamp is 940 ms.', 'timestamps-give-order')
