@@ -241,6 +241,17 @@ test('a marker moves by mouse and keys, and is removed', { tag: '@firefox' }, as
   await expect(figure.locator(':focus')).toHaveCount(1);
 });
 
+test('the scrubber’s keys move from the playhead while the run plays', async ({ page }) => {
+  const figure = await openLesson(page, 'causal');
+  await timeSlider(figure).press('Home');
+  const atStart = await stageText(figure).textContent();
+  await button(figure, 'Play').click();
+  await expect(stageText(figure)).not.toHaveText(atStart ?? '');
+  await timeSlider(figure).press('ArrowRight');
+  await expect(button(figure, 'Pause')).toHaveCount(0);
+  expect(Number(await timeSlider(figure).inputValue())).toBeGreaterThan(1);
+});
+
 test('a tile describes its try, and plays it again', async ({ page }) => {
   const figure = await openHealthyTry(page);
   await nodeTarget(figure, 'payment').click();

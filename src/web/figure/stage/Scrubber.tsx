@@ -188,6 +188,11 @@ export function Scrubber({ hasMarkers, violationAt }: ScrubberProps) {
   };
   const isUnchanged = useRunState((s) => s.recordingId === 0 && s.branch === 0);
   const at = restingAt ?? run.store.getState().at;
+  const getPosition = (us: number) => Math.round(getShare(us) * POSITIONS);
+  /** Keys move from the input's value, which lags while the run plays. */
+  const catchUp = ({ currentTarget }: { currentTarget: HTMLInputElement }) => {
+    if (restingAt === null) currentTarget.value = String(getPosition(run.now()));
+  };
   const commands = hasMarkers ? (run.tries?.current.commands ?? []) : [];
   return (
     <>
@@ -203,7 +208,9 @@ export function Scrubber({ hasMarkers, violationAt }: ScrubberProps) {
           aria-valuetext={formatSpokenTime(at)}
           min={0}
           max={POSITIONS}
-          value={Math.round(getShare(at) * POSITIONS)}
+          value={getPosition(at)}
+          onKeyDown={catchUp}
+          onPointerDown={catchUp}
           onChange={({ target }) => {
             const { timeAt, lengthMs } = run.timeScale();
             run.seek(Math.ceil(timeAt((Number(target.value) / POSITIONS) * lengthMs)));
