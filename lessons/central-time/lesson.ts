@@ -23,7 +23,7 @@ export const story = defineStory(variants.byClock, [
     { afterUs: 1_500, asks: 'Which value will the servers keep?' },
   ).caption('After “done”, the shop charges the card. The bank declines, so Billing cancels at B.'),
   step('B stamps “cancelled”', { type: 'delivered', kind: 'write', to: 'B' }, { afterUs: 1_500 }).caption(
-    'Nobody has told B about 35, and its clock says 28. So the later write gets the earlier timestamp.',
+    'Nobody has told B about 35, and its clock said 28. So the later write gets the earlier timestamp.',
   ),
   step(
     'Both servers keep “ordered”',

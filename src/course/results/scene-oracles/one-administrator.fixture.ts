@@ -6,7 +6,8 @@ const oracle: SceneOracle = ({ history, view, summary, result: { why }, marks, g
   const lost = pizzas.filter(({ to }) => to === null).length;
   const stickers = marks.filter((mark) => 'text' in mark && mark.text === '?').length;
   return [
-    summary !== `${lost} of ${pizzas.length} without address` && `the tile “${summary}” miscounts`,
+    summary !== (pizzas.length > 0 ? `${lost} of ${pizzas.length} without address` : 'no pizza baked') &&
+      `the tile “${summary}” miscounts`,
     pizzas.length <= 16 && stickers !== lost && `${stickers} pizzas are marked, but ${lost} have no address`,
     ...view.nodes.map(
       ({ id, role, durable }) =>

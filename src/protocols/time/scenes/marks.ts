@@ -21,10 +21,13 @@ export const drawClock = (
   node: string,
   size: number,
   periodUs: Micros,
-  { name = run.getName(node), pin }: { name?: string; pin?: Extract<Mark, { type: 'dial' }>['pin'] } = {},
+  {
+    name = run.getName(node),
+    ...dial
+  }: { name?: string } & Pick<Extract<Mark, { type: 'dial' }>, 'pin' | 'hasDigits'> = {},
 ): Mark[] => [
   { type: 'text', node, at: run.at(node, 0, -size / 2 - 23), text: name, size: run.pick(18, 15) },
-  { type: 'dial', node, at: run.at(node), size, periodUs, pin },
+  { type: 'dial', node, at: run.at(node), size, periodUs, ...dial },
 ];
 
 export const getStored = ({ view }: SceneRun, replica: string) =>

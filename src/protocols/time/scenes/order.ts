@@ -45,6 +45,7 @@ function drawReplica(run: SceneRun, replica: NodeView): Mark[] {
   const marks: Mark[] = [
     ...drawClock(run, node, getDialSize(pick), DIAL_PERIOD_US, {
       name: `Server ${node}`,
+      hasDigits: true,
       pin: node === 'B' ? getPin(run) : undefined,
     }),
     {

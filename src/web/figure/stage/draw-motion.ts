@@ -92,7 +92,12 @@ function drawTimersAndDials({ marks, nodes, view, turned }: StageModel, now: Mic
     const wall = isHeld ? now + turned.offsetUs : getClockReadings(nodeView, { from: view.at, at: now }).wall;
     const turns = wall / mark.periodUs;
     const getHand = (at: number) => polylinePath([mark.at, getCirclePoint(mark.at, radius, at)]);
+    const digits: Shape = {
+      ...{ type: 'text', text: String(Math.round(wall / 1000)), size: 0.18 * mark.size, isBold: true },
+      ...{ at: getCirclePoint(mark.at, 0.22 * mark.size, turns + 0.5), align: 'middle', fill: '--ink' },
+    };
     const hands = [
+      ...(mark.hasDigits ? [digits] : []),
       path(`${arcPath(mark.at, radius, trueTurns, turns)}L${mark.at.join(' ')}z`, {
         fill: '--amber',
         opacity: 0.35,

@@ -28,7 +28,7 @@ function findNextStep(progress: Progress): {
     ({ slug }) => !getLessonProgress(progress, slug).isDone,
   );
   if (!lesson) return { lesson: lessons[0], reason: 'all done', action: 'Read again' };
-  return { lesson, reason: hasStartedCourse(progress) ? 'up next' : 'start here', action: 'Start' };
+  return { lesson, reason: hasStartedCourse(progress) ? 'up next' : 'start here', action: 'Open lesson' };
 }
 
 function describeReview(dueCount: number | null): readonly [title: string, detail: string] {
