@@ -1,4 +1,4 @@
-import { BASELINE_OFFSET, type Colour, circlePath, round, type Shape } from './shapes';
+import { BASELINE_OFFSET, type Colour, circlePath, group, round, type Shape } from './shapes';
 
 const toCss = (colour: Colour | undefined) => (colour?.startsWith('--') ? `var(${colour})` : colour);
 
@@ -32,6 +32,8 @@ function SvgShape({ shape }: { shape: Shape }) {
           {shape.text}
         </text>
       );
+    case 'copies':
+      return <SvgShapes shapes={shape.points.map((at) => group(at, shape.shapes))} />;
     case 'path':
     case 'dots':
       return (

@@ -22,38 +22,42 @@ function getPath(shape: Extract<Shape, { type: 'path' }>): Path2D {
 }
 
 const MAX_SPRITES = 64;
-const sprites = new Map<string, HTMLCanvasElement>();
+const spritesByTheme = new WeakMap<TokenResolver, Map<string, HTMLCanvasElement>>();
 
-/** Copies one small image to each point. Without a GPU, that is several times faster than filling circles. */
-function paintDots(
+/** Copies one small image to each point. Without a GPU, that is several times faster than filling paths. */
+function paintCopies(
   context: CanvasRenderingContext2D,
-  shape: Extract<Shape, { type: 'dots' }>,
+  { points, shapes, size, key }: Extract<Shape, { type: 'copies' }>,
   resolve: TokenResolver,
 ): void {
-  const { radius, width = 2, points } = shape;
-  const [fill, stroke] = [shape.fill && resolve(shape.fill), shape.stroke && resolve(shape.stroke)];
   const transform = context.getTransform();
-  const scale = Math.round(Math.hypot(transform.a, transform.b) * 20) / 20;
-  const half = Math.ceil((radius + width) * scale);
-  const key = [fill, stroke, radius, width, scale, shape.dash].join();
-  let sprite = sprites.get(key);
+  const { a, b, c, d, e, f } = transform;
+  const scale = Math.round(Math.hypot(a, b) * 20) / 20;
+  const [left, top] = [Math.ceil((size[0] / 2) * scale) + 1, Math.ceil((size[1] / 2) * scale) + 1];
+  const sprites = spritesByTheme.get(resolve) ?? new Map<string, HTMLCanvasElement>();
+  let sprite = sprites.get(`${scale} ${key}`);
   if (!sprite) {
     if (sprites.size >= MAX_SPRITES) sprites.clear();
-    sprite = Object.assign(document.createElement('canvas'), { width: 2 * half, height: 2 * half });
-    sprites.set(key, sprite);
+    sprite = Object.assign(document.createElement('canvas'), { width: 2 * left, height: 2 * top });
+    spritesByTheme.set(resolve, sprites.set(`${scale} ${key}`, sprite));
     const spriteContext = sprite.getContext('2d') as CanvasRenderingContext2D;
-    spriteContext.setTransform(scale, 0, 0, scale, half, half);
-    paintShapes(
-      spriteContext,
-      [{ ...shape, type: 'path', d: circlePath([0, 0], radius), opacity: 1 }],
-      resolve,
-    );
+    spriteContext.setTransform(scale, 0, 0, scale, left, top);
+    Object.assign(spriteContext, { lineCap: context.lineCap, lineJoin: context.lineJoin });
+    paintShapes(spriteContext, shapes, resolve);
   }
-  const { a, b, c, d, e, f } = transform;
   context.resetTransform();
   for (const [x, y] of points)
-    context.drawImage(sprite, Math.round(a * x + c * y + e) - half, Math.round(b * x + d * y + f) - half);
+    context.drawImage(sprite, Math.round(a * x + c * y + e) - left, Math.round(b * x + d * y + f) - top);
   context.setTransform(transform);
+}
+
+function toCopies(dots: Extract<Shape, { type: 'dots' }>): Extract<Shape, { type: 'copies' }> {
+  const { points, radius, fill, stroke, width = 2, dash, opacity } = dots;
+  return {
+    ...{ type: 'copies', points, size: [2 * radius + width, 2 * radius + width] },
+    shapes: [{ ...dots, type: 'path', d: circlePath([0, 0], radius) }],
+    key: [fill, stroke, radius, width, dash, opacity].join(),
+  };
 }
 
 /** Draws shapes on a canvas, as `SvgShapes` does in SVG. */
@@ -71,6 +75,9 @@ export function paintShapes(
       if (shape.scale) context.scale(shape.scale, shape.scale);
       paintShapes(context, shape.shapes, resolve, opacity * (shape.opacity ?? 1));
       context.restore();
+    } else if (shape.type === 'copies' || shape.type === 'dots') {
+      context.globalAlpha = opacity;
+      paintCopies(context, shape.type === 'dots' ? toCopies(shape) : shape, resolve);
     } else if (shape.type === 'text') {
       context.globalAlpha = opacity;
       context.font = `${shape.isBold ? 700 : 400} ${shape.size}px ${resolve('--font-ui')}`;
@@ -79,10 +86,6 @@ export function paintShapes(
       context.fillText(shape.text, shape.at[0], shape.at[1] + BASELINE_OFFSET * shape.size);
     } else {
       context.globalAlpha = opacity * (shape.opacity ?? 1);
-      if (shape.type === 'dots') {
-        paintDots(context, shape, resolve);
-        continue;
-      }
       if (shape.fill) {
         context.fillStyle = resolve(shape.fill);
         context.fill(getPath(shape), 'evenodd');

@@ -26,8 +26,18 @@ export interface Paint {
 
 export type Shape =
   | (Paint & { readonly type: 'path'; readonly d: string })
-  /** Many equal circles, which a canvas draws in one batch. */
+  /** Many equal circles, which SVG draws as one path, and a canvas as copies. */
   | (Paint & { readonly type: 'dots'; readonly points: readonly Point[]; readonly radius: number })
+  /** One small drawing in many places. A canvas copies one image, so they move by whole pixels. */
+  | {
+      readonly type: 'copies';
+      readonly points: readonly Point[];
+      readonly shapes: readonly Shape[];
+      /** Of a box around the origin that holds the shapes. */
+      readonly size: Point;
+      /** Equal only for equal shapes. */
+      readonly key: string;
+    }
   | {
       readonly type: 'text';
       /** The anchor, at half the height of the line. */

@@ -67,7 +67,7 @@ function getPaints({ tone, look = 'outline' }: Pick<Token, 'tone' | 'look'>): re
 }
 
 /** Draws equal dots. Their look defaults to `solid`. */
-export const drawDots = (points: readonly Point[], token: Token): readonly Shape[] =>
+const drawDots = (points: readonly Point[], token: Token): readonly Shape[] =>
   getPaints({ ...token, look: token.look ?? 'solid' }).map((paint) => {
     const radius = (token.size ?? 10) / 2 - (paint.stroke ? 0.8 : 0);
     return { type: 'dots', points, radius, ...paint };
@@ -95,16 +95,29 @@ export function drawToken(token: Token): readonly Shape[] {
   ];
 }
 
-export type TagLook = 'solid' | 'plain' | 'plum';
+/** Draws a token in many places. */
+export function drawTokens(points: readonly Point[], token: Token): readonly Shape[] {
+  if (points.length === 0) return [];
+  if (isDot(token)) return drawDots(points, token);
+  const { width, height, contentWidth } = measureToken(token);
+  const size: Point = [Math.max(width, contentWidth) + 4, height + 4];
+  return [{ type: 'copies', points, size, shapes: drawToken(token), key: JSON.stringify(token) }];
+}
+
+export type TagLook = 'solid' | 'plain' | 'plum' | 'amber';
 
 export const measureTag = (text: string): Point => [textWidth(text, 14, true) + 16, 23];
 
-/** Draws a small label about a fault. A plum one is something that the learner has placed or can press. */
+/**
+ * Draws a small label about a fault. A plum one is something that the learner has placed or can press. An amber
+ * one matches a delayed link, and has no outline, so that it isn't taken for a message.
+ */
 export function drawTag(text: string, at: Point, look: TagLook): Shape {
   const [fill, ink, stroke] = {
     solid: ['--slate', '--on-slate', undefined],
     plain: ['--well', '--ink-2', '--rule'],
     plum: ['--surface', '--plum-text', '--plum'],
+    amber: ['--well', '--amber-text', undefined],
   }[look];
   const outline = path(boxPath(ORIGIN, ...measureTag(text), 12), { fill, stroke, width: 1.5 });
   return group(at, [outline, drawText(text, ORIGIN, 14, ink as Colour)]);

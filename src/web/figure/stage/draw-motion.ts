@@ -1,5 +1,6 @@
 /** Draws what moves, as a pure function of the run and the time: messages, timers, clock hands and ripples. */
 
+import { groups } from 'd3-array';
 import type { Point, Token } from '#/engine/contracts';
 import type { Layout } from '#/engine/scenario/scenes';
 import {
@@ -22,13 +23,15 @@ import {
 } from '#/web/drawing/shapes';
 import { EFFECT_MS } from '#/web/player';
 import type { Run } from '../run';
-import { drawDots, drawMark, drawToken, getBodyPath, getColours, measureToken } from './draw-marks';
+import { drawMark, drawToken, drawTokens, getBodyPath, getColours, measureToken } from './draw-marks';
 import { findRoute, type Route, type StageModel } from './stage-model';
 
 /** The flight of a dot in a stream, at normal speed. */
 const STREAM_FLIGHT_MS = 600;
 const STREAM_WIDTH = 17;
 const MAX_LANE = 28;
+/** With more messages in flight, equal ones are drawn as copies. */
+const CROWD_SIZE = 24;
 const RIPPLE_MS = 550;
 /** A timer's arc turns amber below this share. */
 const TIMER_WARNING = 0.3;
@@ -175,9 +178,7 @@ function createStream(run: Run, model: StageModel, getRoute: (entry: MessageName
         const point = route.getPoint(flown + 4 * lead * flown * (endsAt - flown), lane);
         points.push(progress > endsAt ? move(point, [0, 200], (progress - endsAt) ** 2) : point);
       }
-      if (!token.glyph && !token.text) return points.length > 0 ? drawDots(points, token) : [];
-      const shapes = drawToken(token);
-      return points.map((point) => group(point, shapes));
+      return drawTokens(points, token);
     });
   };
 }
@@ -210,13 +211,15 @@ export function createMotion(run: Run, model: StageModel): Motion {
   const isStream = scene.sampleEvery !== undefined;
   const drawStream = isStream && !hasEnded ? createStream(run, model, getRoute) : null;
 
+  const isCrowded = view.messages.length > CROWD_SIZE;
   const flights = (isStream ? [] : view.messages).flatMap((message) => {
     const [token, route] = [scene.drawMessage(message, sceneRun), getRoute(message)];
     if (!token || !route || (hasEnded && message.status === 'in flight')) return [];
     const lane = getLane(route, token, message.copy);
     // A wide message beside an outer link would leave the stage.
     const margin = measureToken(token).width / 2 + 1;
-    return [{ message, route, token, shapes: drawToken(token), lane, margin }];
+    const shapes = isCrowded ? [] : drawToken(token);
+    return [{ message, route, token, shapes, key: JSON.stringify(token), lane, margin }];
   });
   const placeFlights = (now: Micros) =>
     flights.map((flight) => {
@@ -228,8 +231,22 @@ export function createMotion(run: Run, model: StageModel): Motion {
           : Math.min(0.85, heldProgress);
       const [x, y] = flight.route.getPoint(progress, flight.lane);
       const at: Point = [Math.min(Math.max(x, flight.margin), model.size[0] - flight.margin), y];
-      return { ...flight, progress, at };
+      return { flight, message: flight.message, progress, at };
     });
+  function drawFlights(now: Micros): readonly Shape[] {
+    const placed = placeFlights(now);
+    if (isCrowded)
+      return groups(placed, ({ flight }) => flight.key).flatMap(([, equal]) =>
+        drawTokens(
+          equal.map(({ at }) => at),
+          equal[0]?.flight.token ?? {},
+        ),
+      );
+    // A message grows out of its sender and shrinks into its receiver.
+    return placed.map(({ at, flight, progress }) =>
+      group(at, flight.shapes, { scale: 0.45 + 0.55 * clamp(Math.min(progress, 1 - progress) / 0.14) }),
+    );
+  }
 
   const since = view.at - EFFECT_MS * usPerMs;
   const recent: readonly Entry[] = isStream
@@ -298,10 +315,7 @@ export function createMotion(run: Run, model: StageModel): Motion {
             drawFall(shapes, from, side, age),
           ];
         }),
-        // A message grows out of its sender and shrinks into its receiver.
-        ...placeFlights(now).map(({ at, shapes, progress }) =>
-          group(at, shapes, { scale: 0.45 + 0.55 * clamp(Math.min(progress, 1 - progress) / 0.14) }),
-        ),
+        ...drawFlights(now),
       ];
     },
   };
