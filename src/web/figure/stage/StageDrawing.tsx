@@ -2,7 +2,14 @@
 
 import { memo, type ReactNode } from 'react';
 import type { Mark, Point } from '#/engine/contracts';
-import { getCurvePoint, getDirection, getNormal, move, type Segment } from '#/web/drawing/geometry';
+import {
+  findCrossing,
+  getCurvePoint,
+  getDirection,
+  getNormal,
+  move,
+  type Segment,
+} from '#/web/drawing/geometry';
 import { type Box, placeLabel } from '#/web/drawing/place-labels';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { curvePath, path, round, type Shape, zigzagPath } from '#/web/drawing/shapes';
@@ -45,22 +52,31 @@ function drawLink({ segment, bend, isCut, isLossy, delayUs }: StageLink): Shape 
   const dash = isCut ? ([1, 8] as const) : isLossy ? ([9, 8] as const) : undefined;
   const isSlow = delayUs > 0 && !isCut;
   return path(curvePath(segment, bend), {
-    stroke: isSlow ? '--amber' : '--edge',
-    width: 2.5,
+    stroke: isCut ? '--ink' : isSlow ? '--amber' : '--edge',
+    width: isCut ? 3 : 2.5,
     dash,
-    opacity: isSlow ? 0.9 : 0.55,
+    opacity: isSlow || isCut ? 0.9 : 0.55,
   });
 }
 
-/** Returns places beside a link, clear of its messages. These are wider than tall, so a steep link needs more room. */
-function listLinkTagPlaces({ segment, bend, outward, tag }: StageLink): readonly Point[] {
+/**
+ * Returns places beside a link, clear of its messages, and never beyond another link. Messages are wider than tall,
+ * so a steep link needs more room.
+ */
+function listLinkTagPlaces(
+  { segment, bend, outward, tag }: StageLink,
+  others: readonly Segment[],
+): readonly Point[] {
   const normal = getNormal(segment);
   const distance =
     54 + Math.abs(normal[0]) * (measureTag(tag)[0] / 2 + Math.abs(bend) / 1.5) - Math.abs(bend) / 2.4;
   const side = bend === 0 ? outward : Math.sign(bend);
-  return [side * distance, -side * distance, side * 24, 0].map((by) =>
-    move(getCurvePoint(segment, bend, 0.5), normal, by),
-  );
+  const middle = getCurvePoint(segment, bend, 0.5);
+  const beside = [side * distance, -side * distance, side * 24].map((by) => move(middle, normal, by));
+  return [
+    ...beside.filter((at) => others.every((other) => findCrossing([middle, at], other) === null)),
+    middle,
+  ];
 }
 
 function drawCrack({ line, isPast }: Crack): readonly Shape[] {
@@ -178,11 +194,17 @@ export function StageTags({ model, isRepairable = false }: { model: StageModel; 
   ) => drawTag(text, placeLabel(candidates, measureTag(text), obstacles, size, lines), look);
   const everything = [...content, ...listBodies(model)];
   const tags = [
-    ...links.flatMap((link) =>
-      link.tag && (!link.isQuiet || link.delayUs > 0)
-        ? place(link.tag, 'plain', listLinkTagPlaces(link), everything, listOtherLinks(model, [link]))
-        : [],
-    ),
+    ...links.flatMap((link) => {
+      if (!link.tag || (link.isQuiet && link.delayUs === 0)) return [];
+      const others = listOtherLinks(model, [link]);
+      return place(
+        link.tag,
+        link.delayUs > 0 ? 'amber' : 'plain',
+        listLinkTagPlaces(link, others),
+        everything,
+        [link.segment, ...others],
+      );
+    }),
     ...nodes.flatMap(
       ({
         tag,
