@@ -363,7 +363,7 @@ test('saved work: looking at drafts stores nothing, and a draft can be deleted',
 
   await button(page, 'Earlier drafts').click();
   await button(page, 'Delete').first().click();
-  await button(page, 'Delete for good').click();
+  await button(page, 'Delete permanently').click();
   await expect(page.getByRole('dialog').getByRole('listitem')).toHaveText([/\/\/ one/]);
   expect(await readProgress(page)).not.toContain('// two');
 });

@@ -126,7 +126,7 @@ export const quiz = [
       answer('steady', 'Drops stop, and records arrive about 20 % later than today.').wrong(
         'The delay doesn’t settle at 20 % more. The excess adds up every second, until the buffer is full.',
       ),
-      answer('no-loss', 'Drops stop for good, but records arrive hours late.').wrong(
+      answer('no-loss', 'Drops stop forever, but records arrive hours late.').wrong(
         'Drops stop only while there is room. The link never catches up, so any buffer fills.',
       ),
       answer('same-delay', 'Drops return within a day, and the delay stays as it is.').wrong(

@@ -187,7 +187,7 @@ export const quiz = [
 
 /** Leases order a set against a delete. They can't replace a delete that is never sent. */
 export const challenge = ask.challenge('stale-despite-leases', 'Stale despite leases', {
-  goal: 'This shop uses leases, and has no TTL. With a single fault, make the cache keep $10 for good while the database has $12.',
+  goal: 'This shop uses leases, and has no TTL. With a single fault, make the cache keep $10 forever while the database has $12.',
   explanation:
     'A lease helps only if the delete arrives. The write and the delete are a dual write: after a crash between them, the admin server has forgotten the delete. A TTL limits that damage, and sending deletes from the database’s log of changes prevents it.',
   allowed: { faults: ['crash', 'drop', 'delay'], maxFaults: 1 },

@@ -24,7 +24,7 @@ export const cutLaterByMajority = withCutAt(105 * ms, 'majority');
 
 const bobOnlyWorkload = [{ id: 'bob-withdraws', at: 120 * ms, node: 'bob', op: withdrawal }];
 
-/** B is cut off for good. */
+/** B is cut off forever. */
 export const withPartition = (policy: string, hasAliceWithdrawn: boolean): Variant => ({
   knobs: { cut: 0 },
   params: { policy },

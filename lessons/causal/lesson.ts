@@ -193,11 +193,9 @@ export const quiz = [
       option('later', 'It appears after a while.', run.has(variants.screenUpdate(variants.ANSWER)))
         .because('The app has no time limit here. It waits for the question.')
         .rightIf('messages are shown on arrival', variants.lostImmediate),
-      option(
-        'never',
-        'It stays hidden for good.',
-        run.has(variants.screenUpdate(variants.ANSWER), 0),
-      ).because('The answer is in Cem’s app, but the app doesn’t show it without its question.'),
+      option('never', 'It stays hidden forever.', run.has(variants.screenUpdate(variants.ANSWER), 0)).because(
+        'The answer is in Cem’s app, but the app doesn’t show it without its question.',
+      ),
     ],
   }),
   ask.strongestModel('quiz-show', 'The quiz show again', {

@@ -26,7 +26,7 @@ export const story = defineStory(variants.threeFaults, [
     'Three faults at once',
     { type: 'command', verb: 'cut' },
     { afterUs: 160 * ms, asks: 'Which will be declared dead?' },
-  ).caption('A crashes for good. B only pauses, for 4 s. C keeps running, but is cut off for 4 s.'),
+  ).caption('A crashes, and stays down. B only pauses, for 4 s. C keeps running, but is cut off for 4 s.'),
   step(
     'The same silence from each',
     { type: 'timer fired', node: 'monitor', name: 'wait for C', nth: 2 },

@@ -135,7 +135,7 @@ export const quiz = [
         'Applying 41 after 42 is unsafe: if 41 also sets the limit, this replica ends with a different limit than the others.',
       ),
       answer('skip', 'Apply it now, and ignore 41 as outdated.').wrong(
-        'Ignoring 41 is unsafe: it may set another field, and this replica would miss that change for good.',
+        'Ignoring 41 is unsafe: it may set another field, and this replica would miss that change forever.',
       ),
       answer('redo', 'Apply it now, and again after 41.').wrong(
         'Applying 42 twice gives the right final state. But until then, readers can see 42 without 41, a state that the leader never had.',

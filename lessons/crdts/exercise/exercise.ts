@@ -116,7 +116,7 @@ export default {
     // Cem has seen the additions, and misses their removal.
     ...longPartitions(between(['a', 'b'], ['c']), 1250).slice(-1),
     schedule(
-      'every phone offline for good',
+      'every phone offline forever',
       cut(between(['a'], ['b', 'c']), 50),
       cut(between(['b'], ['c']), 50),
     ),

@@ -92,7 +92,7 @@ export default {
   history: { object: 'register', initial: 0 },
   faults: NETWORK_FAULTS,
   schedules: [
-    ...IDS.map((id) => schedule(`${id.toUpperCase()} cut off for good`, cut(isolate(id), 50))),
+    ...IDS.map((id) => schedule(`${id.toUpperCase()} cut off forever`, cut(isolate(id), 50))),
     schedule(
       'A cut off after its first write',
       cut(between(['a'], ['c']), 50),

@@ -96,8 +96,8 @@ export default {
       duplicate(oneWay(['b'], ['a']), 50, 1600),
     ),
     schedule('a partition of 20 s', cut(between(['a', 'b'], ['c', 'd', 'e']), 50, 20_050)),
-    schedule('two servers down for good', crash('b', 50), crash('c', 50)),
-    schedule('two servers down for good', crash('a', 600), crash('d', 600)),
+    schedule('two servers down forever', crash('b', 50), crash('c', 50)),
+    schedule('two servers down forever', crash('a', 600), crash('d', 600)),
     {
       ...schedule('a server that has missed 100 terms', cut(between(['a'], ['b']), 50)),
       calls: [...range(100).map((i): PlannedCall => [2000 * i, 'b', 'campaign']), [202_000, 'a', 'campaign']],

@@ -23,7 +23,7 @@ const SERVER_LINKS = SERVERS.flatMap((id) => oneWay([id], getPeers(id)));
 
 export const ELECTION_SCHEDULES: Schedules = [
   ...SERVERS.flatMap((id) => [
-    schedule('a server that is cut off for good', cut(isolate(id), FAULT_MS)),
+    schedule('a server that is cut off forever', cut(isolate(id), FAULT_MS)),
     schedule('a server that is cut off from the start', cut(isolate(id), 0)),
     schedule('a server that is cut off for 2 s', cut(isolate(id), FAULT_MS, FAULT_MS + 2000)),
     schedule('a server that pauses', pause(id, FAULT_MS, FAULT_MS + 2000)),
@@ -74,7 +74,7 @@ export const RECOVERY_SCHEDULES: Schedules = [
   ),
   ...SERVERS.flatMap((id) => [
     schedule('a server that restarts', crash(id, 1750, 2500)),
-    schedule('a server that is down for good', crash(id, FAULT_MS)),
+    schedule('a server that is down forever', crash(id, FAULT_MS)),
   ]),
   ...REPLICATION_SCHEDULES,
 ];

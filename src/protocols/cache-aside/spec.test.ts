@@ -14,7 +14,7 @@ const crowd = { pause: 0, visitors: 20 };
 const deleteLinks = bothWays('admin', 'cache');
 
 await testSpecCases(caches, [
-  ['reports a stale set', {}, [], 'violated: stuck: The price is $12, but the cache keeps $10 for good.'],
+  ['reports a stale set', {}, [], 'violated: stuck: The price is $12, but the cache keeps $10 forever.'],
   ['accepts a set before the delete', { pause: 0 }, [], 'ok: No stale reads. 6 visitors caused 6 queries.'],
   ['lets a TTL end a stale entry', { ttl: 2 }, [], 'degraded: 5 visitors saw an old price.'],
   ['refuses a set whose lease was cancelled', leases, [], 'ok: No stale reads. 6 visitors caused 2 queries.'],
@@ -48,7 +48,7 @@ await testSpecCases(caches, [
       [575, crash('admin')],
       [900, restart('admin')],
     ],
-    'violated: stuck: The price is $12, but the cache keeps $10 for good.',
+    'violated: stuck: The price is $12, but the cache keeps $10 forever.',
   ],
   [
     'serves a crowd after the holder of the lease has crashed',

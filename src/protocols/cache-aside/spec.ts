@@ -100,7 +100,7 @@ export const priceSpec = defineSpec({
         const [cached, stored] = [cachedPrice, price].map(formatPrice);
         return {
           text: isPermanent
-            ? `The price is ${stored}, but the cache keeps ${cached} for good.`
+            ? `The price is ${stored}, but the cache keeps ${cached} forever.`
             : `The price is ${stored}, but the cache still has ${cached}.`,
           involved: [...lastFill, ...stale],
         };

@@ -81,7 +81,7 @@ await testSpecCases({ ...pizzaTracker, workload }, [
     'ok: 60 messages, 2 with news',
   ],
   [
-    'loses the last push for good',
+    'loses the last push forever',
     push,
     [[40_000, 'partition', 'phone']],
     'violated: lost: The courier says “at the door”. Nora will never know.',

@@ -43,7 +43,7 @@ function drawSpeech({ at, pick, params }: SceneRun, lines: readonly MergedLine[]
   if (params.timestamps !== 'hybrid' || !line?.time || line.step === 0) return [];
   const { node, clock, time } = line;
   const text =
-    time.c > 0 ? `My clock said only ${formatReading(clock)}, so I count` : 'My clock was later, so I use it';
+    time.c > 0 ? `My clock said only ${formatReading(clock)}, so I add 1` : 'My clock was later, so I use it';
   const [x] = at(node);
   const place = pick<Point>([Math.min(x, 606), 171], [Math.min(x, 208), 152]);
   return [{ type: 'token', node, at: place, tail: at(node), text, size: pick(16, 14), tone: 'plain' }];
@@ -159,6 +159,7 @@ export const backupScene: Scene = {
     const orphan = saved.find(({ misplacedCause }) => misplacedCause);
     if (orphan) return `${orphan.text}, not ${orphan.misplacedCause?.text}`;
     const lost = findMissingLines(history).length + getErasedWrites(history).length;
-    return lost > 0 ? `${lost} of 3 lines missing` : `consistent, ${saved.length} of 3 lines`;
+    if (lost > 0) return `${lost} of 3 lines missing`;
+    return `consistent, ${saved.length > 0 ? `${saved.length} of 3 lines` : 'still empty'}`;
   },
 };

@@ -8,7 +8,7 @@ const unlock = invoke('kitchen', 1300, 'notify', 'door');
 it.each([
   ['ok: Every line comes after its cause.', [crash('payment', 700), restart('payment', 800)]],
   ['ok: Every line comes after its cause.', [crash('payment', 0, 'lost'), restart('payment', 10)]],
-  ['violated: The log never gets “taco paid” and 1 more line.', [crash('payment', 700)]],
+  ['violated: The log never gets 2 lines, such as “taco paid”.', [crash('payment', 700)]],
   ['degraded: The log is missing “door opened”.', [crash('door', 0)]],
   ['degraded: A message from Kitchen didn’t reach Door.', [cut('kitchen', 'door'), unlock]],
   ['violated: 1 log line was written and then lost.', [crash('shop', 700, 'lost'), restart('shop', 800)]],

@@ -120,7 +120,8 @@ const liveness: Readonly<Record<string, LivenessProperty<LogFacts>>> = {
     findViolation({ missingLines }, isPermanent) {
       const [first, ...others] = missingLines;
       if (!first) return null;
-      const lines = `“${first.text}”${others.length > 0 ? ` and ${formatCount(others.length, 'more line')}` : ''}`;
+      const lines =
+        others.length > 0 ? `${missingLines.length} lines, such as “${first.text}”` : `“${first.text}”`;
       return {
         text: isPermanent ? `The log never gets ${lines}.` : `The log is missing ${lines}.`,
         involved: [...new Set(missingLines.map(({ request }) => request))],
@@ -288,9 +289,9 @@ function explainBackup(facts: BackupFacts): string | null {
   if (orphan?.misplacedCause)
     return `${compareClocks(run, orphan.misplacedCause, orphan).text}, so the effect got the earlier timestamp.`;
   if (facts.missingLines.length > 0) return findBrokenAssumption(facts);
-  if (hybrid === 0) return 'The clocks were close enough to keep causes first.';
   const counted = merged.findLast(({ time }) => time?.c);
-  if (!counted?.time) return 'No clock read less than a timestamp that it had received.';
+  if (hybrid === 0 || !counted?.time)
+    return 'At each step, the clock was already past the timestamp of the step before.';
   const [reading, stamp] = [{ l: counted.clock, c: 0 }, counted.time].map(formatStamp);
   return `${run.getName(counted.node)}’s clock said ${reading}, but its hybrid clock said ${stamp}.`;
 }

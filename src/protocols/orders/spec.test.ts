@@ -52,7 +52,7 @@ const CASES = {
     ['keeps the grace period after a restart', { 'grace-period': 12 }, [reboot('old', 9000)], 'ok: No order was misdirected. It took 6 lookups.'],
     ['is stuck without the new address', {}, [wipe('book', 10_000)], 'violated: The new address is lost. Orders go to the hairdresser.'],
     ['counts orders that found no address', {}, [fault('partition', 'book', 9000)], 'degraded: 8 orders got no answer, and 11 went to the hairdresser.'],
-    ['remembers misdirected orders', {}, [reboot('old', 20_000)], 'degraded: 11 orders went to the hairdresser, the last after 8 s.'],
+    ['remembers misdirected orders', {}, [reboot('old', 20_000)], 'degraded: 11 orders went to the hairdresser, for 8 s after the move.'],
   ],
   'one-administrator': [
     ['counts orders to a crashed kitchen', {}, [fault('crash', 'kitchen', 0)], 'degraded: 16 of 16 orders got no answer.'],

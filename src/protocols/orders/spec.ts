@@ -223,7 +223,7 @@ function describeMisdirected({
     return `${formatCount(unanswered, 'order')} got no answer, and ${misdirected} went to the hairdresser.`;
   return misdirected === 1
     ? '1 order went to the hairdresser.'
-    : `${misdirected} orders went to the hairdresser, the last after ${lastMisdirectedSeconds} s.`;
+    : `${misdirected} orders went to the hairdresser, for ${lastMisdirectedSeconds} s after the move.`;
 }
 
 function measureMove(run: RunSnapshot) {

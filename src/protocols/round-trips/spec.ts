@@ -114,7 +114,7 @@ export const menuSpec = defineSpec({
         if (outcome !== 'open' || !isOnlyRequest) return null;
         const share = `${dishes} of ${formatCount(all, 'dish', 'dishes')}`;
         return {
-          text: isPermanent ? `The menu is stuck for good at ${share}.` : `Nora got ${share}.`,
+          text: isPermanent ? `The menu is stuck forever at ${share}.` : `Nora got ${share}.`,
           involved,
         };
       },

@@ -9,7 +9,7 @@ it.each([
   ['ok: The lamp is off, as Ann wanted.', {}, []],
   ['violated: The lamp is still on. Ann was told it’s off.', { 'b-clock': -120 }, []],
   ['degraded: No server saved “on”, and Ann got no answer.', {}, [cut('ann', 'A')]],
-  ['violated: Out of sync for good: A has “on”, B has “off”.', { 'b-clock': -120 }, [cut('A', 'B')]],
+  ['violated: Out of sync forever: A has “on”, B has “off”.', { 'b-clock': -120 }, [cut('A', 'B')]],
   ['ok: Every server has “off”.', {}, [crash('ann', 430), restart('ann', 450)]],
   [
     'violated: “off” was confirmed, but no server has it any more.',

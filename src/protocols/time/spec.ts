@@ -196,7 +196,7 @@ const createStoreSpec = (wording: StoreWording) =>
         findViolation: ({ disagreement, newestStored }, isPermanent) =>
           disagreement && newestStored
             ? {
-                text: `${isPermanent ? 'Out of sync for good' : 'The servers disagree'}: ${disagreement}.`,
+                text: `${isPermanent ? 'Out of sync forever' : 'The servers disagree'}: ${disagreement}.`,
                 involved: [newestStored],
               }
             : null,

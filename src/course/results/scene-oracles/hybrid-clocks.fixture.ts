@@ -26,14 +26,14 @@ const oracle: SceneOracle = ({ history, view, marks, summary, result }) => {
     !stamps.every(hasText) && 'a timestamp is wrong',
     summary.includes(', not ') !== hasOrphan && `the tile “${summary}” is wrong`,
     summary.startsWith('consistent') &&
-      !summary.includes(` ${isSaved.filter(Boolean).length} of`) &&
+      !summary.includes(isSaved.includes(true) ? ` ${isSaved.filter(Boolean).length} of` : 'empty') &&
       'the tile miscounts',
     why.includes('hybrid clock said') &&
       !lines.some(({ clock }, i) =>
         why.endsWith(`said ${format(clock)}, but its hybrid clock said ${stamps[i]}.`),
       ) &&
       `no line shows that “${why}”`,
-    /close enough|No clock read less/.test(why) &&
+    why.includes('already past') &&
       lines.some(({ clock }, i) => clock < (lines[i - 1]?.time.l ?? clock)) &&
       'a clock was too slow',
   ];

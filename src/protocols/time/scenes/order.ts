@@ -128,7 +128,7 @@ function drawBank({ at, pick, history }: SceneRun): Mark[] {
     ...(hasRefused
       ? [
           ...drawArrow(left + margin, centre - gap, 'charge the card'),
-          ...drawArrow(centre + gap, right - margin, 'no timestamp'),
+          ...drawArrow(centre + gap, right - margin, 'cancel the order'),
         ]
       : []),
   ];

@@ -73,7 +73,7 @@ export function EarlierDrafts({ slug, progress, source, onOpen }: Props) {
                     <span className={styles.note}>Your last passing draft is always kept.</span>
                   ) : (
                     <Button variant="quiet" onClick={() => handleDelete(draft.id)}>
-                      {draft.id === confirmingId ? 'Delete for good' : 'Delete'}
+                      {draft.id === confirmingId ? 'Delete permanently' : 'Delete'}
                     </Button>
                   )}
                 </ButtonRow>

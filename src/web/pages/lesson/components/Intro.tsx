@@ -27,22 +27,27 @@ const DRAG_TOOLS = [
   [/\bdraw (a line|lines)\b/i, 'Partition'],
 ] as const;
 
+function TouchNote({ task }: { task: ReactNode }) {
+  const tool = DRAG_TOOLS.find(([pattern]) => pattern.test(getText(task)))?.[1];
+  return (
+    tool && (
+      <span className={styles.touchNote}>
+        {' '}
+        Tap <b>{tool}</b> first.
+      </span>
+    )
+  );
+}
+
 /** The first task after the story that is still open. It repeats the list, so screen readers skip it. */
 function CurrentTask({ done, children }: TasksProps) {
   const tasks = listTasks(children);
   const current = tasks.findIndex((_, i) => !done.includes(i) && (i > 0 || done.length === 0));
-  const text = getText(tasks[current]?.props.children);
-  const tool = DRAG_TOOLS.find(([pattern]) => pattern.test(text))?.[1];
   return (
     <p aria-hidden="true" data-part="current-task">
       <b className={styles.taskNumber}>{current < 0 ? 'Done.' : `Task ${current + 1}:`}</b>{' '}
       {tasks[current]?.props.children ?? 'Break something else, or read on.'}
-      {tool && (
-        <span className={styles.touchNote}>
-          {' '}
-          Tap <b>{tool}</b> first.
-        </span>
-      )}
+      <TouchNote task={tasks[current]?.props.children} />
     </p>
   );
 }
@@ -63,6 +68,7 @@ function TaskList({ done, children }: TasksProps) {
             <span>
               {isDone && <span className="visually-hidden">Done: </span>}
               {markControlNames(item.props.children)}
+              <TouchNote task={item.props.children} />
             </span>
           </li>
         );
