@@ -127,7 +127,7 @@ export function Story({ prediction, isPresenting, children }: StoryProps) {
         onPointerLeave={() => setIsHovered(false)}
       >
         <p aria-live="polite" aria-atomic="true" data-part={step && 'caption'}>
-          {step && attachUnits(step.caption)} {step?.asks && <b>{step.asks}</b>}
+          {step && attachUnits(step.caption)} {step?.asks && <b>{attachUnits(step.asks)}</b>}
           {narration === 'ready' && <b>Watch what happens, or break something yourself.</b>}
         </p>
         {!step && narration !== 'ready' && <ResultSentence />}
