@@ -95,9 +95,10 @@ export default defineConfig(
           test: {
             name: 'unit',
             include: ['{src,lessons}/**/*.test.{ts,tsx}'],
-            exclude: ['**/*.long.test.*'],
+            exclude: ['**/*.{slow,long}.test.*'],
           },
         },
+        { extends: true, test: { name: 'slow', include: ['{src,lessons}/**/*.slow.test.{ts,tsx}'] } },
         { extends: true, test: { name: 'long', include: ['{src,lessons}/**/*.long.test.{ts,tsx}'] } },
       ],
     },

@@ -25,7 +25,7 @@ jobs:
           cache: npm
       - id: pages
         uses: actions/configure-pages@v5
-      - run: npm test -- unit verify fuzz build smoke
+      - run: npm test -- unit verify fuzz build smoke slow
         env:
           FAULTLINE_URL: ${{ steps.pages.outputs.base_url }}
           FAULTLINE_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}

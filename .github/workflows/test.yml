@@ -28,6 +28,7 @@ jobs:
           node-version: ${{ matrix.node }}
           cache: npm
       - run: npm test
+      - run: npm test -- slow
 
   real-servers:
     runs-on: ubuntu-latest

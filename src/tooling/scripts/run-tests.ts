@@ -146,6 +146,7 @@ const stages = {
   },
   build: () => runChecks('src/tooling/scripts/vite.mjs build --logLevel=warn'),
   smoke: () => runPlaywright('smoke'),
+  slow: () => runVitest('slow'),
   size: () => runPlaywright('size'),
   chromium: () => runPlaywright('chromium'),
   firefox: () => runPlaywright('firefox', 'firefox'),
