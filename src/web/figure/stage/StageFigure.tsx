@@ -28,10 +28,10 @@ import { useRun, useRunState } from '../run';
 import { TimestampsProvider } from '../timeline/timestamps';
 import { useReducedMotion } from '../use-reduced-motion';
 import { findFailingKnobs, isResting, repair } from './edit-faults';
+import { FaultStage } from './FaultStage';
 import type { StageTool } from './gestures';
 import { OutcomeStrip, Tiles } from './Outcomes';
 import { Scrubber } from './Scrubber';
-import { Stage } from './Stage';
 import styles from './StageFigure.module.css';
 import { Story } from './Story';
 import { listRepairs } from './stage-actions';
@@ -236,7 +236,7 @@ export function StageFigure({
         />
       </div>
       <div className={styles.stage} data-part="stage-row" inert={details.isOpen && details.isExpanded}>
-        <Stage tool={tool} tools={canBreak ? tools : []} onAct={onAct} />
+        <FaultStage tool={tool} tools={canBreak ? tools : []} onAct={onAct} />
       </div>
       <Story {...{ prediction, isPresenting }}>{run.tries ? !locked && <Tiles /> : <OutcomeStrip />}</Story>
       {hasDetails && details.isOpen && (

@@ -23,7 +23,7 @@ import { getGap } from './find-cracks';
 import { getCrackHandle } from './StageDrawing';
 import type { Tool } from './stage-actions';
 import { cutLinks, roundDelay, roundOffset, setClock, setDelay, type Target } from './stage-actions';
-import type { StageLink, StageModel } from './stage-model';
+import { formatOffset, type StageLink, type StageModel } from './stage-model';
 
 /** `menu` opens the target's list of actions. */
 export type StageTool = 'crash' | 'partition' | 'delay' | 'drop' | 'menu';
@@ -104,6 +104,21 @@ export interface Drag {
   /** The clock that is drawn with another offset meanwhile. */
   readonly turned?: StageModel['turned'];
   finish(): void;
+}
+
+/** Returns the model as it is drawn during a drag. */
+export function previewDrag(model: StageModel, pulled: Drag['pulled'], turned: Drag['turned']): StageModel {
+  if (turned) {
+    const tag = { text: formatOffset(turned.offsetUs), look: 'plum' } as const;
+    const nodes = model.nodes.map((node) => (node.id === turned.node ? { ...node, tag } : node));
+    return { ...model, nodes, turned };
+  }
+  if (!pulled) return model;
+  const isPulled = ({ a, b }: { a: string; b: string }) => a === pulled.link.a && b === pulled.link.b;
+  return {
+    ...model,
+    links: model.links.map((link) => (isPulled(link) ? { ...link, bend: pulled.bend, tag: '' } : link)),
+  };
 }
 
 function pullLink(run: Run, link: StageLink, to: Point): Drag {

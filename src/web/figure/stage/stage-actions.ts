@@ -9,7 +9,14 @@ import { formatKind } from '../format/names';
 import type { Run } from '../run';
 import { inject, isResting, repair, schedule, setKnob } from './edit-faults';
 import { findCrashPoints } from './find-crash-points';
-import { type Crack, joins, type StageLink, type StageModel, type StageNode } from './stage-model';
+import {
+  type Crack,
+  formatLink,
+  joins,
+  type StageLink,
+  type StageModel,
+  type StageNode,
+} from './stage-model';
 
 const MAX_LISTED_MESSAGES = 8;
 const SLOW_FACTOR = 4;
@@ -45,9 +52,6 @@ const getDirections = ({ a, b }: Pick<StageLink, 'a' | 'b'>, side = 1): readonly
         { from: b, to: a },
         { from: a, to: b },
       ];
-
-export const formatLink = (run: Run, { a, b }: StageLink): string =>
-  `${formatNode(run.scenario, a)}–${formatNode(run.scenario, b)}`;
 
 /** Rounds a pulled delay to the step of the link's slider, or else to two digits. */
 export function roundDelay({ delayKnob }: StageLink, delayUs: Micros): Micros {

@@ -10,6 +10,7 @@ import {
 } from '#/engine/contracts';
 import { getFaultDefaults } from '#/engine/scenario/faults';
 import { readKnobValue } from '#/engine/scenario/knobs';
+import { formatNode } from '#/engine/scenario/labels';
 import { getPlaces, type Layout } from '#/engine/scenario/scenes';
 import type { Knob } from '#/engine/scenario/schema/scenario';
 import type { Command, EntryOf, LinkRef, LinkView, Micros, NodeId, NodeView, View } from '#/engine/sim';
@@ -90,6 +91,9 @@ export interface StageModel {
 
 export const joins = ({ a, b }: Pick<StageLink, 'a' | 'b'>, { from, to }: LinkRef): boolean =>
   (a === from && b === to) || (a === to && b === from);
+
+export const formatLink = (run: Run, { a, b }: StageLink): string =>
+  `${formatNode(run.scenario, a)}–${formatNode(run.scenario, b)}`;
 
 /** Returns the distance from a node's centre to its edge, in a direction. */
 function getReach({ shape, size: [width, height] }: NodePlace, [x, y]: Point): number {

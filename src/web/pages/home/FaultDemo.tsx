@@ -40,7 +40,7 @@ export function FaultDemo(demo: FaultDemoState) {
           </div>
         </div>
         <div className={styles.stage}>
-          <Stage tools={[]} />
+          <Stage />
         </div>
         <p className={styles.header}>
           <span>What A sees</span>

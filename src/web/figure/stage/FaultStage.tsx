@@ -1,0 +1,291 @@
+// biome-ignore-all lint/nursery/noInlineStyles: the positioned elements are never prerendered.
+/** The stage with the gestures, buttons and menus that break a run by hand. */
+
+import { useMemo, useRef, useState } from 'react';
+import type { Point } from '#/engine/contracts';
+import { formatNode } from '#/engine/scenario/labels';
+import { getCurvePoint } from '#/web/drawing/geometry';
+import { circlePath, path } from '#/web/drawing/shapes';
+import { attachUnits, cx, Menu, type MenuEntry, type MenuHandle } from '#/web/ui';
+import { type Run, useRun, useRunState } from '../run';
+import { createMotion } from './draw-motion';
+import {
+  type Drag,
+  drawHighlight,
+  findDial,
+  findDrag,
+  findTarget,
+  previewDrag,
+  type StageTool,
+} from './gestures';
+import { Stage } from './Stage';
+import styles from './Stage.module.css';
+import { getCrackHandle } from './StageDrawing';
+import { type StageFit, StageView, toPixels, useStageModel } from './StageView';
+import {
+  listActions,
+  listCrashPointActions,
+  type StageAction,
+  type Target,
+  type Tool,
+} from './stage-actions';
+import { formatLink, type StageModel } from './stage-model';
+import { useStagePointer } from './use-stage-pointer';
+
+interface FaultStageProps {
+  tool: StageTool | null;
+  /** The faults on offer. Empty makes the stage read-only, and undefined offers all. */
+  tools: readonly Tool[] | undefined;
+  /** Called after a fault or a repair. */
+  onAct: () => void;
+}
+
+/** Fills its parent, which must have a size. */
+export function FaultStage(props: FaultStageProps) {
+  if (props.tools?.length === 0) return <Stage />;
+  return <Stage>{(fit) => <FaultGestures {...props} fit={fit} />}</Stage>;
+}
+
+/** A target that stands still, and so can have a button. The keyboard reaches a message through its link. */
+type FixedTarget = Exclude<Target, { type: 'message' }>;
+
+function getTargetPoint(target: FixedTarget, model: StageModel): Point {
+  if (target.type === 'node') return target.node.place.at;
+  return target.type === 'crack'
+    ? getCrackHandle(target.crack, model)
+    : getCurvePoint(target.link.segment, target.link.bend, 0.5);
+}
+
+const getTargetKey = (target: FixedTarget): string => {
+  if (target.type === 'node') return target.node.id;
+  const links = target.type === 'link' ? [target.link] : target.crack.links;
+  return `${target.type} ${links.map(({ a, b }) => `${a} ${b}`).join()}`;
+};
+
+function getTargetName(run: Run, target: Target): string {
+  switch (target.type) {
+    case 'node':
+      return formatNode(run.scenario, target.node.id);
+    case 'link':
+      return `link ${formatLink(run, target.link)}`;
+    case 'crack':
+      return 'partition';
+    case 'message':
+      return 'message';
+  }
+}
+
+function listTargets(model: StageModel, tool: StageTool | null): readonly FixedTarget[] {
+  const links = model.links.filter(({ isQuiet }) => !isQuiet || tool === 'drop' || tool === 'menu');
+  return [
+    ...(tool === 'drop' ? [] : model.nodes).map((node) => ({ type: 'node', node }) as const),
+    ...(tool === null || tool === 'crash' ? [] : links).map((link) => ({ type: 'link', link }) as const),
+    ...(tool === null ? model.cracks : []).map((crack) => ({ type: 'crack', crack }) as const),
+  ];
+}
+
+/** Decides what picking a target does with a tool: apply one action, or open a menu of them. */
+function useFaultActions(model: StageModel, { tool, tools, onAct }: FaultStageProps) {
+  const run = useRun();
+  const [menu, setMenu] = useState<{ label: string; items: readonly MenuEntry[] }>({
+    label: 'Faults',
+    items: [],
+  });
+  const menuRef = useRef<MenuHandle>(null);
+  const isAllowed = (candidate: Tool) => tools?.includes(candidate) ?? true;
+
+  /** Returns the one action that a click does, or several to choose from. */
+  function getActions(target: Target, withTool = tool): readonly StageAction[] {
+    const actions = listActions(run, model, target).filter((action) => isAllowed(action.tool));
+    if (withTool === 'menu') return actions;
+    if (target.type === 'crack') return actions;
+    if (withTool !== null) {
+      const matching = actions.filter((action) => action.tool === withTool);
+      return withTool === 'drop' || tools ? matching : matching.slice(0, 1);
+    }
+    const [first] = actions;
+    return first && tools && target.type === 'link' && first.tool !== 'partition'
+      ? actions
+      : actions.slice(0, 1);
+  }
+
+  /** True if a click opens the target's menu even for a single action. */
+  const opensMenu = (target: Target, withTool = tool) =>
+    withTool === 'menu' ||
+    (withTool === 'crash' && target.type === 'node' && model.scene.offersCrashPoints === true);
+
+  function act(target: Target, anchor: HTMLElement, withTool = tool): void {
+    const actions = getActions(target, withTool);
+    const apply = (action: StageAction) => {
+      action.apply();
+      onAct();
+    };
+    if (actions[0] && actions.length === 1 && !opensMenu(target, withTool)) return apply(actions[0]);
+    if (actions.length === 0) return;
+    const hasCrashPoints = target.type === 'node' && isAllowed('crash');
+    const toItem = (action: StageAction) => ({
+      id: action.label,
+      label: attachUnits(action.label),
+      onSelect: () => apply(action),
+    });
+    run.pause();
+    setMenu({
+      label: `Faults of ${getTargetName(run, target)}`,
+      items: [
+        ...actions.map(toItem),
+        { heading: `Crash ${getTargetName(run, target)} right after it…` },
+        ...(hasCrashPoints ? listCrashPointActions(run, target.node.id).map(toItem) : []),
+      ],
+    });
+    menuRef.current?.open(anchor);
+  }
+
+  return { isAllowed, getActions, opensMenu, act, menuProps: { ...menu, ref: menuRef } };
+}
+
+interface OverlayProps {
+  model: StageModel;
+  scale: number;
+  actions: ReturnType<typeof useFaultActions>;
+}
+
+/** An invisible button on a target, for keyboards and screen readers. */
+function TargetButton({ target, model, scale, actions }: OverlayProps & { target: FixedTarget }) {
+  const run = useRun();
+  const [first, second] = actions.getActions(target);
+  if (!first) return null;
+  const hasMenu = second !== undefined || actions.opensMenu(target);
+  const [width, height] = target.type === 'node' ? target.node.place.size : [40, 40];
+  return (
+    <button
+      type="button"
+      className={styles.target}
+      style={{
+        ...toPixels(getTargetPoint(target, model), scale),
+        width: width * scale,
+        height: height * scale,
+      }}
+      aria-label={hasMenu ? `Faults of ${getTargetName(run, target)}` : first.label}
+      aria-haspopup={hasMenu ? 'menu' : undefined}
+      data-target={getTargetKey(target)}
+      onClick={(event) => event.detail === 0 && actions.act(target, event.currentTarget)}
+    />
+  );
+}
+
+interface HoverHintProps extends OverlayProps {
+  target: Target;
+  point: Point;
+  tool: StageTool | null;
+}
+
+/** Says what a click or a drag would do to the target under the mouse. */
+function HoverHint({ target, point, tool, model, scale, actions }: HoverHintProps) {
+  const [first, second] = actions.getActions(target);
+  const canPull = tool === null && target.type === 'link' && !target.link.isCut && actions.isAllowed('delay');
+  const canTurn = tool === null && !canPull && actions.isAllowed('clock-forward') && findDial(model, point);
+  const translate = `${(-100 * point[0]) / model.size[0]}% ${point[1] > model.size[1] - 60 ? '-140%' : '22px'}`;
+  const text = [
+    second || actions.opensMenu(target) ? 'Choose a fault' : first?.label,
+    canPull && 'pull to delay',
+    canTurn && 'drag its hand',
+  ];
+  return (
+    <span
+      className={styles.hint}
+      style={{ ...toPixels(point, scale), translate }}
+      aria-hidden="true"
+      data-part="stage-hint"
+    >
+      {text.filter(Boolean).join(', or ')}
+    </span>
+  );
+}
+
+function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
+  const { tool, onAct } = props;
+  const run = useRun();
+  const model = useStageModel(fit.layout);
+  const [drag, setDrag] = useState<Drag | null>(null);
+  const { pulled, turned } = drag ?? {};
+  const drawnModel = useMemo(() => previewDrag(model, pulled, turned), [model, pulled, turned]);
+  const motion = useMemo(() => createMotion(run, drawnModel), [run, drawnModel]);
+  const isNarrated = useRunState((s) => s.narration !== 'off' && s.narration !== 'ready');
+  const isPlaying = useRunState((s) => s.mode === 'playing');
+  const anchorRef = useRef<HTMLSpanElement>(null);
+  const actions = useFaultActions(model, props);
+  const { isAllowed } = actions;
+  const isDrawing = tool === 'partition' || tool === 'delay';
+
+  function getTarget(point: Point, withTool = tool): Target | null {
+    const messages = isAllowed('drop') || withTool === 'menu' ? motion.placeMessages(run.now()) : [];
+    return findTarget(model, messages, point, withTool);
+  }
+
+  function actAt(target: Target, point: Point, withTool = tool): void {
+    const anchor = anchorRef.current;
+    if (!anchor) return;
+    const { left, top } = toPixels(point, fit.scale);
+    anchor.style.translate = `${left}px ${top}px`;
+    actions.act(target, anchor, withTool);
+  }
+
+  const { handlers, hoverPoint } = useStagePointer(model, fit.scale, {
+    canTouchDrag: isDrawing,
+    findTarget: getTarget,
+    onClick: actAt,
+    onContextMenu(point) {
+      const target = getTarget(point, 'menu');
+      if (target) actAt(target, point, 'menu');
+      return target !== null;
+    },
+    onDrag(line) {
+      const next = line && findDrag(run, model, line, tool, isAllowed);
+      // Time stands still while a hand is held, or the offset would change under a resting pointer.
+      if (next?.turned && isPlaying) run.pause();
+      setDrag(next);
+    },
+    onDrop(line) {
+      findDrag(run, model, line, tool, isAllowed)?.finish();
+      onAct();
+    },
+  });
+
+  const hovered = hoverPoint && getTarget(hoverPoint);
+  const canAct = hovered !== null && actions.getActions(hovered).length > 0;
+  const targets = listTargets(model, tool);
+  const highlights = [
+    ...(tool
+      ? targets.filter(({ type }) => tool === 'crash' || tool === 'menu' || type === 'link')
+      : []
+    ).flatMap(drawHighlight),
+    ...(tool === 'drop' && !isPlaying ? motion.placeMessages(run.now()) : []).map(({ at }) =>
+      path(circlePath(at, 30), { fill: '--plum', opacity: 0.25 }),
+    ),
+    ...(canAct ? drawHighlight(hovered) : []),
+  ];
+  const overlay = { model, scale: fit.scale, actions };
+
+  return (
+    <>
+      <StageView
+        fit={fit}
+        model={drawnModel}
+        motion={motion}
+        highlights={highlights}
+        foreground={drag?.preview}
+        showsAllLinks={tool === 'drop' || tool === 'menu'}
+        isRepairable={isAllowed('partition') && !isNarrated}
+        handlers={handlers}
+        className={cx(styles.breakable, canAct && styles.pointing, isDrawing && styles.drawingMode)}
+      >
+        {targets.map((target) => (
+          <TargetButton key={getTargetKey(target)} target={target} {...overlay} />
+        ))}
+        <span ref={anchorRef} className={styles.anchor} />
+        {hoverPoint && canAct && <HoverHint target={hovered} point={hoverPoint} tool={tool} {...overlay} />}
+      </StageView>
+      <Menu {...actions.menuProps} hasColumns={tool !== 'crash'} renderTrigger={() => null} />
+    </>
+  );
+}

@@ -1,0 +1,87 @@
+/** Turns pointer events on the stage into hovers, clicks and drags. All points are in stage units. */
+
+import { type MouseEvent, type PointerEvent, useRef, useState } from 'react';
+import type { Point } from '#/engine/contracts';
+import { getDistance, type Segment } from '#/web/drawing/geometry';
+import { toStagePoint } from './StageView';
+import type { StageModel } from './stage-model';
+
+/** In CSS pixels. A shorter movement is a click. */
+const DRAG_THRESHOLD = 8;
+
+interface Gestures<Target> {
+  /** If false, a finger scrolls the page, and only a mouse drags. */
+  readonly canTouchDrag: boolean;
+  findTarget(point: Point): Target | null;
+  onClick(target: Target, point: Point): void;
+  /** Returns true to suppress the browser's menu. */
+  onContextMenu(point: Point): boolean;
+  /** Gets the line from the press to the pointer, and null when the drag is over or cancelled. */
+  onDrag(line: Segment | null): void;
+  onDrop(line: Segment): void;
+}
+
+interface Press<Target> {
+  readonly from: Point;
+  /** Kept, because a message moves on before the button is released. */
+  readonly target: Target | null;
+  canDrag: boolean;
+  hasDragged: boolean;
+}
+
+/**
+ * @param scale CSS pixels per stage unit.
+ * @returns The `handlers` for a `StageView`, and the point that a mouse hovers over, or null.
+ */
+export function useStagePointer<Target>(model: StageModel, scale: number, gestures: Gestures<Target>) {
+  const [hoverPoint, setHoverPoint] = useState<Point | null>(null);
+  const press = useRef<Press<Target> | null>(null);
+  const handlers = {
+    onPointerDown(event: PointerEvent): void {
+      if (event.button !== 0 || !event.isPrimary) return;
+      const from = toStagePoint(event, model);
+      const canDrag = event.pointerType === 'mouse' || gestures.canTouchDrag;
+      press.current = { from, target: gestures.findTarget(from), canDrag, hasDragged: false };
+    },
+    onPointerMove(event: PointerEvent): void {
+      const point = toStagePoint(event, model);
+      const { current } = press;
+      if (!current?.canDrag || event.buttons === 0)
+        return setHoverPoint(event.pointerType === 'mouse' ? point : null);
+      if (!current.hasDragged && getDistance(point, current.from) * scale < DRAG_THRESHOLD) return;
+      if (!current.hasDragged) event.currentTarget.setPointerCapture(event.pointerId);
+      current.hasDragged = true;
+      setHoverPoint(null);
+      gestures.onDrag([current.from, point]);
+    },
+    onPointerUp(event: PointerEvent): void {
+      const { current } = press;
+      gestures.onDrag(null);
+      if (!current?.hasDragged) return;
+      current.canDrag = false;
+      gestures.onDrop([current.from, toStagePoint(event, model)]);
+    },
+    onClick(event: MouseEvent): void {
+      const { current } = press;
+      press.current = null;
+      // The keyboard's clicks belong to the overlay's buttons.
+      if (event.detail === 0 || current?.hasDragged) return;
+      const point = toStagePoint(event, model);
+      const target = current?.target ?? gestures.findTarget(point);
+      if (target === null) return;
+      setHoverPoint(null);
+      gestures.onClick(target, point);
+    },
+    onContextMenu(event: MouseEvent): void {
+      if (!gestures.onContextMenu(toStagePoint(event, model))) return;
+      event.preventDefault();
+      setHoverPoint(null);
+    },
+    onPointerLeave: () => setHoverPoint(null),
+    onPointerCancel(): void {
+      press.current = null;
+      gestures.onDrag(null);
+    },
+  };
+  return { handlers, hoverPoint };
+}
