@@ -73,10 +73,6 @@ export default adapt(
         advanced: true,
       }),
     ],
-    moments: {
-      crash: { label: 'A crashes', when: { type: 'crashed', node: 'A' } },
-      promotion: { label: 'A replica takes over', when: { type: 'delivered', kind: 'promote' } },
-    },
     checks: [
       { property: 'a new primary has every confirmed order', only: { param: 'replicasToWaitFor', is: 2 } },
     ],

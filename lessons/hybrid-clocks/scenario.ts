@@ -40,10 +40,6 @@ export default adapt(shop, {
     }),
   ],
   actions: [],
-  moments: {
-    ordered: { label: 'The pizza is ordered', when: { type: 'persisted', node: 'shop' } },
-    paid: { label: 'The pizza is paid for', when: { type: 'persisted', node: 'payment' } },
-  },
   spec: 'backup',
   checks: ['Lamport timestamps follow causes'],
 });

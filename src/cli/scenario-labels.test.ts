@@ -1,4 +1,4 @@
-/** Types can't tell whether operations and timers have labels, or roles have cards, so this runs every scenario. */
+/** Types can't tell whether operations and timers have labels, so this runs every scenario. */
 
 import { expect, it } from 'vitest';
 import { parseContent } from '#/course/parse-content';

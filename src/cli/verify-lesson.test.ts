@@ -3,10 +3,10 @@ import { parseOutline, verifyRawLesson } from './verify-lesson';
 
 it('finds each component, its attributes and its line', async () => {
   const page =
-    '---\ntitle: T\n---\n\n<Pitfalls title="A">\n\nThe <Chip kind="held">reply</Chip>.\n\n</Pitfalls>\n\n`<Quiz />`\n';
+    '---\ntitle: T\n---\n\n<Pitfalls title="A">\n\nThe <Term name="response">reply</Term>.\n\n</Pitfalls>\n\n`<Quiz />`\n';
   expect((await parseOutline(page)).components).toEqual([
     { component: 'Pitfalls', attributes: { title: 'A' }, line: 5 },
-    { component: 'Chip', attributes: { kind: 'held' }, line: 7 },
+    { component: 'Term', attributes: { name: 'response' }, line: 7 },
   ]);
 });
 

@@ -31,7 +31,7 @@ Import these builders from [\`#/course/author\`](../src/course/author/index.ts).
 
 | Code | Meaning |
 |---|---|
-| \`adapt(pizzaPaid, { name: 'keys', knobs: { retries: { default: 3 } } })\` | A scenario derived from another. \`knobs\` and \`nodes\` take a new list, or updates by id. \`seed\`, \`actions\` and \`moments\` are optional |
+| \`adapt(pizzaPaid, { name: 'keys', knobs: { retries: { default: 3 } } })\` | A scenario derived from another. \`knobs\` and \`nodes\` take a new list, or updates by id. \`seed\` and \`actions\` are optional |
 | \`link('ann', 'A', constantLatency(10 * ms))\` | A link on which every message takes 10 ms |
 | \`bothWays('A', 'B', 'C')\` | The links from A to B and C, and back |
 | \`{ at: 3 * second, command: crash('B') }\` | B crashes after 3 s. Other commands: \`restart\`, \`pause\`, \`resume\`, \`cut\`, \`heal\`, \`rule\`, \`set\`, \`invoke\` |

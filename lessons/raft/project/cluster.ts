@@ -28,7 +28,6 @@ export const ELECTION_CLUSTER = {
     leaders: {
       nodes: SERVERS,
       label: 'Elections won',
-      rows: 1,
       format: ({ term }: Win) => `term ${term}`,
       writer: {
         method: 'add',

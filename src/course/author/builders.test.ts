@@ -79,7 +79,6 @@ const createScenario = (script: Scenario['script']): Scenario =>
     stop: { atUs: 2 * second },
     knobs: [],
     actions: [],
-    moments: {},
   });
 const getEvents = (script: Scenario['script']) =>
   runToEnd(createScenario(script), detector).trace.map(({ type, at }) => `${type} at ${at / ms}`);

@@ -77,6 +77,5 @@ export function createScenario(exercise: Exercise, run: ExerciseRun): Scenario {
     opening: { atUs: firstCallUs + 10_000 },
     knobs: [],
     actions: [],
-    moments: {},
   };
 }

@@ -26,15 +26,13 @@ export interface ApiEntry {
 export interface Output {
   /** The nodes that have it. */
   readonly nodes: readonly string[];
-  /** The heading on their cards. */
+  /** The heading in their boxes on the stage. */
   readonly label: string;
   /** How code appends to it: `<output name>.<method>(value)`. Omitted if only a service does. */
   readonly writer?: { readonly method: string; readonly shape: Shape; readonly description: string };
   /** Set if each entry replaces the previous one, as on a screen. Its shape must be `string[]`. */
   readonly showsLatest?: boolean;
-  /** How many entries a card has room for. Defaults to what fits the number of nodes. */
-  readonly rows?: number;
-  /** Formats an entry for a card, in at most 18 characters. Defaults to the value. */
+  /** Formats an entry for a node's box, in at most 18 characters. Defaults to the value. */
   format?(value: never): string;
 }
 
@@ -120,7 +118,7 @@ export interface RunFacts {
   findNonLinearizableCalls(): readonly UserCall[];
 }
 
-/** A sentence that says how a run breaks a property, alone or with the calls and outputs that cards mark. */
+/** A sentence that says how a run breaks a property, alone or with the calls and outputs that the stage marks. */
 export type Finding =
   | string
   | {

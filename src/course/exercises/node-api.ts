@@ -59,7 +59,7 @@ export const NODE_API: readonly ApiMember[] = [
     path: 'node.show',
     usage: 'node.show(text)',
     type: '(text: unknown) => void',
-    description: 'Puts a short label on this node’s card, which you see under “Add faults”.',
+    description: 'Puts a short label on this node, which you see under “Add faults”.',
   },
   {
     path: 'sleep',

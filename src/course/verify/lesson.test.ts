@@ -132,7 +132,6 @@ const schemaCases: [string, (lesson: Untyped) => void, RegExp][] = [
     (l) => Object.assign(l.scenario, { kinds: { reciept: { label: 'bill' } } }),
     /no message called reciept/,
   ],
-  ['an unknown display', (l) => Object.assign(l.scenario, { display: 'chrged' }), /no display called chrged/],
   [
     'a workload on an unknown node',
     (l) => (l.scenario.workload[0].node = 'phone'),

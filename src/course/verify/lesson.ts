@@ -145,9 +145,7 @@ export function verifyLesson(
   const summary = `A scenario, ${counts}, a prediction and a challenge, all well formed.`;
   return [
     createVerdict(lesson, 'schema', 'lesson', failIfAny(errors, summary)),
-    ...(page
-      ? [createVerdict(lesson, 'page', 'lesson.mdx', verifyPage(page, data, module.labels, pictures))]
-      : []),
+    ...(page ? [createVerdict(lesson, 'page', 'lesson.mdx', verifyPage(page, data, pictures))] : []),
     ...(scenarioErrors.length > 0 ? [] : verifyContent(lesson, data, module, page, pictures, onlyKinds)),
   ];
 }
@@ -168,9 +166,7 @@ function verifyValidParts(
   );
   return [
     ...(errors.length > 0 ? [createVerdict(lesson, 'schema', 'scenario', failed(errors.join(' ')))] : []),
-    ...(page
-      ? [createVerdict(lesson, 'page', 'lesson.mdx', verifyPage(page, parts, module.labels, pictures))]
-      : []),
+    ...(page ? [createVerdict(lesson, 'page', 'lesson.mdx', verifyPage(page, parts, pictures))] : []),
     ...(errors.length > 0 ? [] : verifyContent(lesson, parts, module, page, pictures, onlyKinds)),
   ];
 }

@@ -1,6 +1,5 @@
-/** Verifies the references between a lesson's page and its data: component attributes and the questions' sections. */
+/** Verifies the references between a lesson's page and its data: components, pictures and the questions' sections. */
 
-import type { Labels } from '#/engine/contracts';
 import { formatSuggestion } from '#/engine/sim';
 import type { LessonParts } from '../parse-lesson';
 import { type PictureExports, validatePictureUsages } from './pictures';
@@ -21,60 +20,35 @@ export interface PageOutline {
   readonly openingSteps: readonly OpeningStep[];
 }
 
-/** The legend symbols that every figure has, in addition to the scenario's message kinds. */
-const symbolNames = [
-  'dropped',
-  'held',
-  'duplicate',
-  'timer',
-  'timeout',
-  'written',
-  'crashed',
-  'paused',
-  'leader',
-  'candidate',
-  'follower',
-  'partition',
-  'operation',
-  'unknown',
-  'stale',
+const componentNames = [
+  'Intro',
+  'Term',
+  'Picture',
+  'Challenge',
+  'FailureTable',
+  'Checklist',
+  'Pitfalls',
+  'InProduction',
+  'Snippet',
+  'Setting',
+  'Symptom',
+  'Limitations',
+  'Quiz',
+  'Sources',
 ] as const;
-export type SymbolName = (typeof symbolNames)[number];
-
-type GetNames = (labels: Labels) => readonly string[];
-
-/**
- * The available components. An attribute that refers to a name maps to a function that returns its valid
- * values.
- */
-const components = {
-  Intro: {},
-  Chip: { kind: (labels) => [...labels.messageKinds, ...symbolNames] },
-  Term: {},
-  Picture: {},
-  Challenge: {},
-  FailureTable: {},
-  Checklist: {},
-  Pitfalls: {},
-  InProduction: {},
-  Snippet: {},
-  Setting: {},
-  Symptom: {},
-  Limitations: {},
-  Quiz: {},
-  Sources: {},
-} satisfies Readonly<Record<string, Readonly<Record<string, GetNames>>>>;
-export type PageComponentName = keyof typeof components;
+export type PageComponentName = (typeof componentNames)[number];
 
 export function verifyPage(
   { components: usages, sections }: Pick<PageOutline, 'components' | 'sections'>,
   data: LessonParts,
-  labels: Labels,
   pictures: PictureExports = {},
 ): Verdict {
-  const errors = usages.flatMap((usage) =>
-    validateUsage(usage, labels).map((error) => `Line ${usage.line}: ${error}`),
-  );
+  const errors = usages
+    .filter(({ component }) => !componentNames.some((name) => name === component))
+    .map(
+      ({ component, line }) =>
+        `Line ${line}: there is no <${component}>.${formatSuggestion(component, componentNames)}`,
+    );
   errors.push(...validatePictureUsages(usages, pictures), ...validateNarration(data));
   for (const { id, section } of [data.prediction ?? [], data.quiz].flat()) {
     if (!sections.includes(section))
@@ -94,19 +68,4 @@ function validateNarration({ story, prediction }: LessonParts): readonly string[
   return Object.entries(variants)
     .filter(([, variant]) => Object.keys(variant).length > 0)
     .map(([name]) => `The ${name} must use the variant {}. Make its run the scenario's default.`);
-}
-
-function validateUsage({ component, attributes }: ComponentUsage, labels: Labels): readonly string[] {
-  if (!Object.hasOwn(components, component)) {
-    return [`there is no <${component}>.${formatSuggestion(component, Object.keys(components))}`];
-  }
-  const references: Readonly<Record<string, GetNames>> = components[component as PageComponentName];
-  return Object.entries(references).flatMap(([attribute, getNames]) => {
-    const value = attributes[attribute];
-    if (value === undefined) return `<${component}> has no ${attribute}="…".`;
-    const validNames = getNames(labels);
-    return validNames.includes(value)
-      ? []
-      : `<${component} ${attribute}="${value}"> refers to an unknown name.${formatSuggestion(value, validNames)}`;
-  });
 }

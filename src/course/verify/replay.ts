@@ -125,7 +125,7 @@ function getOpeningTime(scenario: Scenario, runner: ScenarioRunner): number {
   const { opening } = scenario;
   if (opening === undefined) return 0;
   if ('atUs' in opening) return opening.atUs;
-  const when = scenario.moments[opening.moment]?.when;
+  const when = scenario.moments?.[opening.moment]?.when;
   return when ? (findFirstMatches(runner, {}, [{ type: when.type }])[0]?.at ?? 0) : 0;
 }
 

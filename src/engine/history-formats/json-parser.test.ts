@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { corruptText } from './corrupt-text.fixture';
-import { findOffset, parseJson } from './json-parser';
+import { parseJsonDocument } from './json-parser';
 import { getPosition, MAX_DEPTH, tryParse } from './parse-error';
 
 const corruptions = fc.array(fc.tuple(fc.nat(), fc.nat(), fc.nat(40), fc.nat()), {
@@ -9,7 +9,8 @@ const corruptions = fc.array(fc.tuple(fc.nat(), fc.nat(), fc.nat(40), fc.nat()),
   maxLength: 4,
 });
 
-const parse = (text: string) => tryParse(text, (normalized) => ({ ok: true, value: parseJson(normalized) }));
+const parse = (text: string) =>
+  tryParse(text, (normalized) => ({ ok: true, value: parseJsonDocument(normalized).value }));
 const getError = (text: string) => {
   const result = parse(text);
   return result.ok ? null : `${result.line}:${result.column} ${result.reason}`;
@@ -39,6 +40,8 @@ it('rejects what JSON.parse rejects, with a position', () => {
   fc.assert(
     fc.property(fc.json({ maxDepth: 4 }), corruptions, (original, edits) => {
       const text = corruptText(original, edits);
+      // An object on a new line may be JSON Lines, which JSON.parse doesn't know.
+      fc.pre(!/\}[ \t,]*[\r\n]\s*\{/.test(text));
       const result = parse(text);
       if (parseNatively(text) === undefined) expect(result.ok).toBe(false);
       else if (!result.ok) expect(result.reason).toMatch(/given twice|number|__proto__|nothing in it/);
@@ -67,13 +70,16 @@ describe('error positions', () => {
     ['[01]', '1:3 Expected a comma or ], found 1.'],
     ['[-]', '1:2 Expected a digit, found -.'],
     ['[1e999]', '1:2 This number is larger than any that can be kept.'],
-    ['[9007199254740993]', '1:2 This number is too long to be told from its neighbours: write it as a text.'],
     ['{"a":1,"a":2}', '1:8 "a" is given twice.'],
     ['{"__proto__":1}', '1:2 No member may be called __proto__.'],
     ['["\u0000"]', '1:3 This is not text: it holds a control character.'],
   ])('%j', (text, expected) => {
     expect(getError(text)).toBe(expected);
   });
+});
+
+it('returns a number that would lose digits as a string', () => {
+  expect(parse('[9007199254740993]')).toEqual({ ok: true, value: ['9007199254740993'] });
 });
 
 it('rejects excessive nesting', () => {
@@ -84,7 +90,7 @@ it('rejects excessive nesting', () => {
 
 it('locates a value, or its closest ancestor if it is missing', () => {
   const text = '{\n  "a": [1,\n    {"b": true}]\n}';
-  const locate = (...path: (string | number)[]) => getPosition(text, findOffset(text, path));
+  const locate = (...path: (string | number)[]) => getPosition(text, parseJsonDocument(text).getOffset(path));
   expect(locate('a', 1, 'b')).toEqual({ line: 3, column: 11 });
   expect(locate('a', 0)).toEqual({ line: 2, column: 9 });
   expect(locate('a', 1, 'c')).toEqual({ line: 3, column: 5 });

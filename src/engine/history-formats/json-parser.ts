@@ -1,6 +1,6 @@
 /**
- * A JSON parser that reports positions. Unlike `JSON.parse`, it rejects duplicate keys and unsafe integers,
- * which would silently lose data.
+ * A JSON parser that reports positions. Unlike `JSON.parse`, it rejects duplicate keys and keeps every digit of a
+ * number, so that no data is lost silently.
  */
 
 import type { Json } from '#/engine/sim';
@@ -9,18 +9,9 @@ import { isLosslessNumber } from './precise-numbers';
 
 export type JsonPath = readonly (string | number)[];
 
-/** @throws {ParseError} */
-export const parseJson = (text: string): Json => parse(text).value;
-
-/**
- * Returns the offset of the value at `path`, or of its closest ancestor if it is missing. The text must be
- * valid.
- */
-export const findOffset = (text: string, path: JsonPath): number => parse(text, path).offset;
-
 export interface JsonDocument {
   readonly value: Json;
-  /** See `findOffset`. */
+  /** Returns the offset of the value at `path`, or of its closest ancestor if it is missing. */
   readonly getOffset: (path: JsonPath) => number;
   /** Returns the offset of each item of the array at `path`. */
   readonly getItemOffsets: (path: JsonPath) => readonly number[];
@@ -33,15 +24,14 @@ const isJsonLines = (text: string): boolean => /^\s*\{.*\}[ \t]*,?[ \t]*\n\s*\{/
  * @throws {ParseError}
  */
 export function parseJsonDocument(text: string): JsonDocument {
-  const mode = { isLossless: true, isMultiValue: isJsonLines(text) };
   return {
-    value: parse(text, undefined, mode).value,
-    getOffset: (path) => parse(text, path, mode).offset,
-    getItemOffsets: (path) => parse(text, path, mode).itemOffsets,
+    value: parse(text).value,
+    getOffset: (path) => parse(text, path).offset,
+    getItemOffsets: (path) => parse(text, path).itemOffsets,
   };
 }
 
-const NUMBER = /-?(?:0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?/y;
+const NUMBER = /-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?/y;
 const ESCAPE = /\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/y;
 const LITERALS: readonly (readonly [string, Json])[] = [
   ['null', null],
@@ -59,7 +49,6 @@ function describeToken(text: string, offset: number): string {
 function parse(
   text: string,
   path?: JsonPath,
-  { isLossless, isMultiValue } = { isLossless: false, isMultiValue: false },
 ): { readonly value: Json; readonly offset: number; readonly itemOffsets: readonly number[] } {
   let offset = 0;
   let targetOffset = 0;
@@ -107,14 +96,7 @@ function parse(
     if (!match) throw createError('a digit');
     if (!Number.isFinite(value))
       throw new ParseError(start, 'This number is larger than any that can be kept.');
-    if (isLossless) return isLosslessNumber(match[0]) ? value : match[0];
-    if (match[1] === undefined && match[2] === undefined && !Number.isSafeInteger(value)) {
-      throw new ParseError(
-        start,
-        'This number is too long to be told from its neighbours: write it as a text.',
-      );
-    }
-    return value;
+    return isLosslessNumber(match[0]) ? value : match[0];
   }
 
   function parseArray(depth: number, isOnPath: boolean): Json {
@@ -176,7 +158,7 @@ function parse(
     return items;
   }
 
-  const root = isMultiValue ? parseLines() : parseValue(0, path !== undefined);
+  const root = isJsonLines(text) ? parseLines() : parseValue(0, path !== undefined);
   skipWhitespace();
   if (offset < text.length) throw createError('the end of the file');
   return { value: root, offset: targetOffset, itemOffsets };

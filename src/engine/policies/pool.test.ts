@@ -8,10 +8,10 @@ import {
   type Pool,
   type PoolPolicy,
   QUEUE_ORDERS,
-  satisfiesLittlesLaw,
   startJobs,
   updateIntegrals,
 } from './pool';
+import { satisfiesLittlesLaw } from './pool.fixture';
 
 const createPolicy = (changes: Partial<PoolPolicy> = {}): PoolPolicy => ({
   ...{ workers: 1, queueCapacity: 2, order: 'first in, first out', shedsExpired: false },

@@ -26,7 +26,7 @@ export interface PoolPolicy {
 
 export const QUEUE_ORDERS = ['first in, first out', 'last in, first out'] as const;
 
-type AnyJob = Job<string | number>;
+export type AnyJob = Job<string | number>;
 
 export interface Pool<J extends AnyJob = Job> {
   /** In order of arrival. */
@@ -132,22 +132,4 @@ export function finishJob<J extends AnyJob>(
   if (isExpired(job.deadline, nowUs)) pool.wasted++;
   pool.residenceUs += nowUs - job.arrivedUs;
   return job;
-}
-
-/** Returns whether every job that arrived was finished, rejected, or is still queued or running. */
-export const isEveryJobAccountedFor = (pool: Pool<AnyJob>): boolean =>
-  pool.arrived ===
-  pool.finished +
-    pool.rejectedFull +
-    pool.rejectedLate +
-    pool.queue.length +
-    Object.keys(pool.running).length;
-
-/** Checks Little's law exactly: the total time that jobs spent in the pool equals the integral of the job count. */
-export function satisfiesLittlesLaw(pool: Pool<AnyJob>): boolean {
-  const jobs = [...pool.queue, ...Object.values(pool.running)];
-  return (
-    pool.residenceUs + jobs.reduce((sum, job) => sum + pool.updatedAtUs - job.arrivedUs, 0) ===
-    pool.jobIntegralUs
-  );
 }

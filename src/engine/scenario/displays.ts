@@ -16,12 +16,12 @@ export function createMarker(getResult: () => Pick<Result, 'harmed'>): DisplayRu
 }
 
 /**
- * Returns the display that the scenario names, else the one named like its spec, else the first.
- * @throws {SimulationError} If the protocol has no such display.
+ * Returns the display that is named like the scenario's spec, else the first.
+ * @throws {SimulationError} If the protocol has no display.
  */
-export function getDisplay({ display, spec }: Scenario, { displays }: ProtocolModule): Display {
+export function getDisplay({ spec }: Scenario, { displays }: ProtocolModule): Display {
   const names = Object.keys(displays);
-  const name = display ?? names.find((key) => key === spec) ?? names[0] ?? '';
+  const name = names.find((key) => key === spec) ?? names[0] ?? '';
   assertKnown('display', name, names);
   return displays[name] as Display;
 }

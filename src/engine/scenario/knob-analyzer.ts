@@ -155,7 +155,7 @@ function getKnobPrerequisites(knob: Knob, { knobs }: Variant): readonly Prerequi
  */
 function getActionPrerequisite(action: Action, { opening, moments }: Scenario): Prerequisite {
   const atUs = opening && 'atUs' in opening ? opening.atUs : 0;
-  const when = action.at ?? (opening && 'moment' in opening ? moments[opening.moment]?.when : undefined);
+  const when = action.at ?? (opening && 'moment' in opening ? moments?.[opening.moment]?.when : undefined);
   const commands = getActionCommands(action).map(({ afterUs, command }) =>
     when ? { when, afterUs, command } : { at: atUs + afterUs, command },
   );

@@ -149,10 +149,6 @@ export function applyKnobSetting(settings: KnobSettings, knob: Knob, value: Scal
     const scaledValue =
       bind.adjusts === 'value' ? Number(value) * scale : (bind.fromUs ?? 0) + scaleValue(value, scale);
     settings.adjustments.push({ id: bind.scripted, adjusts: bind.adjusts, to: scaledValue });
-    if (bind.followedBy) {
-      const { id, afterUs } = bind.followedBy;
-      settings.adjustments.push({ id, adjusts: 'start', to: scaledValue + afterUs });
-    }
     return;
   }
   if ('queue' in bind) {

@@ -129,7 +129,7 @@ export function validateScenario(scenario: Scenario, module: ProtocolModule): re
   errors.push(...validateCallIds(scenario), ...validateReferences(scenario, module));
   errors.push(...validatePropertyNames(scenario, module));
   const { opening } = scenario;
-  if (opening && 'moment' in opening && !Object.hasOwn(scenario.moments, opening.moment)) {
+  if (opening && 'moment' in opening && !Object.hasOwn(scenario.moments ?? {}, opening.moment)) {
     errors.push(`The opening names ${opening.moment}, which is not in moments.`);
   }
   if (scenario.actions.filter((a) => a.primary).length > 1) errors.push('More than one action is primary.');

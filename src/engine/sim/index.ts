@@ -10,11 +10,11 @@ export {
   vectorClock,
 } from './clocks/logical-clocks';
 export {
-  computeTimestamps,
   type Timestamp,
   TimestampCache,
   type TimestampKind,
 } from './clocks/trace-timestamps';
+export type { Uncertainty } from './clocks/true-time';
 export * from './config';
 export { SimulationError } from './errors';
 export * from './faults/command';

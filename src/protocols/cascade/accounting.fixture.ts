@@ -1,5 +1,5 @@
 import { getRoleStates } from '#/engine/contracts/selectors';
-import { isEveryJobAccountedFor, satisfiesLittlesLaw } from '#/engine/policies/pool';
+import { isEveryJobAccountedFor, satisfiesLittlesLaw } from '#/engine/policies/pool.fixture';
 import type { View } from '#/engine/sim';
 import type { ClientState } from './client';
 import type { TierState } from './tier';

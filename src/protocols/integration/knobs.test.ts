@@ -48,7 +48,6 @@ const clockScenario = {
   playbackUsPerSecond: 100_000,
   knobs: [offsetKnob, driftKnob, serverLagKnob],
   actions: [],
-  moments: {},
 } satisfies Scenario;
 
 const ntp = await loadProtocol('ntp');
@@ -153,19 +152,6 @@ describe('knob validation', () => {
     expect(() => createSimulation({ knobs: { offset: 501 } })).toThrow(/from -500 to 500 ms/);
     const invalid = { ...clockScenario, knobs: [{ ...driftKnob, bind: { clock: 'colour', node: 'A' } }] };
     expect(schema.safeParse(invalid).success).toBe(false);
-  });
-  it('rejects an unknown timestamp kind and a negative uncertainty', () => {
-    const withTimestamps = {
-      ...clockScenario,
-      timestamps: 'hlc',
-      uncertainty: { boundUs: 7_000, driftPpm: 200 },
-      clocks: true,
-    };
-    expect(schema.safeParse(withTimestamps).success).toBe(true);
-    expect(schema.safeParse({ ...withTimestamps, timestamps: 'sundial' }).success).toBe(false);
-    expect(schema.safeParse({ ...withTimestamps, uncertainty: { boundUs: -1, driftPpm: 0 } }).success).toBe(
-      false,
-    );
   });
 });
 

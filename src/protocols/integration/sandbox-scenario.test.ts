@@ -26,7 +26,6 @@ const call: Scenario = {
   playbackUsPerSecond: 80_000,
   knobs: [],
   actions: [],
-  moments: {},
 };
 
 it('adds a knob for every link rule, defaulting to its current value', async () => {

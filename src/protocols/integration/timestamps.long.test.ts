@@ -6,7 +6,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runToEnd } from '#/engine/scenario/finished-run';
-import { causalPast, computeTimestamps, findPredecessors, hybridClock, vectorClock } from '#/engine/sim';
+import { causalPast, findPredecessors, hybridClock, vectorClock } from '#/engine/sim';
+import { computeTimestamps } from '#/engine/sim/clocks/compute-timestamps.fixture';
 import { loadProtocol } from '../load-protocol';
 import { loadAllScenarios } from '../scenarios.fixture';
 

@@ -36,7 +36,8 @@ const createScenario = (order: string, bobToCemLatencyMs: number, readAtMs: numb
       invokeAt(210, 'Bob', 'get'),
     ],
     stop: { atUs: 1_000_000 },
-    ...{ knobs: [], actions: [], moments: {} },
+    knobs: [],
+    actions: [],
   }) as Scenario;
 
 const runScenario = (order: string, bobToCemLatencyMs = 250, readAtMs = 190) => {

@@ -24,7 +24,6 @@ export function createPaxosPlayground(size: ClusterSize) {
       slider('latency', 'Network delay', latency(allLinks), range(5, 200, 5, 'ms'), { default: 50 }),
     ],
     actions: [],
-    moments: {},
     opening: { atUs: 30 * ms },
     faultDefaults: { atUs: 120 * ms, downtimeUs: 200 * ms, delayUs: 500 * ms },
     spec: 'value',

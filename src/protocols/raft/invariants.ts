@@ -38,7 +38,7 @@ function hasOneLeaderPerTerm(view: View): boolean {
 }
 
 /** Returns an index at which two logs violate Log Matching, or 0 if there is none. */
-function findDivergence(a: readonly LogEntry[], b: readonly LogEntry[]): number {
+function findLogMatchingViolation(a: readonly LogEntry[], b: readonly LogEntry[]): number {
   const first = Math.max(a[0]?.index ?? 1, b[0]?.index ?? 1);
   const last = Math.min(a.at(-1)?.index ?? 0, b.at(-1)?.index ?? 0);
   let hasMatched = false;
@@ -55,7 +55,9 @@ function findDivergence(a: readonly LogEntry[], b: readonly LogEntry[]): number 
 
 function doLogsMatch(view: View): boolean {
   const logs = getRoleNodes(view, 'server').map(getLog);
-  return logs.every((log, i) => logs.every((other, k) => k <= i || findDivergence(log, other) === 0));
+  return logs.every((log, i) =>
+    logs.every((other, k) => k <= i || findLogMatchingViolation(log, other) === 0),
+  );
 }
 
 /** An entry known to have been committed in term `inTerm` or earlier. */

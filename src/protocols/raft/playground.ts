@@ -35,7 +35,6 @@ export function createRaftPlayground(size: ClusterSize) {
       knobs.reads,
     ],
     actions: [],
-    moments: {},
     opening: { atUs: 405 * ms },
     faultDefaults: { atUs: 500 * ms, downtimeUs: 500 * ms, delayUs: 200 * ms },
     checks: [...safetyProperties, 'linearizable'],

@@ -99,7 +99,6 @@ export function createSmallScenario(options: SmallScenarioOptions) {
         label: 'a server starts an election',
         when: { type: 'sent', kind: 'RequestVote' },
       },
-      elected: { label: 'a server comes to lead', when: { type: 'persisted', key: 'leaderships' } },
     },
     opening: { moment: 'election started' },
     explore: {

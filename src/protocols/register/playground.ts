@@ -34,7 +34,6 @@ export function createQuorumPlayground(size: ClusterSize) {
       knobs.timeout,
     ],
     actions: [],
-    moments: {},
     opening: { atUs: 30 * ms },
     faultDefaults: { atUs: 30 * ms, downtimeUs: 300 * ms, delayUs: 400 * ms },
     checks: ['linearizable'],

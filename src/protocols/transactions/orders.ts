@@ -90,13 +90,3 @@ export function readOutcome({ job }: Design, history: RunHistory): OrderOutcome 
     sumRows(keys.map((key) => readRow(commits, key))),
   );
 }
-
-/** @throws If the recording lacks this design or order. */
-export function getRecordedOutcome(recording: OrderRecording, design: Design, order: string): OrderOutcome {
-  const name = formatDesign(design);
-  const entry = Object.entries(recording.designs[name] ?? {}).find(([orders]) =>
-    orders.split(' ').includes(order),
-  );
-  if (!entry) throw new Error(`The recording lacks the order ${order} of "${name}".`);
-  return entry[1];
-}

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { fuzzScenario } from '#/engine/scenario/fuzz';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { transactions } from '.';
-import { DESIGNS, formatDesign, getRecordedOutcome, listOrders } from './orders';
+import { DESIGNS, formatDesign, listOrders, type OrderRecording } from './orders';
 import recording from './postgres-recording.json';
 import isolation from './scenarios/isolation';
 import { simulateOrder } from './simulate-order';
@@ -10,8 +10,12 @@ import type { Design } from './types';
 
 describe(`agrees with PostgreSQL ${recording.version} on every order`, () => {
   it.each(DESIGNS.map((design) => [formatDesign(design), design] as const))('%s', (_name, design) => {
-    for (const order of listOrders())
-      expect(simulateOrder(design, order), order).toEqual(getRecordedOutcome(recording, design, order));
+    const { designs }: OrderRecording = recording;
+    const outcomes = Object.entries(designs[formatDesign(design)] ?? {});
+    for (const order of listOrders()) {
+      const recorded = outcomes.find(([orders]) => orders.split(' ').includes(order))?.[1];
+      expect(simulateOrder(design, order), order).toEqual(recorded);
+    }
   });
 });
 

@@ -50,6 +50,5 @@ export const busyScenario: Scenario = {
   playbackUsPerSecond: 5_000,
   knobs: [],
   actions: [],
-  moments: {},
   opening: { atUs: 4_000 },
 };

@@ -10,7 +10,7 @@ type Layer = readonly [colour: string, d: string, strokeWidth?: number];
 /** The first layer is the silhouette, which is also the outline of a missing thing. */
 type Glyph = readonly [Layer, ...Layer[]];
 
-// Things have their natural colours. These are mid-tones, so that they work on the cards of both themes.
+// Things have their natural colours. These are mid-tones, so that they work in both themes.
 const CRUST = '#d9953f';
 const YELLOW = '#f9d25c';
 const TOMATO = '#d4523a';
@@ -37,7 +37,7 @@ function box(x: number, y: number, width: number, height: number, r: number): st
   return `M${x + r} ${y}h${w}${arc} ${r} ${r}v${h}${arc} ${-r} ${r}h${-w}${arc} ${-r} ${-r}v${-h}${arc} ${r} ${-r}z`;
 }
 
-/** A light shape needs an edge on a white card. */
+/** A light shape needs an edge on a white background. */
 const sheet = (d: string): Glyph => [
   [PAPER, d],
   [STEEL, d, 1.1],

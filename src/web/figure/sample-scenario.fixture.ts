@@ -41,7 +41,6 @@ export const sampleScenario: Scenario = {
     },
   ],
   kinds: { charge: { label: 'charge request' } },
-  moments: {},
   opening: { atUs: 34_000 },
   groundTruth: { client: browser, server: payment, key: 'ledger', unit: 'charge' },
 };

@@ -31,7 +31,6 @@ const scenario: Scenario = {
   playbackUsPerSecond: 80_000,
   knobs: [],
   actions: [],
-  moments: {},
 };
 // Load the fallback before timers are faked.
 await import('#/web/workers/checker-jobs');

@@ -51,7 +51,6 @@ const scenario: Scenario = {
   playbackUsPerSecond: 1_000_000,
   knobs: [],
   actions: [],
-  moments: {},
 };
 const createPlayer = (
   ticker: Ticker,

@@ -32,7 +32,6 @@ const scenario: Scenario = {
   playbackUsPerSecond: 80_000,
   knobs: [],
   actions: [],
-  moments: {},
 };
 
 let module: ProtocolModule;

@@ -38,7 +38,7 @@ export class RunNavigator {
       recording.advance(0, opening.atUs, MAX_EVENTS_AT_OPENING);
       this.playback.seek(opening.atUs);
     } else {
-      const namedEvent = scenario.moments[opening.moment];
+      const namedEvent = scenario.moments?.[opening.moment];
       if (namedEvent) this.runTo(namedEvent.when);
     }
     this.store.update({ hasStarted: false });

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { buildConfig } from '#/engine/scenario/build-config';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
-import { computeTimestamps, Recording } from '#/engine/sim';
+import { Recording } from '#/engine/sim';
+import { computeTimestamps } from '#/engine/sim/clocks/compute-timestamps.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
 import clockStoreData from '#/protocols/time/scenarios/clock-store';
 import { RunTimestamps } from './run-timestamps';
@@ -56,11 +57,7 @@ describe('RunTimestamps', () => {
 });
 
 describe('clock uncertainty', () => {
-  it('comes from the scenario if specified', () => {
-    const uncertainty = { boundUs: 7_000, driftPpm: 30 };
-    expect(simulate(0, { ...scenario, uncertainty }).timestamps.uncertainty).toEqual(uncertainty);
-  });
-  it('otherwise covers the initial error of every clock', () => {
+  it('covers the initial error of every clock', () => {
     expect(simulate().timestamps.uncertainty).toEqual({ boundUs: 200_000, driftPpm: 200 });
     const exact = { ...scenario, nodes: scenario.nodes.map(({ offsetUs, ...node }) => node) };
     expect(simulate(0, exact).timestamps.uncertainty.boundUs).toBe(1_000);

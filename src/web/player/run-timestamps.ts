@@ -5,13 +5,18 @@
 
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Entry } from '#/engine/sim';
-import { type Recording, type Timestamp, TimestampCache, type TimestampKind } from '#/engine/sim';
+import {
+  type Recording,
+  type Timestamp,
+  TimestampCache,
+  type TimestampKind,
+  type Uncertainty,
+} from '#/engine/sim';
 
-type Uncertainty = NonNullable<Scenario['uncertainty']>;
 type Timestamps = readonly (Timestamp<TimestampKind> | null)[];
 
-/** Used if the scenario specifies none. Raised to the largest initial offset and drift of any node. */
-const DEFAULT_UNCERTAINTY: Uncertainty = { boundUs: 1_000, driftPpm: 200 };
+/** Raised to the largest initial offset and drift of any node. */
+const MIN_UNCERTAINTY: Uncertainty = { boundUs: 1_000, driftPpm: 200 };
 
 export class RunTimestamps {
   private readonly caches = new Map<TimestampKind, TimestampCache<TimestampKind>>();
@@ -19,15 +24,15 @@ export class RunTimestamps {
   readonly uncertainty: Uncertainty;
 
   constructor(private readonly run: { readonly scenario: Scenario; readonly recording: Recording }) {
-    this.uncertainty = run.scenario.uncertainty ?? this.estimateUncertainty();
+    this.uncertainty = this.estimateUncertainty();
   }
 
   private estimateUncertainty(): Uncertainty {
     const getMax = (min: number, field: 'offsetUs' | 'driftPpm') =>
       Math.max(min, ...this.run.recording.config.nodes.map((node) => Math.abs(node[field] ?? 0)));
     return {
-      boundUs: getMax(DEFAULT_UNCERTAINTY.boundUs, 'offsetUs'),
-      driftPpm: getMax(DEFAULT_UNCERTAINTY.driftPpm, 'driftPpm'),
+      boundUs: getMax(MIN_UNCERTAINTY.boundUs, 'offsetUs'),
+      driftPpm: getMax(MIN_UNCERTAINTY.driftPpm, 'driftPpm'),
     };
   }
 

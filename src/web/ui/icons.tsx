@@ -52,7 +52,6 @@ export const ChevronLeftIcon = fromLucide(lucide.ChevronLeft);
 export const ChevronRightIcon = fromLucide(lucide.ChevronRight);
 export const PlusIcon = fromLucide(lucide.Plus);
 export const MinusIcon = fromLucide(lucide.Minus);
-export const ZoomInIcon = fromLucide(lucide.ZoomIn);
 export const ZoomOutIcon = fromLucide(lucide.ZoomOut);
 export const MoreIcon = fromLucide(lucide.Ellipsis);
 export const DownloadIcon = fromLucide(lucide.Download);

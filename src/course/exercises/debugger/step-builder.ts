@@ -74,7 +74,7 @@ const getFlightKey = (
 const getTimerKind = (name: string) => name.split(' ')[0];
 
 /** Returns the two lines in the innermost function that both stacks share. */
-function findDivergence(after: readonly number[], before: readonly number[]): [number | null, number | null] {
+function findCrashSite(after: readonly number[], before: readonly number[]): [number | null, number | null] {
   let depth = 1;
   while (depth < Math.min(after.length, before.length) && after.at(-depth) === before.at(-depth)) depth++;
   return [after.at(-depth) ?? null, before.at(-depth) ?? null];
@@ -288,7 +288,7 @@ export class StepBuilder {
 
     if (entries.some(({ type }) => type === 'crashed')) {
       const skipped = effects.findIndex((effect, i) => i >= next && !isInternal(effect, i));
-      this.crashSite = findDivergence(lastLines, report?.notes[skipped]?.lines ?? []);
+      this.crashSite = findCrashSite(lastLines, report?.notes[skipped]?.lines ?? []);
     } else if (report && next === effects.length) {
       const { lines, changes } = report.notes[next] as ProbeNote;
       this.changeVariables(id, changes);

@@ -10,7 +10,7 @@ type Changes = Omit<AuthoredScenario, ListField> & {
   readonly [K in ListField]: Edit<AuthoredScenario[K][number]>;
 };
 
-const DEFAULTS = { seed: 1, actions: [], moments: {} };
+const DEFAULTS = { seed: 1, actions: [] };
 
 function applyEdit(items: readonly HasId[] = [], edit: Edit<HasId> = {}): readonly HasId[] {
   if (Array.isArray(edit)) return edit;

@@ -49,8 +49,6 @@ const binding = z.union([
     adjusts: z.enum(['start', 'length', 'value']),
     scale: z.optional(z.number()),
     fromUs: z.optional(micros),
-    /** With `start`: another call or fault, which starts `afterUs` later. */
-    followedBy: z.optional(z.strictObject({ id: name, afterUs: micros })),
   }),
 ]);
 
@@ -201,9 +199,6 @@ export const boundsOverrides = z.partial(
   z.strictObject({ maxLost: z.int(), maxDuplicated: z.int(), maxCrashes: z.int(), ...limits }),
 );
 
-/** The kinds of timestamps that the timeline can show. */
-const timestampKinds = ['lamport', 'vector', 'hlc', 'oracle', 'interval'] as const;
-
 export const scenario = z.strictObject({
   /** A unique name, used in links and on the command line. In a lesson, use the lesson's slug. */
   name,
@@ -275,18 +270,12 @@ export const scenario = z.strictObject({
   actions: z.array(action),
   /** Replaces the protocol's labels of these message kinds, where the story has its own word for one. */
   kinds: z.optional(z.record(name, messageKind)),
-  /** Named events that learners can jump to. Each is the first event that matches its pattern. */
-  moments: z.record(name, z.strictObject({ label: shortText, when: pattern })),
+  /** Named events: the one that `opening` refers to, and the commands whose labels the load charts show. */
+  moments: z.optional(z.record(name, z.strictObject({ label: shortText, when: pattern }))),
   /** Where the figure is paused when it first appears: at a virtual time, or at one of the `moments`. */
   opening: z.optional(z.union([z.strictObject({ atUs: micros }), z.strictObject({ moment: name })])),
   /** Where a try on the stage starts to play, if the run needs time to set itself up. Defaults to 0. */
   tryStartUs: z.optional(micros),
-  /** The timestamps that the timeline shows initially. Defaults to none. */
-  timestamps: z.optional(z.enum(timestampKinds)),
-  /** The initial clock uncertainty of each node, for interval timestamps. */
-  uncertainty: z.optional(
-    z.strictObject({ boundUs: micros, driftPpm: z.int().check(z.minimum(0), z.maximum(900_000)) }),
-  ),
   /** Shows the nodes' clocks even while all are accurate. */
   clocks: z.optional(z.boolean()),
   /**
@@ -300,8 +289,6 @@ export const scenario = z.strictObject({
   primaryActions: z.optional(z.array(name).check(z.maxLength(3))),
   /** The name of one of the protocol's specs, which decide a run's status and result. Defaults to the first. */
   spec: z.optional(name),
-  /** The name of one of the protocol's displays, which word its lanes. Defaults to `spec`, or else the first. */
-  display: z.optional(name),
   /** The name of one of the protocol's scenes. Without one, the nodes are plain boxes. Required in lessons. */
   scene: z.optional(name),
   /** Set to false where durations matter, so that playback doesn't skip idle time. */

@@ -8,8 +8,9 @@ import { getCaseCount } from '../testing/sample.fixture';
 import { a, b, createScriptedRun } from '../testing/scripted-run';
 import { causalPast, findPredecessors } from '../trace/causality';
 import type { Entry } from '../trace/entry';
+import { computeTimestamps } from './compute-timestamps.fixture';
 import { hybridClock, vectorClock } from './logical-clocks';
-import { computeTimestamps, createTimestamper, TimestampCache, type TimestampKind } from './trace-timestamps';
+import { createTimestamper, TimestampCache, type TimestampKind } from './trace-timestamps';
 
 const interventions = fc.array(fc.record({ events: fc.nat(9), verb: fc.nat(999), detail: fc.nat(1 << 30) }), {
   maxLength: 25,
@@ -114,13 +115,6 @@ describe('intervals', () => {
     expect(computeTimestamps(trace, 'interval')[noteIndex]).toEqual({
       earliest: 1_000_450,
       latest: 1_000_450,
-    });
-  });
-  it('narrow after a synchronization', () => {
-    const getSyncBoundUs = (entry: Entry) => (entry.type === 'invoked' ? 20 : null);
-    expect(computeTimestamps(trace, 'interval', { uncertainty, getSyncBoundUs })[noteIndex]).toEqual({
-      earliest: 1_000_450 - 21,
-      latest: 1_000_450 + 21,
     });
   });
 });

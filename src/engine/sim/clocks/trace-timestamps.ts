@@ -4,7 +4,6 @@
  */
 
 import type { Entry } from '../trace/entry';
-import type { Micros } from '../values';
 import {
   type HybridTimestamp,
   hybridClock,
@@ -32,8 +31,6 @@ export interface TimestampOptions {
   readonly nodes?: readonly string[];
   /** For intervals: each node's initial uncertainty. Defaults to exact clocks. */
   readonly uncertainty?: Uncertainty;
-  /** For intervals: returns the new error bound if the entry synchronizes its node's clock, or null. */
-  readonly getSyncBoundUs?: (entry: Entry) => Micros | null;
 }
 
 /** Returns the next entry's timestamp. Must be called with every entry, in order. */
@@ -73,17 +70,8 @@ function createOracleTimestamper(): Timestamper<number> {
 
 function createIntervalTimestamper({
   uncertainty = { boundUs: 0, driftPpm: 0 },
-  getSyncBoundUs,
 }: TimestampOptions): Timestamper<TimeInterval> {
-  const lastSync = new Map<string, { readonly at: Micros; readonly boundUs: Micros }>();
-  return (entry) => {
-    if (entry.node === null) return null;
-    const boundUs = getSyncBoundUs?.(entry) ?? null;
-    if (boundUs !== null) lastSync.set(entry.node, { at: entry.at, boundUs });
-    const sync = lastSync.get(entry.node) ?? { at: 0, boundUs: uncertainty.boundUs };
-    const bounds = { boundUs: sync.boundUs, driftPpm: uncertainty.driftPpm };
-    return intervalAt(entry.local, getEpsilon(bounds, entry.at - sync.at));
-  };
+  return (entry) => (entry.node === null ? null : intervalAt(entry.local, getEpsilon(uncertainty, entry.at)));
 }
 
 const TIMESTAMPERS: {
@@ -101,16 +89,6 @@ export const createTimestamper = <K extends TimestampKind>(
   kind: K,
   options: TimestampOptions = {},
 ): ((entry: Entry) => Timestamp<K> | null) => TIMESTAMPERS[kind](options);
-
-/** Returns the timestamp of each entry, indexed like `trace`. Vectors have a slot for every node in the trace. */
-export function computeTimestamps<K extends TimestampKind>(
-  trace: readonly Entry[],
-  kind: K,
-  options: TimestampOptions = {},
-): readonly (Timestamp<K> | null)[] {
-  const nodes = options.nodes ?? [...new Set(trace.flatMap(({ node }) => node ?? []))];
-  return trace.map(createTimestamper(kind, { ...options, nodes }));
-}
 
 /**
  * Timestamps a growing trace incrementally. Starts over if the trace's prefix changes, as after switching

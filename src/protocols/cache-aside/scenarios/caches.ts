@@ -73,9 +73,5 @@ export default defineScenario({
     }),
   ],
   opening: { atUs: 125 * ms },
-  moments: {
-    deleted: { label: 'the delete arrives', when: { type: 'delivered', kind: 'delete' } },
-    set: { label: 'the set arrives', when: { type: 'delivered', kind: 'set' } },
-  },
   checks: ['a confirmed price is stored'],
 });

@@ -122,10 +122,6 @@ export default {
       command: cut([{ from: 'database', to: 'stock' }]),
     },
   ],
-  moments: {
-    slow: { label: 'the database slows down', when: { type: 'command', verb: 'set' } },
-    rejected: { label: 'a request is rejected', when: { type: 'sent', kind: 'rejection' } },
-    failed: { label: 'a tier gives up', when: { type: 'sent', kind: 'failure' } },
-  },
+  moments: { slow: { label: 'the database slows down', when: { type: 'command', verb: 'set' } } },
   opening: { atUs: 9 * second },
 } as const;

@@ -111,10 +111,6 @@ export default defineScenario({
   moments: {
     slow: { label: 'database slow', when: { type: 'command', verb: 'set' } },
     fast: { label: 'database fast again', when: { type: 'command', verb: 'set', nth: 2 } },
-    rejected: {
-      label: 'the database rejects a request',
-      when: { type: 'sent', kind: 'rejection', from: 'database' },
-    },
   },
   playbackUsPerSecond: second,
   // After the slowdown, when a restart can show whether it breaks the feedback loop.

@@ -86,10 +86,6 @@ export default defineScenario({
     },
   ],
   opening: { atUs: 200 * ms },
-  moments: {
-    saved: { label: 'order 2 is saved', when: { type: 'persisted', key: 'orders', nth: 2 } },
-    back: { label: 'the shop is back', when: { type: 'restarted', node: 'shop' } },
-  },
   spec: 'parcels',
   scene: 'parcels',
   checks: ['thanks mean an order'],

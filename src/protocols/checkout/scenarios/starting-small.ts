@@ -100,7 +100,6 @@ export default defineScenario({
   primaryKnobs: ['down', 'timeouts', 'retries'],
   primaryActions: [],
   actions: [],
-  moments: { strike: { label: 'the fault strikes', when: { type: 'command' } } },
   spec: 'incident',
   scene: 'incident',
 });

@@ -114,10 +114,6 @@ export default defineScenario({
     },
   ],
   opening: { atUs: 650 * ms },
-  moments: {
-    seventh: { label: 'the seventh refund is paid', when: { type: 'persisted', key: 'payments', nth: 7 } },
-    rebalance: { label: 'A loses the log', when: { type: 'persisted', key: 'assignment', nth: 2 } },
-  },
   checks: [
     { property: 'no refund is skipped', only: { param: 'commit', is: 'after' } },
     { property: 'no refund is paid twice', only: { param: 'commit', is: 'conditional' } },

@@ -50,7 +50,6 @@ export default {
     { id: 'fast', label: 'Make B fast', command: { verb: 'slow', node: 'B', factor: 1 } },
   ],
   primaryActions: ['cut', 'crash', 'slow'],
-  moments: { requested: { label: 'A asks', when: { type: 'sent', kind: 'question' } } },
   // Starts with the ping in flight, so that any fault affects it.
   opening: { atUs: 40 * ms },
 } as const;

@@ -72,9 +72,5 @@ export default defineScenario({
   ],
   primaryKnobs: ['limit', 'frozen'],
   actions: [],
-  moments: {
-    crashed: { label: 'A crashes', when: { type: 'crashed', node: 'A' } },
-    verdict: { label: 'A is declared dead', when: { type: 'persisted', key: 'verdicts', contains: 'A' } },
-  },
   spec: 'verdicts',
 });

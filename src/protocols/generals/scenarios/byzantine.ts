@@ -87,12 +87,6 @@ export default defineScenario({
     }),
   ],
   actions: [],
-  moments: {
-    'orders delivered': {
-      label: 'everybody has an order',
-      when: { type: 'delivered', kind: 'order', nth: 2 },
-    },
-  },
   faultDefaults: { atUs: 10 * ms, downtimeUs: 20 * ms, delayUs: 50 * ms },
   explore: { depth: 40, states: 50_000, params: { roundUs: 0 } },
 });

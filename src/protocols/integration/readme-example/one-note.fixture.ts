@@ -29,6 +29,5 @@ export default {
     },
   ],
   actions: [],
-  moments: {},
   checks: ['saved means stored'],
 };

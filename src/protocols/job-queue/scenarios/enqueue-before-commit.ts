@@ -25,5 +25,4 @@ export default defineScenario({
   stop: { atUs: 24 * second },
   knobs: [],
   actions: [],
-  moments: {},
 });

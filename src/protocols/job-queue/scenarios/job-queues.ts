@@ -75,9 +75,6 @@ export default defineScenario({
   ],
   actions: [{ id: 'heartbeats', label: 'Use heartbeats', setKnobs: { heartbeats: true, timeout: 3 } }],
   opening: { atUs: 700 * ms },
-  moments: {
-    expired: { label: 'the visibility timeout runs out', when: { type: 'timer fired', name: 'visibility' } },
-  },
   checks: [
     'no job is lost',
     { property: 'no book is printed twice', only: { param: 'isIdempotent', is: true } },

@@ -79,9 +79,5 @@ export default defineScenario({
     }),
   ],
   actions: [],
-  moments: {
-    'second lock': { label: 'B gets the lock', when: { type: 'delivered', to: 'B', kind: 'lock' } },
-    'A wakes up': { label: 'A wakes up', when: { type: 'resumed', node: 'A' } },
-  },
   explore: { depth: 80, states: 100_000 },
 });

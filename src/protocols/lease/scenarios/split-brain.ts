@@ -67,8 +67,5 @@ export default defineScenario({
     }),
   ],
   actions: [],
-  moments: {
-    takeover: { label: 'B takes over', when: { type: 'persisted', node: 'B', key: 'leads' } },
-  },
   checks: [{ property: 'the table is booked at most once', only: { param: 'needsMajority', is: true } }],
 });

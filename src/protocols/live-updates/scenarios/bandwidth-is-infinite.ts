@@ -46,6 +46,5 @@ export default defineScenario({
   primaryKnobs: ['picture', 'lost'],
   actions: [{ id: 'short-buffer', label: 'Shrink the buffer to 2', setKnobs: { buffer: 2 } }],
   primaryActions: ['short-buffer'],
-  moments: { seen: { label: 'Sam sees that the pizza is done', when: { type: 'persisted', key: 'seen' } } },
   spec: 'oven',
 });

@@ -68,6 +68,5 @@ export default defineScenario({
   primaryKnobs: ['delivery', 'lost'],
   actions: [{ id: 'push', label: 'Push instead', setKnobs: { delivery: 'push' } }],
   primaryActions: [],
-  moments: { news: { label: 'the courier reports', when: { type: 'sent', kind: 'report' } } },
   spec: 'bill',
 });

@@ -87,9 +87,4 @@ export default defineScenario({
       at: { type: 'persisted', node: 'kitchen', nth: 2 },
     },
   ],
-  moments: {
-    ordered: { label: 'The pizza is ordered', when: { type: 'persisted', node: 'shop' } },
-    baked: { label: 'The pizza is cooked', when: { type: 'persisted', node: 'kitchen' } },
-    door: { label: 'The door opens', when: { type: 'persisted', node: 'door', key: 'log' } },
-  },
 });

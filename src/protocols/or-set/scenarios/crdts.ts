@@ -76,11 +76,6 @@ export default defineScenario({
     createAction('kim-cheese', 'Kim adds cheese', 'kim', createEdit('add', 'cheese')),
     createAction('sam-deletes', 'Sam deletes cheese', 'sam', createEdit('remove', 'cheese')),
   ],
-  moments: {
-    deleted: { label: 'Kim deletes the cheese', when: { type: 'completed', op: 'kim-deletes' } },
-    added: { label: 'Sam adds ham', when: { type: 'completed', op: 'sam-adds' } },
-    online: { label: 'the phones are online again', when: { type: 'command', verb: 'heal' } },
-  },
   faultDefaults: { atUs: 1500 * ms, downtimeUs: 2 * second, delayUs: second },
   opening: { atUs: 1080 * ms },
   // Checks only convergence, because the initial run shows the anomaly.

@@ -69,10 +69,6 @@ export default defineScenario({
     }),
   ],
   actions: [],
-  moments: {
-    asked: { label: 'Ann asks', when: { type: 'invoked', node: 'Ann' } },
-    answered: { label: 'Cem sees the answer', when: { type: 'persisted', node: 'Cem', contains: 'Yes.' } },
-  },
   spec: 'conversation',
   explore: {
     ...{ maxDuplicated: 1, depth: 60, states: 100_000, params: { resendUs: 0 } },

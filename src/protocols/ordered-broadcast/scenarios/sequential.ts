@@ -62,10 +62,6 @@ export default defineScenario({
     slider('lost', 'Messages lost', loss(bothWays('Oslo', 'Lisbon')), range(0, 100, 10, '%'), { default: 0 }),
   ],
   actions: [],
-  moments: {
-    ann: { label: 'Ann buzzes', when: { type: 'invoked', node: 'Oslo' } },
-    ben: { label: 'Ben buzzes', when: { type: 'invoked', node: 'Lisbon' } },
-  },
   spec: 'winners',
   explore: { maxDuplicated: 1, depth: 40, states: 50_000, params: { resendUs: 0 } },
 });

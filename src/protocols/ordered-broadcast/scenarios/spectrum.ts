@@ -82,10 +82,6 @@ export default defineScenario({
   ],
   primaryKnobs: ['consistency', 'bob-to-cem'],
   actions: [],
-  moments: {
-    ok: { label: 'Ann writes “OK.”', when: { type: 'invoked', node: 'Ann', nth: 3 } },
-    looks: { label: 'Cem reads the chat', when: { type: 'invoked', op: 'cem-looks' } },
-  },
   opening: { atUs: 19 * ms },
   explore: {
     ...{ depth: 80, states: 200_000, params: { resendUs: 0 } },

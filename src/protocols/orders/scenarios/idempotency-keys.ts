@@ -86,10 +86,6 @@ export default defineScenario({
     ),
   ],
   actions: [{ id: 'pay', label: 'Pay again', command: invoke('phone', 'pay', 10) }],
-  moments: {
-    charged: { label: 'the card is charged', when: { type: 'persisted', key: 'ledger' } },
-    resent: { label: 'the phone tries again', when: { type: 'sent', kind: 'order', nth: 2 } },
-  },
   opening: { atUs: 26 * ms },
   faultDefaults: { atUs: 100 * ms, downtimeUs: 200 * ms, delayUs: 150 * ms },
   spec: 'paid',

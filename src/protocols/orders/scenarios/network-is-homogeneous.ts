@@ -76,7 +76,6 @@ export default defineScenario({
     },
   ],
   primaryActions: [],
-  moments: { crash: { label: 'the kitchen crashes', when: { type: 'crashed', node: 'kitchen' } } },
   opening: { atUs: 110 * ms },
   faultDefaults: { atUs: 700 * ms, downtimeUs: 750 * ms, delayUs: 100 * ms },
   spec: 'alarms',

@@ -57,9 +57,6 @@ export default defineScenario({
     },
   ],
   primaryActions: [],
-  moments: {
-    'baked again': { label: 'pizza 7 is baked', when: { type: 'persisted', key: 'ledger', nth: 7 } },
-  },
   opening: { atUs: 30 * ms },
   faultDefaults: { atUs: 150 * ms, downtimeUs: 200 * ms, delayUs: 60 * ms },
   spec: 'pizzas',

@@ -42,10 +42,6 @@ export default defineScenario({
     { id: 'cut', label: 'Cut the Wi-Fi', command: cut(bothWays('phone', 'router')) },
   ],
   primaryActions: ['flip', 'impersonate'],
-  moments: {
-    ordered: { label: 'the order leaves', when: { type: 'sent', kind: 'order', from: 'phone' } },
-    passed: { label: 'the order leaves your router', when: { type: 'sent', kind: 'order', from: 'router' } },
-  },
   opening: { atUs: 30 * ms },
   faultDefaults: { atUs: 240 * ms, downtimeUs: 100 * ms, delayUs: 100 * ms },
   spec: 'attack',

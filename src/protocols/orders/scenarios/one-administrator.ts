@@ -65,10 +65,6 @@ export default defineScenario({
   primaryKnobs: ['kitchen-deploys', 'dual-read'],
   actions: [],
   primaryActions: [],
-  moments: {
-    'kitchen deploys': { label: 'the kitchen deploys', when: { type: 'invoked', node: 'kitchen' } },
-    'apps deploy': { label: 'the phone app deploys', when: { type: 'invoked', node: 'phone' } },
-  },
   opening: { atUs: 1600 * ms },
   faultDefaults: { atUs: 4 * second, downtimeUs: 2 * second, delayUs: second },
   spec: 'renamed',

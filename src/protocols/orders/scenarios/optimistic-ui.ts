@@ -83,10 +83,6 @@ export default defineScenario({
     },
     { id: 'refuse', label: 'Refuse new comments', command: invoke('server', 'move out') },
   ],
-  moments: {
-    shown: { label: 'friends see the comment', when: { type: 'persisted', key: 'ledger' } },
-    resent: { label: 'the comment is sent again', when: { type: 'sent', kind: 'order', nth: 2 } },
-  },
   opening: { atUs: 150 * ms },
   faultDefaults: { atUs: 200 * ms, downtimeUs: 500 * ms, delayUs: second },
   spec: 'posted',

@@ -57,10 +57,6 @@ export default defineScenario({
   primaryKnobs: ['grace-period', 'book-down'],
   actions: [],
   primaryActions: [],
-  moments: {
-    moves: { label: 'the kitchen moves', when: { type: 'invoked', node: 'old' } },
-    'goes wrong': { label: 'an order goes wrong', when: { type: 'sent', kind: 'wrong address' } },
-  },
   opening: { atUs: 6400 * ms },
   faultDefaults: { atUs: 9 * second, downtimeUs: 4 * second, delayUs: 600 * ms },
   spec: 'moved',

@@ -83,11 +83,6 @@ export default defineScenario({
     { id: 'crash', label: 'Crash Bob’s server', command: crash('bob') },
     { id: 'restart', label: 'Restart Bob’s server', command: restart('bob') },
   ],
-  moments: {
-    promised: { label: 'an acceptor promises', when: { type: 'persisted', key: 'promised' } },
-    stored: { label: 'an acceptor accepts a name', when: { type: 'persisted', key: 'accepted' } },
-    acknowledged: { label: 'a server knows whose seat it is', when: { type: 'completed', outcome: 'ok' } },
-  },
   opening: { atUs: 30 * ms },
   faultDefaults: { atUs: 120 * ms, downtimeUs: 200 * ms, delayUs: 500 * ms },
   explore: {

@@ -48,7 +48,6 @@ export default {
       label: 'the leader comes to power',
       when: { type: 'persisted', node: 'leader', key: 'leaderships' },
     },
-    rejected: { label: 'a follower’s log does not fit', when: { type: 'delivered', kind: 'Appended' } },
   },
   opening: { moment: 'elected' },
 } as const;

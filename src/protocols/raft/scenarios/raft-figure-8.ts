@@ -92,13 +92,6 @@ export default {
   actions: [],
   moments: {
     'next election': { label: 'S1 leads again', when: { type: 'persisted', node: 'S1', key: 'leaderships' } },
-    majority: {
-      label: 'a majority has the entry of term 2',
-      when: { type: 'persisted', node: 'S3', key: 'log' },
-    },
-    s5: { label: 'S5 is elected', when: { type: 'persisted', node: 'S5', key: 'leaderships' } },
-    answered: { label: 'Alice is answered', when: { type: 'completed', node: 'alice' } },
-    overwritten: { label: 'the entry of term 2 is overwritten', when: { ...onLogWrite('S3'), nth: 2 } },
   },
   opening: { moment: 'next election' },
 } as const;

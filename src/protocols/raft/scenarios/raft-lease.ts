@@ -75,9 +75,5 @@ export default {
     { id: 'read', label: 'Alice reads', command: invoke('alice', 'read') },
     { id: 'bob', label: 'Bob reads', command: invoke('bob', 'read') },
   ],
-  moments: {
-    cut: { label: 'S1 is cut off', when: { type: 'command', verb: 'cut' } },
-    written: { label: 'Bob’s second write is answered', when: { type: 'completed', node: 'bob', nth: 2 } },
-  },
   opening: { atUs: 850 * ms },
 } as const;

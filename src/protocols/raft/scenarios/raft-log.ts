@@ -101,15 +101,6 @@ export default defineScenario({
   ],
   primaryKnobs: ['voters', 'loss'],
   actions: [],
-  moments: {
-    'election started': { label: 'a server asks for votes', when: { type: 'sent', kind: 'RequestVote' } },
-    elected: { label: 'a server is elected', when: { type: 'persisted', key: 'leaderships' } },
-    'next election': {
-      label: 'another server is elected',
-      when: { type: 'persisted', key: 'leaderships', nth: 2 },
-    },
-    answered: { label: 'Alice has her answer', when: { type: 'completed', op: 'alice-writes' } },
-  },
   opening: { atUs: 404 * ms },
   tryStartUs: 394 * ms,
   faultDefaults: { atUs: 445 * ms, downtimeUs: 500 * ms, delayUs: 200 * ms },

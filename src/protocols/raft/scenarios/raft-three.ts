@@ -47,11 +47,6 @@ export default {
     { id: 'heal', label: 'Repair the network', command: heal(partitionLinks(['S1'], ['S2', 'S3'])) },
     { id: 'read', label: 'Alice reads', command: invoke('alice', 'read') },
   ],
-  moments: {
-    'election started': { label: 'a server starts an election', when: { type: 'sent', kind: 'RequestVote' } },
-    elected: { label: 'a leader writes its first entry', when: { type: 'persisted', key: 'log' } },
-    answered: { label: 'Alice is answered', when: { type: 'completed', outcome: 'ok' } },
-  },
   opening: { atUs: 330 * ms },
   explore: {
     depth: 60,

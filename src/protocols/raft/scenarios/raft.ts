@@ -66,14 +66,6 @@ export default defineScenario({
   primaryKnobs: ['loss', 'election-max'],
   kinds: { AppendEntries: { label: 'heartbeat' }, Appended: { label: 'reply to a heartbeat' } },
   actions: [],
-  moments: {
-    'election started': { label: 'a server asks for votes', when: { type: 'sent', kind: 'RequestVote' } },
-    elected: { label: 'a server is elected', when: { type: 'persisted', key: 'leaderships' } },
-    'next election': {
-      label: 'another server is elected',
-      when: { type: 'persisted', key: 'leaderships', nth: 2 },
-    },
-  },
   opening: { atUs: 1290 * ms },
   faultDefaults: { atUs: 2 * second, downtimeUs: 3 * second, delayUs: 500 * ms },
   checks: ['election safety'],

@@ -43,12 +43,6 @@ export default {
     { id: 'pay-in', label: 'Bob pays 60 in', command: { verb: 'invoke', node: 'bob', op: deposit } },
     { id: 'read', label: 'Alice reads', command: invoke('alice', 'read') },
   ],
-  moments: {
-    paid: {
-      label: 'a machine hands out cash',
-      when: { type: 'completed', observation: 'value', node: 'alice', nth: 2 },
-    },
-  },
   faultDefaults: { atUs: 500 * ms, downtimeUs: second, delayUs: 400 * ms },
   opening: { atUs: 105 * ms },
   explore: {

@@ -92,10 +92,6 @@ export default defineScenario({
     },
     { id: 'take-b', label: 'Bob takes out $60', command: { verb: 'invoke', node: 'bob', op: withdrawal } },
   ],
-  moments: {
-    answered: { label: 'Alice has her answer', when: { type: 'completed', op: 'alice-withdraws' } },
-    requested: { label: 'Bob asks for $60', when: { type: 'invoked', op: 'bob-withdraws' } },
-  },
   faultDefaults: { atUs: 15 * ms, downtimeUs: 100 * ms, delayUs: 70 * ms },
   opening: { atUs: 23 * ms },
   explore: {

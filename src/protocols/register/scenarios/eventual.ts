@@ -74,11 +74,6 @@ export default defineScenario({
     { id: 'basil', label: 'Sam adds basil', command: { verb: 'invoke', node: 'sam', op: add('basil') } },
     { id: 'oil', label: 'Kim adds oil', command: { verb: 'invoke', node: 'kim', op: add('oil') } },
   ],
-  moments: {
-    cheese: { label: 'Kim has added cheese', when: { type: 'completed', op: 'kim-adds' } },
-    ham: { label: 'Sam has added ham', when: { type: 'completed', op: 'sam-adds' } },
-    online: { label: 'Kim’s phone is online again', when: { type: 'command', verb: 'heal' } },
-  },
   faultDefaults: { atUs: 2 * second, downtimeUs: 2 * second, delayUs: second },
   opening: { atUs: 1150 * ms },
   explore: {

@@ -77,11 +77,6 @@ export default defineScenario({
     { id: 'cut', label: 'Cut the link', command: cut(replicaLinks), undo: 'heal' },
     { id: 'heal', label: 'Repair the link', command: heal(replicaLinks) },
   ],
-  moments: {
-    written: { label: 'the write is on A’s disk', when: { type: 'persisted', node: 'A' } },
-    acknowledged: { label: 'Alice hears that it is done', when: { type: 'completed', node: 'alice' } },
-    replicated: { label: 'B gets the update', when: { type: 'delivered', kind: 'replicate' } },
-  },
   faultDefaults: { atUs: 25 * ms, downtimeUs: 50 * ms, delayUs: 40 * ms },
   opening: { atUs: 20 * ms },
   explore: { depth: 60, states: 200_000, params: { timeoutUs: 0, peerTimeoutUs: 0, resendUs: 0 } },

@@ -91,7 +91,6 @@ export default defineScenario({
       command: heal([...bothWays('singapore', 'york'), ...bothWays('dublin', 'york')]),
     },
   ],
-  moments: { saved: { label: 'Leo hears that it is saved', when: { type: 'completed', op: 'leo-saves' } } },
   faultDefaults: { atUs: 25 * ms, downtimeUs: 100 * ms, delayUs: 200 * ms },
   opening: { atUs: 40 * ms },
 });

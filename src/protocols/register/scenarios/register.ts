@@ -52,10 +52,6 @@ export default {
     { id: 'crash', label: 'Crash A', command: crash('A') },
     { id: 'restart', label: 'Restart A', command: restart('A') },
   ],
-  moments: {
-    written: { label: 'the first write is on a disk', when: { type: 'persisted', key: 'register' } },
-    replicated: { label: 'a follower hears of it', when: { type: 'delivered', kind: 'replicate' } },
-  },
   faultDefaults: { atUs: 2 * second, downtimeUs: 2 * second, delayUs: 400 * ms },
   opening: { atUs: 133 * ms },
   explore: {

@@ -87,10 +87,6 @@ export default defineScenario({
     { id: 'heal', label: 'Connect Cem', command: heal(phoneLinks.slice(2)) },
   ],
   primaryActions: ['cem'],
-  moments: {
-    chosen: { label: 'Ann has chosen', when: { type: 'completed', op: 'ann-chooses' } },
-    changed: { label: 'Bob has chosen', when: { type: 'completed', op: 'bob-chooses' } },
-  },
   faultDefaults: { atUs: 50 * ms, downtimeUs: 100 * ms, delayUs: 100 * ms },
   opening: { atUs: 55 * ms },
 });

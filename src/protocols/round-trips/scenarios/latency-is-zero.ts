@@ -65,8 +65,4 @@ export default defineScenario({
     { id: 'faster', label: 'Make the server 10× faster', setKnobs: { work: 0.5 } },
   ],
   primaryActions: ['faster'],
-  moments: {
-    requested: { label: 'the first request leaves', when: { type: 'sent', kind: 'request' } },
-    'first dish': { label: 'the first dish is there', when: { type: 'delivered', kind: 'answer' } },
-  },
 });

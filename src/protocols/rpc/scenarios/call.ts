@@ -70,10 +70,6 @@ export default {
     { id: 'crash', label: 'Crash the service', command: crash('payment') },
     { id: 'restart', label: 'Restart the service', command: restart('payment') },
   ],
-  moments: {
-    requested: { label: 'the request leaves', when: { type: 'sent', kind: 'charge' } },
-    written: { label: 'the charge is written', when: { type: 'persisted', key: 'ledger' } },
-  },
   opening: { atUs: 20 * ms },
   groundTruth: { client: 'browser', server: 'payment', key: 'ledger', unit: 'charge' },
   explore: {

@@ -81,11 +81,6 @@ export default defineScenario({
     { id: 'heal', label: 'Repair the link', command: heal([requestLink, replyLink]) },
     { id: 'charge', label: 'Charge 10 again', command: invoke('browser', 'charge', 10) },
   ],
-  moments: {
-    requested: { label: 'the request leaves', when: { type: 'sent', kind: 'charge' } },
-    written: { label: 'the charge is written', when: { type: 'persisted', key: 'ledger' } },
-    'gave up': { label: 'the browser gives up', when: { type: 'completed', observation: 'timeout' } },
-  },
   groundTruth: { client: 'browser', server: 'payment', key: 'ledger', unit: 'charge' },
   faultDefaults: { atUs: 30 * ms, downtimeUs: 100 * ms, delayUs: 200 * ms },
   opening: { atUs: 24 * ms },

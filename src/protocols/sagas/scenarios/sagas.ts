@@ -85,10 +85,6 @@ export default defineScenario({
       at: { type: 'sent', to: 'hotel', kind: 'transaction' },
     },
   ],
-  moments: {
-    flight: { label: 'the flight is booked', when: { type: 'persisted', node: 'flight' } },
-    answered: { label: 'Nora gets an answer', when: { type: 'completed' } },
-  },
   // No checks, because the initial run shows the failure.
   checks: [],
   explore: {

@@ -71,10 +71,6 @@ export default defineScenario({
   ],
   primaryKnobs: ['down', 'breaker'],
   actions: [],
-  moments: {
-    down: { label: 'payments crashes', when: { type: 'crashed', node: 'payments' } },
-    up: { label: 'payments runs again', when: { type: 'restarted', node: 'payments' } },
-  },
   opening: { atUs: 2 * second },
   spec: 'payments',
   charts: ['rate', 'errors'],

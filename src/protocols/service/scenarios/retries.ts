@@ -69,7 +69,6 @@ const scenario = defineScenario({
   ],
   primaryKnobs: ['down', 'wait'],
   actions: [],
-  moments: {},
   playbackUsPerSecond: second,
   spec: 'reconnect',
   faultDefaults: { atUs: 500 * ms, downtimeUs: second, delayUs: 200 * ms },

@@ -107,9 +107,6 @@ export default {
     { id: 'crash', label: 'Crash the service', command: crash('service') },
     { id: 'restart', label: 'Restart the service', command: restart('service') },
   ],
-  moments: {
-    slow: { label: 'the service slows down', when: { type: 'command', verb: 'set' } },
-    rejected: { label: 'a request is rejected', when: { type: 'sent', kind: 'rejection' } },
-  },
+  moments: { slow: { label: 'the service slows down', when: { type: 'command', verb: 'set' } } },
   opening: { atUs: 5 * second },
 } as const;

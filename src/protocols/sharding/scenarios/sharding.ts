@@ -40,7 +40,6 @@ export default defineScenario({
   ],
   primaryKnobs: ['hot', 'placement'],
   actions: [],
-  moments: { rejected: { label: 'first rejection', when: { type: 'sent', kind: 'rejected' } } },
   playbackUsPerSecond: 400 * ms,
   faultDefaults: { atUs: 500 * ms, downtimeUs: 400 * ms, delayUs: 200 * ms },
   opening: { atUs: 620 * ms },

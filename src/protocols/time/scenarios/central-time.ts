@@ -92,10 +92,6 @@ export default defineScenario({
   ],
   primaryKnobs: ['error', 'wait'],
   actions: [],
-  moments: {
-    ordered: { label: 'The shop hears “done”', when: { type: 'completed', op: 'shop-orders' } },
-    cancelled: { label: 'The billing service hears “done”', when: { type: 'completed', node: 'bank' } },
-  },
   spec: 'order',
   opening: { atUs: 26_500 },
 });

@@ -79,10 +79,6 @@ export default {
     { id: 'right', label: 'Set B’s clock right', command: { verb: 'clock', node: 'B', offsetUs: 0 } },
     { id: 'behind', label: 'Step B back by 100 ms', command: { verb: 'clock', node: 'B', stepUs: -100_000 } },
   ],
-  moments: {
-    first: { label: 'the first write is acknowledged', when: { type: 'completed', op: 'first-write' } },
-    second: { label: 'the second write is acknowledged', when: { type: 'completed', op: 'second-write' } },
-  },
   opening: { atUs: 1506 * ms },
   checks: ['replicas agree'],
 } as const;

@@ -82,10 +82,6 @@ export default defineScenario({
   ],
   primaryKnobs: ['b-clock', 'a-clock'],
   actions: [],
-  moments: {
-    on: { label: 'Ann hears that “on” is done', when: { type: 'completed', op: 'ann-turns-it-on' } },
-    off: { label: 'Ann hears that “off” is done', when: { type: 'completed', op: 'ann-turns-it-off' } },
-  },
   spec: 'lamp',
   opening: { atUs: 410 * ms },
 });

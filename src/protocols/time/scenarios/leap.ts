@@ -44,11 +44,6 @@ export default {
     },
     { id: 'measure-b', label: 'B measures 40 ms', command: { verb: 'invoke', node: 'B', op: measureOp } },
   ],
-  moments: {
-    leap: { label: 'the leap second', when: { type: 'clock changed', node: 'A' } },
-    stepped: { label: 'A has measured across it', when: { type: 'completed', node: 'A' } },
-    smeared: { label: 'B has measured across it', when: { type: 'completed', node: 'B' } },
-  },
   opening: { atUs: 3010 * ms },
   checks: ['no negative monotonic duration'],
 } as const;

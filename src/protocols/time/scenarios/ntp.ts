@@ -76,11 +76,6 @@ export default {
       command: { verb: 'clock', node: 'A', slewUs: -1_000_000, slewPpm: 100_000 },
     },
   ],
-  moments: {
-    requested: { label: 'A asks', when: { type: 'sent', kind: 'time request', from: 'A' } },
-    corrected: { label: 'A corrects its clock', when: { type: 'clock changed', node: 'A' } },
-    measured: { label: 'A has measured', when: { type: 'completed', node: 'A' } },
-  },
   opening: { atUs: 1030 * ms },
   checks: ['no negative monotonic duration'],
 } as const;

@@ -87,9 +87,6 @@ export default defineScenario({
   ],
   actions: [],
   opening: { atUs: 125 * ms },
-  moments: {
-    committed: { label: 'the first transaction commits', when: { type: 'persisted', key: 'commits' } },
-  },
   checks: [
     { property: 'no update is lost', only: { param: 'level', is: 'serializable' } },
     { property: 'a cook stays on duty', only: { param: 'level', is: 'serializable' } },

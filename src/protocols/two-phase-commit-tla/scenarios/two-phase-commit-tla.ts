@@ -62,10 +62,6 @@ export default {
     { id: 'crash-rm1', label: 'Crash rm1', command: crash('rm1') },
     { id: 'restart-rm1', label: 'Restart rm1', command: restart('rm1') },
   ],
-  moments: {
-    prepared: { label: 'the first is prepared', when: { type: 'sent', kind: 'prepared' } },
-    decided: { label: 'the manager decides', when: { type: 'persisted', node: 'tm', key: 'state' } },
-  },
   opening: { atUs: 54 * ms },
   faultDefaults: { atUs: 55 * ms, downtimeUs: 200 * ms, delayUs: 200 * ms },
   explore: { redelivers: true, depth: 100, states: 1_000_000 },

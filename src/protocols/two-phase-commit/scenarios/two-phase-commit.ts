@@ -68,10 +68,6 @@ export default defineScenario({
     }),
     toggle('hotel-full', 'Hotel is full', param('isFirstSoldOut'), { default: false, advanced: true }),
   ],
-  moments: {
-    prepared: { label: 'the airline votes', when: { type: 'sent', from: 'airline', kind: 'vote' } },
-    decided: { label: 'Nora gets an answer', when: { type: 'completed', op: 'nora-books' } },
-  },
   checks: [{ property: 'atomic', only: { param: 'givesUp', is: false } }],
   explore: {
     ...{ maxLost: 1, maxCrashes: 1, mayCrash: ['site'], depth: 100, states: 200_000 },

@@ -16,7 +16,7 @@ export interface Trigger {
 
 /** Returns the label that the scenario's `moments` give to the `nth` command with this verb, counting from 1. */
 function findMomentLabel(scenario: Scenario, verb: Command['verb'], nth: number): string | undefined {
-  return Object.values(scenario.moments).find(
+  return Object.values(scenario.moments ?? {}).find(
     ({ when }) => when.type === 'command' && when.verb === verb && (when.nth ?? 1) === nth,
   )?.label;
 }

@@ -80,7 +80,6 @@ export function getSections(run: Run, options: SectionOptions): readonly Section
   const { details, isPartVisible, locked, isLab, savedRuns } = options;
   const canInjectFaults = isPartVisible('faults') && !locked;
   const { overflow } = layOutSettings(run.scenario, options.primaryKnobs, isLab);
-  const hasTimestamps = isLab || run.scenario.timestamps !== undefined;
   const createSection = (id: SectionId, label: string, ...views: (SectionView | false)[]): Section => ({
     id,
     label,
@@ -132,7 +131,7 @@ export function getSections(run: Run, options: SectionOptions): readonly Section
       },
       isPartVisible('statechart') &&
         run.statecharts.length > 0 && { label: 'Statechart', content: <LazyStatecharts /> },
-      isPartVisible('timestamps') && hasTimestamps && { label: 'Clocks', content: <TimestampControl /> },
+      isPartVisible('timestamps') && isLab && { label: 'Clocks', content: <TimestampControl /> },
     ),
     createSection(
       'checks',

@@ -11,7 +11,7 @@ import { sampleScenario } from '../sample-scenario.fixture';
 import { describeState } from './describe-state';
 import { formatEntry, formatOutcome, isNotable } from './entries';
 import { summarizeValue } from './names';
-import { formatCursorTime, formatSkew, formatSpokenTime, formatTime } from './time';
+import { formatSkew, formatSpokenTime, formatTime } from './time';
 
 const module = await loadProtocol('rpc');
 const context = createFormatContext(sampleScenario, module);
@@ -54,14 +54,6 @@ describe('time formatting', () => {
     expect(formatTime(1_899_950_000)).toBe('1,899.95 s');
     expect(formatSkew(12_000)).toBe('+12 ms');
     expect(formatSpokenTime(84_000)).toBe('84 milliseconds');
-  });
-
-  test('gives the cursor time a fixed number of decimals, chosen by the pace', () => {
-    expect(formatCursorTime(84_321.5, 80_000)).toBe('84 ms');
-    expect(formatCursorTime(84_321.5, 10_000)).toBe('84.3 ms');
-    expect(formatCursorTime(84_000, 1_000)).toBe('84.00 ms');
-    expect(formatCursorTime(1_234_000, 80_000)).toBe('1,234 ms');
-    expect(formatCursorTime(1_234_567, 1_000)).toBe('1,234.57 ms');
   });
 });
 

@@ -15,10 +15,10 @@ interface TimestampState {
 
 const TimestampContext = createContext<TimestampState>({ kind: 'none', setKind() {}, timestamps: null });
 
-/** Starts with the scenario's `timestamps`, and loads their code when they are first shown. */
+/** Starts without timestamps, and loads their code when they are first shown. */
 export function TimestampsProvider({ children }: { children: ReactNode }) {
   const run = useRun();
-  const [kind, setKind] = useState<TimestampChoice>(run.scenario.timestamps ?? 'none');
+  const [kind, setKind] = useState<TimestampChoice>('none');
   const [timestamps, setTimestamps] = useState<Timestamps | null>(null);
   useEffect(() => {
     if (kind === 'none') return;

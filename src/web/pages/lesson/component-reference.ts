@@ -5,7 +5,6 @@
 
 import type { ComponentProps } from 'react';
 import type { LessonData } from '#/course/schema/lesson';
-import { builtInChipKinds } from './components/chip-specs';
 import type { mdxComponents } from './mdx-components';
 
 type MdxComponents = typeof mdxComponents;
@@ -43,12 +42,6 @@ const docs: ComponentDocs = {
     },
     example:
       '<Intro>\n\nA browser has asked a service to charge a card.\n\n1. Press **Play**.\n2. Drag **Requests lost** to 100 %.\n\n</Intro>',
-  },
-  Chip: {
-    description: `A word with its icon from the figure. Built-in kinds: ${builtInChipKinds.join(', ')}.`,
-    reads: ['scenario'],
-    props: { kind: 'One of the protocol’s message kinds, or a built-in kind.', children: 'The word.' },
-    example: 'The <Chip kind="dropped">request was lost</Chip>.',
   },
   Term: {
     description:

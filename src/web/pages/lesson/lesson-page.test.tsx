@@ -15,7 +15,7 @@ import { RemainingActivities } from './RemainingActivities';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 const prepared = await prepareLesson(neitherLesson);
-const { Intro, Challenge, Quiz, Chip } = mdxComponents;
+const { Intro, Challenge, Quiz } = mdxComponents;
 
 let root: Root;
 let page: HTMLElement;
@@ -93,7 +93,6 @@ describe('lesson page', () => {
   const components = (
     <>
       <Intro>Cut it.</Intro>
-      <Chip kind="dropped">lost</Chip>
       <Challenge />
       <Quiz />
     </>
@@ -115,12 +114,6 @@ describe('lesson page', () => {
       root = hydrateRoot(page, <Page>{components}</Page>, { onRecoverableError });
     });
     expect(onRecoverableError).not.toHaveBeenCalled();
-  });
-
-  it('throws for an unknown chip kind', () => {
-    const expectRender = (element: ReactNode) => expect(() => renderToString(<Page>{element}</Page>));
-    expectRender(<Chip kind="unicorn">it</Chip>).toThrow(/no chip kind called unicorn/);
-    render(<p key="a">Text.</p>);
   });
 });
 

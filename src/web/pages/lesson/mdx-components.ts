@@ -2,7 +2,6 @@
 
 import type { PageComponentName } from '#/course/verify/page-components';
 import { Challenge } from './challenge/Challenge';
-import { Chip } from './components/Chip';
 import { InProduction, Setting, Snippet, Symptom } from './components/InProduction';
 import { Intro } from './components/Intro';
 import { Checklist, FailureTable } from './components/lazy-components';
@@ -12,7 +11,6 @@ import { Quiz } from './questions/Quiz';
 
 export const mdxComponents = {
   Intro,
-  Chip,
   Term,
   Picture,
   Challenge,

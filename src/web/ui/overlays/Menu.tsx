@@ -159,7 +159,6 @@ export interface MenuProps extends Omit<ButtonProps, 'children' | 'ref' | 'popov
   /** Puts the items under each heading in a column of their own, if the window is wide enough. */
   hasColumns?: boolean | undefined;
   renderTrigger?: (trigger: MenuTrigger) => ReactNode;
-  onOpenChange?: (open: boolean) => void;
   ref?: Ref<MenuHandle>;
 }
 
@@ -169,7 +168,6 @@ export function Menu({
   align = 'start',
   hasColumns,
   renderTrigger,
-  onOpenChange,
   ref,
   ...button
 }: MenuProps) {
@@ -177,9 +175,7 @@ export function Menu({
     align,
     onOpen: () => {
       panel.current?.querySelector<HTMLElement>('[role^="menuitem"]')?.focus();
-      onOpenChange?.(true);
     },
-    onClose: () => onOpenChange?.(false),
   });
   useImperativeHandle(ref, () => ({ open: show, close: hide }));
 

@@ -74,5 +74,4 @@ export const twoClients: Scenario = {
   playbackUsPerSecond: 200_000,
   knobs: [],
   actions: [],
-  moments: {},
 };
