@@ -64,17 +64,15 @@ export interface PopoverOptions {
   avoidParent?: boolean;
   /** Called after the panel is open and positioned. */
   onOpen?: () => void;
-  onClose?: () => void;
 }
 
-export function usePopover({ align, avoidParent = false, onOpen, onClose }: PopoverOptions): PopoverControls {
+export function usePopover({ align, avoidParent = false, onOpen }: PopoverOptions): PopoverControls {
   const id = useId();
   const [open, setOpen] = useState(false);
   const panel = useRef<HTMLDivElement>(null);
   const trigger = useRef<HTMLButtonElement>(null);
   const anchor = useRef<HTMLElement | null>(null);
   const notifyOpen = useEffectEvent(() => onOpen?.());
-  const notifyClose = useEffectEvent(() => onClose?.());
 
   useEffect(() => {
     const element = panel.current;
@@ -109,7 +107,6 @@ export function usePopover({ align, avoidParent = false, onOpen, onClose }: Popo
       observer.disconnect();
       removeEventListener('resize', reposition);
       removeEventListener('scroll', reposition, { capture: true });
-      notifyClose();
     };
   }, [open, align, avoidParent]);
 
