@@ -76,11 +76,11 @@ test('selects charts and shows them as tables by keyboard', async ({ page, axe }
 
 test("draws the breaker's current state, and links each transition to its time", async ({ page, axe }) => {
   const figure = await openServiceScenario(page);
-  await expect(await openPanel(figure, 'Statechart')).toContainText('no node runs a state machine');
+  await expect(await openPanel(figure, 'State')).toContainText('no node runs a state machine');
   await enableBreaker(figure);
   await figure.getByRole('slider', { name: 'Calls per second', exact: true }).fill('45');
   await scrubTo(figure, 7_300_000);
-  await openPanel(figure, 'Statechart');
+  await openPanel(figure, 'State');
   const statechart = getByPart(page, 'statechart');
   const currentState = statechart.locator('[data-now=true]');
   await expect(currentState).toHaveCount(1);
@@ -106,9 +106,11 @@ test('charts and statechart fit a phone with readable text', async ({ page, axe 
   const figure = await openServiceScenario(page);
   await enableBreaker(figure);
   await scrubTo(figure, 6_500_000);
-  for (const view of ['Charts', 'Statechart']) {
-    await openPanel(figure, view);
-    const name = view.toLowerCase();
+  for (const [section, name] of [
+    ['Charts', 'charts'],
+    ['State', 'statechart'],
+  ] as const) {
+    await openPanel(figure, section);
     const rightEdge = await getByPart(page, name).evaluate((element) => {
       const elements = [element, ...element.querySelectorAll('svg, button, p')];
       return Math.max(...elements.map((element) => element.getBoundingClientRect().right));

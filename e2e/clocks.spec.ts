@@ -1,33 +1,31 @@
-// Logical timestamps on the timeline, and the form that changes a clock.
+// Logical timestamps on the timeline, in the log, and a node's clock.
 import type { Locator } from '@playwright/test';
-import { button, openLabScenario, openPanel } from './support/actions';
+import { openLabScenario, openPanel, selectInMenu } from './support/actions';
 import { expect, test } from './support/fixtures';
-import { markers, scrubTo, stageText } from './support/stage';
+import { keyboardDriver } from './support/input-driver';
+import { markers, nodeTarget, scrubTo } from './support/stage';
 import { selectTheme, themes } from './support/themes';
 
 const getTimestampBadges = (figure: Locator): Locator => figure.locator('[data-timestamp]');
 
 async function showTimestamps(figure: Locator, kind: string): Promise<void> {
-  await openPanel(figure, 'Clocks');
-  await figure.getByLabel('Timestamps', { exact: true }).selectOption(kind);
   await openPanel(figure, 'Timeline');
+  await figure.getByLabel('Timestamps', { exact: true }).selectOption(kind);
 }
 
 async function inspectNode(figure: Locator, id: string): Promise<void> {
-  const panel = await openPanel(figure, 'Inspector');
+  const panel = await openPanel(figure, 'State');
   await panel.getByLabel('State of').selectOption(id);
 }
 
-test('shows logical timestamps on the timeline and in the event table', async ({ page }) => {
+test('shows logical timestamps on the timeline and in the log', async ({ page }) => {
   const figure = await openLabScenario(page, 'clock-store');
   await scrubTo(figure, 1_700_000);
   await showTimestamps(figure, 'Lamport clock');
   // Clicking a timestamp selects its event.
   await getTimestampBadges(figure).last().locator('text').click();
-  await openPanel(figure, 'Inspector');
-  await expect(figure.getByText(/Lamport clock/).last()).toBeVisible();
-  await openPanel(figure, 'Table');
-  await expect(figure.getByRole('columnheader', { name: 'Lamport clock' })).toBeVisible();
+  const log = await openPanel(figure, 'Events');
+  await expect(log.getByRole('button', { pressed: true })).toContainText(/Lamport clock: \d+\./);
 
   await showTimestamps(figure, 'Vector clock');
   await expect(getTimestampBadges(figure).first()).toHaveAttribute('data-timestamp', /^\d+( \d+){4}$/);
@@ -37,23 +35,16 @@ test('shows logical timestamps on the timeline and in the event table', async ({
   await expect(getTimestampBadges(figure)).toHaveCount(0);
 });
 
-test('steps and slews a clock by keyboard, and undoes both', async ({ page }) => {
+test('sets a clock by keyboard, undoes it, and shows its readings', async ({ page }) => {
   const figure = await openLabScenario(page, 'ntp');
-  await inspectNode(figure, 'B');
-  const field = figure.getByLabel('Move it by');
-  await field.focus();
-  await page.keyboard.press('ControlOrMeta+a');
-  await page.keyboard.type('-70');
-  await page.keyboard.press('Enter');
-  const stepButton = button(figure, 'Step by −70 ms');
-  const initialText = (await stageText(figure).textContent()) ?? '';
-  await stepButton.press('Enter');
-  await expect(stageText(figure)).not.toHaveText(initialText);
-  await button(figure, 'Slew by −70 ms').press('Enter');
-  await expect(figure.getByRole('tabpanel')).toContainText('being slewed by −70 ms more');
-  await expect(markers(figure)).toHaveCount(2);
-  for (const _ of [1, 2]) await page.keyboard.press('ControlOrMeta+z');
+  const input = keyboardDriver(page);
+  await selectInMenu(figure, 'Other faults', input);
+  await input.selectMenuItem(nodeTarget(figure, 'B'), 'Set its clock .* back');
+  await expect(markers(figure)).toHaveCount(1);
+  await page.keyboard.press('ControlOrMeta+z');
   await expect(markers(figure)).toHaveCount(0);
+  await inspectNode(figure, 'B');
+  await expect(figure.getByRole('group', { name: /^Inspector: .*B/ })).toContainText('monotonic clock');
 });
 
 for (const theme of themes) {
@@ -69,7 +60,7 @@ for (const theme of themes) {
       await axe(`${kind}, ${theme}`, '[data-part=figure]');
     }
     await inspectNode(figure, 'B');
-    await axe(`the form of a clock, ${theme}`, '[data-part=figure]');
+    await axe(`the readings of a clock, ${theme}`, '[data-part=figure]');
     await page.setViewportSize({ width: 360, height: 740 });
     await expect
       .poll(() => page.evaluate(() => document.documentElement.scrollWidth))

@@ -1,6 +1,15 @@
 // The lab's start page and its playgrounds.
-import { button, resultLine, timeSlider, waitForPage } from './support/actions';
+import {
+  button,
+  getByPart,
+  openLabScenario,
+  seekToEnd,
+  resultLine,
+  timeSlider,
+  waitForPage,
+} from './support/actions';
 import { expect, test } from './support/fixtures';
+import { pointerDriver } from './support/input-driver';
 import { stageText } from './support/stage';
 
 test('opens a system from the start page, resizes it and keeps its requests on Back', {
@@ -28,4 +37,19 @@ test('opens a system from the start page, resizes it and keeps its requests on B
   await expect(page.getByRole('link', { name: 'Three servers in a row', exact: true })).toBeVisible();
   await page.goBack();
   await expect(resultLine(figure)).toHaveText(/^Alice read green\./);
+});
+
+test("exports the run's history up to the current time", async ({ page, browserName, axe }) => {
+  const figure = await openLabScenario(page, 'register');
+  await seekToEnd(figure, pointerDriver(page));
+  // Debian's Firefox emits no download event.
+  const download = browserName === 'chromium' ? page.waitForEvent('download') : null;
+  const saveButton = button(page, 'Save this run');
+  await saveButton.scrollIntoViewIfNeeded();
+  await pointerDriver(page).selectMenuItem(saveButton, 'History, as JSON');
+  await expect(getByPart(page, 'export').getByRole('status')).toHaveText(
+    'Saved as far as it is shown: register-history.json.',
+  );
+  expect((await download)?.suggestedFilename() ?? 'register-history.json').toBe('register-history.json');
+  await axe('a run saved', '[data-part=export]');
 });

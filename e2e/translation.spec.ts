@@ -106,7 +106,7 @@ const journeys: Record<string, Step[]> = {
   'lab and navigation': [
     visit('lab/'),
     (page) => page.locator('[href="#scenario=neither"]').click(),
-    (page) => openPanel(page.getByRole('figure').first(), 'Log'),
+    (page) => openPanel(page.getByRole('figure').first(), 'Events'),
     seek('End'),
     seek('Home'),
     async (page) => {

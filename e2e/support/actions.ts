@@ -100,30 +100,11 @@ export async function predict(page: Page, option: string, input = pointerDriver(
   await expect(predictionOptions(figure)).toHaveCount(0);
 }
 
-/** The section of Details that each view belongs to. */
-const VIEW_SECTIONS: Readonly<Record<string, string>> = {
-  Log: 'Events',
-  Messages: 'Events',
-  Inspector: 'State',
-  Statechart: 'State',
-  Charts: 'Timeline',
-  Clocks: 'State',
-  Properties: 'Checks',
-  Consistency: 'Checks',
-  Table: 'Checks',
-  'Limits of this model': 'Checks',
-};
-
-/** Opens a section of the Details drawer, or a view within one. */
+/** Opens a section of the Details drawer. */
 export async function openPanel(figure: Locator, name: string): Promise<Locator> {
   if (!(await button(figure, 'Close details').isVisible())) await selectInMenu(figure, 'Details');
-  await figure.getByRole('tab', { name: VIEW_SECTIONS[name] ?? name }).click();
-  const panel = figure.getByRole('tabpanel');
-  // A section with one view has no switch.
-  const text = figure.page().getByText(name, { exact: true });
-  const view = panel.getByRole('group', { name: 'View' }).locator('label').filter({ has: text });
-  if (await view.isVisible()) await view.click();
-  return panel;
+  await figure.getByRole('tab', { name }).click();
+  return figure.getByRole('tabpanel');
 }
 
 export async function closeDetails(figure: Locator): Promise<void> {
@@ -131,17 +112,12 @@ export async function closeDetails(figure: Locator): Promise<void> {
   await expect(figure.getByRole('tabpanel')).toHaveCount(0);
 }
 
-/** Opens every view of the Details drawer in turn. */
+/** Opens every section of the Details drawer in turn. */
 export async function forEachPanel(figure: Locator, visit: (name: string) => Promise<void>): Promise<void> {
-  const panel = await openPanel(figure, 'Events');
+  await openPanel(figure, 'Events');
   for (const section of await figure.getByRole('tab').allInnerTexts()) {
     await openPanel(figure, section);
-    const views = await panel.getByRole('group', { name: 'View' }).locator('label').all();
-    if (views.length === 0) await visit(section);
-    for (const view of views) {
-      await view.click();
-      await visit(await view.innerText());
-    }
+    await visit(section);
   }
 }
 

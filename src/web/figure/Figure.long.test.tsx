@@ -12,6 +12,7 @@ import { ManualTicker } from '#/web/player/manual-ticker.fixture';
 import { selectMenuItem } from './controls/menu.fixture';
 import { preloadDetails } from './details/LazyDetails';
 import { Figure } from './Figure';
+import { formatTime } from './format/time';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 
@@ -32,7 +33,7 @@ beforeEach(() => {
 
 async function mount(): Promise<{ run: Player; container: HTMLElement; hydrationErrors: unknown[] }> {
   // Retain less than a second of the trace, so that earlier entries are evicted.
-  const run: Player = new Player({ scenario, module, ticker, opening: { atUs: 0 }, traceWindow: 10_000 });
+  const run: Player = new Player({ scenario, module, ticker, opening: { atUs: 0 }, traceWindow: 300 });
   await run.loadMetrics();
   await preloadDetails();
   const container = document.createElement('div');
@@ -83,21 +84,11 @@ test('says which entries were evicted', async () => {
   advanceFrames(90);
   act(() => run.pause());
   selectMenuItem(container, 'Details');
-  clickButton(container, 'Checks');
-  act(() => container.querySelector<HTMLElement>('input[value=Table]')?.click());
+  clickButton(container, 'Events');
+  while (getPartText(container, 'log').includes('Show earlier')) clickButton(container, 'Show earlier');
   const [first] = run.trace();
   expect(first?.id).toBeGreaterThan(0);
-  expect(getPartText(container, 'events')).toContain(
-    `those before ${(first?.id ?? 0) + 1} are no longer kept`,
+  expect(getPartText(container, 'log')).toContain(
+    `What came before ${formatTime(first?.at ?? 0)} is no longer kept.`,
   );
-  // Find a retained entry whose cause was evicted.
-  clickButton(container, 'State');
-  const entryWithEvictedCause = run.trace().find((e) => e.cause >= 0 && e.cause < (first?.id ?? 0));
-  act(() => run.select({ on: 'entry', id: entryWithEvictedCause?.id ?? -1 }));
-  expect(container.textContent).toContain(
-    `Because of event ${(entryWithEvictedCause?.cause ?? 0) + 1}, which is no longer kept`,
-  );
-  clickButton(container, 'Go there');
-  expect(run.store.getState().selection).toEqual({ on: 'entry', id: entryWithEvictedCause?.cause });
-  expect(run.trace().at(-1)?.event).toBe(run.store.getState().index);
 });

@@ -75,10 +75,9 @@ function mount(run: Run, props: Partial<FigureProps> = {}, onRender: () => void 
       element.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true, ...extra }));
     });
   const click = (element: HTMLElement) => act(() => element.click());
-  const openDetails = (section: string, view?: string) => {
+  const openDetails = (section: string) => {
     selectMenuItem(container, 'Details');
     click(button(section));
-    if (view) click(query(`[data-drawer] input[value="${view}"]`));
   };
   return { container, hydrationErrors, query, button, press, click, openDetails };
 }
@@ -123,7 +122,7 @@ describe('Figure', () => {
       'State',
       'Checks',
     ]);
-    expect(container.querySelector('[data-drawer]')?.textContent).not.toContain('Crash');
+    expect(container.querySelector('[data-control=Crash], [data-target]')).toBeNull();
   });
 });
 
@@ -210,27 +209,18 @@ describe('Details', () => {
     expect(container.querySelector('[role=log] [aria-pressed=true]')).not.toBeNull();
   });
 
-  test('accounts for every sent message at every step', () => {
-    const run = createPlayer();
-    const { query, openDetails } = mount(run);
-    openDetails('Events', 'Messages');
-    const getCount = (key: string) => Number(query(`[data-count=${key}]`).textContent);
-    for (let i = 0; i < 4; i++) {
-      expect(getCount('sent') + getCount('duplicated')).toBe(
-        getCount('delivered') + getCount('inFlight') + getCount('held') + getCount('dropped'),
-      );
-      act(() => run.step());
-    }
-    expect(getCount('sent')).toBe(2);
-  });
-
-  test('lists every entry so far in the table', () => {
+  test('lists every entry so far with its cause, on request', () => {
     const run = createPlayer();
     act(() => seekToEnd(run));
-    const { container, openDetails } = mount(run);
-    expect(container.querySelector('[data-part=events]')).toBeNull();
-    openDetails('Checks', 'Table');
-    expect(container.querySelectorAll('[data-part=events] tbody tr')).toHaveLength(run.trace().length);
+    const { container, query, click, openDetails } = mount(run);
+    openDetails('Events');
+    const countLines = () => container.querySelectorAll('[role=log] li').length;
+    expect(countLines()).toBeLessThan(run.trace().length);
+    click(query('[data-drawer] [role=switch]'));
+    expect(countLines()).toBe(run.trace().length);
+    const sentNumber = run.trace().findIndex(({ type }) => type === 'sent') + 1;
+    expect(query('[data-type=sent]').textContent).toContain(`Event ${sentNumber},`);
+    expect(query('[data-type=delivered]').textContent).toContain(`because of event ${sentNumber}.`);
   });
 });
 

@@ -1,7 +1,6 @@
 /** The parts that only the Details drawer shows. */
 export const DETAILS_PARTS = [
   'log',
-  'events',
   'inspector',
   'statechart',
   'charts',

@@ -29,7 +29,6 @@ import type {
   CausalCones,
   FailureTableOptions,
   KnobValues,
-  LiveChecker,
   Lookahead,
   Painter,
   PlayerState,
@@ -190,8 +189,8 @@ interface RunAnalyses {
   /** The buckets completed at the cursor. Null until the metrics have loaded. */
   metrics(): Metrics | null;
   loadMetrics(): Promise<{ readonly computeMeasure: typeof computeMeasure }>;
-  /** Null if the protocol's operations don't form a history that can be checked. */
-  readonly loadChecker: (() => Promise<LiveChecker>) | null;
+  /** True if the protocol's operations form a history that can be checked. */
+  readonly hasOperationHistory: boolean;
   /** Computes the failure table for the current knobs, in a worker. */
   computeFailures(options: FailureTableOptions): Promise<FailureTable>;
   loadTimestamps(): Promise<RunTimestamps>;

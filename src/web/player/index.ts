@@ -4,7 +4,6 @@ export { coalesceSteps } from './coalesce-steps';
 export type { FailureTableOptions } from './compute-failures';
 export { findStepBeforeCrash, isArmedCrash, isNodeStep, type NodeStep } from './crash-steps';
 export { animationTicker, nullTicker, type Ticker } from './frame-loop';
-export type { LiveChecker, Verdicts } from './live-checker';
 export { isAtStop } from './narrator';
 export { Player } from './player';
 export { PlayerRecording } from './player-recording';

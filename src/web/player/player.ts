@@ -8,7 +8,6 @@ import type { Command, Json, Micros, Pattern, Step } from '#/engine/sim';
 import type { FailureTableOptions } from './compute-failures';
 import { Cursor } from './cursor';
 import { forgetOldEvents } from './forget-old-events';
-import type { LiveChecker } from './live-checker';
 import { Narrator } from './narrator';
 import { Playback } from './playback';
 import { RunEditor } from './run-editor';
@@ -32,8 +31,8 @@ export class Player {
   readonly store: StoreApi<PlayerState>;
   readonly module: ProtocolModule;
   readonly speeds = SPEEDS;
-  /** Null if the protocol's operations don't form a history that can be checked. */
-  readonly loadChecker: (() => Promise<LiveChecker>) | null;
+  /** True if the protocol's operations form a history that can be checked. */
+  readonly hasOperationHistory: boolean;
 
   /** Null if the run is endless. */
   readonly tries: Tries | null;
@@ -67,9 +66,7 @@ export class Player {
       : new Tries(store, session, cursor, this.reader, this.playback, this.editor);
     this.store = store.api;
     this.module = options.module;
-    this.loadChecker = options.module.history
-      ? loadOnce(() => import('./live-checker').then((module) => new module.LiveChecker(this)))
-      : null;
+    this.hasOperationHistory = options.module.history !== undefined;
 
     if (session.isEndless) store.api.subscribe(() => forgetOldEvents(store, session, cursor, this.reader));
     this.navigator.goToOpening();

@@ -3,7 +3,6 @@
 import {
   type Budget,
   type CheckResult,
-  checkHistory,
   type History,
   type ModelName,
   type ObjectName,
@@ -19,8 +18,6 @@ export interface CheckRequest {
   readonly budget: Budget;
   /** Replaces `budget` on the main thread. Small enough to keep the page responsive. */
   readonly mainThreadBudget?: Budget;
-  /** Adds hints about common recording mistakes to a violation. */
-  readonly isUserSupplied?: boolean;
 }
 
 export type CheckProgress =
@@ -34,7 +31,6 @@ export async function checkModels(
   { report, yieldToPage }: JobContext<CheckProgress>,
 ): Promise<CheckResult[]> {
   const budget = (yieldToPage && request.mainThreadBudget) ?? request.budget;
-  const check = request.isUserSupplied ? checkRecordedHistory : checkHistory;
   const results: CheckResult[] = [];
   for (const model of request.models) {
     await yieldToPage?.();
@@ -42,7 +38,10 @@ export async function checkModels(
     let result: CheckResult;
     try {
       const reportSteps = (steps: number) => report({ type: 'STEPS', model, steps });
-      result = check(request.history, request.object, model, { budget, onProgress: reportSteps });
+      result = checkRecordedHistory(request.history, request.object, model, {
+        budget,
+        onProgress: reportSteps,
+      });
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
       result = { verdict: 'unknown', reason: `The checker failed: ${message}`, operations: [], steps: 0 };

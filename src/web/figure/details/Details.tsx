@@ -1,7 +1,7 @@
 /** The Details drawer: a list of sections and the selected one. Loaded when it is first opened. */
 
 import { type KeyboardEvent, useEffect, useId, useRef } from 'react';
-import { CollapseIcon, ExpandIcon, IconButton, RadioGroup } from '#/web/ui';
+import { CollapseIcon, ExpandIcon, IconButton } from '#/web/ui';
 import { PropertyBadges } from '../panels/PropertyBadges';
 import { useRun } from '../run';
 import styles from './Details.module.css';
@@ -23,13 +23,12 @@ export function Details(options: DetailsProps) {
   const tabsRef = useRef<HTMLDivElement>(null);
   const sections = getSections(useRun(), options);
   const current = sections.find((section) => section.id === details.section) ?? sections[0];
-  const view = current?.views.find(({ label }) => label === details.view) ?? current?.views[0];
   // The drawer is far from the menu that opens it.
   useEffect(() => {
     if (!document.activeElement?.closest('[data-menu], [role=menu]')) return;
     tabsRef.current?.querySelector<HTMLElement>('[aria-selected=true]')?.focus();
   }, []);
-  if (!current || !view) return null;
+  if (!current) return null;
 
   // The failure table needs the height. Choosing one of its cells uncovers the stage again.
   const select = (section: SectionId) =>
@@ -78,25 +77,8 @@ export function Details(options: DetailsProps) {
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable.
         tabIndex={0}
       >
-        {(current.views.length > 1 || view.controls) && (
-          <div className={styles.header}>
-            {current.views.length > 1 && (
-              <RadioGroup
-                className={styles.views}
-                variant="segmented"
-                legend="View"
-                legendHidden
-                value={view.label}
-                options={current.views.map(({ label }) => ({ value: label, label }))}
-                onChange={(label) => details.update({ view: label })}
-              />
-            )}
-            {view.controls}
-          </div>
-        )}
-        <div key={view.label} className={styles.content}>
-          {view.content}
-        </div>
+        {current.controls && <div className={styles.header}>{current.controls}</div>}
+        <div className={styles.content}>{current.content}</div>
       </section>
       <IconButton
         className={styles.expand}

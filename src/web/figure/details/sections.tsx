@@ -1,15 +1,14 @@
-/** Chooses the sections of the Details drawer and their views. A view renders only while it is selected. */
+/** Chooses the sections of the Details drawer. A section renders only while it is selected. */
 
 import type { ReactNode } from 'react';
-import { Switch } from '#/web/ui';
+import { Select, Switch } from '#/web/ui';
 import type { StatechartProps } from '../charts/statechart/Statechart';
 import { clientLazy } from '../client-lazy';
 import { KnobPanel } from '../controls/KnobPanel';
-import { MessageList } from '../controls/MessageList';
 import { layOutSettings } from '../controls/settings-layout';
 import type { FigurePart } from '../figure-parts';
-import { EventTable } from '../panels/EventTable';
-import { Inspector, SubjectSelect } from '../panels/inspector/Inspector';
+import { formatNode } from '../format/names';
+import { Inspector } from '../panels/inspector/Inspector';
 import { LazyFailureTable } from '../panels/LazyFailureTable';
 import { LogPanel } from '../panels/LogPanel';
 import { type Run, useRun, useView } from '../run';
@@ -23,12 +22,8 @@ const lazyCharts = clientLazy<object>(() => import('../charts/Charts').then((m) 
 const lazyStatechart = clientLazy<StatechartProps>(() =>
   import('../charts/statechart/Statechart').then((m) => m.Statechart),
 );
-const lazyConsistency = clientLazy<object>(() =>
-  import('../panels/consistency/ConsistencyPanel').then((m) => m.ConsistencyPanel),
-);
 
 export const preloadCharts = lazyCharts.preload;
-export const preloadConsistency = lazyConsistency.preload;
 
 function LazyCharts() {
   const Charts = lazyCharts.useComponent();
@@ -44,13 +39,13 @@ function LazyStatecharts() {
   return Statechart && charts.map((chart) => <Statechart key={chart.title} chart={chart} />);
 }
 
-function LazyConsistency() {
-  const Panel = lazyConsistency.useComponent();
-  return Panel && <Panel />;
-}
-
 function Limitations() {
-  return useRun().limitations.map((sentence) => <p key={sentence}>{sentence}</p>);
+  const { limitations } = useRun();
+  return (
+    <p className={styles.limitations}>
+      <b>Limits of this model.</b> {limitations.join(' ')}
+    </p>
+  );
 }
 
 export interface SectionOptions {
@@ -62,102 +57,95 @@ export interface SectionOptions {
   savedRuns: ReactNode;
 }
 
-interface SectionView {
-  readonly label: string;
-  readonly content: ReactNode;
-  /** Shown next to the list of views. */
-  readonly controls?: ReactNode;
-}
-
 interface Section {
   readonly id: SectionId;
   readonly label: string;
-  readonly views: readonly SectionView[];
+  /** Shown in a row above the content. */
+  readonly controls?: ReactNode;
+  readonly content: ReactNode;
+}
+
+/** Heavy traffic has charts in place of lanes. */
+function getTimelineSection(run: Run, { isPartVisible, isLab }: SectionOptions): Section | false {
+  if (run.isMetered)
+    return isPartVisible('charts') && { id: 'timeline', label: 'Charts', content: <LazyCharts /> };
+  if (run.scene.sampleEvery || !isPartVisible('timeline')) return false;
+  return {
+    id: 'timeline',
+    label: 'Timeline',
+    controls: isLab && isPartVisible('timestamps') && <TimestampControl />,
+    content: (
+      <div className={styles.timeline}>
+        <Timeline />
+      </div>
+    ),
+  };
+}
+
+function getStateSection(
+  { scenario, statecharts }: Run,
+  { details, isPartVisible }: SectionOptions,
+): Section | false {
+  const { nodes } = scenario;
+  const node = isPartVisible('inspector') && (nodes.find(({ id }) => id === details.nodeId) ?? nodes[0]);
+  const hasStatecharts = isPartVisible('statechart') && statecharts.length > 0;
+  if (!node && !hasStatecharts) return false;
+  return {
+    id: 'state',
+    label: 'State',
+    controls: node && (
+      <Select
+        label="State of"
+        value={node.id}
+        options={nodes.map(({ id }) => ({ value: id, label: formatNode(scenario, id) }))}
+        onChange={(nodeId) => details.update({ nodeId })}
+      />
+    ),
+    content: (
+      <>
+        {node && <Inspector nodeId={node.id} />}
+        {hasStatecharts && <LazyStatecharts />}
+      </>
+    ),
+  };
 }
 
 /** Returns the sections that have something to show. */
 export function getSections(run: Run, options: SectionOptions): readonly Section[] {
   const { details, isPartVisible, locked, isLab, savedRuns } = options;
-  const canInjectFaults = isPartVisible('faults') && !locked;
   const { overflow } = layOutSettings(run.scenario, options.primaryKnobs, isLab);
-  const createSection = (id: SectionId, label: string, ...views: (SectionView | false)[]): Section => ({
-    id,
-    label,
-    views: views.filter((view) => view !== false),
-  });
-  return [
-    createSection(
-      'timeline',
-      'Timeline',
-      !run.scene.sampleEvery &&
-        !run.isMetered &&
-        isPartVisible('timeline') && {
-          label: 'Timeline',
-          content: (
-            <div className={styles.timeline}>
-              <Timeline />
-            </div>
-          ),
-        },
-      isPartVisible('charts') && run.isMetered && { label: 'Charts', content: <LazyCharts /> },
-    ),
-    createSection(
-      'events',
-      'Events',
-      isPartVisible('log') && {
-        label: 'Log',
-        content: <LogPanel showsAll={details.showsAllEvents} />,
-        controls: (
-          <Switch
-            className={styles.allEvents}
-            label="Show everything"
-            checked={details.showsAllEvents}
-            onChange={(showsAllEvents) => details.update({ showsAllEvents })}
-          />
-        ),
-      },
-      canInjectFaults && {
-        label: 'Messages',
-        content: <MessageList />,
-      },
-    ),
-    createSection(
-      'state',
-      'State',
-      isPartVisible('inspector') && {
-        label: 'Inspector',
-        content: <Inspector readOnly={!canInjectFaults} />,
-        controls: <SubjectSelect />,
-      },
-      isPartVisible('statechart') &&
-        run.statecharts.length > 0 && { label: 'Statechart', content: <LazyStatecharts /> },
-      isPartVisible('timestamps') && isLab && { label: 'Clocks', content: <TimestampControl /> },
-    ),
-    createSection(
-      'checks',
-      'Checks',
-      isPartVisible('consistency') && { label: 'Properties', content: <PropertyList /> },
-      isPartVisible('consistency') &&
-        run.loadChecker !== null && {
-          label: 'Consistency',
-          content: <LazyConsistency />,
-        },
-      isPartVisible('events') && { label: 'Table', content: <EventTable /> },
-      isPartVisible('model-limits') && isLab && { label: 'Limits of this model', content: <Limitations /> },
-    ),
-    createSection(
-      'failures',
-      'Failures',
-      // The table is about the scripted run, and a fault in a steady run ends its script.
-      canInjectFaults && !run.isEndless && { label: 'Failures', content: <LazyFailureTable /> },
-    ),
-    createSection('runs', 'Your runs', Boolean(savedRuns) && { label: 'Saved runs', content: savedRuns }),
-    createSection(
-      'settings',
-      'More settings',
-      isPartVisible('knobs') &&
-        !locked &&
-        overflow.length > 0 && { label: 'More settings', content: <KnobPanel knobs={overflow} /> },
-    ),
-  ].filter(({ views }) => views.length > 0);
+  // The table is about the scripted run, and a fault in a steady run ends its script.
+  const hasFailures = isPartVisible('faults') && !locked && !run.isEndless;
+  const hasSettings = isPartVisible('knobs') && !locked && overflow.length > 0;
+  const sections: readonly (Section | false)[] = [
+    getTimelineSection(run, options),
+    isPartVisible('log') && {
+      id: 'events',
+      label: 'Events',
+      controls: (
+        <Switch
+          className={styles.allEvents}
+          label="Show everything"
+          checked={details.showsAllEvents}
+          onChange={(showsAllEvents) => details.update({ showsAllEvents })}
+        />
+      ),
+      content: <LogPanel showsAll={details.showsAllEvents} />,
+    },
+    getStateSection(run, options),
+    isPartVisible('consistency') && {
+      id: 'checks',
+      label: 'Checks',
+      content: (
+        <>
+          <PropertyList />
+          {isLab && isPartVisible('model-limits') && <Limitations />}
+        </>
+      ),
+    },
+    hasFailures && { id: 'failures', label: 'Failures', content: <LazyFailureTable /> },
+    Boolean(savedRuns) && { id: 'runs', label: 'Your runs', content: savedRuns },
+    hasSettings && { id: 'settings', label: 'More settings', content: <KnobPanel knobs={overflow} /> },
+  ];
+  return sections.filter((section) => section !== false);
 }

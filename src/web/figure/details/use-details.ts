@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import type { NodeId } from '#/engine/sim';
 import type { Run } from '../run';
 
 export type SectionId = 'timeline' | 'events' | 'state' | 'checks' | 'failures' | 'runs' | 'settings';
@@ -8,8 +9,8 @@ interface DetailsState {
   /** True if the drawer also covers the stage. */
   readonly isExpanded: boolean;
   readonly section: SectionId;
-  /** The label of the selected view. If the section has no such view, it shows its first. */
-  readonly view: string | null;
+  /** The node whose state is shown, or null for the first. */
+  readonly nodeId: NodeId | null;
   readonly showsAllEvents: boolean;
 }
 
@@ -24,7 +25,7 @@ export function useDetails(run: Run): DetailsControls {
     isOpen: false,
     isExpanded: false,
     section: 'timeline',
-    view: null,
+    nodeId: null,
     showsAllEvents: false,
   });
   const update = (changes: Partial<DetailsState>) => setState((previous) => ({ ...previous, ...changes }));

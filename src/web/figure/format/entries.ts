@@ -1,5 +1,5 @@
 /**
- * Formats trace entries as sentences, for the log, the event table and screen readers. A sentence describes
+ * Formats trace entries as sentences, for the log and screen readers. A sentence describes
  * only its own entry, never its consequences.
  */
 

@@ -1,4 +1,4 @@
-/** Lists the latest events as sentences, newest last. Clicking one seeks to it. */
+/** Lists the latest events as sentences, newest last. Clicking one seeks to it. This is the timeline's text alternative. */
 
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { isPartOfRepair } from '#/engine/scenario/repair';
@@ -8,6 +8,7 @@ import { Button, cx } from '#/web/ui';
 import { formatEntry, isNotable } from '../format/entries';
 import { formatTime } from '../format/time';
 import { useRun, useRunState } from '../run';
+import { useTimestamps } from '../timeline/timestamps';
 import { useThrottledPosition } from '../use-throttled-position';
 import styles from './LogPanel.module.css';
 
@@ -15,7 +16,7 @@ const INITIAL_EVENT_COUNT = 40;
 const EVENT_COUNT_STEP = 100;
 
 interface LogPanelProps {
-  /** Also lists the entries that are not notable, such as timers being set. */
+  /** Also lists the entries that are not notable, such as timers being set, and each entry's cause. */
   showsAll: boolean;
 }
 
@@ -92,7 +93,10 @@ export function LogPanel({ showsAll }: LogPanelProps) {
                 onClick={() => run.goToEntry(entry.id)}
               >
                 <span className={styles.time}>{formatTime(entry.at)}</span>{' '}
-                <span>{formatEntry(entry, run)}</span>
+                <span>
+                  {formatEntry(entry, run)}
+                  <EntryNotes entry={entry} showsAll={showsAll} />
+                </span>
               </button>
             </li>
           ))}
@@ -100,6 +104,20 @@ export function LogPanel({ showsAll }: LogPanelProps) {
       </div>
     </section>
   );
+}
+
+/** Says in words what the timeline draws: an entry's cause and its timestamps. */
+function EntryNotes({ entry, showsAll }: LogPanelProps & { entry: Entry }) {
+  const run = useRun();
+  const timestamps = useTimestamps();
+  const timestamp = timestamps?.format(entry, run.trace());
+  const cause = entry.cause < 0 ? '' : `, because of event ${entry.cause + 1}`;
+  const notes = [
+    showsAll && `Event ${entry.id + 1}${cause}.`,
+    showsAll && entry.node !== null && entry.local !== entry.at && `Its clock: ${formatTime(entry.local)}.`,
+    timestamps && timestamp && `${timestamps.name}: ${timestamp}.`,
+  ].filter(Boolean);
+  return notes.length > 0 && <span className={styles.notes}>{` ${notes.join(' ')}`}</span>;
 }
 
 /**

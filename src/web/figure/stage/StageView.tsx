@@ -15,7 +15,7 @@ import { createQueueDrawer, type Motion } from './draw-motion';
 import { MotionCanvas } from './MotionCanvas';
 import styles from './Stage.module.css';
 import { StageDrawing, StageTags } from './StageDrawing';
-import { createStageModel, formatLink, type StageModel } from './stage-model';
+import { createStageModel, formatLink, joins, type StageLink, type StageModel } from './stage-model';
 import { usePosition } from './use-position';
 
 /** How the stage fits its parent. */
@@ -45,19 +45,26 @@ export function toStagePoint({ currentTarget, clientX, clientY }: MouseEvent, { 
 }
 
 /** Lists the nodes and faults as text, for screen readers. */
-function StageText({ model: { nodes, links, marks, note } }: { model: StageModel }) {
+function StageText({ model: { nodes, links, marks, note, view } }: { model: StageModel }) {
   const run = useRun();
   const describe = (node: string | undefined, name?: string) =>
     marks
       .flatMap((mark) => (mark.node === node ? describeMark(mark) : []))
       .filter((text) => text && text.toLowerCase() !== name?.toLowerCase());
+  function describeLink(link: StageLink): string {
+    const [cut, otherCut] = view.links.filter((direction) => direction.cut && joins(link, direction));
+    if (!cut) return link.tag && `${formatLink(run, link)}: ${link.tag}`;
+    // The arrow on the tag of a one-way cut means nothing without the drawing.
+    const way = otherCut ? '' : ` only towards ${formatNode(run.scenario, cut.to)}`;
+    return `${formatLink(run, link)}: cut${way}`;
+  }
   const lines = [
     ...nodes.map(({ id, tag }) => {
       const name = formatNode(run.scenario, id);
       return `${name}: ${[...(tag ? [tag.text] : []), ...describe(id, name)].join(', ')}`;
     }),
     describe(undefined).join(', '),
-    ...links.map((link) => (link.isCut || link.tag ? `${formatLink(run, link)}: ${link.tag || 'cut'}` : '')),
+    ...links.map(describeLink),
     note,
   ];
   return (

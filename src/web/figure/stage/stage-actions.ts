@@ -12,6 +12,7 @@ import { findCrashPoints } from './find-crash-points';
 import {
   type Crack,
   formatLink,
+  isDirectionCut,
   joins,
   type StageLink,
   type StageModel,
@@ -103,9 +104,12 @@ export function setClock(run: Run, node: NodeId, offsetUs: Micros): void {
   else inject(run, { verb: 'clock', node, offsetUs });
 }
 
+const listOpenDirections = (run: Run, link: StageLink): readonly LinkRef[] =>
+  getDirections(link).filter((direction) => !isDirectionCut(run.view(), direction));
+
 export function cutLinks(run: Run, links: readonly StageLink[]): void {
-  const intact = links.filter(({ isCut }) => !isCut);
-  if (intact.length > 0) inject(run, { verb: 'cut', links: intact.flatMap((link) => getDirections(link)) });
+  const open = links.flatMap((link) => listOpenDirections(run, link));
+  if (open.length > 0) inject(run, { verb: 'cut', links: open });
 }
 
 const createActions = (run: Run) => ({
@@ -115,7 +119,8 @@ const createActions = (run: Run) => ({
     apply: () => inject(run, command),
   }),
   fix: (tool: Tool, label: string, command: Command): StageAction => ({
-    ...{ tool, label },
+    tool,
+    label,
     isRepair: true,
     apply: () => repair(run, [command]),
   }),
@@ -177,7 +182,8 @@ function formatSent(run: Run, model: StageModel, message: MessageName & { readon
   const sent = model.view.messages.find((other) => isSameMessage(other, message)) ?? message;
   const { text, glyph } = ('body' in sent && model.scene.drawMessage(sent as never, model.sceneRun)) || {};
   // Beside a drawing, the text is only a stamp.
-  const name = text && glyph ? `the ${glyph}` : text ? `“${text}”` : `the ${formatKind(run, message.kind)}`;
+  const shown = glyph ? `the ${glyph}` : `“${text}”`;
+  const name = text ? shown : `the ${formatKind(run, message.kind)}`;
   return `${name} to ${formatNode(run.scenario, message.to)}`;
 }
 
@@ -198,7 +204,8 @@ function listMessageActions(
     formatSent(run, model, sent) +
     (flight || sent.at === undefined ? '' : `, sent at ${formatDuration(sent.at)}`);
   const create = (tool: Tool, label: string, command: Command): StageAction => ({
-    ...{ tool, label },
+    tool,
+    label,
     // A time before its flight makes the try move the command into that flight.
     apply: () =>
       flight ? inject(run, command) : schedule(run, { at: Math.max(0, (sent.at ?? 0) - 1), command }),
@@ -256,6 +263,13 @@ function listLinkActions(run: Run, model: StageModel, link: StageLink): StageAct
         };
   return [
     ...(link.delayUs > 0 && !link.isCut ? [delay, partition] : [partition, delay]),
+    ...listOpenDirections(run, link).map((direction) => {
+      const way = `from ${formatNode(run.scenario, direction.from)} to ${formatNode(run.scenario, direction.to)}`;
+      return fault('partition', link.isCut ? `Also cut ${way}` : `Cut only ${way}`, {
+        verb: 'cut',
+        links: [direction],
+      });
+    }),
     ...listLinkMessages(run, model, link).flatMap((sent) =>
       listMessageActions(run, model, sent).filter(({ tool }) => tool !== 'hold'),
     ),

@@ -51,6 +51,7 @@ export interface StageLink {
   /** From the edge of `a` to the edge of `b`. */
   readonly segment: Segment;
   readonly isQuiet: boolean;
+  /** True if either direction is cut. */
   readonly isCut: boolean;
   /** The extra delay of its slower direction. */
   readonly delayUs: Micros;
@@ -95,6 +96,10 @@ export const joins = ({ a, b }: Pick<StageLink, 'a' | 'b'>, { from, to }: LinkRe
 export const formatLink = (run: Run, { a, b }: StageLink): string =>
   `${formatNode(run.scenario, a)}–${formatNode(run.scenario, b)}`;
 
+/** True if this direction of a link is cut. The other one may still be open. */
+export const isDirectionCut = ({ links }: View, { from, to }: LinkRef): boolean =>
+  links.some((link) => link.cut && link.from === from && link.to === to);
+
 /** Returns the distance from a node's centre to its edge, in a direction. */
 function getReach({ shape, size: [width, height] }: NodePlace, [x, y]: Point): number {
   if (shape === 'circle' || (shape === 'none' && width === height)) return width / 2;
@@ -103,7 +108,8 @@ function getReach({ shape, size: [width, height] }: NodePlace, [x, y]: Point): n
 
 function getArrow(segment: Segment): string {
   const [x, y] = getDirection(segment);
-  return Math.abs(x) >= Math.abs(y) ? (x > 0 ? '→' : '←') : y > 0 ? '↓' : '↑';
+  if (Math.abs(x) >= Math.abs(y)) return x > 0 ? '→' : '←';
+  return y > 0 ? '↓' : '↑';
 }
 
 /** Describes a rule of both directions: "+200 ms", or "→ 50 % lost" if only one has it. */
@@ -186,15 +192,26 @@ function createLinks(run: Run, scene: Scene, places: ReadonlyMap<string, NodePla
         formatLoss,
       ),
     ].join(', ');
+    // The crack says enough about a cut of both directions.
+    const cuts = directions.map(({ cut }) => Number(cut));
+    const cutTag = cuts.includes(0) ? describeRule(segment, cuts, () => 'cut').join() : '';
     const bend =
       (pulled ? (pulled.from === a ? 1 : -1) : outward) * maxBend * Math.sqrt(clamp(delayUs / maxDelayUs));
     return [
       {
-        ...{ a, b, segment, isCut, delayUs, maxDelayUs, delayKnob, maxBend, outward },
+        a,
+        b,
+        segment,
+        isCut,
+        delayUs,
+        maxDelayUs,
+        delayKnob,
+        maxBend,
+        outward,
         isQuiet: scene.isQuietLink?.(a, b) ?? false,
         bend: isCut ? 0 : bend,
         isLossy: losses.some((loss) => loss > 0),
-        tag: isCut ? '' : tag,
+        tag: isCut ? cutTag : tag,
       },
     ];
   });
@@ -321,13 +338,13 @@ export function createStageModel(run: Run, layout: Layout): StageModel {
 export interface Route {
   /** Returns the place at a share of the way. Traffic keeps right, by `lane` stage units. */
   getPoint(progress: number, lane: number): Point;
-  /** The share of the way at which a crack stops messages, or null if the link isn't cut. */
+  /** The share of the way at which a crack stops messages, or null if this direction isn't cut. */
   readonly crackAt: number | null;
   readonly link: StageLink;
 }
 
 /** Returns null for a message between two nodes that share a place. */
-export function findRoute({ links, cracks }: StageModel, ref: LinkRef): Route | null {
+export function findRoute({ links, cracks, view }: StageModel, ref: LinkRef): Route | null {
   const link = links.find((candidate) => joins(candidate, ref));
   if (!link) return null;
   const isForward = link.a === ref.from;
@@ -339,6 +356,6 @@ export function findRoute({ links, cracks }: StageModel, ref: LinkRef): Route | 
     link,
     getPoint: (progress, lane) =>
       move(interpolate(segment, progress), normal, lane + 4 * bend * progress * (1 - progress)),
-    crackAt: link.isCut ? ((crack && findCrossing(segment, crack.line)) ?? 0.5) : null,
+    crackAt: isDirectionCut(view, ref) ? ((crack && findCrossing(segment, crack.line)) ?? 0.5) : null,
   };
 }

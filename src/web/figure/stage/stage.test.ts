@@ -13,7 +13,7 @@ import { repair } from './edit-faults';
 import { findDrag, findTarget } from './gestures';
 import { listChanges } from './Outcomes';
 import { listActions, listRepairs } from './stage-actions';
-import { createStageModel } from './stage-model';
+import { createStageModel, findRoute } from './stage-model';
 
 const MS = 1_000;
 const SECOND = 1_000_000;
@@ -64,6 +64,44 @@ function getFrame(run: Player) {
     motion: createMotion(run, model).draw(run.now()),
   });
 }
+
+describe('one-way cuts', () => {
+  async function cutReplies() {
+    const stage = await setUp('neither', { knobs: { 'replies-lost': 0 } });
+    const listCuts = () => {
+      const model = stage.getModel();
+      return model.links
+        .flatMap((link) => listActions(stage.run, model, { type: 'link', link }))
+        .filter(({ tool }) => tool === 'partition');
+    };
+    listCuts().at(-1)?.apply();
+    return { ...stage, listCuts };
+  }
+
+  it('stops only the messages of the cut direction, and says which that is', async () => {
+    const { run, play, getModel } = await cutReplies();
+    play();
+    const model = getModel();
+    const [browser, payment] = [nodeId('browser'), nodeId('payment')];
+    expect(run.view().ledger).toMatchObject({ delivered: 1, dropped: 1 });
+    expect(model.links.map(({ tag }) => tag)).toEqual(['← cut']);
+    expect(findRoute(model, { from: browser, to: payment })?.crackAt).toBeNull();
+    expect(findRoute(model, { from: payment, to: browser })?.crackAt).toBeGreaterThan(0);
+  });
+
+  it('cuts the other direction with a line, and repairs both at once', async () => {
+    const { run, drag, listCuts } = await cutReplies();
+    const countCuts = () => run.view().links.filter(({ cut }) => cut).length;
+    expect(listCuts().map(({ label }) => label)).toEqual([
+      expect.stringMatching(/^Repair /),
+      expect.stringMatching(/^Also cut from browser /),
+    ]);
+    drag([300, 40], [300, 300]);
+    expect(countCuts()).toBe(2);
+    listCuts()[0]?.apply();
+    expect(countCuts()).toBe(0);
+  });
+});
 
 describe('tries', () => {
   it('plays the causal lesson again in causal order, with “Yes.” waiting at Cem’s phone', async () => {

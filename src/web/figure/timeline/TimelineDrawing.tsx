@@ -67,7 +67,7 @@ export function TimelineDrawing({ content, viewport, height }: TimelineDrawingPr
   const { layout, harm, labels } = useMemo(() => {
     const pane = { viewport, top: 0, bottom: axisTop };
     // Where operations act on a shared object, their intervals decide which results are allowed.
-    const layout = layoutLanes(run, model, pane, run.loadChecker !== null && !run.labels.lanes.call);
+    const layout = layoutLanes(run, model, pane, run.hasOperationHistory && !run.labels.lanes.call);
     const harm = findHarmMarks(harmed, model, layout, viewport);
     return { layout, harm, labels: layoutLaneLabels({ run, model, layout, pane, harm, timestamps }) };
   }, [run, model, harmed, viewport, axisTop, timestamps]);

@@ -11,14 +11,12 @@ const OPTIONS = Object.entries({ none: 'None', ...TIMESTAMP_NAMES }).map(([value
 export function TimestampControl() {
   const { kind, setKind, timestamps } = useTimestampState();
   return (
-    <div data-part="timestamps">
-      <Select
-        label="Timestamps"
-        value={kind}
-        options={OPTIONS}
-        onChange={setKind}
-        {...(timestamps && { hint: timestamps.description })}
-      />
-    </div>
+    <Select
+      label="Timestamps"
+      value={kind}
+      options={OPTIONS}
+      onChange={setKind}
+      {...(timestamps && { hint: timestamps.description })}
+    />
   );
 }

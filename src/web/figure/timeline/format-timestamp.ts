@@ -1,4 +1,4 @@
-/** Formats logical timestamps: briefly for the timeline, and in full for tables. Loaded lazily. */
+/** Formats logical timestamps: briefly for the timeline, and in full for the log. Loaded lazily. */
 
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Entry, Micros, Timestamp, TimestampKind } from '#/engine/sim';

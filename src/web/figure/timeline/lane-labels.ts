@@ -33,7 +33,7 @@ interface Candidate {
 export type LaneLabel = Candidate & LabelPosition;
 
 export interface LabelOptions {
-  readonly run: Pick<Run, 'scenario' | 'labels' | 'messageLabel' | 'loadChecker' | 'timeScale'>;
+  readonly run: Pick<Run, 'scenario' | 'labels' | 'messageLabel' | 'hasOperationHistory' | 'timeScale'>;
   readonly model: TraceModel;
   readonly layout: LaneLayout;
   readonly pane: Pane;
@@ -165,10 +165,14 @@ function getBoxLabels({ spans, bands }: LaneLayout): Candidate[] {
 }
 
 /** Returns the texts for an operation, longest first. */
-function formatOperation({ labels, loadChecker }: LabelOptions['run'], { start, end }: OperationSpan) {
+function formatOperation(
+  { labels, hasOperationHistory }: LabelOptions['run'],
+  { start, end }: OperationSpan,
+) {
   const observation = end?.outcome === 'ok' ? end.observation : null;
   const text =
-    labels.lanes.call?.(start, observation) ?? formatOperationWithResult(start, loadChecker && observation);
+    labels.lanes.call?.(start, observation) ??
+    formatOperationWithResult(start, hasOperationHistory ? observation : null);
   if (!end || end.outcome === 'ok') return [text];
   const outcome = end.observation.as === 'timeout' ? 'timeout' : end.outcome;
   return [`${text}: ${outcome}`, outcome];
@@ -192,7 +196,7 @@ function getOperationLabels({ run, model, layout, pane, harm }: LabelOptions): C
           layout.getY(entry.node) === layout.getY(start.node),
       );
       const key = `${start.node} ${texts[0]}`;
-      if (isDescribed || (seen.has(key) && !run.loadChecker)) return [];
+      if (isDescribed || (seen.has(key) && !run.hasOperationHistory)) return [];
       seen.add(key);
     }
     const common = {
@@ -261,7 +265,7 @@ function getMessageLabels({ run, model, layout }: LabelOptions): Candidate[] {
   const lossCount = arrows.filter(({ flight }) => flight.end?.type === 'dropped').length;
   const seen = new Set<string>();
   // A change, or a call with a label of its own, already says what its messages carry.
-  const hasCallLabels = run.labels.lanes.call !== undefined || run.loadChecker !== null;
+  const hasCallLabels = run.labels.lanes.call !== undefined || run.hasOperationHistory;
   const describedEvents = new Set([
     ...model.changes.map(({ entry }) => entry.event),
     ...(hasCallLabels ? model.operations.map(({ start }) => start.event) : []),

@@ -1,4 +1,4 @@
-/** Provides the logical timestamps that a figure shows on its timeline and in its tables. */
+/** Provides the logical timestamps that a figure shows on its timeline and in its log. */
 
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useState } from 'react';
 import type { TimestampKind } from '#/engine/sim';

@@ -33,15 +33,7 @@ const commandAt = (us: number, command: Command): Variant => ({
   script: [{ at: us, command }] as NonNullable<Scenario['script']>,
 });
 
-const HIDDEN_IN_LOAD_SAMPLES = [
-  'controls',
-  'timeline',
-  'log',
-  'faults',
-  'knobs',
-  'inspector',
-  'events',
-] as const;
+const HIDDEN_IN_LOAD_SAMPLES = ['controls', 'timeline', 'log', 'faults', 'knobs', 'inspector'] as const;
 
 export const figureSamples: readonly FigureSample[] = [
   {

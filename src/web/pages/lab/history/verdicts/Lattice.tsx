@@ -4,11 +4,12 @@
  */
 
 import type { ModelName } from '#/engine/checkers';
-import { MODEL_LABELS, VERDICT_LABELS, VerdictIcon } from '#/web/figure';
+import { MODEL_LABELS, VERDICT_LABELS } from '#/web/figure';
 import { cx } from '#/web/ui';
 import type { Verdicts } from './check-machine';
 import styles from './Lattice.module.css';
 import { COLUMNS, edges, modelsInReadingOrder, positions, ROWS } from './lattice-layout';
+import { VerdictIcon } from './VerdictIcon';
 
 export interface LatticeProps {
   verdicts: Verdicts;

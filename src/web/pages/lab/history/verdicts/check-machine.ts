@@ -28,7 +28,7 @@ export function startCheck(request: CheckRequest, emit: (event: CheckEvent) => v
     emit({ type: 'MAIN_THREAD' });
     return (await import('#/web/workers/checker-jobs')).checkModels;
   };
-  const input = { ...request, isUserSupplied: true, mainThreadBudget: MAIN_THREAD_BUDGET };
+  const input = { ...request, mainThreadBudget: MAIN_THREAD_BUDGET };
   client.run('checkModels', input, { signal, fallback, onProgress: emit }).then(
     () => emit({ type: 'FINISHED' }),
     (error: Error) => {

@@ -49,18 +49,6 @@ export const MODEL_LABELS: Readonly<
   convergent: { name: 'convergent', definition: 'Replicas at rest hold the same.' },
 };
 
-/** The models that get a verdict in a figure, strongest first. The other causal variants appear under "causal". */
-export const DISPLAYED_MODELS: readonly ModelName[] = [
-  'linearizable',
-  'sequential',
-  'causal',
-  'pram',
-  'read-your-writes',
-  'monotonic-reads',
-  'monotonic-writes',
-  'writes-follow-reads',
-];
-
 export const VERDICT_LABELS: Readonly<Record<CheckVerdict | 'none', string>> = {
   ok: 'ok',
   violated: 'violated',

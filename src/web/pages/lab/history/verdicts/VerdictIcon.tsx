@@ -4,7 +4,7 @@
  */
 
 import type { CheckVerdict } from '#/engine/checkers';
-import styles from './ConsistencyPanel.module.css';
+import styles from './VerdictIcon.module.css';
 
 export function VerdictIcon({ verdict }: { verdict: CheckVerdict | 'none' }) {
   return (
