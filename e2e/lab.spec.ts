@@ -3,8 +3,8 @@ import {
   button,
   getByPart,
   openLabScenario,
-  seekToEnd,
   resultLine,
+  seekToEnd,
   timeSlider,
   waitForPage,
 } from './support/actions';

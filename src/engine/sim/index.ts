@@ -43,7 +43,6 @@ export {
   type MessageName,
   type Observation,
   type Outcome,
-  totalEntryCount,
 } from './trace/entry';
 export { extractOperations, type OperationRecord } from './trace/operations';
 export { countMatches, findMatch, matchesPattern, type Pattern } from './trace/pattern';

@@ -205,7 +205,7 @@ describe('Details', () => {
     const arrival = [...log.querySelectorAll('button')].find((b) => b.dataset.type === 'delivered');
     click(arrival as HTMLElement);
     expect(run.now()).toBe(60_000);
-    expect(run.store.getState().selection).toMatchObject({ on: 'entry' });
+    expect(run.store.getState().selectedEntryId).toBe(Number(arrival?.dataset.entry));
     expect(container.querySelector('[role=log] [aria-pressed=true]')).not.toBeNull();
   });
 
@@ -233,7 +233,7 @@ describe('timeline', () => {
     const arrow = container.querySelector('[data-part=timeline] g[data-entry] path') as SVGPathElement;
     act(() => void arrow.dispatchEvent(new MouseEvent('click', { bubbles: true })));
     const entry = Number(arrow.closest('[data-entry]')?.getAttribute('data-entry'));
-    expect(run.store.getState().selection).toMatchObject({ on: 'message', entry });
+    expect(run.store.getState().selectedEntryId).toBe(entry);
     const relations = [...container.querySelectorAll('[data-message]')].map((g) =>
       g.getAttribute('data-relation'),
     );

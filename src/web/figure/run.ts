@@ -33,7 +33,6 @@ import type {
   Painter,
   PlayerState,
   RunTimestamps,
-  Selection,
   Speed,
   TimeScale,
   Tries,
@@ -117,10 +116,10 @@ interface NavigationControls {
 }
 
 interface SelectionControls {
-  select(selection: Selection): void;
+  select(entryId: number | null): void;
   /** Moves the cursor to an entry and selects it. */
   goToEntry(id: number): void;
-  /** The causal past and future of the selection. For a node or link, uses its most recent entry. */
+  /** The causal past and future of the selection. */
   causalCones(): CausalCones | null;
 }
 

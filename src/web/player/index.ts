@@ -14,6 +14,6 @@ export { isTooLongToSave, loadSavedRun, type SavedRun, toSavedRun } from './save
 export type { KnobValues, PlayerOptions } from './session';
 export { createShareLink } from './share-link';
 export { EFFECT_MS } from './stage-time-scale';
-export type { Painter, PlayedTry, PlayerState, Selection, Speed } from './store';
+export type { Painter, PlayedTry, PlayerState, Speed } from './store';
 export type { TimeScale } from './time-scale';
 export { getTryKey, type Tries } from './tries';

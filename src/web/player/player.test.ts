@@ -240,21 +240,19 @@ describe('narration', () => {
 });
 
 describe('selection', () => {
-  it('keeps a node in the next try, but not an entry', () => {
+  it('is cleared in the next try', () => {
     const player = createPlayer(new ManualTicker());
-    player.select({ on: 'node', id: browser });
+    player.select(0);
+    expect(player.store.getState().selectedEntryId).toBe(0);
     player.tries?.play({});
-    expect(player.store.getState().selection).toEqual({ on: 'node', id: browser });
-    player.select({ on: 'entry', id: 0 });
-    player.tries?.play({});
-    expect(player.store.getState().selection).toBeNull();
+    expect(player.store.getState().selectedEntryId).toBeNull();
   });
 
-  it('gives the causal past of the last entry at a node or on a link', () => {
+  it('gives the causal past of an entry', () => {
     const player = createPlayer(new ManualTicker());
     seekToEnd(player);
     const last = player.trace().at(-1);
-    player.select({ on: 'node', id: browser });
+    player.select(last?.id ?? null);
     expect(last?.node).toBe(browser);
     const past = player.causalCones()?.past ?? new Set();
     expect(
@@ -263,8 +261,6 @@ describe('selection', () => {
         .filter((entry) => past.has(entry.id))
         .some((entry) => entry.type === 'persisted'),
     ).toBe(true);
-    player.select({ on: 'link', link: { from: payment, to: browser } });
-    expect(player.causalCones()?.past.size).toBeGreaterThan(0);
     player.select(null);
     expect(player.causalCones()).toBeNull();
   });

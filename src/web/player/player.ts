@@ -15,7 +15,7 @@ import { RunNavigator } from './run-navigator';
 import { RunPreview } from './run-preview';
 import { RunReader } from './run-reader';
 import { type KnobValues, type PlayerOptions, Session } from './session';
-import { type Painter, type PlayerState, PlayerStore, type Selection, SPEEDS } from './store';
+import { type Painter, type PlayerState, PlayerStore, SPEEDS } from './store';
 import { Tries } from './tries';
 
 /** In playback time. */
@@ -175,7 +175,7 @@ export class Player {
   rewind = () => this.navigator.rewind();
   runTo = (pattern: Pattern) => this.navigator.runTo(pattern);
   goToEntry = (id: number) => this.navigator.goToEntry(id);
-  select = (selection: Selection) => this.playerStore.update({ selection });
+  select = (selectedEntryId: number | null) => this.playerStore.update({ selectedEntryId });
 
   // Editing
   dispatch = (command: Command) => (this.tries ? this.tries.add(command) : this.editor.dispatch(command));

@@ -68,7 +68,7 @@ export class RunNavigator {
     this.playback.pause();
     const isInitialEntry = id < (entryCounts.at(0) ?? 0);
     this.playback.goTo(branch, isInitialEntry ? 0 : entryCounts.findLastAtMost(id) + 1);
-    this.store.update({ selection: { on: 'entry', id } });
+    this.store.update({ selectedEntryId: id });
   }
 
   /** Pauses after a number of events, simulating as far as needed. */

@@ -1,10 +1,8 @@
-import type { StoreApi } from 'zustand/vanilla';
-import type { ProtocolModule, RunSnapshot, SceneRun } from '#/engine/contracts';
+import type { RunSnapshot, SceneRun } from '#/engine/contracts';
 import { createMarker, getDisplay } from '#/engine/scenario/displays';
 import type { Metrics } from '#/engine/scenario/metrics/buckets';
 import { createSnapshot, getResult, getSpec, type Result } from '#/engine/scenario/result';
 import { createSceneRun, type Layout } from '#/engine/scenario/scenes';
-import type { Scenario } from '#/engine/scenario/schema/scenario';
 import {
   causalFuture,
   causalPast,
@@ -23,16 +21,8 @@ import {
   type View,
 } from '#/engine/sim';
 import type { RunPreview } from './run-preview';
-import type { PlayerOptions, Session } from './session';
-import type { PlayerState, PlayerStore, Selection } from './store';
-
-/** The read-only part of a player that the lazily loaded analyses use. */
-export interface ReadableRun extends Pick<RunReader, 'view' | 'trace' | 'operations' | 'result'> {
-  readonly options: PlayerOptions;
-  readonly scenario: Scenario;
-  readonly module: ProtocolModule;
-  readonly store: StoreApi<PlayerState>;
-}
+import type { Session } from './session';
+import type { PlayerStore } from './store';
 
 /** The ids of the entries that could have influenced an entry, and of those that it could have influenced. */
 export interface CausalCones {
@@ -184,7 +174,7 @@ export class RunReader {
   causalCones(): CausalCones | null {
     const cache = this.getCache();
     const trace = this.trace();
-    const entryId = findSelectedEntry(this.store.state.selection, trace);
+    const entryId = this.store.state.selectedEntryId;
     if (entryId === null || !getEntry(trace, entryId)) return null;
     if (cache.cones?.entryId !== entryId) cache.cones = { entryId, ...computeCones(trace, entryId) };
     return cache.cones;
@@ -216,27 +206,6 @@ export class RunReader {
       this.cache = { recording, branch, index };
     }
     return this.cache;
-  }
-}
-
-/** Returns the id of the selected entry. For a node or link, that is its most recent entry. */
-function findSelectedEntry(selection: Selection, trace: readonly Entry[]): number | null {
-  switch (selection?.on) {
-    case undefined:
-      return null;
-    case 'entry':
-      return selection.id;
-    case 'message':
-      return selection.entry;
-    case 'node':
-      return trace.findLast(({ node }) => node === selection.id)?.id ?? null;
-    case 'link': {
-      const { from, to } = selection.link;
-      const isOnLink = (entry: Entry) =>
-        'kind' in entry &&
-        ((entry.from === from && entry.to === to) || (entry.from === to && entry.to === from));
-      return trace.findLast(isOnLink)?.id ?? null;
-    }
   }
 }
 

@@ -90,14 +90,12 @@ export class Session {
   /** Replaces the recording with a new one for the current knobs. */
   restart(steps: readonly Step[] = []): void {
     this.recording = this.createRecording(steps);
-    const { selection } = this.store.state;
     this.store.update({
       recordingId: this.store.state.recordingId + 1,
       branch: 0,
       index: 0,
       at: 0,
-      // Nodes and links exist in every recording, but messages and entries don't.
-      selection: selection?.on === 'node' || selection?.on === 'link' ? selection : null,
+      selectedEntryId: null,
       rejection: null,
       paintError: null,
       hasMetrics: false,

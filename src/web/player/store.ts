@@ -7,16 +7,8 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { TimedCommand } from '#/engine/scenario/faults';
 import type { Scalar } from '#/engine/scenario/knobs';
 import type { DisplayStatus } from '#/engine/scenario/result';
-import type { LinkRef, Micros, NodeId } from '#/engine/sim';
+import type { Micros } from '#/engine/sim';
 import type { NodeStep } from './crash-steps';
-
-export type Selection =
-  | { readonly on: 'entry'; readonly id: number }
-  | { readonly on: 'node'; readonly id: NodeId }
-  | { readonly on: 'link'; readonly link: LinkRef }
-  /** `entry` is the id of the entry that put the message on its link. */
-  | { readonly on: 'message'; readonly entry: number }
-  | null;
 
 export interface Speed {
   readonly label: string;
@@ -81,7 +73,8 @@ export interface PlayerState {
   readonly narration: 'ready' | 'moving' | 'holding' | 'waiting' | 'off';
   /** The last of `Player.narrationStops` that the narration has reached, or −1. */
   readonly narrationStop: number;
-  readonly selection: Selection;
+  /** The trace entry that the timeline and the log highlight. */
+  readonly selectedEntryId: number | null;
   /** True once the lazily loaded metrics are available. */
   readonly hasMetrics: boolean;
   /** Why the last command or knob change was rejected. Cleared when the cursor moves. */
@@ -110,7 +103,7 @@ const INITIAL_STATE: PlayerState = {
   speed: SPEEDS.findIndex(({ factor }) => factor === 1),
   narration: 'off',
   narrationStop: -1,
-  selection: null,
+  selectedEntryId: null,
   hasMetrics: false,
   rejection: null,
   simulationError: null,

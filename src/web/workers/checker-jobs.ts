@@ -1,12 +1,6 @@
 /** Consistency checks, for the checker worker or the main thread. */
 
-import {
-  type Budget,
-  type CheckResult,
-  type History,
-  type ModelName,
-  type ObjectName,
-} from '#/engine/checkers';
+import type { Budget, CheckResult, History, ModelName, ObjectName } from '#/engine/checkers';
 import { checkRecordedHistory } from '#/engine/history-formats/check-recorded-history';
 import type { JobContext } from './jobs';
 

@@ -23,7 +23,7 @@ interface LogPanelProps {
 export function LogPanel({ showsAll }: LogPanelProps) {
   const run = useRun();
   useThrottledPosition();
-  const selection = useRunState((s) => s.selection);
+  const selectedId = useRunState((s) => s.selectedEntryId);
   const [extraCount, setExtraCount] = useState(0);
   const listRef = useRef<HTMLDivElement>(null);
   const trace = run.trace();
@@ -83,11 +83,11 @@ export function LogPanel({ showsAll }: LogPanelProps) {
                 type="button"
                 className={cx(
                   styles.line,
-                  selection?.on === 'entry' && selection.id === entry.id && styles.selected,
+                  selectedId === entry.id && styles.selected,
                   causalCones?.past.has(entry.id) && styles.causalPast,
                   causalCones?.future.has(entry.id) && styles.causalFuture,
                 )}
-                aria-pressed={selection?.on === 'entry' && selection.id === entry.id}
+                aria-pressed={selectedId === entry.id}
                 data-entry={entry.id}
                 data-type={entry.type}
                 onClick={() => run.goToEntry(entry.id)}

@@ -24,12 +24,9 @@ function getRelation(selected: number, cones: CausalCones, start: number, end = 
   return cones.future.has(start) ? 'future' : 'concurrent';
 }
 
-/** Returns a function that relates a mark, given its first and last entry, to the selected entry or message. */
+/** Returns a function that relates a mark, given its first and last entry, to the selected entry. */
 function useRelation(run: Run): (start: number, end: number | undefined) => Relation | undefined {
-  const selected = useStateOfRun(run, ({ selection }) => {
-    if (selection?.on === 'message') return selection.entry;
-    return selection?.on === 'entry' ? selection.id : null;
-  });
+  const selected = useStateOfRun(run, (s) => s.selectedEntryId);
   const cones = useStateOfRun(run, () => (selected === null ? null : run.causalCones()));
   return (start, end) => (selected === null || !cones ? undefined : getRelation(selected, cones, start, end));
 }

@@ -52,13 +52,8 @@ export function Timeline() {
   function handleClick({ target, currentTarget, clientX }: MouseEvent): void {
     const id = (target as Element).closest('[data-entry]')?.getAttribute('data-entry');
     const entry = id ? getEntry(run.trace(), Number(id)) : undefined;
-    if (entry) {
-      const isMessage = entry.type === 'sent' || entry.type === 'duplicated';
-      run.select(isMessage ? { on: 'message', entry: entry.id } : { on: 'entry', id: entry.id });
-      return;
-    }
-    const { selection } = run.store.getState();
-    if (selection?.on === 'entry' || selection?.on === 'message') run.select(null);
+    run.select(entry?.id ?? null);
+    if (entry) return;
     const bounds = currentTarget.getBoundingClientRect();
     if (bounds.width > 0) seekToX(run, viewport, ((clientX - bounds.left) * width) / bounds.width);
   }

@@ -9,7 +9,7 @@ interface Invocation {
 }
 
 /** Formats an operation's name and argument. `maxLength` limits the characters of each value. */
-export function formatInvocation({ f, value }: Invocation, maxLength = 12): string {
+function formatInvocation({ f, value }: Invocation, maxLength = 12): string {
   if (value === null || value === undefined) return f;
   if (typeof value === 'object' && !Array.isArray(value) && 'key' in value) {
     const { key, value: argument = null } = value as { key: unknown; value?: unknown };

@@ -162,7 +162,7 @@ function StateList({ chart, machine }: { chart: StatechartDefinition; machine: M
 
 function StateChangeList({ chart, machine }: { chart: StatechartDefinition; machine: MachineInstance }) {
   const run = useRun();
-  const selected = useRunState(({ selection }) => (selection?.on === 'entry' ? selection.id : null));
+  const selected = useRunState((s) => s.selectedEntryId);
   const branchKey = useRunState((s) => `${s.recordingId} ${s.branch}`);
   const { node, version, lastTransition } = machine;
   // biome-ignore lint/correctness/useExhaustiveDependencies: `version` increases with each state change.

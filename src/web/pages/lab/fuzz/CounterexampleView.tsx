@@ -51,7 +51,7 @@ export function CounterexampleView({
   const seekToEvent = (eventIndex: number, entryId?: number): void => {
     player?.pause();
     player?.goTo(0, eventIndex);
-    player?.select(entryId === undefined ? null : { on: 'entry', id: entryId });
+    player?.select(entryId ?? null);
     figure.current?.scrollIntoView({ block: 'nearest' });
   };
   const propertyInfo = describeProperty(module, property);
