@@ -7,8 +7,11 @@ import { type Intervention, selectCommand, selectTime } from '../testing/interve
 import { ring, ringConfig } from '../testing/ring-protocol';
 import { getCaseCount } from '../testing/sample.fixture';
 import { causalFuture, causalPast } from '../trace/causality';
-import { type Entry, type Fold, firstEntryId, getEntry, isPinned, totalEntryCount } from '../trace/entry';
+import { type Entry, type Fold, firstEntryId, getEntry, isPinned } from '../trace/entry';
 import { Recording, type RecordingOptions } from './recording';
+
+/** Returns the number of entries emitted up to the end of `trace`, including trimmed ones. */
+const totalEntryCount = (trace: readonly Entry[]): number => firstEntryId(trace) + trace.length;
 
 /** Entry counts by type, and a hash that depends on their order. */
 interface EntrySummary {

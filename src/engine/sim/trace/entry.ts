@@ -183,9 +183,6 @@ export const firstEntryId = (trace: readonly Entry[]): number => trace[0]?.id ??
 export const getEntry = (trace: readonly Entry[], id: number): Entry | undefined =>
   trace[id - firstEntryId(trace)];
 
-/** Returns the number of entries emitted up to the end of `trace`, including trimmed ones. */
-export const totalEntryCount = (trace: readonly Entry[]): number => firstEntryId(trace) + trace.length;
-
 /** Rare entry types that recordings never trim: commands, and changes to a node's status or clock. */
 const PINNED_TYPES: ReadonlySet<EntryType> = new Set([
   'command',
