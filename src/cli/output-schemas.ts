@@ -478,6 +478,9 @@ export const outputSchemas = {
   failures: failuresOutput,
   verify: verifyOutput,
   pictures: verifyOutput,
+  puzzles: z.array(
+    z.strictObject({ id: z.string(), lines: z.array(z.string()), problems: z.array(z.string()) }),
+  ),
   explore: exploreOutput,
   fuzz: fuzzOutput,
   'fuzz-report': fuzzReportOutput,

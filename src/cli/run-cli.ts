@@ -29,6 +29,7 @@ const COMMANDS: readonly (readonly [
   ['failures', 'show what happens when each node fails', () => import('./commands/failures')],
   ['verify', 'verify the claims and questions of lessons', () => import('./commands/verify')],
   ['pictures', 'print every frame of a lesson’s pictures', () => import('./commands/pictures')],
+  ['puzzles', 'solve, audit and record a lesson’s puzzles', () => import('./commands/puzzles')],
   ['explore', 'model-check a scenario within bounds', () => import('./commands/explore')],
   ['fuzz', 'find and shrink a fault schedule that violates a property', () => import('./commands/fuzz')],
   ['fuzz-report', 'fuzz and model-check every property of scenarios', () => import('./commands/fuzz-report')],

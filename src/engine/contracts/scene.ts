@@ -3,7 +3,7 @@
  * looks like. It only returns data, which `web/figure/stage` draws. The README there is the guide for authors.
  */
 
-import type { Entry, Json, Micros, View } from '#/engine/sim';
+import type { Entry, EntryOf, Json, Micros, View } from '#/engine/sim';
 import type { DisplayRun, GlyphName, Harmed } from './display';
 
 /** Each colour has one meaning: `stored` is blue, `ok` teal, `waiting` amber, `harm` red and `plain` grey. */
@@ -160,6 +160,15 @@ interface SceneMessage {
   readonly body: Json;
 }
 
+/** One event: a node handles a message, a timer, a call or its restart. */
+export interface SceneEvent extends Pick<SceneRun, 'getName'> {
+  readonly trigger: EntryOf<'delivered' | 'timer fired' | 'invoked' | 'restarted'>;
+  /** All trace entries of the event, such as the node's writes and messages. A crash may have cut them short. */
+  readonly entries: readonly Entry[];
+  readonly before: View;
+  readonly after: View;
+}
+
 /** The latest outcomes of a steady system, oldest first. */
 export interface Strip {
   readonly label: string;
@@ -181,6 +190,11 @@ export interface Scene {
   draw(run: SceneRun): readonly Mark[];
   /** Returns null to hide a message, such as an acknowledgement that no node waits for. */
   drawMessage(message: SceneMessage, run: Pick<SceneRun, 'params' | 'getName'>): Token | null;
+  /**
+   * For puzzles: says what a node does in an event, and why, in the present tense: "S1 refuses: it has voted for S2."
+   * Returns null for an event that isn't worth a sentence.
+   */
+  describeEvent?(event: SceneEvent): string | null;
   /** Says how a try ended, for its tile, in at most 28 characters: "$20 charged, no answer". If empty, the result does. */
   summarize(run: SceneRun): string;
   /** Makes the lesson's opening steady: it goes on after the story, with this strip instead of tiles. */

@@ -1,9 +1,9 @@
 /** The scene of a payment with an idempotency key: Nora's tries, opposite the service's charges and saved keys. */
 
-import type { Mark, Scene, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, Scene, SceneEvent, SceneRun, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
-import type { NodeView } from '#/engine/sim';
+import type { EntryType, NodeView } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import { type AppState, getTimeoutTimerName } from './app';
 import { getRequests, isConfirmed, measureOrders } from './order-outcomes';
@@ -77,7 +77,23 @@ function drawService(run: SceneRun, node: NodeView): Mark[] {
       tone: keys.length > 0 ? 'stored' : 'plain',
     },
   ];
-  if (params.deduplication !== 'never') {
+  // Each of the service's timers is a request that has passed the check of its key.
+  const jobs =
+    node.timers.length > 2 ? [`${node.timers.length} charges running`] : node.timers.map(() => 'charging…');
+  jobs.forEach((text, i) => {
+    const jobAt = at('till', 112 * (i - (jobs.length - 1) / 2), pick(88, 68));
+    marks.push({
+      type: 'token',
+      node: 'till',
+      at: jobAt,
+      text,
+      tone: 'stored',
+      look: 'solid',
+      size: 15,
+      height: 22,
+    });
+  });
+  if (jobs.length === 0 && params.deduplication !== 'never') {
     const text = isAtomic ? 'one write' : 'two writes';
     marks.push({ type: 'text', at: at('till', 0, pick(88, 68)), text, size: 15, isLight: true });
   }
@@ -87,6 +103,25 @@ function drawService(run: SceneRun, node: NodeView): Mark[] {
     marks.push({ type: 'token', node: 'till', at: bubbleAt, tail: at('till', pick(0, 92)), ...decision });
   }
   return marks;
+}
+
+function describeService({ trigger, entries, after }: SceneEvent): string | null {
+  const has = (type: EntryType) => entries.some((entry) => entry.type === type);
+  const writes = (key: string) => entries.some((entry) => entry.type === 'persisted' && entry.key === key);
+  if (trigger.type === 'restarted') return 'It restarts with only what it had saved.';
+  if (trigger.type === 'delivered') {
+    if (has('sent')) return 'Payments finds the key, so it charges nothing and only sends a receipt.';
+    if (writes('keys'))
+      return has('crashed') ? 'Payments saves the key.' : 'Payments saves the key, and starts the charge.';
+    return has('crashed') ? 'The request arrives.' : 'Payments finds no saved key, so it starts a charge.';
+  }
+  if (!writes('ledger'))
+    return has('sent') ? 'The key is taken by now, so this charge is rolled back.' : null;
+  const charges = getNodeDisk<OrdersDisk>(after.nodes.find(({ id }) => id === 'till')).ledger ?? [];
+  if (charges.length > 1) return 'The card is charged again.';
+  return writes('keys') || after.params.deduplication === 'with the work'
+    ? 'Payments finishes the charge, and saves the key.'
+    : 'Payments finishes the charge.';
 }
 
 export const paymentScene: Scene = {
@@ -104,6 +139,16 @@ export const paymentScene: Scene = {
     const { kind, body } = asMessage<OrdersMessages>(message);
     if (kind !== 'order' || !('amount' in body)) return { glyph: 'receipt', size: 52 };
     return { text: `pay $${body.amount}, key ${body.orderNumber}`, tone: 'stored', look: 'solid', size: 17 };
+  },
+
+  describeEvent(event) {
+    const { trigger, entries } = event;
+    if (trigger.node === 'till') return describeService(event);
+    if (trigger.type === 'invoked') return 'Nora pays.';
+    if (trigger.type === 'delivered') return 'Nora has a receipt, so her phone sends nothing more.';
+    return entries.some(({ type }) => type === 'sent')
+      ? 'Nora’s phone times out, and retries.'
+      : 'Nora’s phone times out, and gives up.';
   },
 
   offersCrashPoints: true,

@@ -3,7 +3,7 @@
 import type { Mark, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
-import type { RequestRecord } from '#/engine/sim';
+import type { EntryType, RequestRecord } from '#/engine/sim';
 import { getTimeoutTimerName } from './client';
 import type { Charge, RpcMessages } from './types';
 
@@ -69,6 +69,22 @@ export const chargeScene: Scene = {
     return kind === 'receipt'
       ? { glyph: 'receipt', size: 52 }
       : { text: body.code, tone: 'waiting', size: 18 };
+  },
+
+  describeEvent({ trigger, entries, before }) {
+    const has = (type: EntryType) => entries.some((entry) => entry.type === type);
+    if (trigger.type === 'invoked') return 'The browser asks for a charge.';
+    if (has('persisted')) {
+      const isRepeat = before.nodes.some(({ durable }) => durable.ledger !== undefined);
+      return isRepeat
+        ? 'The service takes the request for a new purchase, and charges the card again.'
+        : 'The service charges the card, and sends a receipt.';
+    }
+    if (trigger.node !== 'browser') return null;
+    if (has('late')) return 'The browser is no longer waiting, and ignores this reply.';
+    if (trigger.type === 'delivered') return 'The browser has its answer, and stops waiting.';
+    if (has('sent')) return 'The browser times out, and asks again.';
+    return has('completed') ? 'The browser times out, and gives up.' : null;
   },
 
   summarize: (run) => `${formatTotal(run)} charged, ${describeAnswer(getPayment(run))[0]}`,

@@ -34,7 +34,7 @@ export interface Pattern {
 const FIELDS = ['node', 'from', 'to', 'kind', 'copy', 'name', 'key', 'outcome', 'reason', 'append'] as const;
 
 /** Returns whether a value equals or contains the value whose canonical JSON is `target`. */
-function containsValue(value: Json | undefined, target: string): boolean {
+export function containsValue(value: Json | undefined, target: string): boolean {
   if (value === undefined) return false;
   if (canonicalJson(value) === target) return true;
   return (

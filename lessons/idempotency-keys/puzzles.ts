@@ -1,0 +1,157 @@
+import { crash, definePuzzles, ms, not, now, restart, run, say } from '#/course/author';
+import scenario from './scenario';
+
+const network = { holds: ['order', 'confirmation'], untilUs: 1000 * ms, opening: ['wait'] };
+const restartsAtOnce = [{ when: { type: 'crashed', node: 'till' }, command: restart('till') } as const];
+
+/** Crashes Payments after some steps of its handler for a request, or for its first charge. */
+const crashAt = (id: string, label: string, on: 'order' | 'bake 1', afterEffect: number) => ({
+  id,
+  label,
+  menu: 'Plan a crash',
+  commands: [crash('till', { on, afterEffect })],
+});
+const crashAfterCharge = crashAt('after-charge', 'Plan a crash right after the charge', 'bake 1', 1);
+
+const hasReceipt = run.counts('receipts', 1);
+const hasCrashed = run.has({ type: 'crashed' });
+const isPaidTwice = run.counts('paid', 20);
+const isUnpaid = [run.counts('paid', 0), now.node('till', { timers: [] })];
+
+export default definePuzzles(
+  {
+    kind: 'break',
+    id: 'beat-the-key',
+    title: 'Make Nora pay twice anyway',
+    rules:
+      'Nora’s request and her one retry carry the same key. Payments skips a request if its key is saved. Otherwise it charges the card, which takes 80 ms, and then saves the key.',
+    concept: 'Check-then-act race',
+    hints: [
+      'While a charge is running, its key isn’t saved yet.',
+      'Payments must get both requests at about the same time. Where can the first wait for the second?',
+    ],
+    scenario,
+    variant: { knobs: { retries: 1 } },
+    network,
+    goals: [say('Nora pays $20', isPaidTwice)],
+    oldTrick: {
+      moves: ['deliver order 1 phone>till', 'wait', 'wait', 'deliver order 2 phone>till'],
+      text: 'Keeping the receipt back no longer works: Payments recognises the retry by its key.',
+    },
+    explanations: [
+      say(
+        'You held the first request until its retry caught up. Both looked for the key before either had saved it, so both charged. An idempotency key works only if checking it and claiming it are one step.',
+      ),
+    ],
+    deadEnds: [
+      say('The key is saved, so Payments will recognise the other request.', run.counts('paid', 10)),
+      say('The charge takes 80 ms, so its key is saved before the phone retries.', run.counts('tries', 1)),
+    ],
+    fix: { variant: { knobs: { 'saves-key': 'with the work' } } },
+  },
+  {
+    kind: 'break',
+    id: 'free-pizza',
+    title: 'Get Nora a free pizza',
+    rules:
+      'Now Payments saves the key first, and then charges. For a saved key, it only sends a receipt. Nora’s phone retries once. You may plan one crash of Payments, which then restarts.',
+    concept: 'Non-atomic writes',
+    hints: ['Payments takes a saved key as proof of a charge. When is that false?'],
+    scenario,
+    variant: { knobs: { retries: 1, 'saves-key': 'before the work' }, script: restartsAtOnce },
+    network: {
+      ...network,
+      actions: [
+        crashAt('on-arrival', 'Plan a crash right after a request arrives', 'order', 0),
+        {
+          ...crashAt('after-key', 'Plan a crash right after the key is saved', 'order', 1),
+          when: [not(run.has({ type: 'persisted', key: 'keys' }))],
+        },
+        { ...crashAfterCharge, when: [run.counts('paid', 0)] },
+      ],
+    },
+    goals: [say('Nora has a receipt', hasReceipt), say('No charge, done or running', ...isUnpaid)],
+    oldTrick: {
+      moves: ['wait', 'deliver order 1 phone>till', 'deliver order 2 phone>till', 'wait'],
+      text: 'The race is gone: the first request claims the key at once, and Nora pays $10.',
+    },
+    explanations: [
+      say(
+        'Payments saved the key, and crashed before it charged. When the other request came, it took the key as proof of a charge. A crash can fall between any two separate writes, whichever comes first.',
+      ),
+    ],
+    deadEnds: [
+      say('The card has been charged, and nothing takes that back.', run.counts('paid', 10)),
+      say('The charge has started, and no planned crash can stop it now.', not(...isUnpaid)),
+      say(
+        'That crash comes too late: the card is charged by then.',
+        now.node('till', { armed: { on: 'bake 1' } }),
+      ),
+      say('That crash comes before the key is saved, so the other request is charged normally.'),
+    ],
+    fix: { variant: { knobs: { 'saves-key': 'with the work' } } },
+  },
+  {
+    kind: 'defend',
+    id: 'fix-the-key',
+    title: 'Fix the payment service',
+    rules:
+      'Now the lab is the network, and it may crash Payments once. Nora must never pay twice, or keep a receipt without paying. Charges and keys are in the same database.',
+    concept: 'Idempotency key',
+    hints: ['Picture a crash after the first of two writes. What does the retry find?'],
+    scenario,
+    variant: { knobs: { retries: 1 }, script: restartsAtOnce },
+    choices: [
+      {
+        label: 'What do you change?',
+        options: [
+          {
+            id: 'key-first',
+            label: 'Claim the key first, and charge after it',
+            variant: { knobs: { 'saves-key': 'before the work' } },
+          },
+          {
+            id: 'together',
+            label: 'Claim the key and charge in one write',
+            variant: { knobs: { 'saves-key': 'with the work' } },
+          },
+          {
+            id: 'patient',
+            label: 'Let the phone wait longer for a receipt',
+            variant: { params: { timeoutUs: 900 * ms } },
+          },
+        ],
+      },
+    ],
+    trials: [
+      {
+        title: 'The lab attacks',
+        network: {
+          ...network,
+          untilUs: 2000 * ms,
+          actions: [
+            { id: 'crash', label: 'Crash Payments', menu: 'Plan a crash', commands: [crash('till')] },
+            crashAfterCharge,
+          ],
+        },
+        failures: [
+          say(
+            'Nora paid twice: Payments crashed after the charge, before it saved the key.',
+            isPaidTwice,
+            hasCrashed,
+          ),
+          say('Nora paid twice. The network can hold a request for longer than any timeout.', isPaidTwice),
+          say(
+            'Nora has a receipt, but paid nothing. The key survived the crash, and the charge never ran.',
+            hasReceipt,
+            ...isUnpaid,
+          ),
+        ],
+        success:
+          'The lab tried every order and loss of one payment and its retry, with a crash before or after the charge.',
+      },
+    ],
+    explanation:
+      'One transaction saves both or neither, and a unique index on the key stops the race. It can’t cover an outside card provider: pass your key on to the provider too.',
+  },
+);

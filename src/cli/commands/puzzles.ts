@@ -1,0 +1,145 @@
+/** `lab puzzles`: solves and audits a lesson's puzzles, or plays one. Exits with 1 if a puzzle has a problem. */
+
+import { writeFileSync } from 'node:fs';
+import { readCourse } from '#/course/node/read-course';
+import { getSolutionsPath, readPuzzles } from '#/course/node/read-puzzles';
+import { auditBreak } from '#/course/puzzles/audit-break';
+import { findOutlook, startBreak } from '#/course/puzzles/break';
+import { computeSolution } from '#/course/puzzles/compute-solution';
+import { isAttack, listDesigns, startAttack } from '#/course/puzzles/defend';
+import { describeMoves } from '#/course/puzzles/describe-play';
+import type { Play } from '#/course/puzzles/play';
+import { getTrialResults, type LoadedPuzzle, type Solution } from '#/course/puzzles/solution';
+import type { BreakPuzzle, DefendPuzzle, Puzzle } from '#/course/schema/puzzle';
+import { verifyPuzzle, verifyPuzzleRules } from '#/course/verify/puzzle';
+import { canonicalJson, SimulationError } from '#/engine/sim';
+import { formatPercent, formatTime } from '#/engine/text';
+import { loadProtocol } from '#/protocols/load-protocol';
+import { type ConfigureCommand, getExitCode } from '../command';
+import { projectRoot } from '../load-content';
+import { createNotFoundError } from '../scenario-options';
+
+interface Report {
+  readonly lines: readonly string[];
+  readonly problems: readonly string[];
+  readonly solution?: Solution;
+}
+
+const formatPlay = (play: Play): readonly string[] =>
+  describeMoves(play).map(({ outcome }, i) => `    ${play.moveIds[i]}: ${outcome}`);
+
+function reportBreak(loaded: LoadedPuzzle<BreakPuzzle>): Report {
+  const { puzzle, module, solution } = loaded;
+  const { states, randomWinRate, maxPiles, fix, examples, problems } = auditBreak(loaded);
+  const lines = [
+    `  Par ${solution.moves.length}, ${states} positions, up to ${maxPiles} piles. Random play wins ${formatPercent(randomWinRate)}.`,
+    ...(fix ? [`  With the fix: ${fix.outcome}, ${fix.states} positions.`] : []),
+    ...formatPlay(startBreak(puzzle, module).replay(solution.moves)),
+    ...[...examples].flatMap(([text, plays]) => [
+      `  “${text}”`,
+      ...[...new Set([plays[0], plays[plays.length >> 1], plays.at(-1)])].map(
+        (play) => `    ${play?.moveIds.join(', ')}`,
+      ),
+    ]),
+  ];
+  return { lines, problems };
+}
+
+function reportDefend({ puzzle, module, solution }: LoadedPuzzle<DefendPuzzle>): Report {
+  const lines = listDesigns(puzzle).flatMap((design) =>
+    puzzle.trials.flatMap((trial, i) => {
+      const { holds, text, moves, states } = getTrialResults(solution, design.id)[i] ?? {};
+      return [
+        `  ${design.id}, ${trial.title}: ${holds ? 'holds' : 'fails'}${states ? ` in ${states} positions` : ''}. ${text}`,
+        ...(moves && isAttack(trial)
+          ? formatPlay(startAttack(puzzle, module, design, trial).replay(moves))
+          : []),
+      ];
+    }),
+  );
+  return { lines, problems: [] };
+}
+
+async function reportPuzzle(puzzle: Puzzle): Promise<Report> {
+  const module = await loadProtocol(puzzle.scenario.protocol);
+  const rules = verifyPuzzleRules(puzzle, module);
+  if (rules.verdict !== 'passed') return { lines: [], problems: [rules.detail] };
+  try {
+    const solution = computeSolution(puzzle, module);
+    const { verdict, detail } = verifyPuzzle(puzzle, module, solution);
+    const { lines, problems } =
+      puzzle.kind === 'break'
+        ? reportBreak({ puzzle, module, solution })
+        : reportDefend({ puzzle, module, solution });
+    return { lines, solution, problems: verdict === 'passed' ? problems : [detail, ...problems] };
+  } catch (error) {
+    if (error instanceof SimulationError) return { lines: [], problems: [error.message] };
+    throw error;
+  }
+}
+
+async function reportPosition(puzzle: Puzzle, moves: string): Promise<Report> {
+  if (puzzle.kind !== 'break') return { lines: [], problems: ['Only a Break has moves.'] };
+  const ids = moves.split(',').flatMap((id) => id.trim() || []);
+  const play = startBreak(puzzle, await loadProtocol(puzzle.scenario.protocol)).replay(ids);
+  const lines = [
+    ...formatPlay(play),
+    `  At ${formatTime(play.view.at)}: ${JSON.stringify(findOutlook(puzzle, play))}`,
+    ...play.view.nodes.map(
+      ({ id, status, state, durable, timers }) =>
+        `  ${id}: ${JSON.stringify({ status, state, durable, timers })}`,
+    ),
+    `  Next: ${play.network
+      .listMoves(play.position)
+      .map(({ id }) => id)
+      .join(', ')}`,
+  ];
+  return { lines, problems: [] };
+}
+
+export const configure: ConfigureCommand = (command, context) => {
+  command
+    .argument('<lesson>', 'a lesson’s slug')
+    .argument('[puzzle]', 'a puzzle’s id (default: all of the lesson)')
+    .option('--record', 'write the solutions to the lesson’s solutions.json')
+    .option('--moves <list>', 'play these moves of a Break, separated by commas, and print the position')
+    .action(async (lesson: string, id: string | undefined, options: { record?: true; moves?: string }) => {
+      const { slugs } = readCourse(projectRoot);
+      if (!slugs.includes(lesson)) throw createNotFoundError('lesson', lesson, slugs);
+      const all = await readPuzzles(projectRoot, lesson);
+      const solutions = Object.fromEntries(all.map(({ puzzle, solution }) => [puzzle.id, solution]));
+      if (id !== undefined && !Object.hasOwn(solutions, id))
+        throw createNotFoundError('puzzle', id, Object.keys(solutions));
+
+      const reports: (Report & { readonly id: string })[] = [];
+      for (const { puzzle, solution } of all.filter((entry) => (id ?? entry.puzzle.id) === entry.puzzle.id)) {
+        const report = await (options.moves === undefined
+          ? reportPuzzle(puzzle)
+          : reportPosition(puzzle, options.moves));
+        solutions[puzzle.id] = report.solution ?? solution;
+        const isStale = !options.record && canonicalJson(solutions[puzzle.id]) !== canonicalJson(solution);
+        const problems = [
+          ...report.problems,
+          ...(isStale ? ['solutions.json is out of date. Add --record.'] : []),
+        ];
+        reports.push({ id: puzzle.id, lines: report.lines, problems });
+      }
+      if (options.record && all.length > 0)
+        writeFileSync(getSolutionsPath(projectRoot, lesson), `${JSON.stringify(solutions, null, 2)}\n`);
+      context.print({
+        json: reports,
+        lines:
+          all.length === 0
+            ? [`There is no lessons/${lesson}/puzzles.ts.`]
+            : reports.flatMap((report) => [
+                report.id,
+                ...report.lines,
+                ...report.problems.map((text) => `  FAILED: ${text}`),
+              ]),
+        exitCode: getExitCode(
+          reports.some(({ problems }) => problems.length > 0),
+          false,
+        ),
+      });
+    });
+};

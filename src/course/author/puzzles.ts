@@ -1,0 +1,46 @@
+/** Builders for a lesson's `puzzles.ts`. */
+
+import type { Authored } from '#/engine/scenario/builders/authored';
+import type { Scenario } from '#/engine/scenario/schema/scenario';
+import type { Json } from '#/engine/sim';
+import type { Condition, MessageFilter, Puzzle } from '../schema/puzzle';
+
+type AuthoredCondition = Authored<Condition>;
+
+/** Types a lesson's puzzles. Verification checks them against their schema. */
+export const definePuzzles = (...puzzles: readonly Authored<Puzzle>[]) => puzzles as readonly Puzzle[];
+
+/** A text for the runs that meet all conditions: `say('Nora pays $20', run.counts('paid', 20))`. */
+export const say = (text: string, ...when: AuthoredCondition[]) => ({ text, when });
+
+/** Conditions about the present moment. Those of `run` are about what has happened. */
+export const now = {
+  /** The node's view has these fields: `now.node('S3', { state: { role: 'leader' } })`. Null matches a missing field. */
+  node: (node: string, matches: Json) => ({ node, matches }),
+  /** The node's disk has this value under a key, at any depth. */
+  stores: (node: string, key: string, contains: Json) => ({ node, key, contains }),
+  /** Such a message is on its link. If a goal depends on that, these messages can't be thrown away. */
+  waiting: (waiting: MessageFilter) => ({ waiting }),
+  /** The protocol's parameters have these values, which tells the designs of a Defend apart. */
+  params: (params: Readonly<Record<string, Json>>) => ({ params }),
+};
+
+/** Holds unless all conditions hold. */
+export const not = (...conditions: AuthoredCondition[]) => ({ not: conditions });
+export const anyOf = (...conditions: AuthoredCondition[]) => ({ any: conditions });
+
+/** Removes nodes that play no part, with their links, disks, calls and knobs. */
+export function withoutNodes(scenario: Authored<Scenario>, ...ids: readonly string[]): Authored<Scenario> {
+  const isKept = (id: string) => !ids.includes(id);
+  return {
+    ...scenario,
+    nodes: scenario.nodes.filter(({ id }) => isKept(id)),
+    links: scenario.links.filter(({ between }) => between.every(isKept)),
+    durable: Object.fromEntries(Object.entries(scenario.durable ?? {}).filter(([id]) => isKept(id))),
+    workload: (scenario.workload ?? []).filter(({ node }) => isKept(node)),
+    knobs: scenario.knobs.filter(({ bind }) => {
+      if ('links' in bind) return bind.links.every(({ from, to }) => isKept(from) && isKept(to));
+      return !('node' in bind) || isKept(bind.node);
+    }),
+  };
+}

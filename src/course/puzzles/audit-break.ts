@@ -1,0 +1,151 @@
+/** The searches that tell whether a Break is a good puzzle. They are too slow for every build. */
+
+import { draw, Purpose, scaleToRange } from '#/engine/sim/rng';
+import type { BreakPuzzle } from '../schema/puzzle';
+import { createBreakSearch, MAX_BREAK_STATES, meetsGoals, startBreak } from './break';
+import { MAX_OFFLINE_STATES } from './compute-solution';
+import { describeOutcome, getToken } from './describe-play';
+import type { Move } from './manual-network';
+import type { Play } from './play';
+import type { LoadedPuzzle } from './solution';
+import { explore, getPath, type SearchNode, type SearchResult, solve } from './solver';
+
+const RANDOM_PLAYS = 400;
+const MAX_BLIND_MOVES = 40;
+/** The number of wins, of dead ends and of other positions whose texts are checked. */
+const SAMPLE_SIZE = 150;
+/** Three lines on a phone. */
+const MAX_OUTCOME_LENGTH = 150;
+
+type Edge = { readonly from: SearchNode; readonly move: string; readonly to: SearchNode };
+type Strategy = (moves: readonly Move[], turn: number) => Move | undefined;
+
+const findWait: Strategy = (moves) => moves.find(({ type }) => type === 'wait');
+const isDelivery = ({ type }: Move) => type === 'deliver';
+
+const BLIND_STRATEGIES: Readonly<Record<string, Strategy>> = {
+  'Only waiting': findWait,
+  'Waiting first': (moves, turn) => findWait(moves, turn) ?? moves.find(isDelivery),
+  'Oldest first': (moves, turn) => moves.find(isDelivery) ?? findWait(moves, turn),
+  'Newest first': (moves, turn) => moves.findLast(isDelivery) ?? findWait(moves, turn),
+};
+
+function playBlindly(puzzle: BreakPuzzle, { network, position: start }: Play, strategy: Strategy) {
+  let position = start;
+  let piles = 0;
+  for (let turn = 0; turn < MAX_BLIND_MOVES; turn++) {
+    const moves = network.listMoves(position);
+    piles = Math.max(piles, moves.filter(isDelivery).length);
+    const move = strategy(moves, turn);
+    if (!move) break;
+    position = network.play(position, move);
+    if (meetsGoals(puzzle, network.createJudge(position))) return { isWon: true, piles };
+  }
+  return { isWon: false, piles };
+}
+
+/** Returns all moves, those that win, and those that lose the last win. Null if there are too many positions. */
+function mapPositions(puzzle: BreakPuzzle, start: Play) {
+  const sources = new Map<SearchNode, SearchNode[]>();
+  const all: Edge[] = [];
+  for (const { from, move, to, isNew } of explore(createBreakSearch(puzzle, start))) {
+    if (isNew) sources.set(to, []);
+    if (sources.size > MAX_BREAK_STATES) return null;
+    if (!from) continue;
+    sources.get(to)?.push(from);
+    all.push({ from, move, to });
+  }
+  const wins = all.filter(({ to }) => to.isWon);
+  const winnable = new Set(wins.map(({ to }) => to));
+  for (const node of winnable) for (const source of sources.get(node) ?? []) winnable.add(source);
+  const deadEnds = all.filter(({ from, to }) => winnable.has(from) && !winnable.has(to));
+  return { states: sources.size, all, wins, deadEnds };
+}
+
+/** Takes half of a sample from near the start, where learners are, and spreads the rest evenly. */
+function takeSample(edges: readonly Edge[]): readonly Edge[] {
+  const half = SAMPLE_SIZE / 2;
+  return edges.filter((_, i) => i < half || i % Math.ceil(edges.length / half) === 0);
+}
+
+export interface BreakAudit {
+  /** What to change. */
+  readonly problems: readonly string[];
+  readonly states: number;
+  /** From 0 to 1. */
+  readonly randomWinRate: number;
+  /** The most piles at one time in random play. */
+  readonly maxPiles: number;
+  readonly fix: SearchResult | null;
+  /** The sampled plays for each explanation and dead end, shortest first, so that an author can check the text. */
+  readonly examples: ReadonlyMap<string, readonly Play[]>;
+}
+
+/** Checks that a sample of the positions can be drawn and explained. */
+function auditTexts(puzzle: BreakPuzzle, start: Play, map: NonNullable<ReturnType<typeof mapPositions>>) {
+  const problems = new Map<string, string>();
+  const examples = new Map<string, Play[]>();
+  const replay = (edges: readonly Edge[]) =>
+    takeSample(edges).map(({ from, move }) => start.replay([...getPath(from), move]));
+  const report = (problem: string, play: Play) => {
+    if (!problems.has(problem)) problems.set(problem, `${problem} For example: ${play.moveIds.join(', ')}.`);
+  };
+  const groups = [
+    ['explanations', map.wins],
+    ['deadEnds', map.deadEnds],
+  ] as const;
+  for (const [field, edges] of groups) {
+    for (const play of replay(edges)) {
+      const text = play.createJudge().findText(puzzle[field]);
+      if (text === null) report(`Add a case to ${field}: none fits some plays.`, play);
+      else examples.set(text, [...(examples.get(text) ?? []), play]);
+    }
+  }
+  for (const play of replay(map.all)) {
+    const outcome = describeOutcome(play);
+    if (!outcome) report('Let the scene’s describeEvent say what each delivery does.', play);
+    if (outcome.length > MAX_OUTCOME_LENGTH)
+      report(`Shorten the scene’s sentences to ${MAX_OUTCOME_LENGTH} characters per move.`, play);
+    for (const { sent } of play.position.waiting)
+      if (!getToken(play, sent)) report(`The scene hides “${sent.kind}”. Draw it, or don’t hold it.`, play);
+  }
+  return { problems: [...problems.values()], examples };
+}
+
+export function auditBreak({ puzzle, module }: LoadedPuzzle<BreakPuzzle>): BreakAudit {
+  const start = startBreak(puzzle, module);
+  const map = mapPositions(puzzle, start);
+  const texts = map && auditTexts(puzzle, start, map);
+  const problems = texts?.problems ?? [
+    `There are more than ${MAX_BREAK_STATES} positions, so dead ends would go unnoticed. Hold fewer kinds, or lower untilUs.`,
+  ];
+  for (const [name, strategy] of Object.entries(BLIND_STRATEGIES)) {
+    if (!puzzle.isTutorial && playBlindly(puzzle, start, strategy).isWon)
+      problems.push(`${name} wins without thought. Add a goal that it misses.`);
+  }
+  const randomPlays = Array.from({ length: RANDOM_PLAYS }, (_, seed) =>
+    playBlindly(
+      puzzle,
+      start,
+      (moves, turn) => moves[scaleToRange(draw(seed, Purpose.choose, 0, turn), moves.length)],
+    ),
+  );
+  let fix: SearchResult | null = null;
+  if (puzzle.fix) {
+    const { variant, maxMoves } = puzzle.fix;
+    fix = solve(createBreakSearch(puzzle, startBreak(puzzle, module, variant)), MAX_OFFLINE_STATES, maxMoves);
+    if (fix.outcome === 'win') problems.push(`The fix doesn’t stop this win: ${fix.moves.join(', ')}.`);
+    if (fix.outcome === 'unfinished' && fix.searchedMoves !== maxMoves)
+      problems.push(
+        `The search with the fix is unfinished. Set fix.maxMoves to at most ${fix.searchedMoves}.`,
+      );
+  }
+  return {
+    problems,
+    states: map?.states ?? MAX_BREAK_STATES,
+    randomWinRate: randomPlays.filter(({ isWon }) => isWon).length / RANDOM_PLAYS,
+    maxPiles: Math.max(...randomPlays.map(({ piles }) => piles)),
+    fix,
+    examples: texts?.examples ?? new Map(),
+  };
+}

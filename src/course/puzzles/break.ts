@@ -1,0 +1,55 @@
+/** Break: the learner is the network. */
+
+import type { ProtocolModule } from '#/engine/contracts';
+import type { Variant } from '#/engine/scenario/schema/scenario';
+import type { BreakPuzzle } from '../schema/puzzle';
+import { flattenConditions, type Judge } from './judge';
+import { ManualNetwork } from './manual-network';
+import { mergeVariants } from './merge-variants';
+import { Play } from './play';
+import { type Search, solve } from './solver';
+
+/** The budget of a search during play. No Break may have more positions, so that every dead end is found. */
+export const MAX_BREAK_STATES = 20_000;
+
+/**
+ * @param change Applied on top of the puzzle's variant, such as its fix.
+ * @throws {SimulationError} If the variant or the opening is invalid.
+ */
+export function startBreak(puzzle: BreakPuzzle, module: ProtocolModule, change?: Variant): Play {
+  const { scenario, variant, network, goals } = puzzle;
+  const conditions = [...goals, ...(network.actions ?? [])].flatMap(({ when = [] }) =>
+    flattenConditions(when),
+  );
+  return Play.start(
+    new ManualNetwork(scenario, module, mergeVariants(variant, change), network),
+    conditions.flatMap((condition) => ('waiting' in condition ? condition.waiting : [])),
+  );
+}
+
+export const meetsGoals = ({ goals }: BreakPuzzle, judge: Judge): boolean =>
+  goals.every(({ when }) => judge.meets(when));
+
+export const createBreakSearch = (puzzle: BreakPuzzle, { network, position }: Play): Search => ({
+  network,
+  from: position,
+  isWon: (judge) => meetsGoals(puzzle, judge),
+});
+
+export type Outlook =
+  /** `moves` is a shortest way on. */
+  | { readonly type: 'winnable'; readonly moves: readonly string[] }
+  /** The first `keptMoves` moves can stay. The next one lost the last win. */
+  | { readonly type: 'dead end'; readonly keptMoves: number }
+  | { readonly type: 'unknown' };
+
+/** Finds out whether a play can still be won. */
+export function findOutlook(puzzle: BreakPuzzle, play: Play, maxStates = MAX_BREAK_STATES): Outlook {
+  const search = (from: Play) => solve(createBreakSearch(puzzle, from), maxStates);
+  const result = search(play);
+  if (result.outcome === 'win') return { type: 'winnable', moves: result.moves };
+  if (result.outcome === 'unfinished') return { type: 'unknown' };
+  let kept = play.previous;
+  while (kept?.previous && search(kept).outcome === 'none') kept = kept.previous;
+  return { type: 'dead end', keptMoves: kept?.moves.length ?? 0 };
+}

@@ -1,0 +1,75 @@
+/** Computes what `solutions.json` records. */
+
+import type { ProtocolModule } from '#/engine/contracts';
+import { buildConfig } from '#/engine/scenario/build-config';
+import { runToEnd } from '#/engine/scenario/finished-run';
+import { canonicalJson, formatDigest, SimulationError } from '#/engine/sim';
+import { DIGEST_START, hashValue } from '#/engine/sim/trace/digest';
+import type { BreakPuzzle, DefendPuzzle, Puzzle, Trial } from '../schema/puzzle';
+import { createBreakSearch, MAX_BREAK_STATES, startBreak } from './break';
+import { type Design, getTrialVariant, isAttack, listDesigns, startAttack } from './defend';
+import { Judge } from './judge';
+import { isSoundDesign, type Solution, type TrialResult } from './solution';
+import { solve } from './solver';
+
+/** The budget of a search that no learner waits for. */
+export const MAX_OFFLINE_STATES = 100_000;
+
+/** Digests the parts of a puzzle on which its solution depends. */
+export function getPuzzleDigest(puzzle: Puzzle, module: ProtocolModule): string {
+  const rules =
+    puzzle.kind === 'break'
+      ? [puzzle.network, puzzle.goals.map(({ when }) => when)]
+      : [puzzle.choices, puzzle.trials, puzzle.isDilemma];
+  const config = buildConfig(puzzle.scenario, module, puzzle.variant);
+  return formatDigest(hashValue(DIGEST_START, canonicalJson([config, rules])));
+}
+
+function findWin(puzzle: BreakPuzzle, module: ProtocolModule): readonly string[] {
+  const result = solve(createBreakSearch(puzzle, startBreak(puzzle, module)), MAX_BREAK_STATES);
+  if (result.outcome === 'win') return result.moves;
+  throw new SimulationError(
+    result.outcome === 'none'
+      ? `None of the ${result.states} positions meets the goals. Hold more kinds, raise untilUs, or change the goals.`
+      : `No win was found in ${result.states} positions. Hold fewer kinds, lower untilUs, or add an opening.`,
+  );
+}
+
+function runTrial(puzzle: DefendPuzzle, module: ProtocolModule, design: Design, trial: Trial): TrialResult {
+  const { failures, success } = trial;
+  if (!isAttack(trial)) {
+    const run = runToEnd(puzzle.scenario, module, getTrialVariant(puzzle, design, trial));
+    const judge = new Judge(puzzle.scenario, module, run, true);
+    const failure = judge.findText(failures);
+    const conditions = failures.flatMap(({ when }) => when);
+    return { holds: failure === null, text: failure ?? judge.format(success, conditions) };
+  }
+  const start = startAttack(puzzle, module, design, trial);
+  const isWon = (judge: Judge) => failures.some(({ when }) => judge.meets(when));
+  const result = solve({ network: start.network, from: start.position, isWon }, MAX_OFFLINE_STATES);
+  switch (result.outcome) {
+    case 'win': {
+      const text = start.replay(result.moves).createJudge().findText(failures) as string;
+      return { holds: false, text, moves: result.moves };
+    }
+    case 'none':
+      return { holds: true, text: success, states: result.states };
+    case 'unfinished':
+      throw new SimulationError(
+        `The attack on “${design.id}” has more than ${result.states} positions. Hold fewer kinds, or lower untilUs.`,
+      );
+  }
+}
+
+/** @throws {SimulationError} If a Break has no win, or a search doesn't finish. The message says what to change. */
+export function computeSolution(puzzle: Puzzle, module: ProtocolModule): Solution {
+  const digest = getPuzzleDigest(puzzle, module);
+  if (puzzle.kind === 'break') return { digest, moves: findWin(puzzle, module) };
+  const all = listDesigns(puzzle);
+  const designs = Object.fromEntries(
+    all.map((design) => [design.id, puzzle.trials.map((trial) => runTrial(puzzle, module, design, trial))]),
+  );
+  const solution = { digest, moves: all.map(({ id }) => id), designs };
+  if (puzzle.isDilemma) return solution;
+  return { ...solution, moves: solution.moves.filter((id) => isSoundDesign(solution, id)).slice(0, 1) };
+}

@@ -1,0 +1,110 @@
+/** Evaluates a puzzle's conditions and texts on a run. */
+
+import type { ProtocolModule } from '#/engine/contracts';
+import { assertKnown } from '#/engine/scenario/build-config';
+import { evaluateCheck, isInRange } from '#/engine/scenario/evaluate-check';
+import type { FinishedRun } from '#/engine/scenario/finished-run';
+import { type Judgement, judgeRun } from '#/engine/scenario/judge-run';
+import type { Scenario } from '#/engine/scenario/schema/scenario';
+import { canonicalJson, type Json, type NodeView, SimulationError } from '#/engine/sim';
+import { containsValue } from '#/engine/sim/trace/pattern';
+import type { Case, Condition, MessageFilter } from '../schema/puzzle';
+
+export function matchesFilter(
+  filter: MessageFilter,
+  { kind, from, to }: { readonly kind: string; readonly from: string; readonly to: string },
+): boolean {
+  if (typeof filter === 'string') return filter === kind;
+  return filter.kind === kind && (filter.from ?? from) === from && (filter.to ?? to) === to;
+}
+
+/** An object may have more fields than are expected, but a list may not have more items. */
+function matchesPartly(actual: unknown, expected: Json): boolean {
+  if (expected === null || typeof expected !== 'object') return (actual ?? null) === expected;
+  if (actual === null || typeof actual !== 'object') return false;
+  if (Array.isArray(expected) && (actual as unknown[]).length !== expected.length) return false;
+  return Object.entries(expected).every(([key, value]) =>
+    matchesPartly((actual as Record<string, unknown>)[key], value),
+  );
+}
+
+/** Lists the conditions inside any `not` and `any`. */
+export const flattenConditions = (conditions: readonly Condition[]): readonly Condition[] =>
+  conditions.flatMap((condition) => {
+    if ('not' in condition) return flattenConditions(condition.not);
+    return 'any' in condition ? flattenConditions(condition.any) : condition;
+  });
+
+/** Judges one moment of a run. It asks the spec at most once. Its methods throw a `SimulationError` for an unknown name. */
+export class Judge {
+  private cachedJudgement: Judgement | undefined;
+
+  constructor(
+    private readonly scenario: Scenario,
+    private readonly module: ProtocolModule,
+    private readonly run: FinishedRun,
+    private readonly hasEnded: boolean,
+  ) {}
+
+  meets(conditions: readonly Condition[]): boolean {
+    return conditions.every((condition) => this.evaluate(condition));
+  }
+
+  /** Returns the text of the first case that fits, or null. */
+  findText(cases: readonly Case[]): string | null {
+    const found = cases.find(({ when }) => this.meets(when));
+    return found ? this.format(found.text, found.when) : null;
+  }
+
+  /** Replaces `{name}` by that fact of the spec, and `{measure}` by the first load measure in `conditions`. */
+  format(text: string, conditions: readonly Condition[]): string {
+    return text.replace(/\{([^}]+)\}/g, (_, name: string) => {
+      const check = flattenConditions(conditions).find((condition) => 'measure' in condition);
+      if (name === 'measure' && check)
+        return evaluateCheck(check, this.run, this.scenario, this.module).actual;
+      const fact = this.getFact(name);
+      if (typeof fact === 'object') throw new SimulationError(`{${name}} is no number or text in “${text}”.`);
+      return String(fact);
+    });
+  }
+
+  private get judgement(): Judgement {
+    this.cachedJudgement ??= judgeRun(this.scenario, this.module, this.run, this.hasEnded);
+    return this.cachedJudgement;
+  }
+
+  private getFact(name: string): Json {
+    return this.judgement.getFacts([name])[name] ?? null;
+  }
+
+  private getNode(id: string): NodeView {
+    const { nodes } = this.run.view;
+    const ids: readonly string[] = nodes.map((node) => node.id);
+    assertKnown('node', id, ids);
+    return nodes[ids.indexOf(id)] as NodeView;
+  }
+
+  private evaluate(condition: Condition): boolean {
+    if ('not' in condition) return !this.meets(condition.not);
+    if ('any' in condition) return condition.any.some((other) => this.evaluate(other));
+    if ('matches' in condition) return matchesPartly(this.getNode(condition.node), condition.matches);
+    if ('contains' in condition)
+      return containsValue(
+        this.getNode(condition.node).durable[condition.key],
+        canonicalJson(condition.contains),
+      );
+    if ('waiting' in condition)
+      return this.run.view.messages.some((message) => matchesFilter(condition.waiting, message));
+    if ('params' in condition) return matchesPartly(this.run.view.params, condition.params);
+    // `evaluateCheck` would measure the run anew for each of these, and as if it had ended.
+    if ('facts' in condition)
+      return matchesPartly(this.judgement.getFacts(Object.keys(condition.facts)), condition.facts);
+    if ('property' in condition)
+      return (this.judgement.findViolation(condition.property) === null) === condition.holds;
+    if ('number' in condition) {
+      const value = this.getFact(condition.number);
+      return typeof value === 'number' && isInRange(condition, value);
+    }
+    return evaluateCheck(condition, this.run, this.scenario, this.module).holds;
+  }
+}

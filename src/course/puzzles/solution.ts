@@ -1,0 +1,56 @@
+/** What the solver has found ahead of time, as recorded in a lesson's `solutions.json`, and grading by it. */
+
+import type { ProtocolModule } from '#/engine/contracts';
+import type { DefendPuzzle, Puzzle } from '../schema/puzzle';
+import { meetsGoals, startBreak } from './break';
+import { listDesigns } from './defend';
+
+export interface TrialResult {
+  readonly holds: boolean;
+  /** The trial's text for this failure or success, with its numbers filled in. */
+  readonly text: string;
+  /** A shortest attack, if one succeeds. */
+  readonly moves?: readonly string[];
+  /** The number of positions, if no attack succeeds in any of them. */
+  readonly states?: number;
+}
+
+export interface Solution {
+  /** Of the puzzle's rules, to tell when the recording is out of date. */
+  readonly digest: string;
+  /** A shortest win: a Break's moves, whose number is par, or the ids of the designs to try in a Defend. */
+  readonly moves: readonly string[];
+  /** For a Defend: each design's results, in the order of the trials. */
+  readonly designs?: Readonly<Record<string, readonly TrialResult[]>>;
+}
+
+/** All that is needed to play or grade a puzzle. */
+export interface LoadedPuzzle<Kind extends Puzzle = Puzzle> {
+  readonly puzzle: Kind;
+  readonly solution: Solution;
+  readonly module: ProtocolModule;
+}
+
+/** Returns an empty list for an unknown design. */
+export const getTrialResults = ({ designs = {} }: Solution, design: string): readonly TrialResult[] =>
+  Object.hasOwn(designs, design) ? (designs[design] ?? []) : [];
+
+export function isSoundDesign(solution: Solution, design: string): boolean {
+  const results = getTrialResults(solution, design);
+  return results.length > 0 && results.every(({ holds }) => holds);
+}
+
+const isDefended = (puzzle: DefendPuzzle, solution: Solution, tried: readonly string[]): boolean =>
+  puzzle.isDilemma
+    ? listDesigns(puzzle).every(({ id }) => tried.includes(id))
+    : tried.some((design) => isSoundDesign(solution, design));
+
+/**
+ * Grades a play, which may come from outside.
+ * @param moves The ids of a Break's moves, which are replayed, or of the designs that were tried in a Defend.
+ */
+export function isSolvedBy({ puzzle, solution, module }: LoadedPuzzle, moves: readonly string[]): boolean {
+  if (puzzle.kind === 'defend') return isDefended(puzzle, solution, moves);
+  const play = startBreak(puzzle, module).tryReplay(moves);
+  return play !== null && meetsGoals(puzzle, play.createJudge());
+}

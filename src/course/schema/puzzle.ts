@@ -1,0 +1,139 @@
+/** The schema of a lesson's `puzzles.ts`. `puzzles/README.md` is the guide for authors. */
+
+import { type Check, check } from '#/engine/scenario/schema/check';
+import { command } from '#/engine/scenario/schema/command';
+import { scenario, variant } from '#/engine/scenario/schema/scenario';
+import { json, micros, name, z } from '#/engine/scenario/schema/zod';
+import type { Json } from '#/engine/sim';
+
+/** The limits keep the panel within a phone's screen. */
+const text = (maxLength: number) => z.string().check(z.minLength(1), z.maxLength(maxLength));
+const slug = z.string().check(z.regex(/^[a-z0-9][a-z0-9-]{0,39}$/));
+const moves = z.array(z.string());
+
+/** A message kind, or a kind on some links. */
+const messageFilter = z.union([
+  name,
+  z.strictObject({ kind: name, from: z.optional(name), to: z.optional(name) }),
+]);
+export type MessageFilter = z.infer<typeof messageFilter>;
+
+/** A check, or a statement about the present moment of a run. `author/puzzles.ts` has a builder for each. */
+export type Condition =
+  | Check
+  | { readonly node: string; readonly matches: Json }
+  | { readonly node: string; readonly key: string; readonly contains: Json }
+  | { readonly waiting: MessageFilter }
+  | { readonly params: Json }
+  | { readonly not: readonly Condition[] }
+  | { readonly any: readonly Condition[] };
+
+const condition: z.ZodMiniType<Condition> = z.union([
+  check,
+  z.strictObject({ node: name, matches: json }),
+  z.strictObject({ node: name, key: name, contains: json }),
+  z.strictObject({ waiting: messageFilter }),
+  z.strictObject({ params: json }),
+  z.strictObject({ not: z.array(z.lazy(() => condition)) }),
+  z.strictObject({ any: z.array(z.lazy(() => condition)) }),
+]);
+
+/** Texts, each for the runs that meet all its conditions. `{name}` in a text is replaced by that fact of the spec. */
+const cases = (maxLength: number) =>
+  z.array(z.strictObject({ when: z.array(condition), text: text(maxLength) })).check(z.minLength(1));
+export type Case = z.infer<ReturnType<typeof cases>>[number];
+
+/** A fault or a call that the network may cause once. */
+const action = z.strictObject({
+  id: slug,
+  /** An imperative: "Crash A". */
+  label: text(48),
+  /** Actions with the same `menu` are listed under one button with this label, and only one of them can be used. */
+  menu: z.optional(text(20)),
+  commands: z.array(command).check(z.minLength(1)),
+  /** Offers the action only while these hold. */
+  when: z.optional(z.array(condition)),
+});
+export type PuzzleAction = z.infer<typeof action>;
+
+/** The moves of whoever plays the network: the learner in a Break, and the solver in a Defend. */
+const network = z.strictObject({
+  /** The messages that wait until they are delivered. All others arrive at once. */
+  holds: z.array(messageFilter).check(z.minLength(1)),
+  /** Kinds of which a newer message replaces an older one on its link, such as heartbeats. */
+  keepsLatest: z.optional(z.array(name)),
+  /** Waiting doesn't go past this time. */
+  untilUs: micros,
+  /** Moves that are made before the puzzle starts. */
+  opening: z.optional(moves),
+  actions: z.optional(z.array(action)),
+});
+export type NetworkRules = z.infer<typeof network>;
+
+const common = {
+  /** Unique in the course. It is part of the puzzle's address and of saved progress, so it must never change. */
+  id: slug,
+  /** The goal, as an imperative: "Make the customer pay twice". */
+  title: text(36),
+  /** All that the learner must know, in about 35 words. */
+  rules: text(200),
+  /** The field's term for what the puzzle shows. It is revealed by the win. */
+  concept: text(32),
+  /** From the idea to the method. In a Break, the solver's next move follows. */
+  hints: z.array(text(130)).check(z.minLength(1), z.maxLength(2)),
+  scenario,
+  variant: z.optional(variant),
+};
+
+const breakPuzzle = z.strictObject({
+  kind: z.literal('break'),
+  ...common,
+  network,
+  /** All must hold at the same moment. */
+  goals: cases(32).check(z.maxLength(3)),
+  /** Why the win worked. The first case that fits is shown. */
+  explanations: cases(250),
+  /** Why no win is left, judged right after the move that lost it. The first case that fits is shown. */
+  deadEnds: cases(115),
+  /** In a sequel: the moves that won the puzzle before, and why they now fail. */
+  oldTrick: z.optional(z.strictObject({ moves, text: text(130) })),
+  /** The lesson's fix, with which no win may exist, or none within `maxMoves`. */
+  fix: z.optional(z.strictObject({ variant, maxMoves: z.optional(z.int()) })),
+  /** Exempts a puzzle that teaches the controls or a protocol's rules from the tests against blind play. */
+  isTutorial: z.optional(z.boolean()),
+});
+export type BreakPuzzle = z.infer<typeof breakPuzzle>;
+
+/** One test of a design. With `network`, the solver attacks it. Without, it is a bad day that plays in time. */
+const trial = z.strictObject({
+  title: text(24),
+  variant: z.optional(variant),
+  network: z.optional(network),
+  /** The design fails if any case fits: at the end of a bad day, or at any moment of an attack. */
+  failures: cases(150),
+  /** What a design has withstood. For an attack, it names the workload and the moves that were tried. */
+  success: text(130),
+});
+export type Trial = z.infer<typeof trial>;
+
+const option = z.strictObject({ id: slug, label: text(40), variant });
+
+const defendPuzzle = z.strictObject({
+  kind: z.literal('defend'),
+  ...common,
+  /** A design is one option of each choice. */
+  choices: z
+    .array(
+      z.strictObject({ label: text(32), options: z.array(option).check(z.minLength(2), z.maxLength(4)) }),
+    )
+    .check(z.minLength(1), z.maxLength(3)),
+  trials: z.array(trial).check(z.minLength(1), z.maxLength(3)),
+  /** Why the winning designs hold, or why none can. */
+  explanation: text(250),
+  /** Set if no design holds. The puzzle is then done once every design has been seen. */
+  isDilemma: z.optional(z.boolean()),
+});
+export type DefendPuzzle = z.infer<typeof defendPuzzle>;
+
+export const puzzleSchema = z.discriminatedUnion('kind', [breakPuzzle, defendPuzzle]);
+export type Puzzle = BreakPuzzle | DefendPuzzle;
