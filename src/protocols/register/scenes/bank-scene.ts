@@ -10,6 +10,7 @@ import { getClient } from '../replica-context';
 import { getCells } from '../stored-cells';
 import type { RegisterMessages, ReplicaState } from '../types';
 import type { Phrase } from './calls';
+import { describeBankEvent } from './describe-bank-event';
 
 const BANKNOTE = 20;
 
@@ -190,6 +191,8 @@ export const createBankScene = (initial: number): Scene => ({
       ? { glyph: 'banknote', size: 64 }
       : { text: 'yes', tone: 'ok' };
   },
+
+  describeEvent: (event) => describeBankEvent(event, initial),
 
   summarize({ history }) {
     const { requests } = history;

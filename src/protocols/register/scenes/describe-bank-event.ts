@@ -1,0 +1,51 @@
+/** What the replicas and clients of a shared account do in each event, in words. */
+
+import type { SceneEvent } from '#/engine/contracts/scene';
+import { asMessage, getNodeState } from '#/engine/contracts/selectors';
+import { getDebit } from '../bank-facts';
+import { getClient } from '../replica-context';
+import type { RegisterMessages, ReplicaState } from '../types';
+import { getCopyChange, getSentMessages } from './events';
+
+/** @param initial The opening balance, in dollars. */
+export function describeBankEvent(event: SceneEvent, initial: number): string | null {
+  const { trigger, entries, before, getName } = event;
+  const node = before.nodes.find(({ id }) => id === trigger.node);
+  if (!node) return null;
+  const name = getName(node.id);
+  const [sent] = getSentMessages(event);
+  if (node.role === 'client') {
+    if (sent?.kind === 'cas') return `${name} asks ${getName(sent.to)} for $${getDebit(sent.body)}.`;
+    if (trigger.type === 'timer fired') return `${name} gives up waiting, and leaves.`;
+    return entries.some(({ type }) => type === 'late') ? `But ${name} has already left.` : null;
+  }
+  if (trigger.type === 'timer fired' && sent?.kind === 'rejection')
+    return `${name} times out, and sends ${getName(getClient(sent.body.call))} an error.`;
+  if (trigger.type !== 'delivered') return null;
+
+  const { kind, body, from } = asMessage<RegisterMessages>(trigger);
+  const [old, balance] = getCopyChange(event, initial);
+  const update = old === balance ? `${name}’s copy already says $${old}` : `${name} saves $${balance}`;
+  if (kind === 'replicate') return `${update}.`;
+  if (kind === 'store') return `${update}. It sends a confirmation.`;
+  if (kind === 'query') return `${name} reports $${balance}.`;
+  if (kind === 'replicated' || kind === 'answer' || kind === 'rejection') return null;
+
+  const client = getName(getClient(body.call));
+  if (sent?.kind === 'forward') return `${name} passes the request to ${getName(sent.to)}.`;
+  if (sent?.kind === 'query') return `${name} asks the other copies for the balance.`;
+  if (sent?.kind === 'store')
+    return old === balance
+      ? `The newest balance is $${balance}. Before ${name} answers ${client}, a second copy must confirm it.`
+      : `${name} saves the new balance, $${balance}. Before it pays ${client}, a second copy must confirm it.`;
+  if (sent?.kind === 'answer' && typeof sent.body.value === 'boolean') {
+    const answer = sent.body.value ? `pays ${client}` : `tells ${client} “only $${balance} left”`;
+    return kind === 'stored'
+      ? `${name} and ${getName(from)} are 2 of 3 copies, so ${name} ${answer}.`
+      : `${name}’s copy says $${old}, so ${name} ${answer}.`;
+  }
+  if (sent || (kind !== 'value' && kind !== 'stored')) return null;
+  return getNodeState<ReplicaState>(node)?.rounds[body.call]
+    ? `${name} has already checked a second copy, and needs no third.`
+    : `${name} ignores the reply: it belongs to ${client}’s request, which has ended.`;
+}
