@@ -131,3 +131,9 @@ export const core = [
   'raft',
   'raft-log',
 ];
+
+/** The levels of the game at `/play/`, as puzzle ids. Each may bring at most one new idea or move. */
+// biome-ignore format: One arc per line.
+export const game = [
+  'pay-twice', 'beat-the-key', 'fix-the-key',
+];

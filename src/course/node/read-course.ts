@@ -19,6 +19,7 @@ const courseModule = z.object({
   ),
   /** Defaults to all lessons. */
   core: z.optional(z.array(z.string())),
+  game: z.optional(z.array(z.string())),
 });
 
 interface Course {
@@ -30,6 +31,8 @@ interface Course {
   readonly core: readonly string[];
   /** The core lesson that each of the other lessons deepens. */
   readonly deepens: ReadonlyMap<string, string | undefined>;
+  /** The puzzle ids of the game's levels. */
+  readonly game: readonly string[];
 }
 
 /** `lessons/course.ts` is invalid, or disagrees with the folders beside it. */
@@ -77,7 +80,7 @@ export function readCourse(root: string): Course {
       ),
   ];
   if (problems.length > 0) throw new CourseError(problems.join('\n'));
-  return { parts, slugs, core, deepens };
+  return { parts, slugs, core, deepens, game: file.game ?? [] };
 }
 
 /** Evaluates the file on each call. Node would cache an import, and the dev server must see every edit. */

@@ -31,6 +31,14 @@ export interface LoadedPuzzle<Kind extends Puzzle = Puzzle> {
   readonly module: ProtocolModule;
 }
 
+/** What is known of a puzzle without loading it. */
+export interface ListedPuzzle extends Pick<Puzzle, 'id' | 'kind' | 'title'> {
+  /** The lesson's slug. */
+  readonly lesson: string;
+  /** The fewest moves that win a Break. Null for a Defend. */
+  readonly par: number | null;
+}
+
 /** Returns an empty list for an unknown design. */
 export const getTrialResults = ({ designs = {} }: Solution, design: string): readonly TrialResult[] =>
   Object.hasOwn(designs, design) ? (designs[design] ?? []) : [];

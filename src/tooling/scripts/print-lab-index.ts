@@ -1,9 +1,10 @@
 /**
- * Prints what the lab shows of protocols and scenarios before it has loaded them, as JSON. The build runs this
+ * Prints what pages show of protocols, scenarios and puzzles before they have loaded them, as JSON. The build runs this
  * in a process of its own, because Vite's configuration can't import the project's modules.
  */
 
 import { loadRawContent } from '#/cli/load-content';
+import { readPuzzles } from '#/course/node/read-puzzles';
 import { parseContent } from '#/course/parse-content';
 import { runToEnd } from '#/engine/scenario/finished-run';
 import { protocolNames } from '#/protocols';
@@ -31,6 +32,14 @@ const scenarios = Object.values(content.scenarios).map(({ name, protocol, term }
   term,
 }));
 
+const puzzles: LabIndex['puzzles'] = [];
+for (const { slug } of raw.lessons)
+  for (const { puzzle, solution } of await readPuzzles('.', slug)) {
+    const { id, kind, title } = puzzle;
+    const par = kind === 'break' && solution ? solution.moves.length : null;
+    puzzles.push({ id, lesson: slug, kind, title, par });
+  }
+
 const BUCKET_US = 100_000;
 
 /** Counts the requests per 100 ms in a run of the scenario on retries, for the home page. */
@@ -48,4 +57,4 @@ async function countRetries(wait: string): Promise<number[]> {
 
 const retryRuns = { fixed: await countRetries('fixed'), jitter: await countRetries('full jitter') };
 
-console.log(JSON.stringify({ protocols, scenarios, retryRuns } satisfies LabIndex));
+console.log(JSON.stringify({ protocols, scenarios, puzzles, retryRuns } satisfies LabIndex));

@@ -2,6 +2,7 @@
 
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
+import type { ListedPuzzle } from '../../course/puzzles/solution';
 import type { LessonFolder } from './read-lessons';
 
 /** The output of `scripts/print-lab-index.ts`. */
@@ -10,6 +11,8 @@ export interface LabIndex {
     string,
     { readonly title: string; readonly topic: string; readonly bugCount: number }
   >;
+  /** In course order. */
+  readonly puzzles: ListedPuzzle[];
   readonly retryRuns: Record<'fixed' | 'jitter', number[]>;
   /** Those of the lessons come first, in course order. */
   readonly scenarios: readonly { name: string; protocol: string; term?: string | undefined }[];
@@ -38,13 +41,13 @@ export function listSystems(
   });
 }
 
-export async function generateLabIndexModule(
-  root: string,
-  lessons: readonly LessonFolder[],
-): Promise<string> {
+export async function computeLabIndex(root: string): Promise<LabIndex> {
   const args = ['--import', 'tsx', 'src/tooling/scripts/print-lab-index.ts'];
   const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: root });
-  const index = JSON.parse(stdout) as LabIndex;
+  return JSON.parse(stdout);
+}
+
+export function generateLabIndexModule(index: LabIndex, lessons: readonly LessonFolder[]): string {
   const protocols = Object.entries(index.protocols).map(([name, { title, bugCount }]) => ({
     name,
     title,

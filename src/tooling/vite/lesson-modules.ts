@@ -1,7 +1,7 @@
 /**
  * Generates virtual modules from `lessons/`: `virtual:lessons` (the parts, and the front matter that every page needs),
  * `virtual:lesson-search` (the text for search and the glossary), `virtual:lesson-loaders` (a lazy import per slug),
- * `virtual:lesson-guides` (a lazy import per stage of a project),
+ * `virtual:lesson-guides` (a lazy import per stage of a project), those of `puzzle-modules.ts`,
  * `virtual:lesson-scenarios` (only the scenarios) and `virtual:lesson-lab-index` (the names in the lab's lists).
  * Front matter is not exported from the MDX, because Fast Refresh needs a module that exports only
  * components.
@@ -11,7 +11,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import { COURSE_FILE, readCourse } from '../../course/node/read-course';
-import { generateLabIndexModule } from './lab-index';
+import { computeLabIndex, generateLabIndexModule, type LabIndex } from './lab-index';
 import {
   assertVerified,
   computePictures,
@@ -19,6 +19,12 @@ import {
   loadVerifiedPictures,
   selectPictures,
 } from './lesson-verification';
+import {
+  generatePuzzleIndexModule,
+  generatePuzzleLoadersModule,
+  generatePuzzlesModule,
+  listPuzzleFiles,
+} from './puzzle-modules';
 import { type LessonFolder, readLessons, toListedLesson, toSearchableLesson } from './read-lessons';
 
 const indexId = '\0virtual:lessons';
@@ -27,6 +33,9 @@ const loadersId = '\0virtual:lesson-loaders';
 const scenariosId = '\0virtual:lesson-scenarios';
 const labIndexId = '\0virtual:lesson-lab-index';
 const guidesId = '\0virtual:lesson-guides';
+const puzzleIndexId = '\0virtual:lesson-puzzle-index';
+const puzzleLoadersId = '\0virtual:lesson-puzzle-loaders';
+const puzzlesIdPrefix = '\0virtual:lesson-puzzles/';
 const guideIdPrefix = '\0virtual:lesson-guide/';
 const lessonIdPrefix = '\0virtual:lesson/';
 const picturesIdPrefix = '\0virtual:lesson-pictures/';
@@ -45,6 +54,8 @@ export function chunkFileNames({
   if (id?.startsWith(lessonIdPrefix)) return `assets/lesson.${id.slice(lessonIdPrefix.length)}.[hash].js`;
   if (id?.startsWith(picturesIdPrefix))
     return `assets/lesson.${id.slice(picturesIdPrefix.length)}.pictures.[hash].js`;
+  if (id?.startsWith(puzzlesIdPrefix))
+    return `assets/lesson.${id.slice(puzzlesIdPrefix.length)}.puzzles.[hash].js`;
   if (id?.startsWith(guideIdPrefix))
     return `assets/exercises.guide-${id.slice(guideIdPrefix.length)}.[hash].js`;
   const hasModuleIn = (folder: RegExp) => moduleIds.some((moduleId) => folder.test(moduleId));
@@ -60,6 +71,14 @@ export function lessonModules(): Plugin {
   let root = '.';
   let isBuild = false;
   let isTest = false;
+  let pendingIndex: Promise<LabIndex> | null = null;
+  /** Modules that load at the same time share one process. Only a build can keep its result, since no file changes. */
+  const loadLabIndex = () => {
+    pendingIndex ??= computeLabIndex(root).finally(() => {
+      if (!isBuild) pendingIndex = null;
+    });
+    return pendingIndex;
+  };
   return {
     name: 'faultline:lesson-modules',
     configResolved(config) {
@@ -73,7 +92,19 @@ export function lessonModules(): Plugin {
       filter: { id: /virtual:lesson/ },
       async handler(id) {
         // Vitest resolves watched paths as imports, which fails for a folder.
-        if (!isTest && [indexId, searchId, loadersId, guidesId, scenariosId, labIndexId].includes(id))
+        if (
+          !isTest &&
+          [
+            indexId,
+            searchId,
+            loadersId,
+            guidesId,
+            scenariosId,
+            labIndexId,
+            puzzleIndexId,
+            puzzleLoadersId,
+          ].includes(id)
+        )
           this.addWatchFile(join(root, 'lessons'));
         this.addWatchFile(join(root, COURSE_FILE));
         if (id === indexId || id === searchId) {
@@ -92,8 +123,16 @@ export function lessonModules(): Plugin {
         if (id === scenariosId) return generateScenariosModule(readLessons(root));
         if (id === labIndexId) {
           this.addWatchFile(join(root, 'src/protocols/index.ts'));
-          return generateLabIndexModule(root, readLessons(root));
+          return generateLabIndexModule(await loadLabIndex(), readLessons(root));
         }
+        if (id === puzzleIndexId) {
+          const { slugs, game } = readCourse(root);
+          for (const file of slugs.flatMap((slug) => listPuzzleFiles(root, slug))) this.addWatchFile(file);
+          return generatePuzzleIndexModule((await loadLabIndex()).puzzles, game);
+        }
+        if (id === puzzleLoadersId) return generatePuzzleLoadersModule(root, readCourse(root).slugs);
+        if (id.startsWith(puzzlesIdPrefix))
+          return generatePuzzlesModule(root, id.slice(puzzlesIdPrefix.length));
         if (id.startsWith(picturesIdPrefix)) {
           const load = isBuild ? loadVerifiedPictures : computePictures;
           const pictures = await load(root, id.slice(picturesIdPrefix.length));

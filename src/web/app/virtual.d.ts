@@ -26,6 +26,25 @@ declare module 'virtual:lesson-guides' {
   >;
 }
 
+declare module 'virtual:lesson-puzzle-index' {
+  export type ListedPuzzle = import('#/course/puzzles/solution').ListedPuzzle;
+  /** In course order. */
+  export const puzzles: ListedPuzzle[];
+  /** The puzzles of the game, in its order. */
+  export const levels: ListedPuzzle[];
+}
+
+declare module 'virtual:lesson-puzzle-loaders' {
+  /** By the slug of a lesson that has puzzles. Use `loadPuzzles`. */
+  export const puzzleLoaders: Record<
+    string,
+    () => Promise<{
+      puzzles: readonly import('#/course/schema/puzzle').Puzzle[];
+      solutions: Record<string, import('#/course/puzzles/solution').Solution>;
+    }>
+  >;
+}
+
 declare module 'virtual:lesson-scenarios' {
   /** Each lesson's unvalidated scenario. `source` is the lesson's slug. */
   export const lessonScenarios: { source: string; data: { name: string } }[];

@@ -1,0 +1,12 @@
+import { expect, it } from 'vitest';
+import { generatePuzzleIndexModule } from './puzzle-modules';
+
+const puzzle = { id: 'lose', lesson: 'saving', kind: 'break', title: 'Lose a note', par: 2 } as const;
+
+it.each([
+  ['an unknown level', [puzzle], ['loose'], "'loose' in `game`, but no puzzle"],
+  ['a repeated level', [puzzle], ['lose', 'lose'], "'lose' in `game` twice"],
+  ['an id that two puzzles share', [puzzle, puzzle], [], "Two puzzles have the id 'lose'"],
+])('rejects %s', (_, puzzles, game, message) => {
+  expect(() => generatePuzzleIndexModule(puzzles, game)).toThrow(message);
+});

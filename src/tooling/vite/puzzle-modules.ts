@@ -1,0 +1,49 @@
+/** Generates the virtual modules for puzzles: an index of all, and a lazily loaded module per lesson. */
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { COURSE_FILE } from '../../course/node/read-course';
+import type { ListedPuzzle } from '../../course/puzzles/solution';
+
+/** Returns the absolute paths of a lesson's `puzzles.ts` and `solutions.json`, as far as they exist. */
+export const listPuzzleFiles = (root: string, slug: string): string[] =>
+  ['puzzles.ts', 'solutions.json']
+    .map((name) => join(root, 'lessons', slug, name))
+    .filter((file) => existsSync(file));
+
+/**
+ * @param game The ids of the game's levels.
+ * @throws If two puzzles share an id, or the game repeats an id or has an unknown one.
+ */
+export function generatePuzzleIndexModule(puzzles: readonly ListedPuzzle[], game: readonly string[]): string {
+  const ids = puzzles.map(({ id }) => id);
+  const listRepeats = (list: readonly string[]) => list.filter((id, i) => list.indexOf(id) < i);
+  const problems = [
+    ...listRepeats(ids).map((id) => `Two puzzles have the id '${id}'. Rename the newer one.`),
+    ...listRepeats(game).map((id) => `${COURSE_FILE} has '${id}' in \`game\` twice.`),
+    ...game
+      .filter((id) => !ids.includes(id))
+      .map((id) => `${COURSE_FILE} has '${id}' in \`game\`, but no puzzle has that id.`),
+  ];
+  if (problems.length > 0) throw new Error(problems.join('\n'));
+  return [
+    `export const puzzles = ${JSON.stringify(puzzles)};`,
+    `export const levels = [${game.map((id) => `puzzles[${ids.indexOf(id)}]`)}];`,
+  ].join('\n');
+}
+
+export function generatePuzzleLoadersModule(root: string, slugs: readonly string[]): string {
+  const loaders = slugs
+    .filter((slug) => existsSync(join(root, 'lessons', slug, 'puzzles.ts')))
+    .map((slug) => `${JSON.stringify(slug)}: () => import('virtual:lesson-puzzles/${slug}')`);
+  return `export const puzzleLoaders = { ${loaders.join(', ')} };`;
+}
+
+/** Tolerates a missing recording, so that the rest of the site runs while a lesson's first puzzle is being written. */
+export const generatePuzzlesModule = (root: string, slug: string): string =>
+  [
+    `export { default as puzzles } from '/lessons/${slug}/puzzles.ts';`,
+    existsSync(join(root, 'lessons', slug, 'solutions.json'))
+      ? `export { default as solutions } from '/lessons/${slug}/solutions.json';`
+      : 'export const solutions = {};',
+  ].join('\n');

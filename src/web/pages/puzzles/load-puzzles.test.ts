@@ -1,0 +1,17 @@
+import { puzzles } from 'virtual:lesson-puzzle-index';
+import { expect, it } from 'vitest';
+import { isSolvedBy } from '#/course/puzzles/solution';
+import { loadPuzzles } from './load-puzzles';
+
+it('loads the puzzles that the index lists, ready to be played', async () => {
+  const loaded = await loadPuzzles('neither');
+  expect(puzzles.filter(({ lesson }) => lesson === 'neither')).toMatchObject([
+    { id: loaded[0]?.puzzle.id, kind: 'break', par: 3 },
+    { id: loaded[1]?.puzzle.id, kind: 'defend', par: null },
+  ]);
+  expect(loaded.map((entry) => isSolvedBy(entry, entry.solution.moves))).toEqual([true, true]);
+});
+
+it('has no puzzles for an unknown lesson', async () => {
+  expect(await loadPuzzles('constructor')).toEqual([]);
+});

@@ -1,0 +1,22 @@
+import { puzzleLoaders } from 'virtual:lesson-puzzle-loaders';
+import type { LoadedPuzzle } from '#/course/puzzles/solution';
+import { loadProtocol } from '#/protocols/load-protocol';
+
+/**
+ * Loads a lesson's puzzles, which may be none. They are one chunk, which is cached offline with the lesson.
+ * @param lesson The lesson's slug.
+ * @throws If the chunk can't be fetched, or a puzzle has no recorded solution.
+ */
+export async function loadPuzzles(lesson: string): Promise<LoadedPuzzle[]> {
+  const load = Object.hasOwn(puzzleLoaders, lesson) ? puzzleLoaders[lesson] : undefined;
+  if (!load) return [];
+  const { puzzles, solutions } = await load();
+  return Promise.all(
+    puzzles.map(async (puzzle) => {
+      const solution = solutions[puzzle.id];
+      if (!solution)
+        throw new Error(`${puzzle.id} has no solution. Run: npm run lab -- puzzles ${lesson} --record`);
+      return { puzzle, solution, module: await loadProtocol(puzzle.scenario.protocol) };
+    }),
+  );
+}
