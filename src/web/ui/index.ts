@@ -14,8 +14,6 @@ export {
 } from './buttons/Button';
 export { CopyButton, type CopyButtonProps } from './buttons/CopyButton';
 export { CARD_ICONS } from './card-icons';
-export { Chip, type ChipProps } from './content/Chip';
-export { ChipMark, type ChipShape, chipShapes } from './content/ChipMark';
 export { Disclosure, type DisclosureProps } from './content/Disclosure';
 export { ErrorBoundary, type ErrorBoundaryProps, type Failure } from './content/ErrorBoundary';
 export { Kbd } from './content/Kbd';
@@ -52,6 +50,4 @@ export { Popover, type PopoverProps } from './overlays/Popover';
 export { type Toast, ToastProvider, useToast } from './overlays/Toasts';
 export { preloadedFonts } from './preloaded-fonts';
 export { getShortcutKey, isSlashKey } from './shortcut-key';
-export type { Hue } from './tokens';
-export { hues } from './tokens';
 export { useMediaQuery } from './use-media-query';

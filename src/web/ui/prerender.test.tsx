@@ -69,12 +69,12 @@ const samples: Record<string, ReactNode> = {
       columns={[{ id: 'a', header: 'A', cell: (row) => row, align: 'end', rowHeader: true }]}
     />
   ),
-  chips: ui.chipShapes.map((shape) => (
-    <ui.Chip key={shape} shape={shape} hue="blue" onClick={noop} highlighted>
-      {shape} <ui.Kbd>K</ui.Kbd>
+  inline: (
+    <p>
+      <ui.Kbd>K</ui.Kbd>
       <ui.VisuallyHidden>x</ui.VisuallyHidden>
-    </ui.Chip>
-  )),
+    </p>
+  ),
   icons: Object.entries(ui)
     .filter(([name]) => name.endsWith('Icon'))
     .map(([name, Icon]) => {
@@ -100,7 +100,7 @@ test('covers every exported component', () => {
   const components = Object.entries(ui)
     .filter(
       ([name, value]) =>
-        /^[A-Z]/.test(name) && typeof value === 'function' && !/ChipMark|DragDetector|Icon$/.test(name),
+        /^[A-Z]/.test(name) && typeof value === 'function' && !/DragDetector|Icon$/.test(name),
     )
     .map(([name]) => name);
   expect(components.filter((name) => !rendered.includes(`"${name}"`))).toEqual([]);

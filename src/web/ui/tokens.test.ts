@@ -1,7 +1,33 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { ciede2000, getColourDifference, getContrastRatio, type Vision } from './colour.fixture';
-import { backgrounds, type ColourName, graphicColours, hues, lengths, palette, textColours } from './tokens';
+
+const backgrounds = ['paper', 'surface', 'sunk', 'well'] as const;
+
+/** Text colours, with a contrast of at least 4.5:1 on every background. */
+const textColours = [
+  'ink',
+  'ink-2',
+  'ink-3',
+  'link',
+  'blue-text',
+  'teal-text',
+  'amber-text',
+  'vermilion-text',
+  'plum-text',
+  'slate-text',
+] as const;
+
+/** The six categorical colours. */
+const hues = ['blue', 'teal', 'amber', 'vermilion', 'plum', 'slate'] as const;
+
+/** Colours for shapes, with a contrast of at least 3:1 on every background. */
+const graphicColours = [...hues, 'edge', 'link', 'ink'] as const;
+
+type ColourName =
+  | (typeof backgrounds | typeof textColours | typeof graphicColours)[number]
+  | `on-${(typeof hues)[number]}`
+  | 'rule';
 
 const css = readFileSync(new URL('./tokens.css', import.meta.url), 'utf8');
 
@@ -14,23 +40,26 @@ function findDeclarations(source: string, selector: string): Record<string, stri
     );
 }
 
-const mergeColourRules = (rules: Record<string, string>[]): Record<string, string> =>
+const mergeColourRules = (rules: Record<string, string>[]): Record<ColourName, string> =>
   Object.assign({}, ...rules.filter((rule) => rule.paper?.startsWith('#')));
 
+const palette = {
+  light: mergeColourRules(findDeclarations(css, '[data-theme="light"]')),
+  dark: mergeColourRules(findDeclarations(css, '[data-theme="dark"]')),
+};
+
 describe('tokens.css', () => {
-  test('matches the light palette, on the root and in a nested theme', () => {
+  test('has the same light colours on the root and in a nested theme', () => {
     expect(mergeColourRules(findDeclarations(css, ':root'))).toEqual(palette.light);
-    expect(mergeColourRules(findDeclarations(css, '[data-theme="light"]'))).toEqual(palette.light);
   });
 
-  test('matches the dark palette, by system preference and by attribute', () => {
+  test('has the same dark colours by system preference and by attribute', () => {
     expect(mergeColourRules(findDeclarations(css, ':root:not([data-theme="light"])'))).toEqual(palette.dark);
-    expect(mergeColourRules(findDeclarations(css, '[data-theme="dark"]'))).toEqual(palette.dark);
   });
 
-  test('matches the lengths', () => {
-    const root = Object.assign({}, ...findDeclarations(css, ':root'));
-    for (const [name, px] of Object.entries(lengths)) expect(root[name]).toBe(`${px}px`);
+  test.each(['light', 'dark'] as const)('defines every checked colour in the %s theme', (theme) => {
+    for (const name of [...backgrounds, ...textColours, ...graphicColours])
+      expect(palette[theme][name], name).toMatch(/^#[0-9a-f]{6}$/);
   });
 
   test('overrides every colour in forced-colours mode', () => {

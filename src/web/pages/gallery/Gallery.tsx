@@ -8,10 +8,7 @@ import {
   Button,
   ButtonRow,
   Checkbox,
-  Chip,
-  chipShapes,
   Disclosure,
-  hues,
   Notice,
   NumberField,
   PlayIcon,
@@ -28,7 +25,7 @@ const OPTIONS = [
   { value: 'twice', label: 'Twice' },
 ];
 
-/** Buttons, fields, chips and notices in their various states. */
+/** Buttons, fields and notices in their various states. */
 function ComponentSamples() {
   const [level, setLevel] = useState(50);
   const [isOn, setOn] = useState(true);
@@ -65,18 +62,6 @@ function ComponentSamples() {
         <RadioGroup legend="How often" value={choice} options={OPTIONS} onChange={setChoice} />
         <Switch label="Retry" checked={isOn} onChange={setOn} />
         <Checkbox label="Disk lost" checked={isOn} onChange={setOn} />
-      </section>
-      <section aria-label="Chips">
-        <h3>Chips</h3>
-        <p>
-          {chipShapes.map((shape, i) => (
-            <span key={shape}>
-              <Chip shape={shape} hue={hues[i % hues.length]}>
-                {shape}
-              </Chip>{' '}
-            </span>
-          ))}
-        </p>
       </section>
       <section aria-label="Notices">
         <h3>Notices</h3>
