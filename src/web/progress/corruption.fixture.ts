@@ -55,6 +55,7 @@ const validProgress = {
       hasComparedSolution: true,
     },
   },
+  puzzles: { 'pay-twice': { moves: ['wait'], hints: 1, best: ['wait'], movedAtMs: 4, bestRevision: 0 } },
   lessons: Object.fromEntries(slugs.map((slug, i) => [slug, createLesson(i + 1)])),
   runs: { neither: [{ ...createRun(1), savedAtMs: 1 }], raft: [{ ...createRun(2), savedAtMs: 2 }] },
   route: { name: 'interview', updatedAtMs: 5 },

@@ -29,6 +29,7 @@ import {
   type Progress,
   type StoredRun,
 } from './progress';
+import { emptyPuzzleProgress, hasSameMoves, mergePuzzles, type PuzzleProgress } from './puzzle-progress';
 
 /** The singular and plural of everything that an import counts. */
 const ITEM_NAMES = {
@@ -37,6 +38,7 @@ const ITEM_NAMES = {
   run: ['1 run', '# runs'],
   draft: ['1 draft', '# drafts'],
   exercise: ['the hints or result of 1 exercise', 'the hints or results of # exercises'],
+  puzzle: ['progress in 1 puzzle', 'progress in # puzzles'],
   checklist: ['1 checklist entry', '# checklist entries'],
   route: ['the chosen route', 'the chosen routes'],
 } as const;
@@ -124,6 +126,22 @@ class Importer {
     return mergeExercises(own, { ...file, drafts, removed: [] });
   }
 
+  importPuzzle(own: PuzzleProgress, file: PuzzleProgress): PuzzleProgress {
+    const takesMoves = own.moves.length === 0 && file.moves.length > 0;
+    // Even a shorter win doesn't replace the learner's, because it may be for an older version of the puzzle.
+    const puzzle = mergePuzzles(own, {
+      ...file,
+      best: own.best ?? file.best,
+      movedAtMs: own.movedAtMs + Number(takesMoves),
+      bestRevision: own.bestRevision,
+    });
+    const skipsMoves = file.moves.length > 0 && !hasSameMoves(file.moves, puzzle.moves);
+    const skipsWin = own.best && file.best && file.best.length < own.best.length;
+    if (puzzle !== own) this.count(this.added, 'puzzle');
+    if (skipsMoves || skipsWin) this.count(this.skipped, 'puzzle');
+    return puzzle;
+  }
+
   importChecklist(own: Checklist, file: Checklist): Checklist {
     const ownCalls = own.calls.filter(isFilled);
     const newCalls = file.calls.filter(
@@ -177,6 +195,9 @@ export function importProgress(
     practice: importRecord(own.practice, file.practice, [], (a, b) => importer.importAnswers(a, b)),
     exercises: importRecord(own.exercises, file.exercises, emptyExerciseProgress, (a, b) =>
       importer.importExercise(a, b),
+    ),
+    puzzles: importRecord(own.puzzles, file.puzzles, emptyPuzzleProgress, (a, b) =>
+      importer.importPuzzle(a, b),
     ),
   };
   return { progress, added: importer.added, skipped: importer.skipped };

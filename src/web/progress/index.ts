@@ -12,6 +12,7 @@ export {
   getFirstAnswers,
   getLessonProgress,
   getLessonStatus,
+  getPuzzleProgress,
   hasStartedCourse,
   type LessonStatus,
   type PracticeAnswer,

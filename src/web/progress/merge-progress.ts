@@ -17,6 +17,7 @@ import {
   restartQuiz,
   type StoredRun,
 } from './progress';
+import { mergePuzzles } from './puzzle-progress';
 
 const canonicalJsonCache = new WeakMap<object, string>();
 
@@ -173,6 +174,7 @@ export function mergeProgress(first: Progress, second: Progress): Progress {
       second.checklist.updatedAtMs > first.checklist.updatedAtMs ? second.checklist : first.checklist,
     practice: mergeRecords(first.practice, second.practice, mergePracticeAnswers),
     exercises: mergeRecords(first.exercises, second.exercises, mergeExercises),
+    puzzles: mergeRecords(first.puzzles, second.puzzles, mergePuzzles),
     resetAtMs: first.resetAtMs,
     runsDeletedAtMs: lastToDeleteRuns.runsDeletedAtMs,
   };

@@ -9,8 +9,10 @@ import { type ExerciseProgress, emptyExerciseProgress, mergeExercises } from './
 import { exceedsLessonLimits, isRunTooLong, MAX_CHARACTERS, MAX_KEYS, trimLesson, trimRun } from './limits';
 import { mergePracticeAnswers } from './merge-progress';
 import { emptyLessonProgress, emptyProgress, type LessonProgress, type Progress, VERSION } from './progress';
+import type { PuzzleProgress } from './puzzle-progress';
 import {
   attemptSchema,
+  bestMovesSchema,
   booleanSchema,
   callSchema,
   cellSchema,
@@ -19,6 +21,7 @@ import {
   dateSchema,
   draftSchema,
   draftVersionSchema,
+  movesSchema,
   practiceAnswerSchema,
   predictionSchema,
   routeNameSchema,
@@ -181,6 +184,22 @@ class FieldParser {
     return [exercise];
   }
 
+  parsePuzzle(value: unknown, path: string): PuzzleProgress[] {
+    if (!isJsonObject(value)) {
+      this.invalidPaths.push(path);
+      return [];
+    }
+    return [
+      {
+        moves: this.parseField(movesSchema, value.moves, [], `${path}.moves`),
+        hints: this.parseField(countSchema, value.hints, 0, `${path}.hints`),
+        best: this.parseField(bestMovesSchema, value.best, null, `${path}.best`),
+        movedAtMs: this.parseField(timestampSchema, value.movedAtMs, 0, `${path}.movedAtMs`),
+        bestRevision: this.parseField(countSchema, value.bestRevision, 0, `${path}.bestRevision`),
+      },
+    ];
+  }
+
   parseLesson(value: unknown, path: string): LessonProgress[] {
     if (!isJsonObject(value)) {
       this.invalidPaths.push(path);
@@ -271,6 +290,7 @@ function parseFields(value: JsonObject, maxKeys: number): ParseResult {
     exercises: parser.parseRecord(value.exercises, 'exercises', (item, path) =>
       parser.parseExercise(item, path),
     ),
+    puzzles: parser.parseRecord(value.puzzles, 'puzzles', (item, path) => parser.parsePuzzle(item, path)),
     resetAtMs: parseTimestamp(value.resetAtMs, 'resetAtMs'),
     runsDeletedAtMs: parseTimestamp(value.runsDeletedAtMs, 'runsDeletedAtMs'),
   };

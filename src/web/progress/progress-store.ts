@@ -5,6 +5,8 @@
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
+import { MAX_MOVES } from '#/course/puzzles/play-limits';
+import type { SavedPlay } from '#/course/puzzles/solution';
 import { MAX_STEPS } from '#/engine/scenario/link/constants';
 import type { SafeStorage } from '#/web/ui/safe-storage';
 import { MAX_ATTEMPTS, type SavedRun } from './answer';
@@ -18,12 +20,14 @@ import {
   getExerciseProgress,
   getLessonProgress,
   getOwn,
+  getPuzzleProgress,
   KEY_PREFIX,
   type LessonProgress,
   type PracticeAnswer,
   type Progress,
 } from './progress';
 import { type LoadParser, type ProgressParser, ProgressSync } from './progress-sync';
+import { hasSameMoves, mergePuzzles, type PuzzleProgress } from './puzzle-progress';
 import { formatStorageWarning, healthyStatus, type StorageStatus } from './storage-status';
 import { clampTimestamps, formatLocalDate, nextLogicalTime } from './timestamps';
 
@@ -83,6 +87,13 @@ export interface ProgressStore {
   showHints(slug: string, count: number): void;
   /** Records that the solution was opened, and whether the exercise was solved by then. */
   viewSolution(slug: string): void;
+  /**
+   * Saves a puzzle's moves. Its hints never decrease, and its best win never gets longer.
+   * @param isWin Grades moves. A stored win that fails it, because the puzzle has changed, yields to any new one.
+   */
+  savePlay(id: string, play: SavedPlay, isWin: (moves: readonly string[]) => boolean): void;
+  /** Puts puzzles back at their start. Their wins and hints stay on record. */
+  restartPuzzles(ids: readonly string[]): void;
   /** Saves a run under its scenario's name. */
   saveRun(scenario: string, run: SavedRun): void;
   /** Deletes saved runs to free space. Answers are kept. */
@@ -101,6 +112,7 @@ export interface ProgressStore {
 }
 
 const LONG_RUN_NOTICE = `Only the first ${MAX_STEPS} steps of this run were saved.`;
+const LONG_PLAY_NOTICE = `A puzzle keeps at most ${MAX_MOVES} moves. Undo some, or start it again.`;
 const LESSON_LIMIT_NOTICE = `Part of this wasn’t saved. The lab keeps ${MAX_ATTEMPTS} attempts per question, and ${MAX_STEPS} steps per run.`;
 
 export function createProgressStore(
@@ -165,6 +177,19 @@ export function createProgressStore(
     });
   }
 
+  function updatePuzzle(id: string, update: (puzzle: PuzzleProgress) => Partial<PuzzleProgress>): void {
+    updateProgress((progress, nowMs) => {
+      const before = getPuzzleProgress(progress, id);
+      const after = { ...before, ...update(before) };
+      const movedAtMs = hasSameMoves(before.moves, after.moves)
+        ? before.movedAtMs
+        : nextLogicalTime(before.movedAtMs, nowMs);
+      // On a tie the new moves must win: a damaged timestamp can be too large to increase.
+      const puzzle = mergePuzzles({ ...after, movedAtMs }, before);
+      return { ...progress, puzzles: { ...progress.puzzles, [id]: puzzle } };
+    });
+  }
+
   return {
     store,
     ready: sync.syncAll(),
@@ -208,6 +233,16 @@ export function createProgressStore(
         hasViewedSolution: exercise.hasViewedSolution || !exercise.isSolved,
         hasComparedSolution: exercise.hasComparedSolution || exercise.isSolved,
       })),
+    savePlay(id, { moves, hints, best }, isWin) {
+      if (moves.length > MAX_MOVES) return store.setState({ notice: LONG_PLAY_NOTICE });
+      updatePuzzle(id, (stored) => {
+        const isOutdated = best && stored.best && !hasSameMoves(best, stored.best) && !isWin(stored.best);
+        return { moves, hints, best, bestRevision: stored.bestRevision + (isOutdated ? 1 : 0) };
+      });
+    },
+    restartPuzzles(ids) {
+      for (const id of ids) updatePuzzle(id, () => ({ moves: [] }));
+    },
     saveRun(scenario, run) {
       // The storage warning already says that new runs aren't saved.
       if (sync.isAtRunLimit) return;

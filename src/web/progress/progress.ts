@@ -6,6 +6,7 @@
 import type { Attempt, Confidence, SavedRun } from './answer';
 import { type Checklist, emptyChecklist } from './checklist';
 import { type ExerciseProgress, emptyExerciseProgress } from './exercise-progress';
+import { emptyPuzzleProgress, type PuzzleProgress } from './puzzle-progress';
 
 export const VERSION = 5;
 
@@ -71,6 +72,8 @@ export interface Progress {
   readonly practice: Readonly<Record<string, readonly PracticeAnswer[]>>;
   /** Keyed by the exercise's slug. The drafts of the learner's own designs are under `design`. */
   readonly exercises: Readonly<Record<string, ExerciseProgress>>;
+  /** Keyed by the puzzle's id, wherever it was played. Plays of removed puzzles are retained. */
+  readonly puzzles: Readonly<Record<string, PuzzleProgress>>;
   /**
    * Logical timestamps of the last reset and of the last deletion of runs. A copy that hasn't seen the latest
    * one loses its data, or its runs, in a merge.
@@ -87,6 +90,7 @@ export const emptyProgress: Progress = {
   checklist: emptyChecklist,
   practice: {},
   exercises: {},
+  puzzles: {},
   resetAtMs: 0,
   runsDeletedAtMs: 0,
 };
@@ -116,6 +120,9 @@ export const getLessonProgress = (progress: Progress, slug: string): LessonProgr
 
 export const getExerciseProgress = (progress: Progress, slug: string): ExerciseProgress =>
   getOwn(progress.exercises, slug) ?? emptyExerciseProgress;
+
+export const getPuzzleProgress = (progress: Progress, id: string): PuzzleProgress =>
+  getOwn(progress.puzzles, id) ?? emptyPuzzleProgress;
 
 /** Returns the first attempt ever at each question, by question id, however often the quiz was started again. */
 export function getFirstAnswers({ answers, firstAnswers }: LessonProgress): LessonProgress['firstAnswers'] {

@@ -2,6 +2,7 @@
 
 import * as z from 'zod/mini';
 import { MAX_SOURCE_LENGTH } from '#/course/exercises/code-error';
+import { MAX_MOVE_LENGTH, MAX_MOVES } from '#/course/puzzles/play-limits';
 import { step } from '#/engine/scenario/schema/command';
 import { type Attempt, confidences, retiredKinds } from './answer';
 import { type Call, checklistAnswers, MAX_CALL_NAME_LENGTH, MAX_CUSTOM_ITEM_LENGTH } from './checklist';
@@ -78,6 +79,11 @@ export const storedRunSchema: z.ZodMiniType<StoredRun> = z.strictObject({
   knobs,
   savedAtMs: timestampSchema,
 }) as never;
+
+export const movesSchema = z
+  .array(z.string().check(z.maxLength(MAX_MOVE_LENGTH)))
+  .check(z.maxLength(MAX_MOVES));
+export const bestMovesSchema = z.nullable(movesSchema);
 
 type Cell = LessonProgress['challenge']['cells'][string];
 export const cellSchema: z.ZodMiniType<Cell> = z.strictObject({ run: savedRun, hints: countSchema }) as never;

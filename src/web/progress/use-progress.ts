@@ -8,6 +8,7 @@ import { createSafeStorage } from '#/web/ui/safe-storage';
 import {
   getLessonProgress,
   getLessonStatus,
+  getPuzzleProgress,
   hasStartedCourse,
   type LessonProgress,
   type LessonStatus,
@@ -21,6 +22,7 @@ import {
   type ProgressState,
   type ProgressStore,
 } from './progress-store';
+import type { PuzzleProgress } from './puzzle-progress';
 import type { StorageStatus } from './storage-status';
 
 let instance: ProgressStore | null = null;
@@ -50,6 +52,10 @@ export function useLessonProgress(slug: string): LessonProgress {
 
 export function useLessonStatus(slug: string): LessonStatus {
   return useProgress((state) => getLessonStatus(getLessonProgress(state.progress, slug)));
+}
+
+export function usePuzzleProgress(id: string): PuzzleProgress {
+  return useProgress((state) => getPuzzleProgress(state.progress, id));
 }
 
 /** Returns a storage problem to show to the learner, or null. */
