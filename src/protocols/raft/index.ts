@@ -17,6 +17,7 @@ import { mutants } from './mutants';
 import { clusterScene } from './scenes/cluster-scene';
 import { electionScene } from './scenes/election-scene';
 import { logScene } from './scenes/log-scene';
+import { voteScene } from './scenes/vote-scene';
 import { server } from './server';
 import { clusterSpec } from './spec';
 import { INITIAL_VALUE } from './state';
@@ -64,7 +65,7 @@ export const raft: ProtocolModule = {
   labels: raftLabels,
   clientRole: 'client',
   displays: { cluster: clusterDisplay, election: electionDisplay },
-  scenes: { cluster: clusterScene, election: electionScene, log: logScene },
+  scenes: { cluster: clusterScene, election: electionScene, log: logScene, vote: voteScene },
   selectLastingEffects: selectRecentLeaders,
   invariants,
   goals,

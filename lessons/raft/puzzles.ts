@@ -1,0 +1,166 @@
+import { anyOf, crash, definePuzzles, ms, not, now, restart, run, say } from '#/course/author';
+import lessonScenario from './scenario';
+
+/** With this seed, S2's timer ends first, then S3's, and then S2's again. */
+const scenario = {
+  ...lessonScenario,
+  scene: 'vote',
+  seed: 70,
+  knobs: lessonScenario.knobs.filter(({ id }) => id !== 'election-max'),
+  primaryKnobs: ['loss'],
+  params: { electionMinUs: 1000 * ms, electionMaxUs: 3000 * ms, heartbeatUs: 0 },
+};
+const AFTER_TWO_TIMEOUTS_US = 1900 * ms;
+const AFTER_THREE_TIMEOUTS_US = 2500 * ms;
+/** Keeps logs out of the puzzles that are only about votes. */
+const withoutWrites = { params: { mutant: 'skips-the-no-op' } };
+const electS3 = ['deliver RequestVote 1 S3>S1', 'deliver Vote 1 S1>S3'];
+
+const leads = (server: string) => now.node(server, { state: { role: 'leader' } });
+const hasVoted = (server: string, votedFor: string) => now.node(server, { state: { votedFor } });
+const hasOldWrite = (server: string) => now.node(server, { durable: { log: [{ term: 1 }] } });
+const isInTerm = (server: string, currentTerm: number) => now.node(server, { state: { currentTerm } });
+const hasRestarted = (node: string) => run.has({ type: 'crashed', node });
+const hasTwoCrowns = run.counts('servers that act as leader', 2);
+
+const restarts = ['S1', 'S2', 'S3'].flatMap((server) =>
+  (['kept', 'lost'] as const).map((disk) => ({
+    id: `${server.toLowerCase()}-disk-${disk}`,
+    label: `Restart ${server} with ${disk === 'kept' ? 'its' : 'an empty'} disk`,
+    menu: 'Restart',
+    commands: [crash(server, { disk }), restart(server)],
+    // No restart can help in term 2, and the search stays small.
+    when: [isInTerm('S2', 1)],
+  })),
+);
+
+export default definePuzzles(
+  {
+    kind: 'break',
+    id: 'elect',
+    title: 'Make S3 win the election',
+    rules:
+      'When a server’s timer (the ring) ends, it starts its next round, or “term”, votes for itself and asks the others. Each server has one vote per term. Two votes win. S2 has already asked.',
+    concept: 'Raft leader election',
+    hints: [
+      'S2 asked first, but you decide whose request arrives first.',
+      'Deliver nothing until S3 asks too. Which server still has its vote then?',
+    ],
+    scenario,
+    variant: withoutWrites,
+    network: {
+      holds: ['RequestVote', 'Vote', 'AppendEntries'],
+      untilUs: AFTER_TWO_TIMEOUTS_US,
+      opening: ['wait'],
+    },
+    goals: [say('S3 is the leader', leads('S3'))],
+    explanations: [
+      say(
+        'S2 asked first, but S3’s request reached S1 first, and S1 has only one vote per term. Among servers with the same data, timing decides which one wins. It can’t make both win a term: that takes four votes, and there are three.',
+      ),
+    ],
+    deadEnds: [
+      say('S3 has given its only vote in term 1 to S2, so S3 can’t win this election.', hasVoted('S3', 'S2')),
+      say('S1 and S2 have both voted for S2, so S3 can’t get two votes in term 1.', hasVoted('S1', 'S2')),
+    ],
+  },
+  {
+    kind: 'break',
+    id: 'two-crowns',
+    title: 'Make two leaders, and test both',
+    rules:
+      'S3 leads term 1 until it hears of a later term. Every new leader sends a write, which is saved once another server answers “copied”. Servers refuse writes from an earlier term.',
+    concept: 'Stale leader',
+    hints: [
+      'A server that hears nothing from S3 starts term 2. What must S3 never find out?',
+      'Elect S2 with S1’s vote. Only then deliver both leaders’ writes to S1.',
+    ],
+    scenario,
+    network: {
+      holds: ['RequestVote', 'Vote', 'AppendEntries', 'Appended'],
+      untilUs: AFTER_THREE_TIMEOUTS_US,
+      opening: [
+        'wait',
+        'wait',
+        ...electS3,
+        'drop RequestVote 1 S2>S1',
+        'drop RequestVote 1 S2>S3',
+        'drop RequestVote 1 S3>S2',
+      ],
+    },
+    goals: [
+      say('Two leaders', hasTwoCrowns),
+      say('S2’s write saved', now.node('S2', { state: { commitIndex: 1 } })),
+      say(
+        'S3’s write refused',
+        now.waiting({ kind: 'Appended', to: 'S3' }),
+        not(anyOf(hasOldWrite('S1'), hasOldWrite('S2'))),
+      ),
+    ],
+    explanations: [
+      say(
+        'S3 never heard of term 2, so it still thinks that it leads. But its write needs a second server, and both others now refuse term 1. Raft allows two leaders in different terms, because the old leader can’t save a new write.',
+      ),
+    ],
+    deadEnds: [
+      say('S3 has heard of term 2, so it has stopped leading.', not(leads('S3'))),
+      say('S2 has heard from its leader, so it won’t start an election for now.', hasOldWrite('S2')),
+      say(
+        'S1 was still in term 1, so it copied S3’s write. Now it won’t vote for S2, which lacks that write.',
+        hasOldWrite('S1'),
+      ),
+    ],
+  },
+  {
+    kind: 'break',
+    id: 'one-term',
+    title: 'Make two leaders in the same term',
+    rules:
+      'S2 and S3 both want to lead term 1. Each needs two votes, and each server has one vote per term. You may restart one server, once: with its disk, or with an empty disk.',
+    concept: 'Durable votes',
+    hints: [
+      'Two winners need four votes, and there are three servers. How does a server know that it has voted?',
+      'Let S1 vote. Then make it forget, before the other request arrives.',
+    ],
+    scenario,
+    variant: withoutWrites,
+    network: {
+      holds: [
+        'RequestVote',
+        'Vote',
+        { kind: 'AppendEntries', to: 'S2' },
+        { kind: 'AppendEntries', to: 'S3' },
+      ],
+      untilUs: AFTER_THREE_TIMEOUTS_US,
+      opening: ['wait', 'wait', 'drop RequestVote 1 S2>S3', 'drop RequestVote 1 S3>S2'],
+      keepsLatest: ['RequestVote'],
+      actions: restarts,
+    },
+    goals: [say('Two leaders in one term', hasTwoCrowns, run.violates('election safety'))],
+    oldTrick: {
+      moves: [...electS3, 'wait', 'deliver RequestVote 2 S2>S1', 'deliver Vote 1 S1>S2'],
+      text: 'Hiding an election from S3 still makes two leaders, but of different terms: 1 and 2.',
+    },
+    explanations: [
+      say(
+        'S1 lost its vote with its disk, so it voted twice in term 1. Raft survives late messages and restarts, but only if servers remember their votes. That’s why a server that has lost its disk must rejoin as a new member.',
+      ),
+    ],
+    deadEnds: [
+      say('S2 has moved on to term 2, so it can no longer win term 1.', isInTerm('S2', 2)),
+      ...['S2', 'S3'].flatMap((server) => [
+        say(`After its restart, ${server} neither leads nor asks for votes.`, hasRestarted(server)),
+        say(
+          `${server} has heard that term 1 has a leader, so it has stopped counting votes.`,
+          now.node(server, { state: { role: 'follower' } }),
+        ),
+      ]),
+      say(
+        'S1 had no vote to forget yet, and you have used your only restart.',
+        not(run.has({ type: 'sent', kind: 'Vote' })),
+      ),
+      say('S1’s vote is still on its disk, so S1 will refuse the other server.', hasRestarted('S1')),
+      say('S1 remembered its vote and refused. No request for term 1 is left.'),
+    ],
+  },
+);

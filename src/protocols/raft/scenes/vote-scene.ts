@@ -1,0 +1,101 @@
+/** An election in detail, for puzzles: the term on each message, the vote on each disk, and a leader's first write. */
+
+import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
+import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
+import type { NodeView } from '#/engine/sim';
+import { getTermAndVote } from '../disk';
+import type { ServerState } from '../state';
+import type { RaftDisk, RaftMessages } from '../types';
+import { describeElection, type ServerEvent, toServerEvent } from './describe-election';
+import { electionScene } from './election-scene';
+import { drawCornerServer, drawVote, placeBeside, placeCorners } from './server-marks';
+
+const isWriteSaved = ({ commitIndex, noOpIndex }: ServerState) => commitIndex >= noOpIndex;
+
+function drawServer(run: SceneRun, server: NodeView): Mark[] {
+  const node = server.id;
+  const state = getNodeState<ServerState>(server);
+  const { votedFor } = getTermAndVote(getNodeDisk<RaftDisk>(server));
+  const label = { type: 'text', node, size: run.pick(18, 16) } as const;
+  const marks: Mark[] = [
+    ...drawCornerServer(run, server),
+    {
+      ...label,
+      ...placeBeside(run, node, 0),
+      text: votedFor ? `disk: voted ${votedFor}` : 'disk: no vote',
+      isLight: !votedFor,
+    },
+  ];
+  if (state?.role === 'leader' && state.noOpIndex > 0) {
+    const isSaved = isWriteSaved(state);
+    marks.push({
+      ...label,
+      ...placeBeside(run, node, 1),
+      text: isSaved ? 'write saved' : 'write not saved',
+      tone: isSaved ? 'ok' : 'waiting',
+    });
+  }
+  return marks;
+}
+
+function describeReplication({ trigger, name, previous, state }: ServerEvent): string | null {
+  if (trigger.type !== 'delivered') return null;
+  const { kind, body } = asMessage<RaftMessages>(trigger);
+  if (kind === 'AppendEntries')
+    return body.entries.length > 0
+      ? `${name} copies ${trigger.from}’s write, and restarts its timer.`
+      : `${name} hears that ${trigger.from} leads, and follows it.`;
+  if (state.noOpIndex === 0) return null;
+  if (previous?.role !== 'leader') return `${name} no longer leads, and ignores this answer.`;
+  return isWriteSaved(previous)
+    ? `${name}’s write was already saved.`
+    : `${name}’s write is saved: two of three servers have it.`;
+}
+
+export const voteScene: Scene = {
+  place: placeCorners,
+
+  draw: (run) => [
+    ...run.view.nodes.flatMap((server) => drawServer(run, server)),
+    {
+      type: 'text',
+      at: run.pick<Point>([20, 20], [4, 14]),
+      text: 'T1 = term 1',
+      size: 15,
+      align: 'start',
+      isLight: true,
+    },
+  ],
+
+  drawMessage(message) {
+    const { kind, body } = asMessage<RaftMessages>(message);
+    const size = 15;
+    switch (kind) {
+      case 'RequestVote':
+        return { text: `vote? T${body.term}`, tone: 'waiting', size };
+      case 'Vote':
+        return {
+          ...drawVote(body.voteGranted, size),
+          text: `${body.voteGranted ? 'yes' : 'no'} T${body.term}`,
+        };
+      case 'AppendEntries':
+        return {
+          text: `${body.entries.length > 0 ? 'write' : 'I lead'} T${body.term}`,
+          tone: 'stored',
+          size,
+        };
+      case 'Appended':
+        if (!body.success) return { text: `no, T${body.term}!`, look: 'solid', size };
+        return body.matchIndex > 0 ? { text: 'copied', tone: 'stored', look: 'solid', size } : null;
+      default:
+        return null;
+    }
+  },
+
+  describeEvent(event) {
+    const serverEvent = toServerEvent(event);
+    return serverEvent && describeElection(serverEvent, describeReplication);
+  },
+
+  summarize: electionScene.summarize,
+};
