@@ -46,7 +46,7 @@ export function formatMove(play: Play, move: Move): string {
   if (move.type === 'wait') return 'Wait';
   if (move.type === 'action') return move.action.label;
   const [from, to] = [move.message.sent.from, move.message.sent.to].map(createNamer(play));
-  return `${move.type === 'drop' ? 'Throw away' : 'Deliver'} ${formatMessage(play, move.message)} from ${from} to ${to}`;
+  return `${move.type === 'drop' ? 'Drop' : 'Deliver'} ${formatMessage(play, move.message)} from ${from} to ${to}`;
 }
 
 const isTrigger = (entry: Entry): entry is SceneEvent['trigger'] =>

@@ -24,6 +24,7 @@ export class Play {
   readonly moves: readonly Move[];
   /** Null at the puzzle's start. */
   readonly previous: Play | null;
+  private readonly successors = new Map<string, Play>();
 
   private constructor(
     readonly network: ManualNetwork,
@@ -89,8 +90,13 @@ export class Play {
     return [...moves, ...drops];
   }
 
+  /** The same moves always give the same object. */
   after(move: Move): Play {
-    return new Play(this.network, this.undroppable, { play: this, move, isOpening: false });
+    const next =
+      this.successors.get(move.id) ??
+      new Play(this.network, this.undroppable, { play: this, move, isOpening: false });
+    this.successors.set(move.id, next);
+    return next;
   }
 
   /** @throws {SimulationError} If a move is impossible when its turn comes. */

@@ -39,6 +39,15 @@ export interface ListedPuzzle extends Pick<Puzzle, 'id' | 'kind' | 'title'> {
   readonly par: number | null;
 }
 
+/** A learner's work on a puzzle. Moves are as in `isSolvedBy`. */
+export interface SavedPlay {
+  readonly moves: readonly string[];
+  /** How many hints were shown. */
+  readonly hints: number;
+  /** The best moves that solved it, or null. */
+  readonly best: readonly string[] | null;
+}
+
 /** Returns an empty list for an unknown design. */
 export const getTrialResults = ({ designs = {} }: Solution, design: string): readonly TrialResult[] =>
   Object.hasOwn(designs, design) ? (designs[design] ?? []) : [];

@@ -3,6 +3,7 @@
  * A lesson's failure table starts this worker, so the jobs of the labs import their code on demand.
  */
 
+import type { BreakPuzzle } from '#/course/schema/puzzle';
 import type { FailureTable } from '#/engine/scenario/failure-table';
 import type { FuzzProgress, FuzzScenarioOptions, FuzzScenarioResult } from '#/engine/scenario/fuzz';
 import type { KnobAnalysisRequest } from '#/engine/scenario/knob-analyzer';
@@ -57,6 +58,19 @@ export async function fuzz(
 /** Explores every schedule within the scenario's bounds, reporting the number of states visited. */
 export const modelCheck = async (request: ModelCheckRequest, { report }: JobContext<number>) =>
   (await import('./model-check')).runModelCheck(request, report);
+
+/** A search on the page itself must be short, because taps wait for it. */
+const MAX_MAIN_THREAD_STATES = 1_000;
+
+/** Finds out whether a Break can still be won after some moves. */
+export async function findPuzzleOutlook(
+  { puzzle, moves }: { readonly puzzle: BreakPuzzle; readonly moves: readonly string[] },
+  { yieldToPage }: JobContext,
+) {
+  const { findOutlook, startBreak } = await import('#/course/puzzles/break');
+  const play = startBreak(puzzle, await loadProtocol(puzzle.scenario.protocol)).replay(moves);
+  return findOutlook(puzzle, play, yieldToPage && MAX_MAIN_THREAD_STATES);
+}
 
 /** Replays a shared run. The result omits the protocol module, which cannot be cloned. */
 export async function replayLink({ link, scenario }: { link: string; scenario: Scenario }) {

@@ -72,7 +72,7 @@ function toDrawnProgress({ crackAt, link }: Route, progress: number, token: Toke
 }
 
 /** A lost thing hops back, tumbles and fades. `age` goes from 0 to 1. */
-const drawFall = (shapes: readonly Shape[], from: Point, side: number, age: number): Shape =>
+export const drawFall = (shapes: readonly Shape[], from: Point, side: number, age: number): Shape =>
   group(move(from, [22 * side * age, 130 * age * age - 40 * age]), shapes, {
     rotation: 45 * side * age,
     opacity: clamp(1.6 * (1 - age)),
@@ -80,7 +80,7 @@ const drawFall = (shapes: readonly Shape[], from: Point, side: number, age: numb
 
 const CROSS = [path('M-7-7L7 7M7-7L-7 7', { stroke: '--ink-2', width: 3 })];
 
-function drawTimersAndDials({ marks, nodes, view, turned }: StageModel, now: Micros): Shape[] {
+export function drawTimersAndDials({ marks, nodes, view, turned }: StageModel, now: Micros): Shape[] {
   return marks.flatMap((mark): Shape[] => {
     const node = nodes.find(({ id }) => id === mark.node);
     if (!node) return [];

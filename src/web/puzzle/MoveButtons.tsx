@@ -1,0 +1,82 @@
+/** The moves of a Break that are not on the stage: waiting, and the puzzle's actions. */
+
+import { groups } from 'd3-array';
+import { describeEvents } from '#/course/puzzles/describe-play';
+import type { Move } from '#/course/puzzles/manual-network';
+import type { Play } from '#/course/puzzles/play';
+import { formatDuration } from '#/engine/text';
+import { attachUnits, Button, cx, Menu } from '#/web/ui';
+import styles from './Puzzle.module.css';
+
+interface MoveButtonsProps {
+  play: Play;
+  onMove: (move: Move) => void;
+  /** The id of a move whose button draws attention. */
+  suggestedMove: string | undefined;
+}
+
+/** Returns the two lines of the Wait button: how long it waits, and for what. */
+function describeWait(play: Play, wait: Move | undefined): readonly [string, string] {
+  if (!wait) return ['Wait', 'Nothing to wait for'];
+  const after = play.after(wait);
+  const durationUs = 1000 * Math.max(1, Math.round((after.view.at - play.view.at) / 1000));
+  const [event] = describeEvents(after);
+  return [`Wait ${formatDuration(durationUs)}`, event ? `Then: ${event}` : 'Time passes'];
+}
+
+/** A button that can't be used stays in its place, so that nothing shifts under a finger. */
+export function MoveButtons({ play, onMove, suggestedMove }: MoveButtonsProps) {
+  const moves = play.listMoves();
+  const wait = moves.find(({ type }) => type === 'wait');
+  const [label, preview] = describeWait(play, wait);
+  const menus = groups(play.network.rules.actions ?? [], ({ menu, label }) => menu ?? label);
+  return (
+    <>
+      <Button
+        className={cx(styles.move, styles.wait, wait && wait.id === suggestedMove && styles.suggested)}
+        unavailable={!wait}
+        data-move="wait"
+        onClick={() => wait && onMove(wait)}
+      >
+        {label} <small>{attachUnits(preview)}</small>
+      </Button>
+      {menus.map(([name, actions]) => {
+        const items = actions.map((action) => {
+          const move = moves.find((other) => other.type === 'action' && other.action.id === action.id);
+          return {
+            id: move?.id ?? action.id,
+            label: action.label,
+            unavailable: !move,
+            onSelect: () => move && onMove(move),
+          };
+        });
+        const className = cx(
+          styles.move,
+          styles.action,
+          items.some(({ id }) => id === suggestedMove) && styles.suggested,
+        );
+        const unavailable = items.every((item) => item.unavailable);
+        return items.length > 1 ? (
+          <Menu
+            key={name}
+            label={`${name}…`}
+            align="end"
+            items={items}
+            className={className}
+            unavailable={unavailable}
+          />
+        ) : (
+          <Button
+            key={name}
+            className={className}
+            unavailable={unavailable}
+            data-move={items[0]?.id}
+            onClick={items[0]?.onSelect}
+          >
+            {name}
+          </Button>
+        );
+      })}
+    </>
+  );
+}

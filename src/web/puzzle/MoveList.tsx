@@ -1,0 +1,34 @@
+import { useState } from 'react';
+import { describeMoves } from '#/course/puzzles/describe-play';
+import type { Play } from '#/course/puzzles/play';
+import { formatCount } from '#/engine/text';
+import { Button, Dialog } from '#/web/ui';
+import styles from './Puzzle.module.css';
+
+/** A button that counts a play's moves, and lists them when it is pressed. */
+export function MoveList({ play }: { play: Play }) {
+  const [isOpen, setIsOpen] = useState(false);
+  return (
+    <>
+      <Button
+        variant="quiet"
+        aria-haspopup="dialog"
+        unavailable={play.moves.length === 0}
+        onClick={() => setIsOpen(true)}
+      >
+        {formatCount(play.score, 'move')}
+      </Button>
+      <Dialog open={isOpen} onClose={() => setIsOpen(false)} title="Moves so far">
+        <ol className={styles.moves}>
+          {isOpen &&
+            describeMoves(play).map(({ move, outcome }, i) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: a move's place is its identity.
+              <li key={i}>
+                <strong>{move}.</strong> {outcome}
+              </li>
+            ))}
+        </ol>
+      </Dialog>
+    </>
+  );
+}

@@ -1,0 +1,85 @@
+/** The layout of every puzzle. It is as high as the viewport, less the CSS variable `--panel-offset`. */
+
+import { type ReactNode, type RefObject, useEffect, useRef } from 'react';
+import { CheckIcon, CloseIcon, cx } from '#/web/ui';
+import styles from './Panel.module.css';
+
+/** How the learner has done, whatever became of the system. */
+type PanelTone = 'success' | 'failure';
+
+export interface PanelProps {
+  title: string;
+  /** Wraps the title in a heading. Defaults to an `h3`. */
+  renderTitle?: ((title: string) => ReactNode) | undefined;
+  rules?: ReactNode;
+  /** Gets all the room that is left. */
+  stage: ReactNode;
+  /** Announced when it changes. Three lines are reserved for it, unless it is null. */
+  feedback: ReactNode;
+  tone?: PanelTone | undefined;
+  /** The main buttons. */
+  controls: ReactNode;
+  /** A row of quiet buttons. */
+  tools?: ReactNode;
+}
+
+/** If the focused button goes away, as a delivered message does, focuses its part of the panel instead of the page. */
+function useKeptFocus(ref: RefObject<HTMLElement | null>): void {
+  useEffect(() => {
+    const panel = ref.current as HTMLElement;
+    let focused: { readonly element: Element; readonly part: HTMLElement | null } | null = null;
+    const onFocus = ({ target }: FocusEvent) => {
+      const element = target as Element;
+      focused = { element, part: element.closest('[data-keeps-focus]') };
+    };
+    const observer = new MutationObserver(() => {
+      if (focused && !focused.element.isConnected && document.activeElement === document.body)
+        focused.part?.focus({ preventScroll: true });
+    });
+    panel.addEventListener('focusin', onFocus);
+    observer.observe(panel, { childList: true, subtree: true });
+    return () => {
+      panel.removeEventListener('focusin', onFocus);
+      observer.disconnect();
+    };
+  }, [ref]);
+}
+
+export function Panel({ title, renderTitle, rules, stage, feedback, tone, controls, tools }: PanelProps) {
+  const ref = useRef<HTMLDivElement>(null);
+  useKeptFocus(ref);
+  return (
+    <div ref={ref} className={styles.container} data-part="panel" data-tone={tone}>
+      <div className={styles.panel}>
+        <div className={styles.intro}>
+          {renderTitle ? renderTitle(title) : <h3>{title}</h3>}
+          {rules && <div className={styles.rules}>{rules}</div>}
+        </div>
+        <div className={styles.stage} tabIndex={-1} data-keeps-focus>
+          {stage}
+        </div>
+        <div className={styles.response} tabIndex={-1} data-keeps-focus>
+          <div
+            className={cx(styles.feedback, feedback !== null && styles.reserved)}
+            role="status"
+            data-part="feedback"
+          >
+            {feedback}
+          </div>
+          <div className={styles.controls}>{controls}</div>
+          {tools && <div className={styles.tools}>{tools}</div>}
+        </div>
+      </div>
+    </div>
+  );
+}
+
+/** The first words of feedback, which say how the learner has done. */
+export function Verdict({ tone, children }: { tone: PanelTone; children: ReactNode }) {
+  return (
+    <strong className={cx(styles.verdict, styles[tone])}>
+      {tone === 'success' ? <CheckIcon /> : <CloseIcon />}
+      {children}
+    </strong>
+  );
+}

@@ -1,0 +1,181 @@
+// biome-ignore-all lint/nursery/noInlineStyles: the piles are never prerendered.
+/** Draws a play on the stage, with a button for each pile of waiting messages. */
+
+import { type CSSProperties, useEffect, useMemo } from 'react';
+import { formatMove } from '#/course/puzzles/describe-play';
+import { createMessageMove, type Move } from '#/course/puzzles/manual-network';
+import type { Play } from '#/course/puzzles/play';
+import { clamp, getDirection, interpolate, move, subtract } from '#/web/drawing/geometry';
+import { SvgShapes } from '#/web/drawing/SvgShapes';
+import { arrowPath, boxPath, group, path, polylinePath, type Shape } from '#/web/drawing/shapes';
+import { RunProvider, useRun } from '#/web/figure/run';
+import { drawTag, drawToken } from '#/web/figure/stage/draw-marks';
+import { drawFall, drawTimersAndDials } from '#/web/figure/stage/draw-motion';
+import { Stage } from '#/web/figure/stage/Stage';
+import { type StageFit, StageView, toPixels } from '#/web/figure/stage/StageView';
+import { createStageModel, findRoute, type StageModel } from '#/web/figure/stage/stage-model';
+import type { Player } from '#/web/player';
+import { cx } from '#/web/ui';
+import { createPlayPlayer } from './create-play-player';
+import styles from './PlayStage.module.css';
+import { ARROW_WIDTH, type Pile, placePiles } from './place-piles';
+import { type AnimationFrame, useMoveAnimation } from './use-move-animation';
+
+interface PlayStageProps {
+  play: Play;
+  /** Without it, the piles can't be pressed. */
+  onMove?: ((move: Move) => void) | undefined;
+  /** What pressing a pile does. Defaults to `deliver`. */
+  gesture?: 'deliver' | 'drop';
+  /** The id of a move whose pile draws attention. */
+  suggestedMove?: string | undefined;
+  /** Called when the stage has caught up with a play. */
+  onShown?: (play: Play) => void;
+}
+
+/** Draws the scene's token in a frame, with an arrow towards its receiver. */
+function drawPile(
+  { token, size, way, at, ordinal }: Pile,
+  count: number,
+  isActive: boolean,
+): readonly Shape[] {
+  const direction = getDirection([at, move(way[1], getDirection(way), 40)]);
+  const side = getDirection(way)[0] < -0.1 ? -1 : 1;
+  const arrowAt = [(side * (size[0] - ARROW_WIDTH - 7)) / 2, 0] as const;
+  const stroke = isActive ? '--plum' : '--edge';
+  const badge = [ordinal, count > 1 && `×${count}`].filter(Boolean).join(' ');
+  return [
+    path(boxPath([0, 0], ...size, 19), { fill: '--surface', stroke, width: isActive ? 2.5 : 1 }),
+    group([(-side * ARROW_WIDTH) / 2, 0], drawToken(token)),
+    group(
+      arrowAt,
+      [path(arrowPath([move([0, 0], direction, -9), move([0, 0], direction, 9)], 0), { stroke, width: 3.5 })],
+      {
+        scale: 0.68,
+      },
+    ),
+    ...(badge ? [drawTag(badge, [arrowAt[0], -size[1] / 2 - 2], isActive ? 'plum' : 'plain')] : []),
+  ];
+}
+
+/** Shows the way of a pile, which tells where it belongs if there was no room on its link. */
+const drawWay = ({ way, at }: Pile): Shape =>
+  path(polylinePath([way[0], at, way[1]]), { stroke: '--plum', width: 1.5, dash: [1, 5], opacity: 0.8 });
+
+function drawFlights(
+  model: StageModel,
+  { flights, progress }: AnimationFrame,
+  piles: readonly Pile[],
+): Shape[] {
+  const eased = progress * progress * (3 - 2 * progress);
+  return flights.flatMap(({ sent, token, isLost }) => {
+    const route = findRoute(model, sent);
+    if (!route) return [];
+    const pile = piles.find(({ messages }) => messages[0].sent.id === sent.id);
+    if (isLost) return drawFall(drawToken(token), pile?.at ?? route.getPoint(0.4, 0), 1, progress);
+    const at = interpolate([pile?.at ?? route.getPoint(0, 0), route.getPoint(1, 0)], eased);
+    return group(at, drawToken(token), { scale: 0.45 + 0.55 * clamp((1 - progress) / 0.3) });
+  });
+}
+
+interface FittedStageProps extends PlayStageProps {
+  fit: StageFit;
+  frame: AnimationFrame;
+  /** Stands at the end of the move, whose marks the piles must avoid. */
+  finalPlayer: Player;
+}
+
+function FittedStage({
+  play,
+  onMove,
+  gesture = 'deliver',
+  suggestedMove,
+  fit,
+  frame,
+  finalPlayer,
+}: FittedStageProps) {
+  const { layout, scale } = fit;
+  const run = useRun();
+  const model = useMemo(() => createStageModel(run, layout), [run, layout]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the places are those of one layout.
+  const placements = useMemo(() => new WeakMap<Play, readonly Pile[]>(), [layout]);
+  const earlierPiles = (play.previous && placements.get(play.previous)) ?? [];
+  const piles = useMemo(() => {
+    const previous = placements.get(play) ?? (play.previous ? placements.get(play.previous) : []);
+    const placed = placePiles(play, createStageModel(finalPlayer, layout), scale, previous);
+    placements.set(play, placed);
+    return placed;
+  }, [play, finalPlayer, layout, scale, placements]);
+  const legalMoves = useMemo(() => play.listMoves().map(({ id }) => id), [play]);
+
+  const countSent = ({ messages }: Pile) =>
+    messages.filter(({ sent }) => sent.id < frame.view.entries).length;
+  const shownPiles = piles.filter(countSent);
+  const now = frame.view.at + frame.progress * (frame.untilUs - frame.view.at);
+  const shapes = [...drawTimersAndDials(model, now), ...drawFlights(model, frame, earlierPiles)];
+  return (
+    <StageView
+      fit={fit}
+      model={model}
+      motion={{ draw: () => shapes, placeMessages: () => [] }}
+      highlights={shownPiles.map(drawWay)}
+    >
+      {shownPiles.map((pile) => {
+        const [message] = pile.messages;
+        const pileMove = createMessageMove(gesture, message);
+        const isActive = onMove !== undefined && legalMoves.includes(pileMove.id);
+        const isNew = frame.isAnimated && message.sent.id >= (play.previous?.view.entries ?? 0);
+        const [width, height] = pile.targetSize;
+        const sender = toPixels(subtract(pile.way[0], pile.at), scale);
+        const count = countSent(pile);
+        const style = {
+          ...toPixels(pile.at, scale),
+          width: width * scale,
+          height: height * scale,
+          '--sender': `${sender.left}px ${sender.top}px`,
+        } as CSSProperties;
+        return (
+          <button
+            key={message.content}
+            type="button"
+            className={cx(
+              styles.pile,
+              isNew && styles.new,
+              pileMove.id === suggestedMove && styles.suggested,
+            )}
+            style={style}
+            aria-label={`${formatMove(play, pileMove)}${count > 1 ? `, one of ${count}` : ''}`}
+            aria-disabled={!isActive}
+            tabIndex={isActive ? 0 : -1}
+            data-move={pileMove.id}
+            onClick={() => isActive && onMove(pileMove)}
+          >
+            <svg viewBox={`${-width / 2} ${-height / 2} ${width} ${height}`} aria-hidden="true">
+              <SvgShapes shapes={drawPile(pile, count, isActive)} />
+            </svg>
+          </button>
+        );
+      })}
+    </StageView>
+  );
+}
+
+/** Fills its parent, which must have a size. A play that follows from the last by one move is animated. */
+export function PlayStage(props: PlayStageProps) {
+  const { play, onShown } = props;
+  const frame = useMoveAnimation(play);
+  const { view, isOver } = frame;
+  const finalPlayer = useMemo(() => createPlayPlayer(play), [play]);
+  const player = useMemo(
+    () => (isOver ? finalPlayer : createPlayPlayer(play, view.index)),
+    [play, view, isOver, finalPlayer],
+  );
+  useEffect(() => {
+    if (isOver) onShown?.(play);
+  }, [play, isOver, onShown]);
+  return (
+    <RunProvider value={player}>
+      <Stage>{(fit) => <FittedStage {...props} fit={fit} frame={frame} finalPlayer={finalPlayer} />}</Stage>
+    </RunProvider>
+  );
+}

@@ -1,0 +1,12 @@
+import { BreakPanel } from './BreakPanel';
+import { DefendPanel } from './DefendPanel';
+import type { PuzzlePanelProps } from './puzzle-panel-props';
+
+export function PuzzlePanel(props: PuzzlePanelProps) {
+  const { puzzle, solution, module } = props.loaded;
+  return puzzle.kind === 'break' ? (
+    <BreakPanel key={puzzle.id} {...props} loaded={{ puzzle, solution, module }} />
+  ) : (
+    <DefendPanel key={puzzle.id} {...props} loaded={{ puzzle, solution, module }} />
+  );
+}

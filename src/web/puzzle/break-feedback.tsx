@@ -1,0 +1,77 @@
+/** What a Break says to the learner: its goals, hints, dead ends and the win. */
+
+import type { Outlook } from '#/course/puzzles/break';
+import { formatMove } from '#/course/puzzles/describe-play';
+import type { Play } from '#/course/puzzles/play';
+import type { BreakPuzzle } from '#/course/schema/puzzle';
+import { formatCount } from '#/engine/text';
+import { attachUnits, CheckIcon, cx, VisuallyHidden } from '#/web/ui';
+import { Verdict } from './Panel';
+import styles from './Puzzle.module.css';
+
+interface FeedbackProps {
+  puzzle: BreakPuzzle;
+  play: Play;
+}
+
+/** A single goal is the puzzle's title, and isn't repeated. */
+export function Goals({ puzzle: { goals }, play }: FeedbackProps) {
+  if (goals.length === 1) return null;
+  const judge = play.createJudge();
+  return (
+    <ul className={styles.goals} aria-label="Goals">
+      {goals.map(({ text, when }) => {
+        const isMet = judge.meets(when);
+        return (
+          <li key={text} className={cx(isMet && styles.met)}>
+            <span className={styles.box}>{isMet && <CheckIcon />}</span>
+            {text}
+            <VisuallyHidden>{isMet ? ': met' : ': not met'}</VisuallyHidden>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+export function Win({ puzzle, play, par }: FeedbackProps & { par: number }) {
+  return (
+    <>
+      <p>
+        <Verdict tone="success">You did it in {formatCount(play.score, 'move')}.</Verdict>{' '}
+        {play.score > par ? `It can be done in ${par}.` : 'No way is shorter.'}
+      </p>
+      <p>
+        <strong>{puzzle.concept}.</strong>{' '}
+        {attachUnits(play.createJudge().findText(puzzle.explanations) ?? '')}
+      </p>
+    </>
+  );
+}
+
+/** The reason is about the move that lost the last win, which need not be the latest. */
+export function DeadEnd({ puzzle, play, keptMoves }: FeedbackProps & { keptMoves: number }) {
+  const lost = play.path[keptMoves + 1] as Play;
+  if (lost.moves.at(-1)?.type === 'drop') {
+    return (
+      <p>
+        <Verdict tone="failure">No win is left.</Verdict> Every win needs a message that you dropped. You can
+        let a message wait instead, and deliver it later.
+      </p>
+    );
+  }
+  return (
+    <p>
+      <Verdict tone="failure">No win after move {lost.score}.</Verdict>{' '}
+      {attachUnits(lost.createJudge().findText(puzzle.deadEnds) ?? '')}
+    </p>
+  );
+}
+
+/** @param outlook Null while the solver searches. */
+export function formatNextMove(play: Play, outlook: Outlook | null): string {
+  if (!outlook) return 'Looking for a way from here…';
+  const move = outlook.type === 'winnable' && play.listMoves().find(({ id }) => id === outlook.moves[0]);
+  if (!move) return 'The search from here didn’t finish. Undo a move, or start over, and ask again.';
+  return `${formatMove(play, move)}.`;
+}

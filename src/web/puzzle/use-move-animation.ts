@@ -1,0 +1,84 @@
+/** Animates the last move of a play. The move itself takes no virtual time, so this runs on the wall clock. */
+
+import { useEffect, useMemo, useState } from 'react';
+import { getToken } from '#/course/puzzles/describe-play';
+import type { Play } from '#/course/puzzles/play';
+import type { Token } from '#/engine/contracts';
+import type { EntryOf, Micros, View } from '#/engine/sim';
+import { useReducedMotion } from '#/web/figure/use-reduced-motion';
+
+const PHASE_MS = 420;
+/** A long chain of messages that deliver themselves is cut short. */
+const MAX_PHASES = 4;
+
+export interface Flight {
+  readonly sent: EntryOf<'sent'>;
+  readonly token: Token;
+  readonly isLost: boolean;
+}
+
+/** A part of a move: time passes, or some messages fly together. */
+interface Phase {
+  /** The state that is drawn meanwhile. */
+  readonly view: View;
+  readonly untilUs: Micros;
+  readonly flights: Flight[];
+}
+
+function listPhases(play: Play): readonly Phase[] {
+  const { views, view: end, trace, position } = play;
+  const move = play.moves.at(-1);
+  const phases: Phase[] =
+    move?.type === 'wait' ? [{ view: views[0] as View, untilUs: end.at, flights: [] }] : [];
+  for (const entry of position.entries) {
+    if ((entry.type !== 'delivered' && entry.type !== 'dropped') || end.at - entry.at > 1000) continue;
+    const isReplaced =
+      entry.type === 'dropped' && entry.reason === 'dropped manually' && move?.type !== 'drop';
+    const sent = trace.findLast(
+      (other): other is EntryOf<'sent'> =>
+        other.type === 'sent' &&
+        (['from', 'to', 'kind', 'nth'] as const).every((key) => other[key] === entry[key]),
+    );
+    const token = sent && getToken(play, sent);
+    if (!sent || !token || isReplaced) continue;
+    const flight = { sent, token, isLost: entry.type === 'dropped' && entry.reason !== 'receiver down' };
+    const current = phases.at(-1);
+    const view = views.find(({ index }) => index === entry.event - 1) as View;
+    if (current && sent.id < current.view.entries) current.flights.push(flight);
+    else phases.push({ view, untilUs: view.at, flights: [flight] });
+  }
+  return phases.slice(0, MAX_PHASES);
+}
+
+export interface AnimationFrame extends Phase {
+  /** Within the phase, from 0 to 1. */
+  readonly progress: number;
+  /** True if the play came about by one move, and not by a jump such as Undo. */
+  readonly isAnimated: boolean;
+  readonly isOver: boolean;
+}
+
+/** Returns what to draw now. A new move cuts the last animation short, so that a tap never waits. */
+export function useMoveAnimation(play: Play): AnimationFrame {
+  const prefersReducedMotion = useReducedMotion();
+  let [state, setState] = useState({ play, isAnimated: false, elapsedMs: 0 });
+  if (state.play !== play) {
+    state = { play, isAnimated: play.previous === state.play && !prefersReducedMotion, elapsedMs: 0 };
+    setState(state);
+  }
+  const { isAnimated, elapsedMs } = state;
+  const phases = useMemo(() => (isAnimated ? listPhases(play) : []), [play, isAnimated]);
+  useEffect(() => {
+    if (phases.length === 0) return;
+    const startMs = performance.now();
+    let handle = requestAnimationFrame(function onFrame() {
+      const sinceMs = performance.now() - startMs;
+      setState((current) => (current.play === play ? { ...current, elapsedMs: sinceMs } : current));
+      if (sinceMs < phases.length * PHASE_MS) handle = requestAnimationFrame(onFrame);
+    });
+    return () => cancelAnimationFrame(handle);
+  }, [play, phases]);
+  const phase = phases[Math.floor(elapsedMs / PHASE_MS)];
+  if (phase) return { ...phase, progress: (elapsedMs / PHASE_MS) % 1, isAnimated, isOver: false };
+  return { view: play.view, untilUs: play.view.at, flights: [], progress: 1, isAnimated, isOver: true };
+}
