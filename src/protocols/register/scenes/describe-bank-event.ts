@@ -3,6 +3,7 @@
 import type { SceneEvent } from '#/engine/contracts/scene';
 import { asMessage, getNodeState } from '#/engine/contracts/selectors';
 import { getDebit } from '../bank-facts';
+import { readCell } from '../cell';
 import { getClient } from '../replica-context';
 import type { RegisterMessages, ReplicaState } from '../types';
 import { getCopyChange, getSentMessages } from './events';
@@ -24,7 +25,7 @@ export function describeBankEvent(event: SceneEvent, initial: number): string | 
   if (trigger.type !== 'delivered') return null;
 
   const { kind, body, from } = asMessage<RegisterMessages>(trigger);
-  const [old, balance] = getCopyChange(event, initial);
+  const [old, balance] = getCopyChange(event, initial).map(readCell);
   const update = old === balance ? `${name}’s copy already says $${old}` : `${name} saves $${balance}`;
   if (kind === 'replicate') return `${update}.`;
   if (kind === 'store') return `${update}. It sends a confirmation.`;

@@ -1,10 +1,10 @@
 /** The scene of one value on two replicas: a lamp for each copy, above the history of the calls. */
 
-import type { Mark, NodePlace, Point, Scene, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, NodePlace, Point, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { Json, NodeView, OperationRecord } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
-import { isEqual } from '../cell';
+import { isEqual, readCell } from '../cell';
 import { getClient } from '../replica-context';
 import type { RegisterMessages } from '../types';
 import {
@@ -16,8 +16,11 @@ import {
   type Phrase,
   summarizeTrouble,
 } from './calls';
+import { getCopyChange, getSentMessages } from './events';
 
 const MAX_BARS = 4;
+/** An answer doesn't name its operation, but Alice's first call is her write. */
+const WRITE_CALL = 'alice/1';
 
 const getLamp = (value: Json) => (value === 0 ? 'lamp-off' : 'lamp-on');
 
@@ -163,6 +166,40 @@ function drawHistory(run: SceneRun, initial: Json): Mark[] {
   ];
 }
 
+function describeClientEvent(event: SceneEvent, name: string): string | null {
+  const { trigger, entries, getName } = event;
+  const [sent] = getSentMessages(event);
+  if (sent?.kind === 'read') return `${name} asks ${getName(sent.to)} for the value.`;
+  if (sent?.kind === 'write')
+    return `${name} asks ${getName(sent.to)} to write ${formatShort(sent.body.value)}.`;
+  if (trigger.type === 'timer fired') return `${name} times out, and stops waiting.`;
+  if (trigger.type !== 'delivered') return null;
+  if (entries.some(({ type }) => type === 'late')) return `${name} has timed out, and ignores this answer.`;
+  const { kind, body } = asMessage<RegisterMessages>(trigger);
+  if (kind !== 'answer') return `${name} gets an error.`;
+  return body.call === WRITE_CALL
+    ? `${name} gets “done”: the write has ended.`
+    : `${name} reads ${formatShort(body.value)}.`;
+}
+
+function describeEvent(event: SceneEvent, initial: Json): string | null {
+  const { trigger, before, getName } = event;
+  const node = before.nodes.find(({ id }) => id === trigger.node);
+  if (!node) return null;
+  const name = getName(node.id);
+  if (node.role === 'client') return describeClientEvent(event, name);
+  const [sent] = getSentMessages(event);
+  if (sent?.kind === 'replicate') return `${name} sends its update again.`;
+  if (sent?.kind === 'forward' || sent?.kind === 'query') return `${name} asks ${getName(sent.to)}.`;
+  if (trigger.type !== 'delivered') return null;
+  const [old, value] = getCopyChange(event, initial).map((cell) => formatShort(readCell(cell)));
+  if (trigger.kind === 'write') return `${name} saves ${value}. It sends “done” and an update.`;
+  if (old !== value) return `${name} saves ${value}.`;
+  return ['read', 'forward', 'query', 'replicate', 'store'].includes(trigger.kind)
+    ? `${name}’s copy says ${value}.`
+    : null;
+}
+
 /** Expects Alice at the replica A, which leads if there is a leader, and Bob at B. */
 export const createLampScene = (initial: Json): Scene => ({
   place(pick) {
@@ -188,9 +225,10 @@ export const createLampScene = (initial: Json): Scene => ({
     const token = drawRegisterMessage(message, run);
     if (kind === 'replicate')
       return { ...token, glyph: getLamp(body.cell.versions[0]?.value ?? initial), look: 'outline' };
-    // An answer doesn't name its operation, but Alice's first call is her write.
-    return kind === 'answer' && body.call === 'alice/1' ? { text: 'done', tone: 'ok' } : token;
+    return kind === 'answer' && body.call === WRITE_CALL ? { text: 'done', tone: 'ok' } : token;
   },
+
+  describeEvent: (event) => describeEvent(event, initial),
 
   summarize(run) {
     const read = run.history.operations.findLast(({ f }) => f === 'read');

@@ -1,28 +1,59 @@
 /** The scene of a shopping list on two phones: each phone's items, and how it merged the other's list. */
 
-import type { Mark, Scene, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getRoleNodes } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
-import { formatCount } from '#/engine/text';
+import { formatCount, formatList } from '#/engine/text';
 import { type Cell, createCell, getLatestVersion, mergeLatest } from '../cell';
 import { findLostItems, findUnshared, getEdits } from '../edit-specs';
 import { unionItems } from '../edits';
 import { getOwner, getOwnerName } from '../spec-facts';
 import { getCells } from '../stored-cells';
 import type { RegisterMessages } from '../types';
+import { getCopyChange, getSentMessages } from './events';
 import { findLastMerge } from './find-last-merge';
 import { drawList, formatClock, formatItems, placePhones, type Row } from './phones';
 
 const getItems = ({ versions }: Cell) => unionItems(versions.map(({ value }) => value));
+
+/** Returns what decides whether a list wins: "changed at 2 s" or "version 2". Empty if lists are merged by union. */
+function formatStamp(cell: Cell, params: SceneRun['params']): string {
+  const { writer, versionNumber } = getLatestVersion(cell);
+  if (params.merge === 'siblings') return '';
+  if (params.versions !== 'wall clock') return `version ${versionNumber}`;
+  return writer === '' ? '' : `changed at ${formatClock(versionNumber)}`;
+}
+
+function describeEvent(event: SceneEvent, initial: string): string | null {
+  const { trigger, after, getName } = event;
+  const [sent] = getSentMessages(event);
+  if (sent?.kind === 'add') return `${getName(sent.from)} adds ${sent.body.value}.`;
+  if (trigger.type !== 'delivered') return null;
+  const { kind, body } = asMessage<RegisterMessages>(trigger);
+  const name = getName(trigger.to);
+  const [own, next] = getCopyChange(event, initial);
+  if (after.params.merge === 'siblings')
+    return kind === 'replicate' ? `${name} keeps every item of both lists.` : null;
+  if (kind === 'add') return `${name} sends its whole list (${formatStamp(next, after.params)}).`;
+  if (kind !== 'replicate') return null;
+  const [ownStamp, stamp] = [own, body.cell].map((cell) => formatStamp(cell, after.params));
+  const tie = ownStamp === stamp ? `In a tie, ${getName(getLatestVersion(next).writer)} wins. ` : '';
+  if (mergeLatest(own, body.cell) === own)
+    return `${tie}${name} ignores this list (${stamp}), and keeps its own (${ownStamp}).`;
+  const dropped = getItems(own).filter((item) => !getItems(next).includes(item));
+  const loss = dropped.length > 0 ? `, and loses the ${formatList(dropped)}` : '';
+  return `${tie}${name} replaces its own list with this list (${stamp})${loss}.`;
+}
 
 function getSpeech(run: SceneRun, phone: NodeView): string | null {
   const { own, incoming } = findLastMerge(run, phone) ?? {};
   if (!own || !incoming) return null;
   if (run.params.merge === 'siblings') return 'I keep every item of both lists';
   const list = `${getOwnerName(getLatestVersion(incoming).writer, run)}’s list`;
-  return mergeLatest(own, incoming) === own
-    ? `${list} is older, so I ignore it`
-    : `${list} is later, so it wins`;
+  const isIgnored = mergeLatest(own, incoming) === own;
+  if (run.params.versions !== 'wall clock')
+    return `${list} (${formatStamp(incoming, run.params)}) ${isIgnored ? 'loses' : 'wins'}`;
+  return isIgnored ? `${list} is older, so I ignore it` : `${list} is later, so it wins`;
 }
 
 /** Expects Kim's phone K and Sam's phone S. */
@@ -45,11 +76,9 @@ export function createListScene(initial: string): Scene {
       const edits = getEdits(history, [text]).filter(({ node }) => node === getOwner(phone.id, run)?.id);
       return edits.length > 0 ? [{ text, note: 'lost', tone: mark(edits, 'waiting'), isMissing: true }] : [];
     });
-    const { writer, versionNumber } = getLatestVersion(cell);
-    const hasTime = writer !== '' && params.merge === 'last writer wins' && params.versions === 'wall clock';
     return drawList(run, phone.id, {
       title: run.getName(phone.id),
-      stamp: hasTime ? `changed at ${formatClock(versionNumber)}` : '',
+      stamp: formatStamp(cell, params),
       rows: [...items, ...lost],
       speech: getSpeech(run, phone),
     });
@@ -66,6 +95,8 @@ export function createListScene(initial: string): Scene {
         ? { text: formatItems(getItems(body.cell)), tone: 'stored', look: 'solid' }
         : null;
     },
+
+    describeEvent: (event) => describeEvent(event, initial),
 
     summarize(run) {
       const lists = getLists(run);

@@ -1,10 +1,12 @@
 /** The scene of the lamp: two clocks with a copy each, above a ruler on which the writes land by their timestamps. */
 
-import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, Point, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
+import { asMessage, getNodeDisk } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import { formatValue } from '#/engine/text';
-import { formatStamp } from '../timestamp';
-import type { Stamp } from '../types';
+import { getCells } from '../replica';
+import { formatStamp, isSupersededBy } from '../timestamp';
+import type { Cell, Stamp, TimeMessages } from '../types';
 import {
   describeChoice,
   describeWrite,
@@ -84,6 +86,35 @@ function drawRuler(run: SceneRun): Mark[] {
   return marks;
 }
 
+const formatCell = ({ value, timestamp }: Cell) => `“${formatValue(value)}” (${formatStamp(timestamp)})`;
+
+function describeEvent({ trigger, entries, before, getName }: SceneEvent): string | null {
+  const node = before.nodes.find(({ id }) => id === trigger.node);
+  if (!node) return null;
+  const name = getName(node.id);
+  const messages = entries.flatMap((entry) =>
+    entry.type === 'sent' || entry.type === 'delivered' ? asMessage<TimeMessages>(entry) : [],
+  );
+  const write = messages.find((message) => message.kind === 'write');
+  if (write && trigger.type === 'invoked')
+    return `${name} sends “${formatValue(write.body.value)}” to ${getName(write.to)}.`;
+  // A replica passes on every write with its timestamp, even a write that it doesn't keep.
+  const cell = messages.find((message) => message.kind === 'gossip')?.body.cells[''];
+  if (!cell) return null;
+  if (trigger.type === 'timer fired') return `${name} sends its value again.`;
+  const stored = getCells(getNodeDisk(node))[''];
+  const kept = isSupersededBy(stored, cell) ? undefined : stored;
+  if (write) {
+    const result = kept ? `but keeps ${formatCell(kept)}. It still says “done”` : 'saves it, and says “done”';
+    return `${name} gives it the timestamp ${formatStamp(cell.timestamp)}, ${result}.`;
+  }
+  if (!stored) return `${name} saves ${formatCell(cell)}.`;
+  if (stored.call === cell.call) return `${name} already has ${formatCell(cell)}.`;
+  return kept
+    ? `${name} keeps ${formatCell(kept)}, and throws ${formatCell(cell)} away.`
+    : `${name} replaces ${formatCell(stored)} with ${formatCell(cell)}.`;
+}
+
 export const lampScene: Scene = {
   place: (pick) => ({
     A: placeCircle(pick([206, 96], [62, 76]), getDialSize(pick)),
@@ -107,6 +138,8 @@ export const lampScene: Scene = {
   },
 
   drawMessage: drawStoreMessage,
+
+  describeEvent,
 
   summarize(run) {
     const [a, b] = REPLICAS.map((replica) => formatValue(getStored(run, replica)?.value ?? 'empty'));

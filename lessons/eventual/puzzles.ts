@@ -1,0 +1,94 @@
+import { definePuzzles, run, say, second } from '#/course/author';
+import { add } from '#/protocols/register/scenarios/eventual';
+import scenario from './scenario';
+
+/** One addition per second. Each call is named after its item. */
+const addInTurn = (...additions: readonly (readonly [node: string, item: string])[]) =>
+  additions.map(([node, item], i) => ({ id: item, at: (i + 1) * second, node, op: add(item) }));
+const isAdded = (item: string) => run.endsWith(item, 'ok');
+
+const network = { holds: ['replicate'], keepsLatest: ['replicate'], untilUs: 4 * second, opening: ['wait'] };
+const goals = [
+  say(
+    'Both lists lack only the cheese',
+    isAdded('cheese'),
+    run.hasFacts({ items: ['flour', 'ham', 'oil', 'pizza'] }),
+  ),
+];
+const fix = { variant: { knobs: { merge: 'siblings' } } };
+
+export default definePuzzles(
+  {
+    kind: 'break',
+    id: 'lose-the-cheese',
+    title: 'Lose the cheese, and nothing else',
+    rules:
+      'Kim has added cheese. Next, Sam adds ham, Kim oil, and Sam pizza. Each phone sends its whole list, and keeps the list that was changed last. Both must end with everything except cheese.',
+    concept: 'Last writer wins',
+    hints: ['An item survives only if the next person has it on their list before they add something.'],
+    scenario,
+    variant: {
+      workload: addInTurn(['kim', 'cheese'], ['sam', 'ham'], ['kim', 'oil'], ['sam', 'pizza']),
+      params: { resendUs: 0 },
+    },
+    network,
+    goals,
+    explanations: [
+      say(
+        'Sam added ham before he saw the cheese, so his later list replaced Kim’s. One late message was enough, and neither phone reported an error. The lists agree, which is all that eventual consistency promises.',
+      ),
+    ],
+    deadEnds: [
+      say(
+        'Sam added pizza before he saw the oil. His list is the latest, so the oil can’t survive.',
+        isAdded('pizza'),
+      ),
+      say(
+        'Kim added oil to a list that still has cheese. Now the two items survive or vanish together.',
+        isAdded('oil'),
+      ),
+      say('Both phones have the cheese, so every later list will have it too.'),
+    ],
+    fix,
+  },
+  {
+    kind: 'break',
+    id: 'lose-the-newest',
+    title: 'Lose only the newest item',
+    rules:
+      'No clocks now: each change adds 1 to the list’s version. The higher version wins, or Sam’s in a tie. Sam has added ham. Next, Kim adds oil, then pizza. Last, Sam adds cheese.',
+    concept: 'Concurrent writes',
+    hints: [
+      'Kim’s list must have the ham, and a higher version than Sam’s list with the cheese.',
+      'Each list of Kim’s that reaches Sam early raises his version too.',
+    ],
+    scenario,
+    variant: {
+      workload: addInTurn(['sam', 'ham'], ['kim', 'oil'], ['kim', 'pizza'], ['sam', 'cheese']),
+      params: { resendUs: 0, versions: 'counter' },
+    },
+    network,
+    goals,
+    oldTrick: {
+      moves: ['wait', 'wait', 'deliver replicate 2 K>S', 'wait', 'deliver replicate 2 S>K'],
+      text: 'Keeping the first list back loses the oldest item, the ham. The cheese now comes last, and survives.',
+    },
+    explanations: [
+      say(
+        'Kim’s version 3 beat Sam’s version 2, although his change came last. So clocks weren’t the problem: if each list has an item that the other lacks, picking a winner always loses data. Merge the items instead, for example by union.',
+      ),
+    ],
+    deadEnds: [
+      say(
+        'Kim added oil before she saw the ham. No list with all three items can beat the cheese now.',
+        run.has({ type: 'delivered', kind: 'replicate' }, 0),
+      ),
+      say(
+        'Sam has caught up with Kim’s version 3. The cheese will make version 4, and win.',
+        isAdded('pizza'),
+      ),
+      say('Sam has version 2, so the cheese makes at least 3. Kim only reaches 3, and Sam wins a tie.'),
+    ],
+    fix,
+  },
+);

@@ -1,0 +1,124 @@
+import { crash, definePuzzles, invoke, ms, not, now, run, say } from '#/course/author';
+import scenario from './scenario';
+
+const write = { id: 'alice-writes', at: 0, node: 'alice', op: { f: 'write', value: 1 } };
+const withBobAt = (at: number) => [write, { id: 'bob-reads', at, node: 'bob', op: { f: 'read' } }];
+const aliceReads = { id: 'alice-reads', label: 'Let Alice read', commands: [invoke('alice', 'read')] };
+
+const isConfirmed = run.endsWith('alice-writes', 'ok');
+const isBroken = run.violates('linearizable');
+
+export default definePuzzles(
+  {
+    kind: 'break',
+    id: 'back-to-zero',
+    title: 'Read 1, then 0, with no alarm',
+    rules:
+      'Alice writes 1. After “done” or a timeout, she can read once from A. Bob can read once from B. An alarm rings if Alice gets “done” in time, and a later read returns 0.',
+    concept: 'Linearizability',
+    hints: [
+      'The alarm only checks reads after “done”. Can A have the 1 although Alice never gets “done”?',
+      'Keep the 1 on A and the 0 on B, and let Alice time out. Who must read first?',
+    ],
+    scenario,
+    variant: { workload: [write], params: { timeoutUs: 100 * ms, resendUs: 0 } },
+    network: {
+      holds: ['write', 'replicate', { kind: 'answer', to: 'alice' }],
+      untilUs: 150 * ms,
+      actions: [aliceReads, { id: 'bob-reads', label: 'Let Bob read', commands: [invoke('bob', 'read')] }],
+    },
+    goals: [say('Reads get 1, then 0: no alarm', isBroken, run.counts('stale', 0))],
+    explanations: [
+      say(
+        'Alice’s write was never confirmed, so each read alone is allowed. But her 1 proved that the write had happened, and Bob then read 0. A single copy can’t do that. To find this bug, you must check the order of all operations together.',
+      ),
+    ],
+    deadEnds: [
+      say('Alice has her “done”. From now on, every read of 0 rings the alarm.', isConfirmed),
+      say(
+        'Bob read too early. His read must start after Alice has received a 1.',
+        run.has({ type: 'invoked', node: 'bob' }),
+      ),
+      say('Both copies say 1, so no later read can return 0.', run.has({ type: 'persisted', node: 'B' })),
+      say('Alice read too early: her write hasn’t reached A, so her only read returns 0.'),
+    ],
+    fix: { variant: { knobs: { reads: 'leader' } } },
+  },
+  {
+    kind: 'defend',
+    id: 'act-as-one-copy',
+    title: 'Make two copies act as one',
+    rules:
+      'Alice writes at A, and Bob reads at B. The lab can delay any message. Every answer must be one that a single copy could give. Alice must also be able to write while B is down.',
+    concept: 'Reading from the leader',
+    hints: ['B can’t tell a late update from no update. Which replica always has every write?'],
+    scenario: { ...scenario, stop: { atUs: 200 * ms }, playbackUsPerSecond: 35 * ms },
+    variant: { workload: withBobAt(60 * ms), params: { timeoutUs: 0, peerTimeoutUs: 0, resendUs: 0 } },
+    choices: [
+      {
+        label: 'What do you change?',
+        options: [
+          {
+            id: 'both',
+            label: 'Reads and writes wait for both copies',
+            variant: { params: { policy: 'majority' } },
+          },
+          {
+            id: 'pause',
+            label: 'Bob waits 100 ms before every read',
+            variant: { workload: withBobAt(160 * ms) },
+          },
+          {
+            id: 'leader',
+            label: 'B passes each of Bob’s reads on to A',
+            variant: { knobs: { reads: 'leader' } },
+          },
+          {
+            id: 'resend',
+            label: 'A repeats updates until B confirms',
+            variant: { params: { resendUs: 40 * ms } },
+          },
+        ],
+      },
+    ],
+    trials: [
+      {
+        title: 'The lab attacks',
+        network: {
+          holds: ['write', 'read', 'answer', 'forward', 'replicate', 'query', 'value', 'store', 'stored'],
+          keepsLatest: ['replicate'],
+          untilUs: 160 * ms,
+        },
+        failures: [
+          say(
+            'Bob read 0 after Alice’s write had ended. The network can delay the repeated update too.',
+            isBroken,
+            not(now.params({ resendUs: 0 })),
+          ),
+          say(
+            'Bob read 0 after Alice’s write had ended. An update can take longer than any pause.',
+            isBroken,
+          ),
+        ],
+        success: 'The lab tried every order and loss of the messages for one write and one read.',
+      },
+      {
+        title: 'B is down',
+        variant: {
+          workload: [{ ...write, at: 30 * ms }],
+          script: [{ at: 10 * ms, command: crash('B') }],
+          params: { peerTimeoutUs: 100 * ms },
+        },
+        failures: [
+          say(
+            'Alice got an error. If a write needs both copies, one crash stops all writes.',
+            not(isConfirmed),
+          ),
+        ],
+        success: 'A confirms Alice’s write without B.',
+      },
+    ],
+    explanation:
+      'Every operation now takes effect at one moment, when it reaches A. The price: Bob waits longer, and gets no value if B can’t reach A. And if another replica can take over, A must first make sure that it is still the leader.',
+  },
+);
