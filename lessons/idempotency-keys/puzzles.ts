@@ -24,7 +24,7 @@ export default definePuzzles(
     id: 'beat-the-key',
     title: 'Make Nora pay twice anyway',
     rules:
-      'Nora’s request and her one retry carry the same key. Payments skips a request if its key is saved. Otherwise it charges the card, which takes 80 ms, and then saves the key.',
+      'Nora’s request and its retry carry the same ID, called a key. Payments skips a request if its key is saved. If not, it charges the card, which takes 80 ms, and then saves the key.',
     concept: 'Check-then-act race',
     hints: [
       'While a charge is running, its key isn’t saved yet.',
@@ -107,12 +107,12 @@ export default definePuzzles(
         options: [
           {
             id: 'key-first',
-            label: 'Claim the key first, and charge after it',
+            label: 'Save the key first, and charge after it',
             variant: { knobs: { 'saves-key': 'before the work' } },
           },
           {
             id: 'together',
-            label: 'Claim the key and charge in one write',
+            label: 'Save key and charge in one transaction',
             variant: { knobs: { 'saves-key': 'with the work' } },
           },
           {
@@ -130,7 +130,12 @@ export default definePuzzles(
           ...network,
           untilUs: 2000 * ms,
           actions: [
-            { id: 'crash', label: 'Crash Payments', menu: 'Plan a crash', commands: [crash('till')] },
+            {
+              id: 'crash',
+              label: 'Crash Payments',
+              menu: 'Plan a crash',
+              commands: [crash('till'), restart('till')],
+            },
             crashAfterCharge,
           ],
         },
@@ -142,7 +147,7 @@ export default definePuzzles(
           ),
           say('Nora paid twice. The network can hold a request for longer than any timeout.', isPaidTwice),
           say(
-            'Nora has a receipt, but paid nothing. The key survived the crash, and the charge never ran.',
+            'Nora has a receipt, but paid nothing. The key survived the crash, and the charge didn’t.',
             hasReceipt,
             ...isUnpaid,
           ),

@@ -8,6 +8,7 @@ const benchmarks: Readonly<Record<string, () => Promise<{ run: () => ReportRow[]
     explore: () => import('./explore'),
     fuzz: () => import('./fuzz'),
     exercises: () => import('./exercises'),
+    solver: () => import('./solver'),
     checkers: () => import('./checkers'),
     figure: () => import('./figure'),
     lessons: () => import('./lessons'),

@@ -113,7 +113,7 @@ function renderFeedback({
   return (
     <p className={styles.invitation}>
       <span>
-        The last puzzle’s trick fails here. <strong>{instruction}</strong>
+        An earlier trick fails here. <strong>{instruction}</strong>
       </span>
       <Button icon={<PlayIcon />} onClick={() => setMode('old trick')}>
         See it fail

@@ -78,6 +78,13 @@ function drawFlights(
   });
 }
 
+/** The stage's own tag for a planned crash comes from a try, which a play doesn't have. */
+function withPlannedCrashes(model: StageModel): StageModel {
+  const tag = { text: 'will crash', look: 'plum' } as const;
+  const isArmed = (node: string) => model.view.nodes.some(({ id, armed }) => id === node && armed);
+  return { ...model, nodes: model.nodes.map((node) => (isArmed(node.id) ? { ...node, tag } : node)) };
+}
+
 interface FittedStageProps extends PlayStageProps {
   fit: StageFit;
   frame: AnimationFrame;
@@ -96,7 +103,7 @@ function FittedStage({
 }: FittedStageProps) {
   const { layout, scale } = fit;
   const run = useRun();
-  const model = useMemo(() => createStageModel(run, layout), [run, layout]);
+  const model = useMemo(() => withPlannedCrashes(createStageModel(run, layout)), [run, layout]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the places are those of one layout.
   const placements = useMemo(() => new WeakMap<Play, readonly Pile[]>(), [layout]);
   const earlierPiles = (play.previous && placements.get(play.previous)) ?? [];

@@ -1,0 +1,63 @@
+import { describe, expect, test } from 'vitest';
+import { auditBreak } from './audit-break';
+import { createBreakSearch, startBreak } from './break';
+import { computeSolution } from './compute-solution';
+import { loadCoursePuzzles } from './course-puzzles.fixture';
+import { explore, type Search, type SearchNode } from './solver';
+
+const MAX_UNMERGED_PLAYS = 1_500;
+
+/** Returns the number of winning and of open plays of each length, for as long as there are few. */
+function countPlays<State>(
+  start: State,
+  expand: (state: State) => readonly State[],
+  isWon: (state: State) => boolean,
+) {
+  const counts: (readonly [won: number, open: number])[] = [];
+  let total = 0;
+  for (let open = [start]; open.length > 0 && total + open.length < MAX_UNMERGED_PLAYS; ) {
+    total += open.length;
+    const next = open.flatMap(expand);
+    open = next.filter((state) => !isWon(state));
+    counts.push([next.length - open.length, open.length]);
+  }
+  return counts;
+}
+
+/** Unfolds the solver's graph. A wrong merge would give some play the future of another. */
+function countMergedPlays(search: Search, depth: number) {
+  const successors = new Map<SearchNode | null, SearchNode[]>();
+  for (const { from, to } of explore(search)) {
+    if (from && from.depth >= depth) break;
+    successors.set(from, [...(successors.get(from) ?? []), to]);
+  }
+  return countPlays(
+    successors.get(null)?.[0] as SearchNode,
+    (node) => successors.get(node) ?? [],
+    (node) => node.isWon,
+  );
+}
+
+describe.each(await loadCoursePuzzles())('puzzle $puzzle.id', ({ puzzle, module, solution }) => {
+  test('has the recorded solution', () => {
+    expect(computeSolution(puzzle, module)).toEqual(solution);
+  });
+  if (puzzle.kind !== 'break') return;
+
+  test('resists blind play, falls to its fix, and explains its wins and dead ends', () => {
+    expect(auditBreak({ puzzle, module, solution }).problems).toEqual([]);
+  });
+
+  test('gives the solver the same plays as a search that merges no states', () => {
+    // A long puzzle is compared from nearer its end, where the plain search still reaches wins.
+    const search = createBreakSearch(puzzle, startBreak(puzzle, module).replay(solution.moves.slice(0, -4)));
+    const { network, from, isWon } = search;
+    const plain = countPlays(
+      from,
+      (position) => network.listMoves(position).map((move) => network.play(position, move)),
+      (position) => isWon(network.createJudge(position)),
+    );
+    expect(plain.findIndex(([won]) => won > 0) + 1).toBe(Math.min(4, solution.moves.length));
+    expect(countMergedPlays(search, plain.length)).toEqual(plain);
+  });
+});
