@@ -16,6 +16,7 @@ import { raftLabels } from './labels';
 import { mutants } from './mutants';
 import { clusterScene } from './scenes/cluster-scene';
 import { electionScene } from './scenes/election-scene';
+import { entryScene } from './scenes/entry-scene';
 import { logScene } from './scenes/log-scene';
 import { voteScene } from './scenes/vote-scene';
 import { server } from './server';
@@ -65,7 +66,13 @@ export const raft: ProtocolModule = {
   labels: raftLabels,
   clientRole: 'client',
   displays: { cluster: clusterDisplay, election: electionDisplay },
-  scenes: { cluster: clusterScene, election: electionScene, log: logScene, vote: voteScene },
+  scenes: {
+    cluster: clusterScene,
+    election: electionScene,
+    entry: entryScene,
+    log: logScene,
+    vote: voteScene,
+  },
   selectLastingEffects: selectRecentLeaders,
   invariants,
   goals,

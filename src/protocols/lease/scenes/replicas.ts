@@ -1,9 +1,17 @@
 /** The scene of the last table on replicas: who acts as leader, whose name each copy has, and what the guests hold. */
 
-import type { Mark, NodePlace, Point, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
+import type {
+  Mark,
+  NodePlace,
+  Point,
+  Scene,
+  SceneEvent,
+  SceneRun,
+  SceneTone,
+} from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
-import type { NodeView } from '#/engine/sim';
+import type { NodeView, View } from '#/engine/sim';
 import { type ReplicaState, TAKEOVER_TIMER } from '../replica';
 import type { LeaseDisk, LeaseMessages } from '../types';
 
@@ -83,6 +91,40 @@ function drawReplica(run: SceneRun, replica: NodeView): Mark[] {
   return marks;
 }
 
+function describeEvent({ trigger, entries, before, after, getName }: SceneEvent): string | null {
+  const findReplica = (view: View) => getRoleNodes(view, 'replica').find(({ id }) => id === trigger.node);
+  const state = getNodeState<ReplicaState>(findReplica(after));
+  if (!state) return null;
+  const name = getName(trigger.node as string);
+  if (trigger.type === 'timer fired') {
+    if (trigger.name !== TAKEOVER_TIMER) return `${name} sends its heartbeats.`;
+    return `${name}’s timeout ends, and it ${state.role === 'leader' ? 'takes over' : 'asks for votes'}.`;
+  }
+  if (trigger.type !== 'delivered') return null;
+
+  const { kind, body } = asMessage<LeaseMessages>(trigger);
+  const { table } = getNodeDisk<LeaseDisk>(findReplica(after));
+  const hasStored = entries.some((entry) => entry.type === 'persisted' && entry.key === 'table');
+  if (kind === 'heartbeat') {
+    const sender = getName(trigger.from);
+    if (body.epoch < state.epoch) return `${name} ignores ${sender}: it knows of a later takeover.`;
+    const wasLeader = getNodeState<ReplicaState>(findReplica(before))?.role === 'leader';
+    const reaction = wasLeader
+      ? `stops leading, and follows ${sender}`
+      : `follows ${sender}, and restarts its timer`;
+    return `${name} ${reaction}.${hasStored ? ` It copies ${table}’s booking.` : ''}`;
+  }
+  if (kind !== 'book') return null;
+  if (state.role !== 'leader') {
+    const isForwarded = entries.some(({ type }) => type === 'sent');
+    return `${name} doesn’t lead, so it ${isForwarded ? 'passes on' : 'ignores'} ${body.guest}’s request.`;
+  }
+  if (hasStored) return `${name}’s copy says “free”, so ${name} gives ${table} the table.`;
+  return table
+    ? `${name}’s copy says that ${table} has the table.`
+    : `${name} asks the others to store the booking.`;
+}
+
 export const replicasScene: Scene = {
   place(pick) {
     const person = (at: Point): NodePlace => ({ at, shape: 'none', size: pick([64, 64], [50, 50]) });
@@ -136,6 +178,8 @@ export const replicasScene: Scene = {
         return null;
     }
   },
+
+  describeEvent,
 
   summarize({ history }) {
     const guests = new Set(getEffects<string>(history, 'confirmed').map(({ value }) => value));
