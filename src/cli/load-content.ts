@@ -9,8 +9,9 @@ import { basename, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { listExerciseFolders } from '#/course/node/list-exercise-folders';
 import { readCourse } from '#/course/node/read-course';
+import { readPuzzles } from '#/course/node/read-puzzles';
 import type { RawContent, RawGuide, RawLesson } from '#/course/parse-content';
-import { UsageError, withUsageErrors } from './command';
+import { getErrorMessage, UsageError, withUsageErrors } from './command';
 
 export const projectRoot = fileURLToPath(new URL('../../', import.meta.url));
 
@@ -65,6 +66,9 @@ async function loadLessons(
       variants,
       pictures: await importIfPresent('pictures.ts'),
       guides,
+      puzzles: await readPuzzles(root, slug).catch((error: unknown) => {
+ throw new UsageError(`lessons/${slug}/puzzles.ts or its solutions.json cannot be read: ${getErrorMessage(error)}`);
+}),
       files: texts,
     });
   }

@@ -33,9 +33,10 @@ export function createVerificationCache(
   if (env.CI) return disabledCache;
   const directory = join(root, '.cache/verify');
   let engineHash = '';
-  const hashLesson = ({ files = {} }: RawLesson): string => {
+  const hashLesson = ({ files = {}, puzzles = [] }: RawLesson): string => {
     engineHash ||= hashEngine(root);
-    return hashStrings([engineHash, ...Object.entries(files).flat()]);
+    // The puzzles' data covers `solutions.json`, and whatever they import from another lesson.
+    return hashStrings([engineHash, JSON.stringify(puzzles), ...Object.entries(files).flat()]);
   };
   return {
     get(lesson) {

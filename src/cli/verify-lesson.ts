@@ -3,6 +3,7 @@
 import type { RawLesson } from '#/course/parse-content';
 import { verifyGuide } from '#/course/verify/guide';
 import { verifyLesson } from '#/course/verify/lesson';
+import { verifyLessonPuzzles } from '#/course/verify/lesson-puzzles';
 import type { ComponentUsage, PageOutline } from '#/course/verify/page-components';
 import type { OpeningStep } from '#/course/verify/shortcuts';
 import { failed, type ItemVerdict } from '#/course/verify/verdict';
@@ -10,13 +11,14 @@ import { getErrorMessage } from './command';
 import { getProtocol } from './scenario-options';
 
 /**
- * Returns a verdict for each placeholder, claim and question. A lesson that cannot be loaded gets one failure.
+ * Returns a verdict for each placeholder, claim, question and puzzle. A lesson that cannot be loaded gets one failure.
  * @param onlyKinds Limits simulation to these kinds of item.
  */
 export async function verifyRawLesson(
-  { slug, data, pictures, guides = [], files = {} }: RawLesson,
+  lesson: RawLesson,
   onlyKinds?: readonly ItemVerdict['kind'][],
 ): Promise<readonly ItemVerdict[]> {
+  const { slug, data, pictures, guides = [], files = {} } = lesson;
   const verdicts = findPlaceholders(slug, files);
   const { scenario } = (data ?? {}) as { scenario?: { protocol?: unknown } };
   const page = files['lesson.mdx'];
@@ -29,6 +31,7 @@ export async function verifyRawLesson(
     }
     const module = await getProtocol(String(scenario?.protocol ?? 'rpc'));
     verdicts.push(...verifyLesson(slug, data, module, outline, onlyKinds, pictures));
+    if (!onlyKinds || onlyKinds.includes('puzzle')) verdicts.push(...(await verifyLessonPuzzles(lesson)));
     for (const guide of !onlyKinds || onlyKinds.includes('picture') ? guides : []) {
       const source = files[guide.file];
       if (source === undefined) throw new Error(`lessons/${slug} has no ${guide.file}.`);

@@ -3,6 +3,8 @@
 import { formatIssues } from '#/engine/scenario/schema/format-issues';
 import { type Scenario, scenario as scenarioSchema } from '#/engine/scenario/schema/scenario';
 import { parseLesson } from './parse-lesson';
+import type { Solution } from './puzzles/solution';
+import type { Puzzle } from './schema/puzzle';
 import type { LessonData } from './schema/lesson';
 
 /**
@@ -44,6 +46,8 @@ export interface RawLesson {
   readonly pictures?: Readonly<Record<string, unknown>>;
   /** Only set when loaded from disk. */
   readonly guides?: readonly RawGuide[];
+  /** The items of `puzzles.ts`, each with its entry in `solutions.json`. Only set when loaded from disk. */
+  readonly puzzles?: readonly { readonly puzzle: Puzzle; readonly solution: Solution | undefined }[];
   /** The contents of the lesson's files, by file name. Only set when loaded from disk. */
   readonly files?: Readonly<Record<string, string>>;
 }

@@ -29,7 +29,7 @@ export function parseLesson(input: unknown): { readonly data: LessonData } | { r
   return { error: sentences.join(' ') };
 }
 
-type OptionalPart = 'prediction' | 'story' | 'challenge';
+type OptionalPart = 'prediction' | 'story';
 
 /** A lesson's data, of which some parts may be left out. */
 export type LessonParts = Omit<LessonData, OptionalPart> & {

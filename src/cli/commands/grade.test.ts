@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { SUBMISSION_FORMAT, type Submission } from '#/course/assignments/submission';
 import { getExercise } from '#/course/exercises/exercises.fixture';
+import { readPuzzles } from '#/course/node/read-puzzles';
 import { outputSchemas } from '../output-schemas';
 import { runCli } from '../run-cli';
 
@@ -26,6 +27,7 @@ const submit = (student: string, source: string, option = 'swap') =>
         firstAnswers: [{ question: 'relay-order', options: [option], isCorrect: true, hints: 0 }],
       },
     ],
+    puzzles: [],
     exercises: [{ slug: 'neither', source, hints: 1, hasViewedSolution: student === 'Ann' }],
   } satisfies Submission);
 
@@ -122,4 +124,16 @@ it('says what to do about a missing or empty folder', async () => {
       exitCode: 2,
       stderr: expect.stringContaining(folder),
     });
+});
+
+it.each(['break', 'defend'])('gives credit for a %s puzzle only if its moves win', async (kind) => {
+  const { puzzle, solution } = (await readPuzzles('.', 'idempotency-keys')).find((item) => item.puzzle.kind === kind) ?? {};
+  const plays = [solution?.moves, solution?.moves.slice(0, -1), ['constructor'], null];
+  const texts = plays.map((moves, i) => [
+    `${i}.json`,
+    JSON.stringify({ ...JSON.parse(submit(`Student ${i}`, '')), puzzles: [{ slug: puzzle?.id, moves, hints: 0 }] }),
+  ]);
+  const { files } = await grade(createFolder(kind, Object.fromEntries(texts)), '--assignment', `#title=Week%201&puzzles=${puzzle?.id}`);
+  const rejected = { summary: '0 of 1 puzzles solved', warnings: [expect.stringContaining('don’t solve it')] };
+  expect(files).toMatchObject([{ summary: '1 of 1 puzzles solved', warnings: [] }, rejected, rejected, { summary: '0 of 1 puzzles solved', warnings: [] }]);
 });

@@ -4,6 +4,7 @@ import process from 'node:process';
 import { scoreBlindStrategies } from '#/course/grading/blind-strategies';
 import type { RawLesson } from '#/course/parse-content';
 import { lessonData } from '#/course/schema/lesson';
+import { verifyPuzzleIds } from '#/course/verify/lesson-puzzles';
 import type { ItemVerdict } from '#/course/verify/verdict';
 import { formatPercent } from '#/engine/text';
 import {
@@ -36,6 +37,7 @@ export const configure: ConfigureCommand = (command, context) => {
       for (const lesson of selectShard(selected, shard)) {
         if (questions) verdicts.push(...(await verifyRawLesson(lesson, ['prediction', 'quiz'])));
         else verdicts.push(...(cache.get(lesson) ?? (await verifyAndCache(lesson, cache))));
+        verdicts.push(...verifyPuzzleIds(lesson, lessons));
       }
 
       const count = (status: ItemVerdict['verdict']) =>

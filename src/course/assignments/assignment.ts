@@ -1,9 +1,11 @@
-/** An assignment is a choice of lessons and exercises. All of it is in the fragment of a link. */
+/** An assignment is a choice of lessons, puzzles and exercises. All of it is in the fragment of a link. */
 
 export interface Assignment {
   readonly title: string;
   /** Slugs, in the teacher's order. */
   readonly lessons: readonly string[];
+  /** Ids. A lesson doesn't imply its puzzles, so that a new puzzle adds no work to an existing link. */
+  readonly puzzles: readonly string[];
   readonly exercises: readonly string[];
 }
 
@@ -15,9 +17,10 @@ export interface DecodedAssignment extends Assignment {
 /** The slugs that this version of the course has. */
 export type CourseItems = Omit<Assignment, 'title'>;
 
-export const ITEM_KINDS = ['lessons', 'exercises'] as const;
+export const ITEM_KINDS = ['lessons', 'puzzles', 'exercises'] as const;
+export type ItemKind = (typeof ITEM_KINDS)[number];
 export const MAX_TITLE_LENGTH = 80;
-export const MAX_ITEMS = 100;
+export const MAX_ITEMS = 200;
 export const SLUG = /^[a-z0-9][a-z0-9-]{0,59}$/;
 
 /** A link that has the first mark but not the last was cut off. Older links have neither. */
@@ -25,38 +28,38 @@ const [START_MARK, END_MARK] = ['v=2', 'end=1'];
 const MAX_LINK_LENGTH = 16_000;
 
 /** Returns a fragment such as `#v=2&title=Week%203&lessons=cap.pacelc&end=1`. */
-export function encodeAssignment({ title, lessons, exercises }: Assignment): string {
-  const fields = { title: title.trim(), lessons: lessons.join('.'), exercises: exercises.join('.') };
+export function encodeAssignment({ title, lessons, puzzles, exercises }: Assignment): string {
+  const fields = { title: title.trim(), lessons: lessons.join('.'), puzzles: puzzles.join('.'), exercises: exercises.join('.') };
   const pairs = Object.entries(fields)
     .filter(([, value]) => value !== '')
     .map(([name, value]) => `${name}=${encodeURIComponent(value.replace(/\p{Surrogate}/gu, ''))}`);
   return `#${[START_MARK, ...pairs, END_MARK].join('&')}`;
 }
 
-/** Reads a link or its fragment. Returns null if it names no lesson and no exercise. The slugs may be unknown. */
+/** Reads a link or its fragment. Returns null if it names no work. The slugs may be unknown. */
 export function decodeAssignment(link: string): DecodedAssignment | null {
   const fragment = link.slice(link.indexOf('#') + 1).slice(0, MAX_LINK_LENGTH);
   const pairs = fragment.replaceAll('&amp;', '&').split('&');
   const fields = new Map<string, string>();
   let isDamaged = false;
   for (const [i, pair] of pairs.entries()) {
-    const [, name = '', encoded = ''] = /^(v|title|lessons|exercises|end)=(.*)$/s.exec(pair) ?? [];
+    const [, name = '', encoded = ''] = /^(v|title|lessons|puzzles|exercises|end)=(.*)$/s.exec(pair) ?? [];
     const value = decodeValue(encoded);
     if (name === '' || value === null || fields.has(name)) isDamaged = true;
     // A link in a sentence often takes the closing punctuation with it.
     else fields.set(name, i === pairs.length - 1 && name !== 'title' ? trimPunctuation(value) : value);
     if (name === 'end') break;
   }
-  const [lessons = [], exercises = []] = ITEM_KINDS.map((kind) => {
+  const [lessons = [], puzzles = [], exercises = []] = ITEM_KINDS.map((kind) => {
     const listed = [...new Set(fields.get(kind)?.split('.'))];
     const slugs = listed.filter((slug) => SLUG.test(slug)).slice(0, MAX_ITEMS);
     isDamaged ||= slugs.length < listed.length;
     return slugs;
   });
-  if (lessons.length + exercises.length === 0) return null;
+  if (lessons.length + puzzles.length + exercises.length === 0) return null;
   isDamaged ||= fields.has('v') !== fields.has('end');
   const title = fields.get('title')?.slice(0, MAX_TITLE_LENGTH) || 'Assignment';
-  return { title, lessons, exercises, isDamaged };
+  return { title, lessons, puzzles, exercises, isDamaged };
 }
 
 const trimPunctuation = (text: string) => text.replace(/[\p{P}\p{S}\s]{1,10}$/u, '');
@@ -79,7 +82,8 @@ export function parseGradingLink(link: string, course: CourseItems): Assignment 
   if (!assignment) return 'This is not the link of an assignment. Use the whole link that your students got.';
   if (assignment.isDamaged)
     return 'This link is damaged or cut off, so work may be missing from it. Copy the whole link again.';
-  const unknown = listUnknownItems(assignment, course);
+  // A puzzle that has left the course is graded by its recorded result.
+  const unknown = listUnknownItems({ ...assignment, puzzles: [] }, course);
   if (unknown.length === 0) return assignment;
   return `This version of Faultline has nothing called ${unknown.join(', ')}. Check the link, or remove that from it to grade the rest.`;
 }

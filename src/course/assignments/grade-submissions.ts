@@ -2,27 +2,14 @@
 
 import { escapeInvisible } from '#/engine/history-formats/escape-invisible';
 import { formatCount } from '#/engine/text';
-import { type ChoiceQuestion, getChoices, gradeChoices } from '../grading/choices';
-import type { Question } from '../schema/quiz';
-import { type Assignment, ITEM_KINDS } from './assignment';
-import { type FirstAnswer, parseSubmission, type Submission } from './submission';
+import { type Grader, gradeWork } from './grade-work';
+import { type Assignment, ITEM_KINDS, type ItemKind } from './assignment';
+import { parseSubmission, type Submission } from './submission';
 
 export interface SubmittedFile {
   readonly name: string;
   /** May throw. The file then gets an error row. */
   readonly read: () => string | Promise<string>;
-}
-
-/** The part of an exercise's `TestResult` that a grade needs. */
-type CodeVerdict =
-  | { readonly verdict: 'passed' }
-  | { readonly verdict: 'failed' | 'error' | 'unknown'; readonly sentence: string };
-
-/** The course, as the browser or Node provides it. */
-export interface Grader {
-  readonly loadQuiz: (slug: string) => Promise<readonly Question[]>;
-  /** Tests untrusted code within its budget. */
-  readonly testCode: (slug: string, source: string) => Promise<CodeVerdict>;
 }
 
 export interface GradedFile {
@@ -40,62 +27,10 @@ export interface GradedFile {
   readonly cells: Readonly<Record<string, string | number>>;
 }
 
-const formatFlag = (flag: boolean) => (flag ? 'yes' : 'no');
-
-const isChoice = (question: Question): question is ChoiceQuestion =>
-  ['predict', 'transfer', 'diagnose'].includes(question.kind);
-
-/** Multiple-choice answers are checked against the key. For other kinds, only the file knows the result. */
-function gradeAnswer(question: Question, answer: FirstAnswer | undefined) {
-  if (!answer) return { isRight: false, cell: 'not answered' };
-  const isCorrect = isChoice(question) ? gradeChoices(question, answer.options ?? []) : answer.isCorrect;
-  const result = isCorrect ? (answer.hints > 0 ? 'right with a hint' : 'right') : 'wrong';
-  const chosen = isChoice(question)
-    ? getChoices(question).options.filter(({ id }) => answer.options?.includes(id))
-    : [];
-  return { isRight: isCorrect, cell: [result, ...chosen.map(({ text }) => text)].join(' | ') };
-}
-
-async function gradeSubmission(submission: Submission, items: Assignment, grader: Grader) {
-  const details: Record<string, string | number> = {};
-  const totals = { 'first answers right': 0, questions: 0, 'challenges solved': 0, 'exercises passed': 0 };
-  for (const slug of items.lessons) {
-    const work = submission.lessons.find((lesson) => lesson.slug === slug);
-    for (const [i, question] of (await grader.loadQuiz(slug)).entries()) {
-      const { isRight, cell } = gradeAnswer(
-        question,
-        work?.firstAnswers.find((answer) => answer.question === question.id),
-      );
-      details[`${slug}: question ${i + 1} (${question.name})`] = cell;
-      totals['first answers right'] += Number(isRight);
-      totals.questions += 1;
-    }
-    details[`${slug}: challenge solved`] = formatFlag(work?.isChallengeSolved ?? false);
-    totals['challenges solved'] += Number(work?.isChallengeSolved ?? false);
-  }
-  for (const slug of items.exercises) {
-    const work = submission.exercises.find((exercise) => exercise.slug === slug);
-    const result = work?.source ? await grader.testCode(slug, work.source) : null;
-    details[`${slug}: code`] = result?.verdict ?? 'not started';
-    details[`${slug}: reason`] = result && result.verdict !== 'passed' ? result.sentence : '';
-    details[`${slug}: hints`] = work?.hints ?? 0;
-    details[`${slug}: solution viewed before passing`] = formatFlag(work?.hasViewedSolution ?? false);
-    details[`${slug}: solution viewed after passing`] = formatFlag(work?.hasComparedSolution ?? false);
-    totals['exercises passed'] += Number(result?.verdict === 'passed');
-  }
-  const viewedCount = submission.exercises.filter(
-    ({ slug, hasViewedSolution }) => hasViewedSolution && items.exercises.includes(slug),
-  ).length;
-  const summary = [
-    items.lessons.length > 0 && `${totals['first answers right']} of ${totals.questions} first answers right`,
-    items.exercises.length > 0 &&
-      `${totals['exercises passed']} of ${items.exercises.length} exercises passed`,
-    viewedCount > 0 && `${formatCount(viewedCount, 'solution')} viewed before passing`,
-  ];
-  return {
-    summary: summary.filter(Boolean).join(', '),
-    cells: { assignment: submission.assignment, ...totals, ...details },
-  };
+function hasWork(work: Submission[ItemKind][number]): boolean {
+  if ('source' in work) return Boolean(work.source);
+  // A file holds only wins, so it can't tell an unsolved puzzle from an untouched one.
+  return 'moves' in work || work.isChallengeSolved || work.firstAnswers.length > 0;
 }
 
 /** Compares a file with the assignment. */
@@ -108,9 +43,7 @@ function listWorkWarnings(submission: Submission, assignment: Assignment): strin
   const untouched = ITEM_KINDS.flatMap((kind) =>
     assignment[kind].flatMap((slug) => {
       const work = submission[kind].find((other) => other.slug === slug);
-      if (!work) return [];
-      const hasWork = 'source' in work ? work.source : work.isChallengeSolved || work.firstAnswers.length > 0;
-      return hasWork ? [] : formatItem(kind, slug);
+return !work || hasWork(work) ? [] : formatItem(kind, slug);
     }),
   );
   return [
@@ -122,8 +55,8 @@ function listWorkWarnings(submission: Submission, assignment: Assignment): strin
 }
 
 /** A lesson and its exercise have the same slug. */
-const formatItem = (kind: (typeof ITEM_KINDS)[number], slug: string) =>
-  `${kind === 'lessons' ? 'lesson' : 'exercise'} ${slug}`;
+const formatItem = (kind: ItemKind, slug: string) =>
+  `${kind.slice(0, -1)} ${slug}`;
 
 /** Equal for names that differ only in case, accents, punctuation, invisible characters or the order of their words. */
 function normalizeName(name: string): string {
@@ -200,7 +133,8 @@ export async function* gradeSubmissions(
         ...listWorkWarnings(submission, assignment),
       ];
       graded = { ...graded, student: submission.student, studentId: submission.studentId ?? '', warnings };
-      graded = { ...graded, ...(await gradeSubmission(submission, assignment, grader)) };
+      const work = await gradeWork(submission, assignment, grader);
+ graded = { ...graded, ...work, warnings: [...warnings, ...work.warnings] };
     } catch (error) {
       graded = { ...graded, error: (error as Error).message };
     }

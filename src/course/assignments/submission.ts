@@ -2,6 +2,7 @@
 
 import { name, z } from '#/engine/scenario/schema/zod';
 import { MAX_SOURCE_LENGTH } from '../exercises/code-error';
+import { MAX_MOVE_LENGTH, MAX_MOVES } from '../puzzles/play-limits';
 import { MAX_ITEMS, MAX_TITLE_LENGTH, SLUG } from './assignment';
 
 export const SUBMISSION_FORMAT = 'faultline-submission-1';
@@ -21,12 +22,22 @@ const firstAnswer = z.object({
   hints: count,
 });
 
+const play = z.object({
+  /** The puzzle's id. */
+  slug,
+  /** The best win, which grading replays. Null if the puzzle was not solved. */
+  moves: z.nullable(z.array(z.string().check(z.maxLength(MAX_MOVE_LENGTH))).check(z.maxLength(MAX_MOVES))),
+  hints: count,
+});
+
 const submission = z.object({
   format: z.literal(SUBMISSION_FORMAT),
   student: z.string().check(z.minLength(1), z.maxLength(MAX_NAME_LENGTH)),
   studentId: z.optional(z.string().check(z.maxLength(MAX_NAME_LENGTH))),
   assignment: z.string().check(z.maxLength(MAX_TITLE_LENGTH)),
   lessons: listOf(z.object({ slug, isChallengeSolved: z.boolean(), firstAnswers: listOf(firstAnswer) })),
+  /** Older files have none. */
+  puzzles: z.optional(listOf(play)),
   exercises: listOf(
     z.object({
       slug,
@@ -41,7 +52,7 @@ const submission = z.object({
   ),
 });
 
-export type Submission = z.infer<typeof submission>;
+export type Submission = z.infer<typeof submission> & { puzzles: z.infer<typeof play>[] };
 export type FirstAnswer = z.infer<typeof firstAnswer>;
 
 const ADVICE = 'Ask the student to download it again from the assignment’s link.';
@@ -56,7 +67,7 @@ export function parseSubmission(text: string): Submission | string {
     return `The file is damaged, or is not a Faultline file. ${ADVICE}`;
   }
   const result = submission.safeParse(data);
-  if (result.success) return result.data;
+  if (result.success) return { ...result.data, puzzles: result.data.puzzles ?? [] };
   const path = result.error.issues[0]?.path.join('.') || 'format';
   const problem = path === 'format' ? 'is not the work for an assignment' : `has been changed at ${path}`;
   return `The file ${problem}. ${ADVICE}`;

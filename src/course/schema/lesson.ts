@@ -46,7 +46,8 @@ export const lessonData = z.strictObject({
   scenario,
   claims,
   quiz,
-  challenge,
+  /** Only for a lesson without a `puzzles.ts`. */
+  challenge: z.optional(challenge),
   /** A question of kind `predict` about the default run (the variant `{}`). The story asks and answers it. */
   prediction: question,
   /** The default run (the variant `{}`), which the first Play of the intro's figure narrates in steps. */

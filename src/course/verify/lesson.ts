@@ -142,7 +142,7 @@ export function verifyLesson(
     ...(scenarioErrors.length > 0 ? ['Nothing is simulated until the scenario is valid.'] : []),
   ];
   const counts = `${data.claims.length} claims, ${data.quiz.length} questions, ${data.story.steps.length} story steps`;
-  const summary = `A scenario, ${counts}, a prediction and a challenge, all well formed.`;
+  const summary = `A scenario, ${counts} and a prediction, all well formed.`;
   return [
     createVerdict(lesson, 'schema', 'lesson', failIfAny(errors, summary)),
     ...(page ? [createVerdict(lesson, 'page', 'lesson.mdx', verifyPage(page, data, pictures))] : []),

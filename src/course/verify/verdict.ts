@@ -12,6 +12,7 @@ export const verdictKinds = [
   'claim',
   'quiz',
   'challenge',
+  'puzzle',
   'prediction',
   'story',
   'picture',

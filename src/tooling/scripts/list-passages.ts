@@ -11,6 +11,7 @@ import { DESIGN_TEXT } from '#/course/exercises/design/design-api';
 import { DESIGN_SLUG, type ExerciseFolder } from '#/course/exercises/exercise-folders';
 import { getHeadingId } from '#/course/heading-id';
 import type { Section } from '#/course/passage';
+import { readPuzzles } from '#/course/node/read-puzzles';
 import type { LessonData } from '#/course/schema/lesson';
 import { type LessonFolder, readLessons } from '../vite/read-lessons';
 import { expandSnippets } from '../vite/snippets';
@@ -88,12 +89,13 @@ async function listLessonSections(root: string, lesson: LessonFolder): Promise<S
   const pictures: Record<string, { caption: string }> = existsSync(join(root, folder, 'pictures.ts'))
     ? await load('pictures.ts')
     : {};
+  const puzzles = await readPuzzles(root, slug);
   const page = splitPage(
     expandSnippets(read('lesson.mdx'), (file) => read(`production/${file}`)),
     (component, name) => {
       if (component === 'Intro') return story.steps.map(({ caption }) => caption);
       if (component === 'Picture') return [pictures[name]?.caption ?? ''];
-      if (component === 'Challenge') return [challenge.goal];
+      if (component === 'Challenge') return challenge ? [challenge.goal] : puzzles.map(({ puzzle }) => `${puzzle.title}. ${puzzle.rules}`);
       // Without options and feedback, which would give the answers away.
       return component === 'Quiz' ? quiz.map(({ question }) => question) : [];
     },

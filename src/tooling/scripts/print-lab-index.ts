@@ -4,7 +4,6 @@
  */
 
 import { loadRawContent } from '#/cli/load-content';
-import { readPuzzles } from '#/course/node/read-puzzles';
 import { parseContent } from '#/course/parse-content';
 import { runToEnd } from '#/engine/scenario/finished-run';
 import { protocolNames } from '#/protocols';
@@ -33,8 +32,8 @@ const scenarios = Object.values(content.scenarios).map(({ name, protocol, term }
 }));
 
 const puzzles: LabIndex['puzzles'] = [];
-for (const { slug } of raw.lessons)
-  for (const { puzzle, solution } of await readPuzzles('.', slug)) {
+for (const { slug, puzzles: own = [] } of raw.lessons)
+  for (const { puzzle, solution } of own) {
     const { id, kind, title } = puzzle;
     const par = kind === 'break' && solution ? solution.moves.length : null;
     puzzles.push({ id, lesson: slug, kind, title, par });

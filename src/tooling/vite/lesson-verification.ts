@@ -105,7 +105,7 @@ export function liveVerification(): Plugin {
   return {
     name: 'faultline:live-verification',
     apply: 'serve',
-    watchChange: (file) => (/\.(?:ts|mdx)$/.test(file) ? notifySaved() : undefined),
+    watchChange: (file) => (/(?:\.ts|\.mdx|solutions\.json)$/.test(file) ? notifySaved() : undefined),
     configureServer({ ws, config, middlewares }) {
       const pictures = new Map<string, Promise<Record<string, unknown>>>();
       notifySaved = () => {

@@ -157,7 +157,7 @@ describe('unreadable progress', () => {
   });
 
   it('is left in place if there is no space to quarantine it', async () => {
-    const damaged = `{"version":5,"lessons":{"neither":{"isStoryFinished":true,"prediction":${'9'.repeat(500)}}`;
+    const damaged = `{"version":5,"lessons":{"neither":{"isStoryFinished":true,"prediction":${'9'.repeat(1_000)}}`;
     const browser = createBrowserWith(PROGRESS_KEY, damaged);
     browser.quota = PROGRESS_KEY.length + damaged.length;
     const page = await browser.open();

@@ -6,6 +6,10 @@
 import { lessons } from 'virtual:lessons';
 import { expect, it } from 'vitest';
 import { parseGradingLink } from '#/course/assignments/assignment';
+import { gradeSubmissions } from '#/course/assignments/grade-submissions';
+import { createGrader } from '#/web/pages/teach/browser-grader';
+import { createSubmission } from '#/web/pages/teach/create-submission';
+import oldSubmission from './before-puzzles/submission.json?raw';
 import { decodeSharedCode } from '#/course/exercises/link';
 import { decodeLink } from '#/engine/scenario/link/codec';
 import { openLink } from '#/engine/scenario/link/open';
@@ -65,4 +69,17 @@ it.each(links)('opens the link in %s', async (_, link) => {
 it.each(Object.entries(progressFiles))('reads everything in %s', (_, text) => {
   const { version, ...work } = JSON.parse(text);
   expect(parseProgress(text)).toMatchObject({ ok: true, invalidPaths: [], progress: work });
+});
+
+it('keeps the credit for a challenge that puzzles have replaced, from a hand-in and from progress', async () => {
+  const assignment = parseGradingLink(linkFiles['./before-puzzles/links.txt'] ?? '', courseItems);
+  const saved = parseProgress(progressFiles['./before-puzzles/progress.json'] ?? '');
+  if (typeof assignment === 'string' || !saved.ok) throw new Error('The link or the progress doesn’t open.');
+  const newSubmission = JSON.stringify(createSubmission(assignment, { student: 'Bob' }, saved.progress));
+  const files = [oldSubmission, newSubmission].map((text) => ({ name: 'work.json', read: () => text }));
+  const rows = [];
+  for await (const { cells } of gradeSubmissions(files, createGrader(new AbortController().signal), assignment)) rows.push(cells);
+  // Of the two challenges, the unsolved one leaves the maximum.
+  const expected = { 'first answers right': 3, 'challenges solved': 1, challenges: 1, puzzles: 0, 'neither: challenge solved': 'yes (unverified)' };
+  expect(rows).toMatchObject([expected, expected]);
 });

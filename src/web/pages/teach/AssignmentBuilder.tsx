@@ -1,42 +1,45 @@
-/** Lets a teacher choose lessons and exercises, and gives the link for them. */
+/** Lets a teacher choose lessons, puzzles and exercises, and gives the link for them. */
 
 import { lessons, parts } from 'virtual:lessons';
 import { useEffect, useState } from 'react';
-import { type Assignment, encodeAssignment, MAX_TITLE_LENGTH } from '#/course/assignments/assignment';
-import { formatCount } from '#/engine/text';
+import { type Assignment, encodeAssignment, ITEM_KINDS, type ItemKind, MAX_TITLE_LENGTH } from '#/course/assignments/assignment';
+import { puzzles } from 'virtual:lesson-puzzle-index';
+import { courseItems, formatItemCounts } from './course-items';
+import { listLessonPuzzles } from '#/web/pages/lesson/lesson-puzzles';
 import { catalog } from '#/web/pages/exercise/catalog';
 import { hrefTo, Link, useRouteContext } from '#/web/router';
 import { Checkbox, CopyButton, Disclosure, TextField, useEntrySnapshot } from '#/web/ui';
 import styles from './Teach.module.css';
 
-type Kind = 'lessons' | 'exercises';
+const emptyAssignment: Assignment = { title: '', lessons: [], puzzles: [], exercises: [] };
+
+/** Adds or removes an item, keeping the course's order. A lesson takes its puzzles with it. */
+function choose(assignment: Assignment, kind: ItemKind, slug: string, isChosen: boolean): Assignment {
+  const update = (list: ItemKind, changed: readonly string[]) => courseItems[list].filter((item) => (changed.includes(item) ? isChosen : assignment[list].includes(item)));
+  const puzzleIds = kind === 'lessons' ? listLessonPuzzles(slug).map(({ id }) => id) : [];
+  return { ...assignment, puzzles: update('puzzles', puzzleIds), [kind]: update(kind, [slug]) };
+}
 
 /** @param onLinkChange Gets the link, or an empty string while nothing is chosen. */
 export function AssignmentBuilder({ onLinkChange }: { onLinkChange: (link: string) => void }) {
   const { path } = useRouteContext();
-  const [assignment, setAssignment] = useState<Assignment>({ title: '', lessons: [], exercises: [] });
+  const [assignment, setAssignment] = useState(emptyAssignment);
   const restored = useEntrySnapshot(() => assignment);
   useEffect(() => {
-    if (restored) setAssignment(restored);
+    // A history entry from an earlier release has no puzzles.
+ if (restored) setAssignment({ ...emptyAssignment, ...restored });
   }, [restored]);
   const to = `/assignment/${encodeAssignment(assignment)}`;
-  const isEmpty = assignment.lessons.length + assignment.exercises.length === 0;
+  const isEmpty = ITEM_KINDS.every((kind) => assignment[kind].length === 0);
   const link = isEmpty ? '' : new URL(hrefTo(path, to), location.href).href;
   useEffect(() => onLinkChange(link), [link, onLinkChange]);
 
-  const renderChoice = (kind: Kind, slug: string, label: string) => (
+  const renderChoice = (kind: ItemKind, slug: string, label: string) => (
     <Checkbox
       key={`${kind} ${slug}`}
       label={label}
       checked={assignment[kind].includes(slug)}
-      onChange={(isChecked) =>
-        setAssignment({
-          ...assignment,
-          [kind]: (kind === 'lessons' ? lessons : catalog).flatMap((item) =>
-            (item.slug === slug ? isChecked : assignment[kind].includes(item.slug)) ? item.slug : [],
-          ),
-        })
-      }
+onChange={(isChecked) => setAssignment(choose(assignment, kind, slug, isChecked))}
     />
   );
 
@@ -59,6 +62,11 @@ export function AssignmentBuilder({ onLinkChange }: { onLinkChange: (link: strin
           ))}
         </div>
       </Disclosure>
+<Disclosure summary={`Choose puzzles (${assignment.puzzles.length} chosen)`}>
+<div className={styles.choices}>
+{puzzles.map(({ id, lesson, title }) => renderChoice('puzzles', id, `${title} (${lessons.find(({ slug }) => slug === lesson)?.term})`))}
+</div>
+</Disclosure>
       <Disclosure summary={`Choose coding exercises (${assignment.exercises.length} chosen)`}>
         <div className={styles.choices}>
           {catalog.map(({ slug, lesson, stage, exercise }) => {
@@ -69,11 +77,11 @@ export function AssignmentBuilder({ onLinkChange }: { onLinkChange: (link: strin
         </div>
       </Disclosure>
       {isEmpty ? (
-        <p>The link appears here when you have chosen a lesson or an exercise.</p>
+        <p>The link appears here when you have chosen a lesson, a puzzle or an exercise.</p>
       ) : (
         <>
           <TextField
-            label={`The link, with ${formatCount(assignment.lessons.length, 'lesson')} and ${formatCount(assignment.exercises.length, 'exercise')}`}
+            label={`The link, with ${formatItemCounts(assignment)}`}
             value={link}
             readOnly
             mono

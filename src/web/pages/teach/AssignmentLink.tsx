@@ -1,7 +1,7 @@
-/** Leads a student from a lesson or an exercise back to the assignment that they opened last. */
+/** Leads a student from a lesson, a puzzle or an exercise back to the assignment that they opened last. */
 
 import { useEffect, useState } from 'react';
-import { decodeAssignment } from '#/course/assignments/assignment';
+import { decodeAssignment, type ItemKind } from '#/course/assignments/assignment';
 import { Link } from '#/web/router';
 import { createSafeStorage } from '#/web/ui/safe-storage';
 import styles from './AssignmentLink.module.css';
@@ -12,8 +12,8 @@ const storage = createSafeStorage(() => window.localStorage);
 /** @param hash The fragment of the assignment's link. */
 export const rememberAssignment = (hash: string): void => void storage.write(KEY, hash);
 
-/** Renders nothing unless that assignment lists this lesson or exercise. */
-export function AssignmentLink({ kind, slug }: { kind: 'lessons' | 'exercises'; slug: string }) {
+/** Renders nothing unless that assignment lists this item. */
+export function AssignmentLink({ kind, slug }: { kind: ItemKind; slug: string }) {
   const [hash, setHash] = useState('');
   useEffect(() => setHash(storage.read(KEY) ?? ''), []);
   const assignment = decodeAssignment(hash);

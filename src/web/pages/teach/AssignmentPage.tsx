@@ -1,5 +1,6 @@
 /** What a student sees at an assignment's link: the work to do, and the file to hand in. */
 
+import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
 import { type FormEvent, type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import {
@@ -12,7 +13,7 @@ import { MAX_NAME_LENGTH } from '#/course/assignments/submission';
 import {
   getExerciseProgress,
   getLessonProgress,
-  getProgressStore,
+  getProgressStore, getPuzzleProgress,
   type Progress,
   ProgressWarning,
   useAllProgress,
@@ -24,11 +25,11 @@ import { exercises } from '#/web/workers/bundled-exercises';
 import { rememberAssignment } from './AssignmentLink';
 import {
   getExerciseItemStatus,
-  getLessonItemStatus,
+  getLessonItemStatus, getPuzzleItemStatus,
   isPassingDraftUnknown,
   retestDrafts,
 } from './assignment-status';
-import { courseItems } from './course-items';
+import { courseItems, hasChallenge } from './course-items';
 import { createSubmission, getFileName } from './create-submission';
 import styles from './Teach.module.css';
 
@@ -47,7 +48,7 @@ export function AssignmentPage() {
       <ProgressWarning isLive />
       {progress && assignment && <Work key={hash} assignment={assignment} progress={progress} />}
       {progress && !assignment && (
-        <Notice tone="warning" title="This link lists no lessons or exercises">
+        <Notice tone="warning" title="This link lists no work">
           Part of it may have been cut off. Copy the whole link from your teacher’s message. If you are the
           teacher, <Link to="/teach/#assign">make an assignment</Link>.
         </Notice>
@@ -56,9 +57,10 @@ export function AssignmentPage() {
   );
 }
 
-/** Loads the ids of each lesson's questions, and finds the passing code of exercises solved in an earlier release. */
+/** Loads the ids of each lesson's questions and the puzzles, and finds the passing code of exercises solved in an earlier release. */
 function useWorkDetails(assignment: Assignment, progress: Progress) {
   const [questionIds, setQuestionIds] = useState<ReadonlyMap<string, readonly string[]>>(new Map());
+  const [winChecks, setWinChecks] = useState<ReadonlyMap<string, (moves: readonly string[]) => boolean>>(new Map());
   const [retesting, setRetesting] = useState(() =>
     assignment.exercises.filter((slug) => isPassingDraftUnknown(getExerciseProgress(progress, slug))),
   );
@@ -68,6 +70,11 @@ function useWorkDetails(assignment: Assignment, progress: Progress) {
       const ids = (await (await grader).loadQuiz(slug)).map(({ id }) => id);
       setQuestionIds((loaded) => new Map(loaded).set(slug, ids));
     }
+    async function loadWinCheck(id: string): Promise<void> {
+ const puzzle = await (await grader).loadPuzzle(id);
+ const { isSolvedBy } = await import('#/course/puzzles/solution');
+ if (puzzle) setWinChecks((loaded) => new Map(loaded).set(id, (moves) => isSolvedBy(puzzle, moves)));
+}
     async function retest(): Promise<void> {
       for (const slug of retesting) {
         const draft = await retestDrafts(slug, getExerciseProgress(progress, slug), (await grader).testCode);
@@ -78,6 +85,7 @@ function useWorkDetails(assignment: Assignment, progress: Progress) {
     void Promise.allSettled([
       grader,
       ...assignment.lessons.map(loadQuestionIds),
+...assignment.puzzles.map(loadWinCheck),
       retest().finally(() => signal.aborted || setRetesting([])),
     ]);
   });
@@ -86,24 +94,28 @@ function useWorkDetails(assignment: Assignment, progress: Progress) {
     load(controller.signal);
     return () => controller.abort();
   }, []);
-  return { questionIds, isRetesting: retesting.length > 0 };
+  return { questionIds, winChecks, isRetesting: retesting.length > 0 };
 }
 
 function Work({ assignment, progress }: { assignment: DecodedAssignment; progress: Progress }) {
+  // Removed puzzles stay in the file, because a win keeps its credit.
   const known = {
     ...assignment,
     lessons: assignment.lessons.filter((slug) => courseItems.lessons.includes(slug)),
     exercises: assignment.exercises.filter((slug) => courseItems.exercises.includes(slug)),
   };
   const unknown = listUnknownItems(assignment, courseItems);
-  const { questionIds, isRetesting } = useWorkDetails(known, progress);
+  const { questionIds, winChecks, isRetesting } = useWorkDetails(known, progress);
   const items = [
     ...known.lessons.map((slug) => ({
       path: `/learn/${slug}/`,
       title: lessons.find((lesson) => lesson.slug === slug)?.term,
       kind: 'Lesson',
-      ...getLessonItemStatus(getLessonProgress(progress, slug), questionIds.get(slug)),
+      ...getLessonItemStatus(getLessonProgress(progress, slug), questionIds.get(slug), hasChallenge(slug)),
     })),
+...puzzles.filter(({ id }) => assignment.puzzles.includes(id)).map(({ id, title }) => ({
+ path: `/play/${id}/`, title, kind: 'Puzzle', ...getPuzzleItemStatus(getPuzzleProgress(progress, id), winChecks.get(id)),
+})),
     ...known.exercises.map((slug) => ({
       path: `/exercises/${slug}/`,
       title: exercises.get(slug)?.title,
@@ -184,7 +196,7 @@ function HandIn({ assignment, progress, isRetesting, children }: HandInProps) {
       <h2 id="hand-in">Hand it in</h2>
       <p>{children}</p>
       <p>
-        The file has your name, your first answers, your code, the hints that you opened, and whether you
+        The file has your name, your first answers, your winning moves, your code, the hints that you opened, and whether you
         opened our solution, before or after your code passed. Nothing is sent anywhere.
       </p>
       <TextField

@@ -9,9 +9,8 @@ import {
   gradeSubmissions,
 } from '#/course/assignments/grade-submissions';
 import { MAX_SUBMISSION_LENGTH } from '#/course/assignments/submission';
-import { formatCount } from '#/engine/text';
 import { Button, downloadText, TextField } from '#/web/ui';
-import { courseItems } from './course-items';
+import { courseItems, formatItemCounts } from './course-items';
 import styles from './Teach.module.css';
 
 /** Enough of a file to see that it is too large, at three bytes of UTF-8 per UTF-16 code unit. */
@@ -79,7 +78,7 @@ export function Gradebook({ link, onLinkChange }: Props) {
         hint={
           typeof assignment === 'string'
             ? 'The link that your students got. If you have lost it, choose the same work above.'
-            : `${assignment.title}: ${formatCount(assignment.lessons.length, 'lesson')} and ${formatCount(assignment.exercises.length, 'exercise')}`
+            : `${assignment.title}: ${formatItemCounts(assignment)}`
         }
         error={linkError || undefined}
         value={link}

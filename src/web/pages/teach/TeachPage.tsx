@@ -43,16 +43,15 @@ export function TeachPage() {
 
       <h2 id="grade">Grade the files</h2>
       <p>
-        Each student’s code is tested again, and multiple-choice answers are checked against the key. You get
-        one row per student, with their first answer to each question, the result of each exercise, and
+        Each student’s code is tested again, their moves in each puzzle are replayed, and multiple-choice answers are checked against the key. You get
+        one row per student, with their first answer to each question, the result of each puzzle and exercise, and
         whether they opened our solution. Every file is graded against your link. Missing work, duplicate
-        names and damaged files are flagged.
+        names and damaged files are flagged. If a question, challenge or puzzle has left the course, a student who got it right keeps that credit, marked as unverified. For the others, it doesn’t count towards the maximum.
       </p>
       <Gradebook link={link} onLinkChange={setLink} />
       <p>
         <b>This suits homework, and not an exam.</b> A student can edit the file, or start again in another
-        browser. Our solutions and answer keys are public. Only the test of the code can’t be faked, and it
-        doesn’t tell you who wrote the code.
+        browser. Our solutions and answer keys are public. Only the results of code and puzzles can’t be faked, and they don’t tell you who did the work.
       </p>
       <p>
         From a terminal,{' '}
@@ -85,7 +84,7 @@ export function TeachPage() {
       <h2 id="print">Print a handout</h2>
       <p>
         At the end of a lesson, choose <b>Print</b> or <b>Print with the answer key</b>. The handout has the
-        text, the pictures and the quiz. The key starts on a page of its own.
+        text, the pictures, the puzzles and the quiz. The key starts on a page of its own.
       </p>
 
       <h2 id="host">Host a fixed copy</h2>

@@ -1,6 +1,7 @@
 /** What a student has left to do. It describes what the file will hold, so that they see what the teacher will. */
 
-import type { Grader } from '#/course/assignments/grade-submissions';
+import type { Grader } from '#/course/assignments/grade-work';
+import type { SavedPlay } from '#/course/puzzles/solution';
 import { formatCount } from '#/engine/text';
 import { type ExerciseProgress, findLastPassingDraft, getFirstAnswers } from '#/web/progress';
 import type { LessonProgress } from '#/web/progress/progress';
@@ -17,22 +18,30 @@ const MAX_RETESTED_DRAFTS = 10;
 export function getLessonItemStatus(
   lesson: LessonProgress,
   questionIds: readonly string[] | undefined,
+ hasChallenge: boolean,
 ): ItemStatus {
   const answered = Object.keys(getFirstAnswers(lesson));
-  const { isSolved } = lesson.challenge;
+  const isChallengeLeft = hasChallenge && !lesson.challenge.isSolved;
   if (!questionIds) {
-    const text = `${formatCount(answered.length, 'question')} answered, challenge ${isSolved ? 'solved' : 'not solved'}`;
+    const text = `${formatCount(answered.length, 'question')} answered${isChallengeLeft ? ', challenge not solved' : ''}`;
     return { isDone: false, text };
   }
   const openCount = questionIds.filter((id) => !answered.includes(id)).length;
   const left = [
     openCount > 0 && `${openCount} of ${formatCount(questionIds.length, 'question')}`,
-    !isSolved && 'the challenge',
+    isChallengeLeft && 'the challenge',
   ].filter(Boolean);
   return {
     isDone: left.length === 0,
     text: left.length === 0 ? 'Done' : `Left to do: ${left.join(' and ')}`,
   };
+}
+
+/** @param isWin Replays moves. Undefined if the puzzle hasn't loaded. */
+export function getPuzzleItemStatus({ moves, hints, best }: SavedPlay, isWin: ((moves: readonly string[]) => boolean) | undefined): ItemStatus {
+  if (!best) return { isDone: false, text: moves.length + hints > 0 ? 'Started, not solved yet' : 'Not started' };
+  if (isWin && !isWin(best)) return { isDone: false, text: 'This puzzle has changed since you solved it. Solve it again.' };
+  return { isDone: true, text: 'Solved' };
 }
 
 /** True for work from a release that recorded a pass, but not which code had passed. */

@@ -1,9 +1,12 @@
 /** Provides the course to `gradeSubmissions` in the browser. Students' code runs in the exercises' workers. */
 
 import { lessonLoaders } from 'virtual:lesson-loaders';
-import type { Grader } from '#/course/assignments/grade-submissions';
+import type { Grader } from '#/course/assignments/grade-work';
 import { MAX_TEST_MS, TEST_TIMEOUT_MESSAGE } from '#/course/exercises/code-error';
 import type { LessonData } from '#/course/schema/lesson';
+import { puzzles } from 'virtual:lesson-puzzle-index';
+import { loadPuzzles } from '#/web/pages/puzzles/load-puzzles';
+import { hasChallenge } from './course-items';
 import { testCode } from '#/web/workers/exercise-client';
 
 export const createGrader = (signal: AbortSignal): Grader => ({
@@ -11,6 +14,14 @@ export const createGrader = (signal: AbortSignal): Grader => ({
     const lesson = await lessonLoaders[slug]?.().catch(() => undefined);
     if (!lesson) throw new Error('A lesson could not be loaded. Check your connection, and try again.');
     return (lesson.data as LessonData).quiz;
+  },
+  hasChallenge,
+  async loadPuzzle(id) {
+    const lesson = puzzles.find((listed) => listed.id === id)?.lesson;
+    if (!lesson) return undefined;
+    const loaded = await loadPuzzles(lesson).catch(() => undefined);
+    if (!loaded) throw new Error('A puzzle could not be loaded. Check your connection, and try again.');
+    return loaded.find(({ puzzle }) => puzzle.id === id);
   },
   async testCode(slug, source) {
     const timeout = AbortSignal.timeout(MAX_TEST_MS);

@@ -1,3 +1,5 @@
+import { puzzles } from 'virtual:lesson-puzzle-index';
+import { formatCount } from '#/engine/text';
 import { lessons } from 'virtual:lessons';
 import type { CourseItems } from '#/course/assignments/assignment';
 import { catalog } from '#/web/pages/exercise/catalog';
@@ -5,5 +7,12 @@ import { catalog } from '#/web/pages/exercise/catalog';
 /** The slugs of everything that can be assigned, in course order. */
 export const courseItems: CourseItems = {
   lessons: lessons.map(({ slug }) => slug),
+  puzzles: puzzles.map(({ id }) => id),
   exercises: catalog.map(({ slug }) => slug),
 };
+
+export const hasChallenge = (slug: string): boolean => !puzzles.some(({ lesson }) => lesson === slug);
+
+/** Returns a text such as "2 lessons, 3 puzzles and 1 exercise". */
+export const formatItemCounts = (items: CourseItems): string =>
+ `${formatCount(items.lessons.length, 'lesson')}, ${formatCount(items.puzzles.length, 'puzzle')} and ${formatCount(items.exercises.length, 'exercise')}`;

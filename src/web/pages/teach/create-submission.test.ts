@@ -8,7 +8,7 @@ import {
 } from '#/web/progress/progress';
 import {
   getExerciseItemStatus,
-  getLessonItemStatus,
+  getLessonItemStatus, getPuzzleItemStatus,
   isPassingDraftUnknown,
   retestDrafts,
 } from './assignment-status';
@@ -22,7 +22,7 @@ it('hands in the answer from before a quiz was started again', () => {
   const restarted = restartQuiz({ ...emptyLessonProgress, answers: answer('a', false) });
   const progress = { ...emptyProgress, lessons: { cap: { ...restarted, answers: answer('b', true) } } };
   const { lessons } = createSubmission(
-    { title: 'Week 1', lessons: ['cap'], exercises: [] },
+    { title: 'Week 1', lessons: ['cap'], puzzles: [], exercises: [] },
     { student: 'Ann' },
     progress,
   );
@@ -31,10 +31,22 @@ it('hands in the answer from before a quiz was started again', () => {
 
 it('tells a student which questions of the present quiz are left', () => {
   const lesson = { ...emptyLessonProgress, answers: answer('a', false) };
-  expect(getLessonItemStatus(lesson, ['q', 'r']).text).toBe('Left to do: 1 of 2 questions and the challenge');
+  expect(getLessonItemStatus(lesson, ['q', 'r'], true).text).toBe('Left to do: 1 of 2 questions and the challenge');
   const solved = { ...lesson, challenge: { ...lesson.challenge, isSolved: true } };
-  expect(getLessonItemStatus(solved, ['q'])).toEqual({ isDone: true, text: 'Done' });
-  expect(getLessonItemStatus(solved, ['new']).isDone).toBe(false);
+  expect(getLessonItemStatus(solved, ['q'], true)).toEqual({ isDone: true, text: 'Done' });
+  expect(getLessonItemStatus(solved, ['new'], true).isDone).toBe(false);
+expect(getLessonItemStatus(lesson, ['q'], false).isDone).toBe(true);
+});
+
+it('hands in the best win of a puzzle, and shows it as done only while it still wins', async () => {
+  const tab = await new FakeBrowser().open();
+  const play = { moves: ['later'], hints: 1, best: ['wait'] };
+  for (const id of ['assigned', 'other']) tab.savePlay(id, play, () => true);
+  const assignment = { title: 'Week 1', lessons: [], puzzles: ['assigned'], exercises: [] };
+  const { puzzles } = createSubmission(assignment, { student: 'Ann' }, tab.store.getState().progress);
+  expect(puzzles).toEqual([{ slug: 'assigned', moves: ['wait'], hints: 1 }]);
+  expect(getPuzzleItemStatus(play, () => true).isDone).toBe(true);
+  expect(getPuzzleItemStatus(play, () => false).isDone).toBe(false);
 });
 
 /** Opens progress from a release that recorded a pass, but not which draft had passed. */
@@ -53,7 +65,7 @@ async function openOldProgress(...sources: string[]) {
 it('hands in the draft that passed in an earlier release, and keeps the later edit in the editor', async () => {
   const { tab, getExercise, passing } = await openOldProgress('wrong', 'right', 'broken');
   tab.savePassingDraft('outbox', passing?.source ?? '', passing?.updatedAtMs);
-  const assignment = { title: 'Week 1', lessons: [], exercises: ['outbox'] };
+  const assignment = { title: 'Week 1', lessons: [], puzzles: [], exercises: ['outbox'] };
   const { exercises } = createSubmission(assignment, { student: 'Ann' }, tab.store.getState().progress);
   expect(exercises[0]?.source).toBe('right');
   expect(getExercise().drafts.map(({ source }) => source)).toEqual(['wrong', 'right', 'broken']);

@@ -5,7 +5,7 @@ import {
   findLastPassingDraft,
   getExerciseProgress,
   getFirstAnswers,
-  getLessonProgress,
+  getLessonProgress, getPuzzleProgress,
   type Progress,
 } from '#/web/progress';
 
@@ -27,6 +27,10 @@ export function createSubmission(
       });
       return { slug, isChallengeSolved: lesson.challenge.isSolved, firstAnswers };
     }),
+    puzzles: assignment.puzzles.map((slug) => {
+ const { best, hints } = getPuzzleProgress(progress, slug);
+ return { slug, moves: best && [...best], hints };
+}),
     exercises: assignment.exercises.map((slug) => {
       const exercise = getExerciseProgress(progress, slug);
       const draft = findLastPassingDraft(exercise) ?? exercise.drafts.at(-1);

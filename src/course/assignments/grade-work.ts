@@ -1,0 +1,151 @@
+/**
+ * Grades the work in one file. A question, challenge or puzzle that has left the course can't be checked. If the file
+ * records it as right, it counts towards both the score and the maximum, as unverified. Otherwise it counts towards
+ * neither.
+ */
+
+import { formatCount } from '#/engine/text';
+import { type ChoiceQuestion, getChoices, gradeChoices } from '../grading/choices';
+import { isSolvedBy, type LoadedPuzzle } from '../puzzles/solution';
+import type { Question } from '../schema/quiz';
+import type { Assignment } from './assignment';
+import type { FirstAnswer, Submission } from './submission';
+
+/** The part of an exercise's `TestResult` that a grade needs. */
+type CodeVerdict =
+  | { readonly verdict: 'passed' }
+  | { readonly verdict: 'failed' | 'error' | 'unknown'; readonly sentence: string };
+
+/** The course, as the browser or Node provides it. */
+export interface Grader {
+  readonly loadQuiz: (slug: string) => Promise<readonly Question[]>;
+  /** False for a lesson that has puzzles instead. */
+  readonly hasChallenge: (slug: string) => boolean;
+  /** Resolves to undefined if the course has no such puzzle. */
+  readonly loadPuzzle: (id: string) => Promise<LoadedPuzzle | undefined>;
+  /** Tests untrusted code within its budget. */
+  readonly testCode: (slug: string, source: string) => Promise<CodeVerdict>;
+}
+
+/** The result of one item. */
+interface Grade {
+  readonly kind: 'question' | 'challenge' | 'puzzle' | 'exercise';
+  readonly isEarned: boolean;
+  /** Names the item, if the course no longer has it. */
+  readonly removedName?: string;
+  /** By the heading of the column. */
+  readonly cells: Readonly<Record<string, string | number>>;
+  readonly warning?: string;
+}
+
+const formatFlag = (flag: boolean) => (flag ? 'yes' : 'no');
+
+const gradeRemoved = (kind: Grade['kind'], removedName: string, isEarned: boolean, column?: string): Grade => ({
+  kind,
+  isEarned,
+  removedName,
+  cells: column ? { [column]: isEarned ? 'yes (unverified)' : 'not in the course' } : {},
+});
+
+const isChoice = (question: Question): question is ChoiceQuestion =>
+  ['predict', 'transfer', 'diagnose'].includes(question.kind);
+
+/** Multiple-choice answers are checked against the key. For other kinds, only the file knows the result. */
+function gradeAnswer(question: Question, answer: FirstAnswer | undefined, column: string): Grade {
+  if (!answer) return { kind: 'question', isEarned: false, cells: { [column]: 'not answered' } };
+  const isEarned = isChoice(question) ? gradeChoices(question, answer.options ?? []) : answer.isCorrect;
+  const right = answer.hints > 0 ? 'right with a hint' : 'right';
+  const chosen = isChoice(question)
+    ? getChoices(question).options.filter(({ id }) => answer.options?.includes(id))
+    : [];
+  const cell = [isEarned ? right : 'wrong', ...chosen.map(({ text }) => text)].join(' | ');
+  return { kind: 'question', isEarned, cells: { [column]: cell } };
+}
+
+async function gradeLesson(slug: string, { lessons }: Submission, grader: Grader): Promise<Grade[]> {
+  const { firstAnswers = [], isChallengeSolved = false } = lessons.find((work) => work.slug === slug) ?? {};
+  const answers = new Map(firstAnswers.toReversed().map((answer) => [answer.question, answer]));
+  const quiz = await grader.loadQuiz(slug);
+  const column = `${slug}: challenge solved`;
+  return [
+    ...quiz.map((question, i) => gradeAnswer(question, answers.get(question.id), `${slug}: question ${i + 1} (${question.name})`)),
+    // These get no columns, or one file could add thousands to the table.
+    ...[...answers.values()]
+      .filter(({ question }) => !quiz.some(({ id }) => id === question))
+      .map(({ question, isCorrect }) => gradeRemoved('question', `question ${question} of ${slug}`, isCorrect)),
+    grader.hasChallenge(slug)
+      ? { kind: 'challenge', isEarned: isChallengeSolved, cells: { [column]: formatFlag(isChallengeSolved) } }
+      : gradeRemoved('challenge', `the challenge of ${slug}`, isChallengeSolved, isChallengeSolved ? column : undefined),
+  ];
+}
+
+async function gradePuzzle(id: string, { puzzles }: Submission, grader: Grader): Promise<Grade> {
+  const { moves = null, hints = 0 } = puzzles.find((work) => work.slug === id) ?? {};
+  const loaded = await grader.loadPuzzle(id);
+  const name = `puzzle ${id}`;
+  if (!loaded) return gradeRemoved('puzzle', name, moves !== null, `${name}: solved`);
+  const isEarned = moves !== null && isSolvedBy(loaded, moves);
+  return {
+    kind: 'puzzle',
+    isEarned,
+    cells: { [`${name}: solved`]: formatFlag(isEarned), [`${name}: hints`]: hints },
+    ...(moves && !isEarned && { warning: `The moves for ${name} don’t solve it. The file or the puzzle has changed.` }),
+  };
+}
+
+async function gradeExercise(slug: string, { exercises }: Submission, grader: Grader): Promise<Grade> {
+  const work = exercises.find((exercise) => exercise.slug === slug);
+  const result = work?.source ? await grader.testCode(slug, work.source) : null;
+  return {
+    kind: 'exercise',
+    isEarned: result?.verdict === 'passed',
+    cells: {
+      [`${slug}: code`]: result?.verdict ?? 'not started',
+      [`${slug}: reason`]: result && result.verdict !== 'passed' ? result.sentence : '',
+      [`${slug}: hints`]: work?.hints ?? 0,
+      [`${slug}: solution viewed before passing`]: formatFlag(work?.hasViewedSolution ?? false),
+      [`${slug}: solution viewed after passing`]: formatFlag(work?.hasComparedSolution ?? false),
+    },
+  };
+}
+
+/** Returns a file's summary, its cells by the heading of their column, and what the teacher should check. */
+export async function gradeWork(submission: Submission, assignment: Assignment, grader: Grader) {
+  const grades: Grade[] = [];
+  for (const slug of assignment.lessons) grades.push(...(await gradeLesson(slug, submission, grader)));
+  for (const id of assignment.puzzles) grades.push(await gradePuzzle(id, submission, grader));
+  for (const slug of assignment.exercises) grades.push(await gradeExercise(slug, submission, grader));
+
+  const counted = grades.filter(({ isEarned, removedName }) => isEarned || !removedName);
+  const unverified = counted.flatMap(({ removedName }) => removedName ?? []);
+  function total(kind: Grade['kind'], label: string) {
+    const items = counted.filter((grade) => grade.kind === kind);
+    const score = items.filter(({ isEarned }) => isEarned).length;
+    return {
+      cells: { [label]: score, [`${kind}s`]: items.length },
+      text: items.length > 0 && `${score} of ${items.length} ${label}`,
+    };
+  }
+  const totals = [
+    total('question', 'first answers right'),
+    total('challenge', 'challenges solved'),
+    total('puzzle', 'puzzles solved'),
+    total('exercise', 'exercises passed'),
+  ];
+  const viewedCount = submission.exercises.filter(
+    ({ slug, hasViewedSolution }) => hasViewedSolution && assignment.exercises.includes(slug),
+  ).length;
+  const summary = [
+    ...totals.map(({ text }) => text),
+    viewedCount > 0 && `${formatCount(viewedCount, 'solution')} viewed before passing`,
+  ];
+  const warnings = grades.flatMap(({ warning }) => warning ?? []);
+  if (unverified.length > 0)
+    warnings.push(`Not in the course any more, so counted as the file says, unverified: ${unverified.join(', ')}.`);
+  const joinCells = (parts: readonly Pick<Grade, 'cells'>[]) => Object.fromEntries(parts.flatMap(({ cells }) => Object.entries(cells)));
+  return {
+    summary: summary.filter(Boolean).join(', '),
+    cells: { assignment: submission.assignment, ...joinCells(totals), unverified: unverified.length, ...joinCells(grades) },
+    warnings,
+  };
+}
