@@ -18,7 +18,7 @@ import { capitalize, formatDuration } from '../src/engine/text';
 import { loadProtocol } from '../src/protocols/load-protocol';
 import { button, getByPart, openLesson, revealFigure } from './support/actions';
 import { expect, test } from './support/fixtures';
-import { lessonSlugs, sampleSlugs } from './support/lesson-slugs';
+import { hasPuzzles, lessonSlugs, sampleSlugs } from './support/lesson-slugs';
 import { linkTarget, nodeTarget, scrubTo } from './support/stage';
 
 const VIEWPORTS = { desktop: { width: 1280, height: 800 }, phone: { width: 390, height: 844 } };
@@ -123,7 +123,7 @@ async function applyCommand(
   await (action ? button(card, action.label).click() : applyOnStage(figure, scenario, step));
 }
 
-for (const slug of lessonSlugs) {
+for (const slug of lessonSlugs.filter((other) => !hasPuzzles(other))) {
   for (const [size, viewport] of Object.entries(VIEWPORTS)) {
     // The controls are the same at both sizes, and harder to reach on a phone.
     if (size === 'desktop' && !sampleSlugs.includes(slug)) continue;

@@ -19,7 +19,8 @@ import {
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { pointerDriver } from './support/input-driver';
-import { lessonSlugs, sampleSlugs } from './support/lesson-slugs';
+import { revealPuzzle } from './support/lesson-puzzles';
+import { hasPuzzles, lessonSlugs, sampleSlugs } from './support/lesson-slugs';
 import { findClippedText, findOverlaps, findTruncatedLabels } from './support/text-layout';
 import { selectTheme, themes } from './support/themes';
 
@@ -219,7 +220,8 @@ for (const slug of lessonSlugs) {
       }
       expect(new Set(times).size, 'distinct times in the story').toBeGreaterThan(1);
     });
-    await test.step('the challenge run plays to its end', async () => {
+    await test.step('the puzzles load, or the challenge run plays to its end', async () => {
+      if (hasPuzzles(slug)) return void (await revealPuzzle(page));
       const challengeFigure = await revealFigure(getByPart(page, 'challenge'));
       await timeSlider(challengeFigure).press('End');
       await expectEnded(challengeFigure);

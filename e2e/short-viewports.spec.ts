@@ -1,5 +1,6 @@
-import { getByPart, openLesson, revealFigure, waitForPage } from './support/actions';
+import { getByPart, openLesson, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
+import { revealPuzzle } from './support/lesson-puzzles';
 
 /** Returns the heights, in pixels, of the visible elements that stay in place when the page scrolls vertically. */
 const getPinnedHeights = (page: Page) =>
@@ -22,7 +23,7 @@ test('a lesson pins nothing, in any window', async ({ page }) => {
     [1440, 900],
   ] as const) {
     await page.setViewportSize({ width, height });
-    await revealFigure(getByPart(page, 'challenge'));
+    await revealPuzzle(page);
     expect(await getPinnedHeights(page), `${width} × ${height}`).toEqual([]);
   }
 });

@@ -50,11 +50,6 @@ export async function dropRequest(figure: Locator, input: InputDriver): Promise<
   await selectLinkFault(figure, 'Drop “charge.*', input);
 }
 
-export async function dropReceipt(figure: Locator, input: InputDriver): Promise<void> {
-  await input.press(button(figure, 'Drop'));
-  await selectLinkFault(figure, 'Drop the receipt.*', input);
-}
-
 export async function duplicateRequest(figure: Locator, input: InputDriver): Promise<void> {
   await selectInMenu(figure, 'Other faults', input);
   await selectLinkFault(figure, 'Duplicate “charge.*', input);

@@ -10,42 +10,18 @@ import {
   predict,
   readFigureState,
   resultLine,
-  revealFigure,
   seekToEnd,
   selectInMenu,
   waitForPage,
 } from './actions';
 import { type InputDriver, pointerDriver } from './input-driver';
+import { solveFirstLessonPuzzles } from './lesson-puzzles';
 import { completeQuiz } from './quiz';
-import { dropReceipt, dropRequest } from './stage';
 
 type Action = (figure: Locator, input: InputDriver) => Promise<void>;
 
 const slider = (figure: Locator, name: string) => figure.getByRole('slider', { name });
-const loseReplies: Action = (figure, input) => input.maximize(slider(figure, 'Replies lost'));
 const allowRetry: Action = (figure, input) => input.pressKey(slider(figure, 'Retries'), 'ArrowRight');
-
-/** Each reachable cell of the first lesson's outcome table, with the actions that lead to it. */
-const runs: readonly { readonly cell: string; readonly actions: readonly Action[] }[] = [
-  { cell: 'timeout, 0 charges', actions: [dropRequest] },
-  { cell: 'timeout, 2 charges', actions: [loseReplies, allowRetry] },
-  { cell: 'receipt, 2 charges', actions: [allowRetry, dropReceipt] },
-];
-
-async function fillOutcomeTable(page: Page, input: InputDriver): Promise<void> {
-  const challenge = getByPart(page, 'challenge');
-  const table = challenge.getByRole('table', { name: 'What your runs have shown so far' });
-  const figure = await revealFigure(challenge);
-  for (const { cell, actions } of runs) {
-    await input.press(button(challenge, 'New run'));
-    for (const action of actions) await action(figure, input);
-    await seekToEnd(figure, input);
-    await expect(button(table, `Play again the run that ended in ${cell}`), cell).toHaveCount(1);
-  }
-  // Mark the unreachable cell as impossible.
-  await input.press(button(table, 'Say that no run can end in receipt, 0 charges'));
-  await expect(challenge).toContainText('Challenge solved');
-}
 
 const expectLessonDone = (page: Page) =>
   expect(page.getByText('You have finished this lesson.')).toBeVisible();
@@ -65,7 +41,7 @@ export async function completeLesson(page: Page, input: InputDriver): Promise<vo
   await predict(page, 'Not at all', input);
   await expectWrongPrediction(page, input);
   await narrateUntil(figure, button(figure, /^Your turn/), input);
-  await fillOutcomeTable(page, input);
+  await solveFirstLessonPuzzles(page, input);
   await completeQuiz(page, input);
   await expectLessonDone(page);
 }
@@ -74,10 +50,7 @@ export async function expectProgressRestored(page: Page): Promise<void> {
   await page.reload();
   await waitForPage(page);
   await expectWrongPrediction(page, pointerDriver(page));
-  await expect(getByPart(page, 'challenge').getByRole('button', { name: /^Play again the run/ })).toHaveCount(
-    runs.length,
-  );
-  await expect(getByPart(page, 'challenge')).toContainText('Challenge solved');
+  await expect(button(getByPart(page, 'puzzles'), /, solved$/)).toHaveCount(2);
   await expectLessonDone(page);
 }
 

@@ -1,15 +1,4 @@
-import {
-  answer,
-  ask,
-  candidate,
-  defineStory,
-  exhibit,
-  ms,
-  nearMiss,
-  option,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, candidate, defineStory, exhibit, ms, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** Any replica may approve a withdrawal, so both sides of the partition do. */
@@ -211,33 +200,3 @@ export const quiz = [
     reason: 'A machine never sees a partition. It only sees that no answer comes.',
   }),
 ];
-
-/** A replica that answers without coordination may be correct by luck. */
-export const challenge = ask.challenge('lucky', 'Get away with it', {
-  goal: 'Cut B off from A and C before Bob asks for money. Can Alice and Bob still get an answer each, with no more than $100 paid out?',
-  explanation:
-    'B heard about Alice’s withdrawal just before the partition, so its answer happened to be right. That was luck: B can’t tell this run from one in which it missed an update.',
-  start: variants.noPartition,
-  allowed: { knobs: ['policy'], faults: ['partition'] },
-  hints: [
-    'B has to answer alone. What would it need to know to answer correctly?',
-    'The moment of the cut matters. You can pause, move the scrubber, and cut there.',
-    'Let any replica approve. Move the scrubber to about 105 ms, where B says $40 and Bob hasn’t asked yet. Draw a line across B’s links to A and C, and play on.',
-  ],
-  must: {
-    'B is cut off from A and C from Bob’s request until his answer': {
-      isolated: 'B',
-      peers: ['A', 'C'],
-      during: 'bob-withdraws',
-    },
-    'Alice gets an answer': run.endsWith('alice-withdraws', 'ok'),
-    'Bob gets an answer': run.endsWith('bob-withdraws', 'ok'),
-    'at most $100 is paid out': run.satisfies('nobody overdraws'),
-  },
-  solution: [variants.cutLater],
-  nearMisses: [
-    nearMiss(variants.cutEarly).because('B hasn’t heard about Alice’s withdrawal, so $120 is paid out.'),
-    nearMiss(variants.cutLaterByMajority).because('The account is right, but Bob gets an error.'),
-    nearMiss(variants.noPartition).because('There was no partition.'),
-  ],
-});

@@ -13,15 +13,6 @@ export const noPartition: Variant = { knobs: { cut: 0 } };
 export const byMajority: Variant = { knobs: { policy: 'majority' } };
 export const byMajorityNoPartition: Variant = { knobs: majority };
 
-const withCutAt = (at: number, policy = 'available'): Variant => ({
-  knobs: { policy, cut: 0 },
-  script: [{ at, command: cut(partitionLinks) }],
-});
-export const cutEarly = withCutAt(FAULT_AT_US);
-/** The update for Alice's withdrawal reaches B just before the partition. */
-export const cutLater = withCutAt(105 * ms);
-export const cutLaterByMajority = withCutAt(105 * ms, 'majority');
-
 const bobOnlyWorkload = [{ id: 'bob-withdraws', at: 120 * ms, node: 'bob', op: withdrawal }];
 
 /** B is cut off forever. */

@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  candidate,
-  defineStory,
-  exhibit,
-  ms,
-  nearMiss,
-  numbers,
-  option,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, candidate, defineStory, exhibit, ms, numbers, option, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** A crash between charging and saving the key causes two charges with one receipt. */
@@ -185,27 +173,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** A late request meets its own retry, so the race needs neither a crash nor a duplicating network. */
-export const challenge = ask.challenge('one-charge', 'Two charges without a crash', {
-  goal: 'This service saves the key after the charge. You can’t crash it, and the network duplicates nothing. Delaying one message adds 150 ms. With at most two faults, make Nora pay $20.',
-  explanation:
-    'The first request was so late that it arrived together with its own retry. Both looked for the key before either had saved it. A slow network and a timeout are enough for this race.',
-  allowed: { faults: ['drop', 'delay'], maxFaults: 2 },
-  hints: [
-    'The key is missing only during the 80 ms of a charge. What would have to arrive then?',
-    'The phone retries after 300 ms. Make the first request arrive at about the same time as the retry.',
-    'Pause while the first request is on its way. Press Delay and pick the request itself, not the link. Then delay it once more.',
-  ],
-  start: variants.keyLast,
-  must: { 'Nora pays $20': [run.counts('paid', 20), 'Nora paid {n} dollars.'] },
-  solution: [variants.withDelays(2)],
-  nearMisses: [
-    nearMiss(variants.keyLastReceiptLost).because(
-      'The phone retried, but by then the service had saved the key.',
-    ),
-    nearMiss(variants.withDelays(1)).because(
-      'The first request was late, but it finished before the retry arrived.',
-    ),
-  ],
-});

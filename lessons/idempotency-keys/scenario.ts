@@ -1,6 +1,6 @@
 /** Nora pays for a pizza. The service crashes between the charge and its key, and charges her retry too. */
 
-import { crash, delay, inFlight, lose, message, ms, type ScriptItem, type Variant } from '#/course/author';
+import { crash, lose, message, ms, type ScriptItem, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/orders/scenarios/idempotency-keys';
 
@@ -29,13 +29,3 @@ export const keyFirst = withScript('before the work');
 export const keyFirstCrash = withScript('before the work', crashAndRestart(0));
 export const keyFirstLaterCrash = withScript('before the work', crashAndRestart(1));
 export const keyFirstRequestLost = withScript('before the work', loseRequest);
-
-export const keyLast = withScript('after the work');
-export const keyLastReceiptLost = withScript('after the work', loseReceipt);
-
-/** The first request is delayed by 150 ms, this many times. */
-export const withDelays = (count: number) =>
-  withScript(
-    'after the work',
-    Array.from({ length: count }, (_, i) => inFlight(delay(request, 150 * ms), (25 + 10 * i) * ms)),
-  );

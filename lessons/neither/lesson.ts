@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  candidate,
-  claim,
-  defineStory,
-  exhibit,
-  ms,
-  nearMiss,
-  option,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, candidate, claim, defineStory, exhibit, ms, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** The reply is lost, and neither side is notified. */
@@ -228,7 +216,7 @@ export const quiz = [
   ask.adversary('two-for-one', 'Two charges without a retry', variants.faultFree, {
     question:
       'Make the card get charged twice while the browser receives a receipt. The browser never retries.',
-    section: 'Find every outcome',
+    section: 'A retry can charge the card twice',
     hints: [
       'One request leaves the browser. How could two arrive?',
       'A network may deliver a message twice.',
@@ -241,31 +229,3 @@ export const quiz = [
     nearMisses: [variants.receiptLost, variants.duplicatedAndReceiptsLost],
   }),
 ];
-
-/** The learner fills in the outcome table by producing runs. */
-export const challenge = ask.challenge('outcome-table', 'What the browser saw, and what was charged', {
-  goal: 'One charge is what should happen. Make a run for each of these other endings. One of the four can’t happen: find it, and press “Never?”.',
-  explanation:
-    'A timeout can hide no charge or several. Only a receipt rules something out, and even a receipt can hide a second charge.',
-  start: variants.faultFree,
-  allowed: { knobs: ['replies-lost', 'retries'], faults: ['crash', 'partition', 'delay', 'drop'] },
-  hints: [
-    'The rows are what the browser got in the end. The columns count the requests that reached the service.',
-    'The service charges twice only if the browser asks twice, so allow a retry.',
-    'For a receipt with two charges, set Retries to 1 and click the first receipt to drop it.',
-  ],
-  target: {
-    outcomes: 'all reachable',
-    rows: { receipt: { response: 'receipt' }, timeout: { response: 'timeout' } },
-    columns: { '0 charges': { charges: 0 }, '2 charges': { charges: 2 } },
-    impossible: {
-      'receipt, 0 charges':
-        'The service writes the charge before it sends the receipt. So a receipt always means a charge.',
-    },
-  },
-  solution: [variants.retryAfterLostReceipt, variants.requestLost, variants.everyReceiptLost],
-  nearMisses: [
-    nearMiss(variants.bothRequestsLost).because('It fills one cell. Two others are left.'),
-    nearMiss(variants.crashAfterWrite).because('It ends with one charge, which has no cell.'),
-  ],
-});

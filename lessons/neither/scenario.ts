@@ -49,7 +49,6 @@ export const slowReceiptLost = withReplies({ latency: 150 }, lose(receipt(), 75 
 
 export const retryAfterLostRequest = withReplies({ retries: 1 }, loseRequest());
 export const retryAfterLostReceipt = withReplies({ retries: 1 }, loseReceipt());
-export const everyReceiptLost: Variant = { knobs: { retries: 1 } };
 export const bothRequestsLost = withReplies({ retries: 1 }, loseRequest(1), loseRequest(2));
 
 /** Three payments: the first gets a receipt, the second is declined, and the third gets no reply. */

@@ -1,4 +1,4 @@
-import { answer, ask, claim, defineStory, exhibit, ms, nearMiss, option, run, step } from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 const elected = { type: 'persisted', key: 'leaderships' } as const;
@@ -180,25 +180,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** A follower's timeout runs from the last heartbeat that it got, so a lost one gives it a head start. */
-export const challenge = ask.challenge('choose-the-winner', 'Choose the winner', {
-  goal: 'This is the story again: S1 crashes, and S2 and S3 split the vote. Drop a single message, so that S3 wins term 2.',
-  explanation:
-    'A follower counts from the last heartbeat that it received. Without S1’s last one, S3 started 400 ms earlier, and its request reached S2 before S2 had voted for itself. Raft doesn’t look for the best server: a head start is enough.',
-  allowed: { faults: ['drop'], maxFaults: 1 },
-  hints: [
-    'Once both have voted for themselves, it is too late. S3 must ask before S2’s timeout ends.',
-    'What refills S3’s ring for the last time?',
-    'Pick Drop, then the link from S1 to S3. Choose the last heartbeat before the crash, sent at 2.3 s.',
-  ],
-  must: { 'S3 leads term 2': expectSecondLeader('S3') },
-  solution: [variants.s3MissesLastHeartbeat],
-  nearMisses: [
-    nearMiss(variants.rivalRequestLost).because('S2 had already voted for itself, so it still refused S3.'),
-    nearMiss(variants.s3MissesEarlierHeartbeat).because(
-      'The next heartbeat restarted S3’s timeout as usual.',
-    ),
-    nearMiss(variants.s2MissesLastHeartbeat).because('That gave S2 the head start, so S2 won term 2.'),
-  ],
-});

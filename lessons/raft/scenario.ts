@@ -15,5 +15,3 @@ const loseHeartbeat = (to: string, nth: number): Variant => ({
 });
 export const s2MissesLastHeartbeat = loseHeartbeat('S2', 3);
 export const s3MissesLastHeartbeat = loseHeartbeat('S3', 3);
-export const s3MissesEarlierHeartbeat = loseHeartbeat('S3', 2);
-export const rivalRequestLost: Variant = { script: [lose(message('S2', 'S3', 'RequestVote'), 50 * ms)] };

@@ -1,7 +1,7 @@
 /** Attempts that learners have made, with the verdict that the challenge's wording demands. */
 
 import { describe, expect, it } from 'vitest';
-import { bothWays, crash, cut, delay, drop, heal, message, ms, restart, rule } from '#/course/author';
+import { bothWays, crash, cut, delay, drop, message, ms, restart, rule } from '#/course/author';
 import { findBrokenRules, gradeConditions, toAttempt } from '#/course/grading/challenge';
 import { parseContent } from '#/course/parse-content';
 import { verifyChallenge } from '#/course/verify/challenge';
@@ -14,8 +14,12 @@ const { content } = parseContent(await loadRawContent());
 
 async function loadLesson(slug: string) {
   const data = content.lessons.find((lesson) => lesson.slug === slug)?.data;
-  if (!data) throw new Error(`There is no lesson ${slug}.`);
-  return { ...data, runner: new ScenarioRunner(data.scenario, await loadProtocol(data.scenario.protocol)) };
+  if (!data?.challenge) throw new Error(`There is no lesson ${slug} with a challenge.`);
+  return {
+    ...data,
+    challenge: data.challenge,
+    runner: new ScenarioRunner(data.scenario, await loadProtocol(data.scenario.protocol)),
+  };
 }
 
 /** Applies knobs and commands, each with its time in milliseconds, to the start of a lesson's challenge. */
@@ -56,7 +60,7 @@ describe('reasons', () => {
 });
 
 describe('rules', () => {
-  it.each([['neither', 'payment']])('rejects a lost disk in %s', async (slug, node) => {
+  it.each([['two-phase-commit', 'site']])('rejects a lost disk in %s', async (slug, node) => {
     const { brokenRules } = await grade(slug, {}, [75, crash(node, { disk: 'lost' })]);
     expect(brokenRules).toEqual(['Every disk must survive.']);
   });
@@ -84,18 +88,6 @@ describe('rules', () => {
 });
 
 describe('conditions', () => {
-  const [toA, toC] = [bothWays('B', 'A'), bothWays('B', 'C')];
-
-  it('accepts a partition that is never repaired', async () => {
-    const result = await grade('cap', {}, [104, cut(toA)], [104, cut(toC)]);
-    expect(result).toMatchObject({ brokenRules: [], areMet: [true, true, true, true] });
-  });
-
-  it('rejects a partition that is partial or repaired too early', async () => {
-    expect((await grade('cap', {}, [104, cut(toA)])).areMet[0]).toBe(false);
-    expect((await grade('cap', {}, [104, cut([...toA, ...toC])], [105, heal(toA)])).areMet[0]).toBe(false);
-  });
-
   it('rejects a saga that times out before the site crashes', async () => {
     const longDelay = [135, delay(message('site', 'hotel', 'transaction'), 4000 * ms)] as const;
     const crashAt = (atMs: number) =>

@@ -67,8 +67,10 @@ async function loadLessons(
       pictures: await importIfPresent('pictures.ts'),
       guides,
       puzzles: await readPuzzles(root, slug).catch((error: unknown) => {
- throw new UsageError(`lessons/${slug}/puzzles.ts or its solutions.json cannot be read: ${getErrorMessage(error)}`);
-}),
+        throw new UsageError(
+          `lessons/${slug}/puzzles.ts or its solutions.json cannot be read: ${getErrorMessage(error)}`,
+        );
+      }),
       files: texts,
     });
   }

@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { readPuzzles } from '#/course/node/read-puzzles';
 import type { RawLesson } from '#/course/parse-content';
 import type { ItemVerdict } from '#/course/verify/verdict';
 import { CACHE_KEY_FILES, CACHE_KEY_FOLDERS, createVerificationCache } from './verification-cache';
@@ -42,6 +43,14 @@ describe('createVerificationCache', () => {
   it('misses after the lesson changes', () => {
     openCache().set(lesson, [passing]);
     expect(openCache().get({ ...lesson, files: { 'lesson.ts': 'changed' } })).toBeNull();
+  });
+
+  it('misses after a puzzle’s recorded solution changes', async () => {
+    const puzzles = await readPuzzles('.', 'neither');
+    openCache().set({ ...lesson, puzzles }, [passing]);
+    expect(openCache().get({ ...lesson, puzzles })).toEqual([passing]);
+    const unsolved = puzzles.map(({ puzzle }) => ({ puzzle, solution: undefined }));
+    expect(openCache().get({ ...lesson, puzzles: unsolved })).toBeNull();
   });
 
   it.each([

@@ -4,8 +4,8 @@ import { formatIssues } from '#/engine/scenario/schema/format-issues';
 import { type Scenario, scenario as scenarioSchema } from '#/engine/scenario/schema/scenario';
 import { parseLesson } from './parse-lesson';
 import type { Solution } from './puzzles/solution';
-import type { Puzzle } from './schema/puzzle';
 import type { LessonData } from './schema/lesson';
+import type { Puzzle } from './schema/puzzle';
 
 /**
  * All lessons and scenarios. `Data` is the subset of each lesson's fields that is loaded. By default that is

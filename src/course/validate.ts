@@ -15,7 +15,9 @@ import type { LessonData } from './schema/lesson';
 /** Returns the goals that learners' own runs are checked against, each with its id. */
 function getGoals({ challenge, quiz: questions }: LessonData): readonly (readonly [string, unknown])[] {
   return [
-    ...(challenge && 'conditions' in challenge.target ? [[challenge.id, challenge.target.conditions] as const] : []),
+    ...(challenge && 'conditions' in challenge.target
+      ? [[challenge.id, challenge.target.conditions] as const]
+      : []),
     ...questions.flatMap((question) => ('goal' in question ? [[question.id, question.goal] as const] : [])),
   ];
 }

@@ -127,13 +127,29 @@ it('says what to do about a missing or empty folder', async () => {
 });
 
 it.each(['break', 'defend'])('gives credit for a %s puzzle only if its moves win', async (kind) => {
-  const { puzzle, solution } = (await readPuzzles('.', 'idempotency-keys')).find((item) => item.puzzle.kind === kind) ?? {};
+  const { puzzle, solution } =
+    (await readPuzzles('.', 'idempotency-keys')).find((item) => item.puzzle.kind === kind) ?? {};
   const plays = [solution?.moves, solution?.moves.slice(0, -1), ['constructor'], null];
   const texts = plays.map((moves, i) => [
     `${i}.json`,
-    JSON.stringify({ ...JSON.parse(submit(`Student ${i}`, '')), puzzles: [{ slug: puzzle?.id, moves, hints: 0 }] }),
+    JSON.stringify({
+      ...JSON.parse(submit(`Student ${i}`, '')),
+      puzzles: [{ slug: puzzle?.id, moves, hints: 0 }],
+    }),
   ]);
-  const { files } = await grade(createFolder(kind, Object.fromEntries(texts)), '--assignment', `#title=Week%201&puzzles=${puzzle?.id}`);
-  const rejected = { summary: '0 of 1 puzzles solved', warnings: [expect.stringContaining('don’t solve it')] };
-  expect(files).toMatchObject([{ summary: '1 of 1 puzzles solved', warnings: [] }, rejected, rejected, { summary: '0 of 1 puzzles solved', warnings: [] }]);
+  const { files } = await grade(
+    createFolder(kind, Object.fromEntries(texts)),
+    '--assignment',
+    `#title=Week%201&puzzles=${puzzle?.id}`,
+  );
+  const rejected = {
+    summary: '0 of 1 puzzles solved',
+    warnings: [expect.stringContaining('don’t solve it')],
+  };
+  expect(files).toMatchObject([
+    { summary: '1 of 1 puzzles solved', warnings: [] },
+    rejected,
+    rejected,
+    { summary: '0 of 1 puzzles solved', warnings: [] },
+  ]);
 });

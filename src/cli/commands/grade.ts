@@ -10,11 +10,11 @@ import {
   gradeSubmissions,
 } from '#/course/assignments/grade-submissions';
 import type { Grader } from '#/course/assignments/grade-work';
-import { loadProtocol } from '#/protocols/load-protocol';
 import type { Exercise } from '#/course/exercises/exercise';
 import { loadExercises } from '#/course/exercises/node/load-exercises';
 import { createSandboxHost } from '#/course/exercises/node/sandbox-host';
 import type { LessonData } from '#/course/schema/lesson';
+import { loadProtocol } from '#/protocols/load-protocol';
 import { type ConfigureCommand, ExitCode, resolveUserPath, UsageError, withUsageErrors } from '../command';
 import type { JsonOutput } from '../output-schemas';
 import { testSource } from '../test-source';
@@ -56,22 +56,25 @@ export const configure: ConfigureCommand = (command, { print, printEarly, readFi
       ]);
       const quizzes = new Map(lessons.map(({ slug, data }) => [slug, (data as LessonData).quiz]));
       const exercises = new Map(folders.map(({ slug, exercise }) => [slug, exercise]));
-      const puzzles = new Map(lessons.flatMap((lesson) => lesson.puzzles ?? []).map((item) => [item.puzzle.id, item]));
+      const puzzles = new Map(
+        lessons.flatMap((lesson) => lesson.puzzles ?? []).map((item) => [item.puzzle.id, item]),
+      );
       const assignment = parseGradingLink(link, {
         lessons: [...quizzes.keys()],
-puzzles: [...puzzles.keys()],
+        puzzles: [...puzzles.keys()],
         exercises: [...exercises.keys()],
       });
       if (typeof assignment === 'string') throw new UsageError(assignment);
       const grader: Grader = {
         loadQuiz: async (slug) => quizzes.get(slug) ?? [],
-hasChallenge: (slug) => !lessons.find((lesson) => lesson.slug === slug)?.puzzles?.length,
-async loadPuzzle(id) {
- const { puzzle, solution } = puzzles.get(id) ?? {};
- if (!puzzle) return undefined;
- if (!solution) throw new Error(`The puzzle ${id} has no recorded solution. Run: npm run lab -- verify`);
- return { puzzle, solution, module: await loadProtocol(puzzle.scenario.protocol) };
-},
+        hasChallenge: (slug) => !lessons.find((lesson) => lesson.slug === slug)?.puzzles?.length,
+        async loadPuzzle(id) {
+          const { puzzle, solution } = puzzles.get(id) ?? {};
+          if (!puzzle) return undefined;
+          if (!solution)
+            throw new Error(`The puzzle ${id} has no recorded solution. Run: npm run lab -- verify`);
+          return { puzzle, solution, module: await loadProtocol(puzzle.scenario.protocol) };
+        },
         testCode: (slug, source) => testSource(host, exercises.get(slug) as Exercise, source),
       };
       const graded: GradedFile[] = [];

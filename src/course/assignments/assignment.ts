@@ -29,7 +29,12 @@ const MAX_LINK_LENGTH = 16_000;
 
 /** Returns a fragment such as `#v=2&title=Week%203&lessons=cap.pacelc&end=1`. */
 export function encodeAssignment({ title, lessons, puzzles, exercises }: Assignment): string {
-  const fields = { title: title.trim(), lessons: lessons.join('.'), puzzles: puzzles.join('.'), exercises: exercises.join('.') };
+  const fields = {
+    title: title.trim(),
+    lessons: lessons.join('.'),
+    puzzles: puzzles.join('.'),
+    exercises: exercises.join('.'),
+  };
   const pairs = Object.entries(fields)
     .filter(([, value]) => value !== '')
     .map(([name, value]) => `${name}=${encodeURIComponent(value.replace(/\p{Surrogate}/gu, ''))}`);

@@ -6,7 +6,12 @@ import { formatCsv, type GradedFile, gradeSubmissions } from './grade-submission
 import { type Grader, gradeWork } from './grade-work';
 import { SUBMISSION_FORMAT, type Submission } from './submission';
 
-const assignment = { title: 'Week 3: CAP & #2 – 東京', lessons: ['cap', 'raft-log'], puzzles: ['pay-twice'], exercises: ['retries'] };
+const assignment = {
+  title: 'Week 3: CAP & #2 – 東京',
+  lessons: ['cap', 'raft-log'],
+  puzzles: ['pay-twice'],
+  exercises: ['retries'],
+};
 const link = `https://example.org/assignment/${encodeAssignment(assignment)}`;
 const intact = { ...assignment, isDamaged: false };
 
@@ -23,7 +28,7 @@ it.each([').', '.', ',', '%29', '%3E', '”', '%E3%80%82', ' '])(
     expect(decodeAssignment(`#title=Old&lessons=cap&exercises=raft${end}`)).toEqual({
       title: 'Old',
       lessons: ['cap'],
-puzzles: [],
+      puzzles: [],
       exercises: ['raft'],
       isDamaged: false,
     });
@@ -46,7 +51,7 @@ it.each([
   expect(decodeAssignment(damaged)).toEqual({
     title: 'Assignment',
     lessons: ['cap'],
-puzzles: [],
+    puzzles: [],
     exercises: [],
     isDamaged: true,
   });
@@ -59,7 +64,12 @@ it('grades only against a whole link whose work is in the course', () => {
   expect(parseGradingLink('#lessons=cap.gone', assignment)).toMatch(/nothing called gone\./);
 });
 
-const week3 = { title: 'Week 3: CAP & retries', lessons: ['cap', 'retries'], puzzles: [], exercises: ['retries'] };
+const week3 = {
+  title: 'Week 3: CAP & retries',
+  lessons: ['cap', 'retries'],
+  puzzles: [],
+  exercises: ['retries'],
+};
 const grader: Grader = {
   loadQuiz: async () => neitherLesson.quiz,
   hasChallenge: () => true,
@@ -110,23 +120,36 @@ it('counts and names the work that a file leaves out', async () => {
   expect(formatCsv(graded).split('\r\n')[3]).toMatch(/^"Nothing","","2.json","","Missing/);
 });
 
-it.each([true, false])('counts removed items only if they were earned (%s), as unverified', async (isEarned) => {
-  const answer = { question: 'gone', options: null, isCorrect: isEarned, hints: 0 };
-  const submission: Submission = {
-    ...complete,
-    format: SUBMISSION_FORMAT,
-    lessons: [{ slug: 'cap', isChallengeSolved: isEarned, firstAnswers: [answer, answer] }],
-    puzzles: [{ slug: 'gone', moves: isEarned ? ['wait'] : null, hints: 0 }],
-  };
-  const items = parseGradingLink('#lessons=cap&puzzles=gone', assignment);
-  if (typeof items === 'string') throw new Error(items);
-  const { cells, warnings } = await gradeWork(submission, items, { ...grader, hasChallenge: () => false });
-  const credit = Number(isEarned);
-  expect(cells).toMatchObject({
-    'first answers right': credit, questions: neitherLesson.quiz.length + credit, 'challenges solved': credit, challenges: credit, 'puzzles solved': credit, puzzles: credit, unverified: 3 * credit,
-  });
-  expect(warnings).toEqual(isEarned ? [expect.stringContaining('unverified: question gone of cap, the challenge of cap, puzzle gone.')] : []);
-});
+it.each([true, false])(
+  'counts removed items only if they were earned (%s), as unverified',
+  async (isEarned) => {
+    const answer = { question: 'gone', options: null, isCorrect: isEarned, hints: 0 };
+    const submission: Submission = {
+      ...complete,
+      format: SUBMISSION_FORMAT,
+      lessons: [{ slug: 'cap', isChallengeSolved: isEarned, firstAnswers: [answer, answer] }],
+      puzzles: [{ slug: 'gone', moves: isEarned ? ['wait'] : null, hints: 0 }],
+    };
+    const items = parseGradingLink('#lessons=cap&puzzles=gone', assignment);
+    if (typeof items === 'string') throw new Error(items);
+    const { cells, warnings } = await gradeWork(submission, items, { ...grader, hasChallenge: () => false });
+    const credit = Number(isEarned);
+    expect(cells).toMatchObject({
+      'first answers right': credit,
+      questions: neitherLesson.quiz.length + credit,
+      'challenges solved': credit,
+      challenges: credit,
+      'puzzles solved': credit,
+      puzzles: credit,
+      unverified: 3 * credit,
+    });
+    expect(warnings).toEqual(
+      isEarned
+        ? [expect.stringContaining('unverified: question gone of cap, the challenge of cap, puzzle gone.')]
+        : [],
+    );
+  },
+);
 
 it('flags every file that shares a name or a student ID', async () => {
   const graded = await grade(

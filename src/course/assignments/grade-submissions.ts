@@ -2,8 +2,8 @@
 
 import { escapeInvisible } from '#/engine/history-formats/escape-invisible';
 import { formatCount } from '#/engine/text';
-import { type Grader, gradeWork } from './grade-work';
 import { type Assignment, ITEM_KINDS, type ItemKind } from './assignment';
+import { type Grader, gradeWork } from './grade-work';
 import { parseSubmission, type Submission } from './submission';
 
 export interface SubmittedFile {
@@ -43,7 +43,7 @@ function listWorkWarnings(submission: Submission, assignment: Assignment): strin
   const untouched = ITEM_KINDS.flatMap((kind) =>
     assignment[kind].flatMap((slug) => {
       const work = submission[kind].find((other) => other.slug === slug);
-return !work || hasWork(work) ? [] : formatItem(kind, slug);
+      return !work || hasWork(work) ? [] : formatItem(kind, slug);
     }),
   );
   return [
@@ -55,8 +55,7 @@ return !work || hasWork(work) ? [] : formatItem(kind, slug);
 }
 
 /** A lesson and its exercise have the same slug. */
-const formatItem = (kind: ItemKind, slug: string) =>
-  `${kind.slice(0, -1)} ${slug}`;
+const formatItem = (kind: ItemKind, slug: string) => `${kind.slice(0, -1)} ${slug}`;
 
 /** Equal for names that differ only in case, accents, punctuation, invisible characters or the order of their words. */
 function normalizeName(name: string): string {
@@ -134,7 +133,7 @@ export async function* gradeSubmissions(
       ];
       graded = { ...graded, student: submission.student, studentId: submission.studentId ?? '', warnings };
       const work = await gradeWork(submission, assignment, grader);
- graded = { ...graded, ...work, warnings: [...warnings, ...work.warnings] };
+      graded = { ...graded, ...work, warnings: [...warnings, ...work.warnings] };
     } catch (error) {
       graded = { ...graded, error: (error as Error).message };
     }

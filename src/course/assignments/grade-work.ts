@@ -40,7 +40,12 @@ interface Grade {
 
 const formatFlag = (flag: boolean) => (flag ? 'yes' : 'no');
 
-const gradeRemoved = (kind: Grade['kind'], removedName: string, isEarned: boolean, column?: string): Grade => ({
+const gradeRemoved = (
+  kind: Grade['kind'],
+  removedName: string,
+  isEarned: boolean,
+  column?: string,
+): Grade => ({
   kind,
   isEarned,
   removedName,
@@ -68,14 +73,23 @@ async function gradeLesson(slug: string, { lessons }: Submission, grader: Grader
   const quiz = await grader.loadQuiz(slug);
   const column = `${slug}: challenge solved`;
   return [
-    ...quiz.map((question, i) => gradeAnswer(question, answers.get(question.id), `${slug}: question ${i + 1} (${question.name})`)),
+    ...quiz.map((question, i) =>
+      gradeAnswer(question, answers.get(question.id), `${slug}: question ${i + 1} (${question.name})`),
+    ),
     // These get no columns, or one file could add thousands to the table.
     ...[...answers.values()]
       .filter(({ question }) => !quiz.some(({ id }) => id === question))
-      .map(({ question, isCorrect }) => gradeRemoved('question', `question ${question} of ${slug}`, isCorrect)),
+      .map(({ question, isCorrect }) =>
+        gradeRemoved('question', `question ${question} of ${slug}`, isCorrect),
+      ),
     grader.hasChallenge(slug)
       ? { kind: 'challenge', isEarned: isChallengeSolved, cells: { [column]: formatFlag(isChallengeSolved) } }
-      : gradeRemoved('challenge', `the challenge of ${slug}`, isChallengeSolved, isChallengeSolved ? column : undefined),
+      : gradeRemoved(
+          'challenge',
+          `the challenge of ${slug}`,
+          isChallengeSolved,
+          isChallengeSolved ? column : undefined,
+        ),
   ];
 }
 
@@ -89,7 +103,8 @@ async function gradePuzzle(id: string, { puzzles }: Submission, grader: Grader):
     kind: 'puzzle',
     isEarned,
     cells: { [`${name}: solved`]: formatFlag(isEarned), [`${name}: hints`]: hints },
-    ...(moves && !isEarned && { warning: `The moves for ${name} don’t solve it. The file or the puzzle has changed.` }),
+    ...(moves &&
+      !isEarned && { warning: `The moves for ${name} don’t solve it. The file or the puzzle has changed.` }),
   };
 }
 
@@ -141,11 +156,19 @@ export async function gradeWork(submission: Submission, assignment: Assignment, 
   ];
   const warnings = grades.flatMap(({ warning }) => warning ?? []);
   if (unverified.length > 0)
-    warnings.push(`Not in the course any more, so counted as the file says, unverified: ${unverified.join(', ')}.`);
-  const joinCells = (parts: readonly Pick<Grade, 'cells'>[]) => Object.fromEntries(parts.flatMap(({ cells }) => Object.entries(cells)));
+    warnings.push(
+      `Not in the course any more, so counted as the file says, unverified: ${unverified.join(', ')}.`,
+    );
+  const joinCells = (parts: readonly Pick<Grade, 'cells'>[]) =>
+    Object.fromEntries(parts.flatMap(({ cells }) => Object.entries(cells)));
   return {
     summary: summary.filter(Boolean).join(', '),
-    cells: { assignment: submission.assignment, ...joinCells(totals), unverified: unverified.length, ...joinCells(grades) },
+    cells: {
+      assignment: submission.assignment,
+      ...joinCells(totals),
+      unverified: unverified.length,
+      ...joinCells(grades),
+    },
     warnings,
   };
 }

@@ -8,7 +8,9 @@ const lesson = { slug: 'first', data: {}, puzzles };
 it('passes a puzzle only with its recorded solution', async () => {
   expect(await verifyLessonPuzzles(lesson)).toMatchObject([{ kind: 'puzzle', verdict: 'passed' }]);
   const unsolved = puzzles.map(({ puzzle }) => ({ puzzle, solution: undefined }));
-  expect(await verifyLessonPuzzles({ ...lesson, puzzles: unsolved })).toMatchObject([{ verdict: 'failed', detail: expect.stringContaining('--record') }]);
+  expect(await verifyLessonPuzzles({ ...lesson, puzzles: unsolved })).toMatchObject([
+    { verdict: 'failed', detail: expect.stringContaining('--record') },
+  ]);
 });
 
 it.each([0, 4])('rejects a lesson with %i puzzles', async (count) => {
@@ -22,5 +24,7 @@ it('accepts a challenge in place of puzzles', async () => {
 
 it('names the lessons whose puzzles share an id', () => {
   expect(verifyPuzzleIds(lesson, [lesson])).toEqual([]);
-  expect(verifyPuzzleIds(lesson, [lesson, { ...lesson, slug: 'second' }])).toMatchObject([{ verdict: 'failed', detail: expect.stringContaining('first and second') }]);
+  expect(verifyPuzzleIds(lesson, [lesson, { ...lesson, slug: 'second' }])).toMatchObject([
+    { verdict: 'failed', detail: expect.stringContaining('first and second') },
+  ]);
 });

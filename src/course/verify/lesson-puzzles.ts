@@ -8,7 +8,11 @@ import { failed, type ItemVerdict } from './verdict';
 const MAX_PUZZLES = 3;
 
 /** Returns one verdict per puzzle, and a failure if the lesson has too many, or nothing to solve. */
-export async function verifyLessonPuzzles({ slug: lesson, data, puzzles }: RawLesson): Promise<readonly ItemVerdict[]> {
+export async function verifyLessonPuzzles({
+  slug: lesson,
+  data,
+  puzzles,
+}: RawLesson): Promise<readonly ItemVerdict[]> {
   if (!puzzles) return [];
   const verdicts: ItemVerdict[] = [];
   if (puzzles.length > MAX_PUZZLES || (puzzles.length === 0 && !Object(data).challenge)) {
@@ -18,16 +22,31 @@ export async function verifyLessonPuzzles({ slug: lesson, data, puzzles }: RawLe
   for (const { puzzle, solution } of puzzles) {
     // Without a scenario, any protocol will do: the schema rejects the puzzle first.
     const module = await loadProtocol(puzzle.scenario?.protocol ?? 'rpc');
-    verdicts.push({ lesson, kind: 'puzzle', id: String(puzzle.id), ...verifyPuzzle(puzzle, module, solution) });
+    verdicts.push({
+      lesson,
+      kind: 'puzzle',
+      id: String(puzzle.id),
+      ...verifyPuzzle(puzzle, module, solution),
+    });
   }
   return verdicts;
 }
 
 /** Returns a failure for each of a lesson's puzzles whose id is repeated. It depends on other lessons, so don't cache it. */
-export function verifyPuzzleIds({ slug: lesson, puzzles = [] }: RawLesson, course: readonly RawLesson[]): readonly ItemVerdict[] {
+export function verifyPuzzleIds(
+  { slug: lesson, puzzles = [] }: RawLesson,
+  course: readonly RawLesson[],
+): readonly ItemVerdict[] {
   return puzzles.flatMap(({ puzzle: { id } }) => {
-    const owners = course.flatMap(({ slug, puzzles: others = [] }) => others.filter(({ puzzle }) => puzzle.id === id).map(() => slug));
+    const owners = course.flatMap(({ slug, puzzles: others = [] }) =>
+      others.filter(({ puzzle }) => puzzle.id === id).map(() => slug),
+    );
     if (owners.length < 2) return [];
-    return { lesson, kind: 'puzzle', id, ...failed(`Puzzles in ${owners.join(' and ')} share this id. Rename the newer one.`) };
+    return {
+      lesson,
+      kind: 'puzzle',
+      id,
+      ...failed(`Puzzles in ${owners.join(' and ')} share this id. Rename the newer one.`),
+    };
   });
 }

@@ -10,8 +10,8 @@ import type { Exercise } from '#/course/exercises/author';
 import { DESIGN_TEXT } from '#/course/exercises/design/design-api';
 import { DESIGN_SLUG, type ExerciseFolder } from '#/course/exercises/exercise-folders';
 import { getHeadingId } from '#/course/heading-id';
-import type { Section } from '#/course/passage';
 import { readPuzzles } from '#/course/node/read-puzzles';
+import type { Section } from '#/course/passage';
 import type { LessonData } from '#/course/schema/lesson';
 import { type LessonFolder, readLessons } from '../vite/read-lessons';
 import { expandSnippets } from '../vite/snippets';
@@ -95,7 +95,8 @@ async function listLessonSections(root: string, lesson: LessonFolder): Promise<S
     (component, name) => {
       if (component === 'Intro') return story.steps.map(({ caption }) => caption);
       if (component === 'Picture') return [pictures[name]?.caption ?? ''];
-      if (component === 'Challenge') return challenge ? [challenge.goal] : puzzles.map(({ puzzle }) => `${puzzle.title}. ${puzzle.rules}`);
+      if (component === 'Challenge')
+        return challenge ? [challenge.goal] : puzzles.map(({ puzzle }) => `${puzzle.title}. ${puzzle.rules}`);
       // Without options and feedback, which would give the answers away.
       return component === 'Quiz' ? quiz.map(({ question }) => question) : [];
     },

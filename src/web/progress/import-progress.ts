@@ -29,7 +29,13 @@ import {
   type Progress,
   type StoredRun,
 } from './progress';
-import { emptyPuzzleProgress, hasSameMoves, mergePuzzles, type PuzzleProgress } from './puzzle-progress';
+import {
+  emptyPuzzleProgress,
+  getScore,
+  hasSameMoves,
+  mergePuzzles,
+  type PuzzleProgress,
+} from './puzzle-progress';
 
 /** The singular and plural of everything that an import counts. */
 const ITEM_NAMES = {
@@ -136,7 +142,7 @@ class Importer {
       bestRevision: own.bestRevision,
     });
     const skipsMoves = file.moves.length > 0 && !hasSameMoves(file.moves, puzzle.moves);
-    const skipsWin = own.best && file.best && file.best.length < own.best.length;
+    const skipsWin = own.best && file.best && getScore(file.best) < getScore(own.best);
     if (puzzle !== own) this.count(this.added, 'puzzle');
     if (skipsMoves || skipsWin) this.count(this.skipped, 'puzzle');
     return puzzle;

@@ -40,6 +40,7 @@ export interface LessonProgress {
     readonly cells: Readonly<Record<string, { readonly run: SavedRun; readonly hints: number }>>;
     /** Cells correctly declared impossible. */
     readonly ruledOut: readonly string[];
+    /** Still counts for the lesson after puzzles have replaced the challenge. */
     readonly isSolved: boolean;
   };
   readonly isDone: boolean;
@@ -181,16 +182,17 @@ export const QUARANTINE_KEY = `${KEY_PREFIX}.unreadable`;
 /** The activities of a lesson, in the order of the page. */
 export type LessonActivity = 'intro' | 'prediction' | 'story' | 'challenge' | 'quiz';
 
-/** Returns the activities that are still to do. Stored progress alone can't tell whether the quiz is complete. */
+/** Returns the activities that are still to do. A lesson's progress can't tell whether the quiz and the puzzles are complete. */
 export function getRemainingActivities(
   lesson: LessonProgress,
   isQuizAnswered: boolean,
+  arePuzzlesSolved = false,
 ): readonly LessonActivity[] {
   const activities: readonly (readonly [LessonActivity, isFinished: boolean])[] = [
     ['intro', lesson.isIntroTouched],
     ['prediction', lesson.isPredictionRevealed],
     ['story', lesson.isStoryFinished],
-    ['challenge', lesson.challenge.isSolved],
+    ['challenge', lesson.challenge.isSolved || arePuzzlesSolved],
     ['quiz', isQuizAnswered],
   ];
   return lesson.isDone ? [] : activities.flatMap(([activity, isFinished]) => (isFinished ? [] : activity));

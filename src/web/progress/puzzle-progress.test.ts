@@ -40,6 +40,13 @@ it('keeps the shortest win and the most hints', async () => {
   await expectEverywhere({ best: ['x'], hints: 2 });
 });
 
+it('doesn’t count dropped messages against a win', async () => {
+  const { a, expectEverywhere } = await openTabs({ best: ['x', 'y'] });
+  const best = ['drop charge 1 a>b', 'drop charge 2 a>b', 'x'];
+  save(a, { best });
+  await expectEverywhere({ best });
+});
+
 it('replaces a shorter win that no longer solves the puzzle', async () => {
   const { a, expectEverywhere } = await openTabs({ best: ['outdated'] });
   save(a, { best: ['x', 'y'] });

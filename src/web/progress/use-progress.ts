@@ -58,6 +58,12 @@ export function usePuzzleProgress(id: string): PuzzleProgress {
   return useProgress((state) => getPuzzleProgress(state.progress, id));
 }
 
+export function useUnsolvedCount(puzzles: readonly { readonly id: string }[]): number {
+  return useProgress(
+    ({ progress }) => puzzles.filter(({ id }) => !getPuzzleProgress(progress, id).best).length,
+  );
+}
+
 /** Returns a storage problem to show to the learner, or null. */
 export function useProgressWarning(): string | null {
   return useProgress((state) => state.warning);

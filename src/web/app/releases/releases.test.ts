@@ -7,18 +7,18 @@ import { lessons } from 'virtual:lessons';
 import { expect, it } from 'vitest';
 import { parseGradingLink } from '#/course/assignments/assignment';
 import { gradeSubmissions } from '#/course/assignments/grade-submissions';
-import { createGrader } from '#/web/pages/teach/browser-grader';
-import { createSubmission } from '#/web/pages/teach/create-submission';
-import oldSubmission from './before-puzzles/submission.json?raw';
 import { decodeSharedCode } from '#/course/exercises/link';
 import { decodeLink } from '#/engine/scenario/link/codec';
 import { openLink } from '#/engine/scenario/link/open';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { loadContent } from '#/web/pages/lab/load-content';
+import { createGrader } from '#/web/pages/teach/browser-grader';
 import { courseItems } from '#/web/pages/teach/course-items';
+import { createSubmission } from '#/web/pages/teach/create-submission';
 import { nullTicker, Player } from '#/web/player';
 import { parseProgress } from '#/web/progress/parse-progress';
 import { matchRoute } from '#/web/router';
+import oldSubmission from './before-puzzles/submission.json?raw';
 
 const linkFiles = import.meta.glob<string>('./*/links.txt', {
   eager: true,
@@ -78,8 +78,19 @@ it('keeps the credit for a challenge that puzzles have replaced, from a hand-in 
   const newSubmission = JSON.stringify(createSubmission(assignment, { student: 'Bob' }, saved.progress));
   const files = [oldSubmission, newSubmission].map((text) => ({ name: 'work.json', read: () => text }));
   const rows = [];
-  for await (const { cells } of gradeSubmissions(files, createGrader(new AbortController().signal), assignment)) rows.push(cells);
+  for await (const { cells } of gradeSubmissions(
+    files,
+    createGrader(new AbortController().signal),
+    assignment,
+  ))
+    rows.push(cells);
   // Of the two challenges, the unsolved one leaves the maximum.
-  const expected = { 'first answers right': 3, 'challenges solved': 1, challenges: 1, puzzles: 0, 'neither: challenge solved': 'yes (unverified)' };
+  const expected = {
+    'first answers right': 3,
+    'challenges solved': 1,
+    challenges: 1,
+    puzzles: 0,
+    'neither: challenge solved': 'yes (unverified)',
+  };
   expect(rows).toMatchObject([expected, expected]);
 });

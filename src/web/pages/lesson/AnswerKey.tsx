@@ -1,7 +1,13 @@
 /** A lesson's answers, for the last page of a printed handout. Verification has checked each of them. */
 
+import type { ReactNode } from 'react';
 import { getChoices } from '#/course/grading/choices';
+import { startBreak } from '#/course/puzzles/break';
+import { formatDesign, listDesigns } from '#/course/puzzles/defend';
+import { describeMoves } from '#/course/puzzles/describe-play';
+import { isSoundDesign, type LoadedPuzzle } from '#/course/puzzles/solution';
 import type { Question } from '#/course/schema/quiz';
+import { loadPuzzles } from '#/web/pages/puzzles/load-puzzles';
 import { useLesson } from './LessonContext';
 import styles from './LessonFooter.module.css';
 import { InlineCode } from './questions/InlineCode';
@@ -43,7 +49,24 @@ function describeAnswer(question: Question, formatSetting: (id: string, value: u
   }
 }
 
-export function AnswerKey() {
+/** Returns a Break's shortest win, or every design that holds in a Defend, with the reason. */
+function describeSolution({ puzzle, solution, module }: LoadedPuzzle): string {
+  if (puzzle.kind === 'defend') {
+    const sound = listDesigns(puzzle).filter(({ id }) => isSoundDesign(solution, id));
+    const answer = sound.map((design) => formatDesign(puzzle, design)).join('. Or: ') || 'No design holds';
+    return `${answer}. ${puzzle.explanation}`;
+  }
+  const win = startBreak(puzzle, module).replay(solution.moves);
+  const steps = describeMoves(win).map(({ move, outcome }, i) => `(${i + 1}) ${move}. ${outcome}`);
+  return [...steps, win.createJudge().findText(puzzle.explanations)].join(' ');
+}
+
+/** Rejects if the lesson's puzzles can't be fetched. */
+export const loadAnswerKey = async (slug: string): Promise<ReactNode> => (
+  <AnswerKey puzzles={await loadPuzzles(slug)} />
+);
+
+function AnswerKey({ puzzles }: { puzzles: readonly LoadedPuzzle[] }) {
   const { prediction, quiz, challenge, scenario } = useLesson().data;
   function formatSetting(id: string, value: unknown): string {
     const { label = id, kind } = scenario.knobs.find((knob) => knob.id === id) ?? {};
@@ -57,7 +80,18 @@ export function AnswerKey() {
   });
   const entries = [
     toEntry('Prediction', prediction),
-    { label: `Challenge: ${challenge.title}`, text: `${challenge.hints.at(-1)} ${challenge.explanation}` },
+    ...puzzles.map((loaded, i) => ({
+      label: `Puzzle ${i + 1}: ${loaded.puzzle.title}`,
+      text: describeSolution(loaded),
+    })),
+    ...(challenge && puzzles.length === 0
+      ? [
+          {
+            label: `Challenge: ${challenge.title}`,
+            text: `${challenge.hints.at(-1)} ${challenge.explanation}`,
+          },
+        ]
+      : []),
     ...quiz.map((question, i) => toEntry(`Question ${i + 1}`, question)),
   ];
   return (

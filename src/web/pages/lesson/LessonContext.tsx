@@ -16,11 +16,12 @@ import type { ProtocolModule } from '#/engine/contracts';
 import { getScene } from '#/engine/scenario/scenes';
 import type { Player } from '#/web/player';
 import type { LessonActivity, LessonProgress } from '#/web/progress/progress';
-import { getProgressStore, useLessonProgress } from '#/web/progress/use-progress';
+import { getProgressStore, useLessonProgress, useUnsolvedCount } from '#/web/progress/use-progress';
 import { type FlowEvent, getActivityState, getRestoredStates, lessonFlow } from './lesson-flow';
 import { createLessonSimulator, type LessonSimulator } from './lesson-simulator';
 import { ExclusivePlayback } from './players/exclusive-playback';
 import { createPlayer } from './players/use-player';
+import { listLessonPuzzles } from './puzzles/list-lesson-puzzles';
 
 export type QuestionComponent = ComponentType<{ question: never }>;
 
@@ -98,6 +99,13 @@ export function LessonProvider({ lesson, slug, base = '../../', children }: Less
       context.introPlayer.pause();
     };
   }, [actor, context]);
+
+  // After the subscription, because the last puzzle may have been solved on another page.
+  const puzzles = listLessonPuzzles(slug);
+  const arePuzzlesSolved = useUnsolvedCount(puzzles) === 0 && puzzles.length > 0;
+  useEffect(() => {
+    if (arePuzzlesSolved) actor.send({ type: 'SOLVE' });
+  }, [actor, arePuzzlesSolved]);
 
   return <LessonContext value={context}>{children}</LessonContext>;
 }

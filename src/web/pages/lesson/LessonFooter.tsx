@@ -83,7 +83,7 @@ export function LessonFooter({ frontMatter, takeaways, quiz, hasExercise }: Prop
           <Link to="/course/">All lessons</Link>
         </p>
       </nav>
-      <PrintButtons />
+      <PrintButtons slug={frontMatter.slug} />
       {status !== 'new' && <RestartLesson slug={frontMatter.slug} />}
     </section>
   );

@@ -1,12 +1,12 @@
 /** Prints the lesson as a handout, with or without its answer key. */
 
-import { type ComponentType, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
 import { Button } from '#/web/ui';
 import styles from './LessonFooter.module.css';
 
-export function PrintButtons() {
-  const [key, setKey] = useState<{ AnswerKey: ComponentType } | null>(null);
+export function PrintButtons({ slug }: { slug: string }) {
+  const [key, setKey] = useState<ReactNode>(null);
   const [hasFailed, setHasFailed] = useState(false);
 
   // A later print from the browser's menu must not have the key.
@@ -16,8 +16,8 @@ export function PrintButtons() {
     return () => removeEventListener('afterprint', removeKey);
   }, []);
 
-  function printWith(module: typeof key): void {
-    flushSync(() => setKey(module));
+  function printWith(answerKey: ReactNode): void {
+    flushSync(() => setKey(answerKey));
     print();
   }
 
@@ -30,7 +30,11 @@ export function PrintButtons() {
         </Button>
         <Button
           variant="quiet"
-          onClick={() => void import('./AnswerKey').then(printWith, () => setHasFailed(true))}
+          onClick={() =>
+            void import('./AnswerKey')
+              .then(({ loadAnswerKey }) => loadAnswerKey(slug))
+              .then(printWith, () => setHasFailed(true))
+          }
         >
           Print with the answer key
         </Button>
@@ -39,7 +43,7 @@ export function PrintButtons() {
         )}
       </div>
       {/* At the very end, so that the key shares its page with nothing. */}
-      {key && createPortal(<key.AnswerKey />, document.querySelector('main') as HTMLElement)}
+      {key && createPortal(key, document.querySelector('main') as HTMLElement)}
     </>
   );
 }

@@ -1,20 +1,28 @@
 /** Lists what the learner still has to do to finish a lesson, with a link to each activity. */
 
 import type { Question } from '#/course/schema/quiz';
+import { formatCount } from '#/engine/text';
 import { getRemainingActivities, type LessonActivity } from '#/web/progress/progress';
-import { useLessonProgress } from '#/web/progress/use-progress';
+import { useLessonProgress, useUnsolvedCount } from '#/web/progress/use-progress';
+import { listLessonPuzzles } from './puzzles/list-lesson-puzzles';
 import styles from './RemainingActivities.module.css';
 
 export function RemainingActivities({ slug, quiz }: { slug: string; quiz: readonly Question[] }) {
   const progress = useLessonProgress(slug);
   const openCount = quiz.filter(({ id }) => !progress.answers[id]?.length).length;
-  const activities = getRemainingActivities(progress, openCount === 0);
+  const puzzles = listLessonPuzzles(slug);
+  const unsolvedCount = useUnsolvedCount(puzzles);
+  const activities = getRemainingActivities(
+    progress,
+    openCount === 0,
+    puzzles.length > 0 && unsolvedCount === 0,
+  );
   if (activities.length === 0) return null;
   const labels: Readonly<Record<LessonActivity, string>> = {
     intro: 'Try the figure',
     prediction: progress.prediction ? 'Run your prediction' : 'Make a prediction',
     story: 'Play the story',
-    challenge: 'Solve the challenge',
+    challenge: puzzles.length > 0 ? `Solve ${formatCount(unsolvedCount, 'puzzle')}` : 'Solve the challenge',
     quiz: openCount === 1 ? 'Answer 1 question' : `Answer ${openCount} questions`,
   };
   return (

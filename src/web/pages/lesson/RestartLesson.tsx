@@ -3,14 +3,17 @@ import { flushSync } from 'react-dom';
 import { restartLesson } from '#/web/progress/progress';
 import { getProgressStore } from '#/web/progress/use-progress';
 import { Button, Dialog, ResetIcon } from '#/web/ui';
+import { listLessonPuzzles } from './puzzles/list-lesson-puzzles';
 
 /** A button that clears one lesson's progress, after asking. */
 export function RestartLesson({ slug }: { slug: string }) {
   const [isConfirming, setIsConfirming] = useState(false);
+  const puzzleIds = listLessonPuzzles(slug).map(({ id }) => id);
 
   function restart(): void {
     // Closing the dialog returns the focus to the button, so it must close before the heading takes the focus.
     flushSync(() => setIsConfirming(false));
+    getProgressStore().restartPuzzles(puzzleIds);
     getProgressStore().update(slug, restartLesson);
     document.querySelector<HTMLElement>('main h1')?.focus();
   }
@@ -34,8 +37,10 @@ export function RestartLesson({ slug }: { slug: string }) {
         }
       >
         <p>
-          This clears the lesson’s prediction, challenge and quiz. Your first quiz answers stay on record, and
-          your review schedule and the other lessons don’t change.
+          {puzzleIds.length > 0
+            ? 'This clears the lesson’s prediction and quiz, and puts its puzzles back at their start. Your wins still count.'
+            : 'This clears the lesson’s prediction, challenge and quiz.'}{' '}
+          Your first quiz answers stay on record, and your review schedule and the other lessons don’t change.
         </p>
       </Dialog>
     </div>

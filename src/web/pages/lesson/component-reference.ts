@@ -62,7 +62,7 @@ const docs: ComponentDocs = {
   },
   Challenge: {
     description:
-      'The challenge, with a figure that has only the allowed tools. It is solved by the learner’s runs. Each cell of an outcome table saves the run that filled it.',
+      'The lesson’s puzzles, one at a time. In a lesson without a `puzzles.ts`: the challenge, with a figure that has only the allowed tools. It is solved by the learner’s runs. Each cell of an outcome table saves the run that filled it.',
     reads: ['challenge', 'scenario'],
     props: {},
     example: '<Challenge />',

@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 /** Tests a lesson page without layout: what is rendered, stored, announced and focused. */
 
+import { readFileSync } from 'node:fs';
 import { act, type ReactNode } from 'react';
 import { createRoot, hydrateRoot, type Root } from 'react-dom/client';
 import { renderToString } from 'react-dom/server';
@@ -8,9 +9,13 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { neitherLesson } from '#/course/neither-lesson.fixture';
 import type { Player } from '#/web/player';
 import { getProgressStore } from '#/web/progress/use-progress';
+import { loadAnswerKey } from './AnswerKey';
+import { Challenge as ChallengeCard } from './challenge/Challenge';
+import { outcomeChallenge } from './challenge/outcome-challenge.fixture';
 import { type Lesson, LessonProvider, useLesson } from './LessonContext';
 import { mdxComponents } from './mdx-components';
 import { prepareLesson } from './prepare-lesson';
+import { listLessonPuzzles } from './puzzles/list-lesson-puzzles';
 import { RemainingActivities } from './RemainingActivities';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
@@ -98,7 +103,7 @@ describe('lesson page', () => {
     </>
   );
 
-  it('renders on the server without inline styles or saved progress, and hydrates', () => {
+  it('renders on the server without inline styles or saved progress, and hydrates', async () => {
     getProgressStore().update('neither', (lesson) => ({
       ...lesson,
       prediction: { option: 'none', confidence: 'certain' },
@@ -113,6 +118,7 @@ describe('lesson page', () => {
     act(() => {
       root = hydrateRoot(page, <Page>{components}</Page>, { onRecoverableError });
     });
+    await act(() => getProgressStore().ready);
     expect(onRecoverableError).not.toHaveBeenCalled();
   });
 });
@@ -163,7 +169,8 @@ describe('the story on the stage', () => {
 });
 
 describe('figures', () => {
-  const renderFigures = () => render(<Intro key="intro">Play.</Intro>, <Challenge key="challenge" />);
+  const renderFigures = () =>
+    render(<Intro key="intro">Play.</Intro>, <ChallengeCard challenge={outcomeChallenge} key="challenge" />);
 
   it.each([
     ['they come near the window', () => scrollThroughPage()],
@@ -191,7 +198,10 @@ describe('figures', () => {
 
 describe('Challenge', () => {
   it('fills cells from runs in any figure, and only rules out impossible cells', () => {
-    render(<Intro key="intro">Cut it.</Intro>, <Challenge key="challenge" />);
+    render(
+      <Intro key="intro">Cut it.</Intro>,
+      <ChallengeCard challenge={outcomeChallenge} key="challenge" />,
+    );
     runToEnd(lesson.introPlayer);
     expect(getProgress().challenge.cells).toEqual({});
     act(() => void lesson.introPlayer.setKnobs({ retries: 1 }));
@@ -215,6 +225,59 @@ describe('Challenge', () => {
     expect(getProgressStore().store.getState().progress.runs.neither).toMatchObject([
       { steps: [{ command: { verb: 'cut' } }] },
     ]);
+  });
+});
+
+describe('puzzles', () => {
+  const ids = listLessonPuzzles('neither').map(({ id }) => id);
+  const solve = (id = '') =>
+    act(() => getProgressStore().savePlay(id, { moves: [], hints: 0, best: ['wait'] }, () => true));
+
+  function finishOtherActivities(): void {
+    const attempts = [{ answer: { kind: 'predict', option: 'two' }, isCorrect: true, hints: 0 }] as const;
+    getProgressStore().update('neither', (before) => ({
+      ...before,
+      isIntroTouched: true,
+      prediction: { option: 'none' },
+      isPredictionRevealed: true,
+      isStoryFinished: true,
+      answers: Object.fromEntries(neitherLesson.quiz.map(({ id }) => [id, attempts])),
+    }));
+  }
+
+  it('opens at the first unsolved puzzle, stays there after its win, and then finishes the lesson', async () => {
+    finishOtherActivities();
+    solve(ids[0]);
+    render(<Challenge key="challenge" />);
+    await act(() => getProgressStore().ready);
+    expect(getProgress().isDone).toBe(false);
+    solve(ids[1]);
+    expect(getButton(/^Puzzle 2: .*, solved$/).getAttribute('aria-current')).toBe('step');
+    expect(getProgress()).toMatchObject({ isDone: true, challenge: { isSolved: false } });
+  });
+
+  it('finishes a lesson whose last puzzle was solved on another page', () => {
+    finishOtherActivities();
+    for (const id of ids) solve(id);
+    render();
+    expect(getProgress().isDone).toBe(true);
+  });
+
+  it('counts the challenge that was solved before the puzzles replaced it', async () => {
+    await getProgressStore().importJson(
+      readFileSync('src/web/app/releases/before-puzzles/progress.json', 'utf8'),
+    );
+    render(<RemainingActivities key="remaining" slug="neither" quiz={neitherLesson.quiz} />);
+    expect(page.textContent).toMatch(/Play the storyAnswer/);
+    act(finishOtherActivities);
+    expect(getProgress().isDone).toBe(true);
+  });
+
+  it('prints the solutions in the answer key', async () => {
+    render(<div key="key">{await loadAnswerKey('neither')}</div>);
+    expect(getPart('answer-key').textContent).toMatch(
+      /Puzzle 1: .*\(1\) Deliver .*\(2\) Wait\..*Puzzle 2: .*No design holds\./,
+    );
   });
 });
 
@@ -346,7 +409,7 @@ describe('Quiz', () => {
     expect(getFocusedId()).toBe('mailer-log');
   });
 
-  it('lists the activities that are left, each with a link that resolves', () => {
+  it('lists the activities that are left, each with a link that resolves', async () => {
     const answered = [{ answer: { kind: 'predict', option: 'two' }, isCorrect: true, hints: 0 }] as const;
     getProgressStore().update('neither', (before) => ({
       ...before,
@@ -359,11 +422,12 @@ describe('Quiz', () => {
       <Quiz key="quiz" />,
       <RemainingActivities key="remaining" slug="neither" quiz={neitherLesson.quiz} />,
     );
+    await act(() => getProgressStore().ready);
     const links = queryAll('[aria-labelledby=left-to-do] a');
     expect(links.map((link) => link.textContent)).toEqual([
       'Make a prediction',
       'Play the story',
-      'Solve the challenge',
+      'Solve 2 puzzles',
       'Answer 4 questions',
     ]);
     for (const link of links) expect(page.querySelector(link.getAttribute('href') ?? '')).not.toBeNull();

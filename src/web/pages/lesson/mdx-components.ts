@@ -1,19 +1,19 @@
 /** The components available in `lesson.mdx`. */
 
 import type { PageComponentName } from '#/course/verify/page-components';
-import { Challenge } from './challenge/Challenge';
 import { InProduction, Setting, Snippet, Symptom } from './components/InProduction';
 import { Intro } from './components/Intro';
 import { Checklist, FailureTable } from './components/lazy-components';
 import { Picture } from './components/Picture';
 import { Limitations, Pitfalls, Sources, Term } from './components/prose';
+import { ChallengeOrPuzzles } from './puzzles/ChallengeOrPuzzles';
 import { Quiz } from './questions/Quiz';
 
 export const mdxComponents = {
   Intro,
   Term,
   Picture,
-  Challenge,
+  Challenge: ChallengeOrPuzzles,
   FailureTable,
   Checklist,
   Pitfalls,

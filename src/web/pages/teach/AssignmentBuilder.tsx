@@ -1,21 +1,28 @@
 /** Lets a teacher choose lessons, puzzles and exercises, and gives the link for them. */
 
+import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons, parts } from 'virtual:lessons';
 import { useEffect, useState } from 'react';
-import { type Assignment, encodeAssignment, ITEM_KINDS, type ItemKind, MAX_TITLE_LENGTH } from '#/course/assignments/assignment';
-import { puzzles } from 'virtual:lesson-puzzle-index';
-import { courseItems, formatItemCounts } from './course-items';
-import { listLessonPuzzles } from '#/web/pages/lesson/lesson-puzzles';
+import {
+  type Assignment,
+  encodeAssignment,
+  ITEM_KINDS,
+  type ItemKind,
+  MAX_TITLE_LENGTH,
+} from '#/course/assignments/assignment';
 import { catalog } from '#/web/pages/exercise/catalog';
+import { listLessonPuzzles } from '#/web/pages/lesson/puzzles/list-lesson-puzzles';
 import { hrefTo, Link, useRouteContext } from '#/web/router';
 import { Checkbox, CopyButton, Disclosure, TextField, useEntrySnapshot } from '#/web/ui';
+import { courseItems, formatItemCounts } from './course-items';
 import styles from './Teach.module.css';
 
 const emptyAssignment: Assignment = { title: '', lessons: [], puzzles: [], exercises: [] };
 
 /** Adds or removes an item, keeping the course's order. A lesson takes its puzzles with it. */
 function choose(assignment: Assignment, kind: ItemKind, slug: string, isChosen: boolean): Assignment {
-  const update = (list: ItemKind, changed: readonly string[]) => courseItems[list].filter((item) => (changed.includes(item) ? isChosen : assignment[list].includes(item)));
+  const update = (list: ItemKind, changed: readonly string[]) =>
+    courseItems[list].filter((item) => (changed.includes(item) ? isChosen : assignment[list].includes(item)));
   const puzzleIds = kind === 'lessons' ? listLessonPuzzles(slug).map(({ id }) => id) : [];
   return { ...assignment, puzzles: update('puzzles', puzzleIds), [kind]: update(kind, [slug]) };
 }
@@ -27,7 +34,7 @@ export function AssignmentBuilder({ onLinkChange }: { onLinkChange: (link: strin
   const restored = useEntrySnapshot(() => assignment);
   useEffect(() => {
     // A history entry from an earlier release has no puzzles.
- if (restored) setAssignment({ ...emptyAssignment, ...restored });
+    if (restored) setAssignment({ ...emptyAssignment, ...restored });
   }, [restored]);
   const to = `/assignment/${encodeAssignment(assignment)}`;
   const isEmpty = ITEM_KINDS.every((kind) => assignment[kind].length === 0);
@@ -39,7 +46,7 @@ export function AssignmentBuilder({ onLinkChange }: { onLinkChange: (link: strin
       key={`${kind} ${slug}`}
       label={label}
       checked={assignment[kind].includes(slug)}
-onChange={(isChecked) => setAssignment(choose(assignment, kind, slug, isChecked))}
+      onChange={(isChecked) => setAssignment(choose(assignment, kind, slug, isChecked))}
     />
   );
 
@@ -62,11 +69,13 @@ onChange={(isChecked) => setAssignment(choose(assignment, kind, slug, isChecked)
           ))}
         </div>
       </Disclosure>
-<Disclosure summary={`Choose puzzles (${assignment.puzzles.length} chosen)`}>
-<div className={styles.choices}>
-{puzzles.map(({ id, lesson, title }) => renderChoice('puzzles', id, `${title} (${lessons.find(({ slug }) => slug === lesson)?.term})`))}
-</div>
-</Disclosure>
+      <Disclosure summary={`Choose puzzles (${assignment.puzzles.length} chosen)`}>
+        <div className={styles.choices}>
+          {puzzles.map(({ id, lesson, title }) =>
+            renderChoice('puzzles', id, `${title} (${lessons.find(({ slug }) => slug === lesson)?.term})`),
+          )}
+        </div>
+      </Disclosure>
       <Disclosure summary={`Choose coding exercises (${assignment.exercises.length} chosen)`}>
         <div className={styles.choices}>
           {catalog.map(({ slug, lesson, stage, exercise }) => {
@@ -80,12 +89,7 @@ onChange={(isChecked) => setAssignment(choose(assignment, kind, slug, isChecked)
         <p>The link appears here when you have chosen a lesson, a puzzle or an exercise.</p>
       ) : (
         <>
-          <TextField
-            label={`The link, with ${formatItemCounts(assignment)}`}
-            value={link}
-            readOnly
-            mono
-          />
+          <TextField label={`The link, with ${formatItemCounts(assignment)}`} value={link} readOnly mono />
           <div className={styles.actions}>
             <CopyButton text={() => link} successMessage="Copied.">
               Copy the link

@@ -13,7 +13,8 @@ import { MAX_NAME_LENGTH } from '#/course/assignments/submission';
 import {
   getExerciseProgress,
   getLessonProgress,
-  getProgressStore, getPuzzleProgress,
+  getProgressStore,
+  getPuzzleProgress,
   type Progress,
   ProgressWarning,
   useAllProgress,
@@ -25,7 +26,8 @@ import { exercises } from '#/web/workers/bundled-exercises';
 import { rememberAssignment } from './AssignmentLink';
 import {
   getExerciseItemStatus,
-  getLessonItemStatus, getPuzzleItemStatus,
+  getLessonItemStatus,
+  getPuzzleItemStatus,
   isPassingDraftUnknown,
   retestDrafts,
 } from './assignment-status';
@@ -60,7 +62,9 @@ export function AssignmentPage() {
 /** Loads the ids of each lesson's questions and the puzzles, and finds the passing code of exercises solved in an earlier release. */
 function useWorkDetails(assignment: Assignment, progress: Progress) {
   const [questionIds, setQuestionIds] = useState<ReadonlyMap<string, readonly string[]>>(new Map());
-  const [winChecks, setWinChecks] = useState<ReadonlyMap<string, (moves: readonly string[]) => boolean>>(new Map());
+  const [winChecks, setWinChecks] = useState<ReadonlyMap<string, (moves: readonly string[]) => boolean>>(
+    new Map(),
+  );
   const [retesting, setRetesting] = useState(() =>
     assignment.exercises.filter((slug) => isPassingDraftUnknown(getExerciseProgress(progress, slug))),
   );
@@ -71,10 +75,10 @@ function useWorkDetails(assignment: Assignment, progress: Progress) {
       setQuestionIds((loaded) => new Map(loaded).set(slug, ids));
     }
     async function loadWinCheck(id: string): Promise<void> {
- const puzzle = await (await grader).loadPuzzle(id);
- const { isSolvedBy } = await import('#/course/puzzles/solution');
- if (puzzle) setWinChecks((loaded) => new Map(loaded).set(id, (moves) => isSolvedBy(puzzle, moves)));
-}
+      const puzzle = await (await grader).loadPuzzle(id);
+      const { isSolvedBy } = await import('#/course/puzzles/solution');
+      if (puzzle) setWinChecks((loaded) => new Map(loaded).set(id, (moves) => isSolvedBy(puzzle, moves)));
+    }
     async function retest(): Promise<void> {
       for (const slug of retesting) {
         const draft = await retestDrafts(slug, getExerciseProgress(progress, slug), (await grader).testCode);
@@ -85,7 +89,7 @@ function useWorkDetails(assignment: Assignment, progress: Progress) {
     void Promise.allSettled([
       grader,
       ...assignment.lessons.map(loadQuestionIds),
-...assignment.puzzles.map(loadWinCheck),
+      ...assignment.puzzles.map(loadWinCheck),
       retest().finally(() => signal.aborted || setRetesting([])),
     ]);
   });
@@ -113,9 +117,14 @@ function Work({ assignment, progress }: { assignment: DecodedAssignment; progres
       kind: 'Lesson',
       ...getLessonItemStatus(getLessonProgress(progress, slug), questionIds.get(slug), hasChallenge(slug)),
     })),
-...puzzles.filter(({ id }) => assignment.puzzles.includes(id)).map(({ id, title }) => ({
- path: `/play/${id}/`, title, kind: 'Puzzle', ...getPuzzleItemStatus(getPuzzleProgress(progress, id), winChecks.get(id)),
-})),
+    ...puzzles
+      .filter(({ id }) => assignment.puzzles.includes(id))
+      .map(({ id, title }) => ({
+        path: `/play/${id}/`,
+        title,
+        kind: 'Puzzle',
+        ...getPuzzleItemStatus(getPuzzleProgress(progress, id), winChecks.get(id)),
+      })),
     ...known.exercises.map((slug) => ({
       path: `/exercises/${slug}/`,
       title: exercises.get(slug)?.title,
@@ -196,8 +205,8 @@ function HandIn({ assignment, progress, isRetesting, children }: HandInProps) {
       <h2 id="hand-in">Hand it in</h2>
       <p>{children}</p>
       <p>
-        The file has your name, your first answers, your winning moves, your code, the hints that you opened, and whether you
-        opened our solution, before or after your code passed. Nothing is sent anywhere.
+        The file has your name, your first answers, your winning moves, your code, the hints that you opened,
+        and whether you opened our solution, before or after your code passed. Nothing is sent anywhere.
       </p>
       <TextField
         label="Your name"

@@ -43,15 +43,18 @@ export function TeachPage() {
 
       <h2 id="grade">Grade the files</h2>
       <p>
-        Each student’s code is tested again, their moves in each puzzle are replayed, and multiple-choice answers are checked against the key. You get
-        one row per student, with their first answer to each question, the result of each puzzle and exercise, and
-        whether they opened our solution. Every file is graded against your link. Missing work, duplicate
-        names and damaged files are flagged. If a question, challenge or puzzle has left the course, a student who got it right keeps that credit, marked as unverified. For the others, it doesn’t count towards the maximum.
+        Each student’s code is tested again, their moves in each puzzle are replayed, and multiple-choice
+        answers are checked against the key. You get one row per student, with their first answer to each
+        question, the result of each puzzle and exercise, and whether they opened our solution. Every file is
+        graded against your link. Missing work, duplicate names and damaged files are flagged. If a question,
+        challenge or puzzle has left the course, a student who got it right keeps that credit, marked as
+        unverified. For the others, it doesn’t count towards the maximum.
       </p>
       <Gradebook link={link} onLinkChange={setLink} />
       <p>
         <b>This suits homework, and not an exam.</b> A student can edit the file, or start again in another
-        browser. Our solutions and answer keys are public. Only the results of code and puzzles can’t be faked, and they don’t tell you who did the work.
+        browser. Our solutions and answer keys are public. Only the results of code and puzzles can’t be
+        faked, and they don’t tell you who did the work.
       </p>
       <p>
         From a terminal,{' '}

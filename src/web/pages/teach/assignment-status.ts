@@ -18,7 +18,7 @@ const MAX_RETESTED_DRAFTS = 10;
 export function getLessonItemStatus(
   lesson: LessonProgress,
   questionIds: readonly string[] | undefined,
- hasChallenge: boolean,
+  hasChallenge: boolean,
 ): ItemStatus {
   const answered = Object.keys(getFirstAnswers(lesson));
   const isChallengeLeft = hasChallenge && !lesson.challenge.isSolved;
@@ -38,9 +38,14 @@ export function getLessonItemStatus(
 }
 
 /** @param isWin Replays moves. Undefined if the puzzle hasn't loaded. */
-export function getPuzzleItemStatus({ moves, hints, best }: SavedPlay, isWin: ((moves: readonly string[]) => boolean) | undefined): ItemStatus {
-  if (!best) return { isDone: false, text: moves.length + hints > 0 ? 'Started, not solved yet' : 'Not started' };
-  if (isWin && !isWin(best)) return { isDone: false, text: 'This puzzle has changed since you solved it. Solve it again.' };
+export function getPuzzleItemStatus(
+  { moves, hints, best }: SavedPlay,
+  isWin: ((moves: readonly string[]) => boolean) | undefined,
+): ItemStatus {
+  if (!best)
+    return { isDone: false, text: moves.length + hints > 0 ? 'Started, not solved yet' : 'Not started' };
+  if (isWin && !isWin(best))
+    return { isDone: false, text: 'This puzzle has changed since you solved it. Solve it again.' };
   return { isDone: true, text: 'Solved' };
 }
 

@@ -1,13 +1,13 @@
 /** Provides the course to `gradeSubmissions` in the browser. Students' code runs in the exercises' workers. */
 
 import { lessonLoaders } from 'virtual:lesson-loaders';
+import { puzzles } from 'virtual:lesson-puzzle-index';
 import type { Grader } from '#/course/assignments/grade-work';
 import { MAX_TEST_MS, TEST_TIMEOUT_MESSAGE } from '#/course/exercises/code-error';
 import type { LessonData } from '#/course/schema/lesson';
-import { puzzles } from 'virtual:lesson-puzzle-index';
 import { loadPuzzles } from '#/web/pages/puzzles/load-puzzles';
-import { hasChallenge } from './course-items';
 import { testCode } from '#/web/workers/exercise-client';
+import { hasChallenge } from './course-items';
 
 export const createGrader = (signal: AbortSignal): Grader => ({
   async loadQuiz(slug) {

@@ -1,7 +1,7 @@
 import { puzzles } from 'virtual:lesson-puzzle-index';
-import { formatCount } from '#/engine/text';
 import { lessons } from 'virtual:lessons';
 import type { CourseItems } from '#/course/assignments/assignment';
+import { formatCount } from '#/engine/text';
 import { catalog } from '#/web/pages/exercise/catalog';
 
 /** The slugs of everything that can be assigned, in course order. */
@@ -15,4 +15,4 @@ export const hasChallenge = (slug: string): boolean => !puzzles.some(({ lesson }
 
 /** Returns a text such as "2 lessons, 3 puzzles and 1 exercise". */
 export const formatItemCounts = (items: CourseItems): string =>
- `${formatCount(items.lessons.length, 'lesson')}, ${formatCount(items.puzzles.length, 'puzzle')} and ${formatCount(items.exercises.length, 'exercise')}`;
+  `${formatCount(items.lessons.length, 'lesson')}, ${formatCount(items.puzzles.length, 'puzzle')} and ${formatCount(items.exercises.length, 'exercise')}`;

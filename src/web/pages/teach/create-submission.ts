@@ -5,7 +5,8 @@ import {
   findLastPassingDraft,
   getExerciseProgress,
   getFirstAnswers,
-  getLessonProgress, getPuzzleProgress,
+  getLessonProgress,
+  getPuzzleProgress,
   type Progress,
 } from '#/web/progress';
 
@@ -28,9 +29,9 @@ export function createSubmission(
       return { slug, isChallengeSolved: lesson.challenge.isSolved, firstAnswers };
     }),
     puzzles: assignment.puzzles.map((slug) => {
- const { best, hints } = getPuzzleProgress(progress, slug);
- return { slug, moves: best && [...best], hints };
-}),
+      const { best, hints } = getPuzzleProgress(progress, slug);
+      return { slug, moves: best && [...best], hints };
+    }),
     exercises: assignment.exercises.map((slug) => {
       const exercise = getExerciseProgress(progress, slug);
       const draft = findLastPassingDraft(exercise) ?? exercise.drafts.at(-1);

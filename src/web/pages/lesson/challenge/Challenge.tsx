@@ -3,6 +3,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { findBrokenRules } from '#/course/grading/challenge';
 import { findRunCell } from '#/course/grading/outcome-table';
+import type { Challenge as ChallengeData } from '#/course/schema/challenge';
 import { type FigurePart, SelectedControls } from '#/web/figure';
 import { loadSavedRun, type Player } from '#/web/player';
 import type { SavedRun } from '#/web/progress/answer';
@@ -30,8 +31,8 @@ interface OutcomeTracker {
 }
 
 /** Fills the outcome table from the learner's runs, whether they are played in the challenge or in the intro. */
-function useOutcomeTracker(player: Player, target: OutcomeTarget): OutcomeTracker {
-  const { data, simulator, introPlayer, dispatch, getProgress } = useLesson();
+function useOutcomeTracker(player: Player, challenge: ChallengeData, target: OutcomeTarget): OutcomeTracker {
+  const { simulator, introPlayer, dispatch, getProgress } = useLesson();
   const [message, setMessage] = useState<string | null>(null);
 
   useEffect(() => {
@@ -39,7 +40,7 @@ function useOutcomeTracker(player: Player, target: OutcomeTarget): OutcomeTracke
       onRunEnd(sourcePlayer, (run, savedRun) => {
         // Only the intro's runs can be extended, and the challenge's player couldn't replay them.
         if (run.view.at > simulator.scenario.stop.atUs) return;
-        const brokenRules = findBrokenRules(data.challenge, simulator.scenario, getAttempt(sourcePlayer));
+        const brokenRules = findBrokenRules(challenge, simulator.scenario, getAttempt(sourcePlayer));
         if (brokenRules.length > 0) {
           if (sourcePlayer === player) setMessage(`This run doesn’t count. ${brokenRules.join(' ')}`);
           return;
@@ -65,7 +66,7 @@ function useOutcomeTracker(player: Player, target: OutcomeTarget): OutcomeTracke
     return () => {
       for (const unsubscribe of unsubscribes) unsubscribe();
     };
-  }, [player, introPlayer, target, data, simulator, dispatch, getProgress]);
+  }, [player, introPlayer, target, challenge, simulator, dispatch, getProgress]);
 
   const ruleOut = useCallback(
     (cell: string) => {
@@ -89,9 +90,8 @@ function useOutcomeTracker(player: Player, target: OutcomeTarget): OutcomeTracke
   return { message, ruleOut };
 }
 
-export function Challenge() {
-  const { data, simulator, slug, updateProgress } = useLesson();
-  const { challenge } = data;
+export function Challenge({ challenge }: { challenge: ChallengeData }) {
+  const { simulator, slug, updateProgress } = useLesson();
   const { target } = challenge;
   const { hints: hintCount } = useLessonProgress(slug).challenge;
   const isSolved = useActivityState('challenge') === 'solved';
@@ -143,9 +143,9 @@ export function Challenge() {
       >
         <AllowedControls player={player} allowed={challenge.allowed} />
         {'outcomes' in target ? (
-          <OutcomeStatus player={player} target={target} onReplay={replayRun} />
+          <OutcomeStatus challenge={challenge} player={player} target={target} onReplay={replayRun} />
         ) : (
-          <Checklist player={player} conditions={target.conditions} />
+          <Checklist challenge={challenge} player={player} conditions={target.conditions} />
         )}
         <div role="status" className={styles.solved}>
           {isSolved && (
@@ -180,13 +180,14 @@ export function Challenge() {
 }
 
 interface OutcomeStatusProps {
+  challenge: ChallengeData;
   player: Player;
   target: OutcomeTarget;
   onReplay: (run: SavedRun) => void;
 }
 
-function OutcomeStatus({ player, target, onReplay }: OutcomeStatusProps) {
-  const { message, ruleOut } = useOutcomeTracker(player, target);
+function OutcomeStatus({ challenge, player, target, onReplay }: OutcomeStatusProps) {
+  const { message, ruleOut } = useOutcomeTracker(player, challenge, target);
   const { slug } = useLesson();
   const progress = useLessonProgress(slug).challenge;
   return (

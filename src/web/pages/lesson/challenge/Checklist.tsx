@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import { type ConditionGrade, findBrokenRules, gradeConditions } from '#/course/grading/challenge';
-import type { Condition } from '#/course/schema/challenge';
+import type { Challenge, Condition } from '#/course/schema/challenge';
 import type { Status } from '#/engine/scenario/result';
 import { capitalize } from '#/engine/text';
 import { StatusIcon } from '#/web/figure';
@@ -20,19 +20,20 @@ interface RunGrade {
 }
 
 interface ChecklistProps {
+  challenge: Challenge;
   player: Player;
   conditions: readonly Condition[];
 }
 
 /** Grades each run that ends, and records a win. Returns null while the run is not at its end. */
-function useRunGrade({ player, conditions }: ChecklistProps): RunGrade | null {
-  const { simulator, dispatch, data } = useLesson();
+function useRunGrade({ challenge, player, conditions }: ChecklistProps): RunGrade | null {
+  const { simulator, dispatch } = useLesson();
   const [grade, setGrade] = useState<RunGrade | null>(null);
   const hasEnded = usePlayerState(player, (state) => state.hasEnded);
   useEffect(
     () =>
       onRunEnd(player, (run) => {
-        const brokenRules = findBrokenRules(data.challenge, simulator.scenario, getAttempt(player));
+        const brokenRules = findBrokenRules(challenge, simulator.scenario, getAttempt(player));
         const grades = gradeConditions(conditions, run, simulator.scenario, simulator.module);
         setGrade({ conditions: grades, brokenRules });
         if (brokenRules.length > 0 || grades.some(({ isMet }) => !isMet)) return;
@@ -41,7 +42,7 @@ function useRunGrade({ player, conditions }: ChecklistProps): RunGrade | null {
           challenge: { ...progress.challenge, isSolved: true },
         }));
       }),
-    [player, conditions, data, simulator, dispatch],
+    [player, conditions, challenge, simulator, dispatch],
   );
   return hasEnded ? grade : null;
 }
@@ -58,8 +59,8 @@ function formatSummary(grade: RunGrade | null, status: Status): string {
   return 'This run meets every condition. The figure still reports a problem: its icon rates the system, not your solution.';
 }
 
-export function Checklist({ player, conditions }: ChecklistProps) {
-  const grade = useRunGrade({ player, conditions });
+export function Checklist({ challenge, player, conditions }: ChecklistProps) {
+  const grade = useRunGrade({ challenge, player, conditions });
   const status = usePlayerState(player, ({ hasEnded }) => (hasEnded ? player.result().status : 'running'));
   return (
     <>

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { listCells } from '#/course/grading/outcome-table';
-import { neitherLesson } from '#/course/neither-lesson.fixture';
+import { outcomeChallenge } from './outcome-challenge.fixture';
 import { evaluateOutcome, getTableStatus, type OutcomeTarget } from './outcomes';
 
-const target = neitherLesson.challenge.target as OutcomeTarget;
+const target = outcomeChallenge.target as OutcomeTarget;
 const filledCell = { run: { steps: [] }, hints: 0 };
 const createFilledCells = (...cells: string[]) => Object.fromEntries(cells.map((cell) => [cell, filledCell]));
 const reachable = listCells(target).filter((cell) => cell !== 'receipt, 0 charges');

@@ -1,0 +1,29 @@
+// Plays the puzzles on a lesson's page.
+
+import { expect, type Locator, type Page } from '@playwright/test';
+import { button, getByPart } from './actions';
+import type { InputDriver } from './input-driver';
+
+/** Scrolls to the puzzles, and returns their panel once it has loaded. */
+export async function revealPuzzle(page: Page): Promise<Locator> {
+  const section = getByPart(page, 'puzzles');
+  await section.scrollIntoViewIfNeeded();
+  const panel = section.locator('[data-part=panel]');
+  await expect(panel).toBeVisible();
+  return panel;
+}
+
+export async function solveFirstLessonPuzzles(page: Page, input: InputDriver): Promise<void> {
+  const panel = await revealPuzzle(page);
+  for (const move of ['deliver charge 1 browser>payment', 'wait', 'deliver charge 2 browser>payment'])
+    await input.press(panel.locator(`[data-move="${move}"]`));
+  await input.press(button(panel, 'Next: Charge exactly once'));
+  await expect(panel.getByRole('heading', { name: 'Charge exactly once' })).toBeFocused();
+  for (const design of ['give-up', 'retry']) {
+    await input.press(panel.locator(`[data-design=${design}]`));
+    const goOn = button(panel, /^(Change the design|Continue)$/);
+    await goOn.waitFor();
+    await input.press(goOn);
+  }
+  await input.press(button(panel, 'Next: the quiz'));
+}
