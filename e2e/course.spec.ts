@@ -20,17 +20,12 @@ test('the selected learning path determines the next lesson', async ({ page }) =
     .getByRole('link', { name: /^Next/ });
   await page.goto('course/');
   await waitForPage(page);
-  await page.getByRole('button', { name: 'I have ten minutes' }).click();
-  const links = await page
-    .locator('#path-minutes li a')
-    .evaluateAll((all) => all.map((link) => (link as HTMLAnchorElement).href));
-  await page.getByRole('link', { name: 'Start the tour' }).click();
-  await expect(page).toHaveURL(String(links[0]));
-  await expect(page.getByRole('heading', { name: 'What to remember' })).toBeVisible();
-  await nextLessonLink.click();
-  await expect(page).toHaveURL(String(links[1]));
-  // The path skips the lessons in between.
-  await expect(nextLessonLink).toHaveJSProperty('href', links[2]);
+  await page.getByRole('button', { name: 'I teach a class' }).click();
+  await page.getByRole('link', { name: 'Start week 1' }).click();
+  await expect(page).toHaveURL(/learn\/neither\/$/);
+  await page.goto('learn/cap/');
+  // The core course would skip this lesson.
+  await expect(nextLessonLink).toHaveAttribute('href', /learn\/pacelc\/$/);
 });
 
 test('opens the learning path that the hash names or that is pressed', async ({ page }) => {

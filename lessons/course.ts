@@ -136,4 +136,6 @@ export const core = [
 // biome-ignore format: One arc per line.
 export const game = [
   'pay-twice', 'beat-the-key', 'fix-the-key',
+  'overdraw', 'majority', 'pay-or-refuse',
+  'elect', 'two-crowns', 'one-term',
 ];

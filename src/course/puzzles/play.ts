@@ -1,5 +1,6 @@
 import { type Entry, SimulationError, type Step, type View } from '#/engine/sim';
 import type { MessageFilter } from '../schema/puzzle';
+import { countMoves } from './count-moves';
 import { type Judge, matchesFilter } from './judge';
 import {
   createMessageMove,
@@ -67,7 +68,7 @@ export class Play {
 
   /** The number of moves to compare with par. Throwing a message away is free. */
   get score(): number {
-    return this.moves.filter(({ type }) => type !== 'drop').length;
+    return countMoves(this.moveIds);
   }
 
   /** The start, and the play after each move. */

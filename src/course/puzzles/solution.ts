@@ -32,7 +32,7 @@ export interface LoadedPuzzle<Kind extends Puzzle = Puzzle> {
 }
 
 /** What is known of a puzzle without loading it. */
-export interface ListedPuzzle extends Pick<Puzzle, 'id' | 'kind' | 'title'> {
+export interface ListedPuzzle extends Pick<Puzzle, 'id' | 'kind' | 'title' | 'concept'> {
   /** The lesson's slug. */
   readonly lesson: string;
   /** The fewest moves that win a Break. Null for a Defend. */

@@ -108,13 +108,9 @@ function renderHeadTags({ title, description, path, site }: PageData, toBase: st
   const previewUrl = site === undefined ? `${toBase}preview.png` : `${site}preview.png`;
   const renderMetaProperty = (name: string, value: string) =>
     `<meta property="${name}" content="${escapeHtml(value)}" />`;
-  return [
-    `<title>${escapeHtml(title)}</title>`,
-    `<meta name="description" content="${escapeHtml(description)}" />`,
-    renderMetaProperty('og:site_name', 'Faultline'),
-    renderMetaProperty('og:type', path.startsWith('learn/') ? 'article' : 'website'),
-    renderMetaProperty('og:title', title),
-    renderMetaProperty('og:description', description),
+  // The site's image shows a run, which beside a puzzle's title would be taken for that puzzle.
+  const hasImage = !/^play\/./.test(path);
+  const imageTags = [
     renderMetaProperty('og:image', previewUrl),
     renderMetaProperty('og:image:width', '1200'),
     renderMetaProperty('og:image:height', '630'),
@@ -122,8 +118,17 @@ function renderHeadTags({ title, description, path, site }: PageData, toBase: st
       'og:image:alt',
       'A network of three nodes above a timeline of its messages: the reply to A was lost at a cut link.',
     ),
+  ];
+  return [
+    `<title>${escapeHtml(title)}</title>`,
+    `<meta name="description" content="${escapeHtml(description)}" />`,
+    renderMetaProperty('og:site_name', 'Faultline'),
+    renderMetaProperty('og:type', path.startsWith('learn/') ? 'article' : 'website'),
+    renderMetaProperty('og:title', title),
+    renderMetaProperty('og:description', description),
+    ...(hasImage ? imageTags : []),
     ...(site === undefined ? [] : [renderMetaProperty('og:url', site + path)]),
-    '<meta name="twitter:card" content="summary_large_image" />',
+    `<meta name="twitter:card" content="${hasImage ? 'summary_large_image' : 'summary'}" />`,
   ];
 }
 

@@ -1,7 +1,14 @@
 import { expect, it } from 'vitest';
 import { generatePuzzleIndexModule } from './puzzle-modules';
 
-const puzzle = { id: 'lose', lesson: 'saving', kind: 'break', title: 'Lose a note', par: 2 } as const;
+const puzzle = {
+  id: 'lose',
+  lesson: 'saving',
+  kind: 'break',
+  title: 'Lose a note',
+  concept: 'Durability',
+  par: 2,
+} as const;
 
 it.each([
   ['an unknown level', [puzzle], ['loose'], "'loose' in `game`, but no puzzle"],

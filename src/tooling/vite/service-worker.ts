@@ -55,13 +55,14 @@ async function generateWorker(dist: string) {
   return generateSW({
     globDirectory: dist,
     globPatterns: ['**/*.{html,js,css,woff2,svg,png,webmanifest,json,txt}'],
-    // Not precached: the preview image, which only other apps fetch; lesson, exercise and embed pages,
+    // Not precached: the preview image, which only other apps fetch; lesson, puzzle, exercise and embed pages,
     // which `shell.html` can render; story images; and the scripts that `offline/lesson-cache.js` handles.
     globIgnores: [
       'preview.png',
       'sw.js',
       'learn/*/index.html',
       'learn/*/step-*.svg',
+      'play/*/index.html',
       'embed/**',
       'exercises/*/index.html',
       'assets/lesson.*',
@@ -90,7 +91,7 @@ async function generateWorker(dist: string) {
       },
       {
         urlPattern: ({ request, url }) =>
-          request.mode === 'navigate' && /\/(learn|exercises|embed)\/[^/]+\/$/.test(url.pathname),
+          request.mode === 'navigate' && /\/(learn|play|exercises|embed)\/[^/]+\/$/.test(url.pathname),
         handler: 'NetworkOnly',
         options: { precacheFallback: { fallbackURL: 'shell.html' } },
       },

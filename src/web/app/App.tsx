@@ -37,7 +37,7 @@ export function App({ page, navigate = noop, onRendered }: Props) {
       <ToastProvider>
         {/* The inner boundary keeps navigation working if a page throws. The outer one catches errors in the shell. */}
         <ErrorBoundary resetKey={page.path} fallback={renderFailure}>
-          <Shell isEmbed={page.route.page === 'embed' || page.route.page === 'picture'}>
+          <Shell page={page.route.page}>
             <div key={page.path} className="page">
               <ErrorBoundary fallback={renderFailure}>{page.element}</ErrorBoundary>
             </div>

@@ -109,6 +109,28 @@ async function loadRoute(route: Route, isPrerendered: boolean): Promise<PageCont
         hasDeferredContent: isPrerendered,
       };
     }
+    case 'game': {
+      const [{ GamePage }, { loadOpening }] = await Promise.all([
+        import('#/web/pages/puzzles/GamePage'),
+        import('#/web/pages/puzzles/opening'),
+      ]);
+      return createSitePage(route, createElement(GamePage, { start: await loadOpening() }));
+    }
+    case 'puzzle':
+      return loadPuzzlePage(route);
+    case 'ending': {
+      const { EndingPage } = await import('#/web/pages/puzzles/EndingPage');
+      return createPage(
+        route,
+        'What you broke · Faultline',
+        sitePages.game.description,
+        createElement(EndingPage),
+      );
+    }
+    case 'puzzles': {
+      const { PuzzlesPage } = await import('#/web/pages/puzzles/PuzzlesPage');
+      return createSitePage(route, createElement(PuzzlesPage));
+    }
     case 'review': {
       const { ReviewPage } = await import('#/web/pages/review/ReviewPage');
       return createSitePage(route, createElement(ReviewPage));
@@ -203,6 +225,22 @@ async function loadRoute(route: Route, isPrerendered: boolean): Promise<PageCont
     case 'notFound':
       return loadNotFoundPage();
   }
+}
+
+async function loadPuzzlePage(route: Extract<Route, { page: 'puzzle' }>): Promise<PageContent> {
+  const [{ PuzzlePage }, { findPuzzle }, { loadPuzzles }] = await Promise.all([
+    import('#/web/pages/puzzles/PuzzlePage'),
+    import('#/web/pages/puzzles/puzzle-order'),
+    import('#/web/pages/puzzles/load-puzzles'),
+  ]);
+  const listed = findPuzzle(route.id);
+  const loaded = listed && (await loadPuzzles(listed.lesson)).find(({ puzzle }) => puzzle.id === listed.id);
+  if (!listed || !loaded) {
+    const { PuzzlesPage } = await import('#/web/pages/puzzles/PuzzlesPage');
+    return createSitePage({ page: 'puzzles' }, createElement(PuzzlesPage, { isFallback: true }));
+  }
+  const page = createElement(PuzzlePage, { listed, loaded, isGuess: listed.id !== route.id });
+  return createPage(route, `${listed.title} · Faultline`, `A puzzle. ${loaded.puzzle.rules}`, page);
 }
 
 export async function loadNotDownloadedPage(path: string): Promise<Page> {

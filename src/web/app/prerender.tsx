@@ -1,5 +1,6 @@
 /** The server entry point. `tooling/vite/prerender.ts` bundles it and runs it at build time. */
 
+import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
 import { renderToString } from 'react-dom/server';
 import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
@@ -40,6 +41,10 @@ export async function listPaths(): Promise<string[]> {
     'chaos/',
     'glossary/',
     ...lessons.map((lesson) => `learn/${lesson.slug}/`),
+    'play/',
+    'play/end/',
+    ...puzzles.map(({ id }) => `play/${id}/`),
+    'puzzles/',
     'picture/',
     'teach/',
     'assignment/',

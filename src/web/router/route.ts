@@ -8,6 +8,10 @@ export type Route =
   | { page: 'summary' }
   | { page: 'about' }
   | { page: 'lesson'; slug: string }
+  | { page: 'game' }
+  | { page: 'puzzle'; id: string }
+  | { page: 'ending' }
+  | { page: 'puzzles' }
   | { page: 'review' }
   | { page: 'lab' }
   | { page: 'gallery' }
@@ -26,6 +30,8 @@ const SLUG_PATTERN = '([a-z0-9]+(?:-[a-z0-9]+)*)';
 const LESSON_PATH = new RegExp(`^learn/${SLUG_PATTERN}/$`);
 const EXERCISE_PATH = new RegExp(`^exercises/${SLUG_PATTERN}/$`);
 const EMBED_PATH = new RegExp(`^embed/${SLUG_PATTERN}/$`);
+/** Matches damaged ids too, which get a better answer than the 404 page. */
+const PUZZLE_PATH = /^play\/(.+)\/$/;
 
 /** Returns the route for a path. It doesn't check that a slug or scenario exists. */
 export function matchRoute(path: string): Route {
@@ -43,6 +49,11 @@ export function matchRoute(path: string): Route {
   if (path === 'picture/') return { page: 'picture' };
   if (path === 'teach/') return { page: 'teach' };
   if (path === 'assignment/') return { page: 'assignment' };
+  if (path === 'puzzles/') return { page: 'puzzles' };
+  if (path === 'play/') return { page: 'game' };
+  if (path === 'play/end/') return { page: 'ending' };
+  const id = PUZZLE_PATH.exec(path)?.[1];
+  if (id !== undefined) return { page: 'puzzle', id };
   const slug = LESSON_PATH.exec(path)?.[1];
   if (slug !== undefined) return { page: 'lesson', slug };
   const exercise = EXERCISE_PATH.exec(path)?.[1];

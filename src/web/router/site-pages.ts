@@ -4,7 +4,18 @@ export const sitePages = {
     path: '/course/',
     title: 'Course',
     description:
-      'Faultline’s core course, the lessons that go deeper, and paths for ten minutes, an outage or a semester.',
+      'Faultline’s core course, the lessons that go deeper, and paths for an outage or a semester.',
+  },
+  game: {
+    path: '/play/',
+    title: 'You are the network',
+    description:
+      'A game of fifteen minutes. Decide which messages arrive, and break a shop, a bank and an election.',
+  },
+  puzzles: {
+    path: '/puzzles/',
+    title: 'Puzzles',
+    description: 'All puzzles, by lesson. Break a system, or defend it against the lab.',
   },
   about: {
     path: '/about/',

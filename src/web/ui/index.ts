@@ -17,6 +17,7 @@ export { CARD_ICONS } from './card-icons';
 export { Disclosure, type DisclosureProps } from './content/Disclosure';
 export { ErrorBoundary, type ErrorBoundaryProps, type Failure } from './content/ErrorBoundary';
 export { Kbd } from './content/Kbd';
+export { Logo } from './content/Logo';
 export { Notice, type NoticeProps, type NoticeTone } from './content/Notice';
 export { type Column, Table, type TableProps } from './content/Table';
 export { getPanelProps, Tabs } from './content/Tabs';

@@ -4,25 +4,13 @@
  */
 import type { ReactNode } from 'react';
 import { ProgressPanel } from '#/web/progress';
-import { Link, useRouteContext } from '#/web/router';
-import { IconButton, MenuIcon, ThemeSwitch } from '#/web/ui';
+import { Link, type Route, useRouteContext } from '#/web/router';
+import { IconButton, Logo, MenuIcon, ThemeSwitch } from '#/web/ui';
 import { OfflineStatus } from '../offline/OfflineStatus';
 import { UpdateNotice } from '../offline/UpdateNotice';
 import { CourseNav } from './CourseNav';
 import styles from './Shell.module.css';
 import { setTheme, useTheme } from './theme';
-
-/** The logo: two nodes and a broken link. Matches `public/icon.svg`. */
-function Logo() {
-  return (
-    <svg viewBox="6 16 51 32" width="41" height="26" aria-hidden="true" fill="none" stroke="currentColor">
-      <path d="M13 32h16M36 32h7" strokeWidth="3.5" />
-      <circle cx="15" cy="32" r="7.5" fill="var(--blue)" stroke="none" />
-      <circle cx="49" cy="32" r="6" strokeWidth="3.5" />
-      <path d="M37 19L28 45" stroke="var(--vermilion)" strokeWidth="4" />
-    </svg>
-  );
-}
 
 /** A path, its name, and the paths that belong to it. */
 type NavLink = readonly [to: string, text: string, children?: RegExp];
@@ -35,6 +23,7 @@ const HEADER_LINKS: readonly NavLink[] = [
 
 const FOOTER_LINKS: readonly NavLink[] = [
   ['/about/', 'About'],
+  ['/puzzles/', 'Puzzles'],
   ['/teach/', 'For teachers'],
   ['/glossary/', 'Glossary'],
 ];
@@ -86,9 +75,17 @@ function Footer() {
   );
 }
 
-export function Shell({ isEmbed, children }: { isEmbed: boolean; children: ReactNode }) {
+export function Shell({ page, children }: { page: Route['page']; children: ReactNode }) {
   const { path } = useRouteContext();
-  if (isEmbed) return <main id="main">{children}</main>;
+  if (page === 'embed' || page === 'picture') return <main id="main">{children}</main>;
+  // These pages bring a slim bar of their own.
+  if (page === 'game' || page === 'puzzle' || page === 'ending')
+    return (
+      <>
+        <main id="main">{children}</main>
+        <UpdateNotice />
+      </>
+    );
   return (
     <>
       <a className="skip-link" href="#main">

@@ -1,6 +1,8 @@
 /** The four learning paths. The selected path determines the "next lesson" link at the end of each lesson. */
+import { levels } from 'virtual:lesson-puzzle-index';
 import { lessons, parts } from 'virtual:lessons';
 import { useState } from 'react';
+import { getPuzzlePath } from '#/web/pages/puzzles/puzzle-order';
 import {
   emptyProgress,
   getLessonProgress,
@@ -23,12 +25,17 @@ function listSteps(
 ): readonly { to: string; text: string; note: string | undefined; slug?: string }[] {
   switch (pathId) {
     case 'core':
-    case 'minutes':
       return listPathLessons(pathId).map(({ slug, term, title }, i) => ({
         slug,
         to: `/learn/${slug}/`,
         text: `${i + 1}. ${term}`,
         note: title,
+      }));
+    case 'game':
+      return levels.map((level, i) => ({
+        to: getPuzzlePath(level),
+        text: `${i + 1}. ${level.title}`,
+        note: lessons.find(({ slug }) => slug === level.lesson)?.term,
       }));
     case 'outage':
       return symptoms.map(([slug, text]) => ({
@@ -89,14 +96,19 @@ export function LearningPaths() {
             {id === 'core' && <p>{formatLessonTime(listPathLessons(id))}</p>}
             {id === 'core' && <Link to="/course/summary/">What you can explain so far</Link>}
             {id === 'semester' && <Link to="/teach/">More for teachers</Link>}
-            {id !== 'outage' && (
+            {id === 'game' && <Link to="/puzzles/">All puzzles</Link>}
+            {id === 'game' && (
+              <ButtonLink variant="primary" href={hrefTo(path, '/play/')}>
+                {action} <ArrowRightIcon size={16} />
+              </ButtonLink>
+            )}
+            {(id === 'core' || id === 'semester') && (
               <ButtonLink
                 variant="primary"
                 href={hrefTo(path, `/learn/${findStart(id)?.slug}/`)}
                 onClick={() => getProgressStore().chooseRoute(id)}
               >
-                {id === 'semester' ? 'Start week 1' : id === 'core' ? 'Follow this path' : action}{' '}
-                <ArrowRightIcon size={16} />
+                {id === 'semester' ? 'Start week 1' : 'Follow this path'} <ArrowRightIcon size={16} />
               </ButtonLink>
             )}
           </div>

@@ -1,11 +1,11 @@
 import { type ListedLesson, lessons } from 'virtual:lessons';
 import { expect, it } from 'vitest';
-import { findNeighbours, formatWeeks, symptoms, tourSlugs } from './learning-paths';
+import { findNeighbours, formatWeeks, symptoms } from './learning-paths';
 
 const getLesson = (slug: string) => lessons.find((lesson) => lesson.slug === slug) as ListedLesson;
 
 it('names only existing lessons', () => {
-  expect([...tourSlugs, ...symptoms.map(([slug]) => slug)].filter((slug) => !getLesson(slug))).toEqual([]);
+  expect(symptoms.map(([slug]) => slug).filter((slug) => !getLesson(slug))).toEqual([]);
 });
 
 it.each([
@@ -15,9 +15,9 @@ it.each([
   ['raft-log', null, 'raft', undefined],
   // A deeper lesson leads back to the core.
   ['pacelc', null, 'cap', 'linearizability'],
-  ['outbox', 'minutes', 'idempotency-keys', 'partial-failure'],
-  ['cap', 'minutes', 'network-is-reliable', 'clocks'],
-  ['cascading', 'minutes', 'split-brain', 'raft'],
+  ['outbox', null, 'idempotency-keys', 'partial-failure'],
+  // Stored progress may name a path that no longer exists.
+  ['cap', 'minutes', 'failover', 'linearizability'],
   ['cap', 'semester', 'failover', 'pacelc'],
   ['starting-small', 'semester', 'correct', undefined],
 ])('puts %s on path %s between %s and %s', (slug, pathId, ...expected) => {

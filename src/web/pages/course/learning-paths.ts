@@ -3,9 +3,6 @@ import { type ListedLesson, lessons } from 'virtual:lessons';
 
 export const coreLessons = lessons.filter(({ number }) => number !== null);
 
-/** The ten-minute tour, which covers only the opening section of each lesson. */
-export const tourSlugs = ['neither', 'network-is-reliable', 'cap', 'clocks', 'cascading'];
-
 /** Outage symptoms, each with the lesson that explains it. */
 export const symptoms: readonly (readonly [slug: string, symptom: string])[] = [
   ['idempotency-keys', 'Customers paid twice'],
@@ -32,18 +29,15 @@ export function formatWeeks(taught: readonly ListedLesson[]): string {
 
 /** Returns the lessons of a path, in course order. Without a path, or for a removed one, that is the core course. */
 export function listPathLessons(pathId: string | null): readonly ListedLesson[] {
-  if (pathId === 'minutes') return lessons.filter(({ slug }) => tourSlugs.includes(slug));
   return pathId === 'semester' ? lessons : coreLessons;
 }
 
 /**
- * Returns a lesson's neighbours on the selected path. Off that path, and after the tour, the core course applies. A
- * deeper lesson then comes between the lesson that it deepens and the next core lesson.
+ * Returns a lesson's neighbours on the selected path. In the core course, a deeper lesson comes between
+ * the lesson that it deepens and the next core lesson.
  */
 export function findNeighbours({ slug, deepens }: ListedLesson, pathId: string | null) {
-  const selected = listPathLessons(pathId);
-  const stops = pathId === 'minutes' ? selected.slice(0, -1) : selected;
-  const path = stops.some((lesson) => lesson.slug === slug) ? selected : coreLessons;
+  const path = listPathLessons(pathId);
   const isDetour = deepens !== null && path === coreLessons;
   const index = path.findIndex((lesson) => lesson.slug === (isDetour ? deepens : slug));
   return { path, previous: path[isDetour ? index : index - 1], next: path[index + 1] };

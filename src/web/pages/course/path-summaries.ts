@@ -1,8 +1,7 @@
 import { lessons } from 'virtual:lessons';
 import { ClockIcon, ListIcon, TeachIcon, WarningIcon } from '#/web/ui';
-import { LESSONS_PER_WEEK, listPathLessons, symptoms } from './learning-paths';
+import { coreLessons, LESSONS_PER_WEEK, symptoms } from './learning-paths';
 
-const countLessons = (pathId: string) => listPathLessons(pathId).length;
 const weeks = Math.ceil(lessons.length / LESSONS_PER_WEEK);
 
 /** The ways into the course, for the home and course pages. Each id is an anchor on the course page. */
@@ -11,17 +10,17 @@ export const pathSummaries = [
     id: 'core',
     Icon: ListIcon,
     title: 'The core course',
-    size: `${countLessons('core')} lessons`,
+    size: `${coreLessons.length} lessons`,
     description: 'The fallacies, CAP, consistency, clocks, retries, failure modes and Raft.',
     action: 'Follow the core course',
   },
   {
-    id: 'minutes',
+    id: 'game',
     Icon: ClockIcon,
-    title: 'I have ten minutes',
-    size: `${countLessons('minutes')} demos`,
-    description: `Play only the openings of ${countLessons('minutes')} lessons, and break each system.`,
-    action: 'Start the tour',
+    title: 'I have 15 minutes',
+    size: 'a game',
+    description: 'You are the network. Break a shop, a bank and an election.',
+    action: 'Start the game',
   },
   {
     id: 'outage',

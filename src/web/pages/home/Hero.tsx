@@ -1,10 +1,10 @@
-/** The top of the home page: a question, the fault demo, and the way into the first lesson. */
+/** The top of the home page: a question, the fault demo, and the ways into the game and the course. */
 import type { ProtocolModule } from '#/engine/contracts';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { coreLessons } from '#/web/pages/course/learning-paths';
 import { hrefTo, useRouteContext } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
-import { ArrowRightIcon, ButtonLink } from '#/web/ui';
+import { ButtonLink, PlayIcon } from '#/web/ui';
 import { FaultDemo } from './FaultDemo';
 import styles from './Hero.module.css';
 import { useFaultDemo } from './use-fault-demo';
@@ -29,15 +29,22 @@ export function Hero({ scenario, module }: Props) {
             : 'Faultline teaches distributed systems by letting you break small ones.'}
         </p>
       </div>
+      <div className={styles.start}>
+        <div>
+          <ButtonLink isLarge variant="primary" href={hrefTo(path, '/play/')}>
+            <PlayIcon size={14} /> Play the game
+          </ButtonLink>
+          <p>15 minutes, no account</p>
+        </div>
+        <div className={styles.course}>
+          <ButtonLink isLarge href={hrefTo(path, `/learn/${coreLessons[0]?.slug}/`)}>
+            Start the first lesson
+          </ButtonLink>
+          <p>{`${coreLessons.length} core lessons, free`}</p>
+        </div>
+      </div>
       <div className={styles.figure}>
         <FaultDemo {...demo} />
-      </div>
-      <div className={styles.start}>
-        <ButtonLink isLarge variant="primary" href={hrefTo(path, `/learn/${coreLessons[0]?.slug}/`)}>
-          Start the first lesson <ArrowRightIcon size={18} />
-        </ButtonLink>
-        <p>{`A core course of ${coreLessons.length} lessons, from timeouts to Raft.`}</p>
-        <p>Free, in your browser, without an account.</p>
       </div>
     </div>
   );

@@ -69,7 +69,7 @@ export function HomePage({ hero }: { hero: ReactNode }) {
               <Icon size={26} />
               <h3>{title}</h3>
               <p>{description}</p>
-              <MoreLink to={`/course/#${id}`}>{action}</MoreLink>
+              <MoreLink to={id === 'game' ? '/play/' : `/course/#${id}`}>{action}</MoreLink>
             </li>
           ))}
         </ul>

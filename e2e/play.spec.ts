@@ -1,0 +1,211 @@
+// The game at /play/, the puzzles' own addresses, and their list.
+import { fileURLToPath } from 'node:url';
+import { readCourse } from '../src/course/node/read-course';
+import { readPuzzles } from '../src/course/node/read-puzzles';
+import { button, getByPart, waitForPage, watchClipboard } from './support/actions';
+import { expect, type Page, test } from './support/fixtures';
+import { type InputDriver, keyboardDriver, pointerDriver } from './support/input-driver';
+import { startIsolatedSite } from './support/isolated-site';
+
+const root = fileURLToPath(new URL('..', import.meta.url));
+const { slugs, game } = readCourse(root);
+const puzzles = (await Promise.all(slugs.map((slug) => readPuzzles(root, slug)))).flat();
+
+const PHONE = { width: 390, height: 664 };
+const LAPTOP = { width: 1366, height: 650 };
+
+const heading = (page: Page) => page.getByRole('heading', { level: 1 });
+const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name, exact: true });
+const moveButton = (page: Page, id: string) => page.locator(`[data-move="${id}"]`);
+
+function getLevel(id: string) {
+  const { puzzle, solution } = puzzles.find((entry) => entry.puzzle.id === id) ?? {};
+  if (!puzzle || !solution) throw new Error(`There is no solved puzzle ${id}.`);
+  return { puzzle, moves: solution.moves };
+}
+
+async function open(page: Page, path: string): Promise<void> {
+  await page.goto(path);
+  await waitForPage(page);
+}
+
+async function expectNoScrolling(page: Page, state: string): Promise<void> {
+  const overflow = await page
+    .locator('html')
+    .evaluate((html) => [html.scrollWidth - html.clientWidth, html.scrollHeight - html.clientHeight]);
+  expect.soft(overflow, `overflow of ${state}`).toEqual([0, 0]);
+}
+
+async function tryDesign(page: Page, design: string, input: InputDriver): Promise<void> {
+  await input.press(page.locator(`[data-design="${design}"]`));
+  const goOn = getByPart(page, 'go-on');
+  do await input.press(goOn);
+  while (await goOn.isVisible());
+}
+
+/** Plays the recorded solution of the puzzle on the page. */
+async function solve(page: Page, id: string, input = pointerDriver(page)): Promise<void> {
+  const { puzzle, moves } = getLevel(id);
+  await expect(heading(page)).toHaveText(puzzle.title);
+  const actions = puzzle.kind === 'break' ? (puzzle.network.actions ?? []) : [];
+  for (const move of moves) {
+    await expectNoScrolling(page, `${id} before ${move}`);
+    const action = actions.find((candidate) => `do ${candidate.id}` === move);
+    if (puzzle.kind === 'defend') await tryDesign(page, move, input);
+    else if (action?.menu && actions.filter(({ menu }) => menu === action.menu).length > 1)
+      await input.selectMenuItem(button(page, `${action.menu}…`), action.label);
+    else await input.press(moveButton(page, move));
+  }
+  await expect(getByPart(page, 'next')).toBeVisible();
+  await expectNoScrolling(page, `${id} when won`);
+}
+
+async function playOpening(page: Page, input = pointerDriver(page)): Promise<void> {
+  const press = async (name: string) => {
+    await expect(button(page, name)).toBeVisible();
+    await expectNoScrolling(page, `the opening before ${name}`);
+    await input.press(button(page, name));
+  };
+  await press('Pay $10');
+  await press('Pay again');
+  await expect(heading(page)).toHaveText('You paid $20');
+  await expect(getByPart(page, 'stage-text')).toContainText('$20 charged');
+  await press('Could I have known?');
+  await expect(heading(page)).toHaveText('You couldn’t have known');
+  await input.press(link(page, 'Now you are the network'));
+}
+
+test('leads from the home page’s first screen to a first win', { tag: '@smoke' }, async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  await open(page, '');
+  for (const name of ['Play the game', 'Start the first lesson'])
+    await expect(link(page, name)).toBeInViewport({ ratio: 1 });
+  await link(page, 'Play the game').click();
+  await playOpening(page);
+  await solve(page, 'pay-twice');
+  await expect(getByPart(page, 'next')).toHaveText(getLevel('beat-the-key').puzzle.title);
+});
+
+for (const viewport of [PHONE, LAPTOP]) {
+  test(`plays the whole game without scrolling at ${viewport.width} × ${viewport.height}`, async ({
+    page,
+    baseURL,
+  }) => {
+    const readClipboard = await watchClipboard(page);
+    await page.setViewportSize(viewport);
+    await open(page, 'play/');
+    await playOpening(page);
+    for (const id of game) {
+      await solve(page, id);
+      await getByPart(page, 'next').click();
+    }
+    await expect(page.getByText(`You solved ${game.length} of ${game.length} levels.`)).toContainText(
+      /took (\d+) moves.* is \1\./,
+    );
+    await expect(page.getByRole('list', { name: 'Your results' }).locator('b')).toHaveText(
+      game.map((id) => getLevel(id).puzzle.concept),
+    );
+    await button(page, 'Share your result').click();
+    await expect.poll(readClipboard).toContain(`${baseURL}play/`);
+    await link(page, `All ${puzzles.length} puzzles`).click();
+    await expect(heading(page)).toHaveText('Puzzles');
+    await expect(link(page, /^Solved:/)).toHaveCount(game.length);
+  });
+}
+
+test('plays the opening and a level by keyboard', async ({ page }) => {
+  const input = keyboardDriver(page);
+  await open(page, 'play/');
+  await playOpening(page, input);
+  await solve(page, 'pay-twice', input);
+  await input.press(getByPart(page, 'next'));
+  await expect(page.getByRole('heading', { name: getLevel('beat-the-key').puzzle.title })).toBeFocused();
+});
+
+test('keeps a play across a reload, and lets a returning player continue', async ({ page }) => {
+  await open(page, 'play/beat-the-key/');
+  for (const move of getLevel('beat-the-key').moves) {
+    await moveButton(page, move).click();
+    await page.reload();
+    await waitForPage(page);
+    await expect(button(page, 'Start over')).toBeEnabled();
+  }
+  await expect(getByPart(page, 'next')).toBeVisible();
+  await open(page, 'play/');
+  await link(page, 'Continue with level 3').click();
+  await expect(page).toHaveURL(/play\/fix-the-key\/$/);
+});
+
+test('works offline once entered, and names only what was solved', async ({ browser }) => {
+  const { server, monitor, page, cleanUp } = await startIsolatedSite(browser, undefined, 'play/');
+  const lessons = await Promise.all(
+    slugs.map(async (slug) =>
+      (await readPuzzles(root, slug)).some(({ puzzle }) => game.includes(puzzle.id)) ? slug : [],
+    ),
+  );
+  const listCached = () =>
+    page.evaluate(
+      async (name) => (await (await caches.open(name)).keys()).map(({ url }) => url).join(),
+      `lessons of ${server.url}`,
+    );
+  for (const slug of lessons.flat()) await expect.poll(listCached).toContain(`lesson.${slug}.puzzles.`);
+  await server.close();
+  monitor.allow(/play\/[^/]+\/ \(|ERR_CONNECTION_REFUSED$/, 'puzzle pages try the network before the cache');
+  await open(page, 'play/beat-the-key/');
+  await solve(page, 'beat-the-key');
+  for (const id of game.slice(game.indexOf('beat-the-key'))) {
+    await expect(heading(page)).toHaveText(getLevel(id).puzzle.title);
+    await link(page, 'Skip').click();
+  }
+  await expect(page.getByRole('list', { name: 'Your results' }).locator('b')).toHaveText([
+    getLevel('beat-the-key').puzzle.concept,
+  ]);
+  await cleanUp();
+});
+
+test('gives a puzzle its own link preview, and a link to its lesson', async ({ page }) => {
+  const { title, rules } = getLevel('free-pizza').puzzle;
+  await open(page, 'play/free-pizza/');
+  await expect(page.locator('[property="og:title"]')).toHaveAttribute('content', `${title} · Faultline`);
+  await expect(page.locator('[property="og:description"]')).toHaveAttribute('content', `A puzzle. ${rules}`);
+  await expect(page.locator('[property="og:image"]')).toHaveCount(0);
+  await expect(link(page, 'Lesson')).toHaveAttribute('href', /learn\/idempotency-keys\/$/);
+});
+
+test('explains a damaged link, and opens its puzzle or the list', async ({ page, monitor }) => {
+  monitor.allow(
+    /404|manifest\.webmanifest/,
+    'a damaged address gets the 404 page, which searches for the base path',
+  );
+  for (const path of ['play/beat-the-key/#s=%%', 'play/beat-the-key/?moves=x', 'play/beat-the-k']) {
+    await page.goto(path);
+    await expect(page.getByText('Part of this link is damaged.')).toBeVisible();
+    await expect(heading(page)).toHaveText(getLevel('beat-the-key').puzzle.title);
+  }
+  await page.goto('play/beet-the-key/');
+  await expect(page.getByText('There is no puzzle at this address')).toBeVisible();
+  await expect(heading(page)).toHaveText('Puzzles');
+});
+
+for (const colorScheme of ['light', 'dark'] as const) {
+  test(`has no axe violations with reduced motion (${colorScheme})`, async ({ page, axe }) => {
+    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+    await open(page, 'play/');
+    await button(page, 'Pay $10').click();
+    expect(await getByPart(page, 'panel').ariaSnapshot()).not.toContain('charged');
+    await axe('the opening, covered');
+    await button(page, 'Don’t pay again').click();
+    expect(await getByPart(page, 'panel').ariaSnapshot()).toContain('$10 charged');
+    await axe('the opening, uncovered');
+    for (const id of ['pay-twice', 'fix-the-key']) {
+      await open(page, `play/${id}/`);
+      await axe(id);
+      await solve(page, id);
+      await axe(`${id}, won`);
+    }
+    for (const path of ['play/end/', 'puzzles/']) {
+      await open(page, path);
+      await axe(path);
+    }
+  });
+}

@@ -1,0 +1,43 @@
+/** One puzzle at its own address, which may be a level of the game. */
+import type { ListedPuzzle } from 'virtual:lesson-puzzle-index';
+import type { LoadedPuzzle } from '#/course/puzzles/solution';
+import { Link, useHash, useSearch } from '#/web/router';
+import { PageTitle } from '#/web/router/PageTitle';
+import { Notice } from '#/web/ui';
+import { GameFrame } from './GameFrame';
+import { NextButton } from './NextButton';
+import { findNext, hasUnreadableSuffix } from './puzzle-order';
+import { SavedPuzzle } from './SavedPuzzle';
+
+interface Props {
+  listed: ListedPuzzle;
+  loaded: LoadedPuzzle;
+  /** True if the address only resembles this puzzle's. */
+  isGuess: boolean;
+}
+
+export function PuzzlePage({ listed, loaded, isGuess }: Props) {
+  const isDamaged = hasUnreadableSuffix(useSearch(), useHash()) || isGuess;
+  const next = findNext(listed);
+  const links = (
+    <>
+      <Link to={`/learn/${listed.lesson}/`}>Lesson</Link>
+      <Link to={next.to}>Skip</Link>
+    </>
+  );
+  return (
+    <GameFrame current={listed} links={links}>
+      {isDamaged && (
+        <Notice tone="warning" live="polite">
+          Part of this link is damaged. This puzzle matches the rest, or you can{' '}
+          <Link to="/puzzles/">pick another</Link>.
+        </Notice>
+      )}
+      <SavedPuzzle
+        loaded={loaded}
+        next={<NextButton {...next} />}
+        renderTitle={(title) => <PageTitle>{title}</PageTitle>}
+      />
+    </GameFrame>
+  );
+}

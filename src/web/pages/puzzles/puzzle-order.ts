@@ -1,0 +1,61 @@
+/** Where puzzles are, and what follows each. */
+import { type ListedPuzzle, levels, puzzles } from 'virtual:lesson-puzzle-index';
+import type { PuzzleProgress } from '#/web/progress/puzzle-progress';
+
+export const GAME_TITLE = 'You are the network';
+export const ENDING_PATH = '/play/end/';
+
+export interface Destination {
+  readonly to: string;
+  readonly label: string;
+}
+
+export const getPuzzlePath = ({ id }: Pick<ListedPuzzle, 'id'>): string => `/play/${id}/`;
+export const listLessonPuzzles = (slug: string) => puzzles.filter(({ lesson }) => lesson === slug);
+
+/** Returns a level of the game by its index from 0. After the last comes the ending. */
+export function getLevelDestination(index: number): Destination {
+  const level = levels[index];
+  return level
+    ? { to: getPuzzlePath(level), label: level.title }
+    : { to: ENDING_PATH, label: 'See what you broke' };
+}
+
+/** A level leads on through the game, and any other puzzle through the course. */
+export function findNext(puzzle: ListedPuzzle): Destination {
+  if (levels.includes(puzzle)) return getLevelDestination(levels.indexOf(puzzle) + 1);
+  const next = puzzles[puzzles.indexOf(puzzle) + 1];
+  return next
+    ? { to: getPuzzlePath(next), label: next.title }
+    : { to: '/puzzles/', label: 'See all puzzles' };
+}
+
+/** Finds the puzzle that an address means, also if it was cut short, or took in the punctuation after it. */
+export function findPuzzle(
+  address: string,
+  candidates: readonly ListedPuzzle[] = puzzles,
+): ListedPuzzle | undefined {
+  const start = address.toLowerCase().replace(/[^a-z0-9-].*/, '');
+  const matches = candidates.filter(({ id }) => id.startsWith(start));
+  return matches.length === 1 ? matches[0] : matches.find(({ id }) => id === start);
+}
+
+/** Parameters that social sites and newsletters add to healthy links. */
+const TRACKING_PARAMETER = /^(utm_.+|mc_.+|.+clid|igsh.*|ref|ref_src|source|trk)$/;
+
+/** A puzzle's address has neither a query nor a fragment. */
+export const hasUnreadableSuffix = (search: string, hash: string): boolean =>
+  hash !== '' || [...new URLSearchParams(search).keys()].some((key) => !TRACKING_PARAMETER.test(key));
+
+/**
+ * Finds where a returning player goes on: at the level last played or, if that is solved, the next unsolved one.
+ * @param plays One for each level.
+ * @returns An index for `getLevelDestination`, or null if no level has been played.
+ */
+export function findResumeIndex(plays: readonly Pick<PuzzleProgress, 'best' | 'movedAtMs'>[]): number | null {
+  const latestMs = Math.max(...plays.map(({ movedAtMs }) => movedAtMs));
+  if (latestMs <= 0) return null;
+  const latest = plays.findLastIndex(({ movedAtMs }) => movedAtMs === latestMs);
+  const index = plays.findIndex(({ best }, i) => i >= latest && !best);
+  return index < 0 ? plays.length : index;
+}
