@@ -38,9 +38,9 @@ async function createShareLink(scenario: Scenario): Promise<string> {
   const module = await loadProtocol(scenario.protocol);
   const recording = new Recording(buildConfig(scenario, module), module.protocol);
   const advance = () => {
-    recording.advance(0, MAX_TIME_US, EVENTS_BETWEEN_FAULTS);
-    const index = recording.frontier(0);
-    return { index, at: recording.timeAt(0, index) };
+    recording.advance(MAX_TIME_US, EVENTS_BETWEEN_FAULTS);
+    const index = recording.frontier();
+    return { index, at: recording.timeAt(index) };
   };
   const node = nodeId(scenario.nodes.at(-1)?.id ?? '');
   const faults: Command[] = [
@@ -49,9 +49,9 @@ async function createShareLink(scenario: Scenario): Promise<string> {
   ];
   for (const fault of faults) {
     const { index, at } = advance();
-    recording.applyCommand(0, index, at, fault);
+    recording.applyCommand(index, at, fault);
   }
-  return encodeLink(createPayload({ scenario, module, recording, branch: 0, ...advance() })) ?? '';
+  return encodeLink(createPayload({ scenario, module, recording, ...advance() })) ?? '';
 }
 
 /** Compares entries, each of which starts with its name and a colon, with a golden file that is sorted by name. */

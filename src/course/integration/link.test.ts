@@ -25,14 +25,14 @@ const message = (nth: number) => ({ from: nodeId('browser'), to: nodeId('payment
 function recordRun(commands: readonly (readonly [number, Command])[], cursorUs: number, variant = {}) {
   const recording = new Recording(buildConfig(scenario, rpc, variant), rpc.protocol);
   for (const [at, command] of commands) {
-    recording.advance(0, at);
-    expect(recording.applyCommand(0, recording.frontier(0), at, command).rejection).toBeNull();
+    recording.advance(at);
+    expect(recording.applyCommand(recording.frontier(), at, command)).toBeNull();
   }
-  recording.advance(0);
-  const index = recording.indexAt(0, cursorUs);
+  recording.advance();
+  const index = recording.indexAt(cursorUs);
   return {
     recording,
-    payload: createPayload({ scenario, module: rpc, variant, recording, branch: 0, index, at: cursorUs }),
+    payload: createPayload({ scenario, module: rpc, variant, recording, index, at: cursorUs }),
   };
 }
 
@@ -49,8 +49,8 @@ describe('share links', () => {
     const replayed = new Recording(buildConfig(scenario, rpc, result.payload.variant), rpc.protocol, {
       steps: result.payload.steps,
     });
-    replayed.advance(0);
-    expect(replayed.branch(0).trace).toEqual(sample.recording.branch(0).trace);
+    replayed.advance();
+    expect(replayed.trace).toEqual(sample.recording.trace);
   });
   it('survive the punctuation of a sentence', async () => {
     expect((await open(`${encodeLink(sample.payload)}).`)).ok).toBe(true);
@@ -73,12 +73,11 @@ describe('share links', () => {
     }).flat();
     const recording = new Recording(buildConfig(scenario, rpc), rpc.protocol);
     for (const [at, command] of commands) {
-      recording.advance(0, at);
-      recording.applyCommand(0, recording.frontier(0), at, command);
+      recording.advance(at);
+      recording.applyCommand(recording.frontier(), at, command);
     }
-    const branch = recording.branch(0);
-    expect(branch.steps.length).toBeGreaterThanOrEqual(40);
-    const payload = createPayload({ scenario, module: rpc, recording, branch: 0, index: 3, at: 60_000 });
+    expect(recording.steps.length).toBeGreaterThanOrEqual(40);
+    const payload = createPayload({ scenario, module: rpc, recording, index: 3, at: 60_000 });
     expect(encodeLink(payload)?.length).toBeLessThan(2_000);
   });
   it('are not created for runs that are too long', () => {

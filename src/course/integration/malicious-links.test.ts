@@ -47,13 +47,12 @@ it('rejects a run that invokes an operation without a label', async () => {
   const module = await loadProtocol(scenario.protocol);
   const recording = new Recording(buildConfig(scenario, module), module.protocol);
   const node = scenario.nodes.find(({ role }) => role === 'client')?.id as NodeId;
-  recording.applyCommand(0, 0, 0, { verb: 'invoke', node, op: { f: 'explode' } });
+  recording.applyCommand(0, 0, { verb: 'invoke', node, op: { f: 'explode' } });
   const payload = createPayload({
     scenario,
     module,
     recording,
-    branch: 0,
-    index: recording.frontier(0),
+    index: recording.frontier(),
     at: 0,
   });
   expect(openRun(payload, scenario, module)).toMatchObject({

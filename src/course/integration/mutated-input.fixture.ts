@@ -28,15 +28,15 @@ const payloads = await Promise.all(
   Object.values(content.scenarios).map(async (scenario) => {
     const module = await loadProtocol(scenario.protocol);
     const recording = new Recording(buildConfig(scenario, module), module.protocol);
-    recording.advance(0, 60_000);
+    recording.advance(60_000);
     const [node] = scenario.nodes;
-    if (node) recording.applyCommand(0, recording.frontier(0), 60_000, { verb: 'pause', node: node.id });
-    recording.advance(0, 200_000);
-    const index = recording.frontier(0);
+    if (node) recording.applyCommand(recording.frontier(), 60_000, { verb: 'pause', node: node.id });
+    recording.advance(200_000);
+    const index = recording.frontier();
     const { seed, workload = [] } = scenario;
     const params = { ...module.protocol.params, ...scenario.params };
     const variant = { seed, params, script: [], workload };
-    return createPayload({ scenario, module, variant, recording, branch: 0, index, at: 200_000 });
+    return createPayload({ scenario, module, variant, recording, index, at: 200_000 });
   }),
 );
 

@@ -122,9 +122,7 @@ export class PictureRun {
     const { scenario, module } = this.runner;
     const { variant } = this;
     const recording = new Recording(buildInteractiveConfig(scenario, module, variant), module.protocol);
-    const hash = encodeLink(
-      createPayload({ scenario, module, variant, recording, branch: 0, index: 0, at: 0 }),
-    );
+    const hash = encodeLink(createPayload({ scenario, module, variant, recording, index: 0, at: 0 }));
     if (hash === null) throw new Error('The variant is too long for a link.');
     return hash;
   }

@@ -68,7 +68,7 @@ export const verifySeeking = (runner: ScenarioRunner, allVariants: readonly Labe
         );
         const run = runner.run(variant);
         const isComplete = run.hasTrace && run.trace.length <= MAX_FULL_SEEK_ENTRIES;
-        const lastIndex = recording.advance(0, undefined, isComplete ? undefined : PREFIX_EVENTS);
+        const lastIndex = recording.advance(undefined, isComplete ? undefined : PREFIX_EVENTS);
         const positions = getSeekPositions(lastIndex);
         const expected = new Map<number, string>();
         const simulation = createSimulation(runner, variant);
@@ -77,11 +77,11 @@ export const verifySeeking = (runner: ScenarioRunner, allVariants: readonly Labe
           simulation.next();
         }
         const mismatch = positions.find(
-          (index) => canonicalJson(recording.viewAt(0, index) as View) !== expected.get(index),
+          (index) => canonicalJson(recording.viewAt(index) as View) !== expected.get(index),
         );
         if (mismatch !== undefined) return `after seeking, the view at position ${mismatch} differs.`;
         if (!isComplete) return null;
-        const isIdentical = JSON.stringify(recording.branch(0).trace) === JSON.stringify(run.trace);
+        const isIdentical = JSON.stringify(recording.trace) === JSON.stringify(run.trace);
         return isIdentical ? null : 'seeking changed the trace.';
       }),
       `${variants.length} of ${allVariants.length} variants, each the same after seeking back and forth.`,
@@ -101,16 +101,16 @@ export function verifyActionReplay(runner: ScenarioRunner): Verdict {
       if (!command) return [];
       const recording = new Recording(config, module.protocol);
       const at = getOpeningTime(scenario, runner);
-      const index = recording.advance(0, at);
-      recording.applyCommand(0, index, at, command);
+      const index = recording.advance(at);
+      recording.applyCommand(index, at, command);
       const { hasTrace } = runner.run();
-      const end = recording.advance(0, undefined, hasTrace ? undefined : PREFIX_EVENTS);
-      const { steps, trace } = recording.branch(0);
+      const end = recording.advance(undefined, hasTrace ? undefined : PREFIX_EVENTS);
+      const { steps, trace } = recording;
       const replayed = new Recording(config, module.protocol, {
         steps: JSON.parse(JSON.stringify(steps)) as Step[],
       });
-      replayed.advance(0, undefined, end - replayed.frontier(0));
-      return JSON.stringify(replayed.branch(0).trace) === JSON.stringify(trace)
+      replayed.advance(undefined, end - replayed.frontier());
+      return JSON.stringify(replayed.trace) === JSON.stringify(trace)
         ? []
         : [`The action ${id} does not replay from its step.`];
     });

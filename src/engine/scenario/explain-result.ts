@@ -97,7 +97,7 @@ function listFaults({ scenario, variant = {}, steps = [] }: RunInputs, module: P
     ...(scenario.script ?? []).filter(isInScript).flatMap(fromCommand),
     ...knobs,
     ...(variant.script ?? []).flatMap(fromCommand),
-    ...steps.flatMap((step) => ('command' in step ? fromCommand(step) : [])),
+    ...steps.flatMap((step) => fromCommand(step)),
   ];
 }
 
@@ -120,7 +120,7 @@ function simulateWithout(
       knobs: { ...variant.knobs, ...Object.fromEntries(healthyKnobs) },
     },
     // Event indexes shift when a fault is removed, but times stay.
-    keep(steps).flatMap((step) => ('command' in step ? { at: step.at, command: step.command } : [])),
+    keep(steps).map(({ at, command }) => ({ at, command })),
   );
 }
 

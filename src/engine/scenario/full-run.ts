@@ -83,8 +83,6 @@ export class IncrementalRun {
     for (let remaining = events; remaining > 0; remaining--) {
       const step = this.steps[this.nextStep];
       if (step && this.isDue(step)) {
-        if (!('command' in step))
-          throw new SimulationError('A timed run cannot contain model-checker choices.');
         this.simulation.apply(step.command, step.at);
         this.nextStep++;
       } else if (!this.simulation.next()) {

@@ -176,8 +176,8 @@ function buildCounterexample(
   const { at, index } = shrunk.violation;
   const config = buildConfig(scenario, module, variant);
   const recording = new Recording(config, module.protocol, { steps: shrunk.steps });
-  recording.advance(0, at);
-  const runAtViolation = { view: recording.viewAt(0, index), history: recording.historyAt(0, index) };
+  recording.advance(at);
+  const runAtViolation = { view: recording.viewAt(index), history: recording.historyAt(index) };
   const { isSafety } = getSpecProperty(getSpec(scenario, module), property);
   const sentence =
     (isSafety ? judgeRun(scenario, module, runAtViolation, false).findViolation(property) : null) ??
@@ -185,8 +185,8 @@ function buildCounterexample(
       property,
     );
   if (sentence === null) throw new SimulationError(`The counterexample to "${property}" does not replay.`);
-  const entries = recording.branch(0).trace.filter(({ event }) => event === index);
-  const payload = createPayload({ scenario, module, variant, recording, branch: 0, index, at });
+  const entries = recording.trace.filter(({ event }) => event === index);
+  const payload = createPayload({ scenario, module, variant, recording, index, at });
   return {
     property,
     scheduleNumber: scheduleIndex,

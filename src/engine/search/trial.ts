@@ -75,8 +75,6 @@ export interface Property {
   readonly isSafety: boolean;
 }
 
-export type CommandStep = Extract<Step, { command: unknown }>;
-
 export interface Violation {
   readonly property: string;
   /** The index of the event after which the violation was detected. */
@@ -85,7 +83,7 @@ export interface Violation {
 }
 
 export interface TrialResult {
-  readonly steps: readonly CommandStep[];
+  readonly steps: readonly Step[];
   readonly violation: Violation | null;
   readonly events: number;
   /** The properties that could not be decided, with the reasons. */
@@ -129,7 +127,7 @@ class TrialRunner {
   /** The length of the history at the last check. */
   private checkedLength = 0;
   private readonly simulation: Simulation;
-  private readonly steps: CommandStep[] = [];
+  private readonly steps: Step[] = [];
   private readonly undecided: string[] = [];
   private violation: Violation | null = null;
   private isStopped = false;

@@ -22,8 +22,8 @@ export { type Latency, sampleLatency } from './faults/latency';
 export { DEFAULT_TIME_LIMIT_US, MAX_TIME_US } from './faults/validation';
 export { findClosestName, formatSuggestion } from './name-suggestion';
 export * from './protocol';
-export type { Step } from './replay/branch';
-export { type CommandResult, Recording, type RecordingOptions, type RunEnding } from './replay/recording';
+export type { Step } from './replay/event-log';
+export { Recording, type RecordingOptions, type RunEnding } from './replay/recording';
 export { createLiveView } from './runtime/live-view';
 export { type RunCheckpoint, Simulation } from './runtime/simulation';
 export {

@@ -24,11 +24,11 @@ function* runSteps(knobs: Record<string, string | number | boolean>, seed = 24):
   const recording = new Recording(config, service.protocol);
   let entryCount = 0;
   for (let index = 0; ; index++) {
-    const view = recording.viewAt(0, index);
-    const entries = recording.branch(0).trace.slice(entryCount, view.entries);
+    const view = recording.viewAt(index);
+    const entries = recording.trace.slice(entryCount, view.entries);
     entryCount = view.entries;
     yield { view, machines: chart.getInstances(view), entries };
-    if (!recording.step(0)) return;
+    if (recording.advance(undefined, 1) === index) return;
   }
 }
 
@@ -106,9 +106,7 @@ describe('breaker statechart', () => {
       cascade.protocol,
     );
     expect(
-      cascadeChart
-        .getInstances(recording.viewAt(0, 0))
-        .map(({ node, target, state }) => [node, target, state]),
+      cascadeChart.getInstances(recording.viewAt(0)).map(({ node, target, state }) => [node, target, state]),
     ).toEqual([
       ['web', 'orders', 'closed'],
       ['orders', 'stock', 'closed'],

@@ -119,14 +119,14 @@ describe('simulateFullRun', () => {
 
   it('applies steps like a recording', () => {
     const recording = new Recording(buildConfig(service, module), module.protocol);
-    const index = recording.advance(0, 2_000_000);
-    recording.applyCommand(0, index, 2_000_000, { verb: 'crash', node: 'service' as never, disk: 'kept' });
-    const laterIndex = recording.advance(0, 3_000_000);
-    recording.applyCommand(0, laterIndex, 3_000_000, { verb: 'restart', node: 'service' as never });
-    const end = recording.advance(0, MAX_TIME_US);
-    const { steps } = recording.branch(0);
+    const index = recording.advance(2_000_000);
+    recording.applyCommand(index, 2_000_000, { verb: 'crash', node: 'service' as never, disk: 'kept' });
+    const laterIndex = recording.advance(3_000_000);
+    recording.applyCommand(laterIndex, 3_000_000, { verb: 'restart', node: 'service' as never });
+    const end = recording.advance(MAX_TIME_US);
+    const { steps } = recording;
     const full = simulateFullRun(service, module, {}, steps);
-    expect(full.view.digest).toBe(recording.viewAt(0, end).digest);
+    expect(full.view.digest).toBe(recording.viewAt(end).digest);
     const downtimeLoad = computeTotals(full.metrics as never, 2_200_000, 3_000_000).users;
     expect([
       downtimeLoad.arrived,

@@ -57,8 +57,8 @@ it.each<MutantName>([
   expect(link.ok).toBe(true);
   const config = buildConfig(scenario, module, found.variant);
   const run = new Recording(config, raft.protocol, { steps: found.steps });
-  run.advance(0, found.at);
-  const choices = found.explanation.causalPast.flatMap((event) => toChoice(run.entriesAt(0, event)) ?? []);
+  run.advance(found.at);
+  const choices = found.explanation.causalPast.flatMap((event) => toChoice(run.entriesAt(event)) ?? []);
   expect(choices).toHaveLength(found.explanation.steps);
   const simulation = new UntimedSimulation({ ...config, script: [] }, raft.protocol, NO_FAULTS, {
     history: [],

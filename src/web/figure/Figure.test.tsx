@@ -274,7 +274,7 @@ describe('errors', () => {
     act(() => void run.dispatch({ verb: 'set', param: 'workUs', value: -1 }));
     act(() => seekToEnd(run));
     expect(query('[data-part=result]').textContent).toContain('must be whole microseconds');
-    act(() => run.undo());
+    act(() => run.tries?.undo());
     expect(query('[data-part=result]').textContent).not.toContain('microseconds');
   });
 

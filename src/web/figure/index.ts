@@ -1,4 +1,4 @@
-/** React views of a run. They read and control it through the interfaces in `run.ts`. */
+/** React views of a run. They read and control it through the hooks in `run.ts`. */
 
 export { clientLazy } from './client-lazy';
 export type { ShareSource } from './controls/FigureMenu';

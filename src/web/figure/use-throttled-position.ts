@@ -4,8 +4,7 @@ import { useRun } from './run';
 
 const THROTTLE_MS = 300;
 
-const getPositionKey = ({ recordingId, branch, index }: PlayerState): string =>
-  `${recordingId} ${branch} ${index}`;
+const getPositionKey = ({ revision, index }: PlayerState): string => `${revision} ${index}`;
 
 /**
  * Re-renders when the position changes: at most every 300 ms while the run plays or seeks, and immediately

@@ -20,13 +20,13 @@ export function attachMetrics(
   recording: Recording,
   module: ProtocolModule,
   scenario: Scenario,
-): ((branch: number, at: Micros) => Metrics) | null {
+): ((at: Micros) => Metrics) | null {
   const fold = createMetricsFold(module, recording.config, getDefaultBucketWidth(scenario.stop.atUs));
   if (!fold) return null;
   (recording as Recording<MetricsAccumulator>).attachFold(fold);
-  return (branch, at) => {
+  return (at) => {
     // Read at the last simulated event, which avoids a replay. Buckets that were complete at `at` have not
     // changed since.
-    return getMetricsAt(recording.foldedAt(branch, recording.frontier(branch)) as MetricsAccumulator, at);
+    return getMetricsAt(recording.foldState as MetricsAccumulator, at);
   };
 }

@@ -24,8 +24,7 @@ const getKnobSetters = (player: Player) =>
       setValue: (value: Scalar) => player.dispatch(createKnobCommand(knob, value, player.view())),
     }));
 
-type CommandStep = Extract<Step, { command: unknown }>;
-const createSetStep = (index: number, at: number, value: number, param = 'queueCapacity'): CommandStep => ({
+const createSetStep = (index: number, at: number, value: number, param = 'queueCapacity'): Step => ({
   index,
   at,
   command: { verb: 'set', param, value },
@@ -53,13 +52,13 @@ describe('coalesceSteps', () => {
     [
       'the commands are relative',
       [5, 6].map(
-        (index): CommandStep => ({ index, at: 9, command: { verb: 'clock', node: 'a' as never, stepUs: 1 } }),
+        (index): Step => ({ index, at: 9, command: { verb: 'clock', node: 'a' as never, stepUs: 1 } }),
       ),
     ],
     [
       'time has passed on the clock',
       [5, 6].map(
-        (index): CommandStep => ({
+        (index): Step => ({
           index,
           at: index,
           command: { verb: 'slow', node: 'a' as never, factor: index },
@@ -107,9 +106,9 @@ it.each(['call', 'service', 'clock-store', 'raft-three'] as const)(
             setter?.setValue(getValueAtFraction(setter.knob.kind, fraction));
           }
         }
-        const { steps } = player.recording.branch(player.store.getState().branch);
+        const { steps } = player.recording;
         const replayed = createPlayer();
-        replayed.reset(coalesceSteps(steps as readonly CommandStep[]));
+        replayed.load(coalesceSteps(steps), {});
         const end = parsed.stop.atUs / 3;
         player.seek(end);
         replayed.seek(end);

@@ -3,8 +3,7 @@
  * in between, the last one alone produces the same run.
  */
 
-import type { Command } from '#/engine/sim';
-import type { CommandStep } from './player-recording';
+import type { Command, Step } from '#/engine/sim';
 
 const isEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 const hasAllKeys = (next: object, previous: object): boolean =>
@@ -49,14 +48,14 @@ function replaces(next: Command, previous: Command, isSimultaneous: boolean): bo
   }
 }
 
-const supersedes = (next: CommandStep, previous: CommandStep): boolean =>
+const supersedes = (next: Step, previous: Step): boolean =>
   next.index === previous.index + 1 && replaces(next.command, previous.command, next.at === previous.at);
 
 /**
  * Drops each step that the next one supersedes, and renumbers the rest. Returns the same array if nothing is
  * dropped.
  */
-export function coalesceSteps<S extends CommandStep>(steps: readonly S[]): readonly S[] {
+export function coalesceSteps<S extends Step>(steps: readonly S[]): readonly S[] {
   const result: S[] = [];
   let droppedCount = 0;
   for (const step of steps) {

@@ -28,21 +28,19 @@ export class Cursor {
   }
 
   /** Moves to a recorded position, or to the earliest one that is not forgotten, and publishes it. */
-  moveTo(branch: number, index: number, at: Micros): void {
+  moveTo(index: number, at: Micros): void {
     const { recording, isEndless } = this.session;
-    const earliestIndex = recording.earliestIndex(branch);
-    if (index < earliestIndex)
-      return this.moveTo(branch, earliestIndex, recording.timeAt(branch, earliestIndex));
+    const earliestIndex = recording.earliestIndex();
+    if (index < earliestIndex) return this.moveTo(earliestIndex, recording.timeAt(earliestIndex));
     this.preview.moveWindow(at);
     this.time = at;
     this.isDirty = false;
     this.msSincePublish = 0;
-    const frontier = recording.frontier(branch);
-    const isComplete = isEndless ? recording.getError(branch) !== null : recording.nextAt(branch) === null;
-    // `preview` reads the branch from the store, so update the branch before using it.
+    const frontier = recording.frontier();
+    const isComplete = isEndless ? recording.getError() !== null : recording.nextAt() === null;
     this.store.batch(() => {
-      this.store.update({ branch });
       this.store.update({
+        revision: recording.revision,
         index,
         earliestIndex,
         at,
@@ -50,7 +48,7 @@ export class Cursor {
         isComplete,
         hasEnded: this.isAtEnd() || (isComplete && index === frontier && !this.preview.hasTail),
         rejection: null,
-        simulationError: index === frontier ? recording.getError(branch) : null,
+        simulationError: index === frontier ? recording.getError() : null,
       });
       this.store.paint(at);
     });
@@ -60,7 +58,7 @@ export class Cursor {
    * Advances by one animation frame. Always paints. Updates the store only if the cursor passed events, and
    * throttles that in a busy run.
    */
-  moveInFrame({ branch, index, at }: Position, elapsedMs: number): void {
+  moveInFrame({ index, at }: Position, elapsedMs: number): void {
     this.msSincePublish += elapsedMs;
     const eventCount = index - this.store.state.index;
     const isBusy = eventCount * elapsedMs > BUSY_EVENTS_PER_FRAME * this.msSincePublish;
@@ -69,7 +67,7 @@ export class Cursor {
       ? this.msSincePublish < STREAM_THROTTLE_MS
       : isBusy && this.msSincePublish < THROTTLE_MS;
     if (((eventCount !== 0 || isStream) && !isThrottled) || this.preview.moveWindow(at))
-      return this.moveTo(branch, index, at);
+      return this.moveTo(index, at);
     this.isDirty ||= eventCount !== 0;
     this.setTime(at);
   }
@@ -86,14 +84,13 @@ export class Cursor {
 
   /** Publishes a position that throttling has held back. */
   flush(): void {
-    const { branch } = this.store.state;
-    if (this.isDirty) this.moveTo(branch, this.session.recording.indexAt(branch, this.time), this.time);
+    if (this.isDirty) this.moveTo(this.session.recording.indexAt(this.time), this.time);
   }
 
   /** Publishes the current position again, after a change to the run that follows it. */
   republish(): void {
-    const { branch, index, at } = this.getPosition();
-    this.moveTo(branch, index, at);
+    const { index, at } = this.getPosition();
+    this.moveTo(index, at);
   }
 
   /** Rounds the time to a whole microsecond and publishes it. */
@@ -106,7 +103,7 @@ export class Cursor {
   /** Flushes, then returns the position with its time rounded. */
   getPosition(): Position {
     this.flush();
-    const { branch, index } = this.store.state;
-    return { branch, index, at: Math.round(this.time) };
+    const { index } = this.store.state;
+    return { index, at: Math.round(this.time) };
   }
 }

@@ -39,7 +39,7 @@ describe('an endless run', () => {
     expect(player.now()).toBeGreaterThan(from);
   });
 
-  it('applies a setting from now on, and undoes it', async () => {
+  it('applies a setting from now on', async () => {
     const { player, wait } = await setUp('raft-3');
     wait(1);
     const watched = player.trace();
@@ -50,7 +50,7 @@ describe('an endless run', () => {
     expect(player.getKnob('loss')).toBe(100);
   });
 
-  it('rewinds only its recent past, and can branch from there', async () => {
+  it('rewinds only its recent past, and takes a command there', async () => {
     const { player, wait, request } = await setUp('raft-5');
     request('write', 'blue');
     wait(30);
@@ -83,6 +83,28 @@ describe('an endless run', () => {
     expect(player.result().status).toBe('violated');
     player.reset();
     expect(player.result().status).toBe('running');
+  });
+
+  it('forgets a violation that a command in the past has replaced', async () => {
+    const { player, wait, request } = await setUp('quorum-3');
+    wait(1);
+    const beforeFaults = player.now();
+    wait(1);
+    for (const node of ['S1', 'S2', 'S3'].map(nodeId)) {
+      player.dispatch({ verb: 'crash', node, disk: 'lost' });
+      player.dispatch({ verb: 'restart', node });
+    }
+    request('read');
+    wait(1);
+    expect(player.result().status).toBe('violated');
+    const { index } = player.store.getState();
+    player.seek(beforeFaults);
+    for (let i = 0; i < 5; i++) {
+      request('read');
+      wait(1);
+    }
+    expect(player.store.getState().index).toBeGreaterThan(index);
+    expect(player.result().status).not.toBe('violated');
   });
 
   it('replays from a link, even after it has forgotten its start', async () => {

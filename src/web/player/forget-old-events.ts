@@ -20,18 +20,18 @@ export function forgetOldEvents(
   reader: RunReader,
 ): void {
   const { recording, module } = session;
-  const { branch, index, at, narration } = store.state;
+  const { index, at, narration } = store.state;
   if (narration !== 'off') return;
   // The scrubber of the stage reaches back by a time, however many events that takes.
   const windowUs = (session.options.scenario.playbackUsPerSecond * WINDOW_MS) / 1000;
   const findFirstKept = (durationUs: number) =>
-    Math.min(index - REWINDABLE_EVENTS, recording.indexAt(branch, Math.max(0, at - durationUs)));
+    Math.min(index - REWINDABLE_EVENTS, recording.indexAt(Math.max(0, at - durationUs)));
   // The recording forgets up to a checkpoint, so wait until the next one is old enough.
-  const next = recording.branch(branch).checkpoints[1];
+  const next = recording.checkpoints[1];
   if (!next || next.index >= findFirstKept(SLACK * windowUs)) return;
   // Judging remembers a violation, whose evidence may be about to go.
   reader.result();
-  recording.forgetBefore(branch, findFirstKept(windowUs), {
+  recording.forgetBefore(findFirstKept(windowUs), {
     compactHistory: (events) => compactHistory(events, module),
     compactPinnedEntries,
     maxSteps: MAX_STEPS,

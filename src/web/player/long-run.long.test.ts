@@ -80,8 +80,8 @@ describe('a long seek', () => {
     expect(player.store.getState()).toMatchObject({ mode: 'paused', seekTarget: null, at: 1_500_000 });
     expect(ticker.isPending).toBe(false);
     const reference = createPlayer(nullTicker);
-    reference.recording.advance(0, 1_500_000);
-    expect(player.view().digest).toBe(reference.recording.viewAt(0, reference.recording.frontier(0)).digest);
+    reference.recording.advance(1_500_000);
+    expect(player.view().digest).toBe(reference.recording.viewAt(reference.recording.frontier()).digest);
   });
 
   it('stops at its current position on pause or a command', () => {
@@ -103,7 +103,7 @@ describe('a long seek', () => {
     player.seek(1_900_000);
     ticker.next(16);
     expect(player.dispatch({ verb: 'pause', node: b })).toBeNull();
-    expect(player.store.getState()).toMatchObject({ branch: 0, seekTarget: null });
+    expect(player.store.getState()).toMatchObject({ seekTarget: null });
     expect(player.view().nodes[1]?.status).toBe('paused');
   });
 
@@ -151,9 +151,9 @@ describe('playback of a busy run', () => {
     player.pause();
     const { index, at } = player.store.getState();
     expect(at).toBe(Math.round(player.now()));
-    expect(index).toBe(player.recording.indexAt(0, at));
+    expect(index).toBe(player.recording.indexAt(at));
     expect(player.dispatch({ verb: 'pause', node: b })).toBeNull();
-    expect(player.store.getState().branch).toBe(0);
+    expect(player.userCommands()).toMatchObject([{ index, at }]);
   });
 
   it('never moves the cursor past the simulated frontier', () => {
@@ -165,7 +165,7 @@ describe('playback of a busy run', () => {
     ticker.next(16);
     ticker.next(50);
     const { recording } = player;
-    expect(player.now()).toBeLessThanOrEqual(recording.nextAt(0) ?? 0);
+    expect(player.now()).toBeLessThanOrEqual(recording.nextAt() ?? 0);
     expect(player.now()).toBeLessThan(2_000_000);
   });
 });
@@ -174,8 +174,8 @@ describe('a truncated trace', () => {
   it('matches the end of the full trace at any position', () => {
     const full = createPlayer(nullTicker, { overrides: { stop: { atUs: 300_000 } } });
     const truncated = createPlayer(nullTicker, { traceWindow: 500, overrides: { stop: { atUs: 300_000 } } });
-    full.recording.advance(0);
-    truncated.recording.advance(0);
+    full.recording.advance();
+    truncated.recording.advance();
     for (const at of [250_000, 299_000, 100, 40_000, 250_000, 251_000, 0]) {
       full.seek(at);
       truncated.seek(at);
@@ -185,12 +185,12 @@ describe('a truncated trace', () => {
       expect(tail).toEqual(fullTrace.slice(fullTrace.length - tail.length));
       expect(truncated.view()).toEqual(full.view());
     }
-    expect(truncated.recording.branch(0).trace.length).toBeLessThanOrEqual(1_000);
+    expect(truncated.recording.trace.length).toBeLessThanOrEqual(1_000);
   });
 
   it('can go to an evicted entry', () => {
     const player = createPlayer(nullTicker, { traceWindow: 500, overrides: { stop: { atUs: 300_000 } } });
-    player.recording.advance(0);
+    player.recording.advance();
     player.seek(300_000);
     player.goToEntry(1_234);
     expect(player.trace().at(-1)?.event).toBe(player.store.getState().index);
@@ -203,9 +203,10 @@ describe('a truncated trace', () => {
 
   it('can run to a pattern in the evicted part', () => {
     const player = createPlayer(nullTicker, { traceWindow: 500, overrides: { stop: { atUs: 300_000 } } });
-    player.recording.advance(0);
+    player.recording.advance();
     player.seek(20_000);
-    expect(player.runTo({ type: 'delivered', node: b, nth: 30 })).toBe(true);
+    const match = player.recording.advanceToMatch({ type: 'delivered', node: b, nth: 30 }, 0);
+    player.goTo(match?.event ?? 0);
     expect(player.trace().filter((entry) => entry.type === 'delivered' && entry.node === b)).toHaveLength(30);
   });
 });
@@ -233,7 +234,7 @@ describe('metrics', () => {
     expect(player.metrics()).toEqual(initialMetrics);
   });
 
-  it('follow the current branch and are reloaded after a reset', async () => {
+  it('follow a command in the past and are reloaded after a reset', async () => {
     const player = new Player({ ...service, ticker: nullTicker, opening: { atUs: 3_000_000 } });
     await player.loadMetrics();
     player.seek(6_000_000);
@@ -242,7 +243,7 @@ describe('metrics', () => {
     const server = player.scenario.nodes.find((node) => node.role !== 'client')?.id as typeof a;
     expect(player.dispatch({ verb: 'crash', node: server, disk: 'kept' })).toBeNull();
     player.seek(6_000_000);
-    expect(player.store.getState().branch).toBe(1);
+    expect(player.store.getState().revision).toBe(1);
     expect(player.metrics()).not.toEqual(originalMetrics);
     player.reset();
     expect(player.metrics()).toBeNull();

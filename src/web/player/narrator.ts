@@ -15,7 +15,8 @@ export const isAtStop = ({ narration }: PlayerState): boolean =>
  */
 export class Narrator {
   readonly stops: readonly StoryStep[];
-  private runKey: string;
+  /** The revision of the run that is narrated. */
+  private revision: number;
   /** True while the narrator itself moves the cursor. */
   private isUpdating = false;
 
@@ -27,7 +28,7 @@ export class Narrator {
     private readonly navigator: RunNavigator,
   ) {
     this.stops = session.options.story ?? [];
-    this.runKey = session.runKey;
+    this.revision = session.recording.revision;
     if (this.stops.length === 0) return;
     store.update({ narration: 'ready' });
     store.api.subscribe((state, previous) => {
@@ -42,14 +43,14 @@ export class Narrator {
 
   /** Starts again. The run must be unchanged and at its initial position. */
   restart(): void {
-    this.runKey = this.session.runKey;
+    this.revision = this.session.recording.revision;
     this.store.update({ narration: 'ready', narrationStop: -1 });
     this.play();
   }
 
   /** Narrates again from a stop, and waits there. The run must be unchanged. */
   resumeAt(stop: number): void {
-    this.runKey = this.session.runKey;
+    this.revision = this.session.recording.revision;
     this.goToStop(stop, 'waiting');
   }
 
@@ -110,7 +111,7 @@ export class Narrator {
       if (at === null) this.navigator.goToEvent(this.getEntry(narrationStop).event);
       else {
         // A seek that took several frames would look like the user's.
-        this.session.recording.advance(this.store.state.branch, at);
+        this.session.recording.advance(at);
         this.playback.seek(at);
       }
       this.store.update({ narration, narrationStop });
@@ -141,7 +142,7 @@ export class Narrator {
   }
 
   private isInterrupted(state: PlayerState, previous: PlayerState): boolean {
-    if (this.session.runKey !== this.runKey) return true;
+    if (this.session.recording.revision !== this.revision) return true;
     if (state.narration === 'ready') return state.hasStarted;
     return state.mode !== 'playing' && (state.index !== previous.index || state.at !== previous.at);
   }

@@ -31,7 +31,7 @@ export class OpeningAnimation {
     this.durationMs = Math.min(MAX_DURATION_MS, playbackMs);
     this.store.batch(() => {
       this.store.update({ isAnimatingOpening: true });
-      this.cursor.moveTo(target.branch, 0, 0);
+      this.cursor.moveTo(0, 0);
     });
     this.loop.start();
   }
@@ -44,7 +44,7 @@ export class OpeningAnimation {
     this.loop.stop();
     this.store.batch(() => {
       this.store.update({ isAnimatingOpening: false });
-      this.cursor.moveTo(target.branch, target.index, target.at);
+      this.cursor.moveTo(target.index, target.at);
     });
   }
 
@@ -52,13 +52,10 @@ export class OpeningAnimation {
     this.elapsedMs += frameMs;
     if (this.elapsedMs >= this.durationMs) this.finish();
     if (!this.target) return false;
-    const { branch, index, at: targetUs } = this.target;
+    const { index, at: targetUs } = this.target;
     // Eases out, so that the messages come to rest instead of freezing.
     const at = targetUs * (1 - (1 - this.elapsedMs / this.durationMs) ** 2);
-    this.cursor.moveInFrame(
-      { branch, index: Math.min(index, this.session.recording.indexAt(branch, at)), at },
-      frameMs,
-    );
+    this.cursor.moveInFrame({ index: Math.min(index, this.session.recording.indexAt(at)), at }, frameMs);
     return true;
   }
 }

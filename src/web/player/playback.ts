@@ -28,8 +28,6 @@ export class Playback {
   readonly opening: OpeningAnimation;
   /** Where playback pauses next. Without one, it plays to the end. */
   destination: Destination | null = null;
-  /** The wall-clock time spent playing. */
-  playedMs = 0;
   /** Set if the user prefers reduced motion. A change on the stage then starts no playback. */
   prefersStills = false;
   private readonly playLoop: FrameLoop;
@@ -53,12 +51,11 @@ export class Playback {
   /** Plays from the cursor, or from the start if the run has ended. */
   play(destination: Destination | null = null): void {
     this.markStarted();
-    const { branch, index, isComplete } = this.store.state;
+    const { index, isComplete } = this.store.state;
     this.destination = destination;
     this.cancelSeek();
-    const isAtLastEvent =
-      isComplete && index === this.session.recording.frontier(branch) && !this.preview.hasTail;
-    if (this.cursor.isAtEnd() || isAtLastEvent) this.goToStart(branch);
+    const isAtLastEvent = isComplete && index === this.session.recording.frontier() && !this.preview.hasTail;
+    if (this.cursor.isAtEnd() || isAtLastEvent) this.goToStart();
     this.store.update({ mode: 'playing' });
     this.resume();
   }
@@ -91,16 +88,15 @@ export class Playback {
   /** Moves the cursor to a time, simulating as far as needed. */
   seek(at: Micros, isDragging = false): void {
     const { recording } = this.session;
-    const { branch } = this.store.state;
     this.markStarted();
     this.suspend();
     this.cancelSeek();
     this.isDragging = isDragging;
     this.store.update({ mode: isDragging ? 'seeking' : 'paused' });
     const target = Math.max(0, Math.min(Math.round(at), this.session.timeLimit()));
-    recording.advance(branch, target, MAX_EVENTS_PER_SEEK);
-    this.moveTowards(branch, target);
-    if (!recording.hasEventsDueBy(branch, target)) return;
+    recording.advance(target, MAX_EVENTS_PER_SEEK);
+    this.moveTowards(target);
+    if (!recording.hasEventsDueBy(target)) return;
     this.seekBudget = new EventBudget();
     this.cursor.resetThrottle();
     this.store.update({ mode: 'seeking', seekTarget: target });
@@ -123,25 +119,23 @@ export class Playback {
   }
 
   /** Moves the cursor to a recorded event, without changing the mode. */
-  goTo(branch: number, index: number): void {
+  goTo(index: number): void {
     const { recording } = this.session;
     this.markStarted();
-    recording.advance(branch, 0);
-    this.cursor.moveTo(branch, index, recording.timeAt(branch, index));
+    recording.advance(0);
+    this.cursor.moveTo(index, recording.timeAt(index));
   }
 
   /** Moves the cursor to where a try starts. A command that is timed before the scenario's start must still be seen. */
-  goToStart(branch: number): void {
+  goToStart(): void {
     const { recording, scenario } = this.session;
     const startUs = scenario.tryStartUs ?? 0;
-    const hasEarlyCommand = recording
-      .plannedSteps(branch)
-      .some((step) => 'command' in step && 0 < step.at && step.at < startUs);
-    if (startUs === 0 || hasEarlyCommand) return this.goTo(branch, 0);
+    const hasEarlyCommand = recording.plannedSteps().some((step) => 0 < step.at && step.at < startUs);
+    if (startUs === 0 || hasEarlyCommand) return this.goTo(0);
     this.markStarted();
-    recording.advance(branch, startUs);
-    const at = recording.clampToRecorded(branch, Math.min(startUs, this.preview.end));
-    this.cursor.moveTo(branch, recording.indexAt(branch, at), at);
+    recording.advance(startUs);
+    const at = recording.clampToRecorded(Math.min(startUs, this.preview.end));
+    this.cursor.moveTo(recording.indexAt(at), at);
   }
 
   /** Stops playing or seeking. */
@@ -169,53 +163,52 @@ export class Playback {
   private playFrame(elapsedMs: number): boolean {
     const { recording } = this.session;
     const { timeScale } = this.preview;
-    const { branch, speed } = this.store.state;
+    const { speed } = this.store.state;
     const nowMs = timeScale.msAt(this.cursor.time);
     const targetMs = nowMs + elapsedMs * (SPEEDS[speed]?.factor ?? 1);
     // Rounding could otherwise move the cursor back across the event at which it stands.
     const target = Math.max(this.cursor.time, timeScale.timeAt(targetMs));
-    this.playedMs += elapsedMs;
-    recording.advance(branch, target, MAX_EVENTS_PER_FRAME);
-    const at = recording.clampToRecorded(branch, target);
-    const index = recording.indexAt(branch, at);
+    recording.advance(target, MAX_EVENTS_PER_FRAME);
+    const at = recording.clampToRecorded(target);
+    const index = recording.indexAt(at);
 
     if (this.destination && index >= this.destination.index && at >= this.destination.at) {
       this.destination.onArrive();
       return false;
     }
 
-    const end = Math.min(this.preview.end, this.session.endTime(branch) ?? this.preview.end);
-    if (at >= end && !recording.hasEventsDueBy(branch, end)) {
-      this.cursor.moveTo(branch, index, end);
+    const end = Math.min(this.preview.end, this.session.endTime() ?? this.preview.end);
+    if (at >= end && !recording.hasEventsDueBy(end)) {
+      this.cursor.moveTo(index, end);
       if (this.store.state.mode === 'playing') this.store.update({ mode: 'paused' });
       this.destination?.onArrive();
       return false;
     }
 
-    this.cursor.moveInFrame({ branch, index, at }, elapsedMs);
+    this.cursor.moveInFrame({ index, at }, elapsedMs);
     return this.isVisible && this.store.state.mode === 'playing';
   }
 
   /** Simulates one slice of a long seek. Returns true to request another frame. */
   private seekFrame(elapsedMs: number): boolean {
     const { recording } = this.session;
-    const { branch, seekTarget } = this.store.state;
+    const { seekTarget } = this.store.state;
     if (seekTarget === null) return false;
-    const index = recording.advance(branch, seekTarget, this.seekBudget.next(elapsedMs));
-    if (recording.hasEventsDueBy(branch, seekTarget)) {
-      this.cursor.moveInFrame({ branch, index, at: recording.frontierTime(branch) }, elapsedMs);
+    const index = recording.advance(seekTarget, this.seekBudget.next(elapsedMs));
+    if (recording.hasEventsDueBy(seekTarget)) {
+      this.cursor.moveInFrame({ index, at: recording.frontierTime() }, elapsedMs);
       return this.isVisible;
     }
-    this.moveTowards(branch, seekTarget);
+    this.moveTowards(seekTarget);
     this.finishSeek();
     return false;
   }
 
   /** Moves the cursor as close to `target` as the recording allows. */
-  private moveTowards(branch: number, target: Micros): void {
+  private moveTowards(target: Micros): void {
     const { recording } = this.session;
-    const at = Math.min(this.session.endTime(branch) ?? target, recording.clampToRecorded(branch, target));
-    this.cursor.moveTo(branch, recording.indexAt(branch, at), at);
+    const at = Math.min(this.session.endTime() ?? target, recording.clampToRecorded(target));
+    this.cursor.moveTo(recording.indexAt(at), at);
   }
 
   private finishSeek(): void {

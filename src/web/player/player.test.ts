@@ -138,12 +138,38 @@ describe('commands', () => {
     player.seek(20_000);
     player.dispatch({ verb: 'cut', links: bothDirections });
     seekToEnd(player);
-    player.undo();
+    player.tries?.undo();
     seekToEnd(player);
     expect(getOutcome(player)).toEqual({ response: 'receipt', charges: 1 });
-    player.redo();
+    player.tries?.redo();
     seekToEnd(player);
     expect(getOutcome(player)).toEqual({ response: 'timeout', charges: 0 });
+  });
+
+  it('raise the revision, unlike seeks and rejections', () => {
+    const player = createPlayer(new ManualTicker());
+    const getRevision = () => player.store.getState().revision;
+    seekToEnd(player);
+    player.seek(20_000);
+    player.dispatch({ verb: 'resume', node: payment });
+    expect(getRevision()).toBe(0);
+    player.dispatch({ verb: 'cut', links: bothDirections });
+    expect(getRevision()).toBe(1);
+    player.dispatch({ verb: 'pause', node: payment });
+    expect(getRevision()).toBe(2);
+    player.tries?.undo();
+    expect(getRevision()).toBe(3);
+  });
+
+  it('make a run differ from its original until that is loaded again', () => {
+    const steps = [{ index: 0, at: 0, command: { verb: 'cut', links: bothDirections } }] as const;
+    const player = new Player({ scenario, module, steps, ticker: new ManualTicker() });
+    expect(player.isOriginal()).toBe(true);
+    player.seek(20_000);
+    player.dispatch({ verb: 'heal', links: bothDirections });
+    expect(player.isOriginal()).toBe(false);
+    player.load(steps, {});
+    expect(player.isOriginal()).toBe(true);
   });
 
   it('are rejected with a reason and not recorded if invalid', () => {
@@ -151,7 +177,7 @@ describe('commands', () => {
     const message = { from: payment, to: browser, kind: 'receipt', nth: 1 };
     expect(player.dispatch({ verb: 'drop', message })).toMatch(/not in flight/);
     expect(player.store.getState().rejection).toMatch(/not in flight/);
-    expect(player.branches[0]?.steps).toHaveLength(0);
+    expect(player.recording.steps).toHaveLength(0);
   });
 
   it('can be dispatched between two events during playback', () => {

@@ -1,10 +1,9 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { ProtocolModule } from '#/engine/contracts';
-import type { TimedCommand } from '#/engine/scenario/faults';
 import { getLabels } from '#/engine/scenario/labels';
 import type { Layout } from '#/engine/scenario/scenes';
 import type { Action } from '#/engine/scenario/schema/scenario';
-import type { Command, Json, Micros, Pattern, Step } from '#/engine/sim';
+import type { Command, Json, Micros, Step } from '#/engine/sim';
 import type { FailureTableOptions } from './compute-failures';
 import { Cursor } from './cursor';
 import { forgetOldEvents } from './forget-old-events';
@@ -24,8 +23,8 @@ const STAGE_STEP_SECONDS = 0.4;
 type RawMessage = { readonly kind: string; readonly body: Json };
 
 /**
- * Plays one run of a scenario. A facade over the classes in this folder; the interfaces in `figure/run.ts`
- * document its API. Times are microseconds of virtual time.
+ * Plays one run of a scenario. A facade over the classes in this folder. Times are microseconds of virtual
+ * time. The cursor is the position being shown, and the frontier is the last event simulated so far.
  */
 export class Player {
   readonly store: StoreApi<PlayerState>;
@@ -34,7 +33,7 @@ export class Player {
   /** True if the protocol's operations form a history that can be checked. */
   readonly hasOperationHistory: boolean;
 
-  /** Null if the run is endless. */
+  /** Edits the run, with undo and redo. Null if the run is endless. */
   readonly tries: Tries | null;
 
   private readonly playerStore: PlayerStore;
@@ -51,7 +50,7 @@ export class Player {
   constructor(readonly options: PlayerOptions) {
     const store = new PlayerStore();
     const session = new Session(options, store);
-    const preview = new RunPreview(store, session);
+    const preview = new RunPreview(session);
     const cursor = new Cursor(store, session, preview);
     this.playerStore = store;
     this.session = session;
@@ -73,6 +72,7 @@ export class Player {
     this.narrator = new Narrator(store, session, preview, this.playback, this.navigator);
   }
 
+  /** What the protocol's model and the scenario leave out, as sentences. */
   get limitations() {
     return [...this.module.limitations, ...(this.scenario.limitations ?? [])];
   }
@@ -80,6 +80,7 @@ export class Player {
     return this.session.scenario;
   }
 
+  /** An endless run has no lookahead, applies knobs from the cursor on, and forgets its distant past. */
   get isEndless(): boolean {
     return this.session.isEndless;
   }
@@ -88,55 +89,73 @@ export class Player {
     return this.session.scene;
   }
 
+  /** The variant from the options, with the user's knobs applied. */
   get variant() {
     return this.session.variant;
   }
 
+  /** Replaced by a reset or a new try, so don't hold on to it. */
   get recording() {
     return this.session.recording;
   }
 
-  get branches() {
-    return this.session.recording.branches;
-  }
-
   // State at the cursor
+
+  /** The cursor's time. Changes every frame and is fractional during playback. */
   now = () => this.cursor.time;
-  playedMs = () => this.playback.playedMs;
-  isAtEnd = () => this.cursor.isAtEnd();
   view = () => this.reader.view();
+  /**
+   * Returns the same array while the position is unchanged. A long run keeps only its latest entries, so look
+   * them up with `getEntry`.
+   */
   trace = () => this.reader.trace();
+  /**
+   * Returns the commands and node status changes, which outlive the trace. The array's identity changes only
+   * when one is added.
+   */
   pinnedEntries = () => this.reader.pinnedEntries();
   operations = () => this.reader.operations();
+  /** The raw history. An endless run keeps only a summary of its distant past. */
   history = () => this.reader.history();
+  /** Null before the end of the run, and after an error. */
   checkpoint = () => this.reader.checkpoint();
+  /** Pass false to match a server render, which has no metrics. */
   result = (includeMetrics?: boolean) => this.reader.result(includeMetrics);
+  /** The buckets completed at the cursor. Null until the metrics have loaded. */
   metrics = () => this.reader.metrics();
+  /** The metrics of a complete run. Null until they have loaded. */
   finalMetrics = () => this.reader.finalMetrics();
+  /** The causal past and future of the selection. */
   causalCones = () => this.reader.causalCones();
 
   sceneRun = (layout: Layout) => this.reader.sceneRun(layout);
+  /** The entries from a time up to the cursor. */
   entriesSince = (from: Micros) => {
-    const { branch, index, mode } = this.playerStore.state;
+    const { index, mode } = this.playerStore.state;
     // The store lags behind a busy run that is playing.
-    const latest = mode === 'playing' ? this.recording.indexAt(branch, this.cursor.time) : index;
+    const latest = mode === 'playing' ? this.recording.indexAt(this.cursor.time) : index;
     return this.reader.entriesSince(from, latest);
   };
 
   // The complete run
-  activityTimes = () => this.preview.activityTimes;
+
+  /** The whole run, or null if it is metered or too long. The same object for as long as the run is unchanged. */
   lookahead = () => this.preview.lookahead;
+  /** The same object for as long as the run, or the window of an endless run, is unchanged. */
   timeScale = () => this.preview.timeScale;
+  /** The time at which the run stops at the latest. A command near it moves it. */
   timeLimit = () => this.session.timeLimit();
 
-  // Narration
+  // The narrated first Play. While it lasts, `play` goes to its next stop, and `step` and `stepBack` jump by stops.
+
   goToNarrationStop = (stop: number) => this.narrator.goToStop(stop, 'waiting');
-  endNarration = () => this.narrator.end();
+  /** Discards all knob changes and commands, and narrates the run again. */
   replayNarration = () => {
     this.editor.restoreDefaults();
     this.narrator.restart();
   };
 
+  /** Like `stepBack`, but an unchanged run that is past the end of its story goes back to the last stop. */
   stepBackInStory = () => {
     const canResume = this.playerStore.state.narration === 'off' && !this.isModified();
     if (!canResume || !this.narrator.hasPassedLastStop()) return this.stepBack();
@@ -145,17 +164,23 @@ export class Player {
     this.narrator.resumeAt(this.narrator.stops.length - 1);
   };
 
+  /** Empty if the run has no narration. */
   get narrationStops() {
     return this.narrator.stops;
   }
 
   // Playback
+
+  /** Plays from the cursor, or from the start if the run has ended. */
   play = () => (this.playerStore.state.narration === 'off' ? this.playback.play() : this.narrator.play());
   pause = () => this.narrator.pause();
+  /** Plays on, unless the run has ended. With `setPrefersStills`, a try shows its end instead. */
   playAfterChange = () => this.playback.playAfterChange();
+  /** Set for reduced motion: the story jumps from stop to stop, and no change starts playback. */
   setPrefersStills = (prefersStills: boolean) => {
     this.playback.prefersStills = prefersStills;
   };
+  /** Moves the cursor from time 0 to the initial position, once. */
   animateOpening = () => this.playback.animateOpening();
   finishOpening = () => this.playback.opening.finish();
   toggle = () => {
@@ -163,44 +188,67 @@ export class Player {
     if (mode === 'playing' || seekTarget !== null) this.pause();
     else this.play();
   };
+  /** @param speed An index into `speeds`. */
   setSpeed = (speed: number) => this.playback.setSpeed(speed);
+  /** An invisible run requests no frames, and resumes where it was. */
   setVisible = (isVisible: boolean) => this.playback.setVisible(isVisible);
+  /** A distant target takes several frames; see `PlayerState.seekTarget`. Follow a drag with `endSeek`. */
   seek = (at: Micros, isDragging?: boolean) => this.playback.seek(at, isDragging);
   endSeek = () => this.playback.endSeek();
-  goTo = (branch: number, index: number) => this.playback.goTo(branch, index);
+  /** Pauses after a number of events, simulating as far as needed. */
+  goTo = (index: number) => this.navigator.goToEvent(index);
 
   // Navigation
+
   step = () => this.stepBy(1);
   stepBack = () => this.stepBy(-1);
   rewind = () => this.navigator.rewind();
-  runTo = (pattern: Pattern) => this.navigator.runTo(pattern);
+  /** Moves the cursor to an entry and selects it. */
   goToEntry = (id: number) => this.navigator.goToEntry(id);
   select = (selectedEntryId: number | null) => this.playerStore.update({ selectedEntryId });
 
-  // Editing
+  // Editing. A `string | null` is the reason for a rejection, or null on success.
+
+  /** Applies a command at the cursor. */
   dispatch = (command: Command) => (this.tries ? this.tries.add(command) : this.editor.dispatch(command));
   validateCommand = (command: Command) => this.editor.validateCommand(command);
+  /** Applies one of the scenario's actions and starts playback. */
   runAction = (action: Action) => (this.tries ?? this.editor).runAction(action);
   validateAction = (action: Action) => this.editor.validateAction(action);
-  userCommands = (): readonly TimedCommand[] => this.editor.getCommands();
+  /** The user's commands, in order, including those after the cursor. */
+  userCommands = (): readonly Step[] => [...this.recording.steps];
+  /** @throws If the scenario has no such knob. */
   getKnob = (id: string) => this.editor.getKnob(id);
+  /**
+   * Plays a new try with these values. In an endless run, they apply from the cursor on.
+   * @returns The reason for a rejection, or null on success.
+   */
   setKnobs = (values: KnobValues) => (this.tries ?? this.editor).setKnobs(values);
+  /** The knobs that the user has set. The same object until the run is recorded again. */
   knobOverrides = () => this.session.knobs;
+  /** True if the run has any knob change or command. */
   isModified = () => this.editor.isModified();
-  undo = () => this.tries?.undo();
-  redo = () => this.tries?.redo();
-  reset = (steps?: readonly Step[]) => this.editor.reset(steps);
+  /** True if the run is the one that the options describe, including their `steps`. */
+  isOriginal = () => this.editor.isOriginal();
+  /** Returns to the initial position and discards all commands. Keeps the knobs. */
+  reset = () => this.editor.reset();
+  /** Like `reset`, but with these commands and knobs. Throws if they don't apply to the scenario. */
   load = (steps: readonly Step[], knobs: KnobValues) => this.editor.load(steps, knobs);
+  /** Discards all knob changes and commands. */
   restoreDefaults = () => this.editor.restoreDefaults();
 
   // Protocol-specific display data
+
+  /** A short label such as "charge 10", or null to show only the message's kind. */
   messageLabel = (message: RawMessage) => this.reader.messageLabel(message);
+  /** True for background traffic, such as an empty heartbeat. */
   isRoutine = (message: RawMessage) => this.module.isRoutine?.(message) ?? false;
 
   get statecharts() {
     return this.module.statecharts ?? [];
   }
 
+  /** The protocol's labels, with the scenario's own wording applied. */
   get labels() {
     return getLabels(this.scenario, this.module);
   }
@@ -209,14 +257,17 @@ export class Player {
     return this.module.clientRole ?? null;
   }
 
+  /** True if the protocol has load metrics. */
   get isMetered(): boolean {
     return this.session.isMetered;
   }
 
   // Analyses that are loaded on demand
+
   loadTimestamps = loadOnce(() =>
     import('./run-timestamps').then(({ RunTimestamps }) => new RunTimestamps(this)),
   );
+  /** Computes the failure table for the current knobs, in a worker. */
   computeFailures = async (options: FailureTableOptions) =>
     (await import('./compute-failures')).computeFailures(this.options.scenario, this.variant, options);
   loadMetrics = async () => {
@@ -239,6 +290,7 @@ export class Player {
     this.playback.seek(Math.min(end, next ?? 0));
   }
 
+  /** Calls `painter` now, on every frame of playback and after every jump. Returns an unsubscribe function. */
   onPaint(painter: Painter): () => void {
     const remove = this.playerStore.addPainter(painter);
     painter(this.cursor.time);

@@ -58,7 +58,7 @@ it('sets a playground-only knob and reproduces the run from a share link', async
   seekToEnd(reopened);
   expect(reopened.view().digest).toBe(player.view().digest);
   expect(reopened.getKnob('loss-0')).toBe(100);
-  player.undo();
+  player.tries?.undo();
   seekToEnd(player);
   expect(player.view().digest).toBe(digest);
 });
@@ -66,10 +66,10 @@ it('sets a playground-only knob and reproduces the run from a share link', async
 it('rejects commands that would change nothing', () => {
   const player = createPlayer();
   const links = [{ from, to }];
-  const before = player.recording.branch(0).steps.length;
+  const before = player.recording.steps.length;
   expect(player.dispatch({ verb: 'heal', links })).toBe('Nothing is cut there.');
   expect(player.validateCommand({ verb: 'cut', links })).toBeNull();
-  expect(player.recording.branch(0).steps).toHaveLength(before);
+  expect(player.recording.steps).toHaveLength(before);
   expect(player.dispatch({ verb: 'cut', links })).toBeNull();
   expect(player.validateCommand({ verb: 'cut', links })).toBe('That is cut already.');
   expect(player.validateCommand({ verb: 'cut', links: [...links, { from: to, to: from }] })).toBeNull();

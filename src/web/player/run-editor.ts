@@ -30,21 +30,18 @@ export class RunEditor {
   ) {}
 
   validateCommand(command: Command): string | null {
-    const { branch, index } = this.store.state;
-    return (
-      this.session.recording.validateCommand(branch, index, command) ??
-      explainNoOp(command, this.reader.view())
-    );
+    const { index } = this.store.state;
+    return this.session.recording.validateCommand(index, command) ?? explainNoOp(command, this.reader.view());
   }
 
   dispatch(command: Command): string | null {
     const noOpReason = explainNoOp(command, this.reader.view());
     if (noOpReason !== null) return this.reject(noOpReason);
     this.playback.cancelSeek();
-    const { branch, index, at } = this.cursor.getPosition();
-    const result = this.session.recording.applyCommand(branch, index, at, command);
-    if (result.rejection !== null) return this.reject(result.rejection);
-    this.cursor.moveTo(result.branch, result.index, at);
+    const { index, at } = this.cursor.getPosition();
+    const rejection = this.session.recording.applyCommand(index, at, command);
+    if (rejection !== null) return this.reject(rejection);
+    this.cursor.moveTo(index + 1, at);
     return null;
   }
 
@@ -93,13 +90,19 @@ export class RunEditor {
     return this.validateKnobs(values) ?? this.dispatchKnobs(values);
   }
 
-  /** Returns the user's commands on the current branch, in order. */
-  getCommands() {
-    return this.session.recording.commandSteps(this.store.state.branch);
+  isModified(): boolean {
+    return Object.keys(this.session.knobs).length > 0 || this.session.recording.steps.length > 0;
   }
 
-  isModified(): boolean {
-    return Object.keys(this.session.knobs).length > 0 || this.getCommands().length > 0;
+  isOriginal(): boolean {
+    const { knobs, recording, options } = this.session;
+    const original = options.steps ?? [];
+    const planned = recording.plannedSteps();
+    return (
+      Object.keys(knobs).length === 0 &&
+      planned.length === original.length &&
+      planned.every(({ at, command }, i) => at === original[i]?.at && command === original[i].command)
+    );
   }
 
   /** Restarts at the initial position with the current knobs, and with `steps` as the only commands. */
@@ -133,8 +136,7 @@ export class RunEditor {
 
   private dispatchAt(at: Micros, command: Command): string | null {
     const { recording } = this.session;
-    const { branch } = this.store.state;
-    return recording.applyCommand(branch, recording.advance(branch, at), at, command).rejection;
+    return recording.applyCommand(recording.advance(at), at, command);
   }
 
   private explainRedundantAction({ setKnobs = {}, command, followUps }: Action): string | null {

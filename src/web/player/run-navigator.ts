@@ -24,18 +24,18 @@ export class RunNavigator {
   goToOpening(): void {
     const { recording, scenario, options } = this.session;
     // A link's position in an endless run means nothing once the run has been started over.
-    const isRestarted = this.session.isEndless && this.store.state.recordingId > 0;
+    const isRestarted = this.session.isEndless && this.store.state.revision > 0;
     const opening = (isRestarted ? undefined : options.opening) ?? scenario.opening ?? { atUs: 0 };
     if ('index' in opening) {
-      const remaining = opening.index - recording.frontier(0);
+      const remaining = opening.index - recording.frontier();
       if (remaining > MAX_EVENTS_AT_OPENING && opening.at !== undefined) {
         this.playback.seek(opening.at);
       } else {
-        const index = Math.min(opening.index, recording.advance(0, undefined, Math.max(0, remaining)));
-        this.cursor.moveTo(0, index, Math.max(opening.at ?? 0, recording.timeAt(0, index)));
+        const index = Math.min(opening.index, recording.advance(undefined, Math.max(0, remaining)));
+        this.cursor.moveTo(index, Math.max(opening.at ?? 0, recording.timeAt(index)));
       }
     } else if ('atUs' in opening) {
-      recording.advance(0, opening.atUs, MAX_EVENTS_AT_OPENING);
+      recording.advance(opening.atUs, MAX_EVENTS_AT_OPENING);
       this.playback.seek(opening.atUs);
     } else {
       const namedEvent = scenario.moments?.[opening.moment];
@@ -46,37 +46,30 @@ export class RunNavigator {
 
   rewind(): void {
     this.playback.pause();
-    this.playback.goTo(this.store.state.branch, 0);
+    this.playback.goTo(0);
   }
 
-  /**
-   * Goes to the first event that matches a pattern. Simulates no further, so that a command given there
-   * extends the branch instead of forking it. Returns false if there is no match.
-   */
-  runTo(pattern: Pattern): boolean {
-    const { branch } = this.store.state;
-    const match = this.session.recording.advanceToMatch(branch, pattern, MAX_SEARCH_EVENTS);
-    if (match) this.playback.goTo(branch, match.event);
-    return match !== null;
+  /** Goes to the first event that matches a pattern, if there is one. */
+  private runTo(pattern: Pattern): void {
+    const match = this.session.recording.advanceToMatch(pattern, MAX_SEARCH_EVENTS);
+    if (match) this.playback.goTo(match.event);
   }
 
   /** Goes to the event that produced an entry, and selects the entry. Ignores unknown ids. */
   goToEntry(id: number): void {
-    const { branch } = this.store.state;
-    const { entryCounts } = this.session.recording.branch(branch);
+    const { entryCounts } = this.session.recording;
     if (!(id >= 0 && id < (entryCounts.at(-1) ?? 0))) return;
     this.playback.pause();
     const isInitialEntry = id < (entryCounts.at(0) ?? 0);
-    this.playback.goTo(branch, isInitialEntry ? 0 : entryCounts.findLastAtMost(id) + 1);
+    this.playback.goTo(isInitialEntry ? 0 : entryCounts.findLastAtMost(id) + 1);
     this.store.update({ selectedEntryId: id });
   }
 
   /** Pauses after a number of events, simulating as far as needed. */
   goToEvent(index: number): void {
     const { recording } = this.session;
-    const { branch } = this.store.state;
     this.playback.stop();
-    recording.advance(branch, undefined, Math.max(0, index - recording.frontier(branch)));
-    this.playback.goTo(branch, index);
+    recording.advance(undefined, Math.max(0, index - recording.frontier()));
+    this.playback.goTo(index);
   }
 }

@@ -11,13 +11,11 @@ import {
   type OperationRecord,
   type RunEnding,
 } from '#/engine/sim';
-import type { PlayerRecording } from './player-recording';
 import type { Session } from './session';
 import { createStageTimeScale, EFFECT_MS, findActivityTimes } from './stage-time-scale';
-import type { PlayerStore } from './store';
 import { createLinearScale, type TimeScale } from './time-scale';
 
-/** A branch simulated to its end. */
+/** A run simulated to its end. */
 export interface Lookahead extends RunEnding {
   readonly operations: readonly OperationRecord[];
   /** Computed on first use, because it may simulate a repaired copy of the run. */
@@ -32,9 +30,8 @@ const MAX_LOOKAHEAD_EVENTS = 20_000;
 export const WINDOW_MS = 25_000;
 const MOVES_PER_WINDOW = 4;
 
-interface BranchPreview {
-  readonly recording: PlayerRecording;
-  readonly key: string;
+interface Preview {
+  readonly revision: number;
   readonly lookahead: Lookahead | null;
   readonly timeScale: TimeScale;
   readonly activityTimes?: readonly Micros[];
@@ -42,16 +39,13 @@ interface BranchPreview {
   storyEntries: readonly (Entry | null)[] | null;
 }
 
-/** Caches the lookahead of the current branch until a command or a new recording changes it. */
+/** Caches the lookahead of the current revision. */
 export class RunPreview {
-  private cached: BranchPreview | null = null;
+  private cached: Preview | null = null;
   /** Null unless the run is endless. */
   private window: TimeScale | null = null;
 
-  constructor(
-    private readonly store: PlayerStore,
-    private readonly session: Session,
-  ) {
+  constructor(private readonly session: Session) {
     this.moveWindow(0);
   }
 
@@ -100,24 +94,20 @@ export class RunPreview {
     return preview.storyEntries[step] ?? null;
   }
 
-  private getCurrent(): BranchPreview {
-    const { recording } = this.session;
-    const { branch } = this.store.state;
-    const key = `${branch}:${recording.branch(branch).steps.length}`;
-    if (this.cached?.recording !== recording || this.cached.key !== key) {
-      this.cached = { recording, key, ...this.compute(branch) };
-    }
+  private getCurrent(): Preview {
+    const { revision } = this.session.recording;
+    if (this.cached?.revision !== revision) this.cached = { revision, ...this.compute() };
     return this.cached;
   }
 
-  private compute(branch: number): Omit<BranchPreview, 'recording' | 'key'> {
+  private compute(): Omit<Preview, 'revision'> {
     const { scenario, module, options, knobs, recording } = this.session;
-    const isStoryRun = Object.keys(knobs).length === 0 && recording.commandSteps(branch).length === 0;
+    const isStoryRun = Object.keys(knobs).length === 0 && recording.plannedSteps().length === 0;
     // Load scenarios (those with a `meter`) are too long to simulate ahead, and always play to their time
     // limit.
-    const lookahead = module.meter || this.session.isEndless ? null : computeLookahead(this.session, branch);
+    const lookahead = module.meter || this.session.isEndless ? null : computeLookahead(this.session);
     if (!lookahead) {
-      const atUs = this.session.timeLimit(branch);
+      const atUs = this.session.timeLimit();
       const lengthMs = (atUs * 1_000) / scenario.playbackUsPerSecond;
       return {
         lookahead,
@@ -136,7 +126,7 @@ export class RunPreview {
     );
     const usPerSecond = scenario.playbackUsPerSecond;
     const restsAt = lookahead.end + Math.round((EFFECT_MS * usPerSecond) / 1000);
-    const end = Math.min(this.session.timeLimit(branch), restsAt);
+    const end = Math.min(this.session.timeLimit(), restsAt);
     const waits = scenario.compressIdleTime === false ? [] : activityTimes;
     return {
       lookahead,
@@ -147,13 +137,13 @@ export class RunPreview {
   }
 }
 
-function computeLookahead(session: Session, branch: number): Lookahead | null {
+function computeLookahead(session: Session): Lookahead | null {
   const { recording, scenario, module } = session;
-  const ending = recording.previewToEnd(branch, MAX_LOOKAHEAD_EVENTS);
+  const ending = recording.previewToEnd(MAX_LOOKAHEAD_EVENTS);
   if (!ending) return null;
   const run = { ...ending, metrics: null };
   const deferredResult = getResult(scenario, module, { ...run, checkpoint: ending.checkpoint && 'deferred' });
-  const end = Math.min(session.timeLimit(branch), findPlaybackEnd(ending, module, deferredResult.isSettled));
+  const end = Math.min(session.timeLimit(), findPlaybackEnd(ending, module, deferredResult.isSettled));
   let result = deferredResult.harm || isCheckingRecovery(deferredResult) ? null : deferredResult;
   return {
     ...ending,

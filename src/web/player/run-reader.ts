@@ -16,7 +16,6 @@ import {
   type Json,
   type Micros,
   type OperationRecord,
-  type Recording,
   type RunCheckpoint,
   type View,
 } from '#/engine/sim';
@@ -34,23 +33,27 @@ export interface CausalCones {
 const MAX_FULL_CONE_ENTRIES = 20_000;
 const CONE_RADIUS = 3_000;
 
+/** Time also passes between two events, which may end the run or complete a bucket of its metrics. */
+interface SnapshotCache {
+  readonly hasEnded: boolean;
+  readonly metrics: Metrics | null;
+  readonly value: RunSnapshot;
+  result?: Result;
+}
+
 interface PositionCache {
-  readonly recording: Recording;
-  readonly branch: number;
+  readonly revision: number;
   readonly index: number;
   trace?: readonly Entry[];
   operations?: readonly OperationRecord[];
-  snapshot?: { readonly key: string; readonly value: RunSnapshot };
+  snapshot?: SnapshotCache;
+  meteredSnapshot?: SnapshotCache;
   cones?: CausalCones & { readonly entryId: number };
 }
 
 /** Derives data from the run at the cursor, at most once per position. Never reveals anything after the cursor. */
 export class RunReader {
   private cache: PositionCache | null = null;
-  private cachedResult: {
-    readonly key: string;
-    readonly result: Result;
-  } | null = null;
 
   constructor(
     private readonly store: PlayerStore,
@@ -59,19 +62,19 @@ export class RunReader {
   ) {}
 
   view(): View {
-    const { branch, index } = this.store.state;
-    return this.session.recording.viewAt(branch, index);
+    const { index } = this.store.state;
+    return this.session.recording.viewAt(index);
   }
 
   trace(): readonly Entry[] {
     const cache = this.getCache();
-    cache.trace ??= cache.recording.traceAt(cache.branch, cache.index);
+    cache.trace ??= this.session.recording.traceAt(cache.index);
     return cache.trace;
   }
 
   pinnedEntries(): readonly Entry[] {
-    const { branch, index } = this.store.state;
-    return this.session.recording.pinnedEntriesAt(branch, index);
+    const { index } = this.store.state;
+    return this.session.recording.pinnedEntriesAt(index);
   }
 
   operations(): readonly OperationRecord[] {
@@ -84,60 +87,50 @@ export class RunReader {
   }
 
   metrics(): Metrics | null {
-    const { branch, at } = this.store.state;
-    return this.session.metricsAt?.(branch, at) ?? null;
+    const { at } = this.store.state;
+    return this.session.metricsAt?.(at) ?? null;
   }
 
   /** For a complete run, returns the metrics up to its time limit, or up to the cursor if it hit its event limit. */
   finalMetrics(): Metrics | null {
-    const { branch, at, index } = this.store.state;
+    const { at, index } = this.store.state;
     const { events } = this.session.scenario.stop;
     return (
-      this.session.metricsAt?.(
-        branch,
-        events !== undefined && index >= events ? at : this.session.timeLimit(),
-      ) ?? null
+      this.session.metricsAt?.(events !== undefined && index >= events ? at : this.session.timeLimit()) ??
+      null
     );
   }
 
   history(): readonly HistoryEvent[] {
-    const { branch, index } = this.store.state;
-    return this.session.recording.historyAt(branch, index);
+    const { index } = this.store.state;
+    return this.session.recording.historyAt(index);
   }
 
   /** Null before the end of the run, and after an error. */
   checkpoint(): RunCheckpoint | null {
-    const { branch, hasEnded, simulationError } = this.store.state;
-    return hasEnded && !simulationError ? this.session.recording.checkpointAtFrontier(branch) : null;
+    const { hasEnded, simulationError } = this.store.state;
+    return hasEnded && !simulationError ? this.session.recording.checkpointAtFrontier() : null;
   }
 
   result(includeMetrics = true): Result {
     const { scenario, module } = this.session;
-    const { recordingId, branch, index, hasMetrics, hasEnded } = this.store.state;
+    const { index, hasEnded } = this.store.state;
     // Playback may end before the last routine event, so the final result comes from the complete run.
     if (hasEnded && this.preview.lookahead) return this.preview.lookahead.result;
-    const metrics = includeMetrics ? (hasEnded ? this.finalMetrics() : this.metrics()) : null;
-    const key = [
-      recordingId,
-      branch,
-      index,
-      hasEnded,
-      includeMetrics && hasMetrics,
-      metrics?.buckets.length,
-    ].join();
-    if (this.cachedResult?.key !== key) {
+    const snapshot = this.getSnapshot(includeMetrics);
+    if (!snapshot.result) {
+      const { metrics, value } = snapshot;
       const run = { view: this.view(), history: this.history(), metrics, checkpoint: this.checkpoint() };
-      const result = getResult(scenario, module, run, hasEnded, this.getSnapshot(includeMetrics));
-      this.cachedResult = { key, result };
+      snapshot.result = getResult(scenario, module, run, hasEnded, value);
     }
-    const { result } = this.cachedResult;
-    return this.session.isEndless ? this.session.recording.keepViolation(branch, index, result) : result;
+    const { result } = snapshot;
+    return this.session.isEndless ? this.session.recording.keepViolation(index, result) : result;
   }
 
   sceneRun(layout: Layout): SceneRun {
     const { scenario, scene } = this.session;
     const view = this.view();
-    const getSnapshot = () => this.getSnapshot(false);
+    const getSnapshot = () => this.getSnapshot(false).value;
     const { at, hasEnded } = this.store.state;
     const now = scene.sampleEvery && !hasEnded ? Math.max(view.at, at) : view.at;
     const run = {
@@ -156,7 +149,7 @@ export class RunReader {
 
   /** Returns the entries from a time up to a position, without copying the trace before them. */
   entriesSince(from: Micros, index: number): readonly Entry[] {
-    const { trace, entryCounts } = this.session.recording.branch(this.store.state.branch);
+    const { trace, entryCounts } = this.session.recording;
     const isRetained = firstEntryId(trace) === 0 || (trace[0]?.at ?? 0) < from;
     const source = isRetained ? trace : this.trace();
     const end = Math.min(source.length, (entryCounts.at(index) ?? 0) - firstEntryId(source));
@@ -183,28 +176,25 @@ export class RunReader {
   private readonly getName = (id: string): string =>
     this.session.scenario.nodes.find((node) => node.id === id)?.label ?? id;
 
-  private getSnapshot(includeMetrics: boolean): RunSnapshot {
+  private getSnapshot(includeMetrics: boolean): SnapshotCache {
     const { scenario, module } = this.session;
     const { hasEnded } = this.store.state;
     const cache = this.getCache();
-    const metrics = includeMetrics ? (hasEnded ? this.finalMetrics() : this.metrics()) : null;
-    const key = `${hasEnded} ${metrics?.buckets.length}`;
-    if (cache.snapshot?.key !== key) {
-      const run = { view: this.view(), history: this.history(), metrics };
-      cache.snapshot = {
-        key,
-        value: createSnapshot(scenario, module, getSpec(scenario, module), run, hasEnded),
-      };
-    }
-    return cache.snapshot.value;
+    const getMetrics = () => (hasEnded ? this.finalMetrics() : this.metrics());
+    const metrics = includeMetrics ? getMetrics() : null;
+    const slot = metrics ? 'meteredSnapshot' : 'snapshot';
+    const cached = cache[slot];
+    if (cached?.hasEnded === hasEnded && cached.metrics?.buckets.length === metrics?.buckets.length)
+      return cached;
+    const run = { view: this.view(), history: this.history(), metrics };
+    const value = createSnapshot(scenario, module, getSpec(scenario, module), run, hasEnded);
+    cache[slot] = { hasEnded, metrics, value };
+    return cache[slot];
   }
 
   private getCache(): PositionCache {
-    const { recording } = this.session;
-    const { branch, index } = this.store.state;
-    if (this.cache?.recording !== recording || this.cache.branch !== branch || this.cache.index !== index) {
-      this.cache = { recording, branch, index };
-    }
+    const { revision, index } = this.store.state;
+    if (this.cache?.revision !== revision || this.cache.index !== index) this.cache = { revision, index };
     return this.cache;
   }
 }

@@ -12,8 +12,8 @@ const module = await loadProtocol('clock-store');
 
 function simulate(until = 3_000_000, source: Scenario = scenario) {
   const recording = new Recording(buildConfig(source, module), module.protocol);
-  recording.advance(0, until);
-  const { trace } = recording.branch(0);
+  recording.advance(until);
+  const { trace } = recording;
   return { recording, trace, timestamps: new RunTimestamps({ scenario: source, recording }) };
 }
 
@@ -37,16 +37,16 @@ describe('RunTimestamps', () => {
     expect(timestamps.compute('vector', trace.slice(0, 9))).toBe(all);
     expect(timestamps.compute('vector', trace)?.at(-1)).toBe(last);
   });
-  it('recomputes timestamps for another branch', () => {
+  it('recomputes timestamps after a command in the past', () => {
     const { recording, trace, timestamps } = simulate();
     timestamps.compute('lamport', trace);
-    const index = recording.indexAt(0, 1_000_000);
-    const result = recording.applyCommand(0, index, 1_000_000, {
+    const index = recording.indexAt(1_000_000);
+    recording.applyCommand(index, 1_000_000, {
       verb: 'pause',
       node: scenario.nodes[0]?.id as never,
     });
-    recording.advance(result.branch, 3_000_000);
-    const other = recording.branch(result.branch).trace;
+    recording.advance(3_000_000);
+    const other = recording.trace;
     expect(timestamps.compute('lamport', other)).toEqual(computeTimestamps(other, 'lamport'));
   });
   it('returns null for an empty or truncated trace', () => {

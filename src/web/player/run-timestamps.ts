@@ -44,8 +44,8 @@ export class RunTimestamps {
     if (trace.length === 0 || trace[0]?.id !== 0) return null;
     const previous = this.longestTraces.get(kind) ?? [];
     const commonLength = Math.min(previous.length, trace.length);
-    const isSameBranch = commonLength > 0 && previous[commonLength - 1] === trace[commonLength - 1];
-    const longest = isSameBranch && previous.length >= trace.length ? previous : trace;
+    const isSameRun = commonLength > 0 && previous[commonLength - 1] === trace[commonLength - 1];
+    const longest = isSameRun && previous.length >= trace.length ? previous : trace;
     this.longestTraces.set(kind, longest);
     let cache = this.caches.get(kind);
     if (!cache) {

@@ -1,32 +1,32 @@
 /** Converts between a player and the form in which its run is saved. */
 
 import { MAX_STEPS } from '#/engine/scenario/link/constants';
+import type { Step } from '#/engine/sim';
 import { coalesceSteps } from './coalesce-steps';
 import type { Player } from './player';
-import { type CommandStep, MAX_EVENTS_AT_OPENING } from './player-recording';
+import { MAX_EVENTS_AT_OPENING } from './player-recording';
 import type { KnobValues } from './session';
 
 export interface SavedRun {
-  readonly steps: readonly CommandStep[];
+  readonly steps: readonly Step[];
   /** Knob overrides by id. Omitted if there are none. */
   readonly knobs?: KnobValues;
 }
 
-/** True if the current branch has too many commands, or too many events, for a link or a saved run. */
+/** True if the run has too many commands, or too many events, for a link or a saved run. */
 export function isTooLongToSave(player: Player): boolean {
-  const { branch, frontier } = player.store.getState();
+  const { frontier } = player.store.getState();
   const { recording, isEndless } = player;
-  if (recording.branch(branch).hasForgottenSteps || (isEndless && frontier > MAX_EVENTS_AT_OPENING))
-    return true;
-  return coalesceSteps(recording.commandSteps(branch)).length > MAX_STEPS;
+  if (recording.hasForgottenSteps || (isEndless && frontier > MAX_EVENTS_AT_OPENING)) return true;
+  return coalesceSteps(recording.steps).length > MAX_STEPS;
 }
 
-/** Captures the knob overrides and the commands before the cursor on the current branch. */
+/** Captures the knob overrides and the commands before the cursor. */
 export function toSavedRun(player: Player): SavedRun {
-  const { branch, index } = player.store.getState();
+  const { index } = player.store.getState();
   const knobs = player.knobOverrides();
   return {
-    steps: coalesceSteps(player.recording.commandSteps(branch).filter((step) => step.index < index)),
+    steps: coalesceSteps(player.recording.steps.filter((step) => step.index < index)),
     ...(Object.keys(knobs).length > 0 ? { knobs } : {}),
   };
 }

@@ -31,7 +31,6 @@ export interface PlayerOptions {
 export type KnobValues = Readonly<Record<string, Scalar>>;
 
 export interface Position {
-  readonly branch: number;
   readonly index: number;
   readonly at: Micros;
 }
@@ -50,7 +49,7 @@ export class Session {
   /** The knobs that the user has set, by id. */
   knobs: KnobValues = {};
   /** Null until `metricsLoaded` resolves, and for protocols without a meter. */
-  metricsAt: ((branch: number, at: Micros) => Metrics) | null = null;
+  metricsAt: ((at: Micros) => Metrics) | null = null;
   metricsLoaded: Promise<void> | null = null;
 
   constructor(
@@ -61,7 +60,7 @@ export class Session {
     this.scenario = options.variant?.isSteady ? toSteadyScenario(scenario) : scenario;
     this.scene = getScene(scenario, options.module);
     this.module = options.module;
-    this.recording = this.createRecording(options.steps ?? []);
+    this.recording = this.createRecording(options.steps ?? [], 0);
   }
 
   get isEndless(): boolean {
@@ -71,12 +70,6 @@ export class Session {
   /** An endless run has no load metrics, because they would grow for ever. */
   get isMetered(): boolean {
     return this.module.meter !== undefined && !this.isEndless;
-  }
-
-  /** Changes whenever the run on the current branch does. */
-  get runKey(): string {
-    const { recordingId, branch } = this.store.state;
-    return `${recordingId} ${branch} ${this.recording.branch(branch).steps.length}`;
   }
 
   /** The variant from the options, with the user's knobs applied. */
@@ -89,10 +82,9 @@ export class Session {
 
   /** Replaces the recording with a new one for the current knobs. */
   restart(steps: readonly Step[] = []): void {
-    this.recording = this.createRecording(steps);
+    this.recording = this.createRecording(steps, this.recording.revision + 1);
     this.store.update({
-      recordingId: this.store.state.recordingId + 1,
-      branch: 0,
+      revision: this.recording.revision,
       index: 0,
       at: 0,
       selectedEntryId: null,
@@ -102,31 +94,31 @@ export class Session {
     });
   }
 
-  /** Returns the time at which a branch stops at the latest. */
-  timeLimit(branch = this.store.state.branch): Micros {
+  /** Returns the time at which the run stops at the latest. */
+  timeLimit(): Micros {
     if (this.isEndless) return DEFAULT_TIME_LIMIT_US;
-    return getTimeLimit(this.scenario, this.recording.plannedSteps(branch));
+    return getTimeLimit(this.scenario, this.recording.plannedSteps());
   }
 
-  /** Returns the last time that the cursor can reach on a branch, or null while the run goes on. */
-  endTime(branch: number): Micros | null {
+  /** Returns the last time that the cursor can reach, or null while the run goes on. */
+  endTime(): Micros | null {
     const { recording, scenario } = this;
-    if (recording.nextAt(branch) !== null) return null;
-    const lastEventAt = recording.frontierTime(branch);
-    if (recording.getError(branch) !== null) return lastEventAt;
+    if (recording.nextAt() !== null) return null;
+    const lastEventAt = recording.frontierTime();
+    if (recording.getError() !== null) return lastEventAt;
     // Time passes in an endless run even if nothing happens.
     if (this.isEndless) return null;
-    return Math.min(this.timeLimit(branch), lastEventAt + scenario.playbackUsPerSecond);
+    return Math.min(this.timeLimit(), lastEventAt + scenario.playbackUsPerSecond);
   }
 
-  private createRecording(steps: readonly Step[]): PlayerRecording {
+  private createRecording(steps: readonly Step[], revision: number): PlayerRecording {
     const {
       scenario,
       module,
       traceWindow = this.isEndless && !this.module.meter ? ENDLESS_TRACE_WINDOW : DEFAULT_TRACE_WINDOW,
     } = this.options;
     const config = buildInteractiveConfig(scenario, module, this.variant);
-    const recording = new PlayerRecording(config, module.protocol, { steps, window: traceWindow });
+    const recording = new PlayerRecording(config, module.protocol, { steps, revision, window: traceWindow });
     if (this.isMetered) this.metricsLoaded = this.loadMetrics(recording);
     return recording;
   }

@@ -14,17 +14,17 @@ import { isTooLongToSave } from './saved-run';
 export function createShareLink(player: Player): string | null {
   if (isTooLongToSave(player)) return null;
   const { module, variant, options, recording } = player;
-  const { branch, index } = player.store.getState();
-  const allSteps = recording.commandSteps(branch);
+  const { index } = player.store.getState();
+  const allSteps = recording.steps;
   const steps = coalesceSteps(allSteps);
   const context = { scenario: options.scenario, module, variant, at: player.now() };
   try {
-    if (steps === allSteps) return encodeLink(createPayload({ ...context, recording, branch, index }));
+    if (steps === allSteps) return encodeLink(createPayload({ ...context, recording, index }));
     const coalesced = new Recording(recording.config, module.protocol, { steps });
     const pastSteps = allSteps.filter((step) => step.index < index);
     const coalescedIndex = index - (pastSteps.length - coalesceSteps(pastSteps).length);
-    coalesced.advance(0, MAX_TIME_US, Math.max(0, coalescedIndex - coalesced.frontier(0)));
-    return encodeLink(createPayload({ ...context, recording: coalesced, branch: 0, index: coalescedIndex }));
+    coalesced.advance(MAX_TIME_US, Math.max(0, coalescedIndex - coalesced.frontier()));
+    return encodeLink(createPayload({ ...context, recording: coalesced, index: coalescedIndex }));
   } catch {
     // The run is larger than a link can hold.
     return null;

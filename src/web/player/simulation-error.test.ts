@@ -44,7 +44,7 @@ describe('a simulation error', () => {
     seekToEnd(player);
     player.stepBack();
     expect(player.store.getState().simulationError).toBeNull();
-    player.undo();
+    player.tries?.undo();
     seekToEnd(player);
     expect(player.store.getState()).toMatchObject({ simulationError: null, isComplete: true });
     expect(player.now()).toBeGreaterThan(failingScenario.stop.atUs - 1_000_000);

@@ -43,16 +43,18 @@ export interface PlayedTry extends Try {
 export interface PlayerState {
   /** `seeking` lasts while the playhead is dragged or a long seek is in progress. */
   readonly mode: 'paused' | 'playing' | 'seeking';
-  /** Incremented whenever the run is recorded again, after a reset or a knob change. */
-  readonly recordingId: number;
-  readonly branch: number;
+  /**
+   * Starts at 0, and grows whenever the run changes: by a command, a knob or a reset, or because a scheduled command
+   * is skipped. Whatever is derived from the events up to a position can be cached by `revision` and `index`.
+   */
+  readonly revision: number;
   /** The number of events before the cursor. */
   readonly index: number;
   /** The first position that the cursor can go back to. Above 0 once an endless run has forgotten its start. */
   readonly earliestIndex: number;
   /** The cursor's time when it last stopped or passed an event. `Player.now()` is updated every frame. */
   readonly at: Micros;
-  /** The number of events recorded on this branch. */
+  /** The number of events recorded so far. */
   readonly frontier: number;
   /** True if no event follows the frontier. */
   readonly isComplete: boolean;
@@ -89,8 +91,7 @@ export interface PlayerState {
 
 const INITIAL_STATE: PlayerState = {
   mode: 'paused',
-  recordingId: 0,
-  branch: 0,
+  revision: 0,
   index: 0,
   earliestIndex: 0,
   at: 0,

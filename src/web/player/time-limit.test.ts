@@ -28,7 +28,7 @@ describe('a command at the time limit', () => {
     expect(player.timeLimit()).toBe(1.5 * limitUs);
     expect(player.view().at).toBeGreaterThan(1.4 * limitUs);
     for (const steps of [
-      player.recording.branch(0).steps,
+      player.recording.steps,
       player.userCommands().map(({ at, command }) => ({ at, command })),
     ]) {
       const run = simulateFullRun(base, module, {}, steps);
@@ -48,8 +48,8 @@ describe('a command at the time limit', () => {
 
   it('no longer extends the run once it is undone', () => {
     const player = crashAtLimit();
-    player.undo();
-    player.undo();
+    player.tries?.undo();
+    player.tries?.undo();
     player.seek(2 * limitUs);
     expect(player.now()).toBe(limitUs);
   });

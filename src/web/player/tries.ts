@@ -36,11 +36,11 @@ export class Tries {
     private readonly playback: Playback,
     private readonly editor: RunEditor,
   ) {
-    let recordedRunKey: string | null = null;
-    store.api.subscribe(({ hasStarted, hasEnded, mode, simulationError }) => {
+    let recordedRevision: number | null = null;
+    store.api.subscribe(({ revision, hasStarted, hasEnded, mode, simulationError }) => {
       if (!hasStarted || !hasEnded || mode === 'seeking' || simulationError) return;
-      if (recordedRunKey === session.runKey) return;
-      recordedRunKey = session.runKey;
+      if (recordedRevision === revision) return;
+      recordedRevision = revision;
       this.record();
     });
   }
@@ -48,8 +48,8 @@ export class Tries {
   /** The try on the stage. It includes commands that had no effect, because they may have one in the next. */
   get current(): Try {
     const { recording, knobs, scenario, options } = this.session;
-    const commands = [...recording.plannedSteps(this.store.state.branch), ...recording.skipped]
-      .flatMap((step) => ('command' in step ? { at: step.at, command: step.command } : []))
+    const commands = [...recording.plannedSteps(), ...recording.skipped]
+      .map(({ at, command }) => ({ at, command }))
       .sort((a, b) => a.at - b.at);
     const isChanged = ([id, value]: [string, unknown]) =>
       scenario.knobs.some(
@@ -91,8 +91,8 @@ export class Tries {
     this.store.batch(() => {
       this.load({ ...before, commands: [...before.commands, { at, command }] });
       const { recording } = this.session;
-      recording.advance(0, at);
-      this.cursor.moveTo(0, recording.indexAt(0, at), at);
+      recording.advance(at);
+      this.cursor.moveTo(recording.indexAt(at), at);
     });
     return null;
   }
@@ -132,9 +132,8 @@ export class Tries {
 
   private findEventTime(pattern: Pattern): Micros | null {
     const { recording } = this.session;
-    const { branch } = this.store.state;
-    const match = recording.advanceToMatch(branch, pattern, MAX_SEARCH_EVENTS);
-    return match && recording.timeAt(branch, match.event);
+    const match = recording.advanceToMatch(pattern, MAX_SEARCH_EVENTS);
+    return match && recording.timeAt(match.event);
   }
 
   /** Changes the try, and plays on from a time. */
@@ -152,7 +151,7 @@ export class Tries {
     this.store.batch(() => {
       this.playback.stop();
       this.load(next);
-      this.playback.goToStart(0);
+      this.playback.goToStart();
       this.playback.playAfterChange();
     });
   }
@@ -167,7 +166,7 @@ export class Tries {
 
   private record(): void {
     const result = this.reader.result();
-    const applied = this.editor.getCommands();
+    const applied = [...this.session.recording.steps];
     const played: PlayedTry = {
       ...this.current,
       applied,

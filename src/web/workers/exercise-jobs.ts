@@ -228,12 +228,7 @@ export const debug = (
   withProgram(
     request,
     () => report(null),
-    (program) =>
-      debugRun(
-        program,
-        request.run,
-        request.steps.filter((step) => 'command' in step),
-      ),
+    (program) => debugRun(program, request.run, request.steps),
   );
 
 /** Returns the result of a run with these steps, with the faults that cause it. */

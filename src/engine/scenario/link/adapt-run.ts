@@ -67,29 +67,28 @@ export function adaptRun(run: UncheckedRun, scenario: Scenario, module: Protocol
     const config = buildInteractiveConfig(scenario, module, variant);
     const recording = new Recording(config, module.protocol, { window: TRACE_WINDOW });
     const advance = (until: number) =>
-      recording.advance(0, until, Math.max(0, MAX_EVENTS - recording.frontier(0)));
+      recording.advance(until, Math.max(0, MAX_EVENTS - recording.frontier()));
     const commands = steps.filter((step) => succeeds(() => assertKnownOperations(config, module, [step])));
     let lastStepAt = 0;
     for (const { at, command } of retimeCommands(config, module.protocol, commands)) {
       const hasEnd = config.stop?.atUs !== undefined;
-      if (hasEnd && at > getTimeLimit(scenario, recording.branch(0).steps)) break;
+      if (hasEnd && at > getTimeLimit(scenario, recording.steps)) break;
       const index = advance(at);
-      if ((recording.nextAt(0) ?? Number.POSITIVE_INFINITY) <= at) break;
-      if (recording.applyCommand(0, index, at, command).rejection === null) lastStepAt = at;
+      if ((recording.nextAt() ?? Number.POSITIVE_INFINITY) <= at) break;
+      if (recording.applyCommand(index, at, command) === null) lastStepAt = at;
     }
     // A link that was copied after its last step still opens after it.
     const isAfterSteps = steps.every(({ index }) => index < run.cursor.index);
     const cursorAt = Math.max(run.cursor.at, isAfterSteps ? lastStepAt : 0);
     // Run to the end now, so that later errors surface here and not in the figure.
-    const endAt = recording.timeAt(0, advance(MAX_TIME_US));
+    const endAt = recording.timeAt(advance(MAX_TIME_US));
     const at = Math.min(cursorAt, endAt);
     const payload = createPayload({
       scenario,
       module,
       variant,
       recording,
-      branch: 0,
-      index: recording.indexAt(0, at),
+      index: recording.indexAt(at),
       at,
     });
     return createFallback(

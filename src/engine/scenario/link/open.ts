@@ -107,21 +107,21 @@ function replay(payload: RunPayload, scenario: Scenario, module: ProtocolModule)
     const recording = new Recording(config, module.protocol, { window: TRACE_WINDOW });
     for (const [i, step] of payload.steps.entries()) {
       const stepLabel = `Step ${i + 1} of ${payload.steps.length}`;
-      if (step.index < recording.frontier(0)) return fail(`${stepLabel} comes before the one before it.`);
+      if (step.index < recording.frontier()) return fail(`${stepLabel} comes before the one before it.`);
       const status = advanceTo(recording, step.index);
       if (status === 'limit') return { status };
       if (status === 'ended') return fail(`The run ends before step ${i + 1}.`);
-      const { rejection } = recording.applyCommand(0, step.index, step.at, step.command);
+      const rejection = recording.applyCommand(step.index, step.at, step.command);
       if (rejection !== null) return fail(`${stepLabel} cannot be done. ${rejection}`);
     }
     const { index, at } = payload.cursor;
     const status = advanceTo(recording, index);
     if (status === 'limit') return { status };
     if (status === 'ended') return fail('The run ends before the place it was left at.');
-    if (at < recording.timeAt(0, index)) return fail('It was left at a time that does not fit its place.');
-    const digest = formatDigest(recording.viewAt(0, index).digest);
+    if (at < recording.timeAt(index)) return fail('It was left at a time that does not fit its place.');
+    const digest = formatDigest(recording.viewAt(index).digest);
     // Run to the end now, so that later errors surface here and not in the figure.
-    recording.advance(0, MAX_TIME_US, Math.max(0, MAX_REPLAY_EVENTS - recording.frontier(0)));
+    recording.advance(MAX_TIME_US, Math.max(0, MAX_REPLAY_EVENTS - recording.frontier()));
     return { status: 'replayed', digest };
   } catch (error) {
     return fail(error instanceof Error ? error.message : 'It cannot be run.');
@@ -130,7 +130,7 @@ function replay(payload: RunPayload, scenario: Scenario, module: ProtocolModule)
 
 /** Advances to an event index, unless the run ends or the replay limit comes first. */
 function advanceTo(recording: Recording, index: number): 'reached' | 'ended' | 'limit' {
-  recording.advance(0, MAX_TIME_US, Math.max(0, Math.min(index, MAX_REPLAY_EVENTS) - recording.frontier(0)));
-  if (recording.frontier(0) >= index) return 'reached';
-  return recording.nextAt(0) === null ? 'ended' : 'limit';
+  recording.advance(MAX_TIME_US, Math.max(0, Math.min(index, MAX_REPLAY_EVENTS) - recording.frontier()));
+  if (recording.frontier() >= index) return 'reached';
+  return recording.nextAt() === null ? 'ended' : 'limit';
 }

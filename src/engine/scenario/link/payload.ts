@@ -49,33 +49,24 @@ export interface RunPosition {
   readonly module: ProtocolModule;
   readonly variant?: Variant | undefined;
   readonly recording: Recording;
-  readonly branch: number;
   /** The cursor's event index. */
   readonly index: number;
   readonly at: number;
 }
 
 /**
- * Serializes one branch of a recording at a cursor.
+ * Serializes a recording at a cursor.
  * @throws If the steps are model-checker choices instead of commands.
  */
-export function createPayload({
-  scenario,
-  module,
-  variant,
-  recording,
-  branch,
-  index,
-  at,
-}: RunPosition): RunPayload {
+export function createPayload({ scenario, module, variant, recording, index, at }: RunPosition): RunPayload {
   return runPayload.parse({
     v: LINK_VERSION,
     engine: ENGINE_VERSION,
     scenario: scenario.name,
     hash: hashScenario(scenario, module),
     ...(variant && Object.keys(variant).length > 0 ? { variant } : {}),
-    steps: recording.branch(branch).steps,
+    steps: recording.steps,
     cursor: { index, at: Math.round(at) },
-    digest: formatDigest(recording.viewAt(branch, index).digest),
+    digest: formatDigest(recording.viewAt(index).digest),
   });
 }

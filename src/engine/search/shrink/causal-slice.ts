@@ -15,9 +15,10 @@ import {
   type Protocol,
   Simulation,
   type SimulationConfig,
+  type Step,
   type View,
 } from '#/engine/sim';
-import type { CommandStep, Property, TrialRun, Violation } from '../trial';
+import type { Property, TrialRun, Violation } from '../trial';
 
 export interface CausalSlice {
   /** The positions of its events, ascending. The last one is the violation. */
@@ -43,7 +44,7 @@ type NodeHistory = { readonly event: number; readonly node: NodeView }[];
 export function findCausalSlice(
   config: SimulationConfig,
   protocol: Protocol,
-  steps: readonly CommandStep[],
+  steps: readonly Step[],
   { index }: Violation,
   property: Property,
 ): CausalSlice | null {
@@ -98,7 +99,7 @@ function holdsOrUndecided(property: Property, run: TrialRun): boolean {
 function replayWithHistories(
   config: SimulationConfig,
   protocol: Protocol,
-  steps: readonly CommandStep[],
+  steps: readonly Step[],
   index: number,
 ) {
   const history: HistoryEvent[] = [];

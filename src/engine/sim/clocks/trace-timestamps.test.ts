@@ -120,23 +120,23 @@ describe('intervals', () => {
 });
 
 describe('incremental timestamps', () => {
-  it('are extended as the trace grows, and recomputed for another branch', () => {
+  it('are extended as the trace grows, and recomputed when its end is replaced', () => {
     const recording = new Recording(ringConfig(5, 300), ring);
-    recording.advance(0, 7_200_000_000, 200);
+    recording.advance(7_200_000_000, 200);
     const timestamps = new TimestampCache('vector', { nodes: ['ann', 'bob', 'cy'] });
-    const { trace } = recording.branch(0);
+    const { trace } = recording;
     const cachedTimestamps = timestamps.update(trace);
     const first = cachedTimestamps[50];
-    recording.advance(0);
+    recording.advance();
     expect(timestamps.update(trace)).toBe(cachedTimestamps);
     expect(cachedTimestamps[50]).toBe(first);
     expect(cachedTimestamps).toEqual(computeTimestamps(trace, 'vector'));
-    const result = recording.applyCommand(0, 100, recording.timeAt(0, 100), {
+    recording.applyCommand(100, recording.timeAt(100), {
       verb: 'pause',
       node: recording.config.nodes[0]?.id ?? a,
     });
-    recording.advance(result.branch);
-    const other = recording.branch(result.branch).trace;
+    recording.advance();
+    const other = recording.trace;
     expect(timestamps.update(other)).toEqual(computeTimestamps(other, 'vector'));
     expect(timestamps.update(other.slice(0, 9))).toEqual(computeTimestamps(other, 'vector').slice(0, 9));
   });

@@ -91,8 +91,8 @@ export const createTimestamper = <K extends TimestampKind>(
 ): ((entry: Entry) => Timestamp<K> | null) => TIMESTAMPERS[kind](options);
 
 /**
- * Timestamps a growing trace incrementally. Starts over if the trace's prefix changes, as after switching
- * branches.
+ * Timestamps a growing trace incrementally. Starts over if the trace's prefix changes, as after a command
+ * in the past.
  */
 export class TimestampCache<K extends TimestampKind> {
   private timestamps: (Timestamp<K> | null)[] = [];

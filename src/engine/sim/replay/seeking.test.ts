@@ -1,4 +1,4 @@
-/** Seeking to any position on any branch must give the same result as replaying from the start. */
+/** Seeking to any position, also after commands in the past, must give the same result as replaying from the start. */
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
@@ -16,13 +16,7 @@ const interventions = fc.array(
   fc.record({ events: fc.nat(900), verb: fc.nat(999), detail: fc.nat(1 << 30), rewindEvents: fc.nat(1200) }),
   { maxLength: 12 },
 );
-const seeks = fc.array(
-  fc.record({ branch: fc.nat(99), fraction: fc.double({ min: 0, max: 1, noNaN: true }) }),
-  {
-    minLength: 3,
-    maxLength: 8,
-  },
-);
+const seeks = fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 3, maxLength: 8 });
 
 /** Builds a recording by advancing, and sometimes seeking back and applying a command. */
 function buildRecording(
@@ -31,31 +25,29 @@ function buildRecording(
   interventionList: readonly (Intervention & { rewindEvents: number })[],
 ): Recording {
   const recording = new Recording(config, protocol);
-  let id = 0;
   for (const intervention of interventionList) {
-    recording.advance(id, undefined, intervention.events);
+    recording.advance(undefined, intervention.events);
     const index = Math.max(
       0,
-      recording.frontier(id) - (intervention.rewindEvents < 600 ? 0 : intervention.rewindEvents),
+      recording.frontier() - (intervention.rewindEvents < 600 ? 0 : intervention.rewindEvents),
     );
-    const now = recording.timeAt(id, index);
-    const next = index < recording.frontier(id) ? recording.timeAt(id, index + 1) : recording.nextAt(id);
-    const command = selectCommand(recording.viewAt(id, index), protocol, intervention);
-    const result = recording.applyCommand(id, index, selectTime(now, next, intervention), command);
-    if (result.rejection === null) id = result.branch;
+    const now = recording.timeAt(index);
+    const next = index < recording.frontier() ? recording.timeAt(index + 1) : recording.nextAt();
+    const command = selectCommand(recording.viewAt(index), protocol, intervention);
+    recording.applyCommand(index, selectTime(now, next, intervention), command);
   }
-  recording.advance(id, undefined, 50);
+  recording.advance(undefined, 50);
   return recording;
 }
 
 /** Reference implementation: replays from the start. */
-function replayFromStart(recording: Recording, id: number, index: number): Simulation {
+function replayFromStart(recording: Recording, index: number): Simulation {
   const simulation = new Simulation(recording.config, recording.protocol);
-  const { steps } = recording.branch(id);
+  const { steps } = recording;
   let stepIndex = 0;
   while (simulation.index < index) {
     const step = steps[stepIndex];
-    if (step && 'command' in step && step.index === simulation.index) {
+    if (step?.index === simulation.index) {
       simulation.apply(step.command, step.at);
       stepIndex++;
     } else simulation.next();
@@ -66,26 +58,25 @@ function replayFromStart(recording: Recording, id: number, index: number): Simul
 function seekProperty(config: (seed: number) => SimulationConfig, protocol: Protocol) {
   return fc.property(fc.integer(), interventions, seeks, (seed, interventionList, targets) => {
     const recording = buildRecording(config(seed), protocol, interventionList);
-    for (const { branch, fraction } of targets) {
-      const id = branch % recording.branches.length;
-      const index = Math.floor(fraction * recording.frontier(id));
-      const simulation = replayFromStart(recording, id, index);
-      expect(recording.viewAt(id, index)).toEqual(simulation.view());
-      const { trace, entryCounts, times } = recording.branch(id);
+    for (const fraction of targets) {
+      const index = Math.floor(fraction * recording.frontier());
+      const simulation = replayFromStart(recording, index);
+      expect(recording.viewAt(index)).toEqual(simulation.view());
+      const { trace, entryCounts } = recording;
       expect(trace.slice(0, entryCounts.at(index))).toEqual(simulation.trace);
-      expect(times.at(index)).toBe(simulation.now);
+      expect(recording.timeAt(index)).toBe(simulation.now);
     }
   });
 }
 
-it('seeking matches a full replay on every branch of a ring run', () => {
+it('seeking matches a full replay of a ring run', () => {
   fc.assert(
     seekProperty((seed) => ringConfig(seed, 4_000), ring),
     { numRuns: getCaseCount(40) },
   );
 });
 
-it('seeking matches a full replay on every branch of a shop run', () => {
+it('seeking matches a full replay of a shop run', () => {
   fc.assert(
     seekProperty((seed) => shopConfig(seed, 3), shop),
     { numRuns: getCaseCount(80) },

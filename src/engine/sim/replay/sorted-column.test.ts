@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { SortedColumn } from './sorted-column';
 
-it('SortedColumn behaves like an array, and its forks are independent', () => {
+it('SortedColumn behaves like an array, and its copies are independent', () => {
   fc.assert(
     fc.property(
       fc.array(fc.nat(2 ** 40), { maxLength: 50 }),
@@ -17,12 +17,12 @@ it('SortedColumn behaves like an array, and its forks are independent', () => {
         });
         const column = SortedColumn.of(...numbers.slice(0, 3));
         for (const n of numbers.slice(3)) column.push(n);
-        const fork = column.fork(Math.min(at, numbers.length));
+        const copy = column.copyPrefix(Math.min(at, numbers.length));
         column.push(sum);
-        fork.push(2 ** 41);
+        copy.push(2 ** 41);
         expect(column.length).toBe(numbers.length + 1);
         expect([column.at(at), column.at(-2)]).toEqual([[...numbers, sum].at(at), numbers.at(-1)]);
-        expect(Array.from({ length: fork.length }, (_, i) => fork.at(i))).toEqual([
+        expect(Array.from({ length: copy.length }, (_, i) => copy.at(i))).toEqual([
           ...numbers.slice(0, at),
           2 ** 41,
         ]);

@@ -1,5 +1,5 @@
 /**
- * An append-only list of non-decreasing integers. It is stored in chunks, so appending never copies and forks
+ * An append-only list of non-decreasing integers. It is stored in chunks, so appending moves nothing and copies
  * share their common prefix.
  */
 
@@ -69,7 +69,7 @@ export class SortedColumn implements NumberList {
   }
 
   /** Returns an independent column with the first `count` values. */
-  fork(count: number): SortedColumn {
+  copyPrefix(count: number): SortedColumn {
     const sealedCount = Math.floor(count / CHUNK_SIZE);
     const tail = new Float64Array(CHUNK_SIZE);
     for (let i = sealedCount * CHUNK_SIZE; i < count; i++) tail[i % CHUNK_SIZE] = this.at(i) as number;

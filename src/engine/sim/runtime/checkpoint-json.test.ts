@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { SimulationConfig } from '../config';
 import type { Protocol, Role } from '../protocol';
-import type { Step } from '../replay/branch';
+import type { Step } from '../replay/event-log';
 import { applyInterventions, type Intervention } from '../testing/interventions';
 import { ring, ringConfig } from '../testing/ring-protocol';
 import { getCaseCount } from '../testing/sample.fixture';
@@ -32,7 +32,7 @@ function replayThroughJson(
   while (simulation.index < events) {
     simulation.restore(JSON.parse(JSON.stringify(simulation.checkpoint())), trace);
     const step = steps[stepIndex];
-    if (step && 'command' in step && step.index === simulation.index) {
+    if (step?.index === simulation.index) {
       simulation.apply(step.command, step.at);
       stepIndex++;
     } else simulation.next();

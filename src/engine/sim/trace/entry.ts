@@ -169,7 +169,7 @@ export interface Fold<S> {
   init(): S;
   /** Applies the next entry, mutating `state`. */
   update(state: S, entry: Entry): void;
-  /** Returns an independent copy, for checkpoints and branches. */
+  /** Returns an independent copy, for checkpoints. */
   copy(state: S): S;
 }
 

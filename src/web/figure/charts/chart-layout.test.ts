@@ -75,9 +75,9 @@ function computeMetrics(variant: Variant = {}): Metrics {
   const fold = createMetricsFold(serviceModule, config, getDefaultBucketWidth(service.stop.atUs));
   if (!fold) throw new Error('The service has no meter.');
   const player = createPlayer(variant);
-  player.recording.advance(0, service.stop.atUs);
+  player.recording.advance(service.stop.atUs);
   const state = fold.init();
-  for (const entry of player.recording.branch(0).trace) fold.update(state, entry);
+  for (const entry of player.recording.trace) fold.update(state, entry);
   return getMetricsAt(state, service.stop.atUs);
 }
 

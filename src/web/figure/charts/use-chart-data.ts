@@ -29,10 +29,7 @@ export function useChartData(run: Run): ChartData | null {
   useStateOfRun(run, (s) => s.hasMetrics);
   const metrics = run.metrics();
   const bucketWidthUs = metrics?.widthUs ?? 1;
-  const bucketKey = useStateOfRun(
-    run,
-    (s) => `${s.recordingId} ${s.branch} ${Math.floor(s.at / bucketWidthUs)}`,
-  );
+  const bucketKey = useStateOfRun(run, (s) => `${s.revision} ${Math.floor(s.at / bucketWidthUs)}`);
   // biome-ignore lint/correctness/useExhaustiveDependencies: completed buckets never change.
   return useMemo(
     () =>

@@ -83,7 +83,7 @@ function LinkKnobs({ knobs, effects, getValue, onChange }: LinkKnobsProps) {
 
 export function KnobPanel({ knobs }: { knobs: readonly Knob[] }) {
   const run = useRun();
-  useRunState((s) => `${s.recordingId} ${knobs.map(({ id }) => run.getKnob(id))}`);
+  useRunState((s) => `${s.revision} ${knobs.map(({ id }) => run.getKnob(id))}`);
   const effects = useKnobEffects();
   const getValue = ({ id }: Knob) => run.getKnob(id);
   const onChange = (id: string, value: Scalar) => applyKnob(run, id, value);

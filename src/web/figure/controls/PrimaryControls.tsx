@@ -11,7 +11,7 @@ import { layOutSettings, type SettingsLayout } from './settings-layout';
 /** Runs a scenario action. If the action has been applied and can be undone, offers that instead. */
 function ActionButton({ action }: { action: Action }) {
   const run = useRun();
-  useRunState((s) => `${s.recordingId} ${s.branch} ${s.index}`);
+  useRunState((s) => `${s.revision} ${s.index}`);
   const { command, undo } = action;
   const undoAction = undo === undefined ? undefined : run.scenario.actions.find(({ id }) => id === undo);
   const isApplied =
@@ -68,7 +68,7 @@ interface ControlRowProps {
 
 function ControlRow({ layout, isLab = false, part }: ControlRowProps) {
   const run = useRun();
-  useRunState((s) => s.recordingId);
+  useRunState((s) => s.revision);
   const visibleKnobs = layout.knobs.filter(({ only }) => !only || run.getKnob(only.knob) === only.is);
   if (visibleKnobs.length === 0 && layout.actions.length === 0) return null;
   return (

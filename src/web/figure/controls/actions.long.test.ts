@@ -14,12 +14,10 @@ const MAX_EVENTS = 5_000;
 
 /** Serializes the run, without command entries and without the ids that a command shifts. */
 function serializeRun(player: Player): readonly string[] {
-  const { recording, store } = player;
-  const { branch } = store.getState();
-  recording.advance(branch, undefined, MAX_EVENTS);
-  const entries = recording
-    .branch(branch)
-    .trace.filter(({ type }) => type !== 'command')
+  const { recording } = player;
+  recording.advance(undefined, MAX_EVENTS);
+  const entries = recording.trace
+    .filter(({ type }) => type !== 'command')
     .slice(0, MAX_EVENTS / 2)
     .map((entry) => JSON.stringify({ ...entry, id: 0, event: 0, cause: 0, causes: 0 }));
   // Include node labels, because a node can change state without sending anything, like an eavesdropping

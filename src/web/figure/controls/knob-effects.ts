@@ -34,10 +34,10 @@ export interface KnobEffects {
 /** Returns null without a provider. After a knob change, old results remain until new ones replace them. */
 export function useKnobEffects(): KnobEffects | null {
   const source = useContext(KnobEffectContext);
-  const recordingId = useRunState((s) => s.recordingId);
+  const revision = useRunState((s) => s.revision);
   const [byKnobId, setByKnobId] = useState<ReadonlyMap<string, KnobEffect>>(new Map());
   const [isAnalyzing, setIsAnalyzing] = useState(true);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: analyze again for each new recording.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: analyze again whenever the run changes.
   useEffect(() => {
     if (!source) return;
     setIsAnalyzing(true);
@@ -45,7 +45,7 @@ export function useKnobEffects(): KnobEffects | null {
       if (effect === 'all') setIsAnalyzing(false);
       else setByKnobId((previous) => new Map(previous).set(effect.id, effect));
     });
-  }, [source, recordingId]);
+  }, [source, revision]);
   return source && { isScenarioKnob: source.isScenarioKnob, byKnobId, isAnalyzing };
 }
 

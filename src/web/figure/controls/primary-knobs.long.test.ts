@@ -31,7 +31,7 @@ function getFinalResult(
     player.seek(player.timeScale().end);
     return player.result()?.text ?? '';
   }
-  const { steps } = player.recording.branch(player.store.getState().branch);
+  const { steps } = player.recording;
   return getResult(scenario, module, simulateFullRun(scenario, module, player.variant, steps))?.text ?? '';
 }
 

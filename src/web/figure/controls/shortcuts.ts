@@ -34,8 +34,8 @@ function findAction(event: KeyboardEvent, run: Run, isOnButton: boolean): (() =>
   if (event.altKey) return undefined;
   if (event.ctrlKey || event.metaKey) {
     const key = getShortcutKey(event);
-    if (key === 'y' || (key === 'z' && event.shiftKey)) return () => run.redo();
-    return key === 'z' ? () => run.undo() : undefined;
+    if (key === 'y' || (key === 'z' && event.shiftKey)) return () => run.tries?.redo();
+    return key === 'z' ? () => run.tries?.undo() : undefined;
   }
   switch (event.key) {
     case ' ':

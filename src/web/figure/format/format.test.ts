@@ -20,10 +20,10 @@ const reply = { from: 'payment', to: 'browser' };
 
 function recordRun(variant: Variant = {}): Recording {
   const recording = new Recording(buildConfig(sampleScenario, module, variant), module.protocol);
-  recording.advance(0);
+  recording.advance();
   return recording;
 }
-const getTrace = (variant: Variant = {}): readonly Entry[] => recordRun(variant).branch(0).trace;
+const getTrace = (variant: Variant = {}): readonly Entry[] => recordRun(variant).trace;
 const asCommand = (fields: object) => fields as Command;
 const createScript = (...items: { at: number; command: object }[]) => ({ script: items }) as Variant;
 const formatEntriesOfType = (trace: readonly Entry[], type: Entry['type']) =>
@@ -172,7 +172,7 @@ describe('formatEntry', () => {
   });
 });
 
-describe('commands and branches', () => {
+describe('commands', () => {
   test('uses the labels of the matching knobs and actions', () => {
     expect(formatCommand(asCommand({ verb: 'set', param: 'timeoutUs', value: 90_000 }), context)).toBe(
       'set browser timeout to 90 ms',
@@ -204,7 +204,7 @@ describe('commands and branches', () => {
 
 test('formatSnapshot lists node states and messages in flight', () => {
   const recording = recordRun();
-  const view = recording.viewAt(0, recording.indexAt(0, 34_000));
+  const view = recording.viewAt(recording.indexAt(34_000));
   const text = describeState(view, [], context, 34_000);
   expect(text).toBe(
     'At 34 ms. browser: waiting; payment: 0 charges. On the way: charge request from browser to payment.',

@@ -10,6 +10,7 @@ import {
   type TimedCommand,
 } from '#/engine/scenario/faults';
 import type { Result } from '#/engine/scenario/result';
+import type { KnobValues } from '#/web/player';
 import { cx, Notice } from '#/web/ui';
 import { formatNode } from '../format/names';
 import { formatTime } from '../format/time';
@@ -34,9 +35,8 @@ interface TableState {
 /** Computes the cells in a worker, again whenever the settings change. */
 function useFailureTable(isActive: boolean): TableState {
   const run = useRun();
-  // The settings change only together with the recording.
-  const recordingId = useRunState((state) => state.recordingId);
-  const [state, setState] = useState<TableState & { readonly run: Run; readonly recordingId: number }>();
+  const knobs = useRunState(run.knobOverrides);
+  const [state, setState] = useState<TableState & { readonly run: Run; readonly knobs: KnobValues }>();
   useEffect(() => {
     if (!isActive) return;
     const controller = new AbortController();
@@ -44,7 +44,7 @@ function useFailureTable(isActive: boolean): TableState {
     let table: Table | null = null;
     const update = (newTable: Table | null, error: string | null = null) => {
       table = newTable;
-      if (!signal.aborted) setState({ run, recordingId, table, error });
+      if (!signal.aborted) setState({ run, knobs, table, error });
     };
     const compute = () =>
       run
@@ -55,8 +55,8 @@ function useFailureTable(isActive: boolean): TableState {
       clearTimeout(timer);
       controller.abort();
     };
-  }, [run, recordingId, isActive]);
-  return state?.run === run && state.recordingId === recordingId ? state : { table: null, error: null };
+  }, [run, knobs, isActive]);
+  return state?.run === run && state.knobs === knobs ? state : { table: null, error: null };
 }
 
 function Summary({ table }: { table: Table }) {

@@ -8,8 +8,8 @@ import { getLatestEntries } from './LogPanel';
 
 const module = await loadProtocol('rpc');
 const recording = new Recording(buildConfig(sampleScenario, module), module.protocol);
-recording.advance(0);
-const { trace } = recording.branch(0);
+recording.advance();
+const { trace } = recording;
 
 describe('getLatestEntries', () => {
   test('returns the latest notable entries and whether there are more', () => {

@@ -34,7 +34,7 @@ function VerdictBadge({ property, hasEnded }: { property: PropertyVerdict; hasEn
 export function useResult() {
   const run = useRun();
   const hasMetrics = useHasMetrics();
-  useRunState((s) => `${s.recordingId} ${s.branch} ${s.index} ${s.hasEnded}`);
+  useRunState((s) => `${s.revision} ${s.index} ${s.hasEnded}`);
   const isSeeking = useRunState((s) => (s.seekTarget ?? null) !== null);
   return { result: run.result(hasMetrics), isSeeking };
 }

@@ -174,7 +174,7 @@ export function Scrubber({ hasMarkers, violationAt }: ScrubberProps) {
   const run = useRun();
   const boxRef = useRef<HTMLDivElement>(null);
   const inputRef = useRef<HTMLInputElement>(null);
-  useRunState((s) => `${s.recordingId} ${s.branch} ${run.userCommands().length} ${s.narration === 'off'}`);
+  useRunState((s) => `${s.revision} ${run.userCommands().length} ${s.narration === 'off'}`);
   // The input follows only while the run stands, because changing it costs a layout.
   const restingAt = useRunState((s) => (s.mode === 'playing' ? null : s.at));
   const getShare = (at: number) => clamp(run.timeScale().msAt(at) / run.timeScale().lengthMs);
@@ -186,7 +186,7 @@ export function Scrubber({ hasMarkers, violationAt }: ScrubberProps) {
       path(circlePath(head, PLAYHEAD_SIZE / 2 - 1), { fill: '--ink' }),
     ];
   };
-  const isUnchanged = useRunState((s) => s.recordingId === 0 && s.branch === 0);
+  const isUnchanged = useRunState(run.isOriginal);
   const at = restingAt ?? run.store.getState().at;
   const getPosition = (us: number) => Math.round(getShare(us) * POSITIONS);
   /** Keys move from the input's value, which lags while the run plays. */

@@ -65,8 +65,7 @@ function RepairButton({ onRepair }: { onRepair: () => void }) {
   const run = useRun();
   // Faults change only with pinned entries, so this is cheap between them.
   const key = useRunState(
-    (s) =>
-      `${s.recordingId} ${s.branch} ${run.pinnedEntries().at(-1)?.id} ${s.hasEnded} ${s.narration === 'off'}`,
+    (s) => `${s.revision} ${run.pinnedEntries().at(-1)?.id} ${s.hasEnded} ${s.narration === 'off'}`,
   );
   const cache = useRef({ key: '', hasFaults: false });
   const getRepairs = () => listRepairs(createStageModel(run, 'wide'));

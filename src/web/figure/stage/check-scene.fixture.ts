@@ -18,7 +18,7 @@ const MIN_FLIGHT_LENGTH = 80;
 
 /** Seeks without animation frames, however far the target is. */
 export function seek(run: Player, at: number): void {
-  run.recording.advance(run.store.getState().branch, at);
+  run.recording.advance(at);
   run.seek(at);
 }
 

@@ -40,8 +40,8 @@ function simulate(run: Run, commands: readonly TimedCommand[], untilUs: Micros):
   const { config, protocol } = run.recording;
   const recording = new PlayerRecording(config, protocol);
   recording.schedule(retimeCommands(config, protocol, commands));
-  recording.advance(0, untilUs, MAX_EVENTS);
-  return recording.traceAt(0, recording.frontier(0));
+  recording.advance(untilUs, MAX_EVENTS);
+  return recording.traceAt(recording.frontier());
 }
 
 /** Returns the name by which a crash can wait for the handler that this entry starts, or null. */

@@ -266,9 +266,9 @@ export const formatOffset = (offsetUs: Micros): string =>
 
 /** Returns the faults and repairs that the scenario's script makes in this try. While a story tells of them, none. */
 export function listScriptedFaults(run: Run): readonly EntryOf<'command'>[] {
-  const { narration, branch } = run.store.getState();
+  const { narration } = run.store.getState();
   if (!run.tries || narration !== 'off' || run.narrationStops.length === 0) return [];
-  const { steps } = run.recording.branch(branch);
+  const { steps } = run.recording;
   return (run.lookahead()?.history ?? []).flatMap((item) =>
     item.type === 'command' && item.rejection === null && !steps.some(({ index }) => index + 1 === item.event)
       ? item

@@ -231,9 +231,9 @@ describe('tries', () => {
   it('undoes and redoes a change', async () => {
     const { run, click, getCommands } = await setUp('neither');
     click(PAYMENT);
-    run.undo();
+    run.tries?.undo();
     expect(getCommands()).toEqual([]);
-    run.redo();
+    run.tries?.redo();
     expect(getCommands()).toEqual(['crash 24']);
   });
 
@@ -314,10 +314,10 @@ describe('a steady run', () => {
     expect(run.now()).toBeGreaterThan(run.scenario.stop.atUs);
     expect(run.store.getState().earliestIndex).toBeGreaterThan(0);
     expect(getServed(run)).toBe(0);
-    const { recordingId } = run.store.getState();
+    const { recording } = run;
     run.setKnobs({ retries: 0 });
     play(15_000);
-    expect(run.store.getState().recordingId).toBe(recordingId);
+    expect(run.recording).toBe(recording);
     expect(getServed(run)).toBe(100);
   });
 

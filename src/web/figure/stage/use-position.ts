@@ -13,13 +13,13 @@ export function usePosition(): string {
   const run = useRun();
   const periodMs = run.scene?.sampleEvery === 1 ? FULL_STREAM_PERIOD_MS : STREAM_PERIOD_MS;
   const periodUs = run.scene?.sampleEvery ? (periodMs * run.scenario.playbackUsPerSecond) / 1000 : 0;
-  return useRunState(({ recordingId, branch, index, at, mode, hasEnded }) => {
+  return useRunState(({ revision, index, at, mode, hasEnded }) => {
     const isCoarse = periodUs > 0 && mode === 'playing';
     const position = isCoarse
       ? `${Math.floor(at / periodUs)} ${run.pinnedEntries().at(-1)?.id} ${run.scene?.getRedrawKey?.(run.view())}`
       : periodUs > 0
         ? `${index} ${at}`
         : index;
-    return `${recordingId} ${branch} ${position} ${hasEnded}`;
+    return `${revision} ${position} ${hasEnded}`;
   });
 }

@@ -49,12 +49,12 @@ export function getRunContent(run: Run): RunContent {
 }
 
 export function useRunContent(run: Run): RunContent {
-  const key = useStateOfRun(run, ({ recordingId, branch, index }) => {
+  const key = useStateOfRun(run, ({ revision, index }) => {
     const window = getWindow(run);
     const harm = run
       .result()
       .harmed.map((subject) => ('index' in subject ? subject.index : `${subject.node} ${subject.id}`));
-    return [recordingId, branch, run.userCommands().length, window && [index, window.to], harm].join();
+    return [revision, run.userCommands().length, window && [index, window.to], harm].join();
   });
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key tracks the run's trace and result.
   return useMemo(() => getRunContent(run), [run, key]);

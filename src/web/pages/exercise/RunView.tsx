@@ -27,7 +27,7 @@ export const getNodeName = ({ exercise }: ShownRun, node: string): string =>
 /** Returns the run with the faults that the player has now. */
 export const getEditedRun = ({ run }: ShownRun, player: Player): ExerciseRun => ({
   ...run,
-  steps: player.recording.commandSteps(player.store.getState().branch),
+  steps: player.userCommands(),
 });
 
 function RunError({ message }: { message: string }) {
@@ -42,11 +42,11 @@ function RunError({ message }: { message: string }) {
 
 /** The live figure. After each try, its caption says which of the faults cause the result. */
 function RunFigure({ slug, shown, player }: { slug: string; shown: ShownRun; player: Player }) {
-  const endedRunKey = useStateOfRun(player, (s) => s.hasEnded && `${s.recordingId} ${s.branch}`);
+  const endedRevision = useStateOfRun(player, (s) => (s.hasEnded ? s.revision : null));
   const [cause, setCause] = useState('');
   useEffect(() => {
     setCause('');
-    if (!endedRunKey || player.result().status === 'ok') return;
+    if (endedRevision === null || player.result().status === 'ok') return;
     const controller = new AbortController();
     const { steps } = getEditedRun(shown, player);
     runCode(
@@ -59,7 +59,7 @@ function RunFigure({ slug, shown, player }: { slug: string; shown: ShownRun; pla
       () => {},
     );
     return () => controller.abort();
-  }, [endedRunKey, slug, shown, player]);
+  }, [endedRevision, slug, shown, player]);
   return (
     <Figure
       run={player}

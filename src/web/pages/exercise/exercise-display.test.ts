@@ -17,7 +17,7 @@ async function playFailure(slug: string): Promise<Player> {
 }
 
 function listWrongRows(player: Player, atUs: number): string[] {
-  player.recording.advance(0, atUs);
+  player.recording.advance(atUs);
   player.seek(atUs);
   return player.scene
     .draw(player.sceneRun('wide'))
@@ -52,9 +52,9 @@ describe('the result', () => {
       steps: [{ index: 0, at: 0, command }],
       ticker: nullTicker,
     });
-    player.recording.advance(0, scenario.stop.atUs);
+    player.recording.advance(scenario.stop.atUs);
     player.seek(scenario.stop.atUs);
-    const { steps } = player.recording.branch(0);
+    const { steps } = player.recording;
     const { status, detail } = explainResult({ scenario, steps }, module, player.result(false));
     expect(status).toBe('violated');
     return detail;

@@ -66,7 +66,7 @@ function ComponentSamples() {
       <section aria-label="Notices">
         <h3>Notices</h3>
         <Notice tone="info" title="For your information">
-          A branch was made.
+          The run was saved.
         </Notice>
         <Notice tone="warning" title="That run cannot be shown">
           The scenario has changed since this link was made.

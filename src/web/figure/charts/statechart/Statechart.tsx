@@ -82,7 +82,7 @@ export interface StatechartProps {
 
 export function Statechart({ chart }: StatechartProps) {
   const run = useRun();
-  useRunState((s) => `${s.recordingId} ${s.branch} ${s.index}`);
+  useRunState((s) => `${s.revision} ${s.index}`);
   const [selected, setSelected] = useState<string | null>(null);
   const layout = useMemo(() => layoutStatechart(chart.graph), [chart]);
   const machines = chart.getInstances(run.view());
@@ -163,12 +163,12 @@ function StateList({ chart, machine }: { chart: StatechartDefinition; machine: M
 function StateChangeList({ chart, machine }: { chart: StatechartDefinition; machine: MachineInstance }) {
   const run = useRun();
   const selected = useRunState((s) => s.selectedEntryId);
-  const branchKey = useRunState((s) => `${s.recordingId} ${s.branch}`);
+  const revision = useRunState((s) => s.revision);
   const { node, version, lastTransition } = machine;
   // biome-ignore lint/correctness/useExhaustiveDependencies: `version` increases with each state change.
   const changes = useMemo(
     () => getStateChanges(chart, run.trace(), node, MAX_STATE_CHANGES, run.metrics()),
-    [chart, run, node, version, lastTransition === null, branchKey],
+    [chart, run, node, version, lastTransition === null, revision],
   );
   if (changes.length === 0)
     return <p className={cx(styles.description, styles.stateChanges)}>No state changes yet.</p>;

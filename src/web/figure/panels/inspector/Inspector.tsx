@@ -31,7 +31,7 @@ export function Inspector({ nodeId }: { nodeId: NodeId }) {
 function StateDescription() {
   const run = useRun();
   const [snapshot, setSnapshot] = useState<{ text: string; position: string } | null>(null);
-  const position = useRunState((s) => `${s.recordingId} ${s.branch} ${s.index}`);
+  const position = useRunState((s) => `${s.revision} ${s.index}`);
   const describe = () => {
     const { at } = run.store.getState();
     setSnapshot({ text: describeState(run.view(), run.operations(), run, at), position });

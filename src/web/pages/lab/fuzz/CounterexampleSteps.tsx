@@ -116,7 +116,7 @@ export function CausalSteps({
 /** Describes each event by its first trace entry. */
 function describeEvents(player: Player, eventIndices: readonly number[]): readonly StepItem[] {
   const firstEntries = new Map<number, Entry>();
-  for (const entry of player.recording.traceAt(0, eventIndices.at(-1) ?? 0)) {
+  for (const entry of player.recording.traceAt(eventIndices.at(-1) ?? 0)) {
     if (entry.type !== 'note' && !firstEntries.has(entry.event)) firstEntries.set(entry.event, entry);
   }
   return eventIndices.flatMap((eventIndex) => {
@@ -148,6 +148,6 @@ function Steps({ seekToEvent, name, player, items }: StepsProps) {
 
 /** Marks the step that the figure is showing. */
 function CurrentMarker({ eventIndex, player }: { eventIndex: number; player: Player }) {
-  const isCurrent = useStateOfRun(player, (state) => state.index === eventIndex && state.branch === 0);
+  const isCurrent = useStateOfRun(player, (state) => state.index === eventIndex && player.isOriginal());
   return <span className={cx(styles.marker, isCurrent && styles.current)}>{isCurrent && 'here'}</span>;
 }

@@ -49,8 +49,9 @@ export function CounterexampleView({
       title.current?.focus();
   }, [takesFocus]);
   const seekToEvent = (eventIndex: number, entryId?: number): void => {
-    player?.pause();
-    player?.goTo(0, eventIndex);
+    // The event's position is that of the counterexample, without the user's changes.
+    if (player && !player.isOriginal()) player.load(steps, {});
+    player?.goTo(eventIndex);
     player?.select(entryId ?? null);
     figure.current?.scrollIntoView({ block: 'nearest' });
   };

@@ -51,10 +51,10 @@ function DigestMismatchNotice({ player, payload }: DigestMismatchNoticeProps) {
     if (!player || !payload) return;
     const { cursor, digest } = payload;
     const compareDigests = () => {
-      const { recordingId, frontier } = player.store.getState();
-      if (recordingId !== 0 || frontier < cursor.index) return;
+      const { revision, frontier } = player.store.getState();
+      if (revision !== 0 || frontier < cursor.index) return;
       unsubscribe();
-      setMismatch(formatDigest(player.recording.viewAt(0, cursor.index).digest) !== digest);
+      setMismatch(formatDigest(player.recording.viewAt(cursor.index).digest) !== digest);
     };
     const unsubscribe = player.store.subscribe(compareDigests);
     compareDigests();
@@ -323,11 +323,11 @@ function useAutoSave(player: Player | null, save: (player: Player) => void): voi
   useEffect(() => {
     if (!player) return;
     let lastSavedKey = '';
-    return player.store.subscribe(({ isComplete, index, frontier, branch, recordingId }) => {
-      const positionKey = `${recordingId} ${branch} ${index}`;
+    return player.store.subscribe(({ isComplete, index, frontier, revision }) => {
+      const positionKey = `${revision} ${index}`;
       if (!isComplete || index < frontier || positionKey === lastSavedKey) return;
       lastSavedKey = positionKey;
-      if (player.recording.branch(branch).steps.length > 0) latestSave.current(player);
+      if (player.recording.steps.length > 0) latestSave.current(player);
     });
   }, [player]);
 }

@@ -26,10 +26,7 @@ function analyzeKnobs(player: Player, client: SimulationClient, listener: Listen
     // Any setting may matter later in an endless run.
     if (player.isEndless) return fail();
     const { scenario, variant = {} } = player.options;
-    const { steps } = player.recording.branch(player.store.getState().branch);
-    const script = steps.flatMap((step) =>
-      'command' in step ? [{ at: step.at, command: step.command }] : [],
-    );
+    const script = player.userCommands().map(({ at, command }) => ({ at, command }));
     const request = { scenario, variant, knobs: player.knobOverrides(), script };
     client
       .run('findIneffectiveKnobs', request, { signal, onProgress: listener })

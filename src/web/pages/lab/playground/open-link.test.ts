@@ -16,11 +16,9 @@ const { content } = parseContent({
 const scenario = content.scenarios.home as NonNullable<typeof content.scenarios.home>;
 const module = await loadProtocol('failure-detector');
 const { recording } = new Player({ scenario, module, ticker: nullTicker });
-recording.advance(0, 500_000);
-const index = recording.frontier(0);
-const link = encodeLink(
-  createPayload({ scenario, module, recording, branch: 0, index, at: 500_000 }),
-) as string;
+recording.advance(500_000);
+const index = recording.frontier();
+const link = encodeLink(createPayload({ scenario, module, recording, index, at: 500_000 })) as string;
 
 it('opens a link with or without a worker', async () => {
   for (const client of [createTestClient(jobs).client, undefined]) {

@@ -151,13 +151,13 @@ export function Intro({ children }: IntroProps) {
 function useSaveIntroRun(): void {
   const { introPlayer, dispatch } = useLesson();
   useEffect(() => {
-    let { index, recordingId } = introPlayer.store.getState();
+    let { index, revision } = introPlayer.store.getState();
     let isTouched = false;
     let lastSavedJson = '';
     return introPlayer.store.subscribe((state, previous) => {
-      const { index: nextIndex, recordingId: nextRecordingId, mode } = state;
-      if (nextIndex === index && nextRecordingId === recordingId) return;
-      [index, recordingId] = [nextIndex, nextRecordingId];
+      const { index: nextIndex, revision: nextRevision, mode } = state;
+      if (nextIndex === index && nextRevision === revision) return;
+      [index, revision] = [nextIndex, nextRevision];
       if (state.isAnimatingOpening || previous.isAnimatingOpening) return;
       if (!isTouched) {
         isTouched = true;

@@ -11,7 +11,7 @@ import styles from './LessonFailureTable.module.css';
 export function LessonFailureTable() {
   const { scenario, module } = useLesson().simulator;
   const player = usePlayer({ scenario, module });
-  useStateOfRun(player, (state) => state.recordingId);
+  useStateOfRun(player, (state) => state.revision);
   const ref = useRef<HTMLDivElement>(null);
   const tableRef = useRef<HTMLDivElement>(null);
   const isVisible = useHasBeenVisible(tableRef);

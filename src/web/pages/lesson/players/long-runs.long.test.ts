@@ -63,8 +63,8 @@ it('steps through a story in a run that is too long to simulate ahead', () => {
 
 it('opens a link to a position after more than 20,000 events', async () => {
   const player = new Player({ scenario, module, ticker: nullTicker, opening: { atUs: 0 } });
-  player.recording.advance(0, undefined, 25_000);
-  player.goTo(0, player.recording.frontier(0));
+  player.recording.advance(undefined, 25_000);
+  player.goTo(player.recording.frontier());
   const { index } = player.store.getState();
   expect(index).toBeGreaterThan(20_000);
   const { content } = parseContent({ lessons: [], scenarios: [{ source: 'lesson', data }] });

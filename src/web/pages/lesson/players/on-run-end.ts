@@ -7,18 +7,17 @@ export function onRunEnd(
   player: Player,
   listener: (run: FinishedRun, savedRun: SavedRun) => void,
 ): () => void {
-  let lastEndKey = '';
+  let reportedRevision: number | null = null;
   const checkEnd = (): void => {
-    const { hasEnded, branch, recordingId, mode } = player.store.getState();
+    const { hasEnded, revision, mode } = player.store.getState();
     if (!hasEnded || mode === 'seeking') {
-      if (!hasEnded) lastEndKey = '';
+      if (!hasEnded) reportedRevision = null;
       return;
     }
-    const endKey = `${recordingId}:${branch}:${player.recording.branch(branch).steps.length}`;
-    if (endKey === lastEndKey) return;
+    if (revision === reportedRevision) return;
     const result = getRunResult(player);
     if (!result) return;
-    lastEndKey = endKey;
+    reportedRevision = revision;
     listener(result, toSavedRun(player));
   };
   checkEnd();

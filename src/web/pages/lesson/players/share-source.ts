@@ -1,7 +1,7 @@
 import type { ShareSource } from '#/web/figure';
 import type { Player } from '#/web/player';
 
-/** Returns the `#s=…` fragment for the current branch and position, or null if the run doesn't fit into a link. */
+/** Returns the `#s=…` fragment for the current run and position, or null if the run doesn't fit into a link. */
 async function createLinkHash(player: Player): Promise<string | null> {
   const { createShareLink } = await import('./encode-link');
   return createShareLink(player);

@@ -1,5 +1,5 @@
 /**
- * One timeline of a recording: its steps, its retained trace, and the checkpoints used for seeking. A
+ * The data of a recording: its steps, its retained trace, and the checkpoints used for seeking. A
  * position is a count of events, and the frontier is the furthest position simulated so far.
  */
 
@@ -7,14 +7,15 @@ import type { Command } from '../faults/command';
 import { type SimulationState, sizeOfState } from '../runtime/state';
 import { type Entry, isPinned } from '../trace/entry';
 import type { HistoryEvent } from '../trace/run-history';
-import type { Choice } from '../untimed/untimed-simulation';
 import type { Micros } from '../values';
 import { SortedColumn } from './sorted-column';
 
-/** An input to a run, applied after `index` events: a command at a virtual time, or a choice in an untimed run. */
-export type Step =
-  | { readonly index: number; readonly at: Micros; readonly command: Command }
-  | { readonly index: number; readonly choice: Choice };
+/** An input to a run: a command that is applied after `index` events, at a virtual time. */
+export interface Step {
+  readonly index: number;
+  readonly at: Micros;
+  readonly command: Command;
+}
 
 export interface Checkpoint {
   readonly index: number;
@@ -25,15 +26,9 @@ export interface Checkpoint {
   foldState: unknown;
 }
 
-export interface Branch {
-  readonly id: number;
-  readonly parent: number | null;
-  /** The number of events shared with the parent. */
-  readonly forkedAt: number;
-  /** The command that was applied or undone to create this branch. Null for the root branch. */
-  readonly cause: { readonly command: Command; readonly at: Micros; readonly isUndo: boolean } | null;
+export interface EventLog {
   readonly steps: Step[];
-  /** True if `Recording.forgetBefore` has dropped steps, so that the branch can't be replayed from its start. */
+  /** True if `Recording.forgetBefore` has dropped steps, so that the run can't be replayed from its start. */
   hasForgottenSteps: boolean;
   /** The entries up to the frontier. Long runs retain only a suffix; see `firstEntryId`. */
   readonly trace: Entry[];
@@ -60,16 +55,12 @@ const MAX_CHECKPOINT_VALUES = 4_000_000;
 /** Large states are checkpointed less often, so that copying stays a small share of the run time. */
 const EVENTS_PER_VALUE = 0.05;
 
-export function createRootBranch(
+export function createEventLog(
   trace: readonly Entry[],
   history: readonly HistoryEvent[],
   state: SimulationState,
-): Branch {
+): EventLog {
   return {
-    id: 0,
-    parent: null,
-    forkedAt: 0,
-    cause: null,
     steps: [],
     hasForgottenSteps: false,
     trace: [...trace],
@@ -85,29 +76,18 @@ export function createRootBranch(
 }
 
 /**
- * Creates a branch that shares the first `index` events with `from`.
+ * Returns a copy of the first `index` events of a log.
  * @param trace The retained entries up to `index`.
  */
-export function forkBranch(
-  from: Branch,
-  id: number,
-  index: number,
-  cause: Branch['cause'],
-  trace: Entry[],
-  foldState: unknown,
-): Branch {
+export function sliceEventLog(from: EventLog, index: number, trace: Entry[], foldState: unknown): EventLog {
   return {
-    id,
-    parent: from.id,
-    forkedAt: index,
-    cause,
     steps: from.steps.filter((step) => step.index < index),
     hasForgottenSteps: from.hasForgottenSteps,
     trace,
     pinnedEntries: from.pinnedEntries.filter((entry) => entry.event <= index),
     history: from.history.filter(({ event }) => event <= index),
-    entryCounts: from.entryCounts.fork(index + 1),
-    times: from.times.fork(index + 1),
+    entryCounts: from.entryCounts.copyPrefix(index + 1),
+    times: from.times.copyPrefix(index + 1),
     checkpoints: from.checkpoints.filter((c) => c.index <= index),
     checkpointSpacing: from.checkpointSpacing,
     nextCheckpointAt: index,
@@ -116,32 +96,32 @@ export function forkBranch(
 }
 
 /** Returns whether a checkpoint should be taken at this position. */
-export const isCheckpointDue = ({ checkpointSpacing, nextCheckpointAt }: Branch, index: number): boolean =>
+export const isCheckpointDue = ({ checkpointSpacing, nextCheckpointAt }: EventLog, index: number): boolean =>
   index % checkpointSpacing === 0 && index >= nextCheckpointAt;
 
 /** Adds a checkpoint at the frontier, and thins out the checkpoints if they exceed the limits. */
 export function addCheckpoint(
-  branch: Branch,
+  log: EventLog,
   index: number,
   state: SimulationState,
   foldState: unknown,
 ): void {
   const size = sizeOfState(state);
-  branch.checkpoints.push({ index, state, size, foldState });
-  branch.nextCheckpointAt = index + Math.floor(size * EVENTS_PER_VALUE);
+  log.checkpoints.push({ index, state, size, foldState });
+  log.nextCheckpointAt = index + Math.floor(size * EVENTS_PER_VALUE);
   for (;;) {
-    const totalSize = branch.checkpoints.reduce((sum, checkpoint) => sum + checkpoint.size, 0);
-    const isWithinLimits = branch.checkpoints.length <= MAX_CHECKPOINTS && totalSize <= MAX_CHECKPOINT_VALUES;
-    if (isWithinLimits || branch.checkpoints.length < 3) return;
-    branch.checkpointSpacing *= 2;
-    branch.checkpoints = branch.checkpoints.filter(
-      (checkpoint, i) => i === 0 || checkpoint.index % branch.checkpointSpacing === 0,
+    const totalSize = log.checkpoints.reduce((sum, checkpoint) => sum + checkpoint.size, 0);
+    const isWithinLimits = log.checkpoints.length <= MAX_CHECKPOINTS && totalSize <= MAX_CHECKPOINT_VALUES;
+    if (isWithinLimits || log.checkpoints.length < 3) return;
+    log.checkpointSpacing *= 2;
+    log.checkpoints = log.checkpoints.filter(
+      (checkpoint, i) => i === 0 || checkpoint.index % log.checkpointSpacing === 0,
     );
   }
 }
 
 /** Returns the last checkpoint at or before a position. */
-export function findCheckpoint({ checkpoints }: Branch, index: number): Checkpoint {
+export function findCheckpoint({ checkpoints }: EventLog, index: number): Checkpoint {
   let low = 0;
   let high = checkpoints.length - 1;
   while (low < high) {
@@ -151,6 +131,3 @@ export function findCheckpoint({ checkpoints }: Branch, index: number): Checkpoi
   }
   return checkpoints[low] as Checkpoint;
 }
-
-/** Returns the last position at or before a virtual time. */
-export const indexAt = (branch: Pick<Branch, 'times'>, at: Micros): number => branch.times.findLastAtMost(at);
