@@ -1,10 +1,8 @@
 import { useCallback, useSyncExternalStore } from 'react';
-import type { PlayerState } from '#/web/player';
+import { getPositionKey } from '#/web/player';
 import { useRun } from './run';
 
 const THROTTLE_MS = 300;
-
-const getPositionKey = ({ revision, index }: PlayerState): string => `${revision} ${index}`;
 
 /**
  * Re-renders when the position changes: at most every 300 ms while the run plays or seeks, and immediately

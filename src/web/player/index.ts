@@ -15,5 +15,6 @@ export type { KnobValues, PlayerOptions } from './session';
 export { createShareLink } from './share-link';
 export { EFFECT_MS } from './stage-time-scale';
 export type { Painter, PlayedTry, PlayerState, Speed } from './store';
+export { getPositionKey } from './store';
 export type { TimeScale } from './time-scale';
 export { getTryKey, type Tries } from './tries';

@@ -89,6 +89,9 @@ export interface PlayerState {
   readonly tries: readonly PlayedTry[];
 }
 
+/** Identifies the events before the cursor. */
+export const getPositionKey = ({ revision, index }: PlayerState): string => `${revision} ${index}`;
+
 const INITIAL_STATE: PlayerState = {
   mode: 'paused',
   revision: 0,

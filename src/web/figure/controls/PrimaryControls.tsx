@@ -2,6 +2,7 @@
 
 import { useMemo } from 'react';
 import type { Action } from '#/engine/scenario/schema/scenario';
+import { getPositionKey } from '#/web/player';
 import { Button, cx } from '#/web/ui';
 import { useRun, useRunState } from '../run';
 import styles from './PrimaryControls.module.css';
@@ -11,7 +12,7 @@ import { layOutSettings, type SettingsLayout } from './settings-layout';
 /** Runs a scenario action. If the action has been applied and can be undone, offers that instead. */
 function ActionButton({ action }: { action: Action }) {
   const run = useRun();
-  useRunState((s) => `${s.revision} ${s.index}`);
+  useRunState(getPositionKey);
   const { command, undo } = action;
   const undoAction = undo === undefined ? undefined : run.scenario.actions.find(({ id }) => id === undo);
   const isApplied =

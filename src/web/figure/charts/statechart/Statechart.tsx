@@ -5,6 +5,7 @@ import type { MachineInstance, Statechart as StatechartDefinition } from '#/engi
 import type { Metrics } from '#/engine/scenario/metrics/buckets';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Entry, Micros, NodeId } from '#/engine/sim';
+import { getPositionKey } from '#/web/player';
 import { cx } from '#/web/ui';
 import { formatNode } from '../../format/names';
 import { formatTime } from '../../format/time';
@@ -82,7 +83,7 @@ export interface StatechartProps {
 
 export function Statechart({ chart }: StatechartProps) {
   const run = useRun();
-  useRunState((s) => `${s.revision} ${s.index}`);
+  useRunState(getPositionKey);
   const [selected, setSelected] = useState<string | null>(null);
   const layout = useMemo(() => layoutStatechart(chart.graph), [chart]);
   const machines = chart.getInstances(run.view());

@@ -2,6 +2,7 @@
 
 import { useState } from 'react';
 import type { NodeId } from '#/engine/sim';
+import { getPositionKey } from '#/web/player';
 import { Button } from '#/web/ui';
 import { describeState } from '../../format/describe-state';
 import { formatNode } from '../../format/names';
@@ -31,7 +32,7 @@ export function Inspector({ nodeId }: { nodeId: NodeId }) {
 function StateDescription() {
   const run = useRun();
   const [snapshot, setSnapshot] = useState<{ text: string; position: string } | null>(null);
-  const position = useRunState((s) => `${s.revision} ${s.index}`);
+  const position = useRunState(getPositionKey);
   const describe = () => {
     const { at } = run.store.getState();
     setSnapshot({ text: describeState(run.view(), run.operations(), run, at), position });

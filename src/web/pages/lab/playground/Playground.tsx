@@ -19,6 +19,7 @@ import { formatTime, type ShareSource } from '#/web/figure';
 import { SearchButton } from '#/web/pages/course/SearchButton';
 import {
   createShareLink,
+  getPositionKey,
   isTooLongToSave,
   loadSavedRun,
   type Player,
@@ -323,8 +324,9 @@ function useAutoSave(player: Player | null, save: (player: Player) => void): voi
   useEffect(() => {
     if (!player) return;
     let lastSavedKey = '';
-    return player.store.subscribe(({ isComplete, index, frontier, revision }) => {
-      const positionKey = `${revision} ${index}`;
+    return player.store.subscribe((state) => {
+      const { isComplete, index, frontier } = state;
+      const positionKey = getPositionKey(state);
       if (!isComplete || index < frontier || positionKey === lastSavedKey) return;
       lastSavedKey = positionKey;
       if (player.recording.steps.length > 0) latestSave.current(player);
