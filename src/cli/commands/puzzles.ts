@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { readCourse } from '#/course/node/read-course';
 import { getSolutionsPath, readPuzzles } from '#/course/node/read-puzzles';
-import { auditBreak } from '#/course/puzzles/audit-break';
+import { auditBreak, measureRandomPlay } from '#/course/puzzles/audit-break';
 import { findOutlook, startBreak } from '#/course/puzzles/break';
 import { computeSolution } from '#/course/puzzles/compute-solution';
 import { isAttack, listDesigns, startAttack } from '#/course/puzzles/defend';
@@ -30,7 +30,8 @@ const formatPlay = (play: Play): readonly string[] =>
 
 function reportBreak(loaded: LoadedPuzzle<BreakPuzzle>): Report {
   const { puzzle, module, solution } = loaded;
-  const { states, randomWinRate, maxPiles, fix, examples, problems } = auditBreak(loaded);
+  const { randomWinRate, maxPiles } = measureRandomPlay(loaded);
+  const { states, fix, examples, problems } = auditBreak(loaded);
   const lines = [
     `  Par ${solution.moves.length}, ${states} positions, up to ${maxPiles} piles. Random play wins ${formatPercent(randomWinRate)}.`,
     ...(fix ? [`  With the fix: ${fix.outcome}, ${fix.states} positions.`] : []),

@@ -72,10 +72,6 @@ export interface BreakAudit {
   /** What to change. */
   readonly problems: readonly string[];
   readonly states: number;
-  /** From 0 to 1. */
-  readonly randomWinRate: number;
-  /** The most piles at one time in random play. */
-  readonly maxPiles: number;
   readonly fix: SearchResult | null;
   /** The sampled plays for each explanation and dead end, shortest first, so that an author can check the text. */
   readonly examples: ReadonlyMap<string, readonly Play[]>;
@@ -123,13 +119,6 @@ export function auditBreak({ puzzle, module }: LoadedPuzzle<BreakPuzzle>): Break
     if (!puzzle.isTutorial && playBlindly(puzzle, start, strategy).isWon)
       problems.push(`${name} wins without thought. Add a goal that it misses.`);
   }
-  const randomPlays = Array.from({ length: RANDOM_PLAYS }, (_, seed) =>
-    playBlindly(
-      puzzle,
-      start,
-      (moves, turn) => moves[scaleToRange(draw(seed, Purpose.choose, 0, turn), moves.length)],
-    ),
-  );
   let fix: SearchResult | null = null;
   if (puzzle.fix) {
     const { variant, maxMoves } = puzzle.fix;
@@ -143,9 +132,23 @@ export function auditBreak({ puzzle, module }: LoadedPuzzle<BreakPuzzle>): Break
   return {
     problems,
     states: map?.states ?? MAX_BREAK_STATES,
-    randomWinRate: randomPlays.filter(({ isWon }) => isWon).length / RANDOM_PLAYS,
-    maxPiles: Math.max(...randomPlays.map(({ piles }) => piles)),
     fix,
     examples: texts?.examples ?? new Map(),
+  };
+}
+
+/** Returns the share of random plays that win, from 0 to 1, and the most piles that any of them has at one time. */
+export function measureRandomPlay({ puzzle, module }: LoadedPuzzle<BreakPuzzle>) {
+  const start = startBreak(puzzle, module);
+  const randomPlays = Array.from({ length: RANDOM_PLAYS }, (_, seed) =>
+    playBlindly(
+      puzzle,
+      start,
+      (moves, turn) => moves[scaleToRange(draw(seed, Purpose.choose, 0, turn), moves.length)],
+    ),
+  );
+  return {
+    randomWinRate: randomPlays.filter(({ isWon }) => isWon).length / RANDOM_PLAYS,
+    maxPiles: Math.max(...randomPlays.map(({ piles }) => piles)),
   };
 }
