@@ -10,7 +10,7 @@ import type { DisplayStatus } from '#/engine/scenario/result';
 import type { Micros } from '#/engine/sim';
 import type { NodeStep } from './crash-steps';
 
-export interface Speed {
+interface Speed {
   readonly label: string;
   readonly factor: number;
 }
