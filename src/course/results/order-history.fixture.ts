@@ -25,12 +25,3 @@ export const findOrders = (history: readonly HistoryEvent[], name: string): read
   });
 
 export const getOrderKey = ({ from, orderNumber }: RawOrder): string => `${from} ${orderNumber}`;
-
-/** Checks a reason that blames a node or a link. */
-export function findFalseBlame(history: readonly HistoryEvent[], why: string | null): string | false {
-  const hasCommand = (verb: string) =>
-    history.some((item) => item.type === 'command' && item.command.verb === verb);
-  if (/(was|is) down|crashed|lost (its|his) disk/.test(why ?? '') && !hasCommand('crash'))
-    return 'blames a crash';
-  return Boolean(why?.endsWith('is cut.')) && !hasCommand('cut') && 'blames a cut';
-}

@@ -9,6 +9,3 @@ export const listResponses = (history: readonly HistoryEvent[]) =>
       ? { ...item.record, node: item.node, at: item.at }
       : [],
   );
-
-export const hasCrashed = (history: readonly HistoryEvent[], node: string): boolean =>
-  history.some((item) => item.type === 'crashed' && item.node === node);

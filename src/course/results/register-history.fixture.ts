@@ -36,15 +36,3 @@ export const getStaleReads = (history: History, initial: string) =>
       result === initial &&
       calls.some((write) => write.f === 'write' && write.result !== null && write.end < start),
   );
-
-/** Checks what a sentence says about a crash or a lost disk. */
-export function findFalseFaults({ history, result }: ShownRun, nodes: Readonly<Record<string, string>>) {
-  return Object.entries(nodes).map(([name, node]) => {
-    const crashes = history.flatMap((item) => (item.type === 'crashed' && item.node === node ? item : []));
-    const says = (pattern: string) => new RegExp(`${name}${pattern}`).test(result.why ?? '');
-    if (says(' lost its disk'))
-      return !crashes.some(({ disk }) => disk === 'lost') && `${name} kept its disk`;
-    if (says(' is down')) return !result.nodesDown.some((id) => id === node) && `${name} isn’t down`;
-    return says('(, which was down| crashed)') && crashes.length === 0 && `${name} never crashed`;
-  });
-}

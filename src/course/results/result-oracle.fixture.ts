@@ -127,7 +127,7 @@ function findMarkErrors(
   const marks = scene.draw(sceneRun);
   const summary = scene.summarize(sceneRun);
   const sceneErrors = existsSync(`lessons/${scenario.name}`)
-    ? findSceneErrors(scenario.name, { history: run.history, view, result, marks, summary })
+    ? findSceneErrors(scenario, { history: run.history, view, result, marks, summary })
     : [];
   // Nothing shows the word "wrong", so it can only be a tone.
   const hasRedMark = JSON.stringify(marks).includes('"wrong"');

@@ -1,11 +1,14 @@
-/** The part of the result oracle that checks a scene's marks and tile against the raw history. */
+/** The part of the result oracle that checks a scene's marks, tile and reason against the raw history. */
 
 import type { Mark } from '#/engine/contracts';
 import type { Result } from '#/engine/scenario/result';
+import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { HistoryEvent, View } from '#/engine/sim';
+import { checkReason, type Reasons } from './check-reason.fixture';
+import { createRunQueries, type RunQueries } from './run-queries.fixture';
 
 /** What the stage shows at the end of a run, and what really happened. */
-export interface ShownRun {
+interface RunEnd {
   readonly history: readonly HistoryEvent[];
   readonly view: View;
   readonly result: Result;
@@ -13,12 +16,20 @@ export interface ShownRun {
   readonly summary: string;
   /** Of the wide layout. */
   readonly marks: readonly Mark[];
+}
+
+export interface ShownRun extends RunEnd, RunQueries {
+  /** True if a request failed or has no answer. The result oracle checks those counts. */
+  readonly isIncomplete: boolean;
   /** Returns the texts of a node's marks. */
   getTexts(node: string): readonly string[];
 }
 
-/** Lists what is false in a lesson's stage, as sentences. It must not use the scene's or the spec's code. */
-export type SceneOracle = (run: ShownRun) => readonly (string | false)[];
+/**
+ * Lists the reasons that a lesson's stage may give, and what is false in its marks and tile, as sentences.
+ * It must not use the scene's or the spec's code.
+ */
+export type SceneOracle = (run: ShownRun) => readonly (Reasons | string | false)[];
 
 /** One for each scenario with a scene, in a file of its name. */
 const oracles = import.meta.glob<{ default: SceneOracle }>('./scene-oracles/*.fixture.ts', { eager: true });
@@ -27,14 +38,22 @@ const MAX_SUMMARY_LENGTH = 28;
 const MAX_WHY_LENGTH = 80;
 
 /** @throws If the scenario has no oracle. */
-export function findSceneErrors(scenarioName: string, shown: Omit<ShownRun, 'getTexts'>): string[] {
-  const oracle = oracles[`./scene-oracles/${scenarioName}.fixture.ts`]?.default;
+export function findSceneErrors({ name, nodes }: Scenario, shown: RunEnd): string[] {
+  const oracle = oracles[`./scene-oracles/${name}.fixture.ts`]?.default;
   if (!oracle)
-    throw new Error(`Add scene-oracles/${scenarioName}.fixture.ts, which checks the stage of that lesson.`);
+    throw new Error(`Add scene-oracles/${name}.fixture.ts, which checks the stage of that lesson.`);
   const { summary, marks, result } = shown;
   const why = result.why ?? '';
   const getTexts = (node: string) =>
     marks.flatMap((mark) => (mark.node === node && 'text' in mark && mark.text ? mark.text : []));
+  const isIncomplete = result.requests.answered < result.requests.total;
+  const checks = oracle({
+    ...shown,
+    ...createRunQueries(nodes, shown.history, shown.view),
+    isIncomplete,
+    getTexts,
+  });
+  const reasons = checks.filter((check) => typeof check === 'object');
   return [
     /undefined|NaN|null|Infinity/.test(`${summary} ${why}`) && `“${summary}” or “${why}” has a missing value`,
     (summary === '' || summary.length > MAX_SUMMARY_LENGTH) && `the tile “${summary}” doesn’t fit`,
@@ -43,6 +62,7 @@ export function findSceneErrors(scenarioName: string, shown: Omit<ShownRun, 'get
       result.requests.abandoned > 0 &&
       !result.isNeutral &&
       'is green, but a client crashed',
-    ...oracle({ ...shown, getTexts }),
+    why !== '' && checkReason(why, reasons),
+    ...checks.filter((check) => typeof check === 'string'),
   ].filter((error) => error !== false);
 }

@@ -21,6 +21,7 @@ import { type Command, type Entry, type HistoryEvent, type Micros, Simulation } 
 import { loadProtocol } from '#/protocols/load-protocol';
 import { lessons } from './lesson-results.fixture';
 import type { Trial } from './result-oracle.fixture';
+import { findSceneErrors } from './scene-oracle.fixture';
 
 const PRINTED_FRAMES = 5;
 const PRINTED_MESSAGES_PER_KIND = 4;
@@ -122,10 +123,17 @@ function drawTrial(scenario: Scenario, module: ProtocolModule, { variant, comman
       ...scene.draw(sceneRun),
       ...(scene.drawQueues?.(sceneRun) ?? []),
     ]);
+    const summary = hasEnded ? scene.summarize(wide) : '';
+    // So that `--update` can't pin a false stage, or a reason that no oracle knows.
+    if (hasEnded)
+      expect(
+        findSceneErrors(scenario, { history, view, result, summary, marks: scene.draw(wide) }),
+        JSON.stringify({ variant, commands }),
+      ).toEqual([]);
     return {
       atUs: view.at,
       marks: (layouts[0] ?? []).map((mark) => `${mark.node ? `${mark.node}: ` : ''}${formatMark(mark)}`),
-      tile: hasEnded ? `${getDisplayStatus(result)} “${scene.summarize(wide)}”` : '',
+      tile: hasEnded ? `${getDisplayStatus(result)} “${summary}”` : '',
       why: result.why,
       hash: hash([layouts, scene.drawStrip?.(wide)]),
     };

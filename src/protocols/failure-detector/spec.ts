@@ -204,7 +204,7 @@ function explainVerdicts(facts: VerdictFacts): string | null {
       ? `${causes.join(' and ')}, which looks like a crash.`
       : `The monitor missed ${missed}, and can’t see why.`;
   if (!isMonitorRunning || hasMonitorCrashed || gap)
-    return 'A monitor notices nothing while it isn’t running.';
+    return 'A monitor notices nothing while it isn’t asking.';
   if (unnoticed.length > 0) return `The run ended before the monitor had missed ${missed}.`;
   return `No ${declared > 0 ? 'other ' : ''}server missed ${missed}.`;
 }

@@ -1,8 +1,10 @@
+import type { Reasons } from '../check-reason.fixture';
+import { splitList } from '../run-queries.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
 
-const oracle: SceneOracle = ({ history, view, summary, result, getTexts }) => {
-  const why = result.why ?? '';
-  const { signed, hasFourthServer } = view.params;
+const oracle: SceneOracle = (run) => {
+  const { history, view, params, summary, result, getTexts, getEffects, hasEffect, hasCrashed } = run;
+  const { signed, hasFourthServer } = params;
   const getDecision = (server: string) =>
     history.flatMap((item) =>
       item.type === 'persisted' && item.node === server && item.key === 'pays' ? [item.value] : [],
@@ -10,9 +12,28 @@ const oracle: SceneOracle = ({ history, view, summary, result, getTexts }) => {
   const [paying = '', refusing = ''] = [/^([B-D, ]+) pays?(;|$)/, /([B-D, ]+) do(es)?n’t pay/].map(
     (pattern) => pattern.exec(summary)?.[1],
   );
-  const [, crashed = ''] = /^(.+) (?:crashed before|was down)/.exec(why) ?? [];
-  const [, listener] = /^(\w) didn’t hear.*silence/.exec(why) ?? [];
+  const liarCount = new Set(
+    getEffects('lies to')
+      .filter(({ value }) => value !== 'nobody')
+      .map(({ node }) => node),
+  ).size;
+  const isMasked = Boolean(hasFourthServer) && result.status === 'ok';
+  const reasons: Reasons = {
+    'A was down, and silence counts as “don’t pay”.': hasCrashed('A'),
+    '* didn’t hear from * in time.': (name) => Boolean(signed) && getDecision(name) !== undefined,
+    '* didn’t hear from * in time, and silence counts as “don’t pay”.': (name) => getDecision(name) === false,
+    '* didn’t hear from * in time, and decided without it.': (name) => getDecision(name) !== undefined,
+    '* crashed before deciding.': (names) => splitList(names).every(hasCrashed),
+    'Two liars are more than these servers can tolerate.': liarCount > 1,
+    'The liar can’t forge A’s signature.': Boolean(signed) && liarCount > 0,
+    'Two different signed orders prove that A lied.': Boolean(signed) && hasEffect('lies to', 'A'),
+    'With three servers, a lie makes a tie, and doesn’t show who lied.': !hasFourthServer && liarCount > 0,
+    'The rule for ties happened to fit this liar.': !hasFourthServer && result.status !== 'violated',
+    'Two true versions outvote the lie.': isMasked,
+    'All three voted on the same three versions.': isMasked,
+  };
   return [
+    reasons,
     ...view.nodes.flatMap(({ id, durable }) => {
       const texts = getTexts(id);
       const votes = texts.filter((text) => text === 'pay').length;
@@ -24,17 +45,8 @@ const oracle: SceneOracle = ({ history, view, summary, result, getTexts }) => {
         claimed !== undefined && Number(claimed) !== votes && `${id} miscounts its votes`,
         paying.includes(id) && getDecision(id) !== true && `the tile says that ${id} pays`,
         refusing.includes(id) && getDecision(id) !== false && `the tile says that ${id} doesn’t pay`,
-        crashed.includes(id) &&
-          !history.some((item) => item.type === 'crashed' && item.node === id) &&
-          `${id} never crashed`,
       ];
     }),
-    listener !== undefined &&
-      getDecision(listener) !== false &&
-      `silence didn’t keep ${listener} from paying`,
-    /signed|signature/.test(why) && !signed && 'nothing is signed',
-    /\bties?\b/.test(why) && Boolean(hasFourthServer) && 'four servers can’t tie',
-    /versions/.test(why) && (!hasFourthServer || result.status !== 'ok') && 'no vote masked the lie',
   ];
 };
 

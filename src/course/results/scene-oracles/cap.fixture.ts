@@ -1,16 +1,15 @@
+import type { Reasons } from '../check-reason.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
 
 const CLIENTS = { Alice: 'alice', Bob: 'bob' };
 
-const oracle: SceneOracle = ({ history, summary, result, getTexts }) => {
-  const why = result.why ?? '';
+const oracle: SceneOracle = (run) => {
+  const { history, params, summary, getTexts, hasCrashed, hasLostDisk, hasError, lacksAnswer } = run;
   const completions = history.flatMap((item) => (item.type === 'completed' ? item : []));
   const getAnswers = (value: boolean) => completions.filter(({ observation }) => observation.value === value);
   const getCash = (client: string) => 60 * getAnswers(true).filter(({ node }) => node === client).length;
   const paid = getCash('alice') + getCash('bob');
   const errors = completions.filter(({ observation }) => observation.as === 'error');
-  const hasCrashed = (node: string | undefined) =>
-    history.some((item) => item.type === 'crashed' && item.node === node);
 
   /** Returns the balance on a replica's disk before an index of the history. */
   const getBalance = (replica: string, end = history.length) => {
@@ -33,13 +32,30 @@ const oracle: SceneOracle = ({ history, summary, result, getTexts }) => {
         (balance === undefined || getBalance(replica, i) === balance),
     );
 
-  const [, stale] = /^(\w)(?:’s copy still| lost its disk, so its copy) said \$100/.exec(why) ?? [];
-  const [, fresh] = /^(\w)’s copy already said \$40/.exec(why) ?? [];
-  const [, down] = /(\w), which was down/.exec(why) ?? [];
-  const [, decider, verb] = /^(\w) (approved|declined), but/.exec(why) ?? [];
   const [, count, noun] = /, (\d+) (error|declined)/.exec(summary) ?? [];
-  const hasError = (reason: string) => errors.some(({ observation }) => observation.value === reason);
+  const hasPaidAgain = (replica: string) => paid > 100 && hasDecided(replica, true, 100);
+  const reasons: Reasons = {
+    '*’s copy still said $100.': hasPaidAgain,
+    '* lost its disk, so its copy said $100 again.': (replica) =>
+      hasLostDisk(replica) && hasPaidAgain(replica),
+    '*’s copy already said $40.': (replica) => hasDecided(replica, false, 40),
+    'Replica * checked the balance with a majority.': (replica) =>
+      params.policy === 'majority' && hasDecided(replica, false),
+    'A didn’t hear from a majority in time.': hasError('unavailable'),
+    'Every withdrawal goes through A, which was down.': hasCrashed('A'),
+    'Only the leader can decide, and (B|C) got no reply from A in time.': hasError(
+      'the leader does not answer',
+    ),
+    '* approved, but no answer reached * in time.': (replica, client) =>
+      hasDecided(replica, true) && lacksAnswer(client),
+    '* declined, but no answer reached * in time.': (replica, client) =>
+      hasDecided(replica, false) && lacksAnswer(client),
+    '* can only ask *, which was down. CAP asks only working replicas to answer.': (client, replica) =>
+      lacksAnswer(client) && hasCrashed(replica),
+    '* crashed, and never got an answer.': hasCrashed,
+  };
   return [
+    reasons,
     !summary.startsWith(`$${paid} paid`) && `the tile says “${summary}”, but $${paid} was paid`,
     noun !== undefined &&
       Number(count) !== (noun === 'error' ? errors : getAnswers(false)).length &&
@@ -58,14 +74,6 @@ const oracle: SceneOracle = ({ history, summary, result, getTexts }) => {
         !hasDecided(replica, false, 40) &&
         `${replica} claims to have declined`,
     ]),
-    stale !== undefined &&
-      !(paid > 100 && hasDecided(stale, true, 100)) &&
-      `${stale} didn’t pay a second time`,
-    fresh !== undefined && !hasDecided(fresh, false, 40) && `${fresh} didn’t decline`,
-    down !== undefined && !hasCrashed(down) && `${down} was never down`,
-    decider !== undefined && !hasDecided(decider, verb === 'approved') && `${decider} never ${verb}`,
-    why.includes('no reply from A') && !hasError('the leader does not answer') && 'A’s reply wasn’t missed',
-    why.includes('didn’t hear from a majority') && !hasError('unavailable') && 'no majority was missed',
   ];
 };
 

@@ -1,10 +1,11 @@
+import type { Reasons } from '../check-reason.fixture';
+import { splitList } from '../run-queries.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
-
-const PHONES = ['Ann', 'Bob', 'Cem'];
 
 const getTextsOf = (posts: unknown) => ((posts ?? []) as { text: string }[]).map(({ text }) => text);
 
-const oracle: SceneOracle = ({ history, view, summary, result, marks, getTexts }) => {
+const oracle: SceneOracle = (run) => {
+  const { history, view, params, summary, result, marks, getTexts, isDown, isCut, hasLostDisk } = run;
   const screens = history.flatMap((item) =>
     item.type === 'persisted' && item.key === 'screen'
       ? { node: item.node as string, at: item.at, texts: getTextsOf(item.value) }
@@ -18,7 +19,6 @@ const oracle: SceneOracle = ({ history, view, summary, result, marks, getTexts }
   const isMisordered = screens.some(({ texts }) =>
     getCauses(texts.at(-1)).some((cause) => !texts.includes(cause)),
   );
-  const why = result.why ?? '';
   const isDeleted = findShown('Cem', 'Deleted.') >= 0;
   const table = marks.find((mark) => mark.type === 'glyph' && mark.glyph === 'table');
 
@@ -36,27 +36,40 @@ const oracle: SceneOracle = ({ history, view, summary, result, marks, getTexts }
       isLacking &&
         (result.status !== 'violated' || shown.includes(drawn.at(-1) ?? '')) &&
         `${id}’s phone hasn’t lost “${drawn.at(-1)}”`,
-      why.includes('phones hold') &&
-        why.includes(id) &&
-        held.length === 0 &&
-        `says that ${id}’s phone holds a message`,
       isHolding && !held.includes(drawn.at(-1) ?? '') && `${id}’s phone doesn’t hold “${drawn.at(-1)}”`,
     ];
   });
 
-  const isArrivalOrder = view.params.order === 'arrival';
-  const [, holder, post = '', cause = ''] = /^(\w+)’s phone holds “(.+)” back until “(.+)”/.exec(why) ?? [];
-  const [, releasedPost, releaser] = /^“(.+)” waited at (\w+)’s phone/.exec(why) ?? [];
-  const holderScreen = getTextsOf(view.nodes.find(({ id }) => id === holder)?.durable.screen);
-  const wasShownWithCause = screens.some(
-    ({ node, at, texts }, i) =>
-      node === releaser &&
-      texts.at(-1) === releasedPost &&
-      screens[i - 1]?.node === node &&
-      screens[i - 1]?.at === at,
-  );
+  const isArrivalOrder = params.order === 'arrival';
   const questionShown = findShown('Cem', 'Still used?');
+  const getNode = (name: string) => view.nodes.find(({ id }) => id === name);
+  const getHeld = (name: string) =>
+    getTextsOf((getNode(name)?.state as { holdback?: unknown } | null)?.holdback);
+  const reasons: Reasons = {
+    '* phones hold messages back until their causes arrive.': (owners) =>
+      splitList(owners.replaceAll('’s', '')).every((name) => getHeld(name).length > 0),
+    '*’s phone holds “*” back until “*” arrives.': (name, post, cause) =>
+      getHeld(name).includes(post) &&
+      getTextsOf(getNode(name)?.durable.screen).every((text) => text !== post && text !== cause),
+    '*’s phone is down.': isDown,
+    'Phones don’t pass messages on, so nothing gets around the cut.': isCut(),
+    'His phone had lost the question with its disk.': hasLostDisk('Cem') && questionShown >= 0,
+    '“Yes.” overtook the question.': questionShown > findShown('Cem', 'Yes.'),
+    'He never got the question.': questionShown < 0,
+    'The phones show messages on arrival.': isArrivalOrder,
+    'The question happened to arrive first.': !isMisordered,
+    '“*” waited at *’s phone.': (post, name) =>
+      !isArrivalOrder &&
+      screens.some(
+        ({ node, at, texts }, i) =>
+          node === name &&
+          texts.at(-1) === post &&
+          screens[i - 1]?.node === node &&
+          screens[i - 1]?.at === at,
+      ),
+  };
   return [
+    reasons,
     ...phoneErrors,
     (summary === 'table deleted') !== isDeleted && `the tile “${summary}” is wrong about the table`,
     (table?.type === 'glyph' && table.count === 0) !== isDeleted && 'the drawing is wrong about the table',
@@ -65,21 +78,6 @@ const oracle: SceneOracle = ({ history, view, summary, result, marks, getTexts }
       !history.some((item) => item.type === 'crashed' && item.disk === 'lost') &&
       `the tile “${summary}” is wrong about the order`,
     summary.includes('waited') && isArrivalOrder && 'the tile says that a message waited',
-    why.includes('on arrival') && !isArrivalOrder && 'says that phones show messages on arrival',
-    why.includes('overtook') && questionShown < findShown('Cem', 'Yes.') && 'says that “Yes.” overtook',
-    why.includes('arrive first') && isMisordered && 'says that the question arrived first',
-    why.includes('never got') && questionShown >= 0 && 'says that Cem never got the question',
-    releaser !== undefined && (isArrivalOrder || !wasShownWithCause) && `“${releasedPost}” didn’t wait`,
-    holder !== undefined &&
-      (holderScreen.includes(post) || holderScreen.includes(cause)) &&
-      `“${post}” doesn’t wait for “${cause}”`,
-    why.includes('cut') && !view.links.some(({ cut }) => cut) && 'blames a cut',
-    ...PHONES.map(
-      (id) =>
-        why === `${id}’s phone is down.` &&
-        !result.nodesDown.some((node) => node === id) &&
-        `says that ${id}’s phone is down`,
-    ),
   ];
 };
 

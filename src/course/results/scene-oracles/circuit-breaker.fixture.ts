@@ -1,19 +1,32 @@
-import { hasCrashed, listResponses } from '../recorded-calls.fixture';
+import type { Reasons } from '../check-reason.fixture';
+import { listResponses } from '../recorded-calls.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
+import { isTrueFault } from '../shared-reasons.fixture';
 
-const oracle: SceneOracle = ({ history, view, summary, result, getTexts }) => {
+const oracle: SceneOracle = (run) => {
+  const { history, params, summary, getTexts, isDelayed } = run;
   const responses = listResponses(history);
   const paid = responses.filter(({ outcome }) => outcome === 'ok').length;
   const timedOut = responses.filter(({ observation }) => observation.as === 'timeout').length;
   const waited = Number(/(\d+) waited/.exec(summary)?.[1]);
-  const why = result.why ?? '';
   const showsBreaker = getTexts('shop').some((text) => text.startsWith('breaker'));
+  const causes: Record<string, boolean> = {
+    'Replies came after the timeout': timedOut > 0 || isDelayed(),
+    'Too many calls failed': responses.length > paid,
+  };
+  const isCause = (text: string) => causes[text] ?? isTrueFault(run, text);
+  const reasons: Reasons = {
+    '*, so the breaker stopped * call(|s).': (cause, count) =>
+      isCause(cause) && params.breaker === true && Number(count) <= responses.length - paid - timedOut,
+    '*, and the breaker stopped no call.': (cause) => isCause(cause) && params.breaker === true,
+    '*, and the shop kept calling.': (cause) => isCause(cause) && !params.breaker,
+  };
   return [
+    reasons,
     !summary.startsWith(`${paid} paid`) && `the tile says “${summary}”, but ${paid} paid`,
     (waited < timedOut || waited > responses.length - paid) &&
       `the tile says “${summary}”, but ${timedOut} timed out`,
-    (showsBreaker || why.includes('breaker')) && !view.params.breaker && 'shows a breaker, but there is none',
-    why.includes('down') && !hasCrashed(history, 'payments') && 'blames a crash that didn’t happen',
+    showsBreaker && !params.breaker && 'shows a breaker, but there is none',
   ];
 };
 

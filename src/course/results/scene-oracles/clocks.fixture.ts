@@ -1,3 +1,5 @@
+import type { Reasons } from '../check-reason.fixture';
+import { isAbout } from '../run-queries.fixture';
 import type { SceneOracle, ShownRun } from '../scene-oracle.fixture';
 
 /** Returns the value on a replica's disk at the end. */
@@ -12,10 +14,10 @@ export function getStoredValue({ history }: ShownRun, replica: string): string {
     : 'empty';
 }
 
-/** Checks the copies, and what `why` says about the clocks. The commit wait's lesson has the same store. */
-export function findStoreErrors(run: ShownRun): readonly (string | false)[] {
-  const { history, view, result, summary, getTexts } = run;
-  const why = result.why ?? '';
+/** Checks the copies, and lists the reasons. The commit wait's lesson has the same store. */
+export function findStoreErrors(run: ShownRun): ReturnType<SceneOracle> {
+  const { history, params, summary, isIncomplete, getTexts } = run;
+  const { getEffects, hasEffect, hasCrashed, hasLostDisk, hasCommand, lacksAnswer } = run;
   const [a, b] = ['A', 'B'].map((replica) => getStoredValue(run, replica));
   const stamps = history.flatMap((item) =>
     item.type === 'recorded' && item.record.kind === 'effect' && item.record.name === 'stamp'
@@ -23,25 +25,46 @@ export function findStoreErrors(run: ShownRun): readonly (string | false)[] {
       : [],
   );
   const [first, second] = stamps;
-  const skewMs = first && second ? (first.offsetUs - second.offsetUs) / 1000 : Number.NaN;
-  const gapMs = first && second ? (second.at - first.at) / 1000 : Number.NaN;
-  const differs = (pattern: RegExp, actualMs: number) => {
-    const said = pattern.exec(why)?.[1];
-    return said !== undefined && !(Math.abs(Number(said) - actualMs) <= 1);
+  const skewUs = first && second ? first.offsetUs - second.offsetUs : Number.NaN;
+  const gapUs = first && second ? second.at - first.at : Number.NaN;
+  const waitUs = Number(params.commitWaitUs);
+  const reasons: Reasons = {
+    'Both timestamps came from one clock: the timestamp server’s.': params.timestamps === 'oracle',
+    'Both timestamps came from one clock: *’s.': (name) => getEffects('stamp', name).length > 1,
+    '*’s clock went back between the writes.': (name) => hasCommand('clock', name) && skewUs > 0,
+    '* hadn’t heard of the first timestamp, so it used its own clock.': (name) =>
+      params.timestamps === 'hybrid' && hasEffect('stamp', name) && skewUs >= gapUs,
+    '* had heard of a later timestamp, and counted on from it.': (name) =>
+      params.timestamps === 'hybrid' && hasEffect('stamp', name),
+    'The two clocks agreed.': skewUs === 0,
+    'The newer write got its timestamp from the clock that was ahead.': skewUs < 0,
+    'The clocks were * apart, but the writes only * apart.': (skew, gap) =>
+      isAbout(skew, skewUs) && isAbout(gap, gapUs) && skewUs >= gapUs,
+    'The clocks were * apart, but the writes were * apart.': (skew, gap) =>
+      isAbout(skew, skewUs) && isAbout(gap, gapUs) && skewUs <= gapUs,
+    'The clocks were * apart, and the wait was only *.': (skew, wait) =>
+      isAbout(skew, skewUs) && isAbout(wait, waitUs) && waitUs <= skewUs,
+    'The clocks were * apart, and the wait of * covered that.': (skew, wait) =>
+      isAbout(skew, skewUs) && isAbout(wait, waitUs) && waitUs >= skewUs,
+    'The clocks were * apart, more than the wait. It was luck that messages were slow.': (skew) =>
+      isAbout(skew, skewUs) && waitUs < skewUs,
+    'A replication message never arrived, and none is sent twice.': a !== b,
+    'A server lost its disk.': hasLostDisk(),
+    'No “done” came back in time.': lacksAnswer(),
+    '(A|B) can’t save without a timestamp, and it got none.': params.timestamps === 'oracle' && lacksAnswer(),
+    'The write never reached a running server.': history.some(
+      (item) =>
+        item.type === 'invoked' &&
+        getEffects<{ call: string }>('stamp').every(({ value }) => value.call !== item.op),
+    ),
+    '* crashed before it stored the write.': hasCrashed,
+    '* crashed, so a request was left unfinished.': (name) => hasCrashed(name) && isIncomplete,
   };
   return [
+    reasons,
     !getTexts('A').some((text) => text.split(' ')[0] === a) && `A doesn’t show “${a}”`,
     !getTexts('B').some((text) => text.split(' ')[0] === b) && `B doesn’t show “${b}”`,
     (a !== b) !== (summary === `A ${a}, B ${b}`) && `the tile “${summary}”, but A has ${a} and B ${b}`,
-    differs(/clocks were (\d+) ms/, skewMs) && `“${why}”, but the skew was ${skewMs} ms`,
-    differs(/writes (?:only|were) (\d+) ms/, gapMs) && `“${why}”, but the gap was ${gapMs} ms`,
-    why.includes('writes only') && skewMs < gapMs && 'blames a skew that is smaller than the gap',
-    why.includes('agreed') && skewMs !== 0 && 'says that the clocks agreed',
-    why.includes('covered') && Number(view.params.commitWaitUs) < 1000 * skewMs && 'the wait was too short',
-    why.includes('wait was only') &&
-      Number(view.params.commitWaitUs) > 1000 * skewMs &&
-      'the wait was long enough',
-    why.includes('replication') && a === b && 'says that an update is missing',
   ];
 }
 

@@ -1,18 +1,29 @@
-import { findFalseFaults, getCalls, getStoredValues } from '../register-history.fixture';
+import type { Reasons } from '../check-reason.fixture';
+import { getCalls, getStoredValues } from '../register-history.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
+import { getRegisterReasons } from '../shared-reasons.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, summary, result, getTexts } = run;
+  const { history, params, summary, getTexts } = run;
   const writes = ['K', 'S'].map((phone) => getStoredValues(history, phone, 'flour'));
   const [kim = [], sam = []] = writes.map((lists) => [...new Set(lists.at(-1))].sort());
   const saved = getCalls(history).flatMap(({ f, value, result: answer }) =>
     f === 'add' && answer ? value : [],
   );
   const lost = [...new Set(saved)].filter((item) => !kim.includes(item) && !sam.includes(item));
-  const [, overwritten = ''] = /won by its timestamp, and it had no (\w+)/.exec(result.why ?? '') ?? [];
   const lostMarks = [...getTexts('K'), ...getTexts('S')].filter((text) => text === 'lost');
+  const reasons: Reasons = {
+    ...getRegisterReasons(run),
+    '(Kim|Sam)’s list won by its timestamp, and it had no *.': (item) =>
+      lost.includes(item) && writes.flat(2).includes(item),
+    'The change got an older timestamp than the list that it changed.': lost.some(
+      (item) => !writes.flat(2).includes(item),
+    ),
+    'A union keeps every item of both lists.': params.merge === 'siblings' && lost.length === 0,
+    'The last writer had already seen the other items.': params.merge !== 'siblings' && lost.length === 0,
+  };
   return [
-    ...findFalseFaults(run, { 'Kim’s phone': 'K', 'Sam’s phone': 'S' }),
+    reasons,
     !kim.every((item) => getTexts('K').includes(item)) && 'Kim’s phone hides an item',
     !sam.every((item) => getTexts('S').includes(item)) && 'Sam’s phone hides an item',
     lostMarks.length !== lost.length && `${lostMarks.length} items are drawn as lost`,
@@ -20,9 +31,6 @@ const oracle: SceneOracle = (run) => {
     lost.length === 0 &&
       (summary === 'the lists differ') !== (kim.join() !== sam.join()) &&
       `“${summary}” is false`,
-    overwritten !== '' &&
-      !(lost.includes(overwritten) && writes.flat(2).includes(overwritten)) &&
-      `${overwritten} wasn’t overwritten`,
   ];
 };
 

@@ -1,5 +1,7 @@
 import { formatNumber } from '#/engine/text';
+import type { Reasons } from '../check-reason.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
+import { isTrueSkew } from '../shared-reasons.fixture';
 
 interface Line {
   readonly text: string;
@@ -9,12 +11,12 @@ interface Line {
 
 const format = (us: number) => formatNumber(Math.round(us / 1000)).replace('-', '−');
 
-const oracle: SceneOracle = ({ history, view, marks, summary, result }) => {
-  const why = result.why ?? '';
+const oracle: SceneOracle = (run) => {
+  const { history, params, summary, marks, hasEffect, hasLostDisk } = run;
   const lines = history.flatMap((item) =>
     item.type === 'persisted' && item.key === 'log' ? (item.value as unknown as Line) : [],
   );
-  const isSaved = lines.map(({ time }) => time.l <= Number(view.params.backupUs));
+  const isSaved = lines.map(({ time }) => time.l <= Number(params.backupUs));
   const hasOrphan = isSaved.some((saved, i) => saved && isSaved[i - 1] === false);
   const edge = marks.find((mark) => mark.type === 'token')?.width ?? 0;
   const pizzas = marks.flatMap((mark) => (mark.type === 'glyph' && !mark.tone ? mark.at[0] : []));
@@ -23,7 +25,20 @@ const oracle: SceneOracle = ({ history, view, marks, summary, result }) => {
   const hasEarlyLine = lines.some(({ time }, i) =>
     lines.slice(0, i).some((earlier) => earlier.time.l > time.l),
   );
+  const reasons: Reasons = {
+    'A server that loses its disk also loses its logical clock.': hasLostDisk(),
+    'These servers never send a lost message again.': !hasEffect('log', 'kitchen'),
+    '*, so the effect got the earlier timestamp.': (skew) => hasOrphan && isTrueSkew(run, skew),
+    'By luck: an effect has an earlier timestamp than its cause.': hasEarlyLine && !hasOrphan,
+    'At each step, the clock was already past the timestamp of the step before.': lines.every(
+      ({ clock }, i) => clock >= (lines[i - 1]?.time.l ?? clock),
+    ),
+    '*’s clock said *, but its hybrid clock said *.': (name, reading, stamp) =>
+      hasEffect('log', name) &&
+      lines.some(({ clock }, i) => format(clock) === reading && stamps[i] === stamp),
+  };
   return [
+    reasons,
     hasText('hybrid') !== hasEarlyLine &&
       'the hybrid timestamp of a line that is too early is missing, or needless',
     pizzas.length !== lines.length && 'the ruler lacks a line',
@@ -33,14 +48,6 @@ const oracle: SceneOracle = ({ history, view, marks, summary, result }) => {
     summary.startsWith('consistent') &&
       !summary.includes(isSaved.includes(true) ? ` ${isSaved.filter(Boolean).length} of` : 'empty') &&
       'the tile miscounts',
-    why.includes('hybrid clock said') &&
-      !lines.some(({ clock }, i) =>
-        why.endsWith(`said ${format(clock)}, but its hybrid clock said ${stamps[i]}.`),
-      ) &&
-      `no line shows that “${why}”`,
-    why.includes('already past') &&
-      lines.some(({ clock }, i) => clock < (lines[i - 1]?.time.l ?? clock)) &&
-      'a clock was too slow',
   ];
 };
 

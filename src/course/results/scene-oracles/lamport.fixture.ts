@@ -1,4 +1,7 @@
+import type { Reasons } from '../check-reason.fixture';
+import { isAbout } from '../run-queries.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
+import { isTrueSkew } from '../shared-reasons.fixture';
 
 interface Line {
   readonly call: string;
@@ -11,8 +14,9 @@ interface Line {
 
 const SERVERS = ['shop', 'payment', 'kitchen', 'door'];
 
-const oracle: SceneOracle = ({ history, view, marks, summary, result }) => {
-  const sortKey = view.params.sort as 'clock' | 'number';
+const oracle: SceneOracle = (run) => {
+  const { history, params, summary, marks, hasLostDisk, hasCommand } = run;
+  const sortKey = params.sort as 'clock' | 'number';
   const lines = history
     .flatMap((item) =>
       item.type === 'persisted' && item.key === 'log'
@@ -44,19 +48,24 @@ const oracle: SceneOracle = ({ history, view, marks, summary, result }) => {
   const absent = marks.filter((mark) => mark.type === 'token' && /missing|erased/.test(mark.text ?? ''));
   const readCount = (pattern: RegExp) => Number(pattern.exec(summary)?.[1] ?? 0);
 
-  const why = result.why ?? '';
-  const [, name, amount, direction] = /^(\w+)’s clock was ([\d,]+) ms (slow|fast)/.exec(why) ?? [];
-  const offsetUs = Number(amount?.replace(',', '')) * (direction === 'slow' ? -1000 : 1000);
-  const gapMs = /([\d,]+) ms apart\.$/.exec(why)?.[1]?.replace(',', '');
-  const hasGap = lines.some((line) =>
-    lines.some(
-      (cause) => isJobCause(cause, line) && Math.abs((line.at - cause.at) / 1000 - Number(gapMs)) <= 1,
-    ),
-  );
   const hasLostMessage = lines.some(
     (line) => ['shop', 'payment'].includes(line.node) && !lines.some((other) => isJobCause(line, other)),
   );
+  const isGap = (gap: string) =>
+    lines.some((line) => lines.some((cause) => isJobCause(cause, line) && isAbout(gap, line.at - cause.at)));
+  const reasons: Reasons = {
+    'A server that loses its disk also loses its logical clock.': hasLostDisk(),
+    'These servers never send a lost message again.': hasLostMessage,
+    '*’s clock was set back.': (name) => hasCommand('clock', name) && early.length > 0,
+    '*, and the events were really * apart.': (skew, gap) =>
+      isTrueSkew(run, skew) && isGap(gap) && early.length > 0,
+    '*, but the lines were * apart.': (skew, gap) =>
+      isTrueSkew(run, skew) && isGap(gap) && early.length === 0,
+    'Each server counted on from the number that it received.': sortKey === 'number' && early.length === 0,
+    'All clocks agreed.': lines.every(({ clock, at }) => clock === at),
+  };
   return [
+    reasons,
     !isListRight && 'the list isn’t the sorted lines',
     upwards.length !== early.length &&
       `${upwards.length} arrows point up, but ${early.length} lines are early`,
@@ -65,15 +74,6 @@ const oracle: SceneOracle = ({ history, view, marks, summary, result }) => {
     readCount(/(\d+) (?:lines? )?too early/) !== early.length &&
       `the tile “${summary}” miscounts early lines`,
     readCount(/(\d+) lines? missing/) !== absent.length && `the tile “${summary}” miscounts missing lines`,
-    name !== undefined &&
-      !lines.some(
-        ({ node, clock, at }) => node === name.toLowerCase() && Math.abs(clock - at - offsetUs) <= 1000,
-      ) &&
-      `no line shows that “${why}”`,
-    gapMs !== undefined && !hasGap && `no cause and effect were ${gapMs} ms apart`,
-    why.includes('really') && early.length === 0 && 'explains an early line, but there is none',
-    why.includes('agreed') && lines.some(({ clock, at }) => clock !== at) && 'says that the clocks agreed',
-    why.includes('lost message') && !hasLostMessage && 'says that a message was lost',
   ];
 };
 

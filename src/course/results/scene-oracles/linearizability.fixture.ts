@@ -1,15 +1,27 @@
-import { findFalseFaults, getCalls, getStaleReads, getStoredValues } from '../register-history.fixture';
+import type { Reasons } from '../check-reason.fixture';
+import { getCalls, getStaleReads, getStoredValues } from '../register-history.fixture';
+import { isAbout } from '../run-queries.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
+import { getRegisterReasons } from '../shared-reasons.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, summary, result, marks, getTexts } = run;
+  const { history, params, summary, marks, getTexts, getId, hasEffect } = run;
   const calls = getCalls(history);
   const staleCount = getStaleReads(history, '0').length;
   const hasOneWrite = calls.filter(({ f }) => f === 'write').length === 1;
   const [, value, waitMs] = /^read (\d) in (\d+) ms/.exec(summary) ?? [];
   const lastRead = calls.findLast(({ f }) => f === 'read');
+  const reasons: Reasons = {
+    ...getRegisterReasons(run),
+    '(A|B) answered from its own copy, which didn’t have the write.': staleCount > 0 || !hasOneWrite,
+    'No write had ended when the read began, so the old value is allowed.': staleCount === 0,
+    '* already had the write.': (replica) => staleCount === 0 && hasEffect('register', replica),
+    'B asked A, and * waited *.': (client, wait) =>
+      params.policy === 'leader' &&
+      calls.some((call) => call.node === getId(client) && isAbout(wait, 1000 * Number(call.waitMs))),
+  };
   return [
-    ...findFalseFaults(run, { A: 'A', B: 'B', Alice: 'alice', Bob: 'bob' }),
+    reasons,
     ...['A', 'B'].map((replica) => {
       const [stored = ''] = getStoredValues(history, replica, '0').at(-1) ?? [];
       const isLit = marks.some(
@@ -29,7 +41,6 @@ const oracle: SceneOracle = (run) => {
     value !== undefined &&
       (lastRead?.result !== value || Math.abs(Number(lastRead.waitMs) - Number(waitMs)) > 1) &&
       `“${summary}” isn’t the last read`,
-    Boolean(result.why?.includes('old value is allowed')) && staleCount > 0 && 'allows a stale read',
   ];
 };
 

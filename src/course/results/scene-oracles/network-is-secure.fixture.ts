@@ -1,11 +1,30 @@
-import { findFalseBlame, findOrders } from '../order-history.fixture';
+import type { Reasons } from '../check-reason.fixture';
+import { findOrders } from '../order-history.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
+import { getOrderReasons } from '../shared-reasons.fixture';
 
-const oracle: SceneOracle = ({ history, view: { params }, summary, result: { why }, getTexts }) => {
+const oracle: SceneOracle = (run) => {
+  const { history, params, summary, getTexts, getEffects } = run;
   const pizzas = findOrders(history, 'ledger').reduce((sum, { amount }) => sum + amount, 0);
   const isStolen = findOrders(history, 'card read').length > 0;
   const isDiscarded = findOrders(history, 'order discarded').length > 0;
+  const reasons: Reasons = {
+    ...getOrderReasons(run),
+    'Nora’s phone didn’t check the certificate, so it trusted your key.':
+      isStolen && !params.checksCertificate,
+    'Without a MAC, Sam can’t tell that a bit was flipped.': !params.usesMac && params.attack === 'flip',
+    'Without a MAC, Sam took the changed copy for a new order.':
+      !params.usesMac && params.attack === 'copy with another number' && pizzas > 0,
+    'The order wasn’t encrypted.': !params.encrypts,
+    'Your key isn’t the one in Sam’s certificate.':
+      params.checksCertificate === true && params.attack === 'impersonate',
+    'Without the key, you can’t compute the MAC that fits your change.':
+      params.usesMac === true && isDiscarded,
+    'Sam bakes each message ID only once, so an exact copy does no harm.':
+      params.attack === 'copy' && getEffects('ledger').length <= getEffects('order placed').length,
+  };
   return [
+    reasons,
     !summary.startsWith(`${pizzas} pizza`) && `the tile “${summary}” miscounts`,
     summary.endsWith('stolen') !== isStolen && 'the tile is wrong about the card',
     getTexts('router').some((text) => text.endsWith('stolen')) !== isStolen &&
@@ -14,9 +33,6 @@ const oracle: SceneOracle = ({ history, view: { params }, summary, result: { why
     getTexts('kitchen').includes('Wrong MAC. Rejected.') &&
       !(isDiscarded && params.usesMac) &&
       'no MAC was wrong',
-    /^Without a MAC/.test(why ?? '') && Boolean(params.usesMac) && 'misses a MAC that is there',
-    /didn’t check/.test(why ?? '') && Boolean(params.checksCertificate) && 'misses a check that is there',
-    findFalseBlame(history, why),
   ];
 };
 

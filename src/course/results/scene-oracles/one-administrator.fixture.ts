@@ -1,11 +1,26 @@
-import { findFalseBlame, findOrders } from '../order-history.fixture';
+import type { Reasons } from '../check-reason.fixture';
+import { findOrders } from '../order-history.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
+import { getOrderReasons } from '../shared-reasons.fixture';
 
-const oracle: SceneOracle = ({ history, view, summary, result: { why }, marks, getTexts }) => {
+const oracle: SceneOracle = (run) => {
+  const { history, view, summary, marks, getTexts, getEffects, hasEffect } = run;
   const pizzas = findOrders(history, 'ledger');
   const lost = pizzas.filter(({ to }) => to === null).length;
   const stickers = marks.filter((mark) => 'text' in mark && mark.text === '?').length;
+  const hasDroppedAddress = getEffects<{ address: boolean }>('reads').some(({ value }) => !value.address);
+  const reasons: Reasons = {
+    ...getOrderReasons(run),
+    'Sam read both names until the last old order had arrived.': lost === 0,
+    'Sam couldn’t read the field name that those orders used.': lost > 0,
+    'An app wrote “deliverTo” before Sam could read it.': lost > 0 && hasEffect('field'),
+    '“deliverTo” came too early for Sam, and “address” too late.':
+      lost > 1 && hasEffect('field') && hasDroppedAddress,
+    'An old order was still on its way when Sam stopped reading “address”.': lost > 0 && hasDroppedAddress,
+    'An app still wrote “address” after Sam had stopped reading it.': lost > 0 && hasDroppedAddress,
+  };
   return [
+    reasons,
     summary !== (pizzas.length > 0 ? `${lost} of ${pizzas.length} without address` : 'no pizza baked') &&
       `the tile “${summary}” miscounts`,
     pizzas.length <= 16 && stickers !== lost && `${stickers} pizzas are marked, but ${lost} have no address`,
@@ -15,9 +30,6 @@ const oracle: SceneOracle = ({ history, view, summary, result: { why }, marks, g
         !getTexts(id).includes(String(durable.field ?? 'address')) &&
         `${id} shows the wrong field`,
     ),
-    /“address”|“deliverTo”/.test(why ?? '') && lost === 0 && 'explains an address that is not missing',
-    /read both names/.test(why ?? '') && lost > 0 && 'denies a missing address',
-    findFalseBlame(history, why),
   ];
 };
 

@@ -1,7 +1,8 @@
+import type { Reasons } from '../check-reason.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
 
-const oracle: SceneOracle = ({ history, summary, result, getTexts }) => {
-  const why = result.why ?? '';
+const oracle: SceneOracle = (run) => {
+  const { history, params, summary, getTexts, hasEffect, hasCrashed, hasLostDisk } = run;
   const isPost = (item: (typeof history)[number]) => item.type === 'persisted' && item.key === 'ledger';
   const wipe = history.findLastIndex(
     (item) => item.type === 'crashed' && item.node === 'server' && item.disk === 'lost',
@@ -14,8 +15,25 @@ const oracle: SceneOracle = ({ history, summary, result, getTexts }) => {
   );
   const [, label] = /^“(.*)”/.exec(summary) ?? [];
   const drawn = getTexts('server').filter((text) => /^(Happy|Comment)/.test(text)).length;
+  const firstPost = history.findIndex(isPost);
+  const reasons: Reasons = {
+    'The server got the comment again, and doesn’t check for repeats.': history.filter(isPost).length > 1,
+    'The server lost its disk.': hasLostDisk('server'),
+    'The server refused a repeat of a comment that it had posted.':
+      firstPost >= 0 && hasEffect('order misdirected'),
+    'The server accepts no new comments, and has said so.': hasEffect('order misdirected'),
+    'The server had posted it, and your phone took silence for failure.':
+      firstPost >= 0 && firstPost < timeout,
+    'The server posted the comment after your phone had given up.': timeout >= 0 && firstPost > timeout,
+    'Your phone crashed, and forgot the comment.': hasCrashed('phone'),
+    'That was a lucky guess: your phone only knows that no answer came in time.': posts === 0 && timeout >= 0,
+    'No answer has come, and “sending” claims nothing more.': !hasAnswer,
+    'Your phone tried (twice|* times), and said “sending” until the server answered.':
+      params.sends !== 'once' && hasAnswer && timeout < 0,
+  };
   return [
-    Number(/(\d+) post/.exec(summary)?.[1] ?? 0) !== posts &&
+    reasons,
+    Number(/(\d+) post/.exec(summary.replace(/(?<=\d),/, ''))?.[1] ?? 0) !== posts &&
       `the tile “${summary}” miscounts ${posts} posts`,
     drawn !== Math.min(3, posts) && `friends see ${drawn} comments instead of ${posts}`,
     label !== undefined &&
@@ -23,11 +41,6 @@ const oracle: SceneOracle = ({ history, summary, result, getTexts }) => {
       'the tile and the phone have different labels',
     label === 'sent' && !hasAnswer && 'says “sent” without an answer',
     label === 'not sent' && timeout < 0 && 'says “not sent” without a timeout',
-    why.includes('had posted it,') &&
-      history.findIndex(isPost) > timeout &&
-      'it was posted after the timeout',
-    why.includes('had given up') && history.findIndex(isPost) < timeout && 'it was posted before the timeout',
-    why.includes('lucky guess') && posts > 0 && 'the guess was wrong',
   ];
 };
 

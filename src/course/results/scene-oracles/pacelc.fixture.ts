@@ -1,17 +1,29 @@
-import { findFalseFaults, getCalls, getStaleReads, getStoredValues } from '../register-history.fixture';
+import type { Reasons } from '../check-reason.fixture';
+import { getCalls, getStaleReads, getStoredValues } from '../register-history.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
+import { getRegisterReasons } from '../shared-reasons.fixture';
 
 const CITIES = { 'New York': 'york', Dublin: 'dublin', Singapore: 'singapore' };
 
 const oracle: SceneOracle = (run) => {
-  const { history, view, summary, result, getTexts } = run;
-  const why = result.why ?? '';
+  const { history, params, summary, getTexts } = run;
   const calls = getCalls(history);
   const staleCount = getStaleReads(history, '$10').length;
-  const [, sum] = /R \+ W is (?:only )?(\d)/.exec(why) ?? [];
   const [, leoMs] = /Leo (\d+) ms/.exec(summary) ?? [];
+  const quorumSum = Number(params.readQuorum) + Number(params.writeQuorum);
+  const mustOverlap = quorumSum > Object.keys(CITIES).length;
+  const reasons: Reasons = {
+    ...getRegisterReasons(run),
+    'R + W is only *, and * answered without the update.': (sum) =>
+      Number(sum) === quorumSum && !mustOverlap && staleCount > 0,
+    'R + W is *, so each read quorum overlaps the write quorum.': (sum) =>
+      Number(sum) === quorumSum && mustOverlap && staleCount === 0,
+    'That was luck: R + W is only *, but the update arrived in time.': (sum) =>
+      Number(sum) === quorumSum && !mustOverlap && staleCount === 0,
+    'A read that overlaps the write may return either price.': staleCount === 0,
+  };
   return [
-    ...findFalseFaults(run, { ...CITIES, Ann: 'ann', Bob: 'bob', Leo: 'leo' }),
+    reasons,
     ...Object.values(CITIES).map((city) => {
       const [price = ''] = getStoredValues(history, city, '$10').at(-1) ?? [];
       return !getTexts(city).includes(price) && `${city} doesn’t show ${price}`;
@@ -25,10 +37,6 @@ const oracle: SceneOracle = (run) => {
     leoMs !== undefined &&
       Math.abs(Number(calls.find(({ f }) => f === 'write')?.waitMs) - Number(leoMs)) > 1 &&
       `Leo didn’t wait ${leoMs} ms`,
-    sum !== undefined &&
-      Number(sum) !== Number(view.params.readQuorum) + Number(view.params.writeQuorum) &&
-      `R + W isn’t ${sum}`,
-    /luck|overlaps/.test(why) && staleCount > 0 && `“${why}”, but a read is stale`,
   ];
 };
 

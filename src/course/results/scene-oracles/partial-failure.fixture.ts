@@ -1,9 +1,11 @@
+import { checkReason, type Reasons } from '../check-reason.fixture';
+import { splitList } from '../run-queries.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
 
 const SERVERS = ['A', 'B', 'C'];
 
-const oracle: SceneOracle = ({ history, view, marks, summary, result, getTexts }) => {
-  const why = result.why ?? '';
+const oracle: SceneOracle = (run) => {
+  const { history, params, summary, marks, getTexts, hasEffect, hasCrashed, hasCommand } = run;
   const down = new Set<string>();
   const dead = new Set<string>();
   const falseAlarms: string[] = [];
@@ -18,16 +20,28 @@ const oracle: SceneOracle = ({ history, view, marks, summary, result, getTexts }
     if (status === 'dead' && !down.has(peer)) falseAlarms.push(peer);
   }
   const verdicts = getTexts('monitor').filter((text) => /^(dead|alive|silent|–)$/.test(text));
-  const hasCommand = (verb: string, server: string) =>
-    history.some(
-      (item) =>
-        item.type === 'command' &&
-        item.command.verb === verb &&
-        JSON.stringify(item.command).includes(`"${server}"`),
-    );
+  const missed = params.limit === 1 ? 'an answer' : `${params.limit} answers in a row`;
+  const causes: Reasons = {
+    '* was paused': (name) => hasCommand('pause', name),
+    '* was cut off': (name) => hasCommand('cut', name),
+    '*’s (answers came too late|link lost messages)': (name) => hasCommand('rule', name),
+  };
+  const reasons: Reasons = {
+    '*, which looks like a crash.': (list) =>
+      falseAlarms.length > 0 && splitList(list).every((cause) => !checkReason(cause, [causes])),
+    'The monitor missed *, and can’t see why.': (limit) => limit === missed && falseAlarms.length > 0,
+    'A monitor notices nothing while it isn’t asking.':
+      hasCrashed('monitor') || hasCommand('pause', 'monitor') || hasCommand('slow', 'monitor'),
+    'The run ended before the monitor had missed *.': (limit) =>
+      limit === missed && [...down].some((server) => !dead.has(server)),
+    'No server missed *.': (limit) => limit === missed && !hasEffect('verdicts'),
+    'No other server missed *.': (limit) => limit === missed && falseAlarms.length === 0,
+    '* crashed and restarted, and the monitor never reported it.': (names) =>
+      splitList(names).every(hasCrashed),
+  };
   return [
+    reasons,
     Number(/(\d+) false/.exec(summary)?.[1] ?? 0) !== falseAlarms.length && `the tile “${summary}” miscounts`,
-    /missed \d/.test(why) && !why.includes(`missed ${view.params.limit} `) && 'names the wrong limit',
     ...SERVERS.flatMap((server, i) => {
       const label = marks.find(({ alt }) => alt?.startsWith(`${server}: `))?.alt ?? '';
       const count = falseAlarms.filter((peer) => peer === server).length;
@@ -38,8 +52,6 @@ const oracle: SceneOracle = ({ history, view, marks, summary, result, getTexts }
         Number(/(\d+) false/.exec(label)?.[1] ?? 0) !== count &&
           `“${label}”, but it had ${count} false alarms`,
         label.endsWith(': really dead') && !down.has(server) && `calls the running ${server} really dead`,
-        why.includes(`${server} was paused`) && !hasCommand('pause', server) && `${server} was never paused`,
-        why.includes(`${server} was cut off`) && !hasCommand('cut', server) && `${server} was never cut off`,
       ];
     }),
   ];

@@ -1,6 +1,9 @@
+import type { Reasons } from '../check-reason.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
 
-const oracle: SceneOracle = ({ history, view, summary, result, marks, getTexts }) => {
+const oracle: SceneOracle = (run) => {
+  const { history, params, summary, marks, getTexts } = run;
+  const { getId, getEffects, isStopped, isCut, isLossy, hasLostDisk } = run;
   const accepted = history.flatMap((item) =>
     item.type === 'persisted' && item.key === 'accepted'
       ? { node: item.node, event: item.event, ...(item.value as { n: number; value: string }) }
@@ -16,9 +19,25 @@ const oracle: SceneOracle = ({ history, view, summary, result, marks, getTexts }
     history.some(
       (item) => item.type === 'completed' && item.node === node && item.observation.value === name,
     );
-  const says = (text: string) => Boolean(result.why?.includes(text));
   const shownChoice = marks.find(({ alt }) => alt?.startsWith('chosen so far'))?.alt ?? '';
+  const acceptors = ['S1', 'S2', 'S3'];
+  const hasBidAgain = (name: string) => getEffects('ballot', name).length > 1;
+  const reasons: Reasons = {
+    'Without the prepare phase, a proposer never asks what is already accepted.':
+      params.mutant === 'skips-prepare',
+    'An acceptor lost its disk, which Paxos doesn’t allow for.': acceptors.some(hasLostDisk),
+    '* can reach * of 3 acceptors, and needs 2.': (name, count) =>
+      Number(count) < 2 &&
+      acceptors.filter((id) => !isStopped(id) && !isCut(id, name) && !isLossy(id, name)).length <=
+        Number(count),
+    'A higher ballot of the other proposer shut out *’s, so (Ann|Bob) bid again.': hasBidAgain,
+    '* had to start again before a majority had accepted and replied.': hasBidAgain,
+    '*’s server found “*” in a promise, and adopted it.': (name, owner) =>
+      name !== owner && wasTold(getId(name), owner),
+    'No majority accepted “*” in one ballot.': (name) => !chosen.has(name),
+  };
   return [
+    reasons,
     ...['S1', 'S2', 'S3'].map((node) => {
       const last = accepted.findLast(
         (item) => item.node === node && item.event > (findWipe(node)?.event ?? -1),
@@ -26,20 +45,16 @@ const oracle: SceneOracle = ({ history, view, summary, result, marks, getTexts }
       return !getTexts(node).includes(last ? `${last.value} #${last.n}` : 'no value') && `${node} is wrong`;
     }),
     ...(['Ann', 'Bob'] as const).flatMap((name) => {
-      const [node, other] = [name.toLowerCase(), name === 'Ann' ? 'Bob' : 'Ann'];
+      const node = name.toLowerCase();
       return [
         shownChoice.includes(name) !== chosen.has(name) && `is wrong about whether ${name} is chosen`,
         summary.startsWith(name) !== (chosen.size === 1 && chosen.has(name)) && `the tile says “${summary}”`,
         getTexts(node).includes('The seat is mine') &&
           !wasTold(node, name) &&
           `${name} wasn’t given the seat`,
-        says(`${name}’s server found`) && !wasTold(node, other) && `${name} adopted nothing`,
-        says(`No majority accepted “${name}”`) && chosen.has(name) && `${name} had a majority`,
       ];
     }),
     summary.endsWith('2 owners') !== (chosen.size === 2) && 'the tile is wrong about two owners',
-    says('Without the prepare') && view.params.mutant !== 'skips-prepare' && 'there was a prepare phase',
-    says('lost its disk') && !['S1', 'S2', 'S3'].some(findWipe) && 'no disk was lost',
   ];
 };
 

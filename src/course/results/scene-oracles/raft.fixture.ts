@@ -1,6 +1,9 @@
+import type { Reasons } from '../check-reason.fixture';
+import { splitList } from '../run-queries.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
 
-const oracle: SceneOracle = ({ history, view, summary, result, marks, getTexts }) => {
+const oracle: SceneOracle = (run) => {
+  const { history, view, params, summary, marks, getTexts, getEffects, isStopped, isCut, isLossy } = run;
   const writes = history.flatMap((item) => (item.type === 'persisted' ? item : []));
   const wins = writes.filter(({ key }) => key === 'leaderships');
   const getTerm = ({ value }: (typeof writes)[number]) => (value as { term: number }).term;
@@ -33,12 +36,20 @@ const oracle: SceneOracle = ({ history, view, summary, result, marks, getTexts }
       : running.some((win) =>
           [`${win.node} leads term ${getTerm(win)}`, `${win.node} has no majority`].includes(summary),
         );
-  const splitTerm = /split the vote in term (\d+)/.exec(result.why ?? '')?.[1];
-  return [
-    ...serverErrors,
-    !isTileTrue && `the tile says “${summary}”`,
-    wins.some((win) => String(getTerm(win)) === splitTerm) && `term ${splitTerm} had a winner`,
-  ];
+  const wasCandidate = (name: string, term: number) =>
+    getEffects<{ currentTerm: number; votedFor: string }>('term and vote', name).some(
+      ({ value }) => value.currentTerm === term && value.votedFor === name,
+    );
+  const reasons: Reasons = {
+    '* split the vote in term *.': (names, term) =>
+      splitList(names).every((name) => wasCandidate(name, Number(term))) &&
+      wins.every((win) => getTerm(win) !== Number(term)),
+    'A winner needs a majority of all servers, also counting those that are down.':
+      running.length === 0 && view.nodes.some(({ id }) => isStopped(id) || isCut(id) || isLossy(id)),
+    'All timeouts are equal, and each server votes for itself.':
+      params.electionMinUs === params.electionMaxUs,
+  };
+  return [reasons, ...serverErrors, !isTileTrue && `the tile says “${summary}”`];
 };
 
 export default oracle;

@@ -1,15 +1,37 @@
-import { hasCrashed } from '../recorded-calls.fixture';
+import type { Reasons } from '../check-reason.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
+import { isTrueFault } from '../shared-reasons.fixture';
 
-const oracle: SceneOracle = ({ history, view, summary, result, getTexts }) => {
+const oracle: SceneOracle = (run) => {
+  const { history, view, params, summary, result } = run;
+  const { getTexts, getEffects, hasEffect, isDelayed, hasCrashed, hasLostDisk } = run;
   const moves = history.flatMap((item) =>
     item.type === 'persisted' && item.key === 'moves' ? [item.value as { key: number; shard: string }] : [],
   );
   const shards = view.nodes.slice(1).map(({ id }) => id);
   const findShards = (video: number) => shards.filter((id) => getTexts(id).includes(String(video)));
   const { failed, unanswered } = result.requests;
-  const why = result.why ?? '';
+  const fenced = getEffects('fences')
+    .map(({ value }) => value)
+    .filter((video) => moves.every(({ key }) => key !== video));
+  const reasons: Reasons = {
+    'A shard has no replica, so its disk held the only copy.': shards.some(hasLostDisk),
+    'The viral video is fenced: its old shard refuses it, and no other has it yet.': fenced.some(
+      (key) => Number(key) > 12,
+    ),
+    'Video * is fenced: its old shard refuses it, and no other has it yet.': (video) =>
+      fenced.includes(Number(video)),
+    '* answers after the timeout of *. No other shard can stand in.': (name) =>
+      isDelayed(name) && unanswered > 0,
+    '*. No other shard can stand in.': (fault) => isTrueFault(run, fault) && unanswered > 0,
+    'The viral video is one key, so all of its comments go to one shard.':
+      params.parts === 1 && params.hotPercent !== 0,
+    'It got * of the viral video’s * parts, which was too much.': (own, all) =>
+      Number(own) <= Number(all) && Number(all) === params.parts && hasEffect('rejection'),
+    'While the app was down, it took no comments.': hasCrashed('app'),
+  };
   return [
+    reasons,
     summary !== `${failed + unanswered} failed, ${moves.length} moved` && `the tile says “${summary}”`,
     ...Array.from(
       { length: 12 },
@@ -18,12 +40,6 @@ const oracle: SceneOracle = ({ history, view, summary, result, getTexts }) => {
     ...moves.map(
       ({ key, shard }) => key <= 12 && findShards(key)[0] !== shard && `video ${key} isn’t shown on ${shard}`,
     ),
-    why.includes('one key') &&
-      (view.params.parts !== 1 || view.params.hotPercent === 0) &&
-      'blames a key that isn’t hot',
-    why.includes('down') &&
-      !view.nodes.some(({ id }) => hasCrashed(history, id)) &&
-      'blames a crash that didn’t happen',
   ];
 };
 

@@ -1,8 +1,10 @@
+import type { Reasons } from '../check-reason.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
+import { getOutageReasons } from '../shared-reasons.fixture';
 
-const oracle: SceneOracle = ({ history, view, summary, result, marks, getTexts }) => {
-  const why = result.why ?? '';
-  const { order } = view.params;
+const oracle: SceneOracle = (run) => {
+  const { history, view, params, summary, result, marks, getTexts } = run;
+  const { order } = params;
   const reads = history.flatMap((item) =>
     item.type === 'completed' && typeof item.observation.value === 'string' && item.outcome === 'ok'
       ? { node: item.node, chat: item.observation.value }
@@ -13,8 +15,15 @@ const oracle: SceneOracle = ({ history, view, summary, result, marks, getTexts }
   const hasTwoOrders = reads.some((a) =>
     reads.some((b) => !a.chat.startsWith(b.chat) && !b.chat.startsWith(a.chat)),
   );
-  const [, down] = /^(\w+)’s server.* down/.exec(why) ?? [];
+  const reasons: Reasons = {
+    ...getOutageReasons(run),
+    'Every read travels to the only copy, and back.': order === 'one copy',
+    'Each server shows messages as they arrive.': order === 'arrival',
+    'Causal consistency lets concurrent messages appear in either order.': order === 'causal',
+    'Each server answers reads from its own copy, which may lag.': order !== 'one copy',
+  };
   return [
+    reasons,
     ...view.nodes.flatMap(({ id, durable }) => {
       const chat = reads.findLast(({ node }) => node === id)?.chat ?? '';
       const stored = ((durable.screen ?? []) as { text: string }[]).map(({ text }) => text).join('');
@@ -34,13 +43,6 @@ const oracle: SceneOracle = ({ history, view, summary, result, marks, getTexts }
       result.properties.some(({ property, verdict }) => property === 'linearizable' && verdict === 'ok') &&
       'shows a stale read in a linearizable run',
     litCount > 0 && result.status === 'ok' && !result.isNeutral && 'is green beside an anomaly',
-    why.includes('no model') && order !== 'arrival' && 'there is a model',
-    why.startsWith('Causal') && order !== 'causal' && 'the model isn’t causal',
-    why.includes('only copy') && order !== 'one copy' && 'there are replicas',
-    why.includes('cut off') && !view.links.some(({ cut }) => cut) && 'blames a cut',
-    down !== undefined &&
-      !history.some((item) => item.type === 'crashed' && item.node === down) &&
-      `${down} was never down`,
   ];
 };
 

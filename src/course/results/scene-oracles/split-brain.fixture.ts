@@ -1,16 +1,30 @@
+import type { Reasons } from '../check-reason.fixture';
+import { splitList } from '../run-queries.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
 
-const oracle: SceneOracle = ({ history, view, summary, result, getTexts }) => {
-  const why = result.why ?? '';
+const oracle: SceneOracle = (run) => {
+  const { history, view, params, summary, result, isIncomplete } = run;
+  const { getTexts, getId, getEffects, isCut, hasCrashed, hasLostDisk, lacksAnswer } = run;
   const told = history.flatMap((item) =>
     item.type === 'completed' && item.outcome === 'ok' ? [item.node as string] : [],
   );
   const hasLed = (server: string) =>
     history.some((item) => item.type === 'persisted' && item.node === server && item.key === 'leads');
-  const [, first = '', second = ''] = /^(\w) and (\w) each acted as leader/.exec(why) ?? [];
-  const [, down] = /(\w), which was down/.exec(why) ?? [];
   const [, booked] = /^(\w+) booked/.exec(summary) ?? [];
+  const reasons: Reasons = {
+    '* each acted as leader, with a copy that said “free”.': (servers) => splitList(servers).every(hasLed),
+    'A server lost its disk, and its copy of the table with it.': hasLostDisk(),
+    'It was already taken when *’s request reached the leader.': (guest) =>
+      getEffects('table').some(({ value }) => value !== guest) && !told.includes(getId(guest)),
+    '* can only ask *, which was down.': (guest, server) => lacksAnswer(guest) && hasCrashed(server),
+    '(A|B|C) couldn’t get *’s booking stored by a majority.': (guest) =>
+      params.needsMajority === true && lacksAnswer(guest),
+    '* is cut off from *.': isCut,
+    'No answer from (A|B|C) reached * in time.': (guest) => !told.includes(getId(guest)),
+    '(A|B|C) wasn’t the leader, and no leader’s answer came through in time.': isIncomplete,
+  };
   return [
+    reasons,
     ...view.nodes.flatMap(({ id, role, durable, state }) => {
       const texts = getTexts(id);
       if (role === 'guest')
@@ -28,11 +42,6 @@ const oracle: SceneOracle = ({ history, view, summary, result, getTexts }) => {
     booked !== undefined &&
       told.some((guest) => guest !== booked.toLowerCase()) &&
       `${booked} doesn’t have the table`,
-    first !== '' && !(hasLed(first) && hasLed(second)) && `${first} and ${second} didn’t both lead`,
-    why.includes('majority') && !view.params.needsMajority && 'no majority is needed',
-    down !== undefined &&
-      !history.some((item) => item.type === 'crashed' && item.node === down) &&
-      `${down} was never down`,
   ];
 };
 

@@ -1,6 +1,9 @@
+import type { Reasons } from '../check-reason.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
 
-const oracle: SceneOracle = ({ history, view, summary, result, marks, getTexts }) => {
+const oracle: SceneOracle = (run) => {
+  const { history, params, summary, marks, isIncomplete } = run;
+  const { getTexts, getEffects, hasCrashed, hasLostDisk, hasCommand } = run;
   const getCustomers = (key: string) =>
     history.flatMap((item) =>
       item.type === 'persisted' && item.key === key ? (item.value as { from: string }).from : [],
@@ -19,9 +22,35 @@ const oracle: SceneOracle = ({ history, view, summary, result, marks, getTexts }
     unshipped: missing.length,
   };
   const shown = [summary, ...marks.flatMap((mark) => ('text' in mark ? (mark.text ?? []) : []))].join('\n');
-  const says = (text: string) => Boolean(result.why?.includes(text));
-  const { timeouts, deduplicates, outbox } = view.params;
+  const { timeouts, deduplicates, outbox } = params;
+  const unsaved = missing.filter((customer) => !orders.includes(customer));
+  const reasons: Reasons = {
+    'No timeout freed the workers, and no idempotency key caught the repeat.': !timeouts && !deduplicates,
+    'Without idempotency keys, payments takes a repeated charge for a new one.':
+      !deduplicates && countRepeats(charges) > 0,
+    'Without idempotency keys, the warehouse ships every copy of an order.':
+      !deduplicates && countRepeats(parcels) > 0,
+    'An attacker changed the amounts, and none of these patterns notices that.': getEffects<{
+      amount: number;
+    }>('charges').some(({ value }) => value.amount !== 10),
+    'Its disk was wiped.': hasLostDisk(),
+    'Each waits for an answer that isn’t coming, and no timeout ends the wait.': !timeouts,
+    'A card was charged, but the shop hasn’t saved the order that goes with it.': unsaved.length > 0,
+    'Some paid orders aren’t saved, and others haven’t reached the warehouse.':
+      unsaved.length > 0 && unsaved.length < missing.length,
+    'The outbox keeps each order until the warehouse confirms it.': outbox === true,
+    'The outbox sent each late order again until the warehouse confirmed it.': outbox === true,
+    'Those orders haven’t reached the warehouse, and no outbox sends them again.':
+      !outbox && missing.length > 0,
+    'The shop answers nothing while it is down.': hasCrashed('shop'),
+    'Customers are cut off from the shop.': hasCommand('cut', 'shop'),
+    'Charges were sent again, and no circuit breaker held them back.': !params.breaker,
+    'The shop showed an error whenever it couldn’t get a receipt from payments.': isIncomplete,
+    'Some charges were sent again, but each key counts only once.':
+      deduplicates === true && countRepeats(charges) === 0,
+  };
   return [
+    reasons,
     ...Object.entries(counts).flatMap(([label, count]) =>
       [...shown.matchAll(new RegExp(`(\\d+) ${label}`, 'g'))].map(
         ([text, n]) => Number(n) !== count && `says “${text}”`,
@@ -31,13 +60,6 @@ const oracle: SceneOracle = ({ history, view, summary, result, marks, getTexts }
     shown.includes('paid again') !== countRepeats(charges) > 0 && 'is wrong about repeated charges',
     !getTexts('payments').includes(`${new Set(charges).size} paid`) && 'miscounts payments',
     !getTexts('warehouse').includes(`${new Set(parcels).size} shipped`) && 'miscounts parcels',
-    /no timeout/i.test(result.why ?? '') && timeouts === true && 'denies the timeouts',
-    says('idempotency key') && deduplicates === true && 'denies the keys',
-    says('outbox') && says('no outbox') === outbox && 'is wrong about the outbox',
-    says('hasn’t saved') && missing.every((customer) => orders.includes(customer)) && 'denies a saved order',
-    says('is down') &&
-      !history.some((item) => item.type === 'crashed' && item.node === 'shop') &&
-      'invents a crash',
   ];
 };
 

@@ -1,12 +1,26 @@
-import { findFalseBlame, findOrders, getOrderKey } from '../order-history.fixture';
+import type { Reasons } from '../check-reason.fixture';
+import { findOrders, getOrderKey } from '../order-history.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
+import { getOrderReasons } from '../shared-reasons.fixture';
 
-const oracle: SceneOracle = ({ history, view, summary, result: { why }, getTexts }) => {
+const oracle: SceneOracle = (run) => {
+  const { history, view, summary, getTexts, getEffects, hasCrashed, hasLostDisk } = run;
   const misdirected = new Set(findOrders(history, 'order misdirected').map(getOrderKey)).size;
   const baked = findOrders(history, 'ledger').filter(({ node }) => node === 'new').length;
   const listed = view.nodes.find(({ id }) => id === 'book')?.durable.address === 'new' ? 'Oak St' : 'Elm St';
   const isClosed = getTexts('old').includes('Hairdresser');
+  const reasons: Reasons = {
+    ...getOrderReasons(run),
+    'The address book lost its disk, and lists the old address.': hasLostDisk('book') && listed === 'Elm St',
+    'The address book was down, and a phone without a copy can’t order.': hasCrashed('book'),
+    'The address book learned of the move late.':
+      Number(getEffects('address')[0]?.at) > Number(getEffects('moved at')[0]?.at),
+    'The old kitchen closed while orders for its address were still coming.': misdirected > 0,
+    'Nothing tells a phone that its copy of the address is out of date.': misdirected > 0,
+    'The old kitchen stayed open until no more orders came.': misdirected === 0,
+  };
   return [
+    reasons,
     !summary.startsWith(`${misdirected} misdirected`) && `the tile “${summary}” miscounts`,
     isClosed &&
       !getTexts('old').some((text) => text.startsWith(`${misdirected} order`)) &&
@@ -14,11 +28,6 @@ const oracle: SceneOracle = ({ history, view, summary, result: { why }, getTexts
     isClosed && findOrders(history, 'moved at').length === 0 && 'shows a hairdresser before the move',
     !getTexts('new').some((text) => text.startsWith(`${baked} pizza`)) && 'Oak St miscounts',
     !getTexts('book').includes(`Sam: ${listed}`) && `the book doesn’t list ${listed}`,
-    /out of date|kitchen closed/.test(why ?? '') &&
-      misdirected === 0 &&
-      'explains orders that were not misdirected',
-    /stayed open/.test(why ?? '') && misdirected > 0 && 'denies misdirected orders',
-    findFalseBlame(history, why),
   ];
 };
 

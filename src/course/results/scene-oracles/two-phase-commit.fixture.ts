@@ -1,6 +1,8 @@
+import type { Reasons } from '../check-reason.fixture';
+import { splitList } from '../run-queries.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
 
-const oracle: SceneOracle = ({ history, summary, result, marks, getTexts }) => {
+const oracle: SceneOracle = ({ history, summary, marks, getTexts, hasEffect }) => {
   const getWrites = (node: string, key: string) =>
     history.flatMap((item) =>
       item.type === 'persisted' && item.node === node && item.key === key ? item : [],
@@ -12,7 +14,6 @@ const oracle: SceneOracle = ({ history, summary, result, marks, getTexts }) => {
     );
     return getWrites(node, key).findLast(({ event }) => event > (wipe?.event ?? -1))?.value;
   };
-  const says = (text: string) => Boolean(result.why?.includes(text));
   const shows = (alt: string) => marks.some((mark) => mark.alt === alt);
   const log = read('site', 'log');
   const isCommitLogged = getWrites('site', 'log').some(({ value }) => value === 'commit');
@@ -26,7 +27,21 @@ const oracle: SceneOracle = ({ history, summary, result, marks, getTexts }) => {
     ['hotel', 'Hotel', 'room'],
     ['airline', 'Airline', 'seat'],
   ] as const;
+  const reasons: Reasons = {
+    '* gave up before “commit” arrived.': (names) =>
+      isCommitLogged &&
+      parts.every(([node, name]) => splitList(names).includes(name) === (read(node, 'status') === 'gave up')),
+    'After a yes vote, only the decision may release the lock.': statuses.includes('prepared'),
+    'Giving up was right by luck: Site hadn’t logged “commit”.':
+      statuses.includes('gave up') && !isCommitLogged,
+    'The restarted site found no decision in its log, so it aborted.': hasRestarted && !isCommitLogged,
+    'Site hadn’t decided yet, so it could abort after its timeout.': !isCommitLogged,
+    'The restarted site found “commit” in its log.': hasRestarted && isCommitLogged,
+    'A yes vote keeps its lock until the decision arrives.':
+      hasEffect('status') && !statuses.includes('gave up'),
+  };
   return [
+    reasons,
     ...parts.flatMap(([node, name, item]) => {
       const status = read(node, 'status');
       const hasItem = status === 'committed';
@@ -38,7 +53,6 @@ const oracle: SceneOracle = ({ history, summary, result, marks, getTexts }) => {
         summary.startsWith(`a ${item}, but`) &&
           !(hasItem && bookedCount === 1) &&
           `the tile says “${summary}”`,
-        says('gave up before') && says(name) !== (status === 'gave up') && `is wrong about ${name} giving up`,
       ];
     }),
     summary.endsWith('locked') !== statuses.includes('prepared') && 'the tile is wrong about the locks',
@@ -46,9 +60,6 @@ const oracle: SceneOracle = ({ history, summary, result, marks, getTexts }) => {
     summary.startsWith('no trip') && bookedCount > 0 && 'the tile hides a booking',
     shows('has the seat') !== hasBenSeat && 'Ben is wrong about the seat',
     !shows(`Site’s log: ${log === 'commit' || log === 'abort' ? log : 'no decision'}`) && 'the log is wrong',
-    (says('gave up before') || says('found “commit”')) && !isCommitLogged && 'says that a commit was logged',
-    (says('by luck') || says('abort')) && isCommitLogged && 'says that no commit was logged',
-    says('restarted') && !hasRestarted && 'says that the site restarted',
   ];
 };
 

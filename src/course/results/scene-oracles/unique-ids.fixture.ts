@@ -1,7 +1,8 @@
+import type { Reasons } from '../check-reason.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
 
-const oracle: SceneOracle = ({ history, marks, summary, result }) => {
-  const why = result.why ?? '';
+const oracle: SceneOracle = (run) => {
+  const { history, params, summary, marks, isIncomplete, hasCrashed, hasLostDisk, hasCommand } = run;
   const rows = new Map<string, string>();
   const takenAt = new Map<string, number[]>();
   let [overwritten, confirmed] = [0, 0];
@@ -29,15 +30,36 @@ const oracle: SceneOracle = ({ history, marks, summary, result }) => {
     [...rows].some(
       ([id, customer]) => text.endsWith(`: ${customer}`) && id.startsWith(text.slice(4, text.indexOf(':'))),
     );
+  const isSnowflake = params.scheme === 'snowflake';
+  const hasCollision = [...takenAt.values()].some((times) => times.length > 1);
+  const hasBits = (bits: string) => params.scheme === 'random' && Number(bits) === params.randomBits;
+  const reasons: Reasons = {
+    'Its disk held the only copy.': hasLostDisk('database'),
+    'Snowflake IDs need a different machine ID on each checkout.':
+      isSnowflake && params.sharesMachineId === true,
+    'A checkout that restarts forgets the timestamp of its last ID.':
+      isSnowflake && ['A', 'B'].some(hasCrashed),
+    '* random bits give only * different IDs.': (bits, count) =>
+      hasBits(bits) && BigInt(count.replace(/\D/g, '')) === 1n << BigInt(bits),
+    'With * random bits, a repeat is extremely unlikely.': (bits) => hasBits(bits) && !hasCollision,
+    '* order(|s) got a clock reading that had already been used earlier.': isRepeatedLater,
+    '(Each time, two|Two) customers ordered in the same millisecond.': hasCollision && !isRepeatedLater,
+    'Snowflake refuses orders rather than use a millisecond again.': isSnowflake && isIncomplete,
+    'A checkout takes no orders while it isn’t running.': ['A', 'B'].some(
+      (id) => hasCrashed(id) || hasCommand('pause', id),
+    ),
+    'The database crashed, and a checkout doesn’t retry.': hasCrashed('database') && isIncomplete,
+    'No confirmation arrived, and a checkout doesn’t retry.': isIncomplete,
+    'Each ID also has a machine ID and a counter.': isSnowflake && overwritten === 0,
+    'Nothing prevents a collision, but none happened this time.': overwritten === 0,
+  };
   return [
+    reasons,
     !summary.startsWith(`${confirmed} confirmed, ${rows.size} row`) && `the tile “${summary}” miscounts`,
     sum(/^(\d+) confirmed/) !== confirmed && 'the checkouts miscount',
     sum(/^(\d+) rows?$/) !== rows.size && 'the database miscounts',
     sum(/^(\d+) overwritten/) !== overwritten && 'the overwritten orders are miscounted',
     !texts.filter((text) => text.startsWith('row ')).every(isInTable) && 'shows a row that the table lacks',
-    why.includes('same millisecond') && isRepeatedLater && 'an ID was repeated later',
-    why.includes('already been used') && !isRepeatedLater && 'no ID was repeated later',
-    why.includes('none happened') && overwritten > 0 && 'denies a collision',
   ];
 };
 

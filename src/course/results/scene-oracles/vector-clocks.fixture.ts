@@ -1,5 +1,7 @@
-import { findFalseFaults, getStoredValues } from '../register-history.fixture';
+import type { Reasons } from '../check-reason.fixture';
+import { getStoredValues } from '../register-history.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
+import { getRegisterReasons } from '../shared-reasons.fixture';
 
 const PHONES: Readonly<Record<string, string>> = {
   'Ann’s phone': 'A',
@@ -8,15 +10,25 @@ const PHONES: Readonly<Record<string, string>> = {
 };
 
 const oracle: SceneOracle = (run) => {
-  const { history, summary, result, getTexts } = run;
-  const why = result.why ?? '';
+  const { history, params, summary, getTexts, getId } = run;
   const getWrites = (phone = '') => getStoredValues(history, phone, 'no plan');
   const copies = Object.values(PHONES).map((phone) => ({ phone, plans: getWrites(phone).at(-1) ?? [] }));
   const isAgreed = new Set(copies.map(({ plans }) => plans.join())).size === 1;
-  const [, author, unseen = '', winner = ''] = /^(\w+) hadn’t seen (\w+), but “(\w+)/.exec(why) ?? [];
-  const authorsPlans = getWrites(PHONES[`${author}’s phone`]).flat();
+  const reasons: Reasons = {
+    ...getRegisterReasons(run),
+    '* hadn’t seen *, but “* *” can’t show that.': (author, unseen, winner) => {
+      const plans = getWrites(getId(`${author}’s phone`)).flat();
+      return !plans.slice(0, plans.indexOf(winner)).includes(unseen);
+    },
+    'One number always picks a winner, so it can’t show a conflict.': params.merge !== 'siblings',
+    'These phones send each update only once.': params.resendUs === 0,
+    'Each version has a count that the others lack, so the phones keep them all.':
+      isAgreed && Number(copies[0]?.plans.length) > 1,
+    'The new version has every count of the old ones, so it dominates them.':
+      params.merge === 'siblings' && isAgreed && copies[0]?.plans.length === 1,
+  };
   return [
-    ...findFalseFaults(run, PHONES),
+    reasons,
     ...copies.map(({ phone, plans }) => {
       const texts = getTexts(phone);
       const lost = texts[texts.indexOf('lost') - 1] ?? '';
@@ -31,12 +43,6 @@ const oracle: SceneOracle = (run) => {
     !summary.endsWith('lost') &&
       summary !== (isAgreed ? copies[0]?.plans.join(', ') : 'the phones disagree') &&
       `“${summary}” is false`,
-    author !== undefined &&
-      authorsPlans.slice(0, authorsPlans.indexOf(winner)).includes(unseen) &&
-      `${author} had seen ${unseen}`,
-    why.includes('keep them all') &&
-      !(isAgreed && Number(copies[0]?.plans.length) > 1) &&
-      'there are no siblings',
   ];
 };
 

@@ -1,0 +1,88 @@
+/** The reasons, and parts of reasons, that several lessons give. */
+
+import { checkReason, type Reasons } from './check-reason.fixture';
+import { findOrders } from './order-history.fixture';
+import { getCalls } from './register-history.fixture';
+import { isAbout, splitList } from './run-queries.fixture';
+import type { ShownRun } from './scene-oracle.fixture';
+
+/** Checks a clause such as "Payments is down". */
+export function isTrueFault(run: ShownRun, clause: string): boolean {
+  const faults: Reasons = {
+    '* is down': run.isDown,
+    '* was down': run.hasCrashed,
+    '* is (paused|frozen)': run.isPaused,
+    '* is cut off': run.isCut,
+    'The link to * loses messages': run.isLossy,
+  };
+  return !checkReason(clause, [faults]);
+}
+
+/** Checks a clause such as "Shop’s clock was 40 ms fast" against the servers' log lines. */
+export function isTrueSkew({ getEffects }: ShownRun, clause: string): boolean {
+  const getOffsets = (name?: string) =>
+    getEffects<{ clock: number }>('log', name).map(({ at, value }) => value.clock - at);
+  const skews: Reasons = {
+    '*’s clock was * fast': (name, skew) => getOffsets(name).some((us) => isAbout(skew, us)),
+    '*’s clock was * slow': (name, skew) => getOffsets(name).some((us) => isAbout(skew, -us)),
+    'Two clocks differed by *': (skew) =>
+      getOffsets().some((a, _, all) => all.some((b) => isAbout(skew, a - b))),
+  };
+  return !checkReason(clause, [skews]);
+}
+
+export const getOrderReasons = (run: ShownRun): Reasons => ({
+  '* is paused, and places no more orders.': run.isPaused,
+  '* is down. It has forgotten its orders, and places no more.': run.isDown,
+  'No answer came in time: * was down.': run.hasCrashed,
+  'No answer came in time: the link *–* is cut.': run.isCut,
+  'No answer came in time: the link *–* loses messages.': run.isLossy,
+  'No answer came in time: the link *–* is slow.': run.isDelayed,
+  'No answer came in time, and the app can’t tell why.':
+    run.isIncomplete ||
+    findOrders(run.history, 'status changed').some(({ status }) => status === 'timed-out'),
+});
+
+export function getRegisterReasons(run: ShownRun): Reasons {
+  const { hasCrashed, hasError, lacksAnswer, isIncomplete } = run;
+  const reads = getCalls(run.history).filter(({ f, result }) => f === 'read' && result !== null);
+  return {
+    '* lost its disk, and all that it had stored.': run.hasLostDisk,
+    '* is down, so it can’t sync.': run.isDown,
+    '* is paused, so it can’t sync.': run.isPaused,
+    '* can’t reach *.': run.isCut,
+    '* crashed, and didn’t confirm the change to *.': (phone) => hasCrashed(phone) && isIncomplete,
+    '* crashed, and got no answer.': (clients) => splitList(clients).every(hasCrashed),
+    '* can only ask *, which was down.': (client, replica) => lacksAnswer(client) && hasCrashed(replica),
+    'B must ask A, and got no reply in time.': hasError('the leader does not answer'),
+    '* didn’t hear from enough replicas in time.': hasError('unavailable'),
+    'No answer from * reached *( in time|).': (_replica, client) => lacksAnswer(client),
+    '* lacks a quorum: it has no reply from *.': lacksAnswer(),
+    'One read returned the new value, and a later read the old value.': reads.some((first) =>
+      reads.some(({ start, result }) => start > first.end && result !== first.result),
+    ),
+  };
+}
+
+/** For the lessons of ordered broadcast. */
+export function getOutageReasons({
+  view,
+  params,
+  hasCrashed,
+  hasLostDisk,
+  isCut,
+  isDown,
+}: ShownRun): Reasons {
+  const role = params.order === 'one copy' ? 'only copy' : 'sequencer';
+  const hasRole = (text: string) => params.order !== 'arrival' && text === role;
+  return {
+    'A server lost its disk, and with it what it had shown.': hasLostDisk(),
+    '*’s server is down.': isDown,
+    '*’s server was down.': hasCrashed,
+    '*’s server, the *, is down.': (name, text) => isDown(name) && hasRole(text),
+    '*’s server, the *, was down.': (name, text) => hasCrashed(name) && hasRole(text),
+    '*’s server is cut off from the *.': (name, text) => isCut(name) && hasRole(text),
+    '*’s server is cut off from *’s.': isCut,
+    'Messages between the servers were lost.': view.ledger.dropped > 0,
+  };
+}
