@@ -112,7 +112,8 @@ export function explainMove(run: RunSnapshot): string | null {
   const [move, listing] = [getEffects(run, 'moved at')[0], getEffects(run, 'address')[0]];
   const [book] = getRoleNodes(run.view, 'address book');
   const isMisdirected = countMisdirected(run) > 0;
-  if (isMisdirected && hasLostDisk(run, 'address book'))
+  const isListed = listing !== undefined && book?.durable.address === listing.value;
+  if (isMisdirected && !isListed && hasLostDisk(run, 'address book'))
     return 'The address book lost its disk, and lists the old address.';
   const isLookupLost = run.outages.some(
     ({ node, from, to }) =>
