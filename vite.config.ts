@@ -21,12 +21,12 @@ import { highlightCode, snippets } from './src/tooling/vite/snippets';
 import { termDefinitions } from './src/tooling/vite/term-definitions';
 
 /** Test files that take minutes. Vitest goes by file size, and would start these short files last. */
-const SLOW_TESTS = /(exercises|results|overload-full|raft\/fuzz|dead-knobs)\.long\.test/;
+const LONGEST_TESTS = /(exercises|results|overload-full|raft\/fuzz|dead-knobs)\.long\.test/;
 
 /** Imported on demand, so that `npm start` doesn't load Vitest. */
-async function createSlowFirstSequencer() {
+async function createLongestFirstSequencer() {
   const { BaseSequencer } = await import('vitest/node');
-  const getRank = ({ moduleId }: TestSpecification) => (SLOW_TESTS.test(moduleId) ? 0 : 1);
+  const getRank = ({ moduleId }: TestSpecification) => (LONGEST_TESTS.test(moduleId) ? 0 : 1);
   return class extends BaseSequencer {
     override async sort(files: TestSpecification[]) {
       return (await super.sort(files)).toSorted((a, b) => getRank(a) - getRank(b));
@@ -88,7 +88,7 @@ export default defineConfig(
       // Test files share a module cache per worker, for speed, so they must clean up after themselves.
       maxWorkers: availableParallelism(),
       isolate: false,
-      ...(mode === 'test' && { sequence: { sequencer: await createSlowFirstSequencer() } }),
+      ...(mode === 'test' && { sequence: { sequencer: await createLongestFirstSequencer() } }),
       projects: [
         {
           extends: true,

@@ -78,7 +78,7 @@ test('the outline shows progress and the current lesson, and Escape closes it', 
   }
 });
 
-test('slash opens the search, and a symptom finds its lesson', { tag: '@smoke' }, async ({ page, axe }) => {
+test('slash opens the search, and a symptom finds its lesson', { tag: '@slow' }, async ({ page, axe }) => {
   await openLesson(page, 'neither');
   await page.keyboard.press('/');
   await page.keyboard.type('xylophone');

@@ -59,7 +59,7 @@ async function expectEnding(page: Page, sentence: string): Promise<void> {
   }).toPass(TEST_TIMEOUT);
 }
 
-test('a learner watches the starter fail, fixes it, and sees it solved', { tag: '@smoke' }, async ({
+test('a learner watches the starter fail, fixes it, and sees it solved', { tag: '@slow' }, async ({
   page,
 }) => {
   await openLesson(page, 'neither');

@@ -5,7 +5,7 @@ import { expect, test } from './support/fixtures';
 import { keyboardDriver } from './support/input-driver';
 import { selectTheme, themes } from './support/themes';
 
-test("finds a mutant's bug, marks the violation and shares the run by link", { tag: '@smoke' }, async ({
+test("finds a mutant's bug, marks the violation and shares the run by link", { tag: '@slow' }, async ({
   page,
 }) => {
   const readClipboard = await watchClipboard(page);

@@ -35,7 +35,7 @@ test('is prerendered with its example and verdicts', async ({ page, request }) =
 });
 
 test('moves, resizes and creates operations by pointer, and updates the verdicts', {
-  tag: ['@smoke', '@firefox'],
+  tag: ['@slow', '@firefox'],
 }, async ({ page }) => {
   await openHistoryLab(page);
   const staleRead = operationBar(page, /^C2: read, which gave 1, from 14 to 17/);

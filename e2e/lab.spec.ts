@@ -13,7 +13,7 @@ import { pointerDriver } from './support/input-driver';
 import { stageText } from './support/stage';
 
 test('opens a system from the start page, resizes it and keeps its requests on Back', {
-  tag: '@smoke',
+  tag: '@slow',
 }, async ({ page, axe }) => {
   await page.goto('lab/');
   await waitForPage(page);

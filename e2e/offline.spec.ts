@@ -63,7 +63,7 @@ function simulateRelease(root: string): void {
 }
 
 test('opened lessons work offline; other lessons and failed downloads show instructions', {
-  tag: '@smoke',
+  tag: '@slow',
 }, async ({ browser }) => {
   const { server, monitor, page, cleanUp } = await startIsolatedSite(browser, undefined, 'learn/cap/');
   await expect(downloadButton(page)).toBeVisible();

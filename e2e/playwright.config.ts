@@ -45,8 +45,9 @@ export default defineConfig({
   globalSetup: './global-setup.ts',
   projects: [
     { name: 'smoke', grep: /@smoke/, use: useChromium },
+    { name: 'slow-chromium', grep: /@slow/, use: useChromium },
     { name: 'size', grep: /@size/, use: useChromium },
-    { name: 'chromium', grepInvert: /@smoke|@size|@webkit/, use: useChromium },
+    { name: 'chromium', grepInvert: /@smoke|@slow|@size|@webkit/, use: useChromium },
     { name: 'webkit', grep: /@webkit/, workers: 1 },
     {
       name: 'firefox',

@@ -11,7 +11,7 @@ const createSetStep = (i: number) => ({
 const oversizedRun = { savedAtMs: 1, steps: Array.from({ length: 700 }, (_, i) => createSetStep(i)) };
 
 test('keeps the valid parts of progress that has an oversized run and an invalid field', {
-  tag: '@smoke',
+  tag: '@slow',
 }, async ({ page }) => {
   const lessons = { neither: { isDone: true }, cap: { isDone: true, prediction: { option: 4 } } };
   await page.addInitScript(

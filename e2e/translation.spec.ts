@@ -135,7 +135,7 @@ const readText = async (page: Page) =>
 
 for (const [name, steps] of Object.entries(journeys)) {
   for (const strategy of ['wrap', 'merge', 'edit'] as const) {
-    const tag = strategy === 'wrap' && name === 'lesson' ? '@smoke' : [];
+    const tag = strategy === 'wrap' && name === 'lesson' ? '@slow' : [];
     test(`${name}: text stays current under a translator (${strategy})`, { tag }, async ({
       page,
       browser,

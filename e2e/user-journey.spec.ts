@@ -6,7 +6,7 @@ import { keyboardDriver, pointerDriver } from './support/input-driver';
 import { completeLesson, copyRunLink, expectLinkOpens, expectProgressRestored } from './support/user-journey';
 
 test('a new user completes the first lesson by pointer, returns and shares a run', {
-  tag: ['@smoke', '@firefox'],
+  tag: ['@slow', '@firefox'],
 }, async ({ page, browser, monitor, baseURL }) => {
   const input = pointerDriver(page);
   const readClipboard = await watchClipboard(page);

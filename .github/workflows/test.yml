@@ -28,7 +28,9 @@ jobs:
           node-version: ${{ matrix.node }}
           cache: npm
       - run: npm test
-      - run: npm test -- slow
+      - run: npm test -- slow --no-build
+        # PowerShell may drop the `--`.
+        shell: bash
 
   real-servers:
     runs-on: ubuntu-latest

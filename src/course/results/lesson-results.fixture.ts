@@ -14,7 +14,7 @@ export const lessons = Object.entries(modules).map(
   ([path, { default: data }]) => [path.split('/')[2], schema.parse(data)] as const,
 );
 
-/** In `npm test`, leaves out the lesson whose run has two million events. */
+/** In a sample run, leaves out the lesson whose run has two million events. */
 export const sampledLessons = lessons.filter(([slug]) => !isSampleRun || slug !== 'cascading');
 
 /** Fails with the first few trials whose results the oracle rejects. */

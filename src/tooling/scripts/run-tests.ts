@@ -146,7 +146,11 @@ const stages = {
   },
   build: () => runChecks('src/tooling/scripts/vite.mjs build --logLevel=warn'),
   smoke: () => runPlaywright('smoke'),
-  slow: () => runVitest('slow'),
+  async slow(): Promise<Counts> {
+    const unit = await runVitest('slow');
+    const browser = await runPlaywright('slow-chromium');
+    return { passed: unit.passed + browser.passed, failed: unit.failed + browser.failed };
+  },
   size: () => runPlaywright('size'),
   chromium: () => runPlaywright('chromium'),
   firefox: () => runPlaywright('firefox', 'firefox'),
@@ -159,7 +163,7 @@ type Stage = keyof typeof stages;
 const ALL_STAGES = Object.keys(stages) as Stage[];
 const QUICK_STAGES: Stage[] = ['lint', 'types', 'unit', 'verify', 'build', 'smoke'];
 const LESSON_STAGES: Stage[] = ['verify', 'fuzz', 'smoke', 'size', 'chromium'];
-const BROWSER_STAGES: Stage[] = ['smoke', 'size', 'chromium', 'firefox', 'webkit'];
+const BROWSER_STAGES: Stage[] = ['smoke', 'slow', 'size', 'chromium', 'firefox', 'webkit'];
 
 program
   .name('npm test --')

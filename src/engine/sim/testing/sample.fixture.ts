@@ -1,4 +1,4 @@
-/** `npm test` runs a sample of the slower unit tests. `npm run test:full` and plain `vitest` run all of them. */
+/** `npm test` and its slow stage run a sample of the cases. `npm run test:full` and plain `vitest` run all of them. */
 
 export const isSampleRun = process.env.FAULTLINE_SAMPLE === 'true';
 

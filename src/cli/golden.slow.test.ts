@@ -1,6 +1,6 @@
 /**
  * Pins the digest, result and share link of every scenario, so that refactoring cannot change a run or break a link.
- * After a deliberate change, run `npx vitest run src/cli/golden.test.ts --update` and give the reason in the commit.
+ * After a deliberate change, run `npx vitest run src/cli/golden --update` and give the reason in the commit.
  * The lines of a new scenario or variant are added on its first run, as Vitest does with a new snapshot.
  */
 
