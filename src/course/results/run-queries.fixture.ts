@@ -38,7 +38,8 @@ export function createRunQueries(nodes: Scenario['nodes'], history: readonly His
   const getLinks = (...names: string[]) =>
     view.links.filter(({ from, to }) => names.map(getId).every((id) => id === from || id === to));
   const getStatus = (name: string) => view.nodes.find(({ id }) => id === getId(name))?.status;
-  const getCompletions = (name?: string) => getEvents(name).filter((item) => item.type === 'completed');
+  const getCompletions = (name?: string) =>
+    getEvents(name).flatMap((item) => (item.type === 'completed' ? item : []));
 
   return {
     params: view.params,

@@ -8,10 +8,12 @@ import type { ReplicaState } from './replica';
 import type { LeaseDisk } from './types';
 
 /** Says why a guest got no answer, from the state of the guest's server. */
-function explainSilence(run: RunSnapshot, request: RequestRecord): string {
+function explainSilence(run: RunSnapshot, request: RequestRecord): string | null {
   const { view, outages, getName } = run;
   const { home } = getNodeDisk<LeaseDisk>(view.nodes.find(({ id }) => id === request.node));
-  const name = getName(home ?? '');
+  // A guest whose disk was wiped no longer knows a server.
+  if (home === undefined) return null;
+  const name = getName(home);
   const wasDown = (id: string | undefined) =>
     outages.some(
       ({ node, from, to }) =>
