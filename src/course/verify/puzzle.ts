@@ -115,13 +115,11 @@ export function verifyPuzzleRules(input: unknown, module: ProtocolModule): Verdi
             },
           ]
         : listDesigns(puzzle).flatMap((design) =>
-            puzzle.trials
-              .filter(isAttack)
-              .map((trial) => ({
-                start: startAttack(puzzle, module, design, trial),
-                goals: trial.failures,
-                texts: [],
-              })),
+            puzzle.trials.filter(isAttack).map((trial) => ({
+              start: startAttack(puzzle, module, design, trial),
+              goals: trial.failures,
+              texts: [],
+            })),
           );
     const errors = searches.flatMap(({ start, goals, texts }) => {
       const judge = start.createJudge();

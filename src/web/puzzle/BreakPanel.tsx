@@ -3,7 +3,7 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import { meetsGoals, startBreak } from '#/course/puzzles/break';
 import { describeEvents, describeOutcome } from '#/course/puzzles/describe-play';
-import type { Move } from '#/course/puzzles/manual-network';
+import type { Move, Position } from '#/course/puzzles/manual-network';
 import type { Play } from '#/course/puzzles/play';
 import type { BreakPuzzle } from '#/course/schema/puzzle';
 import { formatCount } from '#/engine/text';
@@ -78,6 +78,11 @@ function useBreak({ loaded, saved, onChange }: PuzzlePanelProps<BreakPuzzle>) {
 
 type BreakState = ReturnType<typeof useBreak>;
 
+function formatInstruction({ waiting, canWait }: Position): string {
+  if (waiting.length === 0) return 'Your move.';
+  return canWait ? 'Tap a message to deliver it, or wait.' : 'Tap a message to deliver it.';
+}
+
 function renderFeedback({
   puzzle,
   play,
@@ -101,8 +106,7 @@ function renderFeedback({
     return <p>Your saved moves don’t fit this puzzle any more, so it starts from the beginning.</p>;
   // The key makes a screen reader announce a sentence that repeats the last.
   if (shown.previous) return <p key={shown.moves.length}>{attachUnits(describeOutcome(shown))}</p>;
-  const instruction =
-    shown.position.waiting.length > 0 ? 'Tap a message to deliver it.' : 'Press Wait to let time pass.';
+  const instruction = formatInstruction(shown.position);
   if (!puzzle.oldTrick) {
     return (
       <p>

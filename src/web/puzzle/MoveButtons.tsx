@@ -17,7 +17,10 @@ interface MoveButtonsProps {
 
 /** Returns the two lines of the Wait button: how long it waits, and for what. */
 function describeWait(play: Play, wait: Move | undefined): readonly [string, string] {
-  if (!wait) return ['Wait', 'Nothing to wait for'];
+  if (!wait) {
+    const hasTimers = play.view.nodes.some(({ timers }) => timers.length > 0);
+    return ['Wait', hasTimers ? 'This puzzle allows no more waiting' : 'No timer is running'];
+  }
   const after = play.after(wait);
   const durationUs = 1000 * Math.max(1, Math.round((after.view.at - play.view.at) / 1000));
   const [event] = describeEvents(after);

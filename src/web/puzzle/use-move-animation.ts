@@ -11,7 +11,7 @@ const PHASE_MS = 420;
 /** A long chain of messages that deliver themselves is cut short. */
 const MAX_PHASES = 4;
 
-export interface Flight {
+interface Flight {
   readonly sent: EntryOf<'sent'>;
   readonly token: Token;
   readonly isLost: boolean;
