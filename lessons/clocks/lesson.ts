@@ -6,7 +6,6 @@ import {
   defineStory,
   exhibit,
   ms,
-  nearMiss,
   option,
   row,
   run,
@@ -206,37 +205,3 @@ export const quiz = [
     reason: 'Two clocks can put two writes in order only if the writes are further apart than the clocks.',
   }),
 ];
-
-/** Two small clock errors in opposite directions add up to a large skew. */
-export const challenge = ask.challenge('lost-to-a-clock', 'Lose a write that came 200 ms later', {
-  goal: 'Ann now waits 200 ms before she turns the lamp off. Make a replica throw her “off” away and keep “on”. No clock may be wrong by more than 120 ms.',
-  explanation:
-    'Last writer wins compares timestamps from two clocks, so their errors add up. Two clocks that are each 120 ms wrong can reverse writes that are up to 240 ms apart.',
-  allowed: { knobs: ['a-clock', 'b-clock'] },
-  hints: [
-    'One clock that is 120 ms wrong isn’t enough. You have two.',
-    '“Off” disappears if B’s clock reads more than 200 ms less than A’s.',
-    'Drag the two hands apart, or use the sliders: make A’s clock 120 ms fast and B’s clock 120 ms slow.',
-  ],
-  start: variants.withGap(variants.accurateClocks, 200),
-  must: {
-    'a replica throws away an acknowledged write': run.counts('discarded', { atLeast: 1 }),
-    'no clock is wrong by more than 120 ms': [
-      run.counts('clockErrorMs', { atMost: 120 }),
-      'The largest clock error was {n} ms.',
-    ],
-  },
-  solution: [variants.withGap(variants.withClocks(120, -120), 200)],
-  nearMisses: [
-    nearMiss(variants.withGap(variants.withClocks(0, -120), 200)).because(
-      'The skew is 120 ms, which is less than the 200 ms between the writes.',
-    ),
-    nearMiss(variants.withGap(variants.withClocks(-120, -120), 200)).because(
-      'Both clocks are slow, so they agree.',
-    ),
-    nearMiss({ knobs: { 'a-clock': -120, 'b-clock': 120, gap: 200 } }).because(
-      'B’s clock is ahead of A’s, so “off” gets the later timestamp.',
-    ),
-    nearMiss({ knobs: { 'b-clock': -250, gap: 200 } }).because('B’s clock is wrong by more than 120 ms.'),
-  ],
-});

@@ -1,18 +1,12 @@
 import {
   answer,
   ask,
-  bothWays,
   candidate,
   claim,
   defineStory,
-  delay,
   exhibit,
-  inFlight,
-  message,
   ms,
-  nearMiss,
   option,
-  rule,
   run,
   step,
   tuneNearMiss,
@@ -187,43 +181,3 @@ export const quiz = [
     reason: 'A change is in danger until every other copy has it.',
   }),
 ];
-
-/** Lose the other item under the same merge rule. */
-export const challenge = ask.challenge('no-ham', 'Lose the ham instead', {
-  goal: 'Both phones are online, and the last writer wins. Let Sam’s phone save the ham. Then make the ham disappear from both lists, and keep the cheese.',
-  explanation:
-    'Kim changed her list before Sam’s update reached her, so her later list has no ham, and it replaced his. Nobody has to be offline for last writer wins to lose data: one late message is enough.',
-  allowed: { knobs: ['sam'], faults: ['drop', 'delay'], maxFaults: 1 },
-  hints: [
-    'The phones keep the list that was changed last. Whose list must be the latest?',
-    'Kim adds cheese at 1 s. Sam must add the ham before that, and his list must not reach her.',
-    'Set “Sam adds at” to 0.5 s. Then pick Drop and the link, and drop the first list that goes to Kim’s phone.',
-  ],
-  start: { knobs: { offline: 0 } },
-  must: {
-    'Sam’s phone saves the ham': run.endsWith('sam-adds', 'ok'),
-    'both lists say flour and cheese, and nothing else': run.hasFacts({ items: ['cheese', 'flour'] }),
-    'the phones stay online: at most one message is lost': [
-      run.has({ type: 'dropped' }, { atMost: 1 }),
-      'The network lost {n} message{s}.',
-    ],
-  },
-  solution: [
-    {
-      knobs: { offline: 0, sam: 0.5 },
-      script: [inFlight(delay(message('S', 'K', 'replicate', 1), 1000 * ms), 5 * ms)],
-    },
-  ],
-  nearMisses: [
-    nearMiss({ knobs: { offline: 0, sam: 0.5 } }).because(
-      'Kim has seen the ham before she adds cheese, so nothing is lost.',
-    ),
-    nearMiss({
-      knobs: { offline: 0, sam: 0.5 },
-      script: [
-        { at: 0, command: rule(bothWays('K', 'S'), { loss: 1 }) },
-        { at: 4000 * ms, command: rule(bothWays('K', 'S'), { loss: 0 }) },
-      ],
-    }).because('The ham disappears, but a link that loses every message is the same as being offline.'),
-  ],
-});

@@ -1,4 +1,4 @@
-import { answer, ask, claim, defineStory, exhibit, ms, nearMiss, option, run, step } from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** A write has completed, but a later read doesn't see it. */
@@ -212,32 +212,3 @@ export const quiz = [
 ];
 
 const { cutUpdate, loseAnswer, readAt } = variants;
-
-/** Violate linearizability although no read misses a write that has ended. */
-export const challenge = ask.challenge('broken-but-not-stale', 'Not linearizable, and nothing is stale', {
-  goal: 'A monitor raises an alarm for every stale read. Get past it: make a run that is not linearizable, although no read is stale.',
-  explanation:
-    'Alice’s write got no answer, so it never ended, and no read can be stale. But her own read shows that it has taken effect, and Bob’s later read returns the old value. That is why checkers search for an order of all operations, and don’t just look for stale reads.',
-  allowed: { faults: ['delay', 'drop', 'partition'], actions: ['read-a', 'read-b'] },
-  hints: [
-    'A read is stale only if it starts after the write has ended. When does a write never end?',
-    'Keep the 1 on A and the 0 on B. In which order must the two copies be read?',
-    'Cut the link between A and B, and drop “done” on its way to Alice. When the try has ended, press “Alice reads”. When she has her answer, press “Bob reads”.',
-  ],
-  must: {
-    'no read is stale': run.counts('stale', 0),
-    'the run is not linearizable': run.violates('linearizable'),
-  },
-  solution: [{ script: [loseAnswer, cutUpdate, readAt('alice', 1220), readAt('bob', 1270)] }],
-  nearMisses: [
-    nearMiss({ script: [loseAnswer, cutUpdate, readAt('bob', 1220), readAt('alice', 1270)] }).because(
-      'The write can take effect between Bob’s read and Alice’s read, so this run is linearizable.',
-    ),
-    nearMiss({ script: [loseAnswer, readAt('alice', 1220), readAt('bob', 1270)] }).because(
-      'B has the update by then, so Bob reads 1.',
-    ),
-    nearMiss({ script: [cutUpdate, readAt('bob', 120)] }).because(
-      'Alice’s write has ended, so Bob’s reads are stale.',
-    ),
-  ],
-});

@@ -1,4 +1,4 @@
-import { answer, ask, claim, defineStory, exhibit, ms, nearMiss, option, run, step } from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, option, run, step } from '#/course/author';
 import figure7 from '#/protocols/raft/scenarios/raft-figure-7';
 import figure8 from '#/protocols/raft/scenarios/raft-figure-8';
 import * as variants from './scenario';
@@ -204,28 +204,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** A leader never deletes its own entries, so it must first be replaced without noticing. */
-export const challenge = ask.challenge('take-it-back', 'Make S1 take it back', {
-  goal: 'Without a crash, make S1 store Alice’s “pizza”, and later delete it from its own log. Bob must read 0.',
-  explanation:
-    'S1 was cut off before a majority had the entry, so it never answered Alice. The others elected a leader without it. When the network came back, S1 saw a higher term, became a follower, and made its log match the new leader’s.',
-  allowed: { faults: ['partition', 'drop'] },
-  start: variants.faultFree,
-  hints: [
-    'Only a follower deletes entries. Who must lead instead, and what must that server lack?',
-    'The others must stop hearing from S1 before “pizza” reaches them. Later, S1 must hear from them again.',
-    'Press Step until “pizza” is in S1’s log. Pick Partition, then S1. Once another server has a crown, pause or scrub back to that moment, and click Repair on the crack.',
-  ],
-  must: {
-    'S1 stores “pizza”': run.has({ type: 'persisted', node: 'S1', key: 'log', contains: 'pizza' }),
-    'S1 deletes an entry': run.has({ type: 'persisted', node: 'S1', key: 'log', append: false }),
-    'Bob reads 0': run.returns('bob-reads', 0),
-  },
-  solution: [variants.cutOffThenHealed],
-  nearMisses: [
-    nearMiss(variants.cutOffForGood).because('S1 never heard of the new leader, so it kept its entry.'),
-    nearMiss(variants.cutOffTooLate).because('The others already had “pizza”, so the new leader had it too.'),
-    nearMiss(variants.droppedThenResent).because('S1 still leads, and sends “pizza” again until it arrives.'),
-  ],
-});

@@ -1,4 +1,4 @@
-import { answer, ask, claim, defineStory, exhibit, ms, nearMiss, option, run, step } from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, option, run, step } from '#/course/author';
 import frozenLease from '#/protocols/lease/scenarios/frozen-lease';
 import * as variants from './scenario';
 
@@ -168,23 +168,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** A delay opens a window with two leaders, which must contain Nora's booking. */
-export const challenge = ask.challenge('slow-link', 'Two leaders without a partition', {
-  goal: 'No majority is required, but this network loses nothing. Slow down a single link, and get the table booked twice.',
-  explanation:
-    'A late heartbeat looks like a lost one, so B took over. Its own heartbeats were late too, and until the first one arrived, A still acted as leader. A partition is only the extreme case of a slow network.',
-  allowed: { faults: ['delay'], maxFaults: 1 },
-  hints: [
-    'What does B do when a heartbeat is late? When does A find out?',
-    'Nora must book after the last heartbeat that B accepts from A, and before A hears that B leads.',
-    'Pause before Nora asks, at about 1.5 s. Then pull the link between A and B until it adds 1 s or more.',
-  ],
-  start: variants.noPartition,
-  must: { 'the table is booked twice': [both, 'The table had {n} booking{s}.'] },
-  solution: [variants.slowInTime],
-  nearMisses: [
-    nearMiss(variants.slowTooEarly).because('B took over, but A had heard of it before Nora asked.'),
-    nearMiss(variants.slowTooLate).because('A heartbeat had already brought Nora’s booking to B.'),
-  ],
-});

@@ -1,6 +1,6 @@
 /** A partition leaves a leader on each side, and each gives away the last table. */
 
-import { bothWays, crash, cut, ms, rule, second, type Variant } from '#/course/author';
+import { bothWays, crash, cut, ms, second, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/lease/scenarios/split-brain';
 
@@ -16,12 +16,3 @@ export const followerCutOffWithMajority: Variant = {
   script: [aroundB],
 };
 export const majorityAndCrash: Variant = { ...majority, script: [{ at: 500 * ms, command: crash('C') }] };
-
-/** From this time on, messages between A and B take 1 s longer. */
-const slowLinkFrom = (atMs: number): Variant => ({
-  ...noPartition,
-  script: [{ at: atMs * ms, command: rule(bothWays('A', 'B'), { delayUs: second }) }],
-});
-export const slowTooEarly = slowLinkFrom(100);
-export const slowInTime = slowLinkFrom(1500);
-export const slowTooLate = slowLinkFrom(3300);

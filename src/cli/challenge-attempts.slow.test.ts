@@ -96,12 +96,6 @@ describe('conditions', () => {
     expect(await crashAt(3150)).toMatchObject({ brokenRules: [], areMet: [true, false, true] });
   });
 
-  it('rejects losing the ham on a link that loses every message', async () => {
-    const setLoss = (loss: number) => rule(bothWays('K', 'S'), { loss });
-    const result = await grade('eventual', { sam: 0.5 }, [0, setLoss(1)], [4000, setLoss(0)]);
-    expect(result).toMatchObject({ brokenRules: [], areMet: [true, true, false] });
-  });
-
   it.each([
     ['failover', 'B crashes after it has sent its status', {}, 1100, crash('B')],
     ['failover', 'only the shop can’t reach B', {}, 400, cut(bothWays('shop', 'B'))],
@@ -120,7 +114,6 @@ describe('conditions', () => {
       delay(message('Bob', 'Cem', 'post'), 200 * ms),
     ],
     ['causal', '“Delete it?” gets a longer delay', {}, 700, delay(message('Cem', 'Bob', 'post'), 5000 * ms)],
-    ['eventual', 'Sam’s update is lost once', { sam: 0.5 }, 525, drop(message('S', 'K', 'replicate'))],
   ])('accepts a run of %s in which %s', async (slug, _, knobs, atMs, command) => {
     const { brokenRules, areMet } = await grade(slug, knobs, [atMs, command]);
     expect(brokenRules).toEqual([]);
