@@ -210,5 +210,3 @@ export const quiz = [
     ],
   }),
 ];
-
-const { cutUpdate, loseAnswer, readAt } = variants;

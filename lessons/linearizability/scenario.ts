@@ -1,4 +1,4 @@
-import { bothWays, cut, invoke, lose, message, ms, registerHistory, type Variant } from '#/course/author';
+import { bothWays, cut, ms, registerHistory, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/register/scenarios/linearizability';
 
@@ -10,11 +10,6 @@ export const partitioned: Variant = {
   knobs: { reads: 'leader' },
   script: [{ at: 5 * ms, command: cut(replicaLinks) }],
 };
-
-/** Alice's write times out at 1,210 ms, so it never ends. */
-export const loseAnswer = lose(message('A', 'alice', 'answer', 1), 5 * ms);
-export const cutUpdate = { at: 25 * ms, command: cut(replicaLinks) };
-export const readAt = (node: string, atMs: number) => ({ at: atMs * ms, command: invoke(node, 'read') });
 
 /** Two writes and two long reads that have a valid linearization. */
 export const linearizableHistory = registerHistory(0, [

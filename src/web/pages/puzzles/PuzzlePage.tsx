@@ -1,6 +1,7 @@
 /** One puzzle at its own address, which may be a level of the game. */
 import type { ListedPuzzle } from 'virtual:lesson-puzzle-index';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
+import { AssignmentLink } from '#/web/pages/teach/AssignmentLink';
 import { Link, useHash, useSearch } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { Notice } from '#/web/ui';
@@ -38,6 +39,7 @@ export function PuzzlePage({ listed, loaded, isGuess }: Props) {
         next={<NextButton {...next} />}
         renderTitle={(title) => <PageTitle>{title}</PageTitle>}
       />
+      <AssignmentLink kind="puzzles" slug={listed.id} />
     </GameFrame>
   );
 }
