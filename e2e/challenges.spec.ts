@@ -106,6 +106,8 @@ async function applyOnStage(
   const ends = [first.from, first.to];
   const [hub, other] = ends.filter((id) => links.every(({ from, to }) => from === id || to === id));
   const target = hub && !other ? nodeTarget(figure, hub) : linkTarget(figure, first.from, first.to);
+  if (command.verb === 'cut' && links.length === 1)
+    return pick('Partition', target, new RegExp(`^Cut only from ${formatNode(scenario, first.from)} `));
   await pick(command.verb === 'cut' ? 'Partition' : 'Delay', target);
 }
 

@@ -464,3 +464,11 @@ for (const slug of lessonSlugs) {
     }
   });
 }
+
+test('cuts one direction of a link by keyboard, and tells a screen reader which', async ({ page }) => {
+  const figure = await openLesson(page, 'neither');
+  const input = keyboardDriver(page);
+  await selectInMenu(figure, 'Other faults', input);
+  await input.selectMenuItem(linkTarget(figure, 'browser', 'payment'), 'Cut only from payment to browser');
+  await expect(stageText(figure)).toContainText('browser–payment: cut only towards browser');
+});

@@ -192,7 +192,8 @@ export function StageTags({ model, isRepairable = false }: { model: StageModel; 
     obstacles = content,
     lines?: readonly Segment[],
   ) => drawTag(text, placeLabel(candidates, measureTag(text), obstacles, size, lines), look);
-  const everything = [...content, ...listBodies(model)];
+  const handles = cracks.map((crack) => ({ at: getCrackHandle(crack, model), size: measureTag('was cut') }));
+  const everything = [...content, ...listBodies(model), ...handles];
   const tags = [
     ...links.flatMap((link) => {
       if (!link.tag || (link.isQuiet && link.delayUs === 0)) return [];
