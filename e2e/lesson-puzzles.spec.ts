@@ -14,7 +14,7 @@ for (const size of [
   }) => {
     await page.setViewportSize(size);
     await openLesson(page, 'neither');
-    await expect(getByPart(page, 'panel')).toHaveCount(0);
+    await expect(getByPart(page, 'puzzles').locator('[data-part=panel]')).toHaveCount(0);
     const getHeight = () => getByPart(page, 'puzzles').evaluate(({ clientHeight }) => clientHeight);
     const height = await getHeight();
     await revealPuzzle(page);
