@@ -71,7 +71,7 @@ export default definePuzzles(
   {
     kind: 'break',
     id: 'figure-8',
-    title: 'For experts: erase it again',
+    title: 'For experts: erase the pizza again',
     rules:
       'Now voters refuse a log whose last entry has an earlier term than theirs. S1 leads again, with Alice’s pizza from term 1. The new bug: two copies count as “saved”, even for an earlier term’s entry.',
     concept: 'Raft’s Figure 8',

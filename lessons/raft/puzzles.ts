@@ -1,4 +1,4 @@
-import { anyOf, crash, definePuzzles, ms, not, now, restart, run, say } from '#/course/author';
+import { crash, definePuzzles, ms, not, now, restart, run, say } from '#/course/author';
 import lessonScenario from './scenario';
 
 /** With this seed, S2's timer ends first, then S3's, and then S2's again. */
@@ -18,7 +18,7 @@ const electS3 = ['deliver RequestVote 1 S3>S1', 'deliver Vote 1 S1>S3'];
 
 const leads = (server: string) => now.node(server, { state: { role: 'leader' } });
 const hasVoted = (server: string, votedFor: string) => now.node(server, { state: { votedFor } });
-const hasOldWrite = (server: string) => now.node(server, { durable: { log: [{ term: 1 }] } });
+const isOldWriteCopied = now.node('S1', { durable: { log: [{ term: 1 }] } });
 const isInTerm = (server: string, currentTerm: number) => now.node(server, { state: { currentTerm } });
 const hasRestarted = (node: string) => run.has({ type: 'crashed', node });
 const hasTwoCrowns = run.counts('servers that act as leader', 2);
@@ -40,7 +40,7 @@ export default definePuzzles(
     id: 'elect',
     title: 'Make S3 win the election',
     rules:
-      'When a server’s timer (the ring) ends, it starts its next round, or “term”, votes for itself and asks the others. Each server has one vote per term. Two votes win. S2 has already asked.',
+      'Three servers need a leader. When a server’s timer (the ring) ends, it votes for itself and asks the others. Each server has one vote per “term”, a numbered round. Two votes win.',
     concept: 'Raft leader election',
     hints: [
       'S2 asked first, but you decide whose request arrives first.',
@@ -56,7 +56,7 @@ export default definePuzzles(
     goals: [say('S3 is the leader', leads('S3'))],
     explanations: [
       say(
-        'S2 asked first, but S3’s request reached S1 first, and S1 has only one vote per term. Among servers with the same data, timing decides which one wins. It can’t make both win a term: that takes four votes, and there are three.',
+        'S2 asked first, but S3’s request reached S1 first, and S1 has only one vote per term. Among servers with the same data, timing decides the winner. Two winners in one term would need four votes, and there are only three.',
       ),
     ],
     deadEnds: [
@@ -86,28 +86,24 @@ export default definePuzzles(
         'drop RequestVote 1 S2>S1',
         'drop RequestVote 1 S2>S3',
         'drop RequestVote 1 S3>S2',
+        'drop AppendEntries 1 S3>S2',
       ],
     },
     goals: [
       say('Two leaders', hasTwoCrowns),
       say('S2’s write saved', now.node('S2', { state: { commitIndex: 1 } })),
-      say(
-        'S3’s write refused',
-        now.waiting({ kind: 'Appended', to: 'S3' }),
-        not(anyOf(hasOldWrite('S1'), hasOldWrite('S2'))),
-      ),
+      say('S3’s write refused', now.waiting({ kind: 'Appended', to: 'S3' }), not(isOldWriteCopied)),
     ],
     explanations: [
       say(
-        'S3 never heard of term 2, so it still thinks that it leads. But its write needs a second server, and both others now refuse term 1. Raft allows two leaders in different terms, because the old leader can’t save a new write.',
+        'S3 never heard of term 2, so it still thinks that it leads. But its write needs a second server, and S1 and S2 now refuse term 1. Raft allows two leaders in different terms, because the old leader can’t save a new write.',
       ),
     ],
     deadEnds: [
       say('S3 has heard of term 2, so it has stopped leading.', not(leads('S3'))),
-      say('S2 has heard from its leader, so it won’t start an election for now.', hasOldWrite('S2')),
       say(
         'S1 was still in term 1, so it copied S3’s write. Now it won’t vote for S2, which lacks that write.',
-        hasOldWrite('S1'),
+        isOldWriteCopied,
       ),
     ],
   },
@@ -116,7 +112,7 @@ export default definePuzzles(
     id: 'one-term',
     title: 'Make two leaders in the same term',
     rules:
-      'S2 and S3 both want to lead term 1. Each needs two votes, and each server has one vote per term. You may restart one server, once: with its disk, or with an empty disk.',
+      'S2 and S3 both want to lead term 1. Each needs two votes, and each server has one vote per term. You may restart one server, with its disk or an empty disk.',
     concept: 'Durable votes',
     hints: [
       'Two winners need four votes, and there are three servers. How does a server know that it has voted?',

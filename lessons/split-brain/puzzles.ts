@@ -16,7 +16,7 @@ export default definePuzzles(
     id: 'book-it-twice',
     title: 'Give the last table to both guests',
     rules:
-      'A leader books from its own copy, and its next heartbeats (♥) carry the booking. Followers pass requests to their leader. If B gets no heartbeat for 1 s, it makes itself the leader.',
+      'Each leader books from its own copy, and its next heartbeats (♥) carry the booking. Followers pass requests to their leader. If B gets no heartbeat for 1 s, it makes itself the leader.',
     concept: 'Split brain',
     hints: [
       'B must lead before Bob’s request arrives, and must not know about Nora.',
@@ -33,7 +33,7 @@ export default definePuzzles(
     goals: [say('Both have the table', isBookedTwice), say('C’s copy says Nora', hasBooking('C', 'Nora'))],
     explanations: [
       say(
-        'A never crashed, but to B a late heartbeat looks the same as a crash. B took over and booked from its own copy, without asking another server. Copies on A and C don’t protect Nora’s booking if B may decide alone.',
+        'Server A never crashed, but to B a late heartbeat looks the same as a crash. B took over and booked from its own copy, without asking another server. Copies on A and C don’t protect Nora’s booking if B may decide alone.',
       ),
     ],
     deadEnds: [
@@ -58,7 +58,7 @@ export default definePuzzles(
     id: 'one-table',
     title: 'Book once, and survive a crash',
     rules:
-      'Never book twice, even if A is cut off. If A crashes, B must serve Bob 2.5 s later. After each timeout, B starts a new takeover. Getting another server’s vote takes 0.6 s.',
+      'Takeovers and bookings are decisions. Never book twice, even if A is cut off. If A crashes, you need a new leader within 2.5 s. Each timeout starts a new takeover, and a vote takes 0.6 s.',
     concept: 'Majority quorum',
     hints: [
       'A partition can last longer than any timeout. Which rule can’t say yes on both sides?',
@@ -68,14 +68,14 @@ export default definePuzzles(
     variant: { knobs: { partition: 0 } },
     choices: [
       {
-        label: 'Takeovers and bookings need',
+        label: 'Decisions need',
         options: [
           { id: 'alone', label: '1 server', variant: { knobs: { majority: false } } },
           { id: 'majority', label: '2 servers', variant: { knobs: { majority: true } } },
         ],
       },
       {
-        label: 'B’s timeout',
+        label: 'Timeout',
         options: [0.5, 1.5, 3, 5].map((takeover) => ({
           id: `${takeover * 1000}-ms`,
           label: `${takeover} s`,
@@ -88,11 +88,11 @@ export default definePuzzles(
         title: 'A is cut off',
         variant: {
           script: [{ at: 750 * ms, command: cut(bothWays('A', 'B', 'C')) }],
-          workload: [book('Nora', 3 * second), book('Bob', 6500 * ms)],
+          workload: [book('Nora', 6 * second), book('Bob', 6500 * ms)],
         },
         failures: [
           say(
-            'Both guests have the table. The partition lasted longer than B’s timeout, and each leader booked alone.',
+            'Both guests have the table. The partition lasted longer than the timeout, and each leader booked alone.',
             isBookedTwice,
           ),
         ],
@@ -112,7 +112,7 @@ export default definePuzzles(
             isUnanswered,
           ),
         ],
-        success: 'B took over in time, and Bob got the table.',
+        success: 'Another server took over in time, and Bob got the table.',
       },
     ],
     explanation:

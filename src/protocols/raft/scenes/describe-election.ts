@@ -32,7 +32,7 @@ function describeVoteRequest(event: ServerEvent, candidate: string): string {
   if (state.votedFor === candidate)
     return `${name} gives its vote for term ${state.currentTerm} to ${candidate}.`;
   return state.votedFor === ''
-    ? `${name} refuses: its data is newer than ${candidate}’s.`
+    ? `${name} refuses: ${candidate} asked with older data than ${name} has.`
     : `${name} refuses: it has voted for ${formatVote(event)} in term ${state.currentTerm}.`;
 }
 
@@ -64,7 +64,7 @@ export function describeElection(
 
   const { kind, body } = asMessage<RaftMessages>(trigger);
   if ((kind === 'RequestVote' || kind === 'AppendEntries') && body.term < term)
-    return `${name} ${kind === 'AppendEntries' && state.role === 'leader' ? 'ignores' : 'refuses'} ${trigger.from}: term ${body.term} is over, and ${name} is in term ${term}.`;
+    return `${name} ${kind === 'AppendEntries' && state.role === 'leader' ? 'ignores' : 'refuses'} ${trigger.from}’s message from term ${body.term}: ${name} is already in term ${term}.`;
   const news =
     isNewTerm && previous.role === 'leader' ? `${name} hears of term ${term}, and stops leading.` : null;
   if (kind === 'Vote') return news ?? describeVote(event, body.term);

@@ -6,7 +6,7 @@ import type { NodeView, View } from '#/engine/sim';
 import { getLog } from '../cluster-state';
 import type { LogEntry, RaftMessages } from '../types';
 import { describeElection, type ServerEvent, toServerEvent } from './describe-election';
-import { drawCornerServer, placeCorners } from './server-marks';
+import { CORNERS, drawCornerServer, TRIANGLE_SIZE } from './triangle';
 import { voteScene } from './vote-scene';
 
 const isPizza = ({ f }: LogEntry) => f === 'write';
@@ -18,20 +18,27 @@ const drawEntry = (entry: LogEntry): Token => ({
   glyph: isPizza(entry) ? 'pizza' : undefined,
   tone: 'stored',
   size: 15,
-  width: isPizza(entry) ? 54 : 32,
-  height: 30,
 });
 
-function drawLog({ at, pick }: SceneRun, server: NodeView): Mark[] {
+const LOG_STARTS: Readonly<Record<string, Point>> = { S1: [265, 48], S2: [12, 340], S3: [298, 340] };
+
+function drawLog(server: NodeView): Mark[] {
   const node = server.id;
-  const below: Point = node === 'S2' ? pick([-50, 74], [-40, 66]) : pick([-50, 74], [-80, 66]);
-  let [x, y] = at(node, ...(node === 'S1' ? pick<Point>([64, -14], [50, -14]) : below));
+  let [x, y] = LOG_STARTS[node] as Point;
   return getLog(server).map((entry) => {
-    const token = drawEntry(entry);
-    const { width = 0 } = token;
+    const width = isPizza(entry) ? 54 : 32;
     const centre: Point = [x + width / 2, y];
     x += width + 2;
-    return { type: 'token', node, ...token, at: centre, look: 'tint', alt: `stores ${formatEntry(entry)}` };
+    return {
+      type: 'token',
+      node,
+      ...drawEntry(entry),
+      width,
+      height: 30,
+      at: centre,
+      look: 'tint',
+      alt: `stores ${formatEntry(entry)}`,
+    };
   });
 }
 
@@ -74,9 +81,10 @@ function describeReplication({ trigger, name, before, after, previous, state }: 
 
 /** Needs `maxEntries: 1`, and has room for three entries per log. */
 export const entryScene: Scene = {
-  place: (pick) => ({
-    ...placeCorners(pick),
-    alice: { at: pick([110, 62], [42, 52]), shape: 'none', size: [44, 44] },
+  size: TRIANGLE_SIZE,
+  place: () => ({
+    ...CORNERS,
+    alice: { at: [42, 52], shape: 'none', size: [44, 44] },
   }),
 
   isQuietLink: (a, b) => a === 'alice' || b === 'alice',
@@ -84,12 +92,12 @@ export const entryScene: Scene = {
   draw: (run) => [
     ...getRoleNodes(run.view, 'server').flatMap((server) => [
       ...drawCornerServer(run, server),
-      ...drawLog(run, server),
+      ...drawLog(server),
     ]),
     ...drawAlice(run),
     {
       type: 'text',
-      at: run.at('S1', run.pick(64, 50), -44),
+      at: run.at('S1', 50, -44),
       text: 'Log (T1 = term 1)',
       size: 14,
       align: 'start',

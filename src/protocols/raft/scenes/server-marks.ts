@@ -1,6 +1,6 @@
 /** The marks and messages that the Raft scenes share: a server's crown, timer and votes, and the election. */
 
-import type { Mark, NodePlace, Point, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, Point, SceneRun, Token } from '#/engine/contracts/scene';
 import { getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
 import { getTermAndVote } from '../disk';
@@ -72,48 +72,5 @@ export function drawSmallServer(run: SceneRun, server: NodeView): Mark[] {
     state && isCampaigning(state)
       ? drawVotes(node, state, secondLine, pick(10, 7.5))
       : { type: 'text', node, at: secondLine, text: `term ${currentTerm}`, size: 14, isLight: true, ...ink },
-  ];
-}
-
-/** Places three servers far apart, so that several messages can wait on each link. */
-export function placeCorners(pick: SceneRun['pick']): Record<string, NodePlace> {
-  const body = { shape: 'circle', size: pick<Point>([88, 88], [72, 72]) } as const;
-  return {
-    S1: { at: pick([380, 72], [180, 62]), ...body },
-    S2: { at: pick([110, 276], [46, 304]), ...body },
-    S3: { at: pick([650, 276], [314, 304]), ...body },
-  };
-}
-
-/** Places a line of text beside a server of `placeCorners`, clear of its links. */
-export function placeBeside({ at, pick }: SceneRun, node: string, line: number) {
-  if (node === 'S1') return { at: at(node, pick(62, 50), 22 * line - 20), align: 'start' } as const;
-  const [dx, dy] = [pick(60, 42), pick(68, 60) + 22 * line];
-  return node === 'S2'
-    ? ({ at: at(node, -dx, dy), align: 'start' } as const)
-    : ({ at: at(node, dx, dy), align: 'end' } as const);
-}
-
-/** Draws a server of `placeCorners`, with its term and a candidate's votes. */
-export function drawCornerServer(run: SceneRun, server: NodeView): Mark[] {
-  const { at, pick } = run;
-  const node = server.id;
-  const state = getNodeState<ServerState>(server);
-  const { currentTerm } = getTermAndVote(getNodeDisk<RaftDisk>(server));
-  const ink = state?.role === 'leader' ? ({ tone: 'stored', isInverse: true } as const) : {};
-  return [
-    ...drawRole(run, server, state, pick({ dy: -52, size: 38 }, { dy: -44, size: 34 })),
-    {
-      type: 'text',
-      node,
-      at: at(node, 0, pick(-18, -15)),
-      text: run.getName(node),
-      size: pick(22, 19),
-      ...ink,
-    },
-    { type: 'text', node, at: at(node, 0, 5), text: `term ${currentTerm}`, size: pick(18, 16), ...ink },
-    ...(state && isCampaigning(state)
-      ? [drawVotes(node, state, at(node, 0, pick(27, 22)), pick(11, 9))]
-      : []),
   ];
 }

@@ -1,6 +1,6 @@
 /** An election in detail, for puzzles: the term on each message, the vote on each disk, and a leader's first write. */
 
-import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
 import { getTermAndVote } from '../disk';
@@ -8,15 +8,25 @@ import type { ServerState } from '../state';
 import type { RaftDisk, RaftMessages } from '../types';
 import { describeElection, type ServerEvent, toServerEvent } from './describe-election';
 import { electionScene } from './election-scene';
-import { drawCornerServer, drawVote, placeBeside, placeCorners } from './server-marks';
+import { drawVote } from './server-marks';
+import { CORNERS, drawCornerServer, TRIANGLE_SIZE } from './triangle';
 
 const isWriteSaved = ({ commitIndex, noOpIndex }: ServerState) => commitIndex >= noOpIndex;
+
+/** Places a line of text beside a server, clear of its links. */
+function placeBeside({ at }: SceneRun, node: string, line: number) {
+  if (node === 'S1') return { at: at(node, 50, 22 * line - 20), align: 'start' } as const;
+  const [dx, dy] = [42, 60 + 22 * line];
+  return node === 'S2'
+    ? ({ at: at(node, -dx, dy), align: 'start' } as const)
+    : ({ at: at(node, dx, dy), align: 'end' } as const);
+}
 
 function drawServer(run: SceneRun, server: NodeView): Mark[] {
   const node = server.id;
   const state = getNodeState<ServerState>(server);
   const { votedFor } = getTermAndVote(getNodeDisk<RaftDisk>(server));
-  const label = { type: 'text', node, size: run.pick(18, 16) } as const;
+  const label = { type: 'text', node, size: 16 } as const;
   const marks: Mark[] = [
     ...drawCornerServer(run, server),
     {
@@ -53,13 +63,14 @@ function describeReplication({ trigger, name, previous, state }: ServerEvent): s
 }
 
 export const voteScene: Scene = {
-  place: placeCorners,
+  size: TRIANGLE_SIZE,
+  place: () => CORNERS,
 
   draw: (run) => [
     ...run.view.nodes.flatMap((server) => drawServer(run, server)),
     {
       type: 'text',
-      at: run.pick<Point>([20, 20], [4, 14]),
+      at: [12, 18],
       text: 'T1 = term 1',
       size: 15,
       align: 'start',
