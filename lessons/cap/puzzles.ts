@@ -1,5 +1,5 @@
-import { definePuzzles, ms, not, run, say } from '#/course/author';
-import { withdrawal } from '#/protocols/register/scenarios/cap';
+import { cut, definePuzzles, ms, not, run, say } from '#/course/author';
+import { partitionLinks, withdrawal } from '#/protocols/register/scenarios/cap';
 import scenario from './scenario';
 
 /** Alice's request has ended, one way or another, by the time Bob asks. */
@@ -26,7 +26,7 @@ export default definePuzzles(
     id: 'overdraw',
     title: 'Get $120 out of a $100 account',
     rules:
-      'Servers A, B and C each keep a copy of one account. A server pays if its own copy has enough, and then tells the others. Alice wants $60 now. Bob will want $60 later.',
+      'Three servers keep copies of one account. Each pays if its own copy has enough, and then sends the others the new balance. Alice wants $60 now. Bob will want $60 later.',
     concept: 'Stale replica',
     hints: ['Bob will ask B. What must B’s copy say at that moment?'],
     scenario,
@@ -35,7 +35,7 @@ export default definePuzzles(
     goals: [say('$120 is paid out', isOverpaid)],
     explanations: [
       say(
-        'You kept A’s update from B, so B’s copy still said $100. B saw nothing wrong: a missing update looks exactly like no withdrawal. A server that decides from its own copy, or replica, may be using old data.',
+        'A’s update hadn’t reached B, so B’s copy still said $100. B saw nothing wrong: a missing update looks exactly like no withdrawal. Any server that decides from its own copy, or replica, may be using old data.',
       ),
     ],
     deadEnds: [
@@ -50,11 +50,11 @@ export default definePuzzles(
     id: 'majority',
     title: 'Make $60 vanish',
     rules:
-      'Alice wants $60, and later Bob does. Now A decides for both: it checks a second copy, saves the balance, and answers once a second copy confirms. If A waits too long, it sends an error.',
-    concept: 'An error is not a rollback',
+      'Alice wants $60, and later Bob does. Now server A decides, and needs 2 of 3 copies. It checks a second copy, saves the new balance, and answers only after a second copy says “stored”.',
+    concept: 'A timeout is not a rollback',
     hints: [
       'A saves the new balance before it pays. What if it times out between the two?',
-      'Let A save $40, but let no confirmation reach it. Then let Bob’s request finish normally.',
+      'Let A save $40, but let no “stored” reach it. Then let Bob’s request finish normally.',
     ],
     scenario,
     variant: { workload, knobs: { policy: 'majority' }, params: { timeoutUs: 0 } },
@@ -65,11 +65,11 @@ export default definePuzzles(
     ],
     oldTrick: {
       moves: [...confirmWithC(1), 'wait', ...confirmWithC(2)],
-      text: 'Keeping B out of date no longer works. Every decision now needs a majority, 2 of the 3 copies, so Bob is declined.',
+      text: 'Keeping B out of date no longer works. B can’t pay alone: every decision needs a majority, 2 of the 3 copies.',
     },
     explanations: [
       say(
-        'A saved $40, but got no confirmation in time, so Alice got no cash. Her withdrawal still counted. A majority stops the double payout, but its timeout means “I don’t know”, not “nothing happened”. The bank must check, and refund her.',
+        'Server A saved $40, and then timed out. Alice got no cash, but her withdrawal counted. This bank never overpays, but a timeout still means “I don’t know”, not “nothing happened”. It must check later, and refund her.',
       ),
     ],
     deadEnds: [
@@ -89,19 +89,23 @@ export default definePuzzles(
     id: 'pay-or-refuse',
     title: 'Run the bank with B cut off',
     rules:
-      'Now you run the bank, and the lab cuts B off from A and C. The account has $100. Never pay out more than that, and never refuse a customer when the money is there.',
+      'Now you design the bank. Server B can’t reach A or C, and Alice and Bob may each ask for $60. Never pay out more than $100, and never refuse a customer when the money is there.',
     concept: 'The CAP theorem',
     hints: ['Alice may or may not have taken $60 through A. What does B see in each case?'],
     isDilemma: true,
-    scenario: { ...scenario, stop: { atUs: 450 * ms }, playbackUsPerSecond: 75 * ms },
+    scenario: { ...scenario, stop: { atUs: 450 * ms }, playbackUsPerSecond: 50 * ms },
     // Shorter waits, so that B's timeout comes after a few seconds of playback.
-    variant: { knobs: { latency: 25, 'peer-timeout': 120 }, params: { resendUs: 0 } },
+    variant: {
+      knobs: { cut: 0, latency: 20, 'peer-timeout': 100 },
+      params: { resendUs: 0 },
+      script: [{ at: 0, command: cut(partitionLinks) }],
+    },
     choices: [
       {
         label: 'Who approves a withdrawal?',
         options: [
-          { id: 'alone', label: 'Any server', variant: { knobs: { policy: 'available' } } },
-          { id: 'majority', label: '2 of 3 servers', variant: { knobs: { policy: 'majority' } } },
+          { id: 'alone', label: 'Any server, alone', variant: { knobs: { policy: 'available' } } },
+          { id: 'majority', label: '2 of 3 servers, together', variant: { knobs: { policy: 'majority' } } },
         ],
       },
     ],
@@ -115,7 +119,7 @@ export default definePuzzles(
       },
       {
         title: 'Only Bob asks',
-        variant: { workload: [{ id: 'bob-withdraws', at: 120 * ms, node: 'bob', op: withdrawal }] },
+        variant: { workload: [{ id: 'bob-withdraws', at: 10 * ms, node: 'bob', op: withdrawal }] },
         failures: [
           say(
             'Bob got an error, although all $100 is there. B can’t reach a second server.',
@@ -126,6 +130,6 @@ export default definePuzzles(
       },
     ],
     explanation:
-      'No design can do both: B hears the same silence whether or not Alice took money. While it is cut off, B can answer and risk being wrong (availability), or refuse and stay correct (consistency). Choose the failure that costs you less.',
+      'No design keeps both promises: B hears the same silence whether or not Alice took money. While it is cut off, B can answer and risk being wrong (availability), or refuse and stay correct (consistency). Choose the failure that costs you less.',
   },
 );

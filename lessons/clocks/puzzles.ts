@@ -18,7 +18,6 @@ const setClock = (node: string, direction: 'forward' | 'back') => ({
 });
 const network = {
   holds: ['gossip'],
-  keepsLatest: ['gossip'],
   untilUs: 600 * ms,
   actions: ['A', 'B'].flatMap((node) => [setClock(node, 'forward'), setClock(node, 'back')]),
 };
@@ -70,7 +69,7 @@ export default definePuzzles(
     id: 'keep-the-last-write',
     title: 'Make Ann’s last write win',
     rules:
-      'Ann sends “on”, gets “done”, and 60 ms later sends “off”. The later timestamp still wins. The lab may move each clock once, at any moment, forward or back by 120 ms.',
+      'Ann writes “on”, and 60 ms later “off”. The later timestamp wins. At any moment, the lab may set each clock forward or back once, by 120 ms.',
     concept: 'Hybrid logical clock',
     hints: ['A clock can also jump between the two writes. Which design works with any clock reading?'],
     scenario,
@@ -86,13 +85,8 @@ export default definePuzzles(
           },
           {
             id: 'pause',
-            label: 'Keep Ann’s writes 150 ms apart',
+            label: 'Make Ann wait 150 ms between writes',
             variant: { workload: writeWithGap(150 * ms) },
-          },
-          {
-            id: 'resend',
-            label: 'Let A and B exchange values regularly',
-            variant: { params: { gossipUs: 215 * ms } },
           },
           { id: 'hybrid', label: 'Pick a timestamp above Ann’s last one', variant: hybridClocks },
         ],
@@ -111,11 +105,6 @@ export default definePuzzles(
           say(
             'The clocks were 240 ms apart, which is more than the 150 ms pause. “Off” looked older, and was thrown away.',
             isOffDiscarded,
-            now.params({ gossipUs: 0 }),
-          ),
-          say(
-            '“Off” got the earlier timestamp, and was thrown away. Exchanging values only spreads the wrong winner.',
-            isOffDiscarded,
           ),
         ],
         success:
@@ -123,6 +112,6 @@ export default definePuzzles(
       },
     ],
     explanation:
-      'Ann sends her last timestamp with each write. If the replica’s clock isn’t past it, the replica counts up from it: 520 + 1. So a write beats every write that its author has seen. Between writers who haven’t seen each other, clocks still decide.',
+      'Ann sends her last timestamp with each write. If the replica’s clock isn’t past it, the replica reuses that time and raises a counter. So a write beats every write that its author has seen. Between concurrent writes, clocks still decide.',
   },
 );

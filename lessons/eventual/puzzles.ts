@@ -12,7 +12,7 @@ const goals = [
   say(
     'Both lists lack only the cheese',
     isAdded('cheese'),
-    run.hasFacts({ items: ['flour', 'ham', 'oil', 'pizza'] }),
+    run.hasFacts({ items: ['flour', 'ham', 'pizza', 'tea'] }),
   ),
 ];
 const fix = { variant: { knobs: { merge: 'siblings' } } };
@@ -23,29 +23,29 @@ export default definePuzzles(
     id: 'lose-the-cheese',
     title: 'Lose the cheese, and nothing else',
     rules:
-      'Kim has added cheese. Next, Sam adds ham, Kim oil, and Sam pizza. Each phone sends its whole list, and keeps the list that was changed last. Both must end with everything except cheese.',
+      'Kim has added cheese. Next, Sam adds ham, Kim adds tea, and Sam adds pizza. Each phone sends its whole list, and keeps the list that was changed last. Both must end with all other items.',
     concept: 'Last writer wins',
     hints: ['An item survives only if the next person has it on their list before they add something.'],
     scenario,
     variant: {
-      workload: addInTurn(['kim', 'cheese'], ['sam', 'ham'], ['kim', 'oil'], ['sam', 'pizza']),
+      workload: addInTurn(['kim', 'cheese'], ['sam', 'ham'], ['kim', 'tea'], ['sam', 'pizza']),
       params: { resendUs: 0 },
     },
     network,
     goals,
     explanations: [
       say(
-        'Sam added ham before he saw the cheese, so his later list replaced Kim’s. One late message was enough, and neither phone reported an error. The lists agree, which is all that eventual consistency promises.',
+        'Sam added ham before he saw the cheese, so his later list replaced Kim’s. One late or lost message was enough, and neither phone reported an error. The lists agree, which is all that eventual consistency promises.',
       ),
     ],
     deadEnds: [
       say(
-        'Sam added pizza before he saw the oil. His list is the latest, so the oil can’t survive.',
+        'Sam added pizza before he saw the tea. His list is the latest, so the tea can’t survive.',
         isAdded('pizza'),
       ),
       say(
-        'Kim added oil to a list that still has cheese. Now the two items survive or vanish together.',
-        isAdded('oil'),
+        'Kim added tea to a list that still has cheese. Now the two items survive or vanish together.',
+        isAdded('tea'),
       ),
       say('Both phones have the cheese, so every later list will have it too.'),
     ],
@@ -54,9 +54,9 @@ export default definePuzzles(
   {
     kind: 'break',
     id: 'lose-the-newest',
-    title: 'Lose only the newest item',
+    title: 'Lose only the cheese, added last',
     rules:
-      'No clocks now: each change adds 1 to the list’s version. The higher version wins, or Sam’s in a tie. Sam has added ham. Next, Kim adds oil, then pizza. Last, Sam adds cheese.',
+      'No clocks now: each change adds 1 to the list’s version. The higher version wins, or Sam’s in a tie. Sam has added ham. Next, Kim adds tea, then pizza. Last, Sam adds cheese.',
     concept: 'Concurrent writes',
     hints: [
       'Kim’s list must have the ham, and a higher version than Sam’s list with the cheese.',
@@ -64,7 +64,7 @@ export default definePuzzles(
     ],
     scenario,
     variant: {
-      workload: addInTurn(['sam', 'ham'], ['kim', 'oil'], ['kim', 'pizza'], ['sam', 'cheese']),
+      workload: addInTurn(['sam', 'ham'], ['kim', 'tea'], ['kim', 'pizza'], ['sam', 'cheese']),
       params: { resendUs: 0, versions: 'counter' },
     },
     network,
@@ -80,7 +80,7 @@ export default definePuzzles(
     ],
     deadEnds: [
       say(
-        'Kim added oil before she saw the ham. No list with all three items can beat the cheese now.',
+        'Kim added tea before she saw the ham. No list with all three items can beat the cheese now.',
         run.has({ type: 'delivered', kind: 'replicate' }, 0),
       ),
       say(

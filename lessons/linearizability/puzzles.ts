@@ -30,7 +30,7 @@ export default definePuzzles(
     goals: [say('Reads get 1, then 0: no alarm', isBroken, run.counts('stale', 0))],
     explanations: [
       say(
-        'Alice’s write was never confirmed, so each read alone is allowed. But her 1 proved that the write had happened, and Bob then read 0. A single copy can’t do that. To find this bug, you must check the order of all operations together.',
+        'Alice’s write timed out, so each read alone is allowed. But her 1 proved that the write had happened, and Bob then read 0. A single copy can’t do that. To find this bug, you must check the order of all operations together.',
       ),
     ],
     deadEnds: [
@@ -49,7 +49,7 @@ export default definePuzzles(
     id: 'act-as-one-copy',
     title: 'Make two copies act as one',
     rules:
-      'Alice writes at A, and Bob reads at B. The lab can delay any message. Every answer must be one that a single copy could give. Alice must also be able to write while B is down.',
+      'After Alice’s write is “done”, Bob must never read the old value. The lab can delay any message. Writes must also work while B is down.',
     concept: 'Reading from the leader',
     hints: ['B can’t tell a late update from no update. Which replica always has every write?'],
     scenario: { ...scenario, stop: { atUs: 200 * ms }, playbackUsPerSecond: 35 * ms },

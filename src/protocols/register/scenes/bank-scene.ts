@@ -87,11 +87,13 @@ function getSpeech(run: SceneRun, node: NodeView, initial: number): Phrase | nul
     .map((message) => asMessage<RegisterMessages>(message))
     .find(({ body }) => 'call' in body && body.call === request.id);
   const result = request.observation?.value ?? (reply?.kind === 'rejection' ? reply.body.reason : null);
-  if (result === 'unavailable') return ['No majority', 'waiting'];
+  const decision = getDecisions(history, initial).at(-1);
+  const hasMajorityReturned =
+    decision && decision.at > (request.endedAt ?? run.now) && decision.request.outcome === 'ok';
+  if (result === 'unavailable' && !hasMajorityReturned) return ['No majority', 'waiting'];
   if (result === 'the leader does not answer') return [`No reply from ${leader}`, 'waiting'];
 
   // Only the latest decision speaks, so that there is one place to look.
-  const decision = getDecisions(history, initial).at(-1);
   if (decision?.request !== request) return null;
   if (params.policy === 'majority')
     return reply || request.outcome === 'ok' ? ['2 of 3 agreed', 'plain'] : null;

@@ -54,8 +54,9 @@ export function drawCaller(
   const call = calls.findLast((other) => run.hasEnded && run.mark(other, false)) ?? calls.at(-1);
   const [text, ownTone] = call ? describeCall(run, call) : (['', 'plain'] as const);
   const tone = run.mark(call, ownTone);
-  const wait =
-    call?.outcome === 'ok' ? `in ${formatDuration(Number(call.completedAt) - call.invokedAt)}` : '';
+  const waitUs = call?.outcome === 'ok' ? Number(call.completedAt) - call.invokedAt : 0;
+  // In a puzzle, links take no time.
+  const wait = waitUs >= 1000 ? `in ${formatDuration(waitUs)}` : '';
   const getLine = (dy: number, besideDy: number) =>
     ({
       type: 'text',

@@ -28,7 +28,7 @@ export function describeBankEvent(event: SceneEvent, initial: number): string | 
   const [old, balance] = getCopyChange(event, initial).map(readCell);
   const update = old === balance ? `${name}’s copy already says $${old}` : `${name} saves $${balance}`;
   if (kind === 'replicate') return `${update}.`;
-  if (kind === 'store') return `${update}. It sends a confirmation.`;
+  if (kind === 'store') return `${update}. It confirms with “stored”.`;
   if (kind === 'query') return `${name} reports $${balance}.`;
   if (kind === 'replicated' || kind === 'answer' || kind === 'rejection') return null;
 
@@ -37,13 +37,13 @@ export function describeBankEvent(event: SceneEvent, initial: number): string | 
   if (sent?.kind === 'query') return `${name} asks the other copies for the balance.`;
   if (sent?.kind === 'store')
     return old === balance
-      ? `The newest balance is $${balance}. Before ${name} answers ${client}, a second copy must confirm it.`
+      ? `${name} uses the newest balance, $${balance}. Before it answers ${client}, a second copy must confirm it.`
       : `${name} saves the new balance, $${balance}. Before it pays ${client}, a second copy must confirm it.`;
   if (sent?.kind === 'answer' && typeof sent.body.value === 'boolean') {
     const answer = sent.body.value ? `pays ${client}` : `tells ${client} “only $${balance} left”`;
-    return kind === 'stored'
-      ? `${name} and ${getName(from)} are 2 of 3 copies, so ${name} ${answer}.`
-      : `${name}’s copy says $${old}, so ${name} ${answer}.`;
+    if (kind === 'stored') return `${name} and ${getName(from)} are 2 of 3 copies, so ${name} ${answer}.`;
+    const decision = `${name} finds $${old} in its copy, and ${answer}.`;
+    return sent.body.value ? `${decision} It sends the new balance, $${balance}, to the others.` : decision;
   }
   if (sent || (kind !== 'value' && kind !== 'stored')) return null;
   return getNodeState<ReplicaState>(node)?.rounds[body.call]

@@ -36,7 +36,7 @@ function getSpeech(run: SceneRun, replica: NodeView): Phrase | null {
     );
   if (sent?.type !== 'sent' || replica.status === 'crashed') return null;
   const { kind, body } = asMessage<RegisterMessages>(sent);
-  if (kind !== 'answer') return ['No reply from A', 'waiting'];
+  if (kind !== 'answer') return [`No reply from ${replica.id === 'A' ? 'B' : 'A'}`, 'waiting'];
   const read = run.history.operations.find(({ id, f }) => id === body.call && f === 'read');
   if (!read || sent.to !== getClient(body.call)) return null;
   const isRelayed = run.params.policy === 'leader' && replica.id !== 'A';
