@@ -5,7 +5,6 @@ import {
   defineStory,
   exhibit,
   ms,
-  nearMiss,
   numbers,
   option,
   run,
@@ -182,27 +181,3 @@ export const quiz = [
     reason: 'Far from the server, you can afford only a few round trips. Count them.',
   }),
 ];
-
-/** Sequential requests divide the time budget among their round trips. */
-export const challenge = ask.challenge('quarter-second', 'How far does one second reach?', {
-  goal: 'An old version of the app loads 12 dishes one by one, and you can’t update it. The menu must load within 1 s. Work out how far from the server Nora can be, and put her close to that limit.',
-  explanation:
-    'Twelve requests in a row pay for the distance twelve times. Each gets 83 ms of the budget, and the server needs 5 ms of that. One request for all dishes would reach Sydney in under 250 ms.',
-  allowed: { knobs: ['distance'] },
-  hints: [
-    'The phone makes 12 round trips, one after another. How long may each take?',
-    'A round trip takes 1 ms per 100 km, plus 5 ms of work on the server.',
-    'Each round trip may take 83 ms. Set Distance to 7,500 km.',
-  ],
-  must: {
-    'Nora waits at most 1,000 ms': [run.counts('ms', { atMost: 1000 }), 'Nora waited {n} ms.'],
-    'she is far enough away to wait at least 900 ms': run.counts('ms', { atLeast: 900 }),
-  },
-  solution: [{ knobs: { distance: 7500 } }],
-  nearMisses: [
-    nearMiss({ knobs: { distance: 8300 } }).because(
-      'At 8,300 km, travel alone takes almost 1 s, and leaves no time for the server’s work.',
-    ),
-    nearMiss({ knobs: { distance: 1000 } }).because('The menu is fast, but Nora could be much farther away.'),
-  ],
-});
