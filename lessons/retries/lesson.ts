@@ -1,15 +1,4 @@
-import {
-  answer,
-  ask,
-  claim,
-  defineStory,
-  exhibit,
-  nearMiss,
-  numbers,
-  option,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, numbers, option, run, step } from '#/course/author';
 import { longOutage } from '#/protocols/service/scenarios/retries';
 import * as variants from './scenario';
 
@@ -177,31 +166,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** Reconnect the same hundred phones without a retry storm. */
-export const challenge = ask.challenge('everybody-back', 'Reconnect 100 phones within 4.5 s', {
-  goal: 'All 100 phones reconnect at once. Bring the last one back within 4.5 s, so that no phone is rejected twice.',
-  explanation:
-    'The 75 rejected phones are 1.5 s of work. Spread them over about that time, and the service is neither flooded nor idle. A narrower range gets some phones rejected again, and a wider one only adds waiting.',
-  allowed: { knobs: ['wait', 'first-wait'] },
-  hints: [
-    'Phones that wait for the same time come back together.',
-    'How long does the service need for the 75 phones that it has rejected?',
-    'Set Backoff to jitter, and First wait to 1.5 s.',
-  ],
-  must: {
-    'all 100 phones are connected again': [run.counts('back', { atLeast: 100 }), '{n} phone{s} connected.'],
-    'the last phone is back within 4.5 s': [
-      run.counts('seconds', { atMost: 4.5 }),
-      'The last phone needed {n} s.',
-    ],
-    'the phones make at most 175 calls': [run.counts('calls', { atMost: 175 }), 'The phones made {n} calls.'],
-  },
-  solution: [{ knobs: { wait: 'full jitter', 'first-wait': 1.5 } }],
-  nearMisses: [
-    nearMiss(variants.fullJitter).because(
-      'One phone finds the queue full again, and is back only after 6.4 s.',
-    ),
-    nearMiss(variants.fixedBackoff).because('The phones still come in four waves.'),
-  ],
-});
