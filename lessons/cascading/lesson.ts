@@ -1,15 +1,4 @@
-import {
-  answer,
-  ask,
-  claim,
-  defineStory,
-  exhibit,
-  nearMiss,
-  option,
-  run,
-  step,
-  tuneNearMiss,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, option, run, step, tuneNearMiss } from '#/course/author';
 import * as variants from './scenario';
 
 /** In seconds. */
@@ -196,33 +185,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** Make the shop recover by itself from the same slowdown. */
-export const challenge = ask.challenge('survive', 'Let the shop recover by itself', {
-  goal: 'The database is three times slower from 6 s to 16 s. Each queue has room for 300 requests, and the shop never recovers. You can’t deploy a retry budget today. Fix the configuration instead.',
-  explanation:
-    'A request that waits in a queue for longer than its timeout is wasted work, and causes a retry. A short queue with a longer timeout ends that loop. The queue must still be long enough to keep the database busy.',
-  allowed: { knobs: ['timeout', 'queue-capacity'] },
-  hints: [
-    'The slow database handles 28 requests per second. How long does a request wait in a full queue?',
-    'That wait must be shorter than the timeout. You can change both.',
-    'Set Room in each queue to 30, and Timeout to 2,000 ms.',
-  ],
-  start: { knobs: { 'queue-capacity': 300 } },
-  must: {
-    'at least 24 calls per second are answered from 8 s to 16 s': [
-      run.measures('goodput', [8, 16], { atLeast: 24 }),
-      'The shop answered {n} calls per second.',
-    ],
-    'at least 45 calls per second are answered from 18 s on': [
-      run.measures('goodput', afterSlowdown, { atLeast: 45 }),
-      'The shop answered {n} calls per second.',
-    ],
-  },
-  solution: [{ knobs: { 'queue-capacity': 30, timeout: 2000 } }],
-  nearMisses: [
-    nearMiss({ knobs: { 'queue-capacity': 0 } }).because(
-      'The shop recovers, but the slow database often sits idle.',
-    ),
-  ],
-});
