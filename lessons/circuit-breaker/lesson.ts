@@ -1,15 +1,4 @@
-import {
-  answer,
-  ask,
-  claim,
-  defineStory,
-  exhibit,
-  nearMiss,
-  numbers,
-  option,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, numbers, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** Without a breaker, every customer waits for a service that is dead. */
@@ -45,8 +34,6 @@ export const tasks = [
     numbers: { 'failed at once': [1, 1000] },
   },
 ];
-
-const droppedAtCrashedService = { type: 'dropped', to: 'payments', reason: 'receiver down' } as const;
 
 export const prediction = ask.predict('who-waits', 'Calls to a dead service', variants.withoutBreaker, {
   question:
@@ -219,40 +206,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** One breaker must stay closed for a flaky service and open for a dead one. */
-export const challenge = ask.challenge('flaky-then-dead', 'First it fails sometimes, then it is dead', {
-  goal: 'Until 5 s, 40 % of the requests get lost. Then payments is dead until 7 s. Tune the breaker for all three parts: flaky, dead and recovered.',
-  explanation:
-    'A high threshold keeps the breaker closed while most calls still succeed, and a dead service trips it anyway. A short open time finds the recovery quickly, for one trial call each time. No setting helps customers while payments is dead.',
-  allowed: { knobs: ['failures', 'open'] },
-  hints: [
-    'In the first part, about 4 of 10 calls fail. In the second part, all of them fail.',
-    'The breaker should open only if almost all of the last 10 calls have failed. And it notices a recovery only when it tries again.',
-    'Set Failures to open to 9, and Stays open to 1 s.',
-  ],
-  start: variants.flakyThenDead({ breaker: true, open: 5 }),
-  must: {
-    'at least 11 customers per second can pay in the first 5 s': [
-      run.measures('goodput', [0, 5], { atLeast: 11 }),
-      '{n} customers per second paid.',
-    ],
-    'the dead service gets at most 20 calls': [
-      run.has(droppedAtCrashedService, { atMost: 20 }),
-      'The dead service got {n} call{s}.',
-    ],
-    'at least 15 customers per second can pay from 8 s to 11 s': [
-      run.measures('goodput', [8, 11], { atLeast: 15 }),
-      '{n} customers per second paid.',
-    ],
-  },
-  solution: [variants.flakyThenDead({ breaker: true, failures: 9 })],
-  nearMisses: [
-    nearMiss(variants.flakyThenDead({ breaker: true, failures: 6 })).because(
-      'The breaker opens in the first part, although most calls succeed.',
-    ),
-    nearMiss(variants.flakyThenDead({ breaker: true, failures: 9, open: 5 })).because(
-      'The breaker stays open long after payments is back.',
-    ),
-  ],
-});

@@ -1,6 +1,6 @@
 /** Customers pay by card, and the payment service is down for five seconds. */
 
-import { crash, restart, rule, second, set, type Variant } from '#/course/author';
+import { second, set, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/service/scenarios/circuit-breaker';
 
@@ -37,18 +37,3 @@ export const slightlySlow = withSlowdown(3);
 const withShortOutage = (open: number): Variant => ({ knobs: { breaker: true, down: 1, open } });
 export const openLongerThanOutage = withShortOutage(5);
 export const openBriefly = withShortOutage(0.5);
-
-/**
- * Flaky for five seconds, then down for two. The script sets the loss too, so that the slider can't solve
- * the challenge.
- */
-const requestLinks = [{ from: 'shop', to: 'payments' }];
-export const flakyThenDead = (knobs: Knobs): Variant => ({
-  knobs: { down: 0, lost: 40, ...knobs },
-  script: [
-    { at: 0, command: rule(requestLinks, { loss: 0.4 }) },
-    { at: 5 * second, command: crash('payments') },
-    { at: 7 * second, command: rule(requestLinks, { loss: 0 }) },
-    { at: 7 * second, command: restart('payments') },
-  ],
-});
