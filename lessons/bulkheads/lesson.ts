@@ -1,15 +1,4 @@
-import {
-  answer,
-  ask,
-  claim,
-  defineStory,
-  exhibit,
-  nearMiss,
-  numbers,
-  option,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, numbers, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** Within a third of a second, all six workers are blocked on reviews. */
@@ -224,35 +213,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** Serve both orders and reviews with few workers. */
-export const challenge = ask.challenge('four-workers', 'Four workers are enough', {
-  goal: 'Sam pays for each worker, and can afford only 4. Reviews get 40× slower at 3 s. Protect the orders, without starving reviews while they are healthy.',
-  explanation:
-    'Separate pools stop slow reviews from taking the workers that orders need. Each pool must still be large enough for its normal load, and with four workers only two and two is.',
-  allowed: { knobs: ['workers', 'pools', 'for-reviews'] },
-  hints: [
-    'How can you keep slow reviews away from the workers that orders need?',
-    'Make the workers separate. Then choose how many are for reviews.',
-    'Set Worker pools to separate. Then set Workers to 4 and For reviews to 2.',
-  ],
-  must: {
-    'the shop has at most 4 workers': [run.counts('workers', { atMost: 4 }), 'The shop had {n} workers.'],
-    'no order fails': [run.counts('failed orders', 0), '{n} order{s} failed.'],
-    'at least 23 visitors per second see reviews before 3 s': [
-      run.measures('goodput', [0, 3], { node: 'readers', atLeast: 23 }),
-      '{n} visitors per second saw reviews.',
-    ],
-  },
-  solution: [variants.withSplitPools(4, 2)],
-  nearMisses: [
-    nearMiss(variants.withWorkers(4)).because('Slow reviews take all four workers.'),
-    nearMiss(variants.withSplitPools(4, 1)).because(
-      'One worker can’t answer 30 visitors per second, even on a good day.',
-    ),
-    nearMiss(variants.withSplitPools(4, 3)).because('One worker can’t handle 30 orders per second.'),
-    nearMiss(variants.withSplitPools(6, 3)).because(
-      'All orders go through, but Sam can’t afford six workers.',
-    ),
-  ],
-});

@@ -1,0 +1,67 @@
+import { definePuzzles, not, now, run, say, second } from '#/course/author';
+import scenario, { withSplitPools, withWorkers } from './scenario';
+
+/** A healthy review takes three times as long as an order. */
+const NORMAL_FACTOR = 3;
+
+const failsOften = (node: string) => not(run.measures('errors', [0, 12], { node, atMost: 0.05 }));
+
+const tooFewForOrders = say(
+  '{measure} of orders failed. One worker can handle only 20 orders per second, and the others aren’t allowed to help.',
+  failsOften('customers'),
+);
+
+export default definePuzzles({
+  kind: 'defend',
+  id: 'divide-the-workers',
+  title: 'Keep the orders going',
+  rules:
+    'Each second brings 30 orders and 30 review requests. An order holds a worker for 50 ms, a review normally for 150 ms. Serve 95 % of both. If reviews take 3 s, save just the orders.',
+  concept: 'Bulkheads and Little’s law',
+  hints: [
+    'Busy workers = requests per second × seconds per request.',
+    'How many workers do orders need, and normal reviews? How many would slow reviews take if they could?',
+  ],
+  scenario: { ...scenario, playbackUsPerSecond: 2 * second },
+  variant: { params: { heavyFactor: NORMAL_FACTOR } },
+  choices: [
+    {
+      label: 'Workers',
+      options: [
+        { id: 'shared', label: '18 shared by orders and reviews', variant: withWorkers(18) },
+        { id: 'six-three', label: '6 for orders, 3 for reviews', variant: withSplitPools(9, 3) },
+        { id: 'three-six', label: '3 for orders, 6 for reviews', variant: withSplitPools(9, 6) },
+        { id: 'one-eight', label: '1 for orders, 8 for reviews', variant: withSplitPools(9, 8) },
+      ],
+    },
+  ],
+  trials: [
+    {
+      title: 'A normal day',
+      variant: { knobs: { slower: NORMAL_FACTOR } },
+      failures: [
+        tooFewForOrders,
+        say(
+          '{measure} of reviews failed. Three workers can handle only 20 reviews per second, and the idle ones aren’t allowed to help.',
+          failsOften('readers'),
+        ),
+      ],
+      success: 'Orders and reviews both had enough workers.',
+    },
+    {
+      title: 'Reviews take 3 s',
+      variant: { knobs: { slower: 60 } },
+      failures: [
+        say(
+          '{measure} of orders failed. Slow reviews would keep 90 workers busy, so they soon held all 18.',
+          failsOften('customers'),
+          now.params({ layout: 'shared' }),
+        ),
+        tooFewForOrders,
+      ],
+      success: 'The orders went on. Slow reviews could take only their own workers.',
+    },
+  ],
+  explanation:
+    'Orders keep 30 × 0.05 = 1.5 workers busy, and normal reviews 4.5. Size each pool by its load, with some spare, and not by its importance. Slow reviews would take 90 workers, but your limit stops them at 6.',
+});
