@@ -1,15 +1,4 @@
-import {
-  answer,
-  ask,
-  candidate,
-  claim,
-  defineStory,
-  exhibit,
-  nearMiss,
-  option,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, candidate, claim, defineStory, exhibit, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** Time windows, in seconds. The database slows down at 3 s, and its queue fills. */
@@ -213,28 +202,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** With the same slow database, answer as many users as it can serve. */
-export const challenge = ask.challenge('useful-work', 'Make the database work for users who still wait', {
-  goal: 'The database is three times slower, and it can’t read deadlines. Users wait only 1 s. Find another way to make it work for users who still wait.',
-  explanation:
-    'The database handles 28 requests per second, so a queue of 25 or fewer drains before the user leaves. The rest are rejected at once and cost nothing. With no queue at all, the database sits idle between requests.',
-  allowed: { knobs: ['queue-capacity', 'web-timeout'] },
-  hints: [
-    'The database can handle 28 requests per second. Which ones does it handle?',
-    'How long may the queue be, if its last request must be answered within 1 s?',
-    'Drag Room in the queue to 10, and watch whether any dot turns hollow.',
-  ],
-  must: {
-    'at least 24 users per second get an answer from 6 s on': [
-      run.measures('goodput', afterQueueFills, { atLeast: 24 }),
-      '{n} users per second got an answer.',
-    ],
-  },
-  solution: [variants.shortQueue],
-  nearMisses: [
-    nearMiss(variants.shortWebTimeout).because(
-      'Web gives up after 0.3 s, but the requests stay in the queue.',
-    ),
-  ],
-});

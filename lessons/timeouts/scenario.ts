@@ -9,7 +9,6 @@ export const twiceAsSlow: Variant = { knobs: { slowdown: 2 } };
 
 export const deadlinePropagation: Variant = { knobs: { 'propagate-deadline': true } };
 
-export const shortWebTimeout: Variant = { knobs: { 'web-timeout': 0.3 } };
 export const shortQueue: Variant = { knobs: { 'queue-capacity': 10 } };
 
 /** A single call at 8 s, whose outcome is still unknown when the run ends. */

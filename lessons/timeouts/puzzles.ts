@@ -1,0 +1,85 @@
+import { definePuzzles, ms, not, now, run, say, second, set } from '#/course/author';
+import scenario, { deadlinePropagation, shortQueue } from './scenario';
+
+const skipBelow = (minRemainingUs: number) => ({ ...deadlinePropagation, params: { minRemainingUs } });
+
+const rush = [
+  { at: 2 * second, command: set('callsPerSecond', 500) },
+  { at: 2100 * ms, command: set('callsPerSecond', 50) },
+];
+
+const answersTooFew = not(run.measures('goodput', [5, 8], { atLeast: 25 }));
+const rejectsSome = not(run.measures('errors', [0, 8], { atMost: 0 }));
+
+export default definePuzzles({
+  kind: 'defend',
+  id: 'still-waiting',
+  title: 'Work for users who still wait',
+  rules:
+    '50 users come per second, and each waits 1 s. On a slow day, a query takes 36 ms: answer 25 per second. Normally it takes 12 ms: answer all, even if about 50 arrive together.',
+  concept: 'Deadlines with a margin',
+  hints: [
+    'The database takes the oldest request. How much time must be left, so that the answer arrives before the user leaves?',
+    'In the rush, the last user waits about 0.5 s in the queue. That request needs room, and must not be skipped.',
+  ],
+  scenario: {
+    ...scenario,
+    script: scenario.script.map((slowdown) => ({ ...slowdown, at: second })),
+    stop: { atUs: 8 * second },
+  },
+  variant: { params: { workDistribution: 'constant' } },
+  choices: [
+    {
+      label: 'Skip if time left is under',
+      options: [
+        { id: 'never', label: 'Never', variant: {} },
+        { id: 'expired', label: '0 s', variant: skipBelow(0) },
+        { id: 'small', label: '0.1 s', variant: skipBelow(100 * ms) },
+        { id: 'large', label: '0.8 s', variant: skipBelow(800 * ms) },
+      ],
+    },
+    {
+      label: 'Room in the queue',
+      options: [
+        { id: 'short', label: '10 requests', variant: shortQueue },
+        { id: 'long', label: '100 requests', variant: { knobs: { 'queue-capacity': 100 } } },
+      ],
+    },
+  ],
+  trials: [
+    {
+      title: 'A slow day',
+      failures: [
+        say(
+          'Answers fell to {measure}. The database started requests that were nearly late, and finished most after the user had left.',
+          answersTooFew,
+          now.params({ propagatesDeadline: true }),
+        ),
+        say(
+          'Answers fell to {measure}. Requests waited over 1 s in the queue, so the database worked for users who had left.',
+          answersTooFew,
+        ),
+      ],
+      success:
+        'Answers stayed at {measure}, all that the slow database can do. It rejected the other requests.',
+    },
+    {
+      title: 'A short rush',
+      variant: { knobs: { slowdown: 1 }, script: rush },
+      failures: [
+        say(
+          'In the rush, users found the queue full. The database could have answered them all in time.',
+          rejectsSome,
+          now.params({ queueCapacity: 10 }),
+        ),
+        say(
+          'In the rush, requests were skipped with almost 0.8 s left, although a query takes only 12 ms.',
+          rejectsSome,
+        ),
+      ],
+      success: 'Every user got an answer. The queue held the rush until the database had time for it.',
+    },
+  ],
+  explanation:
+    'Start a request only if it can finish in time: 0.1 s is enough even for a slow query. A short queue also prevents wasted work, but it counts requests, not time. So it rejects a crowd that the fast database could serve.',
+});
