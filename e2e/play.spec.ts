@@ -177,6 +177,10 @@ test('explains a damaged link, and opens its puzzle or the list', async ({ page,
     /404|manifest\.webmanifest/,
     'a damaged address gets the 404 page, which searches for the base path',
   );
+  // Static hosts answer an unknown address with 404.html, which the test server doesn't.
+  await page.route(/play\/(beat-the-k|beet-the-key)\/?$/, (route) =>
+    route.fulfill({ status: 404, path: `${root}dist/404.html` }),
+  );
   for (const path of ['play/beat-the-key/#s=%%', 'play/beat-the-key/?moves=x', 'play/beat-the-k']) {
     await page.goto(path);
     await expect(page.getByText('Part of this link is damaged.')).toBeVisible();

@@ -3,6 +3,7 @@
  * learner's value wins every conflict. What doesn't fit is counted and reported.
  */
 
+import { countMoves } from '#/course/puzzles/count-moves';
 import { type Call, type Checklist, MAX_CALLS } from './checklist';
 import {
   createDraftId,
@@ -29,13 +30,7 @@ import {
   type Progress,
   type StoredRun,
 } from './progress';
-import {
-  emptyPuzzleProgress,
-  getScore,
-  hasSameMoves,
-  mergePuzzles,
-  type PuzzleProgress,
-} from './puzzle-progress';
+import { emptyPuzzleProgress, hasSameMoves, mergePuzzles, type PuzzleProgress } from './puzzle-progress';
 
 /** The singular and plural of everything that an import counts. */
 const ITEM_NAMES = {
@@ -142,7 +137,7 @@ class Importer {
       bestRevision: own.bestRevision,
     });
     const skipsMoves = file.moves.length > 0 && !hasSameMoves(file.moves, puzzle.moves);
-    const skipsWin = own.best && file.best && getScore(file.best) < getScore(own.best);
+    const skipsWin = own.best && file.best && countMoves(file.best) < countMoves(own.best);
     if (puzzle !== own) this.count(this.added, 'puzzle');
     if (skipsMoves || skipsWin) this.count(this.skipped, 'puzzle');
     return puzzle;

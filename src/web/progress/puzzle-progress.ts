@@ -1,5 +1,6 @@
 /** A learner's play of one puzzle, as stored in their progress. */
 
+import { countMoves } from '#/course/puzzles/count-moves';
 import type { SavedPlay } from '#/course/puzzles/solution';
 
 export interface PuzzleProgress extends SavedPlay {
@@ -20,14 +21,10 @@ export const emptyPuzzleProgress: PuzzleProgress = {
 export const hasSameMoves = (a: readonly string[], b: readonly string[]): boolean =>
   a.length === b.length && a.every((move, i) => move === b[i]);
 
-/** Equals `Play.score`, without a replay: throwing a message away is free. */
-export const getScore = (moves: readonly string[]): number =>
-  moves.filter((id) => !id.startsWith('drop ')).length;
-
 function hasBetterWin(play: PuzzleProgress, other: PuzzleProgress): boolean {
   if (!play.best || !other.best) return play.best !== null;
   if (play.bestRevision !== other.bestRevision) return play.bestRevision > other.bestRevision;
-  return getScore(play.best) < getScore(other.best);
+  return countMoves(play.best) < countMoves(other.best);
 }
 
 /** Keeps the latest moves, the most hints and the best win. Returns `first` itself if `second` adds nothing. */
