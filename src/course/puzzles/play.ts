@@ -9,9 +9,7 @@ import {
   type Move,
   type Position,
 } from './manual-network';
-
-/** Bounds the work that a saved play or a hand-in can cause. No puzzle lasts this long. */
-export const MAX_PLAY_MOVES = 200;
+import { MAX_MOVES } from './play-limits';
 
 /** A position with the way that led to it: all that is needed to draw it, explain it and undo it. Immutable. */
 export class Play {
@@ -81,7 +79,7 @@ export class Play {
   }
 
   listMoves(): readonly Move[] {
-    if (this.moves.length >= MAX_PLAY_MOVES) return [];
+    if (this.moves.length >= MAX_MOVES) return [];
     const moves = this.network.listMoves(this.position);
     const drops = moves.flatMap((move) =>
       move.type === 'deliver' && !this.undroppable.some((filter) => matchesFilter(filter, move.message.sent))

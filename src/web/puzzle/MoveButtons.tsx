@@ -22,7 +22,7 @@ function describeWait(play: Play, wait: Move | undefined): readonly [string, str
     return ['Wait', hasTimers ? 'This puzzle allows no more waiting' : 'No timer is running'];
   }
   const after = play.after(wait);
-  const durationUs = 1000 * Math.max(1, Math.round((after.view.at - play.view.at) / 1000));
+  const durationUs = Number((after.view.at - play.view.at).toPrecision(2));
   const [event] = describeEvents(after);
   return [`Wait ${formatDuration(durationUs)}`, event ? `Then: ${event}` : 'Time passes'];
 }
