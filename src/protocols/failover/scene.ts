@@ -1,6 +1,6 @@
 /** The scene of a failover: the shop and its databases, beside their receipts and logs, aligned by order number. */
 
-import type { Mark, NodePlace, Point, Scene, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, NodePlace, Point, Scene, SceneEvent, SceneRun, Token } from '#/engine/contracts/scene';
 import {
   asMessage,
   getNodeDisk,
@@ -9,7 +9,7 @@ import {
   getRunParams,
 } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
-import { formatCount } from '#/engine/text';
+import { formatCount, formatList } from '#/engine/text';
 import { getCustomer } from './display';
 import { getLostOrders, getPrimaryNode, getReceipts, hasOrder } from './failovers';
 import { getOrderCount, type ShopState } from './shop';
@@ -67,8 +67,9 @@ function drawGrid(run: SceneRun): Mark[] {
     );
   const hasOneCopy = (id: number) => logs.filter((log) => log.some((entry) => entry.id === id)).length === 1;
 
-  const step = count / MAX_NAMED_ORDERS;
-  const numbers = Array.from({ length: MAX_NAMED_ORDERS }, (_, i) => Math.ceil((i + 1) * step));
+  const labelCount = Math.min(count, MAX_NAMED_ORDERS);
+  const step = count / labelCount;
+  const numbers = Array.from({ length: labelCount }, (_, i) => Math.ceil((i + 1) * step));
   const lostCount = receipts.filter(({ id }) => getHarm(id)).length;
   const noteAt: Point = [getX(count + 0.5), getY(3) - pick(36, 24)];
   return [
@@ -147,6 +148,46 @@ function drawShop({ at, pick, view, hasEnded }: SceneRun, shop: NodeView): Mark[
   ];
 }
 
+const formatOrders = (orders: readonly { readonly id: number }[]) =>
+  `${formatList(orders.map(({ id }) => `${getCustomer(id)}’s`))} ${orders.length === 1 ? 'order' : 'orders'}`;
+
+function describeShop({ trigger, entries, before }: SceneEvent): string | null {
+  const statuses = getNodeState<ShopState>(getRoleNodes(before, 'shop')[0])?.statuses;
+  if (trigger.type === 'delivered') {
+    const { kind, body } = asMessage<FailoverMessages>(trigger);
+    if (kind === 'saved') return `${trigger.from} confirms ${formatOrders(body.receipts)}.`;
+    if (kind !== 'status') return null;
+    return statuses
+      ? `The shop hears that ${trigger.from} has ${formatCount(body.length, 'order')}, and waits a little before it chooses.`
+      : 'The shop has already chosen, and ignores this answer.';
+  }
+  const sent = entries.find((entry) => entry.type === 'sent');
+  if (!sent) return null;
+  const { kind, body } = asMessage<FailoverMessages>(sent);
+  if (kind === 'order') return `The shop sends ${getCustomer(body.ids[0] ?? 0)}’s order to ${sent.to}.`;
+  if (kind === 'promote') return `The shop makes ${sent.to} the primary.`;
+  return statuses
+    ? 'The shop has too few answers, and asks again.'
+    : 'The shop times out, and asks the replicas.';
+}
+
+function describeDatabase({ trigger, entries }: SceneEvent): string | null {
+  if (trigger.type !== 'delivered') return null;
+  const { kind, body } = asMessage<FailoverMessages>(trigger);
+  if (kind !== 'replicate') return null;
+  const { from, to } = trigger;
+  const rejection = entries.find((entry) => entry.type === 'sent' && entry.kind === 'rejected');
+  if (rejection?.type === 'sent')
+    return (rejection.body as FailoverMessages['rejected']).epoch > body.epoch
+      ? `${to} refuses the copy: ${from} is no longer the primary.`
+      : `${to} refuses the copy: it lacks earlier orders.`;
+  const write = entries.find((entry) => entry.type === 'persisted' && entry.key === 'log');
+  if (write?.type !== 'persisted') return `${to} already has ${formatOrders(body.entries)}.`;
+  return write.append
+    ? `${to} stores ${formatOrders(body.entries)}.`
+    : `${to} replaces its log with ${from}’s.`;
+}
+
 export const failoverScene: Scene = {
   place(pick) {
     const database = (at: Point): NodePlace => ({ at, shape: 'database', size: pick([62, 66], [52, 52]) });
@@ -198,6 +239,8 @@ export const failoverScene: Scene = {
         return { glyph: 'crown', size: 44 };
     }
   },
+
+  describeEvent: (event) => (event.trigger.node === 'shop' ? describeShop : describeDatabase)(event),
 
   // After the last progress, only copies that arrive are new. The rest are probes and resends.
   omitRepetition(trace) {

@@ -1,13 +1,15 @@
 /** The scene of a failure detector: the monitor counts missed answers, opposite what really happens to each server. */
 
-import type { Mark, Point, Scene, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, NodePlace, Point, Scene, SceneRun, Token } from '#/engine/contracts/scene';
 import { getNodeState, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
-import type { NodeView } from '#/engine/sim';
+import type { NodeView, View } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import { measureVerdicts } from './spec';
 import type { DetectorParams, MonitorState, Peer } from './types';
 
 const PIPS_WIDTH = 186;
+
+const getPeers = (view: View) => getNodeState<MonitorState>(getRoleNodes(view, 'monitor')[0])?.peers ?? {};
 
 /** An answer counts as missed when its timeout ends, and not while the monitor still waits for it. */
 const countMissed = ({ silentUs }: Peer, { timeoutUs, intervalUs }: DetectorParams) =>
@@ -25,7 +27,7 @@ function describeVerdict(peer: Peer | undefined): Token {
 function drawRecord({ view, at, pick }: SceneRun, { id }: NodeView, row: number): Mark[] {
   const node = 'monitor';
   const params = getRunParams<DetectorParams>(view);
-  const peer = getNodeState<MonitorState>(getRoleNodes(view, node)[0])?.peers[id];
+  const peer = getPeers(view)[id];
   const missed = peer ? countMissed(peer, params) : 0;
   const y = pick(-36, -18) + row * pick(62, 41);
   const step = Math.min(pick(44, 38), PIPS_WIDTH / params.limit);
@@ -59,11 +61,18 @@ function drawServer({ at, pick, history }: SceneRun, { id: node, status }: NodeV
 }
 
 export const verdictScene: Scene = {
-  place(pick) {
+  place(pick, nodes) {
     const place = (wide: Point, narrow: Point) =>
       ({ at: pick(wide, narrow), shape: 'circle', size: pick<Point>([88, 88], [66, 66]) }) as const;
+    const monitor: NodePlace = {
+      at: pick([168, 190], [180, 102]),
+      shape: 'box',
+      size: pick([328, 264], [336, 180]),
+    };
+    if (!nodes.some(({ id }) => id === 'C'))
+      return { monitor, A: place([580, 100], [84, 330]), B: place([580, 280], [276, 330]) };
     return {
-      monitor: { at: pick([168, 190], [180, 102]), shape: 'box', size: pick([328, 264], [336, 180]) },
+      monitor,
       A: place([580, 62], [58, 330]),
       B: place([580, 190], [180, 330]),
       C: place([580, 318], [302, 330]),
@@ -86,6 +95,23 @@ export const verdictScene: Scene = {
 
   drawMessage: ({ kind }) =>
     kind === 'question' ? { text: '?', size: 17 } : { glyph: 'heart', tone: 'ok', size: 30 },
+
+  describeEvent({ trigger, before, after }) {
+    if (trigger.node !== 'monitor') return null;
+    const [earlier, peers] = [getPeers(before), getPeers(after)];
+    if (trigger.type === 'delivered') {
+      const { from } = trigger;
+      if (peers[from]?.unanswered !== 0) return `The monitor ignores ${from}’s answer to an older question.`;
+      return earlier[from]?.isDead
+        ? `The monitor hears from ${from}, and calls it alive again.`
+        : `The monitor hears from ${from}, and sets its missed answers to 0.`;
+    }
+    if (trigger.type !== 'timer fired') return null;
+    if (trigger.name === 'heartbeat')
+      return `The monitor asks question ${Object.values(peers)[0]?.question}.`;
+    const declared = Object.keys(peers).find((id) => peers[id]?.isDead && !earlier[id]?.isDead);
+    return declared ? `The monitor calls ${declared} dead.` : 'The monitor counts the missed answers.';
+  },
 
   summarize({ history }) {
     const { falseAlarms, dead, detectionSeconds, unnoticed } = measureVerdicts(history);

@@ -151,8 +151,9 @@ export const mergedLogScene: Scene = {
         ...{ type: 'text', at: [x, list.headingY], text: isSorted ? `${text} ↓` : text, size: 14, alt: '' },
         ...(!isSorted && { tone: 'plain', isLight: true }),
       }) as Mark;
+    const expectedCount = run.view.nodes.some(({ id }) => id === 'door') ? ROW_COUNT : ROW_COUNT - 1;
     const freeRows = Array.from(
-      { length: Math.max(ROW_COUNT - lines.length, missing.length) },
+      { length: Math.max(expectedCount - lines.length, missing.length) },
       (_, i): Mark => {
         const ghost = {
           type: 'token',
@@ -187,6 +188,21 @@ export const mergedLogScene: Scene = {
     const { kind, body } = asMessage<ClockMessages>(message);
     const glyph = kind === 'job' ? JOB_GLYPHS[body.job] : 'key';
     return { glyph, text: `${body.number}`, tone: 'stored', size: 19 };
+  },
+
+  describeEvent({ trigger, entries, before, after, getName }) {
+    const name = getName(trigger.node as string);
+    const [earlier, counter] = [before, after].map(
+      ({ nodes }) => getNodeState<ServerState>(nodes.find(({ id }) => id === trigger.node))?.number,
+    );
+    const hasLogged = entries.some((entry) => entry.type === 'persisted' && entry.key === 'log');
+    if (trigger.type === 'invoked')
+      return hasLogged ? `${name} adds 1, and logs its line.` : `${name} sends its counter, ${counter}.`;
+    if (trigger.type !== 'delivered') return null;
+    const receipt = `${name} has ${earlier} and receives ${asMessage<ClockMessages>(trigger).body.number}.`;
+    return hasLogged
+      ? `${receipt} The larger number plus 1 is ${counter}.`
+      : `${receipt} It keeps the larger number, and logs nothing.`;
   },
 
   summarize(run) {

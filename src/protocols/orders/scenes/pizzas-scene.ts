@@ -1,10 +1,11 @@
 /** Orders over a lossy link: the app's confirmations, opposite the pizzas that Sam has baked for each order. */
 
 import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
-import { asMessage } from '#/engine/contracts/selectors';
+import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import { formatCount } from '#/engine/text';
+import type { AppState } from '../app';
 import { isConfirmed, isWaiting, measureOrders, type OrderHistory } from '../order-outcomes';
-import type { OrderId, OrdersMessages } from '../types';
+import type { OrderId, OrdersDisk, OrdersMessages } from '../types';
 import { createMarks, isRunning } from './order-marks';
 
 const MAX_SLOTS = 6;
@@ -137,6 +138,27 @@ export const pizzasScene: Scene = {
     return kind === 'order'
       ? { text: `order ${text}`, tone: 'stored', look: 'solid' }
       : { glyph: 'receipt', text, tone: 'ok' };
+  },
+
+  describeEvent({ trigger, entries, before }) {
+    const hasWritten = entries.some(({ type }) => type === 'persisted');
+    if (trigger.type !== 'delivered') {
+      const sent = entries.find((entry) => entry.type === 'sent');
+      if (!sent) return null;
+      return hasWritten
+        ? `The app sends order #${getOrderNumber(sent.body)}.`
+        : 'The app repeats each unconfirmed order.';
+    }
+    const number = getOrderNumber(trigger.body);
+    const receiver = before.nodes.find(({ id }) => id === trigger.to);
+    if (trigger.kind === 'confirmation')
+      return getNodeState<AppState>(receiver)?.orders[number]?.status === 'confirmed'
+        ? `The app already has a confirmation for #${number}, and ignores this one.`
+        : `The app has its confirmation, and won’t send #${number} again.`;
+    if (!hasWritten) return `Sam remembers #${number}, and only sends the confirmation again.`;
+    return getNodeDisk<OrdersDisk>(receiver).ledger?.some(({ orderNumber }) => orderNumber === number)
+      ? `Sam treats #${number} as a new order, and bakes it again.`
+      : `Sam bakes #${number}, and sends a confirmation.`;
   },
 
   summarize({ history }) {

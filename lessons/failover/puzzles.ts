@@ -1,0 +1,140 @@
+import { crash, definePuzzles, ms, now, run, say } from '#/course/author';
+import scenario from './scenario';
+
+/** A crashes between Ada's order and Raj's, whose timeout starts the failover. */
+const crashBetweenOrders = {
+  params: { ordersPerSecond: 2 },
+  script: [{ at: 200 * ms, command: crash('A') }],
+};
+const network = {
+  holds: [{ kind: 'replicate', from: 'A' }, 'status'],
+  keepsLatest: ['status'],
+  untilUs: 1400 * ms,
+  opening: ['wait'],
+};
+const withoutRateKnob = { ...scenario, knobs: scenario.knobs.filter(({ id }) => id !== 'rate') };
+
+const isLost = run.counts('lost', { atLeast: 1 });
+const hasLog = (node: string) => run.has({ type: 'persisted', node, key: 'log' });
+const roles = [
+  ['B', 'C'],
+  ['C', 'B'],
+] as const;
+
+const countReplicas = (count: number) => (count === 1 ? '1 replica' : `${count} replicas`);
+
+export default definePuzzles(
+  {
+    kind: 'break',
+    id: 'lose-an-order',
+    title: 'Lose a confirmed order',
+    rules:
+      'A confirms Ada’s order once B or C has a copy. A will crash soon. The shop then asks B and C how many orders they have. Of those that answer, the one with the most becomes primary.',
+    concept: 'Failover to a stale replica',
+    hints: [
+      'Ada needs her receipt before A crashes. How few copies are enough for that?',
+      'The shop can compare only the answers that reach it. Which replica should it never hear from?',
+    ],
+    scenario: withoutRateKnob,
+    variant: { ...crashBetweenOrders, knobs: { lag: 0, wait: 1 } },
+    network,
+    goals: [
+      say('Ada has a receipt', run.counts('confirmed', { atLeast: 1 })),
+      say('New primary lacks her order', isLost),
+    ],
+    explanations: roles.map(([holder, promoted]) =>
+      say(
+        `Only A and ${holder} had Ada’s order. The shop heard only from ${promoted}, so ${promoted} became primary, and its log replaced ${holder}’s. Waiting for a replica protects a write only if the failover hears from a replica that has it.`,
+        run.hasFacts({ promoted }),
+      ),
+    ),
+    deadEnds: [
+      say(
+        'A crashed before it confirmed Ada’s order. Without a receipt, the shop will simply send it again.',
+        run.counts('confirmed', 0),
+      ),
+      say(
+        'B and C both have Ada’s order now, so it is safe with either as the primary.',
+        hasLog('B'),
+        hasLog('C'),
+      ),
+      ...roles.map(([holder]) =>
+        say(
+          `The shop now knows that ${holder} has an order, so it will choose ${holder}, and Ada’s order is safe.`,
+          now.node('shop', { state: { statuses: { [holder]: { length: 1 } } } }),
+        ),
+      ),
+      say('Time is up. The shop chooses a new primary only after at least one replica has answered.'),
+    ],
+    fix: { variant: { knobs: { 'needs-both': true } } },
+  },
+  {
+    kind: 'defend',
+    id: 'safe-failover',
+    title: 'Keep every confirmed order',
+    rules:
+      'The lab crashes primary A, and delays messages. The shop promotes the answering replica with the most orders. On another day, only C is down, and A must still confirm orders.',
+    concept: 'Overlapping quorums',
+    hints: [
+      'With C down, how many replicas can A wait for?',
+      'The shop doesn’t know which replica has the last order. How many must it hear from to be sure?',
+    ],
+    scenario: { ...withoutRateKnob, stop: { atUs: 1400 * ms }, playbackUsPerSecond: 230 * ms },
+    variant: { knobs: { lag: 0 } },
+    choices: [
+      {
+        label: 'To confirm, A waits for',
+        options: [0, 1, 2].map((wait) => ({
+          id: `wait-${wait}`,
+          label: countReplicas(wait),
+          variant: { knobs: { wait } },
+        })),
+      },
+      {
+        label: 'A failover must hear from',
+        options: [1, 2].map((count) => ({
+          id: `hear-${count}`,
+          label: countReplicas(count),
+          variant: { knobs: { 'needs-both': count === 2 } },
+        })),
+      },
+    ],
+    trials: [
+      {
+        title: 'A crashes',
+        variant: crashBetweenOrders,
+        network,
+        failures: [
+          say(
+            'Ada’s order is lost. A confirmed it before any replica had a copy, and then crashed.',
+            now.params({ replicasToWaitFor: 0 }),
+            isLost,
+          ),
+          say(
+            'Ada’s order is lost. One replica had it, but the shop heard only from the other replica, {promoted}.',
+            isLost,
+          ),
+        ],
+        success:
+          'The lab crashed A between two orders, and tried every delay and loss of A’s copies and of answers to the shop.',
+      },
+      {
+        title: 'C is down',
+        variant: {
+          knobs: { downtime: 0 },
+          params: { ordersPerSecond: 4 },
+          script: [{ at: 0, command: crash('C') }],
+        },
+        failures: [
+          say(
+            'No order is confirmed. A and B are running, but A waits for C, which is down.',
+            run.counts('confirmed', 0),
+          ),
+        ],
+        success: 'A confirmed all four orders without C.',
+      },
+    ],
+    explanation:
+      'Each confirmed order is on at least one replica, so a failover that compares both replicas finds it. There is a price: if A is down and a replica is silent too, the shop must stop confirming orders until one of them is back.',
+  },
+);

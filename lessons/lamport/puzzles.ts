@@ -1,0 +1,93 @@
+import { definePuzzles, invoke, ms, not, now, run, say, second, withoutNodes } from '#/course/author';
+import scenario from './scenario';
+
+const withoutDoor = withoutNodes(scenario, 'door');
+const knobs = { sort: 'number', 'payment-clock': 0 };
+/** Both orders wait between Shop and Payment. */
+const network = { holds: ['job', 'notify'], untilUs: 2 * second, opening: ['wait', 'wait'] };
+
+const hasCounter = (node: string, number: number) => now.node(node, { state: { number } });
+const hasSent = run.has({ type: 'sent', kind: 'notify' });
+
+export default definePuzzles(
+  {
+    kind: 'break',
+    id: 'count-to-six',
+    title: 'Make Kitchen count to 6',
+    rules:
+      'Two orders go from Shop to Payment to Kitchen. Each message carries its sender’s counter. The receiver takes the larger of that number and its own counter, adds 1, and logs a line.',
+    concept: 'Lamport timestamp',
+    hints: [
+      'A counter never goes back. What happens if a small number arrives after a large number?',
+      'One order can overtake the other, and there are two links on which that can happen.',
+    ],
+    scenario: withoutDoor,
+    variant: { knobs },
+    network,
+    goals: [say('Kitchen’s counter is 6', hasCounter('kitchen', 6))],
+    explanations: [
+      say(
+        'You put all six lines into one chain: each follows the last on the same server, or through a message. A Lamport timestamp counts the longest such chain, not time. You reordered messages twice, and every cause still sorts above its effect.',
+      ),
+    ],
+    deadEnds: [
+      say(
+        'Payment got the smaller number first, so it will reach only 3. Kitchen can add only 2 to that.',
+        hasCounter('payment', 2),
+      ),
+      say(
+        'Kitchen is at 4, and the pizza will bring only a 4. So Kitchen will end at 5.',
+        hasCounter('kitchen', 4),
+      ),
+    ],
+  },
+  {
+    kind: 'break',
+    id: 'door-four',
+    title: 'Give the door’s line the number 4',
+    rules:
+      'A server takes the largest number it has seen, and adds 1 for each log line. Door logs “opened” last, once both orders are cooked. Kitchen can send its counter to Door once.',
+    concept: 'Concurrent events',
+    hints: [
+      'Door knows only what a message tells it. Which number must Door receive, to log a 4?',
+      'Kitchen doesn’t have to finish both orders before it sends its counter.',
+    ],
+    scenario: { ...scenario, workload: withoutDoor.workload ?? [] },
+    variant: {
+      knobs,
+      script: [
+        {
+          when: { type: 'persisted', node: 'kitchen', nth: 2 },
+          afterUs: 500 * ms,
+          command: invoke('door', 'open', 'door'),
+        },
+      ],
+    },
+    network: {
+      ...network,
+      actions: [{ id: 'send', label: 'Send to Door', commands: [invoke('kitchen', 'notify', 'door')] }],
+    },
+    goals: [say('“opened” has the number 4', run.counts('number of door', 4))],
+    explanations: [
+      say(
+        'The door opened half a second after the taco was cooked, yet both lines have a 4. No chain of messages leads from one to the other: they are concurrent. For such events, Lamport timestamps don’t tell you which came first.',
+      ),
+    ],
+    deadEnds: [
+      say(
+        'No number reached Door before it opened, so the last event of all got a 1.',
+        hasCounter('door', 1),
+      ),
+      say('Kitchen sent a 0, so Door will log a 1.', hasSent, hasCounter('kitchen', 0)),
+      say(
+        'Kitchen is at 4 already. If it sends that number, Door will log a 5.',
+        not(hasSent),
+        hasCounter('kitchen', 4),
+      ),
+      say(
+        'Payment is at 3, so Kitchen will jump to 4 or more. Door would add 1 to that.',
+        hasCounter('payment', 3),
+      ),
+    ],
+  },
+);

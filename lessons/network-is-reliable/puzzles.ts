@@ -1,0 +1,147 @@
+import { constantLatency, definePuzzles, link, lose, message, ms, not, now, run, say } from '#/course/author';
+import scenario from './scenario';
+
+const hasOrder = (number: number, fields: { attempts?: number; status?: string }) =>
+  now.node('app', { state: { orders: { [number]: fields } } });
+const hasPizzas = (orderNumber: number, count: number) =>
+  run.has({ type: 'persisted', key: 'ledger', contains: { from: 'app', orderNumber, amount: 1 } }, count);
+
+const repeatAfter = (timeoutMs: number) => ({
+  id: `after-${timeoutMs}`,
+  label: `${timeoutMs} ms`,
+  variant: { knobs: { 'repeat-after': timeoutMs } },
+});
+const sendsOnce = now.params({ sends: 'once' });
+const hasExtraPizza = run.counts('pizzas', { atLeast: 2 });
+const tooLate = say(
+  'No confirmation after 700 ms. The app repeated the order after 500 ms, and the confirmation needs 240 ms more.',
+  not(hasOrder(1, { status: 'confirmed' })),
+);
+
+export default definePuzzles(
+  {
+    kind: 'break',
+    id: 'extra-pizza',
+    title: 'Get an extra pizza, lose no message',
+    rules:
+      'Sam bakes a pizza for every order message, and confirms it. The app repeats each order until its confirmation arrives. This network loses nothing: you must deliver every message in the end.',
+    concept: 'At-least-once delivery',
+    hints: [
+      'The app can’t tell a late message from a lost message.',
+      'When you press Wait, the app repeats every order that has no confirmation. Which order should that be?',
+    ],
+    scenario,
+    variant: { params: { orders: 2, intervalUs: 1 } },
+    network: { holds: ['order', 'confirmation'], untilUs: 310 * ms, opening: ['wait'] },
+    goals: [
+      say('#1: two pizzas', hasPizzas(1, 2)),
+      say('#2: one pizza', hasPizzas(2, 1)),
+      say('All delivered', not(now.waiting('order')), not(now.waiting('confirmation'))),
+    ],
+    explanations: [
+      say(
+        'Nothing was lost. The confirmation for #1 only came late, so the app repeated the order, and Sam baked both copies. The app shows “done” for both orders, and no error. If a sender repeats, the receiver must expect duplicates.',
+      ),
+    ],
+    deadEnds: [
+      say(
+        'Order #2 had no confirmation, so the app repeated it. You must deliver both copies, and Sam will bake both.',
+        hasOrder(2, { attempts: 2 }),
+      ),
+      say(
+        'The app has sent order #1 three times. Delivering all three makes three pizzas.',
+        hasOrder(1, { attempts: 3 }),
+      ),
+      say(
+        'The app has its confirmation for #1, so it will never repeat that order.',
+        hasOrder(1, { status: 'confirmed' }),
+      ),
+    ],
+    fix: { variant: { knobs: { deduplication: 'with the work' } } },
+  },
+  {
+    kind: 'defend',
+    id: 'one-pizza',
+    title: 'Bake exactly one pizza',
+    rules:
+      'A message takes 120 ms each way, and one may get lost. An order must get exactly one pizza, and a confirmation within 700 ms. If nothing gets lost, the app must not repeat the order.',
+    concept: 'Retries with deduplication',
+    hints: [
+      'How soon can a confirmation be back? A repeated order needs the same time again.',
+      'If only the confirmation gets lost, Sam sees the same order twice.',
+    ],
+    scenario: {
+      ...scenario,
+      links: [link('app', 'kitchen', constantLatency(120 * ms))],
+      stop: { atUs: 710 * ms },
+      playbackUsPerSecond: 110 * ms,
+    },
+    variant: { knobs: { lost: 0 }, params: { orders: 1 } },
+    choices: [
+      {
+        label: 'The app repeats after',
+        options: [
+          repeatAfter(150),
+          repeatAfter(300),
+          repeatAfter(500),
+          { id: 'never', label: 'Never', variant: { knobs: { sends: 'once', 'repeat-after': 500 } } },
+        ],
+      },
+      {
+        label: 'Sam bakes once for each',
+        options: [
+          { id: 'message', label: 'Message', variant: { knobs: { deduplication: 'never' } } },
+          { id: 'number', label: 'Order number', variant: { knobs: { deduplication: 'with the work' } } },
+        ],
+      },
+    ],
+    trials: [
+      {
+        title: 'Nothing lost',
+        failures: [
+          say(
+            'Nothing was lost, but the app repeated the order after 150 ms. The order and its confirmation need 240 ms together.',
+            run.has({ type: 'sent', kind: 'order' }, { atLeast: 2 }),
+          ),
+        ],
+        success: 'One pizza, a confirmation after 240 ms, and no repeat.',
+      },
+      {
+        title: 'Order lost',
+        variant: { script: [lose(message('app', 'kitchen', 'order'), 60 * ms)] },
+        failures: [
+          say(
+            'No pizza: Sam never saw the order, and the app never repeated it.',
+            sendsOnce,
+            run.counts('pizzas', 0),
+          ),
+          say(
+            'Sam baked {pizzas} pizzas: the app repeated again before the confirmation could be back.',
+            hasExtraPizza,
+          ),
+          tooLate,
+        ],
+        success: 'One pizza, and a confirmation in time: a repeat replaced the lost order.',
+      },
+      {
+        title: 'Confirmation lost',
+        variant: { script: [lose(message('kitchen', 'app', 'confirmation'), 60 * ms)] },
+        failures: [
+          say(
+            'Sam baked the pizza, but the app has no confirmation, and never asks again.',
+            sendsOnce,
+            ...tooLate.when,
+          ),
+          say(
+            'Sam baked {pizzas} pizzas. Only the confirmation was lost, but he treats a repeat as a new order.',
+            hasExtraPizza,
+          ),
+          tooLate,
+        ],
+        success: 'One pizza: Sam knew the order number, and only sent the confirmation again.',
+      },
+    ],
+    explanation:
+      'It takes both sides. The app’s repeat replaces a lost message, and the order number, a message ID, lets Sam ignore a duplicate. Repeats still load the network, so wait a little longer than a normal round trip: here, 240 ms.',
+  },
+);

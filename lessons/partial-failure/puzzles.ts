@@ -1,0 +1,150 @@
+import {
+  crash,
+  definePuzzles,
+  lose,
+  message,
+  ms,
+  not,
+  now,
+  run,
+  say,
+  second,
+  withoutNodes,
+} from '#/course/author';
+import scenario from './scenario';
+
+const isCalledDead = (server: string) =>
+  now.node('monitor', { state: { peers: { [server]: { isDead: true } } } });
+const hasCrashed = now.node('A', { status: 'crashed' });
+const hasFalseAlarm = run.counts('falseAlarms', { atLeast: 1 });
+const hasAnsweredLast = (server: string) =>
+  now.node('monitor', { state: { peers: { [server]: { unanswered: 0 } } } });
+
+export default definePuzzles(
+  {
+    kind: 'break',
+    id: 'wrong-verdicts',
+    title: 'Make both verdicts wrong',
+    rules:
+      'The monitor asks A and B three times. Two missed answers in a row mean “dead”. An answer to the latest question means “alive”. You may crash A, but only while its verdict is “dead”.',
+    concept: 'Unreliable failure detector',
+    hints: [
+      'The monitor never sees the servers. It sees only the answers that you deliver.',
+      'A crashed server sends nothing new. But what about an answer that is already on its way?',
+    ],
+    scenario: withoutNodes(scenario, 'C'),
+    variant: { knobs: { limit: 2 } },
+    network: {
+      holds: ['answer'],
+      keepsLatest: ['answer'],
+      untilUs: 1500 * ms,
+      opening: ['wait'],
+      actions: [{ id: 'crash', label: 'Crash A', commands: [crash('A')], when: [isCalledDead('A')] }],
+    },
+    goals: [
+      say(
+        'A: crashed, but “alive”',
+        hasCrashed,
+        not(isCalledDead('A')),
+        now.node('monitor', { state: { peers: { A: { silentUs: 0 } } } }),
+      ),
+      say('B: running, but “dead”', isCalledDead('B')),
+    ],
+    explanations: [
+      say(
+        'B answered every question, but you kept answers from the monitor: silence doesn’t prove a crash. A’s last answer arrived after A had crashed: a heartbeat proves only that a server was running when it sent it.',
+      ),
+    ],
+    deadEnds: [
+      say(
+        'B’s answer reset its count. B can’t miss two answers before the monitor also misses an answer from A.',
+        hasCrashed,
+        hasAnsweredLast('B'),
+      ),
+      say(
+        'The monitor has asked a new question, and A can’t answer it. Older answers no longer count.',
+        hasCrashed,
+        isCalledDead('A'),
+        now.node('monitor', { timers: [{}, {}, {}] }),
+      ),
+      say('A crashed too early. By the time B is “dead”, the monitor will miss A’s answer too.', hasCrashed),
+      say(
+        'B’s answer reset its count. Too few questions are left for B to miss two answers.',
+        hasAnsweredLast('B'),
+      ),
+      say(
+        'A is “alive”, so you can’t crash it. Too few questions are left for A to miss two answers.',
+        hasAnsweredLast('A'),
+      ),
+    ],
+  },
+  {
+    kind: 'defend',
+    id: 'tune-the-monitor',
+    title: 'Find the crash, with no false alarm',
+    rules:
+      'A healthy server may pause for 2 s, or the network may lose 3 of its answers in a row. The monitor must not call that server dead. But it must find a real crash within 4 s.',
+    concept: 'Detection time or accuracy',
+    hints: [
+      'Multiply your two choices. That is about how long a server can be silent before it is called dead.',
+      'Lost answers are counted, not timed. Asking less often doesn’t help against them.',
+    ],
+    scenario: { ...scenario, stop: { atUs: 5 * second }, playbackUsPerSecond: 800 * ms },
+    variant: { knobs: { down: 0, frozen: 0, unplugged: 0 } },
+    choices: [
+      {
+        label: 'The monitor asks every',
+        options: [500, 1000].map((intervalMs) => ({
+          id: `every-${intervalMs}`,
+          label: `${intervalMs / 1000} s`,
+          variant: { params: { intervalUs: intervalMs * ms } },
+        })),
+      },
+      {
+        label: 'Missed answers until “dead”',
+        options: [2, 3, 6, 10].map((limit) => ({
+          id: `limit-${limit}`,
+          label: `${limit}`,
+          variant: { knobs: { limit } },
+        })),
+      },
+    ],
+    trials: [
+      {
+        title: 'B pauses',
+        variant: { knobs: { frozen: 2 } },
+        failures: [
+          say(
+            'False alarm: B only paused, but 2 s was long enough to miss {limit} answers in a row.',
+            hasFalseAlarm,
+          ),
+        ],
+        success: 'B answered again before the monitor reached its limit.',
+      },
+      {
+        title: 'Answers lost',
+        variant: { script: [2, 3, 4].map((nth) => lose(message('C', 'monitor', 'answer', nth), 95 * ms)) },
+        failures: [
+          say(
+            'False alarm: C answered every question. But 3 answers got lost, and your limit is {limit}.',
+            hasFalseAlarm,
+          ),
+        ],
+        success: 'Three lost answers stayed below the limit.',
+      },
+      {
+        title: 'A crashes',
+        variant: { knobs: { down: 60 } },
+        failures: [
+          say(
+            'Too slow: A crashed 4 s ago, and the monitor still hasn’t counted {limit} missed answers.',
+            run.counts('dead', 0),
+          ),
+        ],
+        success: 'The monitor found the crash within 4 s.',
+      },
+    ],
+    explanation:
+      'Six missed answers take about 3 s: longer than the pause, and more than 3 losses. But a pause of 4 s would still cause a false alarm. No setting tells slow from dead, so plan for a “dead” server to come back.',
+  },
+);
