@@ -4,7 +4,7 @@ import scenario from './scenario';
 /** A crashes between Ada's order and Raj's, whose timeout starts the failover. */
 const crashBetweenOrders = {
   params: { ordersPerSecond: 2 },
-  script: [{ at: 200 * ms, command: crash('A') }],
+  script: [{ at: 203 * ms, command: crash('A') }],
 };
 const network = {
   holds: [{ kind: 'replicate', from: 'A' }, 'status'],
@@ -29,7 +29,7 @@ export default definePuzzles(
     id: 'lose-an-order',
     title: 'Lose a confirmed order',
     rules:
-      'A confirms Ada’s order once B or C has a copy. A will crash soon. The shop then asks B and C how many orders they have. Of those that answer, the one with the most becomes primary.',
+      'Database A confirms Ada’s order once B or C has a copy. After A crashes, the shop asks B and C how many orders they have. The highest answer that arrives decides which becomes the new primary.',
     concept: 'Failover to a stale replica',
     hints: [
       'Ada needs her receipt before A crashes. How few copies are enough for that?',
@@ -38,10 +38,7 @@ export default definePuzzles(
     scenario: withoutRateKnob,
     variant: { ...crashBetweenOrders, knobs: { lag: 0, wait: 1 } },
     network,
-    goals: [
-      say('Ada has a receipt', run.counts('confirmed', { atLeast: 1 })),
-      say('New primary lacks her order', isLost),
-    ],
+    goals: [say('A confirmed order is lost', isLost)],
     explanations: roles.map(([holder, promoted]) =>
       say(
         `Only A and ${holder} had Ada’s order. The shop heard only from ${promoted}, so ${promoted} became primary, and its log replaced ${holder}’s. Waiting for a replica protects a write only if the failover hears from a replica that has it.`,
@@ -91,7 +88,7 @@ export default definePuzzles(
         })),
       },
       {
-        label: 'A failover must hear from',
+        label: 'To promote, hear from',
         options: [1, 2].map((count) => ({
           id: `hear-${count}`,
           label: countReplicas(count),
@@ -116,7 +113,7 @@ export default definePuzzles(
           ),
         ],
         success:
-          'The lab crashed A between two orders, and tried every delay and loss of A’s copies and of answers to the shop.',
+          'The lab crashed A between two orders, and tried delivering or losing A’s copies and the latest answers in every order.',
       },
       {
         title: 'C is down',

@@ -27,7 +27,7 @@ export default definePuzzles(
     goals: [say('Kitchen’s counter is 6', hasCounter('kitchen', 6))],
     explanations: [
       say(
-        'You put all six lines into one chain: each follows the last on the same server, or through a message. A Lamport timestamp counts the longest such chain, not time. You reordered messages twice, and every cause still sorts above its effect.',
+        'You put all six lines into one chain: each follows the last on the same server, or through a message. A Lamport timestamp counts the longest such chain, not time. You reordered messages twice, and causes still sort above their effects.',
       ),
     ],
     deadEnds: [
@@ -46,7 +46,7 @@ export default definePuzzles(
     id: 'door-four',
     title: 'Give the door’s line the number 4',
     rules:
-      'A server takes the largest number it has seen, and adds 1 for each log line. Door logs “opened” last, once both orders are cooked. Kitchen can send its counter to Door once.',
+      'Each log line gets the largest number that its server has seen, plus 1. After both orders are cooked, a guest opens Door, which logs a line. Kitchen can send Door its counter once.',
     concept: 'Concurrent events',
     hints: [
       'Door knows only what a message tells it. Which number must Door receive, to log a 4?',
@@ -65,12 +65,14 @@ export default definePuzzles(
     },
     network: {
       ...network,
-      actions: [{ id: 'send', label: 'Send to Door', commands: [invoke('kitchen', 'notify', 'door')] }],
+      actions: [
+        { id: 'send', label: 'Send Kitchen’s counter', commands: [invoke('kitchen', 'notify', 'door')] },
+      ],
     },
     goals: [say('“opened” has the number 4', run.counts('number of door', 4))],
     explanations: [
       say(
-        'The door opened half a second after the taco was cooked, yet both lines have a 4. No chain of messages leads from one to the other: they are concurrent. For such events, Lamport timestamps don’t tell you which came first.',
+        'The door opened half a second after the taco was cooked, yet both lines have a 4. No chain of messages leads from one to the other: they count as concurrent. For such events, Lamport timestamps don’t tell you which came first.',
       ),
     ],
     deadEnds: [

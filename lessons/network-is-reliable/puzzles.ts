@@ -34,9 +34,9 @@ export default definePuzzles(
     variant: { params: { orders: 2, intervalUs: 1 } },
     network: { holds: ['order', 'confirmation'], untilUs: 310 * ms, opening: ['wait'] },
     goals: [
-      say('#1: two pizzas', hasPizzas(1, 2)),
-      say('#2: one pizza', hasPizzas(2, 1)),
-      say('All delivered', not(now.waiting('order')), not(now.waiting('confirmation'))),
+      say('Two pizzas for order #1', hasPizzas(1, 2)),
+      say('One for #2', hasPizzas(2, 1)),
+      say('No message is left waiting', not(now.waiting('order')), not(now.waiting('confirmation'))),
     ],
     explanations: [
       say(
@@ -88,7 +88,7 @@ export default definePuzzles(
         ],
       },
       {
-        label: 'Sam bakes once for each',
+        label: 'Sam bakes once per',
         options: [
           { id: 'message', label: 'Message', variant: { knobs: { deduplication: 'never' } } },
           { id: 'number', label: 'Order number', variant: { knobs: { deduplication: 'with the work' } } },
@@ -97,7 +97,7 @@ export default definePuzzles(
     ],
     trials: [
       {
-        title: 'Nothing lost',
+        title: 'No loss',
         failures: [
           say(
             'Nothing was lost, but the app repeated the order after 150 ms. The order and its confirmation need 240 ms together.',

@@ -94,7 +94,7 @@ export default definePuzzles(
     choices: [
       {
         label: 'The monitor asks every',
-        options: [500, 1000].map((intervalMs) => ({
+        options: [1000, 500].map((intervalMs) => ({
           id: `every-${intervalMs}`,
           label: `${intervalMs / 1000} s`,
           variant: { params: { intervalUs: intervalMs * ms } },

@@ -97,7 +97,8 @@ export const verdictScene: Scene = {
     kind === 'question' ? { text: '?', size: 17 } : { glyph: 'heart', tone: 'ok', size: 30 },
 
   describeEvent({ trigger, before, after }) {
-    if (trigger.node !== 'monitor') return null;
+    if (trigger.node !== 'monitor')
+      return trigger.type === 'delivered' ? `${trigger.to} sends a new answer.` : null;
     const [earlier, peers] = [getPeers(before), getPeers(after)];
     if (trigger.type === 'delivered') {
       const { from } = trigger;
@@ -110,7 +111,7 @@ export const verdictScene: Scene = {
     if (trigger.name === 'heartbeat')
       return `The monitor asks question ${Object.values(peers)[0]?.question}.`;
     const declared = Object.keys(peers).find((id) => peers[id]?.isDead && !earlier[id]?.isDead);
-    return declared ? `The monitor calls ${declared} dead.` : 'The monitor counts the missed answers.';
+    return declared ? `The monitor calls ${declared} dead.` : 'The monitor times out.';
   },
 
   summarize({ history }) {

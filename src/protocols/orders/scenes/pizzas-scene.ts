@@ -15,8 +15,9 @@ const BUBBLE_US = 60_000;
 
 /** Returns the place of a slot relative to its node, and that of its label. */
 function getSlot({ pick }: SceneRun, node: string, index: number, count: number): readonly [Point, Point] {
-  const columns = Math.min(count, pick(3, 2));
-  const inward = pick(0, count > 1 ? 42 : 0) * (node === 'app' ? 1 : -1);
+  // On a phone, one column leaves the middle free for a puzzle's waiting messages.
+  const columns = pick(Math.min(count, 3), count > 2 ? 2 : 1);
+  const inward = pick(0, columns > 1 ? 42 : 0) * (node === 'app' ? 1 : -1);
   const x = inward + pick(100, 82) * ((index % columns) - (columns - 1) / 2);
   const y = pick(112, 92) + pick(92, 74) * Math.floor(index / columns);
   return [
