@@ -53,7 +53,7 @@ export default definePuzzles({
       variant: { knobs: { slower: 60 } },
       failures: [
         say(
-          '{measure} of orders failed. Slow reviews would keep 90 workers busy, so they soon held all 18.',
+          '{measure} of orders failed. Slow reviews would keep 90 workers busy, so even 18 left almost none for orders.',
           failsOften('customers'),
           now.params({ layout: 'shared' }),
         ),
@@ -63,5 +63,5 @@ export default definePuzzles({
     },
   ],
   explanation:
-    'Orders keep 30 × 0.05 = 1.5 workers busy, and normal reviews 4.5. Size each pool by its load, with some spare, and not by its importance. Slow reviews would take 90 workers, but your limit stops them at 6.',
+    'Orders keep 30 × 0.05 = 1.5 workers busy, and normal reviews 4.5. Size each pool by its load, with some spare. Slow reviews would take 90 workers, but your limit stops them at 6.',
 });

@@ -11,10 +11,10 @@ export default definePuzzles({
   id: 'flaky-or-dead',
   title: 'Stop only the hopeless calls',
   rules:
-    '20 customers come per second. If 40 % of requests get lost, let half still pay. If Payments dies, let at most 50 wait for a timeout. Notice its return within 2 s.',
-  concept: 'A breaker is a bet',
+    '20 customers come per second. If 30 % of requests get lost, let 60 % still pay. If Payments dies, let at most 50 wait for a timeout. Notice its return within 2 s.',
+  concept: 'Circuit breaker',
   hints: [
-    'With 40 % lost, about 8 of 20 calls fail, and sometimes a few more. With Payments dead, all 20 fail.',
+    'With 30 % lost, about 3 of 10 calls fail, and sometimes a few more. With Payments dead, all 10 fail.',
     'An open breaker sends nothing. It can notice that Payments is back only when it tries again.',
   ],
   scenario: {
@@ -22,16 +22,16 @@ export default definePuzzles({
     // The options go beyond the ranges of the breaker's sliders.
     knobs: scenario.knobs.filter(({ id }) => ['down', 'lost'].includes(id)),
     primaryKnobs: ['down'],
+    stop: { atUs: 11 * second },
     playbackUsPerSecond: 2 * second,
   },
-  variant: { params: { breakerWindow: 20 } },
   choices: [
     {
-      label: 'Failures in 20 calls to open',
+      label: 'Failures in 10 calls to open',
       options: [
-        { id: 'few', label: '4', variant: openAt(4) },
-        { id: 'some', label: '7', variant: openAt(7) },
-        { id: 'most', label: '18', variant: openAt(18) },
+        { id: 'few', label: '2', variant: openAt(2) },
+        { id: 'some', label: '4', variant: openAt(4) },
+        { id: 'most', label: '9', variant: openAt(9) },
         { id: 'never', label: 'Never', variant: { params: { breaker: false } } },
       ],
     },
@@ -46,12 +46,12 @@ export default definePuzzles({
   ],
   trials: [
     {
-      title: '40 % get lost',
-      variant: { knobs: { down: 0, lost: 40 } },
+      title: '30 % get lost',
+      variant: { knobs: { down: 0, lost: 30 } },
       failures: [
         say(
           'Only {share} % could pay. Payments was running, but the breaker opened and stopped {failed at once} calls. Most of them would have worked.',
-          not(run.counts('share', { atLeast: 50 })),
+          not(run.counts('share', { atLeast: 60 })),
         ),
       ],
       success: '{share} % could pay. No call was stopped, so only the lost requests failed.',
@@ -74,5 +74,5 @@ export default definePuzzles({
     },
   ],
   explanation:
-    'An open breaker bets that the next call would fail too. With 40 % lost, 18 failures in 20 are rare, but a dead service gets there within 2 s. Test the bet often: each test makes only one customer wait.',
+    'An open breaker bets that the next call would fail too. With 30 % lost, 9 failures in 10 are rare, but a dead service gets there in about a second. Test the bet often: each test makes only one customer wait.',
 });

@@ -3,20 +3,21 @@ import scenario, { deadlinePropagation, shortQueue } from './scenario';
 
 const skipBelow = (minRemainingUs: number) => ({ ...deadlinePropagation, params: { minRemainingUs } });
 
+/** Late in the run, so that the last frame still shows who was served. */
 const rush = [
-  { at: 2 * second, command: set('callsPerSecond', 500) },
-  { at: 2100 * ms, command: set('callsPerSecond', 50) },
+  { at: 3200 * ms, command: set('callsPerSecond', 300) },
+  { at: 3400 * ms, command: set('callsPerSecond', 50) },
 ];
 
-const answersTooFew = not(run.measures('goodput', [5, 8], { atLeast: 25 }));
-const rejectsSome = not(run.measures('errors', [0, 8], { atMost: 0 }));
+const answersTooFew = not(run.measures('goodput', [3, 5], { atLeast: 25 }));
+const rejectsSome = not(run.measures('errors', [0, 5], { atMost: 0 }));
 
 export default definePuzzles({
   kind: 'defend',
   id: 'still-waiting',
   title: 'Work for users who still wait',
   rules:
-    '50 users come per second, and each waits 1 s. On a slow day, a query takes 36 ms: answer 25 per second. Normally it takes 12 ms: answer all, even if about 50 arrive together.',
+    '50 users come per second, and each waits 1 s. On a slow day, a query takes 36 ms: answer 25 per second. Normally it takes 12 ms: answer all, even if about 60 come in a rush.',
   concept: 'Deadlines with a margin',
   hints: [
     'The database takes the oldest request. How much time must be left, so that the answer arrives before the user leaves?',
@@ -24,8 +25,9 @@ export default definePuzzles({
   ],
   scenario: {
     ...scenario,
-    script: scenario.script.map((slowdown) => ({ ...slowdown, at: second })),
-    stop: { atUs: 8 * second },
+    script: scenario.script.map((slowdown) => ({ ...slowdown, at: 0 })),
+    stop: { atUs: 5 * second },
+    playbackUsPerSecond: 800 * ms,
   },
   variant: { params: { workDistribution: 'constant' } },
   choices: [
