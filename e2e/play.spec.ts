@@ -37,10 +37,15 @@ async function expectNoScrolling(page: Page, state: string): Promise<void> {
 }
 
 async function tryDesign(page: Page, design: string, input: InputDriver): Promise<void> {
+  const options = design.split(' ');
+  for (const [i, choice] of (await getByPart(page, 'panel').locator('fieldset').all()).entries())
+    await choice.locator(`label:has([value="${options[i]}"])`).click();
   await input.press(page.locator(`[data-design="${design}"]`));
   const goOn = getByPart(page, 'go-on');
-  do await input.press(goOn);
-  while (await goOn.isVisible());
+  do {
+    await expectNoScrolling(page, `a trial of ${design}`);
+    await input.press(goOn);
+  } while (await goOn.isVisible());
 }
 
 /** Plays the recorded solution of the puzzle on the page. */
@@ -112,6 +117,27 @@ for (const viewport of [PHONE, LAPTOP]) {
     await expect(link(page, /^Solved:/)).toHaveCount(game.length);
   });
 }
+
+for (const slug of slugs) {
+  test(`lesson ${slug}: its puzzles can be won on a phone, with everything in sight`, async ({ page }) => {
+    await page.setViewportSize(PHONE);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    for (const { puzzle } of await readPuzzles(root, slug)) {
+      await open(page, `play/${puzzle.id}/`);
+      await button(page, 'Hint').click();
+      await expect(getByPart(page, 'feedback')).toContainText('Hint:');
+      await solve(page, puzzle.id);
+    }
+  });
+}
+
+test('finds a dead end in a worker, and leads back to a win', { tag: '@firefox' }, async ({ page }) => {
+  await open(page, 'play/beat-the-key/');
+  for (const move of ['deliver order 1 phone>till', 'wait']) await moveButton(page, move).click();
+  await expect(getByPart(page, 'feedback')).toContainText('its key is saved before');
+  await button(page, /^Go back/).click();
+  await solve(page, 'beat-the-key');
+});
 
 test('plays the opening and a level by keyboard', async ({ page }) => {
   const input = keyboardDriver(page);

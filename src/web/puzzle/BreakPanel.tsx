@@ -19,6 +19,9 @@ import type { PuzzlePanelProps } from './puzzle-panel-props';
 import { ShareButton } from './ShareButton';
 import { useOutlook } from './use-outlook';
 
+/** A longer account of the opening's last move wouldn't fit beside the instruction. */
+const MAX_OPENING_LENGTH = 100;
+
 type Content = Omit<PanelProps, 'title' | 'stage'>;
 
 /** What the learner has asked for. Any move ends it. */
@@ -108,9 +111,10 @@ function renderFeedback({
   if (shown.previous) return <p key={shown.moves.length}>{attachUnits(describeOutcome(shown))}</p>;
   const instruction = formatInstruction(shown.position);
   if (!puzzle.oldTrick) {
+    const opening = describeEvents(shown).join(' ');
     return (
       <p>
-        {describeEvents(shown)[0]} <strong>{instruction}</strong>
+        {opening.length <= MAX_OPENING_LENGTH && attachUnits(opening)} <strong>{instruction}</strong>
       </p>
     );
   }

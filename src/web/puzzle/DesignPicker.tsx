@@ -26,7 +26,10 @@ export function DesignPicker({ puzzle, selected, failed, onSelect, onCommit, chi
         {designs.map((design) => (
           <Button
             key={design.id}
-            className={cx(styles.option, !failed.includes(design.id) && styles.move)}
+            className={cx(
+              designs.length > 3 ? styles.halfOption : styles.option,
+              !failed.includes(design.id) && styles.move,
+            )}
             icon={failed.includes(design.id) && <CloseIcon />}
             data-design={design.id}
             onClick={() => onCommit(design)}

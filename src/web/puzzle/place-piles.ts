@@ -19,7 +19,7 @@ const PADDING = 4;
 const PROGRESSES = [0.42, 0.5, 0.3, 0.6, 0.2, 0.7, 0.1, 0.8, 0.9];
 const LANES = [0, 12, 26, 40, 54, 70, 88, 108, 132].flatMap((lane) => (lane ? [lane, -lane] : 0));
 /** Per unit of area or length, or once. A pile stays where it was unless that hides something. */
-const COSTS = { pile: 6, content: 0.35, body: 0.06, lane: 1, otherLink: 90, moving: 120 };
+const COSTS = { pile: 6, content: 0.35, body: 0.06, lane: 1, otherLink: 90, moving: 70 };
 const ROUNDS = 3;
 
 export interface Pile extends Box {
