@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  claim,
-  defineStory,
-  exhibit,
-  ms,
-  nearMiss,
-  numbers,
-  option,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, numbers, option, step } from '#/course/author';
 import { createStampede } from '#/protocols/cache-aside/scenarios/caches';
 import * as variants from './scenario';
 
@@ -184,31 +172,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** Leases order a set against a delete. They can't replace a delete that is never sent. */
-export const challenge = ask.challenge('stale-despite-leases', 'Stale despite leases', {
-  goal: 'This shop uses leases, and has no TTL. With a single fault, make the cache keep $10 forever while the database has $12.',
-  explanation:
-    'A lease helps only if the delete arrives. The write and the delete are a dual write: after a crash between them, the admin server has forgotten the delete. A TTL limits that damage, and sending deletes from the database’s log of changes prevents it.',
-  allowed: { faults: ['crash', 'drop', 'delay'], maxFaults: 1 },
-  hints: [
-    'Which message cancels the web server’s lease?',
-    'The admin server repeats a lost delete. Where does it remember that it has to?',
-    'Pause while “write $12” or its confirmation is on its way, and crash the admin server.',
-  ],
-  start: variants.leases,
-  must: {
-    'the database has $12': run.counts('price', 12),
-    'the cache keeps $10': run.hasFacts({ cachedPrice: 10 }),
-    'no delete is left to repair it': run.hasStatus('violated'),
-  },
-  solution: [variants.crashBeforeDelete],
-  nearMisses: [
-    nearMiss(variants.deleteLost).because(
-      'The admin server got no confirmation, so it sent the delete again.',
-    ),
-    nearMiss(variants.crashAfterDelete).because(
-      'The delete had already arrived, and had cancelled the lease.',
-    ),
-  ],
-});

@@ -1,6 +1,6 @@
 /** The scene of a price change: the price in the cache, the price in the database, and what each visitor saw. */
 
-import type { Mark, Point, Scene, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, Point, Scene, SceneEvent, SceneRun, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { RequestRecord } from '#/engine/sim';
@@ -164,6 +164,20 @@ function describeAdmin(run: SceneRun): string {
     : 'server';
 }
 
+function describeEvent({ trigger, before, after }: SceneEvent): string | null {
+  if (trigger.type !== 'delivered') return null;
+  const { kind, body } = asMessage<CacheMessages>(trigger);
+  if (kind === 'row') return `Web reads ${formatPrice(body.price)} from the database.`;
+  if (kind === 'write') return `The database saves ${formatPrice(body.price)}.`;
+  if (kind === 'set')
+    return getCachedPrice(after) === body.price
+      ? `The cache stores ${formatPrice(body.price)}.`
+      : 'The cache refuses the set: its lease is no longer valid.';
+  if (kind !== 'delete') return null;
+  const cached = getCachedPrice(before);
+  return cached === null ? 'The cache has no price to delete.' : `The cache deletes ${formatPrice(cached)}.`;
+}
+
 export const priceScene: Scene = {
   place: (pick) => ({
     web: { at: pick([222, 190], [62, 146]), shape: 'circle', size: pick([104, 104], [84, 84]) },
@@ -190,6 +204,8 @@ export const priceScene: Scene = {
     if (kind === 'rejected' || kind === 'wait') return { text: kind, tone: 'waiting', size: 14 };
     return { text: kind === 'miss' && body.lease !== null ? 'miss + lease' : kind, size: 15 };
   },
+
+  describeEvent,
 
   summarize({ history, view }) {
     const unserved = getReads(history).filter(({ outcome }) => outcome !== 'ok').length;
