@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  claim,
-  defineStory,
-  exhibit,
-  ms,
-  nearMiss,
-  numbers,
-  option,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, numbers, option, step } from '#/course/author';
 import * as variants from './scenario';
 
 export const story = defineStory(variants.overlapping, [
@@ -41,6 +29,10 @@ export const claims = [
   claim.run('one-lost', variants.overlapping, {
     text: 'Two overlapping transactions both commit a sale, and the counter goes from 0 to 1.',
     checks: numbers({ sold: 2, counter: 1, aborts: 0 }),
+  }),
+  claim.run('none-lost', variants.serializable, {
+    text: 'At Serializable, the database aborts one transaction, and its retry brings the counter to 2.',
+    checks: numbers({ sold: 2, counter: 2, aborts: 1 }),
   }),
 ];
 
@@ -175,29 +167,3 @@ export const quiz = [
     ],
   }),
 ];
-
-export const challenge = ask.challenge('three-for-two', 'Three sales for two pizzas', {
-  goal: 'The level is Serializable, and the clients retry their transaction after any error or timeout. Drop one message so that two pizzas are counted as three.',
-  explanation:
-    'The COMMIT worked, and only its answer was lost. The retry was a new, perfectly serializable transaction. Retry after error 40001, which proves a rollback. After a COMMIT without an answer, the outcome is unknown, so a retry needs an idempotency key.',
-  allowed: { faults: ['drop'], maxFaults: 1 },
-  hints: [
-    'A retry is harmless if the first attempt was rolled back. When wasn’t it?',
-    'The database must commit, and the client must not learn of it.',
-    'Pick Drop, then the link between Ann and the database, and choose “committed”.',
-  ],
-  start: variants.retriesEverything,
-  must: {
-    'two pizzas are sold': run.counts('sold', 2),
-    'the counter says 3': [run.counts('counter', 3), 'The counter says {n}.'],
-  },
-  solution: [variants.confirmationLost],
-  nearMisses: [
-    nearMiss(variants.commitLost).because(
-      'The COMMIT never arrived, so the database rolled the first attempt back. Only the retry counted.',
-    ),
-    nearMiss(variants.updateReplyLost).because(
-      'Ann never sent a COMMIT for her first attempt, so its UPDATE was rolled back.',
-    ),
-  ],
-});

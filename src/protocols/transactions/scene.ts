@@ -1,6 +1,6 @@
 /** The scene of two transactions: what each client has read, and the database's rows, locks and commits. */
 
-import type { Mark, Point, Scene, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
+import type { Mark, Point, Scene, SceneEvent, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects, isErased } from '#/engine/contracts/spec';
 import type { NodeView, RequestRecord } from '#/engine/sim';
@@ -42,7 +42,8 @@ function drawClient(run: SceneRun, client: NodeView, index: number): Mark[] {
   const [text, tone] = attempt ? describeAttempt(attempt, request) : [];
   const name = run.getName(node) + (attempt && attempt.number > 1 ? `, try ${attempt.number}` : '');
   const inward = index === 0 ? 1 : -1;
-  const hasSold = isSelling(run) && getCommits(run).some(({ value }) => value.client === node);
+  const sold = new Set(getCommits(run).flatMap(({ value }) => (value.client === node ? value.call : [])))
+    .size;
   const marks: (Mark | false)[] = [
     { type: 'glyph', node, at: at(node), glyph: 'user', size: pick(84, 60), tone: 'stored' },
     { type: 'text', node, at: at(node, 0, pick(62, 44)), text: name, size: pick(20, 17) },
@@ -51,10 +52,15 @@ function drawClient(run: SceneRun, client: NodeView, index: number): Mark[] {
       at: pick(at(node, 0, -78), at(node, -44 * inward, 80)),
       align: pick('middle', index === 0 ? 'start' : 'end'),
     },
-    hasSold && {
-      ...{ type: 'glyph', glyph: 'pizza', size: pick(76, 46), alt: `${run.getName(node)} has sold a pizza` },
-      at: pick(at(node, 0, 128), at(node, 66 * inward, 0)),
-    },
+    isSelling(run) &&
+      sold > 0 && {
+        type: 'glyph',
+        glyph: 'pizza',
+        count: sold,
+        size: pick(76, 46),
+        alt: `${run.getName(node)} has sold ${sold > 1 ? `${sold} pizzas` : 'a pizza'}`,
+        at: pick(at(node, 0, 128), at(node, 66 * inward, 0)),
+      },
   ];
   return marks.filter((shown) => shown !== false);
 }
@@ -132,6 +138,19 @@ function drawCommits(run: SceneRun): Mark[] {
   ];
 }
 
+function describeEvent({ trigger, entries, getName }: SceneEvent): string | null {
+  if (trigger.type === 'invoked') return `${getName(String(trigger.node))} starts a new transaction.`;
+  if (trigger.type !== 'delivered') return null;
+  const { kind, body } = asMessage<TransactionMessages>(trigger);
+  const [sender, receiver] = [trigger.from, trigger.to].map(getName);
+  if (kind === 'rows') return `${receiver} reads “${formatStatement(trigger)}”.`;
+  if (kind === 'update' && !entries.some(({ type }) => type === 'sent'))
+    return `${sender}’s write waits for the lock.`;
+  if (kind === 'updated' && body.count > 0)
+    return `${receiver} gets the lock and writes, but hasn’t committed yet.`;
+  return kind === 'committed' ? `${receiver} has committed.` : null;
+}
+
 export const transactionsScene: Scene = {
   place: (pick) => ({
     ann: { at: pick([96, 172], [56, 298]), shape: 'none', size: pick([92, 92], [68, 68]) },
@@ -160,6 +179,8 @@ export const transactionsScene: Scene = {
     if (kind === 'rows') return { text, tone: 'stored', size: 18 };
     return kind === 'update' ? { text, tone: 'stored', look: 'solid', size: 18 } : { text };
   },
+
+  describeEvent,
 
   summarize(run) {
     const rows = getRows(run);
