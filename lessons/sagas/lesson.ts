@@ -1,15 +1,4 @@
-import {
-  answer,
-  ask,
-  candidate,
-  defineStory,
-  exhibit,
-  ms,
-  nearMiss,
-  option,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, candidate, defineStory, exhibit, ms, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** A cancellation overtakes its request, which leaves a flight booked. */
@@ -201,39 +190,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** Recovery from the log can overtake a request too, without any timeout. */
-export const challenge = ask.challenge('hotel-only', 'Leave Nora with a hotel and no flight', {
-  goal: 'The hotel has a room today. The site books the flight first, waits 3 s for each answer, keeps a log and compensates. The airline and the hotel don’t remember cancelled trips. A delay adds 1 s, and a crash lasts 0.5 s.',
-  explanation:
-    'After the restart, the site found the trip in its log and cancelled both steps. The cancellation overtook the delayed request, so the hotel booked a room afterwards. A log and a long timeout don’t replace remembering cancelled trips.',
-  allowed: { actions: ['crash'], faults: ['delay'], maxFaults: 1 },
-  hints: [
-    'The site must not time out. What else makes the site cancel a trip?',
-    'After a restart, the site cancels both steps. Which request must still be on its way then?',
-    'Pick Delay, then the link to the hotel, and delay only “book”. When that try has ended, press “Crash site”.',
-  ],
-  start: variants.patientSite,
-  must: {
-    'the site cancels the trip, and only the hotel stays booked': run.hasFacts({
-      loggedStatus: 'compensated',
-      bookedServices: ['hotel'],
-    }),
-    'the site never times out': run.has({ type: 'timer fired', name: 'wait for site/1' }, 0),
-    'the site has nothing left to undo': run.violates('all or nothing'),
-  },
-  solution: [variants.withDelayAndCrash('hotel', 200 * ms)],
-  nearMisses: [
-    nearMiss(variants.withDelayAndCrash('hotel', null)).because('The site waits, and books the whole trip.'),
-    nearMiss(variants.withDelayAndCrash(null, 200 * ms)).because(
-      'The site restarts and cancels both bookings.',
-    ),
-    nearMiss(variants.withDelayAndCrash('flight', 200 * ms)).because('Nora keeps the flight, not the hotel.'),
-    nearMiss(variants.withDelayAndCrash('hotel', 900 * ms)).because(
-      'The request reaches the hotel before the cancellation does.',
-    ),
-    nearMiss(variants.hotelRequestTimesOut).because(
-      'Nora keeps only the hotel, but the site cancels the trip because of a timeout.',
-    ),
-  ],
-});

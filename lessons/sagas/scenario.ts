@@ -1,17 +1,6 @@
 /** Nora books a trip. The request for her flight is late, and its cancellation overtakes it. */
 
-import {
-  crash,
-  delay,
-  inFlight,
-  lose,
-  message,
-  ms,
-  restart,
-  type ScriptItem,
-  second,
-  type Variant,
-} from '#/course/author';
+import { lose, message, ms, type ScriptItem, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/sagas/scenarios/sagas';
 
@@ -38,26 +27,3 @@ export const replyLost: Variant = {
   script: [loseMessage('flight', 'site', 'done')],
 };
 export const hotelFull: Variant = { knobs: compensationWithMemory };
-
-/** The site has a log and never times out, and the hotel has a room. The services forget cancellations. */
-export const patientSite: Variant = { knobs: { late: 0, timeout: 3, 'hotel-full': false } };
-
-/** The request to the hotel is delayed for longer than the site waits. */
-export const hotelRequestTimesOut: Variant = {
-  ...patientSite,
-  script: [inFlight(delay(message('site', 'hotel', 'transaction'), 4 * second), 25 * ms)],
-};
-
-/** Delays the request to a service by 1 s, and crashes the site for 0.5 s. Null leaves either fault out. */
-export const withDelayAndCrash = (service: string | null, crashAt: number | null): Variant => ({
-  ...patientSite,
-  script: [
-    ...(service === null ? [] : [inFlight(delay(message('site', service, 'transaction'), second), 25 * ms)]),
-    ...(crashAt === null
-      ? []
-      : [
-          { at: crashAt, command: crash('site') },
-          { at: crashAt + 500 * ms, command: restart('site') },
-        ]),
-  ],
-});

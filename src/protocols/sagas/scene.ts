@@ -1,6 +1,6 @@
 /** The scene of Nora's saga: what she is told and what the site decides, opposite what the services have booked. */
 
-import type { Mark, Point, Scene, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
+import type { Mark, Point, Scene, SceneEvent, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
 import { getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView } from '#/engine/sim';
@@ -139,9 +139,32 @@ function drawService(run: SceneRun, { node, glyph }: (typeof SERVICES)[number], 
   return marks.filter((shown) => shown !== false);
 }
 
-function drawHeldRequest({ view, pick }: SceneRun): Mark[] {
-  const isHeld = view.messages.some(({ to, status }) => to === 'flight' && status === 'held');
+function drawHeldRequest({ view, pick, now }: SceneRun): Mark[] {
+  const isHeld = view.messages.some(
+    ({ to, status, sentAt }) => to === 'flight' && status === 'held' && sentAt < now,
+  );
   return isHeld ? [{ type: 'text', at: pick([432, 118], [76, 176]), text: 'stuck', tone: 'waiting' }] : [];
+}
+
+function describeEvent({ trigger, entries, getName }: SceneEvent): string | null {
+  const sent = entries.find((entry) => entry.type === 'sent');
+  const hasWritten = entries.some(({ type }) => type === 'persisted');
+  if (trigger.type === 'restarted')
+    return sent
+      ? 'It restarts, finds an unfinished trip in its log, and starts to undo it.'
+      : 'It restarts, and has nothing to undo.';
+  if (trigger.type !== 'delivered') return null;
+  const subject = `The ${getName(trigger.to).toLowerCase()}`;
+  if (trigger.kind === 'transaction')
+    return sent?.kind === 'done' ? `${subject} makes the booking.` : `${subject} books nothing.`;
+  if (trigger.kind === 'compensation')
+    return hasWritten
+      ? `${subject} cancels, and confirms.`
+      : `${subject} has nothing to cancel, and confirms.`;
+  if (sent) return `The site goes on to ${MESSAGE_TEXTS[sent.kind]} the ${sent.to}.`;
+  return hasWritten
+    ? 'The site logs that it has finished.'
+    : 'The site no longer waits for this answer, and ignores it.';
 }
 
 export const tripScene: Scene = {
@@ -164,6 +187,8 @@ export const tripScene: Scene = {
     if (kind === 'compensation') return { text, look: 'solid', size: 19 };
     return { text, tone: kind === 'done' ? 'stored' : kind === 'rejected' ? 'waiting' : 'plain', size: 17 };
   },
+
+  describeEvent,
 
   summarize(run) {
     const booked = SERVICES.filter(({ node }) => getRecord(run, node) === 'done').map(({ node }) => node);

@@ -1,0 +1,39 @@
+import { crash, definePuzzles, ms, restart, run, say } from '#/course/author';
+import scenario from './scenario';
+
+export default definePuzzles({
+  kind: 'break',
+  id: 'hotel-without-flight',
+  title: 'Leave Nora with only a hotel',
+  rules:
+    'The site books a flight, then a hotel. After a crash, it cancels both, unless the trip was complete. The services keep no record of a cancel. You may crash the site once. Nothing times out.',
+  concept: 'Overtaken compensation',
+  hints: [
+    'What does the hotel do with a “cancel” if it has no booking yet?',
+    'A message that is on its way survives the crash of its sender.',
+  ],
+  scenario,
+  variant: { knobs: { 'hotel-full': false } },
+  network: {
+    holds: ['transaction', 'done', 'compensation'],
+    untilUs: 20 * ms,
+    opening: ['wait'],
+    actions: [{ id: 'crash', label: 'Crash the site', commands: [crash('site'), restart('site')] }],
+  },
+  goals: [
+    say('Only the hotel is booked', run.hasFacts({ loggedStatus: 'compensated', bookedServices: ['hotel'] })),
+  ],
+  explanations: [
+    say(
+      '“Cancel” reached the hotel first, and found nothing to undo. Then “book” arrived. The site’s log says “undone”, so it won’t cancel again. A service must remember each cancelled trip, and refuse to book it later.',
+    ),
+  ],
+  deadEnds: [
+    say(
+      'The hotel has booked before any “cancel” arrived, so a “cancel” would undo the booking.',
+      run.has({ type: 'persisted', node: 'hotel' }),
+    ),
+    say('The site crashed before it asked for a hotel, and now it never will ask.'),
+  ],
+  fix: { variant: { knobs: { remembers: true } } },
+});
