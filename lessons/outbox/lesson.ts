@@ -6,10 +6,8 @@ import {
   defineStory,
   exhibit,
   ms,
-  nearMiss,
   numbers,
   option,
-  run,
   step,
 } from '#/course/author';
 import * as variants from './scenario';
@@ -194,32 +192,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** The relay can't tell a lost confirmation from a lost message, so repeats need no crash. */
-export const challenge = ask.challenge('three-lamps', 'Three lamps without a crash', {
-  goal: 'This shop has an outbox, and never crashes. With at most two faults in the network, make Ann get three lamps, and every other customer exactly one.',
-  explanation:
-    'The relay can’t tell a lost message from a lost or late confirmation, so it repeats the message until a confirmation arrives. An outbox delivers at least once, with no upper limit.',
-  allowed: { faults: ['drop', 'delay'], maxFaults: 2 },
-  hints: [
-    'When does the relay send a message again, and when does it stop?',
-    'The warehouse must get the message three times. What must the shop not get?',
-    'Press Drop, pick the link to the warehouse, and choose “got Ann’s”. Then drop the second “got Ann’s” too.',
-  ],
-  start: variants.faultFreeOutbox,
-  must: {
-    'Ann gets three parcels': [
-      run.has({ type: 'persisted', key: 'parcels', contains: 1 }, 3),
-      'Ann got {n} parcel{s}.',
-    ],
-    'every order gets a parcel': run.satisfies('every order has a parcel'),
-    'six parcels are sent in all': [run.counts('parcels', 6), 'The warehouse sent {n} parcel{s}.'],
-  },
-  solution: [variants.twoConfirmationsLost],
-  nearMisses: [
-    nearMiss(variants.twoMessagesLost).because(
-      'The relay sent the message three times, but only one arrived.',
-    ),
-    nearMiss(variants.answerLostOutbox).because('The second confirmation arrived, so the relay stopped.'),
-  ],
-});

@@ -31,11 +31,6 @@ export const messageLostNoOutbox = withoutDefaultCrash('after saving', messageLo
 
 const loseReply = (nth: number) => lose(message('warehouse', 'shop', 'shipped', nth), 100 * ms);
 export const answerLostOutbox = withoutDefaultCrash('outbox', [loseReply(1)]);
-export const twoConfirmationsLost = withoutDefaultCrash('outbox', [loseReply(1), loseReply(2)]);
-export const twoMessagesLost = withoutDefaultCrash(
-  'outbox',
-  [1, 2].map((nth) => lose(shipMessage(nth), 100 * ms)),
-);
 
 /** The shop restarts just when it would have resent the message had it stayed up. */
 export const restartsInTime = withoutDefaultCrash('outbox', [

@@ -1,6 +1,6 @@
 /** The scene of the small shop. Each customer's answer, order and parcel line up, so that a gap stands out. */
 
-import type { Mark, Point, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
+import type { Mark, Point, Scene, SceneEvent, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import { formatCount } from '#/engine/text';
@@ -117,6 +117,23 @@ function drawLine(run: SceneRun, name: string, index: number): Mark[] {
   ];
 }
 
+function describeEvent({ trigger, entries }: SceneEvent): string | null {
+  if (trigger.type === 'timer fired' && trigger.node === 'shop')
+    return 'The shop repeats what is in its outbox.';
+  if (trigger.type !== 'delivered') return null;
+  const { kind, body } = asMessage<CheckoutMessages>(trigger);
+  if (kind !== 'ship' && kind !== 'shipped') return null;
+  const name = getCustomerName(body.orderNumber);
+  const hasWritten = entries.some(({ type }) => type === 'persisted');
+  if (kind === 'ship')
+    return hasWritten
+      ? `The warehouse sends ${name} a parcel, and confirms it.`
+      : 'The warehouse ignores the repeat.';
+  return hasWritten
+    ? `The shop takes ${name}’s order out of its outbox.`
+    : `${name}’s order is no longer in the outbox.`;
+}
+
 export const smallShopScene: Scene = {
   offersCrashPoints: true,
 
@@ -147,6 +164,8 @@ export const smallShopScene: Scene = {
       ? { text: `got ${getCustomerName(body.orderNumber)}’s`, tone: 'ok' }
       : null;
   },
+
+  describeEvent,
 
   summarize: ({ history }) =>
     `${formatCount(getEffects(history, 'orders').length, 'order')}, ${formatCount(getEffects(history, 'parcels').length, 'parcel')}`,
