@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  claim,
-  defineStory,
-  exhibit,
-  ms,
-  nearMiss,
-  numbers,
-  option,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, numbers, option, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** B starts at the committed offset, and repeats what A had done. */
@@ -200,28 +188,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** The broker can't tell a slow consumer from a dead one, so a whole batch can be repeated without a crash. */
-export const challenge = ask.challenge('twenty-payments', 'Twenty payments without a crash', {
-  goal: 'The consumers commit after each batch, and never crash. Drop at most two messages, so that all ten refunds are paid exactly twice.',
-  explanation:
-    'The batch takes 4 s, and each dropped message costs another 0.7 s. After 5 s without a poll, the broker takes the log away and rejects A’s commit. If a batch always takes too long, this repeats for ever.',
-  allowed: { faults: ['drop'], maxFaults: 2 },
-  hints: [
-    'A whole batch is read again if its commit never counts. When does the broker reject a commit?',
-    'The broker waits 5 s for A’s next poll, and A needs about 4 s. What does a dropped message cost?',
-    'Pick Drop, then the link between A and the broker, and choose A’s commit. Then drop its retry too.',
-  ],
-  start: variants.faultFree,
-  must: {
-    'all ten refunds are repeated': [run.counts('repeated', 10), 'The consumers repeated {n} refund{s}.'],
-    'there are twenty payments': [run.counts('payments', 20), 'The database made {n} payment{s}.'],
-  },
-  solution: [variants.twoCommitsLost],
-  nearMisses: [
-    nearMiss(variants.oneCommitLost).because(
-      'A sent the commit again, and it arrived while A still owned the log.',
-    ),
-    nearMiss(variants.confirmationLost).because('A repeated that one payment, and still committed in time.'),
-  ],
-});

@@ -1,6 +1,6 @@
 /** A consumer crashes in the middle of a batch, and another one takes over. */
 
-import { lose, message, ms, pause, resume, type ScriptItem, type Variant } from '#/course/author';
+import { ms, pause, resume, type ScriptItem, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/consumer-group/scenarios/logs-and-consumers';
 
@@ -9,17 +9,10 @@ export const commitsLast: Variant = {};
 export const commitsFirst: Variant = { knobs: { commit: 'before' } };
 export const oneTransaction: Variant = { knobs: { commit: 'transaction' } };
 
-export const faultFree: Variant = { knobs: { down: 0 } };
-
 const withoutCrash = (script: ScriptItem[], commit = 'after'): Variant => ({
   knobs: { commit, down: 0 },
   script,
 });
-
-const loseCommit = (nth: number) => lose(message('A', 'broker', 'commit', nth), 25 * ms);
-export const oneCommitLost = withoutCrash([loseCommit(1)]);
-export const twoCommitsLost = withoutCrash([loseCommit(1), loseCommit(2)]);
-export const confirmationLost = withoutCrash([lose(message('database', 'A', 'written'), 25 * ms)]);
 
 /** A freezes after three refunds, and wakes up when B has paid the rest. */
 const longPause = [

@@ -1,6 +1,6 @@
 /** The scene of a consumer group: the log with its committed offset, above the payments in the same columns. */
 
-import type { Mark, Point, Scene, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, Point, Scene, SceneEvent, SceneRun, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { Entry, NodeView } from '#/engine/sim';
@@ -170,6 +170,26 @@ function omitRepetition(trace: readonly Entry[]): readonly Entry[] {
   return last ? trace.filter(({ id }) => id <= last.id) : trace;
 }
 
+function describeEvent({ trigger, entries }: SceneEvent): string | null {
+  const { node } = trigger;
+  if (trigger.type === 'timer fired') {
+    if (node === 'broker') return 'The broker replaces the slow consumer.';
+    const sent = entries.find((entry) => entry.type === 'sent');
+    const request = sent && asMessage<GroupMessages>(sent);
+    return request?.kind === 'write' ? `${node} sends payment #${request.body.refund.offset}.` : null;
+  }
+  if (trigger.type !== 'delivered') return null;
+  const { kind, body } = asMessage<GroupMessages>(trigger);
+  if (kind === 'batch') return `${node} gets the log.`;
+  if (kind === 'offset') return `${node} reads stored offset ${body.offset}.`;
+  if (kind === 'rejected')
+    return `The ${trigger.from} rejects ${node}’s ${trigger.from === 'broker' ? 'commit' : 'payment'}.`;
+  const hasPaid = entries.some((entry) => entry.type === 'persisted' && entry.key === 'payments');
+  return kind === 'write' && hasPaid
+    ? `The database pays refund #${body.refund.offset} for ${trigger.from}.`
+    : null;
+}
+
 export const refundsScene: Scene = {
   place: (pick) => ({
     broker: { at: pick([380, 55], [180, 49]), shape: 'box', size: pick([408, 102], [354, 94]) },
@@ -215,6 +235,8 @@ export const refundsScene: Scene = {
         return null;
     }
   },
+
+  describeEvent,
 
   summarize: ({ history }) =>
     `${formatCount(getEffects(history, 'log').length, 'refund')}, ${formatCount(getEffects(history, 'payments').length, 'payment')}`,

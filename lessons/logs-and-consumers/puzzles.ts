@@ -1,0 +1,37 @@
+import { definePuzzles, ms, run, say } from '#/course/author';
+import scenario from './scenario';
+
+const isLastPaid = (times: number) =>
+  run.has({ type: 'persisted', key: 'payments', contains: 'broker/1/2' }, times);
+
+export default definePuzzles({
+  kind: 'break',
+  id: 'last-refund-twice',
+  title: 'Pay only refund #2 twice',
+  rules:
+    'A pays refunds #0, #1 and #2 in order. With each payment, the database stores the next number, called the offset. If A takes too long, the broker gives the log to B, which starts at that offset.',
+  concept: 'Zombie consumer',
+  hints: [
+    'The broker can replace A, but it can’t stop a payment that A has sent.',
+    'Which offset must B find in the database?',
+  ],
+  scenario,
+  // The timeout ends just before B polls, so one Wait does both. The puzzle ends before A would retry.
+  variant: {
+    knobs: { commit: 'transaction' },
+    params: { pollTimeoutUs: 500 * ms - 10 },
+    workload: [{ at: 0, node: 'broker', op: { f: 'publish', value: 3 } }],
+  },
+  network: { holds: ['write'], untilUs: 900 * ms, opening: ['wait', 'wait'] },
+  goals: [say('Only #2 is paid twice', isLastPaid(2), run.counts('repeated', 1))],
+  explanations: [
+    say(
+      'B read offset 2 before A’s last payment arrived, so both paid #2. The broker had replaced A, but the database didn’t know that. It should accept a payment only if the stored offset is still the one that the consumer saw.',
+    ),
+  ],
+  deadEnds: [
+    say('The stored offset is 3 now, so B would find nothing left to pay.', isLastPaid(1)),
+    say('B took over too early. A and B can’t both reach #2 without paying an earlier refund twice.'),
+  ],
+  fix: { variant: { knobs: { commit: 'conditional' } } },
+});
