@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  claim,
-  defineStory,
-  exhibit,
-  ms,
-  nearMiss,
-  numbers,
-  option,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, numbers, option, step } from '#/course/author';
 import enqueueBeforeCommit from '#/protocols/job-queue/scenarios/enqueue-before-commit';
 import * as variants from './scenario';
 
@@ -173,27 +161,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** Heartbeats keep two workers apart, but the work and the delete are still two steps. */
-export const challenge = ask.challenge('one-after-another', 'Two books, one worker at a time', {
-  goal: 'These workers send heartbeats. With one fault, make Ann get two books, although A and B never have the job at the same time.',
-  explanation:
-    'Printing the book and deleting the job are two steps. If anything fails between them, the queue sees an unfinished job and delivers it again. No timeout or heartbeat closes that gap.',
-  allowed: { faults: ['crash', 'drop', 'partition'], maxFaults: 1 },
-  hints: [
-    'How does the queue learn that the job is done?',
-    'Let the first book be printed, and stop the queue from hearing about it.',
-    'Pick Drop, then the link between A and the queue, and choose “delete”.',
-  ],
-  start: variants.heartbeats,
-  must: {
-    'Ann gets two books': [run.counts('books', 2), 'Ann got {n} book{s}.'],
-    'A and B never have the job at the same time': run.counts('overlaps', 0),
-  },
-  solution: [variants.deleteLost],
-  nearMisses: [
-    nearMiss(variants.cutOff).because('B started while A was still working.'),
-    nearMiss(variants.crashDuringWork).because('A crashed before it printed, so B’s book was the first.'),
-    nearMiss(variants.printLost).because('The job ran twice, but only one request reached the printer.'),
-  ],
-});

@@ -1,6 +1,6 @@
 /** The scene of a job queue: the queue's visibility timeout races the worker's progress, each as a ring. */
 
-import type { Mark, Scene, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, Scene, SceneEvent, SceneRun, Token } from '#/engine/contracts/scene';
 import { getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { Entry, NodeView } from '#/engine/sim';
@@ -137,6 +137,26 @@ function omitRepetition(trace: readonly Entry[]): readonly Entry[] {
   return last ? trace.filter(({ id }) => id < last.id) : trace;
 }
 
+function describeEvent({ trigger, entries }: SceneEvent): string | null {
+  const { node } = trigger;
+  if (trigger.type === 'timer fired') {
+    if (trigger.name === VISIBILITY_TIMER) return 'The queue’s timeout runs out.';
+    if (trigger.name === WORK_TIMER) return `${node} finishes its work.`;
+    return trigger.name === 'heartbeat' ? `${node} sends a heartbeat.` : null;
+  }
+  if (trigger.type !== 'delivered') return null;
+  const hasWritten = entries.some(({ type }) => type === 'persisted');
+  if (trigger.kind === 'job') return `The queue gives the job to ${node}.`;
+  if (trigger.kind === 'print')
+    return hasWritten ? 'The printer prints a book.' : 'The printer ignores the repeat.';
+  if (trigger.kind === 'delete')
+    return hasWritten ? 'The queue deletes the job.' : 'The job is already gone.';
+  if (trigger.kind !== 'heartbeat') return null;
+  return entries.some(({ type }) => type === 'timer set')
+    ? 'The queue restarts its timeout, and keeps the job hidden.'
+    : 'This heartbeat is too late, so the queue ignores it.';
+}
+
 export const bookScene: Scene = {
   place: (pick) => ({
     queue: { at: pick([104, 200], [180, 68]), shape: 'circle', size: pick([164, 164], [116, 116]) },
@@ -150,6 +170,8 @@ export const bookScene: Scene = {
     ...drawPrinter(run),
   ],
   drawMessage: ({ kind }) => MESSAGES[kind as keyof JobMessages],
+  describeEvent,
+
   summarize({ history }) {
     const books = getEffects(history, 'books');
     const waitUs = (books[0]?.at ?? 0) - (getEffects(history, 'job')[0]?.at ?? 0);

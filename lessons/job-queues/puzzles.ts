@@ -1,0 +1,41 @@
+import { definePuzzles, ms, not, now, run, say, second } from '#/course/author';
+import scenario from './scenario';
+
+const hasNoOverlap = run.counts('overlaps', 0);
+
+export default definePuzzles({
+  kind: 'break',
+  id: 'two-books',
+  title: 'Print twice, one worker at a time',
+  rules:
+    'A worker works for 2.5 s, prints Ann’s book, and deletes the job. The queue hides the job for 2 s, then gives it out again. Each heartbeat (♥) restarts that timeout.',
+  concept: 'Redelivery',
+  hints: [
+    'How does the queue learn that the job is done?',
+    'Keep the job hidden while a worker has it. Let the time run out after the book is printed.',
+  ],
+  scenario,
+  variant: {
+    knobs: { heartbeats: true, timeout: 2 },
+    params: { workUs: 2500 * ms },
+    workload: [{ at: 0, node: 'queue', op: { f: 'enqueue' } }],
+  },
+  network: {
+    holds: ['heartbeat', 'delete'],
+    keepsLatest: ['heartbeat', 'delete'],
+    untilUs: 8 * second,
+    opening: ['wait', 'wait'],
+  },
+  goals: [say('Ann gets 2 books', run.counts('books', 2)), say('A and B never work at once', hasNoOverlap)],
+  explanations: [
+    say(
+      'A printed the book, but its “delete” didn’t arrive in time, so the queue gave the job out again. Printing and deleting are two steps, and no heartbeat closes the gap between them. The printer needs an idempotency key.',
+    ),
+  ],
+  deadEnds: [
+    say('Both workers have the job now: no heartbeat kept it hidden.', not(hasNoOverlap)),
+    say('The job is deleted, so no worker will get it again.', now.stores('queue', 'job', 'deleted')),
+    say('No heartbeat arrived in time. The job is visible, so the other worker will start too early.'),
+  ],
+  fix: { variant: { knobs: { key: true } } },
+});
