@@ -5,7 +5,6 @@ import {
   defineStory,
   exhibit,
   ms,
-  nearMiss,
   option,
   run,
   step,
@@ -208,29 +207,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** A check for missing parcels covers only half of "one parcel per payment". */
-export const challenge = ask.challenge('fool-the-checks', 'Fool the new check too', {
-  goal: 'The link to the warehouse is still full. The team has added a third check: the query for paid orders without a parcel. Choose patterns so that all three checks pass, while something happens that must never happen.',
-  explanation:
-    'The outbox sends an order again if its confirmation is late, and without idempotency keys the warehouse ships every copy. The query only asks for at least one parcel. The property is exactly one, so check both directions.',
-  allowed: { knobs: ['timeouts', 'retries', 'breaker', 'outbox'] },
-  hints: [
-    'The query finds orders with no parcel. Which wrong number of parcels does it miss?',
-    'Which pattern sends messages again, and which one makes that harmless?',
-    'Turn on Outbox, and turn off Idempotency keys.',
-  ],
-  must: {
-    'no customer sees an error or a timeout': run.satisfies('nobody sees an error'),
-    'answers are fast': run.satisfies('answers are fast'),
-    'the query finds no paid order without a parcel': [run.counts('missing', 0), 'It found {n} order{s}.'],
-    'a safety property is violated': run.violates('nobody gets two parcels'),
-  },
-  solution: [{ knobs: { outbox: true, retries: false } }],
-  nearMisses: [
-    nearMiss(variants.outbox).because('All three checks pass, and every property holds.'),
-    nearMiss({ knobs: { outbox: true, retries: false, timeouts: false } }).because(
-      'Customers pay twice, but the shop stops, and the dashboard shows that.',
-    ),
-  ],
-});

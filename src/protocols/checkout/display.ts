@@ -1,4 +1,4 @@
-/** The icons and message wording of both shops, for lanes. Their live figures are the two scenes. */
+/** The icons and message wording of both shops, for lanes. Their live figures are the scenes. */
 
 import type { Display } from '#/engine/contracts/display';
 import { asMessage } from '#/engine/contracts/selectors';

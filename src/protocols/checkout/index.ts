@@ -3,7 +3,7 @@
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol } from '#/engine/sim';
 import { busyShop } from './busy-shop';
-import { dashboardScene, incidentScene } from './busy-shop-scene';
+import { dashboardScene, incidentScene, purchaseScene } from './busy-shop-scene';
 import { dashboardSpec, incidentSpec } from './busy-shop-spec';
 import { crowd } from './crowd';
 import { customer } from './customer';
@@ -27,7 +27,12 @@ export const checkout: ProtocolModule = {
   specs: { parcels: parcelsSpec, incident: incidentSpec, dashboard: dashboardSpec },
   labels: checkoutLabels,
   displays: { parcels: smallShopDisplay, incident: busyShopDisplay, dashboard: busyShopDisplay },
-  scenes: { parcels: smallShopScene, incident: incidentScene, dashboard: dashboardScene },
+  scenes: {
+    parcels: smallShopScene,
+    incident: incidentScene,
+    dashboard: dashboardScene,
+    purchase: purchaseScene,
+  },
   limitations: [
     'People repair things in a fixed time, and never by mistake.',
     'Messages from the outbox may overtake each other.',
