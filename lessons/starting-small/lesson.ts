@@ -4,7 +4,6 @@ import {
   defineStory,
   exhibit,
   ms,
-  nearMiss,
   numbers,
   option,
   run,
@@ -178,35 +177,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** Two failures at once, and a goal that the table doesn't score. The circuit breaker works against it. */
-export const challenge = ask.challenge('two-failures', 'Two failures, few errors', {
-  goal: 'Payments moves to a new address at 5 s and at 20 s, and the warehouse is down from 12 s to 20 s. Today the shop can accept some slow pages, but not many failed purchases. Choose its patterns.',
-  explanation:
-    'Timeouts free the workers, the outbox outlasts the warehouse’s outage, and the review makes the second move short. A circuit breaker would keep the pages fast, but it rejects more purchases. The best patterns depend on which properties matter to you.',
-  allowed: { knobs: ['timeouts', 'retries', 'breaker', 'outbox', 'review'] },
-  hints: [
-    'The same fault strikes twice. Which pattern helps the second time?',
-    'More patterns aren’t always better. Which pattern turns waiting into errors?',
-    'Turn on every pattern except Circuit breaker.',
-  ],
-  start: variants.withTwoFailures(),
-  must: {
-    'at least 70 customers pay': [run.counts('paid', { atLeast: 70 }), '{n} customer{s} paid.'],
-    'at most 20 customers see an error': [
-      run.counts('errors', { atMost: 20 }),
-      '{n} customer{s} saw an error.',
-    ],
-    'nobody pays twice': run.satisfies('everybody pays once'),
-    'everybody who has paid gets one parcel': run.satisfies('one parcel per payment'),
-  },
-  solution: [variants.withTwoFailures('timeouts', 'retries', 'outbox', 'review')],
-  nearMisses: [
-    nearMiss(variants.withTwoFailures('timeouts', 'retries', 'breaker', 'outbox')).because(
-      'These are the four patterns of the table, but the second move takes as long as the first.',
-    ),
-    nearMiss(variants.withTwoFailures('timeouts', 'retries', 'review')).because(
-      'Orders that are placed while the warehouse is down get no parcel.',
-    ),
-  ],
-});

@@ -19,8 +19,3 @@ export const timeouts = withSafeguards('replies lost', 'timeouts');
 export const timeoutsAndRetries = withSafeguards('replies lost', 'timeouts', 'retries');
 export const slowPhonesNoSafeguards = withSafeguards('slow phones');
 export const slowPhonesRetries = withSafeguards('slow phones', 'retries');
-
-/** Payments moves twice. Soon after the first move, the warehouse is down for 8 s. */
-export const withTwoFailures = (...enabled: readonly Safeguard[]): Variant => ({
-  knobs: { ...withSafeguards('new address', ...enabled).knobs, down: 8 },
-});
