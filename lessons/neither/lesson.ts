@@ -1,4 +1,4 @@
-import { answer, ask, candidate, claim, defineStory, exhibit, ms, option, run, step } from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, option, possibility, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** The reply is lost, and neither side is notified. */
@@ -54,90 +54,52 @@ export const prediction = ask.predict('bet', 'A lost reply', variants.receiptLos
   reason: 'A missing reply doesn’t mean that nothing happened.',
   options: [
     option('none', 'Not at all', expectCharges(0))
-      .because(
-        'The reply was lost, not the request. The card had been charged before the reply was sent.',
-        'no-reply-means-not-run',
-      )
-      .rightIf('the request is lost', variants.requestLost),
+      .because('The reply was lost, not the request. The card had been charged before the reply was sent.')
+      .rightIf('the request is lost', variants.nothingArrives),
     option('once', 'Once', expectCharges(1)).because(
       'The charge was written before the reply was lost, and the browser asked only once.',
     ),
     option('twice', 'Twice', expectCharges(2))
-      .because(
-        'This browser doesn’t retry, and the network makes no copies. One request, one charge.',
-        'duplicates-have-no-cause',
-      )
+      .because('This browser doesn’t retry, and the network makes no copies. One request, one charge.')
       .rightIf('the network delivers the request twice', variants.duplicatedAndReceiptsLost),
   ],
 });
 
 export const quiz = [
-  ask.predict('retry', 'A retry after a lost reply', variants.retryAfterLostReceipt, {
+  ask.predict('slow-request', 'A slow request', variants.slowRequest, {
     question:
-      'The reply is lost again. This time the browser asks once more after its timeout. How many times is the card charged?',
-    section: 'A retry can charge the card twice',
+      'The request needs 300 ms to reach the service. The browser gives up after 200 ms, and doesn’t retry. How many times is the card charged?',
+    pauseBefore: { type: 'timer fired', node: 'browser' },
+    section: 'Silence isn’t an error message',
+    isScale: true,
     hints: [
       'Count the requests that reach the service.',
-      'How could the service tell a retry from a second purchase?',
-      'The first request was served before its reply was lost. The second one is served too.',
+      'Does the service learn that the browser has given up?',
     ],
-    reason: 'A retry is safe only if running the request twice is safe.',
+    reason: 'A timeout ends your waiting. It doesn’t cancel the request.',
     options: [
-      option('one', 'Once', expectCharges(1))
-        .because(
-          'The first request didn’t fail. Only its reply was lost, so the retry added a second charge.',
-          'retry-is-safe',
-        )
-        .rightIf('the request is lost', variants.retryAfterLostRequest),
-      option('two', 'Twice', expectCharges(2)).because(
-        'Two requests arrived, and the service can’t tell that they belong together.',
-      ),
       option('zero', 'Not at all', expectCharges(0))
-        .because('The browser gives up alone. The service never hears about it.', 'no-reply-means-not-run')
-        .rightIf('both requests are lost', variants.bothRequestsLost),
+        .because(
+          'Giving up doesn’t cancel the request. It arrived after the timeout, and the service charged the card.',
+        )
+        .rightIf('the network loses the request', variants.slowRequestLost),
+      option('one', 'Once', expectCharges(1)).because(
+        'The service knows nothing about the timeout, so it charged the card when the request arrived.',
+      ),
+      option('two', 'Twice', expectCharges(2))
+        .because(
+          'The service charges once for each request that arrives, however late. The browser sent only one.',
+        )
+        .rightIf('the browser retries once', variants.slowRequestRetried),
     ],
-  }),
-  ask.diagnose('which-world', 'What silence can mean', variants.receiptLost, {
-    question:
-      'You are the browser. You asked 200 ms ago, no reply has come, and your timeout ends right now. What may have happened?',
-    section: 'Two failures look the same',
-    hints: [
-      'Look only at what the browser sees.',
-      'Two cases look the same to the browser if every event on its side is the same.',
-      'Any reply can get lost, whatever it says. It can also still be on its way.',
-    ],
-    reason:
-      'Silence looks the same whether the card was charged or not. A timeout tells you nothing about what the service did.',
-    node: 'browser',
-    untilUs: 210 * ms,
-    candidates: [
-      candidate('request-lost', 'The request was lost.', variants.requestLost).possible(
-        'The browser asks, waits and gives up.',
-        'no-reply-means-not-run',
-      ),
-      candidate('receipt-lost', 'The receipt was lost.', variants.receiptLost).possible(
-        'The browser sees the same, but the card was charged.',
-      ),
-      candidate(
-        'crash-before',
-        'The service crashed before it charged the card.',
-        variants.crashBeforeWrite,
-      ).possible('Nothing was charged and nothing was sent.'),
-      candidate(
-        'crash-after',
-        'The service crashed after it charged the card.',
-        variants.crashAfterWrite,
-      ).possible('The charge was written, and the receipt was never sent.'),
-      candidate('slow', 'The receipt is still on its way.', variants.slowReply).possible(
-        'Until it arrives, a slow receipt looks exactly like a lost one.',
-      ),
-      candidate('error', 'An error reply reached you in time.', variants.printerFails).impossible(
-        'An error reply would have ended your waiting before the timeout.',
-      ),
-      candidate('declined', 'The service declined the charge.', variants.declinedAndReplyLost).possible(
-        'The service sent an error reply, and an error reply can get lost like any other message.',
-      ),
-    ],
+    twin: {
+      difference: 'the browser retries once',
+      variant: variants.slowRequestRetried,
+      question:
+        'A request needs 300 ms to reach the service. The browser times out after 200 ms, retries once, and then gives up. How many times is the card charged?',
+      key: 'two',
+      because: 'A timeout cancels nothing. Both requests arrived late, and the service charged for each.',
+    },
   }),
   ask.transfer('refund-handler', 'Reviewing a refund handler', {
     question:
@@ -164,68 +126,103 @@ export const quiz = [
       ),
       answer('longer', 'Raise the timeout from 5 seconds to 60 seconds.').wrong(
         'Fewer slow refunds would be marked as failed. But a lost reply still ends on line 8, after the bank has paid.',
-        'long-timeout-detects-all',
       ),
       answer('retry', 'Retry the call twice before you store `failed`.').wrong(
         'If only the reply was lost, each retry is another refund. The code would then pay twice without any help from staff.',
-        'retry-is-safe',
       ),
       answer('abort', 'Close the connection on a timeout, to cancel the refund.').wrong(
         'Closing a connection ends your waiting. It can’t undo a refund that the bank has already made.',
-        'no-reply-means-not-run',
       ),
     ],
   }),
-  ask.transfer('mailer-log', 'Which emails to send again', {
+  ask.possibilities('safe-to-resend', 'Which emails to send again', {
     question:
-      'The provider sends one email for every request that it accepts. Which invoices can you send again, with no risk that a customer gets two emails?',
+      'The provider sends one email for every request that it accepts. No customer may get the same invoice twice.',
     exhibit: exhibit.log('Log of your invoice job, one attempt each', [
-      '09:00:01 #41 connection refused',
-      '09:00:02 #42 request sent',
-      '09:00:12 #42 no response after 10 s',
-      '09:00:13 #43 request sent',
-      '09:00:13 #43 429 rate limit, not accepted',
-      '09:00:14 #44 request sent',
-      '09:00:15 #44 connection reset by peer',
-      '09:00:16 #45 request sent',
-      '09:00:21 #45 504 gateway timeout',
+      '09:00:01 #41 request sent',
+      '09:00:02 #41 connection reset by peer',
+      '09:00:03 #42 connection refused',
+      '09:00:04 #43 request sent',
+      '09:00:09 #43 504 gateway timeout',
     ]),
     section: 'A retry can charge the card twice',
     hints: ['For each invoice, ask whether the request could have run before the error occurred.'],
     reason:
       'A call has certainly failed only if the request never left, or if the service itself says that it did nothing. Every other error is an unknown outcome.',
-    isMultiple: true,
-    isScale: true,
-    options: [
-      answer('refused', 'Invoice 41').right('No connection was made, so the request never left your job.'),
-      answer('timeout', 'Invoice 42').wrong(
-        'The request left. The provider may have sent the email, and only its response was slow or lost.',
-        'no-reply-means-not-run',
-      ),
-      answer('rate-limit', 'Invoice 43').right(
-        'The provider answered, and said that it did not accept the request.',
-      ),
-      answer('reset', 'Invoice 44').wrong(
+    items: [
+      possibility('reset', 'Is it safe to send invoice 41 again?').no(
         'The connection broke after the request left. The provider may have sent the email, and crashed before it could answer.',
       ),
-      answer('gateway', 'Invoice 45').wrong(
+      possibility('refused', 'Is it safe to send invoice 42 again?').yes(
+        'No connection was made, so the request never left your job.',
+      ),
+      possibility('gateway', 'Is it safe to send invoice 43 again?').no(
         'This looks like an answer, but it comes from a gateway that stopped waiting for the provider. The gateway knows no more than you do.',
       ),
     ],
   }),
-  ask.adversary('two-for-one', 'Two charges without a retry', variants.faultFree, {
+];
+
+export const reserve = [
+  ask.predict('retry', 'A retry after a lost reply', variants.retryAfterLostReceipt, {
     question:
-      'Make the card get charged twice while the browser receives a receipt. The browser never retries.',
+      'The service charges for every request. Its first reply is lost, and the browser asks once more after its timeout. How many times is the card charged?',
+    pauseBefore: { type: 'delivered', kind: 'charge' },
     section: 'A retry can charge the card twice',
+    isScale: true,
     hints: [
-      'One request leaves the browser. How could two arrive?',
-      'A network may deliver a message twice.',
-      'Open More and choose “Other faults”. Then pick the link, and duplicate the request.',
+      'Count the requests that reach the service.',
+      'How could the service tell a retry from a second purchase?',
     ],
+    reason: 'A retry is safe only if running the request twice is safe.',
+    options: [
+      option('zero', 'Not at all', expectCharges(0))
+        .because(
+          'A lost reply doesn’t undo a charge. Both requests arrived, and the service charged for each.',
+        )
+        .rightIf('both requests are lost instead', variants.bothRequestsLost),
+      option('one', 'Once', expectCharges(1))
+        .because(
+          'The first request didn’t fail. Only its reply was lost, so the retry added a second charge.',
+        )
+        .rightIf('the first request is lost instead', variants.retryAfterLostRequest),
+      option('two', 'Twice', expectCharges(2)).because(
+        'Two requests arrived, and the service can’t tell that they belong together.',
+      ),
+    ],
+    twin: {
+      difference: 'the first request is lost instead',
+      variant: variants.retryAfterLostRequest,
+      question:
+        'The service charges for every request. The first request is lost, and the browser asks once more after its timeout. How many times is the card charged?',
+      pauseBefore: { type: 'dropped' },
+      key: 'one',
+      because:
+        'Only the retry reached the service. To the browser, this looks exactly like a lost reply and two charges.',
+    },
+  }),
+  ask.possibilities('after-silence', 'What silence can mean', {
+    question:
+      'The browser sends this request to charge a card. It then hears nothing until its timeout ends.',
+    variant: variants.receiptLost,
+    pauseBefore: { type: 'delivered', kind: 'charge' },
+    node: 'browser',
+    untilUs: 210 * ms,
+    section: 'Two failures look the same',
+    hints: ['Look only at what the browser sees.', 'Any reply can get lost, whatever it says.'],
     reason:
-      'The network delivered one request twice, and the service charged for each. Even a browser that never retries can cause two charges.',
-    goal: [run.hasFacts({ response: 'receipt', charges: 2 })],
-    solution: variants.requestDuplicated,
-    nearMisses: [variants.receiptLost, variants.duplicatedAndReceiptsLost],
+      'Silence looks the same whether the card was charged or not. A timeout tells you nothing about what the service did.',
+    items: [
+      possibility(
+        'crash-after',
+        'Could the service have charged the card and then crashed?',
+        variants.crashAfterWrite,
+      ).yes('The charge was written, and the receipt was never sent.'),
+      possibility(
+        'declined',
+        'Could the service have declined the charge?',
+        variants.declinedAndReplyLost,
+      ).yes('The service sent an error reply, and an error reply can get lost like any other message.'),
+    ],
   }),
 ];

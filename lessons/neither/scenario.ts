@@ -38,7 +38,8 @@ export const requestLost = withReplies({}, loseRequest());
 /** Loses only the first receipt, halfway. */
 export const firstReceiptLost = withReplies({}, loseReceipt());
 export const requestDuplicated = withReplies({}, duplicateRequest);
-export const duplicatedAndReceiptsLost = withReplies({}, duplicateRequest, loseReceipt(1), loseReceipt(2));
+export const duplicatedAndReceiptsLost: Variant = { script: [duplicateRequest] };
+export const nothingArrives: Variant = { script: [loseRequest()] };
 export const declined = withReplies({ account: 'empty' });
 export const declinedAndReplyLost: Variant = { knobs: { account: 'empty' } };
 export const printerFails = withReplies({ receipts: 'fail' });
@@ -50,6 +51,13 @@ export const slowReceiptLost = withReplies({ latency: 150 }, lose(receipt(), 75 
 export const retryAfterLostRequest = withReplies({ retries: 1 }, loseRequest());
 export const retryAfterLostReceipt = withReplies({ retries: 1 }, loseReceipt());
 export const bothRequestsLost = withReplies({ retries: 1 }, loseRequest(1), loseRequest(2));
+
+/** The request takes longer than the browser's timeout. */
+const withSlowRequest = (retries: number, ...script: ScriptItem[]) =>
+  withReplies({ latency: 300, retries }, ...script);
+export const slowRequest = withSlowRequest(0);
+export const slowRequestRetried = withSlowRequest(1);
+export const slowRequestLost = withSlowRequest(0, lose(request(), 250 * ms));
 
 /** Three payments: the first gets a receipt, the second is declined, and the third gets no reply. */
 export const threeEndings: Variant = {

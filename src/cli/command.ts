@@ -25,7 +25,8 @@ export interface CommandResult {
 
 /** The CLI's access to the file system, which tests replace. */
 export interface Environment {
-  readonly loadContent: () => Promise<RawContent>;
+  /** @param onlySlug Allows leaving out the other lessons, if the course has this one. */
+  readonly loadContent: (onlySlug?: string) => Promise<RawContent>;
   /** @throws {UsageError} If the file cannot be read. */
   readonly readFile: (path: string) => string;
   readonly useVerificationCache: boolean;

@@ -17,11 +17,12 @@ export const projectRoot = fileURLToPath(new URL('../../', import.meta.url));
 
 /**
  * Imports all lessons and scenarios, without validating them.
+ * @param onlySlug Leaves out the other lessons, if the course has this one.
  * @throws {UsageError} If a module fails to load, or `lessons/course.ts` disagrees with the folders.
  */
-export async function loadRawContent(root = projectRoot): Promise<RawContent> {
+export async function loadRawContent(root = projectRoot, onlySlug?: string): Promise<RawContent> {
   const scenarios = await loadScenarios(root);
-  return { lessons: await loadLessons(root, scenarios), scenarios };
+  return { lessons: await loadLessons(root, scenarios, onlySlug), scenarios };
 }
 
 const listFolders = (path: string): string[] =>
@@ -36,10 +37,12 @@ const listFolders = (path: string): string[] =>
 async function loadLessons(
   root: string,
   labScenarios: RawContent['scenarios'],
+  onlySlug: string | undefined,
 ): Promise<RawContent['lessons']> {
   const scenarios = new Map(labScenarios.map(({ source, data }) => [basename(source, '.ts'), data]));
   const lessons: RawLesson[] = [];
-  for (const slug of withUsageErrors(() => readCourse(root)).slugs) {
+  const { slugs } = withUsageErrors(() => readCourse(root));
+  for (const slug of onlySlug && slugs.includes(onlySlug) ? [onlySlug] : slugs) {
     const directory = join(root, 'lessons', slug);
     // If a file is missing, schema validation reports the missing fields later.
     const importIfPresent = async (file: string): Promise<Record<string, unknown>> =>

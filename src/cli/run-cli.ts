@@ -46,7 +46,7 @@ Exit codes:
   3  unknown: a budget ran out, or the input cannot be checked`;
 
 const defaultEnvironment: Environment = {
-  loadContent: async () => (await import('./load-content')).loadRawContent(),
+  loadContent: async (onlySlug) => (await import('./load-content')).loadRawContent(undefined, onlySlug),
   readFile: readTextFile,
   useVerificationCache: false,
 };

@@ -47,6 +47,7 @@ export function parseValidParts(input: unknown): LessonParts | null {
     scenario: scenario.data,
     extraScenarios: extraScenarios.data,
     claims: [raw.claims].flat().flatMap((item) => claim.safeParse(item).data ?? []),
+    reserve: [raw.reserve].flat().flatMap((item) => question.safeParse(item).data ?? []),
     quiz: [raw.quiz].flat().flatMap((item) => question.safeParse(item).data ?? []),
     prediction: shape.prediction.safeParse(raw.prediction).data,
     story: shape.story.safeParse(raw.story).data,

@@ -23,7 +23,18 @@ Generated from the schemas. To update it, run \`npx vitest run src/course/schema
 | \`pictures.ts\` | The lesson’s [pictures](../src/course/pictures/README.md), as named exports |
 | \`lesson.mdx\` | The [front matter](#frontmatter), then prose and [components](COMPONENTS.md) |
 
-A picture’s checks verify its caption; \`claims\` is for what else the text states, and may be empty. Misconception ids are listed in [misconceptions.ts](../src/course/misconceptions.ts).`;
+A picture’s checks verify its caption; \`claims\` is for what else the text states, and may be empty.
+
+## Writing questions
+
+A lesson’s practice is its puzzles followed by \`quiz\`: four to six steps in all, at least two of them questions. Surplus questions go in \`reserve\`, for the final test and Review, so they must make sense outside the lesson. A core lesson has at least one. Give a question a new id when its meaning, options or kind change. [neither](neither/lesson.ts) is the model. Check yours with \`npm run lab -- verify <slug> --questions\`.
+
+- \`ask.predict\` shows its run up to \`pauseBefore\`, and has three or four options. After a miss it asks the \`twin\`, which has one stated \`difference\` and another \`key\`. Review asks the twin alone, with the original’s name, first hint and \`reason\`, so these must fit both runs. A story’s prediction has neither \`twin\` nor \`pauseBefore\`.
+- A twin or a \`rightIf\` changes one knob, one parameter, the seed, the rules, the script or the workload. If the stated difference takes several of these, list them in \`changes\`, which is also the third argument of \`rightIf\`. A script counts as one change, so check yourself that your words cover all of it.
+- \`ask.transfer\` has an exhibit and exactly one right \`answer\`. A miss strikes that option and asks again, so its feedback must not reveal the key.
+- \`ask.possibilities\` states a situation, with an \`exhibit\` or a paused \`variant\`, and asks two or three yes/no questions, each a \`possibility\`. An item’s run is verified by its checks, or else by whether \`node\` can tell it from the question’s run.
+
+To fit a phone, a question about a run has at most 200 characters, an option 40, an item or a difference 80, and feedback 150. Feedback says why; the panel adds the verdict.`;
 
 const AUTHORING_API = `## Authoring API
 

@@ -4,36 +4,8 @@
  */
 
 import type { ProtocolModule } from '#/engine/contracts';
-import {
-  findDuplicates,
-  validateCallIds,
-  validateScenario,
-  walkObjects,
-} from '#/engine/scenario/validate-scenario';
+import { findDuplicates, validateCallIds, validateScenario } from '#/engine/scenario/validate-scenario';
 import type { LessonData } from './schema/lesson';
-
-/** Returns the goals that learners' own runs are checked against, each with its id. */
-function getGoals({ challenge, quiz: questions }: LessonData): readonly (readonly [string, unknown])[] {
-  return [
-    ...(challenge && 'conditions' in challenge.target
-      ? [[challenge.id, challenge.target.conditions] as const]
-      : []),
-    ...questions.flatMap((question) => ('goal' in question ? [[question.id, question.goal] as const] : [])),
-  ];
-}
-
-/** Rejects goals that identify an event by its position, which changes when a learner adds calls or messages. */
-export function validateGoalPatterns(data: LessonData): readonly string[] {
-  return getGoals(data).flatMap(([id, target]) =>
-    [...walkObjects(target)].some(
-      ({ message, nth, type }) => type !== undefined && (nth ?? message) !== undefined,
-    )
-      ? [
-          `The target of ${id} identifies an event by position (nth or message), which changes if a learner adds events. Use op or contains instead.`,
-        ]
-      : [],
-  );
-}
 
 /** Checks that a lesson's extra scenarios are valid, and that claims use only those. */
 export function validateExtraScenarios(data: LessonData, module: ProtocolModule): readonly string[] {
@@ -53,38 +25,19 @@ export function validateExtraScenarios(data: LessonData, module: ProtocolModule)
 }
 
 /** Validates a lesson's claims and questions. */
-export function validateLesson(data: LessonData): readonly string[] {
-  const errors: string[] = [...validateGoalPatterns(data)];
-  errors.push(
-    ...findDuplicates(
-      'claims',
-      data.claims.map((c) => c.id),
-    ),
-  );
-  errors.push(
-    ...findDuplicates(
-      'questions',
-      [data.prediction, ...data.quiz].map((q) => q.id),
-    ),
-  );
-  for (const question of [data.prediction, ...data.quiz]) {
-    const items =
-      question.kind === 'predict' || question.kind === 'transfer'
-        ? question.options
-        : question.kind === 'order'
-          ? question.events
-          : question.kind === 'diagnose'
-            ? question.candidates
-            : [];
-    errors.push(
-      ...findDuplicates(
-        `options, events or candidates of ${question.id}`,
-        items.map((p) => p.id),
-      ),
-    );
+export function validateLesson({ claims, prediction, quiz, reserve = [] }: LessonData): readonly string[] {
+  const getIds = (items: readonly { readonly id: string }[]) => items.map(({ id }) => id);
+  const questions = [prediction, ...quiz, ...reserve];
+  const errors = [
+    ...findDuplicates('claims', getIds(claims)),
+    ...findDuplicates('questions', getIds(questions)),
+  ];
+  for (const question of questions) {
+    if ('options' in question)
+      errors.push(...findDuplicates(`options of ${question.id}`, getIds(question.options)));
+    if ('items' in question)
+      errors.push(...findDuplicates(`items of ${question.id}`, getIds(question.items)));
   }
-  if (data.quiz.length < 3) errors.push('A quiz needs at least three questions.');
-  if (new Set(data.quiz.map((q) => q.kind)).size < 2)
-    errors.push('A quiz needs questions of at least two kinds.');
+  if (quiz.length < 2) errors.push('A quiz needs at least two questions.');
   return errors;
 }

@@ -1,11 +1,13 @@
 /** `lab verify`: verifies lessons against the simulator. Exits with 1 on a failure, and with 3 if a budget ran out. */
 
 import process from 'node:process';
-import { scoreBlindStrategies } from '#/course/grading/blind-strategies';
+import { type BlindResult, scoreBlindStrategies, summarizeStrategy } from '#/course/grading/blind-strategies';
 import type { RawLesson } from '#/course/parse-content';
 import { lessonData } from '#/course/schema/lesson';
 import { verifyPuzzleIds } from '#/course/verify/lesson-puzzles';
+import { ScenarioRunner } from '#/course/verify/scenario-runner';
 import type { ItemVerdict } from '#/course/verify/verdict';
+import { pickWorstOutcome } from '#/course/verify/worst-outcome';
 import { formatPercent } from '#/engine/text';
 import {
   type ConfigureCommand,
@@ -16,7 +18,7 @@ import {
   selectShard,
 } from '../command';
 import { projectRoot } from '../load-content';
-import { createNotFoundError } from '../scenario-options';
+import { createNotFoundError, getProtocol } from '../scenario-options';
 import { createVerificationCache, disabledCache, type VerificationCache } from '../verification-cache';
 import { verifyRawLesson } from '../verify-lesson';
 
@@ -27,7 +29,7 @@ export const configure: ConfigureCommand = (command, context) => {
     .addOption(createShardOption())
     .action(async (slug: string | undefined, { shard, questions }: { shard?: Shard; questions?: true }) => {
       // The lessons are not validated here, so that an invalid lesson gets a failed verdict instead of a warning.
-      const { lessons } = await context.loadContent();
+      const { lessons } = await context.loadContent(questions && slug);
       const slugs = lessons.map((lesson) => lesson.slug);
       if (slug !== undefined && !slugs.includes(slug)) throw createNotFoundError('lesson', slug, slugs);
       const selected = lessons.filter((lesson) => slug === undefined || lesson.slug === slug);
@@ -52,7 +54,7 @@ export const configure: ConfigureCommand = (command, context) => {
         json: verdicts,
         lines: [
           ...formatTable(rows),
-          ...(questions ? formatBlindScores(selected) : []),
+          ...(questions ? await formatBlindScores(selected, verdicts) : []),
           `${count('passed')} passed, ${count('failed')} failed, ${count('unknown')} unknown.`,
         ],
         exitCode: getExitCode(count('failed') > 0, count('unknown') > 0),
@@ -61,20 +63,36 @@ export const configure: ConfigureCommand = (command, context) => {
 };
 
 /** Scores the blind strategies over all valid lessons. For a single lesson, also names the questions that they solve. */
-function formatBlindScores(lessons: readonly RawLesson[]): readonly string[] {
-  const questions = lessons.flatMap((lesson) => {
-    const { data } = lessonData.safeParse(lesson.data);
-    return data ? [data.prediction, ...data.quiz] : [];
-  });
-  const rows = scoreBlindStrategies(questions).map(
-    ({ strategy, questionCount, score, chance, solvedIds }) => [
-      strategy,
-      String(questionCount),
-      formatPercent(score),
-      formatPercent(chance),
-      lessons.length === 1 ? solvedIds.join(', ') : String(solvedIds.length),
-    ],
-  );
+async function formatBlindScores(
+  lessons: readonly RawLesson[],
+  verdicts: readonly ItemVerdict[],
+): Promise<readonly string[]> {
+  const valid = lessons.flatMap((lesson) => lessonData.safeParse(lesson.data).data ?? []);
+  const questions = valid.flatMap(({ prediction, quiz, reserve = [] }) => [prediction, ...quiz, ...reserve]);
+  const worstPicks: BlindResult[] = [];
+  for (const { scenario, prediction } of valid) {
+    // The runs of a prediction that failed verification may throw.
+    const verdict = verdicts.find(
+      ({ lesson, kind }) => lesson === scenario.name && kind === 'prediction',
+    )?.verdict;
+    if (prediction.kind !== 'predict' || verdict !== 'passed') continue;
+    const pick = pickWorstOutcome(
+      new ScenarioRunner(scenario, await getProtocol(scenario.protocol)),
+      prediction,
+    );
+    if (pick) worstPicks.push(pick);
+  }
+  const scores = [
+    ...scoreBlindStrategies(questions),
+    ...summarizeStrategy('worst outcome of a story', worstPicks),
+  ];
+  const rows = scores.map(({ strategy, questionCount, score, chance, solvedIds }) => [
+    strategy,
+    String(questionCount),
+    formatPercent(score),
+    formatPercent(chance),
+    lessons.length === 1 ? solvedIds.join(', ') : String(solvedIds.length),
+  ]);
   return [
     '',
     ...formatTable([['blind strategy', 'questions', 'score', 'chance', 'beats chance on'], ...rows]),

@@ -8,12 +8,12 @@ import type { Exhibit, Option, Question } from '../schema/quiz';
 
 type Kind = Question['kind'];
 type AuthoredQuestion<K extends Kind> = Authored<Extract<Question, { kind: K }>>;
-type QuestionFields<K extends Kind> = Omit<AuthoredQuestion<K>, 'kind' | 'id' | 'name' | 'variant'>;
+type QuestionFields<K extends Kind> = Omit<AuthoredQuestion<K>, 'kind' | 'id' | 'name'>;
 
 /** Creates the builder for a question kind that is about a simulated run. */
 const createRunBuilder =
   <K extends Kind>(kind: K) =>
-  (id: string, name: string, variant: Variant, fields: QuestionFields<K>) => ({
+  (id: string, name: string, variant: Variant, fields: Omit<QuestionFields<K>, 'variant'>) => ({
     kind,
     id,
     name,
@@ -59,13 +59,16 @@ export const ask = {
     id: string,
     name: string,
     variant: Variant,
-    fields: Omit<QuestionFields<'predict'>, 'options'> & { readonly options: readonly BuiltOption[] },
+    fields: Omit<QuestionFields<'predict'>, 'variant' | 'options'> & {
+      readonly options: readonly BuiltOption[];
+    },
   ) =>
     createRunBuilder('predict')(id, name, variant, {
       ...fields,
       options: fields.options.map((entry) => entry.option),
     }),
   transfer: createStaticBuilder('transfer'),
+  possibilities: createStaticBuilder('possibilities'),
   order: createRunBuilder('order'),
   diagnose: createRunBuilder('diagnose'),
   adversary: createGoalBuilder('adversary'),
@@ -77,8 +80,7 @@ export const ask = {
   challenge,
 };
 
-const createFeedback = (because: string, misconception?: MisconceptionId) =>
-  misconception ? { because, misconception } : { because };
+const createFeedback = (because: string, misconception?: MisconceptionId) => ({ because });
 
 /**
  * Builds an option of a prediction, which is correct if its checks hold. A wrong option names its
@@ -90,8 +92,8 @@ export const option = (id: string, text: string, checks: Authored<Check> | reado
     const base = { id, text, checks: [checks].flat(), ...createFeedback(explanation, misconception) };
     return {
       option: base,
-      rightIf: (difference: string, variant: Variant): BuiltOption => ({
-        option: { ...base, counterfactual: { variant, difference } },
+      rightIf: (difference: string, variant: Variant, changes?: readonly string[]): BuiltOption => ({
+        option: { ...base, counterfactual: { variant, difference, ...(changes && { changes }) } },
       }),
       neverRight: (explanation: string): BuiltOption => ({
         option: { ...base, counterfactual: { none: explanation } },
@@ -113,6 +115,27 @@ export const answer = (id: string, text: string) => ({
     ...createFeedback(explanation, misconception),
   }),
 });
+
+/**
+ * Builds an item of `ask.possibilities`. Its run, if any, is played after the answer, which is yes if the checks hold.
+ * @example possibility('paid', 'Can the card have been charged?', variants.lost, paid(1)).yes('…')
+ */
+export function possibility(
+  id: string,
+  text: string,
+  variant?: Variant,
+  checks?: Authored<Check> | readonly Authored<Check>[],
+) {
+  const createBuilder = (isYes: boolean) => (because: string) => ({
+    id,
+    text,
+    isYes,
+    because,
+    ...(variant && { variant }),
+    ...(checks && { checks: [checks].flat() }),
+  });
+  return { yes: createBuilder(true), no: createBuilder(false) };
+}
 
 const createExhibitBuilder =
   (type: Exhibit['type']) =>

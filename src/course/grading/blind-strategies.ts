@@ -1,7 +1,7 @@
 /** Scores ways of answering multiple-choice questions without understanding them. */
 
 import type { Question } from '../schema/quiz';
-import { type Choices, getChoices } from './choices';
+import { getChoices } from './choices';
 
 export interface BlindScore {
   readonly strategy: string;
@@ -15,8 +15,11 @@ export interface BlindScore {
   readonly solvedIds: readonly string[];
 }
 
-interface Key extends Omit<Choices, 'options'> {
+/** A question's options. Those of possibilities are its items, which are correct if the answer is yes. */
+interface Key {
   readonly options: readonly { readonly text: string; readonly isCorrect: boolean }[];
+  readonly isScale: boolean;
+  readonly isYesOrNo: boolean;
 }
 
 /** Returns the probability of a correct answer, or null if the strategy doesn't apply to the question. */
@@ -33,30 +36,22 @@ function filterByLength({ options }: Key, getExtreme: (...lengths: number[]) => 
   return options.filter(({ text }) => text.length === extreme);
 }
 
-const countWrong = ({ options }: Key): number => options.filter(({ isCorrect }) => !isCorrect).length;
-
-/** The probability that leaving out one of `omitted`, and selecting all others, is correct. */
-const omitOneOf = (key: Key, omitted: Key['options']): number =>
-  countWrong(key) === 1 ? 1 - getCorrectShare(omitted) : 0;
-
 const forSingle =
   (strategy: Strategy): Strategy =>
   (key) =>
-    key.isMultiple ? null : strategy(key);
-const forMultiple =
+    key.isYesOrNo ? null : strategy(key);
+const forYesOrNo =
   (strategy: Strategy): Strategy =>
   (key) =>
-    key.isMultiple ? strategy(key) : null;
+    key.isYesOrNo ? strategy(key) : null;
 const forScale = (getPicks: (options: Key['options']) => Key['options']): Strategy =>
   forSingle(({ isScale, options }) => (isScale ? getCorrectShare(getPicks(options)) : null));
 
 const strategies: Readonly<Record<string, Strategy>> = {
   shortest: forSingle((key) => getCorrectShare(filterByLength(key, Math.min))),
   longest: forSingle((key) => getCorrectShare(filterByLength(key, Math.max))),
-  'select all': forMultiple((key) => Number(countWrong(key) === 0)),
-  // After shuffling, any option is equally likely to be last.
-  'all but the last': forMultiple((key) => omitOneOf(key, key.isScale ? key.options.slice(-1) : key.options)),
-  'all but the longest': forMultiple((key) => omitOneOf(key, filterByLength(key, Math.max))),
+  'always yes': forYesOrNo(({ options }) => getCorrectShare(options)),
+  'always no': forYesOrNo(({ options }) => 1 - getCorrectShare(options)),
   'first on a scale': forScale((options) => options.slice(0, 1)),
   'middle of a scale': forScale((options) =>
     options.slice(Math.floor((options.length - 1) / 2), Math.floor(options.length / 2) + 1),
@@ -64,17 +59,22 @@ const strategies: Readonly<Record<string, Strategy>> = {
   'last on a scale': forScale((options) => options.slice(-1)),
 };
 
-/** A random guess at a multiple-answer question selects any non-empty set of options. */
-const getChance = ({ options, isMultiple }: Key): number =>
-  1 / (isMultiple ? (1 << options.length) - 1 : options.length);
+/** Possibilities are scored item by item. */
+const getChance = ({ options, isYesOrNo }: Key): number => 1 / (isYesOrNo ? 2 : options.length);
 
 function getKey(question: Question): Key | null {
   switch (question.kind) {
     case 'predict':
     case 'transfer':
-    case 'diagnose':
-      return getChoices(question);
-    default:
+      return { ...getChoices(question), isYesOrNo: false };
+    case 'possibilities':
+      return {
+        options: question.items.map(({ text, isYes }) => ({ text, isCorrect: isYes })),
+        isScale: true,
+        isYesOrNo: true,
+      };
+    case 'linearization-points':
+    case 'fill-clocks':
       return null;
   }
 }
@@ -87,13 +87,27 @@ export function scoreBlindStrategies(questions: readonly Question[]): readonly B
       const score = key && strategy(key);
       return key === null || score === null ? [] : [{ id: question.id, score, chance: getChance(key) }];
     });
-    if (results.length === 0) return [];
-    return {
-      strategy: name,
+    return summarizeStrategy(name, results);
+  });
+}
+
+/** How a strategy does on one question, in the units of `BlindScore`. */
+export interface BlindResult {
+  readonly id: string;
+  readonly score: number;
+  readonly chance: number;
+}
+
+/** Returns one score, or none if there are no results. */
+export function summarizeStrategy(strategy: string, results: readonly BlindResult[]): readonly BlindScore[] {
+  if (results.length === 0) return [];
+  return [
+    {
+      strategy,
       questionCount: results.length,
       score: getMean(results.map(({ score }) => score)),
       chance: getMean(results.map(({ chance }) => chance)),
       solvedIds: results.filter(({ score, chance }) => score > chance).map(({ id }) => id),
-    };
-  });
+    },
+  ];
 }

@@ -44,6 +44,8 @@ export type StoryStep = z.infer<typeof storyStep>;
 /** The combined exports of a lesson's data files. */
 export const lessonData = z.strictObject({
   scenario,
+  /** Surplus questions, for the final test and Review. A core lesson has at least one. */
+  reserve: z.optional(quiz),
   claims,
   quiz,
   /** Only for a lesson without a `puzzles.ts`. */

@@ -1,28 +1,43 @@
-/** The schemas of questions. Simulation or a checker decides every answer key, except those of transfer questions. */
+/** The schemas of questions. Simulation or a checker verifies every key, except those about an exhibit. */
 
-import { node, pattern } from '#/engine/scenario/schema/command';
+import { pattern } from '#/engine/scenario/schema/command';
 import { variant } from '#/engine/scenario/schema/scenario';
-import { micros, name, scalar, shortText, z } from '#/engine/scenario/schema/zod';
-import { type MisconceptionId, misconceptionIds } from '../misconceptions';
+import { micros, name, shortText, z } from '#/engine/scenario/schema/zod';
 import { clockNames } from '../question-clocks';
 import { check } from './claim';
-import { modelName, operationNumber, subject } from './history-subject';
+import { operationNumber, subject } from './history-subject';
 
-/** The id of the misconception behind a wrong answer. */
-const misconception = z.enum(misconceptionIds as readonly [MisconceptionId, ...MisconceptionId[]]);
+/** The question's run with one stated change. */
+const changedRun = z.strictObject({
+  variant,
+  /** The change, as a clause that can follow "if": "the request is lost". */
+  difference: shortText,
+  /** Only if `difference` takes several settings: ids of knobs and parameters, `seed`, `rules`, `script` or `workload`. */
+  changes: z.optional(z.array(name)),
+});
+export type ChangedRun = z.infer<typeof changedRun>;
+
+/** Asked after a miss, with the same options. */
+const twin = z.strictObject({
+  ...changedRun.shape,
+  /** Complete in itself, because Review asks it without the original. */
+  question: shortText,
+  /** By default the original's. */
+  pauseBefore: z.optional(pattern),
+  /** The id of the option that is right in the twin's run. It differs from the original's. */
+  key: name,
+  /** Explains the twin's run, after any answer. */
+  because: shortText,
+});
 
 /** A variant in which a wrong answer would be correct, or an explanation of why there is none. */
-const counterfactual = z.union([
-  z.strictObject({ variant, difference: shortText }),
-  z.strictObject({ none: shortText }),
-]);
+const counterfactual = z.union([changedRun, z.strictObject({ none: shortText })]);
 
 const option = z.strictObject({
   id: name,
   text: shortText,
   /** What the option asserts about the run. The option whose checks all hold is correct. */
   checks: z.array(check).check(z.minLength(1)),
-  misconception: z.optional(misconception),
   /** Feedback that explains why the run behaves as it does. */
   because: shortText,
   /** Required for every wrong option, and not allowed for the correct one. */
@@ -43,23 +58,13 @@ const questionFields = {
   reason: shortText,
 };
 
-const runQuestionFields = {
-  ...questionFields,
-  /** The run that the question is about. */
-  variant,
-};
-
 /** Feedback for a specific wrong answer. */
-const feedbackFields = { because: shortText, misconception: z.optional(misconception) };
-
-/** The nodes on each side of a partition. Every node appears exactly once. */
-const sides = z.array(z.array(node).check(z.minLength(1))).check(z.minLength(2), z.maxLength(3));
-export type Sides = readonly (readonly string[])[];
+const feedbackFields = { because: shortText };
 
 /** Set it if the options are amounts in ascending or descending order. Otherwise they are shuffled for each learner. */
 const isScale = z.optional(z.boolean());
 
-/** The material that a transfer question is about. */
+/** The material that a question is about. */
 const exhibit = z.strictObject({
   /** A proposal is prose. The others keep their line breaks, have line numbers and are never translated. */
   type: z.enum(['code', 'config', 'log', 'proposal']),
@@ -74,7 +79,12 @@ export const question = z.discriminatedUnion('kind', [
   /** Predict what the run will do, then watch it. Also used for a lesson's opening prediction. */
   z.strictObject({
     kind: z.literal('predict'),
-    ...runQuestionFields,
+    ...questionFields,
+    variant,
+    /** The deciding event, before which the run waits for the answer. Required, except in a story's prediction. */
+    pauseBefore: z.optional(pattern),
+    /** Required, except in a story's prediction. */
+    twin: z.optional(twin),
     options: z.array(option).check(z.minLength(2)),
     isScale,
   }),
@@ -86,80 +96,41 @@ export const question = z.discriminatedUnion('kind', [
     kind: z.literal('transfer'),
     ...questionFields,
     exhibit,
-    /** If true, the learner must select all correct options. Otherwise exactly one option is correct. */
-    isMultiple: z.optional(z.boolean()),
+    /** Exactly one is correct. */
     options: z
       .array(z.strictObject({ id: name, text: shortText, isCorrect: z.boolean(), ...feedbackFields }))
       .check(z.minLength(3), z.maxLength(6)),
     isScale,
   }),
-  /**
-   * Put events in order. Any order that respects each event's `after` is correct. The wording must rule out
-   * every other order, in every run that it describes.
-   */
+  /** Answer yes or no to one item at a time, about either an `exhibit` or a `variant`. */
   z.strictObject({
-    kind: z.literal('order'),
-    ...runQuestionFields,
-    events: z
+    kind: z.literal('possibilities'),
+    ...questionFields,
+    exhibit: z.optional(exhibit),
+    variant: z.optional(variant),
+    /** Required with `variant`: the run is shown up to this event. */
+    pauseBefore: z.optional(pattern),
+    /** For items with a run but no checks: the answer is yes if this node can't tell that run from the question's. */
+    node: z.optional(name),
+    /** Fields of messages that mean nothing to the node, such as ciphertext. */
+    opaqueFields: z.optional(z.array(name)),
+    /** What the node sees after this time doesn't count. */
+    untilUs: z.optional(micros),
+    items: z
       .array(
         z.strictObject({
           id: name,
+          /** A yes/no question, shown below the situation in `question`. */
           text: shortText,
-          when: pattern,
-          /** The key: ids of the events that must come directly before. Verification compares it with happens-before. */
-          after: z.array(name),
+          isYes: z.boolean(),
+          because: shortText,
+          /** Played after the answer. */
+          variant: z.optional(variant),
+          /** The answer is yes if all of these hold in the item's run. */
+          checks: z.optional(z.array(check).check(z.minLength(1))),
         }),
       )
-      .check(z.minLength(3), z.maxLength(7)),
-  }),
-  /** Mark every candidate that one node can't distinguish from the actual run. */
-  z.strictObject({
-    kind: z.literal('diagnose'),
-    ...runQuestionFields,
-    node: name,
-    /** Fields of messages that mean nothing to the node, such as ciphertext. Runs may differ in them and still look the same. */
-    opaqueFields: z.optional(z.array(name)),
-    /** The moment of the question. What the node sees later doesn't count. */
-    untilUs: z.optional(micros),
-    candidates: z.array(
-      z.strictObject({
-        id: name,
-        text: shortText,
-        /** A run that the text describes. For a possible candidate, the node can't tell it from the actual run. */
-        variant,
-        /** The key. Verification checks it against the simulator. */
-        isPossible: z.boolean(),
-        ...feedbackFields,
-      }),
-    ),
-  }),
-  /** Inject faults in the figure until the run meets the goal. */
-  z.strictObject({
-    kind: z.literal('adversary'),
-    ...runQuestionFields,
-    goal: z.array(check).check(z.minLength(1)),
-    solution: variant,
-    nearMisses: z.array(variant).check(z.minLength(1)),
-  }),
-  /**
-   * Choose the strongest model that the history satisfies, which must be unique. "None of these" is always
-   * offered.
-   */
-  z.strictObject({
-    kind: z.literal('strongest-model'),
-    ...questionFields,
-    subject,
-    options: z
-      .array(
-        z.strictObject({
-          model: modelName,
-          because: z.optional(shortText),
-          misconception: z.optional(misconception),
-        }),
-      )
-      .check(z.minLength(2), z.maxLength(6)),
-    /** The answer, according to the author. Verified, but not used for grading. */
-    expects: z.union([modelName, z.literal('none')]),
+      .check(z.minLength(2), z.maxLength(3)),
   }),
   /**
    * Place a linearization point in each operation's interval, so that all results are valid. An incomplete
@@ -174,43 +145,6 @@ export const question = z.discriminatedUnion('kind', [
     /** Plausible but invalid placements, as orders of operation numbers. Omitted operations never take effect. */
     nearMisses: z
       .array(z.strictObject({ order: z.array(operationNumber), ...feedbackFields }))
-      .check(z.minLength(1)),
-  }),
-  /**
-   * Partition the nodes so that the run meets the goal. Links between sides are cut in both directions.
-   * Verification runs every partition, so there can be at most seven nodes or groups.
-   */
-  z.strictObject({
-    kind: z.literal('place-partition'),
-    ...runQuestionFields,
-    /** The maximum number of sides. */
-    maxSides: z.union([z.literal(2), z.literal(3)]),
-    /** Groups of nodes that stay on the same side, such as a client and its replica. */
-    together: z.optional(z.array(z.array(node).check(z.minLength(2)))),
-    /** When the partition starts. It heals at `until`, or never. */
-    at: micros,
-    until: z.optional(micros),
-    goal: z.array(check).check(z.minLength(1)),
-    /** A label for each check of the goal, in order: "Alice’s write is answered". */
-    labels: z.optional(z.array(shortText)),
-    solution: sides,
-    nearMisses: z.array(z.strictObject({ sides, ...feedbackFields })).check(z.minLength(1)),
-  }),
-  /**
-   * Adjust knobs until the run meets the goal. The checks should trade off against each other: each must fail
-   * for the initial settings or for one of the `nearMisses`, which are plausible wrong settings.
-   */
-  z.strictObject({
-    kind: z.literal('tune'),
-    ...runQuestionFields,
-    /** Ids of the adjustable knobs. */
-    knobs: z.array(name).check(z.minLength(1), z.maxLength(4)),
-    goal: z.array(check).check(z.minLength(1)),
-    /** A label for each check of the goal, in order: "no write is lost". */
-    labels: z.array(shortText),
-    solution: z.record(name, scalar),
-    nearMisses: z
-      .array(z.strictObject({ knobs: z.record(name, scalar), ...feedbackFields }))
       .check(z.minLength(1)),
   }),
   /** Fill in the timestamp of each event. For a wrong row, the feedback names the likely mistake. */
@@ -242,4 +176,5 @@ export const question = z.discriminatedUnion('kind', [
   }),
 ]);
 export type Question = z.infer<typeof question>;
+export type QuestionOf<K extends Question['kind']> = Extract<Question, { kind: K }>;
 export const quiz = z.array(question);

@@ -3,63 +3,40 @@
  * error messages.
  */
 
-import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
+import type { Variant } from '#/engine/scenario/schema/scenario';
 import { canonicalJson } from '#/engine/sim';
-import { createPartitionVariant } from '../grading/place-partition';
-import { createTuneVariant } from '../grading/tune';
 import type { LessonParts } from '../parse-lesson';
-import type { Question, Sides } from '../schema/quiz';
+import type { Question } from '../schema/quiz';
 
 export interface LabeledVariant {
   readonly label: string;
   readonly variant: Variant;
 }
 
-function getQuestionVariants(question: Question, scenario: Scenario): readonly LabeledVariant[] {
-  const withLabel = (suffix: string, variant: Variant): LabeledVariant => ({
-    label: `${question.id}${suffix}`,
-    variant,
-  });
-  if (question.kind === 'fill-clocks' || question.kind === 'transfer') return [];
-  if ('subject' in question) return 'run' in question.subject ? [withLabel('', question.subject.run)] : [];
-  const variants = [withLabel('', question.variant)];
+function getQuestionVariants(question: Question): readonly LabeledVariant[] {
+  const withLabel = (suffix: string, variant: Variant | undefined): LabeledVariant[] =>
+    variant ? [{ label: `${question.id}${suffix}`, variant }] : [];
   switch (question.kind) {
     case 'predict':
-      for (const { id, counterfactual } of question.options) {
-        if (counterfactual && 'variant' in counterfactual)
-          variants.push(withLabel(`, option ${id}`, counterfactual.variant));
-      }
-      return variants;
-    case 'diagnose':
       return [
-        ...variants,
-        ...question.candidates.map(({ id, variant }) => withLabel(`, candidate ${id}`, variant)),
-      ];
-    case 'adversary':
-      variants.push(withLabel(', solution', question.solution));
-      return [
-        ...variants,
-        ...question.nearMisses.map((nearMiss, i) => withLabel(`, near miss ${i + 1}`, nearMiss)),
-      ];
-    case 'place-partition': {
-      const withPartition = (suffix: string, sides: Sides) =>
-        withLabel(suffix, createPartitionVariant(question, scenario, sides));
-      variants.push(withPartition(', solution', question.solution));
-      return [
-        ...variants,
-        ...question.nearMisses.map(({ sides }, i) => withPartition(`, near miss ${i + 1}`, sides)),
-      ];
-    }
-    case 'tune':
-      variants.push(withLabel(', solution', createTuneVariant(question, question.solution)));
-      return [
-        ...variants,
-        ...question.nearMisses.map(({ knobs }, i) =>
-          withLabel(`, near miss ${i + 1}`, createTuneVariant(question, knobs)),
+        ...withLabel('', question.variant),
+        ...question.options.flatMap(({ id, counterfactual }) =>
+          counterfactual && 'variant' in counterfactual
+            ? withLabel(`, option ${id}`, counterfactual.variant)
+            : [],
         ),
+        ...withLabel(', twin', question.twin?.variant),
       ];
-    case 'order':
-      return variants;
+    case 'possibilities':
+      return [
+        ...withLabel('', question.variant),
+        ...question.items.flatMap(({ id, variant }) => withLabel(`, item ${id}`, variant)),
+      ];
+    case 'linearization-points':
+      return 'run' in question.subject ? withLabel('', question.subject.run) : [];
+    case 'transfer':
+    case 'fill-clocks':
+      return [];
   }
 }
 
@@ -86,8 +63,8 @@ function getMainVariants(data: LessonParts): readonly LabeledVariant[] {
     if (claim.kind === 'run' && claim.extraScenario === undefined)
       variants.push({ label: claim.id, variant: claim.variant });
   }
-  for (const question of [data.prediction ?? [], data.quiz].flat()) {
-    variants.push(...getQuestionVariants(question, data.scenario));
+  for (const question of [data.prediction ?? [], data.quiz, data.reserve ?? []].flat()) {
+    variants.push(...getQuestionVariants(question));
   }
   if (data.challenge?.start)
     variants.push({ label: 'the start of the challenge', variant: data.challenge.start });

@@ -9,6 +9,7 @@ import { type LessonParts, parseLesson, parseValidParts } from '../parse-lesson'
 import type { LessonData } from '../schema/lesson';
 import { validateExtraScenarios, validateLesson } from '../validate';
 import { verifyChallenge } from './challenge';
+import { verifyStoryPrediction } from './choice-questions';
 import { verifyClaim } from './claims';
 import { findFirstMatches } from './find-first-matches';
 import { collectVariants, type LabeledVariant, validateEach } from './labeled-variants';
@@ -205,7 +206,7 @@ function verifyContent(
     prediction &&
       verifyItem('prediction', prediction.id, () =>
         prediction.kind === 'predict'
-          ? verifyQuestion(runner, prediction, allVariants)
+          ? verifyStoryPrediction(runner, prediction, allVariants)
           : failed(`The prediction must be of kind predict, not ${prediction.kind}.`),
       ),
     story && verifyItem('story', 'steps', () => verifyStory(runner, story)),
@@ -215,7 +216,7 @@ function verifyContent(
       verifyItem('picture', name, () => verifyPicture(definition, runner, extraRunners)),
     ),
     ...data.claims.map((claim) => verifyItem('claim', claim.id, () => verifyClaim(getRunner(claim), claim))),
-    ...data.quiz.map((question) =>
+    ...[...data.quiz, ...(data.reserve ?? [])].map((question) =>
       verifyItem('quiz', question.id, () => verifyQuestion(getRunner(question), question, allVariants)),
     ),
     challenge &&

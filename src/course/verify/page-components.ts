@@ -50,7 +50,7 @@ export function verifyPage(
         `Line ${line}: there is no <${component}>.${formatSuggestion(component, componentNames)}`,
     );
   errors.push(...validatePictureUsages(usages, pictures), ...validateNarration(data));
-  for (const { id, section } of [data.prediction ?? [], data.quiz].flat()) {
+  for (const { id, section } of [data.prediction ?? [], data.quiz, data.reserve ?? []].flat()) {
     if (!sections.includes(section))
       errors.push(
         `Question ${id} links to "${section}", which is not a heading.${formatSuggestion(section, sections)}`,
