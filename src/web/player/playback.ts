@@ -34,6 +34,8 @@ export class Playback {
   private readonly seekLoop: FrameLoop;
   private seekBudget = new EventBudget();
   private isVisible = true;
+  /** Multiplies the chosen speed. See `limitDuration`. */
+  private speedup = 1;
   /** True while the user drags the playhead. */
   private isDragging = false;
 
@@ -77,6 +79,11 @@ export class Playback {
 
   setSpeed(speed: number): void {
     this.store.update({ speed: Math.max(0, Math.min(SPEEDS.length - 1, speed)) });
+  }
+
+  limitDuration(maxMs: number): void {
+    const { timeScale } = this.preview;
+    this.speedup = Math.max(1, (timeScale.lengthMs - timeScale.msAt(this.cursor.time)) / maxMs);
   }
 
   setVisible(isVisible: boolean): void {
@@ -165,7 +172,7 @@ export class Playback {
     const { timeScale } = this.preview;
     const { speed } = this.store.state;
     const nowMs = timeScale.msAt(this.cursor.time);
-    const targetMs = nowMs + elapsedMs * (SPEEDS[speed]?.factor ?? 1);
+    const targetMs = nowMs + elapsedMs * this.speedup * (SPEEDS[speed]?.factor ?? 1);
     // Rounding could otherwise move the cursor back across the event at which it stands.
     const target = Math.max(this.cursor.time, timeScale.timeAt(targetMs));
     recording.advance(target, MAX_EVENTS_PER_FRAME);

@@ -190,6 +190,8 @@ export class Player {
   };
   /** @param speed An index into `speeds`. */
   setSpeed = (speed: number) => this.playback.setSpeed(speed);
+  /** Speeds playback up, if the rest of the run would otherwise take longer than this. */
+  limitDuration = (maxMs: number) => this.playback.limitDuration(maxMs);
   /** An invisible run requests no frames, and resumes where it was. */
   setVisible = (isVisible: boolean) => this.playback.setVisible(isVisible);
   /** A distant target takes several frames; see `PlayerState.seekTarget`. Follow a drag with `endSeek`. */

@@ -1,4 +1,4 @@
-/** The layout of every puzzle. It is as high as the viewport, less the CSS variable `--panel-offset`. */
+/** The layout of every puzzle and question. It is as high as the viewport, less the CSS variable `--panel-offset`. */
 
 import { type ReactNode, type RefObject, useEffect, useRef } from 'react';
 import { CheckIcon, CloseIcon, cx } from '#/web/ui';
@@ -11,9 +11,13 @@ export interface PanelProps {
   title: string;
   /** Wraps the title in a heading. Defaults to an `h3`. */
   renderTitle?: ((title: string) => ReactNode) | undefined;
+  /** A quiet button beside the title, where a row of `tools` would take too much room. */
+  titleTool?: ReactNode;
   rules?: ReactNode;
   /** Gets all the room that is left. */
   stage: ReactNode;
+  /** Set if the stage is text, which keeps its own height instead of being scaled. */
+  isExhibit?: boolean | undefined;
   /** Announced when it changes. Three lines are reserved for it, unless it is null. */
   feedback: ReactNode;
   tone?: PanelTone | undefined;
@@ -45,17 +49,19 @@ function useKeptFocus(ref: RefObject<HTMLElement | null>): void {
   }, [ref]);
 }
 
-export function Panel({ title, renderTitle, rules, stage, feedback, tone, controls, tools }: PanelProps) {
+export function Panel(props: PanelProps) {
+  const { title, renderTitle, titleTool, rules, stage, isExhibit, feedback, tone, controls, tools } = props;
   const ref = useRef<HTMLDivElement>(null);
   useKeptFocus(ref);
   return (
     <div ref={ref} className={styles.container} data-part="panel" data-tone={tone}>
-      <div className={styles.panel}>
+      <div className={cx(styles.panel, isExhibit && styles.withExhibit)}>
         <div className={styles.intro}>
           {renderTitle ? renderTitle(title) : <h3>{title}</h3>}
+          {titleTool && <div className={styles.titleTool}>{titleTool}</div>}
           {rules && <div className={styles.rules}>{rules}</div>}
         </div>
-        <div className={styles.stage} tabIndex={-1} data-keeps-focus>
+        <div className={isExhibit ? styles.exhibit : styles.stage} tabIndex={-1} data-keeps-focus>
           {stage}
         </div>
         <div className={styles.response} tabIndex={-1} data-keeps-focus>

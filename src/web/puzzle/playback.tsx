@@ -3,6 +3,7 @@
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { describeOutcome } from '#/course/puzzles/describe-play';
 import type { Play } from '#/course/puzzles/play';
+import { useCursorSelector } from '#/web/figure/cursor-hooks';
 import { useReducedMotion } from '#/web/figure/use-reduced-motion';
 import type { Player } from '#/web/player';
 import { BackIcon, IconButton, PauseIcon, PlayIcon, ResetIcon, StepIcon } from '#/web/ui';
@@ -74,6 +75,24 @@ export function useTimedPlayback(player: Player | null): Playback | null {
   if (!player) return null;
   const { toggle, step, stepBack } = player;
   return { state, toggle, step, stepBack, skip: () => player.seek(player.timeLimit()) };
+}
+
+const PROGRESS_STEPS = 25;
+
+export function RunProgress() {
+  const value = useCursorSelector((run) => {
+    const scale = run.timeScale();
+    return Math.round((PROGRESS_STEPS * scale.msAt(run.now())) / scale.lengthMs);
+  });
+  return (
+    <progress
+      className={styles.progress}
+      value={value}
+      max={PROGRESS_STEPS}
+      aria-hidden="true"
+      tabIndex={-1}
+    />
+  );
 }
 
 const TOGGLES = {

@@ -6,16 +6,12 @@ import { describeOutcome } from '#/course/puzzles/describe-play';
 import type { Play } from '#/course/puzzles/play';
 import { getTrialResults, type LoadedPuzzle } from '#/course/puzzles/solution';
 import type { DefendPuzzle, Trial } from '#/course/schema/puzzle';
-import { useCursorSelector } from '#/web/figure/cursor-hooks';
 import { RunProvider } from '#/web/figure/run';
 import { Stage } from '#/web/figure/stage/Stage';
 import { animationTicker, Player } from '#/web/player';
 import { attachUnits } from '#/web/ui';
 import { PlayStage } from './PlayStage';
-import styles from './Puzzle.module.css';
-import { useMovePlayback, useTimedPlayback } from './playback';
-
-const PROGRESS_STEPS = 25;
+import { RunProgress, useMovePlayback, useTimedPlayback } from './playback';
 
 /** Returns the attack on a design. If none succeeds, it is the one on another design that gets furthest here. */
 function findAttack(
@@ -30,22 +26,6 @@ function findAttack(
   return listDesigns(puzzle)
     .map((other) => (getMoves(other) ?? []).reduce((play, id) => play.tryReplay([id]) ?? play, start))
     .reduce((longest, play) => (play.moves.length >= longest.moves.length ? play : longest));
-}
-
-function DayProgress() {
-  const value = useCursorSelector((run) => {
-    const scale = run.timeScale();
-    return Math.round((PROGRESS_STEPS * scale.msAt(run.now())) / scale.lengthMs);
-  });
-  return (
-    <progress
-      className={styles.progress}
-      value={value}
-      max={PROGRESS_STEPS}
-      aria-hidden="true"
-      tabIndex={-1}
-    />
-  );
 }
 
 /**
@@ -89,7 +69,7 @@ export function useTrial(
     caption: (
       <RunProvider value={player}>
         <p>{trial.title}…</p>
-        <DayProgress />
+        <RunProgress />
       </RunProvider>
     ),
     stage: (

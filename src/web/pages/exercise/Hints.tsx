@@ -1,7 +1,7 @@
 /** An exercise's hints, one at a time, and its reference solution. */
 
 import { useState } from 'react';
-import { InlineCode } from '#/web/pages/lesson/questions/InlineCode';
+import { InlineCode } from '#/web/question/InlineCode';
 import { type ExerciseProgress, getProgressStore } from '#/web/progress';
 import { Button, ButtonRow, Disclosure } from '#/web/ui';
 import { CodeEditor } from './CodeEditor';

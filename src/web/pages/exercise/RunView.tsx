@@ -4,7 +4,7 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import type { ExerciseRun } from '#/course/exercises/exercise-run';
 import { formatCount } from '#/engine/text';
 import { Figure, useStateOfRun } from '#/web/figure';
-import { InlineCode } from '#/web/pages/lesson/questions/InlineCode';
+import { InlineCode } from '#/web/question/InlineCode';
 import type { Player } from '#/web/player';
 import { Button, ChevronLeftIcon, CrashIcon, Notice } from '#/web/ui';
 import { runCode } from '#/web/workers/exercise-client';

@@ -12,7 +12,7 @@ import {
   NODE_API,
 } from '#/course/exercises/node-api';
 import { getProperties, NO_ERRORS } from '#/course/exercises/properties';
-import { InlineCode } from '#/web/pages/lesson/questions/InlineCode';
+import { InlineCode } from '#/web/question/InlineCode';
 import { Kbd } from '#/web/ui';
 import styles from './Exercise.module.css';
 

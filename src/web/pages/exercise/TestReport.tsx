@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { NO_ERRORS } from '#/course/exercises/properties';
 import type { TestProgress, TestResult } from '#/course/exercises/test-program';
 import { formatDuration, groupDigits } from '#/engine/text';
-import { InlineCode } from '#/web/pages/lesson/questions/InlineCode';
+import { InlineCode } from '#/web/question/InlineCode';
 import { Link } from '#/web/router';
 import { ArrowRightIcon, CheckIcon, CloseIcon } from '#/web/ui';
 import { CostComparison } from './CostComparison';

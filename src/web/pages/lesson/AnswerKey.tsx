@@ -10,7 +10,7 @@ import type { Question } from '#/course/schema/quiz';
 import { loadPuzzles } from '#/web/pages/puzzles/load-puzzles';
 import { useLesson } from './LessonContext';
 import styles from './LessonFooter.module.css';
-import { InlineCode } from './questions/InlineCode';
+import { InlineCode } from '#/web/question/InlineCode';
 
 /** Returns the right answer in the words of the printed question. */
 function describeAnswer(question: Question, formatSetting: (id: string, value: unknown) => string): string {

@@ -3,7 +3,7 @@
 import { parts } from 'virtual:lessons';
 import { useState } from 'react';
 import type { ListedLesson } from '#/web/pages/lesson/lesson-module';
-import { shuffle } from '#/web/pages/lesson/questions/shuffle';
+import { shuffle } from '#/web/question/shuffle';
 import { type Progress, useAllProgress } from '#/web/progress';
 import { Link } from '#/web/router';
 import { Button, Select } from '#/web/ui';

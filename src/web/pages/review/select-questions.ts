@@ -1,6 +1,6 @@
 /** Chooses the questions of a test or a review. */
 
-import { shuffle } from '#/web/pages/lesson/questions/shuffle';
+import { shuffle } from '#/web/question/shuffle';
 import type { Progress } from '#/web/progress';
 import type { PracticeItem } from './practice-item';
 import { countReviewsLeft, getSchedule, toDay } from './review-schedule';

@@ -4,7 +4,7 @@ import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import type { DebugStep, DebugTrace } from '#/course/exercises/debugger/debug-trace';
 import type { Exercise } from '#/course/exercises/exercise';
 import { formatTime } from '#/web/figure';
-import { InlineCode } from '#/web/pages/lesson/questions/InlineCode';
+import { InlineCode } from '#/web/question/InlineCode';
 import {
   BackIcon,
   Button,

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'rea
 import type { DebugStep, DebugTrace } from '#/course/exercises/debugger/debug-trace';
 import type { Exercise } from '#/course/exercises/exercise';
 import { formatTime } from '#/web/figure';
-import { InlineCode } from '#/web/pages/lesson/questions/InlineCode';
+import { InlineCode } from '#/web/question/InlineCode';
 import { cx, getPanelProps, Tabs } from '#/web/ui';
 import { ComparisonTables } from './ComparisonTables';
 import styles from './Debugger.module.css';

@@ -2,7 +2,7 @@
 
 import type { MisconceptionId } from '#/course/misconceptions';
 import { clientLazy } from '#/web/figure';
-import { InlineCode } from './InlineCode';
+import { InlineCode } from '#/web/question/InlineCode';
 
 const lazyMisconception = clientLazy<{ id: MisconceptionId }>(() =>
   import('./MisconceptionNote').then((m) => m.MisconceptionNote),

@@ -7,8 +7,8 @@ import { useFocusWhen } from '../use-focus-when';
 import { ConfidenceButtons } from './answer-controls';
 import card from './Card.module.css';
 import { ChoiceInput, GradedChoices } from './choice-lists';
-import { ExhibitView } from './ExhibitView';
-import { InlineCode } from './InlineCode';
+import { ExhibitView } from '#/web/question/ExhibitView';
+import { InlineCode } from '#/web/question/InlineCode';
 import { Verdict } from './Verdict';
 
 interface PracticeCardProps {

@@ -4,7 +4,7 @@ import { capitalize } from '#/engine/text';
 import { type Confidence, confidences } from '#/web/progress/answer';
 import { Button, ButtonRow, cx } from '#/web/ui';
 import styles from './Card.module.css';
-import { InlineCode } from './InlineCode';
+import { InlineCode } from '#/web/question/InlineCode';
 
 export interface HintsProps {
   hints: readonly string[];

@@ -4,8 +4,8 @@ import { type Choice, type ChoiceQuestion, getChoices } from '#/course/grading/c
 import { CheckboxGroup, cx, RadioGroup } from '#/web/ui';
 import styles from './choice-lists.module.css';
 import { Explanation } from './Explanation';
-import { InlineCode } from './InlineCode';
-import { shuffle, useShuffleSeed } from './shuffle';
+import { InlineCode } from '#/web/question/InlineCode';
+import { shuffle, useShuffleSeed } from '#/web/question/shuffle';
 
 export function useOptions(
   question: ChoiceQuestion,

@@ -5,7 +5,7 @@ import { type ChoiceQuestion, getChoices, gradeChoices } from '#/course/grading/
 import { gradeOrder } from '#/course/grading/order';
 import type { Question } from '#/course/schema/quiz';
 import type { Answer, Attempt } from '#/web/progress/answer';
-import { shuffle } from './shuffle';
+import { shuffle } from '#/web/question/shuffle';
 
 /** Returns the selected options of a multiple-choice answer, or null for other kinds. */
 export function getSelectedIds(answer: Answer): readonly string[] | null {

@@ -1,10 +1,12 @@
-/** Shows the code, configuration, log or proposal that a transfer question is about. */
+/** Shows the code, configuration, log or proposal that a question is about. */
 
 import type { Exhibit } from '#/course/schema/quiz';
 import styles from './ExhibitView.module.css';
 import { InlineCode } from './InlineCode';
 
 const MAX_DEPTH = 3;
+/** A listing with a longer line gets a smaller font on a phone. */
+const MAX_NARROW_COLUMNS = 42;
 
 /** Returns a line's indentation in steps of two spaces. */
 const getDepth = (line: string): number =>
@@ -24,7 +26,11 @@ export function ExhibitView({ exhibit: { type, caption, text } }: { exhibit: Exh
           ))}
         </blockquote>
       ) : (
-        <pre className={styles.listing} translate="no">
+        <pre
+          className={styles.listing}
+          translate="no"
+          data-wide={lines.some(({ line }) => line.length > MAX_NARROW_COLUMNS)}
+        >
           {lines.map(({ line, number }) => (
             <span key={number} className={styles.line} data-number={number} data-depth={getDepth(line)}>
               {`${line}\n`}

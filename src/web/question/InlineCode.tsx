@@ -1,8 +1,10 @@
+import { attachUnits } from '#/web/ui';
+
 /** Renders a text in which backticks mark inline code. */
 export function InlineCode({ text }: { text: string }) {
   return text.split('`').map((part, i) =>
     i % 2 === 0 ? (
-      part
+      attachUnits(part)
     ) : (
       // biome-ignore lint/suspicious/noArrayIndexKey: the parts are never reordered.
       <code key={i} translate="no">

@@ -1,0 +1,182 @@
+/** The panel of the questions that are answered by choosing an option. */
+
+import type { ReactNode } from 'react';
+import { type Attempt, getQuestionState } from '#/course/grading/question-state';
+import { RunProvider } from '#/web/figure/run';
+import { Stage } from '#/web/figure/stage/Stage';
+import { Panel, type PanelProps, Verdict } from '#/web/puzzle/Panel';
+import { PlaybackButtons, RunProgress } from '#/web/puzzle/playback';
+import { Button, PlayIcon, VisuallyHidden } from '#/web/ui';
+import { ExhibitView } from './ExhibitView';
+import { InlineCode } from './InlineCode';
+import { OptionButtons } from './OptionButtons';
+import styles from './Question.module.css';
+import { type ChoicePanelProps, type ChoiceState, useChoiceQuestion } from './use-choice-question';
+
+type Content = Pick<PanelProps, 'titleTool' | 'feedback' | 'tone' | 'controls'>;
+
+const getChosenText = ({ prompt, response }: Attempt): string =>
+  prompt.options.find(({ id }) => id === response)?.text ?? response;
+
+/** Returns the text of the option that would have been right instead of the last response. */
+function findKeyText({ attempts, prompt }: ChoiceState, { question }: ChoicePanelProps): string | undefined {
+  const earlier = attempts.slice(0, -1).map(({ response }) => response);
+  return prompt.options.find(
+    ({ id }) => getQuestionState(question, [...earlier, id]).attempts.at(-1)?.isCorrect,
+  )?.text;
+}
+
+const toSentence = (text: string): string => (/[.?!]”?$/.test(text) ? text : `${text}.`);
+
+function Line({ label, text }: { label: ReactNode; text: string }) {
+  return (
+    <p>
+      <strong>{label}</strong> <InlineCode text={text} />
+    </p>
+  );
+}
+
+/** A possibility stands next to its Yes and No, and stays there with the result. */
+function renderItem({ prompt }: ChoiceState, { question }: ChoicePanelProps): ReactNode {
+  if (question.kind !== 'possibilities') return null;
+  const number = question.items.findIndex(({ id }) => id === prompt.id) + 1;
+  return (
+    <p>
+      <span className={styles.muted}>{`${number} of ${question.items.length}: `}</span>
+      <strong>
+        <InlineCode text={prompt.text} />
+      </strong>
+    </p>
+  );
+}
+
+function renderPrompt(state: ChoiceState, props: ChoicePanelProps): Content {
+  const { prompt, miss, hint, hasOtherHint, showHint, respond } = state;
+  const item = renderItem(state, props);
+  const hasFeedback = Boolean(item || miss || hint || prompt.change);
+  return {
+    tone: miss && 'failure',
+    titleTool: (
+      <Button variant="quiet" unavailable={!hasOtherHint} onClick={showHint}>
+        Hint
+      </Button>
+    ),
+    feedback: hasFeedback ? (
+      <>
+        {item}
+        {prompt.change && (
+          <>
+            <Line label="One change:" text={`${prompt.change}.`} />
+            <VisuallyHidden>{prompt.text}</VisuallyHidden>
+          </>
+        )}
+        {miss && <Line label={<Verdict tone="failure">Not quite.</Verdict>} text={miss.feedback} />}
+        {hint && <Line label="Hint:" text={hint} />}
+      </>
+    ) : null,
+    controls: (
+      <OptionButtons
+        prompt={prompt}
+        shuffleScope={`${props.lesson.slug}/${props.question.id}`}
+        onChoose={respond}
+      />
+    ),
+  };
+}
+
+function renderExplanation(result: Attempt, state: ChoiceState, props: ChoicePanelProps): ReactNode {
+  const { question, sectionUrl } = props;
+  const key = toSentence(findKeyText(state, props) ?? '');
+  return (
+    <>
+      {result.isCorrect ? (
+        <Line label={<Verdict tone="success">Right:</Verdict>} text={key} />
+      ) : (
+        <Line label={<Verdict tone="failure">Not quite.</Verdict>} text={`The answer is: ${key}`} />
+      )}
+      <p>
+        <InlineCode text={result.feedback} />
+      </p>
+      {state.isFinished && (
+        <p>
+          <strong>Remember:</strong> <InlineCode text={question.reason} />{' '}
+          {sectionUrl && !state.isFirstAttemptCorrect && <a href={sectionUrl}>Reread the section</a>}
+        </p>
+      )}
+    </>
+  );
+}
+
+function renderResult(result: Attempt, state: ChoiceState, props: ChoicePanelProps): Content {
+  const { playback, rightIf, isFinished, setPhase } = state;
+  const isRunning = playback !== null && playback.state !== 'ended';
+  const hasVerdict = !isRunning && !rightIf;
+  const tone = result.isCorrect ? 'success' : 'failure';
+  const nextLabel = props.question.kind === 'predict' ? 'Try a similar case' : 'Next case';
+  return {
+    tone: hasVerdict ? tone : undefined,
+    feedback: (
+      <>
+        {renderItem(state, props)}
+        {hasVerdict ? (
+          renderExplanation(result, state, props)
+        ) : (
+          <Line label="Your answer:" text={getChosenText(result)} />
+        )}
+        {rightIf && <Line label="You’d be right if" text={`${rightIf.difference}.`} />}
+        {isRunning && <RunProgress />}
+      </>
+    ),
+    controls: (
+      <>
+        {result.rightIf && !isRunning && (
+          <Button
+            className={styles.otherRun}
+            icon={<PlayIcon />}
+            data-part="right-if"
+            onClick={() => setPhase(rightIf ? 'restored' : 'right-if')}
+          >
+            {rightIf ? 'Back to what happened' : 'You’d be right if…'}
+          </Button>
+        )}
+        {playback && <PlaybackButtons playback={playback} />}
+        {!playback && result.variant && <Button onClick={() => setPhase('answered')}>Replay</Button>}
+        {isFinished && !isRunning ? (
+          props.next
+        ) : (
+          <Button
+            key={String(isRunning)}
+            variant={isRunning ? 'plain' : 'primary'}
+            data-part="go-on"
+            onClick={isRunning ? playback.skip : () => setPhase('asking')}
+          >
+            {isRunning ? 'Skip to the result' : nextLabel}
+          </Button>
+        )}
+      </>
+    ),
+  };
+}
+
+export function ChoicePanel(props: ChoicePanelProps) {
+  const { question, renderTitle } = props;
+  const state = useChoiceQuestion(props);
+  const { player, prompt, result } = state;
+  const exhibit = player || question.kind === 'predict' ? undefined : question.exhibit;
+  return (
+    <RunProvider value={player}>
+      <Panel
+        title={question.name}
+        renderTitle={renderTitle}
+        rules={
+          <p className={styles.question}>
+            <InlineCode text={question.kind === 'possibilities' ? question.question : prompt.text} />
+          </p>
+        }
+        stage={exhibit ? <ExhibitView exhibit={exhibit} /> : <Stage />}
+        isExhibit={exhibit !== undefined}
+        {...(result ? renderResult(result, state, props) : renderPrompt(state, props))}
+      />
+    </RunProvider>
+  );
+}

@@ -1,0 +1,16 @@
+import type { ReactElement } from 'react';
+import { ChoicePanel } from './ChoicePanel';
+import type { QuestionPanelProps } from './question-panel-props';
+
+export function QuestionPanel({ question, ...props }: QuestionPanelProps): ReactElement | null {
+  const key = `${props.lesson.slug}/${question.id}`;
+  switch (question.kind) {
+    case 'predict':
+    case 'transfer':
+    case 'possibilities':
+      return <ChoicePanel key={key} question={question} {...props} />;
+    case 'linearization-points':
+    case 'fill-clocks':
+      return null;
+  }
+}
