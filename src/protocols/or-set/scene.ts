@@ -1,9 +1,9 @@
 /** The scene of a list on two phones: each phone's items, its tombstones, and what its last merge did. */
 
-import type { Mark, Scene, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
-import type { NodeView } from '#/engine/sim';
+import type { NodeView, View } from '#/engine/sim';
 import { formatCount, formatList } from '#/engine/text';
 import { findUnshared } from '../register/edit-specs';
 import { drawList, formatClock, formatItems, placePhones, type Row } from '../register/scenes/phones';
@@ -94,6 +94,26 @@ function drawPhone(run: SceneRun, phone: NodeView): Mark[] {
   });
 }
 
+function describeEvent({ trigger, before, after, getName }: SceneEvent): string | null {
+  const name = getName(trigger.node as string);
+  if (trigger.type === 'invoked')
+    return `${name} ${trigger.f === 'add' ? 'adds' : 'deletes'} ${trigger.value}, and the phone sends its whole list.`;
+  if (trigger.type !== 'delivered') return null;
+  const read = ({ nodes }: View) =>
+    getPayload(getNodeDisk(nodes.find(({ id }) => id === trigger.to) as NodeView));
+  const [old, merged] = [read(before), read(after)];
+  const { body } = asMessage<ListMessages>(trigger);
+  const subtract = (a: Payload, b: Payload) => getItems(a).filter((item) => !getItems(b).includes(item));
+  const changes = [
+    ...subtract(merged, old).map((item) => `adds ${item}`),
+    ...subtract(old, merged).map((item) => `deletes ${item}`),
+    ...subtract(body, merged).map((item) => `ignores the deleted ${item}`),
+  ];
+  if (merged.removed.length < body.removed.length)
+    changes.push(`forgets the tombstone, because ${getName(trigger.from)} is up to date`);
+  return `${name}’s phone ${changes.length > 0 ? formatList(changes) : 'keeps the same items'}.`;
+}
+
 /** Expects the phones kim and sam. */
 export const listScene: Scene = {
   place: (pick) => placePhones(pick, 'kim', 'sam'),
@@ -105,6 +125,8 @@ export const listScene: Scene = {
     const text = formatUpdate(params.merge, body);
     return { text: text.length > MAX_UPDATE_LENGTH ? 'list' : text, tone: 'stored', look: 'solid' };
   },
+
+  describeEvent,
 
   summarize({ view, history }) {
     const [undone, { lost }] = [findResurrections(history).size, findAnomalies(view, history.operations)];

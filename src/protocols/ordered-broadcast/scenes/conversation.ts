@@ -6,6 +6,7 @@ import type { NodeView } from '#/engine/sim';
 import { findMissingAuthor, getHeldPosts, getNodePosts, isTypingReply } from '../posts';
 import { findDeletions, findMisorderings, findMissingPosts, findReleases, getScreenHistory } from '../spec';
 import type { BroadcastMessages, Post } from '../types';
+import { describeScreenEvent } from './describe-event';
 import { CHAT_ROWS, layOutChat, placePhones } from './phone';
 
 /** Returns where a post waits: outside the phone, clear of its chat. */
@@ -99,6 +100,8 @@ export const conversationScene: Scene = {
     const { kind, body } = asMessage<BroadcastMessages>(message);
     return kind === 'post' ? { text: body.text, tone: 'stored', size: 16 } : null;
   },
+
+  describeEvent: (event) => describeScreenEvent(event, (name) => `${name}’s phone`),
 
   summarize({ history, view }) {
     if (findDeletions(history).length > 0) return 'table deleted';

@@ -8,6 +8,7 @@ import { findMissingCause, findOrderConflict, findStaleRead, getReads } from '..
 import { formatPost, getCoordinator, getHeldPosts, getNodePosts } from '../posts';
 import { findMissingPosts, findSlowest } from '../spec';
 import type { BroadcastMessages } from '../types';
+import { describeScreenEvent } from './describe-event';
 import { CHAT_ROWS, layOutChat, placePhones } from './phone';
 
 const AGREEMENT = 'OK.';
@@ -179,6 +180,8 @@ export const dinnerScene: Scene = {
       return true;
     });
   },
+
+  describeEvent: (event) => describeScreenEvent(event, (name) => `${name}’s server`),
 
   summarize({ history: { operations, requests } }) {
     const anomalies = formatCount(

@@ -7,6 +7,7 @@ import { formatDuration } from '#/engine/text';
 import { formatPost, getCoordinator, getHeldPosts, getNodePosts } from '../posts';
 import { findMissingPosts, getScreenHistory } from '../spec';
 import type { BroadcastMessages } from '../types';
+import { describeScreenEvent } from './describe-event';
 
 const PLAYERS: Readonly<Record<string, string>> = { Oslo: 'Ann', Lisbon: 'Ben' };
 
@@ -91,6 +92,8 @@ export const quizScene: Scene = {
     if (kind !== 'post') return null;
     return { text: formatPost(body), tone: 'stored', look: 'solid', size: 20 };
   },
+
+  describeEvent: (event) => describeScreenEvent(event, (name) => name),
 
   summarize({ history, view }) {
     const winners = [...new Set(getScreenHistory(history).map(({ value }) => value[0]))];

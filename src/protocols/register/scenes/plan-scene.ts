@@ -1,15 +1,16 @@
 /** The scene of a dinner plan on three phones: each phone's dishes with their versions, and how it compared them. */
 
-import type { Mark, NodePlace, Point, Scene, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, NodePlace, Point, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getRoleNodes } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
-import { formatCount } from '#/engine/text';
+import { formatCount, formatList } from '#/engine/text';
 import { type Cell, getLatestVersion, isEqual, mergeLatest } from '../cell';
 import { formatStamp } from '../describe';
 import { findLostPlans, findUnshared, getEdits } from '../edit-specs';
 import { getCopies, getOwner, getOwnerName } from '../spec-facts';
 import { getCells, getCellWrites } from '../stored-cells';
 import type { RegisterMessages } from '../types';
+import { getCopyChange } from './events';
 import { findLastMerge } from './find-last-merge';
 import { getFood, type Row } from './phones';
 
@@ -119,6 +120,28 @@ function drawPhone(run: SceneRun, phone: NodeView, initial: string): Mark[] {
   return [...marks, { type: 'token', node, ...place, text, size: pick(17, 14) }];
 }
 
+const getPlans = ({ versions }: Cell) =>
+  versions.flatMap(({ writer, value }) => (writer ? String(value) : []));
+
+function describeEvent(event: SceneEvent, initial: string): string | null {
+  const { trigger, getName } = event;
+  if (trigger.type !== 'delivered') return null;
+  const { kind, body } = asMessage<RegisterMessages>(trigger);
+  const phone = getName(trigger.to);
+  const [before, after] = getCopyChange(event, initial);
+  const plans = getPlans(after);
+  if ('f' in body) return `${phone} saves ${formatList(plans)} with the version ${formatStamp(after)}.`;
+  if (kind !== 'replicate' || !body.cell.vector) return null;
+  const stamp = formatStamp(body.cell);
+  if (isEqual(before, after)) return `${phone} changes nothing: its version already includes ${stamp}.`;
+  const replaced = getPlans(before).filter((plan) => !plans.includes(plan));
+  if (replaced.length > 0)
+    return `${phone} drops ${formatList(replaced)}, which the new version ${stamp} replaces.`;
+  return plans.length > 1
+    ? `${phone} keeps ${formatList(plans)}: no version includes another.`
+    : `${phone} now shows ${formatList(plans)}.`;
+}
+
 /** Expects the phones A, B and C. */
 export const createPlanScene = (initial: string): Scene => ({
   place(pick) {
@@ -145,6 +168,8 @@ export const createPlanScene = (initial: string): Scene => ({
           size: 17,
         };
   },
+
+  describeEvent: (event) => describeEvent(event, initial),
 
   summarize({ history }) {
     const copies = getCopies(history, initial).map(({ values }) => values.map(String));

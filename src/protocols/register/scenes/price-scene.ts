@@ -1,9 +1,10 @@
 /** The scene of a price in three cities: each replica's copy and quorum, and what the person beside it got. */
 
-import type { Mark, NodePlace, Point, Scene, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, NodePlace, Point, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
 import { getRoleNodes } from '#/engine/contracts/selectors';
 import type { Json, NodeView } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
+import { readCell } from '../cell';
 import { getOwner } from '../spec-facts';
 import {
   describeWait,
@@ -14,6 +15,7 @@ import {
   type Phrase,
   summarizeTrouble,
 } from './calls';
+import { getCopyChange } from './events';
 
 type Bubble = Pick<Extract<Mark, { type: 'token' }>, 'at' | 'align' | 'tail'>;
 
@@ -65,6 +67,29 @@ function drawReplica(run: SceneRun, replica: NodeView, initial: Json): Mark[] {
     : marks;
 }
 
+function describeEvent(event: SceneEvent, initial: Json): string | null {
+  const { trigger, entries, getName } = event;
+  if (trigger.type !== 'delivered') return null;
+  const [sender, receiver] = [trigger.from, trigger.to].map(getName);
+  const completed = entries.find((entry) => entry.type === 'completed');
+  if (completed?.type === 'completed' && completed.outcome === 'ok')
+    return trigger.to === 'leo'
+      ? `${receiver} hears “saved”.`
+      : `${receiver} gets ${formatShort(completed.observation.value ?? null)}.`;
+  const [, copy] = getCopyChange(event, initial);
+  const price = formatShort(readCell(copy));
+  switch (trigger.kind) {
+    case 'read':
+      return `${sender} asks ${receiver}, whose copy says ${price}.`;
+    case 'store':
+      return `${receiver} stores ${price}.`;
+    case 'query':
+      return `${receiver} answers ${sender}: “My copy says ${price}.”`;
+    default:
+      return null;
+  }
+}
+
 /** Expects the replicas york, dublin and singapore, which host Ann, Bob and Leo. */
 export const createPriceScene = (initial: Json): Scene => ({
   place(pick) {
@@ -92,6 +117,8 @@ export const createPriceScene = (initial: Json): Scene => ({
     if (message.kind === 'stored' && run.params.writeQuorum === 1) return null;
     return message.kind === 'query' ? { text: 'price?' } : drawRegisterMessage(message, run);
   },
+
+  describeEvent: (event) => describeEvent(event, initial),
 
   summarize(run) {
     const write = run.history.operations.find(({ f, outcome }) => f === 'write' && outcome === 'ok');
