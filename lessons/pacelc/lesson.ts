@@ -4,7 +4,6 @@ import {
   defineStory,
   exhibit,
   ms,
-  nearMiss,
   numbers,
   option,
   run,
@@ -187,30 +186,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** A quorum is whichever replicas answer first, so a delay decides who is left out. */
-export const challenge = ask.challenge('luck', 'An old price for Bob only', {
-  goal: 'W is 2 and R is 1, and by luck both customers see $12. Dublin is nearer to Leo than New York is. With a single delay, make Bob in Dublin see the old price after “saved”, while Ann sees the new one.',
-  explanation:
-    'New York answered before Dublin, so the write quorum was Singapore and New York, and Bob read the third replica. A quorum is whichever replicas answer first. Only R + W > N protects every reader.',
-  allowed: { faults: ['delay'], maxFaults: 1 },
-  hints: [
-    'Leo waits for two replicas. What decides which two?',
-    'Dublin must still lack the price when New York has confirmed it.',
-    'Pull the link between Singapore and Dublin a long way. Or pick Delay, then that link, and delay only “$12”.',
-  ],
-  start: variants.writeTwo,
-  must: {
-    'Bob sees $10': run.has({ type: 'sent', to: 'bob', contains: '$10' }),
-    'Ann sees $12': run.has({ type: 'sent', to: 'ann', contains: '$12' }),
-  },
-  solution: [variants.withLateMessage('singapore', 'dublin', 'store')],
-  nearMisses: [
-    nearMiss(variants.withLateMessage('singapore', 'york', 'store')).because(
-      'Dublin was in the write quorum, so it is Ann who read the replica that was left out.',
-    ),
-    nearMiss(variants.withLateMessage('leo', 'singapore', 'write')).because(
-      'The whole write is late, so Leo also hears “saved” later.',
-    ),
-  ],
-});

@@ -1,4 +1,4 @@
-import { delay, inFlight, message, ms, type Variant } from '#/course/author';
+import type { Variant } from '#/course/author';
 
 export { default } from '#/protocols/register/scenarios/pacelc';
 
@@ -14,12 +14,5 @@ export const withQuorumsAndSlowLink = (writeQuorum: number, readQuorum: number):
 });
 
 export const writeOneReadOne = withQuorums(1, 1);
-export const writeTwo = withQuorums(2, 1);
 export const writeAll = withQuorums(3, 1);
 export const writeTwoReadTwo = withQuorums(2, 2);
-
-/** With W = 2 and R = 1, one message is 200 ms late. */
-export const withLateMessage = (from: string, to: string, kind: string): Variant => ({
-  ...writeTwo,
-  script: [inFlight(delay(message(from, to, kind), 200 * ms), 5 * ms)],
-});
