@@ -1,4 +1,4 @@
-import { answer, ask, defineStory, exhibit, ms, nearMiss, option, run, step } from '#/course/author';
+import { answer, ask, defineStory, exhibit, ms, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** Each screen shows its own player first. */
@@ -164,34 +164,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** Ann can win in Lisbon if her buzz arrives in time. */
-export const challenge = ask.challenge('ann-wins', 'A close win for Ann', {
-  goal: 'Lisbon is the sequencer, and Ben wins although Ann buzzes first. Make both screens show Ann first. Keep it close: Ben must buzz before Ann’s screen shows any result.',
-  explanation:
-    'The sequencer orders buzzes by when they reach it, not by when they were pressed. Ann’s buzz needs 30 ms to reach Lisbon, and she learns her place only 30 ms after that.',
-  allowed: { knobs: ['gap'] },
-  hints: [
-    'What decides who gets number 1?',
-    'Ann’s buzz must reach Lisbon before Ben presses. Each direction takes 30 ms.',
-    'Drag Ben buzzes after to 40 ms.',
-  ],
-  start: variants.lisbonSequencer,
-  must: {
-    'Oslo shows Ann first': variants.expectShownFirst('Oslo', 'Ann'),
-    'Lisbon shows Ann first': variants.expectShownFirst('Lisbon', 'Ann'),
-    'Ben buzzes before a result reaches Oslo': run.inOrder(
-      { type: 'invoked', node: 'Lisbon' },
-      { type: 'delivered', to: 'Oslo' },
-    ),
-  },
-  solution: [variants.lisbonLongGap],
-  nearMisses: [
-    nearMiss({ knobs: { order: 'last is sequencer', gap: 20 } }).because(
-      'Ben gets number 1 while Ann’s buzz is still on its way.',
-    ),
-    nearMiss({ knobs: { order: 'last is sequencer', gap: 80 } }).because(
-      'Ann has seen her result before Ben buzzes.',
-    ),
-  ],
-});

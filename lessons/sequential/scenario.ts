@@ -11,7 +11,6 @@ export const lisbonSequencerCutOff: Variant = {
   ...lisbonSequencer,
   script: [{ at: 0, command: cut(bothWays('Oslo', 'Lisbon')) }],
 };
-export const lisbonLongGap: Variant = { knobs: { order: 'last is sequencer', gap: 40 } };
 
 const screenUpdate = (node: string, name: string) =>
   ({ type: 'persisted', node, key: 'screen', contains: name }) as const;
