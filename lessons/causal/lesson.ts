@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  claim,
-  defineStory,
-  exhibit,
-  ms,
-  nearMiss,
-  numbers,
-  option,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, numbers, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 const everyone = ['Ann', 'Bob', 'Cem'];
@@ -216,33 +204,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** Every message has causes, not only those that look like replies. */
-export const challenge = ask.challenge('held-question', 'Make the question wait', {
-  goal: 'The phones show messages in causal order, and every message takes 1 s. With a single delay, make Bob’s phone receive Ann’s question and hold it back.',
-  explanation:
-    'Ann had seen Cem’s “Delete it?”, so her question depends on it, and Bob’s phone had to wait for it. A slow connection between two people can hold up the messages of a third.',
-  allowed: { faults: ['delay'], maxFaults: 1 },
-  hints: [
-    'A phone holds a message back while one of its causes is missing. What had Ann seen when she asked?',
-    'Ann must get “Delete it?” in time, and Bob must not.',
-    'Pick Delay, then the link between Bob and Cem, and delay only “Delete it?”.',
-  ],
-  start: variants.causalAndFast,
-  opening: { atUs: 700 * ms },
-  must: {
-    'Ann’s question reaches Bob’s phone while one of its causes is missing there': run.inOrder(
-      { type: 'delivered', from: 'Ann', to: 'Bob', kind: 'post' },
-      { type: 'delivered', from: 'Cem', to: 'Bob', kind: 'post' },
-    ),
-  },
-  solution: [variants.withCausalDelay('Cem', 'Bob')],
-  nearMisses: [
-    nearMiss(variants.withCausalDelay('Ann', 'Bob')).because(
-      'The question is late, but Bob’s phone shows it as soon as it arrives.',
-    ),
-    nearMiss(variants.withCausalDelay('Cem', 'Ann')).because(
-      'Ann asked without having seen “Delete it?”, so her question has nothing to wait for.',
-    ),
-  ],
-});

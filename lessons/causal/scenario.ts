@@ -48,11 +48,6 @@ export const lostImmediate: Variant = { params: { resendUs: 0 }, script: [loseQu
 export const lostCausal: Variant = { ...lostImmediate, ...causalOrder };
 
 export const causalAndFast: Variant = { knobs: { ...causalDelivery, 'ann-to-cem': 1 } };
-/** In causal order, the first message from one person to another is 4 s late. */
-export const withCausalDelay = (from: string, to: string): Variant => ({
-  ...causalAndFast,
-  script: [inFlight(delay(message(from, to, 'post'), 4 * second), 500 * ms)],
-});
 
 export const screenUpdate = (text: string) =>
   ({ type: 'persisted', node: 'Cem', key: 'screen', contains: text }) as const;
