@@ -1,4 +1,4 @@
-import { answer, ask, defineStory, exhibit, ms, nearMiss, option, run, step } from '#/course/author';
+import { answer, ask, defineStory, exhibit, ms, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** With no consistency model, three people plan two different dinners. */
@@ -161,36 +161,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** A total order makes a server hold back every message after a gap. */
-export const challenge = ask.challenge('held-back', 'Delivered, and still not shown', {
-  goal: 'Every message now takes 30 ms. Choose a model, and delay one message. Ann’s “OK.” must reach Cem’s server in time, and Cem must still see an old chat.',
-  explanation:
-    'With sequential consistency, Cem’s server shows messages only in the order of their sequence numbers. An earlier message was late, so “OK.” had to wait for it. The model prevents the two worse anomalies by showing an older chat.',
-  allowed: { knobs: ['consistency'], faults: ['delay'], maxFaults: 1 },
-  hints: [
-    'Which model allows an old chat, but not two orders?',
-    'A server doesn’t show a message while an earlier one is missing. Cem reads at 160 ms.',
-    'Choose Sequential, and pause while “2. Pizza?” travels from Bob to Cem. Pick Delay, and then that message.',
-  ],
-  start: variants.linearizableFast,
-  must: {
-    '“OK.” reaches Cem’s server before he reads': run.inOrder(
-      { type: 'delivered', to: 'Cem', contains: 'OK.' },
-      { type: 'invoked', op: 'cem-looks' },
-    ),
-    'a read is stale': run.violates('linearizable'),
-    'everybody sees the same order': run.satisfies('sequential'),
-    'nobody sees an answer without its question': run.satisfies('causal'),
-  },
-  solution: [variants.withDelayToCem('first is sequencer', 2)],
-  nearMisses: [
-    nearMiss(variants.withDelayToCem('first is sequencer', 1)).because(
-      '“Sushi?” is late, but it still arrives before Cem reads.',
-    ),
-    nearMiss(variants.withDelayToCem('first is sequencer', 3)).because(
-      'Cem sees an old chat, but only because “OK.” hasn’t arrived.',
-    ),
-    nearMiss(variants.withDelayToCem('causal', 1)).because('Ann and Bob see different orders.'),
-  ],
-});

@@ -1,4 +1,4 @@
-import { delay, inFlight, message, ms, registerHistory, type Variant } from '#/course/author';
+import { registerHistory, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/ordered-broadcast/scenarios/spectrum';
 
@@ -9,14 +9,7 @@ export const causal = withModel('causal');
 
 /** Speeds up the slow link, so that all messages are fast. */
 export const fastLink = { 'bob-to-cem': 30 };
-export const linearizableFast: Variant = { knobs: { ...fastLink, consistency: 'one copy' } };
 export const noModelFast: Variant = { knobs: fastLink };
-
-/** Delays the `nth` chat message from Bob's server to Cem's by 100 ms. All other messages are fast. */
-export const withDelayToCem = (consistency: string, nth: number): Variant => ({
-  knobs: { ...fastLink, consistency },
-  script: [inFlight(delay(message('Bob', 'Cem', 'post', nth), 100 * ms), 10 * ms)],
-});
 
 /** Cem's read is stale, but violates no ordering. */
 export const staleRead = registerHistory('nothing', [
