@@ -1,4 +1,4 @@
-import { answer, ask, defineStory, exhibit, ms, nearMiss, option, run, step } from '#/course/author';
+import { answer, ask, defineStory, exhibit, ms, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** The union of the lists brings the cheese back. */
@@ -147,31 +147,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** A deletion removes only the additions that it has observed. */
-export const challenge = ask.challenge('cheese-stays', 'Deleted last, and still there', {
-  goal: 'The phones use an OR-set, and this time Sam adds cheese, not ham. Kim deletes the cheese at 1 s. Make her deletion the last change, and keep cheese on both lists.',
-  explanation:
-    'A deletion removes only the additions that its phone has seen. Kim had not seen Sam’s cheese, so it survives, whichever change came last on the clock.',
-  allowed: { knobs: ['offline', 'sam'] },
-  hints: [
-    'Sam has to add his cheese before 1 s. But why does it get deleted then?',
-    'Kim deletes only the cheese that she can see.',
-    'Set “Sam adds at” to 0.6 s, and “Offline for” to 2 s. Then Kim can’t see Sam’s cheese.',
-  ],
-  start: variants.twoCheeses,
-  must: {
-    'both lists say cheese': run.hasFacts({ items: ['cheese'] }),
-    'Kim deletes after Sam adds': run.inOrder(
-      { type: 'completed', op: 'sam-adds' },
-      { type: 'completed', op: 'kim-deletes' },
-    ),
-  },
-  solution: [variants.addUnobserved],
-  nearMisses: [
-    nearMiss(variants.addObserved).because(
-      'The phones are online. Kim sees Sam’s cheese, and deletes it too.',
-    ),
-    nearMiss(variants.addAfterDelete).because('Sam adds his cheese after Kim’s deletion.'),
-  ],
-});

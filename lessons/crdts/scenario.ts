@@ -1,6 +1,6 @@
 /** Two phones merge their lists by union, so a deleted item reappears. */
 
-import { ms, second, type Variant } from '#/course/author';
+import { ms, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/or-set/scenarios/crdts';
 
@@ -31,19 +31,3 @@ export const twoPhaseSet: Variant = {
   params: { merge: 'two-phase set' },
   knobs: { offline: 0 },
 };
-
-/**
- * Sam adds cheese instead of ham. The knobs decide whether he does so before Kim's deletion, and whether she
- * has seen it.
- */
-const samAddsCheese = (knobs: NonNullable<Variant['knobs']>): Variant => ({
-  knobs: { ...orSet, ...knobs },
-  workload: [
-    { id: 'kim-deletes', at: second, node: 'kim', op: { f: 'remove', value: 'cheese' } },
-    { id: 'sam-adds', at: 2 * second, node: 'sam', op: addCheese },
-  ],
-});
-export const twoCheeses: Variant = samAddsCheese({ offline: 0 });
-export const addUnobserved: Variant = samAddsCheese({ offline: 2, sam: 0.6 });
-export const addObserved: Variant = samAddsCheese({ offline: 0, sam: 0.6 });
-export const addAfterDelete: Variant = samAddsCheese({ offline: 2, sam: 2 });
