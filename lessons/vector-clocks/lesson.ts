@@ -5,7 +5,6 @@ import {
   defineStory,
   exhibit,
   ms,
-  nearMiss,
   numbers,
   option,
   row,
@@ -199,24 +198,3 @@ export const quiz = [
     reason: 'A conflict doesn’t need a failure. Two changes within one message delay are enough.',
   }),
 ];
-
-/** Produce three concurrent plans. */
-export const challenge = ask.challenge('three-plans', 'Get three plans side by side', {
-  goal: 'Make all phones show three plans at the end: pizza, sushi and tacos.',
-  explanation:
-    'Each person chose before seeing the other plans, so no version dominates another. One counter per phone detects that and keeps all three. A single number would have picked a winner.',
-  allowed: { knobs: ['version', 'gap', 'latency'], actions: ['cem'] },
-  hints: [
-    'A plan stays if nobody who had seen it replaced it.',
-    'Cem must choose before the other plans reach his phone. And one number isn’t enough.',
-    'Choose “One per phone”. Move the scrubber back to where Cem’s phone has no plan yet, and press “Cem chooses tacos”.',
-  ],
-  must: {
-    'all phones show three plans': run.counts('plans', 3),
-  },
-  solution: [variants.threeConcurrent],
-  nearMisses: [
-    nearMiss(variants.cemBetween).because('Cem had seen pizza, so his tacos replace it. Two plans are left.'),
-    nearMiss(variants.threeWithSingleCounter).because('With one number, the phones keep only one plan.'),
-  ],
-});

@@ -24,14 +24,4 @@ export const bobCutOff: Variant = {
   script: [{ at: 10_000, command: cut([...bothWays('A', 'B'), ...bothWays('B', 'C')]) }],
 };
 
-const withCemChoosingAt = (offsetMs: number): Variant => ({
-  script: [
-    { at: FIRST_CHOICE_US + offsetMs * 1000, command: { verb: 'invoke', node: 'cem', op: choose('tacos') } },
-  ],
-});
-export const threeConcurrent: Variant = { knobs: versionVectors, ...withCemChoosingAt(60) };
-export const threeWithSingleCounter: Variant = withCemChoosingAt(60);
-/** Cem has received Ann's plan, but not yet Bob's. */
-export const cemBetween: Variant = { knobs: versionVectors, ...withCemChoosingAt(120) };
-
 export const slowMessages: Variant = { knobs: { version: 'siblings', latency: 200 } };

@@ -1,0 +1,47 @@
+import { definePuzzles, invoke, now, run, say } from '#/course/author';
+import { choose } from '#/protocols/register/scenarios/vector-clocks';
+import scenario, { vectorClocks } from './scenario';
+
+const hasChosen = (node: string) => run.has({ type: 'completed', node });
+const hasReceivedPizza = (to: string) => run.has({ type: 'delivered', from: 'A', to });
+const versions = [{ value: 'pizza' }, { value: 'tacos' }];
+
+export default definePuzzles({
+  kind: 'break',
+  id: 'replace-only-sushi',
+  title: 'Replace sushi, but keep pizza',
+  rules:
+    'Bob and Cem can each choose once. A new plan replaces the plans that its author had seen, on every phone that it reaches. Other plans stay.',
+  concept: 'Concurrent versions',
+  hints: [
+    'Tacos must replace sushi. What must Cem have seen when he chooses?',
+    'Pizza survives only if neither Bob nor Cem has seen it when they choose.',
+  ],
+  scenario,
+  variant: { ...vectorClocks, workload: [{ id: 'ann-chooses', at: 0, node: 'ann', op: choose('pizza') }] },
+  network: {
+    holds: ['B', 'C'].map((to) => ({ kind: 'replicate', to })),
+    untilUs: 0,
+    actions: [
+      { id: 'sushi', label: 'Bob: choose sushi', commands: [invoke('bob', 'choose', 'sushi')] },
+      { id: 'tacos', label: 'Cem: choose tacos', commands: [invoke('cem', 'choose', 'tacos')] },
+    ],
+  },
+  goals: [
+    say('Bob chose sushi', hasChosen('bob')),
+    say(
+      'Bob has just pizza and tacos',
+      now.node('B', { durable: { register: { cells: { '': { versions } } } } }),
+    ),
+  ],
+  explanations: [
+    say(
+      'The version of tacos is B1 C1. It includes sushi’s B1, so sushi goes. It lacks pizza’s A1, so pizza stays, although it is the oldest plan. A version vector records what the author had seen, not when they chose.',
+    ),
+  ],
+  deadEnds: [
+    say('Cem chose without having seen sushi, so his tacos can’t replace it.', hasChosen('cem')),
+    say('Cem has seen pizza now, so his tacos would replace it.', hasReceivedPizza('C')),
+    say('Bob has seen pizza before choosing, so his sushi would replace it.'),
+  ],
+});
