@@ -18,7 +18,7 @@ export default definePuzzles({
   ],
   scenario: {
     ...scenario,
-    script: scenario.script.map((slowdown) => ({ ...slowdown, at: second, durationUs: 9 * second })),
+    script: scenario.script?.map((slowdown) => ({ ...slowdown, at: second, durationUs: 9 * second })),
     stop: { atUs: 16 * second },
     playbackUsPerSecond: 2 * second,
   },

@@ -25,7 +25,7 @@ export default definePuzzles({
   ],
   scenario: {
     ...scenario,
-    script: scenario.script.map((slowdown) => ({ ...slowdown, at: 0 })),
+    script: scenario.script?.map((slowdown) => ({ ...slowdown, at: 0 })),
     stop: { atUs: 5 * second },
     playbackUsPerSecond: 800 * ms,
   },

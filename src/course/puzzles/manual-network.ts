@@ -57,7 +57,7 @@ export interface Position {
   readonly hasJustCompleted: boolean;
 }
 
-/** Gets the view after each event, with the event's command if a move gave one. */
+/** Gets the view at time 0 and after each event, with the event's command if a move gave one. */
 export type EventObserver = (view: View, command: Command | null) => void;
 
 const WAIT: Move = { id: 'wait', type: 'wait' };
@@ -111,6 +111,7 @@ export class ManualNetwork {
   start(observer?: EventObserver): Position {
     this.beginMove(this.initial, observer);
     this.entries.push(...this.initial.entries);
+    observer?.(this.simulation.view(), null);
     this.settle();
     return this.finishMove(this.initial.history, []);
   }
@@ -162,6 +163,7 @@ export class ManualNetwork {
     const { scenario, module, simulation } = this;
     const { history, state } = position;
     const getTrace = () => trace ?? history.filter((event) => event.type !== 'recorded');
+    const getView = () => (trace ? this.getView(position) : createLiveView(simulation.adopt(state)));
     const run: FinishedRun = {
       nodes: scenario.nodes,
       metrics: null,
@@ -170,8 +172,7 @@ export class ManualNetwork {
       history,
       // The one simulation may have moved on since the last condition.
       get view() {
-        simulation.adopt(state);
-        return trace ? simulation.view() : createLiveView(simulation);
+        return getView();
       },
       get trace() {
         return getTrace();

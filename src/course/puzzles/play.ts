@@ -39,7 +39,7 @@ export class Play {
     this.position = last ? network.play(last.play.position, last.move, observer) : network.start(observer);
     this.trace = [...(last?.play.trace ?? []), ...this.position.entries];
     this.steps = steps;
-    this.views = views.length > 0 ? views : [network.getView(this.position)];
+    this.views = views;
     this.previous = last && !last.isOpening ? last.play : null;
     this.moves = last && !last.isOpening ? [...last.play.moves, last.move] : [];
   }

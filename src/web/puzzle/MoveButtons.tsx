@@ -8,6 +8,9 @@ import { formatDuration } from '#/engine/text';
 import { attachUnits, Button, cx, Menu } from '#/web/ui';
 import styles from './Puzzle.module.css';
 
+/** A puzzle that has no more time than this is only about order, and gets no Wait button. */
+const MIN_TIME_US = 1_000;
+
 interface MoveButtonsProps {
   play: Play;
   onMove: (move: Move) => void;
@@ -32,17 +35,20 @@ export function MoveButtons({ play, onMove, suggestedMove }: MoveButtonsProps) {
   const moves = play.listMoves();
   const wait = moves.find(({ type }) => type === 'wait');
   const [label, preview] = describeWait(play, wait);
+  const hasTime = play.network.rules.untilUs - (play.path[0] as Play).view.at > MIN_TIME_US;
   const menus = groups(play.network.rules.actions ?? [], ({ menu, label }) => menu ?? label);
   return (
     <>
-      <Button
-        className={cx(styles.move, styles.wait, wait && wait.id === suggestedMove && styles.suggested)}
-        unavailable={!wait}
-        data-move="wait"
-        onClick={() => wait && onMove(wait)}
-      >
-        {label} <small>{attachUnits(preview)}</small>
-      </Button>
+      {hasTime && (
+        <Button
+          className={cx(styles.move, styles.wait, wait && wait.id === suggestedMove && styles.suggested)}
+          unavailable={!wait}
+          data-move="wait"
+          onClick={() => wait && onMove(wait)}
+        >
+          {label} <small>{attachUnits(preview)}</small>
+        </Button>
+      )}
       {menus.map(([name, actions]) => {
         const items = actions.map((action) => {
           const move = moves.find((other) => other.type === 'action' && other.action.id === action.id);

@@ -1,14 +1,16 @@
-import { Button, LinkIcon, useToast } from '#/web/ui';
+import { useState } from 'react';
+import { Button, CheckIcon, LinkIcon, useToast } from '#/web/ui';
 import styles from './Puzzle.module.css';
 
-/** Copies a puzzle's address. It answers in a toast, because the panel has no room to spare. */
+/** Copies a puzzle's address. It confirms on itself, because a toast would cover the button that leads on. */
 export function ShareButton({ getUrl }: { getUrl: () => string }) {
   const showToast = useToast();
+  const [isCopied, setIsCopied] = useState(false);
   async function share(): Promise<void> {
     const url = getUrl();
     try {
       await navigator.clipboard.writeText(url);
-      showToast({ text: 'Link copied. It opens this puzzle unsolved.' });
+      setIsCopied(true);
     } catch {
       showToast({
         text: (
@@ -20,8 +22,13 @@ export function ShareButton({ getUrl }: { getUrl: () => string }) {
     }
   }
   return (
-    <Button variant="quiet" icon={<LinkIcon />} onClick={() => void share()}>
-      Share
+    <Button
+      variant="quiet"
+      icon={isCopied ? <CheckIcon /> : <LinkIcon />}
+      onBlur={() => setIsCopied(false)}
+      onClick={() => void share()}
+    >
+      <span aria-live="polite">{isCopied ? 'Copied' : 'Share'}</span>
     </Button>
   );
 }

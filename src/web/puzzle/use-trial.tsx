@@ -16,6 +16,13 @@ import styles from './Puzzle.module.css';
 import { useMovePlayback, useTimedPlayback } from './playback';
 
 const PROGRESS_STEPS = 25;
+const MAX_DRAIN_MOVES = 4;
+
+/** Delivers what still waits, oldest first, so that a failed attack doesn't end in mid-request. */
+function drain(play: Play, maxMoves = MAX_DRAIN_MOVES): Play {
+  const delivery = play.listMoves().find(({ type }) => type === 'deliver');
+  return delivery && maxMoves > 0 ? drain(play.after(delivery), maxMoves - 1) : play;
+}
 
 /** Returns the attack on a design. If none succeeds, it is the one on another design that gets furthest here. */
 function findAttack(
@@ -27,9 +34,10 @@ function findAttack(
   const getMoves = ({ id }: Design) => getTrialResults(solution, id)[trial]?.moves;
   const own = getMoves(design);
   if (own) return start.replay(own);
-  return listDesigns(puzzle)
+  const furthest = listDesigns(puzzle)
     .map((other) => (getMoves(other) ?? []).reduce((play, id) => play.tryReplay([id]) ?? play, start))
     .reduce((longest, play) => (play.moves.length >= longest.moves.length ? play : longest));
+  return drain(furthest);
 }
 
 function DayProgress() {
