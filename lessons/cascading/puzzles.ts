@@ -10,7 +10,7 @@ export default definePuzzles({
   id: 'recover',
   title: 'Let the shop recover by itself',
   rules:
-    'Users make 50 calls per second. Each service times out after 0.4 s. Recover within 3 s after a database slowdown ends. And if 5 % of requests get lost, still answer 98 % of calls.',
+    'The database gets 50 requests per second, and can handle 83. Timeouts are 0.4 s. Recover within 3 s after its slowdown ends. If 5 % of its requests get lost, answer 98 % of calls.',
   concept: 'Retry budget',
   hints: [
     'A lost request needs a retry. But if three services each retry every request, what reaches the database?',

@@ -80,7 +80,7 @@ export default definePuzzles(
     ],
     deadEnds: [
       say(
-        'Kim added tea before she saw the ham. No list with all three items can beat the cheese now.',
+        'Kim added tea before she saw the ham. Lists never merge, so no list will ever have both.',
         run.has({ type: 'delivered', kind: 'replicate' }, 0),
       ),
       say(

@@ -132,6 +132,6 @@ export default definePuzzles(
       },
     ],
     explanation:
-      'Each confirmed order is on at least one replica, so a failover that compares both replicas finds it. There is a price: if A is down and a replica is silent too, the shop must stop confirming orders until one of them is back.',
+      'Each confirmed order is on at least one replica, so comparing both finds it. In case A is only slow, both must first stop accepting A’s copies. The price: while A and a replica are both silent, no order is confirmed.',
   },
 );

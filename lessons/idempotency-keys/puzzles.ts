@@ -96,7 +96,7 @@ export default definePuzzles(
     id: 'fix-the-key',
     title: 'Fix the payment service',
     rules:
-      'Now the lab is the network, and it may crash Payments once. Nora must never pay twice, or keep a receipt without paying. Charges and keys are in the same database.',
+      'Now the lab is the network, and may crash Payments once. Nora must never pay twice, or keep a receipt without paying. One database saves the charge, then the key.',
     concept: 'Idempotency key',
     hints: ['Picture a crash after the first of two writes. What does the retry find?'],
     scenario,

@@ -27,7 +27,7 @@ export default definePuzzles(
     goals: [say('Kitchen’s counter is 6', hasCounter('kitchen', 6))],
     explanations: [
       say(
-        'You put all six lines into one chain: each follows the last on the same server, or through a message. A Lamport timestamp counts the longest such chain, not time. You reordered messages twice, and causes still sort above their effects.',
+        'You put all six lines into one chain: each follows the last on the same server, or through a message. A Lamport timestamp counts the longest such chain, not time. You reordered messages twice, and causes still sort before effects.',
       ),
     ],
     deadEnds: [

@@ -67,7 +67,7 @@ export default definePuzzles(
         isCalledDead('A'),
         now.node('monitor', { timers: [{}, {}, {}] }),
       ),
-      say('A crashed too early. By the time B is “dead”, the monitor will miss A’s answer too.', hasCrashed),
+      say('A crashed too early. You still needed its answer to question 3.', hasCrashed),
       say(
         'B’s answer reset its count. Too few questions are left for B to miss two answers.',
         hasAnsweredLast('B'),

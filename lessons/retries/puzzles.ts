@@ -11,7 +11,7 @@ export default definePuzzles({
   id: 'reconnect',
   title: 'Reconnect 100 phones',
   rules:
-    'The service has room for 25 calls, and finishes 50 per second. A round trip takes 1.2 s. Connect all phones in 8 s. With a 5 s outage, you get 20 s, but only 400 calls.',
+    'The service holds 25 calls, and finishes 50 per second. A round trip takes 1.2 s. Random waits also double. Connect all in 8 s, or with a 5 s outage, in 20 s and 400 calls.',
   concept: 'Backoff with jitter',
   hints: [
     'Phones that wait equally long return together, and only 25 of them get in.',
@@ -76,7 +76,7 @@ export default definePuzzles({
           hasTooManyCalls,
         ),
         say(
-          'After 20 s, only {back} phones were back. The others were still waiting, although the service had room.',
+          'After 20 s, only {back} phones were back. The waits were so long that the service was mostly idle.',
           isUnfinished,
         ),
       ],

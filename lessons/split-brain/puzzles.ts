@@ -16,7 +16,7 @@ export default definePuzzles(
     id: 'book-it-twice',
     title: 'Give the last table to both guests',
     rules:
-      'Each leader books from its own copy, and its next heartbeats (♥) carry the booking. Followers pass requests to their leader. If B gets no heartbeat for 1 s, it makes itself the leader.',
+      'Each leader books from its own copy. Heartbeats (♥) carry the booking, and A sends them only once more. Followers pass requests to their leader. After 1 s with no heartbeat, B leads.',
     concept: 'Split brain',
     hints: [
       'B must lead before Bob’s request arrives, and must not know about Nora.',
@@ -38,7 +38,11 @@ export default definePuzzles(
     ],
     deadEnds: [
       say(
-        'B was still a follower, so it passed Bob’s request to A. A single leader books only once.',
+        'B was still a follower, so A booked for Bob. Now Nora’s name can’t reach C in time.',
+        hasBooking('A', 'Bob'),
+      ),
+      say(
+        'B was still a follower, so it passed Bob’s request to A, which had booked for Nora.',
         run.has({ type: 'sent', kind: 'book', from: 'B' }),
       ),
       say('B now knows about Nora’s booking, so it won’t give Bob the table.', hasBooking('B', 'Nora')),
@@ -116,6 +120,6 @@ export default definePuzzles(
       },
     ],
     explanation:
-      'Only one side of a partition can have two of the three servers, so the majority prevents a double booking. The timeout only decides how soon you can book again. The price: on the smaller side, Nora gets no answer.',
+      'Only one side of a partition can have two of the three servers, and any two include a copy of each confirmed booking. The timeout only decides how soon you can book again. The price: Nora’s side gets no answer.',
   },
 );

@@ -46,7 +46,7 @@ export function describeOpening(stuck: StuckMessage, paysAgain: boolean): { titl
   }
   const outcome = paysAgain
     ? 'If it never arrives, paying again was right: you paid $10.'
-    : 'You paid $0, and no pizza is on its way.';
+    : 'So far you paid $0, and have no pizza.';
   return {
     title: 'You couldn’t have known',
     text: `This time your request got stuck. ${outcome} Your browser saw exactly the same silence.`,
