@@ -1,4 +1,4 @@
-import { answer, ask, claim, defineStory, exhibit, numbers, option, run, step } from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, numbers, option, step } from '#/course/author';
 import { longOutage } from '#/protocols/service/scenarios/retries';
 import * as variants from './scenario';
 
