@@ -5,7 +5,6 @@ import {
   defineStory,
   exhibit,
   ms,
-  nearMiss,
   numbers,
   option,
   run,
@@ -189,30 +188,3 @@ export const quiz = [
       'As long as regular pictures fit, they hardly wait. If they are too large, each one waits longer than the one before.',
   }),
 ];
-
-/** Keep the picture size and the bandwidth, and still save the pizza. */
-export const challenge = ask.challenge('save-the-pizza', 'Save the pizza, and keep the sharp pictures', {
-  goal: 'Sam keeps his 150 kB pictures, and he can’t get a faster link. Choose a buffer size that saves the pizza without dropping too many pictures.',
-  explanation:
-    'A full buffer adds delay, not bandwidth: each waiting picture makes the newest one 1.2 s later. A short buffer drops the excess and keeps the rest fresh. With no room to wait, the link also sits idle.',
-  allowed: { knobs: ['buffer'] },
-  hints: [
-    'The pictures are late because they wait in the buffer.',
-    'A shorter buffer means less waiting, but more dropped pictures.',
-    'Set Buffer size to 5.',
-  ],
-  must: {
-    'Sam sees the finished pizza at most 10 s late': run.hasStatus('ok'),
-    'at most 16 pictures are dropped in 2 minutes': [
-      run.counts('missing', { atMost: 16 }),
-      'The link dropped {n} picture{s}.',
-    ],
-  },
-  solution: [variants.withBuffer(5)],
-  nearMisses: [
-    nearMiss(variants.withBuffer(50)).because(
-      'With room for 50 pictures, Sam still sees the pizza 17 s late.',
-    ),
-    nearMiss(variants.shortBuffer).because('The pizza is saved, but 19 pictures are dropped.'),
-  ],
-});

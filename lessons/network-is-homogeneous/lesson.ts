@@ -6,7 +6,6 @@ import {
   event,
   exhibit,
   ms,
-  nearMiss,
   numbers,
   option,
   run,
@@ -199,35 +198,3 @@ export const quiz = [
     reason: 'One timeout for all has to suit the slowest answer of the slowest network.',
   }),
 ];
-
-/** An adaptive timeout remembers its first measurement for a long time. */
-export const challenge = ask.challenge('fool-it', 'Make the office notice the crash late', {
-  goal: 'Each app measures its own link, and the office notices the crash after 23 ms. You are the network. Delay a single message, so that the office needs at least 200 ms to notice the crash, and no app raises a false alarm.',
-  explanation:
-    'Before its first measurement, an app waits 1 s, so a slow first answer raises no alarm. That answer then becomes the average, and two fast answers aren’t enough to correct it. An adaptive timeout is only as good as its measurements.',
-  allowed: { faults: ['delay'], maxFaults: 1 },
-  hints: [
-    'One slow answer makes the office more patient. But when is a slow answer not a false alarm?',
-    'How long does an app wait for its very first answer, before it has measured anything?',
-    'Pick Delay, then the office’s link, and delay only its first order.',
-  ],
-  start: variants.adaptiveTimeout,
-  opening: { atUs: 0 },
-  must: {
-    'there is no false alarm': [run.counts('alarms', 0), 'The apps raised {n} false alarm{s}.'],
-    'the office needs at least 200 ms to notice the crash': [
-      run.counts('detectionMs', { atLeast: 200 }),
-      'The office noticed the crash after {n} ms.',
-    ],
-    'you pick a single message, not a whole link': run.has({ type: 'command', verb: 'rule' }, 0),
-  },
-  solution: [variants.withLateConfirmation('office', 1)],
-  nearMisses: [
-    nearMiss(variants.withLateConfirmation('office', 3)).because(
-      'By then, the office expects its answers within a few milliseconds, so the delay is a false alarm.',
-    ),
-    nearMiss(variants.withLateConfirmation('train', 1)).because(
-      'Each app measures only its own link, so the office learns nothing from that.',
-    ),
-  ],
-});

@@ -6,7 +6,6 @@ import {
   defineStory,
   exhibit,
   ms,
-  nearMiss,
   numbers,
   option,
   run,
@@ -215,33 +214,3 @@ export const quiz = [
     nearMisses: [variants.allProtections, variants.replayed, variants.bitFlippedWithMac],
   }),
 ];
-
-/** Deduplication trusts the message ID, which only a MAC protects. */
-export const challenge = ask.challenge('change-sides', 'Exactly two pizzas', {
-  goal: 'All three protections are on, and Sam ignores an order whose message ID he has seen before. Switch off one protection, and choose an attack that makes him bake exactly two pizzas for Nora’s one order.',
-  explanation:
-    'The message ID is just more bits in the order. Without a MAC, you can flip one of them in a copy, and Sam takes the copy for a new order. Deduplication stops a replay only if the ID can’t be changed.',
-  allowed: { knobs: ['attack', 'encrypt', 'mac', 'certificate'] },
-  hints: [
-    'Sam must get two orders, and believe that they are different.',
-    'Which protection would show him that a copy has been changed?',
-    'Turn off MAC, and let your router send a copy with another ID.',
-  ],
-  start: variants.withAttack('none', 'encrypt', 'mac', 'certificate'),
-  must: {
-    'two protections are still on': [
-      run.counts('protections', { atLeast: 2 }),
-      'The phone used {n} protection{s}.',
-    ],
-    'Sam bakes exactly two pizzas': [run.counts('pizzas', 2), 'Sam baked {n} pizza{s}.'],
-  },
-  solution: [variants.withAttack('copy with another number', 'encrypt', 'certificate')],
-  nearMisses: [
-    nearMiss(variants.withAttack('copy', 'encrypt', 'certificate')).because(
-      'The copy has the same message ID, so Sam ignores it.',
-    ),
-    nearMiss(variants.withAttack('copy with another number', 'mac', 'certificate')).because(
-      'You can read the order, but the changed copy has the wrong MAC.',
-    ),
-  ],
-});

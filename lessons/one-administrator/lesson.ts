@@ -6,7 +6,6 @@ import {
   defineStory,
   exhibit,
   ms,
-  nearMiss,
   numbers,
   option,
   run,
@@ -161,37 +160,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** Three deployments, with only one second in which both field names are accepted. */
-export const challenge = ask.challenge('one-second', 'Rename the field in one second', {
-  goal: 'Both apps deploy at 6 s, and this time Sam may read both names for 1 s at most. Choose his moment so that no pizza loses its address.',
-  explanation:
-    'What counts is when orders arrive, not when the apps deploy. Sam’s second has to begin before the first new order arrives, and end after the last old order has.',
-  allowed: { knobs: ['kitchen-deploys', 'dual-read'] },
-  hints: [
-    'While Sam reads both names, either name is fine. What must happen in that second?',
-    'Pause when the first “deliverTo” reaches Sam. Where is the last “address”?',
-    'Set Sam deploys at to 6.5 s, and Reads both for to 1 s.',
-  ],
-  must: {
-    'every pizza has an address': [run.counts('lost', 0), '{n} pizza{s} had no address.'],
-    'every order is confirmed in time': run.satisfies('every order is confirmed in time'),
-    'Sam reads both names for at most 1 s': [
-      run.counts('dualReadSeconds', { atMost: 1 }),
-      'Sam read both names for {n} s.',
-    ],
-  },
-  solution: [variants.overlapOnArrival],
-  nearMisses: [
-    nearMiss(variants.expandThenContract).because(
-      'Every pizza has an address, but Sam reads both names for 5 s.',
-    ),
-    nearMiss(variants.overlapTooEarly).because(
-      'The phone’s last old order arrives after Sam’s second has ended.',
-    ),
-    nearMiss(variants.overlapTooLate).because(
-      'The web shop’s first new order arrives before Sam can read it.',
-    ),
-    nearMiss(variants.simultaneous).because('Two orders were on their way, written the old way.'),
-  ],
-});

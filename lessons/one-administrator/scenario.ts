@@ -19,11 +19,6 @@ export const withDeployTimes = (
 });
 
 export const kitchenFirst: Variant = {};
-export const simultaneous = withDeployTimes(6, 6, 6);
 export const expandThenContract = withDeployTimes(3, 6, 6, 5);
 /** The kitchen drops the old name one second after the apps. */
 export const droppedTooSoon = withDeployTimes(3, 6, 6, 4);
-
-export const overlapOnArrival = withDeployTimes(6.5, 6, 6, 1);
-export const overlapTooEarly = withDeployTimes(6, 6, 6, 1);
-export const overlapTooLate = withDeployTimes(7, 6, 6, 1);

@@ -4,10 +4,7 @@ import {
   candidate,
   defineStory,
   exhibit,
-  lose,
-  message,
   ms,
-  nearMiss,
   numbers,
   option,
   run,
@@ -181,49 +178,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** A lost comment and a lost answer both look like a failed try, but only one of them posts. */
-export const challenge = ask.challenge('ten-comments', '“Not sent”, and posted twice', {
-  goal: 'Your phone tries three times, one second apart, and then says “not sent”. The server shows every comment that it receives. Make the label as wrong as this: your friends see the comment exactly twice.',
-  explanation:
-    'A lost comment and a lost answer look the same to the phone, so “not sent” was a guess. An honest label is “sending”, and retries are safe only if the server ignores repeats.',
-  allowed: { faults: ['drop'], maxFaults: 3 },
-  hints: [
-    'The phone stops as soon as one answer arrives. So all three tries must seem to fail.',
-    'A try can fail on the way there or on the way back. Only one of these posts the comment.',
-    'Press Drop, pick the link, and drop the first “Happy birthday”. Then drop each “I have it” in the same way.',
-  ],
-  start: { knobs: { 'no-signal': 0, 'after-timeout': 'with retries' } },
-  must: {
-    'your phone says “not sent”': run.counts('unsent', 1),
-    'you drop single messages, not half of a link’s messages': run.has({ type: 'command', verb: 'rule' }, 0),
-    'your friends see the comment exactly twice': [
-      run.counts('shown', 2),
-      'Your friends saw it {n} time{s}.',
-    ],
-  },
-  solution: [
-    {
-      knobs: { 'no-signal': 0, 'after-timeout': 'with retries' },
-      script: [
-        lose(message('phone', 'server', 'order', 1), 5 * ms),
-        lose(message('server', 'phone', 'confirmation', 1), 5 * ms),
-        lose(message('server', 'phone', 'confirmation', 2), 5 * ms),
-      ],
-    },
-  ],
-  nearMisses: [
-    nearMiss({
-      knobs: { 'no-signal': 0, 'after-timeout': 'with retries' },
-      script: [
-        lose(message('server', 'phone', 'confirmation', 1), 5 * ms),
-        lose(message('server', 'phone', 'confirmation', 2), 5 * ms),
-        lose(message('server', 'phone', 'confirmation', 3), 5 * ms),
-      ],
-    }).because('All three tries arrive, so your friends see the comment three times.'),
-    nearMiss({
-      knobs: { 'no-signal': 0, 'after-timeout': 'with retries' },
-      script: [lose(message('server', 'phone', 'confirmation', 1), 5 * ms)],
-    }).because('Your friends see it twice, but the second answer arrives.'),
-  ],
-});

@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  claim,
-  defineStory,
-  exhibit,
-  ms,
-  nearMiss,
-  numbers,
-  option,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, numbers, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 const secondLookupReply = (to: string) => ({ type: 'delivered', kind: 'address', to, nth: 2 }) as const;
@@ -168,33 +156,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** Shorter caching costs lookups; keeping both kitchens open costs only rent. */
-export const challenge = ask.challenge('no-wrong-order', 'Move without losing an order', {
-  goal: 'The kitchen moves at 8 s, and Sam can keep the old one open for only 5 s more. Choose how long the phones keep an address.',
-  explanation:
-    'A phone may use the old address for as long as it keeps it. So the TTL has to be about as short as the drain time. Keeping the address for less time only adds lookups.',
-  allowed: { knobs: ['address-ttl'] },
-  hints: [
-    'Phones that forget an address sooner make fewer mistakes, but they ask the address book more often.',
-    'A phone may look up the address just before the move. How long may it keep that answer?',
-    'Set Cache TTL to 5 s.',
-  ],
-  start: { knobs: { 'grace-period': 5 } },
-  must: {
-    'no order goes to the hairdresser': [run.counts('misdirected', 0), 'The hairdresser got {n} order{s}.'],
-    'the phones look up the address at most 10 times': [
-      run.counts('lookups', { atMost: 10 }),
-      'The phones made {n} lookup{s}.',
-    ],
-  },
-  solution: [{ knobs: { 'grace-period': 5, 'address-ttl': 5 } }],
-  nearMisses: [
-    nearMiss({ knobs: { 'grace-period': 5, 'address-ttl': 2 } }).because(
-      'No order is misdirected, but the phones make 16 lookups.',
-    ),
-    nearMiss({ knobs: { 'grace-period': 5, 'address-ttl': 8 } }).because(
-      'A phone still uses the old address after the old kitchen has closed.',
-    ),
-  ],
-});

@@ -6,7 +6,6 @@ import {
   defineStory,
   exhibit,
   ms,
-  nearMiss,
   option,
   run,
   step,
@@ -183,32 +182,3 @@ export const quiz = [
     reason: 'Ask as rarely as you can bear to be late.',
   }),
 ];
-
-/** Push is only cheap while changes are rare. */
-export const challenge = ask.challenge('live-map', 'Pay less for a live map', {
-  goal: 'The courier now reports a new position every second, and each update has 20 kB. On the way, Nora’s phone loses its signal for 2 s. Cut the bill, and keep her map fresh.',
-  explanation:
-    'Push costs a message per change, so it saves nothing when changes are frequent. A poll gets only the latest position, and skips the others. One lost poll doubles the wait, so the interval must be less than half of the 5 s.',
-  allowed: { knobs: ['delivery', 'poll-interval'] },
-  hints: [
-    'Does Nora need every position, or only the latest?',
-    'How old does her map get if one poll is lost?',
-    'Set Updates to “poll”, and Poll interval to 2 s.',
-  ],
-  start: variants.withLiveMap('push'),
-  must: {
-    'Nora’s map is never more than 5 s late': [
-      run.counts('late', { atMost: 5 }),
-      'Her map was up to {n} s late.',
-    ],
-    'the bill is at most $60 per million customers': [
-      run.counts('dollars', { atMost: 60 }),
-      'The bill was {n} dollars.',
-    ],
-  },
-  solution: [variants.withLiveMap('poll', 2)],
-  nearMisses: [
-    nearMiss(variants.withLiveMap('both', 5)).because('The shop still pays for every pushed position.'),
-    nearMiss(variants.withLiveMap('poll', 3)).because('One poll is lost, so the map gets no update for 6 s.'),
-  ],
-});

@@ -43,7 +43,7 @@ const CLOCK_GRANULARITY_US = 1_000;
 
 const isTimeoutAdaptive = ({ timeoutMode }: OrdersParams): boolean => timeoutMode === 'adaptive';
 
-function getTimeoutUs(params: OrdersParams, rtt: RttEstimate | null): number {
+export function getTimeoutUs(params: OrdersParams, rtt: RttEstimate | null): number {
   if (!isTimeoutAdaptive(params)) return params.timeoutUs;
   return rtt === null
     ? INITIAL_TIMEOUT_US

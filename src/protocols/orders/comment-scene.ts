@@ -3,7 +3,7 @@
 import type { Mark, Point, Scene, SceneRun, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk } from '#/engine/contracts/selectors';
 import { getEffects, isErased } from '#/engine/contracts/spec';
-import type { Json, NodeView } from '#/engine/sim';
+import type { EntryType, Json, NodeView } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import { type Comment, getStatusLabel, measureComments } from './comment-spec';
 import type { LedgerEntry, OrdersDisk, OrdersMessages } from './types';
@@ -131,6 +131,25 @@ export const commentScene: Scene = {
   drawMessage(message) {
     const tone = message.kind === 'order' ? 'stored' : message.kind === 'confirmation' ? 'ok' : 'waiting';
     return { text: formatCommentMessage(message), tone, look: 'solid' };
+  },
+
+  describeEvent({ trigger, entries }) {
+    const has = (type: EntryType) => entries.some((entry) => entry.type === type);
+    if (trigger.type === 'invoked')
+      return trigger.node === 'server'
+        ? 'The server now refuses every request.'
+        : 'Your phone sends the comment.';
+    if (trigger.type === 'timer fired')
+      return has('sent') ? 'Your phone times out, and tries again.' : 'Your phone gives up.';
+    if (trigger.type !== 'delivered') return null;
+    if (trigger.node === 'phone') {
+      if (!has('completed')) return 'Your phone is no longer waiting for an answer.';
+      return `Your phone says “${trigger.kind === 'confirmation' ? 'sent' : 'refused'}”, and stops trying.`;
+    }
+    if (has('persisted')) return 'The server posts the comment, and says so.';
+    return entries.some((entry) => entry.type === 'sent' && entry.kind === 'confirmation')
+      ? 'The server recognises the repeat, and says “I have it” again.'
+      : 'The server refuses, without checking whether it has this comment.';
   },
 
   summarize({ history }) {

@@ -183,10 +183,6 @@ describe('renaming a field', () => {
       1, 0,
     ]);
     expect(countLostAddresses({ ...deployTimes(7, 3), 'dual-read': 8 })).toBe(6);
-    const { run } = runScenario(renameScenario, { knobs: { 'dual-read': 4.5 } });
-    expect(evaluateCheck({ number: 'dualReadSeconds', is: 4.5 }, run, renameScenario, module).holds).toBe(
-      true,
-    );
   });
 });
 

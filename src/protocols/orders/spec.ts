@@ -1,6 +1,6 @@
 /** The specs of the pizza scenarios. All require one pizza per order, and each adds its lesson's properties. */
 
-import { getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
+import { getRoleNodes, getRoleStates } from '#/engine/contracts/selectors';
 import {
   defineSpec,
   getEffects,
@@ -13,6 +13,7 @@ import {
 import { formatShortfall } from '#/engine/scenario/format-result';
 import type { Params } from '#/engine/sim';
 import { formatCount, formatDuration, formatNumber } from '#/engine/text';
+import type { AppState } from './app';
 import {
   explainAlarms,
   explainAttack,
@@ -22,7 +23,6 @@ import {
   findStoppedApp,
 } from './explain';
 import { countMisdirected, findTimeout, getRecorded, getRequests, measureOrders } from './order-outcomes';
-import type { OrdersParams } from './params';
 import { formatOrderId, type LedgerEntry } from './types';
 
 const measurePizzas = (run: RunSnapshot) => ({
@@ -304,7 +304,6 @@ const measureRename = (run: RunSnapshot) => ({
   ...measurePizzas(run),
   unaddressed: getUnaddressed(run),
   lost: getUnaddressed(run).length,
-  dualReadSeconds: getRunParams<OrdersParams>(run.view).dualReadUs / 1_000_000,
   shortfallText: formatShortfall(run, requests.noun),
   hasLostDeployment: run.outages.some(
     ({ node, from, isDiskLost }) =>
@@ -367,6 +366,7 @@ export function measureAlarms(run: RunSnapshot) {
       ? [{ request: order.request, waitUs: timeout.at - placedAt }]
       : [];
   });
+  const latestOrder = Object.values(getRoleStates<AppState>(run.view, 'app')[0]?.orders ?? {}).at(-1);
   const falseAlarms = facts.histories.filter((order) => findTimeout(order) && order.entries.length > 0);
   return {
     ...facts,
@@ -376,6 +376,8 @@ export function measureAlarms(run: RunSnapshot) {
     detections,
     /** The first app's longest wait for a crashed kitchen, in milliseconds. 0 if it detected no crash. */
     detectionMs: Math.round(Math.max(0, ...detections.map(({ waitUs }) => waitUs)) / 1000),
+    /** The timeout of the first app's latest order. 0 if it has none. */
+    timeoutMs: Math.round((latestOrder?.timeoutUs ?? 0) / 1000),
     app: run.getName(firstApp).toLowerCase(),
   };
 }

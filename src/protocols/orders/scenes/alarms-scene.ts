@@ -1,10 +1,10 @@
 /** One timeout on three networks. The slower an app's link, the further it stands from the kitchen. */
 
 import type { Mark, NodePlace, Point, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
-import { getNodeState } from '#/engine/contracts/selectors';
+import { asMessage, getNodeState, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import { formatCount, formatDuration } from '#/engine/text';
-import { type AppState, getTimeoutTimerName } from '../app';
+import { type AppState, getTimeoutTimerName, getTimeoutUs } from '../app';
 import {
   findTimeout,
   getOrderHistories,
@@ -12,7 +12,9 @@ import {
   isWaiting,
   type OrderHistory,
 } from '../order-outcomes';
+import type { OrdersParams } from '../params';
 import { measureAlarms } from '../spec';
+import type { OrdersMessages } from '../types';
 import { createMarks, drawTimer, findNode, isRunning } from './order-marks';
 
 const APPS = ['office', 'train', 'ferry'] as const;
@@ -90,7 +92,7 @@ export const alarmsScene: Scene = {
     const pizzas = getEffects(history, 'ledger');
     const { falseAlarms } = measureAlarms(history);
     return [
-      ...APPS.flatMap((app) => drawApp(run, app, falseAlarms)),
+      ...APPS.filter((app) => findNode(run, app)).flatMap((app) => drawApp(run, app, falseAlarms)),
       glyph([0, pick(-14, -11)], 'chef', pick(64, 46)),
       text([0, pick(32, 22)], run.getName('kitchen'), { size: pick(17, 14) }),
       glyph(pick([0, 112], [122, -6]), 'pizza', pick(56, 42), { count: pizzas.length }),
@@ -101,8 +103,28 @@ export const alarmsScene: Scene = {
     ];
   },
 
-  drawMessage: ({ kind }) =>
-    kind === 'order' ? { text: 'order', tone: 'stored', look: 'solid' } : { glyph: 'receipt', size: 40 },
+  drawMessage(message) {
+    const { kind, body } = asMessage<OrdersMessages>(message);
+    return kind === 'confirmation'
+      ? { glyph: 'receipt', text: String(body.orderNumber) }
+      : { text: 'order', tone: 'stored', look: 'solid' };
+  },
+
+  describeEvent({ trigger, after }) {
+    if (trigger.type === 'timer fired')
+      return trigger.name === 'next order' ? 'The app sends its next order.' : 'An order times out.';
+    if (trigger.type !== 'delivered') return null;
+    const { kind, body } = asMessage<OrdersMessages>(trigger);
+    if (kind !== 'confirmation') return null;
+    const app = getNodeState<AppState>(after.nodes.find(({ id }) => id === trigger.to));
+    const order = app?.orders[body.orderNumber];
+    if (!app?.rtt || !order) return null;
+    const [roundTripMs, timeoutMs] = [
+      after.at - order.sentAtUs,
+      getTimeoutUs(getRunParams<OrdersParams>(after), app.rtt),
+    ].map((us) => Math.round(us / 1000));
+    return `Order ${order.orderNumber} took ${roundTripMs} ms. New orders get a timeout of ${timeoutMs} ms.`;
+  },
 
   summarize({ history }) {
     const { alarms, detectionMs } = measureAlarms(history);

@@ -192,6 +192,18 @@ export const attackScene: Scene = {
     return { text, glyph: body.isEncrypted ? 'lock' : undefined, tone: 'stored', look: 'solid', size: 15 };
   },
 
+  describeEvent({ trigger, entries }) {
+    if (trigger.type === 'invoked') return 'Nora places her order.';
+    if (trigger.type !== 'delivered' || trigger.kind !== 'order') return null;
+    const sentCount = entries.filter(({ type }) => type === 'sent').length;
+    if (trigger.node === 'router') return sentCount > 1 ? 'Your router adds a copy.' : null;
+    if (entries.some(({ type }) => type === 'persisted'))
+      return 'This ID is new to Sam, so he bakes the order.';
+    return sentCount > 0
+      ? 'Sam has seen this ID, and bakes nothing.'
+      : 'The order fails Sam’s check, so he throws it away.';
+  },
+
   summarize({ history }) {
     const hasCard = getRecorded(history, 'card read').length > 0;
     return `${formatCount(measureOrders(history).pizzas, 'pizza')}, card ${hasCard ? 'stolen' : 'safe'}`;

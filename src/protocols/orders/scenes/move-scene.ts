@@ -98,7 +98,7 @@ export const moveScene: Scene = {
 
   draw: (run) => [
     ...drawBook(run),
-    ...PHONES.flatMap((phone) => drawPhone(run, phone)),
+    ...PHONES.filter((phone) => findNode(run, phone)).flatMap((phone) => drawPhone(run, phone)),
     ...STREETS.flatMap((street) => drawStreet(run, street)),
     {
       type: 'text',
@@ -127,6 +127,26 @@ export const moveScene: Scene = {
     return kind === 'confirmation'
       ? { glyph: 'pizza', size: 42 }
       : { text: 'not here', tone: 'waiting', size: 14 };
+  },
+
+  describeEvent({ trigger, entries, getName }) {
+    const name = getName(trigger.node as string);
+    const sent = entries.find((entry) => entry.type === 'sent');
+    if (trigger.type === 'timer fired') {
+      if (trigger.name === 'close') return `The hairdresser takes over ${name}.`;
+      if (trigger.name === 'address expiry') return `${name} forgets the address.`;
+      if (!sent) return null;
+      return sent.kind === 'lookup'
+        ? `${name} wants to order, and asks where Sam is.`
+        : `${name} orders from ${getName(sent.to)}.`;
+    }
+    if (trigger.type !== 'delivered') return null;
+    const { kind, body } = asMessage<OrdersMessages>(trigger);
+    if (kind === 'address') return `${name} keeps “${getName(body.address ?? '')}”, counting from now.`;
+    if (kind !== 'order') return null;
+    return sent?.kind === 'wrong address'
+      ? 'The hairdresser gets the order.'
+      : `${name} bakes for ${getName(trigger.from)}.`;
   },
 
   summarize({ history }) {

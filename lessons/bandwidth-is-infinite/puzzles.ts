@@ -1,0 +1,56 @@
+import { definePuzzles, run, say, second, set } from '#/course/author';
+import scenario, { withBuffer, withPictures } from './scenario';
+
+const resizeAt = (seconds: number, kB: number) => ({
+  at: seconds * second,
+  command: set('pictureBytes', kB * 1000),
+});
+
+export default definePuzzles({
+  kind: 'defend',
+  id: 'size-the-buffer',
+  title: 'Save the pizza and the pictures',
+  rules:
+    'The camera sends one picture per second. In an overload, each takes 1.2 s, and Sam’s view must be under 10 s old. In a burst, four pictures take 2 s each, and none may be dropped.',
+  concept: 'Bufferbloat',
+  hints: [
+    'A new picture waits for all the others in the buffer. How many can the link send in 10 s?',
+    'Four large pictures put the link 4 s behind the camera. How many pictures come in that time?',
+  ],
+  scenario: { ...scenario, stop: { atUs: 100 * second }, playbackUsPerSecond: 13 * second },
+  choices: [
+    {
+      label: 'The buffer has room for',
+      options: [2, 6, 12, 50].map((size) => ({
+        id: String(size),
+        label: `${size} pictures`,
+        variant: withBuffer(size),
+      })),
+    },
+  ],
+  trials: [
+    {
+      title: 'Overload',
+      failures: [
+        say(
+          'The pizza burnt. Sam saw it {late} s late, because its picture had to wait for all the older ones in the buffer.',
+          run.counts('burnt', 1),
+        ),
+      ],
+      success: 'Sam saw the pizza {late} s late, and saved it. The buffer dropped {missing} pictures.',
+    },
+    {
+      title: 'Burst',
+      variant: { ...withPictures(100), script: [resizeAt(20.5, 250), resizeAt(24.5, 100)] },
+      failures: [
+        say(
+          'The buffer dropped {missing} pictures. With more room, they could have waited until the burst was over.',
+          run.counts('missing', { atLeast: 1 }),
+        ),
+      ],
+      success: 'No picture was dropped. The buffer held them until the link caught up.',
+    },
+  ],
+  explanation:
+    'The burst leaves about four pictures waiting, so room for six is enough. A lasting overload fills any buffer in the end, and then each place adds 1.2 s of delay. Make a buffer big enough for your bursts, and no bigger.',
+});

@@ -1,0 +1,69 @@
+import { definePuzzles, ms, now, run, say, set } from '#/course/author';
+import scenario, { withAttack } from './scenario';
+
+/** A choice that must be made before Nora orders. */
+const prepare = (menu: string, param: string, value: string | boolean) => ({
+  menu,
+  commands: [set(param, value)],
+  when: [run.counts('orders', 0)],
+});
+const switchOff = (param: string) => prepare('Switch off', param, false);
+const plan = (attack: string) => prepare('Plan an attack', 'attack', attack);
+
+export default definePuzzles({
+  kind: 'break',
+  id: 'forge-an-order',
+  title: 'Make Sam bake exactly two pizzas',
+  rules:
+    'Nora will order one pizza through your router. Her encrypted order contains an amount and an ID, and Sam ignores a repeated ID. Before she orders, switch off one protection and plan one attack.',
+  concept: 'Tampering and replay',
+  hints: [
+    'Sam must get two orders, and believe that they are different.',
+    'You can flip a bit without reading it. Which protection would show Sam the change?',
+  ],
+  scenario,
+  variant: withAttack('none', 'encrypt', 'mac', 'certificate'),
+  network: {
+    holds: [{ kind: 'order', from: 'router' }],
+    untilUs: 100 * ms,
+    actions: [
+      { id: 'no-encryption', label: 'Switch off encryption (hides the order)', ...switchOff('encrypts') },
+      { id: 'no-mac', label: 'Switch off the MAC (reveals changes)', ...switchOff('usesMac') },
+      {
+        id: 'no-certificate',
+        label: 'Switch off the certificate (identifies Sam)',
+        ...switchOff('checksCertificate'),
+      },
+      { id: 'copy', label: 'Plan to add an exact copy of the order', ...plan('copy') },
+      {
+        id: 'flip-id',
+        label: 'Plan to add a copy with one ID bit flipped',
+        ...plan('copy with another number'),
+      },
+      { id: 'flip-amount', label: 'Plan to flip one bit of the order’s amount', ...plan('flip') },
+    ],
+  },
+  goals: [say('Sam bakes exactly two pizzas', run.counts('pizzas', 2))],
+  explanations: [
+    say(
+      'You never read the order. Its ID is just more bits, and without a MAC, Sam couldn’t see that you had flipped one. He took the copy for a new order. Ignoring repeated IDs stops a replay only if the ID can’t be changed.',
+    ),
+  ],
+  deadEnds: [
+    say('An exact copy has the same ID, so Sam will bake only one pizza.', now.params({ attack: 'copy' })),
+    say('One flipped bit can turn the digit 1 into 9, but not into 2.', now.params({ attack: 'flip' })),
+    say(
+      'You will be able to read the order, but its MAC still shows Sam any change.',
+      now.params({ encrypts: false }),
+    ),
+    say(
+      'That helps only if you pose as Sam, which this router can’t do. The MAC still shows any change.',
+      now.params({ checksCertificate: false }),
+    ),
+    say(
+      'You planned no attack, so your router passed the order on unchanged.',
+      now.params({ attack: 'none' }),
+    ),
+    say('The MAC is still on, so Sam will see that the copy was changed.'),
+  ],
+});

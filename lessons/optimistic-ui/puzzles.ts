@@ -1,0 +1,37 @@
+import { definePuzzles, invoke, ms, run, say } from '#/course/author';
+import scenario from './scenario';
+
+export default definePuzzles({
+  kind: 'break',
+  id: 'false-refusal',
+  title: 'Make “refused” a lie',
+  rules:
+    'Your phone has time for two tries, and believes the first answer it gets. The server ignores repeats, but it has a bug: once comments are closed, it refuses even a repeat.',
+  concept: 'Same key, same answer',
+  hints: [
+    'Two tries of the same comment can get different answers.',
+    'Let the server post the comment, but keep its answer back. What will it say to a retry?',
+  ],
+  scenario,
+  variant: { knobs: { 'after-timeout': 'until confirmed', deduplication: 'with the work' } },
+  network: {
+    holds: ['order', 'confirmation', 'wrong address'],
+    untilUs: 1500 * ms,
+    opening: ['wait'],
+    actions: [{ id: 'close', label: 'Close the comments', commands: [invoke('server', 'move out')] }],
+  },
+  goals: [
+    say('Friends see the comment', run.counts('shown', 1)),
+    say('Your phone says “refused”', run.counts('refused', 1)),
+  ],
+  explanations: [
+    say(
+      'The server posted one try and refused the other, and your phone heard only the refusal. A server must check the idempotency key first, and answer a repeat as it did before, even if comments have closed since then.',
+    ),
+  ],
+  deadEnds: [
+    say('Your phone says “sent”, which is true. No later answer changes that label.', run.counts('sent', 1)),
+    say('Comments closed before yours was posted, so “refused” would be true.', run.counts('shown', 0)),
+    say('Both tries arrived while comments were open, so neither was refused. No time is left for a third.'),
+  ],
+});
