@@ -1,42 +1,42 @@
 /** Quiz answers as stored in the learner's progress. `parse-progress.ts` validates them on load. */
 
-import type { Cells } from '#/course/grading/fill-clocks';
-import type { Settings } from '#/course/grading/tune';
 import type { SavedRun } from '#/web/player';
 
+/** Only earlier releases asked for these. */
 export const confidences = ['guessing', 'fairly sure', 'certain'] as const;
 export type Confidence = (typeof confidences)[number];
 
 export type { SavedRun };
 
-export const retiredKinds = ['stale-reads', 'predict-chart', 'fill-log'] as const;
+/** Kinds of answer that earlier releases stored, and that can't be replayed. They keep their recorded result. */
+export const retiredKinds = [
+  'stale-reads',
+  'predict-chart',
+  'fill-log',
+  'order',
+  'diagnose',
+  'adversary',
+  'strongest-model',
+  'linearization-points',
+  'place-partition',
+  'tune',
+  'fill-clocks',
+] as const;
 
+/** All but `responses` come from earlier releases. */
 export type Answer =
+  /** The responses up to the first miss, or all of them if there was none. */
+  | { readonly kind: 'responses'; readonly responses: readonly string[] }
   | { readonly kind: 'predict'; readonly option: string }
   | { readonly kind: 'transfer'; readonly options: readonly string[] }
-  | { readonly kind: 'order'; readonly events: readonly string[] }
-  | { readonly kind: 'diagnose'; readonly variants: readonly string[] }
-  /** `run` met the goal, or is null if the learner asked for the solution. */
-  | { readonly kind: 'adversary'; readonly run: SavedRun | null }
-  /** `model` is a consistency model's name, or `none`. */
-  | { readonly kind: 'strongest-model'; readonly model: string }
-  /**
-   * `points` maps operation numbers to grid columns; omitted operations never took effect. `none` means that
-   * no valid placement exists.
-   */
-  | {
-      readonly kind: 'linearization-points';
-      readonly points: Readonly<Record<string, number>>;
-      readonly none: boolean;
-    }
-  /** The node ids on each side. */
-  | { readonly kind: 'place-partition'; readonly sides: readonly (readonly string[])[] }
-  /** `knobs` met the target, or is null if the learner asked for the solution. */
-  | { readonly kind: 'tune'; readonly knobs: Settings | null }
-  /** Clock values, keyed by event id. */
-  | { readonly kind: 'fill-clocks'; readonly cells: Cells }
-  /** An answer to a kind of question that no longer exists. It is kept, but applies to no question. */
-  | { readonly kind: (typeof retiredKinds)[number] };
+  | { readonly kind: (typeof retiredKinds)[number]; readonly [field: string]: unknown };
+
+/** Returns an answer as responses for `getQuestionState`, or null if it can't be replayed. */
+export function getResponses(answer: Answer): readonly string[] | null {
+  if (answer.kind === 'responses') return answer.responses;
+  if (answer.kind === 'predict') return [answer.option];
+  return answer.kind === 'transfer' && answer.options.length === 1 ? answer.options : null;
+}
 
 /** The maximum number of attempts stored per question. The store tells the learner about a later one. */
 export const MAX_ATTEMPTS = 100;
@@ -46,7 +46,6 @@ export interface Attempt {
   readonly isCorrect: boolean;
   /** Number of hints shown before this attempt. */
   readonly hints: number;
-  /** Omitted for question kinds that don't ask for it. */
   readonly confidence?: Confidence;
 }
 

@@ -29,6 +29,7 @@ const createLesson = (seed: number) => ({
       },
     ],
   },
+  questions: { q3: { responses: ['a', 'b'], hints: 1, isFinished: true } },
   firstAnswers: { q1: { answer: { kind: 'predict', option: 'b' }, isCorrect: false, hints: 0 } },
   restarts: 1,
   quizRestarts: 2,

@@ -31,6 +31,7 @@ import {
   type StoredRun,
 } from './progress';
 import { emptyPuzzleProgress, hasSameMoves, mergePuzzles, type PuzzleProgress } from './puzzle-progress';
+import { extendsResponses } from './question-progress';
 
 /** The singular and plural of everything that an import counts. */
 const ITEM_NAMES = {
@@ -84,6 +85,9 @@ class Importer {
     if (lesson !== own) this.count(this.added, 'lesson');
     if (own.prediction && file.prediction && !isEqual(own.prediction, file.prediction))
       this.count(this.skipped, 'answer');
+    for (const [id, question] of Object.entries(file.questions))
+      if (!extendsResponses(getOwn(lesson.questions, id) ?? question, question))
+        this.count(this.skipped, 'answer');
     for (const [id, attempts] of Object.entries(file.answers)) {
       const stored = getOwn(lesson.answers, id) ?? [];
       this.count(this.skipped, 'answer', mergeAttempts(stored, attempts).length - stored.length);

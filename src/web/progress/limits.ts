@@ -5,7 +5,7 @@
 
 import { MAX_STEPS } from '#/engine/scenario/link/constants';
 import { coalesceSteps } from '#/web/player';
-import { type Answer, type Attempt, MAX_ATTEMPTS, type SavedRun } from './answer';
+import { type Attempt, MAX_ATTEMPTS, type SavedRun } from './answer';
 import type { LessonProgress } from './progress';
 
 /** An import adds drafts to an exercise, runs to a scenario or answers to a question up to this total. */
@@ -19,12 +19,7 @@ export const MAX_CHARACTERS = 10_000_000;
 /** Above this length no more runs are saved, which leaves space for answers. */
 export const SOFT_MAX_CHARACTERS = 8_000_000;
 
-/** Like `map`, but returns the same array if nothing changed, to avoid re-renders. */
-function mapStable<T>(list: readonly T[], transform: (value: T) => T): readonly T[] {
-  const next = list.map(transform);
-  return next.some((value, i) => value !== list[i]) ? next : list;
-}
-
+/** Maps a record's values. Returns the same record if nothing changed, to avoid re-renders. */
 export function mapValuesStable<T>(
   record: Readonly<Record<string, T>>,
   transform: (value: T) => T,
@@ -43,30 +38,13 @@ export function trimRun<R extends SavedRun>(run: R): R {
 export const isRunTooLong = ({ steps }: SavedRun): boolean =>
   steps.length > MAX_STEPS && coalesceSteps(steps).length > MAX_STEPS;
 
-const isAttemptTooLong = ({ answer }: Attempt): boolean =>
-  answer.kind === 'adversary' && answer.run !== null && isRunTooLong(answer.run);
-
 /** Returns true if `trimLesson` would drop data. */
-export const exceedsLessonLimits = ({ answers, firstAnswers, challenge }: LessonProgress): boolean =>
-  Object.values(firstAnswers).some(isAttemptTooLong) ||
-  Object.values(answers).some(
-    (attempts) => attempts.length > MAX_ATTEMPTS || attempts.some(isAttemptTooLong),
-  ) ||
+export const exceedsLessonLimits = ({ answers, challenge }: LessonProgress): boolean =>
+  Object.values(answers).some((attempts) => attempts.length > MAX_ATTEMPTS) ||
   Object.values(challenge.cells).some(({ run }) => isRunTooLong(run));
 
-function trimAnswer(answer: Answer): Answer {
-  if (answer.kind !== 'adversary' || !answer.run) return answer;
-  const run = trimRun(answer.run);
-  return run === answer.run ? answer : { ...answer, run };
-}
-
-const trimAttempt = (attempt: Attempt): Attempt => {
-  const answer = trimAnswer(attempt.answer);
-  return answer === attempt.answer ? attempt : { ...attempt, answer };
-};
-
 const trimAttempts = (attempts: readonly Attempt[]): readonly Attempt[] =>
-  mapStable(attempts.length > MAX_ATTEMPTS ? attempts.slice(0, MAX_ATTEMPTS) : attempts, trimAttempt);
+  attempts.length > MAX_ATTEMPTS ? attempts.slice(0, MAX_ATTEMPTS) : attempts;
 
 /** Trims a lesson's attempts and runs to the limits. */
 export function trimLesson(lesson: LessonProgress): LessonProgress {
@@ -78,7 +56,6 @@ export function trimLesson(lesson: LessonProgress): LessonProgress {
   return {
     ...lesson,
     answers: mapValuesStable(lesson.answers, trimAttempts),
-    firstAnswers: mapValuesStable(lesson.firstAnswers, trimAttempt),
     challenge: cells === challenge.cells ? challenge : { ...challenge, cells },
   };
 }

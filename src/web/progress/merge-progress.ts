@@ -18,6 +18,7 @@ import {
   type StoredRun,
 } from './progress';
 import { mergePuzzles } from './puzzle-progress';
+import { mergeQuestions } from './question-progress';
 
 const canonicalJsonCache = new WeakMap<object, string>();
 
@@ -136,6 +137,7 @@ export function mergeLessons(preferred: LessonProgress, other: LessonProgress): 
     isPredictionRevealed: first.isPredictionRevealed || second.isPredictionRevealed,
     storyStepsSeen: Math.max(first.storyStepsSeen, second.storyStepsSeen),
     isStoryFinished: first.isStoryFinished || second.isStoryFinished,
+    questions: mergeRecords(first.questions, second.questions, mergeQuestions),
     answers: mergeRecords(first.answers, second.answers, mergeAttempts),
     firstAnswers: {
       ...second.firstAnswers,

@@ -24,6 +24,7 @@ import {
   movesSchema,
   practiceAnswerSchema,
   predictionSchema,
+  questionProgressSchema,
   routeNameSchema,
   storedRunSchema,
   stringSchema,
@@ -218,6 +219,9 @@ class FieldParser {
       isPredictionRevealed: parseLessonField('isPredictionRevealed', booleanSchema),
       storyStepsSeen: parseLessonField('storyStepsSeen', countSchema),
       isStoryFinished: parseLessonField('isStoryFinished', booleanSchema),
+      questions: this.parseRecord(value.questions, `${path}.questions`, (question, entryPath) =>
+        this.parseList(questionProgressSchema, [question], entryPath),
+      ),
       answers: this.parseRecord(value.answers, `${path}.answers`, (attempts, entryPath) => {
         const parsed = this.parseList(attemptSchema, attempts, entryPath);
         return parsed.length > 0 ? [parsed] : [];

@@ -16,6 +16,14 @@ export interface StoredRun extends SavedRun {
   readonly savedAtMs: number;
 }
 
+export interface QuestionProgress {
+  /** Oldest first. The question's state is derived from them. */
+  readonly responses: readonly string[];
+  readonly hints: number;
+  /** Recorded, so that a page can tell what is left to do without loading the graders. */
+  readonly isFinished: boolean;
+}
+
 export interface LessonProgress {
   /** True once the learner has interacted with the intro figure. */
   readonly isIntroTouched: boolean;
@@ -25,9 +33,11 @@ export interface LessonProgress {
   /** Number of story steps reached. */
   readonly storyStepsSeen: number;
   readonly isStoryFinished: boolean;
-  /** Attempts keyed by question id. Those for removed questions are retained. */
+  /** Keyed by question id. Removed questions are retained. */
+  readonly questions: Readonly<Record<string, QuestionProgress>>;
+  /** The attempts that earlier releases stored, by question id. They still count. */
   readonly answers: Readonly<Record<string, readonly Attempt[]>>;
-  /** The first attempts from before a restart, by question id. `getFirstAnswers` adds the current ones. */
+  /** The first attempts, by question id. A restart keeps them. `getFirstAnswers` adds those in `answers`. */
   readonly firstAnswers: Readonly<Record<string, Attempt>>;
   /** How often the lesson was started again. In a merge, a copy with a lower count loses what was cleared. */
   readonly restarts: number;
@@ -102,6 +112,7 @@ export const emptyLessonProgress: LessonProgress = {
   isPredictionRevealed: false,
   storyStepsSeen: 0,
   isStoryFinished: false,
+  questions: {},
   answers: {},
   firstAnswers: {},
   restarts: 0,
@@ -134,6 +145,7 @@ export function getFirstAnswers({ answers, firstAnswers }: LessonProgress): Less
 /** Clears the quiz, and keeps its first answers. A finished lesson stays finished. */
 export const restartQuiz = (lesson: LessonProgress): LessonProgress => ({
   ...lesson,
+  questions: {},
   answers: {},
   firstAnswers: getFirstAnswers(lesson),
   quizRestarts: lesson.quizRestarts + 1,
@@ -156,6 +168,7 @@ export function getLessonStatus(lesson: LessonProgress): LessonStatus {
     isIntroTouched ||
     prediction !== null ||
     storyStepsSeen > 0 ||
+    Object.keys(lesson.questions).length > 0 ||
     Object.keys(answers).length > 0 ||
     Object.keys(challenge.cells).length > 0;
   return isStarted ? 'started' : 'new';

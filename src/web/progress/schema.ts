@@ -7,7 +7,7 @@ import { step } from '#/engine/scenario/schema/command';
 import { type Attempt, confidences, retiredKinds } from './answer';
 import { type Call, checklistAnswers, MAX_CALL_NAME_LENGTH, MAX_CUSTOM_ITEM_LENGTH } from './checklist';
 import type { Draft, DraftVersion } from './exercise-progress';
-import type { LessonProgress, PracticeAnswer, StoredRun } from './progress';
+import type { LessonProgress, PracticeAnswer, QuestionProgress, StoredRun } from './progress';
 
 z.config({ jitless: true });
 
@@ -26,21 +26,7 @@ const savedRun = z.strictObject({ steps, knobs });
 const answer = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('predict'), option: stringSchema }),
   z.strictObject({ kind: z.literal('transfer'), options: stringList }),
-  z.strictObject({ kind: z.literal('order'), events: stringList }),
-  z.strictObject({ kind: z.literal('diagnose'), variants: stringList }),
-  z.strictObject({ kind: z.literal('adversary'), run: z.nullable(savedRun) }),
-  z.strictObject({ kind: z.literal('strongest-model'), model: stringSchema }),
-  z.strictObject({
-    kind: z.literal('linearization-points'),
-    points: z.record(z.string().check(z.regex(/^[1-9]\d*$/)), countSchema),
-    none: z.boolean(),
-  }),
-  z.strictObject({ kind: z.literal('place-partition'), sides: z.array(stringList) }),
-  z.strictObject({
-    kind: z.literal('fill-clocks'),
-    cells: z.record(stringSchema, z.array(z.nullable(countSchema))),
-  }),
-  z.strictObject({ kind: z.literal('tune'), knobs: z.nullable(z.record(stringSchema, scalar)) }),
+  z.strictObject({ kind: z.literal('responses'), responses: stringList }),
   z.looseObject({ kind: z.enum(retiredKinds) }),
 ]);
 
@@ -52,6 +38,12 @@ export const attemptSchema: z.ZodMiniType<Attempt> = z.strictObject({
   hints: countSchema,
   confidence: z.optional(confidence),
 }) as never;
+
+export const questionProgressSchema: z.ZodMiniType<QuestionProgress> = z.strictObject({
+  responses: stringList,
+  hints: countSchema,
+  isFinished: z.boolean(),
+});
 
 export const practiceAnswerSchema: z.ZodMiniType<PracticeAnswer> = z.strictObject({
   answeredAtMs: timestampSchema,

@@ -1,0 +1,41 @@
+/** Reads, saves and merges a learner's work on the questions of a lesson. */
+
+import type { QuestionState } from '#/course/grading/question-state';
+import { getResponses } from './answer';
+import { getFirstAnswers, getOwn, type LessonProgress, type QuestionProgress } from './progress';
+
+/** A question that was answered in an earlier release is finished, and has its first answer as its response. */
+export function getQuestionProgress({ questions, answers }: LessonProgress, id: string): QuestionProgress {
+  const [first] = getOwn(answers, id) ?? [];
+  const responses = (first && getResponses(first.answer)) ?? [];
+  return getOwn(questions, id) ?? { responses, hints: first?.hints ?? 0, isFinished: first !== undefined };
+}
+
+/**
+ * Saves a question's responses and hints. Records them as the first attempt, once they decide it.
+ * @param state What `getQuestionState` makes of the responses.
+ */
+export function saveResponses(
+  lesson: LessonProgress,
+  id: string,
+  { responses, hints }: Omit<QuestionProgress, 'isFinished'>,
+  state: Pick<QuestionState, 'isFinished' | 'isFirstAttemptCorrect'>,
+): LessonProgress {
+  const isFinished = state.isFinished || getQuestionProgress(lesson, id).isFinished;
+  const questions = { ...lesson.questions, [id]: { responses, hints, isFinished } };
+  const isCorrect = state.isFirstAttemptCorrect;
+  if (isCorrect === null || getOwn(getFirstAnswers(lesson), id)) return { ...lesson, questions };
+  const first = { answer: { kind: 'responses', responses }, isCorrect, hints } as const;
+  return { ...lesson, questions, firstAnswers: { ...lesson.firstAnswers, [id]: first } };
+}
+
+/** Returns true if the responses of `longer` equal or continue those of `other`. */
+export const extendsResponses = (longer: QuestionProgress, other: QuestionProgress): boolean =>
+  other.responses.every((response, i) => response === longer.responses[i]);
+
+/** Keeps the responses of `first`, unless `second` continues them. */
+export const mergeQuestions = (first: QuestionProgress, second: QuestionProgress): QuestionProgress => ({
+  responses: extendsResponses(second, first) ? second.responses : first.responses,
+  hints: Math.max(first.hints, second.hints),
+  isFinished: first.isFinished || second.isFinished,
+});
