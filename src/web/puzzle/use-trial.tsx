@@ -12,8 +12,6 @@ import { animationTicker, Player } from '#/web/player';
 import { attachUnits } from '#/web/ui';
 import { PlayStage } from './PlayStage';
 import { RunProgress, useMovePlayback, useTimedPlayback } from './playback';
-import styles from './Puzzle.module.css';
-import { useMovePlayback, useTimedPlayback } from './playback';
 
 const MAX_DRAIN_MOVES = 4;
 
