@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  candidate,
-  claim,
-  defineStory,
-  exhibit,
-  ms,
-  nearMiss,
-  option,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, candidate, claim, defineStory, exhibit, ms, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** Ann's value is chosen and her server crashes. Bob's prepare finds that value. */
@@ -233,34 +221,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** Livelock: two correct proposers preempt each other forever. */
-export const challenge = ask.challenge('nobody-gets-it', 'Keep the seat empty', {
-  goal: 'Nothing is broken tonight. Both servers work, and every message arrives. Choose when Bob’s server starts, so that ballots keep getting rejected and nobody gets the seat in 10 s.',
-  explanation:
-    'Each proposer’s prepare arrives between the other’s prepare and accept, so each keeps cancelling the other. This is a livelock: Paxos stays safe, but makes no progress. Random backoff or a single leader ends it.',
-  allowed: { knobs: ['bob-starts', 'backoff'] },
-  hints: [
-    'An acceptor rejects a ballot as soon as it has promised a higher one.',
-    'Bob’s server must prepare after Ann’s has, and before “Ann” is accepted. And then the same must happen to Bob.',
-    'Drag “Bob starts after” to 120 ms.',
-  ],
-  start: variants.faultFree,
-  must: {
-    'nobody gets the seat': run.hasFacts({ owner: null }),
-    'the proposers get at least 10 rejections': [
-      run.has({ type: 'delivered', kind: 'rejection' }, { atLeast: 10 }),
-      'The proposers got {n} rejection{s}.',
-    ],
-  },
-  solution: [variants.livelock],
-  nearMisses: [
-    nearMiss(variants.preempted).because(
-      'Bob’s server prepares so early that it is done before Ann’s server can try again.',
-    ),
-    nearMiss(variants.inTime).because('Bob’s server prepares too late: “Ann” is already accepted.'),
-    nearMiss(variants.randomBackoff).because(
-      'The servers wait for random times, so one of them gets through.',
-    ),
-  ],
-});

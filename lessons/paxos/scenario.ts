@@ -38,15 +38,6 @@ export const twoDown = withCrash(crashNode('S1'), crashNode('S2'));
 /** Each proposer reaches only two of the three acceptors, and only S2 is reached by both. */
 export const overlappingQuorums = withCrash(disconnect('ann', 'S3'), disconnect('bob', 'S1'));
 
-/** No crashes. Bob's server starts while Ann's is still proposing. */
-const withRace = (bobStartMs: number, backoff = 0): Variant => ({
-  knobs: { crashes: false, 'bob-starts': bobStartMs, backoff },
-});
-export const preempted = withRace(50);
-export const livelock = withRace(120);
-export const inTime = withRace(200);
-export const randomBackoff = withRace(120, 200);
-
 /** Bob's server reaches only S1 and S2, so it can't know what S3 has accepted. */
 const withS3Unreachable = (...serversMissingAccept: string[]): Variant =>
   withCrash(disconnect('bob', 'S3'), ...dropAccepts(...serversMissingAccept));

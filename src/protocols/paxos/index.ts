@@ -10,7 +10,7 @@ import { paxosLabels } from './labels';
 import { selectLastingEffects } from './lasting-effects';
 import { mutants } from './mutants';
 import { proposer } from './proposer';
-import { createPaxosScene } from './scene';
+import { addressedSeatScene, createPaxosScene, seatScene } from './scene';
 import { seatSpec } from './spec';
 import type { PaxosDisk, PaxosMessages, PaxosParams } from './types';
 import { valueSpec } from './value-spec';
@@ -49,7 +49,8 @@ export const paxos: ProtocolModule = {
   labels: paxosLabels,
   displays: { paxos: paxosDisplay },
   scenes: {
-    seat: createPaxosScene(3, ['ann', 'bob'], true),
+    seat: seatScene,
+    'addressed seat': addressedSeatScene,
     ...Object.fromEntries(
       CLUSTER_SIZES.map((size) => [`cluster-${size}`, createPaxosScene(size, ['alice', 'bob'])]),
     ),

@@ -1,6 +1,15 @@
 /** The scene of Paxos: two proposers, the acceptors' promises and values, and what is really chosen. */
 
-import type { Mark, NodePlace, Point, Scene, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
+import type {
+  Mark,
+  NodePlace,
+  Point,
+  Scene,
+  SceneEvent,
+  SceneRun,
+  SceneTone,
+  Token,
+} from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { Entry, NodeView } from '#/engine/sim';
@@ -118,6 +127,29 @@ function drawChosen({ pick, mark }: SceneRun, { chosen, acceptances }: Consensus
   ];
 }
 
+function describeEvent({ trigger, entries, getName }: SceneEvent): string | null {
+  if (trigger.type === 'restarted') return 'It restarts with only what is on its disk.';
+  if (trigger.type !== 'delivered') return null;
+  const name = getName(trigger.to);
+  const completion = entries.find((entry) => entry.type === 'completed');
+  if (completion) return `${name} hears that a majority has accepted.`;
+  const sent = entries.find((entry) => entry.type === 'sent');
+  if (!sent) return trigger.kind === 'prepare' ? `${name} has already promised this ballot.` : null;
+  const { kind, body } = asMessage<PaxosMessages>(sent);
+  switch (kind) {
+    case 'prepare':
+      return null;
+    case 'promise':
+      return `${name} promises to reject ballots below #${body.n}, and reports ${body.last ? `“${body.last.value}”` : 'no value'}.`;
+    case 'accept':
+      return `${name} proposes “${body.value}”.`;
+    case 'accepted':
+      return `${name} accepts ballot #${body.n}.`;
+    case 'rejection':
+      return `${name} rejects ballot #${body.n}: it has promised #${body.promised}.`;
+  }
+}
+
 function omitRepetition(trace: readonly Entry[]): readonly Entry[] {
   const ballots = trace.filter((entry) => entry.type === 'persisted' && entry.key === 'ballot');
   const from = ballots[WATCHED_BALLOTS]?.id ?? Infinity;
@@ -179,6 +211,8 @@ export const createPaxosScene = (
     }
   },
 
+  describeEvent,
+
   summarize({ history }) {
     const { chosen, attempts } = measureConsensus(history);
     if (chosen.length > 1) return isSeat ? '1 seat, 2 owners' : `${chosen.length} values chosen`;
@@ -188,3 +222,16 @@ export const createPaxosScene = (
 
   omitRepetition,
 });
+
+export const seatScene = createPaxosScene(3, ['ann', 'bob'], true);
+
+/** For puzzles. On a phone the links cross, so a waiting request names its receiver. */
+export const addressedSeatScene: Scene = {
+  ...seatScene,
+  drawMessage(message, run) {
+    const token = seatScene.drawMessage(message, run);
+    const { kind, body } = asMessage<PaxosMessages>(message);
+    if (kind === 'prepare') return { ...token, text: `prepare ${message.to}` };
+    return kind === 'accept' ? { ...token, text: `${body.value} to ${message.to}` } : token;
+  },
+};

@@ -1,0 +1,109 @@
+import { crash, definePuzzles, not, now, restart, run, say } from '#/course/author';
+import lessonScenario from './scenario';
+
+const scenario = { ...lessonScenario, scene: 'addressed seat' };
+const acceptors = ['S1', 'S2', 'S3'];
+const workload = [
+  { id: 'ann-books', at: 0, node: 'ann', op: { f: 'book', value: 'Ann' } },
+  { id: 'bob-books', at: 0, node: 'bob', op: { f: 'book', value: 'Bob' } },
+];
+/** Each proposer has one ballot, and nothing waits for a timer. */
+const params = { diskWriteUs: 0, maxBallot: 2 };
+const network = {
+  holds: ['prepare', 'accept'],
+  untilUs: 0,
+  opening: [...acceptors.map((id) => `deliver prepare 1 ann>${id}`), 'deliver accept 1 ann>S1'],
+};
+
+const hasBobSeat = run.returns('bob-books', 'Bob');
+const hasAnnSeat = run.returns('ann-books', 'Ann');
+const hasRestarted = (node: string) => run.has({ type: 'crashed', node });
+const adoptionDeadEnds = [
+  say(
+    'A promise has told Bob about “Ann”. That name may already be chosen, so Bob must propose it too.',
+    now.node('bob', { state: { proposal: { value: 'Ann' } } }),
+  ),
+  say(
+    'Two servers have “Ann” now. Bob can’t get two promises without hearing that name and adopting it.',
+    run.hasFacts({ owner: 'Ann' }),
+  ),
+];
+
+export default definePuzzles(
+  {
+    kind: 'break',
+    id: 'seat-for-bob',
+    title: 'Get the seat for Bob',
+    rules:
+      'A proposal wins once two servers accept it. S1 has accepted “Ann”. Bob’s “prepare” asks for a promise. After two promises he proposes “Bob”, unless one of them reports a name: then he adopts it.',
+    concept: 'Accepted is not chosen',
+    hints: ['Bob needs only two of the three promises. Which server would tell him about Ann?'],
+    scenario,
+    variant: { workload, params },
+    network,
+    goals: [say('Bob gets the seat', hasBobSeat)],
+    explanations: [
+      say(
+        'Only S1 had accepted “Ann”, so that name wasn’t chosen. S2 and S3 reported no name, and promised to reject Ann’s older ballot. So Bob could safely propose his own. If two servers had accepted “Ann”, he would have heard from at least one.',
+      ),
+    ],
+    deadEnds: adoptionDeadEnds,
+  },
+  {
+    kind: 'break',
+    id: 'forgotten-promise',
+    title: 'Give the seat to both Ann and Bob',
+    rules:
+      'For experts. Ann (ballot #1) and Bob (#2) each need two servers to accept, and stop if rejected. The bug: servers keep names on disk, but promises only in memory. You may restart one server.',
+    concept: 'Durable promises',
+    hints: [
+      'Bob proposes his own name only if two promises report no name. What stops Ann after that?',
+      'Let S2 and S3 promise #2. Restart S2 just before Ann’s name reaches it.',
+    ],
+    scenario,
+    variant: { workload, params: { ...params, mutant: 'forgets-its-promise' } },
+    network: {
+      ...network,
+      opening: [...network.opening, 'drop accept 1 ann>S3'],
+      actions: acceptors.map((id) => ({
+        id: `restart-${id.toLowerCase()}`,
+        label: `Restart ${id}`,
+        menu: 'Restart',
+        commands: [crash(id), restart(id)],
+      })),
+    },
+    goals: [say('Ann gets the seat', hasAnnSeat), say('Bob gets the seat', hasBobSeat)],
+    oldTrick: {
+      moves: [
+        'deliver prepare 1 bob>S2',
+        'deliver prepare 1 bob>S3',
+        'deliver accept 1 bob>S2',
+        'deliver accept 1 bob>S3',
+        'deliver accept 1 ann>S2',
+      ],
+      text: 'Avoiding S1 still gets Bob the seat. But S2 and S3 have promised #2, so they reject Ann’s ballot #1.',
+    },
+    explanations: [
+      say(
+        'S2 told Bob that it had no name, and promised to reject ballot #1. After its restart it accepted #1, so Bob relied on a report that had become false. That’s why a real acceptor writes each promise to disk before it answers.',
+      ),
+    ],
+    deadEnds: [
+      ...adoptionDeadEnds,
+      say(
+        'S2 remembered its promise, and rejected Ann. She has given up ballot #1.',
+        now.node('ann', { state: { phase: 'refused' } }),
+      ),
+      say(
+        'Ann can only reach S2, so S2 must forget its promise. No restart is left.',
+        not(hasRestarted('S2')),
+      ),
+      say(
+        'Accepting Bob’s ballot is a promise too, so S2 will reject Ann. No restart is left.',
+        now.node('S2', { state: { promised: 2 } }),
+      ),
+      say('S2 had made no promise to Bob yet, and you have used your only restart.'),
+    ],
+    fix: { variant: { params: { mutant: 'none' } } },
+  },
+);
