@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  candidate,
-  defineStory,
-  exhibit,
-  ms,
-  nearMiss,
-  option,
-  run,
-  second,
-  step,
-} from '#/course/author';
+import { answer, ask, candidate, defineStory, exhibit, ms, option, run, second, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** The site crashes between its two commit messages, and the airline gives up. */
@@ -219,29 +207,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** The reverse of the story's split, which no crash of the site can cause alone. */
-export const challenge = ask.challenge('seat-without-room', 'A seat, but no room', {
-  goal: 'Participants give up after 2 s. The site always tells the hotel first. Even so, leave Nora with a seat and no room.',
-  explanation:
-    'The hotel missed the commit, and none of its requests for the decision got a reply within 2 s. So it gave up on a transaction that the airline had committed. No order of sending makes giving up safe.',
-  start: variants.noOutage,
-  allowed: { faults: ['crash', 'drop'], maxFaults: 2 },
-  hints: [
-    'The airline must get its commit message, and the hotel must not.',
-    'A participant in doubt asks the site for the decision every second. What could keep the site from answering?',
-    'Pause while “commit” travels to the hotel, and click it. Then press Crash, pick the site, and crash it right after it sends “commit” to the airline.',
-  ],
-  must: {
-    'Nora is told “booked”': run.endsWith('nora-books', 'ok'),
-    'the airline commits, and the hotel gives up': run.hasFacts({
-      statuses: { hotel: 'gave up', airline: 'committed' },
-    }),
-  },
-  solution: [variants.hotelGivesUp],
-  nearMisses: [
-    nearMiss(variants.hotelCommitLost).because('The hotel asks for the decision after 1 s, and commits.'),
-    nearMiss(variants.lateCrash).because('Both commit messages left before the crash, and both arrived.'),
-    nearMiss(variants.hotelCommitLostEarlyCrash).because('Neither gets the commit in time, so both give up.'),
-  ],
-});

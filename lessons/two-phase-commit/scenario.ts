@@ -48,15 +48,3 @@ export const airlineRestartsAndGivesUp = withScript([crashSite(500 * ms), ...res
   'gives-up': true,
 });
 export const bothRestart: Variant = { ...airlineWaits, script: restartAirline };
-
-/** Participants give up, and nothing fails. */
-export const noOutage: Variant = { knobs: { downtime: 0 } };
-const loseHotelCommit = lose(message('site', 'hotel', 'commit'), 50 * ms);
-const crashAfterBothCommits = { at: 0, command: crash('site', { afterEffect: 1, on: 'send' }) };
-export const hotelCommitLost: Variant = { ...noOutage, script: [loseHotelCommit] };
-export const lateCrash: Variant = { ...noOutage, script: [crashAfterBothCommits] };
-export const hotelCommitLostEarlyCrash: Variant = {
-  ...noOutage,
-  script: [loseHotelCommit, crashSite(500 * ms)],
-};
-export const hotelGivesUp: Variant = { ...noOutage, script: [loseHotelCommit, crashAfterBothCommits] };

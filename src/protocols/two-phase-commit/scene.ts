@@ -1,6 +1,6 @@
 /** The scene of Nora's trip: the site's votes and log, the locked room and seat, and who has them in the end. */
 
-import type { Mark, Point, Scene, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
+import type { Mark, Point, Scene, SceneEvent, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView, RequestRecord } from '#/engine/sim';
@@ -167,6 +167,42 @@ function drawBen(run: SceneRun): Mark[] {
   return marks.filter((shown) => shown !== false);
 }
 
+function describeSiteEvent({ trigger, entries }: SceneEvent): string | null {
+  const sent = entries.find((entry) => entry.type === 'sent');
+  if (trigger.type === 'timer fired')
+    return trigger.name === 'timeout'
+      ? 'The site lacks a vote, and aborts.'
+      : `The site sends “${sent?.kind}” to the airline.`;
+  if (trigger.type !== 'delivered' || trigger.kind !== 'vote') return null;
+  return sent
+    ? `The site decides to ${sent.kind}, and tells the hotel.`
+    : `The site gets the ${trigger.from}’s vote.`;
+}
+
+function describeEvent(event: SceneEvent): string | null {
+  const { trigger, entries, after } = event;
+  if (trigger.node === 'site') return describeSiteEvent(event);
+  const item = ITEMS.find(({ node }) => node === trigger.node);
+  if (trigger.type === 'timer fired' && item)
+    return trigger.name === 'give-up'
+      ? `The ${item.node} gives up, and unlocks the ${item.name}.`
+      : `The ${item.node} asks for the decision.`;
+  if (trigger.type !== 'delivered') return null;
+  const { kind, body } = asMessage<BookingMessages>(trigger);
+  if (kind === 'result') return body.isBooked ? 'Ben gets the seat.' : 'Ben hears “sold out”.';
+  if (!item) return null;
+  const { node, name } = item;
+  const isLocked = getNodeDisk<BookingDisk>(after.nodes.find(({ id }) => id === node)).status === 'prepared';
+  if (kind === 'purchase') return isLocked ? 'The seat is locked, so Ben has to wait.' : null;
+  if (!entries.some(({ type }) => type === 'persisted'))
+    return `The ${node} has already finished, and ignores this.`;
+  if (kind === 'prepare')
+    return isLocked
+      ? `The ${node} locks the ${name}, and votes yes.`
+      : `The ${node} has no ${name} left, and votes no.`;
+  return kind === 'commit' ? `The ${node} books the ${name} for Nora.` : `The ${node} aborts Nora’s booking.`;
+}
+
 function summarize(run: SceneRun): string {
   const listItems = (status: string) =>
     ITEMS.filter(({ node }) => getDisk(run, node).status === status).map(({ name }) => name);
@@ -215,6 +251,8 @@ export const bookingScene: Scene = {
         return body.isBooked ? { glyph: 'seat', size: 48 } : { text: SOLD_OUT };
     }
   },
+
+  describeEvent,
 
   summarize,
 };
