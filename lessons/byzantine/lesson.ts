@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  candidate,
-  claim,
-  defineStory,
-  exhibit,
-  ms,
-  nearMiss,
-  option,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, candidate, claim, defineStory, exhibit, ms, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** A sends conflicting orders, and neither B nor C can tell who is lying. */
@@ -175,26 +163,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** Four servers tolerate one liar. The learner finds out what two liars can do. */
-export const challenge = ask.challenge('two-liars', 'Split four servers', {
-  goal: 'There are four servers, and nobody signs anything. A and C may lie. Make the honest servers do different things.',
-  explanation:
-    'Four servers tolerate one liar, because the honest reports outvote it. With two liars, B and D each see a different majority. Without signatures, two liars take seven servers.',
-  allowed: { knobs: ['a-lies', 'c-lies'] },
-  hints: [
-    'One liar is not enough: three servers vote, and two of them have heard the truth.',
-    'Both A and C have to lie. Then only B and D are honest.',
-    'B and D must hear different things from A, and different things from C.',
-  ],
-  start: variants.fourHonest,
-  must: {
-    'the honest servers do different things': run.violates('honest servers agree'),
-  },
-  solution: [variants.twoLiars],
-  nearMisses: [
-    nearMiss(variants.fourALiesToD).because('B, C and D compare what they heard, and the majority decides.'),
-    nearMiss(variants.fourCLies).because('D tells B the truth, and outvotes C.'),
-    nearMiss(variants.twoLiarsAgree).because('A tells B and D the same, so C can’t split them.'),
-  ],
-});

@@ -27,12 +27,9 @@ export const bLies: Variant = {
 export const bothLie = withLieTo('C', { 'c-lies': 'C to B' });
 
 const fourServers = { 'fourth-server': true };
-export const fourHonest = withLieTo('nobody', fourServers);
 export const fourALiesToC = withLieTo('C', fourServers);
 export const fourALiesToD = withLieTo('D', fourServers);
 export const fourCLies = withLieTo('nobody', { ...fourServers, 'c-lies': 'C to B' });
-export const twoLiars = withLieTo('D', { ...fourServers, 'c-lies': 'C to B' });
-export const twoLiarsAgree = withLieTo('C', { ...fourServers, 'c-lies': 'C to B' });
 
 const signedMessages = { signed: true };
 export const signedALies = withLieTo('C', signedMessages);

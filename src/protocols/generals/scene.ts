@@ -1,6 +1,6 @@
 /** The scene of the payment order: what each server has heard and from whom, what it decides, and who lies. */
 
-import type { Mark, NodePlace, Point, Scene, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, NodePlace, Point, Scene, SceneEvent, SceneRun, Token } from '#/engine/contracts/scene';
 import {
   asMessage,
   getNodeDisk,
@@ -13,6 +13,7 @@ import { type NodeView, nodeId } from '#/engine/sim';
 import { formatList } from '#/engine/text';
 import { isHonest, liesTo } from './honesty';
 import {
+  formatOrder,
   type GeneralsDisk,
   type GeneralsMessages,
   type GeneralsParams,
@@ -135,6 +136,21 @@ function drawLieutenant(run: SceneRun, server: NodeView): Mark[] {
   ];
 }
 
+function describeEvent({ trigger, entries, before }: SceneEvent): string | null {
+  const hasDecided = entries.some(({ type }) => type === 'persisted');
+  if (trigger.type === 'timer fired')
+    return hasDecided ? 'The last deadline passes, and all decide.' : 'The deadline for A’s orders passes.';
+  if (trigger.type !== 'delivered') return null;
+  const { from, to } = trigger;
+  const { kind, body } = asMessage<GeneralsMessages>(trigger);
+  const state = getNodeState<LieutenantState>(before.nodes.find(({ id }) => id === to));
+  if (state?.pays !== null || (kind === 'order' && state.isOrderMissing))
+    return `${to} ignores this late message.`;
+  const heard = `${to} hears ${formatOrder(body.pays)} from ${from}`;
+  if (kind === 'order') return `${heard}, and passes it on.`;
+  return hasDecided ? `${heard}, and decides.` : `${heard}.`;
+}
+
 export const generalsScene: Scene = {
   place(pick) {
     const box = (at: Point): NodePlace => ({ at, shape: 'box', size: getBoxSize(pick) });
@@ -172,6 +188,8 @@ export const generalsScene: Scene = {
     const { kind, body } = asMessage<GeneralsMessages>(message);
     return kind === 'order' ? { ...drawOrder(body), size: 20 } : { ...drawOrder(body, 'A: '), size: 15 };
   },
+
+  describeEvent,
 
   summarize(run) {
     const decisions = getEffects<boolean>(run.history, 'pays');
