@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  claim,
-  defineStory,
-  exhibit,
-  nearMiss,
-  numbers,
-  option,
-  run,
-  step,
-  type Variant,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, numbers, option, step } from '#/course/author';
 import * as variants from './scenario';
 
 const sentComment = (nth: number) => ({ type: 'sent', kind: 'comment', nth }) as const;
@@ -183,33 +171,3 @@ export const quiz = [
     ],
   }),
 ];
-
-const veryHot = (placement: string, parts: number): Variant => ({ knobs: { hot: 90, placement, parts } });
-
-/** The parts of a key are keys too, so two of them can share a shard. */
-export const challenge = ask.challenge('split-but-hot', 'Split, and still too hot', {
-  goal: 'The viral video gets 90 comments per second, and a shard can write 50. Split in two, its key just fits. Find a setting in which more parts overload a shard.',
-  explanation:
-    'The ring puts two of three parts on Shard B, which is 60 comments per second. A hash doesn’t know that the parts belong together, so they can collide. Use many more parts than the load seems to need.',
-  allowed: { knobs: ['placement', 'parts'] },
-  hints: [
-    'Each star is a key like any other. Must each star get its own shard?',
-    'Modulo deals consecutive keys out in turn, but a hash doesn’t. And two parts on one shard are too much only if they are large.',
-    'Set Placement to ring, and Parts of the key to 3.',
-  ],
-  start: veryHot('modulo', 2),
-  must: {
-    'the key has at least three parts': [run.counts('parts', { atLeast: 3 }), 'It has {n} part{s}.'],
-    'at least five comments are rejected': [
-      run.counts('rejected', { atLeast: 5 }),
-      'The shards rejected {n} comment{s}.',
-    ],
-  },
-  solution: [veryHot('ring', 3)],
-  nearMisses: [
-    nearMiss(veryHot('modulo', 3)).because('Each part has a shard of its own.'),
-    nearMiss(veryHot('ring', 4)).because(
-      'Two parts share Shard B, but together they get only 45 comments per second.',
-    ),
-  ],
-});
