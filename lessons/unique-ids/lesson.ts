@@ -6,7 +6,6 @@ import {
   defineStory,
   exhibit,
   ms,
-  nearMiss,
   numbers,
   option,
   run,
@@ -206,28 +205,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** The protection against a clock that goes back lives in memory, so a restart at the right time removes it. */
-export const challenge = ask.challenge('snowflake-twice', 'Make Snowflake repeat an ID', {
-  goal: 'The checkouts use Snowflake IDs with different machine IDs, and take 100 orders. At 500 ms, A’s clock is set back by 300 ms. Reboot A at the right moment, so that an order overwrites another.',
-  explanation:
-    'Checkout A kept the timestamp of its last ID only in memory. After the restart, it couldn’t tell that its clock had gone back, and used the same milliseconds again. To be safe, a generator must store how far it has got, or get a new machine ID when it starts.',
-  allowed: { actions: ['reboot'] },
-  hints: [
-    'Play the run once. Why does checkout A refuse orders after 500 ms, and what must it remember to do that?',
-    'A restart erases a checkout’s memory. But the checkout’s next order gives it a new last timestamp.',
-    'Pause, drag the scrubber to just after A’s hand has jumped back, and press Reboot A.',
-  ],
-  start: variants.clockSetBack,
-  opening: { atUs: 200_000 },
-  must: {
-    'an order is overwritten': run.counts('overwritten', { atLeast: 1 }),
-  },
-  solution: [variants.withReboot(520)],
-  nearMisses: [
-    nearMiss(variants.withReboot(300)).because(
-      'Checkout A takes more orders before its clock goes back, so it knows its last timestamp again.',
-    ),
-    nearMiss(variants.withReboot(850)).because('By then, A’s clock has caught up with its last ID.'),
-  ],
-});

@@ -1,4 +1,4 @@
-import { crash, ms, restart, type Variant } from '#/course/author';
+import { crash, ms, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/unique-ids/scenarios/unique-ids';
 
@@ -19,12 +19,3 @@ export const databaseCrashed: Variant = { script: [{ at: 500 * ms, command: cras
 
 /** A's clock shows the times from 200 to 500 ms twice. */
 export const clockSetBack: Variant = { knobs: { scheme: 'snowflake', orders: 100, 'clock-step': 300 } };
-
-/** Adds a reboot of checkout A to `clockSetBack`. */
-export const withReboot = (atMs: number): Variant => ({
-  ...clockSetBack,
-  script: [
-    { at: atMs * ms, command: crash('A') },
-    { at: (atMs + 10) * ms, command: restart('A') },
-  ],
-});

@@ -5,7 +5,7 @@ import { defineProtocol } from '#/engine/sim';
 import { database } from './database';
 import { ordersDisplay } from './display';
 import { idLabels } from './labels';
-import { ordersScene } from './scene';
+import { namedOrdersScene, ordersScene } from './scene';
 import { ordersSpec } from './spec';
 import { till } from './till';
 import { ID_SCHEMES, type IdDisk, type IdMessages, type IdParams } from './types';
@@ -28,7 +28,7 @@ export const uniqueIds: ProtocolModule = {
   specs: { orders: ordersSpec },
   labels: idLabels,
   displays: { orders: ordersDisplay },
-  scenes: { orders: ordersScene },
+  scenes: { orders: ordersScene, 'named orders': namedOrdersScene },
   limitations: [
     'A checkout sends each order once, and doesn’t retry.',
     'Customers leave if their checkout is down.',

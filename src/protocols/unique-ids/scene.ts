@@ -1,6 +1,6 @@
 /** The scene of the order IDs: named orders land in the rows of a table, and knock out any order with the same ID. */
 
-import type { Mark, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
+import type { Mark, Scene, SceneEvent, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView } from '#/engine/sim';
@@ -117,6 +117,21 @@ function drawOverwritten(run: SceneRun): Mark[] {
   ];
 }
 
+function describeEvent({ trigger, entries, after }: SceneEvent): string | null {
+  if (trigger.type === 'restarted') return 'It restarts, and has forgotten its last ID.';
+  if (trigger.type === 'timer fired') {
+    const sent = entries.find((entry) => entry.type === 'sent');
+    if (!sent) return `${trigger.node} refuses a customer: its clock went back.`;
+    const { customer, id } = asMessage<IdMessages>(sent).body;
+    return `${customer} orders, and gets the ID ${formatId(id)}.`;
+  }
+  const write = getNodeDisk<IdDisk>(getRoleNodes(after, 'database')[0]).writes?.at(-1);
+  if (!write || !entries.some(({ type }) => type === 'persisted')) return null;
+  return write.replaced === null
+    ? `The database stores ${write.customer}’s order in a new row.`
+    : `${write.customer}’s order has the same ID as ${write.replaced}’s, and overwrites it.`;
+}
+
 export const ordersScene: Scene = {
   place: (pick) => ({
     A: placeCircle(pick([168, 88], [44, 68]), getDialSize(pick)),
@@ -140,8 +155,20 @@ export const ordersScene: Scene = {
     return kind === 'rejected' ? { text: 'ID in use', tone: 'waiting' } : null;
   },
 
+  describeEvent,
+
   summarize(run) {
     const confirmed = run.history.counts.answered;
     return `${confirmed} confirmed, ${formatCount(getRows(getWrites(run)).size, 'row')}`;
+  },
+};
+
+/** For puzzles with a few orders, which have room for their customers' names. */
+export const namedOrdersScene: Scene = {
+  ...ordersScene,
+  drawMessage(message, run) {
+    const token = ordersScene.drawMessage(message, run);
+    const { kind, body } = asMessage<IdMessages>(message);
+    return kind === 'order' ? { ...token, text: `${body.customer} ${formatId(body.id)}`, size: 14 } : token;
   },
 };

@@ -62,6 +62,8 @@ function measure(run: RunSnapshot) {
     confirmed: run.counts.answered,
     overwritten: replaced.size,
     firstOverwrite: overwrites[0],
+    /** The customer whose order was overwritten last. */
+    lastOverwritten: overwrites.at(-1)?.replaced ?? null,
     erased: erasedOrders.length,
     rejected: rejected.length,
     firstRejected: rejected[0]?.id,

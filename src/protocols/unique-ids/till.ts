@@ -71,7 +71,8 @@ function takeOrder(ctx: IdContext, state: TillState, customer: string): void {
 }
 
 export const till: IdRole<TillState> = {
-  init: (ctx) => start(ctx, drawArrivals(ctx)),
+  // A scenario may put its own customers on the disk.
+  init: (ctx) => start(ctx, ctx.durable('arrivals') ?? drawArrivals(ctx)),
   // The customers who came while the till was down have left.
   onRecover: (ctx, { arrivals = drawArrivals(ctx) }) =>
     start(
