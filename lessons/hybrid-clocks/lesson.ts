@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  claim,
-  defineStory,
-  exhibit,
-  ms,
-  nearMiss,
-  numbers,
-  option,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, numbers, option, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** With wall clocks, the backup has a payment without its order. */
@@ -203,36 +191,3 @@ export const quiz = [
     },
   ),
 ];
-
-/** A server with an accurate clock adopts the time of a fast one, so its lines miss the backup. */
-export const challenge = ask.challenge('missed-oven', 'Make the backup miss a pizza', {
-  goal: 'Timestamps are hybrid. The pizza is baked at 1,180 ms, and the kitchen’s clock is right. Make a backup as of 1,500 ms miss that line. No timestamp may be more than 400 ms ahead of its server’s clock.',
-  explanation:
-    'A hybrid clock takes the largest time that it has heard of. One fast clock pushed the kitchen’s timestamps past the time of the backup. The backup is still consistent, but it is older than its label says.',
-  allowed: { knobs: ['payment-clock'] },
-  hints: [
-    'The kitchen’s own clock shows 1,180 ms. When does it use a later timestamp?',
-    'It takes the larger time. So it must hear of a time after 1,500 ms.',
-    'Payment tells the kitchen its time, at 1,140 ms. Drag Payment’s hand, or its slider, until the clock is 400 ms fast.',
-  ],
-  start: variants.withBackupAt(1500, variants.hybrid),
-  must: {
-    'the backup has no line of the kitchen': [
-      run.counts('saved of kitchen', 0),
-      'The backup had {n} line{s} of the kitchen.',
-    ],
-    'no timestamp is more than 400 ms ahead of its server’s clock': [
-      run.counts('ahead', { atMost: 400 }),
-      'The largest difference was {n} ms.',
-    ],
-  },
-  solution: [variants.withBackupAt(1500, variants.withClock(400))],
-  nearMisses: [
-    nearMiss(variants.withBackupAt(1500, variants.withClock(300))).because(
-      'Payment tells the kitchen 1,440 ms, which is still early enough for the backup.',
-    ),
-    nearMiss(variants.withBackupAt(1500, variants.withClock(-500))).because(
-      'A slow clock pulls no other clock ahead. The kitchen keeps its own time.',
-    ),
-  ],
-});

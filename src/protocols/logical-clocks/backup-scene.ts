@@ -1,6 +1,6 @@
 /** The scene of the backup: each log line lands on a ruler by its timestamp, inside the backup or outside it. */
 
-import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, Point, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import { type HybridTimestamp, hybridClock, type Micros, type NodeView } from '#/engine/sim';
 import { drawClock, placeCircle } from '../time/scenes/marks';
@@ -128,6 +128,14 @@ function drawMissing(run: SceneRun, lineCount: number): Mark[] {
   }));
 }
 
+function describeEvent({ trigger, entries, after, getName }: SceneEvent): string | null {
+  const server = after.nodes.find(({ id }) => id === trigger.node);
+  const line = getNodeDisk<ClockDisk>(server).log?.at(-1);
+  if (!server || !line?.time || !entries.some(({ type }) => type === 'persisted')) return null;
+  const source = line.time.c > 0 ? 'the time in the message, plus a count' : 'the time on its own clock';
+  return `${getName(server.id)} stamps “${line.text}” with ${formatStamp(line.time)}: ${source}.`;
+}
+
 export const backupScene: Scene = {
   place: (pick) => ({
     shop: placeCircle(pick([90, 78], [44, 64]), getDialSize(pick)),
@@ -181,6 +189,8 @@ export const backupScene: Scene = {
       ? { glyph: 'pizza', text: formatStamp(time), tone: 'stored', size: 14 }
       : { glyph: 'pizza', size: 38 };
   },
+
+  describeEvent,
 
   summarize({ history }) {
     const lines = mergeWrittenLines(history);
