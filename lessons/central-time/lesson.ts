@@ -1,15 +1,4 @@
-import {
-  answer,
-  ask,
-  claim,
-  defineStory,
-  exhibit,
-  nearMiss,
-  option,
-  run,
-  step,
-  tuneNearMiss,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, option, run, step, tuneNearMiss } from '#/course/author';
 import * as variants from './scenario';
 
 /** The cancellation is caused by the order, and still gets the earlier timestamp. */
@@ -193,29 +182,3 @@ export const quiz = [
     ],
   }),
 ];
-
-export const challenge = ask.challenge('bad-clocks', 'Bad clocks, quick saves', {
-  goal: 'Today each clock is off by 20 ms, and the timestamp server is not available. Choose a wait that is safe however fast messages are, and that keeps every save within 50 ms.',
-  explanation:
-    'Two clocks that are each 20 ms wrong can be 40 ms apart, so commit wait must last 40 ms. A shorter wait can work, but only because messages happen to be slow. Every save pays for the clock error.',
-  allowed: { knobs: ['wait'] },
-  hints: [
-    'How far apart can the two clocks be?',
-    'One clock is fast and the other is slow, so their errors add up. A save takes 6 ms plus the wait.',
-    'Set Commit wait to 40 ms.',
-  ],
-  start: { knobs: { error: 20 } },
-  must: {
-    'both servers keep “cancelled”': run.hasFacts({ storedValues: ['cancelled', 'cancelled'] }),
-    'the wait covers the whole difference between the clocks': run.counts('writeMs', { atLeast: 46 }),
-    'no save takes longer than 50 ms': [run.counts('writeMs', { atMost: 50 }), 'A save took {n} ms.'],
-  },
-  solution: [{ knobs: { error: 20, wait: 40 } }],
-  nearMisses: [
-    nearMiss({ knobs: { error: 20, wait: 20 } }).because('That covers the error of only one clock.'),
-    nearMiss({ knobs: { error: 20, wait: 35 } }).because(
-      'The order is cancelled, but only because messages are slow.',
-    ),
-    nearMiss({ knobs: { error: 20, wait: 60 } }).because('The order is cancelled, but a save takes 66 ms.'),
-  ],
-});
