@@ -21,7 +21,7 @@ export async function solveFirstLessonPuzzles(page: Page, input: InputDriver): P
   await expect(panel.getByRole('heading', { name: 'Charge exactly once' })).toBeFocused();
   for (const design of ['give-up', 'retry']) {
     await input.press(panel.locator(`[data-design=${design}]`));
-    const goOn = button(panel, /^(Change the design|Continue)$/);
+    const goOn = button(panel, /^(Try another design|Continue)$/);
     await goOn.waitFor();
     await input.press(goOn);
   }

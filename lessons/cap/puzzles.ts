@@ -1,4 +1,4 @@
-import { cut, definePuzzles, ms, not, run, say } from '#/course/author';
+import { cut, definePuzzles, ms, not, run, say, withoutNodes } from '#/course/author';
 import { partitionLinks, withdrawal } from '#/protocols/register/scenarios/cap';
 import scenario from './scenario';
 
@@ -7,31 +7,23 @@ const workload = [
   { id: 'alice-withdraws', at: 0, node: 'alice', op: withdrawal },
   { id: 'bob-withdraws', at: 400 * ms, node: 'bob', op: withdrawal },
 ];
-const roundKinds = ['query', 'store', 'stored'];
 
 const hasEnded = (node: string, observation: 'error' | 'timeout') =>
   run.has({ type: 'completed', node, observation });
 const isOverpaid = run.counts('paid', 120);
 
-/** The moves with which A completes its nth request, with C alone. */
-const confirmWithC = (nth: number) => [
-  `deliver query ${nth} A>C`,
-  `deliver store ${nth} A>C`,
-  `deliver stored ${nth} C>A`,
-];
-
 export default definePuzzles(
   {
     kind: 'break',
     id: 'overdraw',
-    title: 'Get $120 out of a $100 account',
+    title: 'Rob a bank: get $120 out of $100',
     rules:
       'Three servers keep copies of one account. Each pays if its own copy has enough, and then sends the others the new balance. Alice wants $60 now. Bob will want $60 later.',
     concept: 'Stale replica',
     hints: ['Bob will ask B. What must B’s copy say at that moment?'],
     scenario,
     variant: { workload, params: { timeoutUs: 300 * ms, resendUs: 0 } },
-    network: { holds: ['cas', 'replicate'], untilUs: 700 * ms },
+    network: { holds: ['cas', 'replicate', 'answer'], untilUs: 700 * ms },
     goals: [say('$120 is paid out', isOverpaid)],
     explanations: [
       say(
@@ -40,7 +32,7 @@ export default definePuzzles(
     ],
     deadEnds: [
       say('Alice has left without cash, and Bob wants only $60.', hasEnded('alice', 'timeout')),
-      say('Bob has left without cash, because his request didn’t reach B.', hasEnded('bob', 'timeout')),
+      say('Bob has left without cash, because he waited too long.', hasEnded('bob', 'timeout')),
       say('B now knows that only $40 is left, so it won’t pay Bob.'),
     ],
     fix: { variant: { knobs: { policy: 'majority' } } },
@@ -50,46 +42,45 @@ export default definePuzzles(
     id: 'majority',
     title: 'Make $60 vanish',
     rules:
-      'Alice wants $60, and later Bob does. Now server A decides, and needs 2 of 3 copies. It checks a second copy, saves the new balance, and answers only after a second copy says “stored”.',
+      'Alice wants $60. The bank now needs 2 of 3 copies: server A checks another copy, saves $40, and pays once another copy answers “stored”. If that takes too long, it sends an error.',
     concept: 'A timeout is not a rollback',
     hints: [
-      'A saves the new balance before it pays. What if it times out between the two?',
-      'Let A save $40, but let no “stored” reach it. Then let Bob’s request finish normally.',
+      'Saving the balance and saying “stored” are two different things.',
+      'Let B and C save $40, but let no “stored” reach A in time.',
     ],
-    scenario,
-    variant: { workload, knobs: { policy: 'majority' }, params: { timeoutUs: 0 } },
-    network: { holds: roundKinds, keepsLatest: roundKinds, untilUs: 700 * ms },
+    scenario: withoutNodes(scenario, 'bob'),
+    variant: { workload: workload.slice(0, 1), knobs: { policy: 'majority' }, params: { timeoutUs: 0 } },
+    network: { holds: ['query', 'value', 'store', 'stored', 'answer', 'rejection'], untilUs: 300 * ms },
     goals: [
       say('Alice gets an error', hasEnded('alice', 'error')),
-      say('Bob hears “only $40 left”', run.returns('bob-withdraws', false)),
+      say(
+        'Every copy says $40',
+        ...['A', 'B', 'C'].map((node) => run.has({ type: 'persisted', node, contains: 40 })),
+      ),
     ],
     oldTrick: {
-      moves: [...confirmWithC(1), 'wait', ...confirmWithC(2)],
-      text: 'Keeping B out of date no longer works. B can’t pay alone: every decision needs a majority, 2 of the 3 copies.',
+      moves: ['deliver query 1 A>C', 'deliver value 1 C>A'],
+      text: 'Hiding the new balance no longer gets you cash. A pays only once 2 of the 3 copies have it.',
     },
     explanations: [
       say(
-        'Server A saved $40, and then timed out. Alice got no cash, but her withdrawal counted. This bank never overpays, but a timeout still means “I don’t know”, not “nothing happened”. It must check later, and refund her.',
+        'Alice got no cash, but her $60 is gone. A heard no “stored” in time, so its error meant “I don’t know”, not “nothing happened”. This bank never overpays, but it must check later, and refund her.',
       ),
     ],
     deadEnds: [
       say(
-        'A got its confirmation and paid Alice, so no money is missing.',
-        run.returns('alice-withdraws', true),
+        'A got its “stored”, so it sends Alice cash, not an error.',
+        run.has({ type: 'sent', kind: 'answer' }),
       ),
-      say(
-        'That error came too early. A hadn’t saved $40 yet, so all $100 is still there.',
-        run.endsWith('alice-withdraws', 'failed'),
-      ),
-      say('Bob got only an error. To tell him “only $40 left”, A needs a second copy to confirm in time.'),
+      say('A gave up before it saved $40, so all $100 is still there.'),
     ],
   },
   {
     kind: 'defend',
     id: 'pay-or-refuse',
-    title: 'Run the bank with B cut off',
+    title: 'Can any bank survive a cut cable?',
     rules:
-      'Now you design the bank. Server B can’t reach A or C, and Alice and Bob may each ask for $60. Never pay out more than $100, and never refuse a customer when the money is there.',
+      'Server B is cut off. Alice and Bob may each ask for $60. A perfect bank never pays more than $100, and never refuses you when the money is there. Test both banks.',
     concept: 'The CAP theorem',
     hints: ['Alice may or may not have taken $60 through A. What does B see in each case?'],
     isDilemma: true,
@@ -130,6 +121,6 @@ export default definePuzzles(
       },
     ],
     explanation:
-      'No design keeps both promises: B hears the same silence whether or not Alice took money. While it is cut off, B can answer and risk being wrong (availability), or refuse and stay correct (consistency). Choose the failure that costs you less.',
+      'B hears the same silence whether or not Alice took money. During such a partition (P), it can stay consistent (C) and refuse, or stay available (A) and risk being wrong. No design does both.',
   },
 );

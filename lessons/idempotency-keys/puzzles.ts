@@ -22,7 +22,7 @@ export default definePuzzles(
   {
     kind: 'break',
     id: 'beat-the-key',
-    title: 'Make Nora pay twice anyway',
+    title: 'Beat their fix: charge twice again',
     rules:
       'Nora’s request and its retry carry the same ID, called a key. Payments skips a request if its key is saved. If not, it charges the card, which takes 80 ms, and then saves the key.',
     concept: 'Check-then-act race',
@@ -40,7 +40,7 @@ export default definePuzzles(
     },
     explanations: [
       say(
-        'You held the first request until its retry caught up. Both looked for the key before either had saved it, so both charged. An idempotency key works only if checking it and claiming it are one step.',
+        'You held the first request until its retry caught up. Both looked for the key before either had saved it, so both charged. Checking a key and saving it must be one step.',
       ),
     ],
     deadEnds: [
@@ -94,9 +94,9 @@ export default definePuzzles(
   {
     kind: 'defend',
     id: 'fix-the-key',
-    title: 'Fix the payment service',
+    title: 'Switch sides: fix the payments',
     rules:
-      'Now the lab is the network, and may crash Payments once. Nora must never pay twice, or keep a receipt without paying. One database saves the charge, then the key.',
+      'Now we attack you, with delays and one crash. Nora must never pay twice, or keep a receipt without paying. One database saves the charge, then the key. It can’t hold a key twice.',
     concept: 'Idempotency key',
     hints: ['Picture a crash after the first of two writes. What does the retry find?'],
     scenario,
@@ -153,10 +153,10 @@ export default definePuzzles(
           ),
         ],
         success:
-          'The lab tried every order and loss of one payment and its retry, with a crash before or after the charge.',
+          'We delayed and lost one payment and its retry in every way, and crashed Payments before or after the charge.',
       },
     ],
     explanation:
-      'One transaction saves both or neither, and a unique index on the key stops the race. It can’t cover an outside card provider: pass your key on to the provider too.',
+      'A transaction saves both or neither. So when the database refuses the repeated key, the second charge is undone. That can’t undo a charge at an outside card provider: pass your key on to it.',
   },
 );

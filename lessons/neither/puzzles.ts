@@ -12,8 +12,8 @@ export default definePuzzles(
     id: 'pay-twice',
     title: 'Make the customer pay twice',
     rules:
-      'You are the network: a message arrives only when you tap it, and time passes only when you press Wait. If no receipt comes in time, the browser asks once more.',
-    concept: 'Unknown outcome',
+      'You are the network: messages wait for your tap, and time stands still until you press Wait. If the browser’s timer (the ring) ends without a receipt, it asks once more.',
+    concept: 'A retry is a second request',
     hints: ['You don’t have to deliver every message. What does the browser do if it hears nothing?'],
     isTutorial: true,
     scenario,
@@ -38,7 +38,7 @@ export default definePuzzles(
     id: 'exactly-once',
     title: 'Charge exactly once',
     rules:
-      'Now you write the browser, and the lab is the network. It loses either the first request or the first receipt. You can’t change the service, which charges for every request.',
+      'Now you write the browser. The network loses either the first request or the first receipt. You can’t change the service, which charges for every request. Test both browsers.',
     concept: 'At most once or at least once',
     hints: ['What does the browser see on each of the two days? Can any rule tell them apart?'],
     isDilemma: true,

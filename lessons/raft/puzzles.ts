@@ -26,8 +26,8 @@ const hasTwoCrowns = run.counts('servers that act as leader', 2);
 const restarts = ['S1', 'S2', 'S3'].flatMap((server) =>
   (['kept', 'lost'] as const).map((disk) => ({
     id: `${server.toLowerCase()}-disk-${disk}`,
-    label: `Restart ${server} with ${disk === 'kept' ? 'its' : 'an empty'} disk`,
-    menu: 'Restart',
+    label: `Crash ${server}, and ${disk === 'kept' ? 'keep' : 'replace'} its disk`,
+    menu: 'Crash a server',
     commands: [crash(server, { disk }), restart(server)],
     // No restart can help in term 2, and the search stays small.
     when: [isInTerm('S2', 1)],
@@ -38,10 +38,10 @@ export default definePuzzles(
   {
     kind: 'break',
     id: 'elect',
-    title: 'Make S3 win the election',
+    title: 'Rig an election: make S3 win',
     rules:
-      'Three servers need a leader. When a server’s timer (the ring) ends, it votes for itself and asks the others. Each server has one vote per “term”, a numbered round. Two votes win.',
-    concept: 'Raft leader election',
+      'Which server may approve payments? They vote. When a server’s timer ends, it votes for itself and asks the others. Each has one vote per “term”, a numbered round. Two votes win.',
+    concept: 'Leader election',
     hints: [
       'S2 asked first, but you decide whose request arrives first.',
       'Deliver nothing until S3 asks too. Which server still has its vote then?',
@@ -56,7 +56,7 @@ export default definePuzzles(
     goals: [say('S3 is the leader', leads('S3'))],
     explanations: [
       say(
-        'S2 asked first, but S3’s request reached S1 first, and S1 has only one vote per term. Among servers with the same data, timing decides the winner. Two winners in one term would need four votes, and there are only three.',
+        'This algorithm is called Raft. S2 asked first, but S3 reached S1 first, and got its only vote. Among servers with the same data, timing picks the leader. But can it pick two?',
       ),
     ],
     deadEnds: [
@@ -67,9 +67,9 @@ export default definePuzzles(
   {
     kind: 'break',
     id: 'two-crowns',
-    title: 'Make two leaders, and test both',
+    title: 'Crown two leaders at once',
     rules:
-      'S3 leads term 1 until it hears of a later term. Every new leader sends a write, which is saved once another server answers “copied”. Servers refuse writes from an earlier term.',
+      'Two leaders could spend the same money. S3 leads until it hears of a later term. A leader’s write is saved once another server answers “copied”. Servers refuse writes from an earlier term.',
     concept: 'Stale leader',
     hints: [
       'A server that hears nothing from S3 starts term 2. What must S3 never find out?',
@@ -96,37 +96,29 @@ export default definePuzzles(
     ],
     explanations: [
       say(
-        'S3 never heard of term 2, so it still thinks that it leads. But its write needs a second server, and S1 and S2 now refuse term 1. Raft allows two leaders in different terms, because the old leader can’t save a new write.',
+        'S3 never heard of term 2, so it keeps its crown. But it can’t save a new write: that needs a second server, and both others now refuse term 1. So far, Raft has survived you.',
       ),
     ],
     deadEnds: [
       say('S3 has heard of term 2, so it has stopped leading.', not(leads('S3'))),
-      say(
-        'S1 was still in term 1, so it copied S3’s write. Now it won’t vote for S2, which lacks that write.',
-        isOldWriteCopied,
-      ),
+      say('S1 was still in term 1, so it copied S3’s write instead of refusing it.', isOldWriteCopied),
     ],
   },
   {
     kind: 'break',
     id: 'one-term',
-    title: 'Make two leaders in the same term',
+    title: 'Break Raft: two leaders in one term',
     rules:
-      'S2 and S3 both want to lead term 1. Each needs two votes, and each server has one vote per term. You may restart one server, with its disk or an empty disk.',
+      'Raft promises that this never happens: two leaders need four votes, and each of the three servers has one per term. S2 and S3 are both asking. You may crash one server.',
     concept: 'Durable votes',
     hints: [
-      'Two winners need four votes, and there are three servers. How does a server know that it has voted?',
+      'One server must vote twice. How does a server know that it has voted?',
       'Let S1 vote. Then make it forget, before the other request arrives.',
     ],
     scenario,
     variant: withoutWrites,
     network: {
-      holds: [
-        'RequestVote',
-        'Vote',
-        { kind: 'AppendEntries', to: 'S2' },
-        { kind: 'AppendEntries', to: 'S3' },
-      ],
+      holds: ['RequestVote', 'Vote', 'AppendEntries'],
       untilUs: AFTER_THREE_TIMEOUTS_US,
       opening: ['wait', 'wait', 'drop RequestVote 1 S2>S3', 'drop RequestVote 1 S3>S2'],
       keepsLatest: ['RequestVote'],
@@ -139,7 +131,7 @@ export default definePuzzles(
     },
     explanations: [
       say(
-        'S1 lost its vote with its disk, so it voted twice in term 1. Raft survives late messages and restarts, but only if servers remember their votes. That’s why a server that has lost its disk must rejoin as a new member.',
+        'S1 lost its vote with its disk, and voted again. Now both leaders can confirm writes, and spend the same money. Raft survives delays and crashes only if disks remember. With a new disk, a server must join as a new member.',
       ),
     ],
     deadEnds: [
@@ -152,7 +144,7 @@ export default definePuzzles(
         ),
       ]),
       say(
-        'S1 had no vote to forget yet, and you have used your only restart.',
+        'S1 had no vote to forget yet, and you have used your only crash.',
         not(run.has({ type: 'sent', kind: 'Vote' })),
       ),
       say('S1’s vote is still on its disk, so S1 will refuse the other server.', hasRestarted('S1')),

@@ -22,14 +22,18 @@ export function getToken(play: Play, message: Message): Token | null {
   });
 }
 
-/** Returns "1st" or "2nd", by age, if different messages that wait on one link look the same. Otherwise null. */
+/**
+ * Returns "first" or "second" if different messages that wait on one link look the same, and otherwise null.
+ * It counts in the order of sending, so that a delivery doesn't renumber the others.
+ */
 export function getOrdinal(play: Play, { sent, content }: WaitingMessage): string | null {
   const look = canonicalJson(getToken(play, sent));
-  const alike = play.position.waiting.filter(
-    (other) => matchesFilter(sent, other.sent) && canonicalJson(getToken(play, other.sent)) === look,
+  const isAlike = (other: Message) =>
+    matchesFilter(sent, other) && canonicalJson(getToken(play, other)) === look;
+  if (!play.position.waiting.some((other) => other.content !== content && isAlike(other.sent))) return null;
+  return formatOrdinal(
+    play.trace.filter((entry) => entry.type === 'sent' && entry.id <= sent.id && isAlike(entry)).length,
   );
-  const contents = [...new Set(alike.map((other) => other.content))];
-  return contents.length > 1 ? formatOrdinal(contents.indexOf(content) + 1) : null;
 }
 
 function formatMessage(play: Play, message: WaitingMessage): string {

@@ -27,9 +27,7 @@ function drawPhone({ at, pick, mark, history }: SceneRun, node: NodeView): Mark[
     { type: 'text', at: pick(at('phone', 0, 100), at('phone', 156, -8)), text: status, size: 20, tone },
   ];
   if (order) {
-    const text = timer
-      ? `ring: timeout of try ${order.attempts}`
-      : `after ${formatCount(order.attempts, 'try', 'tries')}`;
+    const text = timer ? `try ${order.attempts}` : `after ${formatCount(order.attempts, 'try', 'tries')}`;
     marks.push({ type: 'text', at: pick(at('phone', 0, 126), at('phone', 156, 18)), text, isLight: true });
   }
   if (timer)
@@ -46,6 +44,10 @@ function getDecision({ getRecentEntries, now, params }: SceneRun): Token | null 
   const { body } = asMessage<Pick<OrdersMessages, 'order'>>(last);
   const isKnown = entries.some(({ type, event }) => type === 'sent' && event === last.event);
   if (isKnown) return { text: `I know key ${body.orderNumber}`, tone: 'ok' };
+  const reply = entries.findLast(({ type, id }) => type === 'sent' && id > last.id);
+  const isRolledBack =
+    reply && !entries.some(({ type, event }) => type === 'persisted' && event === reply.event);
+  if (isRolledBack) return { text: 'Repeat undone', tone: 'ok' };
   return { text: `Key ${body.orderNumber} looked new`, tone: 'waiting' };
 }
 

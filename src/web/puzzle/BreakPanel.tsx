@@ -2,10 +2,12 @@
 
 import { type ReactNode, useMemo, useState } from 'react';
 import { meetsGoals, startBreak } from '#/course/puzzles/break';
-import { describeEvents, describeOutcome } from '#/course/puzzles/describe-play';
-import type { Move, Position } from '#/course/puzzles/manual-network';
+import { describeEvents, describeOutcome, getToken } from '#/course/puzzles/describe-play';
+import { matchesFilter } from '#/course/puzzles/judge';
+import type { Move } from '#/course/puzzles/manual-network';
 import type { Play } from '#/course/puzzles/play';
 import type { BreakPuzzle } from '#/course/schema/puzzle';
+import type { EntryOf } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import { attachUnits, Button, PlayIcon, UndoIcon } from '#/web/ui';
 import { DeadEnd, formatNextMove, Goals, Win } from './break-feedback';
@@ -19,8 +21,8 @@ import type { PuzzlePanelProps } from './puzzle-panel-props';
 import { ShareButton } from './ShareButton';
 import { useOutlook } from './use-outlook';
 
-/** A longer account of the opening's last move wouldn't fit beside the instruction. */
-const MAX_OPENING_LENGTH = 100;
+/** The room for the opening's last move and the instruction together. */
+const MAX_OPENING_LENGTH = 135;
 
 type Content = Omit<PanelProps, 'title' | 'stage'>;
 
@@ -28,15 +30,21 @@ type Content = Omit<PanelProps, 'title' | 'stage'>;
 type Mode = 'move' | 'drop' | 'hint' | 'replay' | 'old trick';
 
 function useBreak({ loaded, saved, onChange }: PuzzlePanelProps<BreakPuzzle>) {
-  const { puzzle, module } = loaded;
+  const { puzzle, module, solution } = loaded;
   const start = useMemo(() => startBreak(puzzle, module), [puzzle, module]);
   const restored = useMemo(() => start.tryReplay(saved.moves), [start, saved.moves]);
+  const instruction = useMemo(
+    () => formatInstruction(start, start.replay(solution.moves)),
+    [start, solution],
+  );
   const play = restored ?? start;
   const outlook = useOutlook(loaded, play);
   const [mode, setMode] = useState<Mode>('move');
   // The words wait for the animation, but the buttons don't.
   const [shown, setShown] = useState(play);
   const isWin = (candidate: Play) => meetsGoals(puzzle, candidate.createJudge());
+  const countMetGoals = (candidate: Play) =>
+    puzzle.goals.filter(({ when }) => candidate.createJudge().meets(when)).length;
 
   function goTo(target: Play): void {
     const best = saved.best && start.tryReplay(saved.best);
@@ -48,8 +56,12 @@ function useBreak({ loaded, saved, onChange }: PuzzlePanelProps<BreakPuzzle>) {
   /** Waits one move before it tells of a dead end, so that the solver can't be used to test each move. */
   function getDeadEnd() {
     if (outlook?.type !== 'dead end') return null;
-    const isStuck = shown === play && play.listMoves().length === 0;
-    return mode === 'hint' || isStuck || shown.moves.length > outlook.keptMoves + 1 ? outlook : null;
+    // A new tick beside a goal would look like progress.
+    const isUrgent =
+      play.listMoves().length === 0 || countMetGoals(play) > countMetGoals(play.previous ?? play);
+    return mode === 'hint' || (isUrgent && shown === play) || shown.moves.length > outlook.keptMoves + 1
+      ? outlook
+      : null;
   }
 
   function showHint(): void {
@@ -71,6 +83,7 @@ function useBreak({ loaded, saved, onChange }: PuzzlePanelProps<BreakPuzzle>) {
     goTo,
     showHint,
     isWon,
+    instruction,
     isDamaged: restored === null,
     deadEnd: getDeadEnd(),
     hint: mode === 'hint' ? (idea ?? formatNextMove(play, outlook)) : null,
@@ -81,12 +94,21 @@ function useBreak({ loaded, saved, onChange }: PuzzlePanelProps<BreakPuzzle>) {
 
 type BreakState = ReturnType<typeof useBreak>;
 
-function formatInstruction({ waiting, canWait }: Position): string {
+/** @param win A play that shows whether some messages deliver themselves. */
+function formatInstruction(start: Play, win: Play): string {
+  const { waiting, canWait } = start.position;
+  const isHeld = (sent: EntryOf<'sent'>) =>
+    start.network.rules.holds.some((filter) => matchesFilter(filter, sent));
+  const hasAutomatic = win.trace
+    .slice(start.trace.length)
+    .some((entry) => entry.type === 'sent' && !isHeld(entry) && getToken(win, entry));
+  if (hasAutomatic) return 'Messages with an arrow wait for your tap. The others travel by themselves.';
   if (waiting.length === 0) return 'Your move.';
   return canWait ? 'Tap a message to deliver it, or wait.' : 'Tap a message to deliver it.';
 }
 
 function renderFeedback({
+  instruction,
   puzzle,
   play,
   shown,
@@ -109,22 +131,20 @@ function renderFeedback({
     return <p>Your saved moves don’t fit this puzzle any more, so it starts from the beginning.</p>;
   // The key makes a screen reader announce a sentence that repeats the last.
   if (shown.previous) return <p key={shown.moves.length}>{attachUnits(describeOutcome(shown))}</p>;
-  const instruction = formatInstruction(shown.position);
   if (!puzzle.oldTrick) {
     const opening = describeEvents(shown).join(' ');
     return (
       <p>
-        {opening.length <= MAX_OPENING_LENGTH && attachUnits(opening)} <strong>{instruction}</strong>
+        {opening.length + instruction.length <= MAX_OPENING_LENGTH && attachUnits(opening)}{' '}
+        <strong>{instruction}</strong>
       </p>
     );
   }
   return (
     <p className={styles.invitation}>
-      <span>
-        An earlier trick fails here. <strong>{instruction}</strong>
-      </span>
+      <strong>{instruction}</strong>
       <Button icon={<PlayIcon />} onClick={() => setMode('old trick')}>
-        See it fail
+        Try the old trick
       </Button>
     </p>
   );
@@ -135,9 +155,6 @@ function renderTools({ start, play, mode, setMode, goTo, showHint, deadEnd }: Br
   return (
     <>
       <MoveList play={play} />
-      <Button variant="quiet" unavailable={!previous} onClick={() => goTo(start)}>
-        Start over
-      </Button>
       {deadEnd ? (
         <Button
           variant="primary"
@@ -148,22 +165,25 @@ function renderTools({ start, play, mode, setMode, goTo, showHint, deadEnd }: Br
         </Button>
       ) : (
         <>
+          <Button variant="quiet" unavailable={!previous} onClick={() => goTo(start)}>
+            Start over
+          </Button>
           <Button variant="quiet" unavailable={!previous} onClick={() => goTo(previous as Play)}>
             Undo
           </Button>
-          <Button
-            variant="quiet"
-            pressed={mode === 'drop'}
-            unavailable={!play.listMoves().some(({ type }) => type === 'drop')}
-            onClick={() => setMode(mode === 'drop' ? 'move' : 'drop')}
-          >
-            Drop
-          </Button>
-          <Button variant="quiet" onClick={showHint}>
-            Hint
-          </Button>
         </>
       )}
+      <Button
+        variant="quiet"
+        pressed={mode === 'drop'}
+        unavailable={deadEnd !== null || !play.listMoves().some(({ type }) => type === 'drop')}
+        onClick={() => setMode(mode === 'drop' ? 'move' : 'drop')}
+      >
+        Drop
+      </Button>
+      <Button variant="quiet" unavailable={deadEnd !== null} onClick={showHint}>
+        Hint
+      </Button>
     </>
   );
 }

@@ -2,7 +2,13 @@
 
 import { useMemo, useState } from 'react';
 import { type Design, formatDesign, listDesigns } from '#/course/puzzles/defend';
-import { getTrialResults, isSolvedBy, isSoundDesign, type TrialResult } from '#/course/puzzles/solution';
+import {
+  getTrialResults,
+  isSolvedBy,
+  isSoundDesign,
+  type LoadedPuzzle,
+  type TrialResult,
+} from '#/course/puzzles/solution';
 import type { DefendPuzzle } from '#/course/schema/puzzle';
 import { attachUnits, Button, CheckIcon, CloseIcon, PlayIcon, VisuallyHidden } from '#/web/ui';
 import { DesignPicker } from './DesignPicker';
@@ -13,7 +19,8 @@ import type { PuzzlePanelProps } from './puzzle-panel-props';
 import { ShareButton } from './ShareButton';
 import { useTrial } from './use-trial';
 
-type Content = Omit<PanelProps, 'title' | 'stage'>;
+/** Without `stage`, the panel shows the trial. */
+type Content = Omit<PanelProps, 'title' | 'stage'> & Partial<Pick<PanelProps, 'stage'>>;
 
 function useDefend({ loaded, saved, onChange }: PuzzlePanelProps<DefendPuzzle>) {
   const { puzzle, solution } = loaded;
@@ -137,7 +144,7 @@ function renderTrial(state: DefendState, playback: NonNullable<DefendState['play
   function getNextStep(): readonly [string, () => void] {
     if (!hasEnded) return ['Skip to the result', playback.skip];
     if (isSound && trialIndex + 1 < results.length) return ['Next test', () => watchTrial(trialIndex + 1)];
-    return [isSolved ? 'Continue' : 'Change the design', stopWatching];
+    return [isSolved ? 'Continue' : 'Try another design', stopWatching];
   }
 
   const [label, goOn] = getNextStep();
@@ -167,17 +174,34 @@ function renderTrial(state: DefendState, playback: NonNullable<DefendState['play
   };
 }
 
+/** Ends a dilemma with every design's failure, so that the last one tried doesn't look like the answer. */
+function TradeOff({ puzzle, solution }: LoadedPuzzle<DefendPuzzle>) {
+  return (
+    <dl className={styles.tradeOff}>
+      {listDesigns(puzzle).map((design) => (
+        <div key={design.id}>
+          <dt>{formatDesign(puzzle, design)}</dt>
+          <dd>{attachUnits(getTrialResults(solution, design.id).find(({ holds }) => !holds)?.text ?? '')}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
 function renderWin(
   { puzzle, design, tried, falseFix, watch }: DefendState,
-  { saved, onChange, next, getShareUrl }: PuzzlePanelProps<DefendPuzzle>,
+  { loaded, saved, onChange, next, getShareUrl }: PuzzlePanelProps<DefendPuzzle>,
 ): Content {
   const verdict = tried.length === 1 ? 'Your first design holds.' : 'Your design holds.';
   return {
     tone: 'success',
+    ...(puzzle.isDilemma && { stage: <TradeOff {...loaded} /> }),
     feedback: (
       <>
         <p>
-          <Verdict tone="success">{puzzle.isDilemma ? 'You found the trade-off.' : verdict}</Verdict>
+          <Verdict tone="success">
+            {puzzle.isDilemma ? 'You’ve shown that each design has a price.' : verdict}
+          </Verdict>
         </p>
         <p>
           <strong>{puzzle.concept}.</strong> {attachUnits(puzzle.explanation)}

@@ -107,7 +107,7 @@ test('a Defend steps through the attack on a false fix, and is solved only by a 
   press('Skip');
   expect(await readFeedback()).toContain('It fails. Nora paid twice.');
   expect(saved.best).toBeNull();
-  press('Change the design');
+  press('Try another design');
   click(page.get('[data-design=together]'));
   press('Skip', 'Continue');
   expect(await readFeedback()).toContain('Your design holds.');

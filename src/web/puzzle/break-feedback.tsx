@@ -62,7 +62,7 @@ export function DeadEnd({ puzzle, play, keptMoves }: FeedbackProps & { keptMoves
   }
   return (
     <p>
-      <Verdict tone="failure">No win after move {lost.score}.</Verdict>{' '}
+      <Verdict tone="failure">Move {lost.score} was a dead end.</Verdict>{' '}
       {attachUnits(lost.createJudge().findText(puzzle.deadEnds) ?? '')}
     </p>
   );

@@ -15,6 +15,8 @@ const TARGET_PX = 44;
 /** In stage units: the room for the arrow beside a pile's token, and around both. */
 export const ARROW_WIDTH = 16;
 const PADDING = 4;
+/** A larger drawing can fly along a short link, but has no room to wait on it. */
+const MAX_GLYPH_SIZE = 42;
 /** In order of preference: shares of the way from the sender, and distances to the right of the link. */
 const PROGRESSES = [0.42, 0.5, 0.3, 0.6, 0.2, 0.7, 0.1, 0.8, 0.9];
 const LANES = [0, 12, 26, 40, 54, 70, 88, 108, 132].flatMap((lane) => (lane ? [lane, -lane] : 0));
@@ -84,9 +86,10 @@ export function placePiles(
 ): Pile[] {
   const items = groups(play.position.waiting, ({ content }) => content).flatMap(
     ([content, [first, ...rest]]) => {
-      const token = first && getToken(play, first.sent);
+      const look = first && getToken(play, first.sent);
       const route = first && findRoute(model, first.sent);
-      if (!first || !token || !route) return [];
+      if (!first || !look || !route) return [];
+      const token = look.size ? { ...look, size: Math.min(look.size, MAX_GLYPH_SIZE) } : look;
       const { width, height } = measureToken(token);
       const size: Point = [width + ARROW_WIDTH + 2 * PADDING, Math.max(height, ARROW_WIDTH) + 2 * PADDING];
       const pile: Omit<Pile, 'at'> = {

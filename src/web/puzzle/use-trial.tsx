@@ -88,7 +88,7 @@ export function useTrial(
   if (attack) {
     const play = movePlayback?.play ?? (moment === 'end' ? attack : (attack.path[0] as Play));
     const caption: ReactNode = (
-      <p>{attachUnits((shown && describeOutcome(shown)) || 'The lab makes its moves.')}</p>
+      <p>{attachUnits((shown && describeOutcome(shown)) || 'The attack begins.')}</p>
     );
     return { playback: movePlayback, caption, stage: <PlayStage play={play} onShown={setShown} /> };
   }

@@ -26,6 +26,7 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
   const node = server.id;
   const state = getNodeState<ServerState>(server);
   const { votedFor } = getTermAndVote(getNodeDisk<RaftDisk>(server));
+  const lastWrite = getNodeDisk<RaftDisk>(server).log?.at(-1);
   const label = { type: 'text', node, size: 16 } as const;
   const marks: Mark[] = [
     ...drawCornerServer(run, server),
@@ -43,6 +44,13 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
       ...placeBeside(run, node, 1),
       text: isSaved ? 'write saved' : 'write not saved',
       tone: isSaved ? 'ok' : 'waiting',
+    });
+  } else if (lastWrite) {
+    marks.push({
+      ...label,
+      ...placeBeside(run, node, 1),
+      text: `has write T${lastWrite.term}`,
+      tone: 'stored',
     });
   }
   return marks;
@@ -96,7 +104,7 @@ export const voteScene: Scene = {
           size,
         };
       case 'Appended':
-        if (!body.success) return { text: `no, T${body.term}!`, look: 'solid', size };
+        if (!body.success) return { text: `now T${body.term}!`, look: 'solid', size };
         return body.matchIndex > 0 ? { text: 'copied', tone: 'stored', look: 'solid', size } : null;
       default:
         return null;

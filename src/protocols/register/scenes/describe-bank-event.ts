@@ -18,7 +18,10 @@ export function describeBankEvent(event: SceneEvent, initial: number): string | 
   if (node.role === 'client') {
     if (sent?.kind === 'cas') return `${name} asks ${getName(sent.to)} for $${getDebit(sent.body)}.`;
     if (trigger.type === 'timer fired') return `${name} gives up waiting, and leaves.`;
-    return entries.some(({ type }) => type === 'late') ? `But ${name} has already left.` : null;
+    const answer = entries.find((entry) => entry.type === 'completed');
+    if (answer?.type !== 'completed') return `${name} has already left.`;
+    if (answer.outcome !== 'ok') return `${name} gets an error, and no cash.`;
+    return answer.observation.value ? `${name} takes the cash.` : `${name} is declined.`;
   }
   if (trigger.type === 'timer fired' && sent?.kind === 'rejection')
     return `${name} times out, and sends ${getName(getClient(sent.body.call))} an error.`;

@@ -36,17 +36,10 @@ export function EndingPage() {
           </p>
           <p>
             {solvedCount > 0
-              ? 'You never forged a message. Real networks and servers make your moves by accident, and the course shows how to build systems that survive them.'
+              ? 'You never changed a message. Real networks and servers make your moves by accident, and the course shows how to build systems that survive them.'
               : 'Pick any level. Each win reveals what engineers call it.'}
           </p>
         </div>
-        <ol className={styles.results} aria-label="Your results">
-          {results.map(({ level, best }) => (
-            <li key={level.id}>
-              <PuzzleLink puzzle={level} best={best} concept={level.concept} />
-            </li>
-          ))}
-        </ol>
         <div className={styles.actions}>
           <ButtonLink isLarge variant="primary" href={hrefTo(path, `/learn/${coreLessons[0]?.slug}/`)}>
             Start the core course <ArrowRightIcon size={18} />
@@ -63,6 +56,13 @@ export function EndingPage() {
             </CopyButton>
           )}
         </div>
+        <ol className={styles.results} aria-label="Your results">
+          {results.map(({ level, best }) => (
+            <li key={level.id}>
+              <PuzzleLink puzzle={level} best={best} concept={level.concept} />
+            </li>
+          ))}
+        </ol>
       </div>
     </GameFrame>
   );

@@ -18,7 +18,7 @@ export function getLevelDestination(index: number): Destination {
   const level = levels[index];
   return level
     ? { to: getPuzzlePath(level), label: level.title }
-    : { to: ENDING_PATH, label: 'See what you broke' };
+    : { to: ENDING_PATH, label: 'See your results' };
 }
 
 /** A level leads on through the game, and any other puzzle through the course. */
