@@ -1,17 +1,15 @@
-// Layout, story, challenge and accessibility checks for every lesson.
+// Layout, story, puzzle and accessibility checks for every lesson.
 
 import { readFileSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
 import {
   button,
   caption,
-  expectEnded,
   getByPart,
   narrateUntil,
   openLesson,
   predictionOptions,
   resultLine,
-  revealFigure,
   revealIntroFigure,
   selectInMenu,
   skipNarration,
@@ -20,7 +18,7 @@ import {
 import { expect, type Page, test } from './support/fixtures';
 import { pointerDriver } from './support/input-driver';
 import { revealPuzzle } from './support/lesson-puzzles';
-import { hasPuzzles, lessonSlugs, sampleSlugs } from './support/lesson-slugs';
+import { lessonSlugs, sampleSlugs } from './support/lesson-slugs';
 import { findClippedText, findOverlaps, findTruncatedLabels } from './support/text-layout';
 import { selectTheme, themes } from './support/themes';
 
@@ -138,19 +136,6 @@ test('findTruncatedLabels detects overflowing labels', async ({ page }) => {
   expect(await findTruncatedLabels(figure)).toEqual([expect.stringMatching(/^overflows: Long/)]);
 });
 
-for (const size of [PHONE, { width: 1366, height: 650 }]) {
-  test(`a challenge mounts near the window and moves nothing (${size.width} wide)`, async ({ page }) => {
-    await page.setViewportSize(size);
-    await openLesson(page, 'unique-ids');
-    const challenge = getByPart(page, 'challenge');
-    await expect(challenge.getByRole('figure')).toHaveCount(0);
-    const getHeight = () => page.evaluate(() => document.documentElement.scrollHeight);
-    const height = await getHeight();
-    await revealFigure(challenge);
-    expect(await getHeight()).toBe(height);
-  });
-}
-
 test('a snippet fits a phone, and Copy copies its code', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.setViewportSize(PHONE);
@@ -168,7 +153,7 @@ const FIREFOX_LESSONS = ['neither', 'cascading'];
 
 for (const slug of lessonSlugs) {
   const tag = FIREFOX_LESSONS.includes(slug) ? '@firefox' : [];
-  test(`lesson ${slug}: layout, story and challenge`, { tag }, async ({ page, axe }) => {
+  test(`lesson ${slug}: layout, story and puzzles`, { tag }, async ({ page, axe }) => {
     await page.setViewportSize(PHONE);
     const figure = await openLesson(page, slug);
     await expect(figure.locator('[data-part=primary-controls]')).toBeVisible();
@@ -220,19 +205,13 @@ for (const slug of lessonSlugs) {
       }
       expect(new Set(times).size, 'distinct times in the story').toBeGreaterThan(1);
     });
-    await test.step('the puzzles load, or the challenge run plays to its end', async () => {
-      if (hasPuzzles(slug)) return void (await revealPuzzle(page));
-      const challengeFigure = await revealFigure(getByPart(page, 'challenge'));
-      await timeSlider(challengeFigure).press('End');
-      await expectEnded(challengeFigure);
-      await expect.poll(() => findOverlaps(challengeFigure)).toEqual([]);
-    });
+    await test.step('the puzzles load', () => revealPuzzle(page));
     await expect(resultLine(figure).or(caption(figure)).first()).not.toBeEmpty();
 
     // The dark theme only changes colours, which all lessons share.
     for (const theme of themes.filter((name) => name !== 'Dark' || sampleSlugs.includes(slug))) {
       await selectTheme(page, theme);
-      await axe(`${slug}, after its story and challenge, ${theme}`);
+      await axe(`${slug}, after its story and puzzles, ${theme}`);
     }
   });
 }

@@ -5,10 +5,6 @@ import { sample } from '../../src/engine/sim/testing/sample.fixture';
 /** The slugs of all lessons, in course order. Start a test's title with `lesson <slug>:`, so that `--lesson` selects it. */
 export const lessonSlugs = parts.flatMap(({ lessons }) => lessons);
 
-/** A lesson without puzzles has a challenge. */
-export const hasPuzzles = (slug: string): boolean =>
-  existsSync(new URL(`../../lessons/${slug}/puzzles.ts`, import.meta.url));
-
 /** The slugs of the core course, in order. */
 export const coreSlugs = lessonSlugs.filter((slug) => core.includes(slug));
 

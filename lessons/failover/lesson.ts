@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  claim,
-  defineStory,
-  exhibit,
-  ms,
-  nearMiss,
-  numbers,
-  option,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, numbers, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** A crashes with three confirmed orders that no replica has, and B reuses their numbers. */
@@ -228,29 +216,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** Only B has the latest confirmed orders, so it must be absent for the failover, but not for long before it. */
-export const challenge = ask.challenge('second-fault', 'Lose an order despite waiting', {
-  goal: 'The primary waits for one replica, and the shop promotes the most up-to-date replica that answers. A crashes at 700 ms. Add one fault, so that a confirmed order is lost.',
-  explanation:
-    'Only A and B had the latest confirmed order. The shop lost contact with B, so it promoted C. To be safe, a failover must hear from both replicas, and writes must stop until it does. You can switch that on under More settings.',
-  allowed: { faults: ['crash', 'partition'], maxFaults: 1 },
-  hints: [
-    'Which databases have the latest confirmed order when A crashes?',
-    'If B fails early, A waits for C instead. If B fails late, it has already sent its log to C.',
-    'Pause just after A has crashed, and crash B before the shop asks the replicas what they have.',
-  ],
-  start: variants.waitsForOne,
-  must: {
-    'a confirmed order is lost': [
-      run.counts('lost', { atLeast: 1 }),
-      'The shop lost {n} confirmed order{s}.',
-    ],
-  },
-  solution: [variants.bCrashesDuringFailover],
-  nearMisses: [
-    nearMiss(variants.bCrashesEarly).because('A then waits for C, so C has every confirmed order.'),
-    nearMiss(variants.bCrashesLate).because('B has taken over, and has already sent its log to C.'),
-    nearMiss(variants.cCrashesDuringFailover).because('B takes over, and has every confirmed order.'),
-  ],
-});

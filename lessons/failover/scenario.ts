@@ -92,7 +92,4 @@ const withSecondCrash = (node: string, atMs: number): Variant => ({
   script: [{ at: atMs * ms, command: crash(node) }],
 });
 export const bCrashesDuringFailover = withSecondCrash('B', 800);
-export const bCrashesEarly = withSecondCrash('B', 400);
-export const bCrashesLate = withSecondCrash('B', 1500);
-export const cCrashesDuringFailover = withSecondCrash('C', 800);
 export const failoverBlocked: Variant = { ...bCrashesDuringFailover, knobs: { wait: 1, 'needs-both': true } };

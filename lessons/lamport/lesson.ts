@@ -7,10 +7,8 @@ import {
   event,
   exhibit,
   ms,
-  nearMiss,
   numbers,
   option,
-  run,
   step,
 } from '#/course/author';
 import * as variants from './scenario';
@@ -192,31 +190,3 @@ export const quiz = [
     reason: 'Several orders are possible. All of them put causes before effects.',
   }),
 ];
-
-/** The same log lines get larger timestamps if one order overtakes the other. */
-export const challenge = ask.challenge('door-six', 'Give the door timestamp 6', {
-  goal: 'No counter here gets past 4. “Unlock the door” sends the kitchen’s counter to the door. Make the door’s line get timestamp 6, with the same two orders.',
-  explanation:
-    'The taco overtook the pizza, so the pizza’s late lines had to count on from the taco’s, and the kitchen reached 5. A Lamport timestamp is the length of the longest chain of lines that leads to a line. It doesn’t measure time.',
-  allowed: { actions: ['unlock'], faults: ['delay'], maxFaults: 3 },
-  hints: [
-    'The kitchen must reach 5 before it unlocks the door. Which timestamps does Payment write if the taco arrives first?',
-    'Pulling a link slows down both orders. Delay only the pizza.',
-    'Pick Delay, then the link from Shop to Payment, and delay only the first message. When that try has ended, press “Unlock the door”.',
-  ],
-  start: variants.byLamportTimestamp,
-  must: {
-    'the door’s line gets timestamp 6': [run.counts('number of door', 6), 'It got timestamp {n}.'],
-    'nothing is missing or out of order': run.hasStatus('ok'),
-  },
-  solution: [variants.withPizzaDelayed(600 * ms, 1300 * ms)],
-  nearMisses: [
-    nearMiss(variants.unlocked).because('The kitchen is at 4, so the door gets 5.'),
-    nearMiss(variants.withPizzaDelayed(400 * ms, 1400 * ms)).because(
-      'The pizza is late, but still first. Time alone changes no timestamp.',
-    ),
-    nearMiss(variants.withPizzaDelayed(600 * ms, 1250 * ms)).because(
-      'The kitchen sends its timestamp before the pizza has arrived.',
-    ),
-  ],
-});

@@ -1,6 +1,6 @@
 /** A food shop's servers and its door each write a log. Payment's clock is slow. */
 
-import { delay, inFlight, invoke, lose, message, ms, type Variant } from '#/course/author';
+import { invoke, lose, message, ms, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/logical-clocks/scenarios/lamport';
 
@@ -18,15 +18,6 @@ export const unlockLost: Variant = {
   ...unlocked,
   script: [...(unlocked.script ?? []), lose(message('kitchen', 'door', 'notify'), 10 * ms)],
 };
-
-/** Delays the pizza's order on its way to Payment, and then unlocks the door. */
-export const withPizzaDelayed = (byUs: number, unlockAt: number): Variant => ({
-  ...byLamportTimestamp,
-  script: [
-    inFlight(delay(message('shop', 'payment', 'job'), byUs), 25 * ms),
-    ...(withUnlockAt(unlockAt).script ?? []),
-  ],
-});
 
 export const accurateClocks: Variant = { knobs: { 'payment-clock': 0 } };
 

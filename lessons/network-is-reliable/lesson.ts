@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  claim,
-  defineStory,
-  exhibit,
-  ms,
-  nearMiss,
-  numbers,
-  option,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, numbers, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 const baked = (nth: number) => ({ type: 'persisted', key: 'ledger', nth }) as const;
@@ -187,35 +175,3 @@ export const quiz = [
     nearMisses: [variants.oneConfirmationLost, variants.orderLost],
   }),
 ];
-
-/** Deduplication makes early repeats harmless, but they still load the link. */
-export const challenge = ask.challenge('six-for-six', 'Six orders, six pizzas', {
-  goal: 'Tonight the link is slow as well as lossy: each message takes 120 ms. Get every customer exactly one pizza, without flooding the link with repeats.',
-  explanation:
-    'Message IDs make a repeat harmless, but not free. If the app waits longer than the 240 ms that an order and its confirmation need, it repeats an order only when a message was lost.',
-  allowed: { knobs: ['repeat-after', 'sends', 'deduplication'] },
-  hints: [
-    'Two things are wrong. One makes too many pizzas, and the other sends too many messages.',
-    'How soon can a confirmation be back? An app that repeats before then sends every order twice.',
-    'Set Sam remembers to IDs, and Repeat after to 250 ms.',
-  ],
-  start: variants.onSlowLink({}),
-  must: {
-    'Sam bakes exactly 6 pizzas': [run.counts('pizzas', 6), 'Sam baked {n} pizza{s}.'],
-    'every order is baked once and confirmed': run.hasStatus('ok'),
-    'the app sends at most 10 orders, counting repeats': [
-      run.has({ type: 'sent', kind: 'order' }, { atMost: 10 }),
-      'The app sent {n} order{s}.',
-    ],
-  },
-  solution: [variants.onSlowLink({ deduplication: 'with the work', 'repeat-after': 250 })],
-  nearMisses: [
-    nearMiss(variants.onSlowLink({ deduplication: 'with the work' })).because(
-      'Sam bakes 6 pizzas, but the app repeats orders whose confirmation is still on its way.',
-    ),
-    nearMiss(variants.onSlowLink({ sends: 'once' })).because('Some orders never arrive.'),
-    nearMiss(variants.onSlowLink({ 'repeat-after': 250 })).because(
-      'The app is patient, but each lost confirmation still costs Sam a pizza.',
-    ),
-  ],
-});

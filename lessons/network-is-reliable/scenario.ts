@@ -1,15 +1,6 @@
 /** Six orders cross a link with 30% loss. The app retries, and Sam bakes duplicates. */
 
-import {
-  bothWays,
-  constantLatency,
-  lose,
-  message,
-  ms,
-  rule,
-  type ScriptItem,
-  type Variant,
-} from '#/course/author';
+import { lose, message, ms, rule, type ScriptItem, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/orders/scenarios/network-is-reliable';
 
@@ -17,12 +8,6 @@ export { default } from '#/protocols/orders/scenarios/network-is-reliable';
 export const noDeduplication: Variant = {};
 export const deduplicated: Variant = { knobs: { deduplication: 'with the work' } };
 export const sentOnce: Variant = { knobs: { sends: 'once' } };
-
-/** Each message takes 120 ms, so the default timeout is shorter than a round trip. */
-export const onSlowLink = (knobs: NonNullable<Variant['knobs']>): Variant => ({
-  knobs,
-  script: [{ at: 0, command: rule(bothWays('app', 'kitchen'), constantLatency(120 * ms)) }],
-});
 
 const withOneWayLoss = (from: string, to: string): Variant => ({
   knobs: { lost: 0 },

@@ -6,7 +6,6 @@ import {
   defineStory,
   exhibit,
   ms,
-  nearMiss,
   option,
   run,
   step,
@@ -234,36 +233,3 @@ export const quiz = [
     ],
   }),
 ];
-
-/** Message loss plus a pause: find a limit that is just high enough for both. */
-export const challenge = ask.challenge('find-the-dead', 'Find the dead server', {
-  goal: 'The network now loses 30 % of the answers, and B pauses for 2 s. A really crashes. Make the monitor declare A dead, and only A, after at most 3 s of silence.',
-  explanation:
-    'Six missed answers outlast B’s pause and the lost answers around it, and still take under 3 s. A longer pause would fool this limit too: a failure detector only trades speed against false alarms.',
-  allowed: { knobs: ['limit'] },
-  hints: [
-    'The monitor can’t tell a crash from a pause or a lost answer. It can only wait longer.',
-    'If that number is too low, the monitor declares healthy servers dead. If it is too high, it notices the crash too late.',
-    'Each further missed answer adds half a second of silence. Set Missed answers to 6.',
-  ],
-  start: variants.withLossyNetwork(4),
-  must: {
-    'A is declared dead': run.has({ type: 'persisted', key: 'verdicts', contains: 'A' }),
-    'no running server is declared dead': [
-      run.counts('falseAlarms', 0),
-      'The monitor raised {n} false alarm{s}.',
-    ],
-    'the monitor needs at most 3 s of silence': [
-      run.counts('detectionSeconds', { atMost: 3 }),
-      'The monitor needed {n} s.',
-    ],
-  },
-  solution: [variants.withLossyNetwork(6)],
-  nearMisses: [
-    nearMiss(variants.withLossyNetwork(2)).because('There are three false alarms.'),
-    nearMiss(variants.withLossyNetwork(5)).because(
-      'B is declared dead too, because of the pause and a lost answer.',
-    ),
-    nearMiss(variants.withLossyNetwork(8)).because('No false alarm, but A is found only after 3.9 s.'),
-  ],
-});

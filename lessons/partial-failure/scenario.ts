@@ -29,8 +29,3 @@ export const restarted = withOnlyFaults(
 
 /** A crashes, and B pauses for 3 s. */
 export const longPause: Variant = { knobs: { frozen: 3, unplugged: 0 } };
-
-/** Adds 30% loss of replies. */
-export const withLossyNetwork = (limit: number): Variant => ({
-  knobs: { lost: 30, frozen: 2, unplugged: 0, limit },
-});

@@ -23,13 +23,13 @@ const COURSE = `export const parts = [
 ];`;
 
 let root = '';
-beforeAll(() => {
+beforeAll(async () => {
   mkdirSync(`${projectRoot}.cache`, { recursive: true });
   root = mkdtempSync(`${projectRoot}.cache/lessons-`);
   for (const slug of ['a', 'b']) mkdirSync(join(root, 'lessons', slug), { recursive: true });
   writeFileSync(join(root, COURSE_FILE), COURSE);
-  createLesson(root, ['clocks', 'Time is the network’s "lie"', '--after', 'a']);
-  createLesson(root, ['later', "It's later"]);
+  await createLesson(root, ['clocks', 'Time is the network’s "lie"', '--after', 'a']);
+  await createLesson(root, ['later', "It's later"]);
 });
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
@@ -52,10 +52,11 @@ it.each(['clocks', 'later'])(
     );
     expect(exitCode).toBe(1);
     expect(new Set(placeholders?.map((v) => v.id.split(':')[0]))).toEqual(
-      new Set(['lesson.mdx', 'scenario.ts', 'lesson.ts', 'pictures.ts']),
+      new Set(['lesson.mdx', 'scenario.ts', 'lesson.ts', 'pictures.ts', 'puzzles.ts']),
     );
     expect(others?.filter((v) => v.verdict !== 'passed')).toEqual([]);
     expect(others?.filter((v) => v.kind === 'picture')).toHaveLength(1);
+    expect(others?.filter((v) => v.kind === 'puzzle')).toHaveLength(1);
     expect([...new Set(others?.map((v) => v.lesson))]).toEqual([slug]);
   },
 );
@@ -76,7 +77,7 @@ it('writes valid front matter for a title with quotes', () => {
 });
 
 it('writes formatted files, with short lines and minimal escaping', () => {
-  const files = ['scenario', 'lesson', 'pictures'];
+  const files = ['scenario', 'lesson', 'pictures', 'puzzles'];
   const texts = files.map((file) => readFileSync(join(root, 'lessons/later', `${file}.ts`), 'utf8'));
   expect(Math.max(...texts.flatMap((text) => text.split('\n').map((line) => line.length)))).toBeLessThan(111);
   expect(texts[0]).toContain(`title: "It's later",`);
@@ -91,6 +92,6 @@ it.each([
   [['other', ' '], /1 to 40 characters/],
   [['other', 'T', '--after', 'c'], /no lesson called c/],
   [['other', 'T', '--seed', '1'], /unknown option '--seed'/],
-])('rejects %j', (argv, expected) => {
-  expect(() => createLesson(root, argv)).toThrow(expected);
+])('rejects %j', async (argv, expected) => {
+  await expect(createLesson(root, argv)).rejects.toThrow(expected);
 });

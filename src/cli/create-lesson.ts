@@ -2,6 +2,10 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
 import { COURSE_FILE, readCourse } from '#/course/node/read-course';
+import { getSolutionsPath, readPuzzles } from '#/course/node/read-puzzles';
+import { computeSolution } from '#/course/puzzles/compute-solution';
+import type { Solution } from '#/course/puzzles/solution';
+import { loadProtocol } from '#/protocols/load-protocol';
 import { UsageError, withUsageErrors } from './command';
 import { renderLessonFiles } from './lesson-template';
 
@@ -33,7 +37,7 @@ function parseArguments(argv: readonly string[]) {
  * @returns The new lesson's slug.
  * @throws {UsageError | CommanderError} If the arguments are invalid or the slug is taken. Nothing is written then.
  */
-export function createLesson(root: string, argv: readonly string[]): string {
+export async function createLesson(root: string, argv: readonly string[]): Promise<string> {
   const { slug, title, after } = parseArguments(argv);
   const { slugs } = withUsageErrors(() => readCourse(root));
   if (slugs.includes(slug)) throw new UsageError(`There is a lesson called ${slug} already.`);
@@ -46,8 +50,16 @@ export function createLesson(root: string, argv: readonly string[]): string {
   for (const [name, text] of Object.entries(renderLessonFiles({ slug, title }))) {
     writeFileSync(join(folder, name), text);
   }
+  await recordSolutions(root, slug);
   writeFileSync(join(root, COURSE_FILE), course);
   return slug;
+}
+
+async function recordSolutions(root: string, slug: string): Promise<void> {
+  const solutions: Record<string, Solution> = {};
+  for (const { puzzle } of await readPuzzles(root, slug))
+    solutions[puzzle.id] = computeSolution(puzzle, await loadProtocol(puzzle.scenario.protocol));
+  writeFileSync(getSolutionsPath(root, slug), `${JSON.stringify(solutions, null, 2)}\n`);
 }
 
 /** Returns the source of `lessons/course.ts` with a line for `slug` below that of `previousSlug`. */

@@ -6,7 +6,7 @@ import { createLesson } from './create-lesson';
 import { projectRoot } from './load-content';
 
 try {
-  const slug = createLesson(projectRoot, process.argv.slice(2));
+  const slug = await createLesson(projectRoot, process.argv.slice(2));
   console.log(`Created lessons/${slug}, and added it to lessons/course.ts.`);
   console.log(`To see it, run npm start and open /learn/${slug}/.`);
   console.log(`Replace each text that starts with WRITE. To list what is left: npm run lesson -- ${slug}`);

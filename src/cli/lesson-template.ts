@@ -92,7 +92,6 @@ const LESSON_SOURCE = `import {
   event,
   exhibit,
   ms,
-  nearMiss,
   option,
   run,
   step,
@@ -185,17 +184,28 @@ export const quiz = [
     ],
   }),
 ];
+`;
 
-/** Something that the reader makes happen. Their own run decides when it is solved. */
-export const challenge = ask.challenge('challenge', 'WRITE a short title', {
-  goal: 'WRITE what the reader must make happen.',
-  explanation: 'WRITE why the solution works.',
-  start: variants.calm,
-  allowed: { faults: ['drop'], maxFaults: 1 },
-  hints: ['WRITE a first hint.', 'WRITE a second hint.', 'WRITE a hint that almost gives the answer.'],
-  must: { 'WRITE the goal as a clause': run.hasFacts({ response: 'timeout', charges: 0 }) },
-  solution: [variants.requestLost],
-  nearMisses: [nearMiss(variants.replyLost).because('WRITE why this comes close but is not enough.')],
+const renderPuzzles = ({
+  slug,
+}: LessonTemplateOptions) => `import { definePuzzles, ms, run, say } from '#/course/author';
+import scenario from './scenario';
+
+// See src/course/puzzles/README.md. After a change, run: npm run -s lab -- puzzles ${slug} --record
+export default definePuzzles({
+  kind: 'break',
+  id: ${toStringLiteral(slug)},
+  title: 'WRITE a short title',
+  rules: 'WRITE what the reader controls, and what the nodes do.',
+  concept: 'WRITE the name of the idea',
+  hints: ['WRITE a question that points at the idea.'],
+  // Only a tutorial may be this easy. Remove this line for your own puzzle.
+  isTutorial: true,
+  scenario,
+  network: { holds: ['charge', 'receipt'], untilUs: 500 * ms, opening: ['wait'] },
+  goals: [say('WRITE the goal', run.hasFacts({ response: 'timeout', charges: 1 }))],
+  explanations: [say('WRITE why the reader’s moves worked.')],
+  deadEnds: [say('WRITE why the goal is now out of reach.', run.hasFacts({ response: 'receipt' }))],
 });
 `;
 
@@ -262,7 +272,7 @@ WRITE the explanation. This is called <Term>WRITE a word that this lesson introd
 
 ## WRITE what the reader must make happen
 
-<Challenge />
+<Puzzles />
 
 ## Check yourself
 
@@ -292,5 +302,6 @@ export const renderLessonFiles = (lesson: LessonTemplateOptions): Readonly<Recor
   'lesson.mdx': renderPage(lesson),
   'scenario.ts': renderScenario(lesson),
   'lesson.ts': LESSON_SOURCE,
+  'puzzles.ts': renderPuzzles(lesson),
   'pictures.ts': PICTURES_SOURCE,
 });

@@ -15,13 +15,6 @@ it('lists the second-level headings as plain text', async () => {
   expect(sections).toEqual(['Use fsync first', 'Then reply']);
 });
 
-it('lists the steps of the intro, with the controls and options that they name', async () => {
-  const page = '1. **Elsewhere**\n\n<Intro>\n\nA **shop**.\n\n1. Set **Backoff** to *jitter*.\n\n</Intro>\n';
-  expect((await parseOutline(page)).openingSteps).toEqual([
-    { text: 'Set Backoff to jitter.', names: ['Backoff', 'jitter'] },
-  ]);
-});
-
 it.each([
   ['Words.\n\n<Intro>\n\nMore words.\n', /^lesson\.mdx: .*closing tag for `<Intro>` \(3:1/],
   ['Words.\n\nOpen { here.\n', /^lesson\.mdx, line 3: /],

@@ -5,7 +5,6 @@ import { verifyGuide } from '#/course/verify/guide';
 import { verifyLesson } from '#/course/verify/lesson';
 import { verifyLessonPuzzles } from '#/course/verify/lesson-puzzles';
 import type { ComponentUsage, PageOutline } from '#/course/verify/page-components';
-import type { OpeningStep } from '#/course/verify/shortcuts';
 import { failed, type ItemVerdict } from '#/course/verify/verdict';
 import { getErrorMessage } from './command';
 import { getProtocol } from './scenario-options';
@@ -74,7 +73,7 @@ interface MdxNode {
 }
 
 /**
- * Lists an MDX page's sections, its opening steps, and its components with their string attributes and line numbers.
+ * Lists an MDX page's sections, and its components with their string attributes and line numbers.
  * @throws {Error} On a syntax error, with its position in the message.
  */
 export async function parseOutline(mdx: string, file = 'lesson.mdx'): Promise<PageOutline> {
@@ -91,7 +90,6 @@ export async function parseOutline(mdx: string, file = 'lesson.mdx'): Promise<Pa
     return {
       components: collectComponents(root),
       sections: headings.map(getText),
-      openingSteps: collectOpeningSteps(root),
     };
   } catch (error) {
     // The error for an unclosed tag has its position in the message. Other errors have a `line`.
@@ -101,17 +99,6 @@ export async function parseOutline(mdx: string, file = 'lesson.mdx'): Promise<Pa
 }
 
 const getText = ({ value = '', children = [] }: MdxNode): string => value + children.map(getText).join('');
-
-const getEmphasized = (node: MdxNode): readonly string[] =>
-  node.type === 'strong' || node.type === 'emphasis'
-    ? [getText(node)]
-    : (node.children ?? []).flatMap(getEmphasized);
-
-function collectOpeningSteps(root: MdxNode): readonly OpeningStep[] {
-  const intro = root.children?.find(({ name }) => name === 'Intro');
-  const items = intro?.children?.findLast(({ type }) => type === 'list')?.children ?? [];
-  return items.map((item) => ({ text: getText(item), names: getEmphasized(item) }));
-}
 
 function collectComponents(node: MdxNode): readonly ComponentUsage[] {
   const nested = (node.children ?? []).flatMap(collectComponents);

@@ -35,10 +35,10 @@ it('says where an undefined variant is used, beside other problems', () => {
       { kind: 'run', id: 'renamed', text: 'A claim.', variant: undefined, checks: [run.hasStatus('ok')] },
     ],
     story: { ...smallLesson.story, variant: undefined },
-    challenge: null,
+    tasks: null,
   };
   expect(parseContent({ lessons: [{ slug: 'small', data }], scenarios: [] }).errors).toEqual([
-    'lesson small: lesson.ts uses an undefined variant at claims.0.variant, story.variant. Does scenario.ts export it under that name? challenge: must be of the kind object.',
+    'lesson small: lesson.ts uses an undefined variant at claims.0.variant, story.variant. Does scenario.ts export it under that name? tasks: must be a list.',
   ]);
 });
 

@@ -50,6 +50,5 @@ export function parseValidParts(input: unknown): LessonParts | null {
     quiz: [raw.quiz].flat().flatMap((item) => question.safeParse(item).data ?? []),
     prediction: shape.prediction.safeParse(raw.prediction).data,
     story: shape.story.safeParse(raw.story).data,
-    challenge: shape.challenge.safeParse(raw.challenge).data,
   };
 }

@@ -19,7 +19,8 @@ Generated from the schemas. To update it, run \`npx vitest run src/course/schema
 | File | Contents |
 |---|---|
 | \`scenario.ts\` | A [scenario](#scenario) as the default export, and its [variants](#variant) as named exports |
-| \`lesson.ts\` | \`story\`, [\`claims\`](#claim), [\`prediction\`](#question), [\`quiz\`](#question) and, if there is no [\`puzzles.ts\`](../src/course/puzzles/README.md), [\`challenge\`](#challenge); optionally \`extraScenarios\` (see [lessonData](#lessondata)) |
+| \`lesson.ts\` | \`story\`, [\`claims\`](#claim), [\`prediction\`](#question), [\`quiz\`](#question); optionally \`extraScenarios\` (see [lessonData](#lessondata)) |
+| \`puzzles.ts\` | One to three [puzzles](../src/course/puzzles/README.md), as the default export |
 | \`pictures.ts\` | The lesson’s [pictures](../src/course/pictures/README.md), as named exports |
 | \`lesson.mdx\` | The [front matter](#frontmatter), then prose and [components](COMPONENTS.md) |
 
@@ -64,9 +65,8 @@ Import these builders from [\`#/course/author\`](../src/course/author/index.ts).
 | \`candidate('lost', 'The request was lost.', variants.lost).possible('…')\` | One of the \`candidates\` of \`ask.diagnose\`, with a run that the node can’t tell from the actual one. Use \`.impossible('…')\` only if no run that fits the text looks the same to the node |
 | \`event('lost', { type: 'dropped' }, ['sent']).label('The reply is lost.')\` | One of the \`events\` of \`ask.order\`, with the events that must come directly before it |
 | \`defineStory({}, [step('The reply is lost', { type: 'dropped' }).caption('…')])\` | The story of the default run, and its steps |
-| \`ask.challenge('id', 'Title', { goal, explanation, allowed, hints, must, solution, nearMisses })\` | The [challenge](#challenge) |
-| \`nearMiss(variants.repaired).because('…')\` | One of its \`nearMisses\`: a plausible attempt that must fail. For \`ask.tune\`, use \`tuneNearMiss({ latency: 80 }).because('…')\` |
-| \`must: { 'Nora pays 10 dollars': run.counts('paid', 10) }\` | Labeled checks for a challenge, \`ask.tune\`, \`ask.adversary\` or \`ask.placePartition\` |
+| \`tuneNearMiss({ latency: 80 }).because('…')\` | One of the \`nearMisses\` of \`ask.tune\`: a plausible attempt that must fail |
+| \`must: { 'Nora pays 10 dollars': run.counts('paid', 10) }\` | Labeled checks for \`ask.tune\`, \`ask.adversary\` or \`ask.placePartition\` |
 
 Write a scenario with \`defineScenario({ protocol: 'rpc', … })\`. \`npm run -s lab -- protocol rpc\` prints the protocol’s roles, operations, message kinds and numbers. To inherit nodes, knobs and actions, \`adapt\` one of the scenarios that it lists, such as \`#/protocols/orders/scenarios/idempotency-keys\`. Result sentences come from the protocol, unless \`results\` overrides them.
 

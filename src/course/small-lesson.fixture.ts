@@ -183,22 +183,6 @@ export const smallLesson = {
       nearMisses: [requestLost],
     },
   ],
-  challenge: {
-    id: 'table',
-    title: 'Fill the table',
-    goal: 'See every cell.',
-    explanation: 'Either message can get lost.',
-    allowed: { faults: ['drop'] },
-    hints,
-    target: {
-      outcomes: 'all reachable',
-      rows: { receipt: { response: 'receipt' }, timeout: { response: 'timeout' } },
-      columns: { '0 charges': { charges: 0 }, '1 charge': { charges: 1 } },
-      impossible: { 'receipt, 0 charges': 'It is written first.' },
-    },
-    solution: [noFaults, requestLost, receiptLost],
-    nearMisses: [{ variant: requestLost, because: 'It is one cell.' }],
-  },
   story: {
     variant: receiptLost,
     steps: [

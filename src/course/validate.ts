@@ -13,13 +13,8 @@ import {
 import type { LessonData } from './schema/lesson';
 
 /** Returns the goals that learners' own runs are checked against, each with its id. */
-function getGoals({ challenge, quiz: questions }: LessonData): readonly (readonly [string, unknown])[] {
-  return [
-    ...(challenge && 'conditions' in challenge.target
-      ? [[challenge.id, challenge.target.conditions] as const]
-      : []),
-    ...questions.flatMap((question) => ('goal' in question ? [[question.id, question.goal] as const] : [])),
-  ];
+function getGoals({ quiz }: LessonData): readonly (readonly [string, unknown])[] {
+  return quiz.flatMap((question) => ('goal' in question ? [[question.id, question.goal] as const] : []));
 }
 
 /** Rejects goals that identify an event by its position, which changes when a learner adds calls or messages. */

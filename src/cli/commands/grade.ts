@@ -67,7 +67,6 @@ export const configure: ConfigureCommand = (command, { print, printEarly, readFi
       if (typeof assignment === 'string') throw new UsageError(assignment);
       const grader: Grader = {
         loadQuiz: async (slug) => quizzes.get(slug) ?? [],
-        hasChallenge: (slug) => !lessons.find((lesson) => lesson.slug === slug)?.puzzles?.length,
         async loadPuzzle(id) {
           const { puzzle, solution } = puzzles.get(id) ?? {};
           if (!puzzle) return undefined;

@@ -72,15 +72,15 @@ const week3 = {
 };
 const grader: Grader = {
   loadQuiz: async () => neitherLesson.quiz,
-  hasChallenge: () => true,
   loadPuzzle: async () => undefined,
   testCode: async () => ({ verdict: 'passed' }),
 };
+const firstAnswers = [{ question: neitherLesson.quiz[0]?.id, options: [], isCorrect: false, hints: 0 }];
 const complete = {
   format: SUBMISSION_FORMAT,
   student: 'Ann Lee',
   assignment: week3.title,
-  lessons: week3.lessons.map((slug) => ({ slug, isChallengeSolved: true, firstAnswers: [] })),
+  lessons: week3.lessons.map((slug) => ({ slug, isChallengeSolved: false, firstAnswers })),
   exercises: [{ slug: 'retries', source: 'code', hints: 0, hasViewedSolution: false }],
 };
 
@@ -115,7 +115,7 @@ it('counts and names the work that a file leaves out', async () => {
     ['Made for “Week 2”, not for “Week 3: CAP & retries”.'],
   ]);
   expect(graded[2]?.summary).toBe(
-    `0 of ${2 * neitherLesson.quiz.length} first answers right, 0 of 2 challenges solved, 0 of 1 exercises passed`,
+    `0 of ${2 * neitherLesson.quiz.length} first answers right, 0 of 1 exercises passed`,
   );
   expect(formatCsv(graded).split('\r\n')[3]).toMatch(/^"Nothing","","2.json","","Missing/);
 });
@@ -132,7 +132,7 @@ it.each([true, false])(
     };
     const items = parseGradingLink('#lessons=cap&puzzles=gone', assignment);
     if (typeof items === 'string') throw new Error(items);
-    const { cells, warnings } = await gradeWork(submission, items, { ...grader, hasChallenge: () => false });
+    const { cells, warnings } = await gradeWork(submission, items, grader);
     const credit = Number(isEarned);
     expect(cells).toMatchObject({
       'first answers right': credit,

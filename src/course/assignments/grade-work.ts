@@ -19,8 +19,6 @@ type CodeVerdict =
 /** The course, as the browser or Node provides it. */
 export interface Grader {
   readonly loadQuiz: (slug: string) => Promise<readonly Question[]>;
-  /** False for a lesson that has puzzles instead. */
-  readonly hasChallenge: (slug: string) => boolean;
   /** Resolves to undefined if the course has no such puzzle. */
   readonly loadPuzzle: (id: string) => Promise<LoadedPuzzle | undefined>;
   /** Tests untrusted code within its budget. */
@@ -82,14 +80,13 @@ async function gradeLesson(slug: string, { lessons }: Submission, grader: Grader
       .map(({ question, isCorrect }) =>
         gradeRemoved('question', `question ${question} of ${slug}`, isCorrect),
       ),
-    grader.hasChallenge(slug)
-      ? { kind: 'challenge', isEarned: isChallengeSolved, cells: { [column]: formatFlag(isChallengeSolved) } }
-      : gradeRemoved(
-          'challenge',
-          `the challenge of ${slug}`,
-          isChallengeSolved,
-          isChallengeSolved ? column : undefined,
-        ),
+    // Lessons had challenges before they had puzzles.
+    gradeRemoved(
+      'challenge',
+      `the challenge of ${slug}`,
+      isChallengeSolved,
+      isChallengeSolved ? column : undefined,
+    ),
   ];
 }
 

@@ -1,27 +1,11 @@
 import { expect, it } from 'vitest';
-import { ask, run } from './index';
+import { run } from './index';
 
 it('counts events exactly, within a range, or at least once by default', () => {
   const lost = { type: 'dropped' } as const;
   expect(run.has(lost, 0)).toEqual({ count: lost, is: 0 });
   expect(run.has(lost, { atMost: 2 })).toEqual({ count: lost, atMost: 2 });
   expect(run.has(lost)).toEqual({ count: lost, atLeast: 1 });
-});
-
-it('builds the conditions of a challenge in order, with their optional sentences', () => {
-  const { target } = ask.challenge('id', 'Title', {
-    ...{ goal: '', explanation: '', allowed: {}, hints: [], solution: [], nearMisses: [] },
-    must: {
-      'Bob reads 0': run.returns('bob-reads', 0),
-      'Bob pays 1': [run.counts('paid', 1), 'He paid {n}.'],
-    },
-  });
-  expect(target).toEqual({
-    conditions: [
-      { label: 'Bob reads 0', check: { operation: 'bob-reads', returned: 0 } },
-      { label: 'Bob pays 1', check: { number: 'paid', is: 1 }, measured: 'He paid {n}.' },
-    ],
-  });
 });
 
 it('converts the interval of a measure from seconds to microseconds', () => {

@@ -1,4 +1,4 @@
-/** Builders for checks: assertions about a finished run, used by claims, options and challenges. */
+/** Builders for checks: assertions about a finished run, used by claims, options and puzzles. */
 
 import type { Authored } from '#/engine/scenario/builders/authored';
 import { second } from '#/engine/scenario/builders/units';

@@ -1,8 +1,7 @@
-/** Builders for questions, their options and the challenge. */
+/** Builders for questions and their options. */
 
 import type { Authored, Variant } from '#/engine/scenario/builders/authored';
 import type { MisconceptionId } from '../misconceptions';
-import type { Challenge } from '../schema/challenge';
 import type { Check } from '../schema/claim';
 import type { Exhibit, Option, Question } from '../schema/quiz';
 
@@ -74,7 +73,6 @@ export const ask = {
   fillClocks: createStaticBuilder('fill-clocks'),
   strongestModel: createStaticBuilder('strongest-model'),
   linearizationPoints: createStaticBuilder('linearization-points'),
-  challenge,
 };
 
 const createFeedback = (because: string, misconception?: MisconceptionId) =>
@@ -154,14 +152,6 @@ export const event = (
   after: readonly string[] = [],
 ) => ({ label: (text: string) => ({ id, text, when, after }) });
 
-/**
- * Builds a near miss: a plausible attempt that must not solve the challenge. The explanation says why it
- * fails.
- */
-export const nearMiss = (variant: Variant) => ({
-  because: (explanation: string) => ({ variant, because: explanation }),
-});
-
 /** Builds a near miss for `ask.tune`: `tuneNearMiss({ latency: 80 }).because('…', 'smaller-lamport-is-cause')`. */
 export const tuneNearMiss = (knobs: NonNullable<Variant['knobs']>) => ({
   because: (explanation: string, misconception?: MisconceptionId) => ({
@@ -169,24 +159,3 @@ export const tuneNearMiss = (knobs: NonNullable<Variant['knobs']>) => ({
     ...createFeedback(explanation, misconception),
   }),
 });
-
-type ChallengeFields = Omit<Authored<Challenge>, 'id' | 'title'>;
-
-/** Checks keyed by their labels. A pair adds the condition's `measured` sentence. */
-interface ChallengeConditions {
-  readonly must: Readonly<Record<string, Authored<Check> | [Authored<Check>, string]>>;
-}
-
-/** Builds a challenge. Its goal is either labeled checks (`must`) or a table of outcomes to reach (`target`). */
-function challenge(
-  id: string,
-  title: string,
-  fields: ChallengeFields | (Omit<ChallengeFields, 'target'> & ChallengeConditions),
-) {
-  if (!('must' in fields)) return { id, title, ...fields };
-  const { must, ...others } = fields;
-  const conditions = Object.entries(must).map(([label, entry]) =>
-    Array.isArray(entry) ? { label, check: entry[0], measured: entry[1] } : { label, check: entry },
-  );
-  return { id, title, ...others, target: { conditions } };
-}

@@ -12,7 +12,6 @@ import {
   gradeRun,
   type KeyedQuestion,
 } from './answer-key';
-import { getTableProgress } from './outcome-table';
 
 const rpc = await loadProtocol('rpc');
 const scenario = schema.parse(smallLesson.scenario);
@@ -93,18 +92,4 @@ it('distinguishes a skewed clock by local time', () => {
   expect(accurateObservations?.map((observation) => observation.text)).not.toEqual(
     skewedObservations?.map((observation) => observation.text),
   );
-});
-
-it('marks the challenge as met once every reachable cell is filled', () => {
-  const table = smallLesson.challenge.target;
-  const partial = getTableProgress(table, new Set(['receipt, 1 charge']));
-  expect(partial.isMet).toBe(false);
-  expect(partial.cells).toEqual([
-    { outcome: 'receipt, 0 charges', status: 'impossible' },
-    { outcome: 'receipt, 1 charge', status: 'seen' },
-    { outcome: 'timeout, 0 charges', status: 'open' },
-    { outcome: 'timeout, 1 charge', status: 'open' },
-  ]);
-  const reachableOutcomes = ['receipt, 1 charge', 'timeout, 0 charges', 'timeout, 1 charge'];
-  expect(getTableProgress(table, new Set(reachableOutcomes)).isMet).toBe(true);
 });

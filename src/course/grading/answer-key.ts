@@ -262,7 +262,7 @@ export function computeAnswerKey(
   }
 }
 
-/** Checks a finished run against the goal of a question or challenge. */
+/** Checks a finished run against the goal of a question. */
 export function gradeRun(
   goal: readonly Check[],
   run: FinishedRun,

@@ -3,7 +3,6 @@
 import { pattern } from '#/engine/scenario/schema/command';
 import { scenario, variant } from '#/engine/scenario/schema/scenario';
 import { micros, name, scalar, shortText, z } from '#/engine/scenario/schema/zod';
-import { challenge } from './challenge';
 import { claims } from './claim';
 import { question, quiz } from './quiz';
 
@@ -46,8 +45,6 @@ export const lessonData = z.strictObject({
   scenario,
   claims,
   quiz,
-  /** Only for a lesson without a `puzzles.ts`. */
-  challenge: z.optional(challenge),
   /** A question of kind `predict` about the default run (the variant `{}`). The story asks and answers it. */
   prediction: question,
   /** The default run (the variant `{}`), which the first Play of the intro's figure narrates in steps. */

@@ -89,14 +89,6 @@ function getMainVariants(data: LessonParts): readonly LabeledVariant[] {
   for (const question of [data.prediction ?? [], data.quiz].flat()) {
     variants.push(...getQuestionVariants(question, data.scenario));
   }
-  if (data.challenge?.start)
-    variants.push({ label: 'the start of the challenge', variant: data.challenge.start });
-  data.challenge?.solution.forEach((variant, i) => {
-    variants.push({ label: `solution ${i + 1} of the challenge`, variant });
-  });
-  data.challenge?.nearMisses.forEach(({ variant }, i) => {
-    variants.push({ label: `near miss ${i + 1} of the challenge`, variant });
-  });
   return variants;
 }
 

@@ -18,10 +18,6 @@ it.each([0, 4])('rejects a lesson with %i puzzles', async (count) => {
   expect(verdict).toMatchObject({ verdict: 'failed', detail: expect.stringContaining('Export 1 to 3') });
 });
 
-it('accepts a challenge in place of puzzles', async () => {
-  expect(await verifyLessonPuzzles({ ...lesson, data: { challenge: {} }, puzzles: [] })).toEqual([]);
-});
-
 it('names the lessons whose puzzles share an id', () => {
   expect(verifyPuzzleIds(lesson, [lesson])).toEqual([]);
   expect(verifyPuzzleIds(lesson, [lesson, { ...lesson, slug: 'second' }])).toMatchObject([

@@ -7,15 +7,14 @@ import { failed, type ItemVerdict } from './verdict';
 
 const MAX_PUZZLES = 3;
 
-/** Returns one verdict per puzzle, and a failure if the lesson has too many, or nothing to solve. */
+/** Returns one verdict per puzzle, and a failure if the lesson has too many, or none. */
 export async function verifyLessonPuzzles({
   slug: lesson,
-  data,
   puzzles,
 }: RawLesson): Promise<readonly ItemVerdict[]> {
   if (!puzzles) return [];
   const verdicts: ItemVerdict[] = [];
-  if (puzzles.length > MAX_PUZZLES || (puzzles.length === 0 && !Object(data).challenge)) {
+  if (puzzles.length > MAX_PUZZLES || puzzles.length === 0) {
     const detail = `The lesson has ${puzzles.length} puzzles. Export 1 to ${MAX_PUZZLES} from its puzzles.ts.`;
     verdicts.push({ lesson, kind: 'puzzle', id: 'puzzles.ts', ...failed(detail) });
   }

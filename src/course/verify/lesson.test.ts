@@ -73,7 +73,6 @@ it('returns one passing verdict per item of a valid lesson', () => {
     'quiz order',
     'quiz which',
     'quiz break',
-    'challenge table',
   ]);
 });
 
@@ -170,7 +169,6 @@ describe('invalid lesson data', () => {
 
 it.each<[string, (lesson: Untyped) => void]>([
   ['a malformed question', (l) => delete l.quiz[0].hints],
-  ['a malformed challenge', (l) => delete l.challenge.goal],
   ['a missing story', (l) => delete l.story],
   ['a quiz that is too short', (l) => l.quiz.pop()],
 ])('reports a false claim together with %s', (_, change) => {
@@ -412,58 +410,6 @@ const contentCases: [string, (lesson: Untyped) => void, ItemVerdict['kind'], str
     'break',
     /Near miss 2 meets/,
   ],
-  // Challenge.
-  [
-    'a solution that misses a cell',
-    (l) => l.challenge.solution.pop(),
-    'challenge',
-    'table',
-    /does not reach "timeout, 1/,
-  ],
-  [
-    'an unreachable cell without an explanation',
-    (l) => (l.challenge.target.impossible = {}),
-    'challenge',
-    'table',
-    /No schedule reaches "receipt, 0 charges"/,
-  ],
-  [
-    'a reachable cell marked as impossible',
-    (l) => (l.challenge.target.impossible['timeout, 1 charge'] = 'Never.'),
-    'challenge',
-    'table',
-    /impossible, but are reachable: "timeout, 1 charge"/,
-  ],
-  [
-    'near misses that together fill the table',
-    (l) =>
-      l.challenge.nearMisses.push(...[noFaults, receiptLost].map((variant) => ({ variant, because: 'x' }))),
-    'challenge',
-    'table',
-    /near misses together meet the target/,
-  ],
-  [
-    'checks that the initial variant already passes',
-    (l) =>
-      (l.challenge.target = {
-        conditions: [{ label: 'x', check: { facts: { response: 'receipt', charges: 1 } } }],
-      }),
-    'challenge',
-    'table',
-    /start meets.*Solution 2 does not/,
-  ],
-  [
-    'checks that a near miss meets',
-    (l) => {
-      l.challenge.target = {
-        conditions: [{ label: 'x', check: { facts: { response: 'timeout', charges: 0 } } }],
-      };
-      l.challenge.solution = [requestLost];
-    },
-    'challenge',
-    'table',
-    /Near miss 1 meets the target/,
-  ],
   // Story.
   ['a step that never occurs', (l) => (l.story.variant = noFaults), 'story', 'steps', /step 2 never occurs/],
   [
@@ -510,7 +456,6 @@ describe('exhausted exploration budget', () => {
   it.each([
     ['claim', 'proof', /no violation so far/],
     ['claim', 'twice', /no violation so far/],
-    ['challenge', 'table', /more cells may be reachable/],
   ] as const)('makes %s %s unknown', (kind, id, detail) => {
     expectVerdict(verify(modifyLesson(limitDepth)), kind, id, 'unknown', detail);
   });

@@ -1,4 +1,4 @@
-/** Verifies a whole lesson: schema, page, determinism, story, claims, questions and challenge. */
+/** Verifies a whole lesson: schema, page, determinism, story, claims and questions. */
 
 import type { ProtocolModule } from '#/engine/contracts';
 import { runToEnd } from '#/engine/scenario/finished-run';
@@ -8,7 +8,6 @@ import type { Entry } from '#/engine/sim';
 import { type LessonParts, parseLesson, parseValidParts } from '../parse-lesson';
 import type { LessonData } from '../schema/lesson';
 import { validateExtraScenarios, validateLesson } from '../validate';
-import { verifyChallenge } from './challenge';
 import { verifyClaim } from './claims';
 import { findFirstMatches } from './find-first-matches';
 import { collectVariants, type LabeledVariant, validateEach } from './labeled-variants';
@@ -146,7 +145,7 @@ export function verifyLesson(
   return [
     createVerdict(lesson, 'schema', 'lesson', failIfAny(errors, summary)),
     ...(page ? [createVerdict(lesson, 'page', 'lesson.mdx', verifyPage(page, data, pictures))] : []),
-    ...(scenarioErrors.length > 0 ? [] : verifyContent(lesson, data, module, page, pictures, onlyKinds)),
+    ...(scenarioErrors.length > 0 ? [] : verifyContent(lesson, data, module, pictures, onlyKinds)),
   ];
 }
 
@@ -167,7 +166,7 @@ function verifyValidParts(
   return [
     ...(errors.length > 0 ? [createVerdict(lesson, 'schema', 'scenario', failed(errors.join(' ')))] : []),
     ...(page ? [createVerdict(lesson, 'page', 'lesson.mdx', verifyPage(page, parts, pictures))] : []),
-    ...(errors.length > 0 ? [] : verifyContent(lesson, parts, module, page, pictures, onlyKinds)),
+    ...(errors.length > 0 ? [] : verifyContent(lesson, parts, module, pictures, onlyKinds)),
   ];
 }
 
@@ -175,11 +174,10 @@ function verifyContent(
   lesson: string,
   data: LessonParts,
   module: ProtocolModule,
-  page: PageOutline | undefined,
   pictures: PictureExports,
   onlyKinds?: readonly ItemVerdict['kind'][],
 ): readonly ItemVerdict[] {
-  const { prediction, story, challenge } = data;
+  const { prediction, story } = data;
   const runner = new ScenarioRunner(data.scenario, module);
   const extraRunners = new Map(
     data.extraScenarios?.map((extra) => [extra.name, new ScenarioRunner(extra, module)]),
@@ -218,10 +216,6 @@ function verifyContent(
     ...data.quiz.map((question) =>
       verifyItem('quiz', question.id, () => verifyQuestion(getRunner(question), question, allVariants)),
     ),
-    challenge &&
-      verifyItem('challenge', challenge.id, () =>
-        verifyChallenge(runner, challenge, { story: story?.variant ?? {}, openingSteps: page?.openingSteps }),
-      ),
   ].filter((verdict) => verdict !== null && verdict !== undefined);
 }
 

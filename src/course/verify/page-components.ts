@@ -3,7 +3,6 @@
 import { formatSuggestion } from '#/engine/sim';
 import type { LessonParts } from '../parse-lesson';
 import { type PictureExports, validatePictureUsages } from './pictures';
-import type { OpeningStep } from './shortcuts';
 import { failIfAny, type Verdict } from './verdict';
 
 /** A component as it appears in `lesson.mdx`. */
@@ -17,14 +16,13 @@ export interface PageOutline {
   readonly components: readonly ComponentUsage[];
   /** The text of each second-level heading. */
   readonly sections: readonly string[];
-  readonly openingSteps: readonly OpeningStep[];
 }
 
 const componentNames = [
   'Intro',
   'Term',
   'Picture',
-  'Challenge',
+  'Puzzles',
   'FailureTable',
   'Checklist',
   'Pitfalls',
@@ -39,7 +37,7 @@ const componentNames = [
 export type PageComponentName = (typeof componentNames)[number];
 
 export function verifyPage(
-  { components: usages, sections }: Pick<PageOutline, 'components' | 'sections'>,
+  { components: usages, sections }: PageOutline,
   data: LessonParts,
   pictures: PictureExports = {},
 ): Verdict {

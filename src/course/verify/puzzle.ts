@@ -38,7 +38,7 @@ function validateNetwork(start: Play, goals: readonly Case[]): readonly string[]
   const isSearchable = conditions.every((condition) =>
     'count' in condition
       ? isHistoryEntry(condition.count as Entry)
-      : !['earlier', 'isolated', 'measure', 'status'].some((key) => key in condition),
+      : !['earlier', 'measure', 'status'].some((key) => key in condition),
   );
   const errors = [
     ...findDuplicates(

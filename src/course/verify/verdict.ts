@@ -11,7 +11,6 @@ export const verdictKinds = [
   'replay',
   'claim',
   'quiz',
-  'challenge',
   'puzzle',
   'prediction',
   'story',

@@ -69,10 +69,6 @@ export function evaluateCheck(
       actual: formatOrder(first, later),
     };
   }
-  if ('isolated' in check) {
-    const holds = isIsolated(check, run.trace);
-    return { holds, actual: holds ? 'the links were cut' : 'a link was not cut for the whole call' };
-  }
   if ('list' in check) {
     const list = run.view.nodes.find((value) => value.id === check.node)?.durable[check.list];
     const value = Array.isArray(list) ? list.length : 0;
@@ -95,27 +91,6 @@ function evaluatePropertyCheck(
   return properties.some((other) => other.property === property && other.verdict === 'ok')
     ? { holds, actual: 'it holds' }
     : { holds: false, actual: 'there was nothing to check' };
-}
-
-function isIsolated(
-  { isolated, peers, during }: Extract<Check, { isolated: string }>,
-  trace: readonly Entry[],
-): boolean {
-  const first = findMatch({ type: 'invoked', op: during }, trace);
-  if (!first) return false;
-  const last = findMatch({ type: 'completed', op: during }, trace);
-  const required = peers.flatMap((peer) => [`${isolated} ${peer}`, `${peer} ${isolated}`]);
-  const cutLinks = new Set<string>();
-  for (const entry of trace) {
-    if (entry.type === 'command' && entry.rejection === null) {
-      const { command } = entry;
-      if (command.verb === 'cut') for (const { from, to } of command.links) cutLinks.add(`${from} ${to}`);
-      if (command.verb === 'heal') for (const { from, to } of command.links) cutLinks.delete(`${from} ${to}`);
-    }
-    if (entry.id >= first.id && !required.every((link) => cutLinks.has(link))) return false;
-    if (entry.id === last?.id) break;
-  }
-  return true;
 }
 
 function formatOrder(first: Entry | null, later: Entry | null): string {

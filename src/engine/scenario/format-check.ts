@@ -21,8 +21,6 @@ export function formatCheck(check: Check): string {
   }
   if ('status' in check) return check.harm ? HARM_LABELS[check.harm] : STATUS_LABELS[check.status];
   if ('measure' in check) return formatMeasureCheck(check);
-  if ('isolated' in check)
-    return `${check.isolated} is cut off from ${check.peers.join(' and ')} during ${formatCallId(check.during)}`;
   if ('list' in check) return `the ${check.list} of ${check.node} has length ${check.length}`;
   return formatProperties([check]);
 }

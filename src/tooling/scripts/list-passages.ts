@@ -85,7 +85,7 @@ async function listLessonSections(root: string, lesson: LessonFolder): Promise<S
   const { slug, folder, summary, takeaways, errors, exercises } = lesson;
   const read = (file: string) => readFileSync(join(root, folder, file), 'utf8');
   const load = (file: string) => import(pathToFileURL(join(root, folder, file)).href);
-  const { story, challenge, quiz }: LessonData = await load('lesson.ts');
+  const { story, quiz }: LessonData = await load('lesson.ts');
   const pictures: Record<string, { caption: string }> = existsSync(join(root, folder, 'pictures.ts'))
     ? await load('pictures.ts')
     : {};
@@ -95,8 +95,7 @@ async function listLessonSections(root: string, lesson: LessonFolder): Promise<S
     (component, name) => {
       if (component === 'Intro') return story.steps.map(({ caption }) => caption);
       if (component === 'Picture') return [pictures[name]?.caption ?? ''];
-      if (component === 'Challenge')
-        return challenge ? [challenge.goal] : puzzles.map(({ puzzle }) => `${puzzle.title}. ${puzzle.rules}`);
+      if (component === 'Puzzles') return puzzles.map(({ puzzle }) => `${puzzle.title}. ${puzzle.rules}`);
       // Without options and feedback, which would give the answers away.
       return component === 'Quiz' ? quiz.map(({ question }) => question) : [];
     },

@@ -5,7 +5,6 @@ import type { ShareSource } from './controls/FigureMenu';
 import type { FigurePart } from './figure-parts';
 import type { Run } from './run';
 import type { Prediction } from './stage/Story';
-import type { Tool } from './stage/stage-actions';
 
 export interface FigureProps {
   run: Run;
@@ -13,10 +12,6 @@ export interface FigureProps {
   size?: 'lesson' | 'lab' | 'small' | undefined;
   /** The ids of the primary knobs. Defaults to the scenario's. */
   primaryKnobs?: readonly string[] | undefined;
-  /** Limits the fault toolbar to these tools. */
-  tools?: readonly Tool[] | undefined;
-  /** Replaces the primary controls. */
-  controls?: ReactNode;
   hide?: readonly FigurePart[] | undefined;
   /** Disables faults and knobs. The run can still be played and scrubbed. */
   locked?: boolean | undefined;

@@ -8,7 +8,6 @@ export {
   KnobEffectProvider,
   type KnobEffectSource,
 } from './controls/knob-effects';
-export { SelectedControls } from './controls/PrimaryControls';
 export { Figure } from './Figure';
 export { FIGURE_PARTS, type FigurePart } from './figure-parts';
 export type { FigureProps } from './figure-props';

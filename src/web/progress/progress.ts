@@ -33,6 +33,7 @@ export interface LessonProgress {
   readonly restarts: number;
   /** Like `restarts`, for the quiz. A restart of the lesson counts here too. */
   readonly quizRestarts: number;
+  /** Work on the challenge that the lesson had before its puzzles. It is kept, but no longer added to. */
   readonly challenge: {
     /** Number of hints shown. */
     readonly hints: number;
@@ -40,7 +41,7 @@ export interface LessonProgress {
     readonly cells: Readonly<Record<string, { readonly run: SavedRun; readonly hints: number }>>;
     /** Cells correctly declared impossible. */
     readonly ruledOut: readonly string[];
-    /** Still counts for the lesson after puzzles have replaced the challenge. */
+    /** Counts for the lesson in place of its puzzles. */
     readonly isSolved: boolean;
   };
   readonly isDone: boolean;
@@ -180,7 +181,7 @@ export const PROGRESS_KEY = `${KEY_PREFIX}.${VERSION}`;
 export const QUARANTINE_KEY = `${KEY_PREFIX}.unreadable`;
 
 /** The activities of a lesson, in the order of the page. */
-export type LessonActivity = 'intro' | 'prediction' | 'story' | 'challenge' | 'quiz';
+export type LessonActivity = 'intro' | 'prediction' | 'story' | 'puzzles' | 'quiz';
 
 /** Returns the activities that are still to do. A lesson's progress can't tell whether the quiz and the puzzles are complete. */
 export function getRemainingActivities(
@@ -192,7 +193,7 @@ export function getRemainingActivities(
     ['intro', lesson.isIntroTouched],
     ['prediction', lesson.isPredictionRevealed],
     ['story', lesson.isStoryFinished],
-    ['challenge', lesson.challenge.isSolved || arePuzzlesSolved],
+    ['puzzles', lesson.challenge.isSolved || arePuzzlesSolved],
     ['quiz', isQuizAnswered],
   ];
   return lesson.isDone ? [] : activities.flatMap(([activity, isFinished]) => (isFinished ? [] : activity));

@@ -32,8 +32,6 @@ export const check = z.union([
   }),
   /** Both events occur, in this order. */
   z.strictObject({ earlier: pattern, later: pattern }),
-  /** A node's links to `peers` are cut in both directions for the whole call with the id `during`. */
-  z.strictObject({ isolated: name, peers: z.array(name), during: name }),
   /** The final length of a node's durable list. */
   z.strictObject({ node: name, list: name, length: z.int() }),
   /** The return value or outcome of a call, by its id in the workload. */

@@ -7,7 +7,7 @@ import { Button, cx } from '#/web/ui';
 import { useRun, useRunState } from '../run';
 import styles from './PrimaryControls.module.css';
 import { PrimaryKnob } from './PrimaryKnob';
-import { layOutSettings, type SettingsLayout } from './settings-layout';
+import { layOutSettings } from './settings-layout';
 
 /** Runs a scenario action. If the action has been applied and can be undone, offers that instead. */
 function ActionButton({ action }: { action: Action }) {
@@ -43,38 +43,12 @@ export interface PrimaryControlsProps {
 export function PrimaryControls({ knobs, isLab = false }: PrimaryControlsProps) {
   const run = useRun();
   const layout = useMemo(() => layOutSettings(run.scenario, knobs, isLab), [run, knobs, isLab]);
-  return <ControlRow layout={layout} isLab={isLab} part="primary-controls" />;
-}
-
-/** The most characters that the options of a knob can have to fit side by side on a phone. */
-const MAX_SEGMENTED_LENGTH = 26;
-
-/** Exactly these knobs and actions, for a challenge. */
-export function SelectedControls({ knobIds, actionIds }: Record<'knobIds' | 'actionIds', readonly string[]>) {
-  const { scenario } = useRun();
-  const knobs = knobIds.flatMap((id) => scenario.knobs.filter((knob) => knob.id === id));
-  const selects = knobs.filter(
-    ({ kind }) =>
-      Array.isArray(kind) && kind.map(({ label }) => label).join('').length > MAX_SEGMENTED_LENGTH,
-  );
-  const actions = scenario.actions.filter(({ id }) => actionIds.includes(id));
-  return <ControlRow layout={{ knobs, selects: new Set(selects), actions }} />;
-}
-
-interface ControlRowProps {
-  layout: Omit<SettingsLayout, 'overflow'>;
-  isLab?: boolean;
-  part?: string;
-}
-
-function ControlRow({ layout, isLab = false, part }: ControlRowProps) {
-  const run = useRun();
   useRunState((s) => s.revision);
   const visibleKnobs = layout.knobs.filter(({ only }) => !only || run.getKnob(only.knob) === only.is);
   if (visibleKnobs.length === 0 && layout.actions.length === 0) return null;
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset would put its legend on the line above.
-    <div role="group" aria-label="Settings" className={styles.row} data-part={part}>
+    <div role="group" aria-label="Settings" className={styles.row} data-part="primary-controls">
       {visibleKnobs.map((knob) => (
         <div key={knob.id} className={styles.control} data-control={knob.label}>
           <PrimaryKnob knob={knob} isSelect={layout.selects.has(knob)} />

@@ -22,27 +22,20 @@ import { Stage } from './Stage';
 import styles from './Stage.module.css';
 import { getCrackHandle } from './StageDrawing';
 import { type StageFit, StageView, toPixels, useStageModel } from './StageView';
-import {
-  listActions,
-  listCrashPointActions,
-  type StageAction,
-  type Target,
-  type Tool,
-} from './stage-actions';
+import { listActions, listCrashPointActions, type StageAction, type Target } from './stage-actions';
 import { formatLink, type StageModel } from './stage-model';
 import { useStagePointer } from './use-stage-pointer';
 
 interface FaultStageProps {
   tool: StageTool | null;
-  /** The faults on offer. Empty makes the stage read-only, and undefined offers all. */
-  tools: readonly Tool[] | undefined;
+  isReadOnly: boolean;
   /** Called after a fault or a repair. */
   onAct: () => void;
 }
 
 /** Fills its parent, which must have a size. */
 export function FaultStage(props: FaultStageProps) {
-  if (props.tools?.length === 0) return <Stage />;
+  if (props.isReadOnly) return <Stage />;
   return <Stage>{(fit) => <FaultGestures {...props} fit={fit} />}</Stage>;
 }
 
@@ -85,28 +78,24 @@ function listTargets(model: StageModel, tool: StageTool | null): readonly FixedT
 }
 
 /** Decides what picking a target does with a tool: apply one action, or open a menu of them. */
-function useFaultActions(model: StageModel, { tool, tools, onAct }: FaultStageProps) {
+function useFaultActions(model: StageModel, { tool, onAct }: FaultStageProps) {
   const run = useRun();
   const [menu, setMenu] = useState<{ label: string; items: readonly MenuEntry[] }>({
     label: 'Faults',
     items: [],
   });
   const menuRef = useRef<MenuHandle>(null);
-  const isAllowed = (candidate: Tool) => tools?.includes(candidate) ?? true;
 
   /** Returns the one action that a click does, or several to choose from. */
   function getActions(target: Target, withTool = tool): readonly StageAction[] {
-    const actions = listActions(run, model, target).filter((action) => isAllowed(action.tool));
+    const actions = listActions(run, model, target);
     if (withTool === 'menu') return actions;
     if (target.type === 'crack') return actions;
     if (withTool !== null) {
       const matching = actions.filter((action) => action.tool === withTool);
-      return withTool === 'drop' || tools ? matching : matching.slice(0, 1);
+      return withTool === 'drop' ? matching : matching.slice(0, 1);
     }
-    const [first] = actions;
-    return first && tools && target.type === 'link' && first.tool !== 'partition'
-      ? actions
-      : actions.slice(0, 1);
+    return actions.slice(0, 1);
   }
 
   /** True if a click opens the target's menu even for a single action. */
@@ -122,7 +111,6 @@ function useFaultActions(model: StageModel, { tool, tools, onAct }: FaultStagePr
     };
     if (actions[0] && actions.length === 1 && !opensMenu(target, withTool)) return apply(actions[0]);
     if (actions.length === 0) return;
-    const hasCrashPoints = target.type === 'node' && isAllowed('crash');
     const toItem = (action: StageAction) => ({
       id: action.label,
       label: attachUnits(action.label),
@@ -134,13 +122,13 @@ function useFaultActions(model: StageModel, { tool, tools, onAct }: FaultStagePr
       items: [
         ...actions.map(toItem),
         { heading: `Crash ${getTargetName(run, target)} right after it…` },
-        ...(hasCrashPoints ? listCrashPointActions(run, target.node.id).map(toItem) : []),
+        ...(target.type === 'node' ? listCrashPointActions(run, target.node.id).map(toItem) : []),
       ],
     });
     menuRef.current?.open(anchor);
   }
 
-  return { isAllowed, getActions, opensMenu, act, menuProps: { ...menu, ref: menuRef } };
+  return { getActions, opensMenu, act, menuProps: { ...menu, ref: menuRef } };
 }
 
 interface OverlayProps {
@@ -182,8 +170,8 @@ interface HoverHintProps extends OverlayProps {
 /** Says what a click or a drag would do to the target under the mouse. */
 function HoverHint({ target, point, tool, model, scale, actions }: HoverHintProps) {
   const [first, second] = actions.getActions(target);
-  const canPull = tool === null && target.type === 'link' && !target.link.isCut && actions.isAllowed('delay');
-  const canTurn = tool === null && !canPull && actions.isAllowed('clock-forward') && findDial(model, point);
+  const canPull = tool === null && target.type === 'link' && !target.link.isCut;
+  const canTurn = tool === null && !canPull && findDial(model, point);
   const translate = `${(-100 * point[0]) / model.size[0]}% ${point[1] > model.size[1] - 60 ? '-140%' : '22px'}`;
   const text = [
     second || actions.opensMenu(target) ? 'Choose a fault' : first?.label,
@@ -214,12 +202,10 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
   const isPlaying = useRunState((s) => s.mode === 'playing');
   const anchorRef = useRef<HTMLSpanElement>(null);
   const actions = useFaultActions(model, props);
-  const { isAllowed } = actions;
   const isDrawing = tool === 'partition' || tool === 'delay';
 
   function getTarget(point: Point, withTool = tool): Target | null {
-    const messages = isAllowed('drop') || withTool === 'menu' ? motion.placeMessages(run.now()) : [];
-    return findTarget(model, messages, point, withTool);
+    return findTarget(model, motion.placeMessages(run.now()), point, withTool);
   }
 
   function actAt(target: Target, point: Point, withTool = tool): void {
@@ -240,13 +226,13 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
       return target !== null;
     },
     onDrag(line) {
-      const next = line && findDrag(run, model, line, tool, isAllowed);
+      const next = line && findDrag(run, model, line, tool);
       // Time stands still while a hand is held, or the offset would change under a resting pointer.
       if (next?.turned && isPlaying) run.pause();
       setDrag(next);
     },
     onDrop(line) {
-      findDrag(run, model, line, tool, isAllowed)?.finish();
+      findDrag(run, model, line, tool)?.finish();
       onAct();
     },
   });
@@ -275,7 +261,7 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
         highlights={highlights}
         foreground={drag?.preview}
         showsAllLinks={tool === 'drop' || tool === 'menu'}
-        isRepairable={isAllowed('partition') && !isNarrated}
+        isRepairable={!isNarrated}
         handlers={handlers}
         className={cx(styles.breakable, canAct && styles.pointing, isDrawing && styles.drawingMode)}
       >

@@ -131,8 +131,6 @@ export function StageFigure({
   isPresenting,
   size = 'lesson',
   primaryKnobs,
-  tools,
-  controls,
   hide = [],
   locked = false,
   prediction,
@@ -156,10 +154,7 @@ export function StageFigure({
     !locked &&
     isPartVisible('knobs') &&
     layOutSettings(run.scenario, primaryKnobs, isLab).overflow.length > 0;
-  const mainTools = (Object.keys(TOOL_LABELS) as (keyof typeof TOOL_LABELS)[]).filter(
-    (name) => canBreak && (tools?.includes(name) ?? true),
-  );
-  const hasRareTools = canBreak && (tools?.some((name) => !(name in TOOL_LABELS)) ?? true);
+  const mainTools = canBreak ? (Object.keys(TOOL_LABELS) as (keyof typeof TOOL_LABELS)[]) : [];
 
   /** Messages stand still while one is being picked. */
   function pick(next: StageTool | null): void {
@@ -216,10 +211,10 @@ export function StageFigure({
                 .map((name) => GESTURE_HINTS[name])
                 .join(' ')}
         </p>
-        {canBreak && !tools && <RepairButton onRepair={() => focusMenu(figureRef)} />}
+        {canBreak && <RepairButton onRepair={() => focusMenu(figureRef)} />}
         <FigureMenu
           share={size === 'small' || isPresenting ? undefined : share}
-          onOtherFaults={hasRareTools ? () => pick('menu') : undefined}
+          onOtherFaults={canBreak ? () => pick('menu') : undefined}
           onStartOver={run.narrationStops.length > 0 ? run.replayNarration : () => run.restoreDefaults()}
           onDetails={hasDetails ? () => details.update({ isOpen: true }) : undefined}
           onSettings={
@@ -235,7 +230,7 @@ export function StageFigure({
         />
       </div>
       <div className={styles.stage} data-part="stage-row" inert={details.isOpen && details.isExpanded}>
-        <FaultStage tool={tool} tools={canBreak ? tools : []} onAct={onAct} />
+        <FaultStage tool={tool} isReadOnly={!canBreak} onAct={onAct} />
       </div>
       <Story {...{ prediction, isPresenting }}>{run.tries ? !locked && <Tiles /> : <OutcomeStrip />}</Story>
       {hasDetails && details.isOpen && (
@@ -260,8 +255,7 @@ export function StageFigure({
         </PlayControls>
       )}
       <div className={styles.settings}>
-        {controls ??
-          (!locked && isPartVisible('controls') && <PrimaryControls knobs={primaryKnobs} isLab={isLab} />)}
+        {!locked && isPartVisible('controls') && <PrimaryControls knobs={primaryKnobs} isLab={isLab} />}
       </div>
       {task && <div className={styles.task}>{task}</div>}
     </div>

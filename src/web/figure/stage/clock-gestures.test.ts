@@ -24,7 +24,7 @@ function dragHand(run: Player, node: string, turns: number) {
   const model = createStageModel(run, 'wide');
   const centre = model.sceneRun.at(node);
   const to = getCirclePoint(centre, 90, run.now() / 1_000_000 + turns);
-  return findDrag(run, model, [centre, to], null, () => true);
+  return findDrag(run, model, [centre, to], null);
 }
 
 describe('dragging a clock’s hand', () => {

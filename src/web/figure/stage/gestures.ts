@@ -21,7 +21,6 @@ import { drawTag, getBodyPath } from './draw-marks';
 import type { PlacedMessage } from './draw-motion';
 import { getGap } from './find-cracks';
 import { getCrackHandle } from './StageDrawing';
-import type { Tool } from './stage-actions';
 import { cutLinks, roundDelay, roundOffset, setClock, setDelay, type Target } from './stage-actions';
 import { formatOffset, type StageLink, type StageModel } from './stage-model';
 
@@ -165,23 +164,13 @@ function turnHand(run: Run, node: NodeId, { at, periodUs }: Dial, to: Point): Dr
   return { preview: [], turned: { node, offsetUs }, finish: () => setClock(run, node, offsetUs) };
 }
 
-/**
- * Returns what a drag along a line does: turn a clock's hand, pull a link, or draw a partition.
- * @param isAllowed Whether the figure offers a tool.
- */
-export function findDrag(
-  run: Run,
-  model: StageModel,
-  line: Segment,
-  tool: StageTool | null,
-  isAllowed: (tool: Tool) => boolean,
-): Drag | null {
+/** Returns what a drag along a line does: turn a clock's hand, pull a link, or draw a partition. */
+export function findDrag(run: Run, model: StageModel, line: Segment, tool: StageTool | null): Drag | null {
   const dial = findDial(model, line[0]);
-  if (dial && tool !== 'partition' && isAllowed('clock-forward'))
-    return turnHand(run, nodeId(dial.node), dial, line[1]);
+  if (dial && tool !== 'partition') return turnHand(run, nodeId(dial.node), dial, line[1]);
   const target = findTarget(model, [], line[0], tool === 'delay' ? tool : null);
-  if (target?.type === 'link' && !target.link.isCut && tool !== 'partition' && isAllowed('delay')) {
+  if (target?.type === 'link' && !target.link.isCut && tool !== 'partition') {
     return pullLink(run, target.link, line[1]);
   }
-  return tool !== 'delay' && isAllowed('partition') ? drawLine(run, model, line) : null;
+  return tool !== 'delay' ? drawLine(run, model, line) : null;
 }

@@ -34,7 +34,7 @@ export type Target =
   | { readonly type: 'message'; readonly message: MessageName };
 
 export interface StageAction {
-  /** The tool that does it, which a challenge may forbid. */
+  /** The tool that does it. */
   readonly tool: Tool;
   readonly label: string;
   /** Set if it ends a fault. */

@@ -42,7 +42,7 @@ async function setUp(slug: string, variant: Variant = {}) {
       listActions(run, model, target)[0]?.apply();
     },
     drag: (from: readonly [number, number], to: readonly [number, number]) =>
-      findDrag(run, getModel(), [from, to], null, () => true)?.finish(),
+      findDrag(run, getModel(), [from, to], null)?.finish(),
     getTiles: () =>
       run.store
         .getState()
@@ -275,7 +275,7 @@ describe('motion', () => {
 });
 
 describe('the menu of a link', () => {
-  it('lists heartbeats too if there is room, so that the Raft challenge needs no timing', async () => {
+  it('lists heartbeats too if there is room, so that dropping one needs no timing', async () => {
     const { run, getModel, play } = await setUp('raft');
     const link = getModel().links.find(({ a, b }) => a === 'S1' && b === 'S3');
     if (!link) expect.fail('S1 and S3 have a link.');

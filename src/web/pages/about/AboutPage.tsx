@@ -22,8 +22,8 @@ export function AboutPage() {
         <p>
           Every lesson runs on one deterministic simulator: the same scenario, seed and faults always give the
           same run. Each time the site is built, the simulator computes the lessons’ pictures and checks their
-          claims and the solutions of their puzzles and challenges. If a check fails, so does the build. Where
-          a picture shows a formula instead of a run, its caption says so.
+          claims and the solutions of their puzzles. If a check fails, so does the build. Where a picture
+          shows a formula instead of a run, its caption says so.
         </p>
         <p>
           Some claims cover one run, some cover many random runs, and some cover every order of events in a

@@ -67,7 +67,7 @@ export const loadAnswerKey = async (slug: string): Promise<ReactNode> => (
 );
 
 function AnswerKey({ puzzles }: { puzzles: readonly LoadedPuzzle[] }) {
-  const { prediction, quiz, challenge, scenario } = useLesson().data;
+  const { prediction, quiz, scenario } = useLesson().data;
   function formatSetting(id: string, value: unknown): string {
     const { label = id, kind } = scenario.knobs.find((knob) => knob.id === id) ?? {};
     if (kind === 'switch') return `${label} ${value ? 'on' : 'off'}`;
@@ -84,14 +84,6 @@ function AnswerKey({ puzzles }: { puzzles: readonly LoadedPuzzle[] }) {
       label: `Puzzle ${i + 1}: ${loaded.puzzle.title}`,
       text: describeSolution(loaded),
     })),
-    ...(challenge && puzzles.length === 0
-      ? [
-          {
-            label: `Challenge: ${challenge.title}`,
-            text: `${challenge.hints.at(-1)} ${challenge.explanation}`,
-          },
-        ]
-      : []),
     ...quiz.map((question, i) => toEntry(`Question ${i + 1}`, question)),
   ];
   return (

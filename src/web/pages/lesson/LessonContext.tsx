@@ -1,23 +1,15 @@
 /** The state shared by all components of a lesson page. */
 
-import {
-  type ComponentType,
-  createContext,
-  type ReactNode,
-  useContext,
-  useEffect,
-  useState,
-  useSyncExternalStore,
-} from 'react';
+import { type ComponentType, createContext, type ReactNode, useContext, useEffect, useState } from 'react';
 import { type Actor, createActor } from 'xstate';
 import type { LessonData } from '#/course/schema/lesson';
 import type { Question } from '#/course/schema/quiz';
 import type { ProtocolModule } from '#/engine/contracts';
 import { getScene } from '#/engine/scenario/scenes';
 import type { Player } from '#/web/player';
-import type { LessonActivity, LessonProgress } from '#/web/progress/progress';
+import type { LessonProgress } from '#/web/progress/progress';
 import { getProgressStore, useLessonProgress, useUnsolvedCount } from '#/web/progress/use-progress';
-import { type FlowEvent, getActivityState, getRestoredStates, lessonFlow } from './lesson-flow';
+import { type FlowEvent, getRestoredStates, lessonFlow } from './lesson-flow';
 import { createLessonSimulator, type LessonSimulator } from './lesson-simulator';
 import { ExclusivePlayback } from './players/exclusive-playback';
 import { createPlayer } from './players/use-player';
@@ -141,16 +133,4 @@ function createLesson(
     updateProgress,
     getProgress: () => getProgressStore().getLesson(slug),
   };
-}
-
-/** Returns the state of one of the lesson's activities, such as "locked" for the prediction. */
-export function useActivityState(activity: LessonActivity): string {
-  const { flow } = useLesson();
-  const getSnapshot = () => getActivityState(flow.getSnapshot().value, activity);
-  return useSyncExternalStore((listener) => subscribeToFlow(flow, listener), getSnapshot, getSnapshot);
-}
-
-function subscribeToFlow(flow: ReturnType<typeof useLesson>['flow'], listener: () => void): () => void {
-  const subscription = flow.subscribe(listener);
-  return () => subscription.unsubscribe();
 }

@@ -12,17 +12,13 @@ export function RemainingActivities({ slug, quiz }: { slug: string; quiz: readon
   const openCount = quiz.filter(({ id }) => !progress.answers[id]?.length).length;
   const puzzles = listLessonPuzzles(slug);
   const unsolvedCount = useUnsolvedCount(puzzles);
-  const activities = getRemainingActivities(
-    progress,
-    openCount === 0,
-    puzzles.length > 0 && unsolvedCount === 0,
-  );
+  const activities = getRemainingActivities(progress, openCount === 0, unsolvedCount === 0);
   if (activities.length === 0) return null;
   const labels: Readonly<Record<LessonActivity, string>> = {
     intro: 'Try the figure',
     prediction: progress.prediction ? 'Run your prediction' : 'Make a prediction',
     story: 'Play the story',
-    challenge: puzzles.length > 0 ? `Solve ${formatCount(unsolvedCount, 'puzzle')}` : 'Solve the challenge',
+    puzzles: `Solve ${formatCount(unsolvedCount, 'puzzle')}`,
     quiz: openCount === 1 ? 'Answer 1 question' : `Answer ${openCount} questions`,
   };
   return (

@@ -37,10 +37,9 @@ export function RestartLesson({ slug }: { slug: string }) {
         }
       >
         <p>
-          {puzzleIds.length > 0
-            ? 'This clears the lesson’s prediction and quiz, and puts its puzzles back at their start. Your wins still count.'
-            : 'This clears the lesson’s prediction, challenge and quiz.'}{' '}
-          Your first quiz answers stay on record, and your review schedule and the other lessons don’t change.
+          This clears the lesson’s prediction and quiz, and puts its puzzles back at their start. Your wins
+          still count. Your first quiz answers stay on record, and your review schedule and the other lessons
+          don’t change.
         </p>
       </Dialog>
     </div>

@@ -60,12 +60,11 @@ const docs: ComponentDocs = {
     props: { name: 'An export of the lesson’s `pictures.ts`.' },
     example: '<Picture name="saveFirst" />',
   },
-  Challenge: {
-    description:
-      'The lesson’s puzzles, one at a time. In a lesson without a `puzzles.ts`: the challenge, with a figure that has only the allowed tools. It is solved by the learner’s runs. Each cell of an outcome table saves the run that filled it.',
-    reads: ['challenge', 'scenario'],
+  Puzzles: {
+    description: 'The puzzles in the lesson’s `puzzles.ts`, one at a time.',
+    reads: [],
     props: {},
-    example: '<Challenge />',
+    example: '<Puzzles />',
   },
   FailureTable: {
     description:

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { initialTransition, transition } from 'xstate';
 import { getShortestPaths } from 'xstate/graph';
-import { type FlowEvent, getActivityState, lessonFlow } from './lesson-flow';
+import { type FlowEvent, lessonFlow } from './lesson-flow';
 
 const events: FlowEvent[] = [
   { type: 'TOUCH' },
@@ -9,7 +9,6 @@ const events: FlowEvent[] = [
   { type: 'REVEAL' },
   { type: 'STORY_STEP' },
   { type: 'LAST_STORY_STEP' },
-  { type: 'RESOLVE_CELL' },
   { type: 'SOLVE' },
   { type: 'ANSWER' },
   { type: 'LAST_ANSWER' },
@@ -25,9 +24,13 @@ const finalStates = {
   intro: 'touched',
   prediction: 'revealed',
   story: 'finished',
-  challenge: 'solved',
+  puzzles: 'solved',
   quiz: 'answered',
 } as const;
+const getActivityState = (value: unknown, activity: keyof typeof finalStates) =>
+  value === 'done'
+    ? finalStates[activity]
+    : (value as { inProgress: Record<string, string> }).inProgress[activity];
 const getUnfinishedActivities = (value: unknown) =>
   (Object.keys(finalStates) as (keyof typeof finalStates)[]).filter(
     (activity) => getActivityState(value, activity) !== finalStates[activity],
@@ -38,8 +41,8 @@ describe('lesson flow', () => {
 
   it('reaches every combination of activity states', () => {
     const combinations = new Set(paths.map((path) => JSON.stringify(path.state.value)));
-    // 2 × 3 × 3 × 3 × 3 combinations, one of which is `done`.
-    expect(combinations.size).toBe(162);
+    // 2 × 3 × 3 × 2 × 3 combinations, one of which is `done`.
+    expect(combinations.size).toBe(108);
     expect(combinations).toContain('"done"');
   });
 
@@ -65,24 +68,24 @@ describe('lesson flow', () => {
   it('restores the state of an earlier visit', () => {
     const restored = applyEvents({
       type: 'RESTORE',
-      states: { prediction: 'locked', story: 'finished', challenge: 'started' },
+      states: { prediction: 'locked', story: 'finished', quiz: 'started' },
     });
     expect(getActivityState(restored.value, 'prediction')).toBe('locked');
     expect(getActivityState(restored.value, 'story')).toBe('finished');
-    expect(getActivityState(restored.value, 'challenge')).toBe('started');
-    expect(getUnfinishedActivities(restored.value)).toEqual(['intro', 'prediction', 'challenge', 'quiz']);
+    expect(getActivityState(restored.value, 'quiz')).toBe('started');
+    expect(getUnfinishedActivities(restored.value)).toEqual(['intro', 'prediction', 'puzzles', 'quiz']);
     const states = {
       intro: 'touched',
       prediction: 'revealed',
       story: 'finished',
-      challenge: 'solved',
+      puzzles: 'solved',
       quiz: 'answered',
     } as const;
     expect(applyEvents({ type: 'RESTORE', states }).value).toBe('done');
   });
 
   it('never moves an activity backwards on restore', () => {
-    const solved = applyEvents({ type: 'SOLVE' }, { type: 'RESTORE', states: { challenge: 'started' } });
-    expect(getActivityState(solved.value, 'challenge')).toBe('solved');
+    const answered = applyEvents({ type: 'LAST_ANSWER' }, { type: 'RESTORE', states: { quiz: 'started' } });
+    expect(getActivityState(answered.value, 'quiz')).toBe('answered');
   });
 });

@@ -1,18 +1,18 @@
 /**
- * The state machine of a lesson. Its five activities (intro, prediction, story, challenge and quiz) are
+ * The state machine of a lesson. Its five activities (intro, prediction, story, puzzles and quiz) are
  * parallel regions, because they can be completed in any order.
  */
 
 import { setup } from 'xstate';
 import type { LessonData } from '#/course/schema/lesson';
-import type { LessonActivity, LessonProgress } from '#/web/progress/progress';
+import type { LessonProgress } from '#/web/progress/progress';
 
 /** The state that each activity reached on an earlier visit. */
 export interface RestoredStates {
   readonly intro?: 'touched';
   readonly prediction?: 'locked' | 'revealed';
   readonly story?: 'started' | 'finished';
-  readonly challenge?: 'started' | 'solved';
+  readonly puzzles?: 'solved';
   readonly quiz?: 'started' | 'answered';
 }
 
@@ -24,7 +24,6 @@ export type FlowEvent =
   | { type: 'REVEAL' }
   | { type: 'STORY_STEP' }
   | { type: 'LAST_STORY_STEP' }
-  | { type: 'RESOLVE_CELL' }
   | { type: 'SOLVE' }
   | { type: 'ANSWER' }
   | { type: 'LAST_ANSWER' }
@@ -40,8 +39,7 @@ export const lessonFlow = setup({
     wasPredictionRevealed: ({ event }) => getRestored(event).prediction === 'revealed',
     wasStoryStarted: ({ event }) => getRestored(event).story === 'started',
     wasStoryFinished: ({ event }) => getRestored(event).story === 'finished',
-    wasChallengeStarted: ({ event }) => getRestored(event).challenge === 'started',
-    wasChallengeSolved: ({ event }) => getRestored(event).challenge === 'solved',
+    werePuzzlesSolved: ({ event }) => getRestored(event).puzzles === 'solved',
     wasQuizStarted: ({ event }) => getRestored(event).quiz === 'started',
     wasQuizAnswered: ({ event }) => getRestored(event).quiz === 'answered',
   },
@@ -97,20 +95,10 @@ export const lessonFlow = setup({
             finished: { type: 'final' },
           },
         },
-        challenge: {
-          initial: 'untouched',
+        puzzles: {
+          initial: 'unsolved',
           states: {
-            untouched: {
-              on: {
-                RESOLVE_CELL: 'started',
-                SOLVE: 'solved',
-                RESTORE: [
-                  { guard: 'wasChallengeSolved', target: 'solved' },
-                  { guard: 'wasChallengeStarted', target: 'started' },
-                ],
-              },
-            },
-            started: { on: { SOLVE: 'solved', RESTORE: { guard: 'wasChallengeSolved', target: 'solved' } } },
+            unsolved: { on: { SOLVE: 'solved', RESTORE: { guard: 'werePuzzlesSolved', target: 'solved' } } },
             solved: { type: 'final' },
           },
         },
@@ -140,22 +128,6 @@ export const lessonFlow = setup({
   },
 });
 
-const finalStates: readonly (readonly [LessonActivity, string])[] = [
-  ['intro', 'touched'],
-  ['prediction', 'revealed'],
-  ['story', 'finished'],
-  ['challenge', 'solved'],
-  ['quiz', 'answered'],
-];
-
-type InProgressValue = { readonly inProgress: Readonly<Record<LessonActivity, string>> };
-
-/** Returns the state of one activity. Once the lesson is done, that is the activity's final state. */
-export function getActivityState(value: unknown, activity: LessonActivity): string {
-  if (value === 'done') return finalStates.find(([name]) => name === activity)?.[1] ?? '';
-  return (value as InProgressValue).inProgress[activity];
-}
-
 /** Derives the state of each activity from stored progress. */
 export function getRestoredStates(progress: LessonProgress, data: LessonData): RestoredStates {
   const states: { -readonly [Activity in keyof RestoredStates]: RestoredStates[Activity] } = {};
@@ -163,8 +135,7 @@ export function getRestoredStates(progress: LessonProgress, data: LessonData): R
   if (progress.prediction) states.prediction = progress.isPredictionRevealed ? 'revealed' : 'locked';
   if (progress.isStoryFinished) states.story = 'finished';
   else if (progress.storyStepsSeen > 0) states.story = 'started';
-  if (progress.challenge.isSolved) states.challenge = 'solved';
-  else if (Object.keys(progress.challenge.cells).length > 0) states.challenge = 'started';
+  if (progress.challenge.isSolved) states.puzzles = 'solved';
   const answeredCount = data.quiz.filter(({ id }) => progress.answers[id]?.length).length;
   if (answeredCount > 0) states.quiz = answeredCount === data.quiz.length ? 'answered' : 'started';
   return states;

@@ -29,7 +29,7 @@ export interface ErrorMessage {
 export interface LessonMinutes {
   /** The narrated opening, the text and the pictures. */
   readonly reading: number;
-  /** The challenge and the questions. */
+  /** The puzzles and the questions. */
   readonly practice: number;
 }
 

@@ -7,20 +7,19 @@ import { createRoot, hydrateRoot, type Root } from 'react-dom/client';
 import { renderToString } from 'react-dom/server';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { neitherLesson } from '#/course/neither-lesson.fixture';
-import type { Player } from '#/web/player';
 import { getProgressStore } from '#/web/progress/use-progress';
 import { loadAnswerKey } from './AnswerKey';
-import { Challenge as ChallengeCard } from './challenge/Challenge';
-import { outcomeChallenge } from './challenge/outcome-challenge.fixture';
 import { type Lesson, LessonProvider, useLesson } from './LessonContext';
+import { DeferredFigure } from './lesson-figure/InlineFigure';
 import { mdxComponents } from './mdx-components';
+import { usePlayer } from './players/use-player';
 import { prepareLesson } from './prepare-lesson';
 import { listLessonPuzzles } from './puzzles/list-lesson-puzzles';
 import { RemainingActivities } from './RemainingActivities';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 const prepared = await prepareLesson(neitherLesson);
-const { Intro, Challenge, Quiz } = mdxComponents;
+const { Intro, Puzzles, Quiz } = mdxComponents;
 
 let root: Root;
 let page: HTMLElement;
@@ -64,7 +63,6 @@ const choose = (text: string | RegExp, within: ParentNode = page) => {
 const getProgress = () => getProgressStore().getLesson('neither');
 const getPart = (name: string) => page.querySelector(`[data-part=${name}]`) as HTMLElement;
 const getFocusedText = () => document.activeElement?.textContent;
-const runToEnd = (player: Player) => act(() => player.seek(player.timeScale().end));
 
 /** Tells every observed element that it is in the window. */
 let scrollThroughPage: () => void;
@@ -98,7 +96,7 @@ describe('lesson page', () => {
   const components = (
     <>
       <Intro>Cut it.</Intro>
-      <Challenge />
+      <Puzzles />
       <Quiz />
     </>
   );
@@ -169,8 +167,11 @@ describe('the story on the stage', () => {
 });
 
 describe('figures', () => {
-  const renderFigures = () =>
-    render(<Intro key="intro">Play.</Intro>, <ChallengeCard challenge={outcomeChallenge} key="challenge" />);
+  function SecondFigure() {
+    const { scenario, module } = useLesson().simulator;
+    return <DeferredFigure player={usePlayer({ scenario, module })} label="Second" />;
+  }
+  const renderFigures = () => render(<Intro key="intro">Play.</Intro>, <SecondFigure key="second" />);
 
   it.each([
     ['they come near the window', () => scrollThroughPage()],
@@ -196,26 +197,7 @@ describe('figures', () => {
   });
 });
 
-describe('Challenge', () => {
-  it('fills cells from runs in any figure, and only rules out impossible cells', () => {
-    render(
-      <Intro key="intro">Cut it.</Intro>,
-      <ChallengeCard challenge={outcomeChallenge} key="challenge" />,
-    );
-    runToEnd(lesson.introPlayer);
-    expect(getProgress().challenge.cells).toEqual({});
-    act(() => void lesson.introPlayer.setKnobs({ retries: 1 }));
-    runToEnd(lesson.introPlayer);
-    expect(Object.keys(getProgress().challenge.cells)).toEqual(['timeout, 2 charges']);
-    press('Say that no run can end in timeout, 0 charges');
-    expect(getProgress().challenge.ruledOut).toEqual([]);
-    expect(getPart('challenge').textContent).toContain('Some run does end there');
-    press('Say that no run can end in receipt, 0 charges');
-    expect(getProgress().challenge.ruledOut).toEqual(['receipt, 0 charges']);
-    expect(getPart('challenge').textContent).toContain('a receipt always means a charge');
-    getButton('Play again the run that ended in timeout, 2 charges');
-  });
-
+describe('saved runs', () => {
   it('saves the intro run and marks the lesson as touched', () => {
     render(<Intro key="intro">Cut it.</Intro>);
     expect(getProgress().isIntroTouched).toBe(false);
@@ -248,7 +230,7 @@ describe('puzzles', () => {
   it('opens at the first unsolved puzzle, stays there after its win, and then finishes the lesson', async () => {
     finishOtherActivities();
     solve(ids[0]);
-    render(<Challenge key="challenge" />);
+    render(<Puzzles key="puzzles" />);
     await act(() => getProgressStore().ready);
     expect(getProgress().isDone).toBe(false);
     solve(ids[1]);
@@ -418,7 +400,7 @@ describe('Quiz', () => {
     }));
     render(
       <Intro key="intro">Play.</Intro>,
-      <Challenge key="challenge" />,
+      <Puzzles key="puzzles" />,
       <Quiz key="quiz" />,
       <RemainingActivities key="remaining" slug="neither" quiz={neitherLesson.quiz} />,
     );

@@ -6,14 +6,14 @@ import { Intro } from './components/Intro';
 import { Checklist, FailureTable } from './components/lazy-components';
 import { Picture } from './components/Picture';
 import { Limitations, Pitfalls, Sources, Term } from './components/prose';
-import { ChallengeOrPuzzles } from './puzzles/ChallengeOrPuzzles';
+import { LessonPuzzles } from './puzzles/LessonPuzzles';
 import { Quiz } from './questions/Quiz';
 
 export const mdxComponents = {
   Intro,
   Term,
   Picture,
-  Challenge: ChallengeOrPuzzles,
+  Puzzles: LessonPuzzles,
   FailureTable,
   Checklist,
   Pitfalls,

@@ -31,7 +31,7 @@ import {
   isPassingDraftUnknown,
   retestDrafts,
 } from './assignment-status';
-import { courseItems, hasChallenge } from './course-items';
+import { courseItems } from './course-items';
 import { createSubmission, getFileName } from './create-submission';
 import styles from './Teach.module.css';
 
@@ -115,7 +115,7 @@ function Work({ assignment, progress }: { assignment: DecodedAssignment; progres
       path: `/learn/${slug}/`,
       title: lessons.find((lesson) => lesson.slug === slug)?.term,
       kind: 'Lesson',
-      ...getLessonItemStatus(getLessonProgress(progress, slug), questionIds.get(slug), hasChallenge(slug)),
+      ...getLessonItemStatus(getLessonProgress(progress, slug), questionIds.get(slug)),
     })),
     ...puzzles
       .filter(({ id }) => assignment.puzzles.includes(id))

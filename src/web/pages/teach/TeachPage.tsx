@@ -46,9 +46,9 @@ export function TeachPage() {
         Each student’s code is tested again, their moves in each puzzle are replayed, and multiple-choice
         answers are checked against the key. You get one row per student, with their first answer to each
         question, the result of each puzzle and exercise, and whether they opened our solution. Every file is
-        graded against your link. Missing work, duplicate names and damaged files are flagged. If a question,
-        challenge or puzzle has left the course, a student who got it right keeps that credit, marked as
-        unverified. For the others, it doesn’t count towards the maximum.
+        graded against your link. Missing work, duplicate names and damaged files are flagged. If a question
+        or puzzle has left the course, a student who got it right keeps that credit, marked as unverified. For
+        the others, it doesn’t count towards the maximum.
       </p>
       <Gradebook link={link} onLinkChange={setLink} />
       <p>

@@ -18,22 +18,14 @@ const MAX_RETESTED_DRAFTS = 10;
 export function getLessonItemStatus(
   lesson: LessonProgress,
   questionIds: readonly string[] | undefined,
-  hasChallenge: boolean,
 ): ItemStatus {
   const answered = Object.keys(getFirstAnswers(lesson));
-  const isChallengeLeft = hasChallenge && !lesson.challenge.isSolved;
-  if (!questionIds) {
-    const text = `${formatCount(answered.length, 'question')} answered${isChallengeLeft ? ', challenge not solved' : ''}`;
-    return { isDone: false, text };
-  }
+  if (!questionIds) return { isDone: false, text: `${formatCount(answered.length, 'question')} answered` };
   const openCount = questionIds.filter((id) => !answered.includes(id)).length;
-  const left = [
-    openCount > 0 && `${openCount} of ${formatCount(questionIds.length, 'question')}`,
-    isChallengeLeft && 'the challenge',
-  ].filter(Boolean);
   return {
-    isDone: left.length === 0,
-    text: left.length === 0 ? 'Done' : `Left to do: ${left.join(' and ')}`,
+    isDone: openCount === 0,
+    text:
+      openCount === 0 ? 'Done' : `Left to do: ${openCount} of ${formatCount(questionIds.length, 'question')}`,
   };
 }
 

@@ -7,7 +7,6 @@ import { MAX_TEST_MS, TEST_TIMEOUT_MESSAGE } from '#/course/exercises/code-error
 import type { LessonData } from '#/course/schema/lesson';
 import { loadPuzzles } from '#/web/pages/puzzles/load-puzzles';
 import { testCode } from '#/web/workers/exercise-client';
-import { hasChallenge } from './course-items';
 
 export const createGrader = (signal: AbortSignal): Grader => ({
   async loadQuiz(slug) {
@@ -15,7 +14,6 @@ export const createGrader = (signal: AbortSignal): Grader => ({
     if (!lesson) throw new Error('A lesson could not be loaded. Check your connection, and try again.');
     return (lesson.data as LessonData).quiz;
   },
-  hasChallenge,
   async loadPuzzle(id) {
     const lesson = puzzles.find((listed) => listed.id === id)?.lesson;
     if (!lesson) return undefined;

@@ -11,8 +11,6 @@ export const courseItems: CourseItems = {
   exercises: catalog.map(({ slug }) => slug),
 };
 
-export const hasChallenge = (slug: string): boolean => !puzzles.some(({ lesson }) => lesson === slug);
-
 /** Returns a text such as "2 lessons, 3 puzzles and 1 exercise". */
 export const formatItemCounts = (items: CourseItems): string =>
   `${formatCount(items.lessons.length, 'lesson')}, ${formatCount(items.puzzles.length, 'puzzle')} and ${formatCount(items.exercises.length, 'exercise')}`;

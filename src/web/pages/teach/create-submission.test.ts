@@ -32,13 +32,9 @@ it('hands in the answer from before a quiz was started again', () => {
 
 it('tells a student which questions of the present quiz are left', () => {
   const lesson = { ...emptyLessonProgress, answers: answer('a', false) };
-  expect(getLessonItemStatus(lesson, ['q', 'r'], true).text).toBe(
-    'Left to do: 1 of 2 questions and the challenge',
-  );
-  const solved = { ...lesson, challenge: { ...lesson.challenge, isSolved: true } };
-  expect(getLessonItemStatus(solved, ['q'], true)).toEqual({ isDone: true, text: 'Done' });
-  expect(getLessonItemStatus(solved, ['new'], true).isDone).toBe(false);
-  expect(getLessonItemStatus(lesson, ['q'], false).isDone).toBe(true);
+  expect(getLessonItemStatus(lesson, ['q', 'r']).text).toBe('Left to do: 1 of 2 questions');
+  expect(getLessonItemStatus(lesson, ['q'])).toEqual({ isDone: true, text: 'Done' });
+  expect(getLessonItemStatus(lesson, ['new']).isDone).toBe(false);
 });
 
 it('hands in the best win of a puzzle, and shows it as done only while it still wins', async () => {

@@ -1,6 +1,5 @@
 /** The figures in a lesson's article. Each has its own run, and scrolls with the text. */
 
-import type { ReactNode } from 'react';
 import { prefersReducedMotion } from '../players/use-player';
 import styles from './InlineFigure.module.css';
 import { RunFigure, type RunFigureProps } from './RunFigure';
@@ -21,24 +20,6 @@ export function DeferredFigure(props: RunFigureProps) {
     <WhenNear className={styles.figure}>
       <RunFigure {...props} />
     </WhenNear>
-  );
-}
-
-interface FigurePanelProps {
-  /** Comes before the figure in a narrow window. */
-  header?: ReactNode;
-  figure: RunFigureProps;
-  children: ReactNode;
-}
-
-/** A figure with text that must be in sight with it: beside it, or around it in a narrow window. */
-export function FigurePanel({ header, figure, children }: FigurePanelProps) {
-  return (
-    <div className={styles.panel}>
-      {header && <div className={styles.header}>{header}</div>}
-      <DeferredFigure {...figure} />
-      <div className={styles.body}>{children}</div>
-    </div>
   );
 }
 

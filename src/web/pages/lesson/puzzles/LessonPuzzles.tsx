@@ -78,7 +78,7 @@ export function LessonPuzzles() {
   return (
     <section
       ref={ref}
-      id="the-challenge"
+      id="the-puzzles"
       data-part="puzzles"
       data-wide=""
       aria-label="Puzzles"

@@ -1,4 +1,4 @@
-/** Controls shared by predictions, questions and challenges. */
+/** Controls shared by predictions and questions. */
 
 import { capitalize } from '#/engine/text';
 import { type Confidence, confidences } from '#/web/progress/answer';

@@ -227,7 +227,6 @@ export function createSampleLesson(scenario: Scenario): LessonData {
     claims: [],
     quiz: [...sampleQuestions],
     prediction: sampleQuestions[0],
-    challenge: {},
     story,
   } as unknown as LessonData;
 }
