@@ -25,7 +25,9 @@ export function listDesigns({ choices }: DefendPuzzle): readonly Design[] {
 
 /** Returns "A majority" for one choice, and "Retries: 2 · Timeout: 1 s" for several. */
 export const formatDesign = ({ choices }: DefendPuzzle, { options }: Design): string =>
-  options.map(({ label }, i) => (choices.length > 1 ? `${choices[i]?.label}: ${label}` : label)).join(' · ');
+  options
+    .map(({ label }, i) => (choices.length > 1 ? `${choices[i]?.label.replace(/\?$/, '')}: ${label}` : label))
+    .join(' · ');
 
 export const getTrialVariant = (puzzle: DefendPuzzle, design: Design, trial: Trial): Variant =>
   mergeVariants(puzzle.variant, ...design.options.map(({ variant }) => variant), trial.variant);
