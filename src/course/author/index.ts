@@ -10,7 +10,6 @@ export {
   candidate,
   event,
   exhibit,
-  nearMiss,
   option,
   possibility,
   tuneNearMiss,
