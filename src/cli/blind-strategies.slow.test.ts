@@ -7,8 +7,8 @@ const MAX_ADVANTAGE = 0.1;
 
 const { lessons } = await loadRawContent();
 const questions = lessons.flatMap((lesson) => {
-  const { prediction, quiz } = lessonData.parse(lesson.data);
-  return [prediction, ...quiz];
+  const { prediction, quiz, reserve = [] } = lessonData.parse(lesson.data);
+  return [prediction, ...quiz, ...reserve];
 });
 
 it.each(scoreBlindStrategies(questions))(

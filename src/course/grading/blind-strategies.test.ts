@@ -1,13 +1,10 @@
 import { expect, it } from 'vitest';
-import type { Question } from '../schema/quiz';
+import { type Question, question } from '../schema/quiz';
+import { smallLesson } from '../small-lesson.fixture';
 import { scoreBlindStrategies } from './blind-strategies';
 
 /** Creates a question from its options' texts. A leading + marks a correct option. */
-const createQuestion = (
-  id: string,
-  texts: string[],
-  flags: { isMultiple?: true; isScale?: true } = {},
-): Question => ({
+const createQuestion = (id: string, texts: string[], flags: { isScale?: true } = {}): Question => ({
   kind: 'transfer',
   id,
   name: id,
@@ -48,12 +45,11 @@ it('scores positions only on scales', () => {
   });
 });
 
-it('scores multiple-answer strategies after shuffling', () => {
-  const all = createQuestion('all', ['+a', '+b', '+c', '+d'], { isMultiple: true });
-  const allButOne = createQuestion('all-but-one', ['+a', '+b', '+c', 'dd'], { isMultiple: true });
-  expect(getScores(all, allButOne)).toEqual({
-    'select all': [0.5, 1 / 15],
-    'all but the last': [0.125, 1 / 15],
-    'all but the longest': [0.5, 1 / 15],
+it('scores possibilities item by item', () => {
+  const items = ['a', 'b'].map((id) => ({ id, text: 'Is it so?', isYes: true, because: 'It is.' }));
+  const mixed = question.parse(smallLesson.quiz[1]);
+  expect(getScores(mixed, question.parse({ ...mixed, items }))).toEqual({
+    'always yes': [0.75, 0.5],
+    'always no': [0.25, 0.5],
   });
 });

@@ -2,7 +2,7 @@
 
 import type { Variant } from '#/engine/scenario/builders/authored';
 import type { Status } from '#/engine/scenario/result';
-import { findLocalDivergence, getObservations } from '../grading/answer-key';
+import { findLocalDivergence, getObservations } from '../observations';
 import { type Controls, control, type NoControls, type Values } from './controls';
 import {
   type Computed,

@@ -2,7 +2,7 @@
 
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { canonicalJson, type Pattern } from '#/engine/sim';
-import { findLocalDivergence } from '../grading/answer-key';
+import { findLocalDivergence } from '../observations';
 import type { ChangedRun, Exhibit, QuestionOf } from '../schema/quiz';
 import { findFirstMatches } from './find-first-matches';
 import type { ScenarioRunner } from './scenario-runner';

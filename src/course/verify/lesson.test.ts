@@ -3,7 +3,6 @@ import type { ProtocolModule } from '#/engine/contracts';
 import { defineLabels } from '#/engine/contracts/labels';
 import { loadProtocol } from '#/protocols/load-protocol';
 import call from '#/protocols/rpc/scenarios/call';
-import { ask, exhibit } from '../author';
 import {
   modifyLesson,
   noFaults,
@@ -19,21 +18,6 @@ const rpc = await loadProtocol('rpc');
 
 // biome-ignore lint/suspicious/noExplicitAny: The tests deliberately build invalid lessons.
 type Untyped = any;
-
-const createTransfer = (key: readonly boolean[], code = 'retry();') =>
-  ask.transfer('review', 'A review', {
-    question: 'What is wrong?',
-    exhibit: exhibit.code('client.ts', [code]),
-    section: 'Lost replies',
-    hints: ['Read the code.'],
-    reason: 'A retry runs the request again.',
-    options: key.map((isCorrect, i) => ({
-      id: `option-${i}`,
-      text: 'This.',
-      isCorrect,
-      because: 'It is so.',
-    })),
-  });
 
 const verify = (lesson: SmallLesson, module: ProtocolModule = rpc) => verifyLesson('small', lesson, module);
 
@@ -70,9 +54,9 @@ it('returns one passing verdict per item of a valid lesson', () => {
     'claim proof',
     'claim twice',
     'claim retried',
-    'quiz order',
+    'quiz count',
     'quiz which',
-    'quiz break',
+    'quiz review',
   ]);
 });
 
@@ -137,11 +121,7 @@ const schemaCases: [string, (lesson: Untyped) => void, RegExp][] = [
     /phone, which is not a node/,
   ],
   ['a duplicate claim id', (l) => (l.claims[1].id = 'lost'), /Two claims are called lost/],
-  [
-    'a duplicate option id',
-    (l) => (l.prediction.options[1].id = 'none'),
-    /Two options, events or candidates of opening/,
-  ],
+  ['a duplicate option id', (l) => (l.prediction.options[1].id = 'none'), /Two options of opening/],
   [
     'a scenario that is not named as its lesson',
     (l) => (l.scenario.name = 'attic'),
@@ -152,12 +132,8 @@ const schemaCases: [string, (lesson: Untyped) => void, RegExp][] = [
     (l) => (l.claims[0].extraScenario = 'attic'),
     /lost uses attic, which is not in extraScenarios/,
   ],
-  ['two questions', (l) => l.quiz.pop(), /at least three questions/],
-  [
-    'questions of one kind',
-    (l) => (l.quiz = [0, 1, 2].map((i) => ({ ...l.prediction, id: `q${i}` }))),
-    /two kinds/,
-  ],
+  ['one question', (l) => l.quiz.splice(1), /at least two questions/],
+  ['a question in both quiz and reserve', (l) => (l.reserve = [l.quiz[0]]), /Two questions are called count/],
 ];
 
 describe('invalid lesson data', () => {
@@ -170,7 +146,7 @@ describe('invalid lesson data', () => {
 it.each<[string, (lesson: Untyped) => void]>([
   ['a malformed question', (l) => delete l.quiz[0].hints],
   ['a missing story', (l) => delete l.story],
-  ['a quiz that is too short', (l) => l.quiz.pop()],
+  ['a quiz that is too short', (l) => l.quiz.splice(1)],
 ])('reports a false claim together with %s', (_, change) => {
   const verdicts = verify(
     modifyLesson((l: Untyped) => {
@@ -251,7 +227,7 @@ const contentCases: [string, (lesson: Untyped) => void, ItemVerdict['kind'], str
   // Questions.
   [
     'a prediction of another kind',
-    (l) => (l.prediction = { ...l.quiz[0], id: 'opening' }),
+    (l) => (l.prediction = { ...l.quiz[1], id: 'opening' }),
     'prediction',
     'opening',
     /must be of kind predict/,
@@ -299,116 +275,11 @@ const contentCases: [string, (lesson: Untyped) => void, ItemVerdict['kind'], str
     /is right in one of the lesson's/,
   ],
   [
-    'an event that does not happen',
-    (l) => (l.quiz[0].events[2].when = { type: 'crashed' }),
-    'quiz',
-    'order',
-    /no event "loss"/,
-  ],
-  [
-    'a key that rejects a possible order',
-    (l) => (l.quiz[0].events[3].after = ['loss']),
-    'quiz',
-    'order',
-    /key requires loss before give-up, but happens-before does not/,
-  ],
-  [
-    'a key that accepts an impossible order',
-    (l) => (l.quiz[0].events[2].after = ['ask']),
-    'quiz',
-    'order',
-    /answer before loss by happens-before, but the key does not/,
-  ],
-  [
-    'one event twice',
-    (l) => (l.quiz[0].events[1].when = { type: 'sent' }),
-    'quiz',
-    'order',
-    /match the same entry/,
-  ],
-  [
-    'events that are all concurrent',
-    (l) => {
-      l.quiz[0].variant = { script: [{ at: 1000, command: { verb: 'pause', node: 'payment' } }] };
-      l.quiz[0].events = [
-        { id: 'a', text: 'a', after: [], when: { type: 'started', node: 'browser' } },
-        { id: 'b', text: 'b', after: [], when: { type: 'started', node: 'payment' } },
-        { id: 'c', text: 'c', after: [], when: { type: 'crashed' } },
-      ];
-    },
-    'quiz',
-    'order',
-    /All events are concurrent/,
-  ],
-  [
-    'no consistent candidate',
-    (l) => l.quiz[1].candidates.splice(0, 2),
-    'quiz',
-    'which',
-    /No candidate is consistent/,
-  ],
-  [
-    'a possible candidate marked impossible',
-    (l) => (l.quiz[1].candidates[1].isPossible = false),
-    'quiz',
-    'which',
-    /request-lost is marked impossible/,
-  ],
-  [
-    'an impossible candidate marked possible',
-    (l) => (l.quiz[1].candidates[2].isPossible = true),
-    'quiz',
-    'which',
-    /calm is marked possible/,
-  ],
-  [
     'a right option with a counterfactual',
     (l) => (l.prediction.options[1].counterfactual = { none: 'Never.' }),
     'prediction',
     'opening',
     /once is right, but has a counterfactual/,
-  ],
-  [
-    'a transfer question without a right option',
-    (l) => l.quiz.push(createTransfer([false, false, false])),
-    'quiz',
-    'review',
-    /No option is right/,
-  ],
-  [
-    'a single-answer transfer question with two right options',
-    (l) => l.quiz.push(createTransfer([true, true, false])),
-    'quiz',
-    'review',
-    /isMultiple is not set/,
-  ],
-  [
-    'an exhibit that is too wide',
-    (l) => l.quiz.push(createTransfer([true, false, false], 'x'.repeat(61))),
-    'quiz',
-    'review',
-    /Line 1 of the exhibit has 61 characters/,
-  ],
-  [
-    'an initial variant that already meets the goal',
-    (l) => (l.quiz[2].variant = receiptLost),
-    'quiz',
-    'break',
-    /start meets/,
-  ],
-  [
-    'a solution that misses the goal',
-    (l) => (l.quiz[2].solution = noFaults),
-    'quiz',
-    'break',
-    /solution does not meet the goal.*charges 1, response “receipt”/,
-  ],
-  [
-    'a near miss that meets the goal',
-    (l) => l.quiz[2].nearMisses.push(receiptLost),
-    'quiz',
-    'break',
-    /Near miss 2 meets/,
   ],
   // Story.
   ['a step that never occurs', (l) => (l.story.variant = noFaults), 'story', 'steps', /step 2 never occurs/],
@@ -449,6 +320,49 @@ describe('incorrect lesson content', () => {
   it.each(contentCases)('%s', (_, change, kind, id, detail) => {
     expectVerdict(verify(modifyLesson(change)), kind, id, 'failed', detail);
   });
+});
+
+it.each<[string, 'count' | 'which' | 'review', (question: Untyped) => void, RegExp]>([
+  ['no twin', 'count', (q) => delete q.twin, /Add a twin/],
+  ['no pause', 'count', (q) => delete q.pauseBefore, /Give the question a pauseBefore/],
+  [
+    'a pause that never comes',
+    'count',
+    (q) => (q.twin.pauseBefore = { type: 'crashed' }),
+    /twin a pauseBefore/,
+  ],
+  ['a wrong twin key', 'count', (q) => (q.twin.key = 'none'), /in its run are: twice/],
+  ['an unchanged key', 'count', (q) => (q.twin.key = 'once'), /question's own key/],
+  ['an unchanged run', 'count', (q) => (q.twin.variant.knobs.retries = 0), /question's own run/],
+  ['a silent change', 'count', (q) => (q.twin.variant.knobs.work = 10), /twin changes retries and work/],
+  ['a false list of changes', 'count', (q) => (q.twin.changes = ['work']), /twin changes retries\./],
+  [
+    'a silent change in a rightIf',
+    'count',
+    (q) => (q.options[0].counterfactual.variant.seed = 7),
+    /none changes script and seed/,
+  ],
+  ['two options', 'count', (q) => q.options.shift(), /three or four options/],
+  ['a long option', 'count', (q) => (q.options[0].text = 'x'.repeat(41)), /option none from 41 to 40/],
+  ['a false no', 'which', (q) => (q.items[0].isYes = false), /request-lost is marked no/],
+  ['a false yes', 'which', (q) => (q.items[1].isYes = true), /calm is marked yes/],
+  ['failing checks', 'which', (q) => (q.items[0].checks = [{ facts: { charges: 1 } }]), /checks fail/],
+  ['an unverified run', 'which', (q) => delete q.node, /Nothing verifies the run of calm/],
+  ['no right option', 'review', (q) => (q.options[0].isCorrect = false), /ones are: none/],
+  ['two right options', 'review', (q) => (q.options[1].isCorrect = true), /twice and slow/],
+  ['a wide exhibit', 'review', (q) => (q.exhibit.text = 'x'.repeat(61)), /line 1 of the exhibit from 61/],
+])('rejects a question with %s', (_, id, change, detail) => {
+  const lesson = modifyLesson(({ quiz }) => change(quiz.find((question) => question.id === id)));
+  expectVerdict(verify(lesson), 'quiz', id, 'failed', detail);
+});
+
+it('verifies the reserve, and accepts a twin that declares two changes', () => {
+  const lesson = modifyLesson((l: Untyped) => {
+    l.reserve = [l.quiz.shift()];
+    l.reserve[0].twin.variant.knobs.work = 10;
+    l.reserve[0].twin.changes = ['work', 'retries'];
+  });
+  expectVerdict(verify(lesson), 'quiz', 'count', 'passed', /twice if the browser retries/);
 });
 
 describe('exhausted exploration budget', () => {

@@ -1,0 +1,24 @@
+import { expect, it } from 'vitest';
+import { loadProtocol } from '#/protocols/load-protocol';
+import { getTwinQuestion } from '../grading/choices';
+import { lessonData } from '../schema/lesson';
+import type { QuestionOf } from '../schema/quiz';
+import { smallLesson } from '../small-lesson.fixture';
+import { ScenarioRunner } from './scenario-runner';
+import { pickWorstOutcome } from './worst-outcome';
+
+const { scenario, prediction, quiz } = lessonData.parse(smallLesson);
+const runner = new ScenarioRunner(scenario, await loadProtocol('rpc'));
+const [opening, question] = [prediction, quiz[0]] as [QuestionOf<'predict'>, QuestionOf<'predict'>];
+
+it('prefers a double charge to a timeout', () => {
+  expect(pickWorstOutcome(runner, question)).toMatchObject({ score: 0, chance: 1 / 3 });
+});
+
+it('splits a tie between two timeouts, and leaves out an option without a run', () => {
+  expect(pickWorstOutcome(runner, opening)).toMatchObject({ score: 0.5, chance: 0.5 });
+});
+
+it('skips a question in which only the key has a run', () => {
+  expect(pickWorstOutcome(runner, getTwinQuestion(question) ?? question)).toBeNull();
+});
