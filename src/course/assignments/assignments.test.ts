@@ -151,6 +151,25 @@ it.each([true, false])(
   },
 );
 
+it.each([
+  ['safe-to-resend', ['no', 'yes', 'no'], 1, 0],
+  ['safe-to-resend', ['no', 'no'], 0, 0],
+  ['safe-to-resend', ['no'], 0, 0],
+  ['safe-to-resend', null, 1, 1],
+  ['slow-request', ['zero', 'two'], 0, 0],
+  ['refund-handler', ['retry', 'unknown'], 0, 0],
+  ['refund-handler', null, 0, 0],
+  // This question has moved to the reserve.
+  ['retry', ['two'], 1, 1],
+])(
+  'grades a claim that %s was right with %j: %d earned, %d unverified',
+  async (question, options, earned, unverified) => {
+    const firstAnswers = [{ question, options, isCorrect: true, hints: 0 }];
+    const [graded] = await grade({ lessons: [{ slug: 'cap', isChallengeSolved: false, firstAnswers }] });
+    expect(graded?.cells).toMatchObject({ 'first answers right': earned, unverified });
+  },
+);
+
 it('flags every file that shares a name or a student ID', async () => {
   const graded = await grade(
     { studentId: 'S-1' },

@@ -5,7 +5,7 @@
  */
 
 import { formatCount } from '#/engine/text';
-import { type ChoiceQuestion, getChoices, gradeChoices } from '../grading/choices';
+import { getQuestionState } from '../grading/question-state';
 import { isSolvedBy, type LoadedPuzzle } from '../puzzles/solution';
 import type { Question } from '../schema/quiz';
 import type { Assignment } from './assignment';
@@ -50,18 +50,18 @@ const gradeRemoved = (
   cells: column ? { [column]: isEarned ? 'yes (unverified)' : 'not in the course' } : {},
 });
 
-const isChoice = (question: Question): question is ChoiceQuestion =>
-  ['predict', 'transfer', 'diagnose'].includes(question.kind);
-
-/** Multiple-choice answers are checked against the key. For other kinds, only the file knows the result. */
+/** Replays the responses. Without any, as for a skill in an earlier release, only the file knows the result. */
 function gradeAnswer(question: Question, answer: FirstAnswer | undefined, column: string): Grade {
   if (!answer) return { kind: 'question', isEarned: false, cells: { [column]: 'not answered' } };
-  const isEarned = isChoice(question) ? gradeChoices(question, answer.options ?? []) : answer.isCorrect;
+  if (answer.options === null && answer.isCorrect && !('options' in question))
+    return gradeRemoved('question', `an earlier form of ${column}`, true, column);
+  const { attempts, isFirstAttemptCorrect } = getQuestionState(question, answer.options ?? []);
+  const isEarned = isFirstAttemptCorrect === true;
   const right = answer.hints > 0 ? 'right with a hint' : 'right';
-  const chosen = isChoice(question)
-    ? getChoices(question).options.filter(({ id }) => answer.options?.includes(id))
-    : [];
-  const cell = [isEarned ? right : 'wrong', ...chosen.map(({ text }) => text)].join(' | ');
+  const chosen = attempts.map(
+    ({ prompt, response }) => prompt.options.find(({ id }) => id === response)?.text ?? response,
+  );
+  const cell = [isEarned ? right : 'wrong', ...chosen].join(' | ');
   return { kind: 'question', isEarned, cells: { [column]: cell } };
 }
 
@@ -74,7 +74,7 @@ async function gradeLesson(slug: string, { lessons }: Submission, grader: Grader
     ...quiz.map((question, i) =>
       gradeAnswer(question, answers.get(question.id), `${slug}: question ${i + 1} (${question.name})`),
     ),
-    // These get no columns, or one file could add thousands to the table.
+    // Removed, or moved to the reserve. These get no columns, or one file could add thousands to the table.
     ...[...answers.values()]
       .filter(({ question }) => !quiz.some(({ id }) => id === question))
       .map(({ question, isCorrect }) =>
@@ -154,7 +154,7 @@ export async function gradeWork(submission: Submission, assignment: Assignment, 
   const warnings = grades.flatMap(({ warning }) => warning ?? []);
   if (unverified.length > 0)
     warnings.push(
-      `Not in the course any more, so counted as the file says, unverified: ${unverified.join(', ')}.`,
+      `No longer part of this work, so counted as the file says, unverified: ${unverified.join(', ')}.`,
     );
   const joinCells = (parts: readonly Pick<Grade, 'cells'>[]) =>
     Object.fromEntries(parts.flatMap(({ cells }) => Object.entries(cells)));

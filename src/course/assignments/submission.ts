@@ -16,7 +16,7 @@ const listOf = <Item extends z.ZodMiniType>(item: Item) => z.array(item).check(z
 
 const firstAnswer = z.object({
   question: name,
-  /** The chosen options of a multiple-choice question. Null for other kinds. */
+  /** The responses up to the first miss, which grading replays. Null if an earlier release stored none. */
   options: z.nullable(listOf(name)),
   isCorrect: z.boolean(),
   hints: count,

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { Authored } from '#/engine/scenario/builders/authored';
 import { formatIssues } from '#/engine/scenario/schema/format-issues';
 import { clonePlain } from '#/engine/sim';
+import type { QuestionOf } from '../schema/quiz';
 import { type Question, question } from '../schema/quiz';
 import { verifyFillClocks } from '../verify/questions';
-import type { QuestionOf } from './answer-key';
 import { type Cells, computeFillClocksKey, gradeFillClocks } from './fill-clocks';
 
 type FillClocks = QuestionOf<'fill-clocks'>;

@@ -8,7 +8,7 @@ import {
   type Row,
   runClockScript,
 } from '../question-clocks';
-import type { QuestionOf } from './answer-key';
+import type { QuestionOf } from '../schema/quiz';
 
 type FillClocks = QuestionOf<'fill-clocks'>;
 

@@ -1,80 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { type Scenario, scenario } from '#/engine/scenario/schema/scenario';
-import { validateScenario } from '#/engine/scenario/validate-scenario';
 import { loadProtocol } from '#/protocols/load-protocol';
 import registerData from '#/protocols/register/scenarios/register';
+import type { QuestionOf } from '../schema/quiz';
 import { question } from '../schema/quiz';
 import { ScenarioRunner } from '../verify/scenario-runner';
-import type { QuestionOf } from './answer-key';
 import { computeLinearizationPointsKey, findConflict, gradePoints } from './linearization-points';
 import { getQuestionHistory } from './question-history';
 import * as fixtures from './questions.fixture';
-import { rpc, runner, threeNodeScenario, type Untyped, verify } from './questions.fixture';
-
-it('uses a valid scenario', () => {
-  expect(validateScenario(threeNodeScenario, rpc)).toEqual([]);
-});
-
-describe('strongest-model question', () => {
-  it('passes verification against the checkers', () => {
-    expect(verify(fixtures.strongestModelQuestion)).toEqual({
-      verdict: 'passed',
-      detail: 'Verdicts: linearizable violated, sequential ok, pram ok.',
-    });
-  });
-
-  it('expects "none" if no model holds', () => {
-    const detail = 'Verdicts: linearizable violated.*pram violated';
-    const addRegression = (q: Untyped) => {
-      q.subject.operations.push(
-        { process: 'B', type: 'read', value: 1, start: 60, end: 70 },
-        { process: 'B', type: 'read', value: 0, start: 80, end: 90 },
-      );
-      q.expects = 'none';
-    };
-    expect(verify(fixtures.strongestModelQuestion, addRegression)).toMatchObject({
-      verdict: 'passed',
-      detail: expect.stringMatching(detail),
-    });
-  });
-
-  it.each<[string, (q: Untyped) => void, RegExp]>([
-    [
-      'an expected model that is too strong',
-      (q) => (q.expects = 'linearizable'),
-      /question expects linearizable; the checkers say sequential/,
-    ],
-    [
-      'an expected model that is too weak',
-      (q) => (q.expects = 'pram'),
-      /question expects pram; the checkers say sequential/,
-    ],
-    [
-      'a wrong expected answer of none',
-      (q) => (q.expects = 'none'),
-      /question expects none; the checkers say sequential/,
-    ],
-    ['a duplicate model', (q) => q.options.push({ model: 'pram' }), /offered twice/],
-    [
-      'two incomparable strongest models',
-      (q) => {
-        q.options = [{ model: 'causal' }, { model: 'causal-convergence' }];
-        q.expects = 'causal';
-      },
-      /Neither of causal and causal-convergence is stronger/,
-    ],
-    [
-      'a model that needs replica states',
-      (q) => q.options.push({ model: 'convergent' }),
-      /convergent does not apply/,
-    ],
-  ])('fails verification with %s', (_, change, expected) => {
-    expect(verify(fixtures.strongestModelQuestion, change)).toMatchObject({
-      verdict: 'failed',
-      detail: expect.stringMatching(expected),
-    });
-  });
-});
+import { rpc, runner, type Untyped, verify } from './questions.fixture';
 
 describe('linearization-points question', () => {
   it('passes verification with and without a valid placement', () => {

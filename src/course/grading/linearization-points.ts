@@ -15,7 +15,7 @@ import type { ProtocolModule } from '#/engine/contracts';
 import type { FinishedRun } from '#/engine/scenario/finished-run';
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import { type Json, SimulationError } from '#/engine/sim';
-import type { QuestionOf } from './answer-key';
+import type { QuestionOf } from '../schema/quiz';
 import { getQuestionHistory, type QuestionHistory } from './question-history';
 
 /** Points are placed on a horizontal grid with this many columns. */

@@ -1,8 +1,8 @@
-/** Valid history and partition questions, which tests modify to provoke each error. */
+/** Valid history questions, which tests modify to provoke each error. */
 
 import type { Authored } from '#/engine/scenario/builders/authored';
 import { formatIssues } from '#/engine/scenario/schema/format-issues';
-import { type Scenario, scenario } from '#/engine/scenario/schema/scenario';
+import { scenario } from '#/engine/scenario/schema/scenario';
 import { clonePlain } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import type { Question } from '../schema/quiz';
@@ -21,29 +21,6 @@ const registerHistory = (
   initial: 0,
   operations: operations.map(([process, type, value, start, end]) => ({ process, type, value, start, end })),
 });
-
-/** Sequentially consistent but not linearizable: the read of 0 starts after the write of 1 has ended. */
-export const strongestModelQuestion = {
-  ...commonFields,
-  id: 'strongest',
-  name: 'The strongest model',
-  kind: 'strongest-model',
-  question: 'Which is the strongest?',
-  subject: registerHistory([
-    ['A', 'write', 1, 0, 20],
-    ['B', 'read', 0, 30, 50],
-  ]),
-  options: [
-    {
-      model: 'linearizable',
-      because: 'The read began after the write had ended.',
-      misconception: 'own-writes-are-linearizable',
-    },
-    { model: 'sequential' },
-    { model: 'pram' },
-  ],
-  expects: 'sequential',
-} satisfies Authored<Question>;
 
 /** The writes overlap. The reads return 2 and then 1, so the write of 2 must take effect first. */
 export const pointsQuestion = {
@@ -77,34 +54,8 @@ export const noPlacementQuestion = {
   nearMisses: [{ order: [1, 3, 2, 4, 5], because: 'The last read would have seen 2.' }],
 } satisfies Authored<Question>;
 
-/** A browser, the service that it calls, and an unused service. */
-const threeNodeScenarioInput = {
-  ...smallLesson.scenario,
-  nodes: [...smallLesson.scenario.nodes, { id: 'spare', role: 'server' }],
-  links: [
-    ...smallLesson.scenario.links,
-    { between: ['browser', 'spare'] as [string, string] },
-    { between: ['payment', 'spare'] as [string, string] },
-  ],
-};
-
-export const partitionQuestion = {
-  ...commonFields,
-  id: 'partition',
-  name: 'Drawing a partition',
-  kind: 'place-partition',
-  question: 'Partition the nodes so that no charge is made.',
-  variant: {},
-  maxSides: 3,
-  at: 0,
-  goal: [{ facts: { response: 'timeout', charges: 0 } }],
-  solution: [['browser'], ['payment', 'spare']],
-  nearMisses: [{ sides: [['browser', 'payment'], ['spare']], because: 'Both ends are on one side.' }],
-} satisfies Authored<Question>;
-
 export const rpc = await loadProtocol('rpc');
-export const threeNodeScenario = scenario.parse(threeNodeScenarioInput) as Scenario;
-export const runner = new ScenarioRunner(threeNodeScenario, rpc);
+export const runner = new ScenarioRunner(scenario.parse(smallLesson.scenario), rpc);
 
 // biome-ignore lint/suspicious/noExplicitAny: The tests deliberately build invalid questions.
 export type Untyped = any;

@@ -1,6 +1,6 @@
 /** The schema of the histories that consistency questions and claims are about. */
 
-import { modelNames, objectNames } from '#/engine/checkers';
+import { objectNames } from '#/engine/checkers';
 import { variant } from '#/engine/scenario/schema/scenario';
 import { json, name, z } from '#/engine/scenario/schema/zod';
 
@@ -35,8 +35,6 @@ export const subject = z.union([
   }),
 ]);
 export type Subject = z.infer<typeof subject>;
-
-export const modelName = z.enum(modelNames);
 
 /** An operation's position in the history, from 1. */
 export const operationNumber = z.int().check(z.minimum(1), z.maximum(99));

@@ -1,6 +1,5 @@
 import type { Assignment } from '#/course/assignments/assignment';
 import { SUBMISSION_FORMAT, type Submission } from '#/course/assignments/submission';
-import { getSelectedIds } from '#/web/pages/lesson/questions/grading';
 import {
   findLastPassingDraft,
   getExerciseProgress,
@@ -9,6 +8,7 @@ import {
   getPuzzleProgress,
   type Progress,
 } from '#/web/progress';
+import { getResponses } from '#/web/progress/answer';
 
 /** Collects a student's work on an assignment, and nothing else from their progress. */
 export function createSubmission(
@@ -23,7 +23,7 @@ export function createSubmission(
     lessons: assignment.lessons.map((slug) => {
       const lesson = getLessonProgress(progress, slug);
       const firstAnswers = Object.entries(getFirstAnswers(lesson)).map(([question, first]) => {
-        const options = getSelectedIds(first.answer);
+        const options = getResponses(first.answer);
         return { question, options: options && [...options], isCorrect: first.isCorrect, hints: first.hints };
       });
       return { slug, isChallengeSolved: lesson.challenge.isSolved, firstAnswers };

@@ -1,4 +1,4 @@
-import type { QuestionOf } from '#/course/grading/answer-key';
+import type { QuestionOf } from '#/course/schema/quiz';
 import { STAGE_SIZES } from '#/engine/contracts';
 import { useLesson } from '../LessonContext';
 import styles from './NarrationText.module.css';

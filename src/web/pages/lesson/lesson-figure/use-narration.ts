@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import type { QuestionOf } from '#/course/grading/answer-key';
+import type { QuestionOf } from '#/course/schema/quiz';
 import type { Prediction } from '#/web/figure';
 import type { Player } from '#/web/player';
 import { useLessonProgress } from '#/web/progress/use-progress';

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
-import { gradeRun } from '#/course/grading/answer-key';
 import { neitherLesson } from '#/course/neither-lesson.fixture';
+import { evaluateCheck } from '#/engine/scenario/evaluate-check';
 import type { FinishedRun } from '#/engine/scenario/finished-run';
 import { simulateFullRun } from '#/engine/scenario/full-run';
 import { scenario } from '#/engine/scenario/schema/scenario';
@@ -58,7 +58,7 @@ it('waits for the metrics of a load run, which match the verifier’s', async ()
   const [run] = results as [FinishedRun];
   expect(run.metrics).toEqual(simulateFullRun(service, serviceModule).metrics);
   const to = service.stop.atUs;
-  const createGoodputCheck = (atLeast: number) => [{ measure: 'goodput', from: 0, to, atLeast } as const];
-  expect(gradeRun(createGoodputCheck(13), run, service, serviceModule).isMet).toBe(true);
-  expect(gradeRun(createGoodputCheck(14), run, service, serviceModule).isMet).toBe(false);
+  const createGoodputCheck = (atLeast: number) => ({ measure: 'goodput', from: 0, to, atLeast }) as const;
+  expect(evaluateCheck(createGoodputCheck(13), run, service, serviceModule).holds).toBe(true);
+  expect(evaluateCheck(createGoodputCheck(14), run, service, serviceModule).holds).toBe(false);
 });
