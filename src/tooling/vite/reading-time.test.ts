@@ -19,7 +19,10 @@ it('counts only visible words and questions', () => {
     '<InProduction>\n\nTwo more.\n\n</InProduction>',
     '<Sources>\n\n- Not these either.\n\n</Sources>',
   ].join('\n\n');
-  const quiz =
-    "export const prediction = {\n  question: 'How many?',\n};\nexport default [{\n  question:\n    'Why, question: or not?',\n}];";
+  const quiz = [
+    "export const prediction = ask.predict('a', {});",
+    "export const reserve = [\n  ask.transfer('b', {}),\n];",
+    "export const quiz = [\n  ask.predict('c', {\n question: 'Why?',\n twin: {\n question: 'And now?' } }),\n];",
+  ].join('\n');
   expect(measureLesson(page, quiz)).toMatchObject({ words: 12, pictures: 1, questions: 2 });
 });

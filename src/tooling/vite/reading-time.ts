@@ -8,7 +8,7 @@ export interface LessonLength {
   readonly snippets: number;
   /** The steps of the narrated opening. */
   readonly storySteps: number;
-  /** Includes the opening prediction. */
+  /** Includes the opening prediction, but neither twins nor the reserve. */
   readonly questions: number;
 }
 
@@ -40,7 +40,7 @@ export function measureLesson(mdxSource: string, dataSource: string): LessonLeng
     pictures: count(mdxSource, /<Picture\b/g),
     snippets: count(mdxSource, /<Snippet\b/g),
     storySteps: count(dataSource, /^\s*step\(/gm),
-    questions: count(dataSource, /^\s*question:/gm),
+    questions: count(dataSource.replace(/^export const reserve\b[\s\S]*?\];$/m, ''), /\bask\.\w+\(/g),
   };
 }
 
