@@ -37,12 +37,10 @@ export const faultFree = withReplies({});
 export const requestLost = withReplies({}, loseRequest());
 /** Loses only the first receipt, halfway. */
 export const firstReceiptLost = withReplies({}, loseReceipt());
-export const requestDuplicated = withReplies({}, duplicateRequest);
 export const duplicatedAndReceiptsLost: Variant = { script: [duplicateRequest] };
 export const nothingArrives: Variant = { script: [loseRequest()] };
 export const declined = withReplies({ account: 'empty' });
 export const declinedAndReplyLost: Variant = { knobs: { account: 'empty' } };
-export const printerFails = withReplies({ receipts: 'fail' });
 export const crashBeforeWrite = withReplies({}, crashPayment(0));
 export const crashAfterWrite = withReplies({}, crashPayment(1));
 export const slowReply = withReplies({ latency: 150 });

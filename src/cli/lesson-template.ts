@@ -74,28 +74,15 @@ export default defineScenario({
 /** The default run, which loses the reply. The story and the prediction are about it. */
 export const byDefault: Variant = {};
 export const calm: Variant = { knobs: { 'replies-lost': 0 } };
-export const requestLost: Variant = {
-  ...calm,
-  script: [lose(message('browser', 'payment', 'charge'), 25 * ms)],
-};
+export const requestLost: Variant = { script: [lose(message('browser', 'payment', 'charge'), 25 * ms)] };
+export const retried: Variant = { params: { retries: 1 } };
 export const replyLost: Variant = {
   ...calm,
   script: [lose(message('payment', 'browser', 'receipt'), 25 * ms)],
 };
 `;
 
-const LESSON_SOURCE = `import {
-  answer,
-  ask,
-  candidate,
-  defineStory,
-  event,
-  exhibit,
-  ms,
-  option,
-  run,
-  step,
-} from '#/course/author';
+const LESSON_SOURCE = `import { answer, ask, defineStory, exhibit, ms, option, possibility, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** The narrated opening: the intro's first Play tells the default run, and asks the prediction on the way. */
@@ -131,45 +118,48 @@ export const prediction = ask.predict('bet', 'WRITE a name of at most eight word
   options: [
     option('once', 'WRITE the right answer', charges(1)).because('WRITE why this is right.'),
     option('not-at-all', 'WRITE what most people believe', charges(0))
-      .because('WRITE why this is wrong.', 'no-reply-means-not-run')
+      .because('WRITE why this is wrong.')
       .rightIf('WRITE what would have to be different', variants.requestLost),
   ],
 });
 
+/** With the puzzles, four to six steps. Export further questions as reserve. See lessons/DATA.md. */
 export const quiz = [
-  ask.order('in-order', 'WRITE a short name', variants.replyLost, {
-    question: 'WRITE in which run the reader puts these events in order.',
+  ask.predict('how-many', 'WRITE a short name', variants.retried, {
+    question: 'WRITE a situation that the story didn’t show, then one question.',
+    pauseBefore: { type: 'timer fired' },
     section: 'WRITE a heading that says what happens',
-    hints: ['WRITE a first hint.', 'WRITE a second hint.', 'WRITE a hint that almost gives the answer.'],
-    reason: 'WRITE which event had to come before which.',
-    events: [
-      event('ask', { type: 'sent', kind: 'charge' }).label('WRITE what happens first'),
-      event('write', { type: 'persisted', key: 'ledger' }, ['ask']).label('WRITE what happens next'),
-      event('give-up', { type: 'completed' }, ['ask']).label('WRITE what happens last'),
+    hints: ['WRITE where to look, in words that also fit the twin.'],
+    reason: 'WRITE the rule that both runs show.',
+    options: [
+      option('once', 'WRITE a common mistake', charges(1))
+        .because('WRITE why this is wrong.')
+        .rightIf('WRITE the one change', variants.byDefault),
+      option('twice', 'WRITE the right answer', charges(2)).because('WRITE why this is right.'),
+      option('three-times', 'WRITE another mistake', charges(3))
+        .because('WRITE why this is wrong.')
+        .rightIf('WRITE the one change', { params: { retries: 2 } }),
     ],
+    twin: {
+      difference: 'WRITE the one change',
+      variant: { ...variants.retried, ...variants.requestLost },
+      question: 'WRITE the whole question again, with that change.',
+      key: 'once',
+      because: 'WRITE why this run ends differently.',
+    },
   }),
-  ask.diagnose('which-cause', 'WRITE a short name', variants.replyLost, {
-    question: 'WRITE what one node has seen, and ask what may have happened.',
-    section: 'WRITE a heading that says what happens',
-    hints: ['WRITE a first hint.', 'WRITE a second hint.', 'WRITE a hint that almost gives the answer.'],
-    reason: 'WRITE what that node can’t know.',
+  ask.possibilities('which-cause', 'WRITE a short name', {
+    question: 'WRITE what one node has seen.',
+    variant: variants.replyLost,
+    pauseBefore: { type: 'delivered', kind: 'charge' },
     node: 'browser',
-    candidates: [
-      candidate('request', 'WRITE that the request was lost', variants.requestLost).possible(
-        'WRITE why this fits.',
-      ),
-      candidate('reply', 'WRITE that the reply was lost', variants.replyLost).possible('WRITE why it fits.'),
-      candidate('calm', 'WRITE that nothing was lost', variants.calm).impossible('WRITE why it can’t be.'),
-    ],
-  }),
-  ask.adversary('make-it-so', 'WRITE a short name', variants.calm, {
-    question: 'WRITE what the reader must make happen in the figure.',
     section: 'WRITE a heading that says what happens',
-    hints: ['WRITE a first hint.', 'WRITE a second hint.', 'WRITE a hint that almost gives the answer.'],
-    reason: 'WRITE what this shows.',
-    goal: [run.hasFacts({ response: 'timeout', charges: 1 })],
-    solution: variants.replyLost,
-    nearMisses: [variants.requestLost],
+    hints: ['WRITE where to look.'],
+    reason: 'WRITE what that node can’t know.',
+    items: [
+      possibility('request', 'WRITE whether the request may be lost', variants.requestLost).yes('WRITE why.'),
+      possibility('calm', 'WRITE whether all may be well', variants.calm).no('WRITE why not.'),
+    ],
   }),
   ask.transfer('at-work', 'WRITE a short name', {
     question: 'WRITE a situation from work that the lesson didn’t show, then one question.',
@@ -270,11 +260,7 @@ WRITE what follows from it.
 
 WRITE the explanation. This is called <Term>WRITE a word that this lesson introduces</Term>.
 
-## WRITE what the reader must make happen
-
-<Puzzles />
-
-## Check yourself
+## Quiz
 
 <Quiz />
 

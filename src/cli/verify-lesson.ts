@@ -3,7 +3,7 @@
 import type { RawLesson } from '#/course/parse-content';
 import { verifyGuide } from '#/course/verify/guide';
 import { verifyLesson } from '#/course/verify/lesson';
-import { verifyLessonPuzzles } from '#/course/verify/lesson-puzzles';
+import { verifyLessonPuzzles, verifyStepCount } from '#/course/verify/lesson-puzzles';
 import type { ComponentUsage, PageOutline } from '#/course/verify/page-components';
 import { failed, type ItemVerdict } from '#/course/verify/verdict';
 import { getErrorMessage } from './command';
@@ -29,7 +29,10 @@ export async function verifyRawLesson(
       verdicts.push({ lesson: slug, kind: 'page', id: 'lesson.mdx', ...failed(getErrorMessage(error)) });
     }
     const module = await getProtocol(String(scenario?.protocol ?? 'rpc'));
-    verdicts.push(...verifyLesson(slug, data, module, outline, onlyKinds, pictures));
+    verdicts.push(
+      ...verifyLesson(slug, data, module, outline, onlyKinds, pictures),
+      ...verifyStepCount(lesson),
+    );
     if (!onlyKinds || onlyKinds.includes('puzzle')) verdicts.push(...(await verifyLessonPuzzles(lesson)));
     for (const guide of !onlyKinds || onlyKinds.includes('picture') ? guides : []) {
       const source = files[guide.file];

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { readPuzzles } from '../node/read-puzzles';
-import { verifyLessonPuzzles, verifyPuzzleIds } from './lesson-puzzles';
+import { verifyLessonPuzzles, verifyPuzzleIds, verifyStepCount } from './lesson-puzzles';
 
 const puzzles = (await readPuzzles('.', 'neither')).slice(0, 1);
 const lesson = { slug: 'first', data: {}, puzzles };
@@ -23,4 +23,10 @@ it('names the lessons whose puzzles share an id', () => {
   expect(verifyPuzzleIds(lesson, [lesson, { ...lesson, slug: 'second' }])).toMatchObject([
     { verdict: 'failed', detail: expect.stringContaining('first and second') },
   ]);
+});
+
+it('allows four to six steps of puzzles and questions', () => {
+  const countFailures = (length: number) =>
+    verifyStepCount({ ...lesson, data: { quiz: Array(length) } }).length;
+  expect([2, 3, 5, 6].map(countFailures)).toEqual([1, 0, 0, 1]);
 });

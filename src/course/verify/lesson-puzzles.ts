@@ -6,6 +6,19 @@ import { verifyPuzzle } from './puzzle';
 import { failed, type ItemVerdict } from './verdict';
 
 const MAX_PUZZLES = 3;
+const MIN_STEPS = 4;
+const MAX_STEPS = 6;
+
+/** Returns a failure if the puzzles and the quiz together are too short or too long. */
+export function verifyStepCount({ slug: lesson, data, puzzles }: RawLesson): readonly ItemVerdict[] {
+  const { quiz } = Object(data);
+  if (!puzzles || !Array.isArray(quiz)) return [];
+  const count = puzzles.length + quiz.length;
+  if (count >= MIN_STEPS && count <= MAX_STEPS) return [];
+  const advice = count < MIN_STEPS ? 'Add a question.' : 'Move a question to the reserve.';
+  const detail = `The puzzles and the quiz have ${count} steps, not ${MIN_STEPS} to ${MAX_STEPS}. ${advice}`;
+  return [{ lesson, kind: 'quiz', id: 'steps', ...failed(detail) }];
+}
 
 /** Returns one verdict per puzzle, and a failure if the lesson has too many, or none. */
 export async function verifyLessonPuzzles({

@@ -95,9 +95,12 @@ async function listLessonSections(root: string, lesson: LessonFolder): Promise<S
     (component, name) => {
       if (component === 'Intro') return story.steps.map(({ caption }) => caption);
       if (component === 'Picture') return [pictures[name]?.caption ?? ''];
-      if (component === 'Puzzles') return puzzles.map(({ puzzle }) => `${puzzle.title}. ${puzzle.rules}`);
+      if (component !== 'Quiz') return [];
       // Without options and feedback, which would give the answers away.
-      return component === 'Quiz' ? quiz.map(({ question }) => question) : [];
+      return [
+        ...puzzles.map(({ puzzle }) => `${puzzle.title}. ${puzzle.rules}`),
+        ...quiz.map(({ question }) => question),
+      ];
     },
   );
   const passages = [

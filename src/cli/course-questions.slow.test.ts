@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { scoreBlindStrategies } from '#/course/grading/blind-strategies';
+import { readCourse } from '#/course/node/read-course';
 import { lessonData } from '#/course/schema/lesson';
-import { loadRawContent } from './load-content';
+import { loadRawContent, projectRoot } from './load-content';
 
 const MAX_ADVANTAGE = 0.1;
 
@@ -17,3 +18,8 @@ it.each(scoreBlindStrategies(questions))(
     expect(score - chance).toBeLessThanOrEqual(MAX_ADVANTAGE);
   },
 );
+
+it.each(readCourse(projectRoot).core)('keeps a question of %s in reserve for the final test', (slug) => {
+  const { reserve = [] } = lessonData.parse(lessons.find((lesson) => lesson.slug === slug)?.data);
+  expect(reserve).not.toEqual([]);
+});
