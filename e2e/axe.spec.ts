@@ -31,19 +31,21 @@ for (const theme of themes) {
     await axe(`home, ${theme}, dialog open`);
   });
 
-  test(`Review has no axe violations (${theme.toLowerCase()})`, async ({ page, axe }) => {
+  test(`Review and the final test have no axe violations (${theme.toLowerCase()})`, async ({ page, axe }) => {
     await page.goto('practice/');
     await waitForPage(page);
     await selectTheme(page, theme);
     await axe(`practice, ${theme}`);
-    await page.getByLabel('Questions from').selectOption('0');
+    await page.goto('course/summary/');
+    await waitForPage(page);
     await button(page, 'Start the test').click();
-    await page.getByRole('article').locator('label').first().click();
-    await axe(`practice, ${theme}, question`, 'main');
-    await button(page, 'Certain').click();
-    await axe(`practice, ${theme}, answered`, 'main');
-    await button(page, 'Stop here').click();
-    await axe(`practice, ${theme}, results`, 'main');
+    const option = page.locator('[data-option]').first();
+    await expect(option).toBeVisible();
+    await axe(`test, ${theme}, question`, 'main');
+    await option.click();
+    await axe(`test, ${theme}, answered`, 'main');
+    await button(page, 'Stop').click();
+    await axe(`test, ${theme}, results`, 'main');
   });
 
   test(`the first lesson has no axe violations (${theme.toLowerCase()})`, async ({ page, axe }) => {

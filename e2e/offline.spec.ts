@@ -72,11 +72,12 @@ test('opened lessons work offline; other lessons and failed downloads show instr
   await server.close();
   monitor.allow(OFFLINE_ERRORS, 'the server is gone');
   for (const slug of ['cap', 'sagas']) await expectLessonWorks(page, slug);
-  await page.goto('practice/');
+  await page.goto('course/summary/');
   await waitForPage(page);
   await button(page, 'Start the test').click();
+  await expect(page.locator('[data-part=panel]')).toBeVisible();
+  await button(page, 'Stop').click();
   await expect(page.getByText(/lessons aren’t downloaded yet/)).toBeVisible();
-  await expect(page.getByRole('article')).toBeVisible();
   await expectLessonMissing(page, 'paxos');
   await downloadButton(page).click();
   await expect(page.getByText(/^The download stopped/)).toBeFocused();

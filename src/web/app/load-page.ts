@@ -70,7 +70,7 @@ async function loadRoute(route: Route, isPrerendered: boolean): Promise<PageCont
     }
     case 'summary': {
       const { SummaryPage } = await import('#/web/pages/course/SummaryPage');
-      const description = 'What you can explain after the core course, and what to do next.';
+      const description = 'The final test of the core course, what you can now do, and what to revisit.';
       return createPage(route, 'Your core course · Faultline', description, createElement(SummaryPage));
     }
     case 'about': {

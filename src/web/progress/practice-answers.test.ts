@@ -3,7 +3,7 @@ import { deliverAllEvents, FakeBrowser } from './fake-browser.fixture';
 import { PROGRESS_KEY } from './progress';
 import type { ProgressStore } from './progress-store';
 
-const right = { mode: 'review', isCorrect: true, confidence: 'certain' } as const;
+const right = { mode: 'final-test', questionId: 'q-twin', isCorrect: true, hints: 1 } as const;
 const wrong = { mode: 'test', isCorrect: false, confidence: 'guessing' } as const;
 const getPractice = (tab: ProgressStore) => tab.store.getState().progress.practice;
 

@@ -61,15 +61,20 @@ export interface LessonProgress {
   readonly updatedAtMs: number;
 }
 
-/** An answer given on the Review page. Review dates are computed from these, and are not stored. */
+/** An answer given in a review or in the final test. Review dates are computed from these, and are not stored. */
 export interface PracticeAnswer {
   /** In epoch milliseconds. Identifies the answer among those to the same question. */
   readonly answeredAtMs: number;
   /** The recorded time, if it was in the future and had to be corrected. It then identifies the answer. */
   readonly originalAtMs?: number | undefined;
-  readonly mode: 'test' | 'review';
+  /** `test` is the mixed test of earlier releases. */
+  readonly mode: 'review' | 'final-test' | 'test';
+  /** The question that was asked. By default, the one that its key names. */
+  readonly questionId?: string | undefined;
   readonly isCorrect: boolean;
-  readonly confidence: Confidence;
+  readonly hints?: number | undefined;
+  /** Only from earlier releases. */
+  readonly confidence?: Confidence | undefined;
 }
 
 export interface Progress {

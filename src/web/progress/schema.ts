@@ -48,9 +48,11 @@ export const questionProgressSchema: z.ZodMiniType<QuestionProgress> = z.strictO
 export const practiceAnswerSchema: z.ZodMiniType<PracticeAnswer> = z.strictObject({
   answeredAtMs: timestampSchema,
   originalAtMs: z.optional(timestampSchema),
-  mode: z.enum(['test', 'review']),
+  mode: z.enum(['review', 'final-test', 'test']),
+  questionId: z.optional(stringSchema),
   isCorrect: z.boolean(),
-  confidence,
+  hints: z.optional(countSchema),
+  confidence: z.optional(confidence),
 });
 
 export const draftVersionSchema: z.ZodMiniType<DraftVersion> = z.strictObject({

@@ -30,7 +30,7 @@ export const sitePages = {
   review: {
     path: '/practice/',
     title: 'Review',
-    description: 'Test yourself on any part of the course, and review the lessons that you have finished.',
+    description: 'Review the lessons that you have finished, with a few questions per day.',
   },
   teach: {
     path: '/teach/',

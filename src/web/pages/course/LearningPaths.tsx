@@ -94,7 +94,7 @@ export function LearningPaths() {
             <h2>{title}</h2>
             <p>{description}</p>
             {id === 'core' && <p>{formatLessonTime(listPathLessons(id))}</p>}
-            {id === 'core' && <Link to="/course/summary/">What you can explain so far</Link>}
+            {id === 'core' && <Link to="/course/summary/">The final test and your results</Link>}
             {id === 'semester' && <Link to="/teach/">More for teachers</Link>}
             {id === 'game' && <Link to="/puzzles/">All puzzles</Link>}
             {id === 'game' && (

@@ -1,14 +1,28 @@
-/** The end of the core course: the ideas of the lessons that the learner has worked on, and what to do next. */
-import { emptyProgress, getLessonProgress, getLessonStatus, useAllProgress } from '#/web/progress';
-import { PageHeader } from '#/web/router/PageHeader';
-import { coreLessons } from './learning-paths';
-import { Tile, TileGroup } from './Tiles';
+/** The end of the core course: its final test, and then what the learner can do, should revisit, and can do next. */
+import { lessons } from 'virtual:lessons';
+import { useEffect, useState } from 'react';
+import { listFinished } from '#/web/pages/review/list-finished';
+import { loadPool, loadPools } from '#/web/pages/review/load-pools';
+import { MissingLessons } from '#/web/pages/review/MissingLessons';
+import { SessionView } from '#/web/pages/review/SessionView';
+import { selectTest } from '#/web/pages/review/select-questions';
+import { getSectionPath, useSession } from '#/web/pages/review/use-session';
+import { emptyProgress, type Progress, useAllProgress } from '#/web/progress';
+import { PageTitle } from '#/web/router/PageTitle';
+import { Button } from '#/web/ui';
+import {
+  type CoreResult,
+  describeResults,
+  isPassed,
+  listCoreResults,
+  listLessonsToTest,
+} from './core-results';
+import { coreSkills } from './core-skills';
+import styles from './SummaryPage.module.css';
+import { getLessonDrawing, Thumbnail } from './Thumbnail';
+import { StatusBadge, Tile, TileGroup } from './Tiles';
 
-const GROUPS = [
-  ['done', 'You can now explain', 'Try it: say each idea aloud, with an example.'],
-  ['started', 'Almost there', 'The end of each lesson lists what is left to do.'],
-  ['new', 'Still ahead', 'You haven’t started these.'],
-] as const;
+const MAX_DEEPER_LESSONS = 3;
 
 /** The path, the lesson that lends its thumbnail, the title and the description. */
 const NEXT_STEPS = [
@@ -27,40 +41,156 @@ const NEXT_STEPS = [
   ],
 ] as const;
 
-export function SummaryPage() {
-  const progress = useAllProgress() ?? emptyProgress;
-  const listLessons = (status: string) =>
-    coreLessons.filter(({ slug }) => getLessonStatus(getLessonProgress(progress, slug)) === status);
-  const doneCount = listLessons('done').length;
-  const isFinished = doneCount === coreLessons.length;
+/** The whole core at a glance. The lists below it say the same in words. */
+function Mosaic({ results }: { results: readonly CoreResult[] }) {
+  return (
+    <div className={styles.mosaic} aria-hidden="true">
+      {results.map((result) => (
+        <div
+          key={result.slug}
+          title={result.term}
+          data-result={result.test?.result ?? (result.isFinished ? undefined : 'ahead')}
+        >
+          <Thumbnail drawing={getLessonDrawing(result.slug)} />
+          {result.test && <StatusBadge status={isPassed(result) ? 'done' : 'started'} />}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+/** Links to the section that explains the missed question. Without that question, it links to the lesson. */
+function RevisitTile({ result: { slug, term, test, isFinished } }: { result: CoreResult }) {
+  const [section, setSection] = useState<string>();
+  const questionId = test?.questionId;
+  useEffect(() => {
+    void loadPool(slug).then((pool) =>
+      setSection(pool?.candidates.find(({ question }) => question.id === questionId)?.question.section),
+    );
+  }, [slug, questionId]);
+  return (
+    <Tile
+      to={section ? getSectionPath(slug, section) : `/learn/${slug}/`}
+      slug={slug}
+      title={term}
+      description={section ? `Read “${section}”` : 'Read the lesson'}
+      note={`${test?.result === 'hinted' ? 'Right with a hint' : 'Missed in the test'}${isFinished ? '' : ' · lesson not finished'}`}
+    />
+  );
+}
+
+function Results({ results, progress }: { results: readonly CoreResult[]; progress: Progress }) {
+  const passed = results.filter(isPassed);
+  const toRevisit = results.filter((result) => result.test && !isPassed(result));
+  const ahead = results.filter(({ test, isFinished }) => !test && !isFinished);
+  const finished = listFinished(progress);
+  const deeper = passed
+    .flatMap(({ slug, term }) => {
+      const lesson = lessons.find((other) => other.deepens === slug && !finished.includes(other));
+      return lesson ? { ...lesson, note: `Builds on: ${term}` } : [];
+    })
+    .slice(-MAX_DEEPER_LESSONS);
   return (
     <>
-      <PageHeader
-        title={isFinished ? 'You finished the core course' : 'Your core course so far'}
-        parent={['/course/', 'Course']}
-        status={`${doneCount} of ${coreLessons.length} done`}
-      >
-        One idea runs through all of it: a node can’t tell a crash from a lost or slow message, so a design
-        must be safe in each case.
-      </PageHeader>
-      {GROUPS.filter(([status]) => listLessons(status).length > 0).map(([status, title, description]) => (
-        <TileGroup key={status} id={status} title={title} description={description}>
-          {listLessons(status).map(({ slug, term, summary, teaser }) => (
+      {passed.length > 0 && (
+        <TileGroup id="skills" title="You can now" description="You got a question on each of these right.">
+          {passed.map(({ slug, term, isFinished }) => (
             <Tile
               key={slug}
               to={`/learn/${slug}/`}
-              {...{ slug, status }}
-              title={term}
-              description={status === 'new' ? teaser : summary}
+              slug={slug}
+              title={coreSkills[slug] ?? term}
+              note={isFinished ? term : `${term} · lesson not finished`}
             />
           ))}
         </TileGroup>
-      ))}
+      )}
+      {toRevisit.length > 0 && (
+        <TileGroup
+          id="revisit"
+          title="Worth another look"
+          description="Read one section of each. The retest asks a different question."
+        >
+          {toRevisit.map((result) => (
+            <RevisitTile key={result.slug} result={result} />
+          ))}
+        </TileGroup>
+      )}
+      {ahead.length > 0 && (
+        <TileGroup
+          id="ahead"
+          title="Not finished yet"
+          description="The test asks about these too. You can skip any question."
+        >
+          {ahead.map(({ slug, term, teaser }) => (
+            <Tile key={slug} to={`/learn/${slug}/`} slug={slug} title={term} description={teaser} />
+          ))}
+        </TileGroup>
+      )}
+      {results.every(({ test }) => test) && (
+        <p className={styles.idea}>
+          A node can’t tell a crash from a lost or slow message.{' '}
+          <b>Design your systems to be safe in each case.</b>
+        </p>
+      )}
       <TileGroup id="next" title="What to do next">
         {NEXT_STEPS.map(([to, slug, title, description]) => (
-          <Tile key={to} {...{ to, slug, title, description }} />
+          <Tile key={to} to={to} slug={slug} title={title} description={description} />
+        ))}
+        {deeper.map(({ slug, term, teaser, note }) => (
+          <Tile key={slug} to={`/learn/${slug}/`} slug={slug} title={term} description={teaser} note={note} />
         ))}
       </TileGroup>
     </>
+  );
+}
+
+export function SummaryPage() {
+  const loadedProgress = useAllProgress();
+  const { session, isActive, start, change } = useSession();
+  const [isStarting, setIsStarting] = useState(false);
+  const [missingCount, setMissingCount] = useState(0);
+  if (isActive) return <SessionView mode="final-test" session={session} onChange={change} />;
+
+  const progress = loadedProgress ?? emptyProgress;
+  const results = listCoreResults(progress);
+  const { title, text, action } = describeResults(results);
+  const finishedCount = results.filter(({ isFinished }) => isFinished).length;
+  const isTestOver = results.every(({ test }) => test);
+
+  async function startTest(): Promise<void> {
+    setIsStarting(true);
+    const loaded = await loadPools(listLessonsToTest(results).map(({ slug }) => slug));
+    setIsStarting(false);
+    setMissingCount(loaded.missingCount);
+    start(selectTest(loaded.pools, progress));
+  }
+
+  return (
+    <div className={styles.page} data-loading={loadedProgress === null || undefined}>
+      <div className={styles.hero}>
+        <div className={styles.text}>
+          <p className={styles.kicker}>{`${finishedCount} of ${results.length} core lessons finished`}</p>
+          <PageTitle>{title}</PageTitle>
+          <p>{text}</p>
+          <div className={styles.actions}>
+            {isTestOver && action && <a href="#revisit">See what to reread</a>}
+            {action && (
+              <Button
+                variant={isTestOver ? 'plain' : 'primary'}
+                isLarge
+                unavailable={isStarting || loadedProgress === null}
+                onClick={() => void startTest()}
+              >
+                {isStarting ? 'Loading the questions…' : action}
+              </Button>
+            )}
+          </div>
+          <MissingLessons count={missingCount} />
+        </div>
+        <Mosaic results={results} />
+      </div>
+      <Results results={results} progress={progress} />
+    </div>
   );
 }

@@ -1,40 +1,90 @@
-/** The Review page: a mixed test, and spaced review of finished lessons. */
-import { useLayoutEffect, useRef, useState } from 'react';
-import { flushSync } from 'react-dom';
+/** The Review page: spaced review of finished lessons. */
+import { lessons } from 'virtual:lessons';
+import { formatCount } from '#/engine/text';
+import { getLessonDrawing, Thumbnail } from '#/web/pages/course/Thumbnail';
+import { Tile, TileGroup } from '#/web/pages/course/Tiles';
+import { useAllProgress } from '#/web/progress';
+import { Link } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
-import { useEntrySnapshot } from '#/web/ui';
+import { Button } from '#/web/ui';
+import { MissingLessons } from './MissingLessons';
 import styles from './ReviewPage.module.css';
-import { SessionStart } from './SessionStart';
-import { type Session, SessionView } from './SessionView';
+import { SessionView } from './SessionView';
+import { type ReviewPlan, useReviewPlan } from './use-review-plan';
+import { getSectionPath, type Step, useSession } from './use-session';
+
+function formatWait(days: number): string {
+  if (days === Infinity) return 'Finish a lesson, and its questions come back here.';
+  if (days === 0) return 'Come back in a few hours.';
+  return `Your next review is ${days === 1 ? 'tomorrow' : `in ${days} days`}.`;
+}
+
+function Today({
+  plan: { questions, waitDays, missingCount },
+  onStart,
+}: {
+  plan: ReviewPlan;
+  onStart: () => void;
+}) {
+  if (questions.length === 0)
+    return (
+      missingCount === 0 && (
+        <>
+          <h2>Nothing to review now</h2>
+          <p>{formatWait(waitDays)}</p>
+          <Link to="/course/">Go to the course</Link>
+        </>
+      )
+    );
+  const slugs = [...new Set(questions.map(({ slug }) => slug))];
+  return (
+    <>
+      <div className={styles.thumbnails}>
+        {slugs.map((slug) => (
+          <Thumbnail key={slug} drawing={getLessonDrawing(slug)} />
+        ))}
+      </div>
+      <h2>{`${formatCount(questions.length, 'question')} to review`}</h2>
+      <p>{`From ${formatCount(slugs.length, 'lesson')} that you finished.`}</p>
+      <Button variant="primary" isLarge onClick={onStart}>
+        Start today’s review
+      </Button>
+    </>
+  );
+}
+
+function SectionsToReread({ missed }: { missed: readonly Step[] }) {
+  return (
+    <TileGroup id="reread" title="Worth another look" description="These sections explain what you missed.">
+      {lessons.flatMap(({ slug, term }) =>
+        [...new Set(missed.flatMap((step) => (step.slug === slug ? step.section : [])))].map((section) => {
+          const to = getSectionPath(slug, section);
+          return <Tile key={to} to={to} slug={slug} title={section} description={term} />;
+        }),
+      )}
+    </TileGroup>
+  );
+}
 
 export function ReviewPage() {
-  const [session, setSession] = useState<Session | null>(null);
-  const pageRef = useRef<HTMLDivElement>(null);
-  // The learner can reread a section, and come back to the same question or results.
-  const restored = useEntrySnapshot(() => session);
-  useLayoutEffect(() => {
-    if (restored) setSession(restored);
-  }, [restored]);
+  const plan = useReviewPlan(useAllProgress());
+  const { session, isActive, start, change } = useSession();
+  if (isActive) return <SessionView mode="review" session={session} onChange={change} />;
 
-  function changeSession(next: Session | null): void {
-    flushSync(() => setSession(next));
-    // The pressed button is gone, so focus the new step's heading.
-    if (next?.index !== session?.index)
-      pageRef.current?.querySelector<HTMLElement>(next ? 'h2' : 'h1')?.focus();
-  }
-
+  const answered = session.steps.filter(({ result }) => result !== null);
+  const missed = answered.filter(({ result }) => result === 'wrong');
+  const score = `${answered.length - missed.length} of ${answered.length} right`;
   return (
-    <div ref={pageRef}>
-      <PageHeader title="Review" parent={['/course/', 'Course']}>
-        Find out what you remember, and what to read again.
+    <>
+      <PageHeader title={answered.length > 0 ? `Review: ${score}` : 'Review'} parent={['/course/', 'Course']}>
+        What you miss comes back the next day. What you know waits longer each time.
       </PageHeader>
-      {session ? (
-        <div className={styles.session}>
-          <SessionView session={session} onChange={changeSession} />
-        </div>
-      ) : (
-        <SessionStart onStart={changeSession} />
-      )}
-    </div>
+      {missed.length > 0 && <SectionsToReread missed={missed} />}
+      <div className={styles.today}>
+        <noscript>Review needs JavaScript.</noscript>
+        {plan && <Today plan={plan} onStart={() => start(plan.questions)} />}
+        <MissingLessons count={plan?.missingCount ?? 0} />
+      </div>
+    </>
   );
 }

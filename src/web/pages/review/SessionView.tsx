@@ -1,135 +1,107 @@
-/** A test or a review: one question at a time, then the sections to reread. */
+/** Asks a session's questions one at a time, under a slim bar. Together they fill the window. */
 
-import { lessons } from 'virtual:lessons';
-import { gradeChoices } from '#/course/grading/choices';
-import { getHeadingId } from '#/course/heading-id';
-import { PracticeCard } from '#/web/pages/lesson/questions/PracticeCard';
-import { type Confidence, getProgressStore, type PracticeAnswer } from '#/web/progress';
-import { Link } from '#/web/router';
-import { Button, ButtonRow, Notice } from '#/web/ui';
-import type { PracticeItem } from './practice-item';
-import styles from './ReviewPage.module.css';
+import { useEffect, useRef, useState } from 'react';
+import { loadProtocol } from '#/protocols/load-protocol';
+import { getProgressStore } from '#/web/progress';
+import type { SavedResponses } from '#/web/question';
+import { hrefTo, useRouteContext } from '#/web/router';
+import { Button } from '#/web/ui';
+import { loadPool } from './load-pools';
+import { getCardKey, getResult } from './practice-answers';
+import styles from './SessionView.module.css';
+import { getSectionPath, type Session, type Step } from './use-session';
 
-/** JSON-serializable, so that it survives Back and reload. */
-export interface Session {
-  readonly mode: PracticeAnswer['mode'];
-  /** Orders the options, so that their positions in the lesson are no help. */
-  readonly seed: string;
-  readonly items: readonly PracticeItem[];
-  /** Says which lessons could not be loaded. */
-  readonly warning: string | null;
-  /** The answers to the first items, in the same order. */
-  readonly answers: readonly {
-    readonly selectedIds: readonly string[];
-    readonly isCorrect: boolean;
-    readonly confidence: Confidence;
-  }[];
-  /** The index of the current item, or `items.length` for the results. */
-  readonly index: number;
-}
+const TITLES = { 'final-test': 'Test', review: 'Review' } as const;
 
-interface SessionProps {
+interface SessionViewProps {
+  mode: keyof typeof TITLES;
+  /** Must not be over. */
   session: Session;
-  /** Receives null when the learner leaves the session. */
-  onChange: (session: Session | null) => void;
+  onChange: (session: Session) => void;
 }
 
-const getSectionPath = ({ lesson, question }: PracticeItem) =>
-  `/learn/${lesson.slug}/#${getHeadingId(question.section)}`;
-const getPosition = ({ lesson }: PracticeItem) => lessons.findIndex(({ slug }) => slug === lesson.slug);
+/** Returns null if the lesson can't be fetched, or no longer has the question. */
+async function loadStep(slug: string, questionId: string) {
+  const [pool, { QuestionPanel }, { getQuestionState }] = await Promise.all([
+    loadPool(slug),
+    import('#/web/question'),
+    import('#/course/grading/question-state'),
+  ]);
+  const question = pool?.candidates.find((candidate) => candidate.question.id === questionId)?.question;
+  if (!pool || !question) return null;
+  const lesson = { slug, scenario: pool.scenario, module: await loadProtocol(pool.scenario.protocol) };
+  const grade = ({ responses }: SavedResponses) =>
+    getQuestionState(question, responses).isFirstAttemptCorrect;
+  return { QuestionPanel, question, lesson, grade };
+}
 
-export function SessionView({ session, onChange }: SessionProps) {
-  const { mode, seed, items, warning, answers, index } = session;
-  const item = items[index];
-  if (!item) return <Results session={session} onChange={onChange} />;
+function StepPanel({ mode, session: { steps, index }, onChange }: SessionViewProps) {
+  const { path } = useRouteContext();
+  const step = steps[index] as Step;
+  const { slug, questionId } = step;
+  const [loaded, setLoaded] = useState<Awaited<ReturnType<typeof loadStep>>>();
+  useEffect(() => {
+    loadStep(slug, questionId).then(setLoaded, () => setLoaded(null));
+  }, [slug, questionId]);
+  if (loaded === undefined) return null;
+  if (loaded === null)
+    return (
+      <p role="alert">This question didn’t load. Check your connection and reload the page, or skip it.</p>
+    );
 
-  const submit = (selectedIds: readonly string[], confidence: Confidence): void => {
-    const isCorrect = gradeChoices(item.question, selectedIds);
-    getProgressStore().addPracticeAnswer(item.key, { mode, isCorrect, confidence });
-    onChange({ ...session, answers: [...answers, { selectedIds, isCorrect, confidence }] });
+  const save = (saved: SavedResponses): void => {
+    const isCorrect = loaded.grade(saved);
+    let { result } = step;
+    if (result === null && isCorrect !== null) {
+      const answer = { mode, questionId, isCorrect, hints: saved.hints };
+      getProgressStore().addPracticeAnswer(getCardKey(step), answer);
+      result = getResult(answer);
+    }
+    onChange({ steps: steps.with(index, { ...step, saved, result }), index });
   };
 
   return (
-    <>
-      {warning && index === 0 && (
-        <Notice tone="warning" title="Some questions are left out" live="polite">
-          <p>{warning}</p>
-        </Notice>
-      )}
-      <div className={styles.position}>
-        <h2 tabIndex={-1}>
-          <b>{`Question ${index + 1} of ${items.length}`}</b>
-          {` · ${item.lesson.term}`}
-        </h2>
-        <Button
-          variant="quiet"
-          onClick={() => onChange(answers.length > 0 ? { ...session, index: items.length } : null)}
-        >
-          Stop here
+    <loaded.QuestionPanel
+      question={loaded.question}
+      lesson={loaded.lesson}
+      saved={step.saved}
+      onChange={save}
+      sectionUrl={hrefTo(path, getSectionPath(slug, step.section))}
+      renderTitle={(title) => <h2>{title}</h2>}
+      next={
+        <Button variant="primary" onClick={() => onChange({ steps, index: index + 1 })}>
+          {index + 1 < steps.length ? 'Next question' : 'See your results'}
         </Button>
-      </div>
-      <div className={styles.steps} aria-hidden="true">
-        {items.map(({ key }, i) => (
-          <span key={key} data-answered={i < answers.length} />
-        ))}
-      </div>
-      <PracticeCard
-        key={item.key}
-        question={item.question}
-        setting={item.setting}
-        shuffleScope={`${item.lesson.slug}/${seed}`}
-        submittedIds={answers[index]?.selectedIds}
-        onSubmit={submit}
-      >
-        <p>
-          Explained in:{' '}
-          <Link className={styles.link} to={getSectionPath(item)}>
-            {item.question.section}
-          </Link>
-        </p>
-        <ButtonRow>
-          <Button variant="primary" onClick={() => onChange({ ...session, index: index + 1 })}>
-            {index + 1 < items.length ? 'Next question' : 'See your results'}
-          </Button>
-        </ButtonRow>
-      </PracticeCard>
-    </>
+      }
+    />
   );
 }
 
-function Results({ session: { mode, items, answers }, onChange }: SessionProps) {
-  const rightCount = answers.filter(({ isCorrect }) => isCorrect).length;
-  const toReread = items
-    .filter((_, i) => answers[i]?.isCorrect === false || answers[i]?.confidence === 'guessing')
-    .sort((a, b) => getPosition(a) - getPosition(b));
-  const sections = new Map(toReread.map((item) => [getSectionPath(item), item]));
+export function SessionView({ mode, session, onChange }: SessionViewProps) {
+  const { steps, index } = session;
+  const ref = useRef<HTMLDivElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each step starts at its heading.
+  useEffect(() => {
+    ref.current?.querySelector('h1')?.focus({ preventScroll: true });
+    ref.current?.scrollIntoView({ behavior: 'instant' });
+  }, [index]);
   return (
-    <section className={styles.panel}>
-      <h2 tabIndex={-1}>{`${rightCount} of ${answers.length} right`}</h2>
-      {sections.size === 0 ? (
-        <p>There is nothing to reread.</p>
-      ) : (
-        <>
-          <h3>What to reread</h3>
-          <p>These sections explain the questions that you missed or guessed.</p>
-          <ul className={styles.sections}>
-            {[...sections].map(([path, item]) => (
-              <li key={path}>
-                {`${item.lesson.term}: `}
-                <Link className={styles.link} to={path}>
-                  {item.question.section}
-                </Link>
-              </li>
-            ))}
-          </ul>
-        </>
-      )}
-      {mode === 'review' && rightCount < answers.length && (
-        <p>The questions that you missed come back tomorrow.</p>
-      )}
-      <Button variant="primary" onClick={() => onChange(null)}>
-        Back to Review
-      </Button>
-    </section>
+    <div ref={ref} className={styles.session}>
+      <div className={styles.bar}>
+        <h1 tabIndex={-1}>{`${TITLES[mode]}: ${index + 1} of ${steps.length}`}</h1>
+        <div className={styles.steps} aria-hidden="true">
+          {steps.map((step, i) => (
+            <span key={getCardKey(step)} data-result={step.result} data-current={i === index || undefined} />
+          ))}
+        </div>
+        <Button variant="quiet" onClick={() => onChange({ steps, index: index + 1 })}>
+          Skip
+        </Button>
+        <Button variant="quiet" onClick={() => onChange({ steps, index: steps.length })}>
+          Stop
+        </Button>
+      </div>
+      <StepPanel key={index} mode={mode} session={session} onChange={onChange} />
+    </div>
   );
 }

@@ -1,7 +1,6 @@
 /** Computes review dates with FSRS, a spaced repetition algorithm. Days are counted from 1970-01-01. */
 
 import { createEmptyCard, fsrs, type Grade, Rating } from 'ts-fsrs';
-import { getCurrentAttempts } from '#/web/pages/lesson/questions/grading';
 import {
   getFirstAnswers,
   getFirstAttemptResult,
@@ -9,9 +8,9 @@ import {
   type PracticeAnswer,
   type Progress,
 } from '#/web/progress';
-import type { PracticeItem } from './practice-item';
+import { type Card, getCardKey, getResult } from './practice-answers';
 
-export const MAX_REVIEWS_PER_DAY = 12;
+const MAX_REVIEWS_PER_DAY = 12;
 const DAY_MS = 86_400_000;
 /** A day starts at this local hour, so that an evening's work doesn't end at midnight. */
 const DAY_START_HOUR = 4;
@@ -30,12 +29,7 @@ export function toDay(ms: number): number {
   );
 }
 
-const quizGrades = { right: Rating.Good, hinted: Rating.Hard, wrong: Rating.Again } as const;
-
-function getGrade({ isCorrect, confidence }: PracticeAnswer): Grade {
-  if (!isCorrect) return Rating.Again;
-  return confidence === 'guessing' ? Rating.Hard : Rating.Good;
-}
+const grades = { right: Rating.Good, hinted: Rating.Hard, wrong: Rating.Again } as const;
 
 interface Schedule {
   readonly dueDay: number;
@@ -62,24 +56,20 @@ function getInterval(history: readonly { day: number; grade: Grade }[]): number 
   return card.scheduled_days;
 }
 
-/** Replays a question's first attempt in the quiz, dated to the day the lesson was finished, and its practice answers. */
-export function getSchedule(
-  { key, lesson, question }: PracticeItem,
-  progress: Progress,
-  nowMs: number,
-): Schedule {
-  const lessonProgress = getLessonProgress(progress, lesson.slug);
-  const attempts = [
-    getFirstAnswers(lessonProgress)[question.id] ?? [],
-    lessonProgress.answers[question.id] ?? [],
-  ].flat();
-  const quizResult = getFirstAttemptResult(getCurrentAttempts(question, attempts));
+/** Replays a card's first attempt in the quiz, dated to the day the lesson was finished, and its practice answers. */
+export function getSchedule(card: Card, progress: Progress, nowMs: number): Schedule {
+  const lessonProgress = getLessonProgress(progress, card.slug);
+  const first = getFirstAnswers(lessonProgress)[card.cardId];
+  const quizResult = getFirstAttemptResult(first ? [first] : []);
   // NaN if the lesson is unfinished.
   const finishedDay = Date.parse(lessonProgress.finishedOn ?? '') / DAY_MS;
-  const answers = progress.practice[key] ?? [];
-  const history = answers.map((answer) => ({ day: toDay(getTime(answer, nowMs)), grade: getGrade(answer) }));
+  const answers = progress.practice[getCardKey(card)] ?? [];
+  const history = answers.map((answer) => ({
+    day: toDay(getTime(answer, nowMs)),
+    grade: grades[getResult(answer)],
+  }));
   if (quizResult && Number.isFinite(finishedDay))
-    history.unshift({ day: finishedDay, grade: quizGrades[quizResult] });
+    history.unshift({ day: finishedDay, grade: grades[quizResult] });
   history.sort((a, b) => a.day - b.day);
 
   const latest = history.at(-1);

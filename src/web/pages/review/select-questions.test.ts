@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { ChoiceQuestion } from '#/course/grading/choices';
+import type { Question } from '#/course/schema/quiz';
 import { emptyLessonProgress, emptyProgress, type PracticeAnswer, type Progress } from '#/web/progress';
 import { getLessonProgress, restartLesson } from '#/web/progress/progress';
 import { clampTimestamps } from '#/web/progress/timestamps';
-import type { PracticeItem } from './practice-item';
+import { createPool } from './question-pool';
 import { getSchedule, toDay } from './review-schedule';
 import { selectReview, selectTest } from './select-questions';
 
@@ -11,20 +11,26 @@ import { selectReview, selectTest } from './select-questions';
 const getTime = (days: number, hour = 12) => new Date(2026, 2, 9 + days, hour).getTime();
 const FINISHED_DAY = toDay(getTime(0));
 
-function createItem(id: string, slug = 'cap', kind = 'transfer'): PracticeItem {
-  const options = [
-    { id: 'yes', isCorrect: true },
-    { id: 'no', isCorrect: false },
-  ];
-  const question = { kind, id, options } as ChoiceQuestion;
-  return { key: `${slug}/${id}`, lesson: { slug, number: 1, term: slug }, setting: '', question };
-}
+const card = { slug: 'cap', cardId: 'q' };
+
+/** The question `run` is a prediction with a twin. */
+const createQuestion = (id: string) =>
+  ({
+    id,
+    kind: id === 'run' ? 'predict' : 'transfer',
+    options: [],
+    hints: [],
+    twin: {},
+  }) as unknown as Question;
+
+const createPools = (quiz: string[], reserve: string[] = []) => [
+  createPool('cap', { quiz: quiz.map(createQuestion), reserve: reserve.map(createQuestion) }),
+];
 
 const answerOn = (days: number, overrides: Partial<PracticeAnswer> = {}): PracticeAnswer => ({
   answeredAtMs: getTime(days),
   mode: 'review',
   isCorrect: true,
-  confidence: 'certain',
   ...overrides,
 });
 
@@ -49,19 +55,20 @@ function createProgress(
 
 describe('getSchedule', () => {
   const getDue = (isRightInQuiz: boolean, ...answers: PracticeAnswer[]) =>
-    getSchedule(createItem('q'), createProgress({ q: isRightInQuiz }, { 'cap/q': answers }), getTime(400))
-      .dueDay - FINISHED_DAY;
+    getSchedule(card, createProgress({ q: isRightInQuiz }, { 'cap/q': answers }), getTime(400)).dueDay -
+    FINISHED_DAY;
 
   it('repeats a miss in the quiz the next day, and a right answer later', () => {
     expect(getDue(false)).toBe(1);
     expect(getDue(true)).toBeGreaterThan(1);
   });
 
-  it('lengthens the interval with each right answer, and less after a guess', () => {
+  it('lengthens the interval with each right answer, and less after a hint or a guess', () => {
     const first = getDue(true);
     const second = getDue(true, answerOn(first));
     expect(second - first).toBeGreaterThan(first);
     expect(getDue(true, answerOn(first), answerOn(second)) - second).toBeGreaterThan(second - first);
+    expect(getDue(true, answerOn(first, { hints: 1 }))).toBeLessThan(second);
     expect(getDue(true, answerOn(first, { confidence: 'guessing' }))).toBeLessThan(second);
   });
 
@@ -82,14 +89,14 @@ describe('getSchedule', () => {
       { q: true },
       { 'cap/q': [answerOn(5, { answeredAtMs, isCorrect: false })] },
     );
-    expect(getSchedule(createItem('q'), progress, answeredAtMs + 7 * 60_000).isDue).toBe(false);
-    expect(getSchedule(createItem('q'), progress, getTime(6, 13)).isDue).toBe(true);
+    expect(getSchedule(card, progress, answeredAtMs + 7 * 60_000).isDue).toBe(false);
+    expect(getSchedule(card, progress, getTime(6, 13)).isDue).toBe(true);
   });
 
   it('recovers from a clock that was years slow', () => {
     const progress = createProgress({ q: true }, { 'cap/q': [answerOn(6)] });
     const [before, after] = [progress, clampTimestamps(progress, getTime(-9_000))].map((copy) =>
-      getSchedule(createItem('q'), copy, getTime(7)),
+      getSchedule(card, copy, getTime(7)),
     );
     expect(after).toEqual(before);
   });
@@ -97,9 +104,7 @@ describe('getSchedule', () => {
   it('keeps its dates when the lesson is started again', () => {
     const progress = createProgress({ q: true });
     const restarted = { ...progress, lessons: { cap: restartLesson(getLessonProgress(progress, 'cap')) } };
-    expect(getSchedule(createItem('q'), restarted, getTime(1))).toEqual(
-      getSchedule(createItem('q'), progress, getTime(1)),
-    );
+    expect(getSchedule(card, restarted, getTime(1))).toEqual(getSchedule(card, progress, getTime(1)));
   });
 
   it('accepts a test taken before the lesson was finished', () => {
@@ -108,7 +113,7 @@ describe('getSchedule', () => {
 
   it.each([null, '2026-99-99'])('is due at once if the completion date is %s', (finishedOn) => {
     const progress = createProgress({ q: false }, {}, finishedOn);
-    expect(getSchedule(createItem('q'), progress, getTime(0))).toEqual({
+    expect(getSchedule(card, progress, getTime(0))).toEqual({
       dueDay: 0,
       isDue: true,
       isMissed: true,
@@ -117,56 +122,76 @@ describe('getSchedule', () => {
 });
 
 describe('selectReview', () => {
+  const getIds = (
+    pools: ReturnType<typeof createPools>,
+    progress: Progress,
+    days = 100,
+    core: string[] = [],
+  ) => selectReview(pools, progress, getTime(days), core).questions.map(({ questionId }) => questionId);
+
   it('offers only due questions: missed ones first, then the most overdue', () => {
-    const items = ['known', 'right', 'new', 'missed'].map((id) => createItem(id));
+    const pools = createPools(['known', 'right', 'new', 'missed']);
     const progress = createProgress(
       { known: true, right: true, missed: true },
-      {
-        'cap/known': [answerOn(9)],
-        'cap/missed': [answerOn(9, { isCorrect: false })],
-        'cap/gone': [answerOn(1)],
-      },
+      { 'cap/known': [answerOn(9)], 'cap/missed': [answerOn(9, { isCorrect: false })] },
     );
-    const getIds = (days: number) =>
-      selectReview(items, progress, getTime(days)).map(({ question }) => question.id);
-    expect(getIds(0)).toEqual([]);
-    expect(getIds(10)).toEqual(['missed', 'new', 'right']);
+    expect(getIds(pools, progress, 0)).toEqual([]);
+    expect(getIds(pools, progress, 10)).toEqual(['missed', 'new', 'right']);
   });
 
   it('offers twelve questions a day, counting earlier reviews but not tests', () => {
-    const items = Array.from({ length: 20 }, (_, i) => createItem(`q${i}`));
+    const pools = createPools(Array.from({ length: 20 }, (_, i) => `q${i}`));
     const progress = createProgress(
       {},
-      { 'cap/q0': [answerOn(5)], 'cap/q1': [answerOn(5, { mode: 'test' })] },
+      { 'cap/q0': [answerOn(5)], 'cap/q1': [answerOn(5, { mode: 'final-test' })] },
     );
-    expect(selectReview(items, progress, getTime(5))).toHaveLength(11);
-    expect(selectReview(items, progress, getTime(6))).toHaveLength(12);
+    expect(getIds(pools, progress, 5)).toHaveLength(11);
+    expect(getIds(pools, progress, 6)).toHaveLength(12);
+  });
+
+  it('prefers an unseen twin, then an unseen question, then what was seen longest ago', () => {
+    const answers = [answerOn(1, { questionId: 'run-twin' }), answerOn(2, { questionId: 'spare' })];
+    const asked = [0, 1, 2].flatMap((count) =>
+      getIds(
+        createPools(['run'], ['spare']),
+        createProgress({ run: true }, { 'cap/run': answers.slice(0, count) }),
+      ),
+    );
+    expect(asked).toEqual(['run-twin', 'spare', 'run']);
+  });
+
+  it('stays with a missed question', () => {
+    const pools = createPools(['q'], ['spare', 'other']);
+    const miss = answerOn(3, { questionId: 'spare', isCorrect: false });
+    expect(getIds(pools, createProgress({ q: false }))).toEqual(['q']);
+    expect(getIds(pools, createProgress({ q: true }, { 'cap/q': [miss] }))).toEqual(['spare']);
+  });
+
+  it('leaves an unseen question of a core lesson for the final test', () => {
+    expect(getIds(createPools(['q'], ['spare']), createProgress({ q: true }), 100, ['cap'])).toEqual(['q']);
+  });
+
+  it.each([
+    ['renamed', createPools(['run', 'renamed'])],
+    ['removed', createPools(['run'])],
+    ['moved to the reserve', createPools(['run'], ['q'])],
+  ])('keeps the due counts if a question is %s', (_, pools) => {
+    const progress = createProgress({ run: false, q: true }, { 'cap/q': [answerOn(3)] });
+    for (const version of [createPools(['run', 'q']), pools])
+      expect([0, 5, 100].map((days) => new Set(getIds(version, progress, days)).size)).toEqual([0, 1, 2]);
   });
 });
 
 describe('selectTest', () => {
-  const items = ['a', 'b', 'c', 'd', 'e'].flatMap((slug) => [
-    createItem('replay', slug, 'predict'),
-    ...['x', 'y', 'z'].map((id) => createItem(id, slug)),
-  ]);
+  const getIds = (progress: Progress) =>
+    selectTest(createPools(['run', 'q'], ['spare']), progress).map(({ questionId }) => questionId);
 
-  it('spreads ten different questions over the lessons, and prefers transfer questions', () => {
-    const selected = selectTest(items, 'seed');
-    expect(new Set(selected).size).toBe(10);
-    expect(
-      selected
-        .map(({ lesson }) => lesson.slug)
-        .sort()
-        .join(''),
-    ).toBe('aabbccddee');
-    expect(selected.every(({ question }) => question.kind === 'transfer')).toBe(true);
+  it('asks from the reserve, and then a twin', () => {
+    expect(getIds(createProgress({ run: true }))).toEqual(['spare']);
+    expect(getIds(createProgress({ run: true }, { 'cap/spare': [answerOn(1)] }))).toEqual(['run-twin']);
   });
 
-  it('varies with the seed', () => {
-    expect(selectTest(items, 'one')).not.toEqual(selectTest(items, 'two'));
-  });
-
-  it('asks everything if there are fewer than ten questions', () => {
-    expect(selectTest(items.slice(0, 4), 'seed')).toHaveLength(4);
+  it('avoids what the lesson has asked, including the twin after a miss', () => {
+    expect(getIds(createProgress({ run: false, spare: true }))).toEqual(['q']);
   });
 });

@@ -1,42 +1,126 @@
-/** Chooses the questions of a test or a review. */
+/** Chooses the questions of the final test and of a review. */
 
+import { getFirstAnswers, getLessonProgress, type Progress } from '#/web/progress';
 import { shuffle } from '#/web/question/shuffle';
-import type { Progress } from '#/web/progress';
-import type { PracticeItem } from './practice-item';
+import { type Card, getCardKey, listPracticeAnswers, listTestAnswers } from './practice-answers';
+import { type Candidate, getLastSeenMs, NEVER_SEEN, type QuestionPool } from './question-pool';
 import { countReviewsLeft, getSchedule, toDay } from './review-schedule';
 
-export const TEST_LENGTH = 10;
-
-/**
- * Returns up to `TEST_LENGTH` questions in random order, spread evenly over their lessons. Prefers transfer
- * questions, because they depend least on a lesson's story.
- */
-export function selectTest(items: readonly PracticeItem[], seed: string): PracticeItem[] {
-  const isTransfer = ({ question }: PracticeItem) => Number(question.kind === 'transfer');
-  const counts = new Map<string, number>();
-  const selected = shuffle(items, ({ key }) => key, seed)
-    .sort((a, b) => isTransfer(b) - isTransfer(a))
-    .map((item) => {
-      const round = counts.get(item.lesson.slug) ?? 0;
-      counts.set(item.lesson.slug, round + 1);
-      return { item, round };
-    })
-    .sort((a, b) => a.round - b.round)
-    .slice(0, TEST_LENGTH)
-    .map(({ item }) => item);
-  return shuffle(selected, ({ key }) => `order/${key}`, seed);
+/** A question to ask, and the card that its answer counts for. */
+export interface SelectedQuestion extends Card {
+  readonly questionId: string;
+  /** The heading of the section that explains it. */
+  readonly section: string;
 }
 
-/** Returns the questions that are due at `nowMs`, up to the daily limit: missed ones first, then the most overdue. */
+/** The kinds of question that start a card, including a retired one. A skill takes too long for a daily review. */
+const REVIEWED_KINDS: ReadonlySet<string> = new Set(['predict', 'transfer', 'possibilities', 'diagnose']);
+
+const select = ({ slug, cardId }: Card, { question }: Candidate): SelectedQuestion => ({
+  slug,
+  cardId,
+  questionId: question.id,
+  section: question.section,
+});
+
+/** Returns the unseen questions first, in the pool's order, then those that were seen longest ago. */
+const sortByLastSeen = ({ slug, candidates }: QuestionPool, progress: Progress): Candidate[] =>
+  candidates.toSorted((a, b) => getLastSeenMs(slug, a, progress) - getLastSeenMs(slug, b, progress));
+
+/** Returns one question for each lesson. It repeats a question only if the learner has seen them all. */
+export const selectTest = (pools: readonly QuestionPool[], progress: Progress): SelectedQuestion[] =>
+  pools.flatMap((pool) => {
+    const [candidate] = sortByLastSeen(pool, progress);
+    return candidate ? select({ slug: pool.slug, cardId: candidate.originalId }, candidate) : [];
+  });
+
+/**
+ * Returns a card id for each question that was ever answered. Unanswered questions only fill up to the length of
+ * the quiz, so renaming a question neither resets its schedule nor adds a card.
+ */
+function listCardIds({ slug, candidates }: QuestionPool, progress: Progress): string[] {
+  const answeredIds = Object.entries(getFirstAnswers(getLessonProgress(progress, slug)))
+    .filter(([id, { answer }]) => {
+      const kind = candidates.find(({ question }) => question.id === id)?.question.kind ?? answer.kind;
+      return kind === 'responses' || REVIEWED_KINDS.has(kind);
+    })
+    .map(([id]) => id);
+  const ids = new Set([...answeredIds, ...listPracticeAnswers(progress, slug).map(({ cardId }) => cardId)]);
+  const quiz = candidates.filter(
+    ({ source, question }) => source === 'quiz' && REVIEWED_KINDS.has(question.kind),
+  );
+  for (const { question } of quiz) if (ids.size < quiz.length) ids.add(question.id);
+  return [...ids];
+}
+
+interface ScheduledCard extends Card {
+  readonly pool: QuestionPool;
+  readonly isMissed: boolean;
+}
+
+/** Returns the questions that could be asked for a card, best first. */
+function rankCandidates(
+  { slug, cardId, pool, isMissed }: ScheduledCard,
+  progress: Progress,
+  isCore: boolean,
+): Candidate[] {
+  const sorted = sortByLastSeen(pool, progress);
+  const cardIds = listCardIds(pool, progress);
+  const keptForTest = isCore && listTestAnswers(progress, slug).length === 0 ? sorted[0] : undefined;
+  // After a miss, stay with the question that was missed, even if it stood in for the card's own.
+  const lastId = listPracticeAnswers(progress, slug).findLast(
+    (answer) => answer.cardId === cardId,
+  )?.questionId;
+  const ownId = (isMissed && sorted.find(({ question }) => question.id === lastId)?.originalId) || cardId;
+
+  function getRank(candidate: Candidate): number {
+    const isUnseen = getLastSeenMs(slug, candidate, progress) === NEVER_SEEN;
+    if (isUnseen && candidate === keptForTest) return 5;
+    if (candidate.originalId === ownId) return isUnseen ? 0 : 2;
+    if (cardIds.includes(candidate.originalId) || !REVIEWED_KINDS.has(candidate.question.kind)) return 4;
+    return isUnseen && !isMissed ? 1 : 3;
+  }
+  return sorted.toSorted((a, b) => getRank(a) - getRank(b));
+}
+
+export interface Review {
+  /** Those that are due, up to the daily limit: missed ones first, then the most overdue. */
+  readonly questions: readonly SelectedQuestion[];
+  /** Days until the next review: 0 if that is today, and Infinity without any card. */
+  readonly waitDays: number;
+}
+
+/**
+ * Chooses a different question for each card that is due at `nowMs`, and prefers unseen ones.
+ * @param coreSlugs The lessons that keep one unseen question for the final test.
+ */
 export function selectReview(
-  items: readonly PracticeItem[],
+  pools: readonly QuestionPool[],
   progress: Progress,
   nowMs: number,
-): PracticeItem[] {
-  return shuffle(items, ({ key }) => key, String(toDay(nowMs)))
-    .map((item) => ({ item, ...getSchedule(item, progress, nowMs) }))
+  coreSlugs: readonly string[],
+): Review {
+  const today = toDay(nowMs);
+  const cards = pools.flatMap((pool) =>
+    listCardIds(pool, progress).map((cardId) => {
+      const card = { slug: pool.slug, cardId, pool };
+      return { ...card, ...getSchedule(card, progress, nowMs) };
+    }),
+  );
+  const limit = countReviewsLeft(progress, nowMs);
+  const used = new Set<Candidate>();
+  const questions = shuffle(cards, getCardKey, String(today))
     .filter(({ isDue }) => isDue)
     .sort((a, b) => Number(b.isMissed) - Number(a.isMissed) || a.dueDay - b.dueDay)
-    .slice(0, countReviewsLeft(progress, nowMs))
-    .map(({ item }) => item);
+    .slice(0, limit)
+    .flatMap((card) => {
+      const candidate = rankCandidates(card, progress, coreSlugs.includes(card.slug)).find(
+        (other) => !used.has(other),
+      );
+      if (!candidate) return [];
+      used.add(candidate);
+      return select(card, candidate);
+    });
+  const nextDay = Math.min(...cards.map(({ dueDay }) => dueDay));
+  return { questions, waitDays: Math.max(nextDay - today, limit === 0 ? 1 : 0) };
 }

@@ -1,0 +1,35 @@
+/** Reads the answers that were given outside lessons. It needs no lesson's data. */
+
+import type { PracticeAnswer, Progress } from '#/web/progress';
+import type { FirstAttemptResult } from '#/web/progress/answer';
+
+/** What has a review schedule. It is named after the question that started it, which may no longer exist. */
+export interface Card {
+  readonly slug: string;
+  readonly cardId: string;
+}
+
+export const getCardKey = ({ slug, cardId }: Card): string => `${slug}/${cardId}`;
+
+/** Returns the answers about a lesson, oldest first, each with its card and the question that was asked. */
+export const listPracticeAnswers = ({ practice }: Progress, slug: string) =>
+  Object.entries(practice)
+    .filter(([key]) => key.startsWith(`${slug}/`))
+    .flatMap(([key, answers]) => {
+      const cardId = key.slice(slug.length + 1);
+      return answers.map((answer) => ({ ...answer, cardId, questionId: answer.questionId ?? cardId }));
+    })
+    .sort((a, b) => a.answeredAtMs - b.answeredAtMs);
+
+export const listTestAnswers = (progress: Progress, slug: string) =>
+  listPracticeAnswers(progress, slug).filter(({ mode }) => mode === 'final-test');
+
+/** An admitted guess, from an earlier release, counts like a hint. */
+export function getResult({
+  isCorrect,
+  hints = 0,
+  confidence,
+}: Omit<PracticeAnswer, 'answeredAtMs'>): FirstAttemptResult {
+  if (!isCorrect) return 'wrong';
+  return hints > 0 || confidence === 'guessing' ? 'hinted' : 'right';
+}

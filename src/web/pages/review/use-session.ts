@@ -1,0 +1,50 @@
+/** A sitting of the final test or of a review. It survives Back and reload. Its first attempts go to the progress. */
+
+import { useLayoutEffect, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { getHeadingId } from '#/course/heading-id';
+import type { FirstAttemptResult } from '#/web/progress/answer';
+import type { SavedResponses } from '#/web/question';
+import { useEntrySnapshot } from '#/web/ui';
+import type { SelectedQuestion } from './select-questions';
+
+export interface Step extends SelectedQuestion {
+  readonly saved: SavedResponses;
+  readonly result: FirstAttemptResult | null;
+}
+
+export interface Session {
+  readonly steps: readonly Step[];
+  /** The current step, or `steps.length` once the session is over. */
+  readonly index: number;
+}
+
+const NO_SESSION: Session = { steps: [], index: 0 };
+
+export const getSectionPath = (slug: string, section: string): string =>
+  `/learn/${slug}/#${getHeadingId(section)}`;
+
+export function useSession() {
+  const [session, setSession] = useState(NO_SESSION);
+  const restored = useEntrySnapshot(() => session);
+  useLayoutEffect(() => {
+    // A snapshot from an earlier release has no steps.
+    if (restored?.steps) setSession(restored);
+  }, [restored]);
+
+  return {
+    session,
+    isActive: session.index < session.steps.length,
+    start(questions: readonly SelectedQuestion[]): void {
+      const saved = { responses: [], hints: 0 };
+      setSession({ steps: questions.map((question) => ({ ...question, saved, result: null })), index: 0 });
+    },
+    change(next: Session): void {
+      flushSync(() => setSession(next));
+      if (next.index < next.steps.length) return;
+      // The results replace the whole page.
+      document.querySelector('h1')?.focus({ preventScroll: true });
+      scrollTo({ top: 0, behavior: 'instant' });
+    },
+  };
+}
