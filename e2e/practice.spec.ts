@@ -1,4 +1,4 @@
-// Spaced review on the Review page. `axe.spec.ts` and `offline.spec.ts` start a test.
+// Spaced review, and the final test of the core course.
 
 import { button, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
@@ -17,23 +17,37 @@ test('a review starts with the missed question, links to its section, and rememb
   for (const path of ['', 'course/']) {
     await page.goto(path);
     await waitForPage(page);
-    await expect(page.getByText('4 questions to review')).toBeVisible();
+    await expect(page.getByText('3 questions to review')).toBeVisible();
   }
   await page.getByRole('link', { name: 'Review', exact: true }).last().click();
   await button(page, 'Start today’s review').click();
-  await expect(page.getByRole('heading', { name: /^Question 1 of 4/ })).toBeFocused();
-  await expect(page.getByRole('article')).toContainText('A browser asks a payment service');
-  await page.getByRole('radio', { name: 'Once' }).check();
-  await button(page, 'Certain').click();
-  await expect(page.getByRole('heading', { name: 'Not quite.' })).toBeFocused();
-  await button(page, 'Stop here').click();
+  await expect(page.getByRole('heading', { name: 'Review: 1 of 3' })).toBeFocused();
+  await expect(page.getByRole('heading', { name: 'A retry after a lost reply' })).toBeVisible();
+  await button(page, 'Not at all').click();
+  await button(page, 'Stop').click();
 
   await page.reload();
   await expect(page.getByRole('heading', { name: '0 of 1 right' })).toBeVisible();
   await page.getByRole('link', { name: 'A retry can charge the card twice' }).click();
   await expect(page.getByRole('heading', { name: 'A retry can charge the card twice' })).toBeInViewport();
   await page.goBack();
-  await button(page, 'Back to Review').click();
-  await button(page, 'Start today’s review').click();
-  await expect(page.getByRole('heading', { name: /^Question 1 of 3/ })).toBeVisible();
+  await expect(page.getByRole('heading', { name: '2 questions to review' })).toBeVisible();
+});
+
+test('the final test fits a phone, survives a reload, and names the section to reread', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('course/summary/');
+  await waitForPage(page);
+  await button(page, 'Start the test').click();
+  await expect(page.locator('[data-part=panel]')).toBeInViewport({ ratio: 1 });
+  await button(page, 'Not at all').click();
+  await page.reload();
+  await expect(page.locator('[data-part=feedback]')).toContainText('Not quite.');
+  await button(page, 'Stop').click();
+  await expect(page.getByRole('heading', { name: 'Your results so far' })).toBeFocused();
+  await expect(page.getByRole('region', { name: 'Worth another look' })).toContainText(
+    'A retry can charge the card twice',
+  );
+  await button(page, 'Continue the test').click();
+  await expect(page.getByRole('heading', { name: 'Test: 1 of 15' })).toBeVisible();
 });
