@@ -50,7 +50,7 @@ export function describeResults(results: readonly CoreResult[]): {
   if (tested === 0)
     return {
       title: isFinished ? 'One step left: the final test' : 'The final test',
-      text: `${total} new questions, one for each core lesson, show what you can now do. Your first answer counts, if you use no hint. You can stop and continue later.`,
+      text: `${total} new questions, one for each core lesson, show what you can now do. Try to get each right the first time, without a hint. You can stop and continue later.`,
       action: 'Start the test',
     };
   const retakes = passed.filter(({ test }) => test?.isRetake).length;

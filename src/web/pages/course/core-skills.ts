@@ -1,7 +1,7 @@
 /** What each core lesson enables a learner to do, by slug. Each line completes "You can now…". */
 export const coreSkills: Readonly<Record<string, string>> = {
   neither: 'Handle a timeout without assuming that the request failed',
-  'network-is-reliable': 'Make a message take effect once, on a network that loses some',
+  'network-is-reliable': 'Resend a lost message without repeating its effect',
   'latency-is-zero': 'Find the round trips that make a page slow',
   failover: 'Tell which confirmed writes a failover can lose',
   cap: 'Decide what a replica should refuse during a partition',

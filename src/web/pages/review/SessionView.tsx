@@ -5,7 +5,7 @@ import { loadProtocol } from '#/protocols/load-protocol';
 import { getProgressStore } from '#/web/progress';
 import type { SavedResponses } from '#/web/question';
 import { hrefTo, useRouteContext } from '#/web/router';
-import { Button } from '#/web/ui';
+import { Button, CloseIcon, IconButton } from '#/web/ui';
 import { loadPool } from './load-pools';
 import { getCardKey, getResult } from './practice-answers';
 import styles from './SessionView.module.css';
@@ -88,7 +88,8 @@ export function SessionView({ mode, session, onChange }: SessionViewProps) {
   return (
     <div ref={ref} className={styles.session}>
       <div className={styles.bar}>
-        <h1 tabIndex={-1}>{`${TITLES[mode]}: ${index + 1} of ${steps.length}`}</h1>
+        <IconButton label="Stop" icon={<CloseIcon />} onClick={() => onChange({ steps, index: steps.length })} />
+<h1 tabIndex={-1}>{`${TITLES[mode]}: ${index + 1} of ${steps.length}`}</h1>
         <div className={styles.steps} aria-hidden="true">
           {steps.map((step, i) => (
             <span key={getCardKey(step)} data-result={step.result} data-current={i === index || undefined} />
@@ -97,10 +98,7 @@ export function SessionView({ mode, session, onChange }: SessionViewProps) {
         <Button variant="quiet" onClick={() => onChange({ steps, index: index + 1 })}>
           Skip
         </Button>
-        <Button variant="quiet" onClick={() => onChange({ steps, index: steps.length })}>
-          Stop
-        </Button>
-      </div>
+        </div>
       <StepPanel key={index} mode={mode} session={session} onChange={onChange} />
     </div>
   );

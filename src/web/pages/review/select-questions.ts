@@ -23,9 +23,13 @@ const select = ({ slug, cardId }: Card, { question }: Candidate): SelectedQuesti
   section: question.section,
 });
 
+/** Sorts by a number that is computed once for each candidate. */
+const sortBy = (candidates: readonly Candidate[], getValue: (candidate: Candidate) => number): Candidate[] =>
+  candidates.map((candidate) => ({ candidate, value: getValue(candidate) })).sort((a, b) => a.value - b.value).map(({ candidate }) => candidate);
+
 /** Returns the unseen questions first, in the pool's order, then those that were seen longest ago. */
 const sortByLastSeen = ({ slug, candidates }: QuestionPool, progress: Progress): Candidate[] =>
-  candidates.toSorted((a, b) => getLastSeenMs(slug, a, progress) - getLastSeenMs(slug, b, progress));
+  sortBy(candidates, (candidate) => getLastSeenMs(slug, candidate, progress));
 
 /** Returns one question for each lesson. It repeats a question only if the learner has seen them all. */
 export const selectTest = (pools: readonly QuestionPool[], progress: Progress): SelectedQuestion[] =>
@@ -80,7 +84,7 @@ function rankCandidates(
     if (cardIds.includes(candidate.originalId) || !REVIEWED_KINDS.has(candidate.question.kind)) return 4;
     return isUnseen && !isMissed ? 1 : 3;
   }
-  return sorted.toSorted((a, b) => getRank(a) - getRank(b));
+  return sortBy(sorted, getRank);
 }
 
 export interface Review {
