@@ -58,8 +58,8 @@ export function clampTimestamps(progress: Progress, nowMs: number): Progress {
         nowMs,
         (answer) => answer.answeredAtMs,
         (answer, answeredAtMs) => {
-          const { mode, isCorrect, confidence } = answer;
-          return { answeredAtMs, originalAtMs: getAnswerId(answer), mode, isCorrect, confidence };
+          const { answeredAtMs: _, ...rest } = answer;
+          return { answeredAtMs, originalAtMs: getAnswerId(answer), ...rest };
         },
       ),
     ),

@@ -88,8 +88,12 @@ export function SessionView({ mode, session, onChange }: SessionViewProps) {
   return (
     <div ref={ref} className={styles.session}>
       <div className={styles.bar}>
-        <IconButton label="Stop" icon={<CloseIcon />} onClick={() => onChange({ steps, index: steps.length })} />
-<h1 tabIndex={-1}>{`${TITLES[mode]}: ${index + 1} of ${steps.length}`}</h1>
+        <IconButton
+          label="Stop"
+          icon={<CloseIcon />}
+          onClick={() => onChange({ steps, index: steps.length })}
+        />
+        <h1 tabIndex={-1}>{`${TITLES[mode]}: ${index + 1} of ${steps.length}`}</h1>
         <div className={styles.steps} aria-hidden="true">
           {steps.map((step, i) => (
             <span key={getCardKey(step)} data-result={step.result} data-current={i === index || undefined} />
@@ -98,7 +102,7 @@ export function SessionView({ mode, session, onChange }: SessionViewProps) {
         <Button variant="quiet" onClick={() => onChange({ steps, index: index + 1 })}>
           Skip
         </Button>
-        </div>
+      </div>
       <StepPanel key={index} mode={mode} session={session} onChange={onChange} />
     </div>
   );

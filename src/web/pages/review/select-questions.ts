@@ -25,7 +25,10 @@ const select = ({ slug, cardId }: Card, { question }: Candidate): SelectedQuesti
 
 /** Sorts by a number that is computed once for each candidate. */
 const sortBy = (candidates: readonly Candidate[], getValue: (candidate: Candidate) => number): Candidate[] =>
-  candidates.map((candidate) => ({ candidate, value: getValue(candidate) })).sort((a, b) => a.value - b.value).map(({ candidate }) => candidate);
+  candidates
+    .map((candidate) => ({ candidate, value: getValue(candidate) }))
+    .sort((a, b) => a.value - b.value)
+    .map(({ candidate }) => candidate);
 
 /** Returns the unseen questions first, in the pool's order, then those that were seen longest ago. */
 const sortByLastSeen = ({ slug, candidates }: QuestionPool, progress: Progress): Candidate[] =>

@@ -6,6 +6,8 @@ interface ButtonAppearance {
   variant?: 'primary' | 'plain' | 'quiet' | undefined;
   /** Shown before the label. */
   icon?: ReactNode;
+  /** Large and round, for the main action of a page or a card. */
+  isLarge?: boolean;
 }
 
 export interface ButtonProps extends ButtonAppearance, ComponentProps<'button'> {
@@ -22,6 +24,7 @@ export interface ButtonProps extends ButtonAppearance, ComponentProps<'button'> 
 export function Button({
   variant = 'plain',
   icon,
+  isLarge,
   pressed,
   unavailable,
   className,
@@ -38,7 +41,7 @@ export function Button({
     <button
       {...rest}
       type={type}
-      className={cx(styles.button, styles[variant], className)}
+      className={cx(styles.button, styles[variant], isLarge && styles.large, className)}
       aria-pressed={pressed ?? rest['aria-pressed']}
       aria-disabled={unavailable || rest['aria-disabled']}
       onClick={handleClick}
@@ -53,8 +56,6 @@ export function Button({
 export type ButtonLinkProps = ButtonAppearance &
   ComponentProps<'a'> & {
     href: string;
-    /** Large and round, for the main action of a page or a card. */
-    isLarge?: boolean;
   };
 
 export function ButtonLink({
