@@ -1,4 +1,4 @@
-import { answer, ask, candidate, defineStory, exhibit, ms, option, run, step } from '#/course/author';
+import { answer, ask, defineStory, exhibit, ms, option, possibility, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** Any replica may approve a withdrawal, so both sides of the partition do. */
@@ -55,52 +55,90 @@ export const prediction = ask.predict('bet', 'A withdrawal while B is cut off', 
       'B never heard of Alice’s withdrawal, so its copy still said $100.',
     ),
     option('declined', '“Only $40 left”', run.returns('bob-withdraws', false))
-      .because(
-        'B can’t know that only $40 is left. The message about Alice’s withdrawal never reached it.',
-        'shared-now',
-      )
+      .because('B can’t know that only $40 is left. The message about Alice’s withdrawal never reached it.')
       .rightIf('there is no partition', variants.noPartition),
     option('silence', 'An error', run.endsWith('bob-withdraws', 'unknown'))
       .because(
         'B has no reason for an error: nothing tells it about the partition, and it may approve alone.',
       )
       .rightIf('a majority must approve', variants.byMajority),
+    option(
+      'nothing',
+      'No reply at all',
+      run.has({ type: 'completed', op: 'bob-withdraws', observation: 'timeout' }),
+    )
+      .because('B is cut off from the other replicas, but it is still running, and Bob can reach it.')
+      .rightIf('B has crashed', variants.bCrashed),
   ],
 });
 
 export const quiz = [
-  ask.placePartition('draw', 'A partition that stops Alice', variants.byMajorityNoPartition, {
+  ask.predict('balance', 'Asking for the balance', variants.readWithoutB, {
     question:
-      'A majority must approve. Split the network into two sides so that A refuses Alice’s withdrawal. No replica crashes.',
+      'Every read and withdrawal needs 2 of the 3 replicas. B is cut off from A and C. Alice has taken $60 of $100. Bob only asks B for the balance. What does he get?',
     section: 'A majority keeps one side working',
-    hints: [
-      'Alice must still reach A. Otherwise A can’t refuse anything.',
-      'A needs one more replica to agree.',
-      'Leave A and Alice on one side. Put B and C on the other.',
+    hints: ['Count the replicas on B’s side of the partition.'],
+    reason:
+      'With majorities, the larger side gives current answers. The smaller side can’t even answer a read.',
+    pauseBefore: { type: 'invoked', op: 'bob-reads' },
+    options: [
+      option('old', 'The old balance, $100', run.returns('bob-reads', 100))
+        .because(
+          'B may not answer from its copy alone. A read needs two replicas, so that at least one of them knows of every withdrawal.',
+        )
+        .rightIf('any replica may answer alone', variants.localReadWithoutB),
+      option('new', 'The new balance, $40', run.returns('bob-reads', 40))
+        .because(
+          'Only A and C know the new balance, and B can’t reach them. A replica can answer only on the side that has a majority.',
+        )
+        .rightIf('C is cut off instead of B', variants.readWithoutC),
+      option(
+        'error',
+        'An error',
+        run.has({ type: 'completed', op: 'bob-reads', observation: 'error' }),
+      ).because('B can’t reach a second replica, so it can’t know whether its copy is current.'),
     ],
-    maxSides: 2,
-    at: 15 * ms,
-    must: { 'A refuses Alice’s withdrawal': run.endsWith('alice-withdraws', 'failed') },
-    solution: [
-      ['alice', 'A'],
-      ['B', 'C', 'bob'],
-    ],
-    nearMisses: [
-      {
-        sides: [
-          ['alice', 'A', 'C'],
-          ['B', 'bob'],
-        ],
-        because: 'A and C are a majority, so Alice gets her money.',
-        misconception: 'partitions-are-clean',
-      },
-      {
-        sides: [['alice'], ['A', 'B', 'C', 'bob']],
-        because: 'Alice reaches no replica at all. She gets no answer, not even a refusal.',
-      },
-    ],
-    reason: 'A needs two of the three replicas. Alone, it can still talk to Alice, but only to refuse.',
+    twin: {
+      difference: 'C is cut off instead of B',
+      variant: variants.readWithoutC,
+      question:
+        'Every read and withdrawal needs 2 of the 3 replicas. C is cut off from A and B. Alice has taken $60 of $100. Bob asks B for the balance. What does he get?',
+      key: 'new',
+      because: 'A and B are a majority, so they go on without C. The partition stops only the smaller side.',
+    },
   }),
+  ask.possibilities('zone-requests', 'Five replicas in two zones', {
+    question:
+      'The link between the two zones fails. No replica crashes, and clients reach only their own zone.',
+    section: 'Choose for each kind of data',
+    hints: ['A majority of five is three. How many replicas can a client in each zone reach?'],
+    reason:
+      'A whole database isn’t simply consistent or available. You choose for each kind of data and each operation.',
+    exhibit: exhibit.config('store.yaml', [
+      'east: [db1, db2, db3]',
+      'west: [db4, db5]',
+      '# majority: of all replicas',
+      '# local: any replica in the same zone',
+      'stock:',
+      '  { read: majority, write: majority }',
+      'reviews:',
+      '  { read: local, write: majority }',
+    ]),
+    items: [
+      possibility('east-write', 'Can a client in the east write `stock`?').yes(
+        'The east has three of the five replicas. A majority doesn’t need the other zone.',
+      ),
+      possibility('west-write', 'Can a client in the west write `reviews`?').no(
+        'A write needs three replicas, and the west has two.',
+      ),
+      possibility('west-stale', 'Can a client in the west read out-of-date `reviews`?').yes(
+        'One local replica is enough for that read. It lacks the reviews that were written in the east since the link failed.',
+      ),
+    ],
+  }),
+];
+
+export const reserve = [
   ask.transfer('usernames', 'Unique usernames in two regions', {
     question: 'A colleague asks you to review this proposal. What is your main objection?',
     exhibit: exhibit.proposal('Proposal: sign-up in two regions', [
@@ -115,88 +153,18 @@ export const quiz = [
     reason:
       'During a partition, you can’t both accept every request and give only answers that a single copy would give. Either some sign-ups wait, or some names are taken back later.',
     options: [
-      answer('impossible', 'No design can keep both promises, so we must drop one.').right(
+      answer('impossible', 'We must weaken a promise, whichever database we use.').right(
         'A region that is cut off can’t know whether the other has just given the name away. It must refuse the sign-up, or risk a duplicate.',
       ),
-      answer('constraint', 'Each copy needs a unique index to keep both promises.').wrong(
+      answer('constraint', 'We must add a unique index to each region’s copy.').wrong(
         'A unique index checks only its own copy. Each region accepts the name once, and the conflict appears when the link is back.',
-        'cap-is-acid',
       ),
-      answer('third-region', 'We need a third region and a majority to keep both promises.').wrong(
-        'A majority keeps names unique, and two regions can go on. But the region that is cut off must refuse sign-ups.',
-        'more-replicas-are-better',
+      answer('third-region', 'We must add a third region, so that both promises hold.').wrong(
+        'With three regions, a majority can keep names unique, and two regions can go on. But the region that is cut off must refuse sign-ups.',
       ),
-      answer('merge', 'The earlier sign-up must win the merge to keep both promises.').wrong(
+      answer('merge', 'We must let the earlier sign-up win when the copies merge.').wrong(
         'A merge makes the copies agree in the end. But two people were told “This name is yours”, and one of those answers was wrong.',
       ),
     ],
-  }),
-  ask.transfer('two-zones', 'Five replicas in two zones', {
-    question:
-      'The link between the two zones fails. No replica crashes, and clients reach only their own zone. Which requests still get an answer?',
-    exhibit: exhibit.config('store.yaml', [
-      'replicas:',
-      '  east: [db1, db2, db3]',
-      '  west: [db4, db5]',
-      '# majority: of all replicas',
-      '# local: any replica in the client’s zone',
-      'tables:',
-      '  stock:',
-      '    read: majority',
-      '    write: majority',
-      '  reviews:',
-      '    read: local',
-      '    write: majority',
-    ]),
-    section: 'Choose for each kind of data',
-    hints: ['A majority of five is three. How many replicas can a client in each zone reach?'],
-    reason:
-      'A whole database isn’t simply consistent or available. You choose for each kind of data and each operation.',
-    isMultiple: true,
-    options: [
-      answer('east-stock-write', 'Writing `stock` in the east').right(
-        'The east has three of the five replicas. A majority doesn’t need the other zone.',
-      ),
-      answer('west-stock-read', 'Reading `stock` in the west').wrong(
-        'A read of `stock` needs three replicas, and the west has two. The store refuses rather than risk an old value.',
-      ),
-      answer('west-reviews-read', 'Reading `reviews` in the west').right(
-        'One local replica is enough. The answer may lack reviews that were written in the east since the link failed.',
-      ),
-      answer('west-reviews-write', 'Writing `reviews` in the west').wrong(
-        'Only reads of `reviews` are local. A write needs three replicas, and the west has two.',
-      ),
-    ],
-  }),
-  ask.diagnose('what-was-it', 'What Bob’s error can mean', variants.bobOnlyPartition, {
-    question:
-      'A majority must approve, and every withdrawal goes through A. Bob asked B for $60. B passed this on to A, heard nothing, and gave Bob an error. What may have happened?',
-    section: 'B must guess or refuse',
-    hints: [
-      'Look only at what Bob sees.',
-      'What could keep A’s answer from reaching B?',
-      'B heard nothing. Does that tell you whether A got the request, or what A decided?',
-    ],
-    node: 'bob',
-    candidates: [
-      candidate('cut', 'B was cut off from A and C.', variants.bobOnlyPartition).possible(
-        'B’s message to A was lost.',
-      ),
-      candidate('crashed', 'A had crashed.', variants.bobOnlyCrash).possible(
-        'Nobody was there to answer. To B, that looks the same.',
-      ),
-      candidate(
-        'one-way',
-        'The $60 was deducted, and only A’s reply was lost.',
-        variants.bobOnlyOneWayCut,
-      ).possible(
-        'A partition can block one direction only. A booked the withdrawal, and Bob got no money.',
-        'partitions-are-clean',
-      ),
-      candidate('no-money', 'Alice had taken out $60 before, and A said no.', variants.refusalLost).possible(
-        'A’s “no” can get lost like any other reply. Then B hears nothing, and Bob gets the same error.',
-      ),
-    ],
-    reason: 'A machine never sees a partition. It only sees that no answer comes.',
   }),
 ];

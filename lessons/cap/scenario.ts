@@ -1,4 +1,4 @@
-import { crash, cut, ms, type ScriptItem, type Variant } from '#/course/author';
+import { bothWays, crash, cut, ms, type ScriptItem, type Variant } from '#/course/author';
 import { partitionLinks, withdrawal } from '#/protocols/register/scenarios/cap';
 
 export { default } from '#/protocols/register/scenarios/cap';
@@ -10,8 +10,8 @@ const majority = { policy: 'majority', cut: 0 };
 /** The default: any replica may approve, and B is cut off for the whole run. */
 export const anyReplica: Variant = {};
 export const noPartition: Variant = { knobs: { cut: 0 } };
+export const bCrashed: Variant = { script: [{ at: FAULT_AT_US, command: crash('B') }] };
 export const byMajority: Variant = { knobs: { policy: 'majority' } };
-export const byMajorityNoPartition: Variant = { knobs: majority };
 
 const bobOnlyWorkload = [{ id: 'bob-withdraws', at: 120 * ms, node: 'bob', op: withdrawal }];
 
@@ -22,22 +22,6 @@ export const withPartition = (policy: string, hasAliceWithdrawn: boolean): Varia
   script: [cutLinks(partitionLinks)],
   ...(!hasAliceWithdrawn && { workload: bobOnlyWorkload }),
 });
-
-const withBobOnly = (...script: ScriptItem[]): Variant => ({
-  knobs: majority,
-  workload: bobOnlyWorkload,
-  script,
-});
-export const bobOnlyPartition = withBobOnly(cutLinks(partitionLinks));
-/** Messages from A and C to B are lost; messages from B arrive. */
-const cutLinksToB = cutLinks([
-  { from: 'A', to: 'B' },
-  { from: 'C', to: 'B' },
-]);
-export const bobOnlyOneWayCut = withBobOnly(cutLinksToB);
-/** A refuses Bob's withdrawal, because Alice's came first, but B never hears of it. */
-export const refusalLost: Variant = { knobs: majority, script: [cutLinksToB] };
-export const bobOnlyCrash = withBobOnly({ at: FAULT_AT_US, command: crash('A') });
 
 export const readBalance = { f: 'read' };
 /** Exhaustive exploration preserves the order of each client's calls and ignores their times. */
@@ -59,3 +43,16 @@ export const readReplica = (op: typeof readBalance): Variant => ({
     { at: 120 * ms, node: 'bob', op },
   ],
 });
+
+/** Bob reads the balance after Alice's withdrawal has ended. */
+const readDuringCut = (links: typeof partitionLinks): Variant => ({
+  knobs: majority,
+  script: [cutLinks(links)],
+  workload: [
+    { id: 'alice-withdraws', at: 10 * ms, node: 'alice', op: withdrawal },
+    { id: 'bob-reads', at: 300 * ms, node: 'bob', op: readBalance },
+  ],
+});
+export const readWithoutB = readDuringCut(partitionLinks);
+export const readWithoutC = readDuringCut(bothWays('C', 'A', 'B'));
+export const localReadWithoutB: Variant = { ...readWithoutB, knobs: { cut: 0 } };

@@ -1,4 +1,4 @@
-import { answer, ask, claim, defineStory, exhibit, option, run, step, tuneNearMiss } from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, option, possibility, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** In seconds. */
@@ -23,7 +23,7 @@ export const story = defineStory(variants.collapse, [
   step(
     'The database is fast again',
     { type: 'command', verb: 'set', nth: 2 },
-    { asks: 'When will users get answers again?' },
+    { asks: 'What state is the shop in after 10 s?' },
   ).caption('The database is fast again, and users still make only 50 calls per second.'),
   step(
     'Ten seconds later',
@@ -54,79 +54,70 @@ const expectDatabaseRequests = (expected: number) => [
 
 export const prediction = ask.predict('recovery', 'After ten slow seconds', variants.collapse, {
   question:
-    'Each service retries twice. After ten slow seconds, the database can handle 83 requests per second again, and users make 50 calls. When do they get answers again?',
+    'Each service retries twice. After ten slow seconds, the database can handle 83 requests per second again, and users make 50 calls. What state is the shop in ten seconds later?',
   section: 'The outage outlasts its cause',
-  isScale: true,
   hints: [
     'At 16 s, the database’s queue is full. Does a new request get through it within 400 ms?',
     'What does stock do when a request times out? How many requests does that make per second?',
   ],
   reason: 'A full queue causes timeouts, timeouts cause retries, and retries keep the queue full.',
   options: [
-    option('at-once', 'Within 2 s', [run.measures('goodput', [18, 24], { atLeast: 45 })])
+    option('at-once', 'Working again', [run.measures('goodput', [18, 24], { atLeast: 45 })])
       .because('Users make only 50 calls per second, but retries turn them into about 200 requests.')
       .rightIf('no service retries', variants.noRetries),
-    option('slowly', 'In about 10 s', [
-      run.measures('goodput', [18, 24], { atMost: 30 }),
-      run.measures('goodput', [27, 38], { atLeast: 45 }),
+    option('idle', 'Down, database idle', [
+      run.measures('goodput', afterSlowdown, { atMost: 0 }),
+      run.measures('saturation', afterSlowdown, { node: 'database', atMost: 0.1 }),
     ])
-      .because('A queue shrinks only if fewer requests arrive than leave. Retries refill this one.')
-      .rightIf('retries are rare, and the queues are three times as long', variants.longQueue),
-    option('never', 'Not without help', [run.measures('goodput', afterSlowdown, { atMost: 0 })]).because(
-      'The retries alone are more than the fast database can handle.',
-    ),
+      .because(
+        'The services aren’t stuck. They keep retrying, which gives the database more work than it can handle.',
+      )
+      .rightIf('stock crashes', variants.stockCrashes),
+    option('never', 'Down, database busy', [
+      run.measures('goodput', afterSlowdown, { atMost: 0 }),
+      run.measures('saturation', afterSlowdown, { node: 'database', atLeast: 0.9 }),
+    ]).because('The retries alone are more than the fast database can handle.'),
   ],
 });
 
 export const quiz = [
-  ask.predict('how-many', 'Retries in every service', variants.userTriesTwice, {
+  ask.predict('tries-per-layer', 'Retries in every service', variants.userTriesTwice, {
     question:
-      'One user makes one call, and the database’s answers get lost. Web, orders and stock each try three times. The user also tries a second time. How many requests does the database get?',
+      'All of the database’s answers get lost. Web, orders and stock each try 3 times for every request that they get. A user tries one call twice. How many requests reach the database?',
     section: 'Retries multiply',
-    isScale: true,
-    hints: [
-      'Orders calls stock again. What does stock do then?',
-      'For each try of web, orders tries three times. For each of those, stock tries three times.',
-      'Two, times three, times three, times three.',
-    ],
+    hints: ['Orders calls stock a second time. What does stock do with that request?'],
     reason: 'Tries multiply at every layer, and all of them reach the last service.',
+    pauseBefore: { type: 'delivered', kind: 'request', to: 'database' },
+    isScale: true,
     options: [
-      option('two', '2', expectDatabaseRequests(2))
-        .because('The services between them retry too.', 'retry-is-safe')
-        .rightIf('no service retries', variants.onlyUserRetries),
-      option('sum', '27', expectDatabaseRequests(27))
-        .because('That is three times three times three. The user tries twice, so it happens twice.')
+      option('sum', '8', expectDatabaseRequests(8))
+        .because(
+          'Retries don’t add up, they multiply. Each try starts all tries of the next service: 2 × 3 × 3 × 3.',
+        )
+        .rightIf('each service tries twice, and the user once', variants.oneCallOneRetry, [
+          'retries',
+          'user-retries',
+        ]),
+      option('sixteen', '16', expectDatabaseRequests(16))
+        .because('Each try starts all three tries of the next service: 2 × 3 × 3 × 3.')
+        .rightIf('each service tries only twice', variants.allTryTwice),
+      option('services', '27', expectDatabaseRequests(27))
+        .because(
+          'The services turn one try into 3 × 3 × 3 requests. The user’s second try starts all of them again.',
+        )
         .rightIf('the user tries once', variants.oneCall),
       option('product', '54', expectDatabaseRequests(54)).because(
-        'Two, times three, times three, times three.',
+        'The user is one more layer that retries: 2 × 3 × 3 × 3.',
       ),
-      option('more', '81', expectDatabaseRequests(81))
-        .because('The user tries twice, not three times.')
-        .rightIf('the user tries three times', variants.userTriesThrice),
     ],
-  }),
-  ask.tune('at-most-ten', 'At most ten requests per call', variants.oneCall, {
-    question:
-      'No answer from the database arrives. One call from a user may become at most 10 requests to the database. Allow as many retries as you can.',
-    section: 'Retries multiply',
-    hints: [
-      'With two retries, each service tries three times.',
-      'Three services call another one. Multiply their tries.',
-      'With one retry each, that is two times two times two.',
-    ],
-    knobs: ['retries'],
-    must: {
-      'the database gets 2 to 10 requests': run.has(
-        { type: 'sent', kind: 'request', to: 'database' },
-        { atLeast: 2, atMost: 10 },
-      ),
+    twin: {
+      difference: 'each service tries only twice',
+      variant: variants.allTryTwice,
+      question:
+        'All of the database’s answers get lost. Web, orders and stock each try twice for every request that they get. A user tries one call twice. How many requests reach the database?',
+      key: 'sixteen',
+      because: 'Four layers each double the requests: 2 × 2 × 2 × 2.',
     },
-    solution: { retries: 1 },
-    nearMisses: [
-      tuneNearMiss({ retries: 0 }).because('The database gets 1 request. There is room for a retry.'),
-      tuneNearMiss({ retries: 3 }).because('Four times four times four is 64 requests.', 'retry-is-safe'),
-    ],
-    reason: 'In a chain of services, one retry more at each of them multiplies the load on the last one.',
   }),
   ask.transfer('stuck-overload', 'Ending an overload', {
     question:
@@ -145,7 +136,7 @@ export const quiz = [
     reason:
       'After you have repaired the trigger, you still have to break the feedback loop. Bring the load below capacity until the queues are empty.',
     options: [
-      answer('shed', 'Reject most traffic, then let it back in gradually.').right(
+      answer('shed', 'Reject most traffic for a while.').right(
         'The queue empties, so queries finish in time and the retries stop. The normal 700 queries per second fit.',
       ),
       answer('wait', 'Wait until the database has caught up.').wrong(
@@ -156,6 +147,59 @@ export const quiz = [
       ),
       answer('capacity', 'Give the database 50 % more capacity.').wrong(
         '1,500 queries per second would be plenty for the users. It isn’t enough for 2,800 with retries.',
+      ),
+    ],
+  }),
+  ask.possibilities('spare-replicas', 'Losing replicas under load', {
+    question:
+      'The running replicas share all traffic equally. A replica crashes if it gets more than its capacity. No client retries.',
+    section: 'A dead replica’s load kills the next one',
+    hints: ['Divide the traffic by the number of running replicas.'],
+    reason:
+      'A dead replica’s load moves to the others. Keep spare capacity, and reject excess requests instead of crashing.',
+    exhibit: exhibit.config('search.yaml', [
+      'replicas: 5',
+      '# in requests per second',
+      'capacity_per_replica: 100',
+      'total_traffic: 360',
+    ]),
+    items: [
+      possibility('one', 'One replica dies. Do the other four keep running?').yes(
+        'Each gets 90 requests per second, which is within its capacity.',
+      ),
+      possibility('two', 'Two replicas die. Are most requests still answered?').no(
+        'The other three each get 120 requests per second, and crash too. You lose all traffic, not only the excess.',
+      ),
+      possibility('restart', 'All five are down. Does starting one per minute end the outage?').no(
+        'Each replica gets all 360 requests per second, and crashes before the next is up. Hold the traffic back until four are running.',
+      ),
+    ],
+  }),
+];
+
+export const reserve = [
+  ask.transfer('after-the-outage', 'Preventing the next long outage', {
+    question: 'Which change lets this system recover by itself after the next slowdown?',
+    section: 'Limit retries to a share of all requests',
+    hints: ['Suppose every query times out. With each change, how many queries arrive per second?'],
+    reason:
+      'A system recovers by itself if its load, including retries, stays below its capacity even while every request fails.',
+    exhibit: exhibit.proposal('Incident report', [
+      'The database can handle 500 queries per second, and users cause 300. Callers time out after 1 s, and retry three times.',
+      'A backup slowed the database for a minute. For an hour afterwards, it got 1,200 queries per second, and answered all of them too late.',
+    ]),
+    options: [
+      answer('once', 'Retry once instead of three times.').wrong(
+        'While every query times out, that makes 600 queries per second, which is still more than 500.',
+      ),
+      answer('wait', 'Wait a random 0 to 1 s before each retry.').wrong(
+        'New users keep coming, and each still causes four queries. Waiting only postpones the retries.',
+      ),
+      answer('budget', 'Allow one retry for every ten queries.').right(
+        'At most 330 queries arrive per second, so the queue shrinks until answers are in time again.',
+      ),
+      answer('queue', 'Make the database’s queue twice as long.').wrong(
+        'Queries then wait even longer, so they still time out and are retried.',
       ),
     ],
   }),
@@ -180,7 +224,9 @@ export const quiz = [
       answer('seven', '7').wrong(
         'That adds the retries to one first attempt. But each retry starts the layers below it again.',
       ),
-      answer('nine', '9').wrong('That adds the attempts of the layers: 2 + 3 + 4. They multiply instead.'),
+      answer('nine', '9').wrong(
+        'That adds the attempts of the layers: 2 + 3 + 4. But the gateway makes its attempts for each attempt of the app.',
+      ),
       answer('twenty-four', '24').right('The layers make 2, 3 and 4 attempts, and 2 × 3 × 4 = 24.'),
     ],
   }),

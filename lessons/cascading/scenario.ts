@@ -1,4 +1,4 @@
-import { cut, type ScriptItem, second, set, type Variant } from '#/course/author';
+import { crash, cut, type ScriptItem, second, set, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/cascade/scenarios/cascading';
 
@@ -7,7 +7,6 @@ export const collapse: Variant = {};
 export const withRetries = (retries: number): Variant => (retries === 2 ? collapse : { knobs: { retries } });
 export const noRetries = withRetries(0);
 export const withBudget: Variant = { knobs: { budget: true } };
-export const longQueue: Variant = { knobs: { budget: true, 'queue-capacity': 150 } };
 
 /** Long after the slowdown has ended, all load is shed for five seconds. */
 export const loadShedding: Variant = {
@@ -27,5 +26,7 @@ export const withSingleCall = (knobs: NonNullable<Variant['knobs']> = {}): Varia
 
 export const oneCall = withSingleCall();
 export const userTriesTwice = withSingleCall({ 'user-retries': 1 });
-export const userTriesThrice = withSingleCall({ 'user-retries': 2 });
-export const onlyUserRetries = withSingleCall({ 'user-retries': 1, retries: 0 });
+
+export const oneCallOneRetry = withSingleCall({ retries: 1 });
+export const allTryTwice = withSingleCall({ 'user-retries': 1, retries: 1 });
+export const stockCrashes: Variant = { script: [{ at: 16 * second, command: crash('stock') }] };

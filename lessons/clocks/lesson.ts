@@ -1,16 +1,15 @@
 import {
   answer,
   ask,
-  candidate,
   claim,
   defineStory,
   exhibit,
   ms,
   option,
+  possibility,
   row,
   run,
   step,
-  tuneNearMiss,
 } from '#/course/author';
 import * as variants from './scenario';
 
@@ -80,10 +79,7 @@ export const prediction = ask.predict('bet', 'B’s clock is slow', variants.bSl
   reason: 'The latest timestamp wins, not the latest write.',
   options: [
     option('off', 'Off at both', expectLamps('off'))
-      .because(
-        '“Off” comes later, but B’s slow clock gives it the earlier timestamp.',
-        'timestamps-give-order',
-      )
+      .because('“Off” comes later, but B’s slow clock gives it the earlier timestamp.')
       .rightIf('B’s clock is right', variants.accurateClocks),
     option('on', 'On at both', expectLamps('on')).because(
       '“On” has the timestamp 420, and “off” only 380, so both replicas keep “on”.',
@@ -93,37 +89,46 @@ export const prediction = ask.predict('bet', 'B’s clock is slow', variants.bSl
       .rightIf(
         'both clocks are right, and the link between A and B is cut',
         variants.partitionAccurateClocks,
+        ['b-clock', 'script'],
       ),
   ],
 });
 
 export const quiz = [
-  ask.diagnose('what-ann-knows', 'What “done” can hide', variants.bSlow, {
+  ask.predict('fast-clocks', 'A clock that is fast', variants.bFast, {
     question:
-      'You are Ann. You turned the lamp on, then off, and heard “done” both times. Which of these may be true?',
-    section: 'Nobody gets an error',
-    hints: [
-      'You see only the two answers.',
-      'Does a replica say “done” if it throws the write away?',
-      'The clocks change which value is kept. They don’t change the answers.',
+      'A’s clock is right, and B’s is 200 ms fast. Ann turns the lamp on at A, and 60 ms later off at B. The later timestamp wins. What happens to her “off”?',
+    section: 'Only the difference between the clocks counts',
+    hints: ['Add each clock’s error to the time of its write. Which timestamp is larger?'],
+    reason: 'A write is lost if the earlier write’s clock is ahead by more than the time between the writes.',
+    pauseBefore: { type: 'delivered', kind: 'write', to: 'B' },
+    options: [
+      option('kept', 'It is kept, and she hears “done”', expectLamps('off')).because(
+        'B’s fast clock makes “off” look even newer: 680 against 420. This skew happens to favour the right write.',
+      ),
+      option('lost', 'It is lost, but she hears “done”', [
+        ...expectLamps('on'),
+        run.endsWith('ann-turns-it-off', 'ok'),
+      ])
+        .because(
+          'The direction of the skew matters. B’s fast clock gives “off” the timestamp 680, which beats A’s 420.',
+        )
+        .rightIf('B’s clock is 100 ms slow', variants.bSlow),
+      option('refused', 'It is refused, and she gets an error', run.endsWith('ann-turns-it-off', 'failed'))
+        .because(
+          'B can’t know that its clock is wrong. It keeps the larger timestamp, 680 against 420, and always says “done”.',
+        )
+        .neverRight('These replicas say “done” even for a write that they throw away.'),
     ],
-    reason: '“Done” means that a replica took your write. It doesn’t mean that your write is still there.',
-    node: 'ann',
-    candidates: [
-      candidate('right', 'Both clocks are right, and the lamp is off.', variants.accurateClocks).possible(
-        'You hear “done” twice.',
-      ),
-      candidate('b-slow', 'B’s clock is 100 ms slow, and the lamp is still on.', variants.bSlow).possible(
-        'You hear “done” twice, at the same moments.',
-        'timestamps-give-order',
-      ),
-      candidate('a-fast', 'A’s clock is 100 ms fast, and the lamp is still on.', variants.aFast).possible(
-        'You hear “done” twice, at the same moments.',
-      ),
-      candidate('answer-lost', 'B’s answer to “off” was lost.', variants.answerLost).impossible(
-        'With a lost answer, you would have heard “done” only once.',
-      ),
-    ],
+    twin: {
+      difference: 'A’s clock is 300 ms fast',
+      variant: variants.bothFast,
+      question:
+        'A’s clock is 300 ms fast, and B’s is 200 ms fast. Ann turns the lamp on at A, and 60 ms later off at B. The later timestamp wins. What happens to her “off”?',
+      key: 'lost',
+      because:
+        'A is 100 ms ahead of B, more than the 60 ms between the writes. “On” gets 720, and “off” only 680.',
+    },
   }),
   ask.transfer('fast-node', 'Writes after a fast clock', {
     question:
@@ -144,64 +149,69 @@ export const quiz = [
         'Its timestamp is 12:00:30, the latest of the four. Three acknowledged writes are lost.',
       ),
       answer('packed', '`packed`').wrong(
-        '`packed` gets the right time, but 12:00:10 is earlier than the 12:00:30 that A gave to `paid`.',
+        'B stamps `packed` with 12:00:10. Another write gets a later timestamp.',
       ),
       answer('shipped', '`shipped`').wrong(
         '`shipped` is the last write with a correct timestamp, but the store can’t know which clock is right.',
       ),
       answer('delivered', '`delivered`').wrong(
-        '`delivered` is the last write, but C stamps it 12:00:28. That is 2 s before the timestamp of `paid`.',
+        '`delivered` is the last write, but C stamps it 12:00:28. Work out the other timestamps in the same way.',
       ),
     ],
   }),
-  ask.transfer('which-clock', 'Choosing the right clock', {
+  ask.possibilities('trusted-durations', 'Choosing the right clock', {
     question:
-      'NTP can set the wall clock of any machine forwards or back. `wall()` reads the local wall clock, and `mono()` the local monotonic clock. Which results can be wrong by seconds or more, or even negative?',
+      '`wall()` reads the local wall clock, which NTP can set forwards or back. `mono()` reads the local monotonic clock.',
+    section: 'Measure durations with a monotonic clock',
+    hints: ['Can the clock be set between the two readings? Do both readings come from the same clock?'],
+    reason: 'A duration is reliable only if both readings come from the same monotonic clock.',
     exhibit: exhibit.code('timing.ts', [
       '// start and end in the same process',
       'queryTime = wall() - wallAtStart;',
       'renderTime = mono() - monoAtStart;',
       '',
       '// the job was stamped on another machine',
-      'queueTime = wall() - job.wallAtSend;',
       'travelTime = mono() - job.monoAtSend;',
     ]),
-    section: 'Measure durations with a monotonic clock',
-    hints: ['Can the clock be set between the two readings? Do both readings come from the same clock?'],
-    reason: 'A duration is reliable only if both readings come from the same monotonic clock.',
-    isMultiple: true,
-    options: [
-      answer('query', '`queryTime`').right(
-        'If the wall clock is set during the query, the result includes that jump.',
+    items: [
+      possibility('query', 'Can `queryTime` be negative?').yes(
+        'If the wall clock is set back during the query, the result includes that jump.',
       ),
-      answer('render', '`renderTime`').wrong(
-        'Both readings of `renderTime` come from one clock that is never set.',
+      possibility('render', 'Can `renderTime` be negative?').no(
+        'This monotonic clock only counts up, even when NTP sets the time.',
       ),
-      answer('queue', '`queueTime`').right('The result includes the skew between the two wall clocks.'),
-      answer('travel', '`travelTime`').right(
+      possibility('travel', 'Can `travelTime` be negative?').yes(
         'Each machine’s monotonic clock began to count at another moment, so the difference means nothing.',
       ),
     ],
   }),
-  ask.tune('how-long-apart', 'Time between two writes', variants.withClocks(0, -130), {
+];
+
+export const reserve = [
+  ask.transfer('merged-logs', 'Two lines from two servers', {
     question:
-      'B’s clock is 130 ms slow, and you can’t correct it. How soon after “on” may Ann turn the lamp off, so that “off” isn’t lost?',
+      'Each server stamps its log with its own wall clock. NTP keeps each clock within 50 ms of the right time. What do these lines tell you about the real order?',
     section: 'Only the difference between the clocks counts',
-    hints: [
-      '“Off” needs a timestamp that isn’t earlier than the one of “on”.',
-      'B’s clock takes 130 ms away from the timestamp of “off”.',
-      'The time between the writes has to make up for those 130 ms.',
+    hints: ['What is the earliest and the latest real time of each line?'],
+    reason:
+      'Timestamps from two clocks give the order only if they are further apart than the clocks can be.',
+    exhibit: exhibit.log('Logs of two servers, sorted by timestamp', [
+      '10:00:00.100 server A  auction closed',
+      '10:00:00.170 server B  bid received',
+    ]),
+    options: [
+      answer('sorted', 'The bid was later: its timestamp is larger.').wrong(
+        'The two timestamps come from different clocks, and neither clock is exact.',
+      ),
+      answer('margin', 'The bid was later: 70 ms is more than 50 ms.').wrong(
+        '50 ms is the error of one clock. Two clocks are involved.',
+      ),
+      answer('unknown', 'Either event may have been the later one.').right(
+        'If A is 50 ms slow and B is 50 ms fast, the bid came 30 ms before the close. With exact clocks, it came after.',
+      ),
+      answer('reversed', 'The close was later: B’s clock is fast.').wrong(
+        'Nothing in the log says which clock is fast.',
+      ),
     ],
-    knobs: ['gap'],
-    must: {
-      'no acknowledged write is lost': run.satisfies('no write loses to an older one'),
-      'Ann waits at most 140 ms': run.counts('gapMs', { atMost: 140 }),
-    },
-    solution: { gap: 130 },
-    nearMisses: [
-      tuneNearMiss({ gap: 120 }).because('“Off” gets a timestamp 10 ms before the one of “on”.'),
-      tuneNearMiss({ gap: 200 }).because('Nothing is lost, but Ann waits longer than she needs to.'),
-    ],
-    reason: 'Two clocks can put two writes in order only if the writes are further apart than the clocks.',
   }),
 ];

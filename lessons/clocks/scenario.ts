@@ -1,4 +1,4 @@
-import { bothWays, cut, lose, message, ms, type Variant } from '#/course/author';
+import { bothWays, cut, ms, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/time/scenarios/clocks';
 
@@ -18,5 +18,5 @@ export const partitionAccurateClocks: Variant = {
   script: [{ at: 300 * ms, command: cut(bothWays('A', 'B')) }],
 };
 
-/** The acknowledgement of Ann's "off" is lost. */
-export const answerLost: Variant = { script: [lose(message('B', 'ann', 'done'), 10 * ms)] };
+export const bFast = withClocks(0, 200);
+export const bothFast = withClocks(300, 200);

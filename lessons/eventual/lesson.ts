@@ -1,15 +1,14 @@
 import {
   answer,
   ask,
-  candidate,
   claim,
   defineStory,
   exhibit,
   ms,
   option,
+  possibility,
   run,
   step,
-  tuneNearMiss,
 } from '#/course/author';
 import * as variants from './scenario';
 
@@ -58,75 +57,108 @@ export const prediction = ask.predict('bet', 'Two lists, one winner', variants.o
   reason: 'Copies that agree can still have lost something.',
   options: [
     option('all', 'Flour, cheese, ham', [run.hasFacts({ items: ['cheese', 'flour', 'ham'] })])
-      .because('The cheese was saved on Kim’s phone. Then Sam’s list replaced her whole list.', 'saved-stays')
+      .because('The cheese was saved on Kim’s phone. Then Sam’s list replaced her whole list.')
       .rightIf('Kim’s phone is offline for only 1 s', variants.brieflyOffline),
     option('apart', 'They differ', run.violates('the lists agree'))
-      .because(
-        'The lists don’t stay different: the phones send them again until they arrive.',
-        'copies-need-repair',
-      )
+      .because('The lists don’t stay different: the phones send them again until they arrive.')
       .rightIf('her phone goes offline again at once, and stays so', variants.staysOffline),
     option('lost', 'Flour, ham', run.hasFacts({ items: ['flour', 'ham'] })).because(
       'Sam’s list is the latest, and there is no cheese on it.',
     ),
+    option('neither', 'Only flour', run.hasFacts({ items: ['flour'] }))
+      .because('A conflict doesn’t cancel both changes. One of the two lists wins.')
+      .neverRight('The rule always keeps one of the two changed lists.'),
   ],
 });
 
 export const quiz = [
-  ask.diagnose('what-sam-knows', 'What Sam’s list can hide', variants.offline, {
-    question: 'You are Sam. You added ham, and your phone showed “flour, ham”. What may have happened?',
-    section: '“Eventually” has no deadline',
-    hints: [
-      'Look only at what Sam sees.',
-      'Can he see a change that hasn’t reached his phone?',
-      'If Kim’s list had arrived first, the cheese would be on his list too.',
-    ],
-    reason: 'A copy can’t show what it doesn’t know. It looks complete, even if something is missing.',
-    node: 'sam',
-    candidates: [
-      candidate('alone', 'Kim added nothing.', variants.samOnly).possible('Then your list is complete.'),
-      candidate('offline', 'Kim added cheese, and her phone is offline.', variants.offline).possible(
-        'Her list hasn’t reached your phone.',
-      ),
-      candidate(
-        'joined',
-        'Kim added cheese, and the phones will take the union later.',
-        variants.merged,
-      ).possible('That happens later. At this moment you see the same.'),
-      candidate(
-        'online',
-        'Kim’s cheese reached your phone before you added ham.',
-        variants.onlyJustOffline,
-      ).impossible('Then the cheese would have been on your list.', 'shared-now'),
-    ],
-  }),
-  ask.transfer('merge-functions', 'Merge rules that converge', {
+  ask.predict('back-online', 'Back online', variants.backBeforeHam, {
     question:
-      'Two copies hold different values. Each sends its value to the other, at the same time, and merges once. With which rules are the copies sure to be equal afterwards?',
-    exhibit: exhibit.code('merge.ts', [
-      '// a: my value, b: the value that arrived',
-      'const larger = (a, b) => Math.max(a, b);',
-      'const incoming = (a, b) => b;',
-      'const union = (a, b) => a.union(b); // sets',
-      'const newer = (a, b) =>',
-      '  b.time > a.time ? b : a; // whole seconds',
-    ]),
+      'Kim adds cheese at 1 s, offline. She is online at 2.5 s, and the phones first sync at 3.4 s. Sam adds ham at 3 s. The list that was changed last wins. What do both lists say in the end?',
+    section: 'Last writer wins loses concurrent changes',
+    hints: ['Who makes the last change, and what is on that person’s list at that moment?'],
+    reason: 'With last writer wins, a change survives only if the last writer has seen it.',
+    pauseBefore: { type: 'command', verb: 'heal' },
+    options: [
+      option('all', 'Flour, cheese, ham', run.hasFacts({ items: ['cheese', 'flour', 'ham'] }))
+        .because(
+          'Being online isn’t enough. Sam made the last change before the cheese reached him, and his whole list won.',
+        )
+        .rightIf('Sam adds ham at 4 s, after the sync', variants.hamAfterSync),
+      option('cheese', 'Flour, cheese', run.hasFacts({ items: ['cheese', 'flour'] }))
+        .because('What counts is when a list was changed, not when it arrives. Sam changed his list last.')
+        .rightIf('Sam adds ham at 0.5 s', variants.hamFirst),
+      option('ham', 'Flour, ham', run.hasFacts({ items: ['flour', 'ham'] })).because(
+        'Both phones were online, but Sam hadn’t received the cheese yet. His later list replaced Kim’s.',
+      ),
+    ],
+    twin: {
+      difference: 'Sam adds ham at 0.5 s',
+      variant: variants.hamFirst,
+      question:
+        'Sam adds ham at 0.5 s, just after Kim goes offline. Kim adds cheese at 1 s, and is online at 2.5 s. The list that was changed last wins. What do both lists say in the end?',
+      key: 'cheese',
+      because:
+        'Kim made the last change, and hadn’t seen the ham. Her whole list won, although she wrote it offline.',
+    },
+  }),
+  ask.possibilities('merge-rules', 'Merge rules that converge', {
+    question:
+      'Two copies hold different values. Each sends its value to the other, at the same time, and merges once.',
     section: 'The replicas agree in the end',
     hints: ['One copy computes `rule(x, y)`, and the other `rule(y, x)`. Can two values have the same time?'],
     reason:
       'A merge rule must give the same result on every copy, in any order. Last writer wins needs a tie-breaker for that.',
-    isMultiple: true,
-    options: [
-      answer('larger', '`larger`').right('Both copies pick the same number, whichever they had before.'),
-      answer('incoming', '`incoming`').wrong(
-        'With `incoming`, the copies swap their values, and still differ.',
+    exhibit: exhibit.code('merge.ts', [
+      '// a: my value, b: the value that arrived',
+      'const incoming = (a, b) => b;',
+      'const larger = (a, b) => Math.max(a, b);',
+      '// time is in whole seconds',
+      'const newer = (a, b) =>',
+      '  b.time > a.time ? b : a;',
+    ]),
+    items: [
+      possibility('incoming', 'With `incoming`, are the copies sure to end up equal?').no(
+        'The copies swap their values, and still differ.',
       ),
-      answer('union', '`union`').right('Both copies end up with every item of both sets.'),
-      answer('newer', '`newer`').wrong(
-        'With `newer`, if both values were written in the same second, each copy keeps its own.',
+      possibility('larger', 'With `larger`, are the copies sure to end up equal?').yes(
+        'Both copies pick the same number, whichever they had before.',
+      ),
+      possibility('newer', 'With `newer`, are the copies sure to end up equal?').no(
+        'If both values were written in the same second, each copy keeps its own.',
       ),
     ],
   }),
+  ask.transfer('sleep-then-read', 'Waiting for the replicas', {
+    question:
+      'This store is eventually consistent, and any replica may answer a read. Updates usually reach all replicas within 50 ms. There are no other writers. What can line 4 do?',
+    section: '“Eventually” has no deadline',
+    hints: ['Suppose a replica has been cut off for a minute. What does it know?'],
+    reason: 'Eventual consistency sets no deadline, and an old value carries no warning.',
+    exhibit: exhibit.code('move.ts', [
+      "// every replica has the city 'Rome'",
+      "await store.put('city', 'Oslo');",
+      'await sleep(5000);',
+      "const city = await store.get('city');",
+    ]),
+    options: [
+      answer('fresh', 'Only return Oslo, because 5 s is enough.').wrong(
+        '50 ms is the usual delay, not a limit. A link can be down for longer than any sleep.',
+      ),
+      answer('own', 'Only return Oslo, because `put` succeeded.').wrong(
+        'That success says that one replica has the write. The read may go to another replica.',
+      ),
+      answer('error', 'Return Oslo, or report that it is out of date.').wrong(
+        'Nothing tells a replica that it has missed an update.',
+      ),
+      answer('stale', 'Return Oslo, or return Rome with no warning.').right(
+        'A replica that is cut off answers from its old copy, for as long as the outage lasts.',
+      ),
+    ],
+  }),
+];
+
+export const reserve = [
   ask.transfer('profile-sync', 'Two edits to one contact', {
     question:
       'Both clocks are right. The app syncs whole contacts, and the contact that was changed last wins. What do the devices show after the sync?',
@@ -149,35 +181,11 @@ export const quiz = [
         'Keeping both edits needs a rule that merges each field separately. This app compares whole contacts.',
       ),
       answer('laptop', '`phone=222 city=Rome`').wrong(
-        'The laptop synced last, but the time of the change counts, and the tablet’s is later.',
+        'The laptop synced last, but the rule doesn’t look at the time of the sync.',
       ),
       answer('neither', '`phone=111 city=Rome`').wrong(
         'The rule doesn’t reject conflicting edits. It keeps one of the two versions.',
       ),
     ],
-  }),
-  ask.tune('how-long', 'How long Kim may be offline', variants.offline, {
-    question:
-      'Sam adds ham at 3 s, and the last writer wins. How long may Kim’s phone be offline, so that nothing gets lost? It must still be offline when she adds the cheese, at 1 s.',
-    section: 'Last writer wins loses concurrent changes',
-    hints: [
-      'Sam must see the cheese before he adds the ham.',
-      'After 0.5 s, Kim’s phone goes offline. It sends its list again every second.',
-      'If her phone is online again at 1.5 s, the next try at 2 s gets through.',
-    ],
-    knobs: ['offline'],
-    must: {
-      'nothing is missing': run.counts('lostCount', 0),
-      'Kim’s phone is offline when she adds the cheese': run.inOrder(
-        { type: 'completed', op: 'kim-adds' },
-        { type: 'command', verb: 'heal' },
-      ),
-    },
-    solution: { offline: 1 },
-    nearMisses: [
-      tuneNearMiss({ offline: 0 }).because('Nothing is missing, but Kim’s phone is never offline.'),
-      tuneNearMiss({ offline: 3 }).because('Sam adds the ham before he sees the cheese.'),
-    ],
-    reason: 'A change is in danger until every other copy has it.',
   }),
 ];

@@ -1,4 +1,4 @@
-import { answer, ask, candidate, defineStory, exhibit, ms, numbers, option, step } from '#/course/author';
+import { answer, ask, defineStory, exhibit, ms, numbers, option, possibility, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** A crash between charging and saving the key causes two charges with one receipt. */
@@ -44,72 +44,65 @@ export const prediction = ask.predict('bet', 'A crash between charge and key', v
   reason: 'The charge was saved, but the key wasn’t. So the retry looks like a new purchase.',
   options: [
     option('none', 'Not at all', expectPaid(0))
-      .because('The first charge was saved before the crash. A crash doesn’t undo it.', 'crash-undoes-writes')
+      .because('The first charge was saved before the crash. A crash doesn’t undo it.')
       .rightIf(
         'the service saves the key first, and crashes before it charges the card',
         variants.keyFirstCrash,
+        ['saves-key', 'crashes', 'script'],
       ),
     option('once', 'Once', expectPaid(10))
       .because(
         'One charge would need a saved key. The phone sends the same key, but the service crashed before saving it.',
-        'retry-is-safe',
       )
       .rightIf('the service saves the key and the charge in one write', variants.atomicWrite),
     option('twice', 'Twice', expectPaid(20)).because(
       'The service doesn’t know the key, so it charges the card again.',
     ),
+    option('thrice', 'Three times', expectPaid(30))
+      .because('The first retry gets a receipt, so the phone sends no third try.')
+      .rightIf('the service saves no keys, and all receipts get lost', variants.noKeysNoReceipts, [
+        'saves-key',
+        'no-receipts',
+      ]),
   ],
 });
 
 export const quiz = [
-  ask.diagnose('quick-answer', 'What a quick receipt can mean', variants.atomicWrite, {
+  ask.predict('pay-again', 'Nora presses Pay again', variants.paysTwice, {
     question:
-      'You are Nora’s phone. Every message takes 50 ms, and a charge takes 80 ms. Your first request got no receipt. Your second request gets one after 100 ms. What may have happened to the first?',
-    section: 'Save the key and the charge in one write',
-    hints: [
-      'A charge takes 80 ms. Did the service charge the card for the second request?',
-      'A quick receipt means that the service knew the key already.',
-      'A service that saves the key first can know a key without a charge.',
-    ],
+      'Payments saves key and charge together, but all receipts get lost. Each press of Pay makes a key, and sends it twice. Nora presses Pay twice for one pizza. How many charges are there?',
+    section: 'One key per purchase, not one per try',
+    hints: ['How many different keys reach Payments?'],
     reason:
-      'A quick receipt only says that the service knew the key. If it saves the key first, that doesn’t prove a charge.',
-    node: 'phone',
-    candidates: [
-      candidate('request-lost', 'The first request got lost.', variants.requestLost).impossible(
-        'Then the service would charge the card for the second request, and that takes 180 ms.',
-        'no-reply-means-not-run',
+      'The service charges once per key. Keep the same key until the purchase has an answer, even if the user presses again.',
+    pauseBefore: { type: 'delivered', kind: 'order' },
+    isScale: true,
+    options: [
+      option('one', '1', expectPaid(10))
+        .because(
+          'Payments recognises keys, not pizzas. The second press made a new key, which looks like a new purchase.',
+        )
+        .rightIf('Nora presses Pay only once', variants.paysOnce),
+      option('two', '2', expectPaid(20)).because(
+        'Four requests carried two different keys, and each key was charged once.',
       ),
-      candidate(
-        'receipt-lost',
-        'The card was charged, and the receipt got lost.',
-        variants.receiptLost,
-      ).possible('The service knows the key, so it only sends the receipt again.'),
-      candidate(
-        'crash-after',
-        'The card was charged, and the service crashed before it sent the receipt.',
-        variants.atomicWrite,
-      ).possible('The charge and the key survive the crash.'),
-      candidate(
-        'crash-before',
-        'The service saved the key first, and crashed before it charged the card.',
-        variants.keyFirstCrash,
-      ).possible('The phone sees the same quick receipt, but nothing was charged.'),
+      option('three', '3', expectPaid(30))
+        .because('Payments recognised the repeat of each key. Only a request with a new key is charged.')
+        .rightIf('Nora presses Pay three times', variants.paysThreeTimes),
+      option('more', '4 or more', numbers({ paid: { atLeast: 40 } }))
+        .because(
+          'A lost receipt doesn’t erase the saved key. Four requests arrived, but only those with a new key were charged.',
+        )
+        .rightIf('Payments saves no keys', variants.paysTwiceWithoutKeys),
     ],
-  }),
-  ask.adversary('free-pizza', 'A receipt without a charge', variants.keyFirst, {
-    question:
-      'This service saves the key before it charges the card, and restarts if you crash it between two steps. Get Nora a free pizza: her phone receives a receipt, and nothing is charged.',
-    section: 'Save the key and the charge in one write',
-    hints: [
-      'When does the service know the key, but hasn’t charged the card yet?',
-      'It works on the charge for 80 ms. Something must stop it then.',
-      'Press Crash, pick Payments, and crash it right after it saves key 1.',
-    ],
-    reason:
-      'The key was saved, and the charge wasn’t. The service takes the key as proof that the card was charged.',
-    goal: numbers({ receipts: 1, paid: 0 }),
-    solution: variants.keyFirstCrash,
-    nearMisses: [variants.keyFirstLaterCrash, variants.keyFirstRequestLost],
+    twin: {
+      difference: 'Nora presses Pay three times',
+      variant: variants.paysThreeTimes,
+      question:
+        'Payments saves key and charge together, but all receipts get lost. Each press of Pay makes a key, and sends it twice. Nora presses Pay three times for one pizza. How many charges are there?',
+      key: 'three',
+      because: 'Six requests carried three different keys, and each key was charged once.',
+    },
   }),
   ask.transfer('key-in-loop', 'Reviewing a retry loop', {
     question:
@@ -133,7 +126,6 @@ export const quiz = [
     options: [
       answer('random', '`randomUUID()`').wrong(
         'A random key covers the retries inside one run. After a crash, the job makes a new key and pays again.',
-        'retry-is-safe',
       ),
       answer('invoice', '`invoice.id`').right(
         'It is the same for every try and every run, and differs between invoices.',
@@ -146,6 +138,33 @@ export const quiz = [
       ),
     ],
   }),
+  ask.possibilities('stuck-purchases', 'Purchases with no result', {
+    question:
+      'Your payment provider charges once per key, and remembers each key for 24 hours. These purchases still have no result. No customer may pay twice.',
+    section: 'If another company charges the card, pass the key on',
+    hints: ['Suppose the first try charges the card. Will the provider recognise the next try?'],
+    reason: 'A retry is safe only with the same key, and only while the provider remembers that key.',
+    exhibit: exhibit.log('Unfinished purchases', [
+      'id  first sent  last reply',
+      '71  2 min ago   none (timeout)',
+      '72  1 min ago   409 key is in use',
+      '73  3 days ago  none (timeout)',
+    ]),
+    items: [
+      possibility('recent', 'Is it safe to resend 71 with the same key?').yes(
+        'If the first try was charged, the provider recognises the key. If not, it charges now.',
+      ),
+      possibility('conflict', 'Is it safe to resend 72 with a new key?').no(
+        'The 409 says that an earlier try was still running. A new key would be a second purchase.',
+      ),
+      possibility('expired', 'Is it safe to resend 73 with the same key?').no(
+        'The provider has forgotten the key, and may already have charged. Look the purchase up there instead.',
+      ),
+    ],
+  }),
+];
+
+export const reserve = [
   ask.transfer('keys-in-cache', 'Keeping keys in a cache', {
     question:
       'Assume that the cache never loses a key, and that clients retry until they get a success. What can still go wrong?',
@@ -165,7 +184,7 @@ export const quiz = [
         '“Set if absent” is atomic, so only one try gets past it.',
       ),
       answer('crash-twice', 'A retry after a crash adds the money again.').wrong(
-        'A retry adds the money again only if the key is saved last. Here it is saved first, so the retry adds nothing.',
+        'A retry adds the money again only if the key is saved last. Here it is saved first.',
       ),
       answer('nothing', 'Nothing, as the cache write is atomic.').wrong(
         'Each write is atomic by itself. The two together aren’t.',

@@ -1,6 +1,6 @@
 /** Nora pays for a pizza. The service crashes between the charge and its key, and charges her retry too. */
 
-import { crash, lose, message, ms, type ScriptItem, type Variant } from '#/course/author';
+import { crash, cut, lose, message, ms, type ScriptItem, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/orders/scenarios/idempotency-keys';
 
@@ -21,11 +21,25 @@ const loseReceipt = [lose(message('till', 'phone', 'confirmation'), 25 * ms)];
 
 export const crashBetween: Variant = {};
 
-export const atomicWrite = withScript('with the work', crashAndRestart(1));
+export const atomicWrite: Variant = { knobs: { 'saves-key': 'with the work' } };
 export const receiptLost = withScript('with the work', loseReceipt);
 export const requestLost = withScript('with the work', loseRequest);
 
-export const keyFirst = withScript('before the work');
 export const keyFirstCrash = withScript('before the work', crashAndRestart(0));
-export const keyFirstLaterCrash = withScript('before the work', crashAndRestart(1));
-export const keyFirstRequestLost = withScript('before the work', loseRequest);
+
+export const noKeysNoReceipts: Variant = { knobs: { 'saves-key': 'never', 'no-receipts': 1 } };
+
+/** No receipt arrives. Each press of Pay has its own key, and comes after the phone has given up on the last. */
+const pressPay = (presses: number, keyTiming = 'with the work'): Variant => ({
+  knobs: { 'saves-key': keyTiming, crashes: false, retries: 1 },
+  script: [{ at: 0, command: cut([{ from: 'till', to: 'phone' }]) }],
+  workload: Array.from({ length: presses }, (_, i) => ({
+    at: (10 + 700 * i) * ms,
+    node: 'phone',
+    op: { f: 'pay', value: 10 },
+  })),
+});
+export const paysOnce = pressPay(1);
+export const paysTwice = pressPay(2);
+export const paysThreeTimes = pressPay(3);
+export const paysTwiceWithoutKeys = pressPay(2, 'never');

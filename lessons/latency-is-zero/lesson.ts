@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  claim,
-  defineStory,
-  exhibit,
-  ms,
-  numbers,
-  option,
-  run,
-  step,
-  tuneNearMiss,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** Twelve sequential requests, each waiting for the previous reply. */
@@ -60,44 +48,55 @@ export const prediction = ask.predict('bet', 'The menu in Sydney', variants.sydn
   reason: 'Requests that wait for each other add up their round trips.',
   options: [
     option('same', '0.06 s', expectMs(61))
-      .because(
-        '0.06 s is only the server’s work. Each request and each answer also travels for 85 ms.',
-        'distance-is-free',
-      )
+      .because('0.06 s is only the server’s work. Each request and each answer also travels for 85 ms.')
       .rightIf('Nora is 10 km from the server', variants.nearby),
     option('once', '0.23 s', expectMs(230))
-      .because(
-        '0.23 s would pay for one round trip. The phone makes a round trip for each of the 12 dishes.',
-        'distance-is-paid-once',
-      )
+      .because('0.23 s would pay for one round trip. The phone makes a round trip for each of the 12 dishes.')
       .rightIf('the phone asks for everything in one request', variants.oneRequest),
     option('each', '2.1 s', expectMs(2100)).because(
       'Each of the 12 dishes takes 175 ms, and each waits for the one before.',
     ),
+    option('double', '4.2 s', expectMs(4200))
+      .because('Each dish needs one round trip of 170 ms, not two.')
+      .rightIf('the menu has 24 dishes', variants.longMenu),
   ],
 });
 
 export const quiz = [
-  ask.predict('fast-server-next-door', 'A faster server next door', variants.fastServerNearby, {
+  ask.predict('faster-server', 'Where a faster server helps', variants.fastServerNearby, {
     question:
-      'Nora is back in London, next door to the server. There, the menu takes 61 ms. You make the server 10 times faster. How long does the menu take now?',
+      'Nora loads 12 dishes, one after another, in 61 ms. Each takes 0.1 ms of travel, there and back, and 5 ms of work. You make the server 10× faster. How long does the menu take?',
     section: 'A faster server hardly helps',
-    hints: [
-      'What takes up the 61 ms, work or travel?',
-      'Over 10 km, a message takes 0.05 ms.',
-      'The server works 12 times 0.5 ms now. Travel adds about 1 ms in all.',
-    ],
-    reason: 'First find out what takes the time. Then make that part faster.',
+    hints: ['Work out the new time for one dish: travel plus work.'],
+    reason: 'A faster server shortens only the work. Find out first whether work or travel takes the time.',
+    pauseBefore: { type: 'delivered', kind: 'request' },
+    isScale: true,
     options: [
       option('seven', 'About 7 ms', expectMs(7)).because(
-        'Next door, almost all of the time is work, and the work is now 10 times faster.',
+        'Next door, almost all of the time is work. The menu now takes 12 × (0.1 + 0.5) ms.',
       ),
-      option('hardly', 'About 60 ms', numbers({ ms: { atLeast: 55, atMost: 65 } }))
+      option('eighteen', 'About 18 ms', expectMs(18))
         .because(
-          'A faster server changes little only if travel takes the time, as in Sydney. Next door, work takes it.',
+          'Each dish pays for its travel, which stays, and its work, which shrinks: 12 × (0.1 + 0.5) ms.',
+        )
+        .rightIf('travel takes 1 ms per dish', variants.fastServerAt100Km),
+      option('sixty', 'About 60 ms', expectMs(61))
+        .because(
+          'Here the work took the time, not the travel. Each dish pays for both, so the menu now takes 12 × (0.1 + 0.5) ms.',
         )
         .rightIf('the server stays as it is', variants.nearby),
+      option('more', 'About 125 ms', expectMs(126))
+        .because('Each dish pays for its travel and its work, and both are short here: 12 × (0.1 + 0.5) ms.')
+        .rightIf('travel takes 10 ms per dish', variants.fastServerAt1000Km),
     ],
+    twin: {
+      difference: 'travel takes 10 ms per dish',
+      variant: variants.fastServerAt1000Km,
+      question:
+        'Nora loads 12 dishes, one after another, in 180 ms. Each takes 10 ms of travel, there and back, and 5 ms of work. You make the server 10× faster. How long does the menu take?',
+      key: 'more',
+      because: 'The 12 round trips still take 120 ms. Only the work shrinks, from 60 ms to 6 ms.',
+    },
   }),
   ask.transfer('checkout-trips', 'Round trips in a checkout page', {
     question:
@@ -130,6 +129,41 @@ export const quiz = [
       ),
     ],
   }),
+  ask.transfer('slow-tiles', 'A page of parallel calls', {
+    question:
+      'One call in 100 takes a second, independently of the others. All other calls take 20 ms. About how many page loads take a second?',
+    section: 'Parallel requests wait for the slowest',
+    hints: [
+      'The page is fast only if all 100 calls are fast.',
+      'On average, a page load has one slow call. Some have several, and some have none.',
+    ],
+    reason: 'Parallel calls wait for the slowest. What is rare for the server can be normal for the user.',
+    exhibit: exhibit.code('dashboard.ts', [
+      '// 100 calls, all sent at once',
+      'const tiles = await Promise.all(',
+      '  ids.map((id) => getTile(id)),',
+      ');',
+      'show(tiles);',
+    ]),
+    isScale: true,
+    options: [
+      answer('none', 'None').wrong(
+        'The average call takes 30 ms, but `Promise.all` waits for the last answer.',
+      ),
+      answer('one', '1 %').wrong(
+        'That is the chance for one call. Each page load takes that chance 100 times.',
+      ),
+      answer('most', '60 %').right(
+        'All 100 calls are fast with a chance of 0.99 to the power of 100, or 37 %. The other 63 % of page loads wait.',
+      ),
+      answer('all', '100 %').wrong(
+        'Slow calls come at random, not as every 100th call. A page load can be lucky.',
+      ),
+    ],
+  }),
+];
+
+export const reserve = [
   ask.transfer('slow-report', 'A report after a move', {
     question:
       'This report became slow when its service moved to another region than the database. Users are next to the service. Which change saves the most time?',
@@ -158,26 +192,5 @@ export const quiz = [
         'More bandwidth carries more data per second. A small query still needs 40 ms there and back.',
       ),
     ],
-  }),
-  ask.tune('one-second', 'A menu in one second', variants.sydney, {
-    question:
-      'Nora is in Sydney, and her phone has to ask one by one. She waits for at most one second. How many dishes can the menu have?',
-    section: 'A faster server hardly helps',
-    hints: [
-      'How long does one dish take in Sydney?',
-      'Each dish takes 175 ms, and they add up.',
-      'Divide 1,000 ms by 175 ms.',
-    ],
-    knobs: ['dishes'],
-    must: {
-      'Nora waits at most 1 s': run.counts('ms', { atMost: 1000 }),
-      'the menu has as many dishes as possible': run.counts('dishes', { atLeast: 5 }),
-    },
-    solution: { dishes: 5 },
-    nearMisses: [
-      tuneNearMiss({ dishes: 6 }).because('Six dishes take 1,050 ms.'),
-      tuneNearMiss({ dishes: 4 }).because('Four dishes take 700 ms. There is time for one more.'),
-    ],
-    reason: 'Far from the server, you can afford only a few round trips. Count them.',
   }),
 ];

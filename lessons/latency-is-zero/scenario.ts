@@ -10,3 +10,7 @@ export const nearby: Variant = { knobs: { distance: 10 } };
 export const fastServerNearby: Variant = { knobs: { work: 0.5, distance: 10 } };
 export const oneRequest: Variant = { knobs: { strategy: 'batched' } };
 export const parallelRequests: Variant = { knobs: { strategy: 'parallel' } };
+
+export const fastServerAt100Km: Variant = { knobs: { work: 0.5, distance: 100 } };
+export const fastServerAt1000Km: Variant = { knobs: { work: 0.5, distance: 1000 } };
+export const longMenu: Variant = { knobs: { dishes: 24 } };

@@ -1,4 +1,15 @@
-import { answer, ask, claim, defineStory, exhibit, ms, option, run, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  claim,
+  defineStory,
+  exhibit,
+  ms,
+  option,
+  possibility,
+  run,
+  step,
+} from '#/course/author';
 import figure7 from '#/protocols/raft/scenarios/raft-figure-7';
 import figure8 from '#/protocols/raft/scenarios/raft-figure-8';
 import * as variants from './scenario';
@@ -80,96 +91,69 @@ export const prediction = ask.predict('bet', 'The leader answers and crashes', v
     option('silence', 'No answer', run.endsWith('bob-reads', 'unknown'))
       .because(
         'The others don’t need S1. “pizza” is in the logs of S2 and S3, and four servers are still up.',
-        'restart-is-all-or-nothing',
       )
       .rightIf('S2 and S3 crash as well', variants.threeDown),
   ],
 });
 
 export const quiz = [
-  ask.predict('three-down', 'Three of five servers crash', variants.threeDown, {
+  ask.predict('three-down', 'Several servers crash', variants.threeDown, {
     question:
-      'Three servers have “pizza”: S1, S2 and S3. Alice has her answer. Then all three crash. S4 and S5 are still up. What does Bob get when he reads?',
+      'S1, S2 and S3 have committed “pizza”. S4 and S5 missed it, and still have the value 0. Now S1, S2 and S3 crash, and stay down. What does Bob get when he reads?',
     section: 'Safer, not faster',
-    hints: [
-      'Which server could answer him?',
-      'Only a leader answers, and a leader needs a majority of all five servers.',
-      'S4 and S5 can vote for each other. That makes two votes of five.',
-    ],
-    reason: 'Without a majority, Raft gives no answer. It never gives a wrong one instead.',
+    hints: ['Only a leader answers. Can any running server get three of the five votes?'],
+    reason:
+      'With a majority, Raft elects a leader that has every committed entry. Without a majority, it gives no answer.',
+    pauseBefore: { type: 'crashed' },
     options: [
       option('old', 'The initial value, 0', run.returns('bob-reads', 0))
-        .because('Crashed servers still count. S4 can get two votes of five, so it never leads.')
+        .because(
+          'Only a leader answers, and it needs three of the five votes. S4 and S5 have two, and no server with “pizza” would vote for them.',
+        )
         .rightIf('only S1 crashes, and S2 never got “pizza”', variants.storedOnTwo),
-      option('none', 'No answer at all', run.endsWith('bob-reads', 'unknown')).because(
-        'S4 and S5 can’t elect a leader, so nobody answers Bob.',
+      option('none', 'No value at all', run.endsWith('bob-reads', 'unknown')).because(
+        'S4 and S5 have two votes of five, so they can’t elect a leader to answer Bob.',
       ),
       option('kept', 'The value “pizza”', run.returns('bob-reads', 'pizza'))
-        .because('“pizza” is safe on three disks, but no running server has it.', 'more-replicas-are-better')
+        .because(
+          '“pizza” is safe on three disks. But only a leader answers, and electing it takes three running servers.',
+        )
         .rightIf('S2 and S3 stay up', variants.storedOnThree),
     ],
+    twin: {
+      difference: 'S3 stays up',
+      variant: variants.twoDown,
+      question:
+        'S1, S2 and S3 have committed “pizza”. S4 and S5 missed it, and still have the value 0. Now S1 and S2 crash, and stay down. What does Bob get when he reads?',
+      key: 'kept',
+      because:
+        'A winner needs all three remaining votes, and S3 refuses any log without “pizza”. So S3 leads: one copy is enough.',
+    },
   }),
-  ask.transfer('figure-7', 'Logs after an election', {
+  ask.possibilities('matching-logs', 'Logs after an election', {
     question:
-      'The leader has just been elected in term 8. It sends its new entry 11 to the followers d and f. What do they do with this first message? Select all that apply.',
-    exhibit: exhibit.log('The term of each entry', [
-      'index   1  2  3  4  5  6  7  8  9 10 11 12',
-      'leader  1  1  1  4  4  5  5  6  6  6  8',
-      'd       1  1  1  4  4  5  5  6  6  6  7  7',
-      'f       1  1  1  2  2  2  3  3  3  3  3',
-    ]),
+      'Three of a cluster’s five logs are shown. The new leader of term 6 sends its entry 4 to S2 and S3. This first message carries no other entry.',
     section: 'Followers make their logs match',
     hints: [
-      'The message names the entry before the new one: entry 10, of term 6. Which follower has that entry?',
-      'A follower that has it stores the new entry after it, and deletes any entries that conflict.',
-      'd has entry 10 of term 6. f has an entry of term 3 there.',
+      'The message names the index and the term of the entry before the new one. Which follower has that entry?',
     ],
-    reason: 'A follower stores an entry only if the entry before it is the same as the leader’s.',
-    isMultiple: true,
-    options: [
-      answer('d-replaces', 'd replaces its entries 11 and 12 with the new entry.').right(
-        'Entry 10 matches, so d accepts the new entry and deletes its two entries of term 7.',
-      ),
-      answer('d-keeps', 'd refuses, because its log is longer than the leader’s.').wrong(
-        'Length doesn’t matter here. A follower’s entries give way to the leader’s.',
-      ),
-      answer('f-refuses', 'f refuses, and leaves its log as it is.').right(
-        'f’s entry 10 is of term 3, not 6. The leader will try again from an earlier entry.',
-      ),
-      answer('f-stores', 'f replaces its entry 11 with the new entry.').wrong(
-        'The new entry would then follow a different entry than it does in the leader’s log.',
-      ),
-      answer('f-copies', 'f replaces its entries 4 to 11 with the leader’s.').wrong(
-        'That happens later. First the leader has to find the place where the two logs differ.',
-      ),
-    ],
-  }),
-  ask.transfer('commit-rule', 'Reviewing a commit rule', {
-    question: 'A leader runs this code after each reply from a follower. What is missing?',
-    exhibit: exhibit.code('commit.ts', [
-      'for (const entry of log.after(commitIndex)) {',
-      '  if (countCopies(entry) > servers.length / 2) {',
-      '    commitIndex = entry.index;',
-      '  }',
-      '}',
-    ]),
-    section: 'A leader counts copies only in its own term',
-    hints: ['Voters compare the term of the last entry first. Which entries can lose that comparison?'],
     reason:
-      'A leader commits by counting only entries of its own term. Older entries are committed along with them.',
-    options: [
-      answer('own-term', 'The entry must be from the leader’s term.').right(
-        'An older entry can be on a majority, and still be replaced by a server whose last entry has a higher term.',
+      'A follower stores an entry only if the entry before it matches the leader’s. It then deletes whatever conflicts.',
+    exhibit: exhibit.log('The term of each entry', [
+      'index   1  2  3  4  5',
+      'leader  1  1  4  6',
+      'S2      1  1  4  4  4',
+      'S3      1  1  2',
+    ]),
+    items: [
+      possibility('short', 'Does S3 store the new entry now?').no(
+        'S3’s entry 3 is of term 2, not 4, so S3 refuses. The leader will try again from an earlier entry.',
       ),
-      answer('all', 'Every follower must have stored the entry.').wrong(
-        'That would be safe, but a single crashed follower would stop all writes.',
+      possibility('long', 'Does S2 store the new entry now?').yes(
+        'Entry 3 matches, so the leader’s entry 4 replaces S2’s. The length of S2’s log doesn’t matter.',
       ),
-      answer('applied', 'The followers must have applied the entry.').wrong(
-        'Followers apply an entry only after it is committed, so the leader would wait for ever.',
-      ),
-      answer('nothing', 'Nothing: the entry is on a majority.').wrong(
-        'That is enough only for an entry that this leader has written in its current term.',
-        'majority-means-committed',
+      possibility('tail', 'Does S2 keep its entry 5?').no(
+        'A follower deletes a conflicting entry and all entries after it. They weren’t committed, or the leader would have them.',
       ),
     ],
   }),
@@ -196,10 +180,72 @@ export const quiz = [
         'The read doesn’t use a follower’s state. A slow follower doesn’t make the leader’s state old.',
       ),
       answer('one-leader', 'No, a term has at most one leader.').wrong(
-        'That is true for each term. But the leader of an old term can still be running while a newer term has begun.',
+        'That is true for each term. It doesn’t say that this server’s term is the latest.',
       ),
       answer('has-all', 'No, a leader has all committed entries.').wrong(
         'It has all entries that were committed when it was elected. It doesn’t have those of a later leader.',
+      ),
+    ],
+  }),
+];
+
+export const reserve = [
+  ask.transfer('next-leader', 'Who can lead next', {
+    question:
+      'S1 led this Raft cluster of five servers in term 2, and has crashed for good. Which servers could win the next election?',
+    section: 'Voters protect what is committed',
+    hints: [
+      'A server refuses a candidate whose log is less up to date than its own. Count each candidate’s possible votes.',
+    ],
+    reason: 'A winner has every committed entry, but it needn’t have the longest log.',
+    exhibit: exhibit.log('The term of each entry', [
+      'index  1  2  3  4',
+      'S1     1  2  2  2  (crashed)',
+      'S2     1  2  2  2',
+      'S3     1  2  2',
+      'S4     1  2',
+      'S5     1  2',
+    ]),
+    isScale: true,
+    options: [
+      answer('none', 'None of them').wrong('Four servers are running, and a winner needs only three votes.'),
+      answer('longest', 'Only S2').wrong(
+        'A winner doesn’t need every vote. Its log must satisfy three voters, including itself.',
+      ),
+      answer('committed', 'S2 or S3').right(
+        'Both can get the votes of S4 and S5, and both have the committed entry 3. Entry 4 wasn’t committed, and may be lost.',
+      ),
+      answer('any', 'Any of the four').wrong(
+        'Asking first isn’t enough. Voters compare the candidate’s log with their own.',
+      ),
+    ],
+  }),
+  ask.transfer('commit-rule', 'Reviewing a commit rule', {
+    question:
+      'A Raft leader runs this code after each reply from a follower. Which of Raft’s conditions for a commit is missing?',
+    exhibit: exhibit.code('commit.ts', [
+      'for (const entry of uncommitted()) {',
+      '  if (countCopies(entry) >= majority) {',
+      '    commitIndex = entry.index;',
+      '  }',
+      '}',
+    ]),
+    section: 'A leader counts copies only in its own term',
+    hints: ['Voters compare the term of the last entry first. Which entries can lose that comparison?'],
+    reason:
+      'A leader commits by counting only entries of its own term. Older entries are committed along with them.',
+    options: [
+      answer('own-term', 'The entry must be from the leader’s term.').right(
+        'An older entry can be on a majority, and still be replaced by a server whose last entry has a higher term.',
+      ),
+      answer('all', 'Every follower must have stored the entry.').wrong(
+        'That would be safe, but a single crashed follower would stop all writes.',
+      ),
+      answer('applied', 'The followers must have applied the entry.').wrong(
+        'Followers apply an entry only after it is committed, so the leader would wait for ever.',
+      ),
+      answer('nothing', 'Nothing: the entry is on a majority.').wrong(
+        'Some entries can be on a majority, and still be overwritten after the next election.',
       ),
     ],
   }),

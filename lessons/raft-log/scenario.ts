@@ -12,3 +12,5 @@ export const threeDown: Variant = {
 
 /** S2 also misses the write, so it is never committed. */
 export const storedOnTwo: Variant = { script: [{ at: 395 * ms, command: cut([{ from: 'S1', to: 'S2' }]) }] };
+
+export const twoDown: Variant = { script: [{ at: 445 * ms, command: crash('S2') }] };

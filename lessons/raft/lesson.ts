@@ -75,79 +75,43 @@ export const prediction = ask.predict('two-candidates', 'Two candidates in one t
     option('neither', 'Neither', run.hasFacts({ 'winner of term 2': null })).because(
       'Each has only its own vote, and one of three is no majority.',
     ),
+    option('both', 'Both', run.violates('election safety'))
+      .because('A candidate’s own vote isn’t enough. It needs two of the three votes.')
+      .neverRight('Two winners need four votes in one term, and there are only three.'),
   ],
 });
 
 export const quiz = [
-  ask.predict('two-down', 'Two of three servers crash', variants.twoDown, {
-    question: 'S1 leads. Then S1 and S2 both crash, and stay down. What does S3 do?',
+  ask.predict('survivor', 'What a surviving follower does', variants.twoDown, {
+    question: 'S1 leads. Now S1 and S2 both crash, and stay down. What does S3 do?',
     section: 'Run three or five servers',
-    hints: ['Can S3 tell two crashes from a partition?', 'A majority is counted among all three servers.'],
-    reason:
-      'Crashed servers still count. Without a majority, Raft has no leader rather than risk having two.',
+    hints: ['Does S3 still get heartbeats? If not, how many votes can it collect?'],
+    reason: 'Only missing heartbeats start an election, and only a majority of all servers can decide it.',
+    pauseBefore: { type: 'crashed' },
     options: [
-      option('leads', 'It becomes the leader.', run.has({ ...elected, node: 'S3' }))
+      option('leads', 'It becomes the leader', run.has({ ...elected, node: 'S3' }))
         .because(
-          'S3 has one vote of three. For all it knows, S1 and S2 are working together behind a broken link.',
+          'The heartbeats stop, so S3 asks for votes. But crashed servers still count, and one vote of three is no majority.',
         )
-        .rightIf('S2 stays up and votes for S3', variants.s3MissesLastHeartbeat),
-      option('asks', 'It keeps starting elections.', [
+        .rightIf('S2 stays up, and S3 times out well before it', variants.s3TimesOutFirst),
+      option('asks', 'It keeps starting elections', [
         run.has({ ...elected, node: 'S3' }, 0),
         run.has({ type: 'sent', from: 'S3', to: 'S1', kind: 'RequestVote', message: 3 }),
       ]).because('Each timeout starts a new term, and in each term S3 gets only its own vote.'),
-      option(
-        'waits',
-        'It waits quietly for S1.',
-        run.has({ type: 'sent', from: 'S3', kind: 'RequestVote' }, 0),
-      )
-        .because('Only heartbeats keep a follower quiet, and they have stopped.')
-        .rightIf('no server crashes', variants.noCrash),
+      option('waits', 'It stays a follower', run.has({ type: 'sent', from: 'S3', kind: 'RequestVote' }, 0))
+        .because(
+          'Only the leader’s heartbeats keep a follower quiet, and they have stopped. S3 can’t know that it has no chance.',
+        )
+        .rightIf('only S2 crashes', variants.followerDown),
     ],
-  }),
-  ask.predict('slow-network', 'A very slow network', variants.slowNetwork, {
-    question:
-      'Election timeouts are between 1 and 2 s. No server crashes and no message is lost, but every message now takes 1 s. How many servers win an election?',
-    section: 'Random timeouts break ties',
-    hints: [
-      'How long does it take from a vote request to its answer?',
-      'What does a candidate do when its timeout ends?',
-    ],
-    reason: 'Bad timing can keep Raft from electing a leader, but it can never give a term two leaders.',
-    isScale: true,
-    options: [
-      option('none', 'None', run.counts('elections won', 0)).because(
-        'A vote takes 2 s to come back. By then the candidate has started a new term, in which that vote doesn’t count.',
-      ),
-      option('one', 'One, a little later than usual', run.counts('elections won', 1))
-        .because('A candidate doesn’t wait longer than its timeout, and a late vote belongs to an old term.')
-        .rightIf('messages take 150 ms', variants.noCrash),
-      option('several', 'Two, one after the other', run.counts('elections won', 2))
-        .because('No candidate gets even one vote back in time.')
-        .rightIf('messages take 150 ms, and the first leader crashes', variants.splitVote),
-    ],
-  }),
-  ask.transfer('leader-only-job', 'A job that only the leader runs', {
-    question:
-      'Every server runs this code once a minute. `isLeader` returns the server’s own Raft role. Can two servers send the invoices at the same time?',
-    exhibit: exhibit.code('invoices.ts', ['if (raft.isLeader()) {', '  await mailer.sendInvoices();', '}']),
-    section: 'A higher term ends an old leadership',
-    hints: ['When does a leader that is cut off learn that it has been replaced?'],
-    reason:
-      'Raft allows one leader per term, not one at a time. It protects what goes through a majority, and nothing else.',
-    options: [
-      answer('old-term', 'Yes, if they lead different terms.').right(
-        'A leader that is cut off or paused keeps its role while the others elect a new one. The mailer asks no majority.',
-      ),
-      answer('split', 'Yes, if they split the vote.').wrong('After a split vote, neither candidate leads.'),
-      answer('one-vote', 'No, each server has only one vote.').wrong(
-        'It has one vote per term. It can vote for one server in term 1, and for another in term 2.',
-        'never-two-leaders',
-      ),
-      answer('check-quorum', 'No, provided that CheckQuorum is on.').wrong(
-        'CheckQuorum takes a timeout to notice, and a server can be paused just after `isLeader` has returned.',
-        'never-two-leaders',
-      ),
-    ],
+    twin: {
+      difference: 'only S2 crashes',
+      variant: variants.followerDown,
+      question: 'S1 leads. Now S2 crashes, and stays down. What does S3 do?',
+      key: 'waits',
+      because:
+        'S1’s heartbeats still arrive, so S3’s timeout never ends. S1 and S3 are a majority, and carry on.',
+    },
   }),
   ask.transfer('two-sites', 'Placing Raft servers', {
     question:
@@ -178,5 +142,61 @@ export const quiz = [
         'Three sites aren’t enough if one site holds the majority. Losing east leaves two of five servers.',
       ),
     ],
+  }),
+  ask.transfer('leader-only-job', 'A job that only the leader runs', {
+    question:
+      'Every server runs this code once a minute. `isLeader` returns the server’s own Raft role. Can two servers send the invoices at the same time?',
+    exhibit: exhibit.code('invoices.ts', ['if (raft.isLeader()) {', '  await mailer.sendInvoices();', '}']),
+    section: 'A higher term ends an old leadership',
+    hints: ['When does a leader that is cut off learn that it has been replaced?'],
+    reason:
+      'Raft allows one leader per term, not one at a time. It protects what goes through a majority, and nothing else.',
+    options: [
+      answer('old-term', 'Yes, if they lead different terms.').right(
+        'A leader that is cut off or paused keeps its role while the others elect a new one. The mailer asks no majority.',
+      ),
+      answer('split', 'Yes, if they split the vote.').wrong('After a split vote, neither candidate leads.'),
+      answer('one-vote', 'No, each server has only one vote.').wrong(
+        'A server has one vote in each election, not one vote for ever.',
+      ),
+      answer('check-quorum', 'No, provided that CheckQuorum is on.').wrong(
+        'CheckQuorum takes a timeout to notice, and a server can be paused just after `isLeader` has returned.',
+      ),
+    ],
+  }),
+];
+
+export const reserve = [
+  ask.predict('slow-votes', 'Elections on a slow network', variants.slowNetwork, {
+    question:
+      'Three Raft servers have election timeouts between 1 and 2 s. Nothing crashes or gets lost, but every message takes 1 s. How do their elections end?',
+    section: 'Random timeouts break ties',
+    hints: ['Compare the timeouts with the time from a vote request to its answer.'],
+    reason: 'Bad timing can keep Raft from electing a leader, but it can never give a term two leaders.',
+    pauseBefore: { type: 'delivered', kind: 'RequestVote' },
+    options: [
+      option('none', 'No server ever wins', run.counts('elections won', 0)).because(
+        'A vote takes 2 s to come back. By then the candidate has started a new term, in which that vote doesn’t count.',
+      ),
+      option('one', 'One server wins, and stays leader', run.counts('elections won', 1))
+        .because(
+          'A vote must return before the candidate’s timeout ends. After a round trip of 2 s, it belongs to an old term.',
+        )
+        .rightIf('every message takes 0.3 s', variants.tolerableNetwork),
+      option('two', 'Two servers win the same term', run.violates('election safety'))
+        .because(
+          'Delays give no server a second vote. Here, each vote returns after 2 s, when its candidate has already timed out.',
+        )
+        .neverRight('Two winners need four votes in one term, and there are only three.'),
+    ],
+    twin: {
+      difference: 'every message takes 0.3 s',
+      variant: variants.tolerableNetwork,
+      question:
+        'Three Raft servers have election timeouts between 1 and 2 s. Nothing crashes or gets lost, but every message takes 0.3 s. How do their elections end?',
+      key: 'one',
+      because:
+        'A vote returns after 0.6 s, before the candidate’s timeout ends. The winner’s heartbeats then keep the others quiet.',
+    },
   }),
 ];

@@ -6,7 +6,7 @@ export { default } from '#/protocols/raft/scenarios/raft';
 export const splitVote: Variant = {};
 export const sameTimeouts: Variant = { knobs: { 'election-max': 1000, down: 0 } };
 export const noCrash: Variant = { knobs: { down: 0 } };
-export const twoDown: Variant = { knobs: { down: 8 }, script: [{ at: 2500 * ms, command: crash('S2') }] };
+export const tolerableNetwork: Variant = { knobs: { down: 0, latency: 300 } };
 export const slowNetwork: Variant = { knobs: { down: 0, latency: 1000 } };
 
 /** S1 sends three heartbeats before it crashes. */
@@ -15,3 +15,11 @@ const loseHeartbeat = (to: string, nth: number): Variant => ({
 });
 export const s2MissesLastHeartbeat = loseHeartbeat('S2', 3);
 export const s3MissesLastHeartbeat = loseHeartbeat('S3', 3);
+
+const crashForGood = (node: string) => ({ at: 2500 * ms, command: crash(node) });
+export const twoDown: Variant = { ...noCrash, script: ['S1', 'S2'].map(crashForGood) };
+export const followerDown: Variant = { ...noCrash, script: [crashForGood('S2')] };
+export const s3TimesOutFirst: Variant = {
+  ...noCrash,
+  script: [...(s3MissesLastHeartbeat.script ?? []), crashForGood('S1')],
+};

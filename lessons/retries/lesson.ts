@@ -1,4 +1,15 @@
-import { answer, ask, claim, defineStory, exhibit, numbers, option, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  claim,
+  defineStory,
+  exhibit,
+  numbers,
+  option,
+  possibility,
+  run,
+  step,
+} from '#/course/author';
 import { longOutage } from '#/protocols/service/scenarios/retries';
 import * as variants from './scenario';
 
@@ -61,14 +72,14 @@ export const prediction = ask.predict('bet', 'When the last phone is back', vari
       )
       .rightIf('the queue has room for all phones', variants.longQueue),
     option('spread', 'In 6 s', expectSeconds(5.5, 7))
-      .because(
-        'The phones don’t spread out. They return together, so only 25 get in each time.',
-        'retry-wait-is-irrelevant',
-      )
+      .because('The phones don’t spread out. They return together, so only 25 get in each time.')
       .rightIf('each phone waits for a random time', variants.fullJitter),
     option('waves', 'In 12 s', expectSeconds(11.5, 12.5)).because(
       'The phones need four waves, with waits of 1 s, 2 s and 4 s between them.',
     ),
+    option('later', 'In 30 s or more', numbers({ back: { atMost: 75 } }))
+      .because('Each wave lets 25 phones in, so the waits stop growing after 4 s.')
+      .rightIf('the first wait is 4 s', variants.longFirstWait),
   ],
 });
 
@@ -80,60 +91,41 @@ export const claims = [
 ];
 
 export const quiz = [
-  ask.predict('longer-wait', 'Twice the wait', variants.longFixedBackoff, {
+  ask.predict('calls-in-waves', 'Counting the calls', variants.longFixedBackoff, {
     question:
-      'With a fixed wait of 1 s, the 100 phones make 250 calls. To spare the service, you raise the fixed wait to 2 s. How many calls do they make now?',
+      '100 phones call at once. The service takes 25 at a time, for 0.5 s, and rejects the rest. With a fixed wait of 1 s, they make 250 calls in all. How many with a fixed wait of 2 s?',
     section: 'Longer waits don’t break up a crowd',
+    hints: ['How many phones get in with each wave? Add up the waves.'],
+    reason:
+      'Phones that wait equally long return as one wave. A longer wait moves the waves apart, but doesn’t make them smaller.',
+    pauseBefore: { type: 'delivered', kind: 'request' },
     isScale: true,
-    hints: [
-      'How many phones get in with each wave?',
-      'Does that number depend on the silence before the wave?',
-    ],
-    reason: 'A longer wait moves the waves apart. Only different waits make them smaller.',
     options: [
-      option('fewer', 'About 175', numbers({ calls: { atLeast: 170, atMost: 180 } }))
+      option('half', '125', numbers({ calls: 125 }))
         .because(
-          'After 2 s, the phones still return together, and only 25 of them get in.',
-          'longer-waits-fewer-calls',
+          'Twice the wait doesn’t halve the calls. The phones return together, and 25 get in each time: 100 + 75 + 50 + 25.',
         )
-        .rightIf('each phone waits for a random time', variants.fullJitter),
-      option('same', 'Still 250', numbers({ calls: 250 })).because(
+        .rightIf('the service takes 75 at a time', variants.roomFor75),
+      option('fewer', '150', numbers({ calls: 150 }))
+        .because(
+          'After 2 s, the phones still return together, and only 25 get in each time: 100 + 75 + 50 + 25.',
+        )
+        .rightIf('the service takes 50 at a time', variants.roomFor50),
+      option('same', '250', numbers({ calls: 250 })).because(
         'The waves still have 100, 75, 50 and 25 calls.',
       ),
-      option('more', 'About 350', numbers({ calls: { atLeast: 340, atMost: 360 } }))
-        .because('A phone that waits makes no calls, so a longer wait adds none.')
-        .rightIf('there are 120 phones, which wait 1 s', variants.morePhones),
+      option('more', '350', numbers({ calls: 350 }))
+        .because('A phone that waits makes no calls. The waves are the same as before: 100 + 75 + 50 + 25.')
+        .rightIf('there are 120 phones', variants.morePhones),
     ],
-  }),
-  ask.transfer('seeded-jitter', 'Reviewing a reconnect loop', {
-    question:
-      'A server restart disconnects 50,000 clients at once. They all run this code, and overload the server in waves. Which change breaks up the waves?',
-    exhibit: exhibit.code('reconnect.ts', [
-      'const random = seededRandom(42);',
-      'let limitMs = 1000;',
-      'for (let i = 0; i < 10; i++) {',
-      '  await sleep(random() * limitMs);',
-      '  if (await tryConnect()) break;',
-      '  limitMs = Math.min(limitMs * 2, 60000);',
-      '}',
-    ]),
-    section: 'A random wait spreads the phones',
-    hints: ['Work out the first wait of two different clients.'],
-    reason: 'Jitter works only if different clients choose different waits.',
-    options: [
-      answer('seed', 'Give each client a different seed.').right(
-        'With the same seed, all clients draw the same “random” waits, so they still call together.',
-      ),
-      answer('start', 'Start with a limit of 10 s.').wrong(
-        'Every client draws the same fraction of the longer limit. The same waves come later.',
-      ),
-      answer('triple', 'Triple the limit after each failure.').wrong(
-        'Tripling moves the waves further apart, but each wave is as large as before.',
-      ),
-      answer('cap', 'Remove the maximum of 60 s.').wrong(
-        'Removing the maximum only makes the late waits longer. They are still equal for all clients.',
-      ),
-    ],
+    twin: {
+      difference: 'the service takes 50 at a time',
+      variant: variants.roomFor50,
+      question:
+        '100 phones call at once. The service takes 50 at a time, for 1 s, and rejects the rest. Rejected phones retry after a fixed wait of 2 s. How many calls do the phones make in all?',
+      key: 'fewer',
+      because: 'The first wave has 100 calls. The 50 rejected phones return together, and all find room.',
+    },
   }),
   ask.transfer('hourly-refresh', 'Spreading an hourly refresh', {
     question:
@@ -162,6 +154,62 @@ export const quiz = [
       ),
       answer('long-delay', 'Start after a random 0 to 10 min.').right(
         'A spread of 10 min gives about 50 requests per second, well below the server’s capacity.',
+      ),
+    ],
+  }),
+  ask.possibilities('worth-retrying', 'Which calls to retry', {
+    question:
+      'Your client can repeat a failed call unchanged, with backoff and jitter. The server doesn’t recognise repeated requests.',
+    section: 'Decide when not to retry',
+    hints: ['Can the error pass by itself? Is it harmless if the call runs twice?'],
+    reason: 'Retry only if the error may pass, and the call is safe to repeat.',
+    exhibit: exhibit.log('Failed calls', [
+      'POST /login    401 wrong password',
+      'GET  /menu     503 overloaded',
+      'POST /payment  timeout after 5 s',
+    ]),
+    items: [
+      possibility('login', 'Should the client retry the login?').no(
+        'A wrong password stays wrong, so each retry only adds load.',
+      ),
+      possibility('menu', 'Should the client retry loading the menu?').yes(
+        'An overload may pass, and reading twice is harmless. Limit the number of retries.',
+      ),
+      possibility('payment', 'Should the client retry the payment?').no(
+        'The first try may have worked, and no wait makes a second charge safe. This call needs an idempotency key first.',
+      ),
+    ],
+  }),
+];
+
+export const reserve = [
+  ask.transfer('seeded-jitter', 'Reviewing a reconnect loop', {
+    question:
+      'A server restart disconnects 50,000 clients at once. They all run this code, and overload the server in waves. Which change breaks up the waves?',
+    exhibit: exhibit.code('reconnect.ts', [
+      'const random = seededRandom(42);',
+      'let limitMs = 1000;',
+      'for (let i = 0; i < 10; i++) {',
+      '  await sleep(random() * limitMs);',
+      '  if (await tryConnect()) break;',
+      '  limitMs = Math.min(limitMs * 2, 60000);',
+      '}',
+    ]),
+    section: 'A random wait spreads the phones',
+    hints: ['Work out the first wait of two different clients.'],
+    reason: 'Jitter works only if different clients choose different waits.',
+    options: [
+      answer('seed', 'Give each client a different seed.').right(
+        'With the same seed, all clients draw the same “random” waits, so they still call together.',
+      ),
+      answer('start', 'Start with a limit of 10 s.').wrong(
+        'With this code, a longer limit only makes the same waves come later.',
+      ),
+      answer('triple', 'Triple the limit after each failure.').wrong(
+        'Tripling moves the waves further apart, but each wave is as large as before.',
+      ),
+      answer('cap', 'Remove the maximum of 60 s.').wrong(
+        'Removing the maximum only makes the late waits longer. They are still equal for all clients.',
       ),
     ],
   }),

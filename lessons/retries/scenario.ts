@@ -9,4 +9,9 @@ export const longFixedBackoff: Variant = { knobs: { wait: 'fixed', 'first-wait':
 export const fullJitter: Variant = { knobs: { wait: 'full jitter' } };
 
 export const longQueue: Variant = { params: { queueCapacity: 99 } };
-export const morePhones: Variant = { knobs: { wait: 'fixed', phones: 120 } };
+export const morePhones: Variant = { knobs: { wait: 'fixed', 'first-wait': 2, phones: 120 } };
+
+export const roomFor50: Variant = { ...longFixedBackoff, params: { queueCapacity: 49 } };
+export const roomFor75: Variant = { ...longFixedBackoff, params: { queueCapacity: 74 } };
+/** The last wave would come after 30 s, long after the run has ended. */
+export const longFirstWait: Variant = { knobs: { 'first-wait': 4 } };

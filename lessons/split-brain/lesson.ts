@@ -1,4 +1,15 @@
-import { answer, ask, claim, defineStory, exhibit, ms, option, run, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  claim,
+  defineStory,
+  exhibit,
+  ms,
+  option,
+  possibility,
+  run,
+  step,
+} from '#/course/author';
 import frozenLease from '#/protocols/lease/scenarios/frozen-lease';
 import * as variants from './scenario';
 
@@ -61,59 +72,62 @@ export const prediction = ask.predict('two-sides', 'A guest on each side', varia
       .because('Nora’s booking can’t cross the partition, so B’s copy still shows a free table.')
       .rightIf('there is no partition', variants.noPartition),
     option('bob', 'Only Bob', onlyBob)
-      .because('Nothing has told A that it was replaced, so it books as usual.', 'never-two-leaders')
+      .because('Nothing has told A that it was replaced, so it books as usual.')
       .rightIf('a booking needs a majority of the servers', variants.majority),
     option('both', 'Both of them', both).because(
       'Each side has a leader, and a copy in which the table is free.',
     ),
+    option('neither', 'Neither', run.counts('bookings', 0))
+      .because('Neither leader knows of the other, so neither sees a reason to stop.')
+      .rightIf('a booking needs a majority, and C has crashed', variants.majorityAndCrash, [
+        'majority',
+        'script',
+      ]),
   ],
 });
 
 export const quiz = [
-  ask.predict('follower-cut-off', 'A follower is cut off', variants.followerCutOffWithMajority, {
+  ask.predict('isolated-follower', 'A follower is cut off', variants.followerCutOffWithMajority, {
     question:
-      'Takeovers and bookings need a majority. This time the partition cuts off B, together with Bob. A and C stay connected. Nora asks A, and Bob asks B. Who gets the table?',
+      'A leads. Takeovers and bookings need a majority. B is cut off from A and C. Nora asks A for the last table, and then Bob asks B. Who gets a confirmation?',
     section: 'Only one side can have a majority',
-    hints: ['Count the servers on each side.'],
-    reason: 'The side with the majority goes on, whether or not it has the old leader.',
+    hints: ['Count the running servers on each side. A majority is more than half of all three.'],
+    reason: 'At most one side has a majority of all servers, and only that side can book.',
+    pauseBefore: { type: 'invoked', op: 'nora-books' },
     options: [
       option('nora', 'Only Nora', onlyNora).because(
-        'A and C are two of three. B gets no vote, so it never leads.',
+        'A and C are two of three. B gets no vote but its own, so it never leads.',
       ),
       option('bob', 'Only Bob', onlyBob)
-        .because('B tries to take over, but it is alone.')
-        .rightIf('A is cut off instead of B', variants.majority),
-      option('both', 'Both of them', both)
-        .because('Two bookings would take two majorities, and three servers have only one.')
-        .rightIf('no majority is required', variants.followerCutOff),
-    ],
-  }),
-  ask.predict('crash-and-partition', 'A crash and a partition', variants.majorityAndCrash, {
-    question:
-      'Takeovers and bookings need a majority. C has crashed, and then a partition separates A from B. Nora asks A, and Bob asks B. How many of them get a confirmation?',
-    section: 'Only one side can have a majority',
-    hints: ['Does a crashed server still count as one of the three?'],
-    reason: 'At most one side has a majority. It may be that none has, and then the service stops.',
-    isScale: true,
-    options: [
-      option('none', 'None', run.counts('bookings', 0)).because(
-        'A and B are each one of three, so neither may book.',
-      ),
-      option('one', 'One', run.counts('bookings', 1))
         .because(
-          'Neither side confirms a booking. A leader that is alone may not book, and a follower that is alone may not lead.',
+          'B tries to take over, but it is alone. A takeover, like each booking, needs two of the three servers.',
         )
-        .rightIf('C stays up', variants.majority),
-      option('two', 'Two', both)
-        .because('A majority is counted among all servers, not among those that answer.')
-        .rightIf('no majority is required', variants.splitBrain),
+        .rightIf('A is cut off instead of B', variants.majority, ['partition', 'script']),
+      option('both', 'Both of them', both)
+        .because(
+          'A majority is counted among all three servers, not among those that answer. A has C, but B is alone.',
+        )
+        .rightIf('no majority is required', variants.followerCutOff),
+      option('neither', 'Neither', run.counts('bookings', 0))
+        .because(
+          'A booking doesn’t need every server. Two of the three must store it, and A still reaches C.',
+        )
+        .rightIf('C has also crashed', variants.followerCutOffAndCrash),
     ],
+    twin: {
+      difference: 'C has also crashed',
+      variant: variants.followerCutOffAndCrash,
+      question:
+        'A leads. Takeovers and bookings need a majority. B is cut off, and C has crashed. Nora asks A for the last table, and then Bob asks B. Who gets a confirmation?',
+      key: 'neither',
+      because: 'A and B are each one of three. Even the rightful leader can’t confirm a booking alone.',
+    },
   }),
   ask.transfer('lease-check', 'Reviewing a job with a lease', {
     question:
       'Several servers run this job. The file store accepts every write. Now and then, an old report overwrites a newer one. Which change rules that out?',
     exhibit: exhibit.code('report-job.ts', [
-      "const lease = await locks.acquire('report', {",
+      "const lease = await lock('report', {",
       '  seconds: 30,',
       '});',
       'const report = await buildReport();',
@@ -141,29 +155,57 @@ export const quiz = [
       ),
     ],
   }),
-  ask.transfer('token-source', 'Where fencing tokens come from', {
+  ask.possibilities('token-sources', 'Where fencing tokens come from', {
     question:
-      'The storage remembers the highest token that it has seen, and refuses lower ones. Which of these sources guarantee that a replaced leader is refused once the new leader has written?',
-    exhibit: exhibit.proposal('Design note: fencing tokens', [
-      'Each new leader gets a token when it acquires the lease, and sends that token with every request.',
-      'Open question: where should the token come from? Leaders run on different machines, and any machine can restart.',
-    ]),
+      'The storage remembers the highest token that it has seen, and refuses lower ones. It must always accept a new leader, and from then on refuse the old leader.',
     section: 'Let the storage refuse old leaders',
     hints: ['Each new token must be higher than every earlier token, also after a restart.'],
     reason: 'A fencing token must grow with every new lease. Being unique isn’t enough.',
-    isMultiple: true,
-    options: [
-      answer('counter', 'A durable counter in the lock service').right(
-        'The lock service raises the counter with every lease, so a later leader has a higher token.',
-      ),
-      answer('clock', 'The time on the new leader’s clock').wrong(
+    exhibit: exhibit.proposal('Design note: fencing tokens', [
+      'Each new leader gets a token with its lease, and sends it with every request.',
+      'Where should the token come from? Leaders run on different machines, and any machine can restart.',
+    ]),
+    items: [
+      possibility('clock', 'Does the time on the new leader’s clock work as a token?').no(
         'If the old leader’s clock is fast, its token can be the higher one. Then the storage refuses the new leader instead.',
       ),
-      answer('uuid', 'A random UUID from the lock service').wrong(
+      possibility('uuid', 'Does a random UUID from the lock service work?').no(
         'A random UUID is unique, but the storage can’t tell which of two UUIDs is newer.',
       ),
-      answer('memory', 'A counter in the lock service’s memory').wrong(
-        'After a restart, a counter in memory begins again. A frozen leader then holds a higher token than its successor.',
+      possibility('counter', 'Does a count of all leases, stored durably by the lock service, work?').yes(
+        'The count rises with every lease and survives restarts, so a later leader has a higher token.',
+      ),
+    ],
+  }),
+];
+
+export const reserve = [
+  ask.transfer('reachable-majority', 'Reviewing a majority check', {
+    question:
+      'Five servers use this check for elections and for writes. A long partition splits them into groups of three and two. Which groups can confirm writes?',
+    section: 'Only one side can have a majority',
+    hints: ['Work out `n` in each group.'],
+    reason:
+      'Count a majority among all servers, including those that you can’t reach. Otherwise each side has its own.',
+    exhibit: exhibit.code('quorum.ts', [
+      '// both counts include this server',
+      'function hasQuorum(yesVotes) {',
+      '  const n = reachableServers().length;',
+      '  return yesVotes > n / 2;',
+      '}',
+    ]),
+    options: [
+      answer('three', 'Only the group of three').wrong(
+        'That would be true if `n` were always 5. Look at line 3.',
+      ),
+      answer('leader', 'Only the old leader’s group').wrong(
+        'A group that hears no leader holds an election, with this same check.',
+      ),
+      answer('both', 'Each of the two groups').right(
+        'Three of three passes the check, and so does two of two. Each group has a leader that confirms writes: split brain.',
+      ),
+      answer('neither', 'Neither of the two groups').wrong(
+        'The check doesn’t need an answer from all five servers.',
       ),
     ],
   }),

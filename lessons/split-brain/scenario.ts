@@ -16,3 +16,8 @@ export const followerCutOffWithMajority: Variant = {
   script: [aroundB],
 };
 export const majorityAndCrash: Variant = { ...majority, script: [{ at: 500 * ms, command: crash('C') }] };
+
+export const followerCutOffAndCrash: Variant = {
+  ...followerCutOffWithMajority,
+  script: [aroundB, { at: second, command: crash('C') }],
+};
