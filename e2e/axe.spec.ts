@@ -75,7 +75,7 @@ for (const theme of themes) {
     await narrateUntil(figure, getByPart(page, 'prediction-feedback'), pointerDriver(page));
     await scanFigure('prediction answered');
     await answerIncorrectly(page, pointerDriver(page));
-    await axe(`lesson, ${theme}, quiz wrong`, '[data-question=retry]');
+    await axe(`lesson, ${theme}, quiz wrong`, '[data-part=quiz]');
     await answerCorrectly(page, pointerDriver(page));
     await axe(`lesson, ${theme}, quiz right`);
   });

@@ -10,7 +10,6 @@ import {
   waitForShell,
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { question } from './support/quiz';
 import { markers, nodeTarget } from './support/stage';
 
 /** Opens a page with its scripts blocked. Returns a function that unblocks them. */
@@ -43,14 +42,11 @@ test('replays clicks and slider changes made before hydration', {
   await expect(resultLine(figure)).toHaveText('Charged once, and the browser has the receipt.');
 });
 
-test('keeps an answer selected before hydration', async ({ page }) => {
+test('opens the quiz step that was pressed before hydration', async ({ page }) => {
   const unblockScripts = await openWithScriptsBlocked(page, 'learn/neither/');
-  const card = question(page, 'retry');
-  await card.getByRole('radio', { name: 'Twice' }).check({ force: true });
+  await button(page, /^Step 3: /).click();
   unblockScripts();
-  await waitForPage(page);
-  await button(card, 'Certain').click();
-  await expect(card).toHaveAttribute('data-state', 'right');
+  await expect(page.locator('[data-step=slow-request] [data-part=panel]')).toBeVisible();
 });
 
 /** A second click would add a restart. */

@@ -45,19 +45,23 @@ test('names the unknown scenarios of saved runs, and keeps the runs', async ({ p
 });
 
 test('starts a quiz and then its lesson again, and keeps the first answer', async ({ page }) => {
-  const attempt = { answer: { kind: 'predict', option: 'one' }, isCorrect: false, hints: 0 };
-  const lessons = { neither: { isDone: true, answers: { retry: [attempt] } }, cap: { isDone: true } };
+  const attempt = { answer: { kind: 'predict', option: 'zero' }, isCorrect: false, hints: 0 };
+  const lessons = {
+    neither: { isDone: true, answers: { 'slow-request': [attempt] } },
+    cap: { isDone: true },
+  };
   await page.addInitScript(
     (text) => localStorage.setItem('faultline.progress.5', text),
     JSON.stringify({ version: 5, lessons }),
   );
   await page.goto('learn/neither/');
   await waitForPage(page);
-  const steps = page.getByRole('navigation', { name: 'Quiz questions' });
-  await expect(button(steps, /missed$/)).toHaveCount(1);
-  await button(steps, 'Results').click();
-  await button(page, 'Start the quiz again').click();
-  await expect(button(steps, /missed$/)).toHaveCount(0);
+  const steps = page.getByRole('navigation', { name: 'Quiz steps' });
+  await expect(button(steps, /done$/)).toHaveCount(1);
+  await button(steps, 'Recap').click();
+  await button(page, 'Answer the questions again').click();
+  await expect(button(steps, /done$/)).toHaveCount(0);
+  await button(steps, 'Recap').click();
   await expect(page.getByText('You have finished this lesson.')).toBeVisible();
 
   await button(page, 'Start this lesson again').click();
@@ -66,7 +70,7 @@ test('starts a quiz and then its lesson again, and keeps the first answer', asyn
   await expect(page.getByText('You have finished this lesson.')).toHaveCount(0);
   const saved = await page.evaluate(() => JSON.parse(localStorage.getItem('faultline.progress.5') ?? '{}'));
   expect(saved.lessons).toMatchObject({
-    neither: { isDone: false, isIntroTouched: false, firstAnswers: { retry: attempt } },
+    neither: { isDone: false, isIntroTouched: false, firstAnswers: { 'slow-request': attempt } },
     cap: { isDone: true },
   });
 });

@@ -14,7 +14,7 @@ import {
 import { expect, type Page, test } from './support/fixtures';
 import { modelButton, waitForCheck } from './support/history-lab';
 import { pointerDriver } from './support/input-driver';
-import { question } from './support/quiz';
+import { answerCorrectly, answerIncorrectly } from './support/quiz';
 
 type Strategy = 'wrap' | 'merge' | 'edit';
 
@@ -73,12 +73,6 @@ const seek =
   (key: 'Home' | 'End'): Step =>
   (page) =>
     timeSlider(page.locator('main')).first().press(key);
-const answerQuiz =
-  (name: RegExp): Step =>
-  async (page) => {
-    await pointerDriver(page).selectRadio(question(page, 'retry').getByRole('radio', { name }));
-    await button(question(page, 'retry'), 'Certain').click();
-  };
 
 const journeys: Record<string, Step[]> = {
   lesson: [
@@ -92,9 +86,8 @@ const journeys: Record<string, Step[]> = {
   ],
   quiz: [
     visit('learn/neither/'),
-    answerQuiz(/^Once$/),
-    press('Try again'),
-    answerQuiz(/^Twice$/),
+    (page) => answerIncorrectly(page, pointerDriver(page)),
+    (page) => answerCorrectly(page, pointerDriver(page)),
     press('Next question'),
   ],
   history: [

@@ -6,7 +6,7 @@ import type { InputDriver } from './input-driver';
 
 /** Scrolls to the puzzles, and returns their panel once it has loaded. */
 export async function revealPuzzle(page: Page): Promise<Locator> {
-  const section = getByPart(page, 'puzzles');
+  const section = getByPart(page, 'quiz');
   await section.scrollIntoViewIfNeeded();
   const panel = section.locator('[data-part=panel]');
   await expect(panel).toBeVisible();
@@ -17,13 +17,13 @@ export async function solveFirstLessonPuzzles(page: Page, input: InputDriver): P
   const panel = await revealPuzzle(page);
   for (const move of ['deliver charge 1 browser>payment', 'wait', 'deliver charge 2 browser>payment'])
     await input.press(panel.locator(`[data-move="${move}"]`));
-  await input.press(button(panel, 'Next: Charge exactly once'));
-  await expect(panel.getByRole('heading', { name: 'Charge exactly once' })).toBeFocused();
+  await input.press(button(panel, 'Next puzzle'));
+  await expect(page.getByRole('region', { name: /^Step 2 of 5: / })).toBeFocused();
   for (const design of ['give-up', 'retry']) {
     await input.press(panel.locator(`[data-design=${design}]`));
     const goOn = button(panel, /^(Try another design|Continue)$/);
     await goOn.waitFor();
     await input.press(goOn);
   }
-  await input.press(button(panel, 'Next: the quiz'));
+  await input.press(button(panel, 'Next question'));
 }

@@ -50,7 +50,3 @@ export async function dropRequest(figure: Locator, input: InputDriver): Promise<
   await selectLinkFault(figure, 'Drop “charge.*', input);
 }
 
-export async function duplicateRequest(figure: Locator, input: InputDriver): Promise<void> {
-  await selectInMenu(figure, 'Other faults', input);
-  await selectLinkFault(figure, 'Duplicate “charge.*', input);
-}

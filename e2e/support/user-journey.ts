@@ -50,7 +50,7 @@ export async function expectProgressRestored(page: Page): Promise<void> {
   await page.reload();
   await waitForPage(page);
   await expectWrongPrediction(page, pointerDriver(page));
-  await expect(button(getByPart(page, 'puzzles'), /, solved$/)).toHaveCount(2);
+  await expect(button(getByPart(page, 'quiz'), /, done$/)).toHaveCount(5);
   await expectLessonDone(page);
 }
 

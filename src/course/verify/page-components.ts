@@ -22,7 +22,6 @@ const componentNames = [
   'Intro',
   'Term',
   'Picture',
-  'Puzzles',
   'FailureTable',
   'Checklist',
   'Pitfalls',

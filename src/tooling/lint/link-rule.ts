@@ -30,7 +30,6 @@ const STATIC_ROUTES = [
   '/history/',
   '/chaos/',
   '/glossary/',
-  '/gallery/',
 ];
 
 function slugify(heading: string): string {

@@ -27,7 +27,7 @@ function readInlineScript(file: URL): string {
 
 /** Returns the inline script that runs first on every page. */
 export function readBootScript(): string {
-  return ['boot', 'queue-early-input', 'record-mutations', 'shuffle-options']
+  return ['boot', 'queue-early-input', 'record-mutations', 'shuffle-seed']
     .map((name) => readInlineScript(new URL(`../../web/app/boot/${name}.js`, import.meta.url)))
     .join('\n');
 }

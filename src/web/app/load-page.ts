@@ -4,7 +4,6 @@ import { lessonLoaders } from 'virtual:lesson-loaders';
 import { lessons } from 'virtual:lessons';
 import { createElement, type ReactElement } from 'react';
 import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
-import { protocolNames } from '#/protocols';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { matchRoute, type Route } from '#/web/router';
 import { sitePages } from '#/web/router/site-pages';
@@ -166,31 +165,6 @@ async function loadRoute(route: Route, isPrerendered: boolean): Promise<PageCont
     case 'lab': {
       const { LabPage } = await import('#/web/pages/lab/LabPage');
       return createSitePage(route, createElement(LabPage));
-    }
-    case 'gallery': {
-      if (!import.meta.env.DEV) return loadNotFoundPage();
-      const [{ GalleryPage }, { loadContent }, { createSampleLesson }, { prepareLesson }] = await Promise.all(
-        [
-          import('#/web/pages/gallery/GalleryPage'),
-          import('#/web/pages/lab/load-content'),
-          import('#/web/pages/lesson/questions/kinds/sample-questions'),
-          import('#/web/pages/lesson/prepare-lesson'),
-        ],
-      );
-      const content = await loadContent();
-      const modules = Object.fromEntries(
-        await Promise.all(protocolNames.map(async (name) => [name, await loadProtocol(name)] as const)),
-      );
-      const { register } = content.scenarios;
-      if (!register) throw new Error('The sample questions need the scenario “register”.');
-      const questions = await prepareLesson(createSampleLesson(register));
-      const description = 'Every figure, sign and control of Faultline in every state, drawn from fixtures.';
-      return createPage(
-        route,
-        'Gallery · Faultline',
-        description,
-        createElement(GalleryPage, { content, modules, questions }),
-      );
     }
     case 'history': {
       const { HistoryPage } = await import('#/web/pages/lab/history/HistoryPage');

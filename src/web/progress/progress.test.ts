@@ -19,7 +19,6 @@ it('names the first unfinished activity, and none once the lesson is done', () =
   const onlyStoryLeft = {
     ...startedLesson,
     isPredictionRevealed: true,
-    challenge: { ...startedLesson.challenge, isSolved: true },
   };
   const lessons = [startedLesson, onlyStoryLeft, { ...onlyStoryLeft, isStoryFinished: true }, finishedLesson];
   expect(lessons.map((lesson) => getRemainingActivities(lesson, false)[0] ?? null)).toEqual([
@@ -55,11 +54,13 @@ it('agrees with boot.js on whether the course was started', () => {
     { neither: startedLesson },
     { neither: finishedLesson },
     { neither: { ...emptyLessonProgress, storyStepsSeen: 2 } },
+    { neither: { ...emptyLessonProgress, questions: { q: { responses: [], hints: 1, isFinished: false } } } },
     { neither: { ...emptyLessonProgress, prediction: { option: 'one', confidence: 'certain' } } },
   ];
   expect(cases.map((lessons) => hasStartedCourse(createProgress(lessons)))).toEqual([
     false,
     false,
+    true,
     true,
     true,
     true,

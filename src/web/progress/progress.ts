@@ -199,20 +199,18 @@ export const PROGRESS_KEY = `${KEY_PREFIX}.${VERSION}`;
 export const QUARANTINE_KEY = `${KEY_PREFIX}.unreadable`;
 
 /** The activities of a lesson, in the order of the page. */
-export type LessonActivity = 'intro' | 'prediction' | 'story' | 'puzzles' | 'quiz';
+export type LessonActivity = 'intro' | 'prediction' | 'story' | 'quiz';
 
-/** Returns the activities that are still to do. A lesson's progress can't tell whether the quiz and the puzzles are complete. */
+/** Returns the activities that are still to do. A lesson's progress can't tell whether the quiz is finished. */
 export function getRemainingActivities(
   lesson: LessonProgress,
-  isQuizAnswered: boolean,
-  arePuzzlesSolved = false,
+  isQuizFinished: boolean,
 ): readonly LessonActivity[] {
   const activities: readonly (readonly [LessonActivity, isFinished: boolean])[] = [
     ['intro', lesson.isIntroTouched],
     ['prediction', lesson.isPredictionRevealed],
     ['story', lesson.isStoryFinished],
-    ['puzzles', lesson.challenge.isSolved || arePuzzlesSolved],
-    ['quiz', isQuizAnswered],
+    ['quiz', isQuizFinished],
   ];
   return lesson.isDone ? [] : activities.flatMap(([activity, isFinished]) => (isFinished ? [] : activity));
 }

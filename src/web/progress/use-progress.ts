@@ -58,12 +58,6 @@ export function usePuzzleProgress(id: string): PuzzleProgress {
   return useProgress((state) => getPuzzleProgress(state.progress, id));
 }
 
-export function useUnsolvedCount(puzzles: readonly { readonly id: string }[]): number {
-  return useProgress(
-    ({ progress }) => puzzles.filter(({ id }) => !getPuzzleProgress(progress, id).best).length,
-  );
-}
-
 /** Returns a storage problem to show to the learner, or null. */
 export function useProgressWarning(): string | null {
   return useProgress((state) => state.warning);
@@ -116,20 +110,20 @@ export function useHasStartedCourse(): boolean | null {
 }
 
 /**
- * Returns a React key that changes when a lesson, or its quiz, is started again in any tab. Restarts from
+ * Returns a React key that changes when a lesson is started again in any tab. Restarts from
  * earlier visits don't change it, so that loading progress remounts nothing.
  */
-export function useRestartKey(slug: string, counter: 'restarts' | 'quizRestarts'): number {
+export function useRestartKey(slug: string): number {
   const [key, setKey] = useState(0);
   useEffect(() => {
     const { ready, store } = getProgressStore();
-    const getCount = ({ progress }: ProgressState) => getLessonProgress(progress, slug)[counter];
+    const getCount = ({ progress }: ProgressState) => getLessonProgress(progress, slug).restarts;
     const subscription = ready.then(() =>
       store.subscribe((state, previous) => {
         if (getCount(state) > getCount(previous)) setKey((value) => value + 1);
       }),
     );
     return () => void subscription.then((unsubscribe) => unsubscribe());
-  }, [slug, counter]);
+  }, [slug]);
   return key;
 }

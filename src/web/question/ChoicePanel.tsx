@@ -11,6 +11,7 @@ import { ExhibitView } from './ExhibitView';
 import { InlineCode } from './InlineCode';
 import { OptionButtons } from './OptionButtons';
 import styles from './Question.module.css';
+import { toSentence } from './to-sentence';
 import { type ChoicePanelProps, type ChoiceState, useChoiceQuestion } from './use-choice-question';
 
 type Content = Pick<PanelProps, 'titleTool' | 'feedback' | 'tone' | 'controls'>;
@@ -25,8 +26,6 @@ function findKeyText({ attempts, prompt }: ChoiceState, { question }: ChoicePane
     ({ id }) => getQuestionState(question, [...earlier, id]).attempts.at(-1)?.isCorrect,
   )?.text;
 }
-
-const toSentence = (text: string): string => (/[.?!]”?$/.test(text) ? text : `${text}.`);
 
 function Line({ label, text }: { label: ReactNode; text: string }) {
   return (

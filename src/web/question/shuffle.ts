@@ -1,8 +1,8 @@
-/** Shuffles options for each learner. `app/boot/shuffle-options.js` creates the seed. */
+/** Shuffles options for each learner. `app/boot/shuffle-seed.js` creates the seed. */
 
 import { useSyncExternalStore } from 'react';
 
-/** Hashes a key and a seed to 24 bits, which fit the CSS `order` property. The boot script has the same function. */
+/** Hashes a key and a seed to 24 bits. */
 function getRank(key: string, seed: string): number {
   let hash = 0;
   for (const character of `${key}/${seed}`) {

@@ -14,7 +14,6 @@ export type Route =
   | { page: 'puzzles' }
   | { page: 'review' }
   | { page: 'lab' }
-  | { page: 'gallery' }
   | { page: 'history' }
   | { page: 'fuzz' }
   | { page: 'glossary' }
@@ -42,7 +41,6 @@ export function matchRoute(path: string): Route {
   if (path === 'practice/') return { page: 'review' };
   if (path === 'exercises/') return { page: 'exercises' };
   if (path === 'lab/') return { page: 'lab' };
-  if (path === 'gallery/') return { page: 'gallery' };
   if (path === 'history/') return { page: 'history' };
   if (path === 'chaos/') return { page: 'fuzz' };
   if (path === 'glossary/') return { page: 'glossary' };

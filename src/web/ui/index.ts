@@ -25,7 +25,6 @@ export { VisuallyHidden } from './content/VisuallyHidden';
 export { cx } from './cx';
 export { downloadText } from './download-text';
 export { Checkbox, type CheckboxProps } from './fields/Checkbox';
-export { CheckboxGroup } from './fields/CheckboxGroup';
 export { DragDetector } from './fields/DragDetector';
 export { NumberField, type NumberFieldProps } from './fields/NumberField';
 export { RadioGroup, type RadioGroupProps, type RadioOption } from './fields/RadioGroup';

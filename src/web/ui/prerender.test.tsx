@@ -41,9 +41,6 @@ const samples: Record<string, ReactNode> = {
       x
     </ui.Dialog>
   ),
-  checkboxes: (
-    <ui.CheckboxGroup legend="L" values={['a']} options={[{ value: 'a', label: 'A' }]} onChange={noop} />
-  ),
   openDialog: (
     <ui.Dialog open onClose={noop} title="T" actions={<ui.Button>OK</ui.Button>}>
       x

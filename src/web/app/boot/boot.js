@@ -6,7 +6,7 @@
   const root = document.documentElement;
   // Matches saved progress in which any lesson has been started.
   const STARTED_PATTERN =
-    /"(isIntroTouched|isStoryFinished|isDone)":true|"storyStepsSeen":[1-9]|"prediction":\{/;
+    /"(isIntroTouched|isStoryFinished|isDone)":true|"storyStepsSeen":[1-9]|"prediction":\{|"questions":\{"/;
   let theme = null;
   try {
     theme = localStorage.getItem('faultline.theme');

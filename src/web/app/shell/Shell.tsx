@@ -64,12 +64,6 @@ function Footer() {
           CC BY 4.0
         </a>
         .
-        {import.meta.env.DEV && (
-          <>
-            {' '}
-            <Link to="/gallery/">Gallery</Link>
-          </>
-        )}
       </p>
     </footer>
   );

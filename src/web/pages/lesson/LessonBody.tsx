@@ -5,12 +5,13 @@ import { useRestartKey } from '#/web/progress/use-progress';
 import { ErrorMessagesContext } from './components/InProduction';
 import { ProseLink } from './components/ProseLink';
 import { LessonProvider, type PreparedLesson } from './LessonContext';
-import { LessonFooter } from './LessonFooter';
+import { LessonFooter, NextLessonLink } from './LessonFooter';
 import { LessonText } from './LessonText';
 import { LiveVerification } from './LiveVerification';
 import type { LessonModule } from './lesson-module';
 import { type LessonPictures, PicturesContext } from './lesson-pictures';
 import { mdxComponents } from './mdx-components';
+import { RecapContext } from './quiz/Recap';
 
 interface Props extends Pick<LessonModule, 'Body' | 'takeaways' | 'errors' | 'hasExercise'> {
   frontMatter: ListedLesson;
@@ -22,23 +23,18 @@ interface Props extends Pick<LessonModule, 'Body' | 'takeaways' | 'errors' | 'ha
 const components = { ...mdxComponents, a: ProseLink };
 
 export function LessonBody({ frontMatter, Body, takeaways, errors, hasExercise, prepared, pictures }: Props) {
-  const restartKey = useRestartKey(frontMatter.slug, 'restarts');
+  const restartKey = useRestartKey(frontMatter.slug);
   return (
     <LessonProvider key={restartKey} lesson={prepared} slug={frontMatter.slug}>
       <PicturesContext value={pictures}>
         <ErrorMessagesContext value={errors}>
-          <LessonText
-            Body={Body}
-            components={components}
-            footer={
-              <LessonFooter
-                frontMatter={frontMatter}
-                takeaways={takeaways}
-                quiz={prepared.data.quiz}
-                hasExercise={hasExercise}
-              />
-            }
-          />
+          <RecapContext value={{ takeaways, nextLesson: <NextLessonLink frontMatter={frontMatter} /> }}>
+            <LessonText
+              Body={Body}
+              components={components}
+              footer={<LessonFooter frontMatter={frontMatter} hasExercise={hasExercise} />}
+            />
+          </RecapContext>
         </ErrorMessagesContext>
       </PicturesContext>
       {import.meta.hot && <LiveVerification key={frontMatter.slug} slug={frontMatter.slug} />}

@@ -24,7 +24,13 @@ export function LessonPage({ frontMatter, body }: Props) {
           {frontMatter.term}
         </PageTitle>
         <p className={styles.title}>
-          {frontMatter.title} <span className={styles.minutes}>{formatLessonTime([frontMatter])}</span>
+          {frontMatter.title}{' '}
+          <span className={styles.minutes}>
+            {formatLessonTime([frontMatter])}{' '}
+            <a href="#the-quiz" className="screen-only" aria-label="Go to the quiz">
+              Quiz ↓
+            </a>
+          </span>
         </p>
         <ProgressWarning isLive />
       </header>

@@ -3,7 +3,7 @@ import { flushSync } from 'react-dom';
 import { restartLesson } from '#/web/progress/progress';
 import { getProgressStore } from '#/web/progress/use-progress';
 import { Button, Dialog, ResetIcon } from '#/web/ui';
-import { listLessonPuzzles } from './puzzles/list-lesson-puzzles';
+import { listLessonPuzzles } from './quiz/list-lesson-puzzles';
 
 /** A button that clears one lesson's progress, after asking. */
 export function RestartLesson({ slug }: { slug: string }) {

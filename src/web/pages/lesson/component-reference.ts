@@ -60,12 +60,6 @@ const docs: ComponentDocs = {
     props: { name: 'An export of the lesson’s `pictures.ts`.' },
     example: '<Picture name="saveFirst" />',
   },
-  Puzzles: {
-    description: 'The puzzles in the lesson’s `puzzles.ts`, one at a time.',
-    reads: [],
-    props: {},
-    example: '<Puzzles />',
-  },
   FailureTable: {
     description:
       'The failure table of the lesson’s scenario, with its switches: what happens when each node crashes, restarts, is partitioned or is delayed. Each cell is a run that plays in a figure below the table.',
@@ -134,7 +128,7 @@ const docs: ComponentDocs = {
   },
   Quiz: {
     description:
-      'Three to six questions, graded by simulation. Kinds: predict, order, diagnose, adversary, strongest-model, linearization-points, place-partition, tune, fill-clocks.',
+      'The lesson’s practice, under the heading “Quiz”: its puzzles and then its questions, one at a time. The last step shows the takeaways and the next lesson.',
     reads: ['quiz'],
     props: {},
     example: '<Quiz />',

@@ -10,16 +10,15 @@ import { neitherLesson } from '#/course/neither-lesson.fixture';
 import { getProgressStore } from '#/web/progress/use-progress';
 import { loadAnswerKey } from './AnswerKey';
 import { type Lesson, LessonProvider, useLesson } from './LessonContext';
-import { DeferredFigure } from './lesson-figure/InlineFigure';
+import { InlineFigure } from './lesson-figure/InlineFigure';
 import { mdxComponents } from './mdx-components';
 import { usePlayer } from './players/use-player';
 import { prepareLesson } from './prepare-lesson';
-import { listLessonPuzzles } from './puzzles/list-lesson-puzzles';
-import { RemainingActivities } from './RemainingActivities';
+import { listLessonPuzzles } from './quiz/list-lesson-puzzles';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 const prepared = await prepareLesson(neitherLesson);
-const { Intro, Puzzles, Quiz } = mdxComponents;
+const { Intro, Quiz } = mdxComponents;
 
 let root: Root;
 let page: HTMLElement;
@@ -55,14 +54,8 @@ const getButton = (name: string | RegExp, within: ParentNode = page) => {
   return first;
 };
 const press = (name: string | RegExp, within?: ParentNode) => act(() => getButton(name, within).click());
-const choose = (text: string | RegExp, within: ParentNode = page) => {
-  const label = [...within.querySelectorAll('label')].find((element) => element.textContent?.match(text));
-  if (!label) throw new Error(`Nothing to choose is called ${text}.`);
-  act(() => label.click());
-};
 const getProgress = () => getProgressStore().getLesson('neither');
 const getPart = (name: string) => page.querySelector(`[data-part=${name}]`) as HTMLElement;
-const getFocusedText = () => document.activeElement?.textContent;
 
 /** Tells every observed element that it is in the window. */
 let scrollThroughPage: () => void;
@@ -96,7 +89,6 @@ describe('lesson page', () => {
   const components = (
     <>
       <Intro>Cut it.</Intro>
-      <Puzzles />
       <Quiz />
     </>
   );
@@ -169,7 +161,7 @@ describe('the story on the stage', () => {
 describe('figures', () => {
   function SecondFigure() {
     const { scenario, module } = useLesson().simulator;
-    return <DeferredFigure player={usePlayer({ scenario, module })} label="Second" />;
+    return <InlineFigure player={usePlayer({ scenario, module })} label="Second" />;
   }
   const renderFigures = () => render(<Intro key="intro">Play.</Intro>, <SecondFigure key="second" />);
 
@@ -230,18 +222,19 @@ describe('puzzles', () => {
   it('opens at the first unsolved puzzle, stays there after its win, and then finishes the lesson', async () => {
     finishOtherActivities();
     solve(ids[0]);
-    render(<Puzzles key="puzzles" />);
+    render(<Quiz key="quiz" />);
     await act(() => getProgressStore().ready);
     expect(getProgress().isDone).toBe(false);
     solve(ids[1]);
-    expect(getButton(/^Puzzle 2: .*, solved$/).getAttribute('aria-current')).toBe('step');
+    expect(getButton(/^Step 2: .*, done$/).getAttribute('aria-current')).toBe('step');
     expect(getProgress()).toMatchObject({ isDone: true, challenge: { isSolved: false } });
   });
 
-  it('finishes a lesson whose last puzzle was solved on another page', () => {
+  it('finishes a lesson whose last puzzle was solved on another page', async () => {
     finishOtherActivities();
     for (const id of ids) solve(id);
     render();
+    await act(() => getProgressStore().ready);
     expect(getProgress().isDone).toBe(true);
   });
 
@@ -249,8 +242,9 @@ describe('puzzles', () => {
     await getProgressStore().importJson(
       readFileSync('src/web/app/releases/before-puzzles/progress.json', 'utf8'),
     );
-    render(<RemainingActivities key="remaining" slug="neither" quiz={neitherLesson.quiz} />);
-    expect(page.textContent).toMatch(/Play the storyAnswer/);
+    render();
+    await act(() => getProgressStore().ready);
+    expect(getProgress().isDone).toBe(false);
     act(finishOtherActivities);
     expect(getProgress().isDone).toBe(true);
   });
@@ -258,182 +252,59 @@ describe('puzzles', () => {
   it('prints the solutions in the answer key', async () => {
     render(<div key="key">{await loadAnswerKey('neither')}</div>);
     expect(getPart('answer-key').textContent).toMatch(
-      /Puzzle 1: .*\(1\) Deliver .*\(2\) Wait\..*Puzzle 2: .*No design holds\./,
+      /Puzzle 1: .*\(1\) Deliver .*\(2\) Wait\..*Puzzle 2: .*No design holds\..*Question 1: A slow requestOnce\. A timeout/,
     );
   });
 });
 
 describe('Quiz', () => {
-  const getQuestion = (id: string) => page.querySelector(`[data-question=${id}]`) as HTMLElement;
+  const getStepId = () => page.querySelector<HTMLElement>('[data-step]')?.dataset.step;
+  const choose = (id: string) => act(() => queryAll(`[data-option=${id}]`)[0]?.click());
 
-  it('predict: focuses the verdict and explains a correct answer', () => {
-    render(<Quiz key="quiz" />);
-    const card = getQuestion('retry');
-    press('Certain', card);
-    expect(card.dataset.state).toBe('unanswered');
-    choose(/^Twice/, card);
-    press('Certain', card);
-    expect(card.dataset.state).toBe('right');
-    expect(getFocusedText()).toBe('Right.');
-    expect(card.textContent).toContain('Two requests arrived');
-    expect(getProgress().answers.retry).toEqual([
-      { answer: { kind: 'predict', option: 'two' }, isCorrect: true, hints: 0, confidence: 'certain' },
-    ]);
-  });
+  async function openQuiz(): Promise<void> {
+    render(<Intro key="intro">Play.</Intro>, <Quiz key="quiz" />);
+    scrollThroughPage();
+    await act(() => vi.dynamicImportSettled());
+  }
 
-  it('asks a changed question again and keeps the old attempts', () => {
-    const outdatedAttempts = [
-      { answer: { kind: 'predict', option: 'gone' }, isCorrect: true, hints: 0 },
-      { answer: { kind: 'strongest-model', model: 'causal' }, isCorrect: false, hints: 0 },
-    ] as const;
-    getProgressStore().update('neither', (lesson) => ({ ...lesson, answers: { retry: outdatedAttempts } }));
-    render(<Quiz key="quiz" />);
-    const card = getQuestion('retry');
-    expect(card.dataset.state).toBe('unanswered');
-    choose(/^Twice/, card);
-    press('Certain', card);
-    expect(card.dataset.state).toBe('right');
-    expect(getProgress().answers.retry).toHaveLength(3);
-  });
-
-  it('diagnose: lists missed variants and counts a hinted answer as practice', () => {
-    render(<Quiz key="quiz" />);
-    const card = getQuestion('which-world');
-    press('Hint', card);
-    choose(/^The request was lost/, card);
-    press('Certain', card);
-    expect(card.dataset.state).toBe('wrong');
-    expect(card.textContent).toMatch(/The receipt was lost\. Right, but you left it out\./);
-    expect(getProgress().answers['which-world']?.[0]).toMatchObject({ isCorrect: false, hints: 1 });
-    press('Try again', card);
-    for (const optionText of [
-      /^The request was/,
-      /^The receipt was/,
-      /before it charged/,
-      /after it charged/,
-      /declined/,
-      /still on its way/,
-    ]) {
-      choose(optionText, card);
-    }
-    press('Certain', card);
-    expect(card.dataset.state).toBe('right');
-    expect(card.textContent).toContain('counts as practice');
-  });
-
-  it('transfer: shows the exhibit, explains every option and links to the section', () => {
-    render(<Quiz key="quiz" />);
-    const card = getQuestion('refund-handler');
-    expect(card.querySelector('pre[translate=no]')?.textContent).toContain('AbortSignal.timeout(5000)');
-    choose(/^Raise the timeout/, card);
-    press('Certain', card);
-    expect(getFocusedText()).toBe('Not quite.');
-    expect(card.textContent).toMatch(/60 seconds\. Wrong, but you chose it\. Fewer slow refunds/);
-    expect(card.textContent).toMatch(/clearly refused\. The right answer\. Line 8 also runs/);
-    expect(card.querySelector('a')?.getAttribute('href')).toBe('#silence-isnt-an-error-message');
-    expect(getProgress().answers['refund-handler']).toMatchObject([
-      { answer: { kind: 'transfer', options: ['longer'] }, isCorrect: false },
-    ]);
-  });
-
-  it('shuffles options by the learner’s seed, and keeps a scale in order', () => {
-    const getOrders = (seed: string) => {
-      document.documentElement.dataset.shuffleSeed = seed;
-      act(() => root.render(<Page>{<Quiz key={seed} />}</Page>));
-      return ['refund-handler', 'mailer-log'].map((id) =>
-        [...getQuestion(id).querySelectorAll('input')].map(({ value }) => value).join(),
-      );
-    };
-    render();
-    const orders = ['a', 'b', 'c', 'a'].map(getOrders);
-    delete document.documentElement.dataset.shuffleSeed;
-    expect(new Set(orders.map(([shuffled]) => shuffled)).size).toBeGreaterThan(1);
-    expect(orders[3]).toEqual(orders[0]);
-    for (const [, scale] of orders) expect(scale).toBe('refused,timeout,rate-limit,reset,gateway');
-  });
-
-  it('keeps answers to removed questions in progress and exports', async () => {
-    const removed = [{ answer: { kind: 'transfer', options: ['a'] }, isCorrect: true, hints: 0 }] as const;
-    getProgressStore().update('neither', (lesson) => ({ ...lesson, answers: { removed } }));
-    render(<Quiz key="quiz" />);
-    choose(/^Twice/, getQuestion('retry'));
-    press('Certain', getQuestion('retry'));
-    const exported = getProgressStore().exportJson();
-    act(() => getProgressStore().reset());
-    await act(() => getProgressStore().importJson(exported));
-    expect(Object.keys(getProgress().answers)).toEqual(['removed', 'retry']);
-    expect(getProgress().answers.removed).toEqual(removed);
-  });
-
-  it('skips questions, links each miss in the summary, and returns to a skipped question', () => {
-    render(<Quiz key="quiz" />);
-    const getFocusedId = () =>
-      document.activeElement?.querySelector<HTMLElement>('[data-question]')?.dataset.question;
-    press('Skip for now', getQuestion('retry'));
-    expect(getFocusedId()).toBe('which-world');
-    choose(/^The request was lost/, getQuestion('which-world'));
-    press('Certain', getQuestion('which-world'));
+  it('skips steps, saves a question that was finished with help, and leads on', async () => {
+    await openQuiz();
+    for (let i = 0; i < 3; i++) press('Skip this step');
+    expect(getStepId()).toBe('refund-handler');
+    press('Hint');
+    choose('longer');
+    choose('unknown');
+    expect(getProgress()).toMatchObject({
+      questions: { 'refund-handler': { responses: ['longer', 'unknown'], hints: 1, isFinished: true } },
+      firstAnswers: { 'refund-handler': { isCorrect: false, hints: 1 } },
+    });
+    expect(getPart('feedback').querySelector('a')?.hash).toBe('#silence-isnt-an-error-message');
     press('Next question');
-    choose(/^Store unknown/, getQuestion('refund-handler'));
-    press('Certain', getQuestion('refund-handler'));
-    press('Results');
-    const summary = getPart('quiz-summary');
-    expect(summary.textContent).toMatch(/^1 of 5 right.*3 questions are still open/);
-    expect([...summary.querySelectorAll('a')].map((link) => link.getAttribute('href'))).toEqual([
-      '#two-failures-look-the-same',
-      '../../practice/',
-    ]);
-    press('Answer question 1');
-    expect(getFocusedId()).toBe('retry');
-    choose(/^Twice/, getQuestion('retry'));
-    press('Certain', getQuestion('retry'));
-    press('Next question', getQuestion('retry'));
-    expect(getFocusedId()).toBe('mailer-log');
+    expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^Step 5 of 5/);
   });
 
-  it('lists the activities that are left, each with a link that resolves', async () => {
-    const answered = [{ answer: { kind: 'predict', option: 'two' }, isCorrect: true, hints: 0 }] as const;
-    getProgressStore().update('neither', (before) => ({
-      ...before,
-      isIntroTouched: true,
-      answers: { retry: answered, removed: answered },
-    }));
-    render(
-      <Intro key="intro">Play.</Intro>,
-      <Puzzles key="puzzles" />,
-      <Quiz key="quiz" />,
-      <RemainingActivities key="remaining" slug="neither" quiz={neitherLesson.quiz} />,
-    );
-    await act(() => getProgressStore().ready);
+  it('leads from the recap to each activity that is left', async () => {
+    await openQuiz();
+    press('Recap');
     const links = queryAll('[aria-labelledby=left-to-do] a');
     expect(links.map((link) => link.textContent)).toEqual([
+      'Try the figure',
       'Make a prediction',
       'Play the story',
-      'Solve 2 puzzles',
-      'Answer 4 questions',
     ]);
     for (const link of links) expect(page.querySelector(link.getAttribute('href') ?? '')).not.toBeNull();
+    press('Finish 5 quiz steps');
+    expect(getStepId()).toBe('pay-twice');
   });
 
-  it('adversary: counts asking for the solution as a wrong answer', () => {
-    render(<Quiz key="quiz" />);
-    const card = getQuestion('two-for-one');
-    press('Begin', card);
-    press('Show a solution', card);
-    expect(card.dataset.state).toBe('wrong');
-    expect(getProgress().answers['two-for-one']).toEqual([
-      { answer: { kind: 'adversary', run: null }, isCorrect: false, hints: 0 },
-    ]);
-  });
-
-  it('restores answers on the next visit', () => {
-    getProgressStore().update('neither', (before) => ({
-      ...before,
-      answers: { retry: [{ answer: { kind: 'predict', option: 'one' }, isCorrect: false, hints: 2 }] },
-    }));
-    render(<Quiz key="quiz" />);
-    expect(getQuestion('retry').dataset.state).toBe('wrong');
-    expect(getQuestion('retry').textContent).toContain('Not quite.');
-    expect(getFocusedText()).not.toBe('Not quite.');
+  it('asks the questions again, and keeps the first answers', async () => {
+    await openQuiz();
+    press(/^Step 3/);
+    choose('one');
+    press('Recap');
+    press('Answer the questions again');
+    choose('zero');
+    expect(getProgress().questions['slow-request']?.responses).toEqual(['zero']);
+    expect(getProgress().firstAnswers['slow-request']?.isCorrect).toBe(true);
   });
 });

@@ -6,14 +6,12 @@ import { Intro } from './components/Intro';
 import { Checklist, FailureTable } from './components/lazy-components';
 import { Picture } from './components/Picture';
 import { Limitations, Pitfalls, Sources, Term } from './components/prose';
-import { LessonPuzzles } from './puzzles/LessonPuzzles';
-import { Quiz } from './questions/Quiz';
+import { Quiz } from './quiz/Quiz';
 
 export const mdxComponents = {
   Intro,
   Term,
   Picture,
-  Puzzles: LessonPuzzles,
   FailureTable,
   Checklist,
   Pitfalls,

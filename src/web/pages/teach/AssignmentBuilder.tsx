@@ -11,7 +11,7 @@ import {
   MAX_TITLE_LENGTH,
 } from '#/course/assignments/assignment';
 import { catalog } from '#/web/pages/exercise/catalog';
-import { listLessonPuzzles } from '#/web/pages/lesson/puzzles/list-lesson-puzzles';
+import { listLessonPuzzles } from '#/web/pages/lesson/quiz/list-lesson-puzzles';
 import { hrefTo, Link, useRouteContext } from '#/web/router';
 import { Checkbox, CopyButton, Disclosure, TextField, useEntrySnapshot } from '#/web/ui';
 import { courseItems, formatItemCounts } from './course-items';

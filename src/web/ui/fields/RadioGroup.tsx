@@ -9,8 +9,6 @@ export interface RadioOption<V extends string = string> {
   label: ReactNode;
   hint?: ReactNode;
   disabled?: boolean | undefined;
-  /** Lets the boot script move a prerendered option to its shuffled position. */
-  shuffleKey?: string | undefined;
 }
 
 export interface RadioGroupProps<V extends string> {
@@ -43,11 +41,7 @@ export function RadioGroup<V extends string>({
       <legend className={cx(legendHidden ? 'visually-hidden' : styles.legend)}>{legend}</legend>
       <div className={isSegmented ? styles.segments : styles.list}>
         {options.map((option) => (
-          <label
-            key={option.value}
-            className={isSegmented ? styles.segment : styles.option}
-            data-shuffle-key={option.shuffleKey}
-          >
+          <label key={option.value} className={isSegmented ? styles.segment : styles.option}>
             <input
               type="radio"
               name={name}

@@ -149,7 +149,7 @@ export function Intro({ children }: IntroProps) {
 
 /** Saves the intro run as it changes, and records that the learner has interacted with it. */
 function useSaveIntroRun(): void {
-  const { introPlayer, dispatch } = useLesson();
+  const { introPlayer, updateProgress } = useLesson();
   useEffect(() => {
     let { index, revision } = introPlayer.store.getState();
     let isTouched = false;
@@ -161,9 +161,7 @@ function useSaveIntroRun(): void {
       if (state.isAnimatingOpening || previous.isAnimatingOpening) return;
       if (!isTouched) {
         isTouched = true;
-        dispatch({ type: 'TOUCH' }, (lesson) =>
-          lesson.isIntroTouched ? lesson : { ...lesson, isIntroTouched: true },
-        );
+        updateProgress((lesson) => (lesson.isIntroTouched ? lesson : { ...lesson, isIntroTouched: true }));
       }
       if (mode === 'playing' || mode === 'seeking' || introPlayer.isEndless) return;
       const savedRun = toSavedRun(introPlayer);
@@ -172,5 +170,5 @@ function useSaveIntroRun(): void {
         getProgressStore().saveRun(introPlayer.scenario.name, savedRun);
       lastSavedJson = json;
     });
-  }, [introPlayer, dispatch]);
+  }, [introPlayer, updateProgress]);
 }

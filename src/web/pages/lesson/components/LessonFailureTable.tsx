@@ -4,12 +4,13 @@ import { useRef } from 'react';
 import { LazyFailureTable, RunProvider, useHasBeenVisible, useStateOfRun } from '#/web/figure';
 import { Switch } from '#/web/ui';
 import { useLesson } from '../LessonContext';
-import { DeferredFigure, revealFigure } from '../lesson-figure/InlineFigure';
+import { InlineFigure, revealFigure } from '../lesson-figure/InlineFigure';
 import { usePlayer } from '../players/use-player';
 import styles from './LessonFailureTable.module.css';
 
 export function LessonFailureTable() {
-  const { scenario, module } = useLesson().simulator;
+  const { data, module } = useLesson();
+  const { scenario } = data;
   const player = usePlayer({ scenario, module });
   useStateOfRun(player, (state) => state.revision);
   const ref = useRef<HTMLDivElement>(null);
@@ -34,7 +35,7 @@ export function LessonFailureTable() {
         </RunProvider>
       </div>
       <div data-wide="">
-        <DeferredFigure player={player} hide={['controls']} label="A run of the failure table" />
+        <InlineFigure player={player} hide={['controls']} label="A run of the failure table" />
       </div>
     </div>
   );

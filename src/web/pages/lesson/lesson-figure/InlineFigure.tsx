@@ -5,17 +5,8 @@ import styles from './InlineFigure.module.css';
 import { RunFigure, type RunFigureProps } from './RunFigure';
 import { WhenNear } from './WhenNear';
 
-/** A figure of picture width. Use it for a run that the learner has asked for. */
-export function InlineFigure(props: RunFigureProps) {
-  return (
-    <div className={styles.figure} data-wide="">
-      <RunFigure {...props} />
-    </div>
-  );
-}
-
 /** A figure that fills its parent's width, and mounts when it comes near the window. */
-export function DeferredFigure(props: RunFigureProps) {
+export function InlineFigure(props: RunFigureProps) {
   return (
     <WhenNear className={styles.figure}>
       <RunFigure {...props} />

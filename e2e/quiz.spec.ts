@@ -1,0 +1,98 @@
+// A lesson's quiz: loading, order, saved plays, printing and assignments.
+
+import { button, getByPart, openLesson, waitForPage } from './support/actions';
+import { expect, test } from './support/fixtures';
+import { pointerDriver } from './support/input-driver';
+import { revealPuzzle, solveFirstLessonPuzzles } from './support/lesson-puzzles';
+import { answerCorrectly, answerIncorrectly, quizPanel } from './support/quiz';
+
+for (const size of [
+  { width: 390, height: 664 },
+  { width: 1366, height: 650 },
+]) {
+  test(`the quiz loads without moving anything, and keeps each step in view (${size.width} wide)`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(size);
+    await openLesson(page, 'neither');
+    await expect(getByPart(page, 'quiz').locator('[data-part=panel]')).toHaveCount(0);
+    const getHeight = () => getByPart(page, 'quiz').evaluate(({ clientHeight }) => clientHeight);
+    const height = await getHeight();
+    const link = page.getByRole('link', { name: 'Go to the quiz' });
+    await expect(link).toBeInViewport();
+    await link.click();
+    await expect(quizPanel(page)).toBeInViewport({ ratio: 0.99 });
+    expect(await getHeight()).toBe(height);
+    await solveFirstLessonPuzzles(page, pointerDriver(page));
+    await expect(page.locator('[data-step=slow-request]')).toBeFocused();
+    await expect(getByPart(page, 'quiz')).toBeInViewport({ ratio: 0.99 });
+  });
+}
+
+test('wins survive a reload, and count in an assignment', async ({ page }) => {
+  await openLesson(page, 'neither');
+  await solveFirstLessonPuzzles(page, pointerDriver(page));
+  await page.reload();
+  await waitForPage(page);
+  await button(page, /^Step 1: /).click();
+  await expect(quizPanel(page)).toHaveAttribute('data-tone', 'success');
+  await page.goto('teach/');
+  await waitForPage(page);
+  await page.getByText(/^Choose lessons/).click();
+  await page.getByRole('checkbox', { name: 'Unknown outcomes', exact: true }).check();
+  await page.getByRole('link', { name: 'See it as a student' }).click();
+  await expect(page.getByRole('link', { name: /^Puzzle .* Solved$/ })).toHaveCount(2);
+  await page.getByLabel('Your name').fill('Ann');
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Download my work').click()]);
+  await page.goBack();
+  await expect(page.getByText('Assignment: 1 lesson, 2 puzzles and 0 exercises')).toBeVisible();
+  await page.locator('main input[type=file]').setInputFiles(await file.path());
+  await expect(page.getByText('2 of 2 puzzles solved')).toBeVisible();
+});
+
+test('every puzzle prints unsolved, with its rules and its picture', async ({ page }) => {
+  await openLesson(page, 'neither');
+  const panel = await revealPuzzle(page);
+  const firstMove = '[data-move="deliver charge 1 browser>payment"]';
+  await panel.locator(firstMove).click();
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  await page.emulateMedia({ media: 'print' });
+  const printed = getByPart(page, 'printed-puzzles');
+  await expect(panel).toBeHidden();
+  await expect(printed.getByRole('heading')).toHaveText([/^Puzzle 1: /, /^Puzzle 2: /]);
+  await expect(printed.locator('[data-part=stage]:visible')).toHaveCount(2);
+  await expect(printed.locator(firstMove)).toBeVisible();
+});
+
+test('a miss survives a reload, and still leads to its twin', async ({ page }) => {
+  await openLesson(page, 'neither');
+  await answerIncorrectly(page, pointerDriver(page));
+  await page.reload();
+  await waitForPage(page);
+  await button(page, /^Step 3: /).click();
+  await expect(quizPanel(page)).toHaveAttribute('data-tone', 'failure');
+  await answerCorrectly(page, pointerDriver(page));
+});
+
+test('the questions and the takeaways print, whichever step is open', async ({ page }) => {
+  await openLesson(page, 'neither');
+  await expect(getByPart(page, 'recap')).toBeHidden();
+  await page.emulateMedia({ media: 'print' });
+  await expect(getByPart(page, 'printed-questions').getByRole('heading')).toHaveCount(3);
+  await expect(getByPart(page, 'recap').getByRole('listitem')).toHaveCount(3);
+});
+
+test('a link to the takeaways opens the recap', async ({ page }) => {
+  await page.goto('learn/neither/#what-to-remember');
+  await expect(page.getByRole('heading', { name: 'What to remember' })).toBeInViewport();
+});
+
+test('a learner keeps the same seed for shuffling across reloads', async ({ page }) => {
+  await page.goto('course/');
+  await waitForPage(page);
+  const seed = await page.locator('html').getAttribute('data-shuffle-seed');
+  expect(seed).toMatch(/^\w+$/);
+  await page.reload();
+  await waitForPage(page);
+  await expect(page.locator('html')).toHaveAttribute('data-shuffle-seed', seed ?? '');
+});

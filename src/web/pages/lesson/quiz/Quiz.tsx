@@ -1,0 +1,118 @@
+/** A lesson's practice: its puzzles and questions, one at a time and in any order, and then the recap. */
+
+import { useEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { useHasBeenVisible } from '#/web/figure';
+import { useAllProgress } from '#/web/progress/use-progress';
+import { Button, cx } from '#/web/ui';
+import { useLesson } from '../LessonContext';
+import { PrintedQuestions } from './PrintedQuestions';
+import styles from './Quiz.module.css';
+import { RECAP_ID, Recap } from './Recap';
+import { StepButtons } from './StepButtons';
+import { useQuizSteps } from './use-quiz-steps';
+
+const NEAR_MARGIN = '100% 0px';
+
+async function loadContent(slug: string) {
+  const [{ StepPanel }, { PrintedPuzzles }, puzzles] = await Promise.all([
+    import('./StepPanel'),
+    import('./PrintedPuzzles'),
+    import('#/web/pages/puzzles/load-puzzles').then(({ loadPuzzles }) => loadPuzzles(slug)),
+  ]);
+  return { StepPanel, PrintedPuzzles, puzzles };
+}
+
+/** Loads at the first scroll, because printing from the browser's menu can't wait for a download. */
+function useContent(slug: string, isNear: boolean) {
+  const [content, setContent] = useState<Awaited<ReturnType<typeof loadContent>>>();
+  const [hasFailed, setHasFailed] = useState(false);
+  useEffect(() => {
+    if (content) return;
+    const load = () =>
+      void loadContent(slug).then(
+        (loaded) => setContent((first) => first ?? loaded),
+        () => setHasFailed(true),
+      );
+    if (isNear) return load();
+    addEventListener('scroll', load, { once: true });
+    return () => removeEventListener('scroll', load);
+  }, [slug, isNear, content]);
+  return { content, hasFailed: hasFailed && !content };
+}
+
+export function Quiz() {
+  const { slug, data } = useLesson();
+  const steps = useQuizSteps(slug, data.quiz);
+  const ref = useRef<HTMLDivElement>(null);
+  const stepRef = useRef<HTMLElement>(null);
+  const isNear = useHasBeenVisible(ref, NEAR_MARGIN);
+  const { content, hasFailed } = useContent(slug, isNear);
+  const isProgressLoaded = useAllProgress() !== null;
+  const [index, setIndex] = useState<number | null>(null);
+  const recapIndex = steps.length;
+  const firstOpenIndex = steps.findIndex(({ isDone }) => !isDone);
+  // Chosen once, so that a finished step stays on screen.
+  if (index === null && isProgressLoaded) setIndex(firstOpenIndex < 0 ? recapIndex : firstOpenIndex);
+  const activeIndex = index ?? 0;
+  const step = steps[activeIndex];
+
+  function goTo(target: number): void {
+    flushSync(() => setIndex(target));
+    stepRef.current?.focus({ preventScroll: true });
+    ref.current?.scrollIntoView();
+  }
+
+  // The browser can't follow a link to the recap while it is hidden.
+  useEffect(() => {
+    function followLink(): void {
+      if (location.hash !== `#${RECAP_ID}`) return;
+      setIndex(recapIndex);
+      ref.current?.scrollIntoView();
+    }
+    followLink();
+    addEventListener('hashchange', followLink);
+    return () => removeEventListener('hashchange', followLink);
+  }, [recapIndex]);
+
+  const puzzleTitles = steps.flatMap(({ kind, title }) => (kind === 'puzzle' ? title : []));
+  const next = (
+    <Button variant="primary" data-part="next-step" onClick={() => goTo(activeIndex + 1)}>
+      {activeIndex + 1 < recapIndex ? `Next ${steps[activeIndex + 1]?.kind}` : 'See the recap'}
+    </Button>
+  );
+  return (
+    <div ref={ref} id="the-quiz" data-part="quiz" data-wide="" className={styles.quiz}>
+      <StepButtons steps={steps} activeIndex={activeIndex} onSelect={goTo} />
+      {content ? (
+        <content.PrintedPuzzles puzzles={content.puzzles} />
+      ) : (
+        <p
+          className={styles.fallback}
+        >{`Puzzles to play in a browser with JavaScript: ${puzzleTitles.join('; ')}.`}</p>
+      )}
+      <PrintedQuestions questions={data.quiz} />
+      <section
+        ref={stepRef}
+        tabIndex={-1}
+        className={styles.step}
+        data-step={step?.id}
+        aria-label={step ? `Step ${activeIndex + 1} of ${steps.length}: ${step.title}` : 'Recap'}
+      >
+        {step && (
+          <div className={styles.box}>
+            {hasFailed && (
+              <p role="alert">The quiz didn’t load. Check your connection, and reload the page.</p>
+            )}
+            {isNear && isProgressLoaded && content && (
+              <content.StepPanel index={activeIndex} puzzles={content.puzzles} next={next} />
+            )}
+          </div>
+        )}
+        <div className={cx(styles.recap, step && styles.fallback)} data-part="recap">
+          <Recap steps={steps} onSelect={goTo} />
+        </div>
+      </section>
+    </div>
+  );
+}

@@ -1,0 +1,88 @@
+/** The quiz's last step: the takeaways, what is left to do, and the next lesson. */
+
+import { createContext, type ReactNode, useContext } from 'react';
+import { formatCount } from '#/engine/text';
+import { getRemainingActivities, restartQuiz } from '#/web/progress/progress';
+import { useLessonProgress } from '#/web/progress/use-progress';
+import { Button, CheckIcon, ResetIcon } from '#/web/ui';
+import { useLesson } from '../LessonContext';
+import styles from './Quiz.module.css';
+import type { QuizStep } from './use-quiz-steps';
+
+export const RECAP_ID = 'what-to-remember';
+
+export const RecapContext = createContext<{ takeaways: readonly string[]; nextLesson: ReactNode }>({
+  takeaways: [],
+  nextLesson: null,
+});
+
+interface RecapProps {
+  steps: readonly QuizStep[];
+  onSelect: (index: number) => void;
+}
+
+function LessonStatus({ steps, onSelect }: RecapProps) {
+  const progress = useLessonProgress(useLesson().slug);
+  const leftCount = steps.filter(({ isLeft }) => isLeft).length;
+  if (progress.isDone) {
+    return (
+      <p className={styles.finished}>
+        <CheckIcon size={18} />
+        <span>You have finished this lesson.</span>
+      </p>
+    );
+  }
+  const labels = {
+    intro: 'Try the figure',
+    prediction: progress.prediction ? 'Run your prediction' : 'Make a prediction',
+    story: 'Play the story',
+    quiz: `Finish ${formatCount(leftCount, 'quiz step')}`,
+  };
+  const showStepLeft = () => onSelect(steps.findIndex(({ isLeft }) => isLeft));
+  return (
+    <nav aria-labelledby="left-to-do" className={styles.remaining}>
+      <b id="left-to-do">Left to do</b>
+      {getRemainingActivities(progress, leftCount === 0).map((activity) =>
+        activity === 'quiz' ? (
+          <Button key={activity} onClick={showStepLeft}>
+            {labels.quiz}
+          </Button>
+        ) : (
+          <a key={activity} href={`#the-${activity}`}>
+            {labels[activity]}
+          </a>
+        ),
+      )}
+    </nav>
+  );
+}
+
+export function Recap({ steps, onSelect }: RecapProps) {
+  const { takeaways, nextLesson } = useContext(RecapContext);
+  const { updateProgress } = useLesson();
+
+  function restart(): void {
+    updateProgress(restartQuiz);
+    onSelect(steps.findIndex(({ kind }) => kind === 'question'));
+  }
+
+  return (
+    <>
+      <h3 id={RECAP_ID}>What to remember</h3>
+      <ul>
+        {takeaways.map((line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+      <div className={styles.actions}>
+        {nextLesson}
+        <LessonStatus steps={steps} onSelect={onSelect} />
+        {steps.some(({ kind, isDone }) => kind === 'question' && isDone) && (
+          <Button variant="quiet" icon={<ResetIcon size={16} />} onClick={restart}>
+            Answer the questions again
+          </Button>
+        )}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,41 @@
+/** The panel of a puzzle or question, connected to the learner's progress. Loaded lazily. */
+
+import type { ReactNode } from 'react';
+import { getQuestionState } from '#/course/grading/question-state';
+import { getHeadingId } from '#/course/heading-id';
+import type { LoadedPuzzle } from '#/course/puzzles/solution';
+import type { Question } from '#/course/schema/quiz';
+import { SavedPuzzle } from '#/web/pages/puzzles/SavedPuzzle';
+import { getQuestionProgress, saveResponses } from '#/web/progress/question-progress';
+import { useLessonProgress } from '#/web/progress/use-progress';
+import { QuestionPanel } from '#/web/question';
+import { useLesson } from '../LessonContext';
+
+interface StepPanelProps {
+  /** Counts the puzzles, and then the questions. */
+  index: number;
+  puzzles: readonly LoadedPuzzle[];
+  next: ReactNode;
+}
+
+export function StepPanel({ index, puzzles, next }: StepPanelProps) {
+  const { slug, data, module, updateProgress } = useLesson();
+  const progress = useLessonProgress(slug);
+  const loaded = puzzles[index];
+  if (loaded) return <SavedPuzzle loaded={loaded} next={next} />;
+  const question = data.quiz[index - puzzles.length] as Question;
+  return (
+    <QuestionPanel
+      question={question}
+      lesson={{ slug, scenario: data.scenario, module }}
+      saved={getQuestionProgress(progress, question.id)}
+      onChange={(saved) =>
+        updateProgress((lesson) =>
+          saveResponses(lesson, question.id, saved, getQuestionState(question, saved.responses)),
+        )
+      }
+      sectionUrl={`#${getHeadingId(question.section)}`}
+      next={next}
+    />
+  );
+}

@@ -1,0 +1,33 @@
+import { useMemo } from 'react';
+import type { Question } from '#/course/schema/quiz';
+import { emptyProgress, getLessonProgress, getPuzzleProgress } from '#/web/progress/progress';
+import { getQuestionProgress } from '#/web/progress/question-progress';
+import { useAllProgress } from '#/web/progress/use-progress';
+import { listLessonPuzzles } from './list-lesson-puzzles';
+
+export interface QuizStep {
+  readonly kind: 'puzzle' | 'question';
+  readonly id: string;
+  readonly title: string;
+  readonly isDone: boolean;
+  /** True if the lesson can't be finished without it. */
+  readonly isLeft: boolean;
+}
+
+/** Lists a lesson's puzzles, and then its questions. None is done until the progress has loaded. */
+export function useQuizSteps(slug: string, quiz: readonly Question[]): readonly QuizStep[] {
+  const progress = useAllProgress() ?? emptyProgress;
+  return useMemo(() => {
+    const lesson = getLessonProgress(progress, slug);
+    return [
+      ...listLessonPuzzles(slug).map(({ id, title }): QuizStep => {
+        const isDone = getPuzzleProgress(progress, id).best !== null;
+        return { kind: 'puzzle', id, title, isDone, isLeft: !isDone && !lesson.challenge.isSolved };
+      }),
+      ...quiz.map(({ id, name }): QuizStep => {
+        const isDone = getQuestionProgress(lesson, id).isFinished;
+        return { kind: 'question', id, title: name, isDone, isLeft: !isDone };
+      }),
+    ];
+  }, [progress, slug, quiz]);
+}

@@ -1,0 +1,131 @@
+// @vitest-environment happy-dom
+import { useState } from 'react';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { neitherLesson } from '#/course/neither-lesson.fixture';
+import type { Question } from '#/course/schema/quiz';
+import { loadProtocol } from '#/protocols/load-protocol';
+import { click, type Rendered, render } from '#/web/ui/render.fixture';
+import { QuestionPanel } from './QuestionPanel';
+import type { SavedResponses } from './question-panel-props';
+
+const { scenario, quiz, reserve = [] } = neitherLesson;
+const lesson = { slug: 'neither', scenario, module: await loadProtocol(scenario.protocol) };
+
+let page: Rendered;
+let saved: SavedResponses;
+
+const setReducedMotion = (matches: boolean) =>
+  vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches }));
+
+beforeEach(() => {
+  setReducedMotion(true);
+  page = render(null);
+});
+afterEach(() => {
+  page.unmount();
+  vi.unstubAllGlobals();
+  delete document.documentElement.dataset.shuffleSeed;
+});
+
+/** Mounts a new panel, as a reload does. */
+function open(id: string, initial: SavedResponses = { responses: [], hints: 0 }): void {
+  const question = [...quiz, ...reserve].find((other) => other.id === id) as Question;
+  function Host() {
+    const [state, setState] = useState(initial);
+    saved = state;
+    return (
+      <QuestionPanel question={question} lesson={lesson} saved={state} onChange={setState} next="The end" />
+    );
+  }
+  page.rerender(<Host />);
+}
+
+const getPart = (name: string) => page.get(`[data-part=${name}]`);
+const getText = (name: string) => getPart(name).textContent;
+const getTone = () => getPart('panel').dataset.tone;
+const choose = (id: string) => click(page.get(`[data-option=${id}]`));
+const listOptions = (filter = '') =>
+  [...page.container.querySelectorAll<HTMLElement>(`[data-option]${filter}`)].map(
+    ({ dataset }) => dataset.option,
+  );
+
+describe('a prediction', () => {
+  it('waits before the deciding event, and holds the verdict back until the run ends', () => {
+    setReducedMotion(false);
+    open('slow-request');
+    expect(getText('stage')).toContain('$0 charged');
+    choose('one');
+    expect(saved.responses).toEqual(['one']);
+    expect(getTone()).toBeUndefined();
+    expect(getText('feedback')).toBe('Your answer: Once');
+    click(getPart('go-on'));
+    expect(getText('stage')).toContain('$10 charged');
+    expect(getTone()).toBe('success');
+    expect(getText('panel')).toContain('The end');
+  });
+
+  it('shows when a miss would be right, and then asks the twin', () => {
+    open('slow-request');
+    choose('zero');
+    expect(getTone()).toBe('failure');
+    expect(getText('feedback')).toContain('The answer is: Once.');
+    expect(getText('panel')).not.toContain('The end');
+    click(getPart('right-if'));
+    expect(getText('feedback')).toContain('right if the network loses the request.');
+    expect(getText('stage')).toContain('$0 charged');
+    click(getPart('go-on'));
+    expect(getText('feedback')).toContain('One change: the browser retries once.');
+    choose('two');
+    expect(getText('stage')).toContain('$20 charged');
+    expect(getTone()).toBe('success');
+  });
+
+  it('restores a result without playing its run', () => {
+    setReducedMotion(false);
+    open('slow-request', { responses: ['zero'], hints: 0 });
+    expect(getTone()).toBe('failure');
+    expect(getText('stage')).toContain('$10 charged');
+  });
+});
+
+it('strikes only the missed option of a transfer question, and gives a hint', () => {
+  open('refund-handler');
+  choose('longer');
+  choose('longer');
+  expect(saved.responses).toEqual(['longer']);
+  expect(listOptions('[aria-disabled=true]')).toEqual(['longer']);
+  expect(getText('feedback')).toMatch(/^Not quite\. Fewer slow refunds.*Hint: /);
+  choose('unknown');
+  expect(getTone()).toBe('success');
+});
+
+it('asks one possibility at a time, and plays its run', () => {
+  open('after-silence');
+  choose('no');
+  expect(getText('feedback')).toMatch(/^1 of 2.*The answer is: Yes/);
+  expect(getText('stage')).toContain('crashed');
+  click(getPart('go-on'));
+  expect(getText('feedback')).toMatch(/^2 of 2/);
+  expect(getText('stage')).not.toContain('crashed');
+});
+
+it('counts each hint once, and shows the last one after a reload', () => {
+  open('slow-request');
+  for (let i = 0; i < 3; i++) click(page.get('h3 + div > button'));
+  expect(saved.hints).toBe(2);
+  open('slow-request', saved);
+  expect(getText('feedback')).toMatch(/^Hint: Does the service learn/);
+});
+
+it('shuffles options by the learner’s seed, and keeps a scale in order', () => {
+  const listOrders = (id: string) =>
+    ['a', 'b', 'c', 'a'].map((seed) => {
+      document.documentElement.dataset.shuffleSeed = seed;
+      open(id);
+      return listOptions().join();
+    });
+  const orders = listOrders('refund-handler');
+  expect(new Set(orders).size).toBeGreaterThan(1);
+  expect(orders[3]).toBe(orders[0]);
+  expect([...new Set(listOrders('slow-request'))]).toEqual(['zero,one,two']);
+});
