@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  claim,
-  defineStory,
-  exhibit,
-  ms,
-  numbers,
-  option,
-  run,
-  step,
-  tuneNearMiss,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, numbers, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** The pictures exceed the link's bandwidth by 20%. */
@@ -67,45 +55,50 @@ export const prediction = ask.predict('bet', 'What the tablet shows after 80 s',
     option('now', '1 s', numbers({ late: { atMost: 2 }, missing: 0 }))
       .because(
         'Only the first picture is about 1 s old. Each later picture waits 0.2 s longer than the one before.',
-        'overload-is-gradual',
       )
       .rightIf('a picture has 120 kB', variants.smallPictures),
-    option('gaps', '3 s', numbers({ late: { atMost: 5 }, missing: { atLeast: 1 } }))
-      .because(
-        'The age would stay near 3 s only if the link dropped pictures. This buffer has room, so they all wait.',
-        'full-link-drops',
-      )
-      .rightIf('only 2 pictures can wait', variants.shortBuffer),
-    option('past', '15 s', numbers({ late: { atLeast: 15 } })).because(
+    option('past', '15 s', numbers({ late: { atLeast: 15, atMost: 20 } })).because(
       'At 80 s, Sam sees second 65. The picture of the finished pizza arrives 17 s late.',
     ),
+    option('older', '25 s', numbers({ late: { atLeast: 30 } }))
+      .because('Each picture takes 1.2 s, so the link sends about 65 of them in 80 s.')
+      .rightIf('a picture has 180 kB', variants.withPictures(180)),
   ],
 });
 
 export const quiz = [
-  ask.predict('burst', 'Ten seconds on a shared link', variants.bandwidthDrop, {
+  ask.predict('zoom', 'Ten large pictures', variants.earlyZoom, {
     question:
-      'The link carries 250 kB per second, and a picture has 150 kB. From 20 s to 30 s, somebody else uses the link, and only 50 kB per second are left. How late does Sam see the finished pizza?',
+      'The link carries 200 kB/s. The camera sends a 100 kB picture each second, but 300 kB from 20 s to 30 s. None is dropped. How late does the picture taken at 80 s arrive?',
     section: 'A buffer is for bursts',
-    hints: [
-      'What happens to the waiting pictures after 30 s?',
-      'From then on, the link carries more than the camera sends.',
-      'The link sends a picture in 0.6 s, so the queue gets shorter every second.',
-    ],
-    reason: 'A buffer is good for short bursts, if the link is fast enough the rest of the time.',
+    hints: ['How much data is waiting at 30 s? How much spare bandwidth is there to clear it?'],
+    reason: 'A queue shrinks only while the link can carry more than it gets.',
+    pauseBefore: { type: 'command', verb: 'set' },
+    isScale: true,
     options: [
-      option('caught-up', 'About 1 s late', numbers({ late: { atMost: 2 } })).because(
-        'The pictures had to wait for a while. Then the link caught up, long before 80 s.',
+      option('caught-up', 'About 1 s', numbers({ late: { atMost: 2 } })).because(
+        'At 30 s, 1,000 kB were waiting. The spare 100 kB per second cleared them by 40 s.',
       ),
-      option('stays', 'About 20 s late', numbers({ late: { atLeast: 15 } }))
+      option('stays', 'About 6 s', numbers({ late: { atLeast: 5, atMost: 8 } }))
         .because(
-          'A delay stays only if the link has no time to catch up. This link can carry more than it gets.',
+          'That was the delay at 30 s. Then the link had 100 kB per second to spare, and used them to clear the queue.',
         )
-        .rightIf(
-          'the link carries 150 kB per second, exactly what the camera sends',
-          variants.bandwidthDropNoHeadroom,
-        ),
+        .rightIf('the large pictures come just before 80 s', variants.lateZoom),
+      option('long', 'About 20 s', numbers({ late: { atLeast: 18, atMost: 23 } }))
+        .because(
+          'Only what exceeds the bandwidth waits: 1,000 kB. After 30 s, the spare 100 kB per second cleared that queue.',
+        )
+        .rightIf('the link carries 100 kB per second', variants.zoomWithoutHeadroom),
     ],
+    twin: {
+      difference: 'the link carries 100 kB per second',
+      variant: variants.zoomWithoutHeadroom,
+      question:
+        'The link carries 100 kB/s. The camera sends a 100 kB picture each second, but 300 kB from 20 s to 30 s. None is dropped. How late does the picture taken at 80 s arrive?',
+      key: 'long',
+      because:
+        'The burst left 2,000 kB waiting, which is 20 s of sending. With no bandwidth to spare, the link never caught up.',
+    },
   }),
   ask.transfer('audit-buffer', 'A bigger buffer for audit logs', {
     question:
@@ -123,10 +116,10 @@ export const quiz = [
         'The buffer grows by 2 MB per second, so it is full after 14 hours. Then each record waits for almost 3 hours.',
       ),
       answer('steady', 'Drops stop, and records arrive about 20 % later than today.').wrong(
-        'The delay doesn’t settle at 20 % more. The excess adds up every second, until the buffer is full.',
+        'The delay doesn’t settle at 20 % more. The excess adds up every second.',
       ),
       answer('no-loss', 'Drops stop forever, but records arrive hours late.').wrong(
-        'Drops stop only while there is room. The link never catches up, so any buffer fills.',
+        'Drops stop only while there is room. What would ever make room again?',
       ),
       answer('same-delay', 'Drops return within a day, and the delay stays as it is.').wrong(
         'A record waits for all the data before it. A full buffer that is 100 times as large means 100 times the wait.',
@@ -160,31 +153,5 @@ export const quiz = [
         'Nine positions per second are still more than the link carries. The queue grows more slowly, but it grows.',
       ),
     ],
-  }),
-  ask.tune('how-sharp', 'Picture size on a slow link', variants.slowLink, {
-    question:
-      'The link carries only 80 kB per second today. How large may the pictures be, so that Sam sees the finished pizza at most 2 s late?',
-    section: 'A little too much data means a lot of delay',
-    hints: [
-      'The camera sends one picture per second.',
-      'The camera must not send more than the link carries.',
-      'One picture per second may have as many kB as the link carries per second.',
-    ],
-    knobs: ['picture'],
-    must: {
-      'Sam sees the pizza at most 2 s late': run.counts('late', { atMost: 2 }),
-      'the pictures are as large as possible': run.counts('picture', { atLeast: 80 }),
-    },
-    solution: { picture: 80 },
-    nearMisses: [
-      tuneNearMiss({ picture: 90 }).because(
-        'A picture of 90 kB is only 10 kB too large, but the delay adds up.',
-      ),
-      tuneNearMiss({ picture: 60 }).because(
-        'Sam sees the pizza in time, but there is room for larger pictures.',
-      ),
-    ],
-    reason:
-      'As long as regular pictures fit, they hardly wait. If they are too large, each one waits longer than the one before.',
   }),
 ];

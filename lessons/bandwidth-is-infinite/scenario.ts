@@ -1,6 +1,6 @@
 /** A camera streams pictures of the oven to Sam's tablet, slightly faster than the link can carry them. */
 
-import { rule, second, type Variant } from '#/course/author';
+import { second, set, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/live-updates/scenarios/bandwidth-is-infinite';
 
@@ -11,20 +11,14 @@ export const smallPictures = withPictures(120);
 export const withBuffer = (buffer: number): Variant => ({ knobs: { buffer } });
 export const shortBuffer = withBuffer(2);
 
-const setBandwidth = (kBPerSecond: number) =>
-  rule([{ from: 'camera', to: 'tablet' }], {
-    bandwidth: { bytesPerSecond: kBPerSecond * 1000, queueLimit: 100 },
-  });
-
-/** Bandwidth drops to 50 kB/s for ten seconds. */
-const withBandwidthDrop = (normalKBPerSecond: number): Variant => ({
-  knobs: { link: normalKBPerSecond },
+/** The pictures grow from 100 kB to 300 kB for ten seconds. */
+const withZoom = (kBPerSecond: number, startSeconds: number): Variant => ({
+  knobs: { link: kBPerSecond, picture: 100 },
   script: [
-    { at: 20 * second, command: setBandwidth(50) },
-    { at: 30 * second, command: setBandwidth(normalKBPerSecond) },
+    { at: startSeconds * second, command: set('pictureBytes', 300_000) },
+    { at: (startSeconds + 10) * second, command: set('pictureBytes', 100_000) },
   ],
 });
-export const bandwidthDrop = withBandwidthDrop(250);
-export const bandwidthDropNoHeadroom = withBandwidthDrop(150);
-
-export const slowLink: Variant = { knobs: { link: 80 } };
+export const earlyZoom = withZoom(200, 20);
+export const lateZoom = withZoom(200, 70);
+export const zoomWithoutHeadroom = withZoom(100, 20);

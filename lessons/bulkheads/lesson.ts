@@ -1,4 +1,14 @@
-import { answer, ask, claim, defineStory, exhibit, numbers, option, run, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  claim,
+  defineStory,
+  exhibit,
+  numbers,
+  option,
+  possibility,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 /** Within a third of a second, all six workers are blocked on reviews. */
@@ -58,7 +68,7 @@ export const prediction = ask.predict('slow-reviews', 'Orders while reviews are 
   reason: 'Slow requests hold their workers for longer, so they end up with the whole pool.',
   options: [
     option('none', 'None', numbers({ 'failed orders': 0 }))
-      .because('Orders don’t need reviews, but they need the same workers.', 'features-fail-independently')
+      .because('Orders don’t need reviews, but they need the same workers.')
       .rightIf('orders have three workers of their own', variants.separatePools),
     option('some', 'A few', numbers({ 'failed orders': { atLeast: 1, atMost: 100 } }))
       .because('Reviews don’t stop at their half of the workers. They would keep 60 busy.')
@@ -83,80 +93,35 @@ export const claims = [
 export const quiz = [
   ask.predict('mild-slowdown', 'Reviews that are a little slow', variants.withSlowdown(4), {
     question:
-      'The six workers are shared. This time reviews get only 4× slower at 3 s, so a review takes 200 ms. 30 visitors come per second. How many orders fail from then on?',
+      'Six shared workers get 30 orders and 30 review requests per second. Each takes 50 ms, and up to 20 can queue. Now reviews slow down to 200 ms. How many orders fail?',
     section: 'More workers don’t save you',
+    hints: ['Busy workers = requests per second × seconds per request. Add up orders and reviews.'],
+    reason: 'Orders start to fail when all features together need more workers than the shared pool has.',
+    pauseBefore: { type: 'command', verb: 'set' },
     isScale: true,
-    hints: [
-      'How many workers do 30 visitors per second keep busy, if each takes 200 ms?',
-      'Reviews alone need about six workers. Orders need a little more.',
-    ],
-    reason:
-      'Reviews now need about as many workers as the shop has. Even a mild slowdown can use up a shared pool.',
     options: [
       option('none', 'None of them', numbers({ 'failed orders': 0 }))
         .because(
-          'Orders don’t need reviews, but they need the same workers, and reviews keep about six busy.',
-          'features-fail-independently',
+          'Reviews need 30 × 0.2 = 6 workers, and orders 1.5. That is more than the pool has, so the shared queue overflows.',
         )
-        .rightIf('orders have three workers of their own', variants.separatePools),
+        .rightIf('orders have three workers of their own', variants.mildSlowdownSeparatePools),
       option('some', 'Some of them', numbers({ 'failed orders': { atLeast: 1, atMost: 100 } })).because(
-        'The shop gets slightly more work than six workers can do. Most orders still get through, but not all.',
+        'The shop needs 7.5 workers, and has 6. Most orders still get through, but some find the queue full.',
       ),
       option('most', 'Almost all', numbers({ 'failed orders': { atLeast: 200 } }))
-        .because('Each worker is free again after 200 ms, so the shop still handles most of its requests.')
-        .rightIf('reviews get 40× slower', variants.sharedPool),
+        .because(
+          'Reviews need 30 × 0.2 = 6 workers, and orders 1.5. Six workers can do most of that, so only the excess fails.',
+        )
+        .rightIf('a review takes 2 s', variants.sharedPool),
     ],
-  }),
-  ask.predict('all-answers', 'Answers with separate workers', variants.separatePools, {
-    question:
-      'Three workers are for reviews, and three for orders. Reviews get 40× slower at 3 s. From then on, how many of all customers and visitors get an answer?',
-    section: 'Give reviews workers of their own',
-    isScale: true,
-    hints: [
-      'There are as many customers as visitors.',
-      'What happens to the orders? And what happens to the reviews?',
-      'Separate workers save the orders, but not the reviews.',
-    ],
-    reason: 'A bulkhead doesn’t repair what is broken. It keeps the rest working.',
-    options: [
-      option('nothing', 'Almost none', run.measures('goodput', [5, 10], { atMost: 10 }))
-        .because('Three workers never touch reviews, so they go on taking orders.')
-        .rightIf('all workers are shared', variants.sharedPool),
-      option('half', 'About half', run.measures('goodput', [5, 10], { atLeast: 24, atMost: 36 })).because(
-        'Customers still get their answers. Visitors don’t.',
-      ),
-      option('everything', 'Almost all', run.measures('goodput', [5, 10], { atLeast: 50 }))
-        .because('The reviews are still slow, and visitors leave after 1 s.')
-        .rightIf('reviews don’t get slow', variants.withSlowdown(1)),
-    ],
-  }),
-  ask.predict('good-day', 'Separate workers on a quiet day', variants.withSplitPoolsNoSlowdown(3, 1), {
-    question:
-      'On a quiet day, nothing gets slow, and the shop has only 3 workers. Shared, they serve nearly all customers and visitors. Now 2 of them take only orders, and 1 only reviews. What happens?',
-    section: 'Separate workers can’t help each other',
-    hints: [
-      '30 visitors arrive per second, and reviews take 50 ms.',
-      'How many visitors can a single worker serve in a second?',
-      'One worker can serve 20 visitors per second, even if a worker for orders is free.',
-    ],
-    reason: 'Separate workers can’t help each other. So you need more of them.',
-    options: [
-      option(
-        'nothing',
-        'Nearly all visitors see reviews.',
-        numbers({ 'visitors without reviews': { atMost: 5 } }),
-      )
-        .because('The one worker for reviews has too much to do, and the other two can’t help.')
-        .rightIf(
-          'there are 6 workers, and 3 of them are for reviews',
-          variants.withSplitPoolsNoSlowdown(6, 3),
-        ),
-      option(
-        'readers',
-        'Many visitors see no reviews.',
-        numbers({ 'visitors without reviews': { atLeast: 100 } }),
-      ).because('One worker can’t serve 30 visitors per second, and the other two may not help.'),
-    ],
+    twin: {
+      difference: 'a review takes 100 ms',
+      variant: variants.withSlowdown(2),
+      question:
+        'Six shared workers get 30 orders and 30 review requests per second. Each takes 50 ms, and up to 20 can queue. Now reviews slow down to 100 ms. How many orders fail?',
+      key: 'none',
+      because: 'Reviews need 3 workers, and orders 1.5. Six are enough for both.',
+    },
   }),
   ask.transfer('shared-connections', 'A bulkhead with a leak', {
     question:
@@ -187,6 +152,37 @@ export const quiz = [
       ),
     ],
   }),
+  ask.possibilities('counter', 'A counter as a bulkhead', {
+    question:
+      'A server has 20 shared workers, and each waits for its call. `fetchAds` has no timeout. Five calls to it hang, and will never return.',
+    section: 'Give reviews workers of their own',
+    hints: ['What is `active` now? What has to happen before it goes down?'],
+    reason:
+      'A bulkhead limits how many workers a dependency can hold. Only a timeout limits how long it holds them.',
+    exhibit: exhibit.code('ads.ts', [
+      'let active = 0; // shared by all workers',
+      'function getAds() {',
+      '  if (active >= 5) return NO_ADS;',
+      '  active++;',
+      '  try {',
+      '    return fetchAds();',
+      '  } finally {',
+      '    active--;',
+      '  }',
+      '}',
+    ]),
+    items: [
+      possibility('pages', 'Can the server still serve pages that call `getAds`?').yes(
+        'Further calls return on line 3 at once. The other 15 workers serve pages without ads.',
+      ),
+      possibility('recovery', 'The ad service is ready for new calls again. Do the ads come back?').no(
+        'The five old calls never reach line 8, so they keep their places, and no new call is sent.',
+      ),
+    ],
+  }),
+];
+
+export const reserve = [
   ask.transfer('pool-size', 'How many workers will wait?', {
     question:
       'This server has 100 shared workers. A worker waits for the whole of each call. The tax service slows down to 2 s per call, and traffic stays the same. How many workers do tax calls then keep busy, on average?',
@@ -204,9 +200,7 @@ export const quiz = [
       answer('forty', '40').right(
         '20 calls per second × 2 s = 40 workers. On a normal day, tax calls need only one.',
       ),
-      answer('forty-five', '45').wrong(
-        '45 is the total for all three services: 40 for tax, 4 for search and 1 for email.',
-      ),
+      answer('forty-five', '45').wrong('That also counts the workers that wait for search and email.'),
       answer('hundred', '100').wrong(
         'A slow service takes the whole pool only if rate × time reaches the pool’s size. Here, that takes 5 s per call.',
       ),

@@ -17,3 +17,5 @@ const noSlowdown = { slower: 1 };
 export const withSplitPoolsNoSlowdown = (workers: number, forReviews: number): Variant => ({
   knobs: { ...withSplitPools(workers, forReviews).knobs, ...noSlowdown },
 });
+
+export const mildSlowdownSeparatePools: Variant = { knobs: { pools: 'split', slower: 4 } };

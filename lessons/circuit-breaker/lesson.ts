@@ -1,4 +1,14 @@
-import { answer, ask, claim, defineStory, exhibit, numbers, option, run, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  claim,
+  defineStory,
+  exhibit,
+  numbers,
+  option,
+  possibility,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 /** Without a breaker, every customer waits for a service that is dead. */
@@ -45,7 +55,7 @@ export const prediction = ask.predict('who-waits', 'Calls to a dead service', va
   options: [
     option('none', 'None', numbers({ 'failed after a wait': 0 }))
       .because('A dead machine can’t send an error. The shop finds out only when its timeout ends.')
-      .rightIf('payments runs, and rejects every call', variants.rejecting),
+      .rightIf('payments keeps running, and rejects every call', variants.rejecting, ['down', 'script']),
     option('few', 'The first 10 or 20', numbers({ 'failed after a wait': { atLeast: 10, atMost: 20 } }))
       .because('This shop doesn’t remember failures, so each call waits for its own timeout.')
       .rightIf('the shop has a circuit breaker', variants.withBreaker),
@@ -67,79 +77,39 @@ export const claims = [
 ];
 
 export const quiz = [
-  ask.predict('bet', 'A breaker on a bad link', variants.flaky, {
+  ask.predict('busy-service', 'A breaker and a busy service', variants.slow, {
     question:
-      'Payments works, but 40 % of the shop’s requests get lost. Without a breaker, 61 % of the customers can pay. How many can pay if the breaker is on?',
+      'Payments can handle 16 calls per second, and gets 20. Its queue grows, so only 13 % of customers can pay in time. You add a breaker that opens for 1 s if 5 of 10 calls fail. How many can pay now?',
     section: 'A service that sometimes fails isn’t dead',
-    isScale: true,
-    hints: [
-      'The breaker opens if 5 of the last 10 calls have failed.',
-      'On average, 4 of 10 calls fail here. How often will it be 5?',
-      'While the breaker is open, nobody can pay, not even those whose request would have arrived.',
-    ],
+    hints: ['Does the queue grow until calls fail? What happens to it while a breaker is open?'],
     reason:
-      'A breaker bets that the next call would fail too. If a service fails only sometimes, that bet is often wrong.',
+      'A breaker takes load away only after calls fail. That helps an overloaded service, but doesn’t make it faster.',
+    pauseBefore: { type: 'sent', kind: 'request', nth: 10 },
+    isScale: true,
     options: [
-      option('more', 'More than 70 %', numbers({ share: { atLeast: 70 } }))
+      option('hardly', 'Under 20 %', numbers({ share: { atMost: 19 } }))
         .because(
-          'A breaker only stops calls. It can’t bring back a request that got lost.',
-          'breaker-always-helps',
+          'Calls failed only because the queue kept growing. While the breaker was open, it emptied, so the next calls were fast.',
         )
-        .rightIf('only 10 % of the requests get lost', variants.slightlyFlaky),
-      option('same', 'About 61 %', numbers({ share: { atLeast: 60, atMost: 69 } }))
-        .because(
-          'The breaker can’t know which calls would fail. While it is open, it stops all of them.',
-          'breaker-blocks-only-failures',
-        )
-        .rightIf('the breaker opens only after 9 failures', variants.flakyTolerant),
-      option('fewer', 'Fewer than 40 %', numbers({ share: { atMost: 40 } })).because(
-        'Only 34 % can pay. The breaker keeps opening, and then it stops the good calls too.',
-      ),
-    ],
-  }),
-  ask.predict('overloaded', 'A breaker and an overloaded service', variants.slow, {
-    question:
-      'Now payments is 5× slower. It can handle 16 calls per second and gets 20. Without a breaker, only 13 % of the customers can pay in time. How many can pay if the breaker is on?',
-    section: 'A service that sometimes fails isn’t dead',
-    hints: [
-      'Why do calls fail here? Think of the queue.',
-      'What happens to that queue while the breaker is open?',
-      'An open breaker gives payments time to empty its queue. Then the next calls are fast again, for a while.',
-    ],
-    reason: 'A breaker helps an overloaded service because it takes load away. It doesn’t make it faster.',
-    options: [
-      option('everybody', 'More than 95 %', numbers({ share: { atLeast: 95 } }))
-        .because(
-          'Payments still can’t handle 20 calls per second. The breaker stops the others.',
-          'breaker-or-queue-cures-overload',
-        )
-        .rightIf('payments is only 3× slower', variants.slightlySlow),
-      option('hardly', 'Less than 20 %', numbers({ share: { atMost: 20 } }))
-        .because('While the breaker is open, the queue empties. After that, many calls are fast enough.')
         .rightIf('the breaker stays open for 5 s each time', variants.slowOpenLong),
-      option('a-third', 'About 35 %', numbers({ share: { atLeast: 25, atMost: 50 } })).because(
-        '34 % can pay. The breaker takes load away, and the queue gets a chance to empty.',
+      option('some', '20 % to 80 %', numbers({ share: { atLeast: 20, atMost: 80 } })).because(
+        '34 % could pay. Each time the breaker opened, the queue emptied, and calls were fast again for a while.',
       ),
+      option('most', 'Over 80 %', numbers({ share: { atLeast: 81 } }))
+        .because(
+          'Payments still gets more than it can handle. Each time the breaker closes, the queue grows until calls fail again.',
+        )
+        .rightIf('Payments can handle 27 calls per second', variants.slightlySlow),
     ],
-  }),
-  ask.predict('short-outage', 'A breaker after a short outage', variants.openLongerThanOutage, {
-    question:
-      'Payments is down for only 1 s, from 3 s to 4 s. The breaker stays open for 5 s before it tries again. What happens between 5 s and 8 s?',
-    section: 'The price: the shop recovers later',
-    hints: [
-      'When does the breaker open?',
-      'How does the shop find out that payments is back?',
-      'The breaker opens at about 3.5 s. It lets the next call through 5 s later.',
-    ],
-    reason: 'A breaker that stays open for long turns a short outage into a long one.',
-    options: [
-      option('works', 'Most customers can pay.', [run.measures('goodput', [5, 8], { atLeast: 15 })])
-        .because('Payments is back, but the shop doesn’t ask. The breaker is still open.')
-        .rightIf('the breaker tries again after 0.5 s', variants.openBriefly),
-      option('nobody', 'No customer can pay.', [run.measures('goodput', [5, 8], { atMost: 0 })]).because(
-        'The breaker opened at about 3.5 s, so the next call goes through at about 8.5 s.',
-      ),
-    ],
+    twin: {
+      difference: 'Payments can handle 27 calls per second',
+      variant: variants.slightlySlow,
+      question:
+        'Payments can handle 27 calls per second, and gets 20. Calls queue, and time out after 0.5 s. A breaker opens for 1 s if 5 of 10 fail. How many customers can pay?',
+      key: 'most',
+      because:
+        'Payments keeps up, so its queue stays short. With so few failures, the breaker has no reason to stop calls.',
+    },
   }),
   ask.transfer('breaker-scope', 'One breaker for three regions', {
     question:
@@ -172,12 +142,17 @@ export const quiz = [
       ),
     ],
   }),
-  ask.transfer('breaker-fallback', 'Reviewing a payment fallback', {
+  ask.possibilities('double-charge', 'Reviewing a payment fallback', {
     question:
-      '`BreakerOpen` means that the breaker stopped the call. The two providers know nothing of each other, and the code doesn’t retry. When can this code charge a customer twice?',
+      '`BreakerOpen` means that the breaker stopped the call. The two providers know nothing of each other, and this code runs once per order.',
+    section: 'A breaker remembers that calls have failed',
+    hints: ['For each error, ask whether a request has left your server.'],
+    reason:
+      'An open breaker sends nothing, so you know that the call had no effect. After a timeout, you don’t know.',
     exhibit: exhibit.code('pay.ts', [
       'try {',
-      '  await breaker.run(() => main.charge(order));',
+      '  await breaker.run(() =>',
+      '    main.charge(order));',
       '} catch (error) {',
       '  if (error instanceof BreakerOpen ||',
       '      error instanceof Timeout) {',
@@ -185,24 +160,49 @@ export const quiz = [
       '  } else throw error;',
       '}',
     ]),
-    section: 'A breaker remembers that calls have failed',
-    hints: ['For each error, ask whether a request has left your server.'],
-    reason:
-      'An open breaker sends nothing, so you know that the call had no effect. After a timeout, you don’t know.',
-    options: [
-      answer('open', 'Only after `BreakerOpen`').wrong(
-        'The open breaker sent nothing to the main provider, so only the backup charges the card.',
-      ),
-      answer('timeout', 'Only after `Timeout`').right(
+    items: [
+      possibility('timeout', 'Can the customer be charged twice after `Timeout`?').yes(
         'The main provider may have charged the card without replying in time. Then the backup charges it again.',
       ),
-      answer('either', 'After either error').wrong(
-        'The two errors differ. A call that the breaker stopped never reached the main provider.',
-      ),
-      answer('neither', 'After neither error').wrong(
-        'A timeout doesn’t mean that the charge failed. Only the reply may be missing.',
-        'no-reply-means-not-run',
+      possibility('open', 'Can the customer be charged twice after `BreakerOpen`?').no(
+        'The open breaker sent nothing to the main provider, so only the backup charges the card.',
       ),
     ],
+  }),
+];
+
+export const reserve = [
+  ask.predict('bet', 'A breaker on a bad link', variants.flaky, {
+    question:
+      'Payments works, but 40 % of requests get lost, so about 60 % of customers can pay. You add a breaker that opens for 1 s if 5 of the last 10 calls fail. How many can pay now?',
+    section: 'A service that sometimes fails isn’t dead',
+    hints: ['On average, 4 of 10 calls fail. How often will enough fail to open the breaker?'],
+    reason:
+      'A breaker bets that the next call would fail too. If calls fail only sometimes, it does best by staying closed.',
+    pauseBefore: { type: 'sent', kind: 'request', nth: 10 },
+    isScale: true,
+    options: [
+      option('more', 'More than 70 %', numbers({ share: { atLeast: 70 } }))
+        .because(
+          'A breaker can’t bring back a lost request. It only stops calls, good ones too, whenever chance takes it to its limit.',
+        )
+        .rightIf('only 10 % of the requests get lost', variants.slightlyFlaky),
+      option('same', 'About 60 %', numbers({ share: { atLeast: 60, atMost: 69 } }))
+        .because(
+          '5 failures in 10 often happen by chance. Then the breaker opens, and stops the good calls too.',
+        )
+        .rightIf('the breaker opens only after 9 failures', variants.flakyTolerant),
+      option('fewer', 'Fewer than 40 %', numbers({ share: { atMost: 40 } })).because(
+        'Only 34 % can pay. The breaker keeps opening, and then it stops the good calls too.',
+      ),
+    ],
+    twin: {
+      difference: 'the breaker opens only after 9 failures',
+      variant: variants.flakyTolerant,
+      question:
+        'Payments works, but 40 % of requests get lost, so about 60 % of customers can pay. You add a breaker that opens for 1 s if 9 of the last 10 calls fail. How many can pay now?',
+      key: 'same',
+      because: '9 failures in 10 are rare, so the breaker stays closed. Only the lost requests fail.',
+    },
   }),
 ];

@@ -32,8 +32,3 @@ const withSlowdown = (slowdown: number, knobs: Knobs = {}): Variant => ({
 export const slow = withSlowdown(5);
 export const slowOpenLong = withSlowdown(5, { open: 5 });
 export const slightlySlow = withSlowdown(3);
-
-/** The payment service is down for only one second. */
-const withShortOutage = (open: number): Variant => ({ knobs: { breaker: true, down: 1, open } });
-export const openLongerThanOutage = withShortOutage(5);
-export const openBriefly = withShortOutage(0.5);

@@ -1,17 +1,4 @@
-import {
-  answer,
-  ask,
-  claim,
-  defineStory,
-  event,
-  exhibit,
-  ms,
-  numbers,
-  option,
-  run,
-  step,
-  tuneNearMiss,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, numbers, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** A timeout that suits the office network fails on the ferry. */
@@ -62,10 +49,7 @@ export const prediction = ask.predict('bet', 'One timeout for three networks', v
   reason: 'A timeout that is right in one network is wrong in another.',
   options: [
     option('none', 'None', numbers({ alarms: 0 }))
-      .because(
-        'From the ferry, an order and its confirmation take 600 ms. Its app gives up after 500 ms.',
-        'networks-are-alike',
-      )
+      .because('From the ferry, an order and its confirmation take 600 ms. Its app gives up after 500 ms.')
       .rightIf('the ferry’s network is as fast as the office’s', variants.ferryInPort),
     option('ferry', 'The ferry', numbers({ alarms: 3 })).because(
       'An order from the ferry and its confirmation take 600 ms, and the app gives up after 500 ms.',
@@ -87,31 +71,48 @@ export const claims = [
   ),
 ];
 
+/** The third order times out in exactly these apps. */
+const expectTimeouts = (...apps: readonly string[]) =>
+  ['office', 'train', 'ferry'].map((node) =>
+    run.has({ type: 'timer fired', node, name: 'wait for order 3' }, apps.includes(node) ? 1 : 0),
+  );
+
 export const quiz = [
-  ask.order('in-order', 'An order from the ferry', variants.fixedTimeout, {
+  ask.predict('same-hiccup', 'The same delay on three networks', variants.slowerWithAdaptiveTimeout, {
     question:
-      'The ferry orders a pizza. Its app times out and reports a failure, although no message is lost. Put the events in an order that can happen.',
-    section: 'One timeout meets three networks',
-    hints: [
-      'Does the app’s timer wait for the kitchen?',
-      'The app reports a failure only if it has no confirmation yet.',
-      'The confirmation arrives last. The kitchen may send it before or after the timeout.',
-    ],
+      'Answers take 10 ms in the office, 400 ms on the train and 600 ms on the ferry. Each app has learned to wait about 2.5 times that long. Now all answers take 200 ms more. Which apps time out?',
+    section: 'A measured timeout is still a guess',
+    hints: ['For each app, compare its timeout with the time that an answer takes now.'],
     reason:
-      'A timeout says nothing about the kitchen. The app may give up before or after the order is confirmed.',
-    events: [
-      event('ordered', { type: 'sent', from: 'ferry', kind: 'order' }).label('The order leaves the ferry.'),
-      event('confirmed', { type: 'sent', to: 'ferry', kind: 'confirmation' }, ['ordered']).label(
-        'The kitchen sends the confirmation.',
+      'What counts is the margin between a link’s usual time and its timeout. A fast link isn’t always the safest.',
+    pauseBefore: { type: 'sent', kind: 'order', nth: 7 },
+    options: [
+      option('none', 'None of them', expectTimeouts())
+        .because(
+          'An app adapts only after an answer has come. The office’s timeout was still about 25 ms, and its answer took 210 ms.',
+        )
+        .rightIf('all apps have a fixed timeout of 1 s', variants.slowerWithFixedTimeout(1000), [
+          'timeout-mode',
+          'timeout',
+        ]),
+      option('office', 'Only the office', expectTimeouts('office')).because(
+        'The office had about 15 ms to spare, and the others over 500 ms. A measured timeout needs a minimum.',
       ),
-      event('gave-up', { type: 'timer fired', node: 'ferry', name: 'wait for order 1' }, ['ordered']).label(
-        'The ferry’s app reports a failure.',
-      ),
-      event('arrived', { type: 'delivered', to: 'ferry', kind: 'confirmation' }, [
-        'confirmed',
-        'gave-up',
-      ]).label('The confirmation arrives at the ferry.'),
+      option('slow', 'The train and the ferry', expectTimeouts('train', 'ferry'))
+        .because(
+          'Their answers took 600 and 800 ms, within their own long timeouts. The office allowed about 25 ms, and needed 210 ms.',
+        )
+        .rightIf('all apps have a fixed timeout of 500 ms', variants.slowerWithFixedTimeout(500)),
     ],
+    twin: {
+      difference: 'all apps have a fixed timeout of 500 ms',
+      variant: variants.slowerWithFixedTimeout(500),
+      question:
+        'Answers take 10 ms in the office, 400 ms on the train and 600 ms on the ferry. Each app has a fixed timeout of 500 ms. Now all answers take 200 ms more. Which apps time out?',
+      key: 'slow',
+      because:
+        'Answers took about 210, 600 and 800 ms. With one timeout for all, only the office had enough to spare.',
+    },
   }),
   ask.transfer('regional-timeout', 'One timeout for three regions', {
     question:
@@ -143,6 +144,41 @@ export const quiz = [
       ),
     ],
   }),
+  ask.transfer('never-learns', 'From Wi-Fi to a satellite link', {
+    question:
+      'On Wi-Fi, this app has learned a timeout of 100 ms. Then it moves to a link where answers take 600 ms, and every call fails from then on. Which change lets it recover?',
+    section: 'A measured timeout is still a guess',
+    hints: ['Which lines run when a call times out?'],
+    reason:
+      'A timeout that learns only from successes can’t learn that it is too short. Raise it after each timeout, as TCP does.',
+    exhibit: exhibit.code('client.ts', [
+      'async function call(query) {',
+      '  const start = now();',
+      '  // throws when the timeout ends',
+      '  const reply = await send(query, timeout);',
+      '  times.add(now() - start);',
+      '  timeout = 2 * average(times.last(20));',
+      '  return reply;',
+      '}',
+    ]),
+    options: [
+      answer('back-off', 'Double the timeout when a call times out.').right(
+        'After three failures, the app waits 800 ms. An answer gets through, and the app starts to measure the new link.',
+      ),
+      answer('recent', 'Average the last 3 times instead of 20.').wrong(
+        'No call succeeds on the new link, so the last 3 times are from Wi-Fi too.',
+      ),
+      answer('median', 'Use the median time instead of the average.').wrong(
+        'All the recorded times are from Wi-Fi, so their median is short too.',
+      ),
+      answer('retry', 'Retry three times when a call times out.').wrong(
+        'Each retry also gives up after 100 ms.',
+      ),
+    ],
+  }),
+];
+
+export const reserve = [
   ask.transfer('adaptive-floor', 'Reviewing an adaptive timeout', {
     question:
       'This client reports a failure when a call times out. For an hour, every answer takes almost exactly 2 ms. Then the healthy server pauses once, for 30 ms. What happens?',
@@ -162,39 +198,14 @@ export const quiz = [
         'The spread has shrunk to almost 0, so the timeout is barely above the average. The code needs a minimum.',
       ),
       answer('four-times', 'It reports a failure after about 8 ms.').wrong(
-        'The code multiplies the spread by 4, not the average. The spread is almost 0.',
+        'The code multiplies the spread by 4, not the average.',
       ),
       answer('adapts', 'It raises the timeout in time, and waits.').wrong(
-        'The timeout changes only when an answer arrives. By then, the failure has been reported.',
+        'The timeout changes only when an answer arrives.',
       ),
       answer('margin', 'It waits, because the margin has grown.').wrong(
         'Equal answers make the margin smaller, not larger.',
       ),
     ],
-  }),
-  ask.tune('shortest', 'The shortest safe timeout', variants.ferryCloser, {
-    question:
-      'All apps have to use the same timeout. What is the shortest one that causes no false alarm? The ferry’s messages take 150 ms each way today.',
-    section: 'No single timeout suits every link',
-    hints: [
-      'The slowest answer decides.',
-      'From the ferry, an answer takes 300 ms now. Is another network slower?',
-      'On the train, an answer can take well over 400 ms.',
-    ],
-    knobs: ['timeout'],
-    must: {
-      'there is no false alarm': run.counts('alarms', 0),
-      'the office notices the crash within 480 ms': run.counts('detectionMs', { atMost: 480 }),
-    },
-    solution: { timeout: 480 },
-    nearMisses: [
-      tuneNearMiss({ timeout: 310 }).because(
-        'That suits the ferry today, but the train’s answers take longer.',
-      ),
-      tuneNearMiss({ timeout: 1000 }).because(
-        'There is no false alarm, but the office waits longer than it has to.',
-      ),
-    ],
-    reason: 'One timeout for all has to suit the slowest answer of the slowest network.',
   }),
 ];

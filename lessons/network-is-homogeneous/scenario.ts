@@ -1,6 +1,6 @@
 /** One app runs on three networks. The kitchen crashes before the fourth orders. */
 
-import type { Variant } from '#/course/author';
+import { ms, rule, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/orders/scenarios/network-is-homogeneous';
 
@@ -9,4 +9,16 @@ export const adaptiveTimeout: Variant = { knobs: { 'timeout-mode': 'adaptive' } 
 export const shortTimeout: Variant = { knobs: { timeout: 200 } };
 export const ferryInPort: Variant = { knobs: { 'ferry-delay': 5 } };
 
-export const ferryCloser: Variant = { knobs: { 'ferry-delay': 150, timeout: 200 } };
+/** The third and last confirmations take 200 ms longer than usual, on every link. */
+const slowerAnswers: Variant = {
+  params: { orders: 3 },
+  script: Object.entries({ office: 205, train: 400, ferry: 500 }).map(([to, delayMs]) => ({
+    at: 1500 * ms,
+    command: rule([{ from: 'kitchen', to }], { latency: { profile: 'constant', us: delayMs * ms } }),
+  })),
+};
+export const slowerWithAdaptiveTimeout: Variant = { ...slowerAnswers, ...adaptiveTimeout };
+export const slowerWithFixedTimeout = (timeout: number): Variant => ({
+  ...slowerAnswers,
+  knobs: { timeout },
+});

@@ -1,13 +1,13 @@
 import {
   answer,
   ask,
-  candidate,
   claim,
   defineStory,
   exhibit,
   ms,
   numbers,
   option,
+  possibility,
   run,
   step,
 } from '#/course/author';
@@ -31,9 +31,7 @@ export const story = defineStory(variants.bitFlipped, [
     'You flip one bit',
     { type: 'sent', kind: 'order', from: 'router' },
     { afterUs: 25 * ms, asks: 'What will Sam bake?' },
-  ).caption(
-    'You can’t read the order, but you know which byte holds the number of pizzas. You flip one bit there.',
-  ),
+  ).caption('You can’t read the order, but you know which byte holds the digit “1”. You flip one bit there.'),
   step(
     'Sam bakes nine pizzas',
     { type: 'persisted', key: 'ledger' },
@@ -62,7 +60,7 @@ const expectPizzas = (expected: number) => numbers({ pizzas: expected });
 
 export const prediction = ask.predict('bet', 'A flipped bit in an encrypted order', variants.bitFlipped, {
   question:
-    'Nora’s order is encrypted: “order 1: 1 pizza, card …”. You can’t read it, but you know which byte holds the number of pizzas. You flip one bit there. What does Sam bake?',
+    'Nora’s order is encrypted: “order 1: 1 pizza, card …”. You can’t read it, but you know which byte holds the digit “1”. You flip one bit there. What does Sam bake?',
   section: 'Encryption doesn’t reveal changes',
   hints: [
     'Does flipping one bit change the rest of the message?',
@@ -74,66 +72,61 @@ export const prediction = ask.predict('bet', 'A flipped bit in an encrypted orde
     option('nothing', 'No pizza', expectPizzas(0))
       .because(
         'The kitchen notices nothing. Only one letter of the order has changed, and the result still reads like an order.',
-        'encrypted-is-unchangeable',
       )
       .rightIf('the order also has a MAC', variants.bitFlippedWithMac),
-    option('one', 'One pizza', expectPizzas(1))
-      .because(
-        'You don’t have to read the order. It is enough to know where the number stands.',
-        'unreadable-is-harmless',
-      )
-      .rightIf('you only look at the order, and flip nothing', variants.readEncrypted),
     option('nine', 'Nine pizzas', expectPizzas(9)).because(
       'The letters “1” and “9” differ in one bit. You flipped that bit, without reading it.',
     ),
+    option('hundreds', 'Hundreds', numbers({ pizzas: { atLeast: 100 } }))
+      .because(
+        'The number doesn’t turn into noise. With this cipher, one flipped bit changes exactly one bit of the text.',
+      )
+      .neverRight('One flipped bit can’t add digits to the order.'),
   ],
 });
 
 export const quiz = [
-  ask.diagnose('what-the-phone-sees', 'What a confirmation can hide', variants.noAttack, {
+  ask.predict('readable-order', 'Hiding an order or protecting it', variants.bitFlippedWithOnlyMac, {
     question:
-      'You are Nora’s phone. Your orders are encrypted, but they have no MAC, and you don’t check the certificate. The shop has just confirmed your order. What may have happened on the way?',
-    section: 'Encryption doesn’t reveal changes',
-    hints: [
-      'Compare what reaches the phone: a certificate and a confirmation.',
-      'Who sees the order after it has left the phone?',
-      'The phone accepts any certificate. Which of these would leave it without a confirmation?',
-    ],
+      'Nora’s order has a MAC, but isn’t encrypted. Your router has no key. It flips the bit that turns “1 pizza” into “9”. Nora doesn’t retry. What does Sam bake?',
+    section: 'A MAC exposes the change',
+    hints: ['Does anything in the message let Sam detect a change? Does anything let him undo it?'],
     reason:
-      'A confirmation says that the shop got an order. It doesn’t say that it was your order, or that nobody else saw it.',
-    node: 'phone',
-    // Without a certificate check, the phone has nothing to compare a key with.
-    opaqueFields: ['key', 'bytes'],
-    candidates: [
-      candidate('untouched', 'The router passed everything on.', variants.noAttack).possible(
-        'This is how it should be.',
+      'Encryption hides a message, and a MAC reveals changes. Neither does the other’s job, and neither repairs a message.',
+    pauseBefore: { type: 'delivered', kind: 'order', to: 'router' },
+    isScale: true,
+    options: [
+      option('nothing', 'No pizza', expectPizzas(0)).because(
+        'You could read the order, but a matching MAC takes the key. Sam rejected the changed order.',
       ),
-      candidate('looked', 'The router kept a copy of the encrypted order.', variants.readEncrypted).possible(
-        'Reading leaves no trace.',
-      ),
-      candidate(
-        'flipped',
-        'The router flipped a bit, and Sam baked nine pizzas.',
-        variants.bitFlipped,
-      ).possible(
-        'The confirmation names only the order, not the number of pizzas.',
-        'encrypted-is-unchangeable',
-      ),
-      candidate(
-        'posed',
-        'The router posed as the shop.',
-        variants.withAttack('impersonate', 'encrypt'),
-      ).possible('The router sent its own key. The phone doesn’t check the certificate, so it can’t tell.'),
-      candidate(
-        'dropped',
-        'The router dropped every message from the phone.',
-        variants.allDropped,
-      ).impossible('Then the shop would have no order, and no confirmation would have come from it.'),
+      option('one', 'One pizza', expectPizzas(1))
+        .because(
+          'Only the MAC shows Sam that the order was changed. It can’t tell him what Nora wrote, so he rejected the order.',
+        )
+        .rightIf('your router only reads the order', variants.withAttack('read', 'mac')),
+      option('nine', 'Nine pizzas', expectPizzas(9))
+        .because(
+          'It’s the MAC that reveals changes, whether or not you can read the order. Without the key, you couldn’t make it match.',
+        )
+        .rightIf('the order has no MAC', variants.withAttack('flip')),
     ],
+    twin: {
+      difference: 'the order is encrypted, and has no MAC',
+      variant: variants.bitFlipped,
+      changes: ['encrypt', 'mac'],
+      question:
+        'Nora’s order is encrypted with a keystream, and has no MAC. Your router has no key. It flips the bit in which “1 pizza” and “9” differ. What does Sam bake?',
+      key: 'nine',
+      because: 'The bit stayed flipped when Sam decrypted the order. Without a MAC, he had nothing to check.',
+    },
   }),
-  ask.transfer('unchecked-certificate', 'TLS without the certificate check', {
+  ask.possibilities('no-certificate-check', 'TLS without the certificate check', {
     question:
-      'A service calls its billing server with these settings. An attacker controls a router between the two, and has stolen no keys. What can the attacker do?',
+      'A service calls its billing server with these settings. An attacker controls a router between the two, and has stolen no keys.',
+    section: 'Use TLS, and leave its checks on',
+    hints: ['With whom does the client agree on a key in each case?'],
+    reason:
+      'Encryption and MACs protect you only if you know who has the other key. That is what the certificate check is for.',
     exhibit: exhibit.config('billing-client.yaml', [
       'url: https://billing.internal',
       'tls:',
@@ -142,28 +135,47 @@ export const quiz = [
       'headers:',
       '  authorization: Bearer <secret token>',
     ]),
-    section: 'Use TLS, and leave its checks on',
-    hints: [
-      'The router answers in place of the billing server, with a key of its own. What does the client do?',
-    ],
-    reason:
-      'Encryption and MACs protect you only if you know who has the other key. That is what the certificate check is for.',
-    isMultiple: true,
-    options: [
-      answer('token', 'Learn the token by posing as the server').right(
-        'The client accepts the attacker’s key, and encrypts the token for the attacker.',
+    items: [
+      possibility('passive', 'Can the attacker learn the token by only recording the traffic?').no(
+        'The connection is still encrypted, and a recording doesn’t reveal its key.',
       ),
-      answer('change', 'Change an amount without causing an error').right(
-        'As a man in the middle, the attacker opens the request, changes it, and encrypts it again for the server.',
+      possibility('change', 'Can the attacker change an amount without causing an error?').yes(
+        'The client accepts the attacker’s key. As a man in the middle, the attacker opens the request, changes it, and encrypts it again for the server.',
       ),
-      answer('passive', 'Read requests by only recording the traffic').wrong(
-        'Recording isn’t enough, because the connection is still encrypted. The attacker has to take part in it to get a key.',
-      ),
-      answer('private-key', 'Get the server’s private key from its certificate').wrong(
+      possibility('private-key', 'Can the attacker get the server’s private key from its certificate?').no(
         'A certificate contains only the public key. The private key never leaves the server.',
       ),
     ],
   }),
+  ask.transfer('who-is-calling', 'A refund service without a login', {
+    question:
+      'An attacker controls another machine on this network, and has stolen no keys. Which change stops the attacker from requesting refunds?',
+    section: 'Use TLS, and leave its checks on',
+    hints: ['The attacker opens a new TLS connection. Who has to prove anything?'],
+    reason:
+      'Ordinary TLS proves only who the server is. The client needs a login, a token or a certificate of its own.',
+    exhibit: exhibit.proposal('Proposal: the refund service needs no login', [
+      'Only our shop is meant to call the refund service.',
+      'The service accepts only TLS connections, and the shop checks its certificate. So the service can trust every request.',
+    ]),
+    options: [
+      answer('mutual', 'Make the service check the caller’s certificate.').right(
+        'With mutual TLS, a caller must prove that it has the shop’s private key.',
+      ),
+      answer('pin', 'Make the shop accept only one exact certificate.').wrong(
+        'That protects the shop from a false service. The attacker’s requests don’t go through the shop.',
+      ),
+      answer('ids', 'Make the service reject repeated request IDs.').wrong(
+        'The attacker needs no copy, and writes a new request with a new ID.',
+      ),
+      answer('cipher', 'Make the service require a stronger cipher.').wrong(
+        'The attacker doesn’t have to break a cipher, and can use the stronger one too.',
+      ),
+    ],
+  }),
+];
+
+export const reserve = [
   ask.transfer('signed-webhook', 'A webhook with a MAC', {
     question:
       'A partner sends payout requests with a message authentication code (MAC). An attacker finds a complete old request in a log, and can reach this endpoint, but has no key. Which change stops the attacker from causing a payout?',
@@ -188,7 +200,7 @@ export const quiz = [
         'A copy has a known ID. If the attacker changes the ID, the MAC no longer fits.',
       ),
       answer('header-id', 'Require an ID in a header, and reject known IDs.').wrong(
-        'The MAC covers only the body. The attacker sends the same body with a new ID in the header.',
+        'The attacker sends the old request with a new ID in the header, and line 3 still accepts it.',
       ),
       answer('https', 'Require HTTPS, and reject plain connections.').wrong(
         'The attacker opens a new HTTPS connection. To TLS, the copy is new data.',
@@ -197,20 +209,5 @@ export const quiz = [
         'A checksum needs no key, so the attacker can compute it. The copy passes both checks.',
       ),
     ],
-  }),
-  ask.adversary('harm-anyway', 'Harm despite every protection', variants.allProtections, {
-    question:
-      'Encryption, MAC and certificate check are on, and they stay on. Make Nora wait for a pizza that never comes.',
-    section: 'Use TLS, and leave its checks on',
-    hints: [
-      'You can’t read the order or change what Sam bakes. What else can a router do?',
-      'What does the kitchen do with an order whose MAC is wrong?',
-      'Press “Flip one bit”. Or pick Drop, then a link, and choose the order.',
-    ],
-    reason:
-      'Nothing on the phone or in the kitchen can force a router to deliver a message. TLS shows you that something is wrong. It can’t get your order through.',
-    goal: numbers({ protections: 3, missing: 1 }),
-    solution: variants.bitFlippedAllProtections,
-    nearMisses: [variants.allProtections, variants.replayed, variants.bitFlippedWithMac],
   }),
 ];

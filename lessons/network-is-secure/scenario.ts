@@ -1,6 +1,6 @@
 /** Nora orders over a café's Wi-Fi, and the learner controls the router. */
 
-import { cut, ms, type Variant } from '#/course/author';
+import { ms, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/orders/scenarios/network-is-secure';
 
@@ -11,20 +11,14 @@ export const withAttack = (attack: string, ...protections: readonly Protection[]
   knobs: { attack, ...Object.fromEntries(PROTECTIONS.map((id) => [id, protections.includes(id)])) },
 });
 
-export const readEncrypted = withAttack('read', 'encrypt');
 export const noAttack = withAttack('none', 'encrypt');
-export const allDropped: Variant = {
-  ...noAttack,
-  script: [{ at: 0, command: cut([{ from: 'router', to: 'kitchen' }]) }],
-};
 /** The default: the order is only encrypted, and the router flips a bit. */
 export const bitFlipped: Variant = {};
+export const bitFlippedWithOnlyMac = withAttack('flip', 'mac');
 export const bitFlippedWithMac = withAttack('flip', 'encrypt', 'mac');
 export const impersonated = withAttack('impersonate', 'encrypt', 'mac');
 export const impersonatedWithCertificate = withAttack('impersonate', 'encrypt', 'mac', 'certificate');
 
-export const allProtections = withAttack('read', 'encrypt', 'mac', 'certificate');
-export const bitFlippedAllProtections = withAttack('flip', 'encrypt', 'mac', 'certificate');
 export const replayed = withAttack('copy', 'encrypt', 'mac', 'certificate');
 
 /** The router passes a first order on, and flips a bit in a second one. */

@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  candidate,
-  claim,
-  defineStory,
-  exhibit,
-  ms,
-  numbers,
-  option,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, numbers, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 const lostPizza = (nth: number) => ({ type: 'persisted', key: 'ledger', contains: null, nth }) as const;
@@ -65,46 +53,54 @@ export const prediction = ask.predict('bet', 'The kitchen deploys first', varian
   ],
   reason: 'Unless the receiver checks, a renamed field causes no error. Its value is just missing.',
   options: [
-    option('fine', 'Delivered', run.counts('lost', 0))
-      .because('The street is in the order, but the new code doesn’t look under the old name.')
-      .rightIf('the kitchen reads both names for 5 s', variants.expandThenContract),
     option('rejected', 'Rejected', run.violates('every order is confirmed in time'))
-      .because('A missing field is an error only if the code checks for it.', 'no-errors-means-correct')
+      .because('A missing field is an error only if the code checks for it.')
       .neverRight('This kitchen never checks an order.'),
     option('silent', 'Baked, no address', run.counts('lost', 8)).because(
       'The kitchen reads an empty street, bakes the pizza, and confirms the order.',
     ),
+    option('crash', 'Kitchen crashes', run.has({ type: 'crashed', node: 'kitchen' }))
+      .because('Reading a missing field gives an empty value, and the code carries on with it.')
+      .neverRight('This kitchen accepts an empty street like any other.'),
   ],
 });
 
 export const quiz = [
-  ask.diagnose('what-the-app-team-sees', 'What an empty error log can hide', variants.expandThenContract, {
+  ask.predict('apps-first', 'The apps deploy first', variants.withDeployTimes(6, 5, 5, 5), {
     question:
-      'You are on the phone app’s team. You deployed at 6 s. Every order was confirmed, and your error log is empty. What may have happened?',
-    section: 'It doesn’t matter who goes first',
+      'Both apps switch to “deliverTo” at 5 s. Sam reads only “address” until 6 s, then both names. Web orders travel 0.7 s, phone orders 1.7 s. Which app loses an address?',
+    section: 'First read both names, then drop the old one',
     hints: [
-      'You see only what the phone app sees.',
-      'Does the kitchen confirm an order that has no address?',
-      'Every order gets the same confirmation at the same time, whatever the kitchen found in it.',
+      'For each app, when can its last old order arrive, and its first new one? What does Sam read then?',
     ],
     reason:
-      'A confirmation says that the kitchen took the order. It doesn’t say that the kitchen understood it. Count the pizzas without an address instead.',
-    node: 'phone',
-    candidates: [
-      candidate('fine', 'Every pizza has an address.', variants.expandThenContract).possible(
-        'The kitchen reads both names for long enough.',
+      'An order is written by the code that runs when it leaves, and read by the code that runs when it arrives.',
+    pauseBefore: { type: 'invoked', op: 'phone-deploys' },
+    isScale: true,
+    options: [
+      option('neither', 'Neither app', run.counts('lost', 0))
+        .because(
+          'A new web order arrived before Sam knew “deliverTo”. Reading both names saved only the old phone order that came after 6 s.',
+        )
+        .rightIf('Sam reads both names from 5 s on', variants.withDeployTimes(5, 5, 5, 5)),
+      option('web', 'Only the web shop', run.counts('lost', 1)).because(
+        'A new web order arrived before 6 s, too early for Sam. The phone’s new orders arrived when he knew both names.',
       ),
-      candidate(
-        'kitchen-first',
-        'The kitchen deployed 3 s before you, and 8 pizzas have no address.',
-        variants.kitchenFirst,
-      ).possible('The kitchen confirmed those orders too.', 'no-errors-means-correct'),
-      candidate(
-        'one',
-        'The kitchen dropped the old name a moment too soon.',
-        variants.droppedTooSoon,
-      ).possible('One pizza has no address, and its order was confirmed.'),
+      option('both', 'Both apps', run.counts('lost', 2))
+        .because(
+          'Only a web order brought the new name before 6 s. After that, the phone’s old and new orders arrived, and Sam read both.',
+        )
+        .rightIf('Sam drops “address” at 6 s', variants.withDeployTimes(6, 5, 5)),
     ],
+    twin: {
+      difference: 'Sam drops “address” at 6 s',
+      variant: variants.withDeployTimes(6, 5, 5),
+      question:
+        'Both apps switch to “deliverTo” at 5 s. Sam reads only “address” until 6 s, then only “deliverTo”. Web orders travel 0.7 s, phone orders 1.7 s. Which app loses an address?',
+      key: 'both',
+      because:
+        'A new web order arrived before 6 s, and an old phone order after 6 s. Sam could read neither address.',
+    },
   }),
   ask.transfer('rename-column', 'Renaming a database column', {
     question:

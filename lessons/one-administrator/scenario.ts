@@ -20,5 +20,3 @@ export const withDeployTimes = (
 
 export const kitchenFirst: Variant = {};
 export const expandThenContract = withDeployTimes(3, 6, 6, 5);
-/** The kitchen drops the old name one second after the apps. */
-export const droppedTooSoon = withDeployTimes(3, 6, 6, 4);

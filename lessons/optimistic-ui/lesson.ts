@@ -1,15 +1,4 @@
-import {
-  answer,
-  ask,
-  candidate,
-  defineStory,
-  exhibit,
-  ms,
-  numbers,
-  option,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, defineStory, exhibit, ms, numbers, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** The answer is lost, and the phone takes the silence for a failure. */
@@ -51,7 +40,10 @@ export const prediction = ask.predict('bet', 'An answer lost in a tunnel', varia
       .rightIf('the answer arrives', variants.faultFree),
     option('refused', '“Refused”', numbers({ refused: 1 }))
       .because('“Refused” needs an answer too, and this server has accepted the comment.')
-      .rightIf('the server refuses the comment, and its answer arrives', variants.rejected),
+      .rightIf('the server refuses the comment, and its answer arrives', variants.rejected, [
+        'no-signal',
+        'script',
+      ]),
     option('shown', '“Not sent”', numbers({ unsent: 1, shown: 1 })).because(
       'The server has posted the comment, and your phone takes the silence for a failure.',
     ),
@@ -59,59 +51,37 @@ export const prediction = ask.predict('bet', 'An answer lost in a tunnel', varia
 });
 
 export const quiz = [
-  ask.diagnose('what-happened', 'What “not sent” can mean', variants.answerDropped, {
-    question: 'Your phone says “not sent”. What may have happened?',
-    section: '“Not sent” is only a guess',
-    hints: [
-      'What has your phone heard from the server?',
-      'It has heard nothing at all for 1 s.',
-      'Any message that gets lost looks the same to your phone. A refusal that arrives doesn’t.',
-    ],
-    reason: 'Your phone only knows that no answer has come.',
-    node: 'phone',
-    candidates: [
-      candidate('comment-lost', 'Your comment got lost.', variants.commentDropped).possible(
-        'Then no answer comes, and your friends see nothing.',
-      ),
-      candidate(
-        'answer-lost',
-        'Your friends see the comment, and the answer got lost.',
-        variants.answerDropped,
-      ).possible('The server has the comment. Your phone hears nothing of it.', 'no-reply-means-not-run'),
-      candidate(
-        'refused',
-        'The server refused the comment, and your phone heard that.',
-        variants.rejected,
-      ).impossible('A refusal is an answer. Then your phone can say “refused”.'),
-      candidate(
-        'refusal-lost',
-        'The server refused the comment, and the refusal got lost.',
-        variants.rejectionLost,
-      ).possible('A lost refusal is silence, too.'),
-    ],
-  }),
-  ask.predict('comments-closed', 'The server refuses a comment', variants.rejectedWhileRetrying, {
+  ask.predict('lost-refusal', 'A refusal gets lost', variants.firstRejectionLost, {
     question:
-      'Nora has closed the comments, so the server refuses yours. Your phone keeps trying after a timeout. The connection is good. What does your phone say in the end?',
+      'Nora has closed the comments, so the server refuses yours. Only its first answer is lost. Your phone retries after every timeout. What does its label say after 30 s?',
     section: 'Say what your phone knows, and no more',
-    hints: [
-      'When does your phone try again?',
-      'Only if it hears nothing. Does it hear something here?',
-      'A refusal is an answer. So there is no timeout.',
-    ],
-    reason:
-      'A refusal of the first try is certain, so your phone can take the comment back. After a timeout it isn’t: an earlier try may have been stored.',
+    hints: ['Which answer, if any, reaches your phone?'],
+    reason: 'The label shows what your phone knows. Only an answer that arrives can change it.',
+    pauseBefore: { type: 'dropped' },
     options: [
       option('refused', '“Refused”', run.hasFacts({ refused: 1, shown: 0 })).because(
-        'Your phone knows that your friends don’t see the comment. It has no reason to try again.',
+        'The label stayed “sending” until the retry was refused too. That answer arrived, so your phone stopped trying.',
       ),
       option('sending', '“Sending”', run.hasFacts({ comments: 1, sent: 0, unsent: 0, refused: 0, shown: 0 }))
-        .because('Your phone keeps “sending” only while no answer comes. A refusal is an answer.')
-        .rightIf('the train never leaves the tunnel', variants.permanentPartition),
+        .because(
+          'Your phone keeps “sending” only while no answer arrives. The retry got a refusal, and a refusal is an answer.',
+        )
+        .rightIf('every answer is lost', variants.everyRejectionLost),
       option('sent', '“Sent”', run.hasFacts({ sent: 1, shown: 1 }))
-        .because('“Sent” needs a confirmation, and this server answers with a refusal.')
-        .rightIf('Nora hasn’t closed the comments', variants.acceptedWhileRetrying),
+        .because(
+          'Silence leaves the label at “sending”. Only an answer changes it, and the answer to the retry was a refusal.',
+        )
+        .rightIf('Nora hasn’t closed the comments', variants.firstConfirmationLost),
     ],
+    twin: {
+      difference: 'every answer is lost',
+      variant: variants.everyRejectionLost,
+      question:
+        'Nora has closed the comments, so the server refuses yours. All its answers are lost. Your phone retries after every timeout. What does its label say after 30 s?',
+      key: 'sending',
+      because:
+        'The server refused every try, but your phone never heard that. For all it knows, the comment may be posted.',
+    },
   }),
   ask.transfer('optimistic-rollback', 'Reviewing an optimistic update', {
     question:
@@ -124,7 +94,7 @@ export const quiz = [
       "    await post('/tasks', task);",
       '  } catch {',
       '    list.remove(task);',
-      "    toast('Not saved. Please try again.');",
+      "    toast('Not saved. Try again.');",
       '  }',
       '}',
     ]),
@@ -140,7 +110,6 @@ export const quiz = [
       ),
       answer('recall', 'After a timeout, call `addTask(text)` again.').wrong(
         'Each call makes a new ID, so the server can’t recognise the retry.',
-        'retry-is-safe',
       ),
       answer('pessimistic', 'Show the task only after the server replies.').wrong(
         'If the reply is lost, the user still reads “Not saved” and adds the task again.',
@@ -170,7 +139,6 @@ export const quiz = [
       ),
       answer('offline', 'Offer the button only while offline.').wrong(
         'The connection may have broken after the message arrived.',
-        'no-reply-means-not-run',
       ),
       answer('wait', 'Offer the button only after 60 s.').wrong(
         'A lost reply doesn’t arrive later. After 60 s, the outcome is still unknown.',

@@ -1,6 +1,6 @@
 /** You post a comment on a train. The server's reply is lost in a tunnel, and the phone shows "not sent". */
 
-import { bothWays, cut, invoke, lose, message, ms, type Variant } from '#/course/author';
+import { cut, invoke, lose, message, ms, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/orders/scenarios/optimistic-ui';
 
@@ -22,16 +22,19 @@ export const answerDropped: Variant = {
 /** The server rejects new comments. */
 const rejectComments = [{ at: 0, command: invoke('server', 'move out') }];
 export const rejected: Variant = { knobs: goodSignal, script: rejectComments };
-export const rejectionLost: Variant = {
-  knobs: goodSignal,
-  script: [...rejectComments, ...loseMessage('wrong address', 'server', 'phone')],
-};
 export const rejectedWhileRetrying: Variant = {
   knobs: { ...goodSignal, ...autoRetry },
   script: rejectComments,
 };
 export const acceptedWhileRetrying: Variant = { knobs: { ...goodSignal, ...autoRetry } };
-export const permanentPartition: Variant = {
-  knobs: { ...goodSignal, ...autoRetry },
-  script: [{ at: 0, command: cut(bothWays('phone', 'server')) }],
+
+const retrying = { ...goodSignal, ...autoRetry, ...deduplication };
+export const firstRejectionLost: Variant = {
+  knobs: retrying,
+  script: [...rejectComments, ...loseMessage('wrong address', 'server', 'phone')],
+};
+export const firstConfirmationLost: Variant = { ...answerDropped, knobs: retrying };
+export const everyRejectionLost: Variant = {
+  knobs: retrying,
+  script: [...rejectComments, { at: 0, command: cut([{ from: 'server', to: 'phone' }]) }],
 };

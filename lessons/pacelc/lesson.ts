@@ -6,9 +6,9 @@ import {
   ms,
   numbers,
   option,
+  possibility,
   run,
   step,
-  tuneNearMiss,
 } from '#/course/author';
 import * as variants from './scenario';
 
@@ -56,76 +56,95 @@ export const prediction = ask.predict(
     ],
     reason: 'If neither the write nor the read waits for a distant replica, the read can be stale.',
     options: [
-      option('fast', '$12, at once', numbers({ stale: 0, readMs: { atMost: 20 } }))
-        .because('“Saved” meant only that Singapore has the new price.', 'shared-now')
-        .rightIf('Leo’s write waits for all three replicas', variants.writeAll),
       option('slower', '$12, after a wait', numbers({ stale: 0, readMs: { atLeast: 50 } }))
         .because('Dublin and New York don’t wait: they don’t know that an update is on its way.')
-        .rightIf('writes and reads each wait for two replicas', variants.writeTwoReadTwo),
+        .rightIf('each read waits for all three replicas', variants.withQuorums(1, 3)),
       option('old', '$10, at once', numbers({ stale: 2, readMs: { atMost: 20 } })).because(
         'The update is still on its way, and their replicas answer without it.',
       ),
+      option('error', 'An error', run.has({ type: 'completed', node: 'ann', outcome: 'failed' }))
+        .because('A replica can’t tell that it is out of date, so it has no reason to refuse a read.')
+        .neverRight('These replicas answer or wait. They never reject a read.'),
     ],
   },
 );
 
 export const quiz = [
-  ask.tune('fast-reads', 'Fast reads of a fresh price', variants.withQuorumsAndSlowLink(1, 1), {
+  ask.predict('slow-copy', 'A write and a slow replica', variants.withQuorumsAndSlowLink(3, 1), {
     question:
-      'Thousands of customers look at the price, and it changes once a month. Choose settings so that everybody sees the new price, even if messages to New York take 400 ms. Nobody may wait longer than 20 ms to see the price.',
+      'Leo’s write waits for all three replicas. From Singapore, Dublin is 90 ms away and New York 400 ms. Just after “saved”, Ann reads only New York’s replica. What happens?',
     section: 'You choose who waits',
-    hints: [
-      'Who should wait: the customers, or Leo?',
-      'If only one replica is asked, every replica must have the new price.',
-      'Save to three replicas, and read one.',
+    hints: ['Whose answer completes Leo’s quorum? Has the update reached New York by then?'],
+    reason:
+      'A write takes as long as the slowest replica that it waits for. The replicas that it doesn’t wait for may be stale.',
+    pauseBefore: { type: 'delivered', kind: 'store' },
+    options: [
+      option(
+        'old',
+        'Leo waits 0.2 s; Ann gets the old price',
+        numbers({ writeMs: { atMost: 200 }, stale: { atLeast: 1 } }),
+      )
+        .because(
+          'After 0.2 s, only Singapore and Dublin had the new price. Leo’s write waited for New York too.',
+        )
+        .rightIf('the write waits for two replicas', variants.withQuorumsAndSlowLink(2, 1)),
+      option(
+        'leo',
+        'Leo waits 0.8 s; Ann gets the new price',
+        numbers({ writeMs: { atLeast: 800 }, stale: 0 }),
+      ).because(
+        'The write waited for the slowest replica, there and back. After that, any single replica had the new price.',
+      ),
+      option(
+        'nothing',
+        'Leo waits 0.2 s; Ann gets the new price',
+        numbers({ writeMs: { atMost: 200 }, stale: 0 }),
+      )
+        .because(
+          'After 0.2 s, only Singapore and Dublin had the new price. Ann got it because Leo waited for New York too.',
+        )
+        .rightIf(
+          'the write and the reads each wait for two replicas',
+          variants.withQuorumsAndSlowLink(2, 2),
+          ['read-quorum', 'write-quorum'],
+        ),
     ],
-    knobs: ['write-quorum', 'read-quorum'],
-    must: {
-      'everybody sees the new price': run.counts('stale', 0),
-      'a customer waits for at most 20 ms': run.counts('readMs', { atMost: 20 }),
+    twin: {
+      difference: 'the write waits for two replicas',
+      variant: variants.withQuorumsAndSlowLink(2, 1),
+      question:
+        'Leo’s write waits for two of the three replicas. From Singapore, Dublin is 90 ms away and New York 400 ms. Just after “saved”, Ann reads only New York’s replica. What happens?',
+      key: 'old',
+      because:
+        'Singapore and Dublin completed the quorum. Ann read the third replica before the update arrived: 2 + 1 isn’t more than 3.',
     },
-    solution: { 'write-quorum': 3, 'read-quorum': 1 },
-    nearMisses: [
-      tuneNearMiss({ 'write-quorum': 2, 'read-quorum': 1 }).because(
-        'New York doesn’t have the new price yet.',
-      ),
-      tuneNearMiss({ 'write-quorum': 2, 'read-quorum': 2 }).because(
-        'Everybody sees the new price, but the customers wait.',
-      ),
-    ],
-    reason: 'You can choose who waits. If there are many reads and few changes, let the changes wait.',
   }),
-  ask.transfer('five-copies', 'Quorums with five replicas', {
+  ask.possibilities('five-replicas', 'Quorums with five replicas', {
     question:
-      'A read must see every write that finished before it started. Reads and writes must also keep working while any one replica is down. Which tables meet both goals?',
+      'A read must see every write that finished before it started. Reads and writes must also keep working while any one replica is down.',
+    section: 'Reads are fresh if the quorums overlap',
+    hints: [
+      'Can a read miss all the replicas that were written?',
+      'How many replicas can answer while one is down?',
+    ],
+    reason:
+      'R + W > N makes the groups overlap. Each quorum must also be small enough for the replicas that are still up.',
     exhibit: exhibit.config('quorums.yaml', [
       'replicas: 5  # always the same five',
       '# a read returns the newest value it finds',
       'tables:',
       '  carts:    { write: 2, read: 3 }',
-      '  orders:   { write: 3, read: 3 }',
       '  prices:   { write: 5, read: 1 }',
       '  accounts: { write: 4, read: 2 }',
     ]),
-    section: 'Reads are fresh if the quorums overlap',
-    hints: [
-      'Can the replicas that are read be completely different from the replicas that were written?',
-      'How many replicas can answer while one is down?',
-    ],
-    reason:
-      'R + W > N makes the groups overlap. Each quorum must also be small enough for the replicas that are still up.',
-    isMultiple: true,
-    options: [
-      answer('carts', '`carts`').wrong(
-        'For `carts`, two plus three isn’t more than five. A read can ask exactly the three replicas that the write hasn’t reached.',
+    items: [
+      possibility('carts', 'Does `carts` meet both goals?').no(
+        'Two plus three isn’t more than five. A read can ask exactly the three replicas that the write hasn’t reached.',
       ),
-      answer('orders', '`orders`').right(
-        'Two groups of three share a replica, and four replicas are enough for both.',
+      possibility('prices', 'Does `prices` meet both goals?').no(
+        'Reads are fresh, but a write needs all five replicas. It fails while one is down.',
       ),
-      answer('prices', '`prices`').wrong(
-        'Reads of `prices` are fresh, but a write needs all five replicas. It fails while one is down.',
-      ),
-      answer('accounts', '`accounts`').right(
+      possibility('accounts', 'Does `accounts` meet both goals?').yes(
         'Four plus two is more than five, and four replicas are still up.',
       ),
     ],
@@ -143,7 +162,7 @@ export const quiz = [
     reason:
       'Even without a partition, you choose between latency and consistency: the write waits, the read waits, or the read may be stale.',
     options: [
-      answer('impossible', 'It can’t work, even with a perfect link.').right(
+      answer('impossible', 'It fails, whichever database we choose.').right(
         'A write and a later read can both finish before any message has crossed. The read can’t know of the write.',
       ),
       answer('no-partition', 'It works, because there are no partitions.').wrong(
@@ -155,34 +174,6 @@ export const quiz = [
       answer('timestamps', 'It works if both regions have exact clocks.').wrong(
         'A timestamp orders the writes that a replica has. It doesn’t tell Sydney about a write that is still on its way.',
       ),
-    ],
-  }),
-  ask.predict('slow-copy', 'A write and a slow replica', variants.withQuorumsAndSlowLink(3, 1), {
-    question:
-      'Leo’s change waits for all three replicas. Then messages between Singapore and New York get slow: they take 400 ms. What happens?',
-    section: 'You choose who waits',
-    hints: [
-      'Whom does Leo wait for?',
-      'He hears “saved” when the last replica has answered.',
-      'New York gets the update after 400 ms, and its answer takes 400 ms more.',
-    ],
-    reason: 'If you wait for all replicas, the slowest one decides how long it takes.',
-    options: [
-      option('old', 'Leo waits 200 ms, and Ann sees the old price.', numbers({ stale: { atLeast: 1 } }))
-        .because('Ann can’t see the old price: Leo hears “saved” only when New York has the new price, too.')
-        .rightIf('Leo’s change waits for only two replicas', variants.withQuorumsAndSlowLink(2, 1)),
-      option(
-        'leo',
-        'Leo waits over 800 ms, and Ann sees the new price.',
-        numbers({ writeMs: { atLeast: 800 } }),
-      ).because('His change waits for the slowest replica, there and back.'),
-      option(
-        'nothing',
-        'Leo waits 200 ms, and Ann sees the new price.',
-        numbers({ writeMs: { atMost: 200 } }),
-      )
-        .because('200 ms is enough for two replicas. But Leo’s write waits for three, and the third is slow.')
-        .rightIf('his change waits for two replicas', variants.withQuorumsAndSlowLink(2, 2)),
     ],
   }),
 ];

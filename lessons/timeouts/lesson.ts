@@ -1,4 +1,4 @@
-import { answer, ask, candidate, claim, defineStory, exhibit, option, run, step } from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, option, possibility, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** Time windows, in seconds. The database slows down at 3 s, and its queue fills. */
@@ -9,7 +9,7 @@ export const story = defineStory(variants.slow, [
   step(
     'The database gets slow',
     { type: 'command', verb: 'set' },
-    { asks: 'How many users per second will get an answer?', afterUs: 500_000 },
+    { asks: 'How will this overload end?', afterUs: 500_000 },
   ).caption('The slow database can handle 28 requests per second, and 50 arrive.'),
   step(
     'The first users leave',
@@ -42,9 +42,8 @@ export const tasks = [
 
 export const prediction = ask.predict('bet', 'Users leave after one second', variants.slow, {
   question:
-    'The slow database can handle 28 requests per second, and 50 arrive. Users leave after 1 s. How many users per second get an answer, from 6 s on?',
+    'The slow database can handle 28 requests per second, and 50 arrive. Users leave after 1 s. How does this overload end?',
   section: 'A server can be busy and help nobody',
-  isScale: true,
   hints: [
     'Requests that can’t be handled yet wait in a queue. How long does that queue get?',
     'The database always takes the request that has waited longest.',
@@ -52,21 +51,19 @@ export const prediction = ask.predict('bet', 'Users leave after one second', var
   ],
   reason: 'A timeout ends your waiting, not the work. The database works for users who have left.',
   options: [
-    option('none', 'About 0', run.measures('goodput', afterQueueFills, { atMost: 0 })).because(
+    option('none', 'Only late answers', run.measures('goodput', afterQueueFills, { atMost: 0 })).because(
       'Every request waits in the queue for more than 1 s, and by then its user has left.',
     ),
-    option('capacity', 'About 28', [run.measures('goodput', afterQueueFills, { atLeast: 20, atMost: 35 })])
-      .because(
-        'The database does handle 28 requests per second. But their users have already left.',
-        'busy-means-useful',
-      )
+    option('capacity', 'Half are served', [
+      run.measures('goodput', afterQueueFills, { atLeast: 20, atMost: 35 }),
+    ])
+      .because('The database does handle 28 requests per second. But their users have already left.')
       .rightIf('each request says how long its caller will still wait', variants.deadlinePropagation),
-    option('all', 'About 50', run.measures('goodput', afterQueueFills, { atLeast: 45 }))
+    option('crash', 'Database crashes', run.has({ type: 'crashed', node: 'database' }))
       .because(
-        'More requests arrive than the database can handle, so each one waits longer than the last.',
-        'overload-is-gradual',
+        'The database keeps running, and looks healthy. But each request waits so long that its user has left.',
       )
-      .rightIf('the database is only 1.5 times slower', variants.slightlySlow),
+      .neverRight('The queue has a limit, so the database never runs out of memory.'),
   ],
 });
 
@@ -82,66 +79,41 @@ export const claims = [
 ];
 
 export const quiz = [
-  ask.predict('a-little-too-slow', 'A database that is slightly too slow', variants.twiceAsSlow, {
+  ask.predict('a-little-too-slow', 'A database that slows down a little', variants.twiceAsSlow, {
     question:
-      'This time the database is only twice as slow, from 3 s on. It can handle 42 of the 50 requests per second. How many users get an answer?',
+      '50 users come per second, and each waits 1 s. The database slows to 42 requests per second. It queues up to 100, and takes the oldest first. How many users get an answer?',
     section: 'A server can be busy and help nobody',
-    hints: [
-      'Every second, 8 more requests arrive than the database can handle. Where do they go?',
-      'Users wait 1 s. In that time, the database can handle 42 requests.',
-      'Once more than 42 requests are waiting, the next user waits for more than 1 s.',
-    ],
-    reason: 'A small overload does the same harm as a large one. It only takes longer.',
+    hints: ['Does the queue grow? If so, when does it hold more than 1 s of work?'],
+    reason:
+      'Below capacity, the queue stays short. Above it, a small overload does the same harm as a large one, only later.',
+    pauseBefore: { type: 'command', verb: 'set' },
+    isScale: true,
     options: [
-      option(
-        'never',
-        'Most users, for as long as it lasts',
-        run.measures('goodput', [11, 13], { atLeast: 35 }),
-      )
+      option('never', 'Most, for as long as it lasts', run.measures('goodput', [11, 13], { atLeast: 35 }))
         .because(
-          'The database gets more requests than it can handle, so the queue grows every second.',
-          'overload-is-gradual',
+          'More requests arrive than the database can handle, so the queue grows every second. In the end, the wait exceeds 1 s.',
         )
-        .rightIf(
-          'the database is 1.5 times slower, and can handle 55 requests per second',
-          variants.slightlySlow,
-        ),
-      option('later', 'Most users at first, and few some seconds later', [
+        .rightIf('the database can handle 55 requests per second', variants.slightlySlow),
+      option('later', 'Most for several seconds, then few', [
         run.measures('goodput', [5, 7], { atLeast: 30 }),
         run.measures('goodput', [11, 13], { atMost: 15 }),
-      ]).because('All goes well while the queue is short. Then most requests are too late.'),
-      option('at-once', 'Few users, after only two seconds', run.measures('goodput', [5, 7], { atMost: 15 }))
+      ]).because(
+        'The queue grows by about 8 requests per second. Once it holds more than 42, answers come too late.',
+      ),
+      option('at-once', 'Few, after only two seconds', run.measures('goodput', [5, 7], { atMost: 15 }))
         .because(
-          'The queue grows by only 8 requests per second, so it takes longer until users have to leave.',
+          'Only the excess piles up: 8 requests per second. It takes several seconds until the queue holds 1 s of work.',
         )
-        .rightIf('the database is three times slower', variants.slow),
+        .rightIf('the database can handle 28 requests per second', variants.slow),
     ],
-  }),
-  ask.diagnose('what-is-it-doing', 'Your request after you give up', variants.stillProcessing, {
-    question:
-      'You have waited 1 s for an answer, and given up. You hear nothing more. What may the database be doing with your request?',
-    section: 'A timeout ends only your waiting',
-    hints: [
-      'Look only at what you see: no answer came.',
-      'Any answer can get lost, whatever it says.',
-      'Rule out a case only if it would have brought you a message for certain.',
-    ],
-    reason: 'Your timeout tells you nothing about the work. It may still be going on.',
-    node: 'users',
-    candidates: [
-      candidate('at-work', 'It is still working on it.', variants.stillProcessing).possible(
-        'Your timeout doesn’t stop the work.',
-      ),
-      candidate('never-came', 'It never got the request.', variants.requestLost).possible(
-        'If the request was lost, there was nothing to answer.',
-      ),
-      candidate('done', 'It has done the work, and the answer got lost.', variants.answerLost).possible(
-        'The work was done, but you can’t know it.',
-      ),
-      candidate('rejected', 'It has rejected the request.', variants.rejectionLost).possible(
-        'A rejection can get lost like any other answer.',
-      ),
-    ],
+    twin: {
+      difference: 'the database can handle 28 requests per second',
+      variant: variants.slow,
+      question:
+        '50 users come per second, and each waits 1 s. The database slows to 28 requests per second. It queues up to 100, and takes the oldest first. How many users get an answer?',
+      key: 'at-once',
+      because: 'The queue grows by 22 requests per second, so it holds 1 s of work in less than two seconds.',
+    },
   }),
   ask.transfer('remaining-time', 'Passing on a deadline', {
     question:
@@ -163,17 +135,16 @@ export const quiz = [
       answer('left', '1,300 ms').right(
         'The caller has already waited for 700 ms. Any answer after another 1,300 ms is too late.',
       ),
-      answer('same', '2,000 ms').wrong(
-        'With 2,000 ms, the search could work for 700 ms after the caller has left.',
-      ),
-      answer('sum', '2,700 ms').wrong(
-        'Time spent on authentication shortens the rest. The caller doesn’t wait longer because of it.',
-      ),
+      answer('same', '2,000 ms').wrong('The caller’s timer didn’t start again when the search began.'),
+      answer('sum', '2,700 ms').wrong('The caller doesn’t wait longer because authentication was slow.'),
     ],
   }),
-  ask.transfer('busy-but-useless', 'A busy service with no answers', {
+  ask.possibilities('late-thumbnails', 'A busy service with no answers', {
     question:
-      'Clients give up after 2 s and don’t retry. This service gets 120 requests per second and completes 100. Its log has looked like this for an hour. Which changes get answers to clients in time again?',
+      'Clients give up after 2 s and don’t retry. This service gets 120 requests per second and completes 100. You want most clients to get an answer in time. Judge each change on its own.',
+    section: 'The oldest request is the least useful',
+    hints: ['After the change, how long has a request waited when its work begins?'],
+    reason: 'A server helps only if it works on requests whose callers are still waiting.',
     exhibit: exhibit.log('thumbnails.log', [
       'id=901 queued=9.8s work=40ms status=200',
       'id=902 queued=9.9s work=38ms status=200',
@@ -181,23 +152,15 @@ export const quiz = [
       'id=903 queued=9.9s work=41ms status=200',
       'id=904 queued=9.8s work=40ms status=200',
     ]),
-    section: 'Send the deadline with the request',
-    hints: ['Compare the time in the queue with the time that a client waits.'],
-    reason:
-      'A server helps only if it works on requests whose callers are still waiting. Keep the queue short, or skip requests that are too late.',
-    isMultiple: true,
-    options: [
-      answer('short-queue', 'Limit the queue to 50 requests.').right(
-        'A request then waits for about 0.5 s. The service rejects 20 requests per second, and answers 100 in time.',
+    items: [
+      possibility('work-limit', 'Does it help to abort work that runs for more than 1 s?').no(
+        'The work takes only 40 ms. The time is lost in the queue, before this limit starts to count.',
       ),
-      answer('skip', 'Skip requests that have waited over 1.5 s.').right(
-        'Skipping costs almost nothing, so the service spends its time on clients that are still there.',
+      possibility('client-timeout', 'Does it help to raise the clients’ timeout to 5 s?').no(
+        'A request waits for almost 10 s, so its client has still left.',
       ),
-      answer('client-timeout', 'Lower the clients’ timeout to 1 s.').wrong(
-        'With a shorter timeout, the clients leave earlier, but their requests stay in the queue.',
-      ),
-      answer('work-limit', 'Abort work that runs for more than 1 s.').wrong(
-        'The work takes only 40 ms. The time is lost in the queue, before a limit on the work starts to count.',
+      possibility('newest-first', 'Does it help to take the newest request first?').yes(
+        'The newest request has hardly waited, so its client is still there. Nearly 100 clients per second get an answer in time.',
       ),
     ],
   }),

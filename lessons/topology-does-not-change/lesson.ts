@@ -56,7 +56,7 @@ export const prediction = ask.predict('bet', 'When phones find the new kitchen',
   reason: 'Each copy expires 10 s after its own lookup, so the old place gets fewer and fewer orders.',
   options: [
     option('together', 'All after 10 s', run.counts('misdirected', 15))
-      .because('A copy’s 10 s begin with that phone’s lookup, not with the move.', 'shared-now')
+      .because('A copy’s 10 s begin with that phone’s lookup, not with the move.')
       .neverRight('That would need all three phones to look up the address just before the move.'),
     option(
       'one-by-one',
@@ -64,10 +64,7 @@ export const prediction = ask.predict('bet', 'When phones find the new kitchen',
       numbers({ misdirected: { atLeast: 1, atMost: 14 }, lastMisdirectedSeconds: { atMost: 11 } }),
     ).because('Each phone goes to the old place until its own 10 s are over. Then it asks the book again.'),
     option('not-while-used', 'Never', run.counts('lastMisdirectedSeconds', { atLeast: 12 }))
-      .because(
-        'An address expires 10 s after the lookup, however often the phone uses it.',
-        'addresses-never-expire',
-      )
+      .because('An address expires 10 s after the lookup, however often the phone uses it.')
       .rightIf('phones never forget an address', variants.cachedForever),
   ],
 });
@@ -75,26 +72,37 @@ export const prediction = ask.predict('bet', 'When phones find the new kitchen',
 export const quiz = [
   ask.predict('looks-again', 'A new lookup after an error', variants.lookupAfterError, {
     question:
-      'Now a phone that hears “no pizza here” forgets the address, and looks it up for its next order. Three phones order every 2 s. How many orders go to the hairdresser?',
+      'Three phones order every 2 s. Each keeps Sam’s address for 10 s, or until it hears “no pizza here”. Sam moves, and a hairdresser takes over at once. How many orders go there?',
     section: 'A cached address outlives the move',
+    hints: ['When does a phone stop using the old address? Who answers there until then?'],
+    reason:
+      'A new lookup after an error still costs you the failed call. Only keeping the old address working avoids that.',
+    pauseBefore: { type: 'invoked', node: 'old' },
     isScale: true,
-    hints: [
-      'How does a phone find out that its address is wrong?',
-      'It has to send at least one order to the old place.',
-      'Each phone goes wrong only until the first refusal is back.',
-    ],
-    reason: 'A failed call is a good reason to look up the address again. It still costs you that call.',
     options: [
       option('none', '0 orders', run.counts('misdirected', 0))
-        .because('A phone learns that the address is wrong only by trying it.', 'shared-now')
-        .rightIf('the old kitchen stays open for 12 s', variants.openLongEnough),
+        .because(
+          'The copies hadn’t expired when the old kitchen closed. Each phone learned of the move only from a failed order.',
+        )
+        .rightIf('the old kitchen stays open for 12 s', variants.lookupAfterErrorWithDrain),
       option('few', '3 or 4 orders', run.counts('misdirected', { atLeast: 3, atMost: 4 })).because(
-        'Each phone sends one order to the old place, hears “no pizza here”, and asks the address book. Ivy’s phone has sent a second order by then.',
+        'Each phone had to hear “no pizza here” before it asked the address book. Ivy’s phone had sent a second order by then.',
       ),
       option('eleven', '11 orders', run.counts('misdirected', 11))
-        .because('It would be 11 orders if the phones waited until their copies expire. Now they ask sooner.')
-        .rightIf('phones ignore the answer', variants.moved),
+        .because(
+          'A phone drops its copy when it expires or an order is refused, whichever comes first. Here, the refusal came first.',
+        )
+        .rightIf('phones ignore the refusal', variants.moved),
     ],
+    twin: {
+      difference: 'the old kitchen stays open for 12 s',
+      variant: variants.lookupAfterErrorWithDrain,
+      question:
+        'Three phones order every 2 s, and keep Sam’s address for 10 s or until an error. Messages take 0.8 s. His old kitchen closes 12 s after he moves. How many orders find it closed?',
+      key: 'none',
+      because:
+        'Every copy expired while the old kitchen was still baking, so no phone needed an error to find the new one.',
+    },
   }),
   ask.transfer('ttl-plan', 'Lowering a TTL before a move', {
     question:
@@ -112,25 +120,23 @@ export const quiz = [
         'Changing the record doesn’t change the copies that clients already have.',
       ),
       answer('new-ttl', '12:01').wrong(
-        '12:01 holds for clients that looked up the address after 11:50. Earlier copies still have the old TTL.',
+        '12:01 holds for clients that looked up the address after 11:50. Not every client did.',
       ),
       answer('old-ttl', '12:50').right(
         'A client that asked just before 11:50 may keep its copy for 60 minutes.',
       ),
-      answer('hour', '13:00').wrong(
-        'Copies made after 11:50 last for only 1 minute. The last copy that lasts 60 minutes is from 11:50.',
-      ),
+      answer('hour', '13:00').wrong('A client that asks just before 12:00 gets a TTL of only 1 minute.'),
     ],
   }),
   ask.transfer('resolve-once', 'A worker that misses a move', {
     question:
       'The database moved to a new address an hour ago. Its DNS record was updated, and has a TTL of 30 s. This worker still can’t connect. Which change lets it follow the next move?',
     exhibit: exhibit.code('worker.ts', [
-      'const address = await lookUp("db.internal");',
+      'const ip = await lookUp("db.internal");',
       '',
       'while (true) {',
       '  try {',
-      '    await work(await connect(address));',
+      '    await work(await connect(ip));',
       '  } catch {',
       '    await sleep(1000);',
       '  }',
@@ -145,7 +151,7 @@ export const quiz = [
         'After a failure, the worker asks again, and gets the new address once the TTL is over.',
       ),
       answer('ttl', 'Lower the record’s TTL from 30 s to 5 s.').wrong(
-        'The worker never asks again, so no TTL affects it.',
+        'The TTL of 30 s ran out long ago, and the worker still can’t connect.',
       ),
       answer('flush', 'Clear the machine’s DNS cache after a move.').wrong(
         'The old address is in the worker’s own variable, not in that cache.',

@@ -12,10 +12,13 @@ export const moved: Variant = {};
 /** The address is cached for longer than the run lasts. */
 export const cachedForever: Variant = { params: { addressTtlUs: 3_600_000_000 } };
 
-export const openLongEnough: Variant = { knobs: { 'grace-period': 12 } };
 export const lookupAfterError: Variant = { knobs: { 'repeat-lookup': true } };
 
 /** The phones start at random times. */
 export const randomStart: Variant = {
   params: { initialDelayUs: 0, staggerUs: 0, spreadUs: 7_900_000 },
+};
+
+export const lookupAfterErrorWithDrain: Variant = {
+  knobs: { ...lookupAfterError.knobs, 'grace-period': 12 },
 };

@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  candidate,
-  claim,
-  defineStory,
-  exhibit,
-  ms,
-  option,
-  run,
-  step,
-  tuneNearMiss,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** Polling returns sixty replies, of which only three contain an update. */
@@ -55,50 +43,54 @@ export const prediction = ask.predict('bet', 'Sixty answers in a minute', varian
   reason: 'With polling, you pay for every question, whether or not there is news.',
   options: [
     option('news', '$5.40', run.counts('dollars', 5.4))
-      .because(
-        '$5.40 covers only the three answers with news. The shop also pays for the other 57.',
-        'no-news-is-free',
-      )
+      .because('$5.40 covers only the three answers with news. The shop also pays for the other 57.')
       .rightIf('the tracker sends only changes', variants.push),
-    option('double', 'About $11', run.counts('dollars', 10.8))
-      .because('$11 would need tiny answers without news. But each answer has the whole page.')
-      .rightIf('the phone asks only every 10 s', variants.withPollInterval(10)),
-    option('all', 'Over $100', run.counts('dollars', 108)).because(
+    option('all', 'About $100', run.counts('dollars', 108)).because(
       'All 60 answers have 20 kB, so they cost 20 times as much as the three with news.',
     ),
+    option('both-ways', 'Over $200', run.counts('dollars', 216))
+      .because(
+        'The questions don’t double the bill. They are tiny, and the shop pays only for the data that it sends.',
+      )
+      .rightIf('each answer has 40 kB', variants.largeAnswers),
   ],
 });
 
+const pushArrives = (message: number) => run.has({ type: 'delivered', kind: 'change', message });
+const pushIsLost = (message: number) => run.has({ type: 'dropped', kind: 'change', message });
+
 export const quiz = [
-  ask.diagnose('silence', 'Half a minute without an update', variants.changeLost, {
+  ask.predict('lost-push', 'One of three pushes is lost', variants.secondChangeLost, {
     question:
-      'You are Nora’s phone. You never poll, and only get pushes. The last you heard was “nearby”, half a minute ago. What may have happened?',
+      'The tracker pushes each status once: “on its way”, “nearby”, “at the door”. Nora’s phone shows what it last got, and never polls. The second push is lost. What does it show in the end?',
     section: 'A lost push looks like no news',
-    hints: [
-      'Look only at what arrives at the phone.',
-      'What would the phone hear if the tracker were down?',
-      'In three of these cases, the phone hears exactly two messages.',
-    ],
-    reason: 'With push alone, “nothing new” and “the message got lost” look the same.',
-    node: 'phone',
-    candidates: [
-      candidate('under-way', 'The courier is still looking for the house.', variants.stillUnderWay).possible(
-        'There is nothing new, so the tracker says nothing.',
+    hints: ['Does any message reach the phone after the lost one?'],
+    reason: 'With push alone, only the next change repairs a lost update, and there may be no next change.',
+    pauseBefore: { type: 'dropped', kind: 'change' },
+    isScale: true,
+    options: [
+      option('on-its-way', '“On its way”', [pushIsLost(2), pushIsLost(3)])
+        .because(
+          'The phone doesn’t wait for a missing push. It doesn’t even know of it, and shows the next status that arrives.',
+        )
+        .rightIf('the third push is lost too', variants.lastTwoChangesLost),
+      option('nearby', '“Nearby”', [pushArrives(2), pushIsLost(3)])
+        .because(
+          'A lost push is never sent again, so Nora never saw “nearby”. The next push brought the newest status.',
+        )
+        .rightIf('the third push is lost instead', variants.changeLost),
+      option('door', '“At the door”', pushArrives(3)).because(
+        'The phone was out of date for 20 s without knowing it. Then the next push replaced the status.',
       ),
-      candidate(
-        'lost',
-        'The pizza is at the door, and the message about it got lost.',
-        variants.changeLost,
-      ).possible('The tracker has sent the change. The phone can’t know that.'),
-      candidate('crashed', 'The tracker has crashed.', variants.trackerCrashed).possible(
-        'The courier’s report reaches nobody, and the phone hears nothing.',
-      ),
-      candidate(
-        'delivered',
-        'The pizza is at the door, and the message about it arrived.',
-        variants.push,
-      ).impossible('Then the phone would have heard “at the door”.'),
     ],
+    twin: {
+      difference: 'the third push is lost instead',
+      variant: variants.changeLost,
+      question:
+        'The tracker pushes each status once: “on its way”, “nearby”, “at the door”. Nora’s phone shows what it last got, and never polls. The third push is lost. What does it show in the end?',
+      key: 'nearby',
+      because: 'No later push repaired the loss. To the phone, this silence looks like a slow courier.',
+    },
   }),
   ask.transfer('flag-polling', 'The bill for feature flags', {
     question:
@@ -118,7 +110,7 @@ export const quiz = [
         'Almost every reply shrinks to a few headers, and the next poll still repairs a lost reply.',
       ),
       answer('compress', 'Compress the file in each reply.').wrong(
-        'Compression saves 80 %, but nearly all of the remaining bytes still say nothing new.',
+        'Compression saves 80 %, but you still send 40 MB per second. You can save much more.',
       ),
       answer('slower', 'Poll every 10 minutes instead.').wrong(
         'Polling so rarely is cheap, but a change can take 10 minutes to arrive.',
@@ -157,28 +149,5 @@ export const quiz = [
         'Silence doesn’t mean unpaid. This customer has paid, and would lose the order.',
       ),
     ],
-  }),
-  ask.tune('how-often', 'How often to ask', variants.pollEverySecond, {
-    question:
-      'The phone can only ask, and each answer has 20 kB. How often should it ask, so that Nora knows within 5 s and the bill stays below $30?',
-    section: 'Asking less often makes you late',
-    hints: [
-      'One setting decides about both the bill and the delay.',
-      'A change can wait for as long as the phone pauses between two questions.',
-      'Asking every second costs $108. Asking every 4 s costs a quarter of that.',
-    ],
-    knobs: ['poll-interval'],
-    must: {
-      'Nora knows within 5 s': run.hasStatus('ok'),
-      'the bill is at most $30': run.counts('dollars', { atMost: 30 }),
-    },
-    solution: { 'poll-interval': 4 },
-    nearMisses: [
-      tuneNearMiss({ 'poll-interval': 2 }).because('Nora knows soon enough, but 30 answers cost $54.'),
-      tuneNearMiss({ 'poll-interval': 10 }).because(
-        'Asking every 10 s costs only $10.80, but a change can wait for 10 s.',
-      ),
-    ],
-    reason: 'Ask as rarely as you can bear to be late.',
   }),
 ];

@@ -1,6 +1,6 @@
 /** Nora's phone, the shop's tracker and a courier. Every byte that the tracker sends is billed. */
 
-import { crash, lose, message, ms, type ScriptItem, second, type Variant } from '#/course/author';
+import { lose, message, ms, type ScriptItem, type Variant } from '#/course/author';
 import { createReport } from '#/protocols/live-updates/scenarios/transport-is-free';
 
 export { default } from '#/protocols/live-updates/scenarios/transport-is-free';
@@ -25,4 +25,7 @@ export const stillUnderWay: Variant = {
   workload: [createReport(11_200_000, 'on its way'), createReport(28_200_000, 'nearby')],
 };
 export const changeLost: Variant = { ...push, script: loseLastChange };
-export const trackerCrashed: Variant = { ...push, script: [{ at: 40 * second, command: crash('tracker') }] };
+
+export const secondChangeLost: Variant = { ...push, script: [loseChange(2)] };
+export const lastTwoChangesLost: Variant = { ...push, script: [loseChange(2), loseChange(3)] };
+export const largeAnswers: Variant = { knobs: { answer: 40 } };
