@@ -1,4 +1,16 @@
-import { answer, ask, claim, defineStory, exhibit, ms, numbers, option, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  claim,
+  defineStory,
+  exhibit,
+  ms,
+  numbers,
+  option,
+  possibility,
+  run,
+  step,
+} from '#/course/author';
 import { createStampede } from '#/protocols/cache-aside/scenarios/caches';
 import * as variants from './scenario';
 
@@ -53,41 +65,53 @@ export const prediction = ask.predict('bet', 'A price change during a read', var
     'A delete removes what is in the cache now. It can’t remove a value that is still on its way there.',
   options: [
     option('new', 'All see $12', numbers({ staleReads: 0 }))
-      .because(
-        'They don’t get $12: the delete found nothing to remove, and the old price arrived after it.',
-        'delete-makes-cache-fresh',
-      )
+      .because('They don’t get $12: the delete found nothing to remove, and the old price arrived after it.')
       .rightIf('the web server doesn’t pause', variants.noPause),
     option('first', 'Only one sees $10', numbers({ staleReads: 1 }))
-      .because(
-        'A hit doesn’t check the database, so reading a stale entry doesn’t repair it.',
-        'eventual-is-soon-or-lossy',
-      )
+      .because('A hit doesn’t check the database, so reading a stale entry doesn’t repair it.')
       .neverRight('In this design, a read never removes or refreshes the entry that it finds.'),
     option('old', 'All see $10', numbers({ staleReads: 5 })).because(
       'The web server stores $10 after the delete, and nothing removes it.',
     ),
+    option('error', 'All get an error', run.has({ type: 'delivered', kind: 'hit' }, 0))
+      .because(
+        'A deleted entry causes no error, only a miss. And here the late set has filled the entry again.',
+      )
+      .rightIf('the cache and the database both crash', variants.bothDown),
   ],
 });
 
 export const quiz = [
-  ask.predict('cache-down', 'A crowd while the cache is down', variants.cacheDown, {
+  ask.predict('crowd-without-cache', 'A crowd while the cache is down', variants.cacheDown, {
     question:
-      'The shop uses leases, and the database can run 8 queries at once. The cache crashes, and then 20 visitors arrive together. When the cache doesn’t answer, the web server asks the database. What happens?',
+      'The cache, which uses leases, is down, so reads fall back to the database. It runs 8 queries at once, and rejects more. 20 visitors arrive together, with no coalescing. How many get an error?',
+    pauseBefore: { type: 'invoked', op: 'crowd-reads' },
     section: 'An empty cache can take the database down',
+    isScale: true,
     hints: ['Which node hands out the leases, and tells the other readers to wait?'],
     reason:
       'A defence that lives in the cache fails with the cache. Limit the queries in your own servers too.',
     options: [
-      option('served', 'All visitors get the price, a little later.', numbers({ rejectedQueries: 0 }))
-        .because('No cache tells the readers to wait, so all 20 send a query.', 'cache-is-optional')
+      option('none', 'None', numbers({ rejectedQueries: 0 }))
+        .because(
+          'Leases are gone with the cache. Nothing tells the readers to wait, so each sends a query, and only 8 fit.',
+        )
         .rightIf('the cache is running', variants.crowdWithLeases),
-      option(
-        'rejected',
-        'More than half of the visitors get an error.',
-        numbers({ rejectedQueries: 12 }),
-      ).because('All 20 reads go to the database, which accepts 8 and rejects 12.'),
+      option('few', 'Some, but fewer than half', numbers({ rejectedQueries: 4 }))
+        .because('Without the cache there are no leases, so each reader sends a query. Only 8 of the 20 fit.')
+        .rightIf('only 12 visitors arrive', variants.cacheDownSmallCrowd),
+      option('most', 'More than half', numbers({ rejectedQueries: 12 })).because(
+        'All 20 reads go to the database, which accepts 8 and rejects 12.',
+      ),
     ],
+    twin: {
+      difference: 'only 12 visitors arrive',
+      variant: variants.cacheDownSmallCrowd,
+      question:
+        'The cache, which uses leases, is down, so reads fall back to the database. It runs 8 queries at once, and rejects more. 12 visitors arrive together, with no coalescing. How many get an error?',
+      key: 'few',
+      because: 'No cache hands out a lease, so all 12 readers send a query. The database rejects 4.',
+    },
   }),
   ask.transfer('delete-in-transaction', 'Reviewing an invalidation', {
     question:
@@ -108,20 +132,19 @@ export const quiz = [
         'A reader that misses after the delete then gets the new name. Only the rarer race with a slow reader is left.',
       ),
       answer('before', 'Move the delete before the transaction.').wrong(
-        'An earlier delete gives readers even more time to cache the old name before the commit.',
-        'delete-makes-cache-fresh',
+        'An earlier delete gives readers even more time to cache the old name.',
       ),
       answer('serializable', 'Make the transaction serializable.').wrong(
-        'The cache isn’t part of the transaction, and a reader still gets the old name until the commit.',
+        'The cache isn’t part of the transaction, so no isolation level controls what readers put into it.',
       ),
       answer('retry', 'Retry the delete if it fails.').wrong(
-        'The delete doesn’t fail. It succeeds too early.',
+        'The delete doesn’t fail. It removes the entry, and a reader fills it again.',
       ),
     ],
   }),
-  ask.transfer('delete-twice', 'Deleting a second time', {
+  ask.possibilities('second-delete', 'Deleting a second time', {
     question:
-      'Suppose that both deletes always arrive. In which cases can an old value still stay in the cache?',
+      'Suppose that both deletes always arrive. Without a TTL, an old value that is in the cache after the second delete stays there.',
     exhibit: exhibit.proposal('Proposal: delete twice, and drop the TTL', [
       'After each commit, we delete the cached entry. One second later, we delete it again, in case a slow reader has put the old value back.',
       'Readers fill the cache from a read replica. Entries no longer need to expire.',
@@ -130,18 +153,14 @@ export const quiz = [
     hints: ['How can a set with the old value arrive after the second delete?'],
     reason:
       'A second delete makes a stale set rarer, but no delay is long enough for every reader. Keep the TTL.',
-    isMultiple: true,
-    options: [
-      answer('pause', 'A reader pauses for 3 s before its set.').right(
-        'Its old value arrives after both deletes.',
-      ),
-      answer('lag', 'The replica’s replication lag is 3 s.').right(
+    items: [
+      possibility('lag', 'Can a replication lag of 3 s cause that?').yes(
         'A reader misses after the second delete, and the replica still gives it the old value.',
       ),
-      answer('restart', 'The cache restarts empty between the deletes.').wrong(
+      possibility('restart', 'Can the cache cause that by restarting empty between the deletes?').no(
         'An empty cache has no old value, and the second delete still follows.',
       ),
-      answer('writers', 'Two writers’ deletes overtake each other.').wrong(
+      possibility('writers', 'Can two writers cause that if their deletes overtake each other?').no(
         'Deletes have the same effect in any order. That is why writers delete the entry instead of setting it.',
       ),
     ],
@@ -150,10 +169,11 @@ export const quiz = [
     question:
       'Forty servers share one cache, and each coalesces its own requests. Together they read a key 4,000 times per second, evenly spread. The key expires, and a refill takes 500 ms. About how many queries reach the database?',
     exhibit: exhibit.code('front-page.ts', [
-      'const load = coalesce(queryAndSet); // in this process',
+      'const load = coalesce(queryAndSet);',
       '',
       'async function getFrontPage() {',
-      "  return (await cache.get('front')) ?? load('front');",
+      "  const page = await cache.get('front');",
+      "  return page ?? load('front');",
       '}',
     ]),
     section: 'Let one reader fetch for all',
@@ -163,7 +183,7 @@ export const quiz = [
     isScale: true,
     options: [
       answer('one', '1 query').wrong(
-        'A single query needs a lease or a lock in the shared cache. Each server knows only its own query.',
+        'A single query needs a lease or a lock in the shared cache. This code has neither.',
       ),
       answer('forty', '40 queries').right(
         'Every server misses during the refill, and sends one query for all of its readers.',

@@ -15,3 +15,8 @@ export const cacheDown: Variant = {
   ...crowdWithLeases,
   script: [{ at: 2000 * ms, command: crash('cache') }],
 };
+
+export const cacheDownSmallCrowd: Variant = { ...cacheDown, knobs: { ...cacheDown.knobs, visitors: 12 } };
+export const bothDown: Variant = {
+  script: ['cache', 'database'].map((node) => ({ at: 2000 * ms, command: crash(node) })),
+};

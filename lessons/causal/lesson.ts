@@ -1,4 +1,15 @@
-import { answer, ask, claim, defineStory, exhibit, ms, numbers, option, run, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  claim,
+  defineStory,
+  exhibit,
+  ms,
+  option,
+  possibility,
+  run,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 const everyone = ['Ann', 'Bob', 'Cem'];
@@ -56,61 +67,67 @@ export const prediction = ask.predict('bet', 'A fast answer to a slow question',
   reason: 'A cause and its effect can take different paths, and the effect’s path can be faster.',
   options: [
     option('question', '“Still used?”', variants.questionFirst)
-      .because('Ann’s question was sent first, but on a slower connection.', 'copies-order-messages')
+      .because('Ann’s question was sent first, but on a slower connection.')
       .rightIf('the phones show messages in causal order', variants.causalOrder),
     option('answer', '“Yes.”', variants.answerFirst).because(
       'Bob’s answer arrives first, and Cem’s phone doesn’t know that it should wait.',
     ),
+    option('nothing', 'Nothing ever again', run.has(variants.screenUpdate(variants.ANSWER), 0))
+      .because(
+        'A slow connection doesn’t block the others, and Cem’s phone shows each message as it arrives.',
+      )
+      .rightIf(
+        'the phones keep causal order, and the question is lost and never resent',
+        variants.lostCausal,
+        ['hold', 'resendUs', 'script'],
+      ),
   ],
 });
 
 const greetingShown = variants.screenUpdate(variants.GREETING);
 const questionShown = variants.screenUpdate(variants.QUESTION);
 
-const greeting = ask.predict('greeting', 'A message about something else', variants.greeting, {
-  question:
-    'The phones show messages in causal order. Bob reads Ann’s question. Before he answers, he writes “Hi, all.” Ann’s question is still on its way to Cem. When does Cem see the greeting?',
-  section: 'A message waits for its causes',
-  hints: [
-    'How can an app tell which messages are replies?',
-    'It doesn’t know what Bob meant. It knows what was on his screen.',
-    'To the app, “Hi, all.” and “Yes.” look alike.',
-  ],
-  reason: 'Causal order follows what the author had seen, not what the message is about.',
-  options: [
-    option('at-once', 'As soon as it arrives', run.inOrder(greetingShown, questionShown))
-      .because(
-        'The app can’t tell that the greeting isn’t a reply. Bob had seen the question when he wrote it.',
-      )
-      .rightIf('Bob writes the greeting before Ann asks', variants.greetingBeforeQuestion),
-    option('after-question', 'Right after Ann’s question', [
-      run.inOrder(questionShown, greetingShown),
-      run.inOrder(greetingShown, variants.screenUpdate(variants.ANSWER)),
-    ]).because('Bob had seen the question, so anything that he writes may depend on it.'),
-    option(
-      'after-answer',
-      'Right after Bob’s own answer',
-      run.inOrder(variants.screenUpdate(variants.ANSWER), greetingShown),
-    )
-      .because('A message waits only for what came before it. Bob wrote his answer later.')
-      .neverRight('Causal order always keeps one author’s messages in the order in which they were written.'),
-  ],
-});
-
 export const quiz = [
-  greeting,
-  ask.adversary('overtake', 'Making Cem delete the table', variants.notDelayed, {
-    question: 'Now every message takes 1 s. You are the network. Make Cem delete the table.',
-    section: 'Ordered connections don’t keep a conversation in order',
-    hints: [
-      'Which message keeps Cem from deleting the table?',
-      'Ann’s question must reach Cem later than Bob’s answer, and by more than 1 s.',
-      'Pick Delay, then the link between Ann and Cem, and delay only “Still used?”.',
+  ask.predict('unrelated-greeting', 'A message about something else', variants.concurrentGreeting, {
+    question:
+      'The phones keep causal order. Ann has asked “Still used?”. Just before Bob sees that, he writes “Hi, all.”, and later “Yes.” Both reach Cem before her question. When does Cem see the greeting?',
+    pauseBefore: { type: 'invoked', node: 'Bob' },
+    section: 'A cause is anything that the author had seen',
+    isScale: true,
+    hints: ['What was on Bob’s screen when he wrote the greeting?'],
+    reason: 'Causal order follows what the author had seen, not the clock or what the message is about.',
+    options: [
+      option('at-once', 'As soon as it arrives', run.inOrder(greetingShown, questionShown)).because(
+        'Ann asked earlier, but Bob hadn’t seen her question. The two messages are concurrent.',
+      ),
+      option('after-question', 'Right after Ann’s question', [
+        run.inOrder(questionShown, greetingShown),
+        run.inOrder(greetingShown, variants.screenUpdate(variants.ANSWER)),
+      ])
+        .because(
+          'A message waits for everything that its author had seen. Ann asked earlier by the clock, but Bob hadn’t seen that.',
+        )
+        .rightIf('Bob sees the question before he writes the greeting', variants.greeting),
+      option(
+        'after-answer',
+        'Right after Bob’s “Yes.”',
+        run.inOrder(variants.screenUpdate(variants.ANSWER), greetingShown),
+      )
+        .because(
+          'A message waits only for what its author had seen or written. Bob hadn’t seen the question, or written “Yes.”',
+        )
+        .neverRight(
+          'Causal order always keeps one author’s messages in the order in which they were written.',
+        ),
     ],
-    reason: 'Delaying a single message is enough. Nothing has to be lost or changed.',
-    goal: numbers({ acted: 1 }),
-    solution: variants.questionToCemDelayed,
-    nearMisses: [variants.questionToBobDelayed, variants.answerDelayed],
+    twin: {
+      difference: 'Bob sees the question before he writes the greeting',
+      variant: variants.greeting,
+      question:
+        'The phones keep causal order. Ann has asked “Still used?”. Just after Bob sees that, he writes “Hi, all.”, and later “Yes.” Both reach Cem before her question. When does Cem see the greeting?',
+      key: 'after-question',
+      because: 'Bob had seen the question, and the app can’t tell that the greeting isn’t a reply.',
+    },
   }),
   ask.transfer('two-topics', 'A refund before its payment', {
     question:
@@ -142,65 +159,28 @@ export const quiz = [
       ),
     ],
   }),
-  ask.transfer('held-back', 'Which posts must wait', {
+  ask.possibilities('showable-posts', 'Which posts must wait', {
     question:
-      'The feed is causally consistent. Your server has received posts 2, 3, 4 and 5, but not post 1. The log lists everything that each author had seen. Which posts can your server show now?',
+      'The feed is causally consistent. Your server has received posts 2, 3, 4 and 5, but not post 1. The log lists which posts of other people each author had seen.',
     exhibit: exhibit.log('posts.log', [
       'post  author  had seen',
       '1     Mia     nothing',
       '2     Raj     post 1',
       '3     Eva     nothing',
-      '4     Mia     her own post 1, post 3',
+      '4     Mia     post 3',
       '5     Tom     post 3',
     ]),
     section: 'Concurrent messages don’t wait',
     hints: ['For each post, follow what its author had seen or written. Do you reach post 1?'],
     reason:
       'A post waits only for posts that could have influenced it, not for every post that was written earlier.',
-    isMultiple: true,
-    options: [
-      answer('two', 'Post 2').wrong('Raj had seen post 1, so his post waits for it.'),
-      answer('three', 'Post 3').right(
-        'Eva had seen nothing. It doesn’t matter that post 1 was written earlier.',
+    items: [
+      possibility('five', 'Can your server show post 5 now?').yes(
+        'It depends only on post 3, which your server has and can show.',
       ),
-      answer('four', 'Post 4').wrong('Post 3 is there, but Mia’s own earlier post is a cause too.'),
-      answer('five', 'Post 5').right('It depends only on post 3, which your server has and can show.'),
-    ],
-  }),
-  ask.predict('lost', 'A reply to a lost question', variants.lostCausal, {
-    question:
-      'The phones show messages in causal order, but never resend one. Ann’s question to Cem gets lost. What does Cem see of Bob’s “Yes.”?',
-    section: 'A message waits for its causes',
-    hints: [
-      'Bob’s answer arrives after 1 s. What is it waiting for?',
-      'Cem’s app holds it back until the question is on the screen.',
-      'The question never comes.',
-    ],
-    reason: 'In causal order, a lost message holds up everything that depends on it, until it is sent again.',
-    options: [
-      option('later', 'It appears after a while.', run.has(variants.screenUpdate(variants.ANSWER)))
-        .because('The app has no time limit here. It waits for the question.')
-        .rightIf('messages are shown on arrival', variants.lostImmediate),
-      option('never', 'It stays hidden forever.', run.has(variants.screenUpdate(variants.ANSWER), 0)).because(
-        'The answer is in Cem’s app, but the app doesn’t show it without its question.',
+      possibility('four', 'Can your server show post 4 now?').no(
+        'Post 3 is there, but Mia’s own earlier post is a cause too.',
       ),
-    ],
-  }),
-  ask.strongestModel('quiz-show', 'The quiz show again', {
-    question:
-      'Remember the quiz show: Ann and Ben buzz at almost the same time. Oslo’s screen shows Ann and then Ben, Lisbon’s shows Ben and then Ann. What is the strongest consistency model that allows this history?',
-    section: 'Concurrent messages don’t wait',
-    hints: [
-      'Is there one order that fits both screens?',
-      'There isn’t. So look at what depends on what.',
-      'Ann didn’t know of Ben’s buzz, and he didn’t know of hers. Neither is a reply to the other.',
-    ],
-    subject: variants.twoOrders,
-    expects: 'causal',
-    reason: 'Causal consistency only orders what depends on each other. It allows two winners.',
-    options: [
-      { model: 'sequential', because: 'That needs one order for both screens, and there is none.' },
-      { model: 'causal', because: 'Neither buzz is a reply to the other, so each screen may choose.' },
     ],
   }),
 ];

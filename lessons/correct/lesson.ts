@@ -1,15 +1,4 @@
-import {
-  answer,
-  ask,
-  candidate,
-  defineStory,
-  exhibit,
-  ms,
-  option,
-  run,
-  step,
-  tuneNearMiss,
-} from '#/course/author';
+import { answer, ask, defineStory, exhibit, ms, numbers, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** Messages to the warehouse are lost, yet every customer sees a success. */
@@ -62,92 +51,59 @@ export const prediction = ask.predict('bet', 'Which check notices lost orders', 
   options: [
     option('errors', 'Errors', expectViolation(NO_ERRORS))
       .because('The payment worked, so the shop thanks the customer even without the warehouse.')
-      .rightIf('payments is down', variants.paymentsDown),
+      .rightIf('payments is down', variants.paymentsDownNoOutbox),
     option('fast', 'Slow answers', expectViolation(FAST_ANSWERS))
       .because('Answers stay fast: the shop waits for 1 s at most, and only during the fault.')
-      .rightIf('payments is slow, and the shop has no timeouts', variants.stuck),
+      .rightIf('payments is slow, and the shop has no timeouts or circuit breaker', variants.stuck, [
+        'incident',
+        'timeouts',
+        'breaker',
+      ]),
     option('parcels', 'Missing parcels', expectViolation(ONE_PARCEL_PER_PAYMENT)).because(
       'The warehouse never hears of some orders, and no request fails because of it.',
     ),
-  ],
-});
-
-const outage = ask.predict('payments-down', 'Which check notices an outage', variants.paymentsDown, {
-  question:
-    'Now the shop has an outbox too, and the link to the warehouse is fine. But payments is down, twice for 5 s. What goes wrong?',
-  section: 'An error can be the right answer',
-  hints: [
-    'What can the shop tell a customer while payments is down?',
-    'A customer who can’t pay isn’t owed a parcel.',
-  ],
-  reason:
-    'A failed check doesn’t always mean lost money, and a passed one doesn’t rule it out. Check each property separately.',
-  options: [
-    option('errors', 'Errors', expectViolation(NO_ERRORS)).because(
-      'The shop can’t sell, and says so. No customer pays without getting a parcel.',
-    ),
-    option('fast', 'Slow answers', expectViolation(FAST_ANSWERS))
-      .because('Timeouts and the circuit breaker end the calls to payments quickly.')
-      .rightIf('payments is slow, and the shop has no timeouts', variants.stuck),
-    option('parcels', 'Missing parcels', expectViolation(ONE_PARCEL_PER_PAYMENT))
-      .because('A rejected charge takes no money, and every customer who has paid gets a parcel.')
-      .rightIf('the link to the warehouse is full, and the shop has no outbox', variants.greenDashboard),
+    option('charges', 'Double charges', numbers({ chargedTwice: { atLeast: 1 } }))
+      .because('The link to payments is fine, so no charge is repeated.')
+      .rightIf('receipts get lost instead, and the shop has no idempotency keys', variants.paidTwice, [
+        'incident',
+        'retries',
+      ]),
   ],
 });
 
 export const quiz = [
-  outage,
-  ask.diagnose('customers-view', 'What “thank you” can hide', variants.greenDashboard, {
+  ask.predict('which-property', 'Which kind of property breaks', variants.outboxWithoutKeys, {
     question:
-      'You are the customers. Everybody was thanked, though some had to wait for a second. What may have happened to your orders?',
-    section: 'The damage makes no error',
-    hints: [
-      'You see only what the shop tells you.',
-      'The shop tells you the same, whether or not the warehouse hears of your order later.',
-      'If payments is down, you see errors.',
-    ],
-    reason: 'Customers can’t see the difference until a parcel is missing. Your checks have to see it first.',
-    node: 'customers',
-    candidates: [
-      candidate(
-        'lost',
-        'The link to the warehouse was full, and some orders got lost.',
-        variants.greenDashboard,
-      ).possible('The shop thanked you after 1 s without an answer from the warehouse.'),
-      candidate(
-        'kept',
-        'The link was full, and the shop told the warehouse again later.',
-        variants.outbox,
-      ).possible('The outbox works after you were thanked. You can’t see it.'),
-      candidate('down', 'Payments was down, so some orders were rejected.', variants.paymentsDown).impossible(
-        'With payments down, some of you would have seen an error.',
+      'Each paid order must ship in the end, and never twice. For a while, the warehouse’s link loses and delays messages. The shop has an outbox, and no idempotency keys. What is violated?',
+    pauseBefore: { type: 'command', verb: 'rule' },
+    section: 'Some things must never happen, and others must happen in the end',
+    hints: ['Can an order stay without a parcel? Can it get two? Which of these rules says “never”?'],
+    reason:
+      '“Never twice” is safety, and “ships in the end” is liveness. Repeating a message helps liveness, and puts safety at risk.',
+    options: [
+      option('safety', 'Only safety', numbers({ missing: 0, doubleParcels: { atLeast: 1 } })).because(
+        'The outbox gets every order through in the end. But it also repeats late orders, and those ship twice.',
       ),
-      candidate('calm', 'Every server and every link was fast.', variants.faultFree).impossible(
-        'With everything fast, nobody would have waited for a second.',
-      ),
+      option('liveness', 'Only liveness', numbers({ missing: { atLeast: 1 }, doubleParcels: 0 }))
+        .because(
+          'Liveness allows a late parcel, and the outbox gets every order through. But its repeats ship twice, which violates safety.',
+        )
+        .rightIf('the shop has no outbox', variants.noOutboxOrKeys),
+      option('neither', 'Neither', numbers({ missing: 0, doubleParcels: 0 }))
+        .because(
+          'The outbox keeps liveness by repeating orders. Without keys, some of them ship twice, which violates safety.',
+        )
+        .rightIf('the shop has idempotency keys', variants.outbox),
     ],
-  }),
-  ask.tune('repair', 'Repairing double payments', variants.paidTwice, {
-    question:
-      'Another shop, another fault: replies from payments get lost, and customers pay twice. Repair it with as few settings as you need.',
-    section: 'Check the property itself',
-    hints: [
-      'The dashboard of this shop is green too.',
-      'The shop calls payments again if it hears nothing.',
-      'Turn on Idempotency keys.',
-    ],
-    reason: 'Payments now recognises an order that it has charged already.',
-    knobs: ['retries', 'timeouts'],
-    must: {
-      'nobody pays twice': run.counts('chargedTwice', 0),
-      'the shop keeps its other properties': run.counts('survived', 1),
+    twin: {
+      difference: 'the shop has no outbox',
+      variant: variants.noOutboxOrKeys,
+      question:
+        'Each paid order must ship in the end, and never twice. For a while, the warehouse’s link loses and delays messages. The shop sends each order once, without idempotency keys. What is violated?',
+      key: 'liveness',
+      because:
+        'Nothing is repeated, so nothing ships twice. But a lost order never ships, which violates liveness.',
     },
-    solution: { retries: true, timeouts: true },
-    nearMisses: [
-      tuneNearMiss({ retries: false, timeouts: false }).because(
-        'Without timeouts, the shop doesn’t call again. But its workers wait for ever.',
-      ),
-    ],
   }),
   ask.transfer('reconcile-counts', 'Reviewing a nightly check', {
     question:
@@ -175,7 +131,7 @@ export const quiz = [
         'The totals are equal, so the check reports “ok” although two orders are wrong.',
       ),
       answer('none', 'None, as every violation changes a total').wrong(
-        'An extra charge and a missing charge leave the total unchanged.',
+        'The check compares two totals, and equal totals don’t prove that each order is right.',
       ),
     ],
   }),

@@ -24,13 +24,15 @@ export default adapt(busyShop, {
 /** No outbox, and a congested link to the warehouse. */
 export const greenDashboard: Variant = {};
 export const outbox: Variant = { knobs: { outbox: true } };
-export const faultFree: Variant = { knobs: { incident: 'none' } };
 
-const withAllSafeguards = (fault: string): Variant => ({ knobs: { incident: fault, outbox: true } });
-export const paymentsDown = withAllSafeguards('no payments');
+export const paymentsDown: Variant = { knobs: { incident: 'no payments', outbox: true } };
+export const paymentsDownNoOutbox: Variant = { knobs: { incident: 'no payments' } };
 
 /** Without timeouts, workers block forever. */
 export const stuck: Variant = {
-  knobs: { incident: 'slow charges', outbox: true, timeouts: false, breaker: false },
+  knobs: { incident: 'slow charges', timeouts: false, breaker: false },
 };
-export const paidTwice: Variant = { knobs: { incident: 'replies lost', outbox: true, retries: false } };
+export const paidTwice: Variant = { knobs: { incident: 'replies lost', retries: false } };
+
+export const outboxWithoutKeys: Variant = { knobs: { outbox: true, retries: false } };
+export const noOutboxOrKeys: Variant = { knobs: { retries: false } };

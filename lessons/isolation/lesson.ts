@@ -1,4 +1,15 @@
-import { answer, ask, claim, defineStory, exhibit, ms, numbers, option, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  claim,
+  defineStory,
+  exhibit,
+  ms,
+  numbers,
+  option,
+  possibility,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 export const story = defineStory(variants.overlapping, [
@@ -50,82 +61,98 @@ export const prediction = ask.predict('bet', 'Two transactions, one counter', va
     option('two', 'Counter: 2', numbers({ sold: 2, counter: 2 }))
       .because(
         'The counter can’t reach 2: Ben computed his 1 before he waited, and waiting doesn’t change it.',
-        'transactions-prevent-races',
       )
       .rightIf('the UPDATE itself adds 1', variants.atomic),
     option('error', 'Ben gets an error', numbers({ sold: 1, aborts: 1 }))
-      .because(
-        'Ben gets no error, because Read Committed doesn’t check whether his read is still true.',
-        'transactions-prevent-races',
-      )
-      .rightIf('the level is Repeatable Read, and Ben doesn’t retry', variants.abortsWithoutRetry),
+      .because('Ben gets no error, because Read Committed doesn’t check whether his read is still true.')
+      .rightIf('the level is Repeatable Read, and Ben doesn’t retry', variants.abortsWithoutRetry, [
+        'level',
+        'retry',
+      ]),
     option('one', 'Counter: 1', numbers({ sold: 2, counter: 1 })).because(
       'Ben’s write replaces Ann’s, and both are told that all went well.',
     ),
+    option('deadlock', 'A deadlock', numbers({ sold: 0, signOffs: 0 }))
+      .because('Ben waits for Ann, but Ann doesn’t wait for Ben, because his read took no lock.')
+      .neverRight(
+        'A deadlock needs each to hold a lock that the other wants, and there is only one lock here.',
+      ),
   ],
 });
 
 export const quiz = [
-  ask.predict('versions', 'Cooks with a version column', variants.versionedCooks, {
+  ask.predict('guarded-cooks', 'Two cooks sign off', variants.versionedCooks, {
     question:
-      'Each cook’s row has a version column, which every UPDATE checks. Ann and Ben both count two cooks on duty, and then each signs off. How many cooks stay?',
-    section: 'Two rows can break one rule',
-    hints: ['Which row does Ann’s UPDATE check?', 'Has Ben changed that row?'],
-    reason: 'A version column guards the row that you write, and not the other rows that you have read.',
+      'A cook counts who is on duty, and signs off if both are. Each cook’s row has a version column, which its UPDATE checks. Ann and Ben overlap, at Read Committed. What happens?',
+    pauseBefore: { type: 'delivered', kind: 'select' },
+    section: 'Lock everything that you rely on',
+    hints: ['Which rows does each cook rely on, and which of them are guarded?'],
+    reason: 'Guard every row that your decision relies on, and not only the row that you write.',
     options: [
-      option('one', 'One: the second UPDATE matches no row.', numbers({ onDuty: 1 }))
-        .because('Each UPDATE checks its own row, and the other cook hasn’t touched that row.')
-        .rightIf('both lock all the rows that they count instead', variants.lockedCooks),
-      option('none', 'None: each UPDATE matches its own row.', numbers({ onDuty: 0 })).because(
-        'Both versions are unchanged, so both transactions commit.',
+      option('retries', 'A cook must start again, and stays', numbers({ onDuty: 1, aborts: 1 }))
+        .because(
+          'Each UPDATE checks only its own row, which is unchanged. The other cook’s row was read, but neither checked nor locked.',
+        )
+        .rightIf('the level is Serializable', variants.serializableCooks),
+      option('waits', 'A cook waits for a lock, and stays', numbers({ onDuty: 1, aborts: 0 }))
+        .because(
+          'A plain read locks nothing, and each UPDATE locks only its own row. A cook waits only if both lock the same row.',
+        )
+        .rightIf('they count with FOR UPDATE instead', variants.lockedCooks),
+      option('none', 'Both cooks sign off, with no error', numbers({ onDuty: 0 })).because(
+        'Each cook’s own version is unchanged, so both transactions commit.',
       ),
     ],
+    twin: {
+      difference: 'they count with FOR UPDATE instead',
+      variant: variants.lockedCooks,
+      question:
+        'A cook counts who is on duty, and signs off if both are. The count reads both cooks’ rows with FOR UPDATE. Ann and Ben overlap, at Read Committed. What happens?',
+      key: 'waits',
+      because: 'Ben’s read waits until Ann commits. It then finds only one cook on duty, so Ben stays.',
+    },
   }),
-  ask.transfer('gift-card', 'Spending a gift card', {
+  ask.possibilities('gift-card-fixes', 'Spending a gift card', {
     question:
-      'This runs on PostgreSQL at Read Committed. Customers spend one gift card twice by sending two requests at once. Which changes stop that, each on its own?',
+      'This runs on PostgreSQL at Read Committed. Customers spend one gift card twice by sending two requests at once. You want to stop that with one change.',
     exhibit: exhibit.code('spend.ts', [
       'await db.transaction(async (tx) => {',
-      '  const { balance } = await tx.selectCard(id);',
-      "  if (balance < price) throw new Error('No funds');",
-      '  await tx.setBalance(id, balance - price);',
+      '  const funds = await tx.getBalance(id);',
+      '  if (funds < price) throw new NoFunds();',
+      '  await tx.setBalance(id, funds - price);',
       '});',
     ]),
     section: 'Three fixes in your code',
     hints: ['Both requests run line 2 before either runs line 4. Which changes prevent that, or notice it?'],
     reason: 'Either lock the row before you check it, or make the check part of the write.',
-    isMultiple: true,
-    options: [
-      answer('lock', 'Select the card `FOR UPDATE` in line 2.').right(
+    items: [
+      possibility('constraint', 'Is it enough to add `CHECK (balance >= 0)` to the table?').no(
+        'Both requests write the same balance, which isn’t negative. The constraint never notices the second purchase.',
+      ),
+      possibility('lock', 'Is it enough to select the card `FOR UPDATE` in line 2?').yes(
         'The second request waits in line 2, and then reads the reduced balance.',
       ),
-      answer('atomic', 'Check and subtract in one `UPDATE`.').right(
-        'With `WHERE balance >= price`, the second UPDATE waits, checks the new balance, and matches no row. Your code must then refuse the purchase.',
-      ),
-      answer('reread', 'Read the balance again just before line 4.').wrong(
+      possibility('reread', 'Is it enough to check the balance again just before line 4?').no(
         'A second read makes the gap shorter, but both requests can still read before either writes.',
-        'transactions-prevent-races',
-      ),
-      answer('constraint', 'Add `CHECK (balance >= 0)` to the table.').wrong(
-        'Both requests write the same balance, which isn’t negative. The constraint never notices the second purchase.',
       ),
     ],
   }),
   ask.transfer('room', 'Booking a meeting room', {
     question:
-      'This runs on PostgreSQL at Repeatable Read. The room is free, and two people book it for the same hour at once. What can happen?',
+      'This runs on PostgreSQL at Repeatable Read, with no constraint on room and hour. The room is free, and two people book it for the same hour at once. What can happen?',
     exhibit: exhibit.code('book.sql', [
       'SELECT id FROM bookings',
       'WHERE room = 7 AND hour = 14 FOR UPDATE;',
       '-- Only if that found no row:',
-      'INSERT INTO bookings (room, hour) VALUES (7, 14);',
+      'INSERT INTO bookings (room, hour)',
+      'VALUES (7, 14);',
     ]),
     section: 'Lock everything that you rely on',
     hints: ['Which rows does the SELECT lock while the room is free?'],
     reason:
       'PostgreSQL can’t lock a row that doesn’t exist. Add a unique constraint, lock the room’s own row at Read Committed, or use Serializable.',
     options: [
-      answer('both', 'Both commit, unless a constraint forbids it.').right(
+      answer('both', 'Both INSERTs succeed, and both commit.').right(
         'Both SELECTs find nothing and lock nothing, and the INSERTs create different rows. This is write skew.',
       ),
       answer('waits', 'The second SELECT waits for the first booking.').wrong(
@@ -133,16 +160,18 @@ export const quiz = [
       ),
       answer('aborts', 'The second INSERT fails with error 40001.').wrong(
         'Repeatable Read aborts a transaction that changes a row that another has changed. These are two new rows.',
-        'transactions-prevent-races',
       ),
     ],
   }),
+];
+
+export const reserve = [
   ask.transfer('error-40001', 'New errors at Serializable', {
     question:
       'Your team has switched PostgreSQL to Serializable, and now sees this log. What should the service do?',
     exhibit: exhibit.log('Service log', [
       'BEGIN',
-      'SELECT stock FROM items WHERE id = 7     -> 5',
+      'SELECT stock FROM items WHERE id = 7 -> 5',
       'UPDATE items SET stock = 4 WHERE id = 7',
       'ERROR 40001: could not serialize access',
     ]),
@@ -155,14 +184,12 @@ export const quiz = [
       ),
       answer('update', 'Begin again, and send the same `UPDATE`.').wrong(
         'The 4 came from the old read. Sending the same UPDATE again loses the sale that the error protected.',
-        'retry-is-safe',
       ),
       answer('commit', 'Send `COMMIT`, because only one line failed.').wrong(
         'The whole transaction is aborted, and PostgreSQL answers this COMMIT with a rollback.',
       ),
       answer('lower', 'Go back to Read Committed, which had no errors.').wrong(
         'At Read Committed, the same race overwrites the other sale without an error.',
-        'no-errors-means-correct',
       ),
     ],
   }),

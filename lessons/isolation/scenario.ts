@@ -12,3 +12,5 @@ export const versionedCooks: Variant = { knobs: { job: 'sign off', fix: 'version
 export const lockedCooks: Variant = { knobs: { job: 'sign off', fix: 'lock all' } };
 
 export const serializable: Variant = { knobs: { level: 'serializable' } };
+
+export const serializableCooks: Variant = { knobs: { ...versionedCooks.knobs, level: 'serializable' } };

@@ -1,4 +1,15 @@
-import { answer, ask, claim, defineStory, exhibit, ms, numbers, option, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  claim,
+  defineStory,
+  exhibit,
+  ms,
+  numbers,
+  option,
+  possibility,
+  step,
+} from '#/course/author';
 import enqueueBeforeCommit from '#/protocols/job-queue/scenarios/enqueue-before-commit';
 import * as variants from './scenario';
 
@@ -63,43 +74,54 @@ export const prediction = ask.predict('bet', 'A job outlasts its timeout', varia
   isScale: true,
   options: [
     option('none', 'None', numbers({ books: 0 }))
-      .because('The timeout doesn’t cancel A’s work. A doesn’t even hear of it.', 'rollback-after-timeout')
+      .because('The timeout doesn’t cancel A’s work. A doesn’t even hear of it.')
       .rightIf('both workers crash', variants.bothCrash),
     option('one', 'One', numbers({ books: 1 }))
-      .because(
-        'The queue can’t see that A is still working, so B gets the job too.',
-        'slow-differs-from-dead',
-      )
+      .because('The queue can’t see that A is still working, so B gets the job too.')
       .rightIf('the visibility timeout is 6 s', variants.longTimeout),
     option('two', 'Two', numbers({ books: 2 })).because(
       'B gets the job after 3 s, and both workers finish it.',
     ),
+    option('more', 'Three or more', numbers({ books: { atLeast: 3 } }))
+      .because('A deletes the job before B’s timeout runs out, so there is no third delivery.')
+      .rightIf('A’s delete is lost', variants.slowJobDeleteLost),
   ],
 });
 
 export const quiz = [
-  ask.predict('cut-off', 'Heartbeats and a partition', variants.cutOff, {
+  ask.predict('heartbeats-cut-off', 'Heartbeats and a partition', variants.cutOff, {
     question:
-      'Workers send heartbeats. Just after A gets the job, its link to the queue is cut. A can still reach the printer, and keeps working. How many books are printed?',
+      'Workers send heartbeats, and the printer prints every request. Just after A gets the job, its link to the queue is cut. A keeps working, and B is idle. What happens?',
+    pauseBefore: { type: 'command', verb: 'cut' },
     section: 'Heartbeats make repeats rare, and a key makes them harmless',
-    hints: [
-      'What does the queue receive from A?',
-      'To the queue, A looks as if it had crashed.',
-      'What stops A from printing?',
-    ],
-    reason: 'Heartbeats only help while they arrive. Only the printer can refuse the second book.',
     isScale: true,
+    hints: ['What does the queue receive from A? What could stop a second book?'],
+    reason:
+      'Heartbeats prevent a second run only while they arrive. An idempotency key doesn’t prevent it, but makes it harmless.',
     options: [
-      option('one', 'One', numbers({ books: 1 }))
+      option('one-run', 'One worker renders, one book', numbers({ deliveries: 1, books: 1 }))
         .because(
-          'A’s heartbeats don’t arrive, so the queue gives the job to B while A goes on.',
-          'slow-differs-from-dead',
+          'A’s heartbeats don’t arrive, so the queue gives the job to B while A goes on. Only the printer could refuse a repeat.',
         )
-        .rightIf('A crashes instead', variants.crashDuringWork),
-      option('two', 'Two', numbers({ books: 2 })).because(
-        'The timeout runs out, and both A and B print the book.',
+        .rightIf('the link isn’t cut', variants.heartbeats),
+      option('one-book', 'Both workers render, one book', numbers({ overlaps: 1, books: 1 }))
+        .because(
+          'Giving the job to B doesn’t stop A. Both ask for a book, and this printer can’t recognise a repeat.',
+        )
+        .rightIf('the printer checks an idempotency key', variants.cutOffWithKey),
+      option('two-books', 'Both workers render, two books', numbers({ overlaps: 1, books: 2 })).because(
+        'To the queue, A looks dead. The timeout runs out, and both A and B print the book.',
       ),
     ],
+    twin: {
+      difference: 'the printer checks an idempotency key',
+      variant: variants.cutOffWithKey,
+      question:
+        'Workers send heartbeats, and the printer checks an idempotency key. Just after A gets the job, its link to the queue is cut. A keeps working, and B is idle. What happens?',
+      key: 'one-book',
+      because:
+        'The queue still gives the job to B. Both workers send the order’s key, and the printer ignores the second request.',
+    },
   }),
   ask.transfer('old-address', 'A job reads the old value', {
     question:
@@ -120,20 +142,18 @@ export const quiz = [
         'The new address is then committed before any worker can get the job.',
       ),
       answer('last', 'Enqueue on the transaction’s last line.').wrong(
-        'The last line still runs before the commit. The race gets rarer, but it stays.',
+        'The race gets rarer, but a fast worker can still read the old address.',
       ),
       answer('retry', 'Give the job three retries.').wrong(
         'Retries need a failure. This job finds the old row, and succeeds.',
       ),
       answer('serializable', 'Make the transaction serializable.').wrong(
         'A serializable transaction hides its update until the commit too, and Redis isn’t part of it.',
-        'transactions-prevent-races',
       ),
     ],
   }),
-  ask.transfer('check-first', 'Reviewing a duplicate check', {
-    question:
-      'This job sometimes outlasts its visibility timeout. When can it still print two books for one order?',
+  ask.possibilities('check-before-work', 'Reviewing a duplicate check', {
+    question: 'A queue can deliver this job more than once. Line 1 is meant to prevent a second book.',
     exhibit: exhibit.code('print-book.ts', [
       'if (await orders.isPrinted(id)) return;',
       'const pdf = await render(id); // slow',
@@ -144,19 +164,15 @@ export const quiz = [
     hints: ['At which line is the first worker when the second one runs line 1?'],
     reason:
       'A check before the work misses a run that hasn’t finished. The printer itself must reject the repeat.',
-    isMultiple: true,
-    options: [
-      answer('overlap', 'A second worker starts during line 2.').right(
+    items: [
+      possibility('overlap', 'Can it print twice if a second worker starts during line 2?').yes(
         'The order isn’t marked yet, so both workers pass the check.',
       ),
-      answer('crash', 'The worker crashes just after line 3.').right(
-        'The book is printed but not marked, so the next delivery prints it again.',
-      ),
-      answer('delete', 'The job’s delete is lost after line 4.').wrong(
+      possibility('delete', 'Can it print twice if a run finishes in time, but its delete is lost?').no(
         'After a lost delete, the next worker finds the mark and returns.',
       ),
-      answer('early', 'The only worker crashes during line 2.').wrong(
-        'A crash during rendering has printed nothing, so the next delivery prints the first book.',
+      possibility('crash', 'Can it print twice if the worker crashes just after line 3?').yes(
+        'The book is printed but not marked, so the next delivery prints it again.',
       ),
     ],
   }),

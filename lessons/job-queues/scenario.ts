@@ -27,3 +27,5 @@ export const crashDuringWork = withHeartbeats({ at: 2 * second, command: crash('
 export const cutOff = withHeartbeats({ at: second, command: cut(bothWays('queue', 'A')) });
 export const cutOffWithKey: Variant = { ...cutOff, knobs: { heartbeats: true, key: true } };
 export const deleteLost = withHeartbeats(lose(message('A', 'queue', 'delete'), 100 * ms));
+
+export const slowJobDeleteLost: Variant = { ...deleteLost, knobs: {} };

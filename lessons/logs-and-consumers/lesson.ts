@@ -1,4 +1,15 @@
-import { answer, ask, claim, defineStory, exhibit, ms, numbers, option, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  claim,
+  defineStory,
+  exhibit,
+  ms,
+  numbers,
+  option,
+  possibility,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 /** B starts at the committed offset, and repeats what A had done. */
@@ -63,7 +74,6 @@ export const prediction = ask.predict('bet', 'A crash in the middle of a batch',
     option('once', 'All paid once', numbers({ paid: 10, payments: 10 }))
       .because(
         'To pay each once, B would have to know how far A got. The broker knows only the committed offset.',
-        'broker-makes-work-exactly-once',
       )
       .rightIf('the offset is saved in each payment’s transaction', variants.oneTransaction),
     option('skipped', '3 never paid', numbers({ skipped: 3 }))
@@ -78,32 +88,49 @@ export const prediction = ask.predict('bet', 'A crash in the middle of a batch',
 });
 
 export const quiz = [
-  ask.predict('pause', 'A consumer that wakes up', variants.pausedUnchecked, {
+  ask.predict('small-batches', 'A crash with smaller batches', variants.smallBatches, {
     question:
-      'Each payment’s transaction also sets the offset, without a condition. A fetches ten refunds, pays three, and freezes. B takes over and finishes. Then A wakes up. How many refunds are paid twice?',
-    section: 'A replaced consumer can come back',
-    hints: ['What does A still have in memory?', 'The broker has replaced A. Does the database know that?'],
+      'A reads ten refunds in batches of 4, and commits its offset after each batch. It crashes when it has paid 7 refunds, and B takes over. What happens to the refunds?',
+    pauseBefore: { type: 'crashed' },
+    section: 'The offset and the work are two writes',
+    hints: ['Which offset did A commit last? B starts there.'],
     reason:
-      'A transaction protects against a crash. Against a second consumer, the offset update must also be conditional.',
-    isScale: true,
+      'A crash repeats or skips the work between the committed offset and the consumer’s real position: at most one batch.',
     options: [
-      option('none', 'None', numbers({ repeated: 0 }))
+      option('seven-twice', '7 are paid twice', numbers({ repeated: 7 }))
         .because(
-          'The database doesn’t know who owns the log, so it accepts A’s payments.',
-          'storage-knows-leader',
+          'B starts at the committed offset. A committed 4 after its first batch, so only refunds 4 to 6 are repeated.',
         )
-        .rightIf('a payment requires that the offset is unchanged', variants.pausedChecked),
-      option('three', 'Three', numbers({ repeated: 3 }))
-        .because('B reads offset 3 from the database, so it doesn’t repeat A’s first three.')
-        .neverRight('Those three payments were saved together with their offset.'),
-      option('seven', 'Seven', numbers({ repeated: 7 })).because(
-        'A goes on with refunds 3 to 9, which B has paid already.',
+        .rightIf('a batch holds all ten refunds', variants.oneBatch),
+      option('three-twice', '3 are paid twice', numbers({ repeated: 3 })).because(
+        'A committed offset 4 after its first batch, so B repeats refunds 4 to 6.',
       ),
+      option('one-skipped', '1 is never paid', numbers({ skipped: 1 }))
+        .because(
+          'Fetching a batch commits nothing. B starts at the committed offset, 4, and repeats refunds 4 to 6.',
+        )
+        .rightIf('A commits before each batch', variants.smallBatchesCommitFirst),
+      option('three-skipped', '3 are never paid', numbers({ skipped: 3 }))
+        .because(
+          'B pays everything from the committed offset on. That offset is 4, so B repeats refunds 4 to 6.',
+        )
+        .rightIf('A commits first, and a batch holds all ten refunds', variants.oneBatchCommitFirst, [
+          'batch',
+          'commit',
+        ]),
     ],
+    twin: {
+      difference: 'A commits before each batch',
+      variant: variants.smallBatchesCommitFirst,
+      question:
+        'A reads ten refunds in batches of 4, and commits each batch before it pays any of it. It crashes when it has paid 7 refunds, and B takes over. What happens to the refunds?',
+      key: 'one-skipped',
+      because: 'A had committed offset 8, and paid refunds 0 to 6. B starts at 8, so refund 7 is skipped.',
+    },
   }),
   ask.transfer('email', 'An email in a Kafka transaction', {
     question:
-      'The consumer crashes after it has sent an email, and before the transaction commits. What happens after the restart?',
+      'The consumer crashes after it has sent an email, and before the transaction commits. It restarts and catches up. What is the total for this order?',
     exhibit: exhibit.proposal('Proposal: exactly-once emails', [
       'For each order, the consumer opens a Kafka transaction, sends the email through our mail provider, and writes an “email sent” event to another topic.',
       'It commits its offset in the same transaction. Readers of that topic see only committed events.',
@@ -117,8 +144,7 @@ export const quiz = [
         'Kafka aborts the first event and the offset, so the order is read again. The first email has already left.',
       ),
       answer('one-one', 'One email is sent, and readers see one event.').wrong(
-        'The mail provider isn’t part of Kafka’s transaction, so the abort doesn’t undo the first email.',
-        'broker-makes-work-exactly-once',
+        'The mail provider isn’t part of Kafka’s transaction, so Kafka’s “exactly once” doesn’t cover it.',
       ),
       answer('two-two', 'Two emails are sent, and readers see two events.').wrong(
         'The first event belongs to an aborted transaction, which these readers don’t see.',
@@ -128,9 +154,9 @@ export const quiz = [
       ),
     ],
   }),
-  ask.transfer('background', 'Reviewing a faster consumer', {
+  ask.possibilities('background-pool', 'Reviewing a faster consumer', {
     question:
-      '`pool.submit` puts a job in a queue in memory, and returns at once. What can a crash of this process cause?',
+      '`pool.submit` puts a job in a queue in memory, and returns at once. The process crashes at some point, and restarts.',
     exhibit: exhibit.code('consumer.ts', [
       'while (true) {',
       '  const batch = await consumer.poll();',
@@ -143,19 +169,15 @@ export const quiz = [
     hints: ['When line 5 runs, how many of the jobs have finished?'],
     reason:
       'Commit an offset only when the work on every earlier message has finished, and not when it has been started.',
-    isMultiple: true,
-    options: [
-      answer('skip', 'A message is never handled.').right(
+    items: [
+      possibility('skip', 'Can the group skip a message?').yes(
         'The commit can come before the job runs, and the queue dies with the process.',
       ),
-      answer('repeat', 'A message is handled twice.').right(
+      possibility('repeat', 'Can a message be handled twice?').yes(
         'A job can finish before the commit. If the crash comes then, its message is read again.',
       ),
-      answer('deleted', 'A message is removed from the log.').wrong(
+      possibility('deleted', 'Can line 5 have removed an unhandled message from the log?').no(
         'Neither a poll nor a commit removes anything. You could move the offset back and read it again.',
-      ),
-      answer('other', 'Another group misses a message.').wrong(
-        'Other groups aren’t affected, because each has its own offsets.',
       ),
     ],
   }),

@@ -1,6 +1,6 @@
 /** A consumer crashes in the middle of a batch, and another one takes over. */
 
-import { ms, pause, resume, type ScriptItem, type Variant } from '#/course/author';
+import { crash, ms, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/consumer-group/scenarios/logs-and-consumers';
 
@@ -9,15 +9,12 @@ export const commitsLast: Variant = {};
 export const commitsFirst: Variant = { knobs: { commit: 'before' } };
 export const oneTransaction: Variant = { knobs: { commit: 'transaction' } };
 
-const withoutCrash = (script: ScriptItem[], commit = 'after'): Variant => ({
-  knobs: { commit, down: 0 },
-  script,
+/** Counts payments, because the time of the seventh depends on the batch size. */
+const crashAfterSeven = (batch: number, commit: string): Variant => ({
+  knobs: { batch, commit, down: 0 },
+  script: [{ when: { type: 'delivered', kind: 'written', nth: 7 }, afterUs: 5 * ms, command: crash('A') }],
 });
-
-/** A freezes after three refunds, and wakes up when B has paid the rest. */
-const longPause = [
-  { at: 2000 * ms, command: pause('A') },
-  { at: 10_500 * ms, command: resume('A') },
-];
-export const pausedUnchecked = withoutCrash(longPause, 'transaction');
-export const pausedChecked = withoutCrash(longPause, 'conditional');
+export const smallBatches = crashAfterSeven(4, 'after');
+export const smallBatchesCommitFirst = crashAfterSeven(4, 'before');
+export const oneBatch = crashAfterSeven(10, 'after');
+export const oneBatchCommitFirst = crashAfterSeven(10, 'before');

@@ -1,13 +1,13 @@
 import {
   answer,
   ask,
-  candidate,
   claim,
   defineStory,
   exhibit,
   ms,
   numbers,
   option,
+  possibility,
   step,
 } from '#/course/author';
 import * as variants from './scenario';
@@ -71,14 +71,11 @@ export const prediction = ask.predict('bet', 'A crash after saving an order', va
   reason: 'The order survives the crash. The plan to tell the warehouse doesn’t: it was only in memory.',
   options: [
     option('both', 'Order and lamp', expectTotals(4, 4))
-      .because(
-        'The restarted server doesn’t continue where it stopped. It waits for the next request.',
-        'restart-resumes-request',
-      )
+      .because('The restarted server doesn’t continue where it stopped. It waits for the next request.')
       .rightIf('the shop saves the message together with the order', variants.outbox),
-    option('neither', 'Neither', expectTotals(3, 3))
-      .because('The order was saved before the crash, and a crash doesn’t undo that.', 'crash-undoes-writes')
-      .rightIf('the shop crashes before it saves the order', variants.crashBeforeSaving),
+    option('neither', 'No order, no lamp', expectTotals(3, 3))
+      .because('The order was saved before the crash, and a crash doesn’t undo that.')
+      .rightIf('the shop crashes before it saves the order', variants.crashBeforeSaving, ['down', 'script']),
     option('order', 'Only the order', expectTotals(4, 3)).because(
       'His order is in the database, and the warehouse never hears of it.',
     ),
@@ -86,55 +83,38 @@ export const prediction = ask.predict('bet', 'A crash after saving an order', va
 });
 
 export const quiz = [
-  ask.predict('lost', 'A lost message without an outbox', variants.messageLostNoOutbox, {
+  ask.predict('lost-ship', 'A lost message to the warehouse', variants.messageLost, {
     question:
-      'This shop has no outbox, and it doesn’t crash. It saves the first order and tells the warehouse, but the message gets lost. What happens to that order?',
+      'The shop has an outbox. The warehouse doesn’t recognise repeats. The first “ship” for Ann’s order gets lost, and nothing else fails. How many parcels does Ann get?',
+    pauseBefore: { type: 'dropped' },
     section: 'Save the message with the order',
-    hints: [
-      'Who could notice that the message is missing?',
-      'The warehouse doesn’t know that there is an order.',
-      'The shop has sent the message once, and has kept no note of it.',
-    ],
+    isScale: true,
+    hints: ['Does the shop keep a note of the message? Count the copies that reach the warehouse.'],
     reason: 'An outbox also helps without a crash: it keeps a message until the receiver has confirmed it.',
     options: [
-      option('again', 'The lamp is shipped a little later.', expectTotals(4, 4))
+      option('none', 'None', expectTotals(4, 3))
         .because(
-          'To send the message again, the shop would have to keep the message until the warehouse answers.',
-          'request-always-arrives',
+          'The message stays in the outbox until the warehouse confirms it. That row makes the shop send it again.',
         )
-        .rightIf('the shop has an outbox', variants.messageLost),
-      option('never', 'The lamp is never shipped.', expectTotals(4, 3)).because(
-        'The warehouse never hears of the order, and the shop thinks that all is done.',
+        .rightIf('the shop has no outbox', variants.messageLostNoOutbox),
+      option('one', 'One', expectTotals(4, 4)).because(
+        'The outbox sent the message twice, and only the second copy arrived.',
       ),
+      option('two', 'Two', expectTotals(4, 5))
+        .because(
+          'The row in the outbox made the shop send a second copy, but the warehouse never saw the first.',
+        )
+        .rightIf('the warehouse’s answer is lost instead', variants.answerLostOutbox),
     ],
-  }),
-  ask.diagnose('two-messages', 'The same message arrives twice', variants.answerLostOutbox, {
-    question:
-      'You are the warehouse. A message about Ann’s order arrives. You send the lamp, and you answer. Half a second later, the same message arrives again. What may have happened?',
-    section: 'A message can arrive twice',
-    hints: [
-      'The shop sends a message again if it hasn’t noted your answer.',
-      'Why could your answer be missing at the shop?',
-      'A new order would have a new number.',
-    ],
-    reason: 'You can’t tell why the shop repeats itself, and you don’t have to. Remember the order number.',
-    node: 'warehouse',
-    candidates: [
-      candidate('answer-lost', 'Your answer got lost.', variants.answerLostOutbox).possible(
-        'The shop has no answer, so it sends the message again.',
-      ),
-      candidate('crashed', 'The shop crashed before it noted your answer.', variants.restartsInTime).possible(
-        'After the restart, the message is still in the outbox.',
-      ),
-      candidate('second-lamp', 'A second lamp has been ordered.', variants.twoOrders).impossible(
-        'A second lamp would be another order, with another number.',
-      ),
-      candidate(
-        'message-lost',
-        'The shop sent it only twice, and one copy got lost.',
-        variants.messageLost,
-      ).impossible('With one copy lost, you would have seen only one message.', 'no-reply-means-not-run'),
-    ],
+    twin: {
+      difference: 'the warehouse’s answer is lost instead',
+      variant: variants.answerLostOutbox,
+      question:
+        'The shop has an outbox. The warehouse doesn’t recognise repeats. Its first confirmation of Ann’s order gets lost, and nothing else fails. How many parcels does Ann get?',
+      key: 'two',
+      because:
+        'The shop sees the same silence as after a lost “ship”, and sends it again. But here both copies arrive.',
+    },
   }),
   ask.transfer('relay-order', 'Reviewing an outbox relay', {
     question:
@@ -150,7 +130,7 @@ export const quiz = [
     reason:
       'Mark a message as sent only after it is confirmed. A crash then repeats the message instead of losing it.',
     options: [
-      answer('swap', 'Publish first, and mark the row afterwards.').right(
+      answer('swap', 'Publish first, then mark the row.').right(
         'A crash between the two leaves the row unsent, so the relay publishes it again. The receivers ignore the repeat.',
       ),
       answer('catch', 'Unmark the row in a `catch` block.').wrong(
@@ -164,9 +144,8 @@ export const quiz = [
       ),
     ],
   }),
-  ask.transfer('publish-in-transaction', 'Publishing inside a transaction', {
-    question:
-      'The broker delivers messages at once, and isn’t part of the database transaction. What can go wrong with this design?',
+  ask.possibilities('publish-before-commit', 'Publishing inside a transaction', {
+    question: 'The broker delivers messages at once, and isn’t part of the database transaction.',
     exhibit: exhibit.proposal('Proposal: no outbox needed', [
       'The sign-up handler opens a transaction, inserts the user, and publishes a “user created” event. It commits only after the broker has confirmed the event.',
       'If publishing fails or times out, the handler rolls back.',
@@ -175,19 +154,15 @@ export const quiz = [
     hints: ['What can a rollback take back, and what can’t it?'],
     reason:
       'A transaction covers only its own database. To tie a message to it, save the message in that database.',
-    isMultiple: true,
-    options: [
-      answer('ghost', 'An event names a user who is never saved.').right(
-        'The handler can crash after publishing, or the commit can fail. The event has already left.',
-      ),
-      answer('early', 'A receiver looks up the user too early.').right(
-        'The event can arrive before the commit, when other connections can’t see the user yet.',
-      ),
-      answer('missing', 'A user is saved, but no event is published.').wrong(
+    items: [
+      possibility('missing', 'Can a user be saved without an event?').no(
         'The handler commits only after the broker’s confirmation, so every saved user has an event.',
       ),
-      answer('partial', 'A crash leaves half of a user’s row behind.').wrong(
-        'The transaction does cover the database. After a crash, the row is complete or absent.',
+      possibility('ghost', 'Can an event name a user who is never saved?').yes(
+        'The handler can crash after publishing, or the commit can fail. The event has already left.',
+      ),
+      possibility('early', 'If nothing fails, can a receiver get the event and not find the user?').yes(
+        'The event can arrive before the commit, when other connections can’t see the user yet.',
       ),
     ],
   }),

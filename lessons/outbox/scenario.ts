@@ -24,26 +24,9 @@ export const crashBeforeSaving: Variant = {
   ],
 };
 
-export const faultFreeOutbox = withoutDefaultCrash('outbox');
 export const messageLost = withoutDefaultCrash('outbox', [lose(shipMessage(1), 100 * ms)]);
 
 export const messageLostNoOutbox = withoutDefaultCrash('after saving', messageLost.script as ScriptItem[]);
 
 const loseReply = (nth: number) => lose(message('warehouse', 'shop', 'shipped', nth), 100 * ms);
 export const answerLostOutbox = withoutDefaultCrash('outbox', [loseReply(1)]);
-
-/** The shop restarts just when it would have resent the message had it stayed up. */
-export const restartsInTime = withoutDefaultCrash('outbox', [
-  { when: { type: 'sent', kind: 'ship' }, afterUs: 250 * ms, command: crash('shop') },
-  { when: { type: 'sent', kind: 'ship' }, afterUs: 500 * ms, command: restart('shop') },
-]);
-
-/** A second lamp is ordered half a second after the first. */
-export const twoOrders: Variant = {
-  ...faultFreeOutbox,
-  workload: [100_000, 600_000, 2_100_000, 2_700_000].map((at) => ({
-    at,
-    node: 'customers',
-    op: { f: 'buy', value: 'lamp' },
-  })),
-};

@@ -1,4 +1,4 @@
-import { answer, ask, candidate, defineStory, exhibit, ms, option, run, step } from '#/course/author';
+import { answer, ask, defineStory, exhibit, ms, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** A cancellation overtakes its request, which leaves a flight booked. */
@@ -57,75 +57,54 @@ export const prediction = ask.predict('bet', 'A booking stuck in the network', v
     option('nothing', 'Nothing', expectTrip('cancelled'))
       .because(
         'The flight isn’t cancelled: the cancellation was sent later, but arrived first, and found nothing to cancel.',
-        'messages-arrive-in-order',
       )
       .rightIf('the airline remembers which trips were cancelled', variants.lateRequestRemembered),
     option('flight', 'A flight', expectTrip('cancelled', 'flight')).because(
       'The request arrives after its cancellation, and the airline books the flight.',
     ),
     option('both', 'Flight and hotel', expectTrip('booked', 'flight', 'hotel'))
-      .because(
-        'No hotel is booked, because the site has given up before it asked for one.',
-        'steps-wait-for-late-step',
-      )
-      .rightIf('the site waits 3 s, and the hotel has a room', variants.lateRequestLongTimeout),
+      .because('No hotel is booked, because the site has given up before it asked for one.')
+      .rightIf('the site waits 3 s, and the hotel has a room', variants.lateRequestLongTimeout, [
+        'timeout',
+        'hotel-full',
+      ]),
   ],
 });
 
 export const quiz = [
-  ask.predict('lost-cancellation', 'A lost cancellation', variants.cancellationLost, {
+  ask.predict('crash-without-log', 'A site without a log', variants.crashAfterFlight, {
     question:
-      'This site follows the lesson’s advice. The airline has booked the flight, but the hotel is full. So the site cancels the flight, and this cancellation gets lost. What is booked in the end?',
-    section: 'The airline has to remember cancelled trips',
-    hints: [
-      'What does the site know after it has sent the cancellation?',
-      'It gets no reply, so it can’t know whether the flight is cancelled.',
-      'Is it safe to cancel the same trip twice?',
-    ],
-    reason: 'Repeat an undo until it is confirmed. So it must be safe to run it twice.',
+      'The site books a flight, then a hotel. Both have room. The site keeps no log, and crashes just before the airline’s “booked” reaches it. It restarts. What is booked in the end?',
+    pauseBefore: { type: 'crashed' },
+    section: 'The site needs a log',
+    isScale: true,
+    hints: ['Which requests have left the site? What does it know about them after the restart?'],
+    reason:
+      'Each step commits by itself. Without a log, a restarted site can neither finish a trip nor undo it.',
     options: [
-      option('nothing', 'Nothing', expectTrip('cancelled')).because(
-        'The site hears nothing, so it sends the cancellation again.',
+      option('nothing', 'Nothing', run.hasFacts({ bookedServices: [] }))
+        .because(
+          'A crash rolls back no request that has left. Only a cancellation would, and the site has forgotten the trip.',
+        )
+        .rightIf('the site keeps a log', variants.crashWithLog),
+      option('flight', 'Only the flight', run.hasFacts({ bookedServices: ['flight'] })).because(
+        'The airline has committed. The site has forgotten the trip, so it neither continues nor cancels.',
       ),
-      option('flight', 'A flight', expectTrip(null, 'flight'))
-        .because('The flight doesn’t stay booked: the site gets no reply, so it sends another cancellation.')
-        .rightIf('the site sends a cancellation only once', variants.cancellationLostNoRetry),
+      option('both', 'Flight and hotel', run.hasFacts({ bookedServices: ['flight', 'hotel'] }))
+        .because(
+          'Only requests that left before the crash take effect. The restarted site has forgotten the trip, so it never asks the hotel.',
+        )
+        .rightIf('the site crashes just after asking the hotel', variants.crashAfterHotelRequest),
     ],
-  }),
-  ask.diagnose('what-happened', 'What a confirmed cancellation can mean', variants.requestLost, {
-    question:
-      'You are the travel site. You asked the airline for a flight, and waited 1 s for nothing. So you cancelled it, and the airline confirmed that. What may have happened to your request?',
-    section: 'The airline has to remember cancelled trips',
-    hints: [
-      'Look only at what the site sees.',
-      'The airline confirms a cancellation even if there is nothing to cancel.',
-      'Only one of these gives you an answer within the first second.',
-    ],
-    reason: 'You can’t tell these cases apart. So the undo must work in all of them.',
-    node: 'site',
-    candidates: [
-      candidate('request-lost', 'It got lost.', variants.requestLost).possible(
-        'Then there was nothing to cancel.',
-      ),
-      candidate(
-        'reply-lost',
-        'The airline booked the flight, and its reply got lost.',
-        variants.replyLost,
-      ).possible('Then the airline really cancelled a flight.'),
-      candidate(
-        'late',
-        'It is late, and will arrive after the cancellation.',
-        variants.lateRequestRemembered,
-      ).possible(
-        'The airline remembers the cancelled trip, and ignores the request when it comes.',
-        'no-reply-means-not-run',
-      ),
-      candidate(
-        'hotel-full',
-        'The airline booked the flight, and then the hotel refused you.',
-        variants.hotelFull,
-      ).impossible('You ask the hotel only after the airline has answered, and it never did.'),
-    ],
+    twin: {
+      difference: 'the site crashes just after asking the hotel',
+      variant: variants.crashAfterHotelRequest,
+      question:
+        'The site books a flight, then a hotel. Both have room. The site keeps no log, and crashes while its request is on the way to the hotel. It restarts. What is booked in the end?',
+      key: 'both',
+      because:
+        'The request survives its sender’s crash, and nothing cancels either booking. Nora is never told that she has a trip.',
+    },
   }),
   ask.transfer('release-handler', 'Reviewing a compensation', {
     question:
@@ -152,7 +131,7 @@ export const quiz = [
         'The first `release` deletes the hold, so the second adds 0.',
       ),
       answer('early-release', 'An early `release` adds stock that was never held.').wrong(
-        'Without a hold, `release` adds 0. The harm comes afterwards.',
+        'Without a hold, `release` adds 0.',
       ),
       answer('double-reserve', 'Two `reserve` calls in a row hold the stock twice.').wrong(
         'The second call finds the hold and returns.',
@@ -175,7 +154,7 @@ export const quiz = [
     hints: ['What does the customer have if the card is declined?'],
     reason: 'Do last what you can’t undo.',
     options: [
-      answer('email-last', 'Send the email last.').right(
+      answer('email-last', 'Charge first, and then email.').right(
         'If the card is declined, no code has left. If the email is refused, the saga can refund the card and release the code.',
       ),
       answer('retry-charge', 'Retry the charge until it works.').wrong(

@@ -1,4 +1,4 @@
-import { answer, ask, defineStory, exhibit, ms, option, run, step } from '#/course/author';
+import { answer, ask, defineStory, exhibit, ms, option, possibility, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** Each screen shows its own player first. */
@@ -48,7 +48,7 @@ export const prediction = ask.predict('bet', 'Two buzzes, two screens', variants
   reason: 'Replicas that apply changes as they arrive can apply them in different orders.',
   options: [
     option('ann', 'Ann on both', expectWinners('Ann', 'Ann'))
-      .because('Ann can’t win in Lisbon: her buzz hasn’t arrived when Ben presses.', 'shared-now')
+      .because('Ann can’t win in Lisbon: her buzz hasn’t arrived when Ben presses.')
       .rightIf('Oslo decides the order for both screens', variants.osloSequencer),
     option('own', 'One each', expectWinners('Ann', 'Ben')).because(
       'Each screen gets its own player’s buzz before the other buzz arrives.',
@@ -60,33 +60,66 @@ export const prediction = ask.predict('bet', 'Two buzzes, two screens', variants
 });
 
 export const quiz = [
-  ask.strongestModel('late', 'A screen that is late', {
+  ask.predict('no-sequencer-in-reach', 'A city without the sequencer', variants.lisbonSequencerCutOff, {
     question:
-      'Ben has buzzed, and Lisbon’s screen shows him. Oslo’s screen shows nobody for a while, and then Ben. What is the strongest consistency model that allows this history?',
+      'Lisbon is the sequencer. The link is down, and stays down. Ann presses in Oslo, and then Ben in Lisbon. Lost messages are sent again. What does Oslo’s screen show in the end?',
+    pauseBefore: { type: 'invoked', op: 'ann-buzzes' },
+    section: 'A sequencer decides the order for everybody',
+    hints: ['What does a buzz need before a screen may show it?'],
+    reason: 'A replica that can’t reach the sequencer stays late. It doesn’t guess an order.',
+    options: [
+      option('ann', 'Ann first', [
+        run.has({ type: 'persisted', node: 'Oslo', key: 'screen', contains: 'Ann' }),
+        run.has({ type: 'persisted', node: 'Oslo', key: 'screen' }, 1),
+      ])
+        .because(
+          'Even Ann’s own buzz needs a number, and Lisbon numbers the buzzes in the order in which they reach it.',
+        )
+        .rightIf('Oslo is the sequencer', variants.osloSequencerCutOff),
+      option('ben', 'Ben first', variants.expectShownFirst('Oslo', 'Ben'))
+        .because('Ben gets number 1 in Lisbon, but that message can’t reach Oslo.')
+        .rightIf('the link works', variants.lisbonSequencer),
+      option('nothing', 'Nothing', run.has({ type: 'persisted', node: 'Oslo', key: 'screen' }, 0)).because(
+        'No numbered buzz reaches Oslo, so its screen stays empty.',
+      ),
+    ],
+    twin: {
+      difference: 'the link comes back after both have pressed',
+      variant: variants.lisbonSequencerReconnected,
+      question:
+        'Lisbon is the sequencer. The link is down until both have pressed. Ann presses in Oslo, and then Ben in Lisbon. Lost messages are sent again. What does Oslo’s screen show in the end?',
+      key: 'ben',
+      because:
+        'Ben got number 1 during the cut. Ann pressed first, but her buzz reached the sequencer second.',
+    },
+  }),
+  ask.possibilities('late-reads', 'Which reads are allowed', {
+    question:
+      'This store is sequentially consistent. The limit was 100 at first, and these are all the operations so far. Each case is a separate next read.',
+    exhibit: exhibit.log('Completed operations', [
+      '10:00:01 Ann writes limit = 500',
+      '10:00:02 Ben reads  limit: 500',
+    ]),
     section: 'A replica may be late',
     hints: [
-      'Does Oslo’s screen start to look before Ben’s buzz has ended, or after?',
-      'Linearizability: after a write has ended, every new read must see it.',
-      'Oslo reads “nobody” after Ben’s buzz has ended. Can you still find one order for all steps?',
+      'Can you move the read before Ann’s write, without changing the order of that client’s own steps?',
     ],
-    subject: variants.laggingScreen,
-    expects: 'sequential',
-    reason: 'A screen may be late. It only has to show the same order as the others.',
-    options: [
-      {
-        model: 'linearizable',
-        because: 'Linearizability forbids Oslo to read “nobody” after Ben’s buzz has ended.',
-        misconception: 'shared-now',
-      },
-      {
-        model: 'sequential',
-        because: 'One order fits: Oslo sees nobody, Ben buzzes, and then both screens show Ben.',
-      },
+    reason: 'The order needn’t match the clock, but it must keep each client’s own steps in order.',
+    items: [
+      possibility('ben', 'May Ben read 100?').no(
+        'Ben has already read 500, so his next read also comes after Ann’s write.',
+      ),
+      possibility('ann', 'Ann hasn’t read anything yet. May she read 100?').no(
+        'Her write is one of her own steps, so her read must come after it.',
+      ),
+      possibility('cem', 'Ben phones Cem to say that the limit is 500. May Cem then read 100?').yes(
+        'The store knows nothing of the call, and one order fits: Cem reads, Ann writes, Ben reads. Linearizability would forbid this.',
+      ),
     ],
   }),
-  ask.transfer('replica-routing', 'Reading from several replicas', {
+  ask.possibilities('random-replica', 'Reading from several replicas', {
     question:
-      'Each replica applies the primary’s changes in the primary’s order, with its own lag. Comments are only added, and each page load is one read. What can a user see?',
+      'Each replica applies the primary’s changes in the primary’s order, with its own lag. Comments are only added, and each page load is one read.',
     exhibit: exhibit.config('database.yaml', [
       'writes: primary',
       'reads:',
@@ -99,22 +132,21 @@ export const quiz = [
       'Each replica holds an earlier state of the primary. What happens if two reads go to different replicas?',
     ],
     reason: 'One order of changes isn’t enough. Each user also needs read your writes and monotonic reads.',
-    isMultiple: true,
-    options: [
-      answer('own-missing', 'Their own saved comment is missing.').right(
-        'The read can go to a replica that doesn’t have the comment yet.',
-      ),
-      answer('vanishes', 'A comment is there, and gone after a reload.').right(
+    items: [
+      possibility('vanishes', 'Can a comment be there, and be gone after a reload?').yes(
         'The second read can go to a replica that lags more than the first.',
       ),
-      answer('gap', 'A comment is there, but one saved before it isn’t.').wrong(
+      possibility('gap', 'Can a page show a comment, but lack one that was saved before it?').no(
         'A gap can’t occur, because a replica applies changes in order. If it has the later comment, it has the earlier one.',
       ),
-      answer('swapped', 'Two comments change places after a reload.').wrong(
-        'Both replicas follow the primary’s order, so two comments can’t change places.',
+      possibility('own-missing', 'Can a user’s own saved comment be missing?').yes(
+        'The read can go to a replica that doesn’t have the comment yet.',
       ),
     ],
   }),
+];
+
+export const reserve = [
   ask.transfer('sequence-gap', 'A gap in the sequence numbers', {
     question:
       'A leader gives all changes sequence numbers. This replica has applied changes 1 to 40, and 41 is delayed. What should it do with 42, so that all replicas go through the same states?',
@@ -128,7 +160,7 @@ export const quiz = [
     hints: ['You don’t know what 41 changes. Which states will the other replicas show?'],
     reason: 'With sequential consistency, a replica may be late, but it may not show another order.',
     options: [
-      answer('hold', 'Hold it until 41 is applied.').right(
+      answer('hold', 'Keep it, and apply it only after 41.').right(
         'The replica shows an older state for a while, which is allowed. It then goes through the same states as the others.',
       ),
       answer('arrival', 'Apply it now, and 41 when it arrives.').wrong(
@@ -139,27 +171,6 @@ export const quiz = [
       ),
       answer('redo', 'Apply it now, and again after 41.').wrong(
         'Applying 42 twice gives the right final state. But until then, readers can see 42 without 41, a state that the leader never had.',
-      ),
-    ],
-  }),
-  ask.predict('cut-off', 'A city without the sequencer', variants.lisbonSequencerCutOff, {
-    question:
-      'Lisbon is the sequencer, and the link between the cities is down. Ann presses in Oslo, and then Ben in Lisbon. What does Oslo’s screen show?',
-    section: 'A sequencer decides the order for everybody',
-    hints: ['What does a buzz need before a screen may show it?'],
-    reason: 'A replica that can’t reach the sequencer stays late. It doesn’t guess an order.',
-    options: [
-      option('ann', 'Ann first', variants.expectShownFirst('Oslo', 'Ann'))
-        .because(
-          'Even Ann’s own buzz needs a number. If Oslo showed her first, it would contradict Lisbon.',
-          'own-change-comes-first',
-        )
-        .rightIf('there is no sequencer, and the link works', variants.noSequencer),
-      option('ben', 'Ben first', variants.expectShownFirst('Oslo', 'Ben'))
-        .because('Ben gets number 1 in Lisbon, but that message can’t reach Oslo.')
-        .rightIf('the link works', variants.lisbonSequencer),
-      option('nothing', 'Nothing', run.has({ type: 'persisted', node: 'Oslo', key: 'screen' }, 0)).because(
-        'No numbered buzz reaches Oslo, so its screen stays empty until the link is back.',
       ),
     ],
   }),

@@ -1,6 +1,6 @@
 /** A quiz show in two cities: two players press their buzzers, and each city has its own screen. */
 
-import { bothWays, cut, registerHistory, run, type Variant } from '#/course/author';
+import { bothWays, cut, heal, ms, run, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/ordered-broadcast/scenarios/sequential';
 
@@ -19,10 +19,11 @@ const screenUpdate = (node: string, name: string) =>
 export const expectShownFirst = (node: string, name: 'Ann' | 'Ben') =>
   run.inOrder(screenUpdate(node, name), screenUpdate(node, name === 'Ann' ? 'Ben' : 'Ann'));
 
-/** Oslo's screen lags, then catches up. */
-export const laggingScreen = registerHistory('nobody', [
-  ['Ben', 'write', 'Ben', 0, 10],
-  ['Lisbon', 'read', 'Ben', 14, 22],
-  ['Oslo', 'read', 'nobody', 28, 36],
-  ['Oslo', 'read', 'Ben', 44, 52],
-]);
+export const osloSequencerCutOff: Variant = { ...lisbonSequencerCutOff, ...osloSequencer };
+export const lisbonSequencerReconnected: Variant = {
+  ...lisbonSequencer,
+  script: [
+    { at: 0, command: cut(bothWays('Oslo', 'Lisbon')) },
+    { at: 60 * ms, command: heal(bothWays('Oslo', 'Lisbon')) },
+  ],
+};

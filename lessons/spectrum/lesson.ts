@@ -40,68 +40,86 @@ export const prediction = ask.predict('bet', 'What Cem reads', variants.noModel,
   reason: 'Without a consistency model, a server shows whatever has arrived.',
   options: [
     option('all', '“Pizza? Sushi? OK.”', run.returns('cem-looks', 'Pizza?Sushi?OK.'))
-      .because('“Sushi?” is still on its way to Cem’s server.', 'shared-now')
+      .because('“Sushi?” is still on its way to Cem’s server.')
       .rightIf('Bob’s messages to Cem are as fast as the others', variants.noModelFast),
     option('old', 'Only “Pizza?”', run.returns('cem-looks', 'Pizza?'))
-      .because(
-        'Cem’s server doesn’t check what Ann had seen, so it doesn’t hold “OK.” back.',
-        'copies-order-messages',
-      )
+      .because('Cem’s server doesn’t check what Ann had seen, so it doesn’t hold “OK.” back.')
       .rightIf('the chat is causally consistent', variants.causal),
     option('alone', '“Pizza? OK.”', run.returns('cem-looks', 'Pizza?OK.')).because(
       'Both of Ann’s messages have arrived, and Bob’s hasn’t.',
     ),
+    option('reply', 'Only “OK.”', run.returns('cem-looks', 'OK.'))
+      .because('“Pizza?” came on Ann’s fast link, so it arrived long before her “OK.”')
+      .rightIf('“Pizza?” is lost on its way to Cem', variants.pizzaLost),
   ],
 });
 
 export const quiz = [
-  ask.strongestModel('old-note', 'A note that is still empty', {
+  ask.predict('read-during-cut', 'A read during a partition', variants.sequentialCutOff, {
     question:
-      'Ann, Bob and Cem also share a note with one line of text. Ann writes “Pizza?”, and Bob reads it. Then Cem reads the note, and it is still empty. What is the strongest consistency model that allows this history?',
-    section: 'Each model rules out one more anomaly',
-    hints: [
-      'Had Ann’s write ended when Cem looked?',
-      'It had, so he should see it if there were one copy.',
-      'Is there one order that explains all answers, if times don’t matter?',
-    ],
-    subject: variants.staleRead,
-    expects: 'sequential',
-    reason:
-      'In this run, the old answer breaks only linearizability. If Ann had missed her own write, weaker models would be broken too.',
-    options: [
-      {
-        model: 'linearizable',
-        because: 'Linearizability forbids the empty note, because Ann’s write had ended before Cem looked.',
-        misconception: 'shared-now',
-      },
-      { model: 'sequential', because: 'One order fits: Cem reads, Ann writes, Bob reads.' },
-      { model: 'causal', because: 'Causal consistency allows this history, but so does a stronger model.' },
-    ],
-  }),
-  ask.transfer('offline-comments', 'A model for comments in two regions', {
-    question:
-      'Users always stay with the server in their own region. Which model meets all three requirements?',
-    exhibit: exhibit.proposal('Requirements: comments on documents', [
-      'Both regions accept and show new comments, even while the link between them is down.',
-      'A reply is never shown without the comment that it replies to.',
-      'Unrelated comments may appear in any order.',
-    ]),
+      'The chat is sequentially consistent: Bob’s server numbers the messages for all copies. Cem’s server is cut off. Ann and Bob write, and later Cem reads. What does he get?',
+    pauseBefore: { type: 'invoked', op: 'cem-looks' },
     section: 'The two strongest models make you wait',
-    hints: ['Which models need an answer from another server before a write is done?'],
+    hints: ['Does this model allow a stale read? If not, what must Cem’s server do before it answers?'],
+    reason: 'Sequential consistency lets a replica answer reads from an old copy. Linearizability doesn’t.',
+    options: [
+      option('fresh', 'The chat with the new messages', run.returns('cem-looks', 'Sushi?Pizza?OK.'))
+        .because(
+          'No model gets messages across a cut. A server can only wait or answer from its old copy, and this model allows old answers.',
+        )
+        .rightIf('Cem’s server isn’t cut off', variants.sequentialFast),
+      option('stale', 'The chat without the new messages', run.returns('cem-looks', null)).because(
+        'Cem’s server answers from its own copy. It is late, but it shows no other order.',
+      ),
+      option(
+        'nothing',
+        'No answer during the cut',
+        run.has({ type: 'completed', op: 'cem-looks', outcome: 'ok' }, 0),
+      )
+        .because(
+          'Only writes need a number. A read must wait only if the model forbids stale reads, and this model allows them.',
+        )
+        .rightIf('the chat is linearizable', variants.linearizableCutOff),
+    ],
+    twin: {
+      difference: 'the chat is linearizable',
+      variant: variants.linearizableCutOff,
+      question:
+        'The chat is linearizable, and Bob’s server decides the order. Cem’s server is cut off. Ann and Bob write, and later Cem reads. What does he get?',
+      key: 'nothing',
+      because:
+        'A linearizable read must include every finished write. Cem’s server can’t learn of those writes, so it can’t answer.',
+    },
+  }),
+  ask.transfer('crossed-notes', 'Two writers read the note', {
+    question:
+      'A shared note starts empty, and each write replaces its text. Each operation ends before the next starts. What is the strongest model that allows this history?',
+    exhibit: exhibit.log('All operations, in real order', [
+      'Ann writes "Pizza?"',
+      'Bob writes "Sushi?"',
+      'Ann reads  "Sushi?"',
+      'Bob reads  "Pizza?"',
+    ]),
+    section: 'Each model rules out one more anomaly',
+    isScale: true,
+    hints: [
+      'In which order does Ann see the two writes? And Bob?',
+      'Had either writer seen the other’s text before writing?',
+    ],
     reason:
-      'Causal consistency is about the strongest model that every server can provide during a partition.',
+      'Causal consistency lets clients see concurrent writes in different orders. The stronger models don’t.',
     options: [
       answer('linearizable', 'Linearizability').wrong(
-        'With linearizability, the regions would have to behave like one copy, so at least one must stop accepting comments during the cut.',
+        'With one copy, both reads would return the last write, “Sushi?”.',
       ),
       answer('sequential', 'Sequential consistency').wrong(
-        'During the cut, each region would show its own comment without the other’s. Sequential consistency needs one order that explains both, and there is none.',
+        'Ann’s read puts Bob’s write last, and Bob’s read puts Ann’s write last. No single order does both.',
       ),
       answer('causal', 'Causal consistency').right(
-        'Each region accepts comments at once, and holds a reply back until its cause is there.',
+        'Neither had read the other’s text before writing, so each may see the writes in a different order.',
       ),
-      answer('eventual', 'Eventual consistency').wrong(
-        'With eventual consistency, both regions keep working, but nothing stops a reply from appearing first.',
+      answer('none', 'None of these').wrong(
+        'Ann wrote earlier by the clock, but not every model orders writes by the clock, or in the same way for everybody.',
       ),
     ],
   }),
@@ -133,31 +151,60 @@ export const quiz = [
       ),
     ],
   }),
-  ask.strongestModel('answer-first', 'An answer before its question', {
+];
+
+export const reserve = [
+  ask.transfer('offline-comments', 'A model for comments in two regions', {
     question:
-      'The next day, Ann writes “Pizza?” on the note. Bob reads it, and replaces it with “OK.” Cem reads “OK.”, and a little later he reads “Pizza?”. What is the strongest consistency model that allows this history?',
-    section: 'Each model rules out one more anomaly',
-    hints: [
-      'What had Bob read before he wrote?',
-      'So “Pizza?” comes before “OK.”, for everybody.',
-      'Cem sees them the other way round.',
-    ],
-    subject: variants.answerFirst,
-    expects: 'none',
-    reason: 'If an effect comes before its cause, not even causal consistency holds.',
+      'Users always stay with the server in their own region. Which model meets all three requirements?',
+    exhibit: exhibit.proposal('Requirements: comments on documents', [
+      'Both regions accept and show new comments, even while the link between them is down.',
+      'A reply is never shown without the comment that it replies to.',
+      'Unrelated comments may appear in any order.',
+    ]),
+    section: 'The two strongest models make you wait',
+    hints: ['Which models need an answer from another server before a write is done?'],
+    reason:
+      'Causal consistency is about the strongest model that every server can provide during a partition.',
     options: [
-      { model: 'linearizable', because: 'With linearizability, nobody reads an old note after a new one.' },
-      {
-        model: 'sequential',
-        because:
-          'Sequential consistency needs one order, but Bob saw “Pizza?” first and Cem saw “OK.” first.',
-      },
-      {
-        model: 'causal',
-        because:
-          'Bob had read “Pizza?” before he wrote “OK.” So causal consistency requires this order for everybody.',
-        misconception: 'copies-order-messages',
-      },
+      answer('linearizable', 'Linearizability').wrong(
+        'With linearizability, the regions would have to behave like one copy, so at least one must stop accepting comments during the cut.',
+      ),
+      answer('sequential', 'Sequential consistency').wrong(
+        'During the cut, each region would show its own comment without the other’s. Sequential consistency needs one order that explains both, and there is none.',
+      ),
+      answer('causal', 'Causal consistency').right(
+        'Each region accepts comments at once, and holds a reply back until its cause is there.',
+      ),
+      answer('eventual', 'Eventual consistency').wrong(
+        'With eventual consistency, both regions keep working, but nothing stops a reply from appearing first.',
+      ),
+    ],
+  }),
+  ask.transfer('empty-note', 'A note that is still empty', {
+    question:
+      'A shared note starts empty, and each write replaces its text. Each operation ends before the next starts. What is the strongest model that allows this history?',
+    exhibit: exhibit.log('All operations, in real order', [
+      'Ann writes "Pizza?"',
+      'Bob reads  "Pizza?"',
+      'Cem reads  ""',
+    ]),
+    section: 'Each model rules out one more anomaly',
+    isScale: true,
+    hints: ['Is there one order that explains all answers, if times don’t matter?'],
+    reason:
+      'This stale read breaks only linearizability. If Ann had missed her own write, it would break the weaker models too.',
+    options: [
+      answer('linearizable', 'Linearizability').wrong(
+        'Linearizability forbids the empty note, because Ann’s write had ended before Cem looked.',
+      ),
+      answer('sequential', 'Sequential consistency').right(
+        'One order fits: Cem reads, Ann writes, Bob reads.',
+      ),
+      answer('causal', 'Causal consistency').wrong(
+        'Causal consistency allows this history, but so does a stronger model.',
+      ),
+      answer('none', 'None of these').wrong('Cem’s read is stale, but not every model forbids that.'),
     ],
   }),
 ];

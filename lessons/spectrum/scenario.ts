@@ -1,4 +1,4 @@
-import { registerHistory, type Variant } from '#/course/author';
+import { bothWays, cut, lose, message, ms, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/ordered-broadcast/scenarios/spectrum';
 
@@ -11,18 +11,12 @@ export const causal = withModel('causal');
 export const fastLink = { 'bob-to-cem': 30 };
 export const noModelFast: Variant = { knobs: fastLink };
 
-/** Cem's read is stale, but violates no ordering. */
-export const staleRead = registerHistory('nothing', [
-  ['Ann', 'write', 'Pizza?', 0, 10],
-  ['Bob', 'read', 'Pizza?', 14, 22],
-  ['Cem', 'read', 'nothing', 28, 36],
-]);
+export const pizzaLost: Variant = { script: [lose(message('Ann', 'Cem', 'post'), 15 * ms)] };
 
-/** Cem reads the answer first, then the question that Bob had read before answering. */
-export const answerFirst = registerHistory('nothing', [
-  ['Ann', 'write', 'Pizza?', 0, 10],
-  ['Bob', 'read', 'Pizza?', 14, 22],
-  ['Bob', 'write', 'OK.', 26, 34],
-  ['Cem', 'read', 'OK.', 38, 46],
-  ['Cem', 'read', 'Pizza?', 50, 58],
-]);
+const isolateCem = [{ at: 0, command: cut(bothWays('Cem', 'Ann', 'Bob')) }];
+export const sequentialFast: Variant = { knobs: { ...fastLink, consistency: 'first is sequencer' } };
+export const sequentialCutOff: Variant = { ...sequentialFast, script: isolateCem };
+export const linearizableCutOff: Variant = {
+  knobs: { ...fastLink, consistency: 'one copy' },
+  script: isolateCem,
+};

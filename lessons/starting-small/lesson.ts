@@ -1,15 +1,4 @@
-import {
-  answer,
-  ask,
-  defineStory,
-  exhibit,
-  ms,
-  numbers,
-  option,
-  run,
-  step,
-  tuneNearMiss,
-} from '#/course/author';
+import { answer, ask, defineStory, exhibit, ms, numbers, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** Each lost message blocks a worker for ever, until none is left. */
@@ -59,9 +48,18 @@ export const prediction = ask.predict('bet', 'A shop without patterns', variants
   ],
   reason: 'Without a timeout, each lost message blocks a worker for ever.',
   options: [
-    option('well', 'All is well', expectSurvived)
-      .because('A worker whose answer is lost never serves another customer.')
-      .rightIf('the shop has timeouts, retries and idempotency keys', variants.timeoutsAndRetries),
+    option('parcels', 'Open, but loses orders', [
+      run.satisfies('the shop is open'),
+      ...numbers({ missing: { atLeast: 1 } }),
+    ])
+      .because(
+        'A lost message costs more than its order: the worker that waits for it never serves another customer.',
+      )
+      .rightIf(
+        'the warehouse’s link fails instead, and the shop has timeouts',
+        variants.fullLinkWithTimeouts,
+        ['incident', 'timeouts'],
+      ),
     option('twice', 'Open, but overcharges', [run.satisfies('the shop is open'), ...expectDoubleCharge])
       .because('The shop can’t stay open, because nothing frees the waiting workers.')
       .rightIf('the shop retries after a timeout', variants.timeouts),
@@ -70,46 +68,46 @@ export const prediction = ask.predict('bet', 'A shop without patterns', variants
 });
 
 export const quiz = [
-  ask.predict('second-tap', 'Customers on a train', variants.slowPhonesRetries, {
+  ask.predict('impatient-customers', 'Customers on a train', variants.slowPhonesNoSafeguards, {
     question:
-      'Some customers are on a train. Each message takes 2.5 s, so they tap “Buy” again after 4 s. The shop’s only pattern is idempotency keys. How often do these customers pay?',
+      'On a train, each message takes 2.5 s, so customers tap “Buy” again after 4 s. Nothing is lost. The shop never retries, and has no idempotency keys. What do these customers get?',
+    pauseBefore: { type: 'command' },
     section: 'Make a call safe to repeat, then repeat it',
-    hints: [
-      'Is anything lost or broken here?',
-      'The shop gets the same order twice.',
-      'It needs to see that it is the same order.',
-    ],
-    reason: 'Retries don’t come only from your code. People retry too.',
+    isScale: true,
+    hints: ['The shop gets the same order twice. Can any service tell that it is the same?'],
+    reason: 'People retry too, so you need idempotency keys even if your code never retries.',
     options: [
-      option('once', 'Once', expectSurvived).because('Both taps carry the same idempotency key.'),
-      option('twice', 'Twice', expectDoubleCharge)
-        .because('With idempotency keys, the second tap charges nothing.')
-        .rightIf('the shop has no idempotency keys', variants.slowPhonesNoSafeguards),
+      option('once', 'One charge, one parcel', expectSurvived)
+        .because(
+          'The second tap is a retry too. Without a key, neither payments nor the warehouse can recognise it.',
+        )
+        .rightIf('every service checks idempotency keys', variants.slowPhonesRetries),
+      option(
+        'charged',
+        'Two charges, one parcel',
+        numbers({ chargedTwice: { atLeast: 1 }, doubleParcels: 0 }),
+      )
+        .because(
+          'The second tap repeats the whole order. Without a key, the warehouse can’t recognise it any more than payments can.',
+        )
+        .rightIf('receipts get lost instead, and the shop retries the charge', variants.timeouts, [
+          'incident',
+          'timeouts',
+        ]),
+      option(
+        'twice',
+        'Two charges, two parcels',
+        numbers({ chargedTwice: { atLeast: 1 }, doubleParcels: { atLeast: 1 } }),
+      ).because('Both taps arrive, and each is charged and shipped like a new order.'),
     ],
-  }),
-  ask.tune('replies', 'Surviving lost replies', variants.noSafeguards, {
-    question: 'Back to the lost replies. Turn on what the shop needs to survive them, and nothing else.',
-    section: 'Patterns work in combination',
-    hints: [
-      'Without timeouts, the shop stops.',
-      'With Timeout and retry alone, the retry charges customers twice.',
-      'Turn on “Timeout and retry” and “Idempotency keys”.',
-    ],
-    reason: 'Neither of the two is enough alone. Patterns work in combination.',
-    knobs: ['timeouts', 'retries', 'breaker', 'outbox'],
-    must: {
-      'the shop survives the lost replies': run.counts('survived', 1),
-      'at most two patterns are on': run.counts('safeguards', { atMost: 2 }),
+    twin: {
+      difference: 'every service checks idempotency keys',
+      variant: variants.slowPhonesRetries,
+      question:
+        'On a train, each message takes 2.5 s, so customers tap “Buy” again after 4 s. Nothing is lost. Every service checks the purchase’s idempotency key. What do these customers get?',
+      key: 'once',
+      because: 'Both taps carry the same key, so the second tap charges and ships nothing.',
     },
-    solution: { timeouts: true, retries: true, breaker: false, outbox: false },
-    nearMisses: [
-      tuneNearMiss({ timeouts: true, retries: false, breaker: true, outbox: false }).because(
-        'Customers still pay twice.',
-      ),
-      tuneNearMiss({ timeouts: true, retries: true, breaker: true, outbox: true }).because(
-        'It works, but you had time for only two.',
-      ),
-    ],
   }),
   ask.transfer('first-fix', 'Fixing a call that hangs', {
     question:
@@ -134,11 +132,9 @@ export const quiz = [
       ),
       answer('timeout-only', 'Add a timeout, and leave the rest as it is.').wrong(
         'An order that timed out is marked failed, although the card may have been charged. The customer then pays again.',
-        'no-reply-means-not-run',
       ),
       answer('backoff', 'Add a timeout, and retry once after a random wait.').wrong(
         'A random wait protects the provider from load. The retry is still a second charge if only the reply was lost.',
-        'retry-is-safe',
       ),
       answer('key', 'Add a timeout, and retry with an idempotency key.').wrong(
         'A retry with a key is the right goal. But it is safe only when the provider recognises the key, and it doesn’t yet.',
@@ -147,7 +143,7 @@ export const quiz = [
   }),
   ask.transfer('incident-action', 'Choosing the fix after an incident', {
     question:
-      'The order was paid, but the warehouse never heard of it. The shop already has timeouts and idempotency keys. Which change prevents this incident?',
+      'Order 881 was paid, but the warehouse never heard of it. The shop already has timeouts and idempotency keys. Which change prevents this incident?',
     exhibit: exhibit.log('shop.log', [
       '10:02:11 order 881 charged',
       '10:02:11 order 881 saved',

@@ -19,3 +19,5 @@ export const timeouts = withSafeguards('replies lost', 'timeouts');
 export const timeoutsAndRetries = withSafeguards('replies lost', 'timeouts', 'retries');
 export const slowPhonesNoSafeguards = withSafeguards('slow phones');
 export const slowPhonesRetries = withSafeguards('slow phones', 'retries');
+
+export const fullLinkWithTimeouts = withSafeguards('full link', 'timeouts');
