@@ -1,103 +1,162 @@
-/** The answer key and grading of `fill-clocks` questions. */
+/** Grades `fill-clocks` questions. Each event offers its timestamp among those that typical mistakes would give it. */
 
-import {
-  type ClockError,
-  type ClockStep,
-  clockErrors,
-  questionClocks,
-  type Row,
-  runClockScript,
-} from '../question-clocks';
+import { type ClockName, questionClocks, type Row, runClockScript } from '../question-clocks';
 import type { QuestionOf } from '../schema/quiz';
+import { createSkillGrader, type SkillStep } from './skill-grader';
 
 type FillClocks = QuestionOf<'fill-clocks'>;
+type ClockEvent = FillClocks['events'][number];
 
-/** The learner's input by event id. Empty cells are null. */
-export type Cells = Readonly<Record<string, readonly (number | null)[]>>;
+/** They fit one row on a phone. */
+export const STAMP_OPTION_COUNT = 3;
 
-interface EventKey {
-  readonly id: string;
+interface EventFacts extends ClockEvent {
+  /** The index of the event's node. */
+  readonly lane: number;
   readonly row: Row;
-  /** The row that each common mistake produces, where it differs from the correct one. */
-  readonly errors: Partial<Readonly<Record<ClockError, Row>>>;
+  /** The node's previous timestamp. */
+  readonly previous: Row;
+  /** The message's timestamp, if the event is a receive. */
+  readonly received: Row | null;
+  /** The timestamps of all earlier events, on any node. */
+  readonly earlier: readonly Row[];
 }
 
-export interface FillClocksKey {
-  /** The heading of each number in a row. */
-  readonly columns: readonly string[];
-  /** In script order. */
-  readonly events: readonly EventKey[];
-  /** Ids of the events that the learner fills in. */
-  readonly blankIds: readonly string[];
-}
+/** A timestamp with its feedback. It is null if its rule doesn't apply to the event. */
+type Candidate = readonly [row: Row | null, because: string];
 
-const rowsEqual = (a: readonly (number | null)[] | undefined, b: Row): boolean =>
-  a !== undefined && a.length === b.length && a.every((n, i) => n === b[i]);
+const merge = (first: Row, ...others: readonly Row[]): Row =>
+  first.map((n, i) => Math.max(n, ...others.map((row) => row[i] ?? 0)));
 
-export function computeFillClocksKey(question: FillClocks): FillClocksKey {
-  const { clock, nodes, events, prefilled } = question;
-  const { rules, columns, toRow, errors } = questionClocks[clock];
-  const steps = runClockScript(rules, nodes, events);
-  return {
-    columns: columns(nodes),
-    blankIds: events.map((e) => e.id).filter((id) => !prefilled.includes(id)),
-    events: events.map((event, i) => {
-      const step = steps[i] as ClockStep<unknown>;
-      const correctRow = toRow(step.timestamp, nodes);
-      const clockContext = { node: event.node, wall: event.wallMs ?? 0 };
-      const mistakes = clockErrors.flatMap((name) => {
-        const timestamp = errors[name]?.(step, clockContext) ?? null;
-        const mistakenRow = timestamp === null ? correctRow : toRow(timestamp, nodes);
-        return rowsEqual(mistakenRow, correctRow) ? [] : [[name, mistakenRow] as const];
-      });
-      return { id: event.id, row: correctRow, errors: Object.fromEntries(mistakes) };
-    }),
-  };
-}
-
-export interface RowGrade {
-  readonly id: string;
-  readonly isCorrect: boolean;
-  readonly answer: readonly (number | null)[];
-  readonly row: Row;
-  /** The common mistake that explains the answer, if any. */
-  readonly error: ClockError | null;
-  /** True if the answer is wrong only because an earlier answer was. */
-  readonly isFollowOnError: boolean;
-}
-
-/** Returns a grade for each event that the learner fills in. */
-export function gradeFillClocks(question: FillClocks, key: FillClocksKey, cells: Cells): readonly RowGrade[] {
-  const { rules, toRow, fromRow } = questionClocks[question.clock];
-  const { nodes, events } = question;
-  const getAnswer = (i: number): readonly number[] | null => {
-    const answer = cells[events[i]?.id ?? ''];
-    return answer && key.blankIds.includes(events[i]?.id ?? '') && answer.every((n) => n !== null)
-      ? (answer as readonly number[])
-      : null;
-  };
-  const learnerSteps = runClockScript(rules, nodes, events, (i) => {
-    const answer = getAnswer(i);
-    return answer === null ? null : fromRow(answer, nodes);
-  });
-  return key.events.flatMap(({ id, row: correctRow, errors }, i) => {
-    if (!key.blankIds.includes(id)) return [];
-    const answer = cells[id] ?? key.columns.map(() => null);
-    const isCorrect = rowsEqual(answer, correctRow);
-    const error = isCorrect
-      ? undefined
-      : clockErrors.find((name) => errors[name] && rowsEqual(answer, errors[name]));
-    const isFollowOnError =
-      !isCorrect && rowsEqual(answer, toRow((learnerSteps[i] as ClockStep<unknown>).timestamp, nodes));
+/** @param own The index of the counter that the node increments. */
+function listCounterCandidates(
+  { node, row, previous, received, earlier }: EventFacts,
+  own: number,
+): readonly Candidate[] {
+  const tick = (counters: Row) => counters.map((n, i) => (i === own ? n + 1 : n));
+  const known = merge(previous, received ?? previous);
+  const incrementsAll: Candidate = [known.map((n) => n + 1), `Only ${node}’s own counter goes up by 1.`];
+  if (!received)
     return [
-      {
-        id,
-        isCorrect,
-        answer,
-        row: correctRow,
-        error: isFollowOnError ? null : (error ?? null),
-        isFollowOnError,
-      },
+      [row, `Nothing arrives, so only ${node}’s own counter goes up.`],
+      [tick(merge(previous, ...earlier)), `That counts events that no message has told ${node} about.`],
+      [previous, `Every event counts, so ${node}’s own counter must go up.`],
+      incrementsAll,
     ];
+  return [
+    [row, `${node} takes the larger value of each counter, and counts the receive.`],
+    [
+      tick(previous.map((n, i) => n + (received[i] ?? 0))),
+      'Adding the two timestamps counts some events twice.',
+    ],
+    [tick(merge(previous, ...earlier)), 'A message carries only what its sender knew when it was sent.'],
+    [known, `Receiving is an event too, so ${node} must count it.`],
+    [tick(previous), 'That ignores the timestamp that came with the message.'],
+    incrementsAll,
+  ];
+}
+
+function listHybridCandidates({
+  node,
+  row,
+  previous,
+  received,
+  wallMs = 0,
+}: EventFacts): readonly Candidate[] {
+  const [time = 0, counter = 0] = row;
+  const [knownTime = 0, knownCounter = 0] =
+    received && (received[0] ?? 0) > (previous[0] ?? 0) ? received : previous;
+  if (counter === 0)
+    return [
+      [row, `${node}’s wall clock is later than any time it knows, so the counter is 0.`],
+      [[time, knownCounter + 1], 'The counter goes on only while the time stays the same.'],
+      [[knownTime, knownCounter + 1], `${knownTime} is no longer the largest time that ${node} knows.`],
+    ];
+  return [
+    [row, `${node}’s wall clock hasn’t passed ${time}, so ${node} keeps that time and counts.`],
+    [
+      [wallMs, 0],
+      `That is the wall clock alone. The event must sort after every timestamp that ${node} has seen.`,
+    ],
+    [
+      received && [time, counter - 1],
+      'An earlier event has that timestamp, and this event must sort after it.',
+    ],
+    [[time + 1, 0], 'The time is always a reading of some wall clock. Events don’t add to it.'],
+  ];
+}
+
+interface ClockWording {
+  /** In the lessons' notation. */
+  readonly format: (row: Row, nodes: readonly string[]) => string;
+  /** Returns the right timestamp, and then the mistakes, most instructive first. */
+  readonly listCandidates: (event: EventFacts) => readonly Candidate[];
+}
+
+const wordings: Readonly<Record<ClockName, ClockWording>> = {
+  lamport: { format: (row) => row.join(), listCandidates: (event) => listCounterCandidates(event, 0) },
+  vector: {
+    format: (row, nodes) => nodes.map((node, i) => `${node[0]}${row[i]}`).join(' '),
+    listCandidates: (event) => listCounterCandidates(event, event.lane),
+  },
+  hlc: { format: (row) => row.join(' + '), listCandidates: listHybridCandidates },
+};
+
+interface StampedEvent extends ClockEvent, Pick<SkillStep, 'options'> {
+  /** The right timestamp, as text. */
+  readonly stamp: string;
+}
+
+/** Returns all events in order, stamped by the simulator's clock rules. */
+export function stampEvents({ clock, nodes, events }: FillClocks): readonly StampedEvent[] {
+  const { rules, toRow } = questionClocks[clock];
+  const { format, listCandidates } = wordings[clock];
+  const steps = runClockScript(rules, nodes, events);
+  return steps.map(({ previous, received, timestamp }, i) => {
+    const event = events[i] as ClockEvent;
+    const options = listCandidates({
+      ...event,
+      lane: nodes.indexOf(event.node),
+      row: toRow(timestamp, nodes),
+      previous: toRow(previous, nodes),
+      received: received === null ? null : toRow(received, nodes),
+      earlier: steps.slice(0, i).map((step) => toRow(step.timestamp, nodes)),
+    })
+      .flatMap(([row, because], rank) =>
+        row
+          ? { id: `${event.id}:${row.join()}`, text: format(row, nodes), isCorrect: rank === 0, because }
+          : [],
+      )
+      .filter(({ id }, rank, all) => all.findIndex((other) => other.id === id) === rank)
+      .slice(0, STAMP_OPTION_COUNT);
+    return { ...event, stamp: format(toRow(timestamp, nodes), nodes), options };
   });
 }
+
+/** Returns the events that the learner stamps, in order. */
+export const listAskedEvents = (question: FillClocks): readonly StampedEvent[] =>
+  stampEvents(question).filter(({ id }) => !question.prefilled.includes(id));
+
+/** Returns a clause such as "Bob receives the message from p". */
+export function describeEvent({ events }: FillClocks, { node, kind, message, wallMs }: ClockEvent): string {
+  const send = events.find((other) => other.kind === 'send' && other.message === message);
+  const action = {
+    local: 'works alone',
+    send: 'sends a message',
+    receive: `receives the message sent at ${send?.id}`,
+  }[kind];
+  return `${node} ${action}${wallMs === undefined ? '' : `, and its wall clock shows ${wallMs}`}`;
+}
+
+function getStep(question: FillClocks, accepted: readonly string[]): SkillStep | null {
+  const event = listAskedEvents(question)[accepted.length];
+  if (!event) return null;
+  return {
+    text: `At ${event.id}, ${describeEvent(question, event)}. What is the timestamp?`,
+    options: event.options,
+  };
+}
+
+export const fillClocksGrader = createSkillGrader(getStep, (question) =>
+  listAskedEvents(question).map(({ id, stamp }) => `${id}: ${stamp}`),
+);

@@ -7,13 +7,15 @@ import type { Variant } from '#/engine/scenario/schema/scenario';
 import type { Pattern } from '#/engine/sim';
 import type { Question, QuestionOf } from '../schema/quiz';
 import { possibilitiesGrader, predictGrader, transferGrader } from './choices';
+import { fillClocksGrader } from './fill-clocks';
+import { linearizationPointsGrader } from './linearization-points';
 
 /** One thing that is asked: a question, its twin, a possibility, or a step of a skill. */
 export interface Prompt {
   /** Unique within the question. A prompt that is asked again keeps its id. */
   readonly id: string;
   readonly text: string;
-  /** In the author's order. An option's id is the response that chooses it. A skill may have none. */
+  /** In the author's order. An option's id is the response that chooses it. */
   readonly options: readonly { readonly id: string; readonly text: string; readonly isStruck: boolean }[];
   /** True if the options must not be shuffled. */
   readonly isScale: boolean;
@@ -50,18 +52,12 @@ export interface QuestionGrader<Q extends Question> {
   describeKey(question: Q): readonly string[];
 }
 
-const pendingSkillGrader: QuestionGrader<Question> = {
-  getPrompt: ({ id, question }) => ({ id, text: question, options: [], isScale: true }),
-  grade: () => null,
-  describeKey: ({ reason }) => [reason],
-};
-
 const graders: { readonly [K in Question['kind']]: QuestionGrader<QuestionOf<K>> } = {
   predict: predictGrader,
   transfer: transferGrader,
   possibilities: possibilitiesGrader,
-  'linearization-points': pendingSkillGrader,
-  'fill-clocks': pendingSkillGrader,
+  'linearization-points': linearizationPointsGrader,
+  'fill-clocks': fillClocksGrader,
 };
 
 const getGrader = ({ kind }: Question): QuestionGrader<Question> => graders[kind];

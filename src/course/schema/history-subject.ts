@@ -35,6 +35,3 @@ export const subject = z.union([
   }),
 ]);
 export type Subject = z.infer<typeof subject>;
-
-/** An operation's position in the history, from 1. */
-export const operationNumber = z.int().check(z.minimum(1), z.maximum(99));

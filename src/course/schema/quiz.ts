@@ -5,7 +5,6 @@ import { variant } from '#/engine/scenario/schema/scenario';
 import { micros, name, shortText, z } from '#/engine/scenario/schema/zod';
 import { clockNames } from '../question-clocks';
 import { check } from './claim';
-import { operationNumber, subject } from './history-subject';
 
 /** The question's run with one stated change. */
 const changedRun = z.strictObject({
@@ -75,6 +74,8 @@ const exhibit = z.strictObject({
 });
 export type Exhibit = z.infer<typeof exhibit>;
 
+const registerValue = z.union([z.number(), name]);
+
 export const question = z.discriminatedUnion('kind', [
   /** Predict what the run will do, then watch it. Also used for a lesson's opening prediction. */
   z.strictObject({
@@ -132,27 +133,36 @@ export const question = z.discriminatedUnion('kind', [
       )
       .check(z.minLength(2), z.maxLength(3)),
   }),
-  /**
-   * Place a linearization point in each operation's interval, so that all results are valid. An incomplete
-   * operation may be left out. "There is no such placement" is always offered.
-   */
+  /** Choose the operation that takes effect next, until all have a point, or say that no order works. */
   z.strictObject({
     kind: z.literal('linearization-points'),
     ...questionFields,
-    subject,
-    /** Whether a placement exists, according to the author. Verified, but not used for grading. */
+    /** A `registerHistory` of up to three clients. Every operation ends, and no value is written twice. */
+    subject: z.strictObject({
+      object: z.literal('register'),
+      initial: registerValue,
+      operations: z
+        .array(
+          z.strictObject({
+            process: name,
+            type: z.enum(['read', 'write']),
+            value: registerValue,
+            start: z.number(),
+            end: z.number(),
+          }),
+        )
+        .check(z.minLength(3), z.maxLength(6)),
+    }),
+    /** Whether an order works, according to the author. Verified, but not used for grading. */
     expects: z.enum(['points', 'none']),
-    /** Plausible but invalid placements, as orders of operation numbers. Omitted operations never take effect. */
-    nearMisses: z
-      .array(z.strictObject({ order: z.array(operationNumber), ...feedbackFields }))
-      .check(z.minLength(1)),
   }),
-  /** Fill in the timestamp of each event. For a wrong row, the feedback names the likely mistake. */
+  /** Stamp one event at a time. The options are computed: the right timestamp, and two typical mistakes. */
   z.strictObject({
     kind: z.literal('fill-clocks'),
     ...questionFields,
     clock: z.enum(clockNames),
-    nodes: z.array(name).check(z.minLength(2), z.maxLength(4)),
+    /** A vector clock names its counters by their initials. */
+    nodes: z.array(name).check(z.minLength(2), z.maxLength(3)),
     events: z
       .array(
         z.strictObject({
@@ -165,14 +175,9 @@ export const question = z.discriminatedUnion('kind', [
           wallMs: z.optional(z.int().check(z.minimum(0), z.maximum(1_000_000))),
         }),
       )
-      .check(z.minLength(3), z.maxLength(10)),
+      .check(z.minLength(3), z.maxLength(7)),
     /** Ids of the events whose timestamps are given. */
     prefilled: z.array(name),
-    /**
-     * The author's rows: one number for a Lamport clock, one per node for a vector clock, or l and c.
-     * Verified, but not used for grading.
-     */
-    expected: z.array(z.array(z.int().check(z.minimum(0)))),
   }),
 ]);
 export type Question = z.infer<typeof question>;

@@ -33,7 +33,6 @@ function getQuestionVariants(question: Question): readonly LabeledVariant[] {
         ...question.items.flatMap(({ id, variant }) => withLabel(`, item ${id}`, variant)),
       ];
     case 'linearization-points':
-      return 'run' in question.subject ? withLabel('', question.subject.run) : [];
     case 'transfer':
     case 'fill-clocks':
       return [];

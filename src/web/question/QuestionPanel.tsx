@@ -1,8 +1,9 @@
 import type { ReactElement } from 'react';
 import { ChoicePanel } from './ChoicePanel';
 import type { QuestionPanelProps } from './question-panel-props';
+import { SkillPanel } from './SkillPanel';
 
-export function QuestionPanel({ question, ...props }: QuestionPanelProps): ReactElement | null {
+export function QuestionPanel({ question, ...props }: QuestionPanelProps): ReactElement {
   const key = `${props.lesson.slug}/${question.id}`;
   switch (question.kind) {
     case 'predict':
@@ -11,6 +12,6 @@ export function QuestionPanel({ question, ...props }: QuestionPanelProps): React
       return <ChoicePanel key={key} question={question} {...props} />;
     case 'linearization-points':
     case 'fill-clocks':
-      return null;
+      return <SkillPanel key={key} question={question} {...props} />;
   }
 }

@@ -11,26 +11,15 @@ import {
   type Replay,
   replay,
 } from '#/course/pictures/history/placement';
-import { toneClass } from '#/web/drawing/tones';
-import { cx } from '#/web/ui';
 import { PictureFrame } from '../PictureFrame';
 import { Handle } from '../primitives/Handle';
 import { findNearest, getHandleProps } from '../primitives/handle-props';
 import { StatusMark } from '../primitives/StatusMark';
 import { type ControlState, usePicture } from '../use-picture';
 import styles from './History.module.css';
-import {
-  BAR_HEIGHT,
-  type Bar,
-  estimateWidth,
-  getBarCenter,
-  HistoryBars,
-  LABEL_HEIGHT,
-  LANE_HEIGHT,
-  MIN_AXIS_WIDTH,
-} from './HistoryBars';
+import { BAR_HEIGHT, type Bar, getBarCenter, HistoryBars, LABEL_HEIGHT, LANE_HEIGHT } from './HistoryBars';
+import { DropLine, getCopyTop, SingleCopy } from './SingleCopy';
 
-const COPY_HEIGHT = 36;
 /** The room that the hint beside the first point needs in its bar, in percent of a wide axis. */
 const HINT_WIDTH = 25;
 
@@ -76,7 +65,7 @@ export function History({ picture }: { readonly picture: HistoryPicture }) {
       ),
     };
   });
-  const copyTop = getBarCenter(clients.length) - COPY_HEIGHT / 2;
+  const copyTop = getCopyTop(clients.length);
   const getY = (index: number) => getBarCenter(bars[index]?.lane ?? 0);
   const [firstPoint = -1] = points ?? [];
   const hasHint = bars[0] && firstPoint > bars[0].from && firstPoint + HINT_WIDTH < bars[0].to;
@@ -98,25 +87,17 @@ export function History({ picture }: { readonly picture: HistoryPicture }) {
         lanes={clients}
         bars={bars}
         footer={hasCopy ? 'One copy' : undefined}
-        underlay={result?.steps.map(({ index }) => {
-          const { from, to, tone } = bars[index] as Bar;
-          const at = points?.[index] ?? 0;
-          const [x, y] = [`${at}%`, getY(index)];
-          return (
-            <g key={index} className={cx(styles.drop, toneClass(tone))}>
-              <line x1={`${Math.max(from, Math.min(to, at))}%`} x2={x} y1={y} y2={y} />
-              <line x1={x} x2={x} y1={y} y2={copyTop} data-read={!operations[index]?.isWrite} />
-            </g>
-          );
-        })}
-      >
-        {result?.periods.map(({ value, from, to }, i) => (
-          <foreignObject key={from} x={`${from}%`} y={copyTop} width={`${to - from}%`} height={COPY_HEIGHT}>
-            <p className={styles.period} data-written={i > 0} aria-hidden="true">
-              {((to - from) / 100) * MIN_AXIS_WIDTH >= estimateWidth(value) && value}
-            </p>
-          </foreignObject>
+        underlay={result?.steps.map(({ index }) => (
+          <DropLine
+            key={index}
+            bar={bars[index] as Bar}
+            at={points?.[index] ?? 0}
+            isRead={!operations[index]?.isWrite}
+            copyTop={copyTop}
+          />
         ))}
+      >
+        {result && <SingleCopy periods={result.periods} top={copyTop} />}
         {result?.steps.map(
           ({ index, isWrong }) =>
             !operations[index]?.isWrite && (

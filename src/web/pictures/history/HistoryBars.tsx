@@ -1,6 +1,6 @@
 /** Draws a history: a lane for each client and a bar for each operation. Pictures, questions and the lab share it. */
 
-import type { ReactNode, Ref, SVGProps } from 'react';
+import type { ReactNode, SVGProps } from 'react';
 import type { Tone } from '#/course/pictures/computed-picture';
 import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
@@ -8,7 +8,6 @@ import styles from './History.module.css';
 
 /** In pixels. `History.module.css` has the same heights. */
 export const LANE_HEIGHT = 60;
-export const LANE_HEIGHT_WITH_NOTES = 76;
 export const LABEL_HEIGHT = 22;
 export const BAR_HEIGHT = 28;
 /** The time axis on a phone. */
@@ -18,8 +17,7 @@ export const MIN_AXIS_WIDTH = 250;
 export const estimateWidth = (text: string): number => 7.2 * text.length + 6;
 
 /** Returns the vertical centre of a lane's bars. */
-export const getBarCenter = (lane: number, laneHeight = LANE_HEIGHT): number =>
-  lane * laneHeight + LABEL_HEIGHT + BAR_HEIGHT / 2;
+export const getBarCenter = (lane: number): number => lane * LANE_HEIGHT + LABEL_HEIGHT + BAR_HEIGHT / 2;
 
 interface BarShapeProps extends Pick<SVGProps<SVGRectElement>, 'x' | 'y' | 'width' | 'height'> {
   readonly tone: Tone;
@@ -44,43 +42,33 @@ export interface Bar extends Pick<BarShapeProps, 'tone' | 'look' | 'isSelected'>
   /** In percent of the time axis. */
   readonly from: number;
   readonly to: number;
-  /** Above the bar, and below it. */
+  /** Above the bar. */
   readonly label: string;
-  readonly note?: string | undefined;
-  /** Attributes of the bar's group, and elements on top of it. */
-  readonly group?: Readonly<Record<`data-${string}`, string | number | undefined>>;
+  /** SVG elements on top of the bar. */
   readonly overlay?: ReactNode;
+}
+
+/** Centres a label on its bar, unless it would then leave the axis. */
+function alignLabel(label: string, middle: number): 'start' | 'center' | 'end' {
+  const half = (50 * estimateWidth(label)) / MIN_AXIS_WIDTH;
+  if (middle < half) return 'start';
+  return middle + half > 100 ? 'end' : 'center';
 }
 
 interface Props {
   readonly lanes: readonly string[];
   readonly bars: readonly Bar[];
-  /** Leaves room under the bars. */
-  readonly hasNotes?: boolean;
   /** Adds a row with this name under the lanes. */
   readonly footer?: string | undefined;
-  /** The least width of the time axis, in pixels. */
-  readonly minWidth?: number;
-  readonly svgRef?: Ref<SVGSVGElement>;
   /** SVG elements under the bars, and over them. */
   readonly underlay?: ReactNode;
   readonly children?: ReactNode;
 }
 
-export function HistoryBars({
-  lanes,
-  bars,
-  hasNotes = false,
-  footer,
-  minWidth,
-  svgRef,
-  underlay,
-  children,
-}: Props) {
-  const laneHeight = hasNotes ? LANE_HEIGHT_WITH_NOTES : LANE_HEIGHT;
+export function HistoryBars({ lanes, bars, footer, underlay, children }: Props) {
   const names = footer ? [...lanes, footer] : lanes;
   return (
-    <div className={styles.history} data-notes={hasNotes} data-part="history">
+    <div className={styles.history} data-part="history">
       <div aria-hidden="true">
         {names.map((name) => (
           <p key={name} className={styles.name}>
@@ -89,33 +77,28 @@ export function HistoryBars({
         ))}
       </div>
       {/* biome-ignore lint/a11y/noSvgWithoutTitle: it holds sliders, and its callers describe it in text. */}
-      <svg ref={svgRef} className={styles.axis} width={minWidth ?? '100%'} height={names.length * laneHeight}>
+      <svg className={styles.axis} width="100%" height={names.length * LANE_HEIGHT}>
         {lanes.map((name, lane) => {
-          const y = getBarCenter(lane, laneHeight);
+          const y = getBarCenter(lane);
           return <line key={name} className={styles.lane} x2="100%" y1={y} y2={y} />;
         })}
         {underlay}
-        {bars.map(({ lane, from, to, label, note, group, overlay, ...shape }, i) => {
-          const top = lane * laneHeight;
+        {bars.map(({ lane, from, to, label, overlay, ...shape }, i) => {
+          const top = lane * LANE_HEIGHT;
           const span = { x: `${from}%`, width: `${to - from}%` };
-          const getText = (text: string, y: number) => {
-            const half = (50 * estimateWidth(text)) / (minWidth ?? MIN_AXIS_WIDTH);
-            const middle = (from + to) / 2;
-            const align = middle < half ? 'start' : middle + half > 100 ? 'end' : 'center';
-            return (
-              <foreignObject {...span} y={y} height={LABEL_HEIGHT}>
-                <p className={cx(styles.label, toneClass(shape.tone))} data-align={align} aria-hidden="true">
-                  <span>{text}</span>
-                </p>
-              </foreignObject>
-            );
-          };
           return (
             // biome-ignore lint/suspicious/noArrayIndexKey: a bar keeps its index while it moves.
-            <g key={i} {...group}>
+            <g key={i}>
               <BarShape {...shape} {...span} y={top + LABEL_HEIGHT} height={BAR_HEIGHT} />
-              {getText(label, top)}
-              {note && getText(note, top + LABEL_HEIGHT + BAR_HEIGHT)}
+              <foreignObject {...span} y={top} height={LABEL_HEIGHT}>
+                <p
+                  className={cx(styles.label, toneClass(shape.tone))}
+                  data-align={alignLabel(label, (from + to) / 2)}
+                  aria-hidden="true"
+                >
+                  <span>{label}</span>
+                </p>
+              </foreignObject>
               {overlay}
             </g>
           );

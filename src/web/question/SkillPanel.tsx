@@ -1,0 +1,138 @@
+/** The panel of the questions that are worked through on a picture, one step at a time. */
+
+import { type ReactNode, useMemo, useState } from 'react';
+import { NO_ORDER } from '#/course/grading/linearization-points';
+import { getQuestionState, type Prompt } from '#/course/grading/question-state';
+import { listAccepted } from '#/course/grading/skill-grader';
+import type { QuestionOf } from '#/course/schema/quiz';
+import { Panel, type PanelProps, Verdict } from '#/web/puzzle/Panel';
+import { Button } from '#/web/ui';
+import { ClocksPicture } from './ClocksPicture';
+import { OptionButtons } from './OptionButtons';
+import { PointsPicture } from './PointsPicture';
+import questionStyles from './Question.module.css';
+import type { QuestionPanelProps } from './question-panel-props';
+import styles from './Skill.module.css';
+
+export function SkillPanel(props: QuestionPanelProps<QuestionOf<'linearization-points' | 'fill-clocks'>>) {
+  const { question, lesson, saved, onChange, next, sectionUrl, renderTitle } = props;
+  const { prompt, attempts, isFirstAttemptCorrect } = useMemo(
+    () => getQuestionState(question, saved.responses),
+    [question, saved.responses],
+  );
+  const [hintIndex, setHintIndex] = useState(
+    saved.hints > 0 && attempts.length === 0 ? saved.hints - 1 : null,
+  );
+  const accepted = listAccepted(attempts);
+  const last = attempts.at(-1);
+  const isPoints = question.kind === 'linearization-points';
+
+  function respond(response: string): void {
+    onChange({ hints: saved.hints, responses: [...attempts.map((attempt) => attempt.response), response] });
+    setHintIndex(null);
+  }
+
+  function showHint(): void {
+    const index = (hintIndex === null ? saved.hints : hintIndex + 1) % question.hints.length;
+    setHintIndex(index);
+    if (index >= saved.hints) onChange({ responses: saved.responses, hints: index + 1 });
+  }
+
+  function renderRemark(): ReactNode {
+    if (hintIndex !== null)
+      return (
+        <>
+          <strong>Hint:</strong> {question.hints[hintIndex]}
+        </>
+      );
+    if (!last) return null;
+    if (!last.isCorrect)
+      return (
+        <>
+          <Verdict tone="failure">Not quite.</Verdict> {last.feedback}
+        </>
+      );
+    // "Right" after a point would suggest that the order can be completed.
+    return (
+      <>
+        {!isPoints && <Verdict tone="success">Right.</Verdict>} {last.feedback}
+      </>
+    );
+  }
+
+  type Content = Pick<PanelProps, 'titleTool' | 'feedback' | 'tone' | 'controls'>;
+
+  const renderStep = (step: Prompt): Content => ({
+    tone: last?.isCorrect === false ? 'failure' : undefined,
+    titleTool: (
+      <Button
+        variant="quiet"
+        unavailable={hintIndex !== null && question.hints.length === 1}
+        onClick={showHint}
+      >
+        Hint
+      </Button>
+    ),
+    feedback: (
+      <div className={styles.step}>
+        <p>{renderRemark()}</p>
+        <p>
+          <strong>{step.text}</strong>
+          {isPoints && ' Choose its bar.'}
+        </p>
+      </div>
+    ),
+    controls: isPoints ? (
+      <Button
+        data-option={NO_ORDER.id}
+        unavailable={attempts.some(({ response }) => response === NO_ORDER.id)}
+        onClick={() => respond(NO_ORDER.id)}
+      >
+        {NO_ORDER.text}
+      </Button>
+    ) : (
+      <OptionButtons prompt={step} shuffleScope={`${lesson.slug}/${question.id}`} onChoose={respond} />
+    ),
+  });
+
+  const renderResult = (): Content => ({
+    tone: 'success',
+    feedback: (
+      <>
+        <p>
+          <Verdict tone="success">Right.</Verdict>{' '}
+          {isPoints && last?.response !== NO_ORDER.id
+            ? 'Your order explains every read, so this history is linearizable.'
+            : last?.feedback}
+        </p>
+        <p>
+          <strong>Remember:</strong> {question.reason}{' '}
+          {sectionUrl && !isFirstAttemptCorrect && <a href={sectionUrl}>Reread the section</a>}
+        </p>
+      </>
+    ),
+    controls: next,
+  });
+
+  return (
+    <Panel
+      title={question.name}
+      renderTitle={renderTitle}
+      rules={<p className={questionStyles.question}>{question.question}</p>}
+      stage={
+        isPoints ? (
+          <PointsPicture
+            question={question}
+            accepted={accepted}
+            options={prompt?.options ?? []}
+            onChoose={respond}
+          />
+        ) : (
+          <ClocksPicture question={question} stampedCount={accepted.length} />
+        )
+      }
+      isExhibit
+      {...(prompt ? renderStep(prompt) : renderResult())}
+    />
+  );
+}
