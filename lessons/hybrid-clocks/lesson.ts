@@ -1,4 +1,15 @@
-import { answer, ask, claim, defineStory, exhibit, ms, numbers, option, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  claim,
+  defineStory,
+  exhibit,
+  ms,
+  numbers,
+  option,
+  possibility,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 /** With wall clocks, the backup has a payment without its order. */
@@ -61,10 +72,9 @@ export const prediction = ask.predict('bet', 'A backup with a slow clock', varia
     'Compare each timestamp with 1,000 ms.',
   ],
   reason: 'A slow clock gives an effect an earlier timestamp than its cause.',
-  isScale: true,
   options: [
     option('nothing', 'Nothing', expectBackupLines(0, 0, 0))
-      .because('The payment happens after 1,000 ms, but its timestamp is 940 ms.', 'timestamps-give-order')
+      .because('The payment happens after 1,000 ms, but its timestamp is 940 ms.')
       .rightIf('timestamps are hybrid', variants.hybrid),
     option('payment', 'Only the payment', expectBackupLines(0, 1, 0)).because(
       'The payment’s timestamp is 940 ms, and the order’s is 1,100 ms.',
@@ -72,38 +82,101 @@ export const prediction = ask.predict('bet', 'A backup with a slow clock', varia
     option('both', 'Order and payment', expectBackupLines(1, 1, 0))
       .because('The backup looks only at timestamps. It doesn’t know that a payment needs its order.')
       .rightIf('the backup goes up to 1,120 ms', variants.withBackupAt(1120)),
+    option('effects', 'Payment and baking', expectBackupLines(0, 1, 1))
+      .because(
+        'Payment’s slow clock doesn’t spread. The kitchen stamps the baking with its own clock, at 1,180 ms.',
+      )
+      .neverRight('Shop and the kitchen both have accurate clocks.'),
   ],
 });
 
 export const quiz = [
-  ask.fillClocks('clocks', 'Filling in hybrid timestamps', {
+  ask.fillClocks('stamp-events', 'Stamp each event', {
     question:
-      'The pizza shop gave timestamps only to log lines. A full hybrid clock also gives them to sending and receiving. Fill in the time and the counter of each missing timestamp.',
+      'Give each event its hybrid timestamp, written as time + counter. Sending and receiving count as events. “Wall” is the server’s wall clock.',
     section: 'Take the largest time that you know',
     hints: [
-      'Take the largest time: on the node’s own clock, in its last timestamp, or in the message.',
-      'If that time is new to the node and not from the message, the counter is 0. Otherwise, count on.',
-      'b1 hears of 100, and its own clock shows 80. So b1 is 100 with counter 1.',
+      'Take the largest time: on the server’s own clock, in its last timestamp, or in the message.',
+      'If that time is new to the server and not from the message, the counter is 0. Otherwise, count on.',
     ],
-    reason: 'As soon as B’s clock has passed 100, B uses its clock again, and the counter goes back to 0.',
+    reason: 'The counter only bridges the gap until the wall clock passes the largest known time.',
     clock: 'hlc',
     nodes: ['A', 'B'],
     events: [
-      { id: 'a1', node: 'A', kind: 'send', message: 'm', wallMs: 100 },
-      { id: 'b1', node: 'B', kind: 'receive', message: 'm', wallMs: 80 },
-      { id: 'b2', node: 'B', kind: 'local', wallMs: 90 },
-      { id: 'b3', node: 'B', kind: 'send', message: 'n', wallMs: 120 },
-      { id: 'a2', node: 'A', kind: 'receive', message: 'n', wallMs: 150 },
+      { id: 'p', node: 'A', kind: 'send', message: 'm', wallMs: 100 },
+      { id: 'q', node: 'B', kind: 'receive', message: 'm', wallMs: 80 },
+      { id: 'r', node: 'B', kind: 'local', wallMs: 90 },
+      { id: 's', node: 'B', kind: 'send', message: 'n', wallMs: 120 },
+      { id: 't', node: 'A', kind: 'receive', message: 'n', wallMs: 145 },
     ],
-    prefilled: ['a1'],
-    expected: [
-      [100, 0],
-      [100, 1],
-      [100, 2],
-      [120, 0],
-      [150, 0],
+    prefilled: ['p'],
+  }),
+  ask.possibilities('snapshot-guarantees', 'What a hybrid snapshot promises', {
+    question: 'All servers use hybrid clocks, and their wall clocks may differ by 200 ms.',
+    exhibit: exhibit.proposal('Proposal: a nightly snapshot', [
+      'At 01:00, when all earlier writes have arrived, we export every record with a hybrid timestamp up to midnight.',
+      'Orders tells Shipping about each order in a message that carries the timestamp. Support keeps its notes on a third server, which exchanges no messages with the others.',
+    ]),
+    section: 'Now every snapshot is consistent',
+    hints: ['Along which ways does a timestamp travel? Is a hybrid timestamp the real time?'],
+    reason:
+      'Hybrid timestamps order causes and effects along messages that carry them. They are only close to the real time.',
+    items: [
+      possibility('note', 'If the export has a note, must it have every order placed before that note?').no(
+        'No message connects the note with the other servers. With a slow clock, it can get an earlier timestamp than an order placed just before it.',
+      ),
+      possibility('shipment', 'If the export has a shipment, must it have that shipment’s order?').yes(
+        'The message carried the order’s timestamp, so the shipment’s timestamp is later.',
+      ),
+      possibility('real-time', 'Must the export have every record written before midnight in real time?').no(
+        'A server with a fast clock stamps a record from just before midnight with a time after midnight.',
+      ),
     ],
   }),
+  ask.predict(
+    'fast-clock',
+    'A backup with a fast clock',
+    variants.withBackupAt(1200, variants.withClock(200, 'clock')),
+    {
+      question:
+        'A pizza is ordered at 1,100 ms, paid at 1,140 ms and baked at 1,180 ms. Only Payment’s clock is wrong: 200 ms fast. With wall-clock timestamps, what is in a backup as of 1,200 ms?',
+      pauseBefore: { type: 'delivered', to: 'payment' },
+      section: 'Wall clocks can back up a state that never existed',
+      hints: [
+        'Which timestamp does Payment give its line? Which does the kitchen give?',
+        'Payment’s clock shows 1,340 ms. That is too late for the backup.',
+      ],
+      reason:
+        'A fast wall clock leaves a cause out of the backup. A hybrid clock then leaves its effects out too.',
+      options: [
+        option('all', 'All three steps', expectBackupLines(1, 1, 1))
+          .because(
+            'All three steps have happened by 1,200 ms. But Payment’s line says 1,340 ms, and the kitchen uses only its own clock.',
+          )
+          .rightIf('Payment’s clock is right', variants.withBackupAt(1200, variants.withClock(0, 'clock'))),
+        option('ordered', 'Only the order', expectBackupLines(1, 0, 0))
+          .because(
+            'A wall clock ignores Payment’s 1,340 ms. The kitchen stamps its line with its own 1,180 ms, which is in the backup.',
+          )
+          .rightIf('timestamps are hybrid', variants.withBackupAt(1200, variants.withClock(200))),
+        option('unpaid', 'Order and baking', expectBackupLines(1, 0, 1)).because(
+          'Payment’s line has the timestamp 1,340 ms. So the backup has the effect without its cause.',
+        ),
+      ],
+      twin: {
+        difference: 'timestamps are hybrid',
+        question:
+          'A pizza is ordered at 1,100 ms, paid at 1,140 ms and baked at 1,180 ms. Only Payment’s clock is wrong: 200 ms fast. With hybrid timestamps, what is in a backup as of 1,200 ms?',
+        variant: variants.withBackupAt(1200, variants.withClock(200)),
+        key: 'ordered',
+        because:
+          'Payment’s message carries 1,340 ms, so the kitchen stamps 1,340 + 1. The backup has neither line, and is consistent.',
+      },
+    },
+  ),
+];
+
+export const reserve = [
   ask.transfer('future-timestamps', 'Timestamps from the future', {
     question:
       'The servers use hybrid clocks, and accept any timestamp. B’s wall clock is right. After the log ends, A’s clock is corrected. Which timestamp does B give to its next write, at 12:05:00?',
@@ -132,62 +205,4 @@ export const quiz = [
       ),
     ],
   }),
-  ask.transfer('snapshot-promises', 'What a hybrid snapshot promises', {
-    question:
-      'All servers use hybrid clocks, and their wall clocks may differ by 200 ms. Which promises in this proposal hold?',
-    exhibit: exhibit.proposal('Proposal: a nightly snapshot', [
-      'At 01:00, when all earlier writes have arrived, we export every record with a hybrid timestamp up to midnight.',
-      'Orders tells Shipping about each order in a message that carries the timestamp. Support keeps its notes on a third server, which exchanges no messages with the others.',
-    ]),
-    section: 'Now every snapshot is consistent',
-    hints: ['Along which ways does a timestamp travel? Is a hybrid timestamp the real time?'],
-    reason:
-      'Hybrid timestamps order causes and effects along messages that carry them. They are only close to the real time.',
-    isMultiple: true,
-    options: [
-      answer('shipment', 'If it has a shipment, it has the shipment’s order.').right(
-        'The message carried the order’s timestamp, so the shipment’s timestamp is later.',
-      ),
-      answer('same-server', 'If it has an order, it has that server’s earlier orders.').right(
-        'A server’s hybrid timestamps only grow, even if its wall clock is set back.',
-      ),
-      answer('note', 'If it has a note, it has every order placed before it.').wrong(
-        'No message connects the note with the other servers. With a slow clock, it can get an earlier timestamp than an order placed just before it.',
-      ),
-      answer('real-time', 'It has every record written before midnight in real time.').wrong(
-        'A server with a fast clock stamps a record from just before midnight with a time after midnight.',
-      ),
-    ],
-  }),
-  ask.predict(
-    'fast-clock',
-    'A backup with a fast clock',
-    variants.withBackupAt(1200, variants.withClock(200, 'clock')),
-    {
-      question:
-        'Timestamps come from the wall clocks, and Payment’s clock is 200 ms fast. What does a backup as of 1,200 ms say about the pizza?',
-      section: 'Wall clocks can back up a state that never existed',
-      hints: [
-        'The pizza is ordered at 1,100 ms, paid at 1,140 ms, and baked at 1,180 ms.',
-        'Which of these lines gets the wrong timestamp?',
-        'Payment’s clock shows 1,340 ms. That is too late for the backup.',
-      ],
-      reason:
-        'A slow clock puts effects into the backup without their cause. A fast clock leaves causes out.',
-      options: [
-        option('all', 'It is ordered, paid and baked.', expectBackupLines(1, 1, 1))
-          .because(
-            'All three steps have happened by 1,200 ms. But Payment’s line says 1,340 ms.',
-            'timestamps-give-order',
-          )
-          .rightIf('Payment’s clock is right', variants.withBackupAt(1200, variants.withClock(0, 'clock'))),
-        option('ordered', 'It is ordered, unpaid and not baked.', expectBackupLines(1, 0, 0))
-          .because('The kitchen’s clock is right, so its line has 1,180 ms and is in the backup.')
-          .rightIf('timestamps are hybrid', variants.withBackupAt(1200, variants.withClock(200))),
-        option('unpaid', 'It is ordered, unpaid and baked.', expectBackupLines(1, 0, 1)).because(
-          'Payment’s line has the timestamp 1,340 ms. So the backup has the effect without its cause.',
-        ),
-      ],
-    },
-  ),
 ];

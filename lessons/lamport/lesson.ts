@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  candidate,
-  claim,
-  defineStory,
-  event,
-  exhibit,
-  ms,
-  numbers,
-  option,
-  step,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, numbers, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** Sorted by wall clock, each payment stands above its order. */
@@ -59,8 +47,7 @@ export const claims = [
   }),
 ];
 
-const secondOrderLogged = { type: 'persisted', node: 'shop', nth: 2 } as const;
-const cookingLogged = { type: 'persisted', node: 'kitchen' } as const;
+const paymentEndsAt = (counter: number) => run.counts('number of payment', counter);
 
 export const prediction = ask.predict('bet', 'A log line from a slow clock', variants.byClock, {
   question:
@@ -74,42 +61,59 @@ export const prediction = ask.predict('bet', 'A log line from a slow clock', var
   reason: 'A merged log shows the order of the clock readings, not the order of the events.',
   options: [
     option('below', 'Below the order', numbers({ misplaced: 0 }))
-      .because('It happens later, but Payment’s clock reads only 440 ms.', 'timestamps-give-order')
+      .because('It happens later, but Payment’s clock reads only 440 ms.')
       .rightIf('Payment’s clock is right', variants.accurateClocks),
     option('above', 'Above the order', numbers({ misplaced: 2 })).because(
       'The payment is logged at 440 ms, and the order at 600 ms.',
     ),
+    option('missing', 'Nowhere: it is lost', run.has({ type: 'persisted', node: 'payment' }, { atMost: 1 }))
+      .because('Merging drops no line, however wrong its time is. The payment is sorted in at 440 ms.')
+      .rightIf('the order never reaches Payment', variants.pizzaLostByClock),
   ],
 });
 
 export const quiz = [
-  ask.diagnose('what-the-door-knows', 'What the door knows', variants.byLamportTimestamp, {
+  ask.predict('lost-order', 'Counting after a lost message', variants.pizzaLost, {
     question:
-      'You are the door. You have just opened, and your line got the Lamport timestamp 1. What may have happened before?',
-    section: 'A smaller timestamp doesn’t prove a cause',
+      'Shop sends a pizza order with timestamp 1, then a taco order with 2. The pizza order is lost. Payment starts at 0, and logs one line per order that arrives. Where does its counter end?',
+    section: 'Let the messages carry the order',
+    pauseBefore: { type: 'delivered', to: 'payment' },
     hints: [
-      'You know only what messages have told you.',
-      'Which of these would have brought you a timestamp?',
-      'If a message had reached you, your line would have a larger timestamp.',
+      'A new line must sort after the line that caused it, and after Payment’s own lines.',
+      'Payment is at 0, and the taco order brings a 2.',
     ],
-    reason: 'Timestamp 1 says that no message has reached you. It doesn’t say that nothing has happened.',
-    node: 'door',
-    candidates: [
-      candidate('nothing', 'Nothing. Nobody has ordered anything.', variants.doorOnly).possible(
-        'You haven’t heard anything, and there was nothing to hear.',
+    reason:
+      'A Lamport clock doesn’t count a server’s own lines. It stays ahead of every timestamp that the server has seen.',
+    isScale: true,
+    options: [
+      option('one', '1', paymentEndsAt(1))
+        .because(
+          'It is Payment’s first line, but Payment takes the larger of its own 0 and the message’s 2, and then adds 1.',
+        )
+        .neverRight('Every order brings at least a 1, and Payment adds 1.'),
+      option('two', '2', paymentEndsAt(2))
+        .because(
+          'Payment takes the larger of its own 0 and the message’s 2. Then it adds 1, so that “paid” sorts after “ordered”.',
+        )
+        .rightIf('the taco order is lost instead', variants.tacoLost),
+      option('three', '3', paymentEndsAt(3)).because(
+        'Payment jumps from 0 to the message’s 2, and adds 1. It doesn’t wait for the missing order.',
       ),
-      candidate(
-        'two-pizzas',
-        'A pizza and a taco were ordered, and both are cooked.',
-        variants.byLamportTimestamp,
-      ).possible('Six lines were written, and none of the messages went to you.', 'smaller-lamport-is-cause'),
-      candidate('lost', 'The kitchen sent you a message, and it got lost.', variants.unlockLost).possible(
-        'A lost message brings you no timestamp.',
-      ),
-      candidate('arrived', 'The kitchen sent you a message, and it arrived.', variants.unlocked).impossible(
-        'Then you would have seen 4, and your line would have timestamp 5.',
-      ),
+      option('four', '4', paymentEndsAt(4))
+        .because(
+          'Only one order arrives. Payment takes the larger of its own 0 and the message’s 2, and adds 1 once.',
+        )
+        .rightIf('the pizza order arrives late instead', variants.pizzaLate),
     ],
+    twin: {
+      difference: 'the pizza order is late, not lost',
+      question:
+        'Shop sends a pizza order with timestamp 1, then a taco order with 2. The pizza order arrives last. Payment starts at 0, and logs one line per order. Where does its counter end?',
+      variant: variants.pizzaLate,
+      key: 'four',
+      because:
+        'The taco takes Payment to 3. The pizza brings only a 1, so Payment keeps its own 3, and adds 1.',
+    },
   }),
   ask.transfer('receive-rule', 'Reviewing a Lamport clock', {
     question:
@@ -171,22 +175,29 @@ export const quiz = [
       ),
     ],
   }),
-  ask.order('possible-order', 'Five lines without timestamps', variants.byLamportTimestamp, {
+];
+
+export const reserve = [
+  ask.transfer('reply-timestamp', 'The timestamp of the next line', {
     question:
-      'You find five lines without timestamps. The pizza is the shop’s first order, and the kitchen cooks only what is paid for. Put the lines in an order that can have happened.',
-    section: 'A cause always has the smaller timestamp',
-    hints: [
-      'Which lines led to which other lines?',
-      'A pizza is ordered, then paid for, then cooked. Shop writes its own lines one after the other.',
-      'Start with “pizza ordered”. The door may stand anywhere.',
+      'Both servers use Lamport clocks that count only log lines. Right after its last line, `api` sends its counter to `mail`, which then logs “mail queued”. Which timestamp does that line get?',
+    exhibit: exhibit.log('Both logs so far', [
+      'server  Lamport  wall clock  line',
+      'api     11       09:00:05    form checked',
+      'api     12       09:00:06    user created',
+      'mail     4       09:00:08    cache cleared',
+    ]),
+    section: 'Let the messages carry the order',
+    hints: ['The new line must sort after its cause, and after the earlier lines of `mail`.'],
+    reason: 'The receiver takes the larger of the two counters, and adds 1. Wall clocks play no part.',
+    isScale: true,
+    options: [
+      answer('own', '5').wrong('Then “mail queued” would sort before “user created”, which caused it.'),
+      answer('copy', '12').wrong('Then cause and effect would tie, and could be sorted either way.'),
+      answer('max', '13').right('The larger of 4 and 12 is 12, and the new line adds 1.'),
+      answer('sum', '17').wrong(
+        'A Lamport clock doesn’t add counters together. It isn’t a total of all events.',
+      ),
     ],
-    events: [
-      event('oven-1', cookingLogged, ['paid-1']).label('Kitchen: pizza cooked'),
-      event('door', { type: 'persisted', node: 'door' }).label('Door: opened'),
-      event('ordered-2', secondOrderLogged, ['ordered-1']).label('Shop: taco ordered'),
-      event('paid-1', { type: 'persisted', node: 'payment' }, ['ordered-1']).label('Payment: pizza paid'),
-      event('ordered-1', { type: 'persisted', node: 'shop' }).label('Shop: pizza ordered'),
-    ],
-    reason: 'Several orders are possible. All of them put causes before effects.',
   }),
 ];

@@ -1,6 +1,6 @@
 /** A food shop's servers and its door each write a log. Payment's clock is slow. */
 
-import { invoke, lose, message, ms, type Variant } from '#/course/author';
+import { delay, inFlight, lose, message, ms, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/logical-clocks/scenarios/lamport';
 
@@ -8,21 +8,16 @@ export { default } from '#/protocols/logical-clocks/scenarios/lamport';
 export const byClock: Variant = {};
 export const byLamportTimestamp: Variant = { knobs: { sort: 'number' } };
 
-const withUnlockAt = (at: number): Variant => ({
+const pizzaOrder = message('shop', 'payment', 'job');
+const tacoOrder = { ...pizzaOrder, nth: 2 };
+
+export const pizzaLostByClock: Variant = { script: [lose(pizzaOrder, 20 * ms)] };
+export const pizzaLost: Variant = { ...byLamportTimestamp, ...pizzaLostByClock };
+export const tacoLost: Variant = { ...byLamportTimestamp, script: [lose(tacoOrder, 20 * ms)] };
+/** The taco overtakes the pizza. */
+export const pizzaLate: Variant = {
   ...byLamportTimestamp,
-  script: [{ at, command: invoke('kitchen', 'notify', 'door') }],
-});
-/** The kitchen unlocks the door before it opens. */
-export const unlocked: Variant = withUnlockAt(1_300_000);
-export const unlockLost: Variant = {
-  ...unlocked,
-  script: [...(unlocked.script ?? []), lose(message('kitchen', 'door', 'notify'), 10 * ms)],
+  script: [inFlight(delay(pizzaOrder, 600 * ms), 20 * ms)],
 };
 
 export const accurateClocks: Variant = { knobs: { 'payment-clock': 0 } };
-
-/** The door opens, and there are no orders. */
-export const doorOnly: Variant = {
-  ...byLamportTimestamp,
-  workload: [{ at: 1_600_000, node: 'door', op: { f: 'open', value: 'door' } }],
-};

@@ -1,4 +1,15 @@
-import { answer, ask, claim, defineStory, exhibit, ms, option, run, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  claim,
+  defineStory,
+  exhibit,
+  ms,
+  option,
+  possibility,
+  run,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 /** A write has completed, but a later read doesn't see it. */
@@ -54,7 +65,7 @@ export const prediction = ask.predict('bet', 'A read from B’s own copy', varia
   reason: 'A read is stale if it returns an old value after a newer write has ended.',
   options: [
     option('new', '1', run.returns('bob-reads', 1))
-      .because('The 1 is only at A. The update hasn’t reached B yet.', 'shared-now')
+      .because('The 1 is only at A. The update hasn’t reached B yet.')
       .rightIf('B asks A before it answers', variants.leaderReads),
     option('old', '0', run.returns('bob-reads', 0)).because(
       'B answers from its own copy, and the update is still on its way.',
@@ -62,16 +73,15 @@ export const prediction = ask.predict('bet', 'A read from B’s own copy', varia
     option('refused', 'An error', run.endsWith('bob-reads', 'failed'))
       .because(
         'B has no reason for an error. It has never heard of the write, so it doesn’t know that its copy is old.',
-        'shared-now',
       )
-      .rightIf('B must ask A, and the link between them is cut', variants.partitioned),
+      .rightIf('B must ask A, and the link between them is cut', variants.partitioned, ['reads', 'script']),
   ],
 });
 
 export const quiz = [
-  ask.linearizationPoints('fit', 'A moment for each operation', {
+  ask.linearizationPoints('place-points', 'A moment for each operation', {
     question:
-      'The value is 0 at first. Choose a moment for each operation, so that a single copy would have given the same answers.',
+      'The value starts at 0. Put the operations in an order in which one copy gives the same answers, or say that no order works.',
     section: 'Every operation needs one moment',
     hints: [
       'Start with bars that don’t overlap. Their order is fixed.',
@@ -82,10 +92,56 @@ export const quiz = [
     expects: 'points',
     reason:
       'A bar shows when an operation can take effect. An operation that starts first can still come last.',
-    nearMisses: [
-      { order: [1, 3, 4, 2], because: 'In this order, Bob reads 2 before anybody has written it.' },
-      { order: [1, 2, 3, 4], because: 'In this order, Carol reads 1 although the value is already 2.' },
+  }),
+  ask.predict('early-read', 'A read that starts first', variants.earlyRead, {
+    question:
+      'Bob starts a read at 0 ms, and B passes it on to A. Alice starts to write 1 at 10 ms. A message takes 80 ms between A and B, and 20 ms elsewhere. What does Bob get?',
+    section: 'Asking A makes reads linearizable',
+    pauseBefore: { type: 'delivered', kind: 'read' },
+    hints: [
+      'When does each operation reach A?',
+      'Bob’s read crosses two links on its way to A. Alice’s write crosses one.',
     ],
+    reason:
+      'Operations that overlap can take effect in either order, whichever of them starts or ends first.',
+    isScale: true,
+    options: [
+      option('old', '0', run.returns('bob-reads', 0))
+        .because(
+          'An operation takes effect when it reaches A, not when it starts: the write at 30 ms, and the read at 100 ms.',
+        )
+        .rightIf('B answers from its own copy', variants.earlyLocalRead),
+      option('new', '1', run.returns('bob-reads', 1)).because(
+        'Each operation takes effect when it reaches A: the write at 30 ms, and the read at 100 ms.',
+      ),
+      option('error', 'An error', run.endsWith('bob-reads', 'failed'))
+        .because(
+          'Overlapping is no conflict. A handles operations as they arrive: the write at 30 ms, and the read at 100 ms.',
+        )
+        .rightIf('the link between A and B is cut', { ...variants.partitioned, ...variants.earlyRead }),
+    ],
+    twin: {
+      difference: 'Alice starts at 90 ms',
+      question:
+        'Bob starts a read at 0 ms, and B passes it on to A. Alice starts to write 1 at 90 ms. A message takes 80 ms between A and B, and 20 ms elsewhere. What does Bob get?',
+      variant: variants.lateWrite,
+      key: 'old',
+      because:
+        'The read reaches A at 100 ms, and the write at 110 ms. Bob gets his 0 after Alice’s “done”, which is allowed because their bars overlap.',
+    },
+  }),
+  ask.linearizationPoints('two-writers', 'Two writers, two readers', {
+    question:
+      'The value starts at 0, and two writes overlap. Put the operations in an order in which one copy gives the same answers, or say that no order works.',
+    section: 'A read after a write must see it',
+    hints: [
+      'Which operations must take effect before either read?',
+      'Both writes end before the reads start. Can the value change between the two reads?',
+    ],
+    subject: variants.nonLinearizableHistory,
+    expects: 'none',
+    reason:
+      'Either of two overlapping writes may win. But once both have ended, all reads must agree on the winner.',
   }),
   ask.transfer('cache-delete', 'A cache in front of a database', {
     question:
@@ -117,13 +173,16 @@ export const quiz = [
         'In a linearizable store, each single call takes effect at one moment. But `read` and `write` make several calls, which can interleave.',
       ),
       answer('cleared', 'No, because the write clears the cache before it returns.').wrong(
-        'Clearing the cache isn’t enough: a read that is still running can put the old value back.',
+        'The cache is empty just after line 3. That doesn’t prove that it is still empty when the read starts.',
       ),
       answer('db-late', 'Yes, if the database applies the write late.').wrong(
         'A linearizable database has applied the write by the time that `db.set` returns.',
       ),
     ],
   }),
+];
+
+export const reserve = [
   ask.transfer('test-log', 'Reading a consistency test', {
     question:
       'A test ran against one key, which was `off` at first. All times come from one clock, and there were no other writes. Which is the first read that proves that the store isn’t linearizable?',
@@ -151,29 +210,13 @@ export const quiz = [
       answer('four', 'Read 4').right(
         'Read 2 shows that the write took effect by 50. Read 4 starts at 65, and returns the old value.',
       ),
-      answer('five', 'Read 5').wrong('Read 5 is stale, but read 4 has already gone back to the old value.'),
+      answer('five', 'Read 5').wrong(
+        'Read 5 is stale, but an earlier read is already impossible on a single copy.',
+      ),
     ],
   }),
-  ask.linearizationPoints('none', 'One read after another', {
-    question:
-      'Now Bob’s read ends before Carol’s read starts. Can you still choose a moment for each operation?',
-    section: 'After the new value, there is no way back',
-    hints: [
-      'Compare the two reads. Their bars don’t overlap.',
-      'Bob’s read must come after the second write. Carol’s must come before it.',
-      'Bob’s bar ends at 46, and Carol’s starts at 54. The second write would have to be before 46 and after 54.',
-    ],
-    subject: variants.nonLinearizableHistory,
-    expects: 'none',
-    reason: 'After one read has returned the new value, no later read may return the old one.',
-    nearMisses: [
-      { order: [1, 3, 4, 2], because: 'In this order, Bob reads 2 before anybody has written it.' },
-      { order: [1, 2, 3, 4], because: 'In this order, Carol reads 1 after 2 was written.' },
-    ],
-  }),
-  ask.transfer('behind', 'Finding stale reads', {
-    question:
-      'Which of these reads are stale? A read is stale if a newer write had ended before the read started.',
+  ask.possibilities('stale-reads', 'Finding stale reads', {
+    question: 'Three clients share one value. All times in this log come from one clock.',
     exhibit: exhibit.log('history.log', [
       'start  end  operation',
       '    0   12  Alice writes 1',
@@ -191,21 +234,15 @@ export const quiz = [
       'The write of 2 ends at 40, and the write of 3 ends at 64. Which reads start later and return something older?',
     ],
     reason: 'A read that overlaps a write may miss it. A read that starts after the write has ended may not.',
-    isMultiple: true,
-    isScale: true,
-    options: [
-      answer('bob-first', 'Bob’s first read').wrong(
-        'Bob’s first read started at 16, when 1 was the newest value.',
+    items: [
+      possibility('carol-first', 'Is Carol’s read of 1 stale?').no(
+        'It started at 34, while the write of 2 was still running. So it may return 1.',
       ),
-      answer('carol-first', 'Carol’s first read').wrong(
-        'Carol’s first read started at 34, while the write of 2 was still running. So it may return 1.',
-        'shared-now',
+      possibility('bob-second', 'Is Bob’s last read stale?').yes(
+        'It started at 70, after the writes of 2 and 3 had ended, and still returned 1.',
       ),
-      answer('carol-second', 'Carol’s second read').wrong(
-        'Carol’s second read started at 60, before the write of 3 ended at 64. So it may return 2.',
-      ),
-      answer('bob-second', 'Bob’s second read').right(
-        'Bob’s second read started at 70, after the writes of 2 and 3 had ended, and still returned 1.',
+      possibility('carol-second', 'Is Carol’s read of 2 stale?').no(
+        'It started at 60, before the write of 3 ended at 64. So it may return 2.',
       ),
     ],
   }),

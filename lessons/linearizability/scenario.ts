@@ -11,17 +11,27 @@ export const partitioned: Variant = {
   script: [{ at: 5 * ms, command: cut(replicaLinks) }],
 };
 
+export const earlyRead: Variant = { knobs: { reads: 'leader', 'bob-start': 0 } };
+export const earlyLocalRead: Variant = { knobs: { 'bob-start': 0 } };
+export const lateWrite: Variant = {
+  ...earlyRead,
+  workload: [
+    { id: 'bob-reads', at: 0, node: 'bob', op: { f: 'read' } },
+    { id: 'alice-writes', at: 90 * ms, node: 'alice', op: { f: 'write', value: 1 } },
+  ],
+};
+
 /** Two writes and two long reads that have a valid linearization. */
 export const linearizableHistory = registerHistory(0, [
   ['Alice', 'write', 1, 0, 24],
-  ['Alice', 'write', 2, 34, 70],
+  ['Alice', 'write', 2, 30, 70],
   ['Bob', 'read', 2, 16, 62],
-  ['Carol', 'read', 1, 28, 50],
+  ['Carol', 'read', 1, 36, 56],
 ]);
-/** Like `linearizableHistory`, but Bob's read returns before Carol's starts. */
+/** Both writes have ended, but the reads disagree about which came last. */
 export const nonLinearizableHistory = registerHistory(0, [
-  ['Alice', 'write', 1, 0, 20],
-  ['Alice', 'write', 2, 26, 80],
-  ['Bob', 'read', 2, 32, 46],
-  ['Carol', 'read', 1, 54, 70],
+  ['Alice', 'write', 1, 0, 38],
+  ['Bob', 'write', 2, 10, 46],
+  ['Carol', 'read', 1, 56, 88],
+  ['Alice', 'read', 2, 66, 100],
 ]);

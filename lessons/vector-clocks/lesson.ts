@@ -5,12 +5,13 @@ import {
   defineStory,
   exhibit,
   ms,
+  now,
   numbers,
   option,
+  possibility,
   row,
   run,
   step,
-  tuneNearMiss,
 } from '#/course/author';
 import * as variants from './scenario';
 
@@ -91,46 +92,79 @@ export const prediction = ask.predict('bet', 'Two plans, 50 ms apart', variants.
     option('apart', 'Different plans', run.violates('the phones agree'))
       .because(
         'The phones don’t end up with different plans: they exchange every change, and all pick the same winner.',
-        'copies-need-repair',
       )
       .rightIf('Bob’s phone has no connection', variants.bobCutOff),
   ],
 });
 
+const annKeeps = (...plans: readonly string[]) =>
+  now.node('A', {
+    durable: { register: { cells: { '': { versions: plans.map((value) => ({ value })) } } } },
+  });
+
 export const quiz = [
-  ask.fillClocks('fill', 'Filling in vector clocks', {
-    question: 'In a vector clock every event counts, also sending and receiving. Fill in the missing clocks.',
+  ask.predict('lost-update', 'A much later choice', variants.withPizzaLostTo('B'), {
+    question:
+      'The phones use version vectors, and a message takes 100 ms. Ann chooses pizza, but her update to Bob is lost. Bob chooses sushi 300 ms later. What does Ann’s phone keep?',
+    section: 'A version says what its author had seen',
+    pauseBefore: { type: 'invoked', node: 'bob' },
+    hints: [
+      'Which counters has Bob’s phone seen when he chooses?',
+      'Pizza is A1. Does the version of sushi include A1?',
+    ],
+    reason: 'A change replaces what its author had seen. How much later it was made doesn’t matter.',
+    options: [
+      option('sushi', 'Only sushi', annKeeps('sushi'))
+        .because(
+          'Sushi is later, but Bob never saw pizza. So sushi gets B1, not A1 B1, and doesn’t dominate A1.',
+        )
+        .rightIf('the update to Cem is lost instead', variants.withPizzaLostTo('C')),
+      option('pizza', 'Only pizza', annKeeps('pizza'))
+        .because(
+          'Bob never saw pizza, so sushi gets B1. A phone drops a plan only if another dominates it, and A1 doesn’t dominate B1.',
+        )
+        .rightIf('Bob’s phone has no connection at all', {
+          ...variants.withPizzaLostTo('B'),
+          ...variants.bobCutOff,
+        }),
+      option('both', 'Both plans', annKeeps('pizza', 'sushi')).because(
+        'Bob never saw pizza, so sushi gets B1. Neither A1 nor B1 dominates the other.',
+      ),
+    ],
+    twin: {
+      difference: 'the update to Cem is lost instead',
+      question:
+        'The phones use version vectors, and a message takes 100 ms. Ann chooses pizza, but her update to Cem is lost. Bob chooses sushi 300 ms later. What does Ann’s phone keep?',
+      variant: variants.withPizzaLostTo('C'),
+      key: 'sushi',
+      because:
+        'Bob had seen pizza, so sushi gets A1 B1, which dominates A1. What Cem has seen plays no part.',
+    },
+  }),
+  ask.fillClocks('stamp-events', 'Stamp each event', {
+    question: 'Give each event its vector clock. Every event counts, including sending and receiving.',
     section: 'The same counters work for every event',
     hints: [
-      'Each event adds 1 to its owner’s counter.',
-      'The receiver of a message takes the larger value of each counter, and then adds 1 to its own.',
-      'At c1, Cem has received nothing. At b2, Bob knows everything that Ann knew at a1.',
+      'Follow the lines and arrows backwards. How many events of each person can you reach? Count this event too.',
+      'A receiver takes the larger value of each counter. Every event adds 1 to its owner’s counter.',
     ],
     reason:
-      'The clock of a2 is A2, and the clock of b2 is A1 B2. Neither dominates the other, so neither event knew of the other.',
+      'A vector clock counts the events that led to an event. Nothing leads from r to Bob or Cem, so their clocks still say A1.',
     clock: 'vector',
     nodes: ['Ann', 'Bob', 'Cem'],
     events: [
-      { id: 'a1', node: 'Ann', kind: 'send', message: 'm' },
-      { id: 'b1', node: 'Bob', kind: 'receive', message: 'm' },
-      { id: 'a2', node: 'Ann', kind: 'local' },
-      { id: 'b2', node: 'Bob', kind: 'send', message: 'n' },
-      { id: 'c1', node: 'Cem', kind: 'local' },
-      { id: 'c2', node: 'Cem', kind: 'receive', message: 'n' },
+      { id: 'p', node: 'Ann', kind: 'send', message: 'm' },
+      { id: 'q', node: 'Bob', kind: 'receive', message: 'm' },
+      { id: 'r', node: 'Ann', kind: 'local' },
+      { id: 's', node: 'Cem', kind: 'local' },
+      { id: 't', node: 'Bob', kind: 'send', message: 'n' },
+      { id: 'u', node: 'Cem', kind: 'receive', message: 'n' },
     ],
-    prefilled: ['a1', 'b1'],
-    expected: [
-      [1, 0, 0],
-      [1, 1, 0],
-      [2, 0, 0],
-      [1, 2, 0],
-      [0, 0, 1],
-      [1, 2, 2],
-    ],
+    prefilled: ['p', 's'],
   }),
-  ask.transfer('which-siblings', 'Versions that a store must keep', {
+  ask.possibilities('siblings-to-keep', 'Versions that a store must keep', {
     question:
-      'After a partition, a store collects four versions of one document from its regions. Each has a version vector. Which versions must it keep as siblings?',
+      'After a partition, a store collects four versions of one document from its regions. Each has a version vector.',
     exhibit: exhibit.log('Versions of one document', [
       'region   vector    saved at',
       'north    A2 B1     10:04',
@@ -144,14 +178,16 @@ export const quiz = [
     ],
     reason:
       'Drop a version only if another one dominates it. Neither the time nor the sum of the counters decides.',
-    isMultiple: true,
-    options: [
-      answer('north', '`north`').wrong('A3 B1 dominates A2 B1, so `east` replaces `north`.'),
-      answer('east', '`east`').right('No other version has A3.'),
-      answer('south', '`south`').right(
+    items: [
+      possibility('south', 'Must the store keep `south` as a sibling?').yes(
         'It was saved first, but no other version has B2. The other authors hadn’t seen this change.',
       ),
-      answer('west', '`west`').right('No other version has C1, so no other author had seen this change.'),
+      possibility('north', 'Must the store keep `north` as a sibling?').no(
+        'A3 B1 dominates A2 B1, so `east` replaces `north`.',
+      ),
+      possibility('west', 'Must the store keep `west` as a sibling?').yes(
+        'No other version has C1, so no other author had seen this change.',
+      ),
     ],
   }),
   ask.transfer('merged-version', 'The version of a merged cart', {
@@ -175,26 +211,5 @@ export const quiz = [
         'B may raise only its own counter. A5 and C2 would claim changes that B hasn’t seen.',
       ),
     ],
-  }),
-  ask.tune('wait', 'How long Bob must wait', variants.slowMessages, {
-    question:
-      'Each phone has its own counter, and a message takes 200 ms today. How long must Bob wait at least, so that the phones show only one plan?',
-    section: 'A version says what its author had seen',
-    hints: [
-      'When is there no conflict?',
-      'Bob must see Ann’s plan before he chooses.',
-      'Ann’s message needs 200 ms to reach his phone.',
-    ],
-    knobs: ['gap'],
-    must: {
-      'the phones show one plan': run.counts('plans', 1),
-      'Bob waits for at most 210 ms': run.counts('gapMs', { atMost: 210 }),
-    },
-    solution: { gap: 200 },
-    nearMisses: [
-      tuneNearMiss({ gap: 150 }).because('Ann’s plan isn’t on Bob’s phone yet.'),
-      tuneNearMiss({ gap: 300 }).because('There is no conflict, but Bob waits longer than he has to.'),
-    ],
-    reason: 'A conflict doesn’t need a failure. Two changes within one message delay are enough.',
   }),
 ];

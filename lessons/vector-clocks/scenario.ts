@@ -1,4 +1,4 @@
-import { bothWays, cut, type Variant } from '#/course/author';
+import { bothWays, cut, lose, message, ms, type Variant } from '#/course/author';
 import { choose, FIRST_CHOICE_US } from '#/protocols/register/scenarios/vector-clocks';
 
 export { default } from '#/protocols/register/scenarios/vector-clocks';
@@ -25,3 +25,9 @@ export const bobCutOff: Variant = {
 };
 
 export const slowMessages: Variant = { knobs: { version: 'siblings', latency: 200 } };
+
+/** Bob chooses long after Ann, whose update to one phone is lost. */
+export const withPizzaLostTo = (phone: string): Variant => ({
+  knobs: { ...versionVectors, gap: 300 },
+  script: [lose(message('A', phone, 'replicate'), 50 * ms)],
+});

@@ -50,16 +50,19 @@ export const row = (label: string, variant: Variant) => ({
 
 type Value = number | string;
 /** Times are in arbitrary units. `end` is null for a call that never returned. */
-type CallTuple = readonly [
+type CallTuple<End> = readonly [
   process: string,
   type: 'read' | 'write',
   value: Value,
   start: number,
-  end: number | null,
+  end: End,
 ];
 
 /** Builds a register history: `registerHistory(0, [['Alice', 'write', 1, 0, 40], ['Bob', 'read', 0, 6, 16]])`. */
-export const registerHistory = (initial: Value, calls: readonly CallTuple[]) => ({
+export const registerHistory = <End extends number | null>(
+  initial: Value,
+  calls: readonly CallTuple<End>[],
+) => ({
   object: 'register' as const,
   initial,
   operations: calls.map(([process, type, value, start, end]) => ({ process, type, value, start, end })),

@@ -1,0 +1,57 @@
+// @vitest-environment happy-dom
+import { useState } from 'react';
+import { afterEach, expect, it } from 'vitest';
+import { clocksQuestion, noOrderQuestion, pointsQuestion } from '#/course/grading/skills.fixture';
+import { neitherLesson } from '#/course/neither-lesson.fixture';
+import type { Question } from '#/course/schema/quiz';
+import { loadProtocol } from '#/protocols/load-protocol';
+import { click, type Rendered, render } from '#/web/ui/render.fixture';
+import { QuestionPanel } from './QuestionPanel';
+import type { SavedResponses } from './question-panel-props';
+
+const { scenario } = neitherLesson;
+const lesson = { slug: 'neither', scenario, module: await loadProtocol(scenario.protocol) };
+
+let page: Rendered;
+afterEach(() => page.unmount());
+
+function open(question: Question, initial: SavedResponses = { responses: [], hints: 0 }): void {
+  function Host() {
+    const [saved, setSaved] = useState(initial);
+    return (
+      <QuestionPanel question={question} lesson={lesson} saved={saved} onChange={setSaved} next="Onwards" />
+    );
+  }
+  page = render(<Host />);
+}
+
+const getOption = (id: string) => document.querySelector(`[data-option="${id}"]`) as HTMLElement;
+const getText = (selector = '[role="status"]') => document.querySelector(selector)?.textContent;
+
+it('places a point for each accepted bar, and then leads on', () => {
+  open(pointsQuestion);
+  click(getOption('2'));
+  expect(getText()).toContain('Not quite. C read 2');
+  expect(getOption('2').getAttribute('aria-label')).toBe('C’s read of 2, from time 20 to 50 (not next)');
+  expect(getText('body')).not.toContain('Onwards');
+  for (const id of ['1', '2', '0', '3']) click(getOption(id));
+  expect(document.querySelectorAll('[data-part="history"] circle')).toHaveLength(4);
+  expect(getText()).toContain('is linearizable');
+  expect(getText('body')).toContain('Onwards');
+});
+
+it('restores a hint, and finishes with "No order works"', () => {
+  open(noOrderQuestion, { responses: [], hints: 2 });
+  expect(getText()).toContain('Look right.');
+  click(getOption('none'));
+  expect(getText()).toContain('isn’t linearizable');
+});
+
+it('resumes at the saved event, and shows its timestamp only once it is chosen', () => {
+  open(clocksQuestion, { responses: ['r:11,2'], hints: 0 });
+  expect(getText('[aria-current]')).toContain('At s,');
+  expect(getText('[data-part="space-time"]')).not.toContain('11 + 3');
+  click(getOption('s:11,3'));
+  expect(getText('[data-part="space-time"]')).toContain('11 + 3');
+  expect(getText()).toContain('At t,');
+});
