@@ -7,7 +7,7 @@ import { SpaceTime } from '#/web/pictures/causality/SpaceTime';
 import styles from './Skill.module.css';
 
 /** The time axis on a phone, in pixels. */
-const AXIS_LENGTH = 260;
+const AXIS_LENGTH = 290;
 
 interface ClocksPictureProps {
   question: QuestionOf<'fill-clocks'>;
@@ -25,7 +25,8 @@ export function ClocksPicture({ question, stampedCount }: ClocksPictureProps) {
     return {
       ...event,
       lane: question.nodes.indexOf(event.node),
-      at: spaceEvenly(i, all.length),
+      // Leaves room for a label after the last event.
+at: spaceEvenly(i, all.length + 0.6),
       label: event.wallMs === undefined ? event.id : `${event.id}: wall ${event.wallMs}`,
       stamp: isBlank ? '?' : event.stamp,
       tone: isBlank ? ('plain' as const) : ('stored' as const),

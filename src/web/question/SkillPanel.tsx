@@ -85,7 +85,7 @@ export function SkillPanel(props: QuestionPanelProps<QuestionOf<'linearization-p
     controls: isPoints ? (
       <Button
         data-option={NO_ORDER.id}
-        unavailable={attempts.some(({ response }) => response === NO_ORDER.id)}
+        unavailable={step.options.some(({ id, isStruck }) => id === NO_ORDER.id && isStruck)}
         onClick={() => respond(NO_ORDER.id)}
       >
         {NO_ORDER.text}
