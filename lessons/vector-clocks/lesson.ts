@@ -5,7 +5,6 @@ import {
   defineStory,
   exhibit,
   ms,
-  now,
   numbers,
   option,
   possibility,
@@ -97,15 +96,13 @@ export const prediction = ask.predict('bet', 'Two plans, 50 ms apart', variants.
   ],
 });
 
-const annKeeps = (...plans: readonly string[]) =>
-  now.node('A', {
-    durable: { register: { cells: { '': { versions: plans.map((value) => ({ value })) } } } },
-  });
+/** The first thing that Ann's phone stores is her own pizza. */
+const annStores = { type: 'persisted', node: 'A' } as const;
 
 export const quiz = [
-  ask.predict('lost-update', 'A much later choice', variants.withPizzaLostTo('B'), {
+  ask.predict('slow-update', 'A much later choice', variants.withPizzaDelayedTo('B'), {
     question:
-      'The phones use version vectors, and a message takes 100 ms. Ann chooses pizza, but her update to Bob is lost. Bob chooses sushi 300 ms later. What does Ann’s phone keep?',
+      'The phones use version vectors. Ann chooses pizza, and Bob chooses sushi 300 ms later. Messages take 100 ms, but Ann’s update to Bob takes 600 ms. What does Ann’s phone keep?',
     section: 'A version says what its author had seen',
     pauseBefore: { type: 'invoked', node: 'bob' },
     hints: [
@@ -114,35 +111,36 @@ export const quiz = [
     ],
     reason: 'A change replaces what its author had seen. How much later it was made doesn’t matter.',
     options: [
-      option('sushi', 'Only sushi', annKeeps('sushi'))
+      option('sushi', 'Only sushi', [run.counts('plans', 1), run.has(annStores, { atLeast: 2 })])
         .because(
-          'Sushi is later, but Bob never saw pizza. So sushi gets B1, not A1 B1, and doesn’t dominate A1.',
+          'Sushi is later, but Bob hadn’t seen pizza. So sushi gets B1, not A1 B1, and doesn’t dominate A1.',
         )
-        .rightIf('the update to Cem is lost instead', variants.withPizzaLostTo('C')),
-      option('pizza', 'Only pizza', annKeeps('pizza'))
+        .rightIf('the update to Cem is the slow one', variants.withPizzaDelayedTo('C')),
+      option('pizza', 'Only pizza', run.has(annStores, { atMost: 1 }))
         .because(
-          'Bob never saw pizza, so sushi gets B1. A phone drops a plan only if another dominates it, and A1 doesn’t dominate B1.',
+          'Bob hadn’t seen pizza, so sushi gets B1. A phone drops a plan only if another dominates it, and A1 doesn’t dominate B1.',
         )
         .rightIf('Bob’s phone has no connection at all', {
-          ...variants.withPizzaLostTo('B'),
+          ...variants.withPizzaDelayedTo('B'),
           ...variants.bobCutOff,
         }),
-      option('both', 'Both plans', annKeeps('pizza', 'sushi')).because(
-        'Bob never saw pizza, so sushi gets B1. Neither A1 nor B1 dominates the other.',
+      option('both', 'Both plans', run.counts('plans', 2)).because(
+        'Bob hadn’t seen pizza, so sushi gets B1. Neither A1 nor B1 dominates the other.',
       ),
     ],
     twin: {
-      difference: 'the update to Cem is lost instead',
+      difference: 'the update to Cem is the slow one',
       question:
-        'The phones use version vectors, and a message takes 100 ms. Ann chooses pizza, but her update to Cem is lost. Bob chooses sushi 300 ms later. What does Ann’s phone keep?',
-      variant: variants.withPizzaLostTo('C'),
+        'The phones use version vectors. Ann chooses pizza, and Bob chooses sushi 300 ms later. Messages take 100 ms, but Ann’s update to Cem takes 600 ms. What does Ann’s phone keep?',
+      variant: variants.withPizzaDelayedTo('C'),
       key: 'sushi',
       because:
         'Bob had seen pizza, so sushi gets A1 B1, which dominates A1. What Cem has seen plays no part.',
     },
   }),
   ask.fillClocks('stamp-events', 'Stamp each event', {
-    question: 'Give each event its vector clock. Every event counts, including sending and receiving. A missing counter is 0.',
+    question:
+      'Give each event its vector clock. Every event counts, including sending and receiving. A missing counter is 0.',
     section: 'The same counters work for every event',
     hints: [
       'Follow the lines and arrows backwards. How many events of each person can you reach? Count this event too.',

@@ -1,4 +1,4 @@
-import { bothWays, cut, lose, message, ms, type Variant } from '#/course/author';
+import { bothWays, cut, delay, inFlight, message, ms, type Variant } from '#/course/author';
 import { choose, FIRST_CHOICE_US } from '#/protocols/register/scenarios/vector-clocks';
 
 export { default } from '#/protocols/register/scenarios/vector-clocks';
@@ -26,8 +26,8 @@ export const bobCutOff: Variant = {
 
 export const slowMessages: Variant = { knobs: { version: 'siblings', latency: 200 } };
 
-/** Bob chooses long after Ann, whose update to one phone is lost. */
-export const withPizzaLostTo = (phone: string): Variant => ({
+/** Bob chooses long after Ann, whose update to one phone takes 600 ms. */
+export const withPizzaDelayedTo = (phone: string): Variant => ({
   knobs: { ...versionVectors, gap: 300 },
-  script: [lose(message('A', phone, 'replicate'), 50 * ms)],
+  script: [inFlight(delay(message('A', phone, 'replicate'), 500 * ms), 50 * ms)],
 });

@@ -96,7 +96,8 @@ interface ClockWording {
 const wordings: Readonly<Record<ClockName, ClockWording>> = {
   lamport: { format: (row) => row.join(), listCandidates: (event) => listCounterCandidates(event, 0) },
   vector: {
-    format: (row, nodes) => nodes.flatMap((node, i) => (row[i] ? `${node[0]}${row[i]}` : [])).join(' ') || 'All 0',
+    format: (row, nodes) =>
+      nodes.flatMap((node, i) => (row[i] ? `${node[0]}${row[i]}` : [])).join(' ') || 'All 0',
     listCandidates: (event) => listCounterCandidates(event, event.lane),
   },
   hlc: { format: (row) => row.join(' + '), listCandidates: listHybridCandidates },
@@ -129,8 +130,8 @@ export function stampEvents({ clock, nodes, events }: FillClocks): readonly Stam
       )
       .filter(({ id }, rank, all) => all.findIndex((other) => other.id === id) === rank)
       .slice(0, STAMP_OPTION_COUNT)
-// The right option must not always come first where nothing shuffles them.
-.sort((a, b) => (a.id < b.id ? -1 : 1));
+      // The right option must not always come first where nothing shuffles them.
+      .sort((a, b) => (a.id < b.id ? -1 : 1));
     return { ...event, stamp: format(toRow(timestamp, nodes), nodes), options };
   });
 }

@@ -26,7 +26,7 @@ export function ClocksPicture({ question, stampedCount }: ClocksPictureProps) {
       ...event,
       lane: question.nodes.indexOf(event.node),
       // Leaves room for a label after the last event.
-at: spaceEvenly(i, all.length + 0.6),
+      at: spaceEvenly(i, all.length + 0.6),
       label: event.wallMs === undefined ? event.id : `${event.id}: wall ${event.wallMs}`,
       stamp: isBlank ? '?' : event.stamp,
       tone: isBlank ? ('plain' as const) : ('stored' as const),

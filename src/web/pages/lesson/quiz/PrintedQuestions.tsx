@@ -2,8 +2,10 @@
 
 import { getChoices } from '#/course/grading/choices';
 import type { Question } from '#/course/schema/quiz';
+import { ClocksPicture } from '#/web/question/ClocksPicture';
 import { ExhibitView } from '#/web/question/ExhibitView';
 import { InlineCode } from '#/web/question/InlineCode';
+import { PointsPicture } from '#/web/question/PointsPicture';
 import { shuffle } from '#/web/question/shuffle';
 import { cx } from '#/web/ui';
 import styles from './Quiz.module.css';
@@ -38,6 +40,8 @@ export function PrintedQuestions({ questions }: { questions: readonly Question[]
             <InlineCode text={question.question} />
           </p>
           {'exhibit' in question && question.exhibit && <ExhibitView exhibit={question.exhibit} />}
+          {question.kind === 'linearization-points' && <PointsPicture question={question} />}
+          {question.kind === 'fill-clocks' && <ClocksPicture question={question} />}
           <ul>
             {listOptions(question).map((text) => (
               <li key={text}>
