@@ -94,7 +94,7 @@ export const quiz = [
         .rightIf('C is cut off instead of B', variants.readWithoutC),
       option(
         'error',
-        'An error',
+        'An error, and no balance',
         run.has({ type: 'completed', op: 'bob-reads', observation: 'error' }),
       ).because('B can’t reach a second replica, so it can’t know whether its copy is current.'),
     ],
@@ -139,8 +139,9 @@ export const quiz = [
 ];
 
 export const reserve = [
-  ask.transfer('usernames', 'Unique usernames in two regions', {
-    question: 'A colleague asks you to review this proposal. What is your main objection?',
+  ask.transfer('usernames', 'Unique usernames', {
+    question:
+      'The last paragraph makes two promises. What keeps both, even if a region is completely cut off?',
     exhibit: exhibit.proposal('Proposal: sign-up in two regions', [
       'Europe and America each keep a full copy of the user table, and send each other their changes.',
       'At sign-up, a region checks its own copy. If the username is free, it tells the user “This name is yours”.',
@@ -153,16 +154,16 @@ export const reserve = [
     reason:
       'During a partition, you can’t both accept every request and give only answers that a single copy would give. Either some sign-ups wait, or some names are taken back later.',
     options: [
-      answer('impossible', 'We must weaken a promise, whichever database we use.').right(
+      answer('impossible', 'No design, with any database').right(
         'A region that is cut off can’t know whether the other has just given the name away. It must refuse the sign-up, or risk a duplicate.',
       ),
-      answer('constraint', 'We must add a unique index to each region’s copy.').wrong(
+      answer('constraint', 'A unique index in each copy').wrong(
         'A unique index checks only its own copy. Each region accepts the name once, and the conflict appears when the link is back.',
       ),
-      answer('third-region', 'We must add a third region, so that both promises hold.').wrong(
+      answer('third-region', 'A third region, and majorities').wrong(
         'With three regions, a majority can keep names unique, and two regions can go on. But the region that is cut off must refuse sign-ups.',
       ),
-      answer('merge', 'We must let the earlier sign-up win when the copies merge.').wrong(
+      answer('merge', 'A merge that keeps the first sign-up').wrong(
         'A merge makes the copies agree in the end. But two people were told “This name is yours”, and one of those answers was wrong.',
       ),
     ],

@@ -70,7 +70,7 @@ export const prediction = ask.predict('bet', 'A crash between charge and key', v
 export const quiz = [
   ask.predict('pay-again', 'Nora presses Pay again', variants.paysTwice, {
     question:
-      'Payments saves key and charge together, but all receipts get lost. Each press of Pay makes a key, and sends it twice. Nora presses Pay twice for one pizza. How many charges are there?',
+      'Payments saves key and charge together, but all receipts get lost. Each press of Pay makes a new key, and sends it twice. Nora presses Pay twice for one pizza. How many charges are there?',
     section: 'One key per purchase, not one per try',
     hints: ['How many different keys reach Payments?'],
     reason:
@@ -99,7 +99,7 @@ export const quiz = [
       difference: 'Nora presses Pay three times',
       variant: variants.paysThreeTimes,
       question:
-        'Payments saves key and charge together, but all receipts get lost. Each press of Pay makes a key, and sends it twice. Nora presses Pay three times for one pizza. How many charges are there?',
+        'Payments saves key and charge together, but all receipts get lost. Each press of Pay makes a new key, and sends it twice. Nora presses Pay three times for one pizza. How many charges are there?',
       key: 'three',
       because: 'Six requests carried three different keys, and each key was charged once.',
     },
