@@ -47,7 +47,7 @@ test('the core course ends with what the learner has done, and what to do next',
     ),
   );
   await openLesson(page, String(coreSlugs.at(-1)));
-  await page.getByRole('link', { name: 'See what you can now explain' }).click();
+  await page.getByRole('link', { name: 'Take the final test' }).click();
   const getLinks = (name: string) => page.getByRole('region', { name }).getByRole('link');
   await expect(getLinks('Not finished yet')).toHaveCount(coreSlugs.length - 1);
   await expect(getLinks('What to do next')).toHaveText(['Review', 'Build Raft', 'Test your own design']);

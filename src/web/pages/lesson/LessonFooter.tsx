@@ -24,7 +24,7 @@ export function NextLessonLink({ frontMatter }: { frontMatter: ListedLesson }) {
         <small>
           {next ? `${label}, ${path.indexOf(next) + 1} of ${path.length}` : 'The end of the course'}
         </small>{' '}
-        <b>{next?.term ?? 'See what you can now explain'}</b>{' '}
+        <b>{next?.term ?? 'Take the final test'}</b>{' '}
         {next && <span className={styles.teaser}>{next.teaser}</span>}
       </span>
       <ChevronRightIcon size={26} />
