@@ -78,9 +78,9 @@ const expectTimeouts = (...apps: readonly string[]) =>
   );
 
 export const quiz = [
-  ask.predict('same-hiccup', 'The same delay on three networks', variants.slowerWithAdaptiveTimeout, {
+  ask.predict('same-hiccup', 'Slower answers for all', variants.slowerWithAdaptiveTimeout, {
     question:
-      'Answers take 10 ms in the office, 400 ms on the train and 600 ms on the ferry. Each app has learned to wait about 2.5 times that long. Now all answers take 200 ms more. Which apps time out?',
+      'Answers take about 10 ms in the office, 400 ms on the train and 600 ms on the ferry. Each app has learned to wait 2 to 3 times that long. Now all answers take 200 ms more. Which apps time out?',
     section: 'A measured timeout is still a guess',
     hints: ['For each app, compare its timeout with the time that an answer takes now.'],
     reason:
@@ -98,20 +98,24 @@ export const quiz = [
       option('office', 'Only the office', expectTimeouts('office')).because(
         'The office had about 15 ms to spare, and the others over 500 ms. A measured timeout needs a minimum.',
       ),
-      option('slow', 'The train and the ferry', expectTimeouts('train', 'ferry'))
+      option('slow', 'Only the ferry', expectTimeouts('ferry'))
         .because(
-          'Their answers took 600 and 800 ms, within their own long timeouts. The office allowed about 25 ms, and needed 210 ms.',
+          'The ferry’s answer took 800 ms, well within its own timeout. The office allowed about 25 ms, and needed 210 ms.',
         )
-        .rightIf('all apps have a fixed timeout of 500 ms', variants.slowerWithFixedTimeout(500)),
+        .rightIf('all apps have a fixed timeout of 700 ms', variants.slowerWithFixedTimeout(700), [
+          'timeout-mode',
+          'timeout',
+        ]),
     ],
     twin: {
-      difference: 'all apps have a fixed timeout of 500 ms',
-      variant: variants.slowerWithFixedTimeout(500),
+      difference: 'all apps have a fixed timeout of 700 ms',
+      variant: variants.slowerWithFixedTimeout(700),
+      changes: ['timeout-mode', 'timeout'],
       question:
-        'Answers take 10 ms in the office, 400 ms on the train and 600 ms on the ferry. Each app has a fixed timeout of 500 ms. Now all answers take 200 ms more. Which apps time out?',
+        'Answers take about 10 ms in the office, 400 ms on the train and 600 ms on the ferry. Each app has a fixed timeout of 700 ms. Now all answers take 200 ms more. Which apps time out?',
       key: 'slow',
       because:
-        'Answers took about 210, 600 and 800 ms. With one timeout for all, only the office had enough to spare.',
+        'Answers took about 210, 600 and 800 ms. With one timeout for all, the slowest link has the least to spare.',
     },
   }),
   ask.transfer('regional-timeout', 'One timeout for three regions', {

@@ -1,6 +1,6 @@
 /** One app runs on three networks. The kitchen crashes before the fourth orders. */
 
-import { ms, rule, type Variant } from '#/course/author';
+import { ms, restart, rule, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/orders/scenarios/network-is-homogeneous';
 
@@ -12,10 +12,14 @@ export const ferryInPort: Variant = { knobs: { 'ferry-delay': 5 } };
 /** The third and last confirmations take 200 ms longer than usual, on every link. */
 const slowerAnswers: Variant = {
   params: { orders: 3 },
-  script: Object.entries({ office: 205, train: 400, ferry: 500 }).map(([to, delayMs]) => ({
-    at: 1500 * ms,
-    command: rule([{ from: 'kitchen', to }], { latency: { profile: 'constant', us: delayMs * ms } }),
-  })),
+  script: [
+    ...Object.entries({ office: 205, train: 400, ferry: 500 }).map(([to, delayMs]) => ({
+      at: 1500 * ms,
+      command: rule([{ from: 'kitchen', to }], { latency: { profile: 'constant', us: delayMs * ms } }),
+    })),
+    // Undoes the scenario's crash, which plays no part here.
+    { at: 2201 * ms, command: restart('kitchen') },
+  ],
 };
 export const slowerWithAdaptiveTimeout: Variant = { ...slowerAnswers, ...adaptiveTimeout };
 export const slowerWithFixedTimeout = (timeout: number): Variant => ({

@@ -101,7 +101,7 @@ export const quiz = [
       ),
       option('one', 'One pizza', expectPizzas(1))
         .because(
-          'Only the MAC shows Sam that the order was changed. It can’t tell him what Nora wrote, so he rejected the order.',
+          'The MAC shows Sam that the order was changed. It can’t tell him what Nora wrote, so he rejected the order.',
         )
         .rightIf('your router only reads the order', variants.withAttack('read', 'mac')),
       option('nine', 'Nine pizzas', expectPizzas(9))
@@ -111,11 +111,11 @@ export const quiz = [
         .rightIf('the order has no MAC', variants.withAttack('flip')),
     ],
     twin: {
-      difference: 'the order is encrypted, and has no MAC',
+      difference: 'encryption replaces the MAC',
       variant: variants.bitFlipped,
       changes: ['encrypt', 'mac'],
       question:
-        'Nora’s order is encrypted with a keystream, and has no MAC. Your router has no key. It flips the bit in which “1 pizza” and “9” differ. What does Sam bake?',
+        'Nora’s order is encrypted with a keystream, and has no MAC. Your router has no key. It flips the bit in which the digits “1” and “9” differ. What does Sam bake?',
       key: 'nine',
       because: 'The bit stayed flipped when Sam decrypted the order. Without a MAC, he had nothing to check.',
     },
