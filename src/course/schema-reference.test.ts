@@ -1,10 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { modelNames, objectNames } from '#/engine/checkers';
+import { objectNames } from '#/engine/checkers';
 import { measureNames } from '#/engine/scenario/metrics/measures';
 import { VERBS } from '#/engine/sim';
-import { misconceptions } from './misconceptions';
 import { clockNames } from './question-clocks';
 import { generateSchemaReference } from './schema-reference.fixture';
 
@@ -68,16 +67,13 @@ Import these builders from [\`#/course/author\`](../src/course/author/index.ts).
 | \`claim.threshold('id', 'timeout', { text, over: { from, to, step }, check, rows })\` | The knob value from which a check holds |
 | \`row('Slow link', variants.slow).holdsFrom(300)\` | One of its \`rows\` |
 | \`registerHistory(0, [['Ann', 'write', 1, 0, 40], ['Bob', 'read', 0, 50, 60]])\` | A history for a picture or a question: the initial value, then each call with its value, start and end |
-| \`ask.predict('id', 'A lost reply', variants.lost, { question, section, hints, reason, options })\` | A [question](#question) with its id, name and variant. \`section\` is the heading of the section that explains it. Add \`isScale: true\` if the options are amounts in order, or they are shuffled. Some kinds take no variant: \`ask.fillClocks('id', 'Name', { … })\` |
-| \`option('none', 'Not at all', checks).because('…', 'no-reply-means-not-run').rightIf('the request is lost', variants.other)\` | A wrong option, its misconception, and a variant in which it is right (or \`.neverRight('…')\`). The correct option needs only \`.because('…')\` |
-| \`ask.transfer('id', 'A retry loop', { question, exhibit, section, hints, reason, options })\` | A question about something from work, with the author’s key. Add \`isMultiple: true\` to ask for all right options. Backticks in its texts mark inline code |
+| \`ask.predict('id', 'A lost reply', variants.lost, { question, pauseBefore, section, hints, reason, options, twin })\` | A [question](#question) with its id, name and variant. \`section\` is the heading of the section that explains it. Add \`isScale: true\` if the options are amounts in order, or they are shuffled. Some kinds take no variant: \`ask.fillClocks('id', 'Name', { … })\` |
+| \`option('none', 'Not at all', checks).because('…').rightIf('the request is lost', variants.other)\` | A wrong option, and a variant in which it is right (or \`.neverRight('…')\`). The correct option needs only \`.because('…')\` |
+| \`ask.transfer('id', 'A retry loop', { question, exhibit, section, hints, reason, options })\` | A question about something from work, with the author’s key. Backticks in its texts mark inline code |
 | \`exhibit.code('checkout.ts', ['try {', '  await charge(order);', '}'])\` | Its exhibit: a caption and at most 16 lines of 60 characters. Also \`exhibit.config\`, \`exhibit.log\`, and \`exhibit.proposal\`, which takes paragraphs |
-| \`answer('unknown', 'Mark the order as pending').right('…')\`, \`answer('retry', 'Send it again').wrong('…', 'retry-is-safe')\` | One of its 3 to 6 \`options\`, with the reason why it is right or wrong. Keep options parallel in form and length; \`npm run -s lab -- verify <slug> --questions\` shows whether length or position gives them away |
-| \`candidate('lost', 'The request was lost.', variants.lost).possible('…')\` | One of the \`candidates\` of \`ask.diagnose\`, with a run that the node can’t tell from the actual one. Use \`.impossible('…')\` only if no run that fits the text looks the same to the node |
-| \`event('lost', { type: 'dropped' }, ['sent']).label('The reply is lost.')\` | One of the \`events\` of \`ask.order\`, with the events that must come directly before it |
+| \`answer('unknown', 'Mark the order as pending').right('…')\`, \`answer('retry', 'Send it again').wrong('…')\` | One of its 3 to 6 \`options\`, with the reason why it is right or wrong. Keep options parallel in form and length; \`npm run -s lab -- verify <slug> --questions\` shows whether length or position gives them away |
+| \`possibility('lost', 'Could the request be lost?', variants.lost).yes('…')\` | One of the \`items\` of \`ask.possibilities\`, with an optional run and checks. Use \`.no('…')\` only if no run that fits the text makes it true |
 | \`defineStory({}, [step('The reply is lost', { type: 'dropped' }).caption('…')])\` | The story of the default run, and its steps |
-| \`tuneNearMiss({ latency: 80 }).because('…')\` | One of the \`nearMisses\` of \`ask.tune\`: a plausible attempt that must fail |
-| \`must: { 'Nora pays 10 dollars': run.counts('paid', 10) }\` | Labeled checks for \`ask.tune\`, \`ask.adversary\` or \`ask.placePartition\` |
 
 Write a scenario with \`defineScenario({ protocol: 'rpc', … })\`. \`npm run -s lab -- protocol rpc\` prints the protocol’s roles, operations, message kinds and numbers. To inherit nodes, knobs and actions, \`adapt\` one of the scenarios that it lists, such as \`#/protocols/orders/scenarios/idempotency-keys\`. Result sentences come from the protocol, unless \`results\` overrides them.
 
@@ -103,10 +99,8 @@ it('keeps lessons/DATA.md up to date', async () => {
   ].map((path) => readFileSync(path, 'utf8'));
   const text = generateSchemaReference(sources, ['FrontMatter', 'lessonData'], {
     measureNames,
-    modelNames,
     objectNames,
     clockNames,
-    misconceptionIds: Object.keys(misconceptions),
     VERBS,
   });
   const sections = `${AUTHORING_API}\n\n${text}`;

@@ -13,7 +13,7 @@ afterAll(() => rmSync(root, { recursive: true }));
 
 const { starter, right } = getExercise('neither');
 
-const RELAY_COLUMN = 'outbox: question 3 (Reviewing an outbox relay)';
+const RELAY_COLUMN = 'outbox: question 2 (Reviewing an outbox relay)';
 
 const submit = (student: string, source: string, option = 'swap') =>
   JSON.stringify({
@@ -60,7 +60,7 @@ it('tests the code again, checks answers against the key, and goes on after a da
       summary: expect.stringContaining('1 solution viewed'),
       cells: {
         'first answers right': 1,
-        [RELAY_COLUMN]: 'right | Publish first, and mark the row afterwards.',
+        [RELAY_COLUMN]: 'right | Publish first, then mark the row.',
         'neither: code': 'passed',
         'neither: solution viewed before passing': 'yes',
       },

@@ -3,14 +3,7 @@ import type { ProtocolModule } from '#/engine/contracts';
 import { defineLabels } from '#/engine/contracts/labels';
 import { loadProtocol } from '#/protocols/load-protocol';
 import call from '#/protocols/rpc/scenarios/call';
-import {
-  modifyLesson,
-  noFaults,
-  receiptLost,
-  requestLost,
-  type SmallLesson,
-  smallLesson,
-} from '../small-lesson.fixture';
+import { modifyLesson, noFaults, requestLost, type SmallLesson, smallLesson } from '../small-lesson.fixture';
 import { verifyLesson } from './lesson';
 import type { ItemVerdict, VerdictStatus } from './verdict';
 

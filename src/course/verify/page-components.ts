@@ -60,7 +60,7 @@ export function verifyPage(
 function validateNarration({ story, prediction }: LessonParts): readonly string[] {
   const variants = {
     story: story?.variant ?? {},
-    prediction: prediction && 'variant' in prediction ? prediction.variant : {},
+    prediction: prediction?.kind === 'predict' ? prediction.variant : {},
   };
   return Object.entries(variants)
     .filter(([, variant]) => Object.keys(variant).length > 0)
