@@ -53,6 +53,10 @@ export const tasks = [
 ];
 
 export const claims = [
+  claim.run('conditional-offset', variants.pausedChecked, {
+    text: 'With a conditional offset update, a replaced consumer that wakes up pays no refund twice.',
+    checks: numbers({ paid: 10, repeated: 0 }),
+  }),
   claim.run('seven-repeated', variants.commitsLast, {
     text: 'A consumer that commits after a batch of ten, and crashes after seven, causes seven repeats.',
     checks: numbers({ repeated: 7, payments: 17 }),

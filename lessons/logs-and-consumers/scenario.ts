@@ -1,6 +1,6 @@
 /** A consumer crashes in the middle of a batch, and another one takes over. */
 
-import { crash, ms, type Variant } from '#/course/author';
+import { crash, ms, pause, resume, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/consumer-group/scenarios/logs-and-consumers';
 
@@ -18,3 +18,12 @@ export const smallBatches = crashAfterSeven(4, 'after');
 export const smallBatchesCommitFirst = crashAfterSeven(4, 'before');
 export const oneBatch = crashAfterSeven(10, 'after');
 export const oneBatchCommitFirst = crashAfterSeven(10, 'before');
+
+/** A freezes after three refunds, and wakes up when B has paid the rest. */
+export const pausedChecked: Variant = {
+  knobs: { commit: 'conditional', down: 0 },
+  script: [
+    { at: 2000 * ms, command: pause('A') },
+    { at: 10_500 * ms, command: resume('A') },
+  ],
+};

@@ -68,7 +68,7 @@ export const quiz = [
           'No model gets messages across a cut. A server can only wait or answer from its old copy, and this model allows old answers.',
         )
         .rightIf('Cem’s server isn’t cut off', variants.sequentialFast),
-      option('stale', 'The chat without the new messages', run.returns('cem-looks', null)).because(
+      option('stale', 'An empty chat, which is out of date', run.returns('cem-looks', null)).because(
         'Cem’s server answers from its own copy. It is late, but it shows no other order.',
       ),
       option(
