@@ -139,8 +139,7 @@ export const quiz = [
     },
   }),
   ask.fillClocks('stamp-events', 'Stamp each event', {
-    question:
-      'Give each event its vector clock. Every event counts, including sending and receiving. A missing counter is 0.',
+    question: 'Give each event its vector clock. Sends and receives count too. A missing counter is 0.',
     section: 'The same counters work for every event',
     hints: [
       'Follow the lines and arrows backwards. How many events of each person can you reach? Count this event too.',
