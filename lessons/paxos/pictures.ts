@@ -328,7 +328,6 @@ export const highestBallot = picture.quorums({
 const rejection = (to: string) => ({ type: 'sent', from: 'S2', to, kind: 'rejection' }) as const;
 
 export const duel = picture.scene({
-  // A slower network than the challenge's, so that this start time doesn't solve it.
   variant: { knobs: { crashes: false, latency: 100, 'bob-starts': 220 } },
   lanes: ['ann', 'S2', 'bob'],
   messages: { prepare: true, accept: ({ body }) => `accept #${(body as Proposal).n}` },
