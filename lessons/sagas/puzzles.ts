@@ -16,7 +16,7 @@ export default definePuzzles({
   variant: { knobs: { 'hotel-full': false } },
   network: {
     holds: ['transaction', 'done', 'compensation'],
-    untilUs: 20 * ms,
+    untilUs: 10 * ms,
     opening: ['wait'],
     actions: [{ id: 'crash', label: 'Crash the site', commands: [crash('site'), restart('site')] }],
   },
