@@ -12,7 +12,7 @@ const MIN_SLIDER_WIDTH = 104;
 
 const MAX_DEFAULT_KNOBS = 4;
 
-export interface SettingsLayout {
+interface SettingsLayout {
   /** The knobs in the row, sliders first. */
   readonly knobs: readonly Knob[];
   /** The knobs in the row that use a select, because their options don't fit side by side. */
