@@ -1,4 +1,15 @@
-import { answer, ask, candidate, claim, defineStory, exhibit, ms, option, run, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  claim,
+  defineStory,
+  exhibit,
+  ms,
+  option,
+  possibility,
+  run,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 /** A sends conflicting orders, and neither B nor C can tell who is lying. */
@@ -48,11 +59,10 @@ export const prediction = ask.predict('bet', 'A server gives two different order
     option('caught', 'Neither pays', expectPaying(0))
       .because(
         'B can’t convict A and refuse, because the liar may also be C. Only a proof that A said both things would help.',
-        'two-outvote-one-liar',
       )
       .rightIf('A signs its messages', variants.signedALies),
     option('ordered', 'Both pay', expectPaying(2))
-      .because('B and C both obey A, but A told only B to pay.', 'commander-is-right')
+      .because('B and C both obey A, but A told only B to pay.')
       .rightIf('A tells both of them the truth', variants.honest),
     option('split', 'Only B pays', [expectPaying(1), run.violates('honest servers agree')]).because(
       'B was told to pay, and C wasn’t. Each of them follows A, because it can’t know that A lied.',
@@ -61,80 +71,24 @@ export const prediction = ask.predict('bet', 'A server gives two different order
 });
 
 export const quiz = [
-  ask.diagnose('you-are-b', 'What server B can know', variants.aLies, {
+  ask.possibilities('who-lied', 'What server B can know', {
+    variant: variants.aLies,
+    pauseBefore: { type: 'invoked' },
     question:
-      'You are server B. A told you to pay. C says that A told it not to pay. What may have happened?',
+      'You are server B. A tells you to pay. Then C reports that A told it not to pay. Messages aren’t signed.',
     section: 'B can’t know who lied',
-    hints: [
-      'You see only two messages: one from A, and one from C.',
-      'Either message may be a lie.',
-      'If A and C both lied, C would tell you the opposite of a lie.',
-    ],
+    hints: ['You see only two messages, one from A and one from C. Either may be a lie.'],
     reason: 'Two messages that differ prove that a server lies. They don’t say which.',
     node: 'B',
-    candidates: [
-      candidate('a-lied', 'A told C not to pay, and C told you the truth.', variants.aLies).possible(
-        'C repeats what it heard, and that was a lie.',
+    items: [
+      possibility('c-lied', 'Could A have told C to pay?', variants.cLies).yes(
+        'If A is honest and C lies, you hear exactly the same.',
       ),
-      candidate('c-lied', 'A told C to pay, and C lied to you.', variants.cLies).possible(
-        'You hear exactly the same, although A is honest.',
-        'commander-is-right',
-      ),
-      candidate('both-lied', 'A told C not to pay, and C lied to you.', variants.bothLie).impossible(
-        'If A and C both lied, C would say that A told it to pay, and you would notice nothing.',
-      ),
-      candidate('nobody-lied', 'Nobody lied.', variants.honest).impossible(
-        'Without a lie, A’s order and C’s report would be the same.',
-      ),
-    ],
-  }),
-  ask.predict('careful-rule', 'If in doubt, don’t pay', variants.refuseOnConflictCLies, {
-    question:
-      'The servers get a safer rule: if order and report differ, don’t pay. This time A is honest, and tells both to pay. C tells B that A said “don’t pay”. What does B do?',
-    section: 'No rule can save three servers',
-    hints: [
-      'What does B hear from A, and what from C?',
-      'A’s order and C’s report differ.',
-      'So B follows the new rule.',
-    ],
-    reason: 'Now one liar can stop every payment. With three servers, each rule fails for some liar.',
-    options: [
-      option('pays', 'B pays.', expectPaying(1))
-        .because('B paid under the old rule. With the new one, it doesn’t pay when order and report differ.')
-        .rightIf('in doubt, a server does what A told it', variants.cLies),
-      option('stopped', 'B doesn’t pay.', [
-        expectPaying(0),
-        run.violates('an honest order is followed'),
-      ]).because('C’s lie looks to B as if A had lied.'),
-    ],
-  }),
-  ask.transfer('checksum-coverage', 'What a checksum catches', {
-    question:
-      'The receiver recomputes the checksum, and drops the message if it differs. Which faults does that catch?',
-    exhibit: exhibit.code('send-balance.ts', [
-      'const balance = computeBalance(account);',
-      'const body = encode({ account, balance });',
-      'const checksum = crc32(body);',
-      'await queue.send({ body, checksum });',
-    ]),
-    section: 'Do you need this?',
-    hints: ['For each fault, ask whether the body changes before or after its checksum is computed.'],
-    reason:
-      'A checksum catches accidental damage after it was computed. It doesn’t catch data that was already wrong, or a deliberate lie.',
-    isMultiple: true,
-    options: [
-      answer('network', 'A router flips a bit of `body`.').right(
-        'The body no longer matches the checksum, so the receiver drops it.',
-      ),
-      answer('disk', 'The queue’s disk flips a bit of `body`.').right(
-        'The checksum travels with the body from sender to receiver, so it also covers the time in the queue.',
-      ),
-      answer('memory', 'A bit of `balance` flips before line 2.').wrong(
-        'If `balance` flips first, the sender computes a valid checksum of the wrong balance.',
-      ),
-      answer('attacker', 'The queue’s operator forges a message.').wrong(
-        'The operator can compute a matching checksum too. Detecting that takes a secret key.',
-      ),
+      possibility(
+        'both-lied',
+        'Could A have told C not to pay, and C have lied about it?',
+        variants.bothLie,
+      ).no('If A and C both lied, C would say that A told it to pay, and you would notice nothing.'),
     ],
   }),
   ask.transfer('shared-key', 'A ledger for three companies', {
@@ -159,6 +113,30 @@ export const quiz = [
       ),
       answer('encrypt', 'The orders must be encrypted too.').wrong(
         'Encryption hides orders from outsiders. The cheating company is an insider.',
+      ),
+    ],
+  }),
+  ask.possibilities('checksum-faults', 'What a checksum catches', {
+    question: 'The receiver recomputes the checksum, and drops the message if it differs.',
+    exhibit: exhibit.code('send-balance.ts', [
+      'const balance = computeBalance(account);',
+      'const body = encode({ account, balance });',
+      'const checksum = crc32(body);',
+      'await queue.send({ body, checksum });',
+    ]),
+    section: 'Do you need this?',
+    hints: ['For each fault, ask whether the body changes before or after its checksum is computed.'],
+    reason:
+      'A checksum catches accidental damage after it was computed. It doesn’t catch data that was already wrong, or a deliberate lie.',
+    items: [
+      possibility('disk', 'Does that catch a bit of `body` that flips on the queue’s disk?').yes(
+        'The checksum travels with the body from sender to receiver, so it also covers the time in the queue.',
+      ),
+      possibility('memory', 'Does it catch a bit of `balance` that flips before line 2?').no(
+        'If `balance` flips first, the sender computes a valid checksum of the wrong balance.',
+      ),
+      possibility('attacker', 'Does it catch a message that the queue’s operator has forged?').no(
+        'The operator can compute a matching checksum too. Detecting that takes a secret key.',
       ),
     ],
   }),

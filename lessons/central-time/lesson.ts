@@ -1,4 +1,4 @@
-import { answer, ask, claim, defineStory, exhibit, option, run, step, tuneNearMiss } from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** The cancellation is caused by the order, and still gets the earlier timestamp. */
@@ -50,10 +50,7 @@ export const prediction = ask.predict('bet', 'A cancellation after “done”', 
   reason: 'Waiting for “done” puts two writes in order. It doesn’t put their timestamps in order.',
   options: [
     option('causes', '“Cancelled”', bothCancelled)
-      .because(
-        '“Cancelled” is the later write, but B’s slow clock gives it the earlier timestamp.',
-        'timestamps-give-order',
-      )
+      .because('“Cancelled” is the later write, but B’s slow clock gives it the earlier timestamp.')
       .rightIf('A waits 14 ms before it says “done”', variants.commitWait),
     option('differ', 'One each', run.hasFacts({ storedValues: ['ordered', 'cancelled'] }))
       .because('The servers exchange updates, and compare the same two timestamps.')
@@ -67,7 +64,8 @@ export const prediction = ask.predict('bet', 'A cancellation after “done”', 
 export const quiz = [
   ask.predict('worse-than-promised', 'Clocks that are worse than promised', variants.commitWaitLargeError, {
     question:
-      'The servers wait for 14 ms, because no clock should be off by more than 7 ms. Today the clocks are off by 20 ms. What happens?',
+      'Commit wait is 14 ms, but today A’s clock is 20 ms fast, and B’s is 20 ms slow. A saves “ordered”, and B saves “cancelled” 21 ms later. The later timestamp wins. What happens?',
+    pauseBefore: { type: 'persisted' },
     section: 'The wait is only as good as your error bound',
     hints: [
       'How far apart are the two clocks today?',
@@ -78,51 +76,30 @@ export const quiz = [
     options: [
       option('right', 'Both servers keep “cancelled”.', bothCancelled)
         .because(
-          'The servers have waited for 14 ms, but the clocks are 40 ms apart.',
-          'timestamps-give-order',
+          'The writes are 21 ms apart, but the clocks 40 ms. So “cancelled” gets the earlier timestamp.',
         )
         .rightIf('the clocks are off by 7 ms', variants.commitWait),
       option('error', 'The billing service gets an error.', [
         run.has({ type: 'completed', node: 'bank', outcome: 'failed' }),
       ])
-        .because('B doesn’t know that its clock is wrong, so it says “done”.')
+        .because(
+          'B doesn’t know that its clock is wrong, so it says “done”. But the clocks are 40 ms apart, and the writes only 21 ms.',
+        )
         .neverRight('A server can’t see the error of its own clock.'),
       option('wrong', 'Both servers keep “ordered”.', [
         bothOrdered,
         run.has({ type: 'completed', node: 'bank', outcome: 'ok' }, 1),
       ]).because('Both saves are done. The later one is gone.'),
     ],
-  }),
-  ask.tune('good-clocks', 'Fast saves with good clocks', variants.withError(5, variants.timestampServer), {
-    question:
-      'Your clocks are off by at most 5 ms. Make sure that “cancelled” wins however fast the bank is, with no save longer than 20 ms.',
-    section: 'Wait as long as two clocks can be apart',
-    hints: [
-      'You can wait, or you can ask. Which of them is quicker here?',
-      'Asking takes 40 ms. The two clocks are only 10 ms apart.',
-      'Use the clocks, and wait for 10 ms.',
-    ],
-    knobs: ['timestamps', 'wait'],
-    must: {
-      'both servers keep “cancelled”': bothCancelled,
-      // A save takes 6 ms plus the wait. In this run, message delays would hide a wait that is too short.
-      'the order would also be right with a faster bank': run.counts('writeMs', { atLeast: 16 }),
-      'no save takes longer than 20 ms': run.counts('writeMs', { atMost: 20 }),
+    twin: {
+      difference: 'each clock is off by 9 ms',
+      variant: variants.withError(9, variants.commitWait),
+      question:
+        'Commit wait is 14 ms, but today A’s clock is 9 ms fast, and B’s is 9 ms slow. A saves “ordered”, and B saves “cancelled” 21 ms later. The later timestamp wins. What happens?',
+      key: 'right',
+      because:
+        'The writes are 21 ms apart, and the clocks only 18 ms. That was luck: the wait alone guarantees only 14 ms.',
     },
-    solution: { timestamps: 'wall clock', wait: 10 },
-    nearMisses: [
-      tuneNearMiss({ timestamps: 'wall clock', wait: 0 }).because(
-        'That is quick, but the clocks are 10 ms apart.',
-        'timestamps-give-order',
-      ),
-      tuneNearMiss({ timestamps: 'wall clock', wait: 5 }).because(
-        'You were lucky: the messages to and from the bank took long enough. Each clock is off by up to 5 ms, so two can be 10 ms apart.',
-      ),
-      tuneNearMiss({ timestamps: 'wall clock', wait: 20 }).because(
-        'The order is cancelled, but you wait longer than you need to.',
-      ),
-    ],
-    reason: 'With good clocks, waiting is quicker than asking.',
   }),
   ask.transfer('commit-wait-setting', 'Choosing a commit wait', {
     question:

@@ -1,4 +1,4 @@
-import { answer, ask, defineStory, exhibit, ms, option, run, step } from '#/course/author';
+import { answer, ask, defineStory, exhibit, ms, option, possibility, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** The union of the lists brings the cheese back. */
@@ -45,11 +45,11 @@ export const prediction = ask.predict('bet', 'Two offline edits', variants.growO
   reason: 'A union can’t tell a deleted item from an item that a replica has never seen.',
   options: [
     option('ham', 'Only ham', expectBothLists('ham'))
-      .because('The cheese is still on Sam’s list, and a union keeps it.', 'saved-stays')
+      .because('The cheese is still on Sam’s list, and a union keeps it.')
       .rightIf('the phones remember deletions', variants.observedRemove),
     option('nothing', 'Nothing at all', expectBothLists())
-      .because('Kim’s empty list doesn’t replace Sam’s. A union never removes an item.', 'deletion-wins')
-      .rightIf('the last writer wins, and that is Kim', variants.kimLast),
+      .because('Kim’s empty list doesn’t replace Sam’s. A union never removes an item.')
+      .rightIf('the last writer wins, and that is Kim', variants.kimLast, ['merge', 'sam']),
     option('both', 'Cheese and ham', expectBothLists('cheese', 'ham')).because(
       'Both items are on Sam’s list, so both are in the union.',
     ),
@@ -57,9 +57,10 @@ export const prediction = ask.predict('bet', 'Two offline edits', variants.growO
 });
 
 export const quiz = [
-  ask.predict('cheese-again', 'Deleted, then added again', variants.cheeseAgain, {
+  ask.predict('cheese-added-again', 'Deleted, then added again', variants.cheeseAgain, {
     question:
       'The phones use an OR-set, and they are online. Kim deletes the cheese. Half a second later she needs cheese again, and adds it. What do both lists say after Sam has added ham?',
+    pauseBefore: { type: 'invoked', node: 'kim' },
     section: 'Remember the changes',
     hints: [
       'What exactly do the phones remember as deleted?',
@@ -69,26 +70,25 @@ export const quiz = [
     reason: 'Give each addition its own tag. Then a deletion can’t hit a later addition.',
     options: [
       option('ham', 'Only ham', expectBothLists('ham'))
-        .because('Only the first cheese is deleted. The second one is another addition.', 'deletion-wins')
+        .because('Only the first cheese is deleted. The second one is another addition.')
         .rightIf('the phones remember only the names of deleted items', variants.twoPhaseSet),
+      option('cheese', 'Only cheese', expectBothLists('cheese'))
+        .because(
+          'One phone’s list never replaces the other’s. A merge keeps every addition that no deletion names.',
+        )
+        .neverRight('Neither phone deletes the ham.'),
       option('both', 'Cheese and ham', expectBothLists('cheese', 'ham')).because(
         'The new cheese has a new tag, and nobody has deleted that one.',
       ),
     ],
-  }),
-  ask.adversary('lose-the-ham', 'Making the ham disappear', variants.lastWriterWins, {
-    question:
-      'On these phones, the last writer wins. Let Sam add ham, and make it disappear from both lists.',
-    section: 'Conflict-free doesn’t mean that nothing is lost',
-    hints: [
-      'Whose list must be the latest?',
-      'Kim deletes the cheese at 1 s. Sam must add his ham before that.',
-      'Keep last writer wins. Under More settings, set “Sam adds at” to 0.6 s.',
-    ],
-    reason: 'The latest list wins, even if its last change was about something else.',
-    goal: [...expectBothLists(), run.endsWith('sam-adds', 'ok')],
-    solution: variants.kimLast,
-    nearMisses: [variants.online, variants.kimLastObservedRemove],
+    twin: {
+      difference: 'the phones remember only the names of deleted items',
+      variant: variants.twoPhaseSet,
+      question:
+        'These phones have no tags: they hide every item whose name has ever been deleted. Kim deletes the cheese, and then adds cheese again. Sam adds ham. What do both lists say?',
+      key: 'ham',
+      because: 'Without tags, the old deletion also hits the new cheese. A deleted item can never return.',
+    },
   }),
   ask.transfer('merge-likes', 'Reviewing a merge function', {
     question:
@@ -120,8 +120,8 @@ export const quiz = [
       ),
     ],
   }),
-  ask.transfer('offline-rules', 'Which rules survive offline edits?', {
-    question: 'Which of these rules can the app guarantee with this design?',
+  ask.possibilities('offline-guarantees', 'Which rules survive offline edits?', {
+    question: 'Your team reviews which rules this design can guarantee.',
     exhibit: exhibit.proposal('Proposal: offline event planner', [
       'Each device accepts every valid edit at once, even offline. It checks the edit only against its own copy.',
       'Guests, seat assignments and comments are OR-sets. The devices merge them when they reconnect.',
@@ -130,18 +130,14 @@ export const quiz = [
     hints: ['For each rule, let two offline devices each make an edit that is valid on its own copy.'],
     reason:
       'A CRDT merges changes without asking first. A limit or a uniqueness rule needs agreement before the change.',
-    isMultiple: true,
-    options: [
-      answer('comments', 'A comment stays until it is deleted.').right(
-        'An OR-set keeps every addition that no deletion names.',
-      ),
-      answer('converge', 'Devices with the same edits show the same guests.').right(
-        'That is strong eventual consistency. The order of the edits doesn’t matter.',
-      ),
-      answer('capacity', 'There are at most 100 guests.').wrong(
+    items: [
+      possibility('capacity', 'Can it guarantee at most 100 guests?').no(
         'Two devices that each see 99 guests can each add one. The merge has 101.',
       ),
-      answer('seat', 'A seat has at most one guest assigned.').wrong(
+      possibility('converge', 'Can it guarantee that devices with the same edits show the same guests?').yes(
+        'That is strong eventual consistency. The order of the edits doesn’t matter.',
+      ),
+      possibility('seat', 'Can it guarantee at most one guest per seat?').no(
         'Two devices can give the same free seat to different guests. The merge keeps both assignments.',
       ),
     ],

@@ -79,16 +79,10 @@ export const prediction = ask.predict(
     reason: 'After a failover, the new primary’s log decides what exists.',
     options: [
       option('copied', 'B gets them from A', numbers({ lost: 0, failovers: 0 }))
-        .because(
-          'B can’t get the orders from A, because A is down and B doesn’t wait for it.',
-          'replica-makes-writes-safe',
-        )
+        .because('B can’t get the orders from A, because A is down and B doesn’t wait for it.')
         .rightIf('A is back before the failover', variants.returnsBeforeFailover),
       option('resent', 'They’re sent again', numbers({ lost: 0, failovers: 1 }))
-        .because(
-          'The shop repeats only orders that have no confirmation, and A has confirmed these three.',
-          'saved-stays',
-        )
+        .because('The shop repeats only orders that have no confirmation, and A has confirmed these three.')
         .rightIf('A waits for a replica before it confirms', variants.waitsForOne),
       option('lost', 'They’re lost', numbers({ lost: 3 })).because(
         'B has never seen them, and the shop believes that they are saved.',
@@ -108,6 +102,7 @@ export const quiz = [
     {
       question:
         'The shop takes 50 orders per second, and A waits for no replica. B lags by 200 ms, and C by 400 ms. A crashes, and the most up-to-date replica takes over. How many confirmed orders are lost?',
+      pauseBefore: { type: 'crashed' },
       section: 'You lose the write rate times the lag',
       isScale: true,
       hints: ['Which replica takes over?', 'Count the orders that A confirms during that replica’s lag.'],
@@ -117,41 +112,23 @@ export const quiz = [
           'B takes over, and lacks the last 0.2 s. At 50 orders per second, that is 10 orders.',
         ),
         option('twenty', '20 orders', numbers({ lost: 20 }))
-          .because('C lacks 20 orders, but B takes over. Only the lag of the promoted replica counts.')
+          .because('B takes over, so only its lag counts: 0.2 s at 50 orders per second.')
           .rightIf('C is promoted', { knobs: { ...busyShop, promote: 'last listed' } }),
         option('thirty', '30 orders', numbers({ lost: 30 }))
-          .because('The two lags don’t add up. Each replica gets its orders directly from A.')
+          .because('The lags don’t add up. Only the new primary’s counts: 0.2 s at 50 orders per second.')
           .rightIf('B lags by 600 ms', { knobs: { ...busyShop, lag: 600 } }),
       ],
+      twin: {
+        difference: 'C is promoted',
+        variant: { knobs: { ...busyShop, promote: 'last listed' } },
+        question:
+          'The shop takes 50 orders per second, and A waits for no replica. B lags by 200 ms, and C by 400 ms. A crashes, and C takes over. How many confirmed orders are lost?',
+        key: 'twenty',
+        because:
+          'C lacks the last 0.4 s. At 50 orders per second, that is 20 orders, although B has half of them.',
+      },
     },
   ),
-  ask.predict('wait-for-both', 'Waiting for two replicas', variants.waitsForBoth, {
-    question:
-      'There are three databases, and the primary always waits for two replicas. A crashes and stays down. B takes over, and C is running. What do the customers notice?',
-    section: 'Waiting for every replica stops writes',
-    hints: ['How many replicas does B have?'],
-    reason: 'To keep accepting writes after a failure, you need more replicas than you wait for.',
-    options: [
-      option('stuck', 'New orders get no confirmation.', [
-        run.counts('lost', 0),
-        run.has(confirmationsFromB, 0),
-      ]).because(
-        'B waits for two replicas, and only C is left. The earlier orders are safe, but the shop can’t sell anything.',
-      ),
-      option('pause', 'Orders pause, and then continue.', [
-        run.counts('lost', 0),
-        run.has(confirmationsFromB),
-      ])
-        .because(
-          'B can’t confirm an order until a second replica has stored it, and A is down.',
-          'more-replicas-are-better',
-        )
-        .rightIf('the primary waits for one replica', variants.waitsForOne),
-      option('lost', 'Some confirmed orders are gone.', numbers({ lost: { atLeast: 1 } }))
-        .because('A confirmed an order only when both replicas had it, so B has every confirmed order.')
-        .rightIf('the primary waits for no replica', variants.asynchronous),
-    ],
-  }),
   ask.transfer('fallback', 'A setting for slow replicas', {
     question:
       'Your team promises that a failover loses no confirmed payment. The primary loses its link to both replicas, keeps serving clients for a minute, and then its disk fails. Which confirmed payments does the new primary lack?',
@@ -172,7 +149,6 @@ export const quiz = [
     options: [
       answer('none', 'None, because each waited for a replica').wrong(
         'The primary waits for only 10 s. After that, it confirms payments that no replica has.',
-        'replica-makes-writes-safe',
       ),
       answer('minute', 'Those of the whole last minute').right(
         'After 10 s, the primary confirms the waiting payments and every later payment. None of them reaches a replica.',
@@ -184,6 +160,43 @@ export const quiz = [
         'The lag at the moment of the failure counts. With the link broken, it has grown to a minute.',
       ),
     ],
+  }),
+];
+
+export const reserve = [
+  ask.predict('wait-for-both', 'Waiting for two replicas', variants.waitsForBoth, {
+    question:
+      'There are three databases, and the primary always waits for two replicas. A crashes and stays down. B takes over, and C is running. What do the customers notice?',
+    pauseBefore: { type: 'crashed' },
+    section: 'Waiting for every replica stops writes',
+    hints: ['How many replicas does B have?'],
+    reason: 'To keep accepting writes after a failure, you need more replicas than you wait for.',
+    options: [
+      option('stuck', 'New orders get no confirmation.', [
+        run.counts('lost', 0),
+        run.has(confirmationsFromB, 0),
+      ]).because(
+        'B waits for two replicas, and only C is left. The earlier orders are safe, but the shop can’t sell anything.',
+      ),
+      option('pause', 'Orders pause, and then continue.', [
+        run.counts('lost', 0),
+        run.has(confirmationsFromB),
+      ])
+        .because('B can’t confirm an order until a second replica has stored it, and A is down.')
+        .rightIf('the primary waits for one replica', { knobs: { wait: 1, lag: 100 } }),
+      option('lost', 'Some confirmed orders are gone.', numbers({ lost: { atLeast: 1 } }))
+        .because('A confirmed an order only when both replicas had it, so B has every confirmed order.')
+        .rightIf('the primary waits for no replica', { knobs: { wait: 0, lag: 100 } }),
+    ],
+    twin: {
+      difference: 'the primary waits for one replica',
+      variant: { knobs: { wait: 1, lag: 100 } },
+      question:
+        'There are three databases, and the primary waits for one replica. A crashes and stays down. B has the most orders and takes over, and C is running. What do the customers notice?',
+      key: 'pause',
+      because:
+        'Every confirmed order was on a replica, and B had the most. B still has C to wait for, so it can confirm new orders.',
+    },
   }),
   ask.transfer('failover-log', 'Choosing a replica at night', {
     question:
@@ -211,7 +224,6 @@ export const quiz = [
       ),
       answer('either', 'Promote db2 or db3, because commits were synchronous.').wrong(
         'Each commit waited for one replica, not for all. db2 lacks at least 48 entries, which may have been confirmed.',
-        'replica-makes-writes-safe',
       ),
     ],
   }),

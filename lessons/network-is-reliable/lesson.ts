@@ -1,4 +1,16 @@
-import { answer, ask, claim, defineStory, exhibit, ms, numbers, option, run, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  claim,
+  defineStory,
+  exhibit,
+  ms,
+  numbers,
+  option,
+  possibility,
+  run,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 const baked = (nth: number) => ({ type: 'persisted', key: 'ledger', nth }) as const;
@@ -51,15 +63,11 @@ export const prediction = ask.predict('bet', 'Six orders on a bad link', variant
   reason: 'The app can’t know whether the order or the confirmation got lost. So it repeats both kinds.',
   options: [
     option('fewer', 'Fewer than 6', run.counts('pizzas', { atMost: 5 }))
-      .because(
-        'The app repeats every lost order until it arrives. No customer stays hungry.',
-        'loss-means-less-work',
-      )
+      .because('The app repeats every lost order until it arrives. No customer stays hungry.')
       .rightIf('the app sends each order only once', variants.sentOnce),
     option('six', 'Exactly 6', run.counts('pizzas', 6))
       .because(
         'Some orders arrive, and only their confirmation gets lost. The app repeats those too, and Sam bakes them again.',
-        'exactly-once-delivery',
       )
       .rightIf('Sam remembers message IDs', variants.deduplicated),
     option('more', 'More than 6', run.counts('pizzas', { atLeast: 7 })).because(
@@ -71,7 +79,8 @@ export const prediction = ask.predict('bet', 'Six orders on a bad link', variant
 export const quiz = [
   ask.predict('only-orders', 'Only orders get lost', variants.onlyOrdersLost, {
     question:
-      'Now only orders get lost, 3 in 10. Every confirmation arrives. The app repeats, and Sam remembers nothing. How many pizzas does Sam bake for six orders?',
+      'The link loses 3 orders in 10, but every confirmation arrives in time. The app repeats until it has one, and Sam remembers no IDs. How many pizzas does Sam bake for six orders?',
+    pauseBefore: { type: 'delivered' },
     section: 'The sender chooses between too few and too many',
     hints: [
       'Which lost message leads to a second pizza?',
@@ -89,10 +98,52 @@ export const quiz = [
         )
         .rightIf('only confirmations get lost', variants.onlyConfirmationsLost),
       option('below', 'Fewer than 6', run.counts('pizzas', { atMost: 5 }))
-        .because('The app repeats each order until it arrives.', 'loss-means-less-work')
-        .rightIf('the app sends each order only once', variants.sentOnce),
+        .because('The app repeats each order until it arrives.')
+        .rightIf('the app sends each order only once', {
+          ...variants.onlyOrdersLost,
+          knobs: { lost: 0, sends: 'once' },
+        }),
+    ],
+    twin: {
+      difference: 'only confirmations get lost',
+      variant: variants.onlyConfirmationsLost,
+      question:
+        'Every order arrives, but the link loses 3 confirmations in 10. The app repeats until it has one, and Sam remembers no IDs. How many pizzas does Sam bake for six orders?',
+      key: 'above',
+      because:
+        'Sam has already baked the pizza when its confirmation gets lost. The repeat arrives too, so he bakes it again.',
+    },
+  }),
+  ask.possibilities('repeated-handlers', 'Messages that are safe to repeat', {
+    question:
+      'A queue delivers a message twice in a row. The consumer keeps no message IDs, and runs the matching handler both times.',
+    exhibit: exhibit.config('handlers.yaml', [
+      'points_earned:',
+      '  add msg.points to user.points',
+      'tag_added:',
+      '  add msg.tag to the set user.tags',
+      'comment_posted:',
+      '  append msg.text to the list post.comments',
+    ]),
+    section: 'The receiver has to remember',
+    hints: ['Run each handler twice with the same message. Is the result the same as after one run?'],
+    reason:
+      'With at-least-once delivery, each handler must be safe to repeat (idempotent), either by its nature or through deduplication.',
+    items: [
+      possibility('points', 'Does `points_earned` leave wrong data?').yes(
+        'The user gets the points twice. This handler needs to remember message IDs.',
+      ),
+      possibility('tag', 'Does `tag_added` leave wrong data?').no(
+        '`tag_added` is safe: a set holds each tag once, so adding it again changes nothing.',
+      ),
+      possibility('comment', 'Does `comment_posted` leave wrong data?').yes(
+        'A list can hold the same text twice, so the comment appears twice.',
+      ),
     ],
   }),
+];
+
+export const reserve = [
   ask.transfer('retry-key', 'Reviewing a retry loop', {
     question:
       'The server remembers each `key` that it has handled, and ignores a repeat. Customers are still charged twice now and then. Two purchases of the same amount must both count. Which change fixes it?',
@@ -125,53 +176,5 @@ export const quiz = [
         'Waiting longer doesn’t bring a lost reply back. The next attempt still has a new key.',
       ),
     ],
-  }),
-  ask.transfer('redelivery', 'Messages that are safe to repeat', {
-    question:
-      'A queue delivers at least once. The consumer runs the matching handler, then acknowledges the message. It keeps no message IDs. A message is delivered twice in a row. Which handlers leave wrong data?',
-    exhibit: exhibit.config('handlers.yaml', [
-      'address_changed:',
-      '  set user.address to msg.address',
-      'points_earned:',
-      '  add msg.points to user.points',
-      'tag_added:',
-      '  add msg.tag to the set user.tags',
-      'comment_posted:',
-      '  append msg.text to the list post.comments',
-    ]),
-    section: 'The receiver has to remember',
-    hints: ['Run each handler twice with the same message. Is the result the same as after one run?'],
-    reason:
-      'With at-least-once delivery, each handler must be safe to repeat (idempotent), either by its nature or through deduplication.',
-    isMultiple: true,
-    options: [
-      answer('address', '`address_changed`').wrong(
-        '`address_changed` is safe: setting the same address again changes nothing.',
-      ),
-      answer('points', '`points_earned`').right(
-        'The user gets the points twice. This handler needs to remember message IDs.',
-      ),
-      answer('tag', '`tag_added`').wrong(
-        '`tag_added` is safe: a set holds each tag once, so adding it again changes nothing.',
-      ),
-      answer('comment', '`comment_posted`').right(
-        'A list can hold the same text twice, so the comment appears twice.',
-      ),
-    ],
-  }),
-  ask.adversary('three-for-one', 'Three pizzas for one order', variants.oneOrder, {
-    question:
-      'Nora orders one pizza, and the link works. You are the network. Make Sam bake three pizzas for her.',
-    section: 'The sender chooses between too few and too many',
-    hints: [
-      'The app sends an order again if it gets no confirmation.',
-      'You need two confirmations that don’t arrive.',
-      'Pick Drop, then the link, and choose the first confirmation. Do the same with the second one.',
-    ],
-    reason:
-      'Each lost confirmation costs Sam one pizza. Nora’s app sees only one order and one confirmation.',
-    goal: numbers({ orders: 1, pizzas: 3 }),
-    solution: variants.twoConfirmationsLost,
-    nearMisses: [variants.oneConfirmationLost, variants.orderLost],
   }),
 ];

@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  candidate,
-  claim,
-  defineStory,
-  exhibit,
-  ms,
-  option,
-  run,
-  step,
-  tuneNearMiss,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 const monitorVerdict = (peer: string, status: 'dead' | 'back') =>
@@ -62,11 +50,11 @@ export const prediction = ask.predict('three-faults', 'Three kinds of silence', 
   reason: 'The monitor sees only how long a silence lasts, and never its cause.',
   options: [
     option('only-a', 'Only A', expectDeclaredDead('A'))
-      .because('Only A has crashed, but B and C are just as silent.', 'slow-differs-from-dead')
+      .because('Only A has crashed, but B and C are just as silent.')
       .rightIf('the monitor waits for 10 missed answers', variants.highLimit),
     option('a-and-b', 'A and B', expectDeclaredDead('A', 'B'))
-      .because('C is running, but none of its answers can reach the monitor.', 'slow-differs-from-dead')
-      .rightIf('C is cut off for only 1 s', variants.slowRestart),
+      .because('C is running, but none of its answers can reach the monitor.')
+      .rightIf('C is cut off for only 1 s', { knobs: { unplugged: 1 } }),
     option('all', 'All three', expectDeclaredDead('A', 'B', 'C')).because(
       'Each of them misses 4 answers in a row.',
     ),
@@ -87,7 +75,8 @@ export const claims = [
 export const quiz = [
   ask.predict('bet', 'A short crash and a long pause', variants.quickRestart, {
     question:
-      'Suppose A crashes, and restarts after 1 s. B doesn’t crash, but pauses for 4 s. C works, but is cut off for 1 s. Which servers does the monitor declare dead?',
+      'The monitor asks every 0.5 s, and declares a server dead after 4 missed answers in a row. A crashes, and restarts after 1 s. B pauses for 4 s. C is cut off for 1 s. Which are declared dead?',
+    pauseBefore: { type: 'crashed' },
     section: 'You can only choose how long to wait',
     hints: [
       'What does the monitor get from each of them?',
@@ -98,76 +87,30 @@ export const quiz = [
       'The monitor measures only how long a silence lasts. It can miss a real crash, and report a false one.',
     options: [
       option('only-a', 'Only A', expectDeclaredDead('A'))
-        .because(
-          'Only A crashed, but the monitor can’t see that. A is back after 2 missed answers.',
-          'slow-differs-from-dead',
-        )
-        .rightIf('A stays down, and the monitor waits for 10 missed answers', variants.highLimit),
+        .because('Only A crashed, but the monitor can’t see that. A is back after 2 missed answers.')
+        .rightIf('A stays down, and B pauses for only 1 s', { knobs: { unplugged: 1, frozen: 1 } }, [
+          'down',
+          'frozen',
+        ]),
       option('only-b', 'Only B', expectDeclaredDead('B')).because(
         'Only B is silent for 4 answers in a row. The monitor never reports the real crash.',
       ),
       option('a-and-b', 'A and B', expectDeclaredDead('A', 'B'))
-        .because(
-          'A misses only 2 answers. To the monitor, that crash looks like C’s short silence.',
-          'slow-differs-from-dead',
-        )
+        .because('A misses only 2 answers. To the monitor, that crash looks like C’s short silence.')
         .rightIf('A needs 4 s to restart', variants.slowRestart),
       option('all', 'All three', expectDeclaredDead('A', 'B', 'C'))
         .because('All three go silent, but A and C answer again before the 4th missed answer.')
-        .rightIf('each fault lasts at least 4 s', variants.threeFaults),
+        .rightIf('each fault lasts at least 4 s', variants.threeFaults, ['down', 'unplugged']),
     ],
-  }),
-  ask.diagnose('why-silent', 'Why B is silent', variants.crashed, {
-    question:
-      'You are the monitor. B answered until 1 s. Since then, until the end at 7 s, you have heard nothing from B. There was only one fault. What may have happened?',
-    section: 'Nobody outside can see the cause',
-    hints: [
-      'Look only at what reaches the monitor.',
-      'Which of these would let an answer through before 7 s?',
-      'Only a server that runs and can reach you sends you an answer. One of the five does.',
-    ],
-    reason: 'Four causes, one silence. Only one of the four is a crash.',
-    node: 'monitor',
-    candidates: [
-      candidate('crashed', 'B crashed.', variants.crashed).possible('A crashed server says nothing.'),
-      candidate('frozen', 'B is paused.', variants.frozen).possible(
-        'A paused server says nothing either.',
-        'slow-differs-from-dead',
-      ),
-      candidate('cable', 'B was cut off.', variants.unplugged).possible(
-        'B works, but no message gets through.',
-      ),
-      candidate('one-way', 'B gets your questions, but its answers get lost.', variants.answersLost).possible(
-        'B answers every question, and you never hear it.',
-      ),
-      candidate('restarted', 'B crashed and was restarted 2 s later.', variants.restarted).impossible(
-        'A restarted B would have answered again from 3 s on.',
-      ),
-    ],
-  }),
-  ask.tune('long-pause', 'A server that often pauses', variants.longPause, {
-    question:
-      'B often stops for 3 s to clean up its memory. After how many missed answers should the monitor declare a server dead, so that it finds only the crashed server A, and as soon as possible?',
-    section: 'You can only choose how long to wait',
-    hints: [
-      'How many questions does the monitor ask in 3 s?',
-      'It asks every half second, so B misses 6 answers.',
-      'So B must not count as dead at the 6th missed answer.',
-    ],
-    knobs: ['limit'],
-    must: {
-      'B isn’t declared dead': run.counts('falseAlarms', 0),
-      'A is declared dead after at most 3.5 s of silence': run.counts('detectionSeconds', { atMost: 3.5 }),
+    twin: {
+      difference: 'A needs 4 s to restart',
+      variant: variants.slowRestart,
+      question:
+        'The monitor asks every 0.5 s, and declares a server dead after 4 missed answers in a row. A crashes, and restarts after 4 s. B pauses for 4 s. C is cut off for 1 s. Which are declared dead?',
+      key: 'a-and-b',
+      because:
+        'A and B are each silent for more than 2 s, and C isn’t. Only the length of a silence counts, never its cause.',
     },
-    solution: { limit: 7 },
-    nearMisses: [
-      tuneNearMiss({ limit: 6 }).because('A limit of 6 is just too low: in 3 s, B misses exactly 6 answers.'),
-      tuneNearMiss({ limit: 9 }).because(
-        'B is safe, but A is found only after 4.4 s.',
-        'long-timeout-is-free',
-      ),
-    ],
-    reason: 'Choose a limit just above the pauses that you know are normal.',
   }),
   ask.transfer('shared-health-check', 'Reviewing a health check', {
     question:
@@ -201,6 +144,9 @@ export const quiz = [
       ),
     ],
   }),
+];
+
+export const reserve = [
   ask.transfer('silent-worker', 'Reading a monitor’s log', {
     question:
       'You are on call, and this log is all you know. The export must never run twice at the same time. What should you do before you start it on another machine?',

@@ -1,4 +1,15 @@
-import { answer, ask, candidate, claim, defineStory, exhibit, ms, option, run, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  claim,
+  defineStory,
+  exhibit,
+  ms,
+  option,
+  possibility,
+  run,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 /** Ann's value is chosen and her server crashes. Bob's prepare finds that value. */
@@ -73,10 +84,7 @@ export const prediction = ask.predict('bet', 'A crash in the middle of a booking
   reason: 'A chosen value stays chosen, even if no server knows it yet.',
   options: [
     option('bob', 'Bob', run.returns('bob-books', 'Bob'))
-      .because(
-        'Bob can’t get it. Ann’s server got no reply, but “Ann” is chosen, and Bob’s server finds it.',
-        'no-reply-means-not-run',
-      )
+      .because('Bob can’t get it. Ann’s server got no reply, but “Ann” is chosen, and Bob’s server finds it.')
       .rightIf('Bob’s server prepares before “Ann” is accepted', variants.bobEarly),
     option('ann', 'Ann', run.returns('bob-books', 'Ann')).because(
       'Bob’s server finds “Ann”, finishes her booking, and tells Bob that the seat is taken.',
@@ -84,77 +92,32 @@ export const prediction = ask.predict('bet', 'A crash in the middle of a booking
     option('nobody', 'Neither', [run.endsWith('bob-books', 'open')])
       .because(
         'The seat isn’t stuck: Ann’s server holds no lock, and any other proposer can finish what it began.',
-        'crash-blocks-everybody',
       )
       .rightIf('two acceptors crash as well', variants.twoDown),
   ],
 });
 
 export const quiz = [
-  ask.predict('second-booking', 'A second booking', variants.withoutPrepare, {
+  ask.possibilities('what-bob-knows', 'What Bob’s server can know', {
+    variant: variants.twoStored,
+    pauseBefore: { type: 'sent', from: 'ann', kind: 'accept' },
     question:
-      'The acceptors have accepted “Ann” in ballot #1. Without a prepare phase, Bob’s server sends “Bob” in ballot #2. What will Bob be told?',
-    section: 'Acceptors must be able to change their value',
-    hints: ['Which ballots does an acceptor reject?'],
-    reason: 'A majority alone doesn’t protect a value. A proposer must first ask what has been accepted.',
-    options: [
-      option('taken', 'The seat is taken.', run.returns('bob-books', 'Ann'))
-        .because(
-          'The seat should be taken, but Bob’s server never asks what the acceptors have, and they accept the higher ballot.',
-        )
-        .rightIf('his server prepares first', variants.faultFree),
-      option('his', 'The seat is his.', run.returns('bob-books', 'Bob')).because(
-        'The acceptors accept the higher ballot, so Bob gets a majority too.',
-      ),
-      option('nothing', 'Nothing. He has to wait.', [run.endsWith('bob-books', 'open')])
-        .because('Bob doesn’t have to wait: Ann’s server holds no lock, so the acceptors answer at once.')
-        .rightIf('two acceptors crash', variants.withoutMajority),
-    ],
-  }),
-  ask.diagnose('is-it-taken', 'What Bob’s server can know', variants.twoStored, {
-    question:
-      'You are Bob’s server. S1 has accepted nothing. S2 has accepted “Ann”. You can’t reach S3. What may have happened?',
+      'You are Bob’s server. S1 reports that it has accepted nothing, and S2 reports “Ann”. You can’t reach S3 or Ann’s server.',
     section: 'A proposer adopts the value that it finds',
-    hints: [
-      'You don’t know what S3 has accepted.',
-      'Did Ann’s server get its replies? You can’t see that either.',
-      'Only one of the four doesn’t fit: in it, S2 has nothing.',
-    ],
+    hints: ['You don’t know what S3 has accepted, or which replies Ann’s server got.'],
     reason:
       'Perhaps the seat is Ann’s, and perhaps it isn’t yet. You can’t know, so you propose “Ann”. That is right in every case.',
     node: 'bob',
-    candidates: [
-      candidate(
-        'only-one',
-        'Only S2 has accepted “Ann”. The seat was still free.',
-        variants.oneStored,
-      ).possible('One of three isn’t a majority. But from your side, it looks the same.'),
-      candidate('two', 'S2 and S3 have accepted “Ann”, and her server crashed.', variants.twoStored).possible(
-        'Then the seat is Ann’s, and nobody knows it.',
+    items: [
+      possibility('only-one', 'Could S2 be the only acceptor that has “Ann”?', variants.oneStored).yes(
+        'One of three isn’t a majority. But from your side, it looks the same.',
       ),
-      candidate(
+      possibility(
         'told',
-        'S2 and S3 have accepted “Ann”, and Ann was told that she has the seat.',
+        'Could Ann already have been told that the seat is hers?',
         variants.annAcknowledged,
-      ).possible('If you proposed “Bob” now, two people would have the same seat.'),
-      candidate('none', 'No acceptor has accepted “Ann”.', variants.noneStored).impossible(
-        'If no acceptor had accepted “Ann”, S2 would have nothing to report.',
-      ),
+      ).yes('S2 and S3 are a majority. If you proposed “Bob” now, two people would have the same seat.'),
     ],
-  }),
-  ask.adversary('bob-wins', 'Getting the seat for Bob', variants.crashed, {
-    question:
-      'You are the network. Let Bob get the seat, although one acceptor has accepted “Ann”. Only lose messages.',
-    section: 'Any two majorities share an acceptor',
-    hints: [
-      'How many acceptors may have “Ann”, so that the seat is still free?',
-      'Only one. And Bob’s server must get its first two answers from the others.',
-      'Pause while “accept Ann” is on its way. Drop the one to S1 and the one to S2.',
-    ],
-    reason: 'One copy of three isn’t a majority. If Bob’s server doesn’t see that copy, “Bob” is chosen.',
-    goal: [run.has({ type: 'persisted', key: 'accepted', contains: 'Ann' }), run.returns('bob-books', 'Bob')],
-    solution: variants.storedOnS3,
-    nearMisses: [variants.storedOnS1, variants.storedOnS2AndS3],
   }),
   ask.transfer('choose-value', 'Choosing the value to propose', {
     question:
@@ -185,6 +148,39 @@ export const quiz = [
         'There is no need to wait for A4 or A5: three of five are a majority.',
       ),
     ],
+  }),
+];
+
+export const reserve = [
+  ask.predict('second-booking', 'A second booking', variants.withoutPrepare, {
+    question:
+      'The acceptors have accepted “Ann” in ballot #1. Without a prepare phase, Bob’s server sends “Bob” in ballot #2. What will Bob be told?',
+    pauseBefore: { type: 'invoked', node: 'bob' },
+    section: 'Acceptors must be able to change their value',
+    hints: ['Which ballots does an acceptor reject?'],
+    reason: 'A majority alone doesn’t protect a value. A proposer must first ask what has been accepted.',
+    options: [
+      option('taken', 'The seat is taken.', run.returns('bob-books', 'Ann'))
+        .because(
+          'The seat should be taken, but Bob’s server never asks what the acceptors have, and they accept the higher ballot.',
+        )
+        .rightIf('his server prepares first', variants.faultFree),
+      option('his', 'The seat is his.', run.returns('bob-books', 'Bob')).because(
+        'The acceptors accept the higher ballot, so Bob gets a majority too.',
+      ),
+      option('nothing', 'Nothing. He has to wait.', [run.endsWith('bob-books', 'open')])
+        .because('Bob doesn’t have to wait: Ann’s server holds no lock, so the acceptors answer at once.')
+        .rightIf('two acceptors crash', variants.withoutMajority),
+    ],
+    twin: {
+      difference: 'his server prepares first',
+      variant: variants.faultFree,
+      question:
+        'The acceptors have accepted “Ann” in ballot #1. Bob’s server runs both phases, prepare and accept, in ballot #2. What will Bob be told?',
+      key: 'taken',
+      because:
+        'The promises report “Ann”, so Bob’s server proposes “Ann” too. Its higher ballot doesn’t let it choose the value.',
+    },
   }),
   ask.transfer('promise-in-memory', 'Reviewing an acceptor', {
     question:

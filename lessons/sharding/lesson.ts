@@ -49,10 +49,7 @@ export const prediction = ask.predict('bet', 'A shard for the viral video', vari
   reason: 'One key goes to one shard, however many shards there are.',
   options: [
     option('yes', 'Yes', numbers({ rejectedAfterMoves: 0 }))
-      .because(
-        'Four shards could write 200 comments per second, but one video can use only one of them.',
-        'shards-share-load',
-      )
+      .because('Four shards could write 200 comments per second, but one video can use only one of them.')
       .rightIf('the video gets only 30 of the comments', variants.popular),
     option('no', 'No', numbers({ rejectedAfterMoves: { atLeast: 1 } })).because(
       'The viral video alone brings 60 comments per second to a shard that can write 50.',
@@ -60,10 +57,13 @@ export const prediction = ask.predict('bet', 'A shard for the viral video', vari
   ],
 });
 
+const shardedByTime = variants.withoutResize({ params: { shardKey: 'time' } });
+
 export const quiz = [
   ask.predict('neighbours', 'The hot key’s neighbours', variants.onRing, {
     question:
       'A viral video gets 60 comments per second, and its shard can write 50. Four quiet videos are on the same shard. Which comments are rejected?',
+    pauseBefore: { type: 'sent', kind: 'comment', nth: 20 },
     section: 'The key picks the shard',
     hints: ['How many queues does a shard have?', 'Does a full queue look at the video of a comment?'],
     reason: 'When a shard is overloaded, every key on it suffers, and no key on another shard does.',
@@ -74,50 +74,31 @@ export const quiz = [
         'Only some on the viral video',
         numbers({ rejected: { atLeast: 1 }, rejectedOthers: 0 }),
       )
-        .because('Comments on the quiet videos find the same full queue.', 'features-fail-independently')
-        .rightIf('no other video gets comments', { knobs: { hot: 100 } }),
+        .because('Comments on the quiet videos find the same full queue.')
+        .rightIf('no other video gets comments', { knobs: { placement: 'ring', hot: 100 } }),
       option(
         'shard',
         'Some on that shard’s other videos too',
         numbers({ rejectedOthers: { atLeast: 1 }, rejectingShards: 1 }),
       ).because('The shard rejects any comment that finds its queue full, regardless of the video.'),
       option('all', 'Some on every shard', numbers({ rejectingShards: { atLeast: 2 } }))
-        .because('The other shards have their own queues, and little to do.', 'shards-share-load')
-        .rightIf(
-          'the shards take turns, one second each',
-          variants.withoutResize({ params: { shardKey: 'time' } }),
-        ),
+        .because('The other shards have their own queues, and little to do.')
+        .rightIf('three shards take turns, one second each', shardedByTime, [
+          'placement',
+          'shardKey',
+          'workload',
+        ]),
     ],
-  }),
-  ask.transfer('big-tenant', 'One shard at its limit', {
-    question:
-      'Orders are sharded by a hash of `tenant_id`. Shard 2 can’t keep up with its writes. Which change brings it well under its limit?',
-    exhibit: exhibit.log('Writes per second, limit 5,000 per shard', [
-      'shard 0     900',
-      'shard 1   1,100',
-      'shard 2   8,000  (tenant "acme": 7,000)',
-      'shard 3   1,000',
-    ]),
-    section: 'More shards don’t split a hot key',
-    hints: ['Compare the largest tenant alone with the limit of one shard.'],
-    reason: 'If one key needs more than a shard can do, no placement helps. The key itself must change.',
-    options: [
-      answer('split', 'Shard acme’s rows by order ID.').right(
-        'Its 7,000 writes then spread over four shards. In return, a query for all of its orders must ask all four.',
-      ),
-      answer('double', 'Go from four to eight shards.').wrong(
-        'Eight shards take some small tenants away, but acme’s 7,000 writes stay together.',
-        'shards-share-load',
-      ),
-      answer('ring', 'Use a ring with virtual nodes.').wrong(
-        'A ring spreads different keys. One tenant is still one key.',
-        'shards-share-load',
-      ),
-      answer('replicas', 'Add two read replicas to shard 2.').wrong(
-        'Replicas can share reads, but each of them must apply every write.',
-        'more-replicas-are-better',
-      ),
-    ],
+    twin: {
+      difference: 'three shards take turns, one second each',
+      variant: shardedByTime,
+      changes: ['placement', 'shardKey', 'workload'],
+      question:
+        'Comments are sharded by time: three shards take turns, one second each. There are 100 comments per second, 60 of them on a viral video. A shard can write 50. Which comments are rejected?',
+      key: 'all',
+      because:
+        'Each shard gets all 100 comments in its second, and its full queue rejects comments on any video.',
+    },
   }),
   ask.transfer('fifth-database', 'Adding a fifth database', {
     question:
@@ -167,6 +148,36 @@ export const quiz = [
       ),
       answer('compare', 'Compare the rows of both shards before you update the map.').wrong(
         'The rows can match, and differ again after the next write.',
+      ),
+    ],
+  }),
+];
+
+export const reserve = [
+  ask.transfer('big-tenant', 'One shard at its limit', {
+    question:
+      'Orders are sharded by a hash of `tenant_id`. Shard 2 can’t keep up with its writes. Which change brings it well under its limit?',
+    exhibit: exhibit.log('Writes per second, limit 5,000 per shard', [
+      'shard 0     900',
+      'shard 1   1,100',
+      'shard 2   8,000  (tenant "acme": 7,000)',
+      'shard 3   1,000',
+    ]),
+    section: 'More shards don’t split a hot key',
+    hints: ['Compare the largest tenant alone with the limit of one shard.'],
+    reason: 'If one key needs more than a shard can do, no placement helps. The key itself must change.',
+    options: [
+      answer('split', 'Shard acme’s rows by order ID.').right(
+        'Its 7,000 writes then spread over four shards. In return, a query for all of its orders must ask all four.',
+      ),
+      answer('double', 'Go from four to eight shards.').wrong(
+        'Eight shards take some small tenants away, but acme’s 7,000 writes stay together.',
+      ),
+      answer('ring', 'Use a ring with virtual nodes.').wrong(
+        'A ring spreads different keys. One tenant is still one key.',
+      ),
+      answer('replicas', 'Add two read replicas to shard 2.').wrong(
+        'Replicas can share reads, but each of them must apply every write.',
       ),
     ],
   }),

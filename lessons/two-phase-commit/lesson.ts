@@ -1,4 +1,15 @@
-import { answer, ask, candidate, defineStory, exhibit, ms, option, run, second, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  defineStory,
+  exhibit,
+  ms,
+  option,
+  possibility,
+  run,
+  second,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 /** The site crashes between its two commit messages, and the airline gives up. */
@@ -50,64 +61,22 @@ export const prediction = ask.predict('bet', 'A participant stops waiting', vari
   reason: 'A participant that rolls back after voting yes can contradict a commit that has already happened.',
   options: [
     option('both', 'Both', expectStatuses('committed', 'committed'))
-      .because(
-        'The repeated commit comes too late. The airline has rolled back, and sold the seat to Ben.',
-        'two-phase-commit-is-tolerant',
-      )
+      .because('The repeated commit comes too late. The airline has rolled back, and sold the seat to Ben.')
       .rightIf('the airline never gives up', variants.airlineWaits),
     option('room', 'Only the room', expectStatuses('committed', 'gave up')).because(
       'The hotel committed, and the airline rolled back. The site can undo neither.',
     ),
     option('nothing', 'Neither', expectStatuses('gave up', 'gave up'))
-      .because(
-        'The airline’s rollback covers only its own database. The hotel has already committed.',
-        'rollback-after-timeout',
-      )
+      .because('The airline’s rollback covers only its own database. The hotel has already committed.')
       .rightIf('the site crashes before it decides', variants.bothGiveUp),
   ],
 });
 
 export const quiz = [
-  ask.diagnose('in-doubt', 'What the airline can’t know', variants.crashAfterCommit, {
-    question:
-      'You are the airline. You voted yes 9 s ago, and none of your requests for the decision got a reply. The site aborts if a vote is missing after 1 s. What may have happened?',
-    section: 'After a yes vote, you can’t decide alone',
-    hints: [
-      'Look only at what the airline sees.',
-      'In which case would a message from the site have reached you by now?',
-    ],
-    reason: 'Silence fits both a commit and an abort, so a prepared participant may do neither.',
-    node: 'airline',
-    candidates: [
-      candidate('undecided', 'The site crashed before it decided.', variants.crashBeforeDecision).possible(
-        'Then the hotel may be in doubt too.',
-      ),
-      candidate(
-        'committed',
-        'The site crashed, and the hotel has committed.',
-        variants.crashAfterCommit,
-      ).possible(
-        'The site told the hotel first. If you abort now, Nora has half a trip.',
-        'rollback-after-timeout',
-      ),
-      candidate(
-        'aborted',
-        'The site crashed, and the hotel has voted no.',
-        variants.crashAfterAbort,
-      ).possible('You never see the hotel’s vote. If you commit now, Nora has half a trip.'),
-      candidate(
-        'cut-off',
-        'The site is running, and has told Nora “booked”.',
-        variants.airlineCutOff,
-      ).possible('A cut link looks the same to you as a crashed site.'),
-      candidate('vote-lost', 'The only fault was the hotel’s lost vote.', variants.voteLost).impossible(
-        'The site would have aborted after 1 s, and told you so.',
-      ),
-    ],
-  }),
   ask.predict('lost-vote', 'A lost vote', variants.voteLost, {
     question:
       'Participants never give up, and nothing crashes. Both vote yes, but the hotel’s vote is lost and isn’t sent again. The site’s timeout for votes is 1 s. How does the transaction end?',
+    pauseBefore: { type: 'dropped' },
     section: 'All vote, then one decides',
     hints: ['Can any participant have committed when the site’s timeout runs out?'],
     reason: 'Until it has logged a commit, the coordinator may abort after a timeout.',
@@ -122,27 +91,15 @@ export const quiz = [
         .because('The participants must wait for the site, but the site needn’t wait for a vote.')
         .rightIf('the site crashes before its timeout', variants.voteLostAndCrash),
     ],
-  }),
-  ask.predict('participant-restarts', 'Restarting a blocked participant', variants.airlineRestarts, {
-    question:
-      'The site crashed before it told the airline, and stays down. The airline has voted yes, and never gives up. An operator restarts the airline’s database to clear the lock. What is the state of the seat afterwards?',
-    section: 'Waiting is safe, but it blocks other customers',
-    hints: ['Where did the airline store its vote?'],
-    reason: 'A yes vote is on disk, so the vote and its locks survive a restart.',
-    options: [
-      option('locked', 'It is still locked', expectStatuses('committed', 'prepared')).because(
-        'The airline finds the prepared transaction on its disk, and is in doubt again.',
-      ),
-      option('free', 'It is free', expectStatuses('committed', 'gave up'))
-        .because(
-          'A restart rolls back ordinary open transactions, but not prepared ones.',
-          'restart-is-all-or-nothing',
-        )
-        .rightIf('the airline gives up after 2 s', variants.airlineRestartsAndGivesUp),
-      option('booked', 'It is booked for Nora', expectStatuses('committed', 'committed'))
-        .because('The airline’s disk holds only its own vote. The decision is in the site’s log.')
-        .rightIf('the site restarts too', variants.bothRestart),
-    ],
+    twin: {
+      difference: 'the site crashes before its timeout',
+      variant: variants.voteLostAndCrash,
+      question:
+        'Participants never give up. Both vote yes, but the hotel’s vote is lost. The site crashes before its timeout for votes, and stays down. How does the transaction end?',
+      key: 'blocked',
+      because:
+        'Only the site may abort after a timeout. A participant that has voted yes can’t know the decision, so it keeps its lock.',
+    },
   }),
   ask.transfer('coordinator-review', 'Reviewing a coordinator', {
     question:
@@ -171,39 +128,63 @@ export const quiz = [
       ),
       answer('catch', 'Roll back everywhere if line 4 throws.').wrong(
         'A database that has committed can’t roll back, and a crash runs no error handler.',
-        'rollback-after-timeout',
       ),
     ],
   }),
-  ask.transfer('stuck-transactions', 'Resolving transactions by hand', {
+  ask.possibilities('finish-by-hand', 'Resolving transactions by hand', {
     question:
-      'The coordinator and its log are unreachable, but will come back. It may have aborted after a timeout. Each transaction spans these three databases, and none of them gives up alone. Which transactions can you safely finish by hand now?',
+      'The coordinator is unreachable, but will come back. It may have aborted after a timeout. No database gives up alone.',
     exhibit: exhibit.log('State of each transaction, by database', [
       'tx  orders    stock      billing',
       '51  prepared  committed  prepared',
       '52  prepared  prepared   prepared',
       '53  prepared  voted no   prepared',
-      '54  prepared  prepared   (no reply)',
     ]),
     section: 'After a yes vote, you can’t decide alone',
     hints: ['For each row, ask whether both “commit” and “abort” could be in the coordinator’s log.'],
     reason: 'You may finish a prepared transaction only if you can prove what the decision is, or must be.',
-    isMultiple: true,
-    isScale: true,
-    options: [
-      answer('committed', 'Transaction 51').right(
+    items: [
+      possibility('committed', 'Can you safely finish transaction 51 by hand?').yes(
         'One database has committed, so the decision was to commit. Commit the other two.',
       ),
-      answer('all-prepared', 'Transaction 52').wrong(
+      possibility('all-prepared', 'Can you safely finish transaction 52 by hand?').no(
         'The coordinator may have logged a commit and told its client. Or it missed a vote, and logged an abort.',
       ),
-      answer('voted-no', 'Transaction 53').right(
+      possibility('voted-no', 'Can you safely finish transaction 53 by hand?').yes(
         'After a no vote, the coordinator can never commit. Roll back the other two.',
       ),
-      answer('unreachable', 'Transaction 54').wrong(
-        'The billing database may have committed, or it may have voted no.',
-        'rollback-after-timeout',
-      ),
     ],
+  }),
+];
+
+export const reserve = [
+  ask.predict('participant-restarts', 'Restarting a blocked participant', variants.airlineRestarts, {
+    question:
+      'The site decided to commit, crashed before it told the airline, and stays down. The airline voted yes, and never gives up. An operator restarts its database. What is the seat’s state then?',
+    pauseBefore: { type: 'crashed', node: 'airline' },
+    section: 'Waiting is safe, but it blocks other customers',
+    hints: ['Where did the airline store its vote?'],
+    reason: 'A yes vote is on disk, so the vote and its locks survive a restart.',
+    options: [
+      option('locked', 'It is still locked', expectStatuses('committed', 'prepared')).because(
+        'The airline finds the prepared transaction on its disk, and is in doubt again.',
+      ),
+      option('free', 'It is free', expectStatuses('committed', 'gave up'))
+        .because('A restart rolls back ordinary open transactions, but not prepared ones.')
+        .rightIf('the airline gives up after 2 s', variants.airlineRestartsAndGivesUp),
+      option('booked', 'It is booked for Nora', expectStatuses('committed', 'committed'))
+        .because('The airline’s disk holds only its own vote. The decision is in the site’s log.')
+        .rightIf('the site restarts too', variants.bothRestart, ['downtime', 'script']),
+    ],
+    twin: {
+      difference: 'the site restarts too',
+      variant: variants.bothRestart,
+      changes: ['downtime', 'script'],
+      question:
+        'The site decided to commit, and crashed before it told the airline. The airline voted yes, and never gives up. Its database restarts, and later the site does. What is the seat’s state then?',
+      key: 'booked',
+      because:
+        'The vote survives on the airline’s disk, and the decision on the site’s. The site sends “commit” again.',
+    },
   }),
 ];

@@ -1,13 +1,13 @@
 import {
   answer,
   ask,
-  candidate,
   claim,
   defineStory,
   exhibit,
   ms,
   numbers,
   option,
+  possibility,
   run,
   step,
 } from '#/course/author';
@@ -71,7 +71,7 @@ export const prediction = ask.predict('bet', 'Two orders with the same ID', vari
   reason: 'Unless you tell a store that a row must be new, a second write with the same key is an update.',
   options: [
     option('both', 'Both are kept', [run.hasStatus('ok')])
-      .because('The table has only one row for each ID.', 'timestamps-are-unique')
+      .because('The table has only one row for each ID.')
       .rightIf('each ID also names its checkout', variants.snowflake),
     option('rejected', 'Ben gets an error', numbers({ rejected: 1 }))
       .because('Nothing tells the database that Ben’s order is meant to be a new row.')
@@ -83,49 +83,17 @@ export const prediction = ask.predict('bet', 'Two orders with the same ID', vari
 });
 
 export const quiz = [
-  ask.diagnose('what-a-knows', 'What “saved” can hide', variants.timestamps, {
-    question:
-      'You are checkout A. You used timestamps as IDs, sent 20 orders during one second, and heard “saved” for each. What may have happened?',
-    section: 'Two orders can get the same timestamp',
-    hints: ['You see only your own IDs and the answers. Does the answer change if a row is replaced?'],
-    reason:
-      'A database that overwrites rows gives the same answer with and without a collision. The checkouts can’t see the loss.',
-    node: 'A',
-    candidates: [
-      candidate('all-kept', 'Both checkouts took orders, and all are still stored.', variants.bFast).possible(
-        'If no two orders happen to get the same ID, you hear “saved” 20 times.',
-      ),
-      candidate(
-        'overwritten',
-        'An order from checkout B replaced one of yours.',
-        variants.timestamps,
-      ).possible(
-        'The database stored your order and said “saved”. It doesn’t tell you when it replaces the row.',
-        'timestamps-are-unique',
-      ),
-      candidate(
-        'database-crashed',
-        'The database crashed halfway, and stayed down.',
-        variants.databaseCrashed,
-      ).impossible('After a crash of the database, your later orders would have got no answer.'),
-      candidate('b-crashed', 'Checkout B was down, and took no orders.', variants.bCrashed).possible(
-        'The checkouts never talk to each other. You know nothing about B, or about the IDs that it uses.',
-      ),
-    ],
-  }),
   ask.predict('skewed', 'Two clocks that never agree', variants.rushWithBFast, {
     question:
-      'B’s clock is 200 ms fast, so the two checkouts never show the same time at the same moment. They take 100 orders in one second, with timestamps as IDs and no unique constraint. What most likely happens?',
+      'B’s clock is 200 ms fast, so the two checkouts never show the same time at once. They take 100 orders in one second, with milliseconds as IDs and no unique constraint. What most likely happens?',
+    pauseBefore: { type: 'delivered' },
     section: 'Collisions grow with pairs, not with orders',
     hints: ['B’s clock shows 600 now. Will A’s clock ever show 600?'],
     reason:
       'Two orders collide if their clocks show the same number. They don’t have to come at the same time.',
     options: [
       option('none', 'All orders are stored.', [run.hasStatus('ok')])
-        .because(
-          'A’s clock shows each of B’s readings 200 ms later, so both checkouts use the same IDs.',
-          'timestamps-are-unique',
-        )
+        .because('A’s clock shows each of B’s readings 200 ms later, so both checkouts use the same IDs.')
         .rightIf('the checkouts use Snowflake IDs', variants.snowflakeWithBFast),
       option('overwritten', 'Some orders are lost.', [expectCollision]).because(
         'An order at A can get the ID that an order at B got 200 ms earlier, and then overwrites it.',
@@ -136,6 +104,15 @@ export const quiz = [
         )
         .rightIf('the database has a unique constraint', variants.constrainedRushWithBFast),
     ],
+    twin: {
+      difference: 'the database has a unique constraint',
+      variant: variants.constrainedRushWithBFast,
+      question:
+        'B’s clock is 200 ms fast. The two checkouts take 100 orders in one second, with milliseconds as IDs, and never retry. The database has a unique constraint. What most likely happens?',
+      key: 'rejected',
+      because:
+        'The checkouts still use the same IDs, 200 ms apart. The constraint turns a silent overwrite into an error.',
+    },
   }),
   ask.transfer('machine-ids', 'Machine IDs for sixty instances', {
     question:
@@ -163,13 +140,12 @@ export const quiz = [
       ),
       answer('sync', 'Keep the clocks of all instances within 1 ms.').wrong(
         'Two instances with the same machine ID still generate the same ID when their clocks show the same millisecond.',
-        'timestamps-are-unique',
       ),
     ],
   }),
-  ask.transfer('export-cursor', 'Exporting new orders by ID', {
+  ask.possibilities('export-by-id', 'Exporting new orders by ID', {
     question:
-      'Several servers insert orders. Each generates its own UUIDv7 IDs, and no two IDs are equal. This job runs every second, to export each order once. What can go wrong?',
+      'Several servers insert orders, each with a unique UUIDv7. This job runs every second, to export each order once.',
     exhibit: exhibit.code('export.ts', [
       'const orders = await query(',
       "  'SELECT * FROM orders WHERE id > $1' +",
@@ -184,23 +160,15 @@ export const quiz = [
     section: 'A larger ID didn’t always come later',
     hints: ['Can a row appear in the table after a row with a larger ID?'],
     reason: 'IDs from several machines are only roughly in order. Don’t use them to find out what is new.',
-    isMultiple: true,
-    options: [
-      answer('slow-clock', 'It skips an order from a server with a slow clock.').right(
+    items: [
+      possibility('slow-clock', 'Can it skip an order from a server with a slow clock?').yes(
         'That order can get an ID below `lastId`, and then the query never returns it.',
       ),
-      answer('slow-insert', 'It skips an order whose insert was slow.').right(
-        'Even with perfect clocks, an order can reach the table after the job has exported a larger ID.',
-      ),
-      answer('same-ms', 'It exports an order twice if two share a millisecond.').wrong(
-        'The two IDs differ in their random bits, so they still have a fixed order. The query never returns an ID up to `lastId`.',
-      ),
-      answer('nothing', 'Nothing, as long as all the clocks are exact.').wrong(
-        'An ID is generated before its row is inserted. So rows can appear in a different order from their IDs.',
-        'larger-id-is-later',
-      ),
-      answer('set-back', 'It exports old orders again if a clock is set back.').wrong(
+      possibility('set-back', 'Can it export old orders again if a clock is set back?').no(
         '`lastId` only grows, and stored IDs don’t change. A clock that is set back makes the job skip new orders instead.',
+      ),
+      possibility('slow-insert', 'Can it skip an order if all clocks are exact?').yes(
+        'Even with perfect clocks, an order can reach the table after the job has exported a larger ID.',
       ),
     ],
   }),
