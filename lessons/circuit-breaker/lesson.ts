@@ -17,7 +17,7 @@ export const story = defineStory(variants.withoutBreaker, [
     'Payments crashes',
     { type: 'crashed', node: 'payments' },
     { asks: 'How many will wait 0.5 s for an error?' },
-  ).caption('Payments crashes, and will be down for 5 s. In that time, 100 customers will come.'),
+  ).caption('Payments crashes, and will be down for 5 s. 100 customers will come, and the shop has no breaker.'),
   step(
     'The first timeouts',
     { type: 'timer fired', node: 'shop', name: 'timeout of call 60' },
@@ -47,7 +47,7 @@ export const tasks = [
 
 export const prediction = ask.predict('who-waits', 'Calls to a dead service', variants.withoutBreaker, {
   question:
-    'Payments is dead for 5 s, and 20 customers come per second. Each call has a timeout of 0.5 s. How many customers wait that long for their error?',
+    'Payments is dead for 5 s, and 20 customers come per second. Each call has a timeout of 0.5 s, and there is no breaker. How many customers wait that long for their error?',
   section: 'Every call finds out the hard way',
   isScale: true,
   hints: ['What does the shop hear from a dead service?', 'Does a call know how the call before it ended?'],
@@ -79,7 +79,7 @@ export const claims = [
 export const quiz = [
   ask.predict('busy-service', 'A breaker and a busy service', variants.slow, {
     question:
-      'Payments can handle 16 calls per second, and gets 20. Its queue grows, so only 13 % of customers can pay in time. You add a breaker that opens for 1 s if 5 of 10 calls fail. How many can pay now?',
+      'Payments can handle 16 calls per second, and gets 20. Its queue grows until all calls fail: 13 % of customers can pay. You add a breaker that opens for 1 s if 5 of 10 calls fail. How many can pay now?',
     section: 'A service that sometimes fails isn’t dead',
     hints: ['Does the queue grow until calls fail? What happens to it while a breaker is open?'],
     reason:

@@ -57,7 +57,7 @@ export const prediction = ask.predict('bet', 'What Cem reads', variants.noModel,
 export const quiz = [
   ask.predict('read-during-cut', 'A read during a partition', variants.sequentialCutOff, {
     question:
-      'The chat is sequentially consistent: Bob’s server numbers the messages for all copies. Cem’s server is cut off. Ann and Bob write, and later Cem reads. What does he get?',
+      'The chat is sequentially consistent: Bob’s server numbers the messages, and only writes go through it. Cem’s server is cut off. Ann and Bob write, and later Cem reads. What does he get?',
     pauseBefore: { type: 'invoked', op: 'cem-looks' },
     section: 'The two strongest models make you wait',
     hints: ['Does this model allow a stale read? If not, what must Cem’s server do before it answers?'],

@@ -73,7 +73,7 @@ export const claims = [
 
 export const prediction = ask.predict('bet', 'Two plans, 50 ms apart', variants.singleCounter, {
   question:
-    'Ann chooses pizza, and Bob chooses sushi before he sees it. What will the phones show in the end?',
+    'Ann chooses pizza, and Bob chooses sushi before he sees it. Each plan has one version number, and the highest wins. What will the phones show in the end?',
   section: 'One number can’t say what Bob had seen',
   hints: [
     'Which version does each plan get?',
