@@ -33,7 +33,6 @@ const withReplies = (knobs: Variant['knobs'], ...script: ScriptItem[]): Variant 
 
 /** The default: every reply is lost. */
 export const receiptLost: Variant = {};
-export const faultFree = withReplies({});
 export const requestLost = withReplies({}, loseRequest());
 /** Loses only the first receipt, halfway. */
 export const firstReceiptLost = withReplies({}, loseReceipt());

@@ -4,14 +4,5 @@ export * from '#/engine/scenario/builders';
 export { numbers, run } from './checks';
 export { claim, registerHistory, row } from './claims';
 export { anyOf, definePuzzles, not, now, say, withoutNodes } from './puzzles';
-export {
-  answer,
-  ask,
-  candidate,
-  event,
-  exhibit,
-  option,
-  possibility,
-  tuneNearMiss,
-} from './questions';
+export { answer, ask, exhibit, option, possibility } from './questions';
 export { defineStory, step } from './story';

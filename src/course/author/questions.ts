@@ -1,7 +1,6 @@
 /** Builders for questions and their options. */
 
 import type { Authored, Variant } from '#/engine/scenario/builders/authored';
-import type { MisconceptionId } from '../misconceptions';
 import type { Check } from '../schema/claim';
 import type { Exhibit, Option, Question } from '../schema/quiz';
 
@@ -9,49 +8,18 @@ type Kind = Question['kind'];
 type AuthoredQuestion<K extends Kind> = Authored<Extract<Question, { kind: K }>>;
 type QuestionFields<K extends Kind> = Omit<AuthoredQuestion<K>, 'kind' | 'id' | 'name'>;
 
-/** Creates the builder for a question kind that is about a simulated run. */
-const createRunBuilder =
-  <K extends Kind>(kind: K) =>
-  (id: string, name: string, variant: Variant, fields: Omit<QuestionFields<K>, 'variant'>) => ({
-    kind,
-    id,
-    name,
-    variant,
-    ...fields,
-  });
-
-/** Creates the builder for a question kind that has its own history or events, and needs no run. */
-const createStaticBuilder =
+const createQuestionBuilder =
   <K extends Kind>(kind: K) =>
   (id: string, name: string, fields: QuestionFields<K>) => ({ kind, id, name, ...fields });
-
-/** A goal, written as checks keyed by their labels: `{ 'Nora pays 10': run.counts('paid', 10) }`. */
-interface Conditions {
-  readonly must: Readonly<Record<string, Authored<Check>>>;
-}
-
-/** Creates the builder for a question kind in which the learner changes a run to meet a goal. */
-const createGoalBuilder =
-  <K extends Kind>(kind: K) =>
-  (
-    id: string,
-    name: string,
-    variant: Variant,
-    fields: QuestionFields<K> | (Omit<QuestionFields<K>, 'goal' | 'labels'> & Conditions),
-  ) => {
-    if (!('must' in fields)) return createRunBuilder(kind)(id, name, variant, fields);
-    const { must, ...others } = fields;
-    return { kind, id, name, variant, ...others, goal: Object.values(must), labels: Object.keys(must) };
-  };
 
 interface BuiltOption {
   readonly option: Authored<Option>;
 }
 
 /**
- * One builder per kind of question. Saved progress refers to the id, so never change it. The name has at
- * most eight words.
- * @example ask.order('steps', 'The steps of an order', variants.calm, { question, … })
+ * One builder per kind of question. Saved progress refers to the id, so change it only when the meaning,
+ * options or kind change. The name has at most eight words.
+ * @example ask.predict('retry', 'A retry', variants.retried, { question, … })
  */
 export const ask = {
   predict: (
@@ -62,32 +30,25 @@ export const ask = {
       readonly options: readonly BuiltOption[];
     },
   ) =>
-    createRunBuilder('predict')(id, name, variant, {
+    createQuestionBuilder('predict')(id, name, {
+      variant,
       ...fields,
       options: fields.options.map((entry) => entry.option),
     }),
-  transfer: createStaticBuilder('transfer'),
-  possibilities: createStaticBuilder('possibilities'),
-  order: createRunBuilder('order'),
-  diagnose: createRunBuilder('diagnose'),
-  adversary: createGoalBuilder('adversary'),
-  tune: createGoalBuilder('tune'),
-  placePartition: createGoalBuilder('place-partition'),
-  fillClocks: createStaticBuilder('fill-clocks'),
-  strongestModel: createStaticBuilder('strongest-model'),
-  linearizationPoints: createStaticBuilder('linearization-points'),
+  transfer: createQuestionBuilder('transfer'),
+  possibilities: createQuestionBuilder('possibilities'),
+  fillClocks: createQuestionBuilder('fill-clocks'),
+  linearizationPoints: createQuestionBuilder('linearization-points'),
 };
 
-const createFeedback = (because: string, misconception?: MisconceptionId) => ({ because });
-
 /**
- * Builds an option of a prediction, which is correct if its checks hold. A wrong option names its
- * misconception and a variant in which it would be correct.
- * @example option('none', 'Not at all', paid(0)).because('…', 'no-reply-means-not-run').rightIf('…', variants.lost)
+ * Builds an option of a prediction, which is correct if its checks hold. A wrong option names a
+ * variant in which it would be correct.
+ * @example option('none', 'Not at all', paid(0)).because('…').rightIf('…', variants.lost)
  */
 export const option = (id: string, text: string, checks: Authored<Check> | readonly Authored<Check>[]) => ({
-  because(explanation: string, misconception?: MisconceptionId) {
-    const base = { id, text, checks: [checks].flat(), ...createFeedback(explanation, misconception) };
+  because(explanation: string) {
+    const base = { id, text, checks: [checks].flat(), because: explanation };
     return {
       option: base,
       rightIf: (difference: string, variant: Variant, changes?: readonly string[]): BuiltOption => ({
@@ -102,15 +63,15 @@ export const option = (id: string, text: string, checks: Authored<Check> | reado
 
 /**
  * Builds an option of `ask.transfer`, with the explanation of why it is right or wrong.
- * @example answer('retry', 'Send the request again').wrong('…', 'retry-is-safe')
+ * @example answer('retry', 'Send the request again').wrong('…')
  */
 export const answer = (id: string, text: string) => ({
   right: (explanation: string) => ({ id, text, isCorrect: true, because: explanation }),
-  wrong: (explanation: string, misconception?: MisconceptionId) => ({
+  wrong: (explanation: string) => ({
     id,
     text,
     isCorrect: false,
-    ...createFeedback(explanation, misconception),
+    because: explanation,
   }),
 });
 
@@ -140,7 +101,7 @@ const createExhibitBuilder =
   (caption: string, lines: readonly string[]): Exhibit => ({ type, caption, text: lines.join('\n') });
 
 /**
- * Builds the exhibit of `ask.transfer` from its caption and its lines, or a proposal's paragraphs.
+ * Builds a question's exhibit from its caption and its lines, or a proposal's paragraphs.
  * @example exhibit.config('client.yaml', ['timeout: 2s', 'retries: 3'])
  */
 export const exhibit = {
@@ -149,36 +110,3 @@ export const exhibit = {
   log: createExhibitBuilder('log'),
   proposal: createExhibitBuilder('proposal'),
 };
-
-/**
- * Builds an explanation for `ask.diagnose`, and says whether it fits what the node has seen.
- * @example candidate('lost', 'The request was lost.', variants.lost).possible('…')
- */
-export function candidate(id: string, text: string, variant: Variant) {
-  const createBuilder = (isPossible: boolean) => (explanation: string, misconception?: MisconceptionId) => ({
-    id,
-    text,
-    variant,
-    isPossible,
-    ...createFeedback(explanation, misconception),
-  });
-  return { possible: createBuilder(true), impossible: createBuilder(false) };
-}
-
-/**
- * Builds an event for `ask.order`. `after` lists the events that must come directly before it.
- * @example event('lost', { type: 'dropped' }, ['sent']).label('The reply is lost.')
- */
-export const event = (
-  id: string,
-  when: AuthoredQuestion<'order'>['events'][number]['when'],
-  after: readonly string[] = [],
-) => ({ label: (text: string) => ({ id, text, when, after }) });
-
-/** Builds a near miss for `ask.tune`: `tuneNearMiss({ latency: 80 }).because('…', 'smaller-lamport-is-cause')`. */
-export const tuneNearMiss = (knobs: NonNullable<Variant['knobs']>) => ({
-  because: (explanation: string, misconception?: MisconceptionId) => ({
-    knobs,
-    ...createFeedback(explanation, misconception),
-  }),
-});
