@@ -1,6 +1,6 @@
 // Locators and actions for the stage.
 import type { Locator } from '@playwright/test';
-import { button, selectInMenu, timeSlider } from './actions';
+import { button, timeSlider } from './actions';
 import type { InputDriver } from './input-driver';
 
 /** Finds the description of the nodes and faults that a screen reader gets. */

@@ -7,7 +7,6 @@ import {
   numbers,
   option,
   possibility,
-  run,
   step,
 } from '#/course/author';
 import { longOutage } from '#/protocols/service/scenarios/retries';
