@@ -10,8 +10,6 @@ export interface FigureProps {
   run: Run;
   /** `lab` adds the advanced controls. `small` omits Details, as on the home page. Defaults to `lesson`. */
   size?: 'lesson' | 'lab' | 'small' | undefined;
-  /** The ids of the primary knobs. Defaults to the scenario's. */
-  primaryKnobs?: readonly string[] | undefined;
   hide?: readonly FigurePart[] | undefined;
   /** Disables faults and knobs. The run can still be played and scrubbed. */
   locked?: boolean | undefined;

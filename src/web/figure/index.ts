@@ -2,7 +2,6 @@
 
 export { clientLazy } from './client-lazy';
 export type { ShareSource } from './controls/FigureMenu';
-export { KnobFields } from './controls/KnobFields';
 export {
   type KnobEffect,
   KnobEffectProvider,

@@ -34,15 +34,13 @@ function ActionButton({ action }: { action: Action }) {
 }
 
 export interface PrimaryControlsProps {
-  /** The ids of the knobs to show. Defaults to the scenario's. */
-  knobs?: readonly string[] | undefined;
   /** Shows all of the scenario's actions. */
   isLab?: boolean | undefined;
 }
 
-export function PrimaryControls({ knobs, isLab = false }: PrimaryControlsProps) {
+export function PrimaryControls({ isLab = false }: PrimaryControlsProps) {
   const run = useRun();
-  const layout = useMemo(() => layOutSettings(run.scenario, knobs, isLab), [run, knobs, isLab]);
+  const layout = useMemo(() => layOutSettings(run.scenario, isLab), [run, isLab]);
   useRunState((s) => s.revision);
   const visibleKnobs = layout.knobs.filter(({ only }) => !only || run.getKnob(only.knob) === only.is);
   if (visibleKnobs.length === 0 && layout.actions.length === 0) return null;

@@ -24,11 +24,9 @@ interface SettingsLayout {
 
 const isSlider = ({ kind }: Knob) => typeof kind === 'object' && 'min' in kind;
 
-/** Returns the primary knobs, sliders first. Without `ids`, takes the scenario's first four. */
-export function getPrimaryKnobs(
-  scenario: Scenario,
-  ids: readonly string[] | undefined = scenario.primaryKnobs,
-): readonly Knob[] {
+/** Returns the primary knobs, sliders first. If the scenario names none, takes its first four. */
+export function getPrimaryKnobs(scenario: Scenario): readonly Knob[] {
+  const ids = scenario.primaryKnobs;
   const knobs = ids
     ? ids.flatMap((id) => scenario.knobs.filter((knob) => knob.id === id))
     : scenario.knobs.filter((knob) => !knob.advanced).slice(0, MAX_DEFAULT_KNOBS);
@@ -69,11 +67,11 @@ function estimateWidth({ kind, label }: Knob, isSelect: boolean): number {
  * Fits the primary controls in one row. The widest choices become selects first, then the last knobs move to
  * More settings. The lab shows all actions, in a row of their own.
  */
-export function layOutSettings(scenario: Scenario, ids?: readonly string[], isLab = false): SettingsLayout {
+export function layOutSettings(scenario: Scenario, isLab = false): SettingsLayout {
   const actions = isLab ? getAllActions(scenario) : getPrimaryActions(scenario);
   const buttonWidths = isLab ? [] : actions.map(({ label }) => boldWidth(label) + 28);
   const available = ROW_WIDTH - (buttonWidths.length > 0 ? sum(buttonWidths) - 6 : -GAP);
-  const knobs = [...getPrimaryKnobs(scenario, ids)];
+  const knobs = [...getPrimaryKnobs(scenario)];
   const selects = new Set<Knob>();
   const getSaving = (knob: Knob) => estimateWidth(knob, selects.has(knob)) - estimateWidth(knob, true);
   while (

@@ -53,7 +53,6 @@ export interface SectionOptions {
   isPartVisible: (part: FigurePart) => boolean;
   locked: boolean;
   isLab: boolean;
-  primaryKnobs: readonly string[] | undefined;
   savedRuns: ReactNode;
 }
 
@@ -113,7 +112,7 @@ function getStateSection(
 /** Returns the sections that have something to show. */
 export function getSections(run: Run, options: SectionOptions): readonly Section[] {
   const { details, isPartVisible, locked, isLab, savedRuns } = options;
-  const { overflow } = layOutSettings(run.scenario, options.primaryKnobs, isLab);
+  const { overflow } = layOutSettings(run.scenario, isLab);
   // The table is about the scripted run, and a fault in a steady run ends its script.
   const hasFailures = isPartVisible('faults') && !locked && !run.isEndless;
   const hasSettings = isPartVisible('knobs') && !locked && overflow.length > 0;

@@ -130,7 +130,6 @@ export function StageFigure({
   figureRef,
   isPresenting,
   size = 'lesson',
-  primaryKnobs,
   hide = [],
   locked = false,
   prediction,
@@ -151,9 +150,7 @@ export function StageFigure({
   const canBreak = !locked && isPartVisible('faults');
   const hasDetails = size !== 'small' && !isPresenting && DETAILS_PARTS.some(isPartVisible);
   const hasSettings =
-    !locked &&
-    isPartVisible('knobs') &&
-    layOutSettings(run.scenario, primaryKnobs, isLab).overflow.length > 0;
+    !locked && isPartVisible('knobs') && layOutSettings(run.scenario, isLab).overflow.length > 0;
   const mainTools = canBreak ? (Object.keys(TOOL_LABELS) as (keyof typeof TOOL_LABELS)[]) : [];
 
   /** Messages stand still while one is being picked. */
@@ -245,7 +242,7 @@ export function StageFigure({
             Details
           </Button>
           <TimestampsProvider>
-            <LazyDetails {...{ details, isPartVisible, locked, isLab, primaryKnobs, savedRuns }} />
+            <LazyDetails {...{ details, isPartVisible, locked, isLab, savedRuns }} />
           </TimestampsProvider>
         </div>
       )}
@@ -255,7 +252,7 @@ export function StageFigure({
         </PlayControls>
       )}
       <div className={styles.settings}>
-        {!locked && isPartVisible('controls') && <PrimaryControls knobs={primaryKnobs} isLab={isLab} />}
+        {!locked && isPartVisible('controls') && <PrimaryControls isLab={isLab} />}
       </div>
       {task && <div className={styles.task}>{task}</div>}
     </div>

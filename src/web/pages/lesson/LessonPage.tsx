@@ -28,7 +28,7 @@ export function LessonPage({ frontMatter, body }: Props) {
           <span className={styles.minutes}>
             {formatLessonTime([frontMatter])}{' '}
             <a href="#the-quiz" className="screen-only" aria-label="Go to the quiz">
-              Quiz ↓
+              Quiz
             </a>
           </span>
         </p>

@@ -1,11 +1,10 @@
 /** A lesson's questions as text, for a handout and for pages without JavaScript. */
 
+import type { ComponentType } from 'react';
 import { getChoices } from '#/course/grading/choices';
 import type { Question } from '#/course/schema/quiz';
-import { ClocksPicture } from '#/web/question/ClocksPicture';
 import { ExhibitView } from '#/web/question/ExhibitView';
 import { InlineCode } from '#/web/question/InlineCode';
-import { PointsPicture } from '#/web/question/PointsPicture';
 import { shuffle } from '#/web/question/shuffle';
 import { cx } from '#/web/ui';
 import styles from './Quiz.module.css';
@@ -30,7 +29,13 @@ function listOptions(question: Question): readonly string[] {
   }
 }
 
-export function PrintedQuestions({ questions }: { questions: readonly Question[] }) {
+interface PrintedQuestionsProps {
+  questions: readonly Question[];
+  /** Draws a skill's picture. Undefined until the quiz's code has loaded. */
+  Picture: ComponentType<{ question: Question }> | undefined;
+}
+
+export function PrintedQuestions({ questions, Picture }: PrintedQuestionsProps) {
   return (
     <div className={cx(styles.printed, styles.fallback)} data-part="printed-questions">
       {questions.map((question, i) => (
@@ -40,8 +45,7 @@ export function PrintedQuestions({ questions }: { questions: readonly Question[]
             <InlineCode text={question.question} />
           </p>
           {'exhibit' in question && question.exhibit && <ExhibitView exhibit={question.exhibit} />}
-          {question.kind === 'linearization-points' && <PointsPicture question={question} />}
-          {question.kind === 'fill-clocks' && <ClocksPicture question={question} />}
+          {Picture && <Picture question={question} />}
           <ul>
             {listOptions(question).map((text) => (
               <li key={text}>

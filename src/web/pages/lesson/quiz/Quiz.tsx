@@ -8,19 +8,22 @@ import { Button, cx } from '#/web/ui';
 import { useLesson } from '../LessonContext';
 import { PrintedQuestions } from './PrintedQuestions';
 import styles from './Quiz.module.css';
-import { RECAP_ID, Recap } from './Recap';
+import { Recap } from './Recap';
 import { StepButtons } from './StepButtons';
 import { useQuizSteps } from './use-quiz-steps';
 
 const NEAR_MARGIN = '100% 0px';
+/** Search links to it. The box of all steps has this id, because a browser can't scroll to the hidden recap. */
+const RECAP_ID = 'what-to-remember';
 
 async function loadContent(slug: string) {
-  const [{ StepPanel }, { PrintedPuzzles }, puzzles] = await Promise.all([
+  const [{ StepPanel }, { PrintedPuzzles }, { SkillPicture }, puzzles] = await Promise.all([
     import('./StepPanel'),
     import('./PrintedPuzzles'),
+    import('#/web/question/SkillPicture'),
     import('#/web/pages/puzzles/load-puzzles').then(({ loadPuzzles }) => loadPuzzles(slug)),
   ]);
-  return { StepPanel, PrintedPuzzles, puzzles };
+  return { StepPanel, PrintedPuzzles, SkillPicture, puzzles };
 }
 
 /** Loads at the first scroll, because printing from the browser's menu can't wait for a download. */
@@ -63,12 +66,9 @@ export function Quiz() {
     ref.current?.scrollIntoView();
   }
 
-  // The browser can't follow a link to the recap while it is hidden.
   useEffect(() => {
     function followLink(): void {
-      if (location.hash !== `#${RECAP_ID}`) return;
-      setIndex(recapIndex);
-      ref.current?.scrollIntoView();
+      if (location.hash === `#${RECAP_ID}`) setIndex(recapIndex);
     }
     followLink();
     addEventListener('hashchange', followLink);
@@ -91,9 +91,10 @@ export function Quiz() {
           className={styles.fallback}
         >{`Puzzles to play in a browser with JavaScript: ${puzzleTitles.join('; ')}.`}</p>
       )}
-      <PrintedQuestions questions={data.quiz} />
+      <PrintedQuestions questions={data.quiz} Picture={content?.SkillPicture} />
       <section
         ref={stepRef}
+        id={RECAP_ID}
         tabIndex={-1}
         className={styles.step}
         data-step={step?.id}

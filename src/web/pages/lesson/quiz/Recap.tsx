@@ -9,8 +9,6 @@ import { useLesson } from '../LessonContext';
 import styles from './Quiz.module.css';
 import type { QuizStep } from './use-quiz-steps';
 
-export const RECAP_ID = 'what-to-remember';
-
 export const RecapContext = createContext<{ takeaways: readonly string[]; nextLesson: ReactNode }>({
   takeaways: [],
   nextLesson: null,
@@ -68,7 +66,7 @@ export function Recap({ steps, onSelect }: RecapProps) {
 
   return (
     <>
-      <h3 id={RECAP_ID}>What to remember</h3>
+      <h3>What to remember</h3>
       <ul>
         {takeaways.map((line) => (
           <li key={line}>{line}</li>

@@ -1,0 +1,74 @@
+// Finishes every lesson's questions on a phone, missing each first. `play.spec.ts` wins the puzzles.
+
+import { getQuestionState } from '../src/course/grading/question-state';
+import type { Question } from '../src/course/schema/quiz';
+import { button, getByPart, openLesson } from './support/actions';
+import { expect, type Page, test } from './support/fixtures';
+import { pointerDriver } from './support/input-driver';
+import { lessonSlugs } from './support/lesson-slugs';
+import { goToNextStep, quizPanel } from './support/quiz';
+
+const PHONE = { width: 390, height: 664 };
+
+/** Returns the fewest responses that finish a question with a miss, by breadth-first search. */
+function findResponses(question: Question): readonly string[] {
+  const queue: string[][] = [[]];
+  for (const responses of queue) {
+    const { prompt, attempts } = getQuestionState(question, responses);
+    const misses = attempts.filter(({ isCorrect }) => !isCorrect).length;
+    if (!prompt && misses === 1) return responses;
+    if (!prompt || misses > 1 || attempts.length < responses.length) continue;
+    const next = prompt.options.map(({ id }) => [...responses, id]);
+    const isRight = (list: string[]) => Number(getQuestionState(question, list).attempts.at(-1)?.isCorrect);
+    queue.push(...next.toSorted((a, b) => isRight(a) - isRight(b)));
+  }
+  throw new Error(`${question.id} can't be finished after a miss.`);
+}
+
+/** Only a question with an exhibit may be higher than the window. */
+async function expectToFit(page: Page, state: string): Promise<void> {
+  const { width, height, hasExhibit } = await getByPart(page, 'quiz').evaluate((quiz) => ({
+    width: document.documentElement.scrollWidth,
+    height: quiz.clientHeight,
+    hasExhibit: quiz.querySelector('[data-part=panel] [data-part=exhibit]') !== null,
+  }));
+  expect.soft(width, `width of ${state}`).toBeLessThanOrEqual(PHONE.width);
+  if (!hasExhibit) expect.soft(height, `height of ${state}`).toBeLessThanOrEqual(PHONE.height);
+}
+
+async function finishQuestion(page: Page, question: Question): Promise<void> {
+  const panel = quizPanel(page);
+  const goOn = panel.locator('[data-part=go-on]');
+  for (const { response, isCorrect } of getQuestionState(question, findResponses(question)).attempts) {
+    const option = panel.locator(`[data-option="${response}"]`);
+    await expect(option).toBeVisible();
+    await expectToFit(page, `${question.id} before ${response}`);
+    await option.click();
+    await expect(button(panel, 'Skip to the result')).toHaveCount(0);
+    if (!isCorrect) await expect(panel).toHaveAttribute('data-tone', 'failure');
+    await expectToFit(page, `${question.id} after ${response}`);
+    if (await goOn.isVisible()) await goOn.click();
+  }
+  await expect(panel).toHaveAttribute('data-tone', 'success');
+}
+
+for (const slug of lessonSlugs) {
+  test(`lesson ${slug}: its questions can be finished on a phone, after a miss`, async ({ page }) => {
+    const { quiz }: { quiz: readonly Question[] } = await import(
+      new URL(`../lessons/${slug}/lesson.ts`, import.meta.url).href
+    );
+    await page.setViewportSize(PHONE);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await openLesson(page, slug);
+    const steps = page.getByRole('navigation', { name: 'Quiz steps' });
+    const dots = button(steps, /^Step /);
+    await dots.nth((await dots.count()) - quiz.length).click();
+    for (const question of quiz) {
+      await finishQuestion(page, question);
+      await goToNextStep(page, pointerDriver(page));
+      await expect(steps).toBeInViewport();
+    }
+    await expect(button(steps, /, done$/)).toHaveCount(quiz.length);
+    await expect(getByPart(page, 'recap').getByRole('link', { name: /^(Next|The end)/ })).toBeInViewport();
+  });
+}
