@@ -49,4 +49,3 @@ export async function dropRequest(figure: Locator, input: InputDriver): Promise<
   await input.press(button(figure, 'Drop'));
   await selectLinkFault(figure, 'Drop “charge.*', input);
 }
-

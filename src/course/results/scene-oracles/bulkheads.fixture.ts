@@ -1,7 +1,7 @@
 import type { Reasons } from '../check-reason.fixture';
+import { isTrueFault } from '../common-reasons.fixture';
 import { listResponses } from '../recorded-calls.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
-import { isTrueFault } from '../shared-reasons.fixture';
 
 const oracle: SceneOracle = (run) => {
   const { history, view, params, summary, marks, getTexts, isCut, isDelayed, hasCrashed, hasCommand } = run;

@@ -1,7 +1,7 @@
 import type { Json } from '#/engine/sim';
 import type { Reasons } from '../check-reason.fixture';
+import { isTrueFault } from '../common-reasons.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
-import { isTrueFault } from '../shared-reasons.fixture';
 
 const WINDOW_US = 2_000_000;
 

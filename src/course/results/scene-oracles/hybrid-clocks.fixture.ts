@@ -1,7 +1,7 @@
 import { formatNumber } from '#/engine/text';
 import type { Reasons } from '../check-reason.fixture';
+import { isTrueSkew } from '../common-reasons.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
-import { isTrueSkew } from '../shared-reasons.fixture';
 
 interface Line {
   readonly text: string;

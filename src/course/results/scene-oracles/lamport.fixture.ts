@@ -1,7 +1,7 @@
 import type { Reasons } from '../check-reason.fixture';
+import { isTrueSkew } from '../common-reasons.fixture';
 import { isAbout } from '../run-queries.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
-import { isTrueSkew } from '../shared-reasons.fixture';
 
 interface Line {
   readonly call: string;

@@ -1,8 +1,8 @@
 import type { Reasons } from '../check-reason.fixture';
+import { getRegisterReasons } from '../common-reasons.fixture';
 import { getCalls, getStaleReads, getStoredValues } from '../register-history.fixture';
 import { isAbout } from '../run-queries.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
-import { getRegisterReasons } from '../shared-reasons.fixture';
 
 const oracle: SceneOracle = (run) => {
   const { history, params, summary, marks, getTexts, getId, hasEffect } = run;

@@ -1,8 +1,8 @@
 import type { Reasons } from '../check-reason.fixture';
+import { getOrderReasons } from '../common-reasons.fixture';
 import { findOrders, getOrderKey } from '../order-history.fixture';
 import { isAbout } from '../run-queries.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
-import { getOrderReasons } from '../shared-reasons.fixture';
 
 const oracle: SceneOracle = (run) => {
   const { history, params, summary, getTexts, getEffects } = run;

@@ -1,7 +1,7 @@
 import type { Reasons } from '../check-reason.fixture';
+import { getOrderReasons } from '../common-reasons.fixture';
 import { findOrders } from '../order-history.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
-import { getOrderReasons } from '../shared-reasons.fixture';
 
 const oracle: SceneOracle = (run) => {
   const { history, view, summary, marks, getTexts, getEffects, hasEffect } = run;

@@ -1,8 +1,8 @@
 import type { Reasons } from '../check-reason.fixture';
+import { isTrueFault } from '../common-reasons.fixture';
 import { listResponses } from '../recorded-calls.fixture';
 import { isAbout } from '../run-queries.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
-import { isTrueFault } from '../shared-reasons.fixture';
 
 const oracle: SceneOracle = (run) => {
   const { history, params, summary, getTexts, isDelayed } = run;

@@ -1,6 +1,6 @@
 import type { Reasons } from '../check-reason.fixture';
+import { getOutageReasons } from '../common-reasons.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
-import { getOutageReasons } from '../shared-reasons.fixture';
 
 const getNames = (posts: unknown) => ((posts ?? []) as { text: string }[]).map(({ text }) => text);
 

@@ -1,6 +1,6 @@
 import type { Reasons } from '../check-reason.fixture';
+import { isTrueFault } from '../common-reasons.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
-import { isTrueFault } from '../shared-reasons.fixture';
 
 const oracle: SceneOracle = (run) => {
   const { history, view, params, summary, result } = run;

@@ -1,7 +1,7 @@
 import type { Reasons } from '../check-reason.fixture';
+import { getRegisterReasons } from '../common-reasons.fixture';
 import { getStoredValues } from '../register-history.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
-import { getRegisterReasons } from '../shared-reasons.fixture';
 
 const PHONES: Readonly<Record<string, string>> = {
   'Ann’s phone': 'A',

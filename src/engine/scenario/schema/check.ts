@@ -5,7 +5,7 @@ import { node, pattern } from './command';
 import { json, micros, name, z } from './zod';
 
 /** Values of the facts that a spec measures, by name: `{ response: 'timeout', charges: 1 }`. */
-export const facts = z.record(name, json);
+const facts = z.record(name, json);
 
 export const check = z.union([
   /** The facts that the scenario's spec measures have these values. Null stands for a fact without a value. */

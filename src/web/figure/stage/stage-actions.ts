@@ -23,7 +23,7 @@ const MAX_LISTED_MESSAGES = 8;
 const SLOW_FACTOR = 4;
 
 /** The kinds of fault. The first four have a button. */
-export type Tool =
+type Tool =
   | ('crash' | 'partition' | 'delay' | 'drop')
   | ('duplicate' | 'hold' | 'pause' | 'slow' | 'clock-forward' | 'clock-back' | 'lose-disk');
 

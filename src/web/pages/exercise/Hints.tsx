@@ -1,8 +1,8 @@
 /** An exercise's hints, one at a time, and its reference solution. */
 
 import { useState } from 'react';
-import { InlineCode } from '#/web/question/InlineCode';
 import { type ExerciseProgress, getProgressStore } from '#/web/progress';
+import { InlineCode } from '#/web/question/InlineCode';
 import { Button, ButtonRow, Disclosure } from '#/web/ui';
 import { CodeEditor } from './CodeEditor';
 import type { CatalogEntry } from './catalog';
