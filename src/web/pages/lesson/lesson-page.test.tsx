@@ -36,11 +36,11 @@ const Page = ({ children }: { children: ReactNode }) => (
   </LessonProvider>
 );
 
-function render(...components: ReactNode[]): void {
+async function render(...components: ReactNode[]): Promise<void> {
   page = document.createElement('div');
   document.body.append(page);
   root = createRoot(page);
-  act(() => root.render(<Page>{components}</Page>));
+  await act(async () => root.render(<Page>{components}</Page>));
 }
 
 const queryAll = (selector: string) => [...page.querySelectorAll<HTMLElement>(selector)];
@@ -114,13 +114,13 @@ describe('lesson page', () => {
 });
 
 describe('the story on the stage', () => {
-  function startStory() {
-    render(<Intro key="intro">Play.</Intro>);
+  async function startStory() {
+    await render(<Intro key="intro">Play.</Intro>);
     press('Watch the story');
   }
 
-  it('stores the prediction at one click, and judges it at the step that answers it', () => {
-    startStory();
+  it('stores the prediction at one click, and judges it at the step that answers it', async () => {
+    await startStory();
     expect(getProgress().isPredictionRevealed).toBe(false);
     press('Not at all');
     expect(document.activeElement).toBe(getButton('Play'));
@@ -135,8 +135,8 @@ describe('the story on the stage', () => {
     expect(getProgress()).toMatchObject({ isStoryFinished: true, storyStepsSeen: 4 });
   });
 
-  it('gives the answer to a learner who skips the question, and asks again in a replay', () => {
-    startStory();
+  it('gives the answer to a learner who skips the question, and asks again in a replay', async () => {
+    await startStory();
     press('Skip');
     expect(getPart('prediction-feedback').textContent).toMatch(/^The answer: Once/);
     expect(getProgress()).toMatchObject({ prediction: null, isPredictionRevealed: false });
@@ -144,14 +144,14 @@ describe('the story on the stage', () => {
     getButton('Not at all');
   });
 
-  it('asks only once', () => {
+  it('asks only once', async () => {
     getProgressStore().update('neither', (before) => ({ ...before, prediction: { option: 'none' } }));
-    startStory();
+    await startStory();
     expect([...getPart('narration').querySelectorAll('button')]).toEqual([getButton('Continue 1 of 4')]);
   });
 
-  it('ends with a fault, even during the question', () => {
-    startStory();
+  it('ends with a fault, even during the question', async () => {
+    await startStory();
     press('Crash payment');
     expect(getPart('caption')).toBeNull();
     expect(getPart('result').textContent).toContain('Nothing was charged.');
@@ -160,7 +160,7 @@ describe('the story on the stage', () => {
 
 describe('figures', () => {
   function SecondFigure() {
-    const { scenario, module } = useLesson().simulator;
+    const { scenario, module } = useLesson().introPlayer;
     return <InlineFigure player={usePlayer({ scenario, module })} label="Second" />;
   }
   const renderFigures = () => render(<Intro key="intro">Play.</Intro>, <SecondFigure key="second" />);
@@ -168,17 +168,17 @@ describe('figures', () => {
   it.each([
     ['they come near the window', () => scrollThroughPage()],
     ['the page is printed', () => act(() => void dispatchEvent(new Event('beforeprint')))],
-  ])('mounts the figures in the article only when %s', (_, trigger) => {
-    renderFigures();
+  ])('mounts the figures in the article only when %s', async (_, trigger) => {
+    await renderFigures();
     expect(queryAll('figure')).toHaveLength(1);
     trigger();
     expect(queryAll('figure')).toHaveLength(2);
   });
 
-  it('plays only one figure at a time', () => {
+  it('plays only one figure at a time', async () => {
     // With reduced motion, the story wouldn't play.
     vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener() {}, removeEventListener() {} }));
-    renderFigures();
+    await renderFigures();
     scrollThroughPage();
     const figures = queryAll('figure');
     const getPlayButton = (figure: Element) => figure.querySelector('[data-part=play] button') as HTMLElement;
@@ -190,8 +190,8 @@ describe('figures', () => {
 });
 
 describe('saved runs', () => {
-  it('saves the intro run and marks the lesson as touched', () => {
-    render(<Intro key="intro">Cut it.</Intro>);
+  it('saves the intro run and marks the lesson as touched', async () => {
+    await render(<Intro key="intro">Cut it.</Intro>);
     expect(getProgress().isIntroTouched).toBe(false);
     const cutAction = lesson.data.scenario.actions.find((action) => action.id === 'cut');
     act(() => void (cutAction?.command && lesson.introPlayer.dispatch(cutAction.command)));
@@ -222,8 +222,7 @@ describe('puzzles', () => {
   it('opens at the first unsolved puzzle, stays there after its win, and then finishes the lesson', async () => {
     finishOtherActivities();
     solve(ids[0]);
-    render(<Quiz key="quiz" />);
-    await act(() => getProgressStore().ready);
+    await render(<Quiz key="quiz" />);
     expect(getProgress().isDone).toBe(false);
     solve(ids[1]);
     expect(getButton(/^Step 2: .*, done$/).getAttribute('aria-current')).toBe('step');
@@ -233,8 +232,7 @@ describe('puzzles', () => {
   it('finishes a lesson whose last puzzle was solved on another page', async () => {
     finishOtherActivities();
     for (const id of ids) solve(id);
-    render();
-    await act(() => getProgressStore().ready);
+    await render();
     expect(getProgress().isDone).toBe(true);
   });
 
@@ -242,15 +240,14 @@ describe('puzzles', () => {
     await getProgressStore().importJson(
       readFileSync('src/web/app/releases/before-puzzles/progress.json', 'utf8'),
     );
-    render();
-    await act(() => getProgressStore().ready);
+    await render();
     expect(getProgress().isDone).toBe(false);
     act(finishOtherActivities);
     expect(getProgress().isDone).toBe(true);
   });
 
   it('prints the solutions in the answer key', async () => {
-    render(<div key="key">{await loadAnswerKey('neither')}</div>);
+    await render(<div key="key">{await loadAnswerKey('neither')}</div>);
     expect(getPart('answer-key').textContent).toMatch(
       /Puzzle 1: .*\(1\) Deliver .*\(2\) Wait\..*Puzzle 2: .*No design holds\..*Question 1: A slow requestOnce\. A timeout/,
     );
@@ -262,7 +259,7 @@ describe('Quiz', () => {
   const choose = (id: string) => act(() => queryAll(`[data-option=${id}]`)[0]?.click());
 
   async function openQuiz(): Promise<void> {
-    render(<Intro key="intro">Play.</Intro>, <Quiz key="quiz" />);
+    await render(<Intro key="intro">Play.</Intro>, <Quiz key="quiz" />);
     scrollThroughPage();
     await act(() => vi.dynamicImportSettled());
   }
