@@ -44,7 +44,7 @@ export default definePuzzles(
     id: 'fix-the-cache',
     title: 'Keep the cached price fresh',
     rules:
-      'The old price must be gone once Admin is done, or 5 s after Admin crashes. Allow at most 3 queries in 7 s of reads. With leases, a delete makes the cache refuse sets from earlier misses.',
+      'The old price must be gone once Admin is done, or 5 s after Admin crashes. Allow at most 3 queries in 7 s of reads. With leases, Admin deletes last, which blocks sets from older misses.',
     concept: 'Leases and a TTL',
     hints: [
       'A late set and a delete that is never sent are different problems. Each needs its own fix.',

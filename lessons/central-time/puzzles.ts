@@ -9,7 +9,7 @@ export default definePuzzles({
   id: 'cancel-in-time',
   title: 'Cancel the order, with bad clocks',
   rules:
-    'After A confirms “ordered”, B saves “cancelled”. The later timestamp wins. Each clock may be 20 ms wrong. Timestamp server T is 30 ms away, each way. Keep saves (6 ms plus waiting) within 50 ms.',
+    'After A confirms “ordered”, B saves “cancelled” before hearing from A. Later timestamps win. Clocks may be 20 ms wrong. Asking server T takes 60 ms. Keep saves (6 ms plus waiting) within 50 ms.',
   concept: 'Commit wait',
   hints: [
     'One clock may be fast while the other is slow. How far apart are they then?',

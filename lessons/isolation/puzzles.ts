@@ -3,7 +3,7 @@ import scenario from './scenario';
 
 const failures = [
   say(
-    'Both read 0 and wrote 1. Read Committed allows that, so one sale is missing from the counter.',
+    'Both read 0 and wrote 1, so two sales added only 1. Read Committed allows that.',
     run.violates('no update is lost'),
   ),
   say(
@@ -48,7 +48,7 @@ export default definePuzzles(
         'Ben hasn’t read yet, and the counter is already 1. The last sale will write at least 2.',
         now.node('ben', { state: { attempt: { read: null } } }),
       ),
-      say('Ben’s write comes too early. Ann’s second sale will commit after it, and write 2.'),
+      say('Ben’s write comes too early. Ann’s second sale will follow it, and write 2 or 3.'),
     ],
     fix: { variant: { knobs: { level: 'serializable' } } },
   },

@@ -8,7 +8,7 @@ export default definePuzzles({
   id: 'two-books',
   title: 'Print twice, one worker at a time',
   rules:
-    'A worker works for 2.5 s, prints Ann’s book, and deletes the job. The queue hides the job for 2 s, then gives it out again. Each heartbeat (♥) restarts that timeout.',
+    'A worker works for 2.5 s, prints Ann’s book, and deletes the job. The queue hides the job for 2 s, then gives it out again. A heartbeat (♥) in time restarts the 2 s.',
   concept: 'Redelivery',
   hints: [
     'How does the queue learn that the job is done?',
