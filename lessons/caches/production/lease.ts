@@ -3,18 +3,30 @@ import type { Redis } from 'ioredis';
 declare const redis: Redis;
 declare const query: (key: string) => Promise<string>;
 // ---cut---
+// For new Redis(url, OPTIONS): fail quickly.
+export const OPTIONS = {
+  enableOfflineQueue: false,
+  commandTimeout: 500,
+};
+const miss = () => null;
+
 // Values are JSON, so none starts with '!'.
 export async function read(key: string) {
-  const hit = await redis.get(key);
+  const hit = await redis.get(key).catch(miss);
   if (hit && !hit.startsWith('!')) return hit;
   const lease = `!${crypto.randomUUID()}`;
-  await redis.set(key, lease, 'EX', 10, 'NX');
+  const granted = await redis
+    .set(key, lease, 'EX', 10, 'NX')
+    .catch(miss);
+  if (!granted) return query(key);
   let value = '';
   try {
     value = await query(key);
     return value;
   } finally {
-    await redis.eval(END, 1, key, lease, value);
+    await redis
+      .eval(END, 1, key, lease, value)
+      .catch(miss);
   }
 }
 

@@ -13,7 +13,9 @@ function createShop() {
   vi.stubGlobal('redis', {
     get: async (key: string) => entries.get(key) ?? null,
     async set(key: string, value: string, ...options: unknown[]) {
-      if (!options.includes('NX') || !entries.has(key)) entries.set(key, value);
+      if (options.includes('NX') && entries.has(key)) return null;
+      entries.set(key, value);
+      return 'OK';
     },
     // Stands in for the Lua script, which only the experiment runs.
     async eval(...[, , key, lease, value]: [string, number, string, string, string]) {

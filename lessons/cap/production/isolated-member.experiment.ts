@@ -13,7 +13,12 @@ export default {
   harm: 'blocked cards were accepted',
   async run(testbed, side) {
     const { isBlocked } = side === 'bug' ? stale : majority;
-    const [connected, , isolated] = await testbed.startEtcd();
+    const [connected, other, isolated] = await testbed.startEtcd();
+    const connect = (...members: { url: string }[]) => {
+      const etcd = majority.connect(members.map(({ url }) => url));
+      testbed.defer(() => etcd.close());
+      return etcd;
+    };
     await waitFor('an answer before the partition', async () => !(await isBlocked(isolated.etcd, 'card-0')));
     isolated.isolate();
     // The majority may have to elect a leader first.
@@ -24,11 +29,13 @@ export default {
           .options({ deadline: Date.now() + 2000 })
           .exec(),
       );
-    await waitFor('an answer from the majority', () => isBlocked(connected.etcd, 'card-0'));
+    for (const { etcd } of [connected, other])
+      await waitFor('an answer from the majority', () => isBlocked(etcd, 'card-0'));
 
+    const minority = side === 'bug' ? isolated.etcd : connect(isolated);
     const answers = await Promise.all(
       CARDS.map((card) =>
-        isBlocked(isolated.etcd, card).catch((error) => {
+        isBlocked(minority, card).catch((error) => {
           if (error instanceof GRPCDeadlineExceededError || error instanceof GRPCUnavailableError)
             return 'refused';
           throw error;
@@ -36,6 +43,14 @@ export default {
       ),
     );
     assert(!answers.includes(true), 'The member was not isolated.');
+
+    if (side === 'fix') {
+      // A third of these reads try the isolated member first, and must succeed on another.
+      const cluster = connect(connected, other, isolated);
+      const reads = [...CARDS, ...CARDS].map((card) => isBlocked(cluster, card));
+      assert((await Promise.all(reads)).every(Boolean));
+      await assert.rejects(isBlocked(cluster, undefined as never), /No card/);
+    }
     return { harmed: answers.filter((answer) => answer === false).length, total: CARDS.length };
   },
 } satisfies Experiment;

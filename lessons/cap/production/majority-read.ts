@@ -1,13 +1,23 @@
-import type { Etcd3 } from 'etcd3';
+import { Etcd3 } from 'etcd3';
 // ---cut---
+export const connect = (hosts: string[]) =>
+  new Etcd3({
+    hosts,
+    // Each attempt gets its own deadline.
+    defaultCallOptions: ({ isStream }) =>
+      isStream
+        ? {}
+        : { deadline: Date.now() + 2000 },
+  });
+
 export async function isBlocked(
   etcd: Etcd3,
   card: string,
 ) {
-  // Without a majority, this throws after 2 s.
-  const { kvs } = await etcd.kv.range(
-    { key: Buffer.from(`blocked/${card}`) },
-    { deadline: Date.now() + 2000 },
-  );
+  if (!card) throw new Error('No card');
+  // Without a majority, this throws.
+  const { kvs } = await etcd.kv.range({
+    key: Buffer.from(`blocked/${card}`),
+  });
   return kvs.length > 0;
 }

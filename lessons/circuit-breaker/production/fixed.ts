@@ -1,5 +1,6 @@
 export async function pay(request: Request) {
   const reply = await fetch(request, {
+    redirect: 'error', // a login page, say
     signal: AbortSignal.timeout(500),
   });
   const { status } = reply;

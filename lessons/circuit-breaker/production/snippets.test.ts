@@ -1,4 +1,7 @@
-import { afterEach, expect, it, vi } from 'vitest';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import * as broken from './broken';
 import * as fixed from './fixed';
 
@@ -41,4 +44,18 @@ it('the fixed version fails when the service stays silent', async () => {
   const outcome = isFailure(fixed.pay);
   timer.abort();
   expect(await outcome).toBe(true);
+});
+
+it('only the broken version takes a redirect to a login page for a success', async () => {
+  vi.spyOn(AbortSignal, 'timeout').mockReturnValue(new AbortController().signal);
+  const server = createServer(({ url }, response) =>
+    response.writeHead(url === '/login' ? 200 : 302, { Location: '/login' }).end(),
+  );
+  onTestFinished(() => void server.close());
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const expired = new Request(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, {
+    method: 'POST',
+  });
+  expect((await broken.pay(expired)).ok).toBe(true);
+  await expect(fixed.pay(expired)).rejects.toThrow('fetch failed');
 });

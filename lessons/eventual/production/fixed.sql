@@ -1,4 +1,5 @@
 -- Each added item gets a new random ID.
+-- All four columns are NOT NULL.
 INSERT INTO items (id, list, name, removed)
 VALUES ($1, $2, $3, $4)
 ON CONFLICT (id) DO UPDATE

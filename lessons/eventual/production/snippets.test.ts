@@ -16,7 +16,7 @@ it.each(syncOrders.map((phones) => ({ phones })))(
   async ({ phones }) => {
     const db = await resetDatabase(
       "CREATE TABLE lists AS SELECT 1 AS id, ARRAY['ham'] AS items, 0 AS changed_at",
-      'CREATE TABLE items (id text PRIMARY KEY, list int, name text, removed boolean)',
+      'CREATE TABLE items (id text PRIMARY KEY, list int NOT NULL, name text NOT NULL, removed boolean NOT NULL)',
     );
     const lists = { kim: [1, ['ham', 'cheese'], 1], sam: [1, ['basil'], 2] };
     const items = {

@@ -29,3 +29,14 @@ it('the fixed version tolerates a silent replica if commits wait for two', () =>
 it('the fixed version refuses under asynchronous replication', () => {
   expect(() => fixed.choose([stale, stale], 0)).toThrow('May lose writes');
 });
+
+it.each([{ term: Number.NaN }, { stored: undefined }, { stored: null }])(
+  'the fixed version counts a replica with %o as silent',
+  (missing) => {
+    expect(() => fixed.choose([stale, { ...current, ...missing } as never], 1)).toThrow('May lose writes');
+  },
+);
+
+it('the fixed version refuses if the number of acknowledgements is missing', () => {
+  expect(() => fixed.choose([stale, silent], undefined as never)).toThrow('May lose writes');
+});

@@ -2,19 +2,19 @@ import assert from 'node:assert/strict';
 import type { Pool, PoolClient } from 'pg';
 import { type Experiment, queryNumber, readStatements, waitForBlockedQuery } from '#/tooling/real/testbed';
 
+const schema = readStatements(new URL('schema.sql', import.meta.url), ['accounts', 'charges']);
 const broken = readStatements(new URL('broken.sql', import.meta.url), ['check', 'charge']);
 const fixed = readStatements(new URL('fixed.sql', import.meta.url), ['index', 'charge']);
 
 const CUSTOMERS = 50;
 
 export default {
-  snippets: ['broken.sql', 'fixed.sql'],
+  snippets: ['broken.sql', 'fixed.sql', 'schema.sql'],
   fault: 'We sent each retry on a second connection, before the first try had committed.',
   harm: 'customers were charged twice',
   async run(testbed, side) {
     const { pool } = await testbed.createDatabase(`
-      CREATE TABLE accounts (id bigint PRIMARY KEY, cents bigint CHECK (cents >= 0));
-      CREATE TABLE charges (key uuid NOT NULL, account bigint REFERENCES accounts, cents bigint);
+      ${schema.accounts}; ${schema.charges};
       INSERT INTO accounts SELECT generate_series(1, ${CUSTOMERS}), 5000`);
     if (side === 'fix') await pool.query(fixed.index);
     async function charge(db: Pool | PoolClient, key: string, account: number) {

@@ -2,21 +2,17 @@ import type { Pool } from 'pg';
 import { beforeEach, expect, it } from 'vitest';
 import { readStatements, resetDatabase } from '#/course/author/postgres.fixture';
 
+const schema = readStatements(new URL('schema.sql', import.meta.url), ['accounts', 'charges']);
 const broken = readStatements(new URL('broken.sql', import.meta.url), ['check', 'charge']);
 const fixed = readStatements(new URL('fixed.sql', import.meta.url), ['index', 'charge']);
 const stuck = readStatements(new URL('stuck.sql', import.meta.url), ['select']);
 
 let db: Pool;
 beforeEach(async () => {
-  db = await resetDatabase(
-    'CREATE TABLE accounts (id text PRIMARY KEY, cents int CHECK (cents >= 0))',
-    'CREATE TABLE charges (key text NOT NULL, account text REFERENCES accounts, cents int)',
-    "INSERT INTO accounts VALUES ('nora', 5000)",
-  );
+  db = await resetDatabase(schema.accounts, schema.charges, "INSERT INTO accounts VALUES ('nora', 5000)");
 });
 
-const getBalance = async () =>
-  (await db.query<{ cents: number }>('SELECT cents FROM accounts')).rows[0]?.cents;
+const getBalance = async () => Number((await db.query('SELECT cents FROM accounts')).rows[0].cents);
 const isNew = async () => (await db.query(broken.check, ['k1'])).rows.length === 0;
 
 it('the broken version charges twice if two tries check before either saves the key', async () => {
@@ -41,10 +37,18 @@ it('the fixed version saves no key if the debit fails', async () => {
   expect(await isNew()).toBe(true);
 });
 
-it('the fixed version rejects a missing key and an unknown account', async () => {
+it.each([
+  [undefined, 'nora', 1000, 'not-null'],
+  ['', 'nora', 1000, 'check'],
+  ['k1', undefined, 1000, 'not-null'],
+  ['k1', 'bob', 1000, 'foreign key'],
+  ['k1', 'nora', undefined, 'not-null'],
+  ['k1', 'nora', -1000, 'check'],
+  ['k1', 'nora', 10.5, 'invalid input'],
+])('the fixed version rejects key %j, account %j and amount %j', async (key, account, cents, error) => {
   await db.query(fixed.index);
-  await expect(db.query(fixed.charge, [null, 'nora', 1000])).rejects.toThrow('not-null constraint');
-  await expect(db.query(fixed.charge, ['k1', 'bob', 1000])).rejects.toThrow('foreign key constraint');
+  await expect(db.query(fixed.charge, [key, account, cents])).rejects.toThrow(error);
+  expect(await getBalance()).toBe(5000);
 });
 
 it('the recovery job skips purchases that are running, declined or too old to resend', async () => {

@@ -16,7 +16,7 @@ export async function placeOrder(
     await queue.add('print', { id });
     await db.query('COMMIT');
   } catch (error) {
-    await db.query('ROLLBACK');
+    await db.query('ROLLBACK').catch(() => {});
     throw error;
   }
 }

@@ -15,9 +15,12 @@ export async function placeOrder(
     );
     await db.query('COMMIT');
   } catch (error) {
-    await db.query('ROLLBACK');
+    await db.query('ROLLBACK').catch(() => {});
     throw error;
   }
-  // A crash here loses the job.
-  await queue.add('print', { id });
+  // A crash or an error here loses the job.
+  await queue.add('print', { id }, {
+    attempts: 10, // by default, no retry
+    backoff: { type: 'exponential', delay: 1000 },
+  });
 }

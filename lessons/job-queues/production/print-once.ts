@@ -8,7 +8,7 @@ export async function printBook(
   { data: { id } }: Job<{ id: string }>,
 ) {
   const pdf = render(id); // blocks
-  // Needs UNIQUE (order_id).
+  // order_id is UNIQUE and NOT NULL.
   await db.query(
     `INSERT INTO prints (order_id, pdf)
      VALUES ($1, $2)

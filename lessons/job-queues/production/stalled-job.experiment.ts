@@ -44,7 +44,7 @@ export default {
   harm: 'books were printed twice',
   async run(testbed, side) {
     const { pool, config } = await testbed.createDatabase(
-      `CREATE TABLE prints (order_id bigint ${side === 'fix' ? 'UNIQUE' : ''}, pdf text)`,
+      `CREATE TABLE prints (order_id bigint ${side === 'fix' ? 'UNIQUE NOT NULL' : ''}, pdf text)`,
     );
     const connection = (await testbed.startRedis()).config;
     const queue = new Queue('books', { connection });

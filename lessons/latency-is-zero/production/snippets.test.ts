@@ -23,3 +23,9 @@ it('the fixed version finds dishes whose IDs are bigint', async () => {
   const db = await resetDatabase("CREATE TABLE dishes AS SELECT 7::bigint AS id, 'soup' AS name");
   expect(await fixed.load(db, [7, '7'])).toEqual(Array(2).fill({ id: '7', name: 'soup' }));
 });
+
+it('the fixed version needs each ID as PostgreSQL prints it, as the page warns', async () => {
+  const id = 'a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11';
+  const db = await resetDatabase(`CREATE TABLE dishes AS SELECT '${id}'::uuid AS id`);
+  expect(await fixed.load(db, [id, id.toUpperCase()])).toEqual([{ id }, undefined]);
+});

@@ -2,9 +2,17 @@ import assert from 'node:assert/strict';
 import { Redis } from 'ioredis';
 import pg from 'pg';
 import type { RedisServer } from '#/tooling/real/servers';
-import { crash, type Experiment, queryNumber, waitForBlockedQuery } from '#/tooling/real/testbed';
+import {
+  crash,
+  type Experiment,
+  queryNumber,
+  readStatements,
+  waitForBlockedQuery,
+} from '#/tooling/real/testbed';
 import * as broken from './broken';
 import * as fixed from './fixed';
+
+const schema = readStatements(new URL('schema.sql', import.meta.url), ['offsets', 'payments']);
 
 const LOG = Array.from({ length: 10 }, (_, offset) => ({ offset, customer: `customer ${offset}` }));
 const PARTITION = 'refunds-0';
@@ -44,14 +52,13 @@ async function checkRebalance(pool: pg.Pool) {
 }
 
 export default {
-  snippets: ['broken.ts', 'fixed.ts'],
+  snippets: ['broken.ts', 'fixed.ts', 'schema.sql'],
   fault:
     'We killed the consumer twice, each time just after a payment. Redis stood in for Kafka, and kept the committed offset.',
   harm: 'refunds were paid twice',
   async run(testbed, side) {
     const { pool, config } = await testbed.createDatabase(`
-      CREATE TABLE payments (customer text);
-      CREATE TABLE offsets (id text PRIMARY KEY, next bigint);
+      ${schema.offsets}; ${schema.payments};
       INSERT INTO offsets VALUES ('${PARTITION}', 0)`);
     const broker = await testbed.startRedis();
     const start = (crashOffset: number | null) =>

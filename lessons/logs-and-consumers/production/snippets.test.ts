@@ -1,17 +1,19 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { resetDatabase } from '#/course/author/postgres.fixture';
+import { readStatements, resetDatabase } from '#/course/author/postgres.fixture';
 import * as broken from './broken';
 import * as fixed from './fixed';
 
 afterEach(() => vi.unstubAllGlobals());
+
+const schema = readStatements(new URL('schema.sql', import.meta.url), ['offsets', 'payments']);
 
 const PARTITION = 'refunds-0';
 const ann = { offset: 0, customer: 'Ann' };
 
 async function createTables() {
   const db = await resetDatabase(
-    "CREATE TABLE payments (customer text CHECK (customer <> ''))",
-    'CREATE TABLE offsets (id text PRIMARY KEY, next int)',
+    schema.offsets,
+    schema.payments,
     `INSERT INTO offsets VALUES ('${PARTITION}', 0)`,
   );
   const read = async (sql: string) => (await db.query({ text: sql, rowMode: 'array' })).rows.flat();
@@ -41,25 +43,26 @@ it('the fixed consumer rejects an old message after it has read the offset again
   const { db, getPaid, getOffsets } = await createTables();
   await fixed.handle(db, ann, PARTITION, 0);
   expect(await fixed.handle(db, ann, PARTITION, 1)).toBe(false);
-  expect([await getPaid(), await getOffsets()]).toEqual([['Ann'], [1]]);
+  expect([await getPaid(), await getOffsets()]).toEqual([['Ann'], ['1']]);
 });
 
-it('the fixed consumer keeps the offset if the payment fails', async () => {
+it.each(['', undefined])('the fixed consumer keeps the offset if the customer is %j', async (customer) => {
   const { db, getOffsets } = await createTables();
-  await expect(fixed.handle(db, { offset: 0, customer: '' }, PARTITION, 0)).rejects.toThrow('constraint');
-  expect(await getOffsets()).toEqual([0]);
+  await expect(fixed.handle(db, { offset: 0, customer: customer as string }, PARTITION, 0)).rejects.toThrow(
+    'constraint',
+  );
+  expect(await getOffsets()).toEqual(['0']);
 });
 
 it('the fixed consumer passes a gap in the offsets', async () => {
   const { db, getPaid, getOffsets } = await createTables();
   await fixed.handle(db, ann, PARTITION, 0);
   await fixed.handle(db, { offset: 4, customer: 'Ben' }, PARTITION, 1);
-  expect([await getPaid(), await getOffsets()]).toEqual([['Ann', 'Ben'], [5]]);
+  expect([await getPaid(), await getOffsets()]).toEqual([['Ann', 'Ben'], ['5']]);
 });
 
 it('the fixed consumer takes offsets as strings, beyond the range of a number', async () => {
   const { db, getOffsets } = await createTables();
-  await db.query('ALTER TABLE offsets ALTER next TYPE bigint');
   expect(await fixed.handle(db, { offset: '9007199254740992', customer: 'Ann' }, PARTITION, '0')).toBe(true);
   expect(await getOffsets()).toEqual(['9007199254740993']);
 });

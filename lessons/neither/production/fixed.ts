@@ -1,9 +1,10 @@
 export async function charge(request: Request) {
   const reply = await fetch(request, {
+    redirect: 'error', // a login page, say
     signal: AbortSignal.timeout(5000),
   }).catch(() => null);
-  if (reply?.ok) return 'charged';
-  // In this API, 402 means "card declined".
+  // In this API, only these two are final.
+  if (reply?.status === 201) return 'charged';
   if (reply?.status === 402) return 'failed';
   // Show "pending" and look the charge up.
   return 'unknown';

@@ -7,6 +7,8 @@ import * as broken from './broken';
 import * as fixed from './fixed';
 
 const CUSTOMERS = 50;
+/** The paths that charge nothing. */
+const STATUSES: Record<string, number> = { '/declined': 402, '/queued': 202, '/expired': 302, '/login': 200 };
 
 export default {
   snippets: ['broken.ts', 'fixed.ts'],
@@ -16,9 +18,9 @@ export default {
     const { charge } = side === 'bug' ? broken : fixed;
     const { pool } = await testbed.createDatabase('CREATE TABLE charges (customer text)');
     const service = createServer(async ({ url }, response) => {
-      if (url === '/declined') response.statusCode = 402;
-      else await pool.query('INSERT INTO charges VALUES ($1)', [url]);
-      response.end();
+      const status = STATUSES[String(url)] ?? 201;
+      if (status === 201) await pool.query('INSERT INTO charges VALUES ($1)', [url]);
+      response.writeHead(status, { Location: '/login' }).end();
     }).listen(0, '127.0.0.1');
     testbed.defer(() => service.close());
     await once(service, 'listening');
@@ -33,6 +35,12 @@ export default {
       proxy.dropReplies(customer % 5 === 0);
       if ((await pay(path)) === 'failed')
         harmed += await queryNumber(pool, 'SELECT count(*) FROM charges WHERE customer = $1', [path]);
+    }
+    if (side === 'fix') {
+      proxy.dropReplies(false);
+      for (const path of ['/queued', '/expired', '/login']) assert.equal(await pay(path), 'unknown', path);
+      proxy.cut();
+      assert.equal(await pay('/accepted'), 'unknown');
     }
     return { harmed, total: CUSTOMERS };
   },

@@ -26,7 +26,9 @@ it.each([
 });
 
 it.each([
-  [200, 'charged'],
+  [200, 'unknown'],
+  [201, 'charged'],
+  [202, 'unknown'],
   [402, 'failed'],
 ])('the fixed version reports status %i as %s', async (status, outcome) => {
   vi.stubGlobal('fetch', respond(status));

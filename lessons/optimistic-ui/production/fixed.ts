@@ -6,10 +6,12 @@ export async function send(draft: Draft) {
   const reply = await fetch(url, {
     method: 'PUT',
     body: draft.text,
+    redirect: 'error', // a login page, say
     signal: AbortSignal.timeout(5000),
   }).catch(() => null);
-  if (reply?.ok) return 'sent';
-  // In this API, 422 means "refused".
+  // In this API, only these are final.
+  if (reply?.status === 201) return 'sent';
+  if (reply?.status === 204) return 'sent';
   if (reply?.status === 422) return 'refused';
   return 'sending'; // Try again later.
 }

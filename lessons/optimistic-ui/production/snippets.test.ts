@@ -15,7 +15,7 @@ async function sendTwice(send: () => Promise<string>) {
     calls++;
     comments.add(init?.method === 'PUT' ? String(url) : `/comments/${calls}`);
     if (calls === 1) throw new TypeError('fetch failed');
-    return new Response();
+    return new Response(null, { status: 204 });
   });
   return { labels: [await send(), await send()], comments: comments.size };
 }
@@ -26,6 +26,9 @@ it('after a lost answer, only the broken version says "not sent" and posts twice
 });
 
 it.each([
+  [200, 'sending'],
+  [201, 'sent'],
+  [202, 'sending'],
   [422, 'refused'],
   [504, 'sending'],
 ])('the fixed version labels status %i as %s', async (status, label) => {

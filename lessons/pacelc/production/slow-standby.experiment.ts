@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Experiment, queryNumber, waitFor } from '#/tooling/real/testbed';
@@ -34,6 +35,18 @@ export default {
       await (side === 'bug' ? read : Promise.race([read, sleep(200)]));
       await nyc.pool.query('SELECT pg_wal_replay_resume()');
       if ((await read) !== price) harmed++;
+    }
+
+    if (side === 'fix') {
+      // As the page warns: without nyc the commit blocks, and cancelling it reports a success.
+      await nyc.kill();
+      const cancel =
+        "SELECT count(pg_cancel_backend(pid)) FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
+      await Promise.all([
+        primary.pool.query('UPDATE prices SET price = 99'),
+        waitFor('the commit to block', () => queryNumber(primary.pool, cancel)),
+      ]);
+      assert.equal(await queryNumber(primary.pool, PRICE), 99);
     }
     return { harmed, total: WRITES };
   },

@@ -12,6 +12,6 @@ export async function pick(
     `SELECT 1
      WHERE pg_last_wal_replay_lsn() >= $1`,
     [lsn],
-  );
+  ).catch(() => ({ rows: [] })); // it is down
   return rows.length ? db.replica : db.primary;
 }

@@ -29,3 +29,9 @@ it('the query of the fixed version runs unchanged on PostgreSQL', async () => {
   const primary = {} as Pool;
   expect(await fixed.pick({ primary, replica }, 'FFFF/0')).toBe(primary);
 });
+
+it('the fixed version reads from the primary if the replica is down', async () => {
+  const replica = { query: () => Promise.reject(new Error('ECONNREFUSED')) } as unknown as Pool;
+  const primary = {} as Pool;
+  expect(await fixed.pick({ primary, replica }, '0/1')).toBe(primary);
+});

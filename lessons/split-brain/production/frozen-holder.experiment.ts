@@ -1,20 +1,30 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { Etcd3 } from 'etcd3';
 import pg from 'pg';
-import { type Experiment, readStatements, report, waitFor } from '#/tooling/real/testbed';
-import { tryLock } from './lock';
+import { type Experiment, readStatements, report, type Testbed, waitFor } from '#/tooling/real/testbed';
+import { connect, tryLock } from './lock';
 
 const broken = readStatements(new URL('broken.sql', import.meta.url), ['check', 'book']);
 const fixed = readStatements(new URL('fixed.sql', import.meta.url), ['book']);
 
 /** Takes the lock and checks its token. Books a table when the experiment says so. */
 export async function holdLock(side: 'bug' | 'fix', database: pg.ClientConfig, url: string, key: string) {
-  const [db, etcd] = [new pg.Pool(database), new Etcd3({ hosts: url })];
+  const [db, etcd] = [new pg.Pool(database), connect([url])];
   const { token } = await waitFor('the lock', () => tryLock(etcd, key));
   assert.equal((await db.query(broken.check, [token])).rowCount, 1);
   await Promise.all([once(process, 'message'), report('checked')]);
   await (side === 'bug' ? db.query(broken.book) : db.query(fixed.book, [token, 'Nora', 12]));
+}
+
+/** With the client's defaults, a member that stops answering blocks `tryLock` forever. */
+async function checkSilentMember(testbed: Testbed, url: string) {
+  const link = await testbed.startProxy(Number(new URL(url).port));
+  const etcd = connect([`127.0.0.1:${link.port}`]);
+  testbed.defer(() => etcd.close());
+  const { lease } = await waitFor('the lock', () => tryLock(etcd, 'silent'));
+  await lease.revoke();
+  link.stall();
+  await assert.rejects(tryLock(etcd, 'silent'), /DEADLINE_EXCEEDED/);
 }
 
 export default {
@@ -48,6 +58,7 @@ export default {
         return (await pool.query('SELECT guest FROM tables')).rows[0].guest;
       }),
     );
+    if (side === 'fix') await checkSilentMember(testbed, a.url);
     return { harmed: guests.filter((guest) => guest !== 'Bob').length, total: guests.length };
   },
 } satisfies Experiment;

@@ -1,5 +1,15 @@
-import type { Etcd3 } from 'etcd3';
+import { Etcd3 } from 'etcd3';
 // ---cut---
+export const connect = (hosts: string[]) =>
+  new Etcd3({
+    hosts,
+    // Each attempt gets its own deadline.
+    defaultCallOptions: ({ isStream }) =>
+      isStream
+        ? {}
+        : { deadline: Date.now() + 2000 },
+  });
+
 export async function tryLock(
   etcd: Etcd3,
   key: string,

@@ -9,13 +9,14 @@ export async function pay(order: Order) {
     method: 'POST',
     headers: { 'Idempotency-Key': order.key },
     body: order.body,
+    redirect: 'error', // a login page, say
     signal: AbortSignal.timeout(1000),
   }).catch(() => null);
   const status = reply?.status ?? 'no reply';
   const ms = performance.now() - start;
   console.info({ key: order.key, status, ms });
-  if (reply?.ok) return 'paid';
-  // In this API, 402 means "card declined".
+  // In this API, only these two are final.
+  if (status === 201) return 'paid';
   if (status === 402) return 'declined';
-  return 'unknown'; // Also 409 and 5xx.
+  return 'unknown'; // Also 202, 409 and 5xx.
 }

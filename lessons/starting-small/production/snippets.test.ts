@@ -33,7 +33,9 @@ it('a retry charges twice in the broken version, while the fixed one charges onc
 });
 
 it.each([
-  [200, 'paid'],
+  [200, 'unknown'],
+  [201, 'paid'],
+  [202, 'unknown'],
   [402, 'declined'],
   [409, 'unknown'],
   [504, 'unknown'],

@@ -13,4 +13,6 @@ export function onSigterm(server: Server) {
     // Waits for requests that are running.
     server.close(() => process.exit(0));
   }, DRAIN_MS);
+  // A stuck request would block close forever.
+  setTimeout(() => process.exit(1), 25_000);
 }

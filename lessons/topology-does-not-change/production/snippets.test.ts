@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { type AddressInfo, connect } from 'node:net';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import * as broken from './broken';
 import * as fixed from './fixed';
@@ -16,6 +16,7 @@ function shutDown(onSigterm: typeof fixed.onSigterm) {
   const result = { refused: 0, answered: 0, answeredAtExit: -1 };
   vi.spyOn(process, 'exit').mockImplementation(() => {
     result.answeredAtExit = result.answered;
+    vi.clearAllTimers();
     return undefined as never;
   });
   const endTimes = new Set<number>();
@@ -56,4 +57,20 @@ it('the fixed version tells a keep-alive caller to close its connection', async 
   fixed.onSigterm(server);
   vi.useRealTimers();
   expect(await getHeader()).toBe('close');
+});
+
+it('the fixed version exits with an error if a caller falls silent halfway through its request', async () => {
+  const server = createServer((request, response) => request.resume().on('end', () => response.end()));
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const caller = connect((server.address() as AddressInfo).port, '127.0.0.1');
+  caller.write('POST / HTTP/1.1\r\nHost: shop\r\nContent-Length: 8\r\n\r\nhalf');
+  await once(server, 'request');
+  const exit = vi.spyOn(process, 'exit').mockReturnValue(undefined as never);
+  vi.useFakeTimers();
+  fixed.onSigterm(server);
+  await vi.runAllTimersAsync();
+  const exitCodes = exit.mock.calls.flat();
+  caller.destroy();
+  await once(server, 'close');
+  expect(exitCodes).toEqual([1]);
 });

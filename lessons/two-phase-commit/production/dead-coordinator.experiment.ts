@@ -8,6 +8,10 @@ const TRIPS = 10;
 
 type Configs = Record<'flights' | 'hotels' | 'log', pg.ClientConfig>;
 
+/** Both parts contain a colon, so splitting at a colon would find no decision. */
+const formatGid = (trip: number, name: string) =>
+  pg.escapeLiteral(JSON.stringify([`trip:${trip}`, `${name}:5432`]));
+
 /** Prepares every trip. For every second trip, logs the commit and commits the flight. Then crashes. */
 export async function coordinate(configs: Configs) {
   const [flights, hotels] = [new pg.Pool(configs.flights), new pg.Pool(configs.hotels)];
@@ -15,11 +19,11 @@ export async function coordinate(configs: Configs) {
   for (let trip = 1; trip <= TRIPS; trip++) {
     for (const [name, db] of Object.entries({ flights, hotels }))
       await db.query(
-        `BEGIN; INSERT INTO bookings VALUES (${trip}); PREPARE TRANSACTION 'trip-${trip}:${name}'`,
+        `BEGIN; INSERT INTO bookings VALUES (${trip}); PREPARE TRANSACTION ${formatGid(trip, name)}`,
       );
     if (trip % 2 === 1) continue;
-    await log.query("INSERT INTO decisions VALUES ($1, 'COMMIT')", [`trip-${trip}`]);
-    await flights.query(`COMMIT PREPARED 'trip-${trip}:flights'`);
+    await log.query("INSERT INTO decisions VALUES ($1, 'COMMIT')", [`trip:${trip}`]);
+    await flights.query(`COMMIT PREPARED ${formatGid(trip, 'flights')}`);
   }
   await crash();
 }

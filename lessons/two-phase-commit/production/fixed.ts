@@ -2,10 +2,11 @@ import { escapeLiteral, type Pool } from 'pg';
 
 // ---cut---
 export async function resolve(
-  gid: string, // such as 'trip-17:hotels'
+  gid: string, // '["trip-17","hotels"]'
   db: Pool,
   log: Pool,
 ) {
+  const [id] = JSON.parse(gid);
   // The first decision in the log is final.
   const { rows } = await log.query(
     `INSERT INTO decisions (id, verb)
@@ -13,7 +14,7 @@ export async function resolve(
      ON CONFLICT (id) DO UPDATE
      SET verb = decisions.verb
      RETURNING verb`,
-    [gid.split(':')[0]],
+    [id],
   );
   const { verb } = rows[0];
   const name = escapeLiteral(gid);

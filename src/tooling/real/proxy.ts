@@ -8,6 +8,8 @@ export interface TcpProxy {
   cut(marker?: string): void;
   /** While on, requests arrive, but a connection breaks as soon as the server replies. */
   dropReplies(isOn: boolean): void;
+  /** Holds back all requests, and keeps their connections open. Returns a function that delivers them. */
+  stall(): () => void;
 }
 
 /** Starts a TCP proxy to a loopback port. */
@@ -15,11 +17,16 @@ export async function startProxy(scope: Scope, targetPort: number): Promise<TcpP
   const sockets = new Set<Socket>();
   let blockedMarker: string | undefined;
   let isDroppingReplies = false;
+  let heldWrites: (() => void)[] | undefined;
   const server = createServer((caller) => {
     const target = connect(targetPort, HOST);
     const forward = (from: Socket, to: Socket, isBlocked: (data: Buffer) => boolean) => {
       sockets.add(from.setNoDelay());
-      from.on('data', (data) => (isBlocked(data) ? from.destroy() : to.write(data)));
+      from.on('data', (data) => {
+        if (isBlocked(data)) from.destroy();
+        else if (heldWrites && from === caller) heldWrites.push(() => to.write(data));
+        else to.write(data);
+      });
       from.on('error', () => to.destroy());
       from.on('close', () => {
         sockets.delete(from);
@@ -44,6 +51,13 @@ export async function startProxy(scope: Scope, targetPort: number): Promise<TcpP
     cut,
     dropReplies(isOn) {
       isDroppingReplies = isOn;
+    },
+    stall() {
+      heldWrites ??= [];
+      return () => {
+        for (const write of heldWrites ?? []) write();
+        heldWrites = undefined;
+      };
     },
   };
 }

@@ -136,3 +136,10 @@ export async function waitForBlockedQuery(pool: Database['pool'], count = 1): Pr
     "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
   await waitFor('a query to block', async () => (await queryNumber(pool, sql)) >= count);
 }
+
+/** Kills the connections that match a condition on `pg_stat_activity`, as soon as this database has any. */
+export async function killConnections(pool: Database['pool'], condition: string): Promise<void> {
+  const sql = `SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
+    WHERE datname = current_database() AND ${condition}`;
+  await waitFor(`a connection with ${condition}`, () => queryNumber(pool, sql));
+}

@@ -29,7 +29,7 @@ it('labels each snippet as run, unit-tested or a sketch, and names its client', 
   const labels = [...addSnippetEvidence(page, 'a', files).matchAll(/evidence="(.*)"/g)];
   expect(labels.map(([, label]) => label)).toEqual([
     'Run on PostgreSQL 15.1 and Redis 7.0.',
-    'Run on PostgreSQL 15.1 and Redis 7.0. Uses the npm package pg.',
+    'Run on PostgreSQL 15.1 and Redis 7.0. Uses the npm package pg. Your pool needs timeouts and an “error” listener.',
     'Unit-tested, without a real server.',
     'Sketch: we haven’t run it.',
   ]);
@@ -46,4 +46,10 @@ it('rejects a recording whose snippet has changed, or whose fix is not shown', (
     /bug\.ts has changed.*npm run test:real -- a --record/,
   );
   expect(() => addSnippetEvidence('', 'a', files)).toThrow('must show');
+});
+
+it('says what the pool of a fix needs, but not that of a bug', () => {
+  const source = "import type { Pool } from 'pg';";
+  const tags = addSnippetEvidence(page, 'a', { 'bug.ts': source, 'fix.ts': source }).split('\n\n');
+  expect(tags.map((tag) => tag.includes('Your pool needs'))).toEqual([false, true, false, false]);
 });

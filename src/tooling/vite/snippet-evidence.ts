@@ -30,6 +30,10 @@ function describeClients(source: string): string {
   return ` Uses the npm ${new Set(packages).size > 1 ? 'packages' : 'package'} ${formatList(packages)}.`;
 }
 
+/** A snippet is handed its pool, so it can't show these. By default, `pg` waits forever or ends the process. */
+const describePool = (source: string) =>
+  /\bPool\b.* from 'pg';/.test(source) ? ' Your pool needs timeouts and an “error” listener.' : '';
+
 const formatExperiment = (slug: string, { fault, harm, bug, fix }: Recording) =>
   [
     '<div data-part="experiment">',
@@ -62,7 +66,11 @@ export function addSnippetEvidence(mdxSource: string, slug: string, files: Files
     return anchor;
   });
   return mdxSource.replace(tags, (_, openingTag: string, file: string) => {
-    const evidence = describeTests(file, files, recordings) + describeClients(files[file] ?? '');
+    const source = files[file] ?? '';
+    const evidence =
+      describeTests(file, files, recordings) +
+      describeClients(source) +
+      (fixes.includes(file) ? describePool(source) : '');
     const experiments = recordings.filter((_recording, i) => anchors[i] === file);
     return [
       `${openingTag} evidence="${evidence}" />`,

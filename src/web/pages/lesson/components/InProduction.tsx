@@ -19,14 +19,18 @@ export function InProduction({ children }: { children: ReactNode }) {
   );
 }
 
+/** Threads and blog posts only quote a message, so their links must not look like the vendor’s own text. */
+const REPORT_URL = /\/(issues|pull|discussions|questions)\/\d|\bblog\b/;
+
 function ErrorMessages({ errors }: { errors: readonly ErrorMessage[] }) {
   return (
     <dl className={styles.fact}>
       <dt>Errors that you may see</dt>
       {errors.map(({ system, message, means, source }) => (
         <dd key={message} className={styles.error}>
-          <samp translate="no">{message}</samp> <a href={source}>{system}</a>
-          {`: ${means}`}
+          <samp translate="no">{message}</samp>
+          {` ${system}: ${means} `}
+          <a href={source}>{REPORT_URL.test(source) ? 'Example report' : 'Source'}</a>
         </dd>
       ))}
     </dl>
