@@ -244,9 +244,10 @@ test('a marker moves by mouse and keys, and is removed', { tag: '@firefox' }, as
 test('the scrubber’s keys move from the playhead while the run plays', async ({ page }) => {
   const figure = await openLesson(page, 'causal');
   await timeSlider(figure).press('Home');
-  const atStart = await stageText(figure).textContent();
+  // The messages leave the text as soon as the run plays, before any time has passed.
+  const atStart = (await stageText(figure).textContent())?.split('. On the way')[0];
   await button(figure, 'Play').click();
-  await expect(stageText(figure)).not.toHaveText(atStart ?? '');
+  await expect(stageText(figure)).not.toContainText(atStart ?? '');
   await timeSlider(figure).press('ArrowRight');
   await expect(button(figure, 'Pause')).toHaveCount(0);
   expect(Number(await timeSlider(figure).inputValue())).toBeGreaterThan(1);

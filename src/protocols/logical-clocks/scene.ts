@@ -58,7 +58,6 @@ function drawServer({ at, pick, getName }: SceneRun, server: NodeView): Mark[] {
 const getRowKeys = (node: string, nth: number) =>
   ['clock', 'counter', 'line'].map((column) => `${column} ${node} ${nth}`);
 
-/** Draws the rows by server and not from the top, because a mark that changes its place in the array doesn't glide. */
 function drawRows(run: SceneRun, lines: readonly MergedLine[], list: ListLayout): Mark[] {
   const { history, params, view, mark, at } = run;
   const { size } = list.row;
@@ -103,7 +102,7 @@ function drawRows(run: SceneRun, lines: readonly MergedLine[], list: ListLayout)
 
 /** Joins each line to its cause. A job's arrows alternate between the two sides of the list. */
 function drawArrows(run: SceneRun, lines: readonly MergedLine[], list: ListLayout): Mark[] {
-  const arrows = lines.flatMap((line, to) => {
+  return lines.flatMap((line, to) => {
     const laterCause = findLaterCause(lines, to);
     return lines.flatMap((cause, from) => {
       const isLaterCause =
@@ -126,7 +125,6 @@ function drawArrows(run: SceneRun, lines: readonly MergedLine[], list: ListLayou
       } as const;
     });
   });
-  return arrows.sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
 export const mergedLogScene: Scene = {

@@ -15,7 +15,6 @@ const DIAL_PERIOD_US = 1_000_000;
 
 const getDialSize = (pick: SceneRun['pick']) => pick(96, 64);
 const getWrites = ({ view }: SceneRun) => getNodeDisk<IdDisk>(getRoleNodes(view, 'database')[0]).writes ?? [];
-const getKey = (mark: Mark) => ('key' in mark ? (mark.key ?? '') : '');
 const getRowStyle = ({ pick }: SceneRun) => ({ height: pick(36, 26), size: pick(18, 15) });
 
 function drawTill(run: SceneRun, { id: node }: NodeView, index: number): Mark[] {
@@ -141,10 +140,8 @@ export const ordersScene: Scene = {
 
   draw: (run) => [
     ...getRoleNodes(run.view, 'till').flatMap((till, index) => drawTill(run, till, index)),
-    // An order glides only if it keeps its place in the array while the others come and go.
-    ...[...drawTable(run), ...drawOverwritten(run)].sort(
-      (a, b) => Number(getKey(a) > getKey(b)) - Number(getKey(a) < getKey(b)),
-    ),
+    ...drawTable(run),
+    ...drawOverwritten(run),
   ],
 
   drawMessage(message) {

@@ -30,8 +30,11 @@ function useDisplayCursor(): () => Micros {
 export const useIsomorphicLayoutEffect: typeof useLayoutEffect =
   typeof document === 'undefined' ? () => {} : useLayoutEffect;
 
-/** Calls `paint` with the cursor's time on each animation frame, after each seek and after each render. */
-export function usePainter(paint: (at: Micros) => void): void {
+/**
+ * Calls `paint` with the cursor's time on each frame of playback, after each seek and after each render.
+ * @param isAnimating Calls it on each animation frame, for what moves while the cursor stands still.
+ */
+export function usePainter(paint: (at: Micros) => void, isAnimating = false): void {
   const run = useRun();
   const getCursorTime = useDisplayCursor();
   const paintRef = useRef(paint);
@@ -40,4 +43,12 @@ export function usePainter(paint: (at: Micros) => void): void {
     paint(getCursorTime());
   });
   useIsomorphicLayoutEffect(() => run.onPaint(() => paintRef.current(getCursorTime())), [run, getCursorTime]);
+  useIsomorphicLayoutEffect(() => {
+    if (!isAnimating) return;
+    let handle = requestAnimationFrame(function paintFrame() {
+      paintRef.current(getCursorTime());
+      handle = requestAnimationFrame(paintFrame);
+    });
+    return () => cancelAnimationFrame(handle);
+  }, [isAnimating, getCursorTime]);
 }

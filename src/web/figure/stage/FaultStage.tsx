@@ -197,7 +197,7 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
   const [drag, setDrag] = useState<Drag | null>(null);
   const { pulled, turned } = drag ?? {};
   const drawnModel = useMemo(() => previewDrag(model, pulled, turned), [model, pulled, turned]);
-  const motion = useMemo(() => createMotion(run, drawnModel), [run, drawnModel]);
+  const motion = useMemo(() => createMotion(run, drawnModel, { canTurnClocks: true }), [run, drawnModel]);
   const isNarrated = useRunState((s) => s.narration !== 'off' && s.narration !== 'ready');
   const isPlaying = useRunState((s) => s.mode === 'playing');
   const anchorRef = useRef<HTMLSpanElement>(null);

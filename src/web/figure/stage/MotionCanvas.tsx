@@ -36,13 +36,15 @@ interface MotionCanvasProps {
   size: Point;
   /** CSS pixels per unit. */
   scale: number;
+  /** Paints every frame although the cursor stands still. */
+  isAnimating?: boolean;
 }
 
 /**
  * Paints what moves on every frame of playback. Any change to the DOM, even of a transform, would cost more than the
  * drawing, because the browser then walks the whole page.
  */
-export function MotionCanvas({ draw, size, scale }: MotionCanvasProps) {
+export function MotionCanvas({ draw, size, scale, isAnimating = false }: MotionCanvasProps) {
   const ref = useRef<HTMLCanvasElement>(null);
   const resolve = useTokenResolver();
   const pixels = scale * Math.min(MAX_PIXEL_RATIO, devicePixelRatio);
@@ -59,6 +61,6 @@ export function MotionCanvas({ draw, size, scale }: MotionCanvasProps) {
     context.lineCap = 'round';
     context.lineJoin = 'round';
     paintShapes(context, shapes, resolve);
-  });
-  return <canvas ref={ref} className={styles.canvas} {...{ width, height }} />;
+  }, isAnimating);
+  return <canvas ref={ref} className={styles.canvas} width={width} height={height} />;
 }

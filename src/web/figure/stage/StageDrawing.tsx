@@ -1,7 +1,7 @@
 /** The part of the stage that changes only with an event, as SVG. */
 
 import { memo, type ReactNode } from 'react';
-import type { Mark, Point } from '#/engine/contracts';
+import type { Point } from '#/engine/contracts';
 import {
   findCrossing,
   getCurvePoint,
@@ -14,9 +14,20 @@ import { type Box, placeLabel } from '#/web/drawing/place-labels';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { curvePath, path, round, type Shape, zigzagPath } from '#/web/drawing/shapes';
 import { cx } from '#/web/ui';
-import { drawBody, drawMark, drawTag, getTextBox, measureTag, type TagLook } from './draw-marks';
+import {
+  drawBody,
+  drawMark,
+  drawTag,
+  getTextBox,
+  measureTag,
+  type PlacedMark,
+  type TagLook,
+} from './draw-marks';
+import type { Glides } from './glides';
 import styles from './Stage.module.css';
 import { type Crack, joins, type StageLink, type StageModel } from './stage-model';
+
+const FADED_OPACITY = 0.42;
 
 const listBodies = ({ nodes }: StageModel): readonly Box[] => nodes.map(({ place }) => place);
 
@@ -89,40 +100,46 @@ const isSameJson = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.string
 
 /** Most events change few marks, so the others are skipped. */
 const Layer = memo(
-  ({ shapes, className }: { shapes: readonly Shape[]; className?: string | undefined }) => (
-    <g className={className}>
+  ({ shapes, opacity }: { shapes: readonly Shape[]; opacity?: number | undefined }) => (
+    <g opacity={opacity}>
       <SvgShapes shapes={shapes} />
     </g>
   ),
   isSameJson,
 );
 
-const PlacedMark = memo(
-  ({
-    mark,
-    className,
-  }: {
-    mark: Exclude<Mark, { type: 'body' | 'timer' }>;
-    className: string | undefined;
-  }) => (
-    <g
-      className={cx(
-        className,
-        mark.key !== undefined && styles.gliding,
-        mark.type === 'arrow' && styles.arrow,
-      )}
-      transform={`translate(${mark.at.map(round).join(' ')})`}
-    >
+const SvgMark = memo(
+  ({ mark, opacity }: { mark: PlacedMark; opacity: number | undefined }) => (
+    <g opacity={opacity} transform={`translate(${mark.at.map(round).join(' ')})`}>
       <SvgShapes shapes={drawMark(mark)} />
     </g>
   ),
   isSameJson,
 );
 
+const isOutOfFocus = (node: string | undefined, focus: readonly string[] | undefined) =>
+  node !== undefined && focus !== undefined && !focus.includes(node);
+
+/** Returns the marks that have a place, faded if their node is down or out of focus. */
+export function styleMarks({ marks, nodes }: StageModel, focus: readonly string[] | undefined) {
+  return marks
+    .filter((mark) => 'at' in mark)
+    .map((mark) => {
+      const isDown = nodes.some(({ id, status }) => id === mark.node && status !== 'running');
+      return {
+        // The text of a solid body must stay readable on the grey one of a node that is down.
+        mark: mark.type === 'text' && mark.isInverse && isDown ? { ...mark, isInverse: false } : mark,
+        opacity: isDown || isOutOfFocus(mark.node, focus) ? FADED_OPACITY : undefined,
+      };
+    });
+}
+
 interface StageDrawingProps {
   model: StageModel;
   /** The nodes that a caption is about. The others are faded. */
   focus?: readonly string[] | undefined;
+  /** Their marks are hidden, because the canvas draws them. */
+  glides?: Glides;
   /** Draws the quiet links too. */
   showsAllLinks?: boolean;
   /** Drawn above the links and below the nodes. */
@@ -134,6 +151,7 @@ interface StageDrawingProps {
 export function StageDrawing({
   model,
   focus,
+  glides,
   showsAllLinks,
   highlights = [],
   className,
@@ -145,10 +163,6 @@ export function StageDrawing({
   const linkShapes = links
     .filter((link) => !link.isQuiet || showsAllLinks || link.delayUs > 0 || isBusy(link))
     .map((link) => drawLink(link, (scene.isIdleLink?.(link.a, link.b, sceneRun) ?? false) && !isBusy(link)));
-  const isFaded = (node: string | undefined) =>
-    node !== undefined && focus !== undefined && !focus.includes(node);
-  const isDown = (node: string | undefined) =>
-    nodes.some(({ id, status }) => id === node && status !== 'running');
   return (
     <svg className={cx(styles.drawing, className)} viewBox={`0 0 ${size.join(' ')}`} aria-hidden="true">
       <Layer shapes={[...linkShapes, ...cracks.flatMap(drawCrack)]} />
@@ -156,23 +170,17 @@ export function StageDrawing({
       {nodes.map(({ id, place, status }) => {
         const body = marks.findLast((mark) => mark.type === 'body' && mark.node === id);
         const shapes = drawBody(place, body?.type === 'body' ? body : {}, status !== 'running');
-        return <Layer key={id} shapes={shapes} className={isFaded(id) ? styles.faded : undefined} />;
+        return (
+          <Layer key={id} shapes={shapes} opacity={isOutOfFocus(id, focus) ? FADED_OPACITY : undefined} />
+        );
       })}
-      {marks.map(
-        (mark, i) =>
-          'at' in mark && (
-            <PlacedMark
-              key={mark.key ?? i}
-              // The text of a solid body must stay readable on the grey one of a node that is down.
-              mark={
-                mark.type === 'text' && mark.isInverse && isDown(mark.node)
-                  ? { ...mark, isInverse: false }
-                  : mark
-              }
-              className={cx((isFaded(mark.node) || isDown(mark.node)) && styles.faded)}
-            />
-          ),
-      )}
+      {styleMarks(model, focus).map(({ mark, opacity }, i) => (
+        <SvgMark
+          key={mark.key ?? i}
+          mark={mark}
+          opacity={mark.key !== undefined && glides?.has(mark.key) ? 0 : opacity}
+        />
+      ))}
       {children}
     </svg>
   );

@@ -3,19 +3,20 @@
 
 import { type DOMAttributes, type MouseEvent, type ReactNode, useMemo } from 'react';
 import type { Point } from '#/engine/contracts';
-import { formatNode } from '#/engine/scenario/labels';
 import type { Layout } from '#/engine/scenario/scenes';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import type { Shape } from '#/web/drawing/shapes';
 import { isAtStop } from '#/web/player';
 import { cx } from '#/web/ui';
 import { useRun, useRunState } from '../run';
-import { describeMark } from './draw-marks';
+import { describeStage } from './describe-stage';
 import { createQueueDrawer, type Motion } from './draw-motion';
+import { useFrameMonitor } from './frame-monitor';
+import { createGlideDrawer, useGlides } from './glides';
 import { MotionCanvas } from './MotionCanvas';
 import styles from './Stage.module.css';
-import { StageDrawing, StageTags } from './StageDrawing';
-import { createStageModel, formatLink, joins, type StageLink, type StageModel } from './stage-model';
+import { StageDrawing, StageTags, styleMarks } from './StageDrawing';
+import { createStageModel, type StageModel } from './stage-model';
 import { usePosition } from './use-position';
 
 /** How the stage fits its parent. */
@@ -42,36 +43,6 @@ export function toStagePoint({ currentTarget, clientX, clientY }: MouseEvent, { 
   const { left, top, width } = frame.getBoundingClientRect();
   const unit = width / size[0] || 1;
   return [(clientX - left) / unit, (clientY - top) / unit];
-}
-
-/** Lists the nodes and faults as text, for screen readers. */
-function StageText({ model: { nodes, links, marks, note, view } }: { model: StageModel }) {
-  const run = useRun();
-  const describe = (node: string | undefined, name?: string) =>
-    marks
-      .flatMap((mark) => (mark.node === node ? describeMark(mark) : []))
-      .filter((text) => text && text.toLowerCase() !== name?.toLowerCase());
-  function describeLink(link: StageLink): string {
-    const [cut, otherCut] = view.links.filter((direction) => direction.cut && joins(link, direction));
-    if (!cut) return link.tag && `${formatLink(run, link)}: ${link.tag}`;
-    // The arrow on the tag of a one-way cut means nothing without the drawing.
-    const way = otherCut ? '' : ` only towards ${formatNode(run.scenario, cut.to)}`;
-    return `${formatLink(run, link)}: cut${way}`;
-  }
-  const lines = [
-    ...nodes.map(({ id, tag }) => {
-      const name = formatNode(run.scenario, id);
-      return `${name}: ${[...(tag ? [tag.text] : []), ...describe(id, name)].join(', ')}`;
-    }),
-    describe(undefined).join(', '),
-    ...links.map(describeLink),
-    note,
-  ];
-  return (
-    <p className="visually-hidden" data-part="stage-text">
-      {lines.filter(Boolean).join('. ')}
-    </p>
-  );
 }
 
 interface StageViewProps {
@@ -109,13 +80,27 @@ export function StageView({
   const { size } = model;
   const drawQueues = useMemo(() => createQueueDrawer(run, layout), [run, layout]);
   const focus = useRunState((s) => (isAtStop(s) ? run.narrationStops[s.narrationStop]?.pointsAt : undefined));
+  const isPlaying = useRunState((s) => s.mode === 'playing');
+  const text = useMemo(() => describeStage(run, model, isPlaying), [run, model, isPlaying]);
+  const glides = useGlides(model);
+  const drawGlides = glides.size > 0 && createGlideDrawer(glides, styleMarks(model, focus));
+  const draw: Motion['draw'] = drawGlides
+    ? (now) => [...drawGlides(performance.now()), ...motion.draw(now)]
+    : motion.draw;
+  useFrameMonitor();
   return (
     <>
       <div className={cx(styles.stage, className)} data-part="stage" data-layout={layout} {...handlers}>
         <div className={styles.frame} style={{ width: size[0] * scale, height: size[1] * scale }}>
-          <StageDrawing model={model} focus={focus} highlights={highlights} showsAllLinks={showsAllLinks} />
+          <StageDrawing
+            model={model}
+            focus={focus}
+            glides={glides}
+            highlights={highlights}
+            showsAllLinks={showsAllLinks}
+          />
           {model.scene.drawQueues && <MotionCanvas draw={drawQueues} scale={scale} size={size} />}
-          <MotionCanvas draw={motion.draw} scale={scale} size={size} />
+          <MotionCanvas draw={draw} isAnimating={glides.size > 0 && !isPlaying} scale={scale} size={size} />
           <svg className={styles.drawing} viewBox={`0 0 ${size.join(' ')}`} aria-hidden="true">
             <StageTags model={model} isRepairable={isRepairable} />
             {foreground && <SvgShapes shapes={foreground} />}
@@ -123,7 +108,9 @@ export function StageView({
           {children}
         </div>
       </div>
-      <StageText model={model} />
+      <p className="visually-hidden" data-part="stage-text">
+        {text}
+      </p>
     </>
   );
 }

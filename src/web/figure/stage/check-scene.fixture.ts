@@ -6,6 +6,7 @@ import type { Layout } from '#/engine/scenario/scenes';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { getDistance, move } from '#/web/drawing/geometry';
 import { nullTicker, Player } from '#/web/player';
+import { describeStage } from './describe-stage';
 import { describeMark, getTextBox, measureToken } from './draw-marks';
 import { createMotion } from './draw-motion';
 import { createStageModel, findRoute, type StageModel } from './stage-model';
@@ -93,6 +94,9 @@ export function checkTrial(
         /NaN|"at":\[[^\]]*null/.test(JSON.stringify([model.cracks, createMotion(run, model).draw(run.now())]))
       )
         problems.add(`${layout}: a shape has no position`);
+      const alternative = describeStage(run, model, false).toLowerCase();
+      for (const text of model.marks.map(describeMark))
+        if (!alternative.includes(text.toLowerCase())) problems.add(`the text alternative omits “${text}”`);
       for (const link of model.links)
         if (
           link.isCut &&

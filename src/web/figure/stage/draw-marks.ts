@@ -19,6 +19,8 @@ import {
 import { textWidth } from '#/web/drawing/text-metrics';
 import { TONE_COLOURS } from '#/web/drawing/tones';
 
+export type PlacedMark = Extract<Mark, { at: Point }>;
+
 const ORIGIN: Point = [0, 0];
 const TEXT_SIZE = 16;
 const TINT_OPACITY = 0.16;
@@ -181,7 +183,7 @@ function drawTail(mark: Extract<Mark, { type: 'token' }>, target: Point): readon
 }
 
 /** Draws a mark relative to its `at`. */
-export function drawMark(mark: Exclude<Mark, { type: 'body' | 'timer' }>): readonly Shape[] {
+export function drawMark(mark: PlacedMark): readonly Shape[] {
   switch (mark.type) {
     case 'text': {
       const { text, size = TEXT_SIZE, tone, align = 'middle', isLight, isInverse } = mark;

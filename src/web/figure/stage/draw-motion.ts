@@ -24,11 +24,17 @@ import {
 import { EFFECT_MS } from '#/web/player';
 import type { Run } from '../run';
 import { drawMark, drawToken, drawTokens, getBodyPath, getColours, measureToken } from './draw-marks';
+import { getThinning } from './frame-monitor';
 import { findRoute, type Route, type StageModel } from './stage-model';
 
 /** The flight of a dot in a stream, at normal speed. */
 const STREAM_FLIGHT_MS = 600;
 const STREAM_WIDTH = 17;
+/** A stream is thinned per direction, kind of dot and interval. The first dots of each stay, so nothing rare is lost. */
+const THINNING_INTERVALS_PER_FLIGHT = 3;
+const MIN_DOTS_PER_INTERVAL = 2;
+/** From the middle of a crack to that of a message that it has stopped. */
+const CRACK_MARGIN = 12;
 const MAX_LANE = 28;
 /** With more messages in flight, equal ones are drawn as copies. */
 const CROWD_SIZE = 24;
@@ -47,7 +53,8 @@ export interface PlacedMessage {
 export interface Motion {
   /** The visible messages. Empty for a stream. */
   placeMessages(now: Micros): readonly PlacedMessage[];
-  draw(now: Micros): readonly Shape[];
+  /** @param thinning Draws one in this many dots of a dense stream. By default, it follows the frame rate. */
+  draw(now: Micros, thinning?: number): readonly Shape[];
 }
 
 const getMessageKey = ({ from, to, kind, nth }: Omit<MessageName, 'copy'>): string =>
@@ -71,16 +78,30 @@ function toDrawnProgress({ crackAt, link }: Route, progress: number, token: Toke
   return Math.min(1, 2 * progress) * Math.max(crackAt / 2, crackAt - reach / getDistance(...link.segment));
 }
 
-/** A lost thing hops back, tumbles and fades. `age` goes from 0 to 1. */
-export const drawFall = (shapes: readonly Shape[], from: Point, side: number, age: number): Shape =>
-  group(move(from, [22 * side * age, 130 * age * age - 40 * age]), shapes, {
+/**
+ * A lost thing hops back, tumbles and fades. `age` goes from 0 to 1.
+ * @param constrain Keeps it from falling through something.
+ */
+export const drawFall = (
+  shapes: readonly Shape[],
+  from: Point,
+  side: number,
+  age: number,
+  constrain = (point: Point) => point,
+): Shape =>
+  group(constrain(move(from, [22 * side * age, 130 * age * age - 40 * age])), shapes, {
     rotation: 45 * side * age,
     opacity: clamp(1.6 * (1 - age)),
   });
 
 const CROSS = [path('M-7-7L7 7M7-7L-7 7', { stroke: '--ink-2', width: 3 })];
 
-export function drawTimersAndDials({ marks, nodes, view, turned }: StageModel, now: Micros): Shape[] {
+/** @param hasHandles Draws a handle on each clock's hand. */
+export function drawTimersAndDials(
+  { marks, nodes, view, turned }: StageModel,
+  now: Micros,
+  hasHandles = false,
+): Shape[] {
   return marks.flatMap((mark): Shape[] => {
     const node = nodes.find(({ id }) => id === mark.node);
     if (!node) return [];
@@ -99,9 +120,15 @@ export function drawTimersAndDials({ marks, nodes, view, turned }: StageModel, n
     const turns = wall / mark.periodUs;
     const getHand = (at: number) => polylinePath([mark.at, getCirclePoint(mark.at, radius, at)]);
     const digits: Shape = {
-      ...{ type: 'text', text: String(Math.round(wall / 1000)), size: 0.18 * mark.size, isBold: true },
-      ...{ at: getCirclePoint(mark.at, 0.22 * mark.size, turns + 0.5), align: 'middle', fill: '--ink' },
+      type: 'text',
+      text: String(Math.round(wall / 1000)),
+      size: 0.18 * mark.size,
+      isBold: true,
+      at: getCirclePoint(mark.at, 0.22 * mark.size, turns + 0.5),
+      align: 'middle',
+      fill: '--ink',
     };
+    const handle = circlePath(getCirclePoint(mark.at, radius, turns), 2.5 + mark.size / (isHeld ? 14 : 24));
     const hands = [
       ...(mark.hasDigits ? [digits] : []),
       path(`${arcPath(mark.at, radius, trueTurns, turns)}L${mark.at.join(' ')}z`, {
@@ -111,9 +138,7 @@ export function drawTimersAndDials({ marks, nodes, view, turned }: StageModel, n
       path(getHand(trueTurns), { stroke: '--ink-3', width: 1.5, dash: [2, 4] }),
       path(getHand(turns), { stroke: '--ink', width: 2 + mark.size / 50 }),
       path(circlePath(mark.at, 2 + mark.size / 40), { fill: '--ink' }),
-      path(circlePath(getCirclePoint(mark.at, radius, turns), 2.5 + mark.size / (isHeld ? 14 : 24)), {
-        fill: '--plum',
-      }),
+      ...(hasHandles ? [path(handle, { fill: '--plum' })] : []),
     ];
     return [group([0, 0], hands, { opacity: node.status === 'crashed' ? 0.3 : 1 })];
   });
@@ -126,6 +151,8 @@ interface StreamDot {
   readonly lane: number;
   /** How far it is ahead halfway, as a share of the way, so that dots that leave together don't form a line. */
   readonly lead: number;
+  /** How many equal dots left on its route before it, in the same thinning interval. */
+  readonly rank: number;
   /** The share of the way at which it is lost, or 1. */
   endsAt: number;
 }
@@ -141,7 +168,11 @@ function createStream(run: Run, model: StageModel, getRoute: (entry: MessageName
   const hasDelay = model.links.some(({ delayUs }) => delayUs > 0);
   const batches = new Map<string, { token: Token; dots: StreamDot[] }>();
   const byMessage = new Map<string, { token: Token; dot: StreamDot }>();
-  let last = { id: -1, at: view.at - (hasDelay ? 2 : 1) * baseFlightUs };
+  const intervalUs = baseFlightUs / THINNING_INTERVALS_PER_FLIGHT;
+  const dotCounts = new Map<string, number>();
+  // Reading starts with a whole interval, so that a dot has the same rank in the next model.
+  const firstInterval = Math.floor((view.at - (hasDelay ? 2 : 1) * baseFlightUs) / intervalUs);
+  let last = { id: -1, at: firstInterval * intervalUs - 1 };
 
   function add(entry: Entry): void {
     if ((entry.type !== 'sent' && entry.type !== 'dropped') || entry.nth % (scene.sampleEvery ?? 1) !== 0)
@@ -159,14 +190,19 @@ function createStream(run: Run, model: StageModel, getRoute: (entry: MessageName
     // From a quarter on, a dot would overshoot.
     const maxLead = Math.min(0.24, width / 2 / getDistance(...route.link.segment));
     const lead = (((entry.nth * 4) % 9) / 4 - 1) * maxLead;
-    const dot = { sentAt: entry.at, flightUs, route, lane, lead, endsAt: 1 };
     const key = `${token.tone} ${token.look} ${token.size} ${token.glyph} ${token.text}`;
+    const interval = `${key} ${entry.from} ${entry.to} ${Math.floor(entry.at / intervalUs)}`;
+    const rank = dotCounts.get(interval) ?? 0;
+    dotCounts.set(interval, rank + 1);
+    // A dot may reach a crack before the trace says that its message is lost.
+    const endsAt = toDrawnProgress(route, 1, token);
+    const dot = { sentAt: entry.at, flightUs, route, lane, lead, rank, endsAt };
     if (!batches.has(key)) batches.set(key, { token, dots: [] });
     batches.get(key)?.dots.push(dot);
     byMessage.set(getMessageKey(entry), { token, dot });
   }
 
-  return (now: Micros): readonly Shape[] => {
+  return (now: Micros, thinning: number): readonly Shape[] => {
     const entries = run.entriesSince(last.at);
     for (const entry of entries) if (entry.id > last.id) add(entry);
     last = entries.at(-1) ?? last;
@@ -174,12 +210,14 @@ function createStream(run: Run, model: StageModel, getRoute: (entry: MessageName
     return [...batches.keys()].sort().flatMap((key) => {
       const { token, dots } = batches.get(key) as { token: Token; dots: StreamDot[] };
       const points: Point[] = [];
-      for (const { sentAt, flightUs, route, lane, lead, endsAt } of dots) {
+      for (const { sentAt, flightUs, route, lane, lead, rank, endsAt } of dots) {
+        if (rank >= MIN_DOTS_PER_INTERVAL && rank % thinning !== 0) continue;
         const progress = (now - sentAt) / flightUs;
         if (progress < 0 || progress >= 1) continue;
         const flown = Math.min(progress, endsAt);
         const point = route.getPoint(flown + 4 * lead * flown * (endsAt - flown), lane);
-        points.push(progress > endsAt ? move(point, [0, 200], (progress - endsAt) ** 2) : point);
+        const fallen = progress > endsAt ? move(point, [0, 200], (progress - endsAt) ** 2) : point;
+        points.push(route.clampToCrack(fallen, CRACK_MARGIN));
       }
       return drawTokens(points, token);
     });
@@ -200,8 +238,11 @@ export function createQueueDrawer(run: Run, layout: Layout): () => readonly Shap
   };
 }
 
-/** Prepares the motion between the model's event and the next. */
-export function createMotion(run: Run, model: StageModel): Motion {
+/**
+ * Prepares the motion between the model's event and the next.
+ * @param options.canTurnClocks Set if the stage has the gesture that drags a clock's hand.
+ */
+export function createMotion(run: Run, model: StageModel, { canTurnClocks = false } = {}): Motion {
   const { scene, sceneRun, view, nodes } = model;
   const usPerMs = run.scenario.playbackUsPerSecond / 1000;
   const { hasEnded } = sceneRun;
@@ -268,7 +309,8 @@ export function createMotion(run: Run, model: StageModel): Motion {
     const progress = isAtCrack ? toDrawnProgress(route, entry.progress, token) : entry.progress;
     const from = route.getPoint(progress, getLane(route, token, entry.copy));
     const side = route.getPoint(0, 0)[0] > route.getPoint(1, 0)[0] ? 1 : -1;
-    return [{ startsAt: entry.at, shapes: drawToken(token), from, side, reason: entry.reason }];
+    const constrain = isAtCrack ? (point: Point) => route.clampToCrack(point, CRACK_MARGIN) : undefined;
+    return [{ startsAt: entry.at, shapes: drawToken(token), from, side, constrain, reason: entry.reason }];
   };
   const falls = recent.flatMap(placeLoss);
   // A learner's drops explain the result, so their crosses stay at the end of a try.
@@ -297,7 +339,7 @@ export function createMotion(run: Run, model: StageModel): Motion {
 
   return {
     placeMessages: placeFlights,
-    draw(now) {
+    draw(now, thinning = getThinning(run)) {
       const getAge = (startsAt: Micros, durationMs: number) =>
         hasEnded ? 1 : (now - startsAt) / (durationMs * usPerMs);
       return [
@@ -311,19 +353,19 @@ export function createMotion(run: Run, model: StageModel): Motion {
               })
             : [];
         }),
-        ...drawTimersAndDials(model, now),
-        ...(drawStream?.(now) ?? []),
+        ...drawTimersAndDials(model, now, canTurnClocks),
+        ...(drawStream?.(now, thinning) ?? []),
         ...drops.flatMap(({ from, shapes }) => [
           group(move(from, [0, 26]), shapes, { rotation: 14, scale: 0.8, opacity: 0.45 }),
           group(from, CROSS),
         ]),
-        ...falls.flatMap(({ startsAt, shapes, from, side, reason }) => {
+        ...falls.flatMap(({ startsAt, shapes, from, side, constrain, reason }) => {
           const age = clamp(getAge(startsAt, EFFECT_MS));
           if (age === 1) return [];
           const hasCross = reason === 'lost' || reason === 'dropped manually';
           return [
             ...(hasCross ? [group(from, CROSS, { opacity: clamp(3 * (1 - age)) })] : []),
-            drawFall(shapes, from, side, age),
+            drawFall(shapes, from, side, age, constrain),
           ];
         }),
         ...drawFlights(now),

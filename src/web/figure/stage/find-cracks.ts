@@ -32,6 +32,8 @@ interface Surroundings {
   readonly intactLinks: readonly Crossable[];
   readonly places: readonly NodePlace[];
   readonly size: Point;
+  /** How far traffic spreads to each side of a link. A crack reaches beyond it. */
+  readonly trafficWidth: number;
 }
 
 /** Returns the distance from a node's edge to a point, which is negative inside the node. */
@@ -44,7 +46,7 @@ export function getGap({ at, size, shape }: NodePlace, point: Point): number {
 /** Returns the best straight line that crosses all of `links`, and no node or visible intact link. */
 function findLine(
   links: readonly Crossable[],
-  { intactLinks, places, size }: Surroundings,
+  { intactLinks, places, size, trafficWidth }: Surroundings,
   minLength = 0,
 ): Segment | null {
   let best: { line: Segment; score: number } | null = null;
@@ -77,7 +79,7 @@ function findLine(
         return [clamp(x, EDGE_MARGIN, size[0] - EDGE_MARGIN), clamp(y, EDGE_MARGIN, size[1] - EDGE_MARGIN)];
       };
       const [first, last] = [Math.min(...reach), Math.max(...reach)];
-      const overhang = Math.max(OVERHANG, (minLength - (last - first)) / 2);
+      const overhang = Math.max(OVERHANG, trafficWidth + OVERHANG / 2, (minLength - (last - first)) / 2);
       const line: Segment = [toEnd(first - overhang), toEnd(last + overhang)];
       const crossed = intactLinks.filter(({ segment }) => findCrossing(segment, line) !== null);
       const samples = Array.from({ length: CLEARANCE_SAMPLES + 1 }, (_, j) =>

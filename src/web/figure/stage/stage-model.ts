@@ -246,7 +246,12 @@ function createCracks(run: Run, links: readonly StageLink[], places: readonly No
   );
   if (crackCache.get(run)?.key !== key) {
     const shown = [...groups.values()].flat();
-    const surroundings = { intactLinks: links.filter((link) => !shown.includes(link)), places, size };
+    const surroundings = {
+      intactLinks: links.filter((link) => !shown.includes(link)),
+      places,
+      size,
+      trafficWidth: run.scene.streamWidth ?? 0,
+    };
     // Links that were cut one after another may still form one wall.
     const current = shown.filter(({ isCut }) => isCut);
     const isOneWall = groups.size > 1 && current.length > 1 && findCracks(current, surroundings).length === 1;
@@ -340,6 +345,8 @@ export interface Route {
   getPoint(progress: number, lane: number): Point;
   /** The share of the way at which a crack stops messages, or null if this direction isn't cut. */
   readonly crackAt: number | null;
+  /** Returns the nearest point that is at least `margin` units before the crack, if this direction is cut. */
+  clampToCrack(point: Point, margin: number): Point;
   readonly link: StageLink;
 }
 
@@ -352,10 +359,19 @@ export function findRoute({ links, cracks, view }: StageModel, ref: LinkRef): Ro
   const bend = isForward ? link.bend : -link.bend;
   const normal = getNormal(segment);
   const crack = cracks.find((candidate) => candidate.links.some((other) => joins(other, ref)));
+  const crossing = crack ? findCrossing(segment, crack.line) : null;
+  const crackAt = isDirectionCut(view, ref) ? (crossing ?? 0.5) : null;
+  const across = crack && crossing !== null ? getNormal(crack.line) : getDirection(segment);
+  const side = Math.sign(dot(across, getDirection(segment)));
   return {
     link,
     getPoint: (progress, lane) =>
       move(interpolate(segment, progress), normal, lane + 4 * bend * progress * (1 - progress)),
-    crackAt: isDirectionCut(view, ref) ? ((crack && findCrossing(segment, crack.line)) ?? 0.5) : null,
+    crackAt,
+    clampToCrack(point, margin) {
+      if (crackAt === null) return point;
+      const excess = side * dot(subtract(point, interpolate(segment, crackAt)), across) + margin;
+      return excess > 0 ? move(point, across, -side * excess) : point;
+    },
   };
 }

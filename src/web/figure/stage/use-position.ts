@@ -1,8 +1,9 @@
 import { useRun, useRunState } from '../run';
+import { getThinning } from './frame-monitor';
 
 /** Changing the DOM makes a frame late on a slow CPU, and numbers that change faster can't be read. */
 const STREAM_PERIOD_MS = 800;
-/** A stream that is light enough to be drawn in full has time for more changes. */
+/** A stream that is light enough to be drawn in full has time for more changes, unless its frames are late. */
 const FULL_STREAM_PERIOD_MS = 300;
 
 /**
@@ -11,15 +12,13 @@ const FULL_STREAM_PERIOD_MS = 300;
  */
 export function usePosition(): string {
   const run = useRun();
-  const periodMs = run.scene?.sampleEvery === 1 ? FULL_STREAM_PERIOD_MS : STREAM_PERIOD_MS;
-  const periodUs = run.scene?.sampleEvery ? (periodMs * run.scenario.playbackUsPerSecond) / 1000 : 0;
+  const { sampleEvery } = run.scene;
   return useRunState(({ revision, index, at, mode, hasEnded }) => {
-    const isCoarse = periodUs > 0 && mode === 'playing';
-    const position = isCoarse
-      ? `${Math.floor(at / periodUs)} ${run.pinnedEntries().at(-1)?.id} ${run.scene?.getRedrawKey?.(run.view())}`
-      : periodUs > 0
-        ? `${index} ${at}`
-        : index;
-    return `${revision} ${position} ${hasEnded}`;
+    const prefix = `${revision} ${hasEnded}`;
+    if (sampleEvery === undefined) return `${prefix} ${index}`;
+    if (mode !== 'playing') return `${prefix} ${index} ${at}`;
+    const periodMs = sampleEvery === 1 && getThinning(run) === 1 ? FULL_STREAM_PERIOD_MS : STREAM_PERIOD_MS;
+    const periodUs = (periodMs * run.scenario.playbackUsPerSecond) / 1000;
+    return `${prefix} ${Math.floor(at / periodUs)} ${run.pinnedEntries().at(-1)?.id} ${run.scene.getRedrawKey?.(run.view())}`;
   });
 }

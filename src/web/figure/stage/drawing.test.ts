@@ -1,0 +1,118 @@
+import { describe, expect, it } from 'vitest';
+import { getLessonScenario } from '#/course/results/lesson-results.fixture';
+import type { Point } from '#/engine/contracts';
+import type { Variant } from '#/engine/scenario/schema/scenario';
+import { nodeId } from '#/engine/sim';
+import { loadProtocol } from '#/protocols/load-protocol';
+import { dot, getDistance, getNormal, subtract } from '#/web/drawing/geometry';
+import type { Shape } from '#/web/drawing/shapes';
+import { nullTicker, Player } from '#/web/player';
+import { seek } from './check-scene.fixture';
+import { describeStage } from './describe-stage';
+import { createMotion } from './draw-motion';
+import { FrameMonitor } from './frame-monitor';
+import { GLIDE_MS, type Glides, interpolateMark, updateGlides } from './glides';
+import { type Crack, createStageModel, type StageNode } from './stage-model';
+
+async function createRun(slug: string, atUs: number, variant: Variant = {}) {
+  const scenario = getLessonScenario(slug);
+  const run = new Player({
+    scenario,
+    module: await loadProtocol(scenario.protocol),
+    variant,
+    ticker: nullTicker,
+  });
+  seek(run, atUs);
+  return run;
+}
+
+const listDots = (shapes: readonly Shape[]) =>
+  shapes.flatMap((shape) => ('points' in shape ? shape.points : []));
+
+describe('glides', () => {
+  const createArrow = (x: number, key = 'a') => ({ type: 'arrow', key, at: [x, 0], to: [2 * x, 9] }) as const;
+  const [start, goal] = [createArrow(0), createArrow(100)];
+  const glides = updateGlides(new Map(), [start], [createArrow(5, 'new'), goal], 0);
+  const place = (all: Glides, mark: typeof goal, ms: number) =>
+    [...all.values()].map((glide) => interpolateMark(mark, glide, ms));
+
+  it('moves both ends of an arrow, wherever it is in the array, and no new mark', () => {
+    expect(place(glides, goal, GLIDE_MS / 2)).toMatchObject([createArrow(50)]);
+    expect(place(glides, goal, 2 * GLIDE_MS)).toMatchObject([goal]);
+  });
+
+  it('turns without a jump', () => {
+    const turned = updateGlides(glides, [goal], [start], GLIDE_MS / 2);
+    expect(place(turned, start, GLIDE_MS / 2)).toMatchObject([createArrow(50)]);
+  });
+
+  it('goes on through other events, until it arrives or its mark is gone', () => {
+    expect(updateGlides(glides, [goal], [goal], 1)).toEqual(glides);
+    expect(updateGlides(glides, [goal], [goal], GLIDE_MS).size).toBe(0);
+    expect(updateGlides(glides, [goal], [], 1).size).toBe(0);
+  });
+});
+
+describe('a stream', () => {
+  it.each([
+    ['one late frame', [16, 50, 16], 1],
+    ['pauses', [900, 16, 900], 1],
+    ['two late frames', [33, 16, 33], 2],
+    ['only late frames', Array(20).fill(50), 4],
+    ['a recovery', [33, 33, ...Array(600).fill(16)], 1],
+  ])('sets its thinning after %s', (_, intervalsMs, thinning) => {
+    const monitor = new FrameMonitor();
+    let nowMs = 0;
+    for (const ms of [0, ...intervalsMs]) {
+      nowMs += ms;
+      monitor.recordFrame(nowMs);
+    }
+    expect(monitor.thinning).toBe(thinning);
+  });
+
+  it('keeps each kind of dot when thinned, and the same dots in the next model', async () => {
+    const run = await createRun('cascading', 8_000_000);
+    const motion = createMotion(run, createStageModel(run, 'wide'));
+    motion.draw(run.now());
+    seek(run, 8_130_000);
+    const [full, thin] = [motion.draw(run.now()), motion.draw(run.now(), 4)];
+    expect(thin).toHaveLength(full.length);
+    expect(listDots(thin).length).toBeLessThan(0.7 * listDots(full).length);
+    expect(listDots(full)).toEqual(expect.arrayContaining(listDots(thin)));
+    expect(createMotion(run, createStageModel(run, 'wide')).draw(run.now(), 4)).toEqual(thin);
+  });
+
+  it.each(['wide', 'narrow'] as const)('has no dot beyond a cut in the %s layout', async (layout) => {
+    const run = await createRun('retries', 0, { knobs: { wait: 'full jitter' } });
+    const links = [{ from: nodeId('phones'), to: nodeId('service') }];
+    run.tries?.play({ commands: [{ at: 0, command: { verb: 'cut', links } }] });
+    let dotCount = 0;
+    for (let atUs = 50_000; atUs < 4_000_000; atUs += 70_000) {
+      seek(run, atUs);
+      const model = createStageModel(run, layout);
+      const [{ line }, phones] = [model.cracks[0] as Crack, model.nodes[0] as StageNode];
+      const getSide = (point: Point) => Math.sign(dot(subtract(point, line[0]), getNormal(line)));
+      const dots = listDots(createMotion(run, model).draw(atUs));
+      dotCount += dots.length;
+      expect(dots.filter((point) => getSide(point) !== getSide(phones.place.at))).toEqual([]);
+      expect(getDistance(...line)).toBeGreaterThan(2 * Number(run.scene.streamWidth));
+    }
+    expect(dotCount).toBeGreaterThan(100);
+  });
+});
+
+it('draws a handle on a clock’s hand only where it can be dragged', async () => {
+  const run = await createRun('clocks', 0);
+  const model = createStageModel(run, 'wide');
+  expect(JSON.stringify(createMotion(run, model, { canTurnClocks: true }).draw(0))).toContain('--plum');
+  expect(JSON.stringify(createMotion(run, model).draw(0))).not.toContain('--plum');
+});
+
+it('tells a screen reader about the people, and the messages of a paused run', async () => {
+  const run = await createRun('pacelc', 70_000);
+  const model = createStageModel(run, 'wide');
+  expect(describeStage(run, model, false)).toBe(
+    'Ann: read $10 (wrong), in 20 ms. New York: $10, old, My copy said $10 (wrong). Dublin: $10, old, My copy said $10 (wrong). Bob: read $10 (wrong), in 20 ms. Singapore: $12, Didn’t wait. Leo: wrote $12, in 20 ms. On the way: update “$12” from Singapore to New York, update “$12” from Singapore to Dublin',
+  );
+  expect(describeStage(run, model, true)).not.toContain('On the way');
+});
