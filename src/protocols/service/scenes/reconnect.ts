@@ -120,11 +120,11 @@ export const reconnectScene: Scene = {
         alt: `${readJobs(view).queued.length} queued`,
       },
       drawNote('service', pick(at('service', 0, 75), at('service', 48, 32)), `queue for ${queueCapacity}`),
-      ...drawLegend(pick([296, 16], [8, 164]), [
+      ...drawLegend(pick([296, 16], [8, 134]), [
         [REQUEST, 'first call'],
         [RETRY, 'retry'],
       ]),
-      ...drawLegend(pick([410, 16], [280, 164]), [
+      ...drawLegend(pick([410, 16], [280, 134]), [
         [REJECTION, 'rejected'],
         [ANSWER, 'connected'],
       ]),
