@@ -38,6 +38,8 @@ export default {
         isBlocked(minority, card).catch((error) => {
           if (error instanceof GRPCDeadlineExceededError || error instanceof GRPCUnavailableError)
             return 'refused';
+          // The server may notice the deadline before the client does.
+          if (error.message.includes('context deadline exceeded')) return 'refused';
           throw error;
         }),
       ),
