@@ -145,7 +145,7 @@ it('lists a lesson once, with the phrase that matched unless that is its term', 
 it.each(['Cassandra', 'Kubernetes', 'Redis', 'Stripe'])(
   'finds exactly the lessons that mention %s',
   (word) => {
-    const pattern = new RegExp(`\\b${word.replace(/s$/, '')}`, 'i');
+    const pattern = new RegExp(`\\b${word}`, 'i');
     const texts = [
       ...passages.filter(({ title }) => !title),
       ...lessons.map((lesson) => ({
