@@ -14,7 +14,7 @@ import { buildConfig } from '#/engine/scenario/build-config';
 import { createMarker } from '#/engine/scenario/displays';
 import { getFaultDefaults, getNodeLinks } from '#/engine/scenario/faults';
 import { getKnobExtremes } from '#/engine/scenario/knobs';
-import { createSnapshot, getDisplayStatus, getResult, getSpec } from '#/engine/scenario/result';
+import { createSnapshot, getDisplayStatus, getSpec, getStageResult } from '#/engine/scenario/result';
 import { createSceneRun, getScene, type Layout } from '#/engine/scenario/scenes';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { type Command, type Entry, type HistoryEvent, type Micros, Simulation } from '#/engine/sim';
@@ -99,7 +99,7 @@ function drawTrial(scenario: Scenario, module: ProtocolModule, { variant, comman
     const checkpoint = hasEnded ? { config, state: simulation.checkpoint() } : null;
     const run = { view, history, metrics: null, checkpoint };
     const snapshot = createSnapshot(scenario, module, getSpec(scenario, module), run, hasEnded);
-    const result = getResult(scenario, module, run, hasEnded, snapshot);
+    const result = getStageResult(scenario, module, run, hasEnded, snapshot);
     const displayRun = {
       view,
       history: snapshot,

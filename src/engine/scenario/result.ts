@@ -23,7 +23,7 @@ import {
   SimulationError,
   type View,
 } from '#/engine/sim';
-import { formatDuration } from '#/engine/text';
+import { capitalize, formatDuration, formatList } from '#/engine/text';
 import { assertKnown } from './build-config';
 import {
   formatAbandoned,
@@ -31,6 +31,7 @@ import {
   formatShortfall,
   formatSuccess,
   formatUnfinished,
+  quoteName,
 } from './format-result';
 import type { Metrics } from './metrics/buckets';
 import { type MeasureName, measureNames } from './metrics/measures';
@@ -80,6 +81,8 @@ export interface Result {
   readonly detail: string;
   /** The spec's reason for the result, or null. The stage shows it instead of `detail`. */
   readonly why: string | null;
+  /** What to try if work is waiting during a crash, pause or cut: "Restart Queue and see." Otherwise null. */
+  readonly suggestion: string | null;
   /** True if the status is `ok` although something bad happened: an allowed anomaly, a client's crash or a caveat. */
   readonly isNeutral: boolean;
   /** Precedes `detail` if `explainResult` finds the same result without the faults that were added to the scenario. */
@@ -101,11 +104,8 @@ export interface RunState {
   readonly view: View;
   readonly history: readonly HistoryEvent[];
   readonly metrics: Metrics | null;
-  /**
-   * The end of the run. Without it, no repair is tried, and an unmet obligation leaves the run untested. With
-   * `deferred`, a result that depends on the repair is left open: see `isCheckingRecovery`.
-   */
-  readonly checkpoint: RunCheckpoint | 'deferred' | null;
+  /** The end of the run. Without it, no repair is tried, and no unmet obligation counts as harm. */
+  readonly checkpoint: RunCheckpoint | null;
 }
 
 /**
@@ -118,9 +118,6 @@ export function getSpec(scenario: Pick<Scenario, 'spec'>, { specs }: ProtocolMod
   assertKnown('spec', name, names);
   return specs[name] as Spec;
 }
-
-/** True for the result of a finished run whose repaired copy has yet to be simulated. */
-export const isCheckingRecovery = ({ status, hasEnded }: Result): boolean => hasEnded && status === 'running';
 
 export type DisplayStatus = Status | 'neutral';
 
@@ -177,7 +174,7 @@ function judgeRecovery(
   snapshot: RunSnapshot,
   unmet: readonly string[],
   isSafe: boolean,
-): { readonly harms: readonly Finding[]; readonly undecided: readonly string[]; readonly isDeferred?: true } {
+): { readonly harms: readonly Finding[]; readonly undecided: readonly string[] } {
   const spec = getSpec(scenario, module);
   const { checkpoint } = run;
   if (!checkpoint) return { harms: [], undecided: unmet };
@@ -186,9 +183,8 @@ function judgeRecovery(
   const mayBecomeUnsafe = isSafe && commands.length > 0 && Object.keys(spec.safety).length > 0;
   if (unmet.length === 0 && !mayBecomeUnsafe) return { harms: [], undecided: [] };
 
-  let repaired = isFinal ? snapshot : checkpoint !== 'deferred' && repairedRuns.get(checkpoint);
+  let repaired = isFinal ? snapshot : repairedRuns.get(checkpoint);
   if (!repaired) {
-    if (checkpoint === 'deferred') return { harms: [], undecided: [], isDeferred: true };
     const copy = continueAfterRepair(scenario, module, checkpoint, run.history, commands);
     repaired = createSnapshot(scenario, module, spec, { ...copy, metrics: null }, true);
     repairedRuns.set(checkpoint, repaired);
@@ -205,7 +201,7 @@ function judgeRecovery(
   let unsafe = mayBecomeUnsafe ? findHarm(facts) : [];
   // Setting a clock right makes it jump, which is a fault of its own. Harm counts only if it comes without that too.
   const withoutClocks = commands.filter(({ verb }) => verb !== 'clock');
-  if (unsafe.length > 0 && withoutClocks.length < commands.length && checkpoint !== 'deferred') {
+  if (unsafe.length > 0 && withoutClocks.length < commands.length) {
     const copy = continueAfterRepair(scenario, module, checkpoint, run.history, withoutClocks);
     const others = findHarm(
       spec.measure(createSnapshot(scenario, module, spec, { ...copy, metrics: null }, true)),
@@ -226,19 +222,76 @@ function judgeRecovery(
 }
 
 /**
- * Judges a run. At its end, this may simulate a repaired copy of it.
+ * Finds the harm that the end of a run shows: an obligation that is unmet, and stays so, although no server is
+ * down and no link is cut. It is described as it is now, not as the copy ends.
+ */
+const judgeVisibleHarm: typeof judgeRecovery = (scenario, module, run, snapshot, unmet) => {
+  const spec = getSpec(scenario, module);
+  const { nodes, links } = run.view;
+  // What the system owes doesn't wait for a client.
+  const isClient = ({ id, role }: View['nodes'][number]) =>
+    !spec.requests.serverRoles?.includes(role) && snapshot.requests.some(({ node }) => node === id);
+  const awaitsRepair =
+    getRecoveryPeriod(scenario) > 0 &&
+    (links.some(({ cut }) => cut) || nodes.some((node) => node.status !== 'running' && !isClient(node)));
+  if (unmet.length === 0 || awaitsRepair) return { harms: [], undecided: [] };
+  const lasting = judgeRecovery(scenario, module, run, snapshot, unmet, false).harms;
+  const harms = findViolations(spec.liveness, spec.measure(snapshot), true).flatMap((violation) => {
+    const harm = lasting.find(({ property }) => property === violation.property)?.harm;
+    return harm ? { ...violation, harm } : [];
+  });
+  return { harms, undecided: [] };
+};
+
+/** Says how the user can end the standing crashes, pauses and cuts. Returns null if there are none. */
+function suggestRepair(scenario: Scenario, { view, getName }: RunSnapshot): string | null {
+  if (getRecoveryPeriod(scenario) === 0) return null;
+  const formatAction = (verb: string, status: string) => {
+    const names = view.nodes.filter((node) => node.status === status).map(({ id }) => quoteName(getName(id)));
+    return names.length > 0 && `${verb} ${names.length > 2 ? 'the nodes' : formatList(names)}`;
+  };
+  const actions = [
+    formatAction('restart', 'crashed'),
+    formatAction('resume', 'paused'),
+    view.links.some(({ cut }) => cut) && 'repair the network',
+  ].filter(Boolean);
+  return actions.length > 0 ? `${capitalize(actions.join(', '))} and see.` : null;
+}
+
+/**
+ * Judges a run by what would be left if every fault ended. At its end, this may simulate a repaired copy of it.
  * @param hasEnded False for a position before the end of the run.
  * @param snapshot The run's snapshot, if the caller has it already.
  */
-export function getResult(
+export const getResult = (
   scenario: Scenario,
   module: ProtocolModule,
   run: RunState,
   hasEnded = true,
   snapshot = createSnapshot(scenario, module, getSpec(scenario, module), run, hasEnded),
+): Result => buildResult(scenario, module, run, snapshot, judgeRecovery);
+
+/**
+ * Like `getResult`, but says only what the stage shows. What is owed during a crash, pause or cut makes the run
+ * `degraded`, whatever a repair would bring, because the user can make that repair and watch.
+ */
+export const getStageResult: typeof getResult = (
+  scenario,
+  module,
+  run,
+  hasEnded = true,
+  snapshot = createSnapshot(scenario, module, getSpec(scenario, module), run, hasEnded),
+) => buildResult(scenario, module, run, snapshot, judgeVisibleHarm);
+
+function buildResult(
+  scenario: Scenario,
+  module: ProtocolModule,
+  run: RunState,
+  snapshot: RunSnapshot,
+  judgeHarm: typeof judgeRecovery,
 ): Result {
   const spec = getSpec(scenario, module);
-  const { counts, view } = snapshot;
+  const { counts, view, hasEnded } = snapshot;
   const { noun } = spec.requests;
   const facts = spec.measure(snapshot);
 
@@ -248,7 +301,7 @@ export function getResult(
   const unmet = findViolations(spec.liveness, facts, false);
   const owed = unmet.map(({ property }) => property).filter((name) => spec.liveness[name]?.harm);
   const recovery = hasEnded
-    ? judgeRecovery(scenario, module, run, snapshot, owed, unsafe.length === 0)
+    ? judgeHarm(scenario, module, run, snapshot, owed, unsafe.length === 0)
     : { harms: [], undecided: [] };
   const lasting = recovery.harms.map((found) => {
     // A safety property breaks only in the copy, so the obligation that is still open speaks for it.
@@ -311,9 +364,9 @@ export function getResult(
         ),
   ];
   const caveat = status === 'ok' ? (spec.findCaveat?.(facts) ?? null) : null;
-  const isOpen = !harm && 'isDeferred' in recovery;
+  const isWaiting = owed.length > 0 || snapshot.shortfall.some(({ outcome }) => outcome === 'open');
   return {
-    status: isOpen ? 'running' : status,
+    status,
     harm,
     property: finding?.property ?? null,
     involved: finding?.involved ?? (status === 'degraded' ? snapshot.shortfall : []),
@@ -321,11 +374,12 @@ export function getResult(
     isAfterRepair,
     bareText,
     text: isAfterRepair ? `Once the faults end: ${bareText}` : bareText,
-    detail: isOpen ? 'Checking whether this lasts…' : hasEnded ? details.filter(Boolean).join(' ') : '',
+    detail: hasEnded ? details.filter(Boolean).join(' ') : '',
     why:
       (hasEnded || spec.explainsProgress) && !isAfterRepair
         ? (caveat ?? spec.explain?.(facts) ?? null)
         : null,
+    suggestion: status === 'degraded' && isWaiting ? suggestRepair(scenario, snapshot) : null,
     isNeutral: status === 'ok' && (allowed.length > 0 || counts.abandoned > 0 || caveat !== null),
     properties,
     requests: counts,

@@ -1,7 +1,7 @@
 /** Looks ahead to the end of a run, to fit its time scale and locate its story steps before it is played. */
 
 import { findFirstMatches } from '#/course/verify/find-first-matches';
-import { getResult, isCheckingRecovery, type Result } from '#/engine/scenario/result';
+import { createSnapshot, getSpec, getStageResult, type Result } from '#/engine/scenario/result';
 import { findPlaybackEnd } from '#/engine/scenario/run-end';
 import {
   type Entry,
@@ -142,15 +142,15 @@ function computeLookahead(session: Session): Lookahead | null {
   const ending = recording.previewToEnd(MAX_LOOKAHEAD_EVENTS);
   if (!ending) return null;
   const run = { ...ending, metrics: null };
-  const deferredResult = getResult(scenario, module, { ...run, checkpoint: ending.checkpoint && 'deferred' });
-  const end = Math.min(session.timeLimit(), findPlaybackEnd(ending, module, deferredResult.isSettled));
-  let result = deferredResult.harm || isCheckingRecovery(deferredResult) ? null : deferredResult;
+  const snapshot = createSnapshot(scenario, module, getSpec(scenario, module), run, true);
+  const end = Math.min(session.timeLimit(), findPlaybackEnd(ending, module, snapshot.isSettled));
+  let result: Result | undefined;
   return {
     ...ending,
     operations: extractOperations(ending.trace),
     end,
     get result() {
-      result ??= getResult(scenario, module, run);
+      result ??= getStageResult(scenario, module, run, true, snapshot);
       return result;
     },
   };

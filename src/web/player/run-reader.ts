@@ -1,7 +1,7 @@
 import type { RunSnapshot, SceneRun } from '#/engine/contracts';
 import { createMarker, getDisplay } from '#/engine/scenario/displays';
 import type { Metrics } from '#/engine/scenario/metrics/buckets';
-import { createSnapshot, getResult, getSpec, type Result } from '#/engine/scenario/result';
+import { createSnapshot, getSpec, getStageResult, type Result } from '#/engine/scenario/result';
 import { createSceneRun, type Layout } from '#/engine/scenario/scenes';
 import {
   causalFuture,
@@ -121,7 +121,7 @@ export class RunReader {
     if (!snapshot.result) {
       const { metrics, value } = snapshot;
       const run = { view: this.view(), history: this.history(), metrics, checkpoint: this.checkpoint() };
-      snapshot.result = getResult(scenario, module, run, hasEnded, value);
+      snapshot.result = getStageResult(scenario, module, run, hasEnded, value);
     }
     const { result } = snapshot;
     return this.session.isEndless ? this.session.recording.keepViolation(index, result) : result;

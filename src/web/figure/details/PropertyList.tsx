@@ -1,6 +1,6 @@
 /** Lists the properties that the run is checked against, with their verdicts at the cursor. */
 
-import { isCheckingRecovery, type Status } from '#/engine/scenario/result';
+import type { Status } from '#/engine/scenario/result';
 import { capitalize } from '#/engine/text';
 import { useResult } from '../panels/PropertyBadges';
 import { getPropertyStatus, StatusIcon } from '../panels/StatusIcon';
@@ -21,7 +21,7 @@ export function PropertyList() {
     <ul className={styles.properties} aria-label="Properties">
       {properties.map((verdict) => {
         const { property, kind, harm } = verdict;
-        const status = isCheckingRecovery(result) ? 'running' : getPropertyStatus(verdict);
+        const status = getPropertyStatus(verdict);
         const label = verdict.verdict === 'allowed' ? 'not promised' : labels[status];
         return (
           <li key={property} data-status={status}>

@@ -44,7 +44,7 @@ function ResultSentence() {
         className={cx((result.hasEnded || run.isEndless) && styles.final)}
       >
         <b>{attachUnits(error ?? (isSeeking ? 'Running…' : result.text))}</b>{' '}
-        {!isSeeking && !error && attachUnits(result.why ?? '')}
+        {!isSeeking && !error && attachUnits([result.why, result.suggestion].filter(Boolean).join(' '))}
       </p>
       {run.isEndless && (
         <p className="visually-hidden" aria-live="polite">
