@@ -81,7 +81,10 @@ for (const slug of pictureSlugs)
       expect(pictures.length).toBeGreaterThan(0);
       const readState = async (picture: Locator) => [
         await getHeight(picture),
-        await getVerdict(picture).textContent(),
+        // A picture with steps rewinds when it wakes.
+        (await picture.locator('[data-type=steps]').count()) > 0
+          ? null
+          : await getVerdict(picture).textContent(),
       ];
       const prerendered = await Promise.all(pictures.map(readState));
       release();
@@ -132,4 +135,24 @@ test('after client-side navigation, a crash can be dragged and its run opened in
   await expect(picture).toHaveCount(0);
   await timeSlider(page.locator('main')).press('End');
   await expect(page.locator('[data-part=result]').first()).toContainText('2 orders saved, 2 parcels sent');
+});
+
+test('a picture opens on its first step, but is prerendered and printed on its last', async ({ page }) => {
+  const release = await openAsleep(page, 'raft');
+  const picture = page.locator('[data-picture=election]');
+  await expect(getVerdict(picture)).toContainText('S2 is the new leader.');
+  release();
+  await wake(picture);
+  await expect(getVerdict(picture)).toContainText('S2 is a follower.');
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  await expect(getVerdict(picture)).toContainText('S2 is the new leader.');
+  await page.evaluate(() => dispatchEvent(new Event('afterprint')));
+  await expect(getVerdict(picture)).toContainText('S2 is a follower.');
+});
+
+test('a scene shows a partition between the lanes that it separates', async ({ page }) => {
+  await page.goto('learn/split-brain/');
+  await expect(
+    page.locator('[data-picture=majority]').getByRole('img', { name: /^Timeline/ }),
+  ).toHaveAccessibleName(/Partition between A and C\./);
 });

@@ -205,7 +205,7 @@ export const burst = picture.scene({
         ]
       : ['The buffer never empties.', 'The link has nothing to spare, so it can’t catch up.'],
   caption:
-    'No picture is lost, and the delay goes away. Drag to 125 kB, which fills the link exactly: a minute after the burst, Sam is still 11 s late.',
+    'No picture is lost, and spare capacity makes the delay go away. Drag to 125 kB, which fills the link exactly: a minute after the burst, Sam is still 11 s late.',
   checks: [
     { at: { size: [50, 75, 100] }, expect: numbers({ late: { atMost: 1 }, missing: 0 }) },
     { at: { size: 125 }, expect: numbers({ late: 11, missing: 0 }) },

@@ -113,7 +113,7 @@ export const staleSet = drawRace(
 export const leases = drawRace(
   { 'write first': 'without leases', leases: 'with leases' },
   'leases',
-  'The delete cancels the lease, so the cache refuses the late set. None of the 6 orderings leaves a stale entry.',
+  'With leases, the delete makes the cache refuse the late set, so none of the 6 orderings leaves a stale entry.',
   { 'write first': 1, leases: 0 },
 );
 
@@ -173,7 +173,7 @@ export const expiry = picture.callTree({
     `${result.number('staleReads')} of 11 later reads saw the old price.`,
     ttl ? `The stale entry expired after ${ttl} s.` : 'The stale entry never expires.',
   ],
-  caption: 'The same stale set, with a TTL of 2 s: 3 reads see the old price, and then the cache recovers.',
+  caption: 'The same stale set. With a TTL of 2 s, 3 reads see the old price, and then the cache recovers.',
   checks: [
     { at: { ttl: 2 }, expect: numbers({ staleReads: 3, answeredReads: 12 }) },
     { at: { ttl: [1, 2, 4] }, expect: [run.hasStatus('degraded'), run.satisfies('the cache catches up')] },
@@ -275,30 +275,3 @@ export const oneQuery = picture.callTree({
 
 const READS_PER_SECOND = 10_000;
 const CAPACITY = 1000;
-
-export const coldCache = picture.curve({
-  x: { label: 'Hit rate', values: [0, 25, 50, 75, 90, 95, 99], start: 50, unit: '%' },
-  formula({ x }) {
-    const queries = (READS_PER_SECOND * (100 - x)) / 100;
-    return { status: queries > CAPACITY ? ('degraded' as const) : ('ok' as const), queries };
-  },
-  plots: [
-    {
-      title: 'Queries per second',
-      value: ({ queries }) => queries,
-      limit: { value: CAPACITY, text: 'what the database can handle' },
-    },
-  ],
-  verdict: ({ queries }) => [
-    queries > CAPACITY
-      ? `The database gets ${queries / CAPACITY} times what it can handle.`
-      : 'The database keeps up.',
-    `It gets ${formatNumber(queries)} queries per second.`,
-  ],
-  caption:
-    'By the formula 10,000 reads per second × miss rate, the database gets 100 queries per second at a hit rate of 99 %, and 5,000 at 50 %.',
-  checks: [
-    { at: { x: 99 }, expect: [run.hasStatus('ok'), run.counts('queries', 100)] },
-    { at: { x: 50 }, expect: [run.hasStatus('degraded'), run.counts('queries', 5000)] },
-  ],
-});

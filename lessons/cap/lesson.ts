@@ -99,12 +99,12 @@ export const quiz = [
       ).because('B can’t reach a second replica, so it can’t know whether its copy is current.'),
     ],
     twin: {
-      difference: 'C is cut off instead of B',
-      variant: variants.readWithoutC,
+      difference: 'B can reach A again',
+      variant: variants.readAfterReconnect,
       question:
-        'Every read and withdrawal needs 2 of the 3 replicas. C is cut off from A and B. Alice has taken $60 of $100. Bob asks B for the balance. What does he get?',
+        'Every read and withdrawal needs 2 of the 3 replicas. B was cut off while Alice took $60, so its copy says $100. Just as Bob asks B for the balance, B can reach A again, but not C. What does he get?',
       key: 'new',
-      because: 'A and B are a majority, so they go on without C. The partition stops only the smaller side.',
+      because: 'B never answers from its copy alone. A and B are a majority, and A knows of the withdrawal.',
     },
   }),
   ask.possibilities('zone-requests', 'Five replicas in two zones', {

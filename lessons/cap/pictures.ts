@@ -172,6 +172,7 @@ export const sides = picture.quorums({
   serverCount: ({ count }) => count,
   icon: 'database',
   isExclusive: true,
+  hasPartition: true,
   groups: [
     { label: 'Alice’s side', chip: 'Alice', start: ['A', 'C', 'E'] },
     { label: 'Bob’s side', chip: 'Bob', start: ['B', 'D'] },
@@ -186,6 +187,6 @@ export const sides = picture.quorums({
     ];
   },
   caption:
-    'Move replicas across the partition. However you split them, the two sides never both have a majority.',
+    'Move replicas across the partition. The two sides never both have a majority. This only counts replicas: our bank also needs A on the larger side, because it never replaces its primary.',
   checks: [{ expect: [run.counts('quorums', { atMost: 1 })] }],
 });

@@ -1,4 +1,4 @@
-import { bothWays, crash, cut, ms, type ScriptItem, type Variant } from '#/course/author';
+import { bothWays, crash, cut, heal, ms, type ScriptItem, type Variant } from '#/course/author';
 import { partitionLinks, withdrawal } from '#/protocols/register/scenarios/cap';
 
 export { default } from '#/protocols/register/scenarios/cap';
@@ -55,4 +55,9 @@ const readDuringCut = (links: typeof partitionLinks): Variant => ({
 });
 export const readWithoutB = readDuringCut(partitionLinks);
 export const readWithoutC = readDuringCut(bothWays('C', 'A', 'B'));
+/** B has missed the withdrawal. Its link to A returns just as Bob asks. */
+export const readAfterReconnect: Variant = {
+  ...readWithoutB,
+  script: [cutLinks(partitionLinks), { at: 300 * ms, command: heal(bothWays('A', 'B')) }],
+};
 export const localReadWithoutB: Variant = { ...readWithoutB, knobs: { cut: 0 } };

@@ -94,7 +94,7 @@ export const worseClocks = picture.causality({
   isToScale: true,
   verdict: ({ run: facts }, { error }) => describeWait(facts, 14, 2 * error),
   caption:
-    'A still waits 14 ms. Once the clocks are worse than it assumes, the bug can return, with no error.',
+    'Server A still waits 14 ms. Once the clocks are worse than it assumes, the bug can return, with no error.',
   checks: [
     { at: { error: [3, 5, 7, 9] }, expect: bothCancelled },
     { at: { error: [12, 15] }, expect: bothOrdered },

@@ -95,39 +95,39 @@ export const prediction = ask.predict('bet', 'B’s clock is slow', variants.bSl
 });
 
 export const quiz = [
-  ask.predict('fast-clocks', 'A clock that is fast', variants.bFast, {
+  ask.predict('fast-clocks', 'Clocks that are fast', variants.bothFast, {
     question:
-      'A’s clock is right, and B’s is 200 ms fast. Ann turns the lamp on at A, and 60 ms later off at B. The later timestamp wins. What happens to her “off”?',
+      'A’s and B’s clocks are both 100 ms fast. Ann turns the lamp on at A, and 60 ms later off at B. The later timestamp wins. What happens to her “off”?',
     section: 'Only the difference between the clocks counts',
     hints: ['Add each clock’s error to the time of its write. Which timestamp is larger?'],
     reason: 'A write is lost if the earlier write’s clock is ahead by more than the time between the writes.',
     pauseBefore: { type: 'delivered', kind: 'write', to: 'B' },
     options: [
       option('kept', 'It is kept, and she hears “done”', expectLamps('off')).because(
-        'B’s fast clock makes “off” look even newer: 680 against 420. This skew happens to favour the right write.',
+        'Both clocks are wrong by the same amount, so the order stays: “off” gets 580, and “on” 520.',
       ),
       option('lost', 'It is lost, but she hears “done”', [
         ...expectLamps('on'),
         run.endsWith('ann-turns-it-off', 'ok'),
       ])
         .because(
-          'The direction of the skew matters. B’s fast clock gives “off” the timestamp 680, which beats A’s 420.',
+          'A wrong clock alone loses nothing. The timestamps are compared only with each other, and B’s 580 beats A’s 520.',
         )
-        .rightIf('B’s clock is 100 ms slow', variants.bSlow),
+        .rightIf('B’s clock is right', variants.aFast),
       option('refused', 'It is refused, and she gets an error', run.endsWith('ann-turns-it-off', 'failed'))
         .because(
-          'B can’t know that its clock is wrong. It keeps the larger timestamp, 680 against 420, and always says “done”.',
+          'B can’t know that its clock is wrong. It keeps the larger timestamp, 580 against 520, and always says “done”.',
         )
         .neverRight('These replicas say “done” even for a write that they throw away.'),
     ],
     twin: {
-      difference: 'A’s clock is 300 ms fast',
-      variant: variants.bothFast,
+      difference: 'B’s clock is right',
+      variant: variants.aFast,
       question:
-        'A’s clock is 300 ms fast, and B’s is 200 ms fast. Ann turns the lamp on at A, and 60 ms later off at B. The later timestamp wins. What happens to her “off”?',
+        'A’s clock is 100 ms fast, but B’s has been corrected. Ann turns the lamp on at A, and 60 ms later off at B. The later timestamp wins. What happens to her “off”?',
       key: 'lost',
       because:
-        'A is 100 ms ahead of B, more than the 60 ms between the writes. “On” gets 720, and “off” only 680.',
+        'A is 100 ms ahead of B, more than the 60 ms between the writes. “On” gets 520, and “off” only 480.',
     },
   }),
   ask.transfer('fast-node', 'Writes after a fast clock', {

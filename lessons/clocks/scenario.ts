@@ -18,5 +18,4 @@ export const partitionAccurateClocks: Variant = {
   script: [{ at: 300 * ms, command: cut(bothWays('A', 'B')) }],
 };
 
-export const bFast = withClocks(0, 200);
-export const bothFast = withClocks(300, 200);
+export const bothFast = withClocks(100, 100);

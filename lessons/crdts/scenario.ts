@@ -9,15 +9,12 @@ type Operation = NonNullable<Variant['workload']>[number]['op'];
 const orSet = { merge: 'observed-remove set' };
 const latestList = { merge: 'last writer wins' };
 
-export const lastWriterWins: Variant = { knobs: latestList };
 export const observedRemove: Variant = { knobs: orSet };
 export const growOnly: Variant = {};
 const observedRemoveOnline: Variant = { knobs: { ...orSet, offline: 0 } };
-export const online: Variant = { knobs: { ...latestList, offline: 0 } };
 
 /** Kim's deletion is the latest change. */
 export const kimLast: Variant = { knobs: { ...latestList, sam: 0.6 } };
-export const kimLastObservedRemove: Variant = { knobs: { ...orSet, sam: 0.6 } };
 
 const addCheese = { f: 'add', value: 'cheese' } satisfies Operation;
 

@@ -1,5 +1,5 @@
-import { constantLatency, delay, inFlight, message, ms, numbers, run, second } from '#/course/author';
-import { type PictureRun, picture } from '#/course/author/pictures';
+import { constantLatency, delay, inFlight, message, ms, numbers, run } from '#/course/author';
+import { picture } from '#/course/author/pictures';
 import type { View } from '#/engine/sim';
 import { createCell } from '#/protocols/register/cell';
 import { unionItems } from '#/protocols/register/edits';
@@ -50,23 +50,6 @@ export const converge = picture.scene({
       ],
     },
   ],
-});
-
-const getLagUs = (facts: PictureRun) => Number(facts.find(samAdds)?.at) - Number(facts.find(kimAdds)?.at);
-
-export const howLong = picture.curve({
-  x: { label: 'Kim is offline for', values: [0, 1, 2, 3, 4, 5, 6, 7, 8], start: 6, unit: 's' },
-  variant: ({ x }) => ({ knobs: { offline: x }, workload: [{ at: second, node: 'kim', op: add('cheese') }] }),
-  plots: [
-    { title: 'Time until Sam’s list has the cheese', unit: 's', value: (facts) => getLagUs(facts) / second },
-  ],
-  verdict: (facts) => [
-    'The lists converge, as promised.',
-    `Sam’s list is stale for ${getLagUs(facts) / second} s, and the promise sets no limit.`,
-  ],
-  caption:
-    'Here only Kim changes the list. Drag the point: the lists converge in every run, and each run keeps the guarantee equally well.',
-  checks: [{ expect: [run.hasStatus('ok'), run.hasFacts({ items: ['cheese', 'flour'] })] }],
 });
 
 const getItems = ({ nodes }: View, phone: string): readonly string[] =>
@@ -146,7 +129,7 @@ const createSync = (merge: string, caption: string, lossCount: number) =>
 
 export const lastWriterWins = createSync(
   'last writer wins',
-  'Reorder the steps. The lists always end up equal, but the cheese survives only if it reaches Sam before he adds the ham.',
+  'Reorder the steps. The lists always end up equal, but Sam makes the last change here, so the cheese must reach him before he adds the ham.',
   2,
 );
 

@@ -25,7 +25,9 @@ export default definePuzzles(
     rules:
       'Kim has added cheese. Next, Sam adds ham, Kim adds tea, and Sam adds pizza. Each phone sends its whole list, and keeps the list that was changed last. Both must end with all other items.',
     concept: 'Last writer wins',
-    hints: ['An item survives only if the next person has it on their list before they add something.'],
+    hints: [
+      'The list that is changed last wins. How can the ham and the tea get onto it without the cheese?',
+    ],
     scenario,
     variant: {
       workload: addInTurn(['kim', 'cheese'], ['sam', 'ham'], ['kim', 'tea'], ['sam', 'pizza']),

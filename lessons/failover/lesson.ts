@@ -185,7 +185,9 @@ export const reserve = [
         .because('B can’t confirm an order until a second replica has stored it, and A is down.')
         .rightIf('the primary waits for one replica', { knobs: { wait: 1, lag: 100 } }),
       option('lost', 'Some confirmed orders are gone.', numbers({ lost: { atLeast: 1 } }))
-        .because('A confirmed an order only when both replicas had it, so B has every confirmed order.')
+        .because(
+          'Database A confirmed an order only when both replicas had it, so B has every confirmed order.',
+        )
         .rightIf('the primary waits for no replica', { knobs: { wait: 0, lag: 100 } }),
     ],
     twin: {

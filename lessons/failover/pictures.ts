@@ -93,35 +93,6 @@ export const rejoin = picture.logs({
   checks: [{ expect: numbers({ lost: 3, reused: 3, erased: 3 }) }],
 });
 
-export const rateTimesLag = picture.curve({
-  x: {
-    label: 'Replication lag',
-    values: [0, 100, 200, 300, 400, 500, 600],
-    start: 400,
-    format: (lagMs) => `${lagMs / 1000} s`,
-  },
-  controls: {
-    rate: control.choice(
-      'Orders',
-      { 10: '10 per second', 50: '50 per second' } as Record<string, string>,
-      '50',
-    ),
-  },
-  variant: ({ x, rate }) => ({ knobs: { lag: x, rate: Number(rate) } }),
-  plots: [{ title: 'Confirmed orders lost', value: (facts) => facts.number('lost') }],
-  verdict: (facts, { x, rate }) => [
-    `${formatCount(facts.number('lost'), 'confirmed order')} lost.`,
-    `That is ${rate} per second × ${x / 1000} s.`,
-  ],
-  caption: 'Each point is a run with one failover. Twice the lag loses twice as many orders.',
-  checks: ['10', '50'].flatMap((rate) =>
-    [100, 200, 300, 400, 500, 600].map((x) => ({
-      at: { rate, x },
-      expect: numbers({ lost: (Number(rate) * x) / 1000 }),
-    })),
-  ),
-});
-
 export const waiting = picture.logs({
   ...atPromotion,
   controls: { lag },

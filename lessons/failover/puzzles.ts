@@ -47,7 +47,7 @@ export default definePuzzles(
     ),
     deadEnds: [
       say(
-        'A crashed before it confirmed Ada’s order. Without a receipt, the shop will simply send it again.',
+        'Database A crashed before it confirmed Ada’s order. Without a receipt, the shop will simply send it again.',
         run.counts('confirmed', 0),
       ),
       say(
@@ -103,7 +103,7 @@ export default definePuzzles(
         network,
         failures: [
           say(
-            'Ada’s order is lost. A confirmed it before any replica had a copy, and then crashed.',
+            'Ada’s order is lost. Database A confirmed it before any replica had a copy, and then crashed.',
             now.params({ replicasToWaitFor: 0 }),
             isLost,
           ),
@@ -128,7 +128,7 @@ export default definePuzzles(
             run.counts('confirmed', 0),
           ),
         ],
-        success: 'A confirmed all four orders without C.',
+        success: 'Database A confirmed all four orders without C.',
       },
     ],
     explanation:

@@ -91,5 +91,5 @@ const withSecondCrash = (node: string, atMs: number): Variant => ({
   ...waitsForOne,
   script: [{ at: atMs * ms, command: crash(node) }],
 });
-export const bCrashesDuringFailover = withSecondCrash('B', 800);
+const bCrashesDuringFailover = withSecondCrash('B', 800);
 export const failoverBlocked: Variant = { ...bCrashesDuringFailover, knobs: { wait: 1, 'needs-both': true } };

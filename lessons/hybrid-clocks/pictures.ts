@@ -67,7 +67,7 @@ export const wallClockCut = picture.causality({
   variant: ({ asOf }) => variants.withBackupAt(asOf),
   verdict: ({ run: facts }, { asOf }) => describeBackup(facts, asOf),
   caption:
-    'Drag the dashed line. Payment’s slow clock bends it, so that every backup from 940 to 1,080 ms has the payment without its order.',
+    'Drag the dashed line. From 940 to 1,080 ms, Payment’s slow clock bends it, so that the backup has the payment without its order.',
   checks: [
     {
       where: ({ asOf }) => asOf >= 940 && asOf <= 1080,
@@ -147,7 +147,7 @@ export const pulledAhead = picture.causality({
         ]
       : ['The kitchen uses its own clock.', 'That has already passed the payment’s timestamp.'],
   caption:
-    'Drag Payment’s clock. The kitchen’s timestamp runs ahead of its clock, but never by more than the skew.',
+    'Drag Payment’s clock. The kitchen’s timestamp can run ahead of its clock, but never by more than the skew.',
   checks: [0, 20, 50, 100, 200].map((offset) => ({
     at: { offset },
     expect: numbers({ ahead: Math.max(0, offset - 40), broken: 0 }),

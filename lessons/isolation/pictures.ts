@@ -234,7 +234,7 @@ export const writeSkew = picture.interleaving({
   properties,
   harm: 'The kitchen is empty',
   caption:
-    'Despite the snapshots, 4 of the 6 orderings empty the kitchen. Serializable aborts one cook in those four.',
+    'At Repeatable Read, despite the snapshots, 4 of the 6 orderings empty the kitchen. Serializable aborts one cook in those four.',
   checks: [
     { at: { level: 'repeatable read' }, expect: [...isViolated, ...numbers({ onDuty: 0 })], count: 4 },
     { at: { level: 'serializable' }, expect: numbers({ onDuty: 1 }) },

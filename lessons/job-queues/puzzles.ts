@@ -29,7 +29,7 @@ export default definePuzzles({
   goals: [say('Ann gets 2 books', run.counts('books', 2)), say('A and B never work at once', hasNoOverlap)],
   explanations: [
     say(
-      'A printed the book, but its “delete” didn’t arrive in time, so the queue gave the job out again. Printing and deleting are two steps, and no heartbeat closes the gap between them. The printer needs an idempotency key.',
+      'Worker A printed the book, but its “delete” didn’t arrive in time, so the queue gave the job out again. Printing and deleting are two steps, and no heartbeat closes the gap between them. The printer needs an idempotency key.',
     ),
   ],
   deadEnds: [

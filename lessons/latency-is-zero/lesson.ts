@@ -29,6 +29,14 @@ export const tasks = [
 const expectMs = (expected: number) => run.counts('ms', expected);
 
 export const claims = [
+  claim.run(
+    'long-menu-next-door',
+    { knobs: { ...variants.nearby.knobs, dishes: 24 } },
+    {
+      text: 'Next door, a menu of 24 dishes takes 122 ms.',
+      checks: [expectMs(122)],
+    },
+  ),
   claim.run('next-door', variants.nearby, {
     text: 'Next door to the server, 12 requests take 61 ms.',
     checks: [expectMs(61), run.counts('trips', 12)],

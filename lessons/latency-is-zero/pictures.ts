@@ -3,7 +3,6 @@ import {
   control,
   findCalls,
   formatCount,
-  formatDuration,
   type PictureRun,
   picture,
   type Span,
@@ -101,28 +100,5 @@ export const tail = picture.curve({
   checks: [
     { at: { x: 12 }, expect: numbers({ slow: 11 }) },
     { at: { x: 100 }, expect: numbers({ slow: 63 }) },
-  ],
-});
-
-export const growth = picture.curve({
-  x: {
-    label: 'Length of the list',
-    format: (n) => formatCount(n, 'entry', 'entries'),
-    values: [1, 3, 6, 9, 12, 15, 18, 21, 24, 27],
-    start: 24,
-  },
-  controls: { place: control.choice('Server', { nearby: 'Next door', sydney: 'Far away' }, 'sydney') },
-  variant: ({ place, x }) => ({ knobs: { ...(place === 'nearby' && variants.nearby.knobs), dishes: x } }),
-  plots: [{ title: 'Time to load the list', unit: 's', value: (facts) => facts.number('ms') / 1000 }],
-  verdict: (facts, { place }) => [
-    `The loop takes ${formatDuration(1000 * facts.number('ms'))}.`,
-    place === 'nearby'
-      ? 'The round trips are all there, but they cost almost nothing.'
-      : 'The code is the same, but now each round trip costs 170 ms.',
-  ],
-  caption: 'Nora’s menu again, with more dishes. A list of 24 takes 122 ms next door, and 4.2 s from Sydney.',
-  checks: [
-    { at: { place: 'nearby', x: 24 }, expect: numbers({ ms: 122, trips: 24 }) },
-    { at: { place: 'sydney', x: 24 }, expect: numbers({ ms: 4200, trips: 24 }) },
   ],
 });

@@ -75,7 +75,7 @@ export const oneMoment = picture.history({
           'Wherever you put the points, Bob’s comes after Alice’s, where one copy holds 1.',
         ],
   caption:
-    'Drag the points: no placement explains Bob’s 0. Then drag Bob’s bar to the left, by its label. As soon as it overlaps Alice’s bar, his point can come first.',
+    'While Bob starts after Alice has finished, no placement of the points explains his 0. Drag Bob’s bar to the left, by its label. As soon as it overlaps Alice’s bar, his point can come first.',
   checks: [
     { expect: [run.returns('bob-reads', 0)] },
     { at: { start: OVERLAPPING }, expect: [run.hasStatus('ok')] },
@@ -102,7 +102,7 @@ export const noWayBack = picture.history({
       ? ['Linearizable.', explanation]
       : ['Not linearizable.', 'Alice’s point would have to be before Carol’s and after Bob’s.'],
   caption:
-    'Move Alice’s point: you can explain either read, but never both. Bob may read 0 only if his bar starts before Carol’s bar ends.',
+    'Move Alice’s point. While Bob starts after Carol has finished, you can explain either read, but never both. Bob may read 0 only if his bar starts before Carol’s bar ends.',
   checks: [
     { at: { start: BEFORE_CAROL_ENDS }, expect: [run.hasStatus('ok')] },
     { at: { start: AFTER_CAROL_ENDS }, expect: [run.hasStatus('violated')] },

@@ -103,11 +103,11 @@ export const quiz = [
     options: [
       option('seven-twice', '7 are paid twice', numbers({ repeated: 7 }))
         .because(
-          'B starts at the committed offset. A committed 4 after its first batch, so only refunds 4 to 6 are repeated.',
+          'B starts at the committed offset. Consumer A committed 4 after its first batch, so only refunds 4 to 6 are repeated.',
         )
         .rightIf('a batch holds all ten refunds', variants.oneBatch),
       option('three-twice', '3 are paid twice', numbers({ repeated: 3 })).because(
-        'A committed offset 4 after its first batch, so B repeats refunds 4 to 6.',
+        'Consumer A committed offset 4 after its first batch, so B repeats refunds 4 to 6.',
       ),
       option('one-skipped', '1 is never paid', numbers({ skipped: 1 }))
         .because(

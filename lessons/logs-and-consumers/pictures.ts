@@ -72,12 +72,12 @@ function describeCrash(facts: PictureRun, paid: number): Wording {
   if (repeated > 0)
     return [
       `${formatCount(repeated, 'refund is', 'refunds are')} paid twice.`,
-      'A committed nothing, so B starts at offset 0.',
+      'Consumer A committed nothing, so B starts at offset 0.',
     ];
   if (skipped > 0)
     return [
       `${formatCount(skipped, 'refund is', 'refunds are')} never paid.`,
-      'A committed offset 10, so B finds nothing to do.',
+      'Consumer A committed offset 10, so B finds nothing to do.',
     ];
   return ['Every refund is paid once.', `The database holds offset ${paid}, so B starts there.`];
 }

@@ -124,7 +124,7 @@ export const measured = picture.callTree({
     `There are ${facts.number('alarms') || 'no'} false alarms, and the office notices the crash after ${facts.number('detectionMs')} ms.`,
   ],
   caption:
-    'The same three orders, after each app has measured just two confirmations. The code is the same in all three apps.',
+    'The same three orders. With the adaptive timeout, each app has measured just two confirmations. The code is the same in all three apps.',
   checks: [
     { at: { isAdaptive: true }, expect: numbers({ alarms: 0, detectionMs: 23 }) },
     { at: { isAdaptive: false }, expect: numbers({ alarms: 3, detectionMs: 500 }) },

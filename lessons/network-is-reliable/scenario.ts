@@ -26,11 +26,3 @@ export const oneOrder: Variant = { knobs: { lost: 0 }, params: { orders: 1 } };
 const loseConfirmation = (nth: number): ScriptItem =>
   lose(message('kitchen', 'app', 'confirmation', nth), 25 * ms);
 export const oneConfirmationLost: Variant = { ...oneOrder, script: [loseConfirmation(1)] };
-export const twoConfirmationsLost: Variant = {
-  ...oneOrder,
-  script: [loseConfirmation(1), loseConfirmation(2)],
-};
-export const orderLost: Variant = {
-  ...oneOrder,
-  script: [lose(message('app', 'kitchen', 'order'), 25 * ms)],
-};

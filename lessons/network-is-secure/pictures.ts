@@ -135,7 +135,7 @@ export const impostor = picture.scene({
       ? ['You have Nora’s card number, and Sam bakes 9 pizzas.', 'Each of them shares a secret key with you.']
       : ['You learn nothing.', 'Nora gets an error, and her order never leaves the phone.'],
   caption:
-    'Encryption and MAC are on, and both work perfectly: with the wrong partner. Turn on the certificate check, and the phone sends you no order.',
+    'Without the certificate check, encryption and MAC work perfectly: with the wrong partner. With the check, the phone sends you no order.',
   checks: [
     { at: { checks: false }, expect: numbers({ protections: 2, cards: 1, pizzas: 9 }) },
     { at: { checks: true }, expect: [run.counts('cards', 0), run.has({ type: 'sent', kind: 'order' }, 0)] },

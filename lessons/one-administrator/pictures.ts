@@ -118,7 +118,7 @@ export const threeSteps = picture.callTree({
       : 'Both apps switch while the kitchen reads both names.',
   ],
   caption:
-    'The three deployments are seconds apart, and it doesn’t matter. Shorten the overlap to see what contracting too early costs.',
+    'With enough overlap, the three deployments can be seconds apart. Shorten the overlap to see what contracting too early costs.',
   checks: [
     { at: { overlap: [5, 6] }, expect: numbers({ lost: 0 }) },
     { where: ({ overlap }) => overlap < 5, expect: numbers({ lost: { atLeast: 1 } }) },

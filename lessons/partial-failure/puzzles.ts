@@ -67,7 +67,7 @@ export default definePuzzles(
         isCalledDead('A'),
         now.node('monitor', { timers: [{}, {}, {}] }),
       ),
-      say('A crashed too early. You still needed its answer to question 3.', hasCrashed),
+      say('Server A crashed too early. You still needed its answer to question 3.', hasCrashed),
       say(
         'B’s answer reset its count. Too few questions are left for B to miss two answers.',
         hasAnsweredLast('B'),

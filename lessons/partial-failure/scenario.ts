@@ -1,6 +1,6 @@
 /** A crash, a pause and an unplugged cable, which the monitor can't tell apart. */
 
-import { bothWays, crash, cut, pause, restart, type ScriptItem, second, type Variant } from '#/course/author';
+import { bothWays, crash, cut, pause, type ScriptItem, second, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/failure-detector/scenarios/partial-failure';
 
@@ -21,11 +21,3 @@ const getMonitorLinks = (server: string) => bothWays('monitor', server);
 export const crashed = withOnlyFaults({ at, command: crash('B') });
 export const frozen = withOnlyFaults({ at, command: pause('B') });
 export const unplugged = withOnlyFaults({ at, command: cut(getMonitorLinks('B')) });
-export const answersLost = withOnlyFaults({ at, command: cut([{ from: 'B', to: 'monitor' }]) });
-export const restarted = withOnlyFaults(
-  { at, command: crash('B') },
-  { at: at + 2 * second, command: restart('B') },
-);
-
-/** A crashes, and B pauses for 3 s. */
-export const longPause: Variant = { knobs: { frozen: 3, unplugged: 0 } };

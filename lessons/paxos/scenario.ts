@@ -43,10 +43,4 @@ const withS3Unreachable = (...serversMissingAccept: string[]): Variant =>
   withCrash(disconnect('bob', 'S3'), ...dropAccepts(...serversMissingAccept));
 export const twoStored = withS3Unreachable('S1');
 export const oneStored = withS3Unreachable('S1', 'S3');
-export const noneStored = withS3Unreachable('S1', 'S2', 'S3');
 export const annAcknowledged: Variant = { ...withS3Unreachable('S1'), ...faultFree };
-
-/** Only one acceptor has accepted "Ann". The outcome depends on whether Bob's server hears from it. */
-export const storedOnS3 = withCrash(...dropAccepts('S1', 'S2'));
-export const storedOnS1 = withCrash(...dropAccepts('S2', 'S3'));
-export const storedOnS2AndS3 = withCrash(...dropAccepts('S1'));

@@ -29,6 +29,7 @@ const readLogs =
           note: role === id ? '' : role,
           entries: (log?.cells ?? []).map(({ term, label, committed }) => ({
             ...(committed ? COMMITTED : STORED),
+            term,
             ...(shows === 'term' ? { text: String(term) } : { text: label, detail: `term ${term}` }),
           })),
         };

@@ -1,4 +1,15 @@
-import { answer, ask, claim, defineStory, exhibit, ms, option, run, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  claim,
+  defineStory,
+  exhibit,
+  ms,
+  option,
+  possibility,
+  run,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 const elected = { type: 'persisted', key: 'leaderships' } as const;
@@ -47,6 +58,14 @@ export const tasks = [
 ];
 
 export const claims = [
+  claim.run('slow-network', variants.slowNetwork, {
+    text: 'If a round trip takes as long as the longest timeout, no server is elected.',
+    checks: [run.counts('elections won', 0)],
+  }),
+  claim.run('tolerable-network', variants.tolerableNetwork, {
+    text: 'If every message takes 0.3 s, one server is elected.',
+    checks: [run.counts('elections won', 1)],
+  }),
   claim.run('same-timeouts', variants.sameTimeouts, {
     text: 'If all three servers have the same election timeout, none of them is elected.',
     checks: [run.has(elected, 0)],
@@ -167,36 +186,27 @@ export const quiz = [
 ];
 
 export const reserve = [
-  ask.predict('slow-votes', 'Elections on a slow network', variants.slowNetwork, {
+  ask.possibilities('slow-elections', 'Elections on a slow network', {
     question:
-      'Three Raft servers have election timeouts between 1 and 2 s. Nothing crashes or gets lost, but every message takes 1 s. How do their elections end?',
+      'These Raft servers start without a leader. Nothing crashes or gets lost, but messages are slow.',
+    exhibit: exhibit.config('raft.yaml', [
+      'servers: 3',
+      '# drawn again for each election',
+      'election_timeout: { min: 1s, max: 2s }',
+    ]),
     section: 'Random timeouts break ties',
     hints: ['Compare the timeouts with the time from a vote request to its answer.'],
     reason: 'Bad timing can keep Raft from electing a leader, but it can never give a term two leaders.',
-    pauseBefore: { type: 'delivered', kind: 'RequestVote' },
-    options: [
-      option('none', 'No server ever wins', run.counts('elections won', 0)).because(
-        'A vote takes 2 s to come back. By then the candidate has started a new term, in which that vote doesn’t count.',
+    items: [
+      possibility('slow', 'Every message takes 1.2 s. Can a server win?').no(
+        'A vote takes 2.4 s to come back. By then the candidate is in a new term, in which that vote doesn’t count.',
       ),
-      option('one', 'One server wins, and stays leader', run.counts('elections won', 1))
-        .because(
-          'A vote must return before the candidate’s timeout ends. After a round trip of 2 s, it belongs to an old term.',
-        )
-        .rightIf('every message takes 0.3 s', variants.tolerableNetwork),
-      option('two', 'Two servers win the same term', run.violates('election safety'))
-        .because(
-          'Delays give no server a second vote. Here, each vote returns after 2 s, when its candidate has already timed out.',
-        )
-        .neverRight('Two winners need four votes in one term, and there are only three.'),
+      possibility('tolerable', 'Every message takes 0.3 s. Can a server win?').yes(
+        'A vote returns after 0.6 s, before the candidate’s timeout ends.',
+      ),
+      possibility('two', 'The delays vary widely. Can two servers win the same term?').no(
+        'Delays give no server a second vote. Two winners need four votes in one term, and there are only three.',
+      ),
     ],
-    twin: {
-      difference: 'every message takes 0.3 s',
-      variant: variants.tolerableNetwork,
-      question:
-        'Three Raft servers have election timeouts between 1 and 2 s. Nothing crashes or gets lost, but every message takes 0.3 s. How do their elections end?',
-      key: 'one',
-      because:
-        'A vote returns after 0.6 s, before the candidate’s timeout ends. The winner’s heartbeats then keep the others quiet.',
-    },
   }),
 ];

@@ -30,7 +30,7 @@ export const undo = picture.scene({
       ? ['Nora has neither.', 'The hotel is full, so the site cancels the flight.']
       : ['Nora has a flight, but no hotel.', 'The flight was committed, and nothing undoes it.'],
   caption:
-    'The flight is really booked, and then really cancelled. Without the compensation, Nora keeps half a trip.',
+    'With the compensation, the flight is really booked, and then really cancelled. Without it, Nora keeps half a trip.',
   checks: [
     { at: { compensates: true }, expect: [run.has(booked, 2), keeps()] },
     { at: { compensates: false }, expect: [keeps('flight')] },

@@ -167,8 +167,7 @@ export const modulo = picture.logsByFormula({
       numbers: { moved, toNewShard },
     };
   },
-  caption:
-    'Each video’s shard, before and after Shard D joins. The solid ones must be copied. Calculated by formula.',
+  caption: 'Each video’s shard. When Shard D joins, the solid ones must be copied. Calculated by formula.',
   checks: [{ at: { count: 4 }, expect: numbers({ moved: 9, toNewShard: 3 }) }],
 });
 

@@ -42,7 +42,7 @@ export const twoLeaders = picture.scene({
     },
   ],
   verdict: () => ['The table is booked twice.', 'Each side of the partition has its own leader.'],
-  caption: 'No message gets through between A and B. C is on B’s side, and isn’t drawn.',
+  caption: 'No message crosses the partition, the dashed red line. C is on B’s side, and isn’t drawn.',
   checks: [{ expect: [run.violates(BOOKED_ONCE), run.has({ type: 'crashed' }, 0)] }],
 });
 
@@ -51,10 +51,11 @@ export const sides = picture.quorums({
   servers: ['A', 'B', 'C', 'D', 'E'],
   serverCount: ({ size }) => size,
   groups: [
-    { label: 'Nora’s side', chip: 'Nora', start: ['A', 'C'], always: ['A'] },
-    { label: 'Bob’s side', chip: 'Bob', start: ['B', 'D', 'E'], always: ['B'] },
+    { label: 'Nora’s side', chip: 'Nora', start: ['A'], always: ['A'] },
+    { label: 'Bob’s side', chip: 'Bob', start: ['B', 'C', 'D', 'E'], always: ['B'] },
   ],
   isExclusive: true,
+  hasPartition: true,
   verdict({ first, second: other }) {
     if (!first.isQuorum && !other.isQuorum)
       return [
@@ -206,7 +207,7 @@ export const pause = drawFreeze('nothing', {
 
 export const fenced = drawFreeze('all tokens', {
   caption:
-    'The same code with fencing tokens. A still doesn’t know that it was replaced, but no freeze books the table twice.',
+    'The same code with fencing tokens. Server A still doesn’t know that it was replaced, but no freeze books the table twice.',
   checks: [
     { expect: [run.hasStatus('ok'), run.counts('bookings', 1)] },
     { at: { gap: 3 }, expect: [run.has({ type: 'sent', to: 'A', kind: 'rejected' })] },

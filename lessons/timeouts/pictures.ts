@@ -128,7 +128,7 @@ export const busy = picture.scene({
   },
   variant: ({ slowdown }) => ({ knobs: { slowdown } }),
   caption:
-    'From 6 s on, the database never rests, and no answer arrives in time. Drag to 1.5×, where it can still handle all 50 calls per second.',
+    'At 3×, the database never rests from 6 s on, and no answer arrives in time. Drag to 1.5×, where it can still handle all 50 calls per second.',
   checks: [
     { at: { slowdown: 3 }, expect: [isAlwaysBusy, run.measures('goodput', OVERLOADED, { atMost: 0 })] },
     { at: { slowdown: 1.5 }, expect: [run.measures('goodput', OVERLOADED, { atLeast: 45 })] },
@@ -202,7 +202,7 @@ export const deadline = picture.callTree({
   controls: { isSent: control.toggle('Send deadline', true) },
   variant: ({ isSent }) => twelveCalls(isSent ? 400 * ms : null),
   caption:
-    'The same twelve requests. The database skips 5 that it can’t finish in time, and so 7 users get an answer instead of 3.',
+    'The same twelve requests. With deadlines, the database skips 5 that it can’t finish in time, and so 7 users get an answer instead of 3.',
   checks: [
     { at: { isSent: false }, expect: answers(3, 12) },
     { at: { isSent: true }, expect: answers(7, 7) },
@@ -226,7 +226,7 @@ export const rescued = picture.scene({
   controls: { isSent: control.toggle('Send deadline', true) },
   variant: ({ isSent }) => (isSent ? variants.deadlinePropagation : variants.slow),
   caption:
-    'The database is as busy as before, but from 6 s on, its goodput is at least 24 answers per second instead of 0.',
+    'With deadlines, the database is as busy as before, but from 6 s on, its goodput is at least 24 answers per second instead of 0.',
   checks: [
     { expect: [isAlwaysBusy] },
     { at: { isSent: true }, expect: [run.measures('goodput', OVERLOADED, { atLeast: 24, atMost: 30 })] },

@@ -59,7 +59,7 @@ export const copies = picture.callTree({
     'Each phone uses the old address until its own copy expires.',
   ],
   caption:
-    'With a TTL of 10 s, 11 orders are misdirected. Ivy’s phone asked just before the move, so it orders from the hairdresser the longest.',
+    'With a TTL of 10 s, 11 orders are misdirected. In that run, Ivy’s phone asked just before the move, so it orders from the hairdresser the longest.',
   checks: [{ at: { ttl: 10 }, expect: numbers({ misdirected: 11 }) }],
 });
 

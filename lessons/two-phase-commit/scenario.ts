@@ -1,17 +1,6 @@
 /** Nora's trip needs a room and the last seat. The site decides at 420 ms, and tells the airline at 620 ms. */
 
-import {
-  bothWays,
-  crash,
-  cut,
-  lose,
-  message,
-  ms,
-  restart,
-  type ScriptItem,
-  second,
-  type Variant,
-} from '#/course/author';
+import { crash, lose, message, ms, restart, type ScriptItem, second, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/two-phase-commit/scenarios/two-phase-commit';
 
@@ -29,11 +18,6 @@ export const faultFree = withScript([]);
 
 /** The site never restarts. */
 export const crashSite = (at: number) => ({ at, command: crash('site') });
-export const crashBeforeDecision = withScript([crashSite(300 * ms)]);
-export const crashAfterCommit = withScript([crashSite(500 * ms)]);
-export const crashAfterAbort = withScript([crashSite(500 * ms)], { 'hotel-full': true });
-
-export const airlineCutOff = withScript([{ at: 500 * ms, command: cut(bothWays('site', 'airline')) }]);
 
 const loseVote = lose(message('hotel', 'site', 'vote'), 90 * ms);
 export const voteLost = withScript([loseVote]);

@@ -59,7 +59,7 @@ export default definePuzzles({
     ),
     say('A’s clock never went back, so Nora got a new time in her ID.', hasSent('Nora'), not(isClockSetBack)),
     say('A now remembers Cleo’s ID, so it won’t make Ben’s again. No restart is left.', hasRestarted),
-    say('A remembered its last ID, so it didn’t give Nora an old one.'),
+    say('Checkout A remembered its last ID, so it didn’t give Nora an old one.'),
   ],
   fix: { variant: { knobs: { unique: true } } },
 });

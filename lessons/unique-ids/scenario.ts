@@ -1,4 +1,4 @@
-import { crash, ms, type Variant } from '#/course/author';
+import type { Variant } from '#/course/author';
 
 export { default } from '#/protocols/unique-ids/scenarios/unique-ids';
 
@@ -6,16 +6,12 @@ export const timestamps: Variant = {};
 export const rush: Variant = { knobs: { orders: 100 } };
 export const constrained: Variant = { knobs: { unique: true } };
 
-export const bFast: Variant = { knobs: { 'b-clock': 200 } };
 export const rushWithBFast: Variant = { knobs: { orders: 100, 'b-clock': 200 } };
 export const constrainedRushWithBFast: Variant = { knobs: { ...rushWithBFast.knobs, unique: true } };
 export const snowflakeWithBFast: Variant = { knobs: { ...rushWithBFast.knobs, scheme: 'snowflake' } };
 
 export const snowflake: Variant = { knobs: { scheme: 'snowflake' } };
 export const sameMachineId: Variant = { knobs: { scheme: 'snowflake', 'same-machine': true } };
-
-export const bCrashed: Variant = { script: [{ at: ms, command: crash('B') }] };
-export const databaseCrashed: Variant = { script: [{ at: 500 * ms, command: crash('database') }] };
 
 /** A's clock shows the times from 200 to 500 ms twice. */
 export const clockSetBack: Variant = { knobs: { scheme: 'snowflake', orders: 100, 'clock-step': 300 } };

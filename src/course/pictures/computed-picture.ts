@@ -64,6 +64,12 @@ export const listPositions = (controls: readonly PictureControl[]): readonly Pos
 export const getStartPosition = (controls: readonly PictureControl[]): Position =>
   Object.fromEntries(controls.map(({ name, start }) => [name, start]));
 
+/** Returns the position of the last step, or an empty position for a picture without steps. */
+export const getLastStep = (controls: readonly PictureControl[]): Position =>
+  Object.fromEntries(
+    controls.filter(({ type }) => type === 'steps').map(({ name, options }) => [name, options.length - 1]),
+  );
+
 /** @throws {RangeError} If the position lacks a control, or is outside its options. */
 export function getFrame<Drawing>(
   { controls, frames }: Pick<ComputedPicture<string, unknown, Drawing>, 'controls' | 'frames'>,

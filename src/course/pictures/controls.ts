@@ -52,13 +52,13 @@ export const control = {
     ),
 };
 
-/** Creates Back and Next buttons. The value is the step's index, and starts at the last step. */
+/** Creates Back and Next buttons. The value is the step's index, and starts at 0. */
 export const createStepControl = (count: number): Control<number> =>
   createControl(
     'steps',
     'Step',
     Array.from({ length: count }, (_, i) => i),
-    count - 1,
+    0,
     (i) => `${i + 1} of ${count}`,
   );
 

@@ -62,6 +62,8 @@ interface QuorumsOptions<C extends Controls> extends Omit<PictureOptions<unknown
   readonly groups: Pair<GroupOptions>;
   /** Puts each server that can join a group in exactly one, as with votes or the sides of a partition. */
   readonly isExclusive?: boolean;
+  /** Draws a partition between neighbours that are in different groups. */
+  readonly hasPartition?: boolean;
   /** The members that each group needs in order to act. Defaults to a majority. */
   readonly quorums?: (values: Values<C>) => Pair<number>;
   /** The run that gives the status. Without one, or for null, `judgeGroups` gives it. */
@@ -136,6 +138,7 @@ export function quorums<C extends Controls = NoControls>(options: QuorumsOptions
           })),
           /** The members of both groups, for each option of the control `groups`. */
           memberships: pairs,
+          hasPartition: options.hasPartition ?? false,
         },
         getFrame(values) {
           const selection = select(values);

@@ -69,12 +69,17 @@ export function twoWorlds<C extends Controls = NoControls>(typedOptions: TwoWorl
             assertSameAnnotations(drawn, visible.length);
             const status = WORST_FIRST.find((worst) => runs.some((run) => run.status === worst)) ?? 'running';
             const isCovered = values.view === 'own';
+            // A partition lies at the curtain's edge, where it would give the run away.
+            const cover = (run: SceneRun): SceneRun => (isCovered ? { ...run, partitions: [] } : run);
             return {
               drawing: {
                 lanes: describeLanes(first.lanes, first.run),
                 visibleCount: visible.length,
                 isCovered,
-                runs: [alignLostMessages(drawn[0], drawn[1]), alignLostMessages(drawn[1], drawn[0])] as const,
+                runs: [
+                  cover(alignLostMessages(drawn[0], drawn[1])),
+                  cover(alignLostMessages(drawn[1], drawn[0])),
+                ] as const,
                 outcomes: runs.map((run) => options.outcome?.(run, values) ?? ''),
               },
               verdict: isCovered

@@ -1,8 +1,10 @@
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
+import { flushSync } from 'react-dom';
 import {
   type ComputedPicture,
   type Frame,
   getFrame,
+  getLastStep,
   getStartPosition,
   type PictureControl,
   type Position,
@@ -28,7 +30,17 @@ export interface PictureState<Drawing = unknown> {
 export function usePicture<Drawing>(
   picture: ComputedPicture<string, unknown, Drawing>,
 ): PictureState<Drawing> {
-  const [position, setPosition] = useState(() => getStartPosition(picture.controls));
+  const [selected, setPosition] = useState(() => getStartPosition(picture.controls));
+  // Paper and prerendered HTML can't be stepped through, so they show how the run ends.
+  const [isStatic, setIsStatic] = useState(import.meta.env.SSR);
+  useEffect(() => {
+    const controller = new AbortController();
+    const { signal } = controller;
+    addEventListener('beforeprint', () => flushSync(() => setIsStatic(true)), { signal });
+    addEventListener('afterprint', () => setIsStatic(false), { signal });
+    return () => controller.abort();
+  }, []);
+  const position = isStatic ? { ...selected, ...getLastStep(picture.controls) } : selected;
   return {
     picture,
     frame: getFrame(picture, position),

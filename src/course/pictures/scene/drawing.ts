@@ -40,6 +40,13 @@ export interface SceneBand extends SceneItem {
   readonly isSolid: boolean;
 }
 
+/** A period in which the network is split between the lane `row` and the next lane. */
+interface ScenePartition extends Omit<SceneItem, 'tone'> {
+  readonly row: number;
+  readonly from: number;
+  readonly until: number;
+}
+
 interface SceneMark extends SceneItem {
   readonly icon: PictureIcon;
   readonly row: number;
@@ -74,6 +81,7 @@ export interface SceneRun {
   readonly status: Status;
   readonly messages: readonly SceneMessage[];
   readonly bands: readonly SceneBand[];
+  readonly partitions: readonly ScenePartition[];
   readonly marks: readonly SceneMark[];
   readonly notes: readonly SceneNote[];
   /** The series of each chart. */

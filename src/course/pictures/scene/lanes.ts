@@ -118,3 +118,32 @@ export function findOutages({ finished }: PictureRun, nodes: readonly string[]) 
     return [{ text: outage.text, tone: outage.tone, row, start, end }];
   });
 }
+
+/**
+ * Returns the periods in which the network is split between the lane `row` and the next lane. `end` is null if it
+ * stays so. Lanes without a cut link, such as clients, may be on either side. A one-way cut is no partition.
+ */
+export function findPartitions({ finished }: PictureRun, nodes: readonly string[]) {
+  const cutLinks = new Set<string>();
+  const isCut = (a: string, b: string) => cutLinks.has(`${a} ${b}`) && cutLinks.has(`${b} ${a}`);
+  const isAffected = (a: string) => nodes.some((b) => isCut(a, b));
+  const isSplitAfter = (row: number) => {
+    const above = nodes.slice(0, row + 1).filter(isAffected);
+    const below = nodes.slice(row + 1).filter(isAffected);
+    return above.length > 0 && below.length > 0 && above.every((a) => below.every((b) => isCut(a, b)));
+  };
+  const partitions: { row: number; start: Entry; end: Entry | null }[] = [];
+  for (const entry of finished.trace) {
+    if (entry.type !== 'command') continue;
+    const { command } = entry;
+    if (command.verb !== 'cut' && command.verb !== 'heal') continue;
+    for (const { from, to } of command.links)
+      cutLinks[command.verb === 'cut' ? 'add' : 'delete'](`${from} ${to}`);
+    const row = nodes.findIndex((_, i) => isSplitAfter(i));
+    const open = partitions.find(({ end }) => !end);
+    if (open?.row === row) continue;
+    if (open) open.end = entry;
+    if (row >= 0) partitions.push({ row, start: entry, end: null });
+  }
+  return partitions;
+}

@@ -22,6 +22,7 @@ import {
   describeLanes,
   findMessages,
   findOutages,
+  findPartitions,
   getLaneNode,
   type LaneOptions,
   type MessageOptions,
@@ -93,7 +94,7 @@ type RunOptions<V> =
   | { readonly runs: Dynamic<Readonly<Record<string, Variant>>, [V]> };
 
 interface LanesOptions<V> {
-  /** Two to five nodes. Crashes and pauses get a band by themselves. */
+  /** Two to five nodes. Crashes and pauses get a band by themselves, and partitions a line. */
   readonly lanes: readonly LaneOptions[];
   /** Defaults to every message between the lanes. */
   readonly messages?: MessageOptions;
@@ -313,6 +314,7 @@ function readRun(options: AnyOptions, run: PictureRun, values: Values<Controls>,
     .sort((a, b) => a.moment.at - b.moment.at);
   if (notes.length > MAX_NOTES) throw new Error(`A run has at most ${MAX_NOTES} notes.`);
 
+  const partitions = findPartitions(run, nodes);
   const isToScale = !lanes || lanes.isToScale;
   const times = [
     ...[...messages, ...bands].flatMap(({ start, end }) => (end ? [start, end] : [start])),
@@ -327,9 +329,16 @@ function readRun(options: AnyOptions, run: PictureRun, values: Values<Controls>,
     untilUs: !isToScale && [...messages, ...bands].some(({ end }) => !end) ? lastUs + 1 : lastUs,
     messages: messages.map((message) => {
       const note = notes.find(({ moment, tone }) => tone !== 'plain' && findMessage(moment) === message);
-      return { ...message, tone: note?.tone ?? message.tone };
+      const { sender, receiver, end } = message;
+      const partition =
+        end?.type === 'dropped' && end.reason === 'cut'
+          ? partitions.findLast(({ row, start }) => start.at <= end.at && sender <= row !== receiver <= row)
+          : undefined;
+      const reach = partition ? (partition.row + 0.5 - sender) / (receiver - sender) : message.reach;
+      return { ...message, reach, tone: note?.tone ?? message.tone };
     }),
     bands,
+    partitions,
     marks,
     notes,
   };
@@ -391,6 +400,13 @@ function placeRun(timed: TimedRun, { getPosition }: TimeAxis, rowCount: number, 
       ...placePeriod({ start, end }),
       isFuture: isFuture(start),
     })),
+    partitions: timed.partitions.flatMap(({ row, start, end }) => {
+      const fromUs = Math.max(start.at, timed.fromUs);
+      const untilUs = Math.min(end?.at ?? timed.untilUs, timed.untilUs);
+      return fromUs < untilUs
+        ? [{ row, from: getPosition(fromUs), until: getPosition(untilUs), isFuture: isFuture(start) }]
+        : [];
+    }),
     marks: timed.marks.map(placeMoment),
     notes: notes.map((note, i) => ({ ...note, ...(placements[i] as NotePlacement) })),
     cursor: step ? getPosition(step.at) : null,

@@ -12,7 +12,7 @@ import { isMember, type Slot, toggleMember } from './toggle-member';
 
 export function Quorums({ picture }: { readonly picture: QuorumsPicture }) {
   const state = usePicture(picture);
-  const { groups, memberships } = picture.shared;
+  const { groups, memberships, hasPartition } = picture.shared;
   const { servers, sizes } = state.frame.drawing;
   const control = state.getControl('groups');
   const has = (group: number, i: number) =>
@@ -63,7 +63,11 @@ export function Quorums({ picture }: { readonly picture: QuorumsPicture }) {
         ))}
         <div className={styles.servers}>
           {servers.map(({ name, text, icon, tone }, i) => (
-            <div key={name} className={styles.column}>
+            <div
+              key={name}
+              className={styles.column}
+              data-cut={hasPartition && i > 0 && has(0, i) !== has(0, i - 1)}
+            >
               {renderSlot(0, i)}
               <p className={cx(styles.server, toneClass(tone))} data-shared={has(0, i) && has(1, i)}>
                 <Icon name={icon} size={22} />

@@ -17,6 +17,7 @@ import { Box, describeNotes, Notes, TICK_HEIGHT, Ticks, type ViewProps } from '.
 import {
   getClearance,
   getLaneGeometry,
+  interpolate,
   type LaneGeometry,
   layOutArrows,
   MARK_RADIUS,
@@ -94,7 +95,7 @@ export function Lanes({ layout, run, isNarrow }: ViewProps) {
   );
 }
 
-/** A run's arrows, bands and marks, inside an `<svg>`. */
+/** A run's partitions, arrows, bands and marks, inside an `<svg>`. */
 export function LaneEvents({
   run,
   geometry,
@@ -104,8 +105,16 @@ export function LaneEvents({
   const getKey = ({ sender, receiver, from }: SceneMessage, i: number) =>
     `${sender} ${receiver} ${from} ${i}`;
   const { getPoint } = geometry;
+  const getMidpoint = (row: number, at: number) => interpolate(getPoint(row, at), getPoint(row + 1, at), 0.5);
   return (
     <>
+      {run.partitions.filter(isPast).map(({ row, from, until }) => (
+        <line
+          key={`${row} ${from}`}
+          className={styles.partition}
+          {...toLine(getMidpoint(row, from), getMidpoint(row, until))}
+        />
+      ))}
       {arrows.map((arrow, i) => (
         <Arrow
           key={getKey(arrow, i)}
@@ -195,6 +204,10 @@ function Band({ band, geometry, isNarrow }: { band: SceneBand; geometry: LaneGeo
 export function describeRun({ lanes }: Pick<SceneLayout, 'lanes'>, run: SceneRun, isNarrow: boolean): string {
   const getName = (row: number) => lanes[row]?.label;
   const events = [
+    ...run.partitions.map((partition) => ({
+      ...partition,
+      text: `Partition between ${getName(partition.row)} and ${getName(partition.row + 1)}.`,
+    })),
     ...run.bands.map((band) => ({ ...band, text: `${getName(band.row)}: ${band.text}.` })),
     ...run.messages.map((message) => ({
       ...message,
