@@ -1,6 +1,5 @@
 import { ms, numbers, run, second } from '#/course/author';
 import { control, type PictureRun, picture } from '#/course/author/pictures';
-import { formatNumber } from '#/engine/text';
 import { findStaleReads, getCachedPrice, getReads, getStoredPrice } from '#/protocols/cache-aside/spec';
 import { type Design, EFFECTS, formatPrice, INITIAL_PRICE } from '#/protocols/cache-aside/types';
 import { createRace, createStampede, STEP_US } from '#/protocols/cache-aside/variants';
@@ -272,6 +271,3 @@ export const oneQuery = picture.callTree({
     { at: { defence: ['coalescing', 'leases'] }, expect: [run.hasStatus('ok'), run.counts('queries', 1)] },
   ],
 });
-
-const READS_PER_SECOND = 10_000;
-const CAPACITY = 1000;

@@ -7,7 +7,7 @@ import {
   type Token,
   type Wording,
 } from '#/course/author/pictures';
-import type { Booking, BookingRequest } from '#/protocols/lease/types';
+import type { Booking } from '#/protocols/lease/types';
 import * as variants from './scenario';
 
 const BOOKED_ONCE = 'the table is booked at most once';
@@ -18,7 +18,7 @@ const leaderBands = [
   { text: 'leads too', tone: 'stored', row: 'B', from: takeover },
 ] as const;
 const firstLostHeartbeat = ({ from, to, nth }: { from: string; to: string; nth: number }) =>
-  from === 'A' && to === 'B' && nth === 4 ? 'heartbeat' : null;
+  from === 'A' && to === 'B' && nth === 4 ? 'alive' : null;
 
 export const twoLeaders = picture.scene({
   variant: variants.splitBrain,
@@ -85,7 +85,7 @@ export const majority = picture.scene({
     elect: ({ to }) => (to === 'C' ? 'may I lead?' : null),
     vote: true,
     book: 'a table?',
-    store: ({ to, body }) => (to === 'C' ? `store ${(body as BookingRequest).guest}` : null),
+    store: ({ to }) => (to === 'C' ? 'store' : null),
     stored: 'ok',
     answer: 'yes',
   },

@@ -17,7 +17,7 @@ import styles from './LogRows.module.css';
 const MAX_DETAILED_COLUMNS = 7;
 
 /** Colour already says whether an entry is committed. */
-const TERM_SHAPES = ['round', 'plain', 'striped'] as const;
+const TERM_SHAPES = ['square', 'plain', 'striped', 'round'] as const;
 
 interface Props {
   readonly rows: readonly LogRow[];
