@@ -314,7 +314,7 @@ function readRun(options: AnyOptions, run: PictureRun, values: Values<Controls>,
     .sort((a, b) => a.moment.at - b.moment.at);
   if (notes.length > MAX_NOTES) throw new Error(`A run has at most ${MAX_NOTES} notes.`);
 
-  const partitions = findPartitions(run, nodes);
+  const partitions = lanes ? findPartitions(run, nodes) : [];
   const isToScale = !lanes || lanes.isToScale;
   const times = [
     ...[...messages, ...bands].flatMap(({ start, end }) => (end ? [start, end] : [start])),
