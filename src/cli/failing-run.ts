@@ -3,6 +3,7 @@
 import { CodeError } from '#/course/exercises/code-error';
 import { debugRun } from '#/course/exercises/debugger/debug-run';
 import type { Comparison, DebugStep } from '#/course/exercises/debugger/debug-trace';
+import { formatStepTime } from '#/course/exercises/debugger/format-step-time';
 import { loadSource } from '#/course/exercises/design/load-design';
 import type { Exercise } from '#/course/exercises/exercise';
 import type { ExerciseRun } from '#/course/exercises/exercise-run';
@@ -20,8 +21,8 @@ type FailingRun = Pick<
 const MAX_LINES = 60;
 const MAX_LINES_AFTER_VIOLATION = 10;
 
-const isInSchedule = ({ type, isScheduled }: DebugStep) =>
-  isScheduled || type === 'answer' || type === 'output' || type === 'violation';
+const isInSchedule = ({ type, isScheduled, isCause }: DebugStep) =>
+  isScheduled || isCause || type === 'answer' || type === 'output' || type === 'violation';
 
 /** What a long schedule leaves out, first to last. Faults matter most. */
 const OPTIONAL_STEPS: readonly DebugStep['type'][] = ['output', 'answer', 'call'];
@@ -53,7 +54,7 @@ export async function describeFailingRun(
 ): Promise<FailingRun> {
   try {
     const program = await loadSource(withDeadline(host), exercise, source);
-    const { steps, isTruncated, comparison } = await debugRun(program, run);
+    const { steps, messages, isTruncated, comparison } = await debugRun(program, run);
     const end = steps.findIndex(({ type }) => type === 'violation') + 1 || steps.length;
     let isAbridged = isTruncated || (comparison?.tables ?? []).some(({ omittedRows }) => omittedRows > 0);
     function select(isWanted: (step: DebugStep) => boolean) {
@@ -73,7 +74,10 @@ export async function describeFailingRun(
     const schedule = select((step) => wantedSet.has(step));
     const logs = select(({ type }) => type === 'log');
     return {
-      steps: schedule.map(({ at, type, text }) => ({ atMs: at / 1000, type, text })),
+      steps: schedule.map(({ at, type, text, message }) => {
+        const body = type === 'send' && messages[message ?? -1]?.body;
+        return { atMs: at / 1000, type, text: body ? `${text}: ${body}` : text };
+      }),
       console: logs.map(({ at, node, lines: [line], logged = '' }) => ({
         atMs: at / 1000,
         node: program.exercise.nodes.find(({ id }) => id === node)?.label ?? '',
@@ -98,7 +102,9 @@ export function formatFailingRun({
   explanation,
   isAbridged,
 }: FailingRun): string[] {
-  const formatLine = (atMs: number, text: string) => `${(atMs / 1000).toFixed(3).padStart(9)} s  ${text}`;
+  const width = Math.max(...[...steps, ...logs].map(({ atMs }) => formatStepTime(1000 * atMs).length));
+  const formatLine = (atMs: number, text: string) =>
+    `  ${formatStepTime(1000 * atMs).padStart(width)}  ${text}`;
   const formatSection = (heading: string, lines: readonly string[]) =>
     lines.length > 0 ? [heading, ...lines] : [];
   return [

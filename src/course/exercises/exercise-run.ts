@@ -12,6 +12,8 @@ export interface ExerciseRun {
   /** Each fault is applied after `index` events. */
   readonly steps: readonly { readonly index: number; readonly at: Micros; readonly command: Command }[];
   readonly endUs: Micros;
+  /** What every wall clock shows at the start, as the time since the sandbox's epoch. The default is 0. */
+  readonly startUs?: Micros | undefined;
 }
 
 export const DEFAULT_SEED = 1;
@@ -62,6 +64,7 @@ export function createScenario(exercise: Exercise, run: ExerciseRun): Scenario {
     summary: 'A run of the code.',
     protocol: 'exercise',
     seed: run.seed,
+    params: { startUs: run.startUs ?? 0 },
     nodes: exercise.nodes.map(({ id, label, service }) => ({
       id: id as NodeId,
       label,

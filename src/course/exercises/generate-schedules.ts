@@ -14,6 +14,7 @@ import type { Exercise, PlannedCall, Search } from './exercise';
 import { getCallPool, getFaultFreeRun, getWorkload } from './exercise-run';
 import {
   createConfig,
+  type DatedTrial,
   getLastFaultEnd,
   judgeTrial,
   MAX_EVENTS_PER_RUN,
@@ -32,7 +33,7 @@ import {
 } from './systematic-faults';
 import { generateTargetedTrials, RUNS_PER_SEQUENCE } from './targeted-faults';
 
-export interface NamedTrial extends Trial {
+export interface NamedTrial extends DatedTrial {
   /** Completes "It failed with …". */
   readonly name: string;
   /** Replaces `judgeTrial`, for example to add faults that react to the run. It receives the run's trace. */

@@ -13,6 +13,7 @@ import {
 } from '#/engine/sim';
 import type { CodeError } from './code-error';
 import type { Coverage } from './design/coverage';
+import type { Declaration } from './design/declaration';
 import { MAX_DESIGN_EVENTS, RunMonitor } from './design/run-monitor';
 import {
   createScenario,
@@ -23,7 +24,12 @@ import {
   HEALTHY_LATENCY,
 } from './exercise-run';
 import type { Program } from './program';
-import { getProperties, getRunFacts, getSentence } from './properties';
+import { getProperties, getRunFacts, getSentence, NO_ERRORS } from './properties';
+
+export interface DatedTrial extends Trial {
+  /** For a design that waits for a date: see `ExerciseRun.startUs`. The date has come by `minEndUs` of the run. */
+  readonly calendar?: { readonly startUs: Micros; readonly minEndUs: Micros } | undefined;
+}
 
 export interface Violation {
   /** The property's name and its rule. */
@@ -65,6 +71,8 @@ interface JudgeOptions {
    * there. `end` goes on until `endUs`.
    */
   readonly stopAt?: 'violation' | 'end';
+  /** Accepts that a design is stuck without the long run that confirms it. */
+  readonly skipsConfirmation?: boolean;
 }
 
 /** The least time that a solution gets after the last fault or call. */
@@ -77,19 +85,26 @@ const DESIGN_EVENTS_BETWEEN_CHECKS = 12;
 /** A run with endless traffic ends once every property has held for this long after the last fault. */
 const SETTLE_US = 700_000;
 
+/** Ends the confirmation of a stuck run that keeps writing, because checks may compare every pair of entries. */
+const MAX_CONFIRMATION_WORK = 400_000;
+const SHORT_HISTORY = 200;
+/** Beyond that length, a history is judged whenever it has grown by this factor, which keeps the total cost linear. */
+const CHECK_GROWTH = 1.25;
+
 const NO_VIOLATION = { violation: null, isSafetyViolation: false };
 
 export function createConfig(
   { exercise, module }: Program,
-  { seed, calls }: Trial,
+  { seed, calls, calendar }: DatedTrial,
   endUs: Micros,
 ): SimulationConfig {
-  const config = buildConfig(createScenario(exercise, getFaultFreeRun(exercise, [])), module);
+  const run = { ...getFaultFreeRun(exercise, []), startUs: calendar?.startUs };
+  const config = buildConfig(createScenario(exercise, run), module);
   return { ...config, seed: seed ?? DEFAULT_SEED, workload: calls, stop: { atUs: endUs } };
 }
 
 /** A delay lasts until the delayed messages have arrived. */
-function getFaultEnd(fault: FaultEvent): Micros {
+export function getFaultEnd(fault: FaultEvent): Micros {
   if (!('command' in fault)) return fault.at + ('afterUs' in fault ? fault.afterUs : fault.byUs);
   const { at, command } = fault;
   if (command.verb === 'delay') return at + command.byUs;
@@ -106,7 +121,7 @@ export const getTimeLimit = (trial: Trial): Micros =>
  * Runs one trial until it violates a safety property, settles, or reaches its time limit.
  * @throws {CodeError} If a sandbox fails, the budget is used up, or a design's check has a mistake.
  */
-export function judgeTrial(program: Program, trial: Trial, options: JudgeOptions = {}): TrialResult {
+export function judgeTrial(program: Program, trial: DatedTrial, options: JudgeOptions = {}): TrialResult {
   const outcome = (program.exercise.declaration ? judgeDesignTrial : judgeExerciseTrial)(
     program,
     trial,
@@ -175,16 +190,67 @@ function startRun({ exercise, cache }: Program) {
   return { history, findViolation };
 }
 
-/** Runs until the monitor finds that nothing could change the outcome any more. */
-function judgeDesignTrial(
-  program: Program,
-  trial: Trial,
-  { endUs, settlesAfterUs = 0, trace = [], stopAt }: JudgeOptions,
-): TrialResult {
+/**
+ * Returns what a design's run covers up to a time, whether or not its checks hold.
+ * @throws {CodeError} Like `judgeTrial`.
+ */
+export const probeCoverage = (program: Program, trial: DatedTrial, endUs: Micros): Coverage =>
+  judgeDesignTrial(program, trial, { endUs, stopAt: 'end' }).coverage;
+
+/** Repeats a run that looks stuck for as long as it can afford. Returns a time by which it has recovered, if any. */
+function findRecovery(program: Program, trial: DatedTrial, stuckAt: Micros): Micros | null {
   const { history, findViolation } = startRun(program);
-  const callTimes = trial.calls.map(({ at }) => at);
-  const monitor = new RunMonitor(trial, [...callTimes, ...trial.faults.map(getFaultEnd)], trace);
-  const minEndUs = Math.max(settlesAfterUs, ...callTimes);
+  const maxWork = program.budget.spent + MAX_CONFIRMATION_WORK;
+  let checkedLength = 0;
+  function shouldStop(view: View): boolean {
+    if (view.at <= stuckAt) return false;
+    if (program.budget.spent > maxWork) return true;
+    if (history.length <= Math.max(checkedLength, (checkedLength - SHORT_HISTORY) * CHECK_GROWTH))
+      return false;
+    checkedLength = history.length;
+    const { violation, isSafetyViolation } = findViolation(view, true);
+    return !violation || isSafetyViolation;
+  }
+  const checks = {
+    properties: [],
+    interval: DESIGN_EVENTS_BETWEEN_CHECKS,
+    maxEvents: MAX_DESIGN_EVENTS,
+    history,
+    shouldStop,
+  };
+  const { view } = runTrial(
+    createConfig(program, trial, MAX_TIME_US),
+    program.module.protocol,
+    trial.faults,
+    checks,
+  );
+  const { violation, isSafetyViolation } = findViolation(view, true);
+  // An endless loop may run into a limit, such as the size of a table. It was stuck all the same.
+  return !violation || (isSafetyViolation && violation.property !== NO_ERRORS) ? view.at : null;
+}
+
+function judgeDesignTrial(program: Program, trial: DatedTrial, options: JudgeOptions) {
+  const outcome = runUntilSettled(program, trial, options);
+  if (!outcome.isStuck || !outcome.violation || options.skipsConfirmation) return outcome;
+  const settlesAfterUs = findRecovery(program, trial, outcome.stoppedAt);
+  if (settlesAfterUs === null) return outcome;
+  options.trace?.splice(0);
+  return runUntilSettled(program, trial, { ...options, settlesAfterUs });
+}
+
+/** Runs until the monitor finds that nothing could change the outcome any more. */
+function runUntilSettled(
+  program: Program,
+  trial: DatedTrial,
+  { endUs, settlesAfterUs = 0, trace = [], stopAt }: JudgeOptions,
+): TrialResult & { readonly coverage: Coverage; readonly isStuck: boolean } {
+  const { history, findViolation } = startRun(program);
+  const { code } = program.exercise.declaration as Declaration;
+  const times = [...trial.calls.map(({ at }) => at), trial.calendar?.minEndUs ?? 0];
+  const monitor = new RunMonitor(code, trial, [...times, ...trial.faults.map(getFaultEnd)], trace);
+  const minEndUs = Math.max(settlesAfterUs, ...times);
+  let pendingProperty: string | null = null;
+  let isStuck = false;
   let isCutShort = false;
   function shouldStop(view: View, hasPendingFaults: boolean): boolean {
     if (stopAt === 'end') return false;
@@ -196,8 +262,12 @@ function judgeDesignTrial(
     if (hasPendingFaults || view.at <= minEndUs || !monitor.isSettled()) return false;
     // A link that is slow at random delays messages without a command, so the monitor doesn't know of them.
     if (view.messages.some(({ arrivesAt }) => arrivesAt > view.at + HEALTHY_LATENCY.maxUs)) return false;
-    const isStuck = monitor.isStuck() && view.at >= monitor.disturbedAt + RECOVERY_US;
-    return isStuck || !findViolation(view, true).violation;
+    const { violation } = findViolation(view, true);
+    if (!violation) return true;
+    isStuck = monitor.isStuck() && view.at >= monitor.disturbedAt + RECOVERY_US;
+    isCutShort = isStuck && monitor.isCalendarTooLong();
+    if (isCutShort) pendingProperty = violation.property;
+    return isStuck;
   }
 
   const config = createConfig(program, trial, (stopAt === 'end' && endUs) || MAX_TIME_US);
@@ -212,7 +282,12 @@ function judgeDesignTrial(
     const isIdle = view.messages.length === 0 && view.nodes.every(({ timers }) => timers.length === 0);
     return {
       ...findViolation(view, !isCutShort),
-      ...{ steps, events, stoppedAt: view.at, isCutShort, coverage: monitor.getCoverage() },
+      steps,
+      events,
+      stoppedAt: view.at,
+      isCutShort,
+      isStuck,
+      coverage: { ...monitor.getCoverage(), pendingProperty },
       endUs: Math.min(MAX_TIME_US, view.at + (isIdle ? RECOVERY_US : 1)),
     };
   } finally {

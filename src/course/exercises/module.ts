@@ -142,7 +142,8 @@ export function createModule(exercise: Exercise, cache: EffectCache): ProtocolMo
         ...blocks,
       },
       assumes: exercise.faults,
-      params: {},
+      // Not an offset of the clocks, which a clock fault or its repair would replace.
+      params: { startUs: 0 },
       configKeys: Object.keys(exercise.outputs).map((name) => RESERVED_PREFIX + name),
     },
     specs: { exercise: createSpec(exercise) },

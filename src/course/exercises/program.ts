@@ -40,8 +40,8 @@ export async function loadProgram(
   source: string,
   others: ReadonlyMap<string, Sandbox> = new Map(),
 ): Promise<Program> {
-  const isDesign = exercise.declaration !== undefined;
-  const code = host.watch(() => compile(source, false, isDesign));
+  const outputs = exercise.declaration && Object.keys(exercise.declaration.outputs);
+  const code = host.watch(() => compile(source, false, outputs));
   const sandboxes = new Map(others);
   for (const { id, service } of exercise.nodes)
     if (!service) sandboxes.set(id, await Sandbox.create(host, code));
@@ -49,7 +49,7 @@ export async function loadProgram(
   const cache = new EffectCache(sandboxes, budget);
   let probedCode: string | undefined;
   async function createProbedSandbox() {
-    probedCode ??= host.watch(() => compile(source, true, isDesign));
+    probedCode ??= host.watch(() => compile(source, true, outputs));
     return Sandbox.create(host, probedCode);
   }
   return { exercise, cache, budget, module: createModule(exercise, cache), createProbedSandbox };

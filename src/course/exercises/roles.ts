@@ -139,7 +139,7 @@ export function createLearnerRole(exercise: Exercise, cache: EffectCache): Role<
   function handle(ctx: Context, state: LearnerState, input: Input, cause?: RoutineCause): void {
     if (state.hasFailed) return;
     const monotonicUs = ctx.monotonic();
-    const environment = `[${ctx.now()},${monotonicUs},${state.seed}]`;
+    const environment = `[${Number(ctx.params.startUs) + ctx.now()},${monotonicUs},${state.seed}]`;
     state.row = cache.getRow(ctx.self, state.row, JSON.stringify(input), environment);
     const { effects, size } = cache.rows[state.row] as CacheRow;
 

@@ -11,11 +11,13 @@ import {
   type Coverage,
   describeInconclusive,
   describePass,
+  listMissedDates,
   mergeCoverage,
   NO_COVERAGE,
 } from './design/coverage';
 import type { Declaration } from './design/declaration';
-import { WORKLOAD_NOTE } from './design/design-run';
+import { describeStart, WORKLOAD_NOTE } from './design/design-run';
+import { removeFaults } from './design/remove-faults';
 import { DEFAULT_SEED, type ExerciseRun } from './exercise-run';
 import {
   type NamedTrial,
@@ -25,6 +27,7 @@ import {
   type TestPart,
 } from './generate-schedules';
 import {
+  type DatedTrial,
   getLastFaultEnd,
   getTimeLimit,
   judgeTrial,
@@ -99,7 +102,7 @@ interface Failure {
   readonly outcome: TrialResult;
 }
 
-type LimitedTrial = Trial & { readonly endUs: Micros };
+type LimitedTrial = DatedTrial & { readonly endUs: Micros };
 
 const MAX_SHRINK_RUNS = 900;
 const MAX_SHRINK_EVENTS = 160_000;
@@ -163,9 +166,12 @@ export class TestTally {
   decide(): Decision | null {
     const schedules = { authored: 0, singleFault: 0, random: 0 };
     let [work, passed, coverage, isIncomplete] = [0, 0, NO_COVERAGE, false];
+    const { declaration } = this.outline;
+    const isInconclusive = () =>
+      isIncomplete || (declaration !== undefined && listMissedDates(declaration.code, coverage).length > 0);
     const getInconclusive = (): Unfinished => ({
       verdict: 'unknown',
-      sentence: describeInconclusive(coverage),
+      sentence: describeInconclusive(declaration as Declaration, coverage),
       line: null,
     });
     for (const [index, { category }] of this.outline.parts.entries()) {
@@ -179,11 +185,10 @@ export class TestTally {
         return isIncomplete ? getInconclusive() : toErrorResult(new CodeError(TOO_MUCH_WORK));
       if (result.problem?.verdict === 'failed') return { verdict: 'failed', index, passed };
       // A check may have seen no data only because the runs were too short.
-      if (result.problem) return isIncomplete && category === null ? getInconclusive() : result.problem;
+      if (result.problem) return isInconclusive() && category === null ? getInconclusive() : result.problem;
       if (category) schedules[category] += result.passed;
     }
-    if (isIncomplete) return getInconclusive();
-    const { declaration } = this.outline;
+    if (isInconclusive()) return getInconclusive();
     return {
       verdict: 'passed',
       schedules,
@@ -306,15 +311,22 @@ function* reportFailure(
   const { trial, outcome } = failure.trial.shrink ? yield* failure.trial.shrink(failure.outcome) : failure;
   const shrunk = yield* shrinkFailure(program, trial, outcome);
   const report = recordFailure(program, shrunk, outcome.isSafetyViolation);
-  const needsOtherCalls = program.exercise.declaration && passed > 0 && report.run.steps.length === 0;
-  const sentence = needsOtherCalls ? `${report.sentence} ${WORKLOAD_NOTE}` : report.sentence;
-  return { verdict: 'failed', schedule: failure.trial.name, passed, ...report, sentence };
+  const { steps, calls, startUs } = report.run;
+  const needsOtherCalls =
+    program.exercise.declaration && passed > 0 && steps.length === 0 && calls.length > 0;
+  const sentence = [report.sentence, startUs && describeStart(startUs), needsOtherCalls && WORKLOAD_NOTE]
+    .filter(Boolean)
+    .join(' ');
+  // The name of the first schedule would blame faults that shrinking has removed.
+  const hasLostFaults = program.exercise.declaration && steps.length === 0 && trial.faults.length > 0;
+  const schedule = hasLostFaults ? 'other timing of the calls and messages' : failure.trial.name;
+  return { verdict: 'failed', schedule, passed, ...report, sentence };
 }
 
 /** Returns a smaller trial that violates the same property, with its time limit. Yields between runs. */
 function* shrinkFailure(
   program: Program,
-  trial: Trial,
+  trial: DatedTrial,
   { violation, isSafetyViolation, steps, stoppedAt, endUs }: TrialResult,
 ): Generator<undefined, LimitedTrial> {
   const { property } = violation as Violation;
@@ -328,26 +340,49 @@ function* shrinkFailure(
     shortRecoveryUs === null
       ? getEnd(candidate)
       : shortRecoveryUs + Math.max(getLastFaultEnd(candidate), candidate.calls.at(-1)?.at ?? 0);
+  const { calendar } = trial;
+  const isDesign = program.exercise.declaration !== undefined;
   let events = 0;
+  let skipsConfirmation = true;
   function fails(candidate: Trial): boolean {
     // The other half of the budget is for recording the failure.
     if (events > maxEvents || program.budget.spent > program.budget.limit / 2) return false;
-    const outcome = judgeTrial(program, candidate, { endUs: getCandidateEnd(candidate), settlesAfterUs });
+    const outcome = judgeTrial(
+      program,
+      { ...candidate, calendar },
+      { endUs: getCandidateEnd(candidate), settlesAfterUs, skipsConfirmation },
+    );
     events += outcome.events;
     return outcome.violation?.property === property;
   }
   const resolved = { ...trial, faults: steps.map(({ at, command }) => ({ at, command })) };
   // An endless loop costs a whole budget in every run.
-  const shrunk = yield* shrink(resolved, fails, MAX_SHRINK_RUNS / (property === NO_ERRORS ? 30 : 1));
-  const recoversLater = () =>
-    shortRecoveryUs !== null && judgeTrial(program, shrunk).violation?.property !== property;
-  return shrunk === resolved || recoversLater() ? { ...trial, endUs } : { ...shrunk, endUs: getEnd(shrunk) };
+  const maxRuns = MAX_SHRINK_RUNS / (property === NO_ERRORS ? 30 : 1);
+  function* minimize(): Generator<undefined, Trial> {
+    events = 0;
+    const smaller = yield* shrink(resolved, fails, maxRuns);
+    if (!isDesign || property === NO_ERRORS) return smaller;
+    // Even if shrinking has used up its events, a fault must not stay untried.
+    events = Math.min(events, maxEvents / 2);
+    const retimed = yield* removeFaults(smaller, fails);
+    return retimed === smaller ? smaller : yield* shrink(retimed, fails, maxRuns);
+  }
+  let shrunk = yield* minimize();
+  const recoversLater = () => judgeTrial(program, { ...shrunk, calendar }).violation?.property !== property;
+  if (isDesign && !isSafetyViolation && recoversLater()) {
+    skipsConfirmation = false;
+    shrunk = yield* minimize();
+  }
+  return shrunk === resolved || (shortRecoveryUs !== null && recoversLater())
+    ? { ...trial, endUs }
+    : { ...shrunk, calendar, endUs: getEnd(shrunk) };
 }
 
 /** Runs a failing trial again, and returns what its report and the figure need. */
 function recordFailure(program: Program, trial: LimitedTrial, isSafetyViolation: boolean) {
   const { violation, steps, stoppedAt, endUs } = judgeTrial(program, trial, {
     endUs: trial.endUs,
+    skipsConfirmation: true,
     ...(isSafetyViolation && { stopAt: 'violation' }),
   });
   const playedUs = Math.max(MIN_PLAYED_US, Math.ceil(stoppedAt / 1_000_000 + 1) * 1_000_000);
@@ -356,6 +391,7 @@ function recordFailure(program: Program, trial: LimitedTrial, isSafetyViolation:
     calls: trial.calls.map(({ id, at }) => ({ index: Number(id), at })),
     steps,
     endUs: isSafetyViolation ? playedUs : endUs,
+    ...(trial.calendar && { startUs: trial.calendar.startUs }),
   };
   // The figure plays on after the violation, and may then show another one. The report must say the same.
   const shown = isSafetyViolation

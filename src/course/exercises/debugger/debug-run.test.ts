@@ -273,7 +273,10 @@ it('folds a write that saves the same value again, and no other', async () => {
   const { steps } = await debug(`node.on('go', () => {});
     if (node.id === 'a') setInterval(() => node.disk.set('k', Date.now() % 10_000 >= 2000), 100);`);
   const shown = steps.filter(({ at, isRoutine }) => at > 500_000 && !isRoutine);
-  expect(shown.map(({ text }) => text)).toEqual(['A’s timer fires', 'A saves true as “k” on its disk']);
+  expect(shown.map(({ text }) => text)).toEqual([
+    'A’s timer of 100 ms fires',
+    'A saves true as “k” on its disk',
+  ]);
 });
 
 it('takes neither elections nor unanswered calls for heartbeats', async () => {

@@ -19,6 +19,7 @@ import type { DebugMessage, DebugStep, DebugTrace, ValueText } from './debug-tra
 import { describeFault, formatKind, formatMessage, type GetName } from './describe-fault';
 import type { FirstViolation } from './find-violation';
 import { countItems, describeValue, formatLiteral, shorten } from './format-value';
+import { markCauses } from './mark-causes';
 import { type DraftStep, type Handler, markRoutine } from './mark-routine';
 import type { Probe } from './probe';
 
@@ -94,6 +95,8 @@ export class StepBuilder {
   private readonly nodes = new Map<string, NodeRecord>();
   private handler: Handler | null = null;
   private lastFault: { readonly step: DraftStep; readonly command: Command } | null = null;
+  /** The sender of the message that is being handled. */
+  private sender: string | undefined;
   private lastSent: Flight | undefined;
   private crashSite: [number | null, number | null] = [null, null];
   private diskItems = 0;
@@ -136,6 +139,7 @@ export class StepBuilder {
     this.addViolation(end);
     const messages = [...this.messages.keys()];
     markRoutine(this.steps, this.handlers, messages);
+    if (this.exercise.declaration) markCauses(this.steps, messages);
     return { steps: this.steps, messages, isTruncated: this.isTruncated };
   }
 
@@ -184,6 +188,7 @@ export class StepBuilder {
   }
 
   private addInput(entry: Entry, fields: Fields, flight?: Flight, delayUs?: Micros): void {
+    this.sender = flight?.from;
     this.handler = this.isKept ? { steps: [], delayUs } : null;
     if (this.handler) this.handlers.push(this.handler);
     this.add(entry, fields, flight);
@@ -396,11 +401,13 @@ export class StepBuilder {
     const { delayUs, call, flight } = timers.get(entry.name) ?? {};
     timers.delete(entry.name);
     if (flight) return this.addReceive(entry, flight, lines);
-    const [label, text] = call
-      ? ['timeout', `${name}’s call of “${call.kind}” to ${this.getName(call.to)} times out`]
-      : getTimerKind(entry.name) === 'sleep'
-        ? ['wakes up', `${name} wakes up`]
-        : ['timer fires', this.getBlock(entry.node) ? `The ${entry.name} ends` : `${name}’s timer fires`];
+    const delay = formatDuration(delayUs ?? 0);
+    let [label, text] = ['timer fires', `${name}’s timer of ${delay} fires`];
+    if (call)
+      [label, text] = ['timeout', `${name}’s call of “${call.kind}” to ${this.getName(call.to)} times out`];
+    else if (getTimerKind(entry.name) === 'sleep')
+      [label, text] = ['wakes up', `${name} wakes up after ${delay}`];
+    else if (this.getBlock(entry.node)) text = `The ${entry.name} ends`;
     this.addInput(entry, { type: 'timeout', label, text, lines }, undefined, delayUs);
   }
 
@@ -423,7 +430,12 @@ export class StepBuilder {
       const { present } = describeChange(block, key, value as BlockRecord | null);
       // A table's initial rows are no news.
       const type = entry.event === 0 ? 'write' : 'output';
-      this.add(entry, { type, label: key, text: `${name} ${present}` });
+      const sender = block === 'services' ? undefined : this.sender;
+      this.add(entry, {
+        type,
+        label: key,
+        text: `${name} ${present}${sender ? `, after a request from ${this.getName(sender)}` : ''}`,
+      });
     } else if (output) {
       const label = output.format?.(value as never) ?? formatBriefly(value);
       const action = output.showsLatest ? `shows ${text}` : `adds ${text} to “${output.label}”`;

@@ -240,7 +240,9 @@ export function runChecks(
         const evidence = batches.flat().filter(({ order }) => outcome.evidence.includes(order));
         result.finding = {
           sentence:
-            check.kind === 'always' || outcome.sentence ? sentence : sentence + describeCrashedCall(run),
+            check.kind === 'always' || outcome.sentence || !('calls' in outcome.reads)
+              ? sentence
+              : sentence + describeCrashedCall(run),
           evidence: evidence.length === 0 && cause ? [cause] : evidence,
         };
       } else if (outcome.type === 'threw' && (check.kind === 'eventually' || !isJudged)) {

@@ -1,7 +1,8 @@
 /** What the runs of a design's test have covered, as plain data, and the sentences that report it. */
 
 import type { Micros, Verb } from '#/engine/sim';
-import { capitalize, formatDuration, formatList } from '#/engine/text';
+import { capitalize, formatDuration, formatList, groupDigits } from '#/engine/text';
+import { type CodeOutline, getOutcomeId } from '../sandbox/code-sites';
 import { type Declaration, FAULT_VERBS, type FaultName } from './declaration';
 
 /** The timers or the deadlines that one line of code sets, or similar ones if the line is unknown. */
@@ -25,12 +26,27 @@ export interface Coverage {
   readonly durations: Readonly<Record<string, Duration>>;
   readonly addedHandlers: readonly string[];
   readonly usedHandlers: readonly string[];
+  /** The ids of the sites' outcomes that were reached. */
+  readonly outcomes: readonly number[];
+  /** The countdown with the most rounds, if there was one. */
+  readonly countdown: { readonly line: number | null; readonly rounds: number } | null;
+  /** A liveness property that was still false when a run was cut short, and that may wait for a date. */
+  readonly pendingProperty: string | null;
 }
 
 export const NO_COVERAGE: Coverage = {
-  ...{ verbs: [], longestFaultUs: 0, longestRunUs: 0 },
-  ...{ durations: {}, addedHandlers: [], usedHandlers: [] },
+  verbs: [],
+  longestFaultUs: 0,
+  longestRunUs: 0,
+  durations: {},
+  addedHandlers: [],
+  usedHandlers: [],
+  outcomes: [],
+  countdown: null,
+  pendingProperty: null,
 };
+
+export const DAY_US = 86_400_000_000;
 
 /** Bounds each list, because code can compute any number of names and durations. */
 const MAX_ITEMS = 200;
@@ -59,7 +75,35 @@ export function mergeCoverage(a: Coverage, b: Coverage = NO_COVERAGE): Coverage 
     durations: Object.fromEntries(keys.map((key) => [key, merge(key)])),
     addedHandlers: unite(a.addedHandlers, b.addedHandlers),
     usedHandlers: unite(a.usedHandlers, b.usedHandlers),
+    outcomes: [...new Set([...a.outcomes, ...b.outcomes])],
+    countdown: (b.countdown?.rounds ?? 0) > (a.countdown?.rounds ?? 0) ? b.countdown : a.countdown,
+    pendingProperty: a.pendingProperty ?? b.pendingProperty,
   };
+}
+
+/** Returns the branches that were never taken, although the code has tested their condition on the calendar. */
+export const listMissedDates = ({ sites }: CodeOutline, { outcomes: reached }: Coverage) =>
+  sites.flatMap(({ type, line, outcomes }, site) =>
+    outcomes
+      .filter((outcome) => type === 'calendar' && reached.includes(getOutcomeId(site, !outcome)))
+      .map((outcome) => ({ id: getOutcomeId(site, outcome), line }))
+      .filter(({ id }) => !reached.includes(id)),
+  );
+
+function formatLines(sites: readonly { readonly line: number }[]): string {
+  const lines = [...new Set(sites.map(({ line }) => line))].sort((a, b) => a - b);
+  return `line${lines.length > 1 ? 's' : ''} ${formatList(lines.map(String))}`;
+}
+
+function describeMissedEffects({ sites }: CodeOutline, { outcomes }: Coverage): string | false {
+  const missed = sites.filter(
+    ({ type }, site) => type === 'effect' && !outcomes.includes(getOutcomeId(site, true)),
+  );
+  const [subject, object] = missed.length > 1 ? ['Messages or writes', 'them'] : ['A message or write', 'it'];
+  return (
+    missed.length > 0 &&
+    `${subject} on ${formatLines(missed)} never ran, so the pass doesn’t cover ${object}.`
+  );
 }
 
 const describeDuration = ({ type, minUs, line, node }: Duration): string =>
@@ -95,6 +139,7 @@ export function describePass(declaration: Declaration, coverage: Coverage): stri
   const unused = addedHandlers.filter((kind) => !usedHandlers.includes(kind)).map((kind) => `\`${kind}\``);
   const longestRun = formatDuration(longestRunUs);
   return [
+    describeMissedEffects(declaration.code, coverage),
     ...describeFaults(declaration, coverage),
     longestFaultUs > 0
       ? `The longest outage or delay lasted ${formatDuration(longestFaultUs)}, and the longest run ${longestRun}.`
@@ -107,20 +152,33 @@ export function describePass(declaration: Declaration, coverage: Coverage): stri
 }
 
 /** The longest duration that fits into a run several times, for the fault and for the recovery. */
-export const MAX_DURATION_US = 20 * 365 * 86_400_000_000;
+export const MAX_DURATION_US = 20 * 365 * DAY_US;
 /** A ratio of two durations that the budget is sure to cover. */
 const AFFORDABLE_RATIO = 20;
 
-/** Says which durations kept a test from finishing, and how to change them. */
-export function describeInconclusive({ durations }: Coverage): string {
+/** Says what kept a test from finishing, and how to change that. */
+export function describeInconclusive({ code }: Declaration, coverage: Coverage): string {
+  const { durations, countdown, pendingProperty } = coverage;
   const all = Object.values(durations);
   const [slow] = all.toSorted((a, b) => b.minUs - a.minUs);
   const [fast] = all.filter(({ firings }) => firings > 0).sort((a, b) => b.firings - a.firings);
   const start = 'No check failed, but this is not a pass: the lab couldn’t finish the runs that it needs.';
   if (slow && slow.minUs > MAX_DURATION_US)
     return `${start} ${capitalize(describeDuration(slow))} is too long. Use at most ${formatDuration(MAX_DURATION_US)}.`;
+  const missed = listMissedDates(code, coverage);
+  if (missed.length > 0)
+    return `No check failed, but this is not a pass: the code on ${formatLines(missed)} waits for a date or time that no run reached. For the test, make it due every day.`;
+  if (pendingProperty)
+    return `${start} “${pendingProperty}” was still false, but work that waits for a date or time may make it true later. For the test, run that work from a plain interval.`;
+  const hasSlowDuration = slow && fast && slow.minUs > AFFORDABLE_RATIO * fast.minUs;
+  if (
+    countdown &&
+    countdown.rounds > AFFORDABLE_RATIO &&
+    !(hasSlowDuration && 2 * slow.minUs > countdown.rounds * fast.minUs)
+  )
+    return `${start} The condition on line ${countdown.line} changes only after about ${groupDigits(String(Number(countdown.rounds.toPrecision(2))))} rounds. For the test, make it change within ${AFFORDABLE_RATIO} rounds.`;
   if (!fast) return `${start} The nodes never stop sending messages. Make them wait between rounds.`;
-  if (!slow || slow.minUs <= AFFORDABLE_RATIO * fast.minUs)
+  if (!hasSlowDuration)
     return `${start} ${capitalize(describeDuration(fast))} fires too often, or causes too much work. Make it longer, or use fewer calls.`;
   return `${start} ${capitalize(describeDuration(fast))} fires too often to wait for ${describeDuration(slow)}. For the test, raise the first to ${formatDuration(slow.minUs / AFFORDABLE_RATIO)}, or lower the second to ${formatDuration(fast.minUs * AFFORDABLE_RATIO)}.`;
 }

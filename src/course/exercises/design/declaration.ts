@@ -2,6 +2,7 @@
 
 import type { ObjectName } from '#/engine/checkers';
 import type { Json, Verb } from '#/engine/sim';
+import type { CodeOutline } from '../sandbox/code-sites';
 import type { Blocks } from './blocks/blocks';
 
 /** The simulator's commands for each fault that a design can declare. */
@@ -39,7 +40,7 @@ export interface DeclaredCheck {
   readonly line: number;
 }
 
-export interface Declaration {
+export interface DeclaredFields {
   /** The learner's nodes, and then one per building block. */
   readonly nodes: readonly string[];
   /** The nodes that never crash, which include the blocks. */
@@ -54,4 +55,9 @@ export interface Declaration {
   readonly linearizable: LinearizableName | null;
   /** The first value of the linearizable object. */
   readonly initial: Json;
+}
+
+export interface Declaration extends DeclaredFields {
+  /** Derived from the nodes' code. */
+  readonly code: CodeOutline;
 }

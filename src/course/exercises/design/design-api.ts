@@ -52,7 +52,7 @@ const KEYS: readonly ApiMember[] = [
     type: `(${formatUnion(FAULT_VERBS)})[]`,
     usage: "faults: ['crash', 'partition', 'drop', 'delay', 'duplicate', 'pause', 'clock']",
     description:
-      'The lab injects only the faults that you list, and ends each one: a crashed node restarts with its disk. It learns the durations of your timers and deadlines, and tries faults that are just shorter, just longer and much longer, so use your real timeouts. Even without `delay`, a message takes 20 to 40 ms, so messages can overtake each other. With `duplicate`, the original and its copy can both be late.',
+      'The lab injects only the faults that you list, and ends each one: a crashed node restarts with its disk. It learns the durations of your timers and deadlines, and tries faults that are just shorter, just longer and much longer, so use your real timeouts. If your code waits for a date or a time of day, some runs start just before it. Even without `delay`, a message takes 20 to 40 ms, so messages can overtake each other. With `duplicate`, the original and its copy can both be late.',
   },
   {
     path: 'outputs',

@@ -1,5 +1,6 @@
 /** What playing and reporting a run needs beyond an exercise's, if the exercise is a design. */
 
+import type { Micros } from '#/engine/sim';
 import { CodeError } from '../code-error';
 import type { ExerciseRun } from '../exercise-run';
 import type { Faults } from '../program';
@@ -20,6 +21,13 @@ export function assertRunFits({ nodes, calls }: Declaration, run: ExerciseRun, f
       `This run has ${unknown} that the design doesn’t declare. Test the design to get a new run.`,
     );
 }
+
+/** `Date.now()` in `runtime.js` when a node's clock shows 0. */
+export const EPOCH_MS = Date.UTC(2026, 0, 1);
+
+/** Follows the sentence of a failure whose run starts at another date. */
+export const describeStart = (startUs: Micros): string =>
+  `The run starts on ${new Date(EPOCH_MS + startUs / 1000).toUTCString().replace('GMT', 'UTC')}.`;
 
 /** Follows the sentence of a failure that needs no fault, although the calls pass as they are declared. */
 export const WORKLOAD_NOTE =

@@ -5,12 +5,12 @@ import type { Json } from '#/engine/sim';
 import { CodeError } from '../code-error';
 import type { Exercise } from '../exercise';
 import { loadProgram, type Program } from '../program';
-import { compile } from '../sandbox/compile';
+import { compile, outlineCode } from '../sandbox/compile';
 import type { Input } from '../sandbox/effects';
 import { Sandbox, type SandboxHost } from '../sandbox/sandbox';
 import { createCheckProgram } from './check-program';
 import { CHECKS_BOOT, CHECKS_ENVIRONMENT, CHECKS_ID, getReply, TAMPERED } from './check-runner';
-import type { Declaration } from './declaration';
+import type { DeclaredFields } from './declaration';
 import { createDesignExercise } from './design-exercise';
 import { parseDeclaration } from './parse-declaration';
 import { type DeclarationSlice, sliceDeclaration } from './slice-declaration';
@@ -22,7 +22,7 @@ const declareReply = z.object({
   members: z.array(z.string()),
 });
 
-function readDeclaration(sandbox: Sandbox, slice: DeclarationSlice): Declaration {
+function readDeclaration(sandbox: Sandbox, slice: DeclarationSlice): DeclaredFields {
   const line = slice.getLine([]);
   getReply(sandbox.step(CHECKS_ENVIRONMENT, CHECKS_BOOT), line);
   const input: Input = ['call', 'declare', 'declare', null];
@@ -47,7 +47,9 @@ export async function loadDesign(host: SandboxHost, source: string): Promise<Pro
   host.watch(() => compile(source));
   const slice = host.watch(() => sliceDeclaration(source));
   const sandbox = await Sandbox.create(host, createCheckProgram(host.watch(() => compile(slice.source))));
-  const declaration = readDeclaration(sandbox, slice);
+  const declared = readDeclaration(sandbox, slice);
+  const code = host.watch(() => outlineCode(source, Object.keys(declared.outputs)));
+  const declaration = { ...declared, code };
   const exercise = createDesignExercise(declaration, () => program.cache);
   const program: Program = await loadProgram(host, exercise, source, new Map([[CHECKS_ID, sandbox]]));
   validateChecks(program, declaration);

@@ -8,8 +8,8 @@ import { BLOCK_KEYS, BLOCKS, type Fields, isFields, listBlockKeys } from './bloc
 import { parseBlocks } from './blocks/parse-blocks';
 import { FUNCTION_MARK } from './check-program';
 import {
-  type Declaration,
   type DeclaredCheck,
+  type DeclaredFields,
   FAULT_VERBS,
   type FaultName,
   LINEARIZABLE,
@@ -73,7 +73,7 @@ function parseNodes(value: Json | undefined, hasBlocks: boolean): readonly strin
   });
 }
 
-function parseCalls(value: Json | undefined, nodes: readonly string[]): Declaration['calls'] {
+function parseCalls(value: Json | undefined, nodes: readonly string[]): DeclaredFields['calls'] {
   const calls = parseList(['calls'], value ?? [], "[['a', 'write', 7], ['b', 'read']]");
   if (calls.length > MAX_CALLS)
     reject(['calls'], `A design has at most ${MAX_CALLS} calls, but \`calls\` lists ${calls.length}.`);
@@ -99,7 +99,7 @@ function parseOutputs(
   value: Json | undefined,
   nodes: readonly string[],
   globals: readonly string[],
-): Declaration['outputs'] {
+): DeclaredFields['outputs'] {
   const entries = parseEntries('outputs', value, `{ delivered: ['${nodes.at(-1)}'] }`);
   if (entries.length > MAX_OUTPUTS) reject(['outputs'], `A design has at most ${MAX_OUTPUTS} outputs.`);
   return Object.fromEntries(
@@ -137,7 +137,7 @@ function parseChecks(fields: Fields, slice: DeclarationSlice): readonly Declared
   );
 }
 
-function parseLinearizable(fields: Fields, calls: Declaration['calls']): LinearizableName | null {
+function parseLinearizable(fields: Fields, calls: DeclaredFields['calls']): LinearizableName | null {
   if (fields.linearizable === undefined) {
     if (fields.initial !== undefined)
       reject(
@@ -171,7 +171,7 @@ function parseLinearizable(fields: Fields, calls: Declaration['calls']): Lineari
   return name;
 }
 
-function parseFields(fields: Json, globals: readonly string[], slice: DeclarationSlice): Declaration {
+function parseFields(fields: Json, globals: readonly string[], slice: DeclarationSlice): DeclaredFields {
   if (!isFields(fields)) reject([], '`design` takes one object, such as `design({ nodes: […], … })`.');
   for (const key of Object.keys(fields)) parseName([key], key, 'key', KEYS);
   const nodes = parseNodes(
@@ -229,7 +229,7 @@ function validateOutputUse(name: string, slice: DeclarationSlice): void {
 }
 
 /** A block is a global of the nodes, if the design declares it. */
-function validateBlockUse({ blocks, outputs }: Declaration, slice: DeclarationSlice): void {
+function validateBlockUse({ blocks, outputs }: DeclaredFields, slice: DeclarationSlice): void {
   for (const key of BLOCK_KEYS) {
     const { id } = BLOCKS[key];
     const shadowLine = slice.topLevelNames.get(id);
@@ -244,7 +244,7 @@ function validateBlockUse({ blocks, outputs }: Declaration, slice: DeclarationSl
 }
 
 /** Finds misspelled names of calls and nodes. A check that filters by one would pass for no reason. */
-function validateNameUse({ nodes, calls }: Declaration, slice: DeclarationSlice): void {
+function validateNameUse({ nodes, calls }: DeclaredFields, slice: DeclarationSlice): void {
   const { handlerKinds, comparisons } = slice.nameUses;
   for (const [i, [, name]] of calls.entries())
     if (handlerKinds && !handlerKinds.includes(name))
@@ -286,7 +286,7 @@ export function parseDeclaration(
   value: Json,
   { globals, members }: Readonly<Record<'globals' | 'members', readonly string[]>>,
   slice: DeclarationSlice,
-): Declaration {
+): DeclaredFields {
   try {
     const declaration = parseFields(value, globals, slice);
     for (const name of Object.keys(declaration.outputs)) validateOutputUse(name, slice);

@@ -5,13 +5,15 @@
 
 import { createRng, pickOne, type Rng } from '#/engine/search/fuzz/rng';
 import type { Trial } from '#/engine/search/trial';
-import { MAX_TIME_US, type Micros, type Verb } from '#/engine/sim';
+import { type Entry, MAX_TIME_US, type Micros, type Verb } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import type { Search } from '../exercise';
 import type { NamedTrial, Schedules, SearchContext, TestPart } from '../generate-schedules';
 import { getLastFaultEnd, judgeTrial, type TrialResult } from '../judge-trial';
 import { generateTargetedTrials } from '../targeted-faults';
-import { type Coverage, MAX_DURATION_US, mergeCoverage, NO_COVERAGE } from './coverage';
+import { findCalendarStarts, MAX_STARTS } from './calendar-search';
+import { type Coverage, DAY_US, MAX_DURATION_US, mergeCoverage, NO_COVERAGE } from './coverage';
+import type { Declaration } from './declaration';
 import { listDistinctHandlers, listOutages, type Outage, postponeCalls } from './outages';
 import { alignCalls, generateSpacedCalls, listOrigins } from './timing-search';
 
@@ -35,6 +37,8 @@ const ALIGNMENTS_PER_WORKLOAD = 5;
 const ENDS_PER_OUTAGE = 4;
 /** Of a duration. One gap between calls is then shorter than the duration, and two are longer. */
 const RENEWAL_GAP = 0.6;
+/** Added to a duration between two calls, so that it ends between two requests of the second call. */
+const RACE_OFFSETS_US = [-90_000, -60_000, -30_000, 0, 30_000];
 
 /** Returns a few items that are spread over the list, with its last. */
 const takeSpread = <Item>(items: readonly Item[], count: number): readonly Item[] =>
@@ -100,7 +104,7 @@ function discoverDurations(
  */
 type Requirement = 'all' | 'finished' | 'optional';
 
-function limitPart({ program }: SearchContext, part: TestPart, requirement: Requirement): TestPart {
+function limitPart({ program, baseline }: SearchContext, part: TestPart, requirement: Requirement): TestPart {
   function* generate(): Schedules {
     const schedules = part.generate();
     let [work, runs, isComplete] = [0, 0, true];
@@ -113,7 +117,7 @@ function limitPart({ program }: SearchContext, part: TestPart, requirement: Requ
         continue;
       }
       const before = program.budget.spent;
-      const run = yield next.value;
+      const run = yield { ...next.value, calendar: baseline.calendar };
       work += program.budget.spent - before + WORK_PER_EVENT * run.events;
       if (run.isCutShort && requirement !== 'optional') isComplete = false;
       next = schedules.next(run);
@@ -224,6 +228,35 @@ export function planDesign(
   planSearch: (context: SearchContext, search: Search) => readonly TestPart[],
   randomSchedules = RANDOM_SCHEDULES,
 ): TestPart[] {
+  const { program } = context;
+  const { code } = program.exercise.declaration as Declaration;
+  const starts = findCalendarStarts(program, code, context.baseline, faultFree.coverage ?? NO_COVERAGE);
+  const dated: TestPart[] = [];
+  for (const baseline of starts) {
+    const trace: Entry[] = [];
+    const outcome = judgeTrial(program, baseline, { trace });
+    const first = createShuffledPart(context, [baseline]);
+    if (outcome.violation) return [first];
+    // Daily work may go wrong only when it is due again.
+    const { startUs = 0, minEndUs = 0 } = baseline.calendar ?? {};
+    const nextDay = { ...baseline, calendar: { startUs, minEndUs: minEndUs + DAY_US } };
+    const count = Math.ceil(randomSchedules / MAX_STARTS);
+    dated.push(
+      first,
+      createShuffledPart(context, [nextDay]),
+      ...planFromStart({ ...context, baseline, trace }, outcome, planSearch, count),
+    );
+  }
+  return [...dated, ...planFromStart(context, faultFree, planSearch, randomSchedules)];
+}
+
+/** Plans the runs that start at the same date as `context.baseline`. */
+function planFromStart(
+  context: SearchContext,
+  faultFree: TrialResult,
+  planSearch: (context: SearchContext, search: Search) => readonly TestPart[],
+  randomSchedules: number,
+): TestPart[] {
   const { baseline, model, trace } = context;
   const outages = listOutages(model, baseline, trace);
   const own = faultFree.coverage ?? NO_COVERAGE;
@@ -279,6 +312,15 @@ export function planDesign(
     ['all', shuffle(longest)],
     ['all', shuffle(withLateCalls)],
     ['optional', shuffle(withSteadyCalls)],
+    [
+      'optional',
+      shuffle(
+        listGaps(
+          context,
+          required.flatMap((us) => RACE_OFFSETS_US.map((byUs) => us + byUs)),
+        ),
+      ),
+    ],
     [
       'optional',
       (['pause', 'delay'] as const).map((verb) => planOverlaps(listOutagesBy(verb), longUs, lateUs)),

@@ -7,8 +7,9 @@
 import type { Trial } from '#/engine/search/trial';
 import { type Command, type Entry, type EntryOf, MAX_TIME_US, type Micros, type Verb } from '#/engine/sim';
 import { HEALTHY_LATENCY } from '../exercise-run';
+import { type CodeOutline, getOutcomeId } from '../sandbox/code-sites';
 import type { CodeFact } from '../sandbox/effects';
-import { type Coverage, type Duration, mergeDuration } from './coverage';
+import { type Coverage, DAY_US, type Duration, mergeDuration } from './coverage';
 
 /** As many events as the page's player looks ahead, which it needs in order to skip idle time. */
 export const MAX_DESIGN_EVENTS = 19_000;
@@ -24,6 +25,9 @@ const TAIL_EVENTS = { usual: 12, faultFree: 500, stuck: 400 };
 const RATE_WINDOW_EVENTS = 800;
 /** A message to the node itself is a shorter timer. */
 const MIN_TIMER_US = 1_000;
+
+/** What the messages of one round of a loop may add to its timers. */
+const MAX_ROUND_TRIPS_US = 10 * HEALTHY_LATENCY.maxUs;
 
 interface PendingTimer {
   readonly node: string;
@@ -73,9 +77,14 @@ export class RunMonitor {
   private readonly verbs = new Set<Verb>();
   private readonly faultStarts = new Map<string, Micros>();
   private longestFaultUs = 0;
+  private readonly outcomes = new Set<number>();
+  /** By node and line: the time of the last round, of the predicted end, and by which the next round must come. */
+  private readonly countdowns = new Map<string, { at: Micros; dueAt: Micros; expiresAt: Micros }>();
+  private longestCountdown: Coverage['countdown'] = null;
 
   /** @param plannedTimes When the trial's calls start and its faults end. */
   constructor(
+    private readonly code: CodeOutline,
     private readonly trial: Trial,
     private readonly plannedTimes: readonly Micros[],
     private readonly trace: readonly Entry[],
@@ -84,6 +93,8 @@ export class RunMonitor {
   addFacts(facts: readonly CodeFact[] = []): void {
     for (const fact of facts) {
       if (fact[0] === 'handler' || fact[0] === 'handled') this.handlers[fact[0]].add(fact[1]);
+      else if (fact[0] === 'outcome') this.outcomes.add(Math.min(fact[1], 2 * this.code.sites.length));
+      else if (fact[0] === 'countdown') this.addCountdown(fact[1], fact[2]);
       else this.addDurationFact(fact[0], fact[1] as Micros, fact[2]);
     }
   }
@@ -102,7 +113,7 @@ export class RunMonitor {
     return this.countQuietEvents() >= (isFaultFree ? TAIL_EVENTS.faultFree : TAIL_EVENTS.usual);
   }
 
-  /** Whether the periodic work has gone on for so long that a check that is still false stays false. */
+  /** Whether the periodic work has gone on for so long that a check that is still false probably stays false. */
   isStuck(): boolean {
     return this.countQuietEvents() >= TAIL_EVENTS.stuck;
   }
@@ -117,6 +128,17 @@ export class RunMonitor {
     return awaited.length > 0 && spanUs > 0 && this.event + (events * waitUs) / spanUs > MAX_DESIGN_EVENTS;
   }
 
+  /** Whether work that waits for a date may come later than a run with this rate of events can last. */
+  isCalendarTooLong(): boolean {
+    const readsCalendar = this.code.sites.some(
+      ({ type }, site) =>
+        type === 'calendar' &&
+        [true, false].some((outcome) => this.outcomes.has(getOutcomeId(site, outcome))),
+    );
+    const dueAt = this.disturbedAt + this.code.cycleDays * DAY_US;
+    return readsCalendar && (this.event * dueAt) / this.now > MAX_DESIGN_EVENTS;
+  }
+
   getCoverage(): Coverage {
     return {
       verbs: [...this.verbs],
@@ -125,6 +147,9 @@ export class RunMonitor {
       durations: Object.fromEntries(this.durations),
       addedHandlers: [...this.handlers.handler],
       usedHandlers: [...this.handlers.handled],
+      outcomes: [...this.outcomes],
+      countdown: this.longestCountdown,
+      pendingProperty: null,
     };
   }
 
@@ -141,7 +166,23 @@ export class RunMonitor {
     const periodUs = timers.reduce((longest, { delayUs }) => Math.max(longest, delayUs), 0);
     const noticedAt = this.activeAt + this.longestDeadlineUs + periodUs;
     if (this.longestDeadlineUs > 0 && noticedAt >= this.now) times.push(noticedAt);
+    for (const { dueAt, expiresAt } of this.countdowns.values()) if (expiresAt > this.now) times.push(dueAt);
     return [...times, ...[...this.lateMessages.values()].filter((at) => at >= this.now)];
+  }
+
+  private addCountdown(rounds: number, line: number | null): void {
+    // Facts arrive during the handler of the latest input.
+    const { at = 0, node } = this.trace.at(-1) ?? {};
+    const key = `${node} ${line}`;
+    const last = this.countdowns.get(key);
+    if (last?.at === at) return;
+    // The time between two rounds may include an outage.
+    const timers = [...this.durations.values()].filter(({ firings }) => firings > 0);
+    const maxRoundUs = timers.reduce((total, { maxUs }) => total + maxUs, 0);
+    const roundUs = Math.min(at - (last?.at ?? 0), maxRoundUs);
+    const expiresAt = at + 2 * maxRoundUs + MAX_ROUND_TRIPS_US;
+    this.countdowns.set(key, { at, dueAt: at + rounds * roundUs, expiresAt });
+    if (last && rounds > (this.longestCountdown?.rounds ?? 0)) this.longestCountdown = { line, rounds };
   }
 
   private addDurationFact(type: Duration['type'], us: Micros, line: number | null): void {

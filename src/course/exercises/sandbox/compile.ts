@@ -3,6 +3,7 @@
 import { type AnyNode, type Function as FunctionNode, type Pattern, type Program, parse } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import { CodeError, MAX_SOURCE_LENGTH } from '../code-error';
+import { type CodeOutline, findCodeSites, getOutcomeId } from './code-sites';
 import { explainSyntaxError, stripTypes } from './syntax';
 
 /** Replaces the text from `start` to `end`. */
@@ -19,15 +20,16 @@ const isTracked = (node: FunctionNode) => node.async && !node.generator;
 /**
  * Returns the source of an async function that takes the runtime's hooks and runs the program.
  * @param isProbed Also shows the runtime the top-level variables, and where functions return and wait.
- * @param watchesClock Also shows the runtime the arithmetic, from which it learns a design's deadlines.
+ * @param designOutputs The names of a design's outputs. If set, the code also shows the runtime its sites and its
+ * arithmetic, from which it learns deadlines and countdowns.
  * @throws {CodeError} If the source is too long, has a syntax error, or imports or exports anything.
  */
-export function compile(source: string, isProbed = false, watchesClock = false): string {
+export function compile(source: string, isProbed = false, designOutputs?: readonly string[]): string {
   if (source.length > MAX_SOURCE_LENGTH)
     throw new CodeError(`The code is longer than ${MAX_SOURCE_LENGTH} characters. Make it shorter.`);
   try {
     const stripped = stripTypes(source);
-    const code = watchesClock && /Date|now/.test(stripped) ? instrumentOperators(stripped) : stripped;
+    const code = designOutputs ? instrumentOperators(instrumentSites(stripped, designOutputs)) : stripped;
     const program = parseCode(code);
     const edits = [...removeModuleSyntax(program), ...instrument(program, code, isProbed)];
     const probe = isProbed ? `__lab.startProbe(${formatReaders(listVariables(program))});` : '';
@@ -48,17 +50,66 @@ const parseCode = (code: string): Program =>
     locations: true,
   });
 
-/** Turns `a + b` into `operate(a, '+', b)`, for the operators that can combine a time with a duration. */
+/** Returns the sites that `compile` instruments in a design. The source must compile. */
+export const outlineCode = (source: string, outputs: readonly string[]): CodeOutline =>
+  findCodeSites(parseCode(stripTypes(source)), outputs).outline;
+
+function instrumentSites(code: string, outputs: readonly string[]): string {
+  const { outline, targets } = findCodeSites(parseCode(code), outputs);
+  const edits: Edit[] = [];
+  for (const [site, target] of targets.entries()) {
+    const [ifTrue, ifFalse] = [getOutcomeId(site, true), getOutcomeId(site, false)];
+    let [expression, ids] = [target, [ifTrue, outline.sites[site]?.type === 'effect' ? ifTrue : ifFalse]];
+    if (target.type === 'SwitchCase') {
+      [expression, ids] = [target.test as AnyNode, [ifFalse, ifFalse]];
+      edits.unshift(insert((target.consequent[0] as AnyNode).start, `__lab.reach(${ifTrue},${ifTrue});`));
+    }
+    if (code.startsWith('?.', target.end) && target.type === 'MemberExpression') {
+      // Wrapping the whole lookup would lose the `this` of its call.
+      edits.unshift(insert(target.start, ` __lab.reachMethod(${ids},`));
+      const { object, property } = target;
+      const comma = `,${code.slice(object.end, property.start).replace(/[^\n]/g, '')}`;
+      edits.push(
+        { start: object.end, end: property.start, text: comma },
+        { start: target.end - 1, end: target.end, text: ')' },
+      );
+      continue;
+    }
+    // Inner sites are listed first, and must open last.
+    edits.unshift(insert(expression.start, ` __lab.reach(${ids},(`));
+    edits.push(insert(expression.end, '))'));
+  }
+  return applyEdits(code, edits);
+}
+
+const mayBeNumber = (node: AnyNode): boolean => node.type !== 'Literal' || typeof node.value === 'number';
+
+/**
+ * Turns `a + b` into `operate(a, '+', b)`, for the operators that can combine a time with a duration. Those that can
+ * end a countdown also pass their position and line.
+ */
 function instrumentOperators(code: string): string {
   const edits: Edit[] = [];
-  fullAncestor(parseCode(code), (node: AnyNode) => {
-    if (node.type !== 'BinaryExpression' || !/^([-+/%]|[<>]=?)$/.test(node.operator)) return;
+  const readsClock = /Date|now/.test(code);
+  fullAncestor(parseCode(code), (node: AnyNode, _, ancestors) => {
+    if (node.type !== 'BinaryExpression' && node.type !== 'UpdateExpression') return;
+    // A loop that never waits counts within one event, and watching it would only use up that event's budget.
+    const loop = ancestors.findLast(({ type }) => /^(For|While|DoWhile)Statement$/.test(type));
+    const canWait = !loop || code.slice(loop.start, loop.end).includes('await');
+    const place = `,${node.end},${node.loc?.start.line}`;
+    if (node.type === 'UpdateExpression') {
+      if (node.operator === '--' && canWait)
+        edits.push(insert(node.start, ' __lab.countDown('), insert(node.end, `${place})`));
+      return;
+    }
     const { left, right, operator } = node;
+    const mayCount = canWait && /^(%|[<>]=?|[!=]==?)$/.test(operator) && [left, right].every(mayBeNumber);
+    if (!mayCount && !(readsClock && /^([-+/%]|[<>]=?)$/.test(operator))) return;
     const lineBreaks = code.slice(left.end, right.start).replace(/[^\n]/g, '');
+    edits.unshift(insert(node.start, ' __lab.operate('));
     edits.push(
-      insert(node.start, ' __lab.operate('),
       { start: left.end, end: right.start, text: `,'${operator}',${lineBreaks}` },
-      insert(node.end, ')'),
+      insert(node.end, mayCount ? `${place})` : ')'),
     );
   });
   return applyEdits(code, edits);

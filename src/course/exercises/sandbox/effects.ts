@@ -59,9 +59,12 @@ export type SandboxEffect =
 /**
  * What a design's test learns about the code, besides its effects: a duration in microseconds, or the kind of a
  * handler that is added or runs. A `deadline` is a duration that the code combines with a reading of a clock.
+ * A `countdown` is a comparison that will change its result if it goes on like this. For `outcome`, see `CodeSite`.
  */
 export type CodeFact =
   | readonly [type: 'timer' | 'interval' | 'sleep' | 'timeout' | 'deadline', us: number, line: number | null]
+  | readonly [type: 'countdown', roundsLeft: number, line: number | null]
+  | readonly [type: 'outcome', id: number, line: null]
   | readonly [type: 'handler' | 'handled', kind: string, line: number | null];
 
 /** Where the code was at an effect, and the top-level variables that have changed since the previous note. */
@@ -112,13 +115,15 @@ export const isProbeReport = ({ inputLines, notes }: ProbeReport): boolean =>
   );
 
 /** Validates a fact, which is as untrusted as an effect. May throw if it is no array. */
-export const isCodeFact = ([type, value, line]: readonly unknown[]): boolean =>
-  isLine(line) &&
-  (type === 'handler' || type === 'handled'
-    ? isName(value)
-    : ['timer', 'interval', 'sleep', 'timeout', 'deadline'].includes(type as string) &&
-      Number.isSafeInteger(value) &&
-      (value as number) > 0);
+export function isCodeFact([type, value, line]: readonly unknown[]): boolean {
+  if (!isLine(line)) return false;
+  if (type === 'handler' || type === 'handled') return isName(value);
+  if (!Number.isSafeInteger(value)) return false;
+  if (type === 'countdown' || type === 'outcome') return (value as number) >= 0;
+  return (
+    ['timer', 'interval', 'sleep', 'timeout', 'deadline'].includes(type as string) && (value as number) > 0
+  );
+}
 
 /** Validates an effect. The runtime shares its realm with the learner's code, so its output is untrusted. */
 export function isEffect(value: unknown): value is SandboxEffect {

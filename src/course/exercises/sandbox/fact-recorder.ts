@@ -1,4 +1,4 @@
-/** The part of the runtime that reports a design's `CodeFact`s: its timers, deadlines and handlers. */
+/** The part of the runtime that reports a design's `CodeFact`s: its timers, deadlines, countdowns, handlers and sites. */
 
 /** Per input. */
 export const MAX_FACTS = 100;
@@ -90,9 +90,56 @@ export const FACT_RECORDER = `(hooks, findLine) => {
     '>': (a, b) => a > b,
     '<=': (a, b) => a <= b,
     '>=': (a, b) => a >= b,
+    '===': (a, b) => a === b,
+    '!==': (a, b) => a !== b,
+    '==': (a, b) => a == b,
+    '!=': (a, b) => a != b,
   };
 
-  hooks.operate = (a, operator, b) => watchOperation(a, operator, b, OPERATORS[operator](a, b));
+  // Countdowns. A comparison whose sides come closer than ever, input after input, will change its result.
+
+  const MIN_COUNTDOWN_ROUNDS = 2;
+  const countdowns = new Map();
+  let inputCount = 0;
+
+  function watchGap(gap, position, line) {
+    const last = countdowns.get(position);
+    if (!last) return void countdowns.set(position, { gap, rounds: 0, input: inputCount });
+    if (last.input !== inputCount) last.rounds = gap < last.gap ? last.rounds + 1 : 0;
+    if (gap < last.gap) {
+      const left = Math.min(1e9, Math.ceil(gap / (last.gap - gap)));
+      if (last.input !== inputCount && last.rounds >= MIN_COUNTDOWN_ROUNDS && facts.length < MAX_FACTS)
+        facts.push(['countdown', left, line]);
+      last.gap = gap;
+    }
+    last.input = inputCount;
+  }
+
+  hooks.countDown = (value, position, line) => {
+    if (typeof value === 'number' && value >= 0) watchGap(value, position, line);
+    return value;
+  };
+
+  const isQuantity = (value) => typeof value === 'number' || value instanceof Date;
+
+  hooks.operate = (a, operator, b, position, line) => {
+    const result = OPERATORS[operator](a, b);
+    if (!isQuantity(a) || !isQuantity(b)) return result;
+    const gap = Math.abs(operator === '%' ? b - result : a - b);
+    if (position && gap < Infinity) watchGap(gap, position, line);
+    return operator[0] === '=' || operator[0] === '!' ? result : watchOperation(a, operator, b, result);
+  };
+
+  const outcomes = new Set();
+  hooks.reach = (ifTrue, ifFalse, value) => {
+    const id = value ? ifTrue : ifFalse;
+    if (!outcomes.has(id) && facts.length < MAX_FACTS) {
+      outcomes.add(id);
+      facts.push(['outcome', id, null]);
+    }
+    return value;
+  };
+  hooks.reachMethod = (ifTrue, ifFalse, object, key) => hooks.reach(ifTrue, ifFalse, object?.[key])?.bind(object);
 
   const readMonotonic = performance.now;
   performance.now = () => (lastMonotonicMs = rememberReading(readMonotonic()));
@@ -111,6 +158,7 @@ export const FACT_RECORDER = `(hooks, findLine) => {
     const text = facts.length > 0 ? ',' + stringify(facts) : '';
     facts = [];
     elapsed = null;
+    inputCount++;
     return text;
   }
   return { report: reportFact, take };

@@ -1,3 +1,4 @@
+import { capitalize } from '#/engine/text';
 import { formatLiteral } from '../../debugger/format-value';
 import type { BlockKey, BlockRecord } from './blocks';
 
@@ -20,7 +21,10 @@ function getWords(block: BlockKey, key: string, record: BlockRecord | null) {
         object: `message ${record.id} in “${name}”, ${body}`,
       };
     case 'services':
-      return { verbs: ['carries out', 'carried out'], object: `“${name}” number ${record.id}, ${body}` };
+      return {
+        verbs: ['carries out', 'carried out'],
+        object: `“${name}” number ${record.id} for ${capitalize(String(record.node))}, ${body}`,
+      };
   }
 }
 

@@ -2,8 +2,8 @@
 
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import type { DebugStep, DebugTrace } from '#/course/exercises/debugger/debug-trace';
+import { formatStepTime } from '#/course/exercises/debugger/format-step-time';
 import type { Exercise } from '#/course/exercises/exercise';
-import { formatTime } from '#/web/figure';
 import { InlineCode } from '#/web/question/InlineCode';
 import {
   BackIcon,
@@ -88,7 +88,7 @@ export function Debugger({
 
   const lines = step?.type === 'crash' ? [] : (step?.lines ?? []);
   const [line] = lines;
-  const time = formatTime(Math.round((step?.at ?? 0) / 1000) * 1000);
+  const time = formatStepTime(step?.at ?? 0);
   const message = trace.messages[step?.message ?? -1];
   const otherEnd = message ? (step?.type === 'send' ? message.endedIn : message.sentIn) : null;
 

@@ -2,6 +2,7 @@
 
 import { type MouseEvent, useEffect, useMemo, useRef } from 'react';
 import type { DebugTrace } from '#/course/exercises/debugger/debug-trace';
+import { formatStepTime } from '#/course/exercises/debugger/format-step-time';
 import type { Exercise } from '#/course/exercises/exercise';
 import type { Point, Tone } from '#/engine/contracts';
 import { XTicks } from '#/web/drawing/charts';
@@ -9,7 +10,7 @@ import { Arrow, HaloText, Lane } from '#/web/drawing/lanes';
 import { type Box, placeLabels } from '#/web/drawing/place-labels';
 import { textWidth } from '#/web/drawing/text-metrics';
 import { toneClass } from '#/web/drawing/tones';
-import { formatTime, useElementSize } from '#/web/figure';
+import { useElementSize } from '#/web/figure';
 import { CARD_ICONS, cx } from '#/web/ui';
 import { type DiagramLayout, layOutDiagram, type PlacedStep } from './diagram-layout';
 import styles from './StepDiagram.module.css';
@@ -28,7 +29,7 @@ const TOP = 26;
 const BOTTOM = 18;
 const BOX_HEIGHT = 20;
 const FONT_SIZE = 13;
-const MIN_TIME_GAP = 90;
+const MIN_TIME_GAP = 32;
 
 function Mark({ placed: { step, x, label, width }, y }: { placed: PlacedStep; y: number }) {
   if (width > 0)
@@ -124,10 +125,13 @@ export function StepDiagram({ trace, indexes, nodes, cursor, onSeek }: Props) {
     if (nearest) onSeek(nearest.index);
   }
 
-  const times: PlacedStep[] = [];
-  for (const placed of layout.steps) {
+  const times: { x: number; label: string; right: number }[] = [];
+  for (const { x, step } of layout.steps) {
+    const label = formatStepTime(step.at);
+    const halfWidth = textWidth(label, FONT_SIZE) / 2;
     const last = times.at(-1);
-    if (!last || (placed.x > last.x + MIN_TIME_GAP && placed.step.at > last.step.at)) times.push(placed);
+    const fits = x - halfWidth >= (last ? last.right + MIN_TIME_GAP : 0) && x + halfWidth <= layout.width;
+    if (fits && label !== last?.label) times.push({ x, label, right: x + halfWidth });
   }
   const currentKey = `message ${current?.step.message}`;
   const labels = placeTexts(layout, getY, currentKey);
@@ -234,10 +238,7 @@ export function StepDiagram({ trace, indexes, nodes, cursor, onSeek }: Props) {
               rx={9}
             />
           )}
-          <XTicks
-            ticks={times.map(({ x, step }) => ({ x, label: formatTime(Math.round(step.at / 1000) * 1000) }))}
-            y={height - BOTTOM / 2}
-          />
+          <XTicks ticks={times} y={height - BOTTOM / 2} />
         </svg>
       </div>
     </div>

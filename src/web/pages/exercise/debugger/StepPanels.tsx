@@ -2,8 +2,8 @@
 
 import { type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react';
 import type { DebugStep, DebugTrace } from '#/course/exercises/debugger/debug-trace';
+import { formatStepTime } from '#/course/exercises/debugger/format-step-time';
 import type { Exercise } from '#/course/exercises/exercise';
-import { formatTime } from '#/web/figure';
 import { InlineCode } from '#/web/question/InlineCode';
 import { cx, getPanelProps, Tabs } from '#/web/ui';
 import { ComparisonTables } from './ComparisonTables';
@@ -50,6 +50,9 @@ const LISTS: Record<
 /** Moves the focus between the rows of a list, which is a single tab stop. */
 const ROW_OFFSETS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
 
+/** A long time may wrap, but not between a number and its unit. */
+const formatWrappingTime = (us: number) => formatStepTime(us).replace(/(\d) /g, '$1\u00a0');
+
 function StepList({
   trace,
   stops,
@@ -69,6 +72,7 @@ function StepList({
       if (message && !`${message.kind} ${message.body}`.toLowerCase().includes(filter.trim().toLowerCase()))
         return false;
       if (step.type === 'violation' && steps[index - 1]?.type === 'error') return false;
+      if (step.isCause && list === 'summary') return true;
       if (step.type === 'start') return step.at > 0 && list !== 'console';
       if (step.type === 'loss')
         return list === 'summary' && (step.isScheduled || losses.length <= MAX_LISTED_LOSSES);
@@ -146,7 +150,7 @@ function StepList({
                 onSeek(next);
               }}
             >
-              <span className={styles.time}>{formatTime(Math.round(step.at / 1000) * 1000)}</span>
+              <span className={styles.time}>{formatWrappingTime(step.at)}</span>
               <span>{content}</span>
               <span className={styles.aside}>{aside}</span>
             </button>
