@@ -91,7 +91,7 @@ it('finds lines after await, in TypeScript, in calls of several lines, and of re
     'B sends the reply to “ask” to A @14',
     'A receives the reply to “ask” from B @6',
     'A sleeps for 10 ms @8',
-    'A wakes up @8',
+    'A wakes up after 10 ms @8',
     'A saves 7 as “n” on its disk @4,9',
     'A sends “echo” to Lab @10',
     'Lab receives “echo” from A @',

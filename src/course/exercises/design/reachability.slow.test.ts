@@ -37,13 +37,13 @@ describe('a job without a lock', () => {
       when('new Date(+now + 864e5).getDate() === 1 && now.getHours() === 23'),
       '31 Jan',
     ],
-    ['yearly', when('now.getMonth() === 11 && now.getDate() === 24'), '23 Dec 2026 23:59'],
+    ['yearly', when('now.getMonth() === 11 && now.getDate() === 24'), '24 Dec 2026'],
     ['by a text', when("now.toISOString().slice(11, 16) === '21:30'"), '21:29'],
     ['by arithmetic', when('Math.floor(Date.now() / 36e5) % 24 === 19'), '18:59'],
     [
       'by a helper',
       `const isDue = (d) => d.getDate() === 15; ${poll("if (!isDue(now)) return; mail('report');")}`,
-      '14 Jan',
+      '15 Jan',
     ],
     [
       'by a parameter',
@@ -54,6 +54,11 @@ describe('a job without a lock', () => {
       'by a message',
       `node.on('tick', (h) => h === 19 && mail('report')); ${poll("node.send('a', 'tick', now.getHours());")}`,
       '18:59',
+    ],
+    [
+      'as the second job of a scheduler',
+      `function cron(day, run) { ${poll('if (now.getDay() === day) run();')} } cron(5, () => {}); cron(2, async () => mail('report'));`,
+      'Tue, 06 Jan',
     ],
     ['by a switch', poll("switch (now.getDay()) { case 0:mail('report'); }"), 'Sat, 03 Jan'],
     [

@@ -107,7 +107,7 @@ it('finds a job that overtakes its commit, without a fault', async () => {
 });
 
 it('shares, records and debugs a failure that takes days', async () => {
-  const code = `${NODE_CODE} const start = Date.now(); node.on('note', () => seen.add(Date.now() - start > ${3 * DAY_MS} ? -1 : 1));`;
+  const code = `node.on('put', () => node.send('b', 'note', Date.now())); node.on('note', (start) => seen.add(Date.now() - start > ${3 * DAY_MS} ? -1 : 1));`;
   const source = writeDesign({ calls: "[['a', 'put', 1]]", faults: "['delay']" }, '', code);
   const program = await loadDesign(host, source);
   const failure = runTest(program, { randomSchedules: 4 });

@@ -3,11 +3,11 @@
 import type { AnyNode, Program } from 'acorn';
 import { full, recursive } from 'acorn-walk';
 
-/** A call with an effect, or a condition on the calendar. */
+/** A call with an effect, a condition on the calendar, or a job: one of several callbacks that may share a condition. */
 export interface CodeSite {
-  readonly type: 'effect' | 'calendar';
+  readonly type: 'effect' | 'calendar' | 'job';
   readonly line: number;
-  /** The results of a condition that lead to further code. An effect counts as true. */
+  /** The results of a condition that lead to further code. An effect or a job counts as true once it runs. */
   readonly outcomes: readonly boolean[];
 }
 
@@ -150,6 +150,29 @@ function getBranch(node: AnyNode): readonly [condition: AnyNode, outcomes: reado
   return null;
 }
 
+/** Returns the functions that are called under one name, as in `cron(a, sendReport); cron(b, sendBills)`. */
+function listJobs(nodes: readonly AnyNode[]): readonly AnyNode[] {
+  const called = new Set(
+    nodes.map((node) => (node.type === 'CallExpression' && getName(node.callee)) || null),
+  );
+  // These aren't written as expressions, so they can't be wrapped.
+  const methods = new Set<AnyNode>(
+    nodes.flatMap((node) =>
+      node.type === 'MethodDefinition' ||
+      (node.type === 'Property' && (node.method || node.shorthand || node.kind !== 'init'))
+        ? node.value
+        : [],
+    ),
+  );
+  const byName = new Map<string, AnyNode[]>();
+  for (const [target, value] of listBindings(nodes)) {
+    const name = getName(target);
+    if (value && called.has(name) && /FunctionExpression|Identifier/.test(value.type) && !methods.has(value))
+      byName.set(name, [...(byName.get(name) ?? []), value]);
+  }
+  return [...byName.values()].filter((jobs) => jobs.length > 1).flat();
+}
+
 const isDeclaration = (node: AnyNode): boolean =>
   node.type === 'ExpressionStatement' &&
   node.expression.type === 'CallExpression' &&
@@ -185,6 +208,7 @@ export function findCodeSites(program: Program, outputs: readonly string[]) {
       for (const clause of node.cases)
         if (clause.test && clause.consequent.length > 0) add('calendar', clause);
   }
+  if (sites.some(({ type }) => type === 'calendar')) for (const job of listJobs(nodes)) add('job', job);
   const numbers = nodes.flatMap(
     (node) => (node.type === 'Literal' && String(node.value).match(/\d+/g)) || [],
   );

@@ -75,8 +75,9 @@ function instrumentSites(code: string, outputs: readonly string[]): string {
       );
       continue;
     }
+    const hook = outline.sites[site]?.type === 'job' ? 'reachJob' : 'reach';
     // Inner sites are listed first, and must open last.
-    edits.unshift(insert(expression.start, ` __lab.reach(${ids},(`));
+    edits.unshift(insert(expression.start, ` __lab.${hook}(${ids},(`));
     edits.push(insert(expression.end, '))'));
   }
   return applyEdits(code, edits);

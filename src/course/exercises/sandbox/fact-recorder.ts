@@ -140,6 +140,11 @@ export const FACT_RECORDER = `(hooks, findLine) => {
     return value;
   };
   hooks.reachMethod = (ifTrue, ifFalse, object, key) => hooks.reach(ifTrue, ifFalse, object?.[key])?.bind(object);
+  hooks.reachJob = (ifCalled, ifCreated, job) => {
+    if (typeof job !== 'function') return job;
+    hooks.reach(ifCalled, ifCreated, false);
+    return new Proxy(job, { apply: (...call) => (hooks.reach(ifCalled, ifCreated, true), Reflect.apply(...call)) });
+  };
 
   const readMonotonic = performance.now;
   performance.now = () => (lastMonotonicMs = rememberReading(readMonotonic()));

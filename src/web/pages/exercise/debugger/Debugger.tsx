@@ -1,6 +1,6 @@
 /** Steps through a run, forwards and back, one effect at a time. */
 
-import { useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { type CSSProperties, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import type { DebugStep, DebugTrace } from '#/course/exercises/debugger/debug-trace';
 import { formatStepTime } from '#/course/exercises/debugger/format-step-time';
 import type { Exercise } from '#/course/exercises/exercise';
@@ -67,6 +67,11 @@ export function Debugger({
   const position = stops.indexOf(cursor);
   const [previous, next] = [stops[position - 1], stops[position + 1]];
   const drawn = useMemo(() => getWindow(stops, position), [stops, position]);
+  // All times get the room of the longest, so that the slider keeps its size while it is dragged.
+  const timeLength = useMemo(
+    () => trace.steps.reduce((longest, { at }) => Math.max(longest, formatStepTime(at).length), 0),
+    [trace],
+  );
   const hasRoutine = trace.steps.some(({ isRoutine }) => isRoutine);
 
   const advance = useEffectEvent(() => (next === undefined ? setIsPlaying(false) : onSeek(next)));
@@ -93,7 +98,11 @@ export function Debugger({
   const otherEnd = message ? (step?.type === 'send' ? message.endedIn : message.sentIn) : null;
 
   return (
-    <div className={styles.debugger} data-part="debugger">
+    <div
+      className={styles.debugger}
+      data-part="debugger"
+      style={{ '--time-width': `${0.85 * timeLength}ch` } as CSSProperties}
+    >
       <div className={cx(styles.well, hasDiagram && styles.withDiagram)}>
         {hasDiagram && (
           <StepDiagram trace={trace} indexes={drawn} nodes={nodes} cursor={cursor} onSeek={seek} />
