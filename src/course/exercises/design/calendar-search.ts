@@ -9,7 +9,7 @@ import { probeCoverage } from '../judge-trial';
 import type { Program } from '../program';
 import type { CodeOutline } from '../sandbox/code-sites';
 import { type Coverage, DAY_US, listMissedDates, mergeCoverage } from './coverage';
-import { EPOCH_MS } from './design-run';
+import { EPOCH_MS, EPOCH_YEAR } from './design-run';
 
 /** In the units of `WORK`. */
 const MAX_WORK = 200_000;
@@ -23,8 +23,7 @@ const MINUTE_US = 60_000_000;
 /** Yields times since the epoch that the code may wait for, the likeliest first. */
 function* generateDueTimes({ smallNumbers, cycleDays }: CodeOutline): Generator<Micros> {
   const numbers = [...new Set([0, ...smallNumbers])];
-  const year = new Date(EPOCH_MS).getUTCFullYear();
-  const getDay = (month: number, date: number) => (Date.UTC(year, month, date) - EPOCH_MS) * 1000;
+  const getDay = (month: number, date: number) => (Date.UTC(EPOCH_YEAR, month, date) - EPOCH_MS) * 1000;
   const week = [2, 3, 4, 5, 6, 7, 8].map((date) => getDay(0, date));
   // Date 0 is the last day of the previous month.
   const dates = [0, 1, ...numbers.filter((date) => date <= 31), -1];

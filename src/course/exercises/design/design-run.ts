@@ -22,11 +22,13 @@ export function assertRunFits({ nodes, calls }: Declaration, run: ExerciseRun, f
     );
 }
 
+export const EPOCH_YEAR = 2026;
 /** `Date.now()` in `runtime.js` when a node's clock shows 0. */
-export const EPOCH_MS = Date.UTC(2026, 0, 1);
+export const EPOCH_MS = Date.UTC(EPOCH_YEAR, 0, 1);
 
 /** Follows the sentence of a failure whose run starts at another date. */
 export const describeStart = (startUs: Micros): string =>
+  // biome-ignore lint/plugin: formats a virtual time in UTC, and reads no clock.
   `The run starts on ${new Date(EPOCH_MS + startUs / 1000).toUTCString().replace('GMT', 'UTC')}.`;
 
 /** Follows the sentence of a failure that needs no fault, although the calls pass as they are declared. */

@@ -101,6 +101,7 @@ export function Debugger({
     <div
       className={styles.debugger}
       data-part="debugger"
+      // biome-ignore lint/nursery/noInlineStyles: the debugger is never prerendered.
       style={{ '--time-width': `${0.85 * timeLength}ch` } as CSSProperties}
     >
       <div className={cx(styles.well, hasDiagram && styles.withDiagram)}>
