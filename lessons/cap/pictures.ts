@@ -183,7 +183,7 @@ export const sides = picture.quorums({
     const [name, { members }] = first.isQuorum ? ['Alice', first] : ['Bob', second];
     return [
       `Only ${name}’s side may pay out.`,
-      `It has ${members.length} of the ${servers.length} replicas.`,
+      `It has ${members.length} of the ${servers.length} replicas${members.includes('A') ? '' : ', but needs a new leader'}.`,
     ];
   },
   caption:

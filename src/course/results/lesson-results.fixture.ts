@@ -7,6 +7,7 @@ import { isSampleRun } from '#/engine/sim/testing/sample.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { LearnerTrials } from './learner-trials.fixture';
 import { ResultOracle, type Trial } from './result-oracle.fixture';
+import { StageOracle } from './stage-oracle.fixture';
 
 const modules = import.meta.glob<{ default: unknown }>('/lessons/*/scenario.ts', { eager: true });
 
@@ -24,9 +25,11 @@ export async function expectTrueResults(
 ): Promise<void> {
   const module = await loadProtocol(scenario.protocol);
   const oracle = new ResultOracle(scenario, module);
+  const stageOracle = new StageOracle(scenario, module);
   const trials = selectTrials(new LearnerTrials(scenario, module));
   const failures = trials.flatMap((trial) => {
     const { result, errors } = oracle.check(trial);
+    errors.push(...stageOracle.check(trial));
     return errors.length === 0
       ? []
       : [{ errors, result: formatResult(result), trial: JSON.stringify(trial) }];

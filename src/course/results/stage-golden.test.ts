@@ -14,9 +14,10 @@ import { buildConfig } from '#/engine/scenario/build-config';
 import { createMarker } from '#/engine/scenario/displays';
 import { getFaultDefaults, getNodeLinks } from '#/engine/scenario/faults';
 import { getKnobExtremes } from '#/engine/scenario/knobs';
-import { createSnapshot, getDisplayStatus, getSpec, getStageResult } from '#/engine/scenario/result';
+import { createSnapshot, getDisplayStatus, getSpec } from '#/engine/scenario/result';
 import { createSceneRun, getScene, type Layout } from '#/engine/scenario/scenes';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
+import { formatStageReason, formatTile, getStageResult } from '#/engine/scenario/stage-result';
 import { type Command, type Entry, type HistoryEvent, type Micros, Simulation } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { lessons } from './lesson-results.fixture';
@@ -99,7 +100,7 @@ function drawTrial(scenario: Scenario, module: ProtocolModule, { variant, comman
     const checkpoint = hasEnded ? { config, state: simulation.checkpoint() } : null;
     const run = { view, history, metrics: null, checkpoint };
     const snapshot = createSnapshot(scenario, module, getSpec(scenario, module), run, hasEnded);
-    const result = getStageResult(scenario, module, run, hasEnded, snapshot);
+    const result = getStageResult(scenario, module, run, commands, snapshot);
     const displayRun = {
       view,
       history: snapshot,
@@ -133,8 +134,8 @@ function drawTrial(scenario: Scenario, module: ProtocolModule, { variant, comman
     return {
       atUs: view.at,
       marks: (layouts[0] ?? []).map((mark) => `${mark.node ? `${mark.node}: ` : ''}${formatMark(mark)}`),
-      tile: hasEnded ? `${getDisplayStatus(result)} “${summary}”` : '',
-      why: result.why,
+      tile: hasEnded ? `${getDisplayStatus(result)} “${formatTile(summary, result)}”` : '',
+      why: formatStageReason(result) || null,
       hash: hash([layouts, scene.drawStrip?.(wide)]),
     };
   }

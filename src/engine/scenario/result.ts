@@ -87,6 +87,13 @@ export interface Result {
   readonly isNeutral: boolean;
   /** Precedes `detail` if `explainResult` finds the same result without the faults that were added to the scenario. */
   readonly noChangeNote?: string;
+  /** What `getStageResult` learns from the run without the user's faults. */
+  readonly comparison?: {
+    /** Follows `why`, or stands in for it. May be empty. */
+    readonly text: string;
+    /** How many requests are missing from `requests`, because the node at which they start had crashed. */
+    readonly unstarted: number;
+  };
   readonly properties: readonly PropertyVerdict[];
   readonly requests: RequestCounts;
   /** How often the spec's `effect` happened, or null if it names none. */
@@ -275,13 +282,12 @@ export const getResult = (
  * Like `getResult`, but says only what the stage shows. What is owed during a crash, pause or cut makes the run
  * `degraded`, whatever a repair would bring, because the user can make that repair and watch.
  */
-export const getStageResult: typeof getResult = (
-  scenario,
-  module,
-  run,
-  hasEnded = true,
-  snapshot = createSnapshot(scenario, module, getSpec(scenario, module), run, hasEnded),
-) => buildResult(scenario, module, run, snapshot, judgeVisibleHarm);
+export const getVisibleResult = (
+  scenario: Scenario,
+  module: ProtocolModule,
+  run: RunState,
+  snapshot: RunSnapshot,
+): Result => buildResult(scenario, module, run, snapshot, judgeVisibleHarm);
 
 function buildResult(
   scenario: Scenario,

@@ -205,9 +205,10 @@ const oneParcel: LivenessProperty<Report> = {
   findViolation(report, isPermanent) {
     const { missing, isInOutbox, involved } = report;
     if (missing === 0) return noSecondParcel.findViolation(report, isPermanent);
-    const text = isPermanent
-      ? `${formatCount(missing, 'paid parcel')} will never ship.`
-      : `${formatCount(missing, 'parcel waits', 'parcels wait')} ${isInOutbox ? 'in the outbox' : 'to be sent'}.`;
+    const waiting = isInOutbox
+      ? `${formatCount(missing, 'parcel waits', 'parcels wait')} in the outbox.`
+      : `${formatCount(missing, 'parcel hasn’t', 'parcels haven’t')} shipped.`;
+    const text = isPermanent ? `${formatCount(missing, 'paid parcel')} will never ship.` : waiting;
     return { text, involved: involved.unshipped };
   },
   mayRecover: ({ mayShip }) => mayShip,

@@ -123,9 +123,10 @@ export const parcelsSpec = defineSpec({
       harm: 'lost',
       findViolation({ missing, isInOutbox, involved }, isPermanent) {
         if (missing === 0) return null;
-        const state = isPermanent
-          ? `${formatCount(missing, 'parcel')} will never ship`
-          : `${formatCount(missing, 'parcel waits', 'parcels wait')} ${isInOutbox ? 'in the outbox' : 'to be sent'}`;
+        const waiting = isInOutbox
+          ? `${formatCount(missing, 'parcel waits', 'parcels wait')} in the outbox`
+          : `${formatCount(missing, 'parcel hasn’t', 'parcels haven’t')} shipped`;
+        const state = isPermanent ? `${formatCount(missing, 'parcel')} will never ship` : waiting;
         return { text: `${state}.`, involved: involved.unshipped };
       },
       isExercised: ({ paid }) => paid > 0,

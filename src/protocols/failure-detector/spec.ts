@@ -121,13 +121,16 @@ export function measureVerdicts(run: RunSnapshot) {
     .map((verdict) => {
       const {
         at,
+        event,
         value: { peer },
       } = verdict;
       const lastAnswer = answers.findLast((answer) => answer.value === peer && answer.at < at);
       return {
         verdict,
         name: getName(peer),
-        isCorrect: outages.some(({ node, from, to }) => node === peer && from < at && at <= (to ?? at)),
+        isCorrect: outages.some(
+          ({ node, fromEvent, toEvent }) => node === peer && fromEvent < event && event <= (toEvent ?? event),
+        ),
         // A silence starts with the first question that gets no answer.
         silentUs: at - (questions.find((question) => question.at > (lastAnswer?.at ?? -1))?.at ?? at),
       };

@@ -89,6 +89,7 @@ export const bookSpec = defineSpec({
         first === second
           ? 'The network duplicated a message of one delivery.'
           : explainExpiry(run, Math.min(first ?? 0, second ?? 0)),
+      couldHavePrintedTwice: listAttempts(run).filter(({ outcome }) => outcome !== 'crashed').length > 1,
       firstExpiry: explainExpiry(run, 1),
       involved: { job: writes.slice(0, 1), books },
     };
@@ -147,6 +148,8 @@ export const bookSpec = defineSpec({
     if (facts.isPoison) return 'The work always ends in an error, so no worker deletes the job.';
     if (facts.isQueued || facts.books === 0) return null;
     if (facts.ignored > 0) return 'The printer knew the idempotency key, and ignored the repeat.';
+    if (facts.firstExpiry && facts.couldHavePrintedTwice)
+      return 'The visibility timeout ran out, but only one delivery led to a book.';
     return facts.firstExpiry ?? 'The job stayed hidden until its worker deleted it.';
   },
   findBrokenAssumption: ({ hasLostDisk }) =>

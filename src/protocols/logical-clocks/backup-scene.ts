@@ -198,7 +198,7 @@ export const backupScene: Scene = {
     const orphan = saved.find(({ misplacedCause }) => misplacedCause);
     if (orphan) return `${orphan.text}, not ${orphan.misplacedCause?.text}`;
     const lost = findMissingLines(history).length + getErasedWrites(history).length;
-    if (lost > 0) return `${lost} of 3 lines missing`;
+    if (lost > 0) return `${lost} of 3 steps missing`;
     return `consistent, ${saved.length > 0 ? `${saved.length} of 3 lines` : 'still empty'}`;
   },
 };

@@ -327,7 +327,20 @@ export const backupSpec = defineSpec<BackupFacts>({
       isExercised: ({ causalPairs, hybrid }) => hybrid === 1 && causalPairs.length > 0,
     },
   },
-  liveness,
+  liveness: {
+    ...liveness,
+    // This stage draws the order's steps, and no log.
+    'every step is logged': {
+      harm: 'lost',
+      findViolation: ({ missingLines }, isPermanent) =>
+        missingLines.length > 0
+          ? {
+              text: `The backup is consistent, but the order is stuck${isPermanent ? ' forever' : ''}.`,
+              involved: [...new Set(missingLines.map(({ request }) => request))],
+            }
+          : null,
+    },
+  },
   describeProgress: ({ saved }) =>
     saved === 0
       ? 'So far, no timestamp is early enough for the backup.'

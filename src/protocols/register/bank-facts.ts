@@ -69,12 +69,24 @@ function explainSecondPayout(run: RunSnapshot, { replica, at, balance }: Decisio
     : `${name}’s copy still said $${balance}.`;
 }
 
+/** Whether withdrawals need a majority, and no other replica can reach the leader. */
+const isCutOffFromMajority = ({ view }: RunSnapshot, leader: string): boolean =>
+  view.params.policy === 'majority' &&
+  getRoleNodes(view, 'replica').every(
+    ({ id }) => id === leader || view.links.some(({ from, to, cut }) => cut && from === id && to === leader),
+  );
+
 function explainFailure(run: RunSnapshot, request: RequestRecord, decision?: Decision): string | null {
   const { view, getName } = run;
   const client = formatClients(run, [request]);
   const [home, leader] = [getHomeReplica(run, request.node), getRoleNodes(view, 'replica')[0]?.id];
   if (request.id === null || !home || !leader) return null;
   const reason = request.observation?.value;
+  if (
+    ['unavailable', 'the leader does not answer'].includes(String(reason)) &&
+    isCutOffFromMajority(run, leader)
+  )
+    return `Even a majority needs its leader: ${getName(leader)} is cut off, and this bank has no failover.`;
   if (reason === 'unavailable') return `${getName(leader)} didn’t hear from a majority in time.`;
   if (reason === 'the leader does not answer')
     return wasDownDuring(run, leader, request)

@@ -9,8 +9,8 @@ import { describeLocation, formatLoadTime, measureMenu, SLOW_THRESHOLD_MS } from
 
 type MenuFacts = ReturnType<typeof measureMenu>;
 
-/** The bars keep this scale until a wait is longer, so that tries can be compared. */
-const FULL_BAR_MS = 2_100;
+/** All tries share one scale, so that they can be compared. It has room for a pulled link. */
+const FULL_BAR_MS = 17_000;
 /** Playback fast-forwards between the first round trips and the last. */
 const WATCHED_FIRST_US = 880_000;
 const WATCHED_LAST_US = 180_000;
@@ -59,10 +59,11 @@ function drawBars({ pick }: SceneRun, { ms, workMs, isOnlyTravel }: MenuFacts): 
   const [left, fullWidth] = pick([150, 510], [112, 176]);
   const drawBar = (row: number, label: string, barMs: number, tone: SceneTone): Mark[] => {
     const y = pick(326, 328) + pick(32, 40) * row;
-    const width = Math.max(2, (fullWidth * barMs) / Math.max(ms, FULL_BAR_MS));
+    const width = Math.max(2, (fullWidth * Math.min(barMs, FULL_BAR_MS)) / FULL_BAR_MS);
+    const text = barMs > FULL_BAR_MS ? 'off the scale' : undefined;
     return [
       { type: 'text', at: [left - 10, y], text: label, align: 'end', isLight: true },
-      { type: 'token', at: [left, y], align: 'start', width, height: 22, look: 'solid', tone },
+      { type: 'token', at: [left, y], align: 'start', width, height: 22, look: 'solid', tone, text },
       { type: 'text', at: [left + width + 8, y], text: formatLoadTime(barMs), align: 'start', tone },
     ];
   };

@@ -149,6 +149,7 @@ export const commentsSpec = defineSpec({
   requests: {
     noun: ['comment', 'comments'],
     ignoredOps: ['add-shard', 'look-up', 'write', 'copy', 'switch'],
+    serverRoles: ['app'],
   },
   effect: 'comments',
   measure,

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { sampledLessons } from '#/course/results/lesson-results.fixture';
 import { getFaultCommands, NODE_FAULTS } from '#/engine/scenario/faults';
 import { simulateFullRun } from '#/engine/scenario/full-run';
-import { getStageResult } from '#/engine/scenario/result';
+import { getStageResult } from '#/engine/scenario/stage-result';
 import { isSampleRun } from '#/engine/sim/testing/sample.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { nullTicker } from './frame-loop';
@@ -23,7 +23,7 @@ it.each(sampledLessons)('%s: each cell of the failure table plays to its own res
     await player.loadMetrics();
     seekToEnd(player);
     expect(player.result(), JSON.stringify(commands)).toEqual(
-      getStageResult(scenario, module, simulateFullRun(scenario, module, {}, commands)),
+      getStageResult(scenario, module, simulateFullRun(scenario, module, {}, commands), commands),
     );
   }
 });

@@ -1,8 +1,9 @@
 /** Looks ahead to the end of a run, to fit its time scale and locate its story steps before it is played. */
 
 import { findFirstMatches } from '#/course/verify/find-first-matches';
-import { createSnapshot, getSpec, getStageResult, type Result } from '#/engine/scenario/result';
+import { createSnapshot, getSpec, type Result } from '#/engine/scenario/result';
 import { findPlaybackEnd } from '#/engine/scenario/run-end';
+import { getStageResult } from '#/engine/scenario/stage-result';
 import {
   type Entry,
   extractOperations,
@@ -144,13 +145,14 @@ function computeLookahead(session: Session): Lookahead | null {
   const run = { ...ending, metrics: null };
   const snapshot = createSnapshot(scenario, module, getSpec(scenario, module), run, true);
   const end = Math.min(session.timeLimit(), findPlaybackEnd(ending, module, snapshot.isSettled));
+  const steps = recording.plannedSteps();
   let result: Result | undefined;
   return {
     ...ending,
     operations: extractOperations(ending.trace),
     end,
     get result() {
-      result ??= getStageResult(scenario, module, run, true, snapshot);
+      result ??= getStageResult(scenario, module, run, steps, snapshot);
       return result;
     },
   };

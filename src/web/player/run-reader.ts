@@ -1,8 +1,9 @@
 import type { RunSnapshot, SceneRun } from '#/engine/contracts';
 import { createMarker, getDisplay } from '#/engine/scenario/displays';
 import type { Metrics } from '#/engine/scenario/metrics/buckets';
-import { createSnapshot, getSpec, getStageResult, type Result } from '#/engine/scenario/result';
+import { createSnapshot, getSpec, type Result } from '#/engine/scenario/result';
 import { createSceneRun, type Layout } from '#/engine/scenario/scenes';
+import { getStageResult } from '#/engine/scenario/stage-result';
 import {
   causalFuture,
   causalPast,
@@ -121,7 +122,7 @@ export class RunReader {
     if (!snapshot.result) {
       const { metrics, value } = snapshot;
       const run = { view: this.view(), history: this.history(), metrics, checkpoint: this.checkpoint() };
-      snapshot.result = getStageResult(scenario, module, run, hasEnded, value);
+      snapshot.result = getStageResult(scenario, module, run, this.session.recording.steps, value);
     }
     const { result } = snapshot;
     return this.session.isEndless ? this.session.recording.keepViolation(index, result) : result;

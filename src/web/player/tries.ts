@@ -8,6 +8,7 @@ import { getInitialKnobValue } from '#/engine/scenario/knobs';
 import { getDisplayStatus } from '#/engine/scenario/result';
 import { retimeCommands } from '#/engine/scenario/retime-commands';
 import type { Action } from '#/engine/scenario/schema/scenario';
+import { formatTile } from '#/engine/scenario/stage-result';
 import { type Command, canonicalJson, type Micros, type Pattern } from '#/engine/sim';
 import { findStepBeforeCrash } from './crash-steps';
 import type { Cursor } from './cursor';
@@ -171,7 +172,7 @@ export class Tries {
       ...this.current,
       applied,
       status: getDisplayStatus(result),
-      outcome: this.session.scene.summarize(this.reader.sceneRun('wide')) || result.text,
+      outcome: formatTile(this.session.scene.summarize(this.reader.sceneRun('wide')), result),
       crashSteps: applied.map((timed) => findStepBeforeCrash(this.reader.trace(), timed)),
     };
     const { tries } = this.store.state;

@@ -41,6 +41,8 @@ const oracle: SceneOracle = (run) => {
     '*’s copy already said $40.': (replica) => hasDecided(replica, false, 40),
     'Replica * checked the balance with a majority.': (replica) =>
       params.policy === 'majority' && hasDecided(replica, false),
+    'Even a majority needs its leader: A is cut off, and this bank has no failover.':
+      params.policy === 'majority' && run.isCut('A', 'B') && run.isCut('A', 'C'),
     'A didn’t hear from a majority in time.': hasError('unavailable'),
     'Every withdrawal goes through A, which was down.': hasCrashed('A'),
     'Only the leader can decide, and (B|C) got no reply from A in time.': hasError(

@@ -10,6 +10,9 @@ const oracle: SceneOracle = ({ history, view, params, summary, marks, hasCrashed
   const waitMs = ((end?.at ?? Number.NaN) - (start?.at ?? 0)) / 1000;
   const isWait = (ms: number) => Math.abs(ms - waitMs) <= 11;
   const bars = marks.flatMap((mark) => (mark.type === 'text' && mark.align === 'start' ? mark.text : []));
+  const widths = marks.flatMap((mark) => (mark.type === 'token' ? (mark.width ?? []) : []));
+  const isToScale = (width: number, i: number) =>
+    Math.abs(width - Math.min(510, 0.03 * parseMs(bars[i]))) <= 2;
   const shown = marks.filter((mark) => mark.type === 'glyph' && mark.count === 1).length;
   const reasons: Reasons = {
     'Nora’s phone crashed before it had the menu.': hasCrashed('phone') && !end,
@@ -21,6 +24,7 @@ const oracle: SceneOracle = ({ history, view, params, summary, marks, hasCrashed
   };
   return [
     reasons,
+    !widths.every(isToScale) && 'a bar isn’t 30 units per second',
     end ? !isWait(parseMs(summary.replace('waited ', ''))) && `the tile “${summary}” is wrong` : false,
     end ? !isWait(parseMs(bars[0]) + parseMs(bars[1])) && 'the bars don’t add up to the wait' : false,
     !end && !hasCrashed('phone') && !summary.startsWith(`got ${shown} of`) && 'tile and phone disagree',

@@ -74,6 +74,9 @@ interface Outage {
   readonly from: Micros;
   /** Null if the node has not restarted. */
   readonly to: Micros | null;
+  /** The indexes of the events at `from` and `to`, which order them among others at the same time. */
+  readonly fromEvent: number;
+  readonly toEvent: number | null;
   readonly isDiskLost: boolean;
 }
 
@@ -167,14 +170,25 @@ export function extractHistory(events: readonly HistoryEvent[]): RunHistory {
       // A node that is already down can still lose its disk.
       const current = outages.find((outage) => outage.node === node && outage.to === null);
       if (current) current.isDiskLost ||= item.disk === 'lost';
-      else outages.push({ node, from: at, to: null, isDiskLost: item.disk === 'lost' });
+      else
+        outages.push({
+          node,
+          from: at,
+          to: null,
+          fromEvent: event,
+          toEvent: null,
+          isDiskLost: item.disk === 'lost',
+        });
       for (const request of requests) {
         if (request.node === node && request.outcome === 'open' && request.id !== null)
           end(request, at, { outcome: 'unknown', observation: { as: 'crash' } });
       }
     } else if (item.type === 'restarted') {
       const outage = outages.findLast((candidate) => candidate.node === node);
-      if (outage) outage.to = at;
+      if (outage) {
+        outage.to = at;
+        outage.toEvent = event;
+      }
     }
   }
   const operations = extractOperations(events.filter((item) => item.type !== 'recorded'));

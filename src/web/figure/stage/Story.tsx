@@ -2,6 +2,7 @@
 
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { getDisplayStatus } from '#/engine/scenario/result';
+import { formatStageReason } from '#/engine/scenario/stage-result';
 import { isAtStop } from '#/web/player';
 import { attachUnits, Button, CheckIcon, CloseIcon, cx, PlayIcon } from '#/web/ui';
 import { PropertyBadges } from '../panels/PropertyBadges';
@@ -44,7 +45,7 @@ function ResultSentence() {
         className={cx((result.hasEnded || run.isEndless) && styles.final)}
       >
         <b>{attachUnits(error ?? (isSeeking ? 'Running…' : result.text))}</b>{' '}
-        {!isSeeking && !error && attachUnits([result.why, result.suggestion].filter(Boolean).join(' '))}
+        {!isSeeking && !error && attachUnits(formatStageReason(result))}
       </p>
       {run.isEndless && (
         <p className="visually-hidden" aria-live="polite">

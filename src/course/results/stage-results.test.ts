@@ -1,0 +1,79 @@
+/** What the stage says after faults that no lesson asks for, and that its oracle catches the false versions. */
+
+import { expect, it } from 'vitest';
+import { getFaultDefaults } from '#/engine/scenario/faults';
+import { simulateFullRun } from '#/engine/scenario/full-run';
+import { getResult } from '#/engine/scenario/result';
+import { formatStageReason, getStageResult } from '#/engine/scenario/stage-result';
+import { type Command, nodeId } from '#/engine/sim';
+import { loadProtocol } from '#/protocols/load-protocol';
+import { getLessonScenario } from './lesson-results.fixture';
+import { StageOracle } from './stage-oracle.fixture';
+
+const crash = (node: string): Command => ({ verb: 'crash', node: nodeId(node), disk: 'kept' });
+const getLinks = (node: string, ...peers: string[]) =>
+  peers.flatMap((peer) => [
+    { from: nodeId(node), to: nodeId(peer) },
+    { from: nodeId(peer), to: nodeId(node) },
+  ]);
+
+async function play(slug: string, command: Command, knobs = {}, at?: number) {
+  const scenario = getLessonScenario(slug);
+  const module = await loadProtocol(scenario.protocol);
+  const commands = [{ at: at ?? getFaultDefaults(scenario).atUs, command }];
+  const trial = { variant: { knobs }, commands };
+  const result = getStageResult(
+    scenario,
+    module,
+    simulateFullRun(scenario, module, { knobs }, commands),
+    commands,
+  );
+  expect(new StageOracle(scenario, module).check(trial)).toEqual([]);
+  return {
+    said: `${result.status}: ${result.text} ${formatStageReason(result)}`,
+    /** What the oracle finds if the stage shows the CLI's result instead. */
+    plainErrors: new StageOracle(scenario, module, (run) => getResult(scenario, module, run))
+      .check(trial)
+      .join(),
+  };
+}
+
+it('suggests a restart, and doesn’t report what would follow it', async () => {
+  const { said, plainErrors } = await play('job-queues', crash('queue'));
+  expect(said).toMatchInlineSnapshot();
+  expect(plainErrors).toContain('is in the future');
+});
+
+it('blames the lie, not a delay that changes nothing', async () => {
+  const delay: Command = { verb: 'rule', links: getLinks('B', 'C'), rules: { delayUs: 2_000_000 } };
+  const { said, plainErrors } = await play('byzantine', delay, {}, 0);
+  expect(said).toMatchInlineSnapshot();
+  expect(plainErrors).toContain('blames a fault');
+});
+
+it('counts the users of an entry node that is down', async () => {
+  const { said, plainErrors } = await play('sharding', crash('app'));
+  expect(said).toMatchInlineSnapshot();
+  expect(plainErrors).toContain('counts 50 of 400');
+});
+
+it('tells a stuck order from a broken backup', async () => {
+  const { said } = await play('hybrid-clocks', crash('payment'), { timestamps: 'hybrid' });
+  expect(said).toMatchInlineSnapshot();
+});
+
+it('says why a majority without its leader can’t pay', async () => {
+  const { said } = await play(
+    'cap',
+    { verb: 'cut', links: getLinks('A', 'B', 'C') },
+    { policy: 'majority' },
+    0,
+  );
+  expect(said).toMatchInlineSnapshot();
+});
+
+it('accepts an alarm that follows a crash within the same microsecond', async () => {
+  const loss: Command = { verb: 'rule', links: getLinks('monitor', 'A'), rules: { loss: 1 } };
+  const { said } = await play('partial-failure', loss, { limit: 1 }, 375_000);
+  expect(said).toMatchInlineSnapshot();
+});
