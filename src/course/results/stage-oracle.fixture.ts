@@ -104,7 +104,7 @@ export class StageOracle {
   }
 
   /** A blamed fault must belong to a minimal set of the trial's faults that has the same result. */
-  private findBlameErrors(trial: Trial, { status, text, why }: Result): string[] {
+  private findBlameErrors(trial: Trial, { status, text, why, requests }: Result): string[] {
     const faults = trial.commands.filter(({ command }) => command.verb in BLAMING_WORDS);
     const blamed = faults.filter(({ command }) => BLAMING_WORDS[command.verb]?.test(why ?? ''));
     // After a good result, a fault is named as what the system survived.
@@ -115,7 +115,8 @@ export class StageOracle {
         this.simulate({ ...trial, commands: trial.commands.filter(isKept) }),
         [],
       );
-      return other.status === status && other.text === text ? { kept, why: other.why } : [];
+      const hasSameLoad = !this.module.meter || other.requests.answered === requests.answered;
+      return hasSameLoad && other.status === status && other.text === text ? { kept, why: other.why } : [];
     });
     const minimal = sufficient.filter(
       (set) =>

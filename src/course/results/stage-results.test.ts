@@ -40,26 +40,34 @@ async function play(slug: string, command: Command, knobs = {}, at?: number) {
 
 it('suggests a restart, and doesn’t report what would follow it', async () => {
   const { said, plainErrors } = await play('job-queues', crash('queue'));
-  expect(said).toMatchInlineSnapshot();
+  expect(said).toMatchInlineSnapshot(
+    `"degraded: Ann has a book, but the job is still in the queue. The queue is down. Restart Queue and see."`,
+  );
   expect(plainErrors).toContain('is in the future');
 });
 
 it('blames the lie, not a delay that changes nothing', async () => {
   const delay: Command = { verb: 'rule', links: getLinks('B', 'C'), rules: { delayUs: 2_000_000 } };
   const { said, plainErrors } = await play('byzantine', delay, {}, 0);
-  expect(said).toMatchInlineSnapshot();
+  expect(said).toMatchInlineSnapshot(
+    `"violated: B pays, and C doesn’t pay. This also happens without the added delay: With three servers, a lie makes a tie, and doesn’t show who lied."`,
+  );
   expect(plainErrors).toContain('blames a fault');
 });
 
 it('counts the users of an entry node that is down', async () => {
   const { said, plainErrors } = await play('sharding', crash('app'));
-  expect(said).toMatchInlineSnapshot();
+  expect(said).toMatchInlineSnapshot(
+    `"degraded: 7 of 50 comments got no answer. 350 comments never started, because App crashed."`,
+  );
   expect(plainErrors).toContain('counts 50 of 400');
 });
 
 it('tells a stuck order from a broken backup', async () => {
   const { said } = await play('hybrid-clocks', crash('payment'), { timestamps: 'hybrid' });
-  expect(said).toMatchInlineSnapshot();
+  expect(said).toMatchInlineSnapshot(
+    `"degraded: The backup is consistent, but the order is stuck. These servers never send a lost message again. Restart Payment and see."`,
+  );
 });
 
 it('says why a majority without its leader can’t pay', async () => {
@@ -69,11 +77,15 @@ it('says why a majority without its leader can’t pay', async () => {
     { policy: 'majority' },
     0,
   );
-  expect(said).toMatchInlineSnapshot();
+  expect(said).toMatchInlineSnapshot(
+    `"degraded: Nothing was paid out. Alice and Bob got an error. Even a majority needs its leader: A is cut off, and this bank has no failover."`,
+  );
 });
 
 it('accepts an alarm that follows a crash within the same microsecond', async () => {
   const loss: Command = { verb: 'rule', links: getLinks('monitor', 'A'), rules: { loss: 1 } };
   const { said } = await play('partial-failure', loss, { limit: 1 }, 375_000);
-  expect(said).toMatchInlineSnapshot();
+  expect(said).toMatchInlineSnapshot(
+    `"degraded: 3 servers were declared dead. 2 of them were alive. B was paused and C was cut off, which looks like a crash."`,
+  );
 });

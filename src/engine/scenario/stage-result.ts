@@ -92,9 +92,14 @@ function correctReason(
   faults: readonly TimedCommand[],
   baseline: Result,
   rerun: Rerun,
+  isUnderLoad: boolean,
 ): string | null {
   if (result.status === 'ok' || result.why === null) return null;
-  const isSame = ({ status, text }: Result) => status === result.status && text === result.text;
+  // Under load, a sentence may cover only the last seconds, so it doesn't tell two runs apart.
+  const isSame = ({ status, text, requests }: Result) =>
+    status === result.status &&
+    text === result.text &&
+    (!isUnderLoad || requests.answered === result.requests.answered);
   const format = (condition: string, other: Result) =>
     hasSameReason(result, other)
       ? null
@@ -142,19 +147,22 @@ export function getStageResult(
   if (!baseline) return result;
 
   const [one, many] = getSpec(scenario, module).requests.noun;
-  const reason = correctReason(result, faults, baseline.result, rerun);
+  const reason = correctReason(result, faults, baseline.result, rerun, Boolean(module.meter));
   const stopped = findUnstarted(snapshot, baseline.snapshot, faults);
   const unstarted = stopped.reduce((sum, { count }) => sum + count, 0);
   const extraFailures = snapshot.shortfall.length - baseline.snapshot.shortfall.length;
+  // The lesson's own reason doesn't account for these, and a spec can't see a cut that has been repaired.
+  const isUnexplained =
+    (result.why !== null && hasSameReason(result, baseline.result)) ||
+    (extraFailures > 1 && steps.some(({ command }) => command.verb === 'heal'));
   const notes = reason ? [reason] : [];
   if (unstarted > 0) {
     const names = formatList(stopped.map(({ name }) => name));
     notes.push(`${formatCount(unstarted, one, many)} never started, because ${names} crashed.`);
-  } else if (extraFailures > 0 && result.why !== null && hasSameReason(result, baseline.result)) {
-    // The reason is the lesson's own, so it doesn't account for these.
+  } else if (extraFailures > 0 && isUnexplained) {
     const more = baseline.snapshot.shortfall.length > 0 ? 'more ' : '';
     const failures = formatCount(extraFailures, more + one, more + many);
-    notes.push(`With the ${formatFaults(faults)}, ${failures} failed or got no answer.`);
+    notes.push(`With the ${formatFaults(faults)}, ${failures} got an error or no answer.`);
   }
   return {
     ...result,

@@ -16,7 +16,7 @@ await testSpecCases(adapt(pizzaCamera, { knobs: { picture: { default: 120 } } })
     'does not call the pizza burnt before its time, if no event is left',
     {},
     [[10_000, 'crash', 'camera']],
-    'degraded: Without a repair, the pizza will burn.',
+    'degraded: The pizza is still in the oven.',
   ],
   ['burns the pizza if its picture is still queued', { picture: 300, link: 50 }, [], UNSEEN],
   [

@@ -114,7 +114,7 @@ export const ovenSpec = defineSpec({
           : {
               text: isPermanent
                 ? 'Nobody will take the pizza out. It will burn.'
-                : 'Without a repair, the pizza will burn.',
+                : 'The pizza is still in the oven.',
               lastingText: 'The pizza will burn before Sam takes it out.',
               involved: pizza,
             },

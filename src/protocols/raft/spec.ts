@@ -240,7 +240,10 @@ export const clusterSpec = defineSpec({
     if (!write && leader)
       return `The election for term ${leader.value.term} was won by ${run.getName(leader.node)}.`;
     if (write?.f !== 'write' || read?.f !== 'read' || others.length > 0) return null;
-    if (run.abandoned.length > 0) return null;
+    if (run.abandoned.includes(write))
+      return `${getClientName(run, write)} crashed while writing ${quote(write.value)}.`;
+    if (run.abandoned.includes(read))
+      return `${getClientName(run, read)} crashed, but ${getClientName(run, write)}’s ${quote(write.value)} is committed.`;
     const [reader, value] = [getClientName(run, read), quote(read.observation?.value)];
     return value === quote(write.value)
       ? `${getClientName(run, write)}’s ${value} is committed, and ${reader} read it.`
