@@ -151,8 +151,8 @@ export function getStageResult(
   const stopped = findUnstarted(snapshot, baseline.snapshot, faults);
   const unstarted = stopped.reduce((sum, { count }) => sum + count, 0);
   const extraFailures = snapshot.shortfall.length - baseline.snapshot.shortfall.length;
-  // The lesson's own reason doesn't account for these, and a spec can't see a cut that has been repaired.
-  const isUnexplained =
+  // Neither a wrong answer nor the lesson's own reason accounts for these, and a spec can't see a repaired cut.
+  const isUnexplained = result.harm === 'wrong' ||
     (result.why !== null && hasSameReason(result, baseline.result)) ||
     (extraFailures > 1 && steps.some(({ command }) => command.verb === 'heal'));
   const notes = reason ? [reason] : [];

@@ -39,7 +39,8 @@ await testSpecCases(viralVideo, [
     [[0, 'crash', 'shard3']],
     'degraded: The move has stopped halfway.',
   ],
-  ['resumes a move after a restart', calm, [[2300, 'restart', 'app']], 'ok:'],
+  // A move that had stopped would be reported before the comments that the crash interrupted.
+  ['resumes a move after a restart', calm, [[2300, 'restart', 'app']], 'degraded: XX of XXX comments got no answer.'],
   [
     'reports a move by hand that is never completed',
     calm,
