@@ -152,7 +152,8 @@ export function getStageResult(
   const unstarted = stopped.reduce((sum, { count }) => sum + count, 0);
   const extraFailures = snapshot.shortfall.length - baseline.snapshot.shortfall.length;
   // Neither a wrong answer nor the lesson's own reason accounts for these, and a spec can't see a repaired cut.
-  const isUnexplained = result.harm === 'wrong' ||
+  const isUnexplained =
+    result.harm === 'wrong' ||
     (result.why !== null && hasSameReason(result, baseline.result)) ||
     (extraFailures > 1 && steps.some(({ command }) => command.verb === 'heal'));
   const notes = reason ? [reason] : [];

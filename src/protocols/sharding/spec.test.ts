@@ -40,7 +40,12 @@ await testSpecCases(viralVideo, [
     'degraded: The move has stopped halfway.',
   ],
   // A move that had stopped would be reported before the comments that the crash interrupted.
-  ['resumes a move after a restart', calm, [[2300, 'restart', 'app']], 'degraded: XX of XXX comments got no answer.'],
+  [
+    'resumes a move after a restart',
+    calm,
+    [[2300, 'restart', 'app']],
+    'degraded: 9 of 359 comments got no answer.',
+  ],
   [
     'reports a move by hand that is never completed',
     calm,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { simulateFullRun } from '#/engine/scenario/full-run';
 import { openLink } from '#/engine/scenario/link/open';
-import { getResult } from '#/engine/scenario/result';
+import { getStageResult } from '#/engine/scenario/stage-result';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { loadScenario } from '#/protocols/scenarios.fixture';
@@ -33,7 +33,7 @@ describe('a command at the time limit', () => {
     ]) {
       const run = simulateFullRun(base, module, {}, steps);
       expect(run.view.digest).toBe(player.view().digest);
-      expect(getResult(base, module, run)).toEqual(player.result());
+      expect(getStageResult(base, module, run, steps)).toEqual(player.result());
     }
   });
 
