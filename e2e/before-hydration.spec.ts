@@ -18,7 +18,7 @@ async function openWithScriptsBlocked(page: Page, route: string): Promise<() => 
   const unblocked = new Promise<void>((resolve) => {
     unblock = resolve;
   });
-  await page.route('**/assets/*.js', async (request) => {
+  await page.route(/\/assets\/(?!boot-).*\.js$/, async (request) => {
     await unblocked;
     await request.continue();
   });
@@ -155,7 +155,7 @@ for (const size of VIEWPORTS) {
       });
       expect(shiftedParts, slug).toEqual([]);
       expect(Object.keys(after).filter((item) => item in before).length).toBeGreaterThan(5);
-      await page.unroute('**/assets/*.js');
+      await page.unrouteAll();
     }
   });
 }
@@ -178,7 +178,10 @@ test('hydrates the figure without any input', async ({ page }) => {
   await expect(page.locator('html')).toHaveAttribute('data-hydrated', '');
 });
 
-test('retries failed figure scripts, and keeps the text visible', async ({ page, monitor }) => {
+test('keeps the text visible if the figure’s scripts fail, and recovers with a reload', async ({
+  page,
+  monitor,
+}) => {
   monitor.allow(/request failed|Failed to (load|fetch)|error loading/i, 'the test blocks the network');
   await routeFigureScripts(page, 'learn/neither/', (route) => route.abort());
   const failure = page.waitForEvent('requestfailed');
@@ -188,9 +191,6 @@ test('retries failed figure scripts, and keeps the text visible', async ({ page,
   await expect(page.getByText('Two processes that talk over a network')).toBeVisible();
   await expect(page.locator('html')).not.toHaveAttribute('data-hydrated');
   await page.unrouteAll();
-  // Firefox doesn't refetch a failed module, so the page reloads on the second key press.
-  await expect(async () => {
-    await page.keyboard.press('Shift');
-    await expect(page.locator('html')).toHaveAttribute('data-hydrated', '', { timeout: 2_000 });
-  }).toPass();
+  await page.getByRole('button', { name: 'Reload', exact: true }).click();
+  await expect(page.locator('html')).toHaveAttribute('data-hydrated', '');
 });

@@ -231,7 +231,7 @@ test('round-trips a history through JSON', async ({ page }) => {
   const readClipboard = await watchClipboard(page);
   await openHistoryLab(page);
   await button(page, 'Download as JSON').click();
-  await expect(page.getByText('The history is in the file a-stale-read.json.')).toBeVisible();
+  await expect(page.getByText('Look for a-stale-read.json in your downloads.')).toBeVisible();
   await button(page, 'Copy as JSON').click();
   await expect.poll(readClipboard).toContain('"name": "a stale read"');
   await button(page, 'New history').click();

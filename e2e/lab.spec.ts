@@ -48,7 +48,7 @@ test("exports the run's history up to the current time", async ({ page, browserN
   await saveButton.scrollIntoViewIfNeeded();
   await pointerDriver(page).selectMenuItem(saveButton, 'History, as JSON');
   await expect(getByPart(page, 'export').getByRole('status')).toHaveText(
-    'Saved as far as it is shown: register-history.json.',
+    'The file has the run as far as it is shown. Look for register-history.json in your downloads.',
   );
   expect((await download)?.suggestedFilename() ?? 'register-history.json').toBe('register-history.json');
   await axe('a run saved', '[data-part=export]');

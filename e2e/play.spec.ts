@@ -194,7 +194,10 @@ test('gives a puzzle its own link preview, and a link to its lesson', async ({ p
   await open(page, 'play/free-pizza/');
   await expect(page.locator('[property="og:title"]')).toHaveAttribute('content', `${title} · Faultline`);
   await expect(page.locator('[property="og:description"]')).toHaveAttribute('content', `A puzzle. ${rules}`);
-  await expect(page.locator('[property="og:image"]')).toHaveCount(0);
+  await expect(page.locator('[property="og:image"]')).toHaveAttribute(
+    'content',
+    /play\/free-pizza\/preview\.png$/,
+  );
   await expect(link(page, 'Lesson')).toHaveAttribute('href', /learn\/idempotency-keys\/$/);
 });
 

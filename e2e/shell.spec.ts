@@ -59,12 +59,20 @@ test.describe('prerendered pages', () => {
     await context.close();
   });
 
-  test('pages have no blocking scripts, inline styles or missing assets', async ({ page, request }) => {
+  test('pages have only the boot script, and no inline styles or missing assets', async ({
+    page,
+    request,
+  }) => {
     for (const route of routes) {
       const html = await (await request.get(route)).text();
-      expect(html, `/${route} starts scripts before its text is painted`).not.toMatch(/<script[^>]*\ssrc=/);
+      expect(html.match(/<script[^>]*>/g), `the scripts of /${route}`).toEqual([
+        expect.stringMatching(/^<script src="[./]*assets\/boot-/),
+      ]);
       expect(html).not.toMatch(/\sstyle="/);
     }
+    // Both block the first paint, so the style sheet must not wait for the script.
+    const styleSheet = page.waitForRequest('**/*.css');
+    await page.route('**/boot-*.js', (route) => styleSheet.then(() => route.continue()));
     await page.goto('');
     await waitForPage(page);
   });
@@ -348,6 +356,6 @@ test('an open page can load lazy chunks after another tab has updated', async ({
   await expect(page.getByText('Another tab has updated the app.')).toBeVisible();
   await button(page, 'Save this run').click();
   await page.getByRole('menuitem', { name: 'Mermaid sequence diagram' }).click();
-  await expect(page.getByText('Saved as far as it is shown: raft-3.mmd.')).toBeVisible();
+  await expect(page.getByText('Look for raft-3.mmd in your downloads.')).toBeVisible();
   await cleanUp();
 });

@@ -1,6 +1,8 @@
 // From the teachers' page to a table of grades.
 
 import { readFileSync } from 'node:fs';
+import { quiz } from '../lessons/outbox/lesson';
+import puzzles from '../lessons/outbox/puzzles';
 import { button, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 
@@ -54,6 +56,11 @@ test('a teacher assigns work, and grades three files of which one is damaged', a
     timeout: 120_000,
   });
   const csv = await download(page, 'Download grades.csv');
+  const [headings, annRow, , bobRow] = csv.text.split('\r\n');
+  const maximum = quiz.length + puzzles.length + 1;
+  expect(headings).toContain('"assignment","score","maximum score"');
+  expect(annRow).toContain(`"Week 1","0","${maximum}"`);
+  expect(bobRow).toContain(`"Week 1","1","${maximum}"`);
   expect(csv.text.trimEnd().split('\r\n').slice(1)).toEqual([
     expect.stringMatching(/^"Ann Lee","S1".*"No work on.*"not started","","0","yes","no"$/),
     expect.stringMatching(/^"","","1.json","The file is damaged/),

@@ -135,6 +135,8 @@ it.each([true, false])(
     const { cells, warnings } = await gradeWork(submission, items, grader);
     const credit = Number(isEarned);
     expect(cells).toMatchObject({
+      score: 3 * credit,
+      'maximum score': neitherLesson.quiz.length + 3 * credit,
       'first answers right': credit,
       questions: neitherLesson.quiz.length + credit,
       'challenges solved': credit,

@@ -162,6 +162,8 @@ export async function gradeWork(submission: Submission, assignment: Assignment, 
     summary: summary.filter(Boolean).join(', '),
     cells: {
       assignment: submission.assignment,
+      score: counted.filter(({ isEarned }) => isEarned).length,
+      'maximum score': counted.length,
       ...joinCells(totals),
       unverified: unverified.length,
       ...joinCells(grades),

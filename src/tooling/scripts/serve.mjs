@@ -49,10 +49,11 @@ export function encodeResponseBody(/** @type {string} */ file) {
 }
 
 /**
- * @param {{ root: string, base?: string, port?: number }} options Port 0 picks a free port.
+ * @param {{ root: string, base?: string, port?: number, headers?: Record<string, string> }} options Port 0 picks a
+ * free port. `headers` are sent with every file.
  * @returns {Promise<{ url: string, close: () => Promise<void> }>} `url` ends with the base path.
  */
-export async function serve({ root, base = DEFAULT_BASE, port = 0 }) {
+export async function serve({ root, base = DEFAULT_BASE, port = 0, headers = {} }) {
   const server = createServer((request, response) => {
     const sendError = (/** @type {number} */ status, /** @type {string} */ text) => {
       response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' }).end(`${text}\n`);
@@ -79,6 +80,7 @@ export async function serve({ root, base = DEFAULT_BASE, port = 0 }) {
       'content-type': CONTENT_TYPES[extname(target)] ?? 'application/octet-stream',
       'content-length': payload.length,
       'cache-control': 'no-cache',
+      ...headers,
       ...(encoding && acceptsGzip ? { 'content-encoding': encoding } : {}),
     });
     response.end(request.method === 'HEAD' ? undefined : payload);

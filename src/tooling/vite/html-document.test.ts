@@ -11,6 +11,8 @@ const page: PageData = {
   title: 'A "title" & more',
   description: 'D',
   entry: 'assets/a.js',
+  boot: 'assets/boot.js',
+  preview: { file: 'preview.png', alt: 'A stage' },
   chunks: ['assets/b.js'],
   styles: ['assets/a.css'],
   fonts: ['assets/f.woff2'],
@@ -26,8 +28,11 @@ describe('renderDocument', () => {
     expect(renderDocument(template, { ...page, path: '' })).toContain('href="./assets/a.css"');
   });
 
-  it('loads no script before the first paint', () => {
-    expect(html).not.toMatch(/<script[^>]*\ssrc=|modulepreload"/);
+  it('loads only the boot script before the first paint, and inlines none', () => {
+    expect(html.match(/<script.*?<\/script>/gs)).toEqual([
+      expect.stringMatching(/^<script src="..\/..\/assets\/boot.js"[^>]*><\/script>$/),
+    ]);
+    expect(html).not.toContain('modulepreload');
     expect(html).toContain('data-entry="../../assets/a.js" data-chunks="../../assets/b.js"');
   });
 

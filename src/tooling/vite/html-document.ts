@@ -10,6 +10,9 @@ export interface PageData {
   description: string;
   /** The entry chunk. This and the following paths are relative to `dist`. */
   entry: string;
+  /** The file with the text of `readBootScript`. */
+  boot: string;
+  preview: { file: string; alt: string } | null;
   chunks: string[];
   styles: string[];
   fonts: string[];
@@ -17,49 +20,53 @@ export interface PageData {
   site?: string | undefined;
 }
 
-/** Reads a script for inlining, without its line comments and indentation. */
-function readInlineScript(file: URL): string {
+/** Hidden by `page.css` once the boot script has run. */
+const NO_SCRIPTS_MESSAGE =
+  '<aside id="no-scripts" aria-label="Scripts">This page’s scripts are switched off or didn’t load. You can read the text, but figures, puzzles, quizzes and the search need JavaScript. Allow it, and reload the page.</aside>';
+
+/** Reads a script without its line comments and indentation. */
+function readScript(file: URL): string {
   return readFileSync(file, 'utf8')
     .replace(/^\s*\/\/.*$/gm, '')
     .replace(/\n\s*/g, '\n')
     .trim();
 }
 
-/** Returns the inline script that runs first on every page. */
+/** Returns the script that runs first on every page. */
 export function readBootScript(): string {
-  return ['boot', 'queue-early-input', 'record-mutations', 'shuffle-seed']
-    .map((name) => readInlineScript(new URL(`../../web/app/boot/${name}.js`, import.meta.url)))
+  return ['boot', 'show-load-failure', 'queue-early-input', 'record-mutations', 'shuffle-seed']
+    .map((name) => readScript(new URL(`../../web/app/boot/${name}.js`, import.meta.url)))
     .join('\n');
 }
 
 /**
- * Returns the full HTML of a page.
+ * Returns the full HTML of a page. It has no inline script, so it also runs under a host's `script-src 'self'`.
  * @throws If the page would violate the CSP.
  */
 export function renderDocument(template: string, page: PageData): string {
   const toBase = '../'.repeat(page.path.split('/').length - 1) || './';
-  const boot = readBootScript();
   const attributes = `data-entry="${toBase}${page.entry}" data-chunks="${page.chunks.map((file) => toBase + file).join(' ')}"`;
   return fillTemplate(
-    template,
+    template.replace('<body>', `<body>${NO_SCRIPTS_MESSAGE}`),
     page,
     toBase,
-    [boot],
+    [],
     [
-      `<script ${attributes}>${boot}</script>`,
       ...page.styles.map((file) => `<link rel="stylesheet" href="${toBase}${file}" />`),
       ...page.fonts.map(
         (file) => `<link rel="preload" href="${toBase}${file}" as="font" type="font/woff2" crossorigin />`,
       ),
+      // Last, or Chromium requests the style sheet only after this script has arrived.
+      `<script src="${toBase}${page.boot}" ${attributes}></script>`,
     ],
   );
 }
 
-/** Returns 404.html. It can be served at any depth, so a script finds the base before requesting anything. */
+/** Returns 404.html. It can be served at any depth, so an inline script finds the base before requesting anything. */
 export function renderNotFoundDocument(template: string, page: PageData): string {
   const [boot, findBaseScript] = [
     readBootScript(),
-    readInlineScript(new URL('../../web/app/boot/find-base.js', import.meta.url)),
+    readScript(new URL('../../web/app/boot/find-base.js', import.meta.url)),
   ];
   return fillTemplate(
     template,
@@ -104,20 +111,14 @@ function fillTemplate(
   }).reduce((text, [placeholder, content]) => text.replace(`<!--${placeholder}-->`, () => content), html);
 }
 
-function renderHeadTags({ title, description, path, site }: PageData, toBase: string): string[] {
-  const previewUrl = site === undefined ? `${toBase}preview.png` : `${site}preview.png`;
+function renderHeadTags({ title, description, path, site, preview }: PageData, toBase: string): string[] {
   const renderMetaProperty = (name: string, value: string) =>
     `<meta property="${name}" content="${escapeHtml(value)}" />`;
-  // The site's image shows a run, which beside a puzzle's title would be taken for that puzzle.
-  const hasImage = !/^play\/./.test(path);
-  const imageTags = [
-    renderMetaProperty('og:image', previewUrl),
+  const imageTags = preview && [
+    renderMetaProperty('og:image', (site ?? toBase) + preview.file),
     renderMetaProperty('og:image:width', '1200'),
     renderMetaProperty('og:image:height', '630'),
-    renderMetaProperty(
-      'og:image:alt',
-      'A network of three nodes above a timeline of its messages: the reply to A was lost at a cut link.',
-    ),
+    renderMetaProperty('og:image:alt', preview.alt),
   ];
   return [
     `<title>${escapeHtml(title)}</title>`,
@@ -126,9 +127,9 @@ function renderHeadTags({ title, description, path, site }: PageData, toBase: st
     renderMetaProperty('og:type', path.startsWith('learn/') ? 'article' : 'website'),
     renderMetaProperty('og:title', title),
     renderMetaProperty('og:description', description),
-    ...(hasImage ? imageTags : []),
+    ...(imageTags ?? []),
     ...(site === undefined ? [] : [renderMetaProperty('og:url', site + path)]),
-    `<meta name="twitter:card" content="${hasImage ? 'summary_large_image' : 'summary'}" />`,
+    `<meta name="twitter:card" content="${preview ? 'summary_large_image' : 'summary'}" />`,
   ];
 }
 

@@ -47,7 +47,9 @@ const picturesIdPrefix = '\0virtual:lesson-pictures/';
 export function chunkFileNames({
   facadeModuleId: id,
   moduleIds,
+  name,
 }: {
+  name: string;
   facadeModuleId?: string | null;
   moduleIds: string[];
 }): string {
@@ -64,7 +66,9 @@ export function chunkFileNames({
   const isForExercises = hasModuleIn(
     /node_modules.*(?:codemirror|quickjs)|(?:ExercisePage|exercise-client|design-api)\.ts/,
   );
-  return `assets/${isForExercises ? 'exercises.' : ''}[name]-[hash].js`;
+  // A virtual module's name starts with `_`, and some hosts hide such files, as GitHub Pages does from a branch.
+  const visibleName = name.replace(/[^\w.-]/g, '_').replace(/^[_.]+/, '');
+  return `assets/${isForExercises ? 'exercises.' : ''}${visibleName}-[hash].js`;
 }
 
 export function lessonModules(): Plugin {

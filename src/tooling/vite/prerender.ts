@@ -3,6 +3,7 @@
  * Lessons are therefore readable without JavaScript, and deep links work on a static server.
  */
 
+import { createHash } from 'node:crypto';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -15,7 +16,8 @@ import {
   renderShellDocument,
 } from './html-document';
 import { chunkFileNames } from './lesson-modules';
-import { parseStyles, toStandaloneSvg } from './standalone-svg';
+import { rasterizeSvg } from './rasterize-svg';
+import { parseStyles, type Styles, toStandaloneSvg } from './standalone-svg';
 
 type PrerenderModule = typeof import('../../web/app/prerender');
 
@@ -116,7 +118,9 @@ function writePages(): Plugin {
         const [styleSheet] = (await readdir(join(dist, 'assets'))).filter((file) => file.endsWith('.css'));
         if (styleSheet === undefined) throw new Error('The bundle has no styles.');
         const count = await writeHtmlFiles(app, new ChunkGraph(chunks), `assets/${styleSheet}`, dist);
-        const imageCount = await writeLessonImages(app, `assets/${styleSheet}`, dist);
+        const styles = parseStyles([await readFile(join(dist, 'assets', styleSheet), 'utf8')]);
+        const imageCount =
+          (await writeLessonImages(app, styles, dist)) + (await writePreviews(app, styles, dist));
         builder.config.logger.info(`${count} pages and ${imageCount} images written.`);
       },
     },
@@ -132,9 +136,20 @@ async function writeHtmlFiles(
   const template = await readFile(join(dist, 'index.html'), 'utf8');
   const fonts = app.preloadedFonts.map((url) => `assets/${basename(url)}`);
   const site = process.env.FAULTLINE_URL?.replace(/\/*$/, '/');
+  const bootScript = readBootScript();
+  const boot = `assets/boot-${createHash('sha256').update(bootScript).digest('hex').slice(0, 8)}.js`;
+  await writeFile(join(dist, boot), bootScript);
   const getPageData = async (path: string): Promise<PageData> => {
     const { modules, ...rendered } = await app.renderPage(path);
-    return { path, ...rendered, ...chunkGraph.getPageChunks(modules), styles: [styleSheet], fonts, site };
+    return {
+      path,
+      boot,
+      ...rendered,
+      ...chunkGraph.getPageChunks(modules),
+      styles: [styleSheet],
+      fonts,
+      site,
+    };
   };
   const paths = await app.listPaths();
   for (const path of paths)
@@ -154,8 +169,7 @@ async function writeHtmlFiles(
 }
 
 /** Writes each lesson's images next to its page. */
-async function writeLessonImages(app: PrerenderModule, styleSheet: string, dist: string): Promise<number> {
-  const styles = parseStyles([await readFile(join(dist, styleSheet), 'utf8')]);
+async function writeLessonImages(app: PrerenderModule, styles: Styles, dist: string): Promise<number> {
   let count = 0;
   for (const slug of app.slugs)
     for (const { name, svg } of await app.renderLessonImages(slug)) {
@@ -163,6 +177,13 @@ async function writeLessonImages(app: PrerenderModule, styleSheet: string, dist:
       count++;
     }
   return count;
+}
+
+/** Writes the images of link previews. */
+async function writePreviews(app: PrerenderModule, styles: Styles, dist: string): Promise<number> {
+  const previews = (await Promise.all(app.slugs.map(app.renderPreviews))).flat();
+  for (const { file, svg } of previews) await writeFile(join(dist, file), await rasterizeSvg(svg, styles));
+  return previews.length;
 }
 
 async function writeFileWithDirs(file: string, text: string): Promise<void> {

@@ -55,10 +55,10 @@ async function generateWorker(dist: string) {
   return generateSW({
     globDirectory: dist,
     globPatterns: ['**/*.{html,js,css,woff2,svg,png,webmanifest,json,txt}'],
-    // Not precached: the preview image, which only other apps fetch; lesson, puzzle, exercise and embed pages,
+    // Not precached: the preview images, which only other apps fetch; lesson, puzzle, exercise and embed pages,
     // which `shell.html` can render; story images; and the scripts that `offline/lesson-cache.js` handles.
     globIgnores: [
-      'preview.png',
+      '**/preview.png',
       'sw.js',
       'learn/*/index.html',
       'learn/*/step-*.svg',

@@ -30,6 +30,27 @@ export function toStandaloneSvg(svg: string, styles: Styles): string {
   return visibleSvg.replace('>', () => `><style>${css}</style>`);
 }
 
+/**
+ * Like `toStandaloneSvg`, for a renderer without CSS variables and at-rules. The image gets the light theme.
+ * @throws If the image uses a variable that has no value.
+ */
+export function toPlainSvg(svg: string, styles: Styles): string {
+  const values = new Map<string, string>();
+  const plainSvg = toStandaloneSvg(svg, styles).replace(/(?<=<style>).*(?=<\/style>)/s, (css) => {
+    const sheet = parse(css);
+    sheet.walkAtRules('media', (rule) => void rule.remove());
+    sheet.walkDecls(/^--/, ({ prop, value }) => void values.set(prop, value));
+    return sheet.nodes.filter(({ type }) => type === 'rule').join('');
+  });
+  const resolveVariables = (text: string): string =>
+    text.replaceAll(/var\((--[\w-]+)\)/g, (_, name: string) => {
+      const value = values.get(name);
+      if (value === undefined) throw new Error(`The image uses ${name}, which has no value.`);
+      return resolveVariables(value);
+    });
+  return resolveVariables(plainSvg);
+}
+
 function extractStyles(classes: ReadonlySet<string>, styles: Styles, svg: string): string {
   const extracted = root({ nodes: copyMatchingRules(styles, classes) });
   extracted.walkAtRules((rule) => {

@@ -1,5 +1,6 @@
 /** Lets the shell hydrate while the scripts of a page's figures are still loading. */
 import { type ReactElement, Suspense, use, useEffect } from 'react';
+import { reportLoadFailure } from './load-failure';
 
 const HYDRATION_TIMEOUT_MS = 3_000;
 
@@ -39,26 +40,12 @@ function Content({ content }: Props) {
 }
 
 /**
- * Retries `load` after a failure, on the next interaction or when the browser is back online. Reloads the
- * page after a second failure, since some browsers cache failed imports and an update may have removed the
- * chunk.
+ * Stays pending if `content` fails, so that React keeps the prerendered text. The message offers a reload instead of
+ * a retry, since some browsers cache failed imports and an update may have removed the chunk.
  */
-export async function loadWithRetry<T>(load: () => Promise<T>): Promise<T> {
-  for (let failures = 0; ; failures++) {
-    try {
-      return await load();
-    } catch {
-      if (failures > 0 && (await isServerReachable())) location.reload();
-      await new Promise((resolve) => {
-        for (const type of ['pointerdown', 'keydown', 'online'])
-          addEventListener(type, resolve, { once: true });
-      });
-    }
-  }
+export function suspendOnFailure<T>(content: Promise<T>): Promise<T> {
+  return content.catch((error: unknown) => {
+    reportLoadFailure(error);
+    return new Promise<T>(() => {});
+  });
 }
-
-const isServerReachable = (): Promise<boolean> =>
-  fetch(location.href).then(
-    ({ ok }) => ok,
-    () => false,
-  );

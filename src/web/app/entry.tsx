@@ -3,6 +3,7 @@ import { type ReactElement, startTransition } from 'react';
 import { createRoot, hydrateRoot, type Root } from 'react-dom/client';
 import { canonicalPath, startRouter } from '#/web/router';
 import { App } from './App';
+import { hideLoadFailure, reportLoadFailure } from './load-failure';
 import { loadNotDownloadedPage, loadPage, type Page } from './load-page';
 import { registerServiceWorker } from './offline/app-update';
 import { installTranslationGuard } from './translation-guard';
@@ -31,18 +32,22 @@ async function start(): Promise<void> {
   const container = document.getElementById('root');
   if (container === null) throw new Error('The page has no element with the id "root".');
   const isPrerendered = container.dataset.path === path;
-  const page = await loadPage(path, isPrerendered).catch((error: unknown) => {
+  const page = await loadPage(path, isPrerendered).catch(async (error: unknown) => {
     // `-/-/` is the placeholder path of `shell.html`, which the service worker serves when the server is
     // unreachable.
-    if (container.dataset.path === '-/-/') return loadNotDownloadedPage(path);
-    throw error;
+    if (container.dataset.path !== '-/-/') throw error;
+    const explanation = await loadNotDownloadedPage(path);
+    hideLoadFailure();
+    return explanation;
   });
   // Start the router first, so that a second initial render doesn't interrupt hydration.
   const navigate = startRouter<Page>({
     base,
     load: (next) => loadPage(next),
-    show: (next, onRendered) =>
-      startTransition(() => root.render(<App page={next} navigate={navigate} onRendered={onRendered} />)),
+    show: (next, onRendered) => {
+      hideLoadFailure();
+      startTransition(() => root.render(<App page={next} navigate={navigate} onRendered={onRendered} />));
+    },
   });
   const root = mount(
     container,
@@ -69,12 +74,6 @@ function markReady(): void {
   document.documentElement.dataset.ready = '';
 }
 
-/**
- * Leaving a page during startup cancels its requests. Report an error only if the page is still open a moment
- * later.
- */
 start()
   .then(() => (import.meta.env.PROD ? registerServiceWorker(base) : undefined))
-  .catch((error: unknown) => {
-    setTimeout(() => reportError(error), 1000);
-  });
+  .catch(reportLoadFailure);

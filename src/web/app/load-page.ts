@@ -7,7 +7,7 @@ import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { matchRoute, type Route } from '#/web/router';
 import { sitePages } from '#/web/router/site-pages';
-import { Deferred, loadWithRetry } from './deferred-hydration';
+import { Deferred, suspendOnFailure } from './deferred-hydration';
 
 export interface Page {
   /** The path relative to the base. */
@@ -39,7 +39,7 @@ async function loadDeferred(
   isPrerendered: boolean,
   load: () => Promise<ReactElement>,
 ): Promise<ReactElement> {
-  return createElement(Deferred, { content: isPrerendered ? loadWithRetry(load) : await load() });
+  return createElement(Deferred, { content: isPrerendered ? suspendOnFailure(load()) : await load() });
 }
 
 async function loadRoute(route: Route, isPrerendered: boolean): Promise<PageContent> {

@@ -8,6 +8,7 @@ import { capitalize } from '#/engine/text';
 import { preloadedFonts } from '#/web/ui';
 import { App } from './App';
 import { renderLessonImages } from './lesson-images';
+import { findPreview, type LinkPreview, renderPreviews } from './link-previews';
 import { loadPage } from './load-page';
 import './styles';
 
@@ -15,11 +16,12 @@ export interface RenderedPage {
   html: string;
   title: string;
   description: string;
+  preview: LinkPreview | null;
   /** The IDs of the modules that the browser should preload, besides the entry. */
   modules: string[];
 }
 
-export { preloadedFonts, renderLessonImages };
+export { preloadedFonts, renderLessonImages, renderPreviews };
 
 const pageModules = Object.keys(import.meta.glob('/src/web/pages/**/*Page.tsx'));
 
@@ -63,6 +65,7 @@ export async function renderPage(path: string): Promise<RenderedPage> {
     html: renderToString(<App page={page} />),
     title: page.title,
     description: page.description,
+    preview: findPreview(page.route),
     modules,
   };
 }

@@ -32,7 +32,7 @@ export function clientLazy<P>(load: () => Promise<ComponentType<P>>): LazyCompon
       () => null,
     );
     useEffect(() => {
-      // If loading fails, render nothing and retry on the next mount.
+      // The boot script tells the user about a failure. The next mount tries again.
       if (!component) preload().catch(() => {});
     }, [component]);
     return component;

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import type { Position } from '#/course/pictures/computed-picture';
 import { hrefTo, useRouteContext } from '#/web/router';
-import { Button, CopyButton, Dialog } from '#/web/ui';
+import { Button, CopyButton, Dialog, describeDownload } from '#/web/ui';
 import styles from './PictureFrame.module.css';
 import { getEmbedPath, type PictureSource } from './picture-source';
 
@@ -89,7 +89,7 @@ export function ExportDialog({ source, position, figure, onClose }: ExportDialog
     try {
       const canvas = await drawImage(figure, `Faultline · ${getUrl(`/learn/${source.slug}/`)} · CC BY 4.0`);
       Object.assign(document.createElement('a'), { href: canvas.toDataURL(), download: fileName }).click();
-      setStatus(`Saved as ${fileName}.`);
+      setStatus(describeDownload(fileName));
     } catch {
       setStatus('This browser could not draw the image. Take a screenshot instead.');
     }

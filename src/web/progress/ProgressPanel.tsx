@@ -1,5 +1,5 @@
 import { type ChangeEvent, useEffect, useRef, useState } from 'react';
-import { Button, ButtonRow, Dialog, useToast } from '#/web/ui';
+import { Button, ButtonRow, Dialog, describeDownload, useToast } from '#/web/ui';
 import { formatImportResult } from './import-progress';
 import { MAX_CHARACTERS } from './limits';
 import styles from './ProgressPanel.module.css';
@@ -20,7 +20,7 @@ export function ProgressPanel() {
 
   function exportFile(): void {
     downloadProgress();
-    setStatus('Your progress is in the file faultline-progress.json.');
+    setStatus(describeDownload('faultline-progress.json'));
   }
 
   async function importFile(event: ChangeEvent<HTMLInputElement>): Promise<void> {

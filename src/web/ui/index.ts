@@ -23,7 +23,7 @@ export { type Column, Table, type TableProps } from './content/Table';
 export { getPanelProps, Tabs } from './content/Tabs';
 export { VisuallyHidden } from './content/VisuallyHidden';
 export { cx } from './cx';
-export { downloadText } from './download-text';
+export { describeDownload, downloadText } from './download-text';
 export { Checkbox, type CheckboxProps } from './fields/Checkbox';
 export { DragDetector } from './fields/DragDetector';
 export { NumberField, type NumberFieldProps } from './fields/NumberField';

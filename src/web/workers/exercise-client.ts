@@ -12,7 +12,7 @@ import type { CodeOutcome } from './exercise-jobs';
 import { JobTimeoutError, type RunOptions, WorkerClient } from './worker-client';
 
 type Jobs = typeof exerciseJobs;
-type CodeJob = Exclude<keyof Jobs, 'loadSandbox' | 'lint'>;
+type CodeJob = Exclude<keyof Jobs, 'isWasmAllowed' | 'loadSandbox' | 'lint'>;
 type ValueOf<Name extends CodeJob> = Extract<Awaited<ReturnType<Jobs[Name]>>, { value: unknown }>['value'];
 
 type CodeOptions<Name extends CodeJob> = Pick<RunOptions<Jobs[Name]>, 'signal' | 'onProgress'>;
@@ -56,15 +56,26 @@ export const runCode = <Name extends CodeJob>(
   options: CodeOptions<Name> = {},
 ): Promise<ValueOf<Name>> => runCodeOn(client, name, input, options);
 
+/** Finds out whether the worker, WebAssembly or only the download failed, and says what to do. */
+async function explainLoadFailure(worker: WorkerClient<Jobs>): Promise<string> {
+  try {
+    return (await worker.run('isWasmAllowed', undefined))
+      ? 'The sandbox could not be loaded. Check your connection, and try again.'
+      : "Running code needs WebAssembly, which this site or your browser blocks. Ask the person who hosts the site to add 'wasm-unsafe-eval' to script-src in its Content-Security-Policy header.";
+  } catch {
+    return "Running code needs a Web Worker, which didn’t start. If you are online, ask the person who hosts the site to allow worker-src 'self' in its Content-Security-Policy header.";
+  }
+}
+
 async function runCodeOn<Name extends CodeJob>(
   worker: WorkerClient<Jobs>,
   name: Name,
   input: Parameters<Jobs[Name]>[0],
   options: CodeOptions<Name>,
 ): Promise<ValueOf<Name>> {
-  await worker.run('loadSandbox', undefined, { signal: options.signal }).catch(() => {
+  await worker.run('loadSandbox', undefined, { signal: options.signal }).catch(async () => {
     options.signal?.throwIfAborted();
-    throw new Error('The sandbox could not be loaded. Check your connection, and try again.');
+    throw new Error(await explainLoadFailure(worker));
   });
   try {
     const outcome = await worker.run(name, input, { ...options, silenceTimeoutMs: WATCHDOG_MS });

@@ -62,6 +62,16 @@ function watch<T>(work: () => T): T {
   return work();
 }
 
+/** Compiles an empty module, which fails only if the host's policy or the browser forbids WebAssembly. */
+export async function isWasmAllowed(): Promise<boolean> {
+  try {
+    await WebAssembly.compile(Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0).buffer);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /** Downloads QuickJS. A job of its own, so that a slow network isn't mistaken for an endless loop. */
 export async function loadSandbox(): Promise<void> {
   wasm ??= await WebAssembly.compile(await (await fetch(wasmUrl)).arrayBuffer());

@@ -1,4 +1,4 @@
-// Inlined in the head of every page, and run before the first paint. Applies the saved theme, detects a
+// Loaded in the head of every page, and run before the first paint. Applies the saved theme, detects a
 // returning visitor, and loads the bundle after the text has been painted. Keep it small and free of new
 // syntax.
 (() => {
@@ -31,6 +31,7 @@
     const script = document.createElement('script');
     script.type = 'module';
     script.src = entry;
+    script.onerror = () => dispatchEvent(new Event('faultline:load-failed'));
     document.head.append(script);
   };
   // A hidden page is never painted, and some browsers don't report paints, so there is also a short timeout.

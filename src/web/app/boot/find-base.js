@@ -25,6 +25,7 @@
     const script = document.createElement('script');
     script.type = 'module';
     script.src = base + entry;
+    script.onerror = () => dispatchEvent(new Event('faultline:load-failed'));
     document.head.append(script);
   };
   findBase(folders.length);

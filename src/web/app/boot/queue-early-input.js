@@ -1,4 +1,4 @@
-// Inlined next to boot.js. Queues input that arrives before hydration and replays it in order afterwards. A
+// Bundled with boot.js. Queues input that arrives before hydration and replays it in order afterwards. A
 // queued button looks busy and ignores further clicks.
 (() => {
   const root = document.documentElement;
@@ -14,7 +14,7 @@
     event.target instanceof Element ? event.target.closest(selector) : null;
   // Once the shell has hydrated, only events inside `main` are queued.
   const shouldQueue = (/** @type {Event} */ event) =>
-    !('ready' in root.dataset) || findTarget(event, 'main') !== null;
+    'ready' in root.dataset ? findTarget(event, 'main') !== null : !findTarget(event, '#load-failure');
   const intercept = (/** @type {Event} */ event, /** @type {(() => void) | undefined} */ replay) => {
     event.preventDefault();
     event.stopImmediatePropagation();

@@ -1,4 +1,4 @@
-// Inlined next to boot.js. Gives each learner a permanent seed, by which question/shuffle.ts orders the options.
+// Bundled with boot.js. Gives each learner a permanent seed, by which question/shuffle.ts orders the options.
 (() => {
   const STORAGE_KEY = 'faultline.shuffle-seed';
   let seed = Math.random().toString(36).slice(2);

@@ -9,6 +9,7 @@ import { IconButton, Logo, MenuIcon, ThemeSwitch } from '#/web/ui';
 import { OfflineStatus } from '../offline/OfflineStatus';
 import { UpdateNotice } from '../offline/UpdateNotice';
 import { CourseNav } from './CourseNav';
+import { FrameNotice } from './FrameNotice';
 import styles from './Shell.module.css';
 import { setTheme, useTheme } from './theme';
 
@@ -76,6 +77,7 @@ export function Shell({ page, children }: { page: Route['page']; children: React
   if (page === 'game' || page === 'puzzle' || page === 'ending')
     return (
       <>
+        <FrameNotice />
         <main id="main">{children}</main>
         <UpdateNotice />
       </>
@@ -85,6 +87,7 @@ export function Shell({ page, children }: { page: Route['page']; children: React
       <a className="skip-link" href="#main">
         Skip to the text
       </a>
+      <FrameNotice />
       <header className={styles.header}>
         <Link to="/" className={styles.brand}>
           <Logo />

@@ -2,9 +2,7 @@
 import { lessons } from 'virtual:lessons';
 import { Link } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
-
-/** Set during the build. A copy without it links to no repository. */
-const repository: string | undefined = import.meta.env.FAULTLINE_REPOSITORY;
+import { repository } from '#/web/router/repository';
 
 export function AboutPage() {
   return (

@@ -6,9 +6,11 @@ import { coreLessons, findNeighbours } from '#/web/pages/course/learning-paths';
 import { AssignmentLink } from '#/web/pages/teach/AssignmentLink';
 import { useLessonStatus, useRoute } from '#/web/progress';
 import { Link } from '#/web/router';
+import { repository } from '#/web/router/repository';
 import { ChevronRightIcon } from '#/web/ui';
 import styles from './LessonFooter.module.css';
 import { PrintButtons } from './PrintButtons';
+import { ReportLink } from './ReportLink';
 import { RestartLesson } from './RestartLesson';
 
 export function NextLessonLink({ frontMatter }: { frontMatter: ListedLesson }) {
@@ -71,6 +73,7 @@ export function LessonFooter({ frontMatter, hasExercise }: Props) {
             >{`${isDetour ? 'Builds on' : 'Previous'}: ${previous.term}`}</Link>
           )}
           <Link to="/course/">All lessons</Link>
+          {repository && <ReportLink repository={repository} term={frontMatter.term} />}
         </p>
       </nav>
       <PrintButtons slug={frontMatter.slug} />

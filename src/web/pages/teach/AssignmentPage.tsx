@@ -2,7 +2,7 @@
 
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
-import { type FormEvent, type ReactNode, useEffect, useEffectEvent, useState } from 'react';
+import { type ReactNode, type SyntheticEvent, useEffect, useEffectEvent, useState } from 'react';
 import {
   type Assignment,
   type DecodedAssignment,
@@ -21,7 +21,7 @@ import {
 } from '#/web/progress';
 import { Link, useHash } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
-import { Button, CheckIcon, downloadText, Notice, TextField } from '#/web/ui';
+import { Button, CheckIcon, describeDownload, downloadText, Notice, TextField } from '#/web/ui';
 import { exercises } from '#/web/workers/bundled-exercises';
 import { rememberAssignment } from './AssignmentLink';
 import {
@@ -184,9 +184,9 @@ function HandIn({ assignment, progress, isRetesting, children }: HandInProps) {
   const [name, setName] = useState('');
   const [studentId, setStudentId] = useState('');
   const [error, setError] = useState<string>();
-  const [savedFile, setSavedFile] = useState('');
+  const [file, setFile] = useState<{ name: string; text: string }>();
 
-  function handleSubmit(event: FormEvent): void {
+  function handleSubmit(event: SyntheticEvent): void {
     event.preventDefault();
     if (isRetesting) return;
     if (name.trim() === '') {
@@ -195,9 +195,10 @@ function HandIn({ assignment, progress, isRetesting, children }: HandInProps) {
     }
     const identity = { student: name.trim(), ...(studentId.trim() && { studentId: studentId.trim() }) };
     const submission = createSubmission(assignment, identity, progress);
-    downloadText(getFileName(submission), JSON.stringify(submission, null, 2));
+    const text = JSON.stringify(submission, null, 2);
+    downloadText(getFileName(submission), text);
     setError(undefined);
-    setSavedFile(getFileName(submission));
+    setFile({ name: getFileName(submission), text });
   }
 
   return (
@@ -224,14 +225,27 @@ function HandIn({ assignment, progress, isRetesting, children }: HandInProps) {
         onChange={setStudentId}
       />
       <div>
-        <Button type="submit" variant="primary" unavailable={isRetesting}>
+        {/* A sandboxed frame may forbid forms, and then fires the click but no submit event. */}
+        <Button type="submit" onClick={handleSubmit} variant="primary" unavailable={isRetesting}>
           Download my work
         </Button>
       </div>
       <p role="status">
         {isRetesting && 'You can download the file when your drafts have been tested.'}
-        {savedFile && `Saved as ${savedFile}. Give this file to your teacher.`}
+        {file && `${describeDownload(file.name)} Give this file to your teacher.`}
       </p>
+      {file && (
+        <label className={styles.fileText}>
+          No file? Copy this text into a plain text file, and hand that in.
+          <textarea
+            readOnly
+            rows={3}
+            translate="no"
+            value={file.text}
+            onFocus={({ target }) => target.select()}
+          />
+        </label>
+      )}
     </form>
   );
 }

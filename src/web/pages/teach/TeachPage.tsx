@@ -39,16 +39,22 @@ export function TeachPage() {
         their name. They hand it in by email or through your course platform. Keep the link, because you need
         it for grading.
       </p>
+      <p>
+        On a course platform, set the link to open in a new tab. Inside the platform’s frame, a browser may
+        keep the work apart from a normal tab’s, and may block the download. Students get a warning there, and
+        can copy their file as text.
+      </p>
       <AssignmentBuilder onLinkChange={setLink} />
 
       <h2 id="grade">Grade the files</h2>
       <p>
         Each student’s code is tested again, their moves in each puzzle are replayed, and multiple-choice
-        answers are checked against the key. You get one row per student, with their first answer to each
-        question, the result of each puzzle and exercise, and whether they opened our solution. Every file is
-        graded against your link. Missing work, duplicate names and damaged files are flagged. If a question
-        or puzzle has left the course, a student who got it right keeps that credit, marked as unverified. For
-        the others, it doesn’t count towards the maximum.
+        answers are checked against the key. You get one row per student, with a score and its maximum: one
+        point for each right first answer, solved puzzle and passed exercise. The row also has their first
+        answer to each question, the result of each puzzle and exercise, and whether they opened our solution.
+        Every file is graded against your link. Missing work, duplicate names and damaged files are flagged.
+        If a question or puzzle has left the course, a student who got it right keeps that credit, marked as
+        unverified. For the others, it doesn’t count towards the maximum.
       </p>
       <Gradebook link={link} onLinkChange={setLink} />
       <p>
@@ -97,6 +103,11 @@ export function TeachPage() {
         <code translate="no">dist</code> folder on any static web server, under any path. Make your
         assignments and grade them on that copy. <Link to="/about/">About Faultline</Link> has more on the
         source.
+      </p>
+      <p>
+        If your server sends a Content Security Policy, lessons, puzzles and quizzes need{' '}
+        <code translate="no">script-src 'self'</code>. To run or grade coding exercises, add{' '}
+        <code translate="no">'wasm-unsafe-eval'</code>.
       </p>
     </div>
   );

@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import type { Player } from '#/web/player';
-import { DownloadIcon, downloadText, Menu } from '#/web/ui';
+import { DownloadIcon, describeDownload, downloadText, Menu } from '#/web/ui';
 import type { ExportFormat } from './export-run';
 import styles from './Playground.module.css';
 
@@ -16,7 +16,7 @@ export function ExportMenu({ player }: { player: Player | null }) {
       const file = exportRun(player, format);
       if (!file) return setStatus('This scenario has no shared object, so it has no history to save.');
       downloadText(file.name, file.text, file.type);
-      setStatus(`Saved as far as it is shown: ${file.name}.`);
+      setStatus(`The file has the run as far as it is shown. ${describeDownload(file.name)}`);
     } catch {
       setStatus('The exporter could not be loaded. Try again when the network is back.');
     }

@@ -2,7 +2,16 @@
 
 import { useState } from 'react';
 import { serializeHistory } from '#/engine/history-formats/serialize-history';
-import { Button, ButtonRow, CopyButton, CopyIcon, DownloadIcon, downloadText, LinkIcon } from '#/web/ui';
+import {
+  Button,
+  ButtonRow,
+  CopyButton,
+  CopyIcon,
+  DownloadIcon,
+  describeDownload,
+  downloadText,
+  LinkIcon,
+} from '#/web/ui';
 import { draftToHistory } from '../editor/draft';
 import type { EditorStore } from '../editor/editor-store';
 import { encodeDraftLink } from './draft-link';
@@ -20,7 +29,7 @@ export function ExportPanel({ editor }: { editor: EditorStore }) {
   function save(): void {
     const name = toFileName(editor.store.getState().draft.name);
     downloadText(name, toJson());
-    setStatus(`The history is in the file ${name}.`);
+    setStatus(describeDownload(name));
   }
 
   async function share(): Promise<void> {

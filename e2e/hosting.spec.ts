@@ -1,0 +1,248 @@
+// The site where teachers put it: on restrictive hosts, in a course platform's frame, and as a link in a chat.
+import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { serve } from '../src/tooling/scripts/serve.mjs';
+import {
+  button,
+  getByPart,
+  lessonFigure,
+  openLabScenario,
+  openLesson,
+  readFigureState,
+  selectInMenu,
+  timeSlider,
+  waitForPage,
+} from './support/actions';
+import { expect, type Page, test } from './support/fixtures';
+import { lessonSlugs } from './support/lesson-slugs';
+
+const dist = fileURLToPath(new URL('../dist/', import.meta.url));
+const LOAD_FAILURE = 'Part of this page didn’t load';
+
+async function search(page: Page): Promise<void> {
+  await button(page, 'Search').click();
+  await page.getByRole('searchbox').fill('thundering herd');
+}
+
+async function expectWorkingSite(page: Page): Promise<void> {
+  await openLesson(page, 'neither');
+  await getByPart(page, 'quiz').scrollIntoViewIfNeeded();
+  await expect(getByPart(page, 'quiz').locator('[data-part=stage]').first()).toBeVisible();
+  await search(page);
+  await expect(
+    page
+      .getByRole('dialog')
+      .getByRole('link', { name: /thundering herd/i })
+      .first(),
+  ).toBeVisible();
+  await expect(page.getByText(/didn’t load/).filter({ visible: true })).toHaveCount(0);
+  await page.goto('play/free-pizza/');
+  await waitForPage(page);
+  await openLabScenario(page, 'neither');
+}
+
+async function testStarterCode(page: Page): Promise<void> {
+  await page.goto('exercises/neither/');
+  await button(page, 'Test').click();
+}
+
+/** Returns a `test` whose server sends this policy with every file. A route would miss the workers' scripts. */
+const withPolicy = (policy: string) =>
+  test.extend({
+    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's dependencies from this pattern.
+    baseURL: async ({}, use) => {
+      const server = await serve({ root: dist, headers: { 'content-security-policy': policy } });
+      await use(server.url);
+      await server.close();
+    },
+  });
+
+test('works on a host that hides names with a leading underscore or dot', { tag: '@slow' }, async ({
+  page,
+  context,
+}) => {
+  const hiddenName = /(^|[\\/])[_.]/;
+  expect(
+    readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter((file) => hiddenName.test(file)),
+  ).toEqual([]);
+  await context.route(hiddenName, (route) => route.fulfill({ status: 404 }));
+  await expectWorkingSite(page);
+});
+
+withPolicy("script-src 'self'")(
+  'works without inline scripts, and an exercise asks for WebAssembly',
+  { tag: '@slow' },
+  async ({ page }) => {
+    await expectWorkingSite(page);
+    await testStarterCode(page);
+    await expect(page.getByText("add 'wasm-unsafe-eval'").filter({ visible: true }).first()).toBeVisible();
+    await expect(page.getByText('Check your connection')).toHaveCount(0);
+  },
+);
+
+withPolicy("worker-src 'none'")(
+  'an exercise asks for workers if the host forbids them',
+  async ({ page, monitor }) => {
+    monitor.allow(/worker/i, 'the policy forbids workers');
+    await testStarterCode(page);
+    await expect(page.getByText("allow worker-src 'self'").filter({ visible: true }).first()).toBeVisible();
+  },
+);
+
+withPolicy("default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; img-src 'self' data:")(
+  'runs code under the policy that the guide recommends',
+  async ({ page }) => {
+    await testStarterCode(page);
+    await expect(getByPart(page, 'step')).toBeVisible();
+  },
+);
+
+test.describe('a script that fails to load', () => {
+  test.beforeEach(({ monitor }) =>
+    monitor.allow(/404|dynamically imported module/, 'a script is missing on purpose'),
+  );
+  const removeScript = (page: Page, name: string) =>
+    page.route(`**/assets/${name}*.js`, (route) => route.fulfill({ status: 404 }));
+
+  for (const [name, path] of [
+    ['index-', 'learn/neither/'],
+    ['start-', ''],
+    ['lesson.neither.', 'learn/neither/'],
+    ['lesson.idempotency-keys.puzzles', 'play/free-pizza/'],
+    ['LabCluster', 'lab/'],
+    ['LabRun', 'lab/#scenario=neither'],
+    ['EmbedPage', 'embed/neither/'],
+    ['exercises.Workbench', 'exercises/neither/'],
+  ] as const) {
+    test(`${name} on /${path} gets a message, whose button recovers`, async ({ page }) => {
+      await removeScript(page, name);
+      await page.goto(path);
+      await expect(page.getByText(LOAD_FAILURE)).toBeInViewport();
+      await page.unrouteAll();
+      await Promise.all([page.waitForEvent('load'), button(page, 'Reload').press('Enter')]);
+      await waitForPage(page);
+      await expect(page.getByText(LOAD_FAILURE)).toHaveCount(0);
+    });
+  }
+
+  test('the boot script leaves a message above the text', async ({ page }) => {
+    await removeScript(page, 'boot-');
+    await page.goto('learn/neither/');
+    await expect(page.getByText('scripts are switched off or didn’t load')).toBeInViewport();
+    await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+  });
+
+  test('details, the quiz and the search each get a message', async ({ page, axe }) => {
+    for (const name of ['Details', 'StepPanel', 'search-lessons']) await removeScript(page, name);
+    await selectInMenu(await openLesson(page, 'neither'), 'Details');
+    await expect(page.getByText(LOAD_FAILURE)).toBeInViewport();
+    await axe('the message', '#load-failure');
+    await button(page, 'Dismiss').click();
+    await expect(page.getByText(LOAD_FAILURE)).toHaveCount(0);
+    await getByPart(page, 'quiz').scrollIntoViewIfNeeded();
+    await expect(page.getByText('The quiz didn’t load')).toBeVisible();
+    await search(page);
+    await expect(page.getByText('The search didn’t load')).toBeVisible();
+  });
+});
+
+test.describe('in a course platform’s frame', () => {
+  const ASSIGNMENT = 'assignment/#title=Week&lessons=cap';
+  const WARNING = 'This page is inside another site';
+  test.beforeEach(({ monitor }) =>
+    monitor.allow(/\/\/localhost|404/, 'the platform is another site, without an icon'),
+  );
+
+  async function openFramed(page: Page, url: string, attributes = '') {
+    // Any real document will do, because a browser may keep a routed one from framing a loopback address.
+    await page.goto(new URL('/', url.replace('127.0.0.1', 'localhost')).href);
+    await page.evaluate((html) => {
+      document.body.append(document.createRange().createContextualFragment(html));
+    }, `<iframe src="${url}" width="1000" height="700" ${attributes}></iframe>`);
+    return page.frameLocator('iframe');
+  }
+
+  test('an assignment warns, and links to itself in a tab', async ({ page, context, baseURL }) => {
+    const frame = await openFramed(page, baseURL + ASSIGNMENT);
+    await expect(frame.getByText(WARNING)).toBeVisible();
+    const [tab] = await Promise.all([
+      context.waitForEvent('page'),
+      frame.getByRole('link', { name: 'in a new tab' }).click(),
+    ]);
+    await expect(tab).toHaveURL(baseURL + ASSIGNMENT);
+    await expect(button(tab, 'Download my work')).toBeVisible();
+    await expect(tab.getByText(WARNING)).toHaveCount(0);
+  });
+
+  test('a puzzle warns too, but an embed does not', async ({ page, baseURL }) => {
+    await expect((await openFramed(page, `${baseURL}play/free-pizza/`)).getByText(WARNING)).toBeVisible();
+    const embed = await openFramed(page, `${baseURL}embed/neither/`);
+    await expect(embed.locator('html')).toHaveAttribute('data-hydrated');
+    await expect(embed.getByText(WARNING)).toHaveCount(0);
+  });
+
+  test('a sandbox without downloads claims no success, and its text can be graded', async ({
+    page,
+    baseURL,
+    monitor,
+  }) => {
+    monitor.allow(/Download is disallowed/, 'the sandbox forbids downloads');
+    const frame = await openFramed(page, baseURL + ASSIGNMENT, 'sandbox="allow-scripts allow-same-origin"');
+    await expect(frame.getByLabel('copy this address')).toHaveValue(baseURL + ASSIGNMENT);
+    await frame.getByLabel('Your name').fill('Ann');
+    await frame.getByRole('button', { name: 'Download my work' }).click();
+    await expect(frame.getByText('may have blocked it')).toBeVisible();
+    await expect(frame.getByText('Saved as')).toHaveCount(0);
+    const buffer = Buffer.from(await frame.getByLabel('No file?').inputValue());
+    await page.goto('teach/');
+    await waitForPage(page);
+    await page.getByLabel('The assignment’s link').fill(baseURL + ASSIGNMENT);
+    await page
+      .locator('main input[type=file]')
+      .setInputFiles({ name: 'ann.txt', mimeType: 'text/plain', buffer });
+    await expect(page.getByText('1 file graded, 0 with an error')).toBeVisible();
+  });
+
+  test('a sandbox that blocks modules gets a message with the address', async ({
+    page,
+    baseURL,
+    monitor,
+  }) => {
+    monitor.allow(/CORS|ERR_FAILED/, 'the frame has no origin');
+    const frame = await openFramed(page, baseURL + ASSIGNMENT, 'sandbox="allow-scripts"');
+    await expect(frame.getByRole('alert').getByRole('link')).toHaveText(baseURL + ASSIGNMENT);
+  });
+});
+
+test('every lesson and puzzle has a preview image of its own', { tag: '@smoke' }, async ({ request }) => {
+  const puzzleIds = readdirSync(`${dist}play`).filter((name) => name !== 'end' && name !== 'index.html');
+  const paths = ['', ...lessonSlugs.map((slug) => `learn/${slug}/`), ...puzzleIds.map((id) => `play/${id}/`)];
+  const images = new Set<string>();
+  for (const path of paths) {
+    const html = readFileSync(`${dist}${path}index.html`, 'utf8');
+    expect(/"og:image" content="([^"]+)"/.exec(html)?.[1]).toContain(`/${path}preview.png`);
+    const png = await (await request.get(`${path}preview.png`)).body();
+    expect([png.readUInt32BE(16), png.readUInt32BE(20)], `the size of ${path}`).toEqual([1200, 630]);
+    images.add(png.toString('base64'));
+  }
+  expect(images.size).toBe(paths.length);
+  expect(readFileSync(`${dist}sw.js`, 'utf8')).not.toContain('preview.png');
+});
+
+test('a lesson links to a report with its run, only if the build knows its repository', {
+  tag: '@slow',
+}, async ({ page }) => {
+  const repository = /href="([^"]+)">the repository/.exec(
+    readFileSync(`${dist}about/index.html`, 'utf8'),
+  )?.[1];
+  await timeSlider(await openLesson(page, 'neither')).press('End');
+  const link = page.getByRole('link', { name: 'Report a mistake' });
+  await expect(link).toHaveCount(repository ? 1 : 0);
+  if (!repository) return;
+  await link.scrollIntoViewIfNeeded();
+  await expect(link).toHaveAttribute('href', /\/issues\/new\?.*%23s%3D/);
+  const { stage } = await readFigureState(lessonFigure(page));
+  const body = new URL((await link.getAttribute('href')) ?? '').searchParams.get('body');
+  await page.goto(body?.split('Run: ')[1] ?? '');
+  await expect(getByPart(page, 'stage-text')).toHaveText(stage ?? '');
+});

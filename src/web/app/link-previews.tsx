@@ -1,0 +1,107 @@
+/** The images that chat apps show for a link. Each shows how its run starts, so it gives no answer away. */
+import { lessonLoaders } from 'virtual:lesson-loaders';
+import { lessons } from 'virtual:lessons';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { startBreak } from '#/course/puzzles/break';
+import { type Design, getTrialVariant, isAttack, listDesigns, startAttack } from '#/course/puzzles/defend';
+import type { LoadedPuzzle } from '#/course/puzzles/solution';
+import type { Trial } from '#/course/schema/puzzle';
+import { loadProtocol } from '#/protocols/load-protocol';
+import { RunProvider } from '#/web/figure/run';
+import { StillStage } from '#/web/figure/stage/Stage';
+import { createPlayer } from '#/web/pages/lesson/players/use-player';
+import { nullTicker, Player } from '#/web/player';
+import { createPlayPlayer } from '#/web/puzzle/create-play-player';
+import type { Route } from '#/web/router';
+
+export interface LinkPreview {
+  /** A PNG file of 1200 × 630 pixels, relative to the base. */
+  file: string;
+  alt: string;
+}
+
+/** A longer title gets smaller letters, to fit on one line. */
+const FULL_SIZE_TITLE_LENGTH = 38;
+
+const getLessonFile = (slug: string) => `learn/${slug}/preview.png`;
+const getPuzzleFile = (id: string) => `play/${id}/preview.png`;
+
+/** Returns a page's image. An exercise shares that of its lesson. A page without a run of its own has none. */
+export function findPreview(route: Route): LinkPreview | null {
+  if (route.page === 'home' || route.page === 'game' || route.page === 'course')
+    return { file: 'preview.png', alt: 'A asked B to pay. Nothing came back. Did B pay?' };
+  if (route.page === 'puzzle')
+    return { file: getPuzzleFile(route.id), alt: 'The puzzle’s system, before the first move.' };
+  const lesson = 'slug' in route && lessons.find(({ slug }) => slug === route.slug);
+  return lesson
+    ? { file: getLessonFile(lesson.slug), alt: `The simulated system of the lesson “${lesson.term}”.` }
+    : null;
+}
+
+/**
+ * Draws the previews of a lesson and of its puzzles.
+ * @throws If there is no such lesson.
+ */
+export async function renderPreviews(slug: string): Promise<{ file: string; svg: string }[]> {
+  const lesson = await lessonLoaders[slug]?.();
+  const term = lessons.find((other) => other.slug === slug)?.term;
+  if (!lesson || !term) throw new Error(`There is no lesson called ${slug}.`);
+  const { scenario, story } = lesson.data;
+  const player = createPlayer({
+    scenario,
+    module: await loadProtocol(scenario.protocol),
+    story: story.steps,
+  });
+  player.goToNarrationStop(0);
+  const { loadPuzzles } = await import('#/web/pages/puzzles/load-puzzles');
+  return [
+    { file: getLessonFile(slug), svg: renderCard('An interactive lesson', term, player) },
+    ...(await loadPuzzles(slug)).map((loaded) => ({
+      file: getPuzzleFile(loaded.puzzle.id),
+      svg: renderCard('A puzzle', loaded.puzzle.title, createStartPlayer(loaded)),
+    })),
+  ];
+}
+
+function createStartPlayer({ puzzle, module }: LoadedPuzzle): Player {
+  if (puzzle.kind === 'break') return createPlayPlayer(startBreak(puzzle, module));
+  const design = listDesigns(puzzle)[0] as Design;
+  const trial = puzzle.trials[0] as Trial;
+  if (isAttack(trial)) return createPlayPlayer(startAttack(puzzle, module, design, trial));
+  return new Player({
+    scenario: { ...puzzle.scenario, runLength: 'fixed' },
+    module,
+    variant: getTrialVariant(puzzle, design, trial),
+    opening: { atUs: puzzle.scenario.tryStartUs ?? 0 },
+    ticker: nullTicker,
+  });
+}
+
+function renderCard(kind: string, title: string, player: Player): string {
+  const titleSize = 54 * Math.min(1, FULL_SIZE_TITLE_LENGTH / title.length);
+  return renderToStaticMarkup(
+    <svg xmlns="http://www.w3.org/2000/svg" width={1200} height={630}>
+      <title>{title}</title>
+      <rect width={1200} height={630} fill="var(--well)" />
+      <g textAnchor="middle" fontWeight={700}>
+        <text x={600} y={52} fontSize={26} fill="var(--plum-text)">{`Faultline · ${kind}`}</text>
+        <text x={600} y={114} fontSize={titleSize} fill="var(--ink)">
+          {title}
+        </text>
+      </g>
+      <svg
+        x={130}
+        y={144}
+        width={940}
+        height={470}
+        viewBox="0 0 940 470"
+        overflow="visible"
+        aria-hidden="true"
+      >
+        <RunProvider value={player}>
+          <StillStage layout="wide" />
+        </RunProvider>
+      </svg>
+    </svg>,
+  );
+}
