@@ -27,7 +27,13 @@ export const tasks = [
   {},
   { knobs: { picture: 135, buffer: 100 }, numbers: { burnt: [0, 0] } },
   { knobs: { picture: [150, 300], buffer: [1, 5] }, numbers: { burnt: [0, 0] } },
-  { knobs: { buffer: [1, 5] }, commands: [{ verb: 'rule' }], numbers: { burnt: [1, 1] } },
+  {
+    setup: { buffer: 2 },
+    drags: 'link',
+    knobs: { buffer: [1, 5] },
+    commands: [{ verb: 'rule' }],
+    numbers: { burnt: [1, 1] },
+  },
 ];
 
 export const claims = [

@@ -45,11 +45,14 @@ export const tasks = [
   {},
   { knobs: { pools: 'split' } },
   {
+    setup: { slower: 1 },
+    drags: 'link',
     knobs: { pools: 'shared', slower: 1 },
     commands: [{ verb: 'rule', nodes: ['shop', 'reviews'] }],
     numbers: { 'failed orders': [1, 1000] },
   },
   {
+    setup: { pools: 'split', slower: 1 },
     knobs: { pools: 'split' },
     commands: [{ verb: 'crash', nodes: ['reviews'] }],
     numbers: { 'failed orders': [0, 0], orders: [300, 1000] },

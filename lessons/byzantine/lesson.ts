@@ -33,7 +33,12 @@ export const story = defineStory(variants.aLies, [
 export const tasks = [
   {},
   { knobs: { 'fourth-server': true } },
-  { knobs: { 'fourth-server': true }, commands: [{ verb: 'cut', nodes: ['B', 'C'] }] },
+  {
+    setup: { 'fourth-server': true },
+    drags: 'line',
+    knobs: { 'fourth-server': true },
+    commands: [{ verb: 'cut', nodes: ['B', 'C'] }],
+  },
 ];
 
 export const claims = [

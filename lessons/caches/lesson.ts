@@ -37,8 +37,8 @@ export const story = defineStory(variants.staleSet, [
 export const tasks = [
   {},
   { knobs: { design: 'leases', pause: [250, 1500] } },
-  { commands: [{ verb: 'crash', nodes: ['cache'] }] },
-  { knobs: { design: 'write first' }, numbers: { rejectedQueries: [1, 20] } },
+  { setup: { design: 'leases' }, commands: [{ verb: 'crash', nodes: ['cache'] }] },
+  { setup: { pause: 0 }, knobs: { visitors: [20, 100] }, numbers: { rejectedQueries: [1, 20] } },
 ];
 
 export const claims = [

@@ -31,8 +31,10 @@ export const story = defineStory(variants.anyReplica, [
 export const tasks = [
   {},
   { knobs: { policy: 'majority', cut: [0.1, 2] } },
-  { knobs: { cut: 0 }, numbers: { declinedCount: [1, 1] } },
+  { setup: { policy: 'majority' }, knobs: { cut: 0 }, numbers: { declinedCount: [1, 1] } },
   {
+    setup: { cut: 0 },
+    drags: 'link',
     knobs: { policy: 'available', cut: 0 },
     commands: [{ verb: 'rule', nodes: ['A', 'B'] }],
     numbers: { paid: [120, 120] },

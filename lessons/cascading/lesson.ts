@@ -1,4 +1,15 @@
-import { answer, ask, claim, defineStory, exhibit, option, possibility, run, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  claim,
+  defineStory,
+  exhibit,
+  ms,
+  option,
+  possibility,
+  run,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 /** In seconds. */
@@ -36,9 +47,15 @@ export const story = defineStory(variants.collapse, [
 
 export const tasks = [
   {},
-  { knobs: { retries: 0 }, numbers: { 'per cent served now': [95, 100] } },
-  { knobs: { retries: [1, 4] }, commands: [{ verb: 'crash' }, { verb: 'restart' }] },
-  { commands: [{ verb: 'set' }, { verb: 'rule' }], numbers: { 'per cent served now': [0, 50] } },
+  { atUs: 18_000 * ms, knobs: { retries: 0 }, numbers: { 'per cent served now': [95, 100] } },
+  {
+    knobs: { retries: [1, 4] },
+    commands: [
+      { verb: 'crash', nodes: ['stock'] },
+      { verb: 'restart', nodes: ['stock'] },
+    ],
+  },
+  { drags: 'link', commands: [{ verb: 'rule' }], numbers: { 'per cent served now': [0, 50] } },
 ];
 
 export const claims = [

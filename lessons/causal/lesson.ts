@@ -44,7 +44,12 @@ export const story = defineStory(variants.immediateDelivery, [
 export const tasks = [
   {},
   { knobs: { hold: 'causal' }, numbers: { released: [1, 4] } },
-  { knobs: { hold: 'causal' }, commands: [{ verb: 'cut', nodes: ['Ann', 'Cem'] }] },
+  {
+    setup: { hold: 'causal' },
+    drags: 'line',
+    knobs: { hold: 'causal' },
+    commands: [{ verb: 'cut', nodes: ['Ann', 'Cem'] }],
+  },
   { knobs: { hold: 'arrival', 'ann-to-cem': [3.5, 4] }, numbers: { early: [1, 4], acted: [0, 0] } },
 ];
 

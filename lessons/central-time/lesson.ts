@@ -24,8 +24,17 @@ export const story = defineStory(variants.byClock, [
 export const tasks = [
   {},
   { knobs: { wait: [7, 100], error: [1, 30] }, numbers: { discarded: [0, 0] } },
-  { knobs: { wait: [7, 100], error: [9, 30] } },
-  { knobs: { timestamps: 'oracle' }, commands: [{ verb: 'crash', nodes: ['time'] }] },
+  {
+    setup: { wait: 7 },
+    drags: 'hand',
+    knobs: { wait: [7, 100], error: [9, 30] },
+    numbers: { discarded: [1, 1] },
+  },
+  {
+    setup: { timestamps: 'oracle' },
+    knobs: { timestamps: 'oracle' },
+    commands: [{ verb: 'crash', nodes: ['time'] }],
+  },
 ];
 
 const bothCancelled = run.hasFacts({ storedValues: ['cancelled', 'cancelled'] });

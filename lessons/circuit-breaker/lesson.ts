@@ -41,6 +41,8 @@ export const tasks = [
   {},
   { knobs: { breaker: true }, numbers: { 'failed at once': [1, 1000] } },
   {
+    setup: { breaker: true, down: 0 },
+    drags: 'link',
     knobs: { breaker: true, down: 0 },
     commands: [{ verb: 'rule' }],
     numbers: { 'failed at once': [1, 1000] },

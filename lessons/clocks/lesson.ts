@@ -37,8 +37,13 @@ export const story = defineStory(variants.bSlow, [
 
 export const tasks = [
   {},
-  { knobs: { 'a-clock': [-150, -50], 'b-clock': [-150, -50] }, numbers: { discarded: [0, 0] } },
   {
+    drags: 'hand',
+    knobs: { 'a-clock': [-150, -50], 'b-clock': [-150, -50] },
+    numbers: { discarded: [0, 0] },
+  },
+  {
+    drags: 'link',
     knobs: { 'a-clock': [-20, 300], 'b-clock': [-300, -90] },
     commands: [{ verb: 'rule', nodes: ['ann', 'B'] }],
     numbers: { discarded: [0, 0] },

@@ -32,7 +32,11 @@ export const story = defineStory(variants.greenDashboard, [
 export const tasks = [
   {},
   { knobs: { outbox: true } },
-  { commands: [{ verb: 'crash', nodes: ['payments'] }], numbers: { errors: [1, 90] } },
+  {
+    setup: { outbox: true },
+    commands: [{ verb: 'crash', nodes: ['payments'] }],
+    numbers: { errors: [1, 90] },
+  },
 ];
 
 export const claims = [];

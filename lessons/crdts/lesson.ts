@@ -26,7 +26,12 @@ export const story = defineStory(variants.growOnly, [
 export const tasks = [
   {},
   { knobs: { merge: 'observed-remove set' } },
-  { knobs: { merge: 'observed-remove set' }, commands: [{ verb: 'drop' }] },
+  {
+    setup: { merge: 'observed-remove set' },
+    atUs: 3120 * ms,
+    knobs: { merge: 'observed-remove set' },
+    commands: [{ verb: 'drop' }],
+  },
 ];
 
 export const claims = [];

@@ -36,7 +36,12 @@ export const tasks = [
   {},
   { knobs: { merge: 'last writer wins', offline: [0, 1.5] }, numbers: { lostCount: [0, 0], added: [2, 2] } },
   { knobs: { merge: 'siblings', offline: [2, 8] } },
-  { commands: [{ verb: 'cut', nodes: ['K', 'S'] }] },
+  {
+    setup: { merge: 'siblings', offline: 0 },
+    atUs: 500 * ms,
+    drags: 'line',
+    commands: [{ verb: 'cut', nodes: ['K', 'S'] }],
+  },
 ];
 
 export const claims = [

@@ -34,8 +34,15 @@ export const story = defineStory(variants.byClock, [
 export const tasks = [
   {},
   { knobs: { timestamps: 'hybrid' }, numbers: { 'count of payment': [1, 1] } },
-  { knobs: { timestamps: 'hybrid', 'payment-clock': [50, 500] }, numbers: { 'count of kitchen': [1, 1] } },
   {
+    setup: { timestamps: 'hybrid' },
+    drags: 'hand',
+    knobs: { timestamps: 'hybrid', 'payment-clock': [50, 500] },
+    numbers: { 'count of kitchen': [1, 1] },
+  },
+  {
+    setup: { timestamps: 'hybrid', 'payment-clock': 100 },
+    drags: 'link',
     knobs: { timestamps: 'hybrid', 'payment-clock': [50, 500] },
     commands: [{ verb: 'rule', nodes: ['payment', 'kitchen'] }],
     numbers: { 'count of kitchen': [0, 0], lines: [3, 3] },

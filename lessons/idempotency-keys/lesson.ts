@@ -24,7 +24,13 @@ export const story = defineStory(variants.crashBetween, [
 export const tasks = [
   {},
   { knobs: { 'saves-key': 'with the work' }, numbers: { paid: [10, 10], receipts: [1, 1] } },
-  { knobs: { 'saves-key': 'with the work' }, commands: [{ verb: 'rule' }], numbers: { tries: [3, 4] } },
+  {
+    setup: { 'saves-key': 'with the work' },
+    drags: 'link',
+    knobs: { 'saves-key': 'with the work' },
+    commands: [{ verb: 'rule' }],
+    numbers: { tries: [3, 4] },
+  },
 ];
 
 export const claims = [];

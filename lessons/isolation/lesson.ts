@@ -32,8 +32,16 @@ export const story = defineStory(variants.overlapping, [
 export const tasks = [
   {},
   { knobs: { level: 'repeatable read' }, numbers: { aborts: [1, 9] } },
-  { commands: [{ verb: 'crash', nodes: ['ann'] }], numbers: { waits: [1, 9], sold: [1, 1] } },
-  { knobs: { job: 'sign off', level: 'repeatable read' }, numbers: { signOffs: [2, 2] } },
+  {
+    setup: { level: 'repeatable read' },
+    commands: [{ verb: 'crash', nodes: ['ann'] }],
+    numbers: { waits: [1, 9], sold: [1, 1] },
+  },
+  {
+    setup: { job: 'sign off' },
+    knobs: { job: 'sign off', level: 'repeatable read' },
+    numbers: { signOffs: [2, 2] },
+  },
 ];
 
 export const claims = [

@@ -43,6 +43,7 @@ export const tasks = [
   {},
   { knobs: { timeout: [6, 10] }, numbers: { books: [1, 1] } },
   {
+    setup: { timeout: 6 },
     knobs: { timeout: [6, 10] },
     commands: [{ verb: 'crash', nodes: ['A'] }],
     numbers: { deliveries: [2, 99] },

@@ -30,8 +30,10 @@ export const story = defineStory(variants.byClock, [
 export const tasks = [
   {},
   { knobs: { sort: 'number' } },
-  { knobs: { 'payment-clock': [100, 500] } },
+  { setup: { sort: 'number' }, drags: 'hand', knobs: { 'payment-clock': [100, 500] } },
   {
+    setup: { 'payment-clock': 150 },
+    drags: 'link',
     knobs: { sort: 'clock', 'payment-clock': [100, 500] },
     commands: [{ verb: 'rule', nodes: ['payment', 'kitchen'] }],
     numbers: { misplaced: [0, 0], effects: [4, 4] },

@@ -22,7 +22,12 @@ export const story = defineStory(variants.sydney, [
 export const tasks = [
   {},
   { knobs: { work: [0, 0.5], strategy: 'sequential' }, numbers: { dishes: [12, 12] } },
-  { knobs: { strategy: 'sequential' }, commands: [{ verb: 'rule' }], numbers: { dishes: [12, 12] } },
+  {
+    drags: 'link',
+    knobs: { strategy: 'sequential' },
+    commands: [{ verb: 'rule' }],
+    numbers: { dishes: [12, 12] },
+  },
   { knobs: { strategy: 'batched' }, numbers: { dishes: [12, 12] } },
 ];
 

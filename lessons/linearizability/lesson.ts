@@ -37,6 +37,7 @@ export const tasks = [
   {},
   { knobs: { reads: 'leader' } },
   {
+    drags: 'link',
     knobs: { reads: 'available' },
     commands: [{ verb: 'rule', nodes: ['alice', 'A'] }],
     numbers: { reads: [1, 1], stale: [0, 0] },

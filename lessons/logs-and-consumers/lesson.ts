@@ -46,6 +46,7 @@ export const tasks = [
   { knobs: { commit: 'before' }, numbers: { skipped: [1, 10] } },
   { knobs: { commit: 'transaction', down: [1, 6] } },
   {
+    setup: { commit: 'transaction' },
     knobs: { commit: 'transaction' },
     commands: [{ verb: 'delay', nodes: ['database'] }],
     numbers: { repeated: [1, 10] },

@@ -26,8 +26,14 @@ export const story = defineStory(variants.receiptLost, [
 export const tasks = [
   {},
   { knobs: { retries: [1, 3] }, numbers: { charges: [2, 4] } },
-  { commands: [{ verb: 'cut' }] },
-  { knobs: { 'replies-lost': 0 }, commands: [{ verb: 'rule' }], numbers: { unanswered: [1, 1] } },
+  { setup: { 'replies-lost': 0 }, drags: 'line', commands: [{ verb: 'cut' }] },
+  {
+    setup: { 'replies-lost': 0 },
+    drags: 'link',
+    knobs: { 'replies-lost': 0 },
+    commands: [{ verb: 'rule' }],
+    numbers: { unanswered: [1, 1] },
+  },
 ];
 
 export const claims = [

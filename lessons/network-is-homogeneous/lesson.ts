@@ -32,9 +32,14 @@ export const story = defineStory(variants.fixedTimeout, [
 
 export const tasks = [
   {},
-  { commands: [{ verb: 'rule', nodes: ['train'] }], numbers: { alarms: [4, 12] } },
+  { drags: 'link', commands: [{ verb: 'rule', nodes: ['train'] }], numbers: { alarms: [4, 12] } },
   { knobs: { 'timeout-mode': 'adaptive' } },
-  { knobs: { 'timeout-mode': 'adaptive' }, commands: [{ verb: 'drop' }] },
+  {
+    setup: { 'timeout-mode': 'adaptive' },
+    atUs: 1110 * ms,
+    knobs: { 'timeout-mode': 'adaptive' },
+    commands: [{ verb: 'drop' }],
+  },
 ];
 
 export const prediction = ask.predict('bet', 'One timeout for three networks', variants.fixedTimeout, {

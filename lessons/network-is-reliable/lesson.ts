@@ -38,8 +38,14 @@ export const story = defineStory(variants.noDeduplication, [
 
 export const tasks = [
   {},
-  { knobs: { lost: 0 }, commands: [{ verb: 'drop' }], numbers: { extra: [1, 100] } },
-  { commands: [{ verb: 'rule' }], numbers: { extra: [4, 100] } },
+  {
+    setup: { lost: 0 },
+    atUs: 90 * ms,
+    knobs: { lost: 0 },
+    commands: [{ verb: 'drop' }],
+    numbers: { extra: [1, 100] },
+  },
+  { setup: { lost: 0 }, drags: 'link', commands: [{ verb: 'rule' }], numbers: { extra: [4, 100] } },
   { knobs: { deduplication: 'with the work' } },
 ];
 

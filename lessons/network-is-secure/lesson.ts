@@ -45,8 +45,17 @@ export const story = defineStory(variants.bitFlipped, [
 export const tasks = [
   {},
   { knobs: { mac: true, attack: 'flip' } },
-  { knobs: { mac: true, certificate: true, attack: 'impersonate' } },
-  { knobs: { mac: true, certificate: true }, commands: [{ verb: 'drop' }] },
+  { setup: { mac: true }, knobs: { mac: true, attack: 'impersonate' } },
+  {
+    setup: { mac: true, attack: 'impersonate' },
+    knobs: { mac: true, certificate: true, attack: 'impersonate' },
+  },
+  {
+    setup: { mac: true, certificate: true, attack: 'none' },
+    atUs: 235 * ms,
+    knobs: { mac: true, certificate: true },
+    commands: [{ verb: 'drop' }],
+  },
 ];
 
 export const claims = [

@@ -18,12 +18,19 @@ export const story = defineStory(variants.lostInTunnel, [
 
 export const tasks = [
   {},
-  { commands: [{ verb: 'invoke' }], numbers: { shown: [2, 9] } },
+  { atUs: 1200 * ms, commands: [{ verb: 'invoke' }], numbers: { shown: [2, 9] } },
   {
     knobs: { 'after-timeout': 'until confirmed', deduplication: 'with the work' },
     numbers: { sent: [1, 1] },
   },
-  { knobs: { 'after-timeout': 'until confirmed' }, commands: [{ verb: 'crash', nodes: ['server'] }] },
+  {
+    setup: { 'after-timeout': 'until confirmed', deduplication: 'with the work' },
+    knobs: { 'after-timeout': 'until confirmed' },
+    commands: [
+      { verb: 'crash', nodes: ['server'] },
+      { verb: 'restart', nodes: ['server'] },
+    ],
+  },
 ];
 
 export const claims = [];

@@ -39,6 +39,8 @@ export const tasks = [
   { knobs: { notification: 'before saving' } },
   { knobs: { notification: 'outbox' } },
   {
+    setup: { notification: 'outbox' },
+    atUs: 600 * ms,
     knobs: { notification: 'outbox' },
     commands: [{ verb: 'drop', nodes: ['warehouse'] }],
     numbers: { extra: [1, 99] },

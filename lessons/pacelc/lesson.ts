@@ -34,9 +34,18 @@ export const story = defineStory({}, [
 
 export const tasks = [
   {},
-  { knobs: { 'write-quorum': 2, link: [120, 500] }, numbers: { stale: [1, 2] } },
+  {
+    setup: { 'write-quorum': 2 },
+    drags: 'link',
+    knobs: { 'write-quorum': 2, link: [120, 500] },
+    numbers: { stale: [1, 2] },
+  },
   { knobs: { 'write-quorum': 3 } },
-  { knobs: { 'write-quorum': 3 }, commands: [{ verb: 'crash', nodes: ['dublin'] }] },
+  {
+    setup: { 'write-quorum': 3 },
+    knobs: { 'write-quorum': 3 },
+    commands: [{ verb: 'crash', nodes: ['dublin'] }],
+  },
 ];
 
 export const claims = [];

@@ -32,8 +32,14 @@ export const story = defineStory(variants.threeFaults, [
 export const tasks = [
   {},
   { knobs: { limit: [9, 12] }, numbers: { falseAlarms: [0, 0], dead: [1, 3] } },
-  { knobs: { limit: [9, 12], frozen: [4.5, 8] }, numbers: { falseAlarms: [1, 99] } },
-  { knobs: { frozen: 0, unplugged: 0 }, commands: [{ verb: 'rule' }], numbers: { falseAlarms: [1, 99] } },
+  { setup: { limit: 9 }, knobs: { limit: [9, 12], frozen: [4.5, 8] }, numbers: { falseAlarms: [1, 99] } },
+  {
+    setup: { frozen: 0, unplugged: 0, down: 0 },
+    drags: 'link',
+    knobs: { frozen: 0, unplugged: 0 },
+    commands: [{ verb: 'rule' }],
+    numbers: { falseAlarms: [1, 99] },
+  },
 ];
 
 /** Checks that exactly these servers are declared dead. */

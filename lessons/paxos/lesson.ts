@@ -2,6 +2,7 @@ import {
   answer,
   ask,
   claim,
+  crash,
   defineStory,
   exhibit,
   ms,
@@ -46,10 +47,9 @@ export const tasks = [
   { knobs: { prepare: 'skips-prepare' } },
   { knobs: { prepare: 'none' }, commands: [{ verb: 'crash', nodes: ['S1'] }] },
   {
-    commands: [
-      { verb: 'crash', nodes: ['S1'] },
-      { verb: 'cut', nodes: ['bob', 'S2'] },
-    ],
+    faults: [{ at: 120 * ms, command: crash('S1') }],
+    drags: 'line',
+    commands: [{ verb: 'cut', nodes: ['bob', 'S2'] }],
   },
 ];
 

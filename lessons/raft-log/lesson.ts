@@ -52,7 +52,7 @@ export const tasks = [
   {},
   { knobs: { voters: 'votes-for-any-log' } },
   { knobs: { voters: 'none' }, commands: [{ verb: 'crash', nodes: ['S2'] }] },
-  { knobs: { voters: 'none' }, commands: [{ verb: 'cut' }] },
+  { drags: 'line', knobs: { voters: 'none' }, commands: [{ verb: 'cut' }] },
 ];
 
 /** The logs of Figures 7 and 8 of the Raft paper. */

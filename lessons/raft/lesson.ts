@@ -1,15 +1,4 @@
-import {
-  answer,
-  ask,
-  claim,
-  defineStory,
-  exhibit,
-  ms,
-  option,
-  possibility,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, option, possibility, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 const elected = { type: 'persisted', key: 'leaderships' } as const;
@@ -48,13 +37,9 @@ export const story = defineStory(variants.splitVote, [
 
 export const tasks = [
   {},
-  { commands: [{ verb: 'crash' }], numbers: { 'crashed leaders replaced': [1, 2] } },
-  { commands: [{ verb: 'cut' }], numbers: { 'servers that act as leader': [2, 3] } },
-  {
-    knobs: { 'election-max': 1000 },
-    commands: [{ verb: 'crash' }],
-    numbers: { 'terms since the last win': [2, 1000], 'servers that act as leader': [0, 0] },
-  },
+  {atUs:2000 * ms,commands:[{verb:'crash'}],numbers:{'crashed leaders replaced':[1,2]}},
+  {atUs:2000 * ms,drags:'line',commands:[{verb:'cut'}],numbers:{'servers that act as leader':[2,3]}},
+  {setup:{'election-max':1000},atUs:2000 * ms,knobs:{'election-max':1000},commands:[{verb:'crash'}],numbers:{'terms since the last win':[2,1000],'servers that act as leader':[0,0]}},
 ];
 
 export const claims = [

@@ -40,12 +40,7 @@ export const story = defineStory(variants.exponentialBackoff, [
 export const tasks = [
   {},
   { knobs: { wait: 'full jitter' } },
-  {
-    commands: [
-      { verb: 'crash', nodes: ['service'] },
-      { verb: 'restart', nodes: ['service'] },
-    ],
-  },
+  { setup: { wait: 'full jitter' }, knobs: { down: [1, 5] } },
 ];
 
 export const extraScenarios = [longOutage];

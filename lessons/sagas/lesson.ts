@@ -34,7 +34,12 @@ export const tasks = [
   {},
   { knobs: { remembers: true, late: [1.5, 3] } },
   { knobs: { late: 0 } },
-  { knobs: { late: 0 }, commands: [{ verb: 'cut', nodes: ['site', 'hotel'] }] },
+  {
+    setup: { late: 0 },
+    drags: 'line',
+    knobs: { late: 0 },
+    commands: [{ verb: 'cut', nodes: ['site', 'hotel'] }],
+  },
 ];
 
 export const claims = [];

@@ -25,8 +25,18 @@ export const story = defineStory(variants.noSequencer, [
 export const tasks = [
   {},
   { knobs: { order: 'last is sequencer' } },
-  { commands: [{ verb: 'drop' }], numbers: { released: [1, 1] } },
-  { knobs: { order: 'last is sequencer' }, commands: [{ verb: 'cut' }] },
+  {
+    setup: { order: 'last is sequencer' },
+    atUs: 35 * ms,
+    commands: [{ verb: 'drop' }],
+    numbers: { released: [1, 1] },
+  },
+  {
+    setup: { order: 'last is sequencer' },
+    drags: 'line',
+    knobs: { order: 'last is sequencer' },
+    commands: [{ verb: 'cut' }],
+  },
 ];
 
 export const claims = [];

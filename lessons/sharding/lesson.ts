@@ -23,8 +23,16 @@ export const story = defineStory(variants.viral, [
 export const tasks = [
   {},
   { knobs: { placement: 'ring' } },
-  { knobs: { hot: [10, 100] }, numbers: { rejected: [0, 0], confirmed: [400, 400] } },
-  { commands: [{ verb: 'crash', nodes: ['shard3'] }], numbers: { stranded: [1, 20] } },
+  {
+    setup: { placement: 'ring' },
+    knobs: { hot: [10, 100] },
+    numbers: { rejected: [0, 0], confirmed: [400, 400] },
+  },
+  {
+    setup: { placement: 'ring', hot: 0 },
+    commands: [{ verb: 'crash', nodes: ['shard3'] }],
+    numbers: { stranded: [1, 20] },
+  },
 ];
 
 export const claims = [

@@ -22,8 +22,13 @@ export const story = defineStory(variants.noModel, [
 export const tasks = [
   {},
   { knobs: { consistency: 'causal' } },
-  { knobs: { consistency: 'one copy' } },
-  { knobs: { consistency: 'one copy' }, commands: [{ verb: 'cut', nodes: ['Bob', 'Cem'] }] },
+  { setup: { consistency: 'causal' }, knobs: { consistency: 'one copy' } },
+  {
+    setup: { consistency: 'one copy' },
+    drags: 'line',
+    knobs: { consistency: 'one copy' },
+    commands: [{ verb: 'cut', nodes: ['Bob', 'Cem'] }],
+  },
 ];
 
 export const claims = [];

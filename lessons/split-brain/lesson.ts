@@ -44,7 +44,7 @@ export const story = defineStory(variants.splitBrain, [
 export const tasks = [
   {},
   { knobs: { majority: true } },
-  { knobs: { majority: true }, commands: [{ verb: 'crash', nodes: ['C'] }] },
+  { setup: { majority: true }, knobs: { majority: true }, commands: [{ verb: 'crash', nodes: ['C'] }] },
 ];
 
 /** Two servers share one storage, and the holder of the lease freezes. */

@@ -28,8 +28,13 @@ export const story = defineStory(variants.noSafeguards, [
 export const tasks = [
   {},
   { knobs: { timeouts: true, retries: false } },
-  { knobs: { timeouts: true, retries: true } },
-  { knobs: { timeouts: true, retries: true }, commands: [{ verb: 'cut', nodes: ['shop', 'warehouse'] }] },
+  { setup: { timeouts: true }, knobs: { timeouts: true, retries: true } },
+  {
+    setup: { timeouts: true, retries: true },
+    drags: 'line',
+    knobs: { timeouts: true, retries: true },
+    commands: [{ verb: 'cut', nodes: ['shop', 'warehouse'] }],
+  },
 ];
 
 export const claims = [];

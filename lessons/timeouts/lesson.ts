@@ -37,7 +37,13 @@ export const story = defineStory(variants.slow, [
 export const tasks = [
   {},
   { knobs: { 'propagate-deadline': true, slowdown: [2, 10] } },
-  { knobs: { slowdown: 1 }, commands: [{ verb: 'rule' }], numbers: { 'per cent served now': [0, 50] } },
+  {
+    setup: { slowdown: 1 },
+    drags: 'link',
+    knobs: { slowdown: 1 },
+    commands: [{ verb: 'rule' }],
+    numbers: { 'per cent served now': [0, 50] },
+  },
 ];
 
 export const prediction = ask.predict('bet', 'Users leave after one second', variants.slow, {

@@ -1,4 +1,4 @@
-import { answer, ask, claim, defineStory, exhibit, ms, option, run, step } from '#/course/author';
+import { answer, ask, claim, defineStory, drop, exhibit, ms, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** Polling returns sixty replies, of which only three contain an update. */
@@ -19,8 +19,18 @@ export const story = defineStory(variants.pollEverySecond, [
 export const tasks = [
   {},
   { knobs: { delivery: 'push' }, numbers: { news: [3, 3] } },
-  { knobs: { delivery: 'push' }, commands: [{ verb: 'drop' }], numbers: { unseen: [1, 3] } },
-  { knobs: { delivery: 'both' }, commands: [{ verb: 'drop' }] },
+  {
+    setup: { delivery: 'push' },
+    atUs: 48_800 * ms,
+    knobs: { delivery: 'push' },
+    commands: [{ verb: 'drop', nodes: ['phone'] }],
+    numbers: { unseen: [1, 3] },
+  },
+  {
+    setup: { delivery: 'push' },
+    faults: [{ at: 48_800 * ms, command: drop({ from: 'tracker', to: 'phone', kind: 'change', nth: 3 }) }],
+    knobs: { delivery: 'both' },
+  },
 ];
 
 export const claims = [

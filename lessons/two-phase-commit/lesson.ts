@@ -7,7 +7,6 @@ import {
   option,
   possibility,
   run,
-  second,
   step,
 } from '#/course/author';
 import * as variants from './scenario';
@@ -40,9 +39,20 @@ export const story = defineStory(variants.airlineGivesUp, [
 
 export const tasks = [
   {},
-  { knobs: { 'gives-up': false }, numbers: { purchaseUs: [second, 60 * second] } },
-  { commands: [{ verb: 'crash', nodes: ['site'] }], numbers: { unacknowledgedCommits: [1, 1] } },
-  { commands: [{ verb: 'cut', nodes: ['site', 'airline'] }], knobs: { downtime: 0 } },
+  { knobs: { 'gives-up': false }, numbers: { purchaseUs: [1_000_000, 60_000_000] } },
+  {
+    setup: { 'gives-up': false },
+    atUs: 120 * ms,
+    commands: [{ verb: 'crash', nodes: ['site'] }],
+    numbers: { unacknowledgedCommits: [1, 1] },
+  },
+  {
+    setup: { 'gives-up': false, downtime: 0 },
+    atUs: 120 * ms,
+    drags: 'line',
+    knobs: { downtime: 0 },
+    commands: [{ verb: 'cut', nodes: ['site', 'airline'] }],
+  },
 ];
 
 export const claims = [];

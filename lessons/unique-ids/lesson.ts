@@ -41,9 +41,14 @@ export const story = defineStory(variants.timestamps, [
 
 export const tasks = [
   {},
-  { knobs: { 'clock-step': [50, 500], scheme: 'timestamp' }, numbers: { overwritten: [2, 100] } },
-  { knobs: { 'clock-step': [50, 500], scheme: 'snowflake' } },
-  { knobs: { scheme: 'random' }, commands: [{ verb: 'clock', nodes: ['A'] }] },
+  { knobs: { 'clock-step': [300, 500], scheme: 'timestamp' }, numbers: { overwritten: [2, 100] } },
+  { setup: { 'clock-step': 300 }, knobs: { 'clock-step': [50, 500], scheme: 'snowflake' } },
+  {
+    setup: { scheme: 'random' },
+    drags: 'hand',
+    knobs: { scheme: 'random' },
+    commands: [{ verb: 'clock', nodes: ['A'] }],
+  },
 ];
 
 const expectCollision = run.violates('no order is overwritten');

@@ -4,6 +4,7 @@ import {
   claim,
   defineStory,
   exhibit,
+  invoke,
   ms,
   numbers,
   option,
@@ -40,15 +41,22 @@ export const story = defineStory(variants.singleCounter, [
   ),
 ]);
 
-const cemChooses = { verb: 'invoke', nodes: ['cem'] };
-
 export const tasks = [
   {},
   { knobs: { version: 'siblings' }, numbers: { plans: [2, 2] } },
-  { knobs: { version: 'siblings' }, commands: [cemChooses], numbers: { plans: [1, 1] } },
   {
+    setup: { version: 'siblings' },
+    atUs: 200 * ms,
     knobs: { version: 'siblings' },
-    commands: [cemChooses, { verb: 'rule', nodes: ['A', 'C'] }],
+    commands: [{ verb: 'invoke', nodes: ['cem'] }],
+    numbers: { plans: [1, 1] },
+  },
+  {
+    setup: { version: 'siblings' },
+    faults: [{ at: 200 * ms, command: invoke('cem', 'choose', 'tacos') }],
+    drags: 'link',
+    knobs: { version: 'siblings' },
+    commands: [{ verb: 'rule', nodes: ['A', 'C'] }],
     numbers: { plans: [2, 3] },
   },
 ];

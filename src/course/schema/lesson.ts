@@ -1,6 +1,6 @@
 /** The schema of a lesson's data, as exported by its `scenario.ts` and `lesson.ts`. */
 
-import { pattern } from '#/engine/scenario/schema/command';
+import { command, pattern } from '#/engine/scenario/schema/command';
 import { scenario, variant } from '#/engine/scenario/schema/scenario';
 import { micros, name, scalar, shortText, z } from '#/engine/scenario/schema/zod';
 import { claims } from './claim';
@@ -28,16 +28,27 @@ const storyStep = z.strictObject({
   afterUs: z.optional(micros),
 });
 
-/** What ticks a task of the intro. Without any field, it is following the story to its last step. */
-const taskGoal = z.strictObject({
-  /** Knob values by id. A pair is a range, with both ends. */
+/** A task of the intro. Without any field, it is following the story to its last step. */
+const task = z.strictObject({
+  /** The knobs that starting the task sets. All others get their defaults. */
+  setup: z.optional(z.record(name, scalar)),
+  /** The faults that it starts with. */
+  faults: z.optional(z.array(z.strictObject({ at: micros, command }))),
+  /**
+   * Where the try waits for the crash, cut, drop or call that the task asks for. Defaults to the scenario's suggested
+   * moment. A steady run goes on from here, without the rest of its script.
+   */
+  atUs: z.optional(micros),
+  /** The knob values that tick it, by id. A pair is a range, with both ends. */
   knobs: z.optional(z.record(name, z.union([scalar, z.tuple([z.number(), z.number()])]))),
   /** Commands that the learner must give. `nodes` must all be the command's node, or the ends of one of its links. */
   commands: z.optional(z.array(z.strictObject({ verb: name, nodes: z.optional(z.array(name)) }))),
   /** Facts of the spec that are numbers, each with its range. A try has them at its end. */
   numbers: z.optional(z.record(z.string(), z.tuple([z.number(), z.number()]))),
+  /** The drag that the task asks for, if any. A touch screen picks its tool. */
+  drags: z.optional(z.enum(['link', 'hand', 'line'])),
 });
-export type TaskGoal = z.infer<typeof taskGoal>;
+export type Task = z.infer<typeof task>;
 export type StoryStep = z.infer<typeof storyStep>;
 
 /** The combined exports of a lesson's data files. */
@@ -51,8 +62,8 @@ export const lessonData = z.strictObject({
   prediction: question,
   /** The default run (the variant `{}`), which the first Play of the intro's figure narrates in steps. */
   story: z.strictObject({ variant, steps: z.array(storyStep).check(z.minLength(1), z.maxLength(12)) }),
-  /** For a lesson on the stage: one goal for each task of the intro, in order. */
-  tasks: z.optional(z.array(taskGoal)),
+  /** The set-up and goal of each task of the intro, in order. The first is the story. */
+  tasks: z.optional(z.array(task)),
   /** Other scenarios with the same protocol, which the lesson's pictures and claims use by name. */
   extraScenarios: z.optional(z.array(scenario).check(z.maxLength(3))),
 });

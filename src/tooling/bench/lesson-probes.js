@@ -39,7 +39,7 @@
       return frames;
     },
 
-    /** Drags a slider to a share of its range, releases it a frame later, and times the change of the stage or result. */
+    /** Drags a slider to a share of its range, and times the change of the stage or result before it is released. */
     async moveSlider(slider, share) {
       const views = slider.closest('figure').querySelectorAll('[data-part=stage], [data-part=result]');
       const readViews = () => [...views].map((view) => view.textContent).join();
@@ -59,10 +59,9 @@
       slider.dispatchEvent(new Event('input', { bubbles: true }));
       const isRedrawn = () => afterPaint().then(() => readViews() !== before);
       let redrawMs = (await isRedrawn()) ? performance.now() - startMs : null;
-      // A run that is slow to simulate only updates on release.
-      slider.dispatchEvent(new Event('change', { bubbles: true }));
       while (redrawMs === null && performance.now() - startMs < REDRAW_TIMEOUT_MS)
         if (await isRedrawn()) redrawMs = performance.now() - startMs;
+      slider.dispatchEvent(new Event('change', { bubbles: true }));
       await sleep(300);
       tasks.push(...observer.takeRecords());
       observer.disconnect();

@@ -181,11 +181,11 @@ describe('settings', () => {
   }
   const SLIDER = '[data-part=primary-controls] input[type=range]';
 
-  test('start a new try when a slider is released', () => {
+  test('show the result while a slider is dragged, and play the try when it is released', () => {
     const run = createPlayer();
     const slider = mount(run).query<HTMLInputElement>(SLIDER);
     drag(slider, slider.max, 'input');
-    expect(run.isModified()).toBe(false);
+    expect(run.store.getState()).toMatchObject({ isPreviewing: true, hasEnded: true, mode: 'paused' });
     drag(slider, slider.max, 'change');
     expect(run.isModified()).toBe(true);
     expect(run.store.getState().mode).toBe('playing');

@@ -4,7 +4,22 @@ import type { ReactNode, RefObject } from 'react';
 import type { ShareSource } from './controls/FigureMenu';
 import type { FigurePart } from './figure-parts';
 import type { Run } from './run';
+import type { StageTool } from './stage/gestures';
 import type { Prediction } from './stage/Story';
+
+/** The task that the learner is at. */
+export interface FigureTask {
+  /** Changes whenever a task is started. */
+  readonly key: number;
+  /** A phone shows it with the stage. */
+  readonly text: ReactNode;
+  /** The tool without which a finger can't do the task. It is picked on a touch screen. */
+  readonly touchTool: StageTool | null;
+  /** Returns to the task's set-up or, once it is done, to the lesson's. */
+  readonly reset: () => void;
+  /** Starts the next task. Null until this one is done, and for the last. */
+  readonly startNext: (() => void) | null;
+}
 
 export interface FigureProps {
   run: Run;
@@ -20,8 +35,7 @@ export interface FigureProps {
   share?: ShareSource | undefined;
   /** Listed in Details, under Your runs. */
   savedRuns?: ReactNode;
-  /** The task that the learner is at. A phone shows it with the stage. */
-  task?: ReactNode;
+  task?: FigureTask | undefined;
   /** The accessible name. Defaults to the scenario's title. */
   label?: string | undefined;
   caption?: ReactNode;

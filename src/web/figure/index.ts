@@ -9,7 +9,7 @@ export {
 } from './controls/knob-effects';
 export { Figure } from './Figure';
 export { FIGURE_PARTS, type FigurePart } from './figure-parts';
-export type { FigureProps } from './figure-props';
+export type { FigureProps, FigureTask } from './figure-props';
 export { formatEntry, formatEntryClause } from './format/entries';
 export { formatTime } from './format/time';
 export { formatOperation } from './operation-history/format-operation';

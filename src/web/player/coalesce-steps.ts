@@ -10,7 +10,7 @@ const hasAllKeys = (next: object, previous: object): boolean =>
   Object.keys(previous).every((name) => name in next);
 
 /** Returns true if `next` overwrites everything that `previous` set. */
-function replaces(next: Command, previous: Command, isSimultaneous: boolean): boolean {
+export function replaces(next: Command, previous: Command, isSimultaneous: boolean): boolean {
   switch (next.verb) {
     case 'set':
       return previous.verb === 'set' && previous.param === next.param;

@@ -2,6 +2,7 @@
 
 export { coalesceSteps } from './coalesce-steps';
 export { findStepBeforeCrash, isArmedCrash, isNodeStep, type NodeStep } from './crash-steps';
+export { changesSameSetting, clearSettingsFrom, isSetting } from './fault-schedule';
 export { animationTicker, nullTicker, type Ticker } from './frame-loop';
 export { isAtStop } from './narrator';
 export { Player } from './player';
@@ -12,5 +13,5 @@ export { isTooLongToSave, loadSavedRun, type SavedRun, toSavedRun } from './save
 export type { KnobValues, PlayerOptions } from './session';
 export { createShareLink } from './share-link';
 export { EFFECT_MS } from './stage-time-scale';
-export { getPositionKey, type PlayedTry, type PlayerState } from './store';
+export { getPositionKey, type PlayedTry, type PlayerState, type Try } from './store';
 export { getTryKey, type Tries } from './tries';

@@ -6,8 +6,7 @@ import type { RunPreview } from './run-preview';
 import type { Session } from './session';
 import type { PlayerState, PlayerStore } from './store';
 
-export const isAtStop = ({ narration }: PlayerState): boolean =>
-  narration === 'holding' || narration === 'waiting';
+export const isAtStop = ({ narration }: PlayerState): boolean => narration === 'waiting';
 
 /**
  * Plays a run from stop to stop. The captions are true only of the unchanged run, so any command, knob change
@@ -41,17 +40,16 @@ export class Narrator {
     return narration !== 'off' && narration !== 'ready';
   }
 
-  /** Starts again. The run must be unchanged and at its initial position. */
+  /** Lets the next Play narrate again. The run must be unchanged and at its initial position. */
   restart(): void {
     this.revision = this.session.recording.revision;
     this.store.update({ narration: 'ready', narrationStop: -1 });
-    this.play();
   }
 
   /** Narrates again from a stop, and waits there. The run must be unchanged. */
   resumeAt(stop: number): void {
     this.revision = this.session.recording.revision;
-    this.goToStop(stop, 'waiting');
+    this.goToStop(stop);
   }
 
   /** Tells whether the cursor of an unchanged run is at or after the last stop. */
@@ -69,25 +67,21 @@ export class Narrator {
       if (next === this.stops.length) {
         this.end();
         this.playback.playAfterChange();
-      } else if (this.playback.prefersStills) this.goToStop(next, 'waiting');
-      else if (hasEnded) this.goToStop(next, 'holding');
+      } else if (this.playback.prefersStills || hasEnded) this.goToStop(next);
       else {
         this.store.update({ narration: 'moving' });
         this.playback.play({
           index: this.getEntry(next).event,
           at: this.getHoldTime(next) ?? 0,
-          onArrive: () => this.goToStop(next, 'holding'),
+          onArrive: () => this.goToStop(next),
         });
       }
     });
   }
 
-  /** Pauses playback, and keeps the narration from going on by itself. */
+  /** Pauses playback without ending the narration. */
   pause(): void {
-    this.update(() => {
-      this.playback.pause();
-      if (this.store.state.narration === 'holding') this.store.update({ narration: 'waiting' });
-    });
+    this.update(() => this.playback.pause());
   }
 
   /** Jumps to the next or the previous stop, and waits there. */
@@ -95,7 +89,7 @@ export class Narrator {
     const { narration, narrationStop } = this.store.state;
     const isPastStop = narration === 'moving' && direction < 0;
     const target = Math.max(0, narrationStop + (isPastStop ? 0 : direction));
-    if (target < this.stops.length) this.goToStop(target, 'waiting');
+    if (target < this.stops.length) this.goToStop(target);
     else this.end();
   }
 
@@ -104,7 +98,7 @@ export class Narrator {
     if (this.store.state.narration !== 'off') this.store.update({ narration: 'off', narrationStop: -1 });
   }
 
-  goToStop(narrationStop: number, narration: 'holding' | 'waiting'): void {
+  goToStop(narrationStop: number): void {
     this.update(() => {
       this.playback.destination = null;
       const at = this.getHoldTime(narrationStop);
@@ -114,7 +108,7 @@ export class Narrator {
         this.session.recording.advance(at);
         this.playback.seek(at);
       }
-      this.store.update({ narration, narrationStop });
+      this.store.update({ narration: 'waiting', narrationStop });
     });
   }
 

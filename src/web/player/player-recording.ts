@@ -197,11 +197,21 @@ export class PlayerRecording extends Recording {
     } catch (error) {
       return getErrorMessage(error);
     }
+    this.forgetFuture(index);
+    return null;
+  }
+
+  /** Discards the events and commands after a position. */
+  discardAfter(index: number): void {
+    this.truncate(index);
+    this.forgetFuture(index);
+  }
+
+  private forgetFuture(index: number): void {
     this.pending = [];
     this.error = null;
     if (this.violation && this.violation.index > index) this.violation = null;
     this.revision++;
-    return null;
   }
 }
 

@@ -209,8 +209,8 @@ describe('narration', () => {
 
   it('holds at each step, then plays the rest', () => {
     const { player, playOn } = setUp();
-    expect(playOn()).toEqual(['holding', 'Asked.', 10_000]);
-    expect(playOn()).toEqual(['holding', 'Charged.', 60_000]);
+    expect(playOn()).toEqual(['waiting', 'Asked.', 10_000]);
+    expect(playOn()).toEqual(['waiting', 'Charged.', 60_000]);
     expect(playOn()).toEqual(['off', undefined, player.timeScale().end]);
   });
 
@@ -223,7 +223,7 @@ describe('narration', () => {
     player.play();
     for (let i = 0; i < 3; i++) ticker.next(33);
     player.pause();
-    expect(playOn()).toEqual(['holding', 'Charged.', 60_000]);
+    expect(playOn()).toEqual(['waiting', 'Charged.', 60_000]);
   });
 
   it.each([{}, { isSteady: true }])(
@@ -235,7 +235,7 @@ describe('narration', () => {
       expect(player.store.getState()).toMatchObject({ narration: 'waiting', narrationStop: 1, at: 60_000 });
       player.stepBackInStory();
       expect(player.store.getState()).toMatchObject({ narration: 'waiting', narrationStop: 0, at: 10_000 });
-      expect(playOn()).toEqual(['holding', 'Charged.', 60_000]);
+      expect(playOn()).toEqual(['waiting', 'Charged.', 60_000]);
     },
   );
 
@@ -259,9 +259,10 @@ describe('narration', () => {
     interrupt(player);
     expect(player.store.getState().narration).toBe('off');
     expect(playOn()).toEqual(['off', undefined, player.timeScale().end]);
-    player.replayNarration();
+    player.resetNarration();
+    player.play();
     expect(player.isModified()).toBe(false);
-    expect(playOn()).toEqual(['holding', 'Asked.', 10_000]);
+    expect(playOn()).toEqual(['waiting', 'Asked.', 10_000]);
   });
 });
 

@@ -33,7 +33,7 @@ export class Player {
   /** True if the protocol's operations form a history that can be checked. */
   readonly hasOperationHistory: boolean;
 
-  /** Edits the run, with undo and redo. Null if the run is endless. */
+  /** Edits the run as a series of tries. Null if the run is endless. */
   readonly tries: Tries | null;
 
   private readonly playerStore: PlayerStore;
@@ -62,7 +62,7 @@ export class Player {
     this.editor = new RunEditor(store, session, cursor, this.reader, this.playback, this.navigator);
     this.tries = session.isEndless
       ? null
-      : new Tries(store, session, cursor, this.reader, this.playback, this.editor);
+      : new Tries(store, session, cursor, this.reader, preview, this.playback, this.navigator, this.editor);
     this.store = store.api;
     this.module = options.module;
     this.hasOperationHistory = options.module.history !== undefined;
@@ -148,10 +148,10 @@ export class Player {
 
   // The narrated first Play. While it lasts, `play` goes to its next stop, and `step` and `stepBack` jump by stops.
 
-  goToNarrationStop = (stop: number) => this.narrator.goToStop(stop, 'waiting');
-  /** Discards all knob changes and commands, and narrates the run again. */
-  replayNarration = () => {
-    this.editor.restoreDefaults();
+  goToNarrationStop = (stop: number) => this.narrator.goToStop(stop);
+  /** Like `restoreDefaults`, and the next Play narrates the run again. */
+  resetNarration = () => {
+    this.restoreDefaults();
     this.narrator.restart();
   };
 
@@ -226,6 +226,14 @@ export class Player {
    * @returns The reason for a rejection, or null on success.
    */
   setKnobs = (values: KnobValues) => (this.tries ?? this.editor).setKnobs(values);
+  /** Shows what these values lead to, while a slider is dragged. Follow it with `setKnobs`. */
+  previewKnobs = (values: KnobValues) => {
+    if (this.tries) this.tries.preview({ knobs: { ...this.session.knobs, ...values } });
+    else this.editor.setKnobs(values);
+  };
+  /** Takes back the last change, and goes back to the moment before it. */
+  undo = () => (this.tries ?? this.editor).undo();
+  canUndo = () => (this.tries ?? this.editor).canUndo;
   /** The knobs that the user has set. The same object until the run is recorded again. */
   knobOverrides = () => this.session.knobs;
   /** True if the run has any knob change or command. */
@@ -236,8 +244,11 @@ export class Player {
   reset = () => this.editor.reset();
   /** Like `reset`, but with these commands and knobs. Throws if they don't apply to the scenario. */
   load = (steps: readonly Step[], knobs: KnobValues) => this.editor.load(steps, knobs);
-  /** Discards all knob changes and commands. */
-  restoreDefaults = () => this.editor.restoreDefaults();
+  /** Discards all knob changes and commands, and returns to the initial position. In a try, that can be undone. */
+  restoreDefaults = () => {
+    if (this.isModified()) this.tries?.saveUndoPoint();
+    this.editor.restoreDefaults();
+  };
 
   // Protocol-specific display data
 

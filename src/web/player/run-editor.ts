@@ -8,6 +8,7 @@ import {
 } from '#/engine/scenario/knobs';
 import type { Action } from '#/engine/scenario/schema/scenario';
 import type { Command, Micros, Step, View } from '#/engine/sim';
+import { replaces } from './coalesce-steps';
 import type { Cursor } from './cursor';
 import type { Playback } from './playback';
 import type { RunNavigator } from './run-navigator';
@@ -90,6 +91,22 @@ export class RunEditor {
     return this.validateKnobs(values) ?? this.dispatchKnobs(values);
   }
 
+  get canUndo(): boolean {
+    return this.findLastChange() !== null;
+  }
+
+  /** Rewinds an endless run to the moment before its last change, and plays on without that change. */
+  undo(): void {
+    const step = this.findLastChange();
+    if (!step) return;
+    this.store.batch(() => {
+      this.playback.stop();
+      this.session.recording.discardAfter(step.index);
+      this.cursor.moveTo(step.index, step.at);
+      this.playback.playAfterChange();
+    });
+  }
+
   isModified(): boolean {
     return Object.keys(this.session.knobs).length > 0 || this.session.recording.steps.length > 0;
   }
@@ -122,6 +139,26 @@ export class RunEditor {
 
   restoreDefaults(): void {
     this.load([], {});
+  }
+
+  /**
+   * Returns the first step of the last gesture: commands of one instant, or the drag of one slider. Null if the run
+   * has forgotten it. A `repair` step closes a task's set-up, which is no change of the user's.
+   */
+  private findLastChange(): Step | null {
+    const { recording, scenario } = this.session;
+    const steps = recording.steps.slice(
+      recording.steps.findLastIndex(({ command }) => command.verb === 'repair') + 1,
+    );
+    const first = steps.findLast((step, i) => {
+      const previous = steps[i - 1];
+      if (!previous) return true;
+      const isSameDrag =
+        step.at - previous.at < scenario.playbackUsPerSecond &&
+        replaces(step.command, previous.command, true);
+      return step.at !== previous.at && !isSameDrag;
+    });
+    return first && first.index >= recording.earliestIndex() ? first : null;
   }
 
   private dispatchKnobs(values: KnobValues): string | null {

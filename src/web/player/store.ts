@@ -64,15 +64,17 @@ export interface PlayerState {
   readonly isAnimatingOpening: boolean;
   /** True if the cursor is where playback ends. */
   readonly hasEnded: boolean;
+  /** True while a setting is dragged, and the stage shows the end of the try that it would give. */
+  readonly isPreviewing: boolean;
   /** The target of a seek that takes several frames, or null. */
   readonly seekTarget: Micros | null;
   /** An index into `SPEEDS`. */
   readonly speed: number;
   /**
-   * `ready` until the first Play, then `moving` from stop to stop. At a stop it is `holding`, and may go on by
-   * itself, or `waiting` for the user. A run without narration is always `off`.
+   * `ready` until the first Play, then `moving` from stop to stop, and `waiting` at each for the user. A run without
+   * narration is always `off`.
    */
-  readonly narration: 'ready' | 'moving' | 'holding' | 'waiting' | 'off';
+  readonly narration: 'ready' | 'moving' | 'waiting' | 'off';
   /** The last of `Player.narrationStops` that the narration has reached, or −1. */
   readonly narrationStop: number;
   /** The trace entry that the timeline and the log highlight. */
@@ -103,6 +105,7 @@ const INITIAL_STATE: PlayerState = {
   hasStarted: false,
   isAnimatingOpening: false,
   hasEnded: false,
+  isPreviewing: false,
   seekTarget: null,
   speed: SPEEDS.findIndex(({ factor }) => factor === 1),
   narration: 'off',

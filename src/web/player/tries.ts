@@ -1,9 +1,10 @@
 /**
- * Edits a run on the stage as a series of tries. A try is an ordinary run: knob values and timed commands. Every
- * change keeps the other commands, and each try that is played to its end leaves a record.
+ * Edits a run on the stage as a series of tries. A try is an ordinary run: knob values and timed commands. Each try
+ * that is played to its end leaves a record.
  */
 
 import { getActionCommands } from '#/engine/scenario/action-commands';
+import { getFaultDefaults } from '#/engine/scenario/faults';
 import { getInitialKnobValue } from '#/engine/scenario/knobs';
 import { getDisplayStatus } from '#/engine/scenario/result';
 import { retimeCommands } from '#/engine/scenario/retime-commands';
@@ -12,8 +13,11 @@ import { formatTile } from '#/engine/scenario/stage-result';
 import { type Command, canonicalJson, type Micros, type Pattern } from '#/engine/sim';
 import { findStepBeforeCrash } from './crash-steps';
 import type { Cursor } from './cursor';
+import { clearSettingsFrom, omitRepairedFaults } from './fault-schedule';
 import type { Playback } from './playback';
 import type { RunEditor } from './run-editor';
+import type { RunNavigator } from './run-navigator';
+import type { RunPreview } from './run-preview';
 import type { RunReader } from './run-reader';
 import type { KnobValues, Session } from './session';
 import type { PlayedTry, PlayerStore, Try } from './store';
@@ -24,22 +28,39 @@ const MAX_SEARCH_EVENTS = 20_000;
 /** Equal for tries that give the same run. */
 export const getTryKey = ({ knobs, commands }: Try): string => canonicalJson({ knobs, commands });
 
+/** The moment at which a task needs its fault or call. */
+export interface Cue {
+  readonly at: Micros;
+  readonly matches: (command: Command) => boolean;
+}
+
+/** What was on the stage before a change. */
+interface UndoPoint {
+  readonly shown: Try;
+  /** Null before the first play. */
+  readonly at: Micros | null;
+  readonly wasPlaying: boolean;
+}
+
 export class Tries {
-  private readonly undoStack: Try[] = [];
+  private readonly undoStack: UndoPoint[] = [];
   /** The tries that were undone, each with the try that replaced it. */
-  private readonly redoStack: { readonly undone: Try; readonly restoredKey: string }[] = [];
+  private readonly redoStack: { readonly undone: UndoPoint; readonly restoredKey: string }[] = [];
+  private cue: Cue | null = null;
 
   constructor(
     private readonly store: PlayerStore,
     private readonly session: Session,
     private readonly cursor: Cursor,
     private readonly reader: RunReader,
+    private readonly runPreview: RunPreview,
     private readonly playback: Playback,
+    private readonly navigator: RunNavigator,
     private readonly editor: RunEditor,
   ) {
     let recordedRevision: number | null = null;
-    store.api.subscribe(({ revision, hasStarted, hasEnded, mode, simulationError }) => {
-      if (!hasStarted || !hasEnded || mode === 'seeking' || simulationError) return;
+    store.api.subscribe(({ revision, hasStarted, hasEnded, mode, isPreviewing, simulationError }) => {
+      if (!hasStarted || !hasEnded || mode === 'seeking' || isPreviewing || simulationError) return;
       if (recordedRevision === revision) return;
       recordedRevision = revision;
       this.record();
@@ -59,43 +80,114 @@ export class Tries {
     return { knobs: Object.fromEntries(Object.entries(knobs).filter(isChanged)), commands };
   }
 
-  /** Plays a new try from its start: the current one, with these changes. */
-  play(changes: Partial<Try>): void {
-    this.undoStack.push(this.current);
-    this.start({ ...this.current, ...changes });
+  get canUndo(): boolean {
+    return this.undoStack.length > 0;
   }
 
+  /** True if the run stands at the cue, and the command that the cue waits for is still missing. */
+  get isWaiting(): boolean {
+    const { at, mode } = this.store.state;
+    return mode === 'paused' && at === this.getOpenCue()?.at;
+  }
+
+  setCue(cue: Cue | null): void {
+    this.cue = cue;
+  }
+
+  /** Plays a new try from its start: the current one, with these changes. */
+  play(changes: Partial<Try>): void {
+    this.edit(changes, () => {
+      this.playback.goToStart();
+      this.playback.playAfterChange();
+    });
+  }
+
+  /** Changes the try, and plays on from a time. */
+  continueWith(changes: Partial<Try>, at = this.cursor.getPosition().at): void {
+    this.edit(changes, () => this.playFrom(at));
+  }
+
+  /** Changes the try, and pauses at a time, or else at its end. */
+  show(changes: Partial<Try>, at?: Micros): void {
+    this.edit(changes, () => this.playback.seek(at ?? this.runPreview.end));
+  }
+
+  /** Shows the end of the try with a setting that is being dragged. Follow it with `play` or `cancelPreview`. */
+  preview(changes: Partial<Try>): void {
+    const { isPreviewing } = this.store.state;
+    if (isPreviewing && getTryKey({ ...this.current, ...changes }) === getTryKey(this.current)) return;
+    this.store.batch(() => {
+      this.show(changes);
+      this.store.update({ isPreviewing: true });
+    });
+  }
+
+  cancelPreview(): void {
+    if (this.store.state.isPreviewing) this.restore(this.undoStack.pop() as UndoPoint);
+  }
+
+  /** Lets the next undo come back to what the stage shows now. A drag counts as one change. */
+  saveUndoPoint(): void {
+    if (!this.store.state.isPreviewing) this.undoStack.push(this.createUndoPoint());
+  }
+
+  clearUndo(): void {
+    this.undoStack.length = 0;
+  }
+
+  /** Goes back to the try and the moment before the last change. */
   undo(): void {
     const previous = this.undoStack.pop();
     if (!previous) return;
-    this.redoStack.push({ undone: this.current, restoredKey: getTryKey(previous) });
-    this.start(previous);
+    this.redoStack.push({ undone: this.createUndoPoint(), restoredKey: getTryKey(previous.shown) });
+    this.restore(previous);
   }
 
   /** Does nothing if the try has changed since the undo. */
   redo(): void {
     const last = this.redoStack.pop();
-    if (last?.restoredKey === getTryKey(this.current)) this.play(last.undone);
+    if (last?.restoredKey !== getTryKey(this.current)) return;
+    this.saveUndoPoint();
+    this.restore(last.undone);
   }
 
   /** Applies a command at the cursor, and keeps those that follow it. Returns the reason for a rejection, or null. */
   add(command: Command): string | null {
-    const before = this.current;
+    const before = this.createUndoPoint();
+    const { commands } = before.shown;
     const { at } = this.cursor.getPosition();
-    const isLast = this.session.recording.skipped.length === 0 && before.commands.every((c) => c.at <= at);
-    if (isLast || this.editor.validateCommand(command) !== null) {
-      const rejection = this.editor.dispatch(command);
-      if (rejection === null) this.undoStack.push(before);
-      return rejection;
-    }
-    this.undoStack.push(before);
+    const isLast = this.session.recording.skipped.length === 0 && commands.every((c) => c.at <= at);
+    let rejection: string | null = null;
     this.store.batch(() => {
-      this.load({ ...before, commands: [...before.commands, { at, command }] });
-      const { recording } = this.session;
-      recording.advance(at);
-      this.cursor.moveTo(recording.indexAt(at), at);
+      if (isLast || this.editor.validateCommand(command) !== null) rejection = this.editor.dispatch(command);
+      else {
+        this.load({ ...before.shown, commands: [...commands, { at, command }] });
+        const { recording } = this.session;
+        recording.advance(at);
+        this.cursor.moveTo(recording.indexAt(at), at);
+      }
+      if (rejection === null) this.undoStack.push(before);
     });
-    return null;
+    return rejection;
+  }
+
+  /**
+   * Injects a crash, cut or similar fault, and plays on from there. It happens now, or at the cue that waits for it.
+   * Before the first play and after the end, it happens at the scenario's suggested moment, in a new try that keeps
+   * only the faults that are still in force.
+   */
+  inject(command: Command): void {
+    const { hasStarted, hasEnded } = this.store.state;
+    const now = this.cursor.getPosition().at;
+    const isNewTry = !hasStarted || hasEnded;
+    const at = this.getCueTime(command) ?? (isNewTry ? getFaultDefaults(this.session.scenario).atUs : now);
+    const { commands } = this.current;
+    // A later crash or repair of the same thing would end the new fault without being asked to.
+    const kept = clearSettingsFrom(isNewTry ? omitRepairedFaults(commands) : commands, at, command);
+    // Recording a heavy run again would delay the next frame.
+    const isAppended = !isNewTry && at === now && canonicalJson(kept) === canonicalJson(commands);
+    if (!isAppended) this.continueWith({ commands: [...kept, { at, command }] }, at);
+    else if (this.add(command) === null) this.playback.playAfterChange();
   }
 
   setKnobs(values: KnobValues): string | null {
@@ -109,26 +201,41 @@ export class Tries {
   }
 
   /**
-   * Applies an action at the cursor, and plays on. After the end, an action that names its event waits for that
-   * event in a new try, in place of its earlier uses.
+   * Applies an action at the cursor, and plays on. An action that a cue waits for happens at the cue instead. After
+   * the end, one that names its event happens at that event. Both replace the action's earlier uses.
    */
   runAction(action: Action): string | null {
-    const rejection = this.store.state.hasEnded ? null : this.editor.validateAction(action);
+    const { hasEnded } = this.store.state;
+    const cueAt = action.command ? this.getCueTime(action.command) : null;
+    const rejection = hasEnded || cueAt !== null ? null : this.editor.validateAction(action);
     if (rejection !== null) return this.editor.reject(rejection);
     if (action.setKnobs) this.setKnobs(action.setKnobs);
     const added = getActionCommands(action);
     if (added.length === 0) return null;
-    const startAt = (at: Micros) => added.map(({ afterUs, command }) => ({ at: at + afterUs, command }));
-    const { commands } = this.current;
-    const eventAt = this.store.state.hasEnded && action.at ? this.findEventTime(action.at) : null;
-    if (eventAt === null) {
-      this.continueWith({ commands: [...commands, ...startAt(this.cursor.getPosition().at)] });
-      return null;
-    }
+    const movedAt = cueAt ?? (this.store.state.hasEnded && action.at ? this.findEventTime(action.at) : null);
+    const at = movedAt ?? this.cursor.getPosition().at;
     const addedKeys = added.map(({ command }) => canonicalJson(command));
-    const others = commands.filter(({ command }) => !addedKeys.includes(canonicalJson(command)));
-    this.play({ commands: [...others, ...startAt(eventAt)] });
+    const kept = this.current.commands.filter(
+      ({ command }) => movedAt === null || !addedKeys.includes(canonicalJson(command)),
+    );
+    const timed = added.map(({ afterUs, command }) => ({ at: at + afterUs, command }));
+    this.continueWith({ commands: [...kept, ...timed] }, at);
     return null;
+  }
+
+  /** Replaces the records of the tries that were played, for example after a reload. */
+  restorePlayed(tries: readonly PlayedTry[]): void {
+    this.store.update({ tries });
+  }
+
+  private getOpenCue(): Cue | null {
+    const { cue } = this;
+    return cue && !this.current.commands.some(({ command }) => cue.matches(command)) ? cue : null;
+  }
+
+  private getCueTime(command: Command): Micros | null {
+    const cue = this.getOpenCue();
+    return cue?.matches(command) ? cue.at : null;
   }
 
   private findEventTime(pattern: Pattern): Micros | null {
@@ -137,24 +244,39 @@ export class Tries {
     return match && recording.timeAt(match.event);
   }
 
-  /** Changes the try, and plays on from a time. */
-  continueWith(changes: Partial<Try>, at = this.cursor.getPosition().at): void {
-    const before = this.current;
-    this.undoStack.push(before);
-    this.store.batch(() => {
-      this.load({ ...before, ...changes });
-      this.playback.seek(at);
-      this.playback.playAfterChange();
+  private createUndoPoint(): UndoPoint {
+    const { hasStarted, mode } = this.store.state;
+    const at = hasStarted ? this.cursor.getPosition().at : null;
+    return { shown: this.current, at, wasPlaying: mode === 'playing' };
+  }
+
+  private edit(changes: Partial<Try>, moveCursor: () => void): void {
+    this.saveUndoPoint();
+    this.replace({ ...this.current, ...changes }, moveCursor);
+  }
+
+  private restore({ shown, at, wasPlaying }: UndoPoint): void {
+    this.replace(shown, () => {
+      if (at === null) this.navigator.goToOpening();
+      else if (wasPlaying) this.playFrom(at);
+      else this.playback.seek(at);
     });
   }
 
-  private start(next: Try): void {
+  private replace(next: Try, moveCursor: () => void): void {
     this.store.batch(() => {
       this.playback.stop();
+      this.store.update({ isPreviewing: false });
       this.load(next);
-      this.playback.goToStart();
-      this.playback.playAfterChange();
+      moveCursor();
     });
+  }
+
+  private playFrom(at: Micros): void {
+    // Playing would cancel a seek that takes several frames.
+    this.session.recording.advance(at);
+    this.playback.seek(at);
+    this.playback.playAfterChange();
   }
 
   private load({ knobs, commands }: Try): void {
@@ -167,7 +289,7 @@ export class Tries {
 
   private record(): void {
     const result = this.reader.result();
-    const applied = [...this.session.recording.steps];
+    const applied = this.session.recording.steps.map(({ at, command }) => ({ at, command }));
     const played: PlayedTry = {
       ...this.current,
       applied,

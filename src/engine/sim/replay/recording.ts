@@ -347,7 +347,7 @@ export class Recording<S = unknown> {
     return null;
   }
 
-  private truncate(index: number): void {
+  protected truncate(index: number): void {
     const trace = this.traceAt(index).slice();
     trimTrace(trace, this.window);
     this.replaceLog(sliceEventLog(this.log, index, trace, this.recomputeFold(index)));

@@ -30,7 +30,7 @@ async function clickCopyLink(link: string | null): Promise<string> {
     root.render(
       <ToastProvider>
         <RunProvider value={run}>
-          <FigureMenu share={share} onStartOver={run.restoreDefaults} />
+          <FigureMenu share={share} />
         </RunProvider>
       </ToastProvider>,
     ),

@@ -10,7 +10,6 @@ import {
   Menu,
   type MenuAction,
   MoreIcon,
-  ResetIcon,
   useToast,
 } from '#/web/ui';
 import { useRun, useRunState } from '../run';
@@ -21,26 +20,18 @@ export interface ShareSource {
   readonly createEmbedCode: () => Promise<string | null>;
 }
 
-const TOO_LONG_MESSAGE = 'This run is too long for a link. Start over, and share a shorter run.';
+const TOO_LONG_MESSAGE = 'This run is too long for a link. Press Reset, and share a shorter run.';
 
 /** Each of these adds its items to the menu. */
 interface FigureMenuProps {
   share?: ShareSource | undefined;
   onOtherFaults?: (() => void) | undefined;
-  onStartOver: () => void;
   onDetails?: (() => void) | undefined;
   onSettings?: (() => void) | undefined;
   onFullScreen?: (() => void) | undefined;
 }
 
-export function FigureMenu({
-  share,
-  onOtherFaults,
-  onStartOver,
-  onDetails,
-  onSettings,
-  onFullScreen,
-}: FigureMenuProps) {
+export function FigureMenu({ share, onOtherFaults, onDetails, onSettings, onFullScreen }: FigureMenuProps) {
   const run = useRun();
   const speed = useRunState((s) => s.speed);
   const toast = useToast();
@@ -64,7 +55,6 @@ export function FigureMenu({
     ...createItem('Other faults', DuplicateIcon, onOtherFaults),
     ...createItem('Details', DetailsIcon, onDetails),
     ...createItem('More settings', null, onSettings),
-    ...createItem('Start over', ResetIcon, onStartOver),
     ...createItem('Present', FullScreenIcon, onFullScreen),
     ...createItem('Copy link', LinkIcon, share && (() => void copy(share.createLink, 'Link copied.'))),
     ...createItem(

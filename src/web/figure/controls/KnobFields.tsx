@@ -9,11 +9,12 @@ interface KnobFieldProps {
   readonly knob: Knob;
   readonly value: Scalar;
   readonly onChange: (value: Scalar) => void;
+  readonly onDrag: (value: Scalar) => void;
   readonly hint: string | undefined;
   readonly disabled: boolean;
 }
 
-function KnobField({ knob, value, onChange, hint, disabled }: KnobFieldProps) {
+function KnobField({ knob, value, onChange, onDrag, hint, disabled }: KnobFieldProps) {
   const { kind, label } = knob;
   if (kind === 'switch') {
     return <Switch label={label} checked={value === true} onChange={onChange} {...{ hint, disabled }} />;
@@ -37,6 +38,7 @@ function KnobField({ knob, value, onChange, hint, disabled }: KnobFieldProps) {
       {...{ min, max, step, hint, disabled }}
       {...(typeof knob.default === 'number' ? { defaultValue: knob.default } : {})}
       {...(unit === '' ? {} : { unit })}
+      onChange={onDrag}
       onCommit={onChange}
     />
   );
@@ -46,6 +48,8 @@ export interface KnobFieldsProps {
   knobs: readonly Knob[];
   getValue: (knob: Knob) => Scalar;
   onChange: (id: string, value: Scalar) => void;
+  /** Called for each position of a slider, before `onChange`. */
+  onDrag?: (id: string, value: Scalar) => void;
   /** Returns text to show after the knob's own help. */
   hint?: (knob: Knob) => string | null;
   disabled?: boolean;
@@ -55,6 +59,7 @@ export function KnobFields({
   knobs,
   getValue,
   onChange,
+  onDrag,
   hint = () => null,
   disabled = false,
 }: KnobFieldsProps) {
@@ -66,6 +71,7 @@ export function KnobFields({
           knob={knob}
           value={getValue(knob)}
           onChange={(value) => onChange(knob.id, value)}
+          onDrag={(value) => onDrag?.(knob.id, value)}
           hint={[knob.help, hint(knob)].filter(Boolean).join(' ') || undefined}
           disabled={disabled}
         />

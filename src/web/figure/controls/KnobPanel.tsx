@@ -8,7 +8,7 @@ import { useState } from 'react';
 import type { Scalar } from '#/engine/scenario/knobs';
 import type { Knob } from '#/engine/scenario/schema/scenario';
 import { capitalize } from '#/engine/text';
-import { Button, Select } from '#/web/ui';
+import { Select } from '#/web/ui';
 import { useRun, useRunState } from '../run';
 import { applyKnob } from './apply-knob';
 import { KnobFields } from './KnobFields';
@@ -22,6 +22,7 @@ interface LinkKnobsProps {
   effects: KnobEffects;
   getValue: (knob: Knob) => Scalar;
   onChange: (id: string, value: Scalar) => void;
+  onDrag: (id: string, value: Scalar) => void;
 }
 
 const getDirection = ({ label }: Knob): string => label.slice(0, label.lastIndexOf(': '));
@@ -36,7 +37,7 @@ function withShortLabel(knob: Knob): Knob {
  * Shows the knobs of one link direction at a time, because a scenario may have forty directions with seven
  * knobs each.
  */
-function LinkKnobs({ knobs, effects, getValue, onChange }: LinkKnobsProps) {
+function LinkKnobs({ knobs, effects, getValue, onChange, onDrag }: LinkKnobsProps) {
   const directions = [...new Set(knobs.map(getDirection))];
   const [selected, setSelected] = useState<string | null>(null);
   const isIneffective = ({ id }: Knob) => effects.byKnobId.get(id)?.isIneffective === true;
@@ -74,6 +75,7 @@ function LinkKnobs({ knobs, effects, getValue, onChange }: LinkKnobsProps) {
         knobs={visibleKnobs.map(withShortLabel)}
         getValue={getValue}
         onChange={onChange}
+        onDrag={onDrag}
         hint={getHint}
         disabled={isUnused}
       />
@@ -87,6 +89,7 @@ export function KnobPanel({ knobs }: { knobs: readonly Knob[] }) {
   const effects = useKnobEffects();
   const getValue = ({ id }: Knob) => run.getKnob(id);
   const onChange = (id: string, value: Scalar) => applyKnob(run, id, value);
+  const onDrag = (id: string, value: Scalar) => run.previewKnobs({ [id]: value });
   const isLinkKnob = (knob: Knob) =>
     effects !== null && 'links' in knob.bind && !effects.isScenarioKnob(knob);
   const isVisible = (knob: Knob) => {
@@ -101,19 +104,17 @@ export function KnobPanel({ knobs }: { knobs: readonly Knob[] }) {
         knobs={knobs.filter((knob) => !isLinkKnob(knob) && isVisible(knob))}
         getValue={getValue}
         onChange={onChange}
+        onDrag={onDrag}
         hint={(knob) => formatKnobEffect(effects?.byKnobId.get(knob.id))}
       />
       {effects && linkKnobs.length > 0 && (
-        <LinkKnobs knobs={linkKnobs} {...{ effects, getValue, onChange }} />
+        <LinkKnobs knobs={linkKnobs} {...{ effects, getValue, onChange, onDrag }} />
       )}
       {effects && (
         <p role="status" className={styles.analysisStatus}>
           {effects.isAnalyzing && 'Looking for more settings that matter in this run…'}
         </p>
       )}
-      <div>
-        <Button onClick={() => run.restoreDefaults()}>Set everything back</Button>
-      </div>
     </div>
   );
 }

@@ -36,24 +36,31 @@ function ActionButton({ action }: { action: Action }) {
 export interface PrimaryControlsProps {
   /** Shows all of the scenario's actions. */
   isLab?: boolean | undefined;
+  /** Hides all but the first failure slider, and keeps their places. */
+  isCalm?: boolean;
 }
 
-export function PrimaryControls({ isLab = false }: PrimaryControlsProps) {
+export function PrimaryControls({ isLab = false, isCalm = false }: PrimaryControlsProps) {
   const run = useRun();
   const layout = useMemo(() => layOutSettings(run.scenario, isLab), [run, isLab]);
   useRunState((s) => s.revision);
   const visibleKnobs = layout.knobs.filter(({ only }) => !only || run.getKnob(only.knob) === only.is);
   if (visibleKnobs.length === 0 && layout.actions.length === 0) return null;
+  const failureKnob = visibleKnobs.find(({ healthy }) => healthy !== undefined);
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset would put its legend on the line above.
     <div role="group" aria-label="Settings" className={styles.row} data-part="primary-controls">
       {visibleKnobs.map((knob) => (
-        <div key={knob.id} className={styles.control} data-control={knob.label}>
+        <div
+          key={knob.id}
+          className={cx(styles.control, isCalm && knob !== failureKnob && styles.deferred)}
+          data-control={knob.label}
+        >
           <PrimaryKnob knob={knob} isSelect={layout.selects.has(knob)} />
         </div>
       ))}
       {layout.actions.length > 0 && (
-        <div className={cx(styles.actions, isLab && styles.allActions)}>
+        <div className={cx(styles.actions, isLab && styles.allActions, isCalm && styles.deferred)}>
           {layout.actions.map((action) => (
             <ActionButton key={action.id} action={action} />
           ))}

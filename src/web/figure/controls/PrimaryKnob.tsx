@@ -67,7 +67,7 @@ function KnobSlider({ knob, unit, min, max, step, value: committedValue }: KnobS
   const run = useRun();
   const inputId = useId();
   const inputRef = useRef<HTMLInputElement>(null);
-  // A try starts on release. Only an endless run follows the thumb.
+  // The result follows the thumb, and the try plays on release.
   const [dragValue, setDragValue] = useState<number | null>(null);
   const value = dragValue ?? committedValue;
   useNativeChange(inputRef, (text) => {
@@ -108,7 +108,7 @@ function KnobSlider({ knob, unit, min, max, step, value: committedValue }: KnobS
           onChange={(event) => {
             const next = Number(event.target.value);
             setDragValue(next);
-            if (run.isEndless) run.setKnobs({ [knob.id]: next });
+            run.previewKnobs({ [knob.id]: next });
           }}
         />
       </span>

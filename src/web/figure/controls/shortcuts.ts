@@ -35,7 +35,7 @@ function findAction(event: KeyboardEvent, run: Run, isOnButton: boolean): (() =>
   if (event.ctrlKey || event.metaKey) {
     const key = getShortcutKey(event);
     if (key === 'y' || (key === 'z' && event.shiftKey)) return () => run.tries?.redo();
-    return key === 'z' ? () => run.tries?.undo() : undefined;
+    return key === 'z' ? () => run.undo() : undefined;
   }
   switch (event.key) {
     case ' ':

@@ -9,6 +9,7 @@ import { circlePath, path } from '#/web/drawing/shapes';
 import { attachUnits, cx, Menu, type MenuEntry, type MenuHandle } from '#/web/ui';
 import { type Run, useRun, useRunState } from '../run';
 import { createMotion } from './draw-motion';
+import { previewSetting } from './edit-faults';
 import {
   type Drag,
   drawHighlight,
@@ -28,6 +29,8 @@ import { useStagePointer } from './use-stage-pointer';
 
 interface FaultStageProps {
   tool: StageTool | null;
+  /** True until the tool is first used. Its targets are highlighted meanwhile. */
+  isToolNew: boolean;
   isReadOnly: boolean;
   /** Called after a fault or a repair. */
   onAct: () => void;
@@ -40,7 +43,7 @@ export function FaultStage(props: FaultStageProps) {
 }
 
 /** A target that stands still, and so can have a button. The keyboard reaches a message through its link. */
-type FixedTarget = Exclude<Target, { type: 'message' }>;
+type FixedTarget = Exclude<Target, { type: 'message' | 'button' }>;
 
 function getTargetPoint(target: FixedTarget, model: StageModel): Point {
   if (target.type === 'node') return target.node.place.at;
@@ -64,7 +67,8 @@ function getTargetName(run: Run, target: Target): string {
     case 'crack':
       return 'partition';
     case 'message':
-      return 'message';
+    case 'button':
+      return target.type;
   }
 }
 
@@ -73,7 +77,9 @@ function listTargets(model: StageModel, tool: StageTool | null): readonly FixedT
   return [
     ...(tool === 'drop' ? [] : model.nodes).map((node) => ({ type: 'node', node }) as const),
     ...(tool === null || tool === 'crash' ? [] : links).map((link) => ({ type: 'link', link }) as const),
-    ...(tool === null ? model.cracks : []).map((crack) => ({ type: 'crack', crack }) as const),
+    ...model.cracks
+      .filter(({ phase }) => phase === 'present')
+      .map((crack) => ({ type: 'crack', crack }) as const),
   ];
 }
 
@@ -191,15 +197,16 @@ function HoverHint({ target, point, tool, model, scale, actions }: HoverHintProp
 }
 
 function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
-  const { tool, onAct } = props;
+  const { tool, isToolNew, onAct } = props;
   const run = useRun();
   const model = useStageModel(fit.layout);
   const [drag, setDrag] = useState<Drag | null>(null);
   const { pulled, turned } = drag ?? {};
   const drawnModel = useMemo(() => previewDrag(model, pulled, turned), [model, pulled, turned]);
   const motion = useMemo(() => createMotion(run, drawnModel, { canTurnClocks: true }), [run, drawnModel]);
-  const isNarrated = useRunState((s) => s.narration !== 'off' && s.narration !== 'ready');
+  const isNarrated = useRunState((s) => s.narration !== 'off');
   const isPlaying = useRunState((s) => s.mode === 'playing');
+  const dragStart = useRef<{ model: StageModel; now: number } | null>(null);
   const anchorRef = useRef<HTMLSpanElement>(null);
   const actions = useFaultActions(model, props);
   const isDrawing = tool === 'partition' || tool === 'delay';
@@ -226,13 +233,19 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
       return target !== null;
     },
     onDrag(line) {
-      const next = line && findDrag(run, model, line, tool);
-      // Time stands still while a hand is held, or the offset would change under a resting pointer.
+      dragStart.current ??= { model, now: run.now() };
+      const next = findDrag(run, dragStart.current.model, line, tool, dragStart.current.now);
+      if (next?.setting) previewSetting(run, next.setting);
+      // A steady run stands still while a hand is held, or the clock would jump when it is let go.
       if (next?.turned && isPlaying) run.pause();
       setDrag(next);
     },
-    onDrop(line) {
-      findDrag(run, model, line, tool)?.finish();
+    onDragEnd(line) {
+      const start = dragStart.current;
+      dragStart.current = null;
+      setDrag(null);
+      if (!line || !start) return run.tries?.cancelPreview();
+      findDrag(run, start.model, line, tool, start.now)?.finish();
       onAct();
     },
   });
@@ -241,11 +254,11 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
   const canAct = hovered !== null && actions.getActions(hovered).length > 0;
   const targets = listTargets(model, tool);
   const highlights = [
-    ...(tool
-      ? targets.filter(({ type }) => tool === 'crash' || tool === 'menu' || type === 'link')
+    ...(tool && isToolNew
+      ? targets.filter(({ type }) => tool === 'menu' || type === (tool === 'crash' ? 'node' : 'link'))
       : []
     ).flatMap(drawHighlight),
-    ...(tool === 'drop' && !isPlaying ? motion.placeMessages(run.now()) : []).map(({ at }) =>
+    ...(tool === 'drop' && isToolNew && !isPlaying ? motion.placeMessages(run.now()) : []).map(({ at }) =>
       path(circlePath(at, 30), { fill: '--plum', opacity: 0.25 }),
     ),
     ...(canAct ? drawHighlight(hovered) : []),
@@ -261,7 +274,7 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
         highlights={highlights}
         foreground={drag?.preview}
         showsAllLinks={tool === 'drop' || tool === 'menu'}
-        isRepairable={!isNarrated}
+        isRepairable={!isNarrated && !drag}
         handlers={handlers}
         className={cx(styles.breakable, canAct && styles.pointing, isDrawing && styles.drawingMode)}
       >

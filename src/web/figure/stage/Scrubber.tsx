@@ -8,7 +8,7 @@ import { formatCommand } from '#/engine/scenario/format-command';
 import { capitalize, formatDuration } from '#/engine/text';
 import { clamp } from '#/web/drawing/geometry';
 import { circlePath, path, polylinePath } from '#/web/drawing/shapes';
-import { findStepBeforeCrash } from '#/web/player';
+import { findStepBeforeCrash, isSetting } from '#/web/player';
 import {
   CloseIcon,
   CrashIcon,
@@ -61,8 +61,9 @@ function Marker({ index, commands, onRemove }: MarkerProps) {
   const press = useRef<{ x: number; hasDragged: boolean } | null>(null);
   const { at, command } = commands[index] as TimedCommand;
   const { msAt, timeAt, lengthMs } = run.timeScale();
-  // A command on a message, or between two steps, stays with its event.
-  const isMovable = !('message' in command) && !('afterEffect' in command);
+  // A command on a message, or between two steps, stays with its event, and a setting holds for the whole try.
+  const isMovable =
+    !('message' in command) && !('afterEffect' in command) && !(isSetting(command) && at === 0);
   const replace = (...added: TimedCommand[]) =>
     run.tries?.play({ commands: commands.toSpliced(index, 1, ...added) });
   const remove = () => {

@@ -90,9 +90,9 @@ function listLinkTagPlaces(
   ];
 }
 
-function drawCrack({ line, isPast }: Crack): readonly Shape[] {
+function drawCrack({ line, phase }: Crack): readonly Shape[] {
   const d = zigzagPath(line);
-  if (isPast) return [path(d, { stroke: '--ink-3', width: 2, dash: [3, 6] })];
+  if (phase !== 'present') return [path(d, { stroke: '--ink-3', width: 2, dash: [3, 6] })];
   return [path(d, { stroke: '--well', width: 14 }), path(d, { stroke: '--ink', width: 3.5 })];
 }
 
@@ -234,7 +234,8 @@ export function StageTags({ model, isRepairable = false }: { model: StageModel; 
     ),
     ...cracks.flatMap((crack) => {
       const at = getCrackHandle(crack, model);
-      if (crack.isPast) return drawTag('was cut', at, 'plain');
+      if (crack.phase === 'past') return drawTag('was cut', at, 'plain');
+      if (crack.phase === 'future') return drawTag('will cut', at, 'plain');
       return isRepairable ? drawTag('Repair', at, 'plum') : [];
     }),
     ...(note ? [place(note, 'plain', [[0, 0], [size[0], 0], [0, size[1]], size], everything)] : []),

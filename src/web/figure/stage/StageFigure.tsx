@@ -1,6 +1,7 @@
 /** The rows of a figure: tools, stage, one sentence, the outcomes, the play row and the settings. */
 
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import {
   BackIcon,
   Button,
@@ -9,13 +10,14 @@ import {
   cx,
   DelayIcon,
   DropIcon,
-  HealIcon,
   IconButton,
   PartitionIcon,
   PauseIcon,
   PlayIcon,
+  ResetIcon,
   RestartIcon,
   StepIcon,
+  UndoIcon,
 } from '#/web/ui';
 import { FigureMenu } from '../controls/FigureMenu';
 import { PrimaryControls } from '../controls/PrimaryControls';
@@ -27,15 +29,11 @@ import { type FigureContentProps, focusMenu } from '../figure-props';
 import { useRun, useRunState } from '../run';
 import { TimestampsProvider } from '../timeline/timestamps';
 import { useReducedMotion } from '../use-reduced-motion';
-import { findFailingKnobs, isResting, repair } from './edit-faults';
 import { FaultStage } from './FaultStage';
 import type { StageTool } from './gestures';
-import { OutcomeStrip, Tiles } from './Outcomes';
 import { Scrubber } from './Scrubber';
 import styles from './StageFigure.module.css';
-import { Story } from './Story';
-import { listRepairs } from './stage-actions';
-import { createStageModel } from './stage-model';
+import { focusPlay, Story } from './Story';
 
 const TOOL_LABELS = { crash: 'Crash', partition: 'Partition', delay: 'Delay', drop: 'Drop' } as const;
 
@@ -54,56 +52,44 @@ const TOOL_HINTS: Readonly<Record<StageTool, string>> = {
   menu: 'Pick a node, link or message to see all its faults.',
 };
 
-const GESTURE_HINTS = {
-  crash: 'Click a node to crash it.',
-  partition: 'Draw a line to cut.',
-  delay: 'Pull a link to delay.',
-  drop: 'Click a message to drop it.',
-};
+const GESTURE_HINT = 'Click a node to crash it. Draw a line to cut. Pull a link to delay.';
 
-function RepairButton({ onRepair }: { onRepair: () => void }) {
+function HistoryButtons({ onReset }: { onReset: () => void }) {
   const run = useRun();
-  // Faults change only with pinned entries, so this is cheap between them.
-  const key = useRunState(
-    (s) => `${s.revision} ${run.pinnedEntries().at(-1)?.id} ${s.hasEnded} ${s.narration === 'off'}`,
-  );
-  const cache = useRef({ key: '', hasFaults: false });
-  const getRepairs = () => listRepairs(createStageModel(run, 'wide'));
-  const hasFaults = () =>
-    getRepairs().length > 0 ||
-    findFailingKnobs(run).length > 0 ||
-    (isResting(run) && run.userCommands().some(({ command }) => 'message' in command));
-  if (cache.current.key !== key)
-    cache.current = { key, hasFaults: run.store.getState().narration === 'off' && hasFaults() };
-  if (!cache.current.hasFaults) return null;
-  const repairAll = () => {
-    onRepair();
-    repair(run, getRepairs(), true);
-  };
+  const canUndo = useRunState(run.canUndo);
+  const className = cx(styles.tool, styles.quietTool);
   return (
-    <button
-      type="button"
-      className={cx(styles.tool, styles.repair)}
-      data-control="Repair all"
-      onClick={repairAll}
-    >
-      <HealIcon size={18} />
-      Repair all
-    </button>
+    <>
+      <button
+        type="button"
+        className={className}
+        data-control="Undo"
+        aria-disabled={!canUndo}
+        onClick={run.undo}
+      >
+        <UndoIcon size={18} />
+        Undo
+      </button>
+      <button type="button" className={className} data-control="Reset" onClick={onReset}>
+        <ResetIcon size={18} />
+        Reset
+      </button>
+    </>
   );
 }
 
-function PlayControls({ children }: { children: ReactNode }) {
+function PlayControls({ isHidden, children }: { isHidden: boolean; children: ReactNode }) {
   const run = useRun();
-  const isPlaying = useRunState((s) => s.mode === 'playing' || s.narration === 'holding');
+  const isPlaying = useRunState((s) => s.mode === 'playing');
   const hasEnded = useRunState((s) => s.hasEnded && s.narration === 'off');
-  const Icon = isPlaying ? PauseIcon : hasEnded ? RestartIcon : PlayIcon;
+  const paused = hasEnded ? { Icon: RestartIcon, label: 'Play again' } : { Icon: PlayIcon, label: 'Play' };
+  const { Icon, label } = isPlaying ? { Icon: PauseIcon, label: 'Pause' } : paused;
   return (
-    <div className={styles.play} data-part="play">
+    <div className={cx(styles.play, isHidden && styles.deferred)} data-part="play">
       <IconButton
         variant="primary"
         className={styles.playButton}
-        label={isPlaying ? 'Pause' : hasEnded ? 'Play again' : 'Play'}
+        label={label}
         data-control="Play"
         icon={<Icon size={18} />}
         onClick={() => (isPlaying ? run.pause() : run.play())}
@@ -141,7 +127,17 @@ export function StageFigure({
   const run = useRun();
   const details = useDetails(run);
   const [tool, setTool] = useState<StageTool | null>(null);
+  const [isToolNew, setIsToolNew] = useState(false);
   const wasPlaying = useRef(false);
+  const isReady = useRunState((s) => s.narration === 'ready');
+  // An opening starts with few controls. The others keep their places, so that nothing moves when they appear.
+  const [isCalm, setIsCalm] = useState(isReady);
+  if (isCalm && !isReady) setIsCalm(false);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each start of a task picks its tool.
+  useEffect(() => {
+    setTool(matchMedia('(pointer: coarse)').matches ? (task?.touchTool ?? null) : null);
+    setIsToolNew(true);
+  }, [task?.key]);
   const prefersReducedMotion = useReducedMotion();
   useEffect(() => run.setPrefersStills(prefersReducedMotion), [run, prefersReducedMotion]);
 
@@ -153,14 +149,25 @@ export function StageFigure({
     !locked && isPartVisible('knobs') && layOutSettings(run.scenario, isLab).overflow.length > 0;
   const mainTools = canBreak ? (Object.keys(TOOL_LABELS) as (keyof typeof TOOL_LABELS)[]) : [];
 
-  /** Messages stand still while one is being picked. */
+  /** Messages stand still while the first one is being picked. */
   function pick(next: StageTool | null): void {
     const stopsTime = (candidate: StageTool | null) => candidate === 'drop' || candidate === 'menu';
-    if (stopsTime(next) && !stopsTime(tool)) {
+    const isStopped = isToolNew && stopsTime(tool);
+    if (stopsTime(next) && !isStopped) {
       wasPlaying.current = run.store.getState().mode === 'playing';
       run.pause();
-    } else if (!stopsTime(next) && stopsTime(tool) && wasPlaying.current) run.play();
+    } else if (!stopsTime(next) && isStopped && wasPlaying.current) run.play();
     setTool(next);
+    setIsToolNew(true);
+  }
+  function reset(): void {
+    setTool(null);
+    (task?.reset ?? run.restoreDefaults)();
+  }
+  function start(): void {
+    // The play row must be visible before it can take the focus.
+    flushSync(run.play);
+    focusPlay(figureRef.current);
   }
   function closeDetails(): void {
     details.close();
@@ -171,12 +178,16 @@ export function StageFigure({
     if (tool) pick(null);
     else if (details.isOpen) closeDetails();
   }
-  /** A target's button may disappear with its tool, so the tool takes the focus back. */
+  /** A tool stays picked until it is pressed again. Only the list of other faults closes by itself. */
   function onAct(): void {
-    const figure = figureRef.current;
-    if (tool && document.activeElement?.matches(':focus-visible'))
-      figure?.querySelector<HTMLElement>(tool === 'menu' ? '[data-menu]' : '[aria-pressed=true]')?.focus();
-    setTool(null);
+    setIsToolNew(false);
+    if (tool === 'menu') setTool(null);
+    // The button of a repaired crack, or of a target without a tool, disappears with the focus.
+    const focused = document.activeElement;
+    if (focused?.matches(':focus-visible'))
+      requestAnimationFrame(
+        () => focused.isConnected || document.activeElement !== document.body || focusPlay(figureRef.current),
+      );
   }
 
   return (
@@ -200,36 +211,43 @@ export function StageFigure({
             {TOOL_LABELS[name]}
           </button>
         ))}
-        <p className={cx(styles.hint, tool !== null && styles.activeHint)} aria-live="polite">
-          {tool
-            ? TOOL_HINTS[tool]
-            : mainTools
-                .slice(0, 3)
-                .map((name) => GESTURE_HINTS[name])
-                .join(' ')}
+        <p className={cx(styles.hint, tool && isToolNew && styles.activeHint)} aria-live="polite">
+          {tool ? TOOL_HINTS[tool] : canBreak && GESTURE_HINT}
         </p>
-        {canBreak && <RepairButton onRepair={() => focusMenu(figureRef)} />}
-        <FigureMenu
-          share={size === 'small' || isPresenting ? undefined : share}
-          onOtherFaults={canBreak ? () => pick('menu') : undefined}
-          onStartOver={run.narrationStops.length > 0 ? run.replayNarration : () => run.restoreDefaults()}
-          onDetails={hasDetails ? () => details.update({ isOpen: true }) : undefined}
-          onSettings={
-            hasDetails && hasSettings
-              ? () => details.update({ isOpen: true, section: 'settings' })
-              : undefined
-          }
-          onFullScreen={
-            size === 'small' || isPresenting
-              ? undefined
-              : () => void figureRef.current?.requestFullscreen?.().catch(() => {})
-          }
-        />
+        <div className={cx(styles.runControls, isCalm && styles.deferred)}>
+          {!locked && <HistoryButtons onReset={reset} />}
+          <FigureMenu
+            share={size === 'small' || isPresenting ? undefined : share}
+            onOtherFaults={canBreak ? () => pick('menu') : undefined}
+            onDetails={hasDetails ? () => details.update({ isOpen: true }) : undefined}
+            onSettings={
+              hasDetails && hasSettings
+                ? () => details.update({ isOpen: true, section: 'settings' })
+                : undefined
+            }
+            onFullScreen={
+              size === 'small' || isPresenting
+                ? undefined
+                : () => void figureRef.current?.requestFullscreen?.().catch(() => {})
+            }
+          />
+        </div>
       </div>
       <div className={styles.stage} data-part="stage-row" inert={details.isOpen && details.isExpanded}>
-        <FaultStage tool={tool} isReadOnly={!canBreak} onAct={onAct} />
+        {isReady && (
+          <Button
+            variant="primary"
+            isLarge
+            className={styles.start}
+            icon={<PlayIcon size={18} />}
+            onClick={start}
+          >
+            Play
+          </Button>
+        )}
+        <FaultStage tool={tool} isToolNew={isToolNew} isReadOnly={!canBreak} onAct={onAct} />
       </div>
-      <Story {...{ prediction, isPresenting }}>{run.tries ? !locked && <Tiles /> : <OutcomeStrip />}</Story>
+      <Story prediction={prediction} isPresenting={isPresenting} task={task} hasTiles={!locked} />
       {hasDetails && details.isOpen && (
         <div className={cx(styles.drawer, details.isExpanded && styles.expanded)} data-part="drawer">
           <Button
@@ -247,14 +265,14 @@ export function StageFigure({
         </div>
       )}
       {isPartVisible('playback') && (
-        <PlayControls>
+        <PlayControls isHidden={isCalm}>
           <Scrubber hasMarkers={!locked} violationAt={violationAt} />
         </PlayControls>
       )}
       <div className={styles.settings}>
-        {!locked && isPartVisible('controls') && <PrimaryControls isLab={isLab} />}
+        {!locked && isPartVisible('controls') && <PrimaryControls isLab={isLab} isCalm={isCalm} />}
       </div>
-      {task && <div className={styles.task}>{task}</div>}
+      {task && <div className={styles.task}>{task.text}</div>}
     </div>
   );
 }

@@ -1,15 +1,17 @@
 /** The sentence below the stage, and the row below that: the story's caption and buttons, or else the result. */
 
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type MouseEvent, useEffect, useMemo, useRef } from 'react';
 import { getDisplayStatus } from '#/engine/scenario/result';
 import { formatStageReason } from '#/engine/scenario/stage-result';
 import { isAtStop } from '#/web/player';
-import { attachUnits, Button, CheckIcon, CloseIcon, cx, PlayIcon } from '#/web/ui';
+import { ArrowRightIcon, attachUnits, Button, CheckIcon, CloseIcon, cx } from '#/web/ui';
+import type { FigureTask } from '../figure-props';
 import { PropertyBadges } from '../panels/PropertyBadges';
 import { StatusIcon } from '../panels/StatusIcon';
 import { useHeldValue } from '../panels/use-held-value';
 import { useHasMetrics, useRun, useRunState } from '../run';
-import { useReducedMotion } from '../use-reduced-motion';
+import { findIdleFault } from './find-idle-fault';
+import { OutcomeStrip, Tiles } from './Outcomes';
 import styles from './StageFigure.module.css';
 import { usePosition } from './use-position';
 
@@ -20,11 +22,24 @@ export interface Prediction {
   readonly onChoose: (id: string) => void;
 }
 
-/** The time to look at the stage, and then to read at about 170 words per minute. */
-const LOOKING_MS = 1_500;
-const READING_MS_PER_CHARACTER = 60;
 /** A steady run never ends, so a screen reader gets its sentence this often at most. */
 const SPOKEN_HOLD_MS = 5_000;
+
+/** For a button that disappears when it is pressed: Play takes the focus, so that the keys keep working. */
+export function focusPlay(inFigure: Element | null): void {
+  inFigure
+    ?.closest('figure')
+    ?.querySelector<HTMLElement>('[data-control=Play]')
+    ?.focus({ preventScroll: true });
+}
+
+/** Returns a click handler for such a button. */
+const withFocusOnPlay =
+  (action: () => void) =>
+  ({ currentTarget }: MouseEvent) => {
+    focusPlay(currentTarget);
+    action();
+  };
 
 function ResultSentence() {
   const run = useRun();
@@ -34,7 +49,9 @@ function ResultSentence() {
   const isPlaying = useRunState((s) => s.mode === 'playing');
   const error = useRunState((s) => s.simulationError ?? s.rejection);
   const spoken = useHeldValue(result.text, result.text, isPlaying, SPOKEN_HOLD_MS);
-  const status = isSeeking ? 'running' : getDisplayStatus(result);
+  const isWaiting = useRunState(() => run.tries?.isWaiting ?? false);
+  const progress = isWaiting ? 'The run waits here for your move.' : isSeeking && 'Running…';
+  const status = progress ? 'running' : getDisplayStatus(result);
   return (
     <div className={styles.result} data-part="result" data-status={status}>
       {status !== 'running' && <StatusIcon status={status} />}
@@ -44,15 +61,15 @@ function ResultSentence() {
         aria-live={isPlaying ? 'off' : 'polite'}
         className={cx((result.hasEnded || run.isEndless) && styles.final)}
       >
-        <b>{attachUnits(error ?? (isSeeking ? 'Running…' : result.text))}</b>{' '}
-        {!isSeeking && !error && attachUnits(formatStageReason(result))}
+        <b>{attachUnits(error ?? (progress || result.text))}</b>{' '}
+        {!progress && !error && attachUnits(formatStageReason(result))}
       </p>
       {run.isEndless && (
         <p className="visually-hidden" aria-live="polite">
           {isPlaying && spoken}
         </p>
       )}
-      {result.hasEnded && <PropertyBadges />}
+      {result.hasEnded && !progress && <PropertyBadges />}
     </div>
   );
 }
@@ -72,47 +89,70 @@ function Feedback({ options, chosenId }: Prediction) {
   );
 }
 
-interface StoryProps {
-  prediction: Prediction | undefined;
-  /** Waits for the presenter at every stop. */
-  isPresenting: boolean;
-  /** The tiles or the strip. */
-  children: ReactNode;
+/** The tiles, unless the try that has just ended has a fault that touched nothing. */
+function TryOutcomes() {
+  const run = useRun();
+  const endedRevision = useRunState((s) => (s.hasEnded && !s.isPreviewing ? s.revision : null));
+  const idleFault = useMemo(() => (endedRevision === null ? null : findIdleFault(run)), [run, endedRevision]);
+  if (!idleFault) return <Tiles />;
+  const { text, earlier } = idleFault;
+  return (
+    <>
+      <p className={styles.feedback} role="status" data-part="idle-fault">
+        {text}
+      </p>
+      {earlier && (
+        <Button
+          className={styles.offer}
+          onClick={withFocusOnPlay(() => run.tries?.play({ commands: earlier }))}
+        >
+          Move it earlier
+        </Button>
+      )}
+    </>
+  );
 }
 
-export function Story({ prediction, isPresenting, children }: StoryProps) {
+function Question({ options, onChoose }: Prediction) {
+  const run = useRun();
+  const choose = (id: string) => {
+    onChoose(id);
+    run.play();
+  };
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
+    <div role="group" aria-label="Your prediction" className={styles.options}>
+      {options.map(({ id, text }) => (
+        <button key={id} type="button" onClick={withFocusOnPlay(() => choose(id))}>
+          {text.replace(/\.$/, '')}
+        </button>
+      ))}
+      <button type="button" className={styles.skip} onClick={withFocusOnPlay(run.play)}>
+        Skip
+      </button>
+    </div>
+  );
+}
+
+interface StoryProps {
+  prediction: Prediction | undefined;
+  /** Asks the prediction again, for each new audience. */
+  isPresenting: boolean;
+  task: FigureTask | undefined;
+  hasTiles: boolean;
+}
+
+export function Story({ prediction, isPresenting, task, hasTiles }: StoryProps) {
   const run = useRun();
   const narration = useRunState((s) => s.narration);
-  const stopIndex = useRunState((s) => (isAtStop(s) ? s.narrationStop : -1));
-  const prefersReducedMotion = useReducedMotion();
-  const [isHovered, setIsHovered] = useState(false);
+  const stopIndex = useRunState((s) => s.narrationStop);
+  const isWaiting = useRunState(isAtStop);
   const rowRef = useRef<HTMLDivElement>(null);
+  // A caption stays until the next one, so that nothing flashes between them.
   const step = run.narrationStops[stopIndex];
-  // A presenter asks each new audience again.
-  const question = step?.asks && (prediction?.chosenId === null || isPresenting) ? prediction : undefined;
+  const isAsking = isWaiting && step?.asks && (prediction?.chosenId === null || isPresenting);
   const isLast = stopIndex === run.narrationStops.length - 1;
-  const textLength = `${step?.caption}${step?.asks ?? ''}`.length + (step?.answers ? 30 : 0);
-  const continuesByItself =
-    narration === 'holding' && !question && !isHovered && !prefersReducedMotion && !isPresenting;
-  useEffect(() => {
-    if (!continuesByItself || stopIndex < 0) return;
-    const timer = setTimeout(() => run.play(), LOOKING_MS + textLength * READING_MS_PER_CHARACTER);
-    return () => clearTimeout(timer);
-  }, [run, continuesByItself, stopIndex, textLength]);
-
-  // Play must not look as if the story went on by itself.
-  useEffect(() => {
-    if (question && narration === 'holding') run.pause();
-  }, [run, question, narration]);
-  const [hasSeenEnd, setHasSeenEnd] = useState(false);
-  if (step && isLast && !hasSeenEnd) setHasSeenEnd(true);
-
-  /** The pressed button disappears, so Play takes the focus and the keys keep working. */
-  function proceed(): void {
-    const figure = rowRef.current?.closest('figure');
-    figure?.querySelector<HTMLElement>('[data-control=Play]')?.focus({ preventScroll: true });
-    run.play();
-  }
+  const startNext = isPresenting ? null : task?.startNext;
 
   const isStarted = narration !== 'ready' && narration !== 'off';
   useEffect(() => {
@@ -120,61 +160,41 @@ export function Story({ prediction, isPresenting, children }: StoryProps) {
     if (isStarted) rowRef.current?.closest('figure')?.scrollIntoView({ block: 'nearest', behavior });
   }, [isStarted]);
 
+  function renderOutcomes() {
+    if (isWaiting && step?.answers && prediction) return <Feedback {...prediction} />;
+    if (!run.tries) return narration !== 'ready' && <OutcomeStrip />;
+    return narration === 'off' && hasTiles && <TryOutcomes />;
+  }
+
   return (
     <>
-      <div
-        className={styles.sentence}
-        onPointerMove={({ pointerType }) => setIsHovered(pointerType === 'mouse')}
-        onPointerLeave={() => setIsHovered(false)}
-      >
-        <p aria-live="polite" aria-atomic="true" data-part={step && 'caption'}>
+      <div className={styles.sentence}>
+        <p
+          aria-live="polite"
+          aria-atomic="true"
+          className={cx(narration === 'moving' && styles.pastCaption)}
+          data-part={isWaiting ? 'caption' : undefined}
+        >
           {step && attachUnits(step.caption)} {step?.asks && <b>{attachUnits(step.asks)}</b>}
-          {narration === 'ready' && <b>Watch what happens, or break something yourself.</b>}
+          {!step && narration !== 'off' && <b>Watch what happens, or break something yourself.</b>}
         </p>
-        {!step && narration !== 'ready' && <ResultSentence />}
+        {narration === 'off' && <ResultSentence />}
       </div>
       <div ref={rowRef} className={styles.row} data-part="narration">
-        {question ? (
-          // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
-          <div role="group" aria-label="Your prediction" className={styles.options}>
-            {question.options.map(({ id, text }) => (
-              <button
-                key={id}
-                type="button"
-                onClick={() => {
-                  question.onChoose(id);
-                  proceed();
-                }}
-              >
-                {text.replace(/\.$/, '')}
-              </button>
-            ))}
-            <button type="button" className={styles.skip} onClick={proceed}>
-              Skip
-            </button>
-          </div>
-        ) : narration === 'ready' ? (
-          <Button variant="primary" icon={<PlayIcon size={16} />} onClick={proceed}>
-            Watch the story
-          </Button>
+        {isAsking && prediction ? (
+          <Question {...prediction} />
         ) : (
           <>
-            {step?.answers && prediction ? <Feedback {...prediction} /> : children}
-            {narration === 'off' && !hasSeenEnd && run.narrationStops.length > 0 && (
-              <Button
-                className={styles.next}
-                variant="quiet"
-                icon={<PlayIcon size={14} />}
-                aria-label="Story from the start"
-                onClick={run.replayNarration}
-              >
-                Story
-              </Button>
-            )}
-            {step && (
-              <Button className={styles.next} onClick={proceed}>
+            {renderOutcomes()}
+            {isWaiting && (
+              <Button className={styles.next} onClick={withFocusOnPlay((isLast && startNext) || run.play)}>
                 {isLast ? 'Your turn' : 'Continue'}
                 <small>{` ${stopIndex + 1} of ${run.narrationStops.length}`}</small>
+              </Button>
+            )}
+            {narration === 'off' && startNext && (
+              <Button className={styles.next} onClick={withFocusOnPlay(startNext)}>
+                Next task <ArrowRightIcon size={16} />
               </Button>
             )}
           </>

@@ -6,9 +6,8 @@ import foodShop from '#/protocols/logical-clocks/scenarios/lamport';
 import { getCirclePoint } from '#/web/drawing/shapes';
 import { nullTicker, Player } from '#/web/player';
 import { seek } from './check-scene.fixture';
-import { repair } from './edit-faults';
+
 import { findDrag } from './gestures';
-import { listRepairs } from './stage-actions';
 import { createStageModel } from './stage-model';
 
 const scenario = schema.parse(foodShop) as Scenario;
@@ -49,9 +48,9 @@ describe('dragging a clock’s hand', () => {
   });
 });
 
-it('repairs the scenario’s slow clock with its slider, and mentions no other fault', () => {
+it('sets the scenario’s slow clock right with its slider, and mentions no other fault', () => {
   const run = playToEnd();
-  repair(run, listRepairs(createStageModel(run, 'wide')));
+  dragHand(run, 'payment', 0)?.finish();
   const { text, why } = playToEnd(run).result();
   expect([text, why]).toEqual(['Every line comes after its cause.', 'All clocks agreed.']);
   expect(run.tries?.current).toEqual({ knobs: { 'payment-clock': 0 }, commands: [] });

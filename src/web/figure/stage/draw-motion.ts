@@ -114,9 +114,14 @@ export function drawTimersAndDials(
     const nodeView = view.nodes.find(({ id }) => id === mark.node);
     if (mark.type !== 'dial' || !nodeView) return [];
     const radius = 0.33 * mark.size;
-    const trueTurns = now / mark.periodUs;
+    // The clocks stand still while a hand is held, so that it stays under the pointer.
+    const shownAt = turned?.at ?? now;
+    const trueTurns = shownAt / mark.periodUs;
     const isHeld = turned?.node === node.id;
-    const wall = isHeld ? now + turned.offsetUs : getClockReadings(nodeView, { from: view.at, at: now }).wall;
+    const offsetUs = isHeld
+      ? turned.offsetUs
+      : getClockReadings(nodeView, { from: view.at, at: now }).wall - now;
+    const wall = shownAt + offsetUs;
     const turns = wall / mark.periodUs;
     const getHand = (at: number) => polylinePath([mark.at, getCirclePoint(mark.at, radius, at)]);
     const digits: Shape = {

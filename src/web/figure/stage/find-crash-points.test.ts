@@ -107,14 +107,11 @@ describe('findCrashPoints', () => {
   });
 });
 
-it.each([
-  ['the scripted crash', () => createRun()],
-  ['a crash point and the scripted crash', () => crashAfter(createRun(), LOGS_COMMIT)],
-  ['a crash point that the site never recovered from', () => crashAfter(createRun(0), LOGS_COMMIT)],
-])('removes %s with a click on the site after the end', (_name, start) => {
-  const run = start();
+it('restarts a site that never recovered from its crash point, and keeps that crash', () => {
+  const run = crashAfter(createRun(0), LOGS_COMMIT);
+  const end = run.now();
   const model = createStageModel(run, 'wide');
   listActions(run, model, { type: 'node', node: model.nodes[0] as StageNode })[0]?.apply();
-  expect(run.tries?.current).toEqual({ knobs: { downtime: 0 }, commands: [] });
-  expect(listTimes(run, 'crashed')).toEqual([]);
+  expect(listTimes(run, 'crashed')).toEqual([420]);
+  expect(listTimes(run, 'restarted')).toEqual([end / 1000]);
 });

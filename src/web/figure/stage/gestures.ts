@@ -1,7 +1,7 @@
 /** Finds what is under a pointer, and what a drag means. All points are in stage units. */
 
 import type { Mark, Point } from '#/engine/contracts';
-import { type NodeId, nodeId } from '#/engine/sim';
+import { type Micros, type NodeId, nodeId } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import {
   clamp,
@@ -19,9 +19,17 @@ import { curvePath, path, type Shape, zigzagPath } from '#/web/drawing/shapes';
 import type { Run } from '../run';
 import { drawTag, getBodyPath } from './draw-marks';
 import type { PlacedMessage } from './draw-motion';
+import { applySetting, type Setting } from './edit-faults';
 import { getGap } from './find-cracks';
 import { getCrackHandle } from './StageDrawing';
-import { cutLinks, roundDelay, roundOffset, setClock, setDelay, type Target } from './stage-actions';
+import {
+  cutLinks,
+  getClockSetting,
+  getDelaySetting,
+  roundDelay,
+  roundOffset,
+  type Target,
+} from './stage-actions';
 import { formatOffset, type StageLink, type StageModel } from './stage-model';
 
 /** `menu` opens the target's list of actions. */
@@ -29,6 +37,7 @@ export type StageTool = 'crash' | 'partition' | 'delay' | 'drop' | 'menu';
 
 const MESSAGE_REACH = 26;
 const LINK_REACH = 18;
+const MIN_WINDOW_SIZE = 48;
 const CURVE_PIECES = 8;
 /** A link that is let go closer than this to its straight line has no delay. */
 const MIN_BEND = 9;
@@ -48,6 +57,14 @@ function findNearest<T>(items: readonly T[], reach: number, getGap: (item: T) =>
   return nearest && nearest.gap <= reach ? nearest.item : undefined;
 }
 
+/** True on the button in a browser's window, if that is drawn large enough to look like one. */
+const isOnButton = ({ marks }: StageModel, [x, y]: Point): boolean =>
+  marks.some((mark) => {
+    if (mark.type !== 'glyph' || mark.glyph !== 'browser' || mark.size < MIN_WINDOW_SIZE) return false;
+    const [dx, dy] = [(x - mark.at[0]) / mark.size, (y - mark.at[1]) / mark.size];
+    return Math.abs(dx) < 0.28 && dy > 0.01 && dy < 0.26;
+  });
+
 /** Returns what a click at a point means with a tool, or without one. */
 export function findTarget(
   model: StageModel,
@@ -56,14 +73,16 @@ export function findTarget(
   tool: StageTool | null,
 ): Target | null {
   const isFor = (...tools: StageTool[]) => tool === null || tool === 'menu' || tools.includes(tool);
-  const handle = findNearest(model.cracks, 30, (crack) => getDistance(point, getCrackHandle(crack, model)));
+  const cracks = model.cracks.filter(({ phase }) => phase === 'present');
+  const handle = findNearest(cracks, 30, (crack) => getDistance(point, getCrackHandle(crack, model)));
   if (handle) return { type: 'crack', crack: handle };
   const node = findNearest(model.nodes, 4, ({ place }) => getGap(place, point));
+  if (node?.status === 'running' && tool === null && isOnButton(model, point)) return { type: 'button' };
   if (node && isFor('crash', 'partition', 'delay')) return { type: 'node', node };
   const reach = tool === 'drop' ? 1.4 * MESSAGE_REACH : MESSAGE_REACH;
   const placed = findNearest(messages, reach, ({ at }) => getDistance(point, at));
   if (placed && isFor('drop')) return { type: 'message', message: placed.message };
-  const crack = findNearest(model.cracks, 10, ({ line }) => getDistanceToSegment(point, line));
+  const crack = findNearest(cracks, 10, ({ line }) => getDistanceToSegment(point, line));
   if (crack && isFor('partition')) return { type: 'crack', crack };
   const links = model.links.filter(
     (link) => !link.isQuiet || link.delayUs > 0 || tool === 'drop' || tool === 'menu',
@@ -90,6 +109,7 @@ export function drawHighlight(target: Target): readonly Shape[] {
     case 'crack':
       return [path(zigzagPath(target.crack.line), { ...GLOW, width: 14 })];
     case 'message':
+    case 'button':
       return [];
   }
 }
@@ -102,6 +122,8 @@ export interface Drag {
   readonly pulled?: { readonly link: StageLink; readonly bend: number };
   /** The clock that is drawn with another offset meanwhile. */
   readonly turned?: StageModel['turned'];
+  /** What letting go would set. Its result is shown meanwhile. */
+  readonly setting?: Setting;
   finish(): void;
 }
 
@@ -129,6 +151,7 @@ function pullLink(run: Run, link: StageLink, to: Point): Drag {
   const bend = Math.abs(distance) < MIN_BEND ? 0 : distance;
   const delayUs = roundDelay(link, link.maxDelayUs * (bend / link.maxBend) ** 2);
   const middle = getCurvePoint(link.segment, bend, 0.5);
+  const setting = getDelaySetting(run, link, delayUs, Math.sign(bend) || 1);
   return {
     pulled: { link, bend },
     preview: [
@@ -139,7 +162,8 @@ function pullLink(run: Run, link: StageLink, to: Point): Drag {
         'plum',
       ),
     ],
-    finish: () => delayUs !== link.delayUs && setDelay(run, link, delayUs, Math.sign(bend) || 1),
+    setting,
+    finish: () => applySetting(run, setting),
   };
 }
 
@@ -156,18 +180,34 @@ function drawLine(run: Run, { links }: StageModel, line: Segment): Drag {
 }
 
 /** Points a clock's hand at the pointer. The clock is then at most half a turn from true time. */
-function turnHand(run: Run, node: NodeId, { at, periodUs }: Dial, to: Point): Drag {
-  const fromTrueTime = Math.atan2(to[0] - at[0], at[1] - to[1]) / (2 * Math.PI) - run.now() / periodUs;
+function turnHand(run: Run, node: NodeId, { at, periodUs }: Dial, to: Point, now: Micros): Drag {
+  const fromTrueTime = Math.atan2(to[0] - at[0], at[1] - to[1]) / (2 * Math.PI) - now / periodUs;
   const turns = fromTrueTime - Math.round(fromTrueTime);
   const steps = Math.abs(turns) < MIN_TURN ? 0 : Math.round(turns * DIAL_STEPS);
   const offsetUs = roundOffset(run, node, (steps * periodUs) / DIAL_STEPS);
-  return { preview: [], turned: { node, offsetUs }, finish: () => setClock(run, node, offsetUs) };
+  const setting = getClockSetting(run, node, offsetUs);
+  return {
+    preview: [],
+    turned: { node, offsetUs, at: now },
+    setting,
+    finish: () => applySetting(run, setting),
+  };
 }
 
-/** Returns what a drag along a line does: turn a clock's hand, pull a link, or draw a partition. */
-export function findDrag(run: Run, model: StageModel, line: Segment, tool: StageTool | null): Drag | null {
+/**
+ * Returns what a drag along a line does: turn a clock's hand, pull a link, or draw a partition.
+ * @param model The stage when the drag began, because showing a result changes it.
+ * @param now The time when the drag began.
+ */
+export function findDrag(
+  run: Run,
+  model: StageModel,
+  line: Segment,
+  tool: StageTool | null,
+  now = run.now(),
+): Drag | null {
   const dial = findDial(model, line[0]);
-  if (dial && tool !== 'partition') return turnHand(run, nodeId(dial.node), dial, line[1]);
+  if (dial && tool !== 'partition') return turnHand(run, nodeId(dial.node), dial, line[1], now);
   const target = findTarget(model, [], line[0], tool === 'delay' ? tool : null);
   if (target?.type === 'link' && !target.link.isCut && tool !== 'partition') {
     return pullLink(run, target.link, line[1]);

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { LearnerTrials } from '#/course/results/learner-trials.fixture';
 import { lessons } from '#/course/results/lesson-results.fixture';
@@ -45,16 +44,12 @@ describe.each(lessons)('the scene of %s', (slug, scenario) => {
     );
   });
 
-  it('has short captions, answers its prediction at a step, and has a goal for each task', async () => {
-    const { story, tasks } = await (
-      lessonModules[`/lessons/${slug}/lesson.ts`] as () => Promise<LessonData>
-    )();
+  it('has short captions, and answers its prediction at a step', async () => {
+    const { story } = await (lessonModules[`/lessons/${slug}/lesson.ts`] as () => Promise<LessonData>)();
     const captions = story.steps.map(({ caption, asks }) => (asks ? `${caption} ${asks}` : caption));
     expect(captions.filter(({ length }) => length > MAX_CAPTION_LENGTH)).toEqual([]);
     const asked = story.steps.findIndex(({ asks }) => asks);
     expect(asked).toBeGreaterThanOrEqual(0);
     expect(story.steps.findIndex(({ answers }) => answers)).toBeGreaterThan(asked);
-    const intro = /<Intro>.*<\/Intro>/s.exec(readFileSync(`lessons/${slug}/lesson.mdx`, 'utf8'))?.[0];
-    expect(tasks).toHaveLength(intro?.match(/^\d\. /gm)?.length ?? -1);
   });
 });

@@ -5,9 +5,10 @@ import { formatNode } from '#/engine/scenario/labels';
 import type { Command, LinkRef, MessageName, Micros, NodeId } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { clamp } from '#/web/drawing/geometry';
+import { isSetting } from '#/web/player';
 import { formatKind } from '../format/names';
 import type { Run } from '../run';
-import { inject, isResting, repair, schedule, setKnob } from './edit-faults';
+import { applyNow, applySetting, clearSetting, inject, type Setting, schedule } from './edit-faults';
 import { findCrashPoints } from './find-crash-points';
 import {
   type Crack,
@@ -31,14 +32,14 @@ export type Target =
   | { readonly type: 'node'; readonly node: StageNode }
   | { readonly type: 'link'; readonly link: StageLink }
   | { readonly type: 'crack'; readonly crack: Crack }
-  | { readonly type: 'message'; readonly message: MessageName };
+  | { readonly type: 'message'; readonly message: MessageName }
+  /** The button that is drawn in a browser's window. */
+  | { readonly type: 'button' };
 
 export interface StageAction {
   /** The tool that does it. */
   readonly tool: Tool;
   readonly label: string;
-  /** Set if it ends a fault. */
-  readonly isRepair?: boolean;
   apply(): void;
 }
 
@@ -67,14 +68,19 @@ export function roundDelay({ delayKnob }: StageLink, delayUs: Micros): Micros {
   return Math.round(delayUs / stepUs) * stepUs;
 }
 
-/** Sets a link's extra delay, through its slider if it has one. */
-export function setDelay(run: Run, link: StageLink, delayUs: Micros, side: number = link.outward): void {
+/** Returns the setting for a link's extra delay, which is its slider if it has one. */
+export function getDelaySetting(
+  run: Run,
+  link: StageLink,
+  delayUs: Micros,
+  side: number = link.outward,
+): Setting {
   const { delayKnob } = link;
   const command: Command = { verb: 'rule', links: getDirections(link, side), rules: { delayUs } };
-  if (delayUs === 0) repair(run, [command]);
-  else if (delayKnob && 'latency' in delayKnob.bind)
-    setKnob(run, delayKnob, Number((Number(delayKnob.healthy) + delayUs / delayKnob.bind.scale).toFixed(6)));
-  else inject(run, command);
+  if (delayUs === 0) return clearSetting(run, command);
+  if (!delayKnob || !('latency' in delayKnob.bind)) return { command };
+  const value = Number(delayKnob.healthy) + delayUs / delayKnob.bind.scale;
+  return { knobs: { [delayKnob.id]: Number(value.toFixed(6)) } };
 }
 
 /** Returns the slider that sets a node's clock offset, with its range in microseconds. */
@@ -96,12 +102,12 @@ export function roundOffset(run: Run, node: NodeId, offsetUs: Micros): Micros {
   return clamp(Math.round(offsetUs / slider.stepUs) * slider.stepUs, slider.minUs, slider.maxUs) + 0;
 }
 
-/** Sets a clock's offset, through its slider if it has one. */
-export function setClock(run: Run, node: NodeId, offsetUs: Micros): void {
+/** Returns the setting for a clock's offset, which is its slider if it has one. */
+export function getClockSetting(run: Run, node: NodeId, offsetUs: Micros): Setting {
   const slider = findClockSlider(run, node);
-  if (slider) setKnob(run, slider.knob, roundOffset(run, node, offsetUs) / slider.scale);
-  else if (offsetUs === 0) repair(run, [{ verb: 'clock', node, offsetUs, driftPpm: 0 }]);
-  else inject(run, { verb: 'clock', node, offsetUs });
+  if (slider) return { knobs: { [slider.knob.id]: roundOffset(run, node, offsetUs) / slider.scale } };
+  if (offsetUs === 0) return clearSetting(run, { verb: 'clock', node, offsetUs, driftPpm: 0 });
+  return { command: { verb: 'clock', node, offsetUs } };
 }
 
 const listOpenDirections = (run: Run, link: StageLink): readonly LinkRef[] =>
@@ -116,21 +122,17 @@ const createActions = (run: Run) => ({
   fault: (tool: Tool, label: string, command: Command): StageAction => ({
     tool,
     label,
-    apply: () => inject(run, command),
+    apply: () => (isSetting(command) ? applySetting(run, { command }) : inject(run, command)),
   }),
   fix: (tool: Tool, label: string, command: Command): StageAction => ({
     tool,
     label,
-    isRepair: true,
-    apply: () => repair(run, [command]),
+    apply: () =>
+      isSetting(command) ? applySetting(run, clearSetting(run, command)) : applyNow(run, command),
   }),
 });
 
-function listNodeActions(
-  run: Run,
-  model: StageModel,
-  { id: node, status, wasDown }: StageNode,
-): StageAction[] {
+function listNodeActions(run: Run, model: StageModel, { id: node, status }: StageNode): StageAction[] {
   const { scenario, clientRole } = run;
   const { fault, fix } = createActions(run);
   const name = formatNode(scenario, node);
@@ -145,12 +147,10 @@ function listNodeActions(
   const serverLinks = allLinks.filter(({ a, b }) => !isOwnClient(a) && !isOwnClient(b));
   const links = serverLinks.length > 0 ? serverLinks : allLinks;
   const refs = links.flatMap((link) => getDirections(link, link.outward));
-  const restart: Command = { verb: 'restart', node };
-  const canRestart = status === 'crashed' || wasDown;
   return [
     ...(status === 'paused' ? [fix('pause', `Resume ${name}`, { verb: 'resume', node })] : []),
-    canRestart
-      ? fix('crash', isResting(run) ? `Try again without the crash of ${name}` : `Restart ${name}`, restart)
+    status === 'crashed'
+      ? fix('crash', `Restart ${name}`, { verb: 'restart', node })
       : fault('crash', `Crash ${name}`, { verb: 'crash', node, disk: 'kept' }),
     links.every(({ isCut }) => isCut)
       ? fix('partition', `Reconnect ${name}`, { verb: 'heal', links: refs })
@@ -172,7 +172,7 @@ function listNodeActions(
     ...([1, -1] as const).map((sign) => ({
       tool: sign > 0 ? ('clock-forward' as const) : ('clock-back' as const),
       label: `Set its clock ${formatDuration(delayUs)} ${sign > 0 ? 'forward' : 'back'}`,
-      apply: () => setClock(run, node, offsetUs + sign * delayUs),
+      apply: () => applySetting(run, getClockSetting(run, node, offsetUs + sign * delayUs)),
     })),
   ];
 }
@@ -197,7 +197,7 @@ function listMessageActions(
 ): StageAction[] {
   const { from, to, kind, nth, copy } = sent;
   const message = { from, to, kind, nth, copy };
-  const flight = isResting(run)
+  const flight = run.store.getState().hasEnded
     ? undefined
     : model.view.messages.find((other) => isSameMessage(other, message));
   const name =
@@ -208,11 +208,10 @@ function listMessageActions(
     label,
     // A time before its flight makes the try move the command into that flight.
     apply: () =>
-      flight ? inject(run, command) : schedule(run, { at: Math.max(0, (sent.at ?? 0) - 1), command }),
+      flight ? applyNow(run, command) : schedule(run, { at: Math.max(0, (sent.at ?? 0) - 1), command }),
   });
   const byUs = getFaultDefaults(run.scenario).delayUs;
-  if (flight?.status === 'held')
-    return [{ ...create('hold', `Release ${name}`, { verb: 'release', message }), isRepair: true }];
+  if (flight?.status === 'held') return [create('hold', `Release ${name}`, { verb: 'release', message })];
   return [
     create('drop', `Drop ${name}`, { verb: 'drop', message }),
     create('delay', `Delay only ${name}`, { verb: 'delay', message, byUs }),
@@ -248,21 +247,14 @@ function listLinkActions(run: Run, model: StageModel, link: StageLink): StageAct
   const partition: StageAction = link.isCut
     ? fix('partition', `Repair ${name}`, { verb: 'heal', links })
     : { tool: 'partition', label: `Cut ${name}`, apply: () => cutLinks(run, [link]) };
-  const delay: StageAction =
-    link.delayUs > 0
-      ? {
-          tool: 'delay',
-          label: `Remove the delay of ${name}`,
-          isRepair: true,
-          apply: () => setDelay(run, link, 0),
-        }
-      : {
-          tool: 'delay',
-          label: `Delay ${name} by ${formatDuration(delayUs)}`,
-          apply: () => setDelay(run, link, delayUs),
-        };
+  const delay: StageAction = {
+    tool: 'delay',
+    label: link.delayUs > 0 ? `Remove the delay of ${name}` : `Delay ${name} by ${formatDuration(delayUs)}`,
+    apply: () => applySetting(run, getDelaySetting(run, link, link.delayUs > 0 ? 0 : delayUs)),
+  };
   return [
-    ...(link.delayUs > 0 && !link.isCut ? [delay, partition] : [partition, delay]),
+    partition,
+    delay,
     ...listOpenDirections(run, link).map((direction) => {
       const way = `from ${formatNode(run.scenario, direction.from)} to ${formatNode(run.scenario, direction.to)}`;
       return fault('partition', link.isCut ? `Also cut ${way}` : `Cut only ${way}`, {
@@ -283,6 +275,12 @@ function listLinkActions(run: Run, model: StageModel, link: StageLink): StageAct
   ];
 }
 
+/** The run is what the button sets off, so pressing it plays the story, or else the try from its start. */
+function pressButton(run: Run): void {
+  if (run.store.getState().narration === 'off') run.rewind();
+  run.play();
+}
+
 /** Returns the actions on a target. A click without a tool does the first. */
 export function listActions(run: Run, model: StageModel, target: Target): readonly StageAction[] {
   switch (target.type) {
@@ -294,9 +292,10 @@ export function listActions(run: Run, model: StageModel, target: Target): readon
       return listMessageActions(run, model, target.message);
     case 'crack': {
       const links = target.crack.links.flatMap((link) => getDirections(link));
-      const label = isResting(run) ? 'Try again without this partition' : 'Repair the partition';
-      return [createActions(run).fix('partition', label, { verb: 'heal', links })];
+      return [createActions(run).fix('partition', 'Repair the partition', { verb: 'heal', links })];
     }
+    case 'button':
+      return [{ tool: 'crash', label: 'Press the button', apply: () => pressButton(run) }];
   }
 }
 
@@ -307,27 +306,3 @@ export const listCrashPointActions = (run: Run, node: NodeId): readonly StageAct
     label,
     apply: () => run.tries?.play({ commands }),
   }));
-
-/** Returns the commands that end every fault that the stage shows. */
-export function listRepairs({ nodes, links, cracks, view }: StageModel): readonly Command[] {
-  const getRefs = (selected: readonly StageLink[]) => selected.flatMap((link) => getDirections(link));
-  const linkRepairs = [
-    { verb: 'heal', links: getRefs(cracks.flatMap((crack) => crack.links)) },
-    ...links.flatMap((link) => [
-      { verb: 'rule', links: getRefs(link.delayUs > 0 ? [link] : []), rules: { delayUs: 0 } } as const,
-      { verb: 'rule', links: getRefs(link.isLossy ? [link] : []), rules: { loss: 0 } } as const,
-    ]),
-  ] as const;
-  return [
-    ...linkRepairs.filter((command) => command.links.length > 0),
-    ...view.nodes.flatMap(({ id: node, status, slowdown, offsetUs }): Command[] =>
-      [
-        (status === 'crashed' || nodes.some(({ id, wasDown }) => id === node && wasDown)) &&
-          ({ verb: 'restart', node } as const),
-        status === 'paused' && ({ verb: 'resume', node } as const),
-        slowdown > 1 && ({ verb: 'slow', node, factor: 1 } as const),
-        offsetUs !== 0 && ({ verb: 'clock', node, offsetUs: 0, driftPpm: 0 } as const),
-      ].filter((command) => command !== false),
-    ),
-  ];
-}

@@ -41,8 +41,6 @@ export interface StageNode {
   readonly status: NodeView['status'];
   /** Says what is, was or will be wrong with it. */
   readonly tag: { readonly text: string; readonly look: 'solid' | 'plain' | 'plum' } | null;
-  /** True at the end of a try, if it crashed and has restarted. */
-  readonly wasDown: boolean;
 }
 
 export interface StageLink {
@@ -70,13 +68,13 @@ export interface StageLink {
 export interface Crack {
   readonly line: Segment;
   readonly links: readonly StageLink[];
-  /** True at the end of a try, for a partition that is over but explains the result. */
-  readonly isPast: boolean;
+  /** A `past` partition is shown at the end of a try, because it explains the result. A `future` one is the learner's. */
+  readonly phase: 'past' | 'present' | 'future';
 }
 
 export interface StageModel {
-  /** Set while a clock's hand is being dragged. */
-  readonly turned?: { readonly node: NodeId; readonly offsetUs: Micros } | undefined;
+  /** Set while a clock's hand is being dragged. `at` is the time when that began. */
+  readonly turned?: { readonly node: NodeId; readonly offsetUs: Micros; readonly at: Micros } | undefined;
   readonly scene: Scene;
   readonly sceneRun: SceneRun;
   readonly size: Point;
@@ -227,7 +225,7 @@ function findSharedLoss({ links }: View): number {
 const crackCache = new WeakMap<Run, { readonly key: string; readonly cracks: readonly Crack[] }>();
 
 function createCracks(run: Run, links: readonly StageLink[], places: readonly NodePlace[], size: Point) {
-  const isResting = run.tries !== null && run.store.getState().hasEnded;
+  const hasEnded = run.tries !== null && run.store.getState().hasEnded;
   const cuts = run
     .pinnedEntries()
     .flatMap((entry) =>
@@ -235,11 +233,21 @@ function createCracks(run: Run, links: readonly StageLink[], places: readonly No
         ? [entry.command.links]
         : [],
     );
+  const plannedCuts = (run.tries?.current.commands ?? []).flatMap(({ at, command }) =>
+    command.verb === 'cut' && at > run.view().at ? [command.links] : [],
+  );
+  const getPhase = (link: StageLink): Crack['phase'] => {
+    if (link.isCut) return 'present';
+    return hasEnded ? 'past' : 'future';
+  };
   const groups = new Map<string, StageLink[]>();
   for (const link of links) {
-    const cut = cuts.findLastIndex((refs) => refs.some((ref) => joins(link, ref)));
-    const key = `${cut} ${link.isCut}`;
-    if (link.isCut || (isResting && cut >= 0)) groups.set(key, [...(groups.get(key) ?? []), link]);
+    const phase = getPhase(link);
+    const cut = (phase === 'future' ? plannedCuts : cuts).findLastIndex((refs) =>
+      refs.some((ref) => joins(link, ref)),
+    );
+    const key = `${cut} ${phase}`;
+    if (link.isCut || cut >= 0) groups.set(key, [...(groups.get(key) ?? []), link]);
   }
   const key = [size, ...[...groups].map(([name, group]) => [name, group.map(({ a, b }) => [a, b])])].join(
     ' ',
@@ -259,7 +267,7 @@ function createCracks(run: Run, links: readonly StageLink[], places: readonly No
       ? [current, ...[...groups.values()].filter((group) => !group[0]?.isCut)]
       : [...groups.values()];
     const cracks = walls.flatMap((group) =>
-      findCracks(group, surroundings).map((crack) => ({ ...crack, isPast: !group[0]?.isCut })),
+      findCracks(group, surroundings).map((crack) => ({ ...crack, phase: getPhase(group[0] as StageLink) })),
     );
     crackCache.set(run, { key, cracks });
   }
@@ -316,7 +324,7 @@ function createNode(run: Run, node: NodeView, place: NodePlace, hasDial: boolean
       return { text: `${hasDial ? '' : 'clock '}${formatOffset(offsetUs)}`, look: 'plain' };
     return wasDown ? { text: 'was down', look: 'plain' } : null;
   })();
-  return { id, place, status, tag, wasDown };
+  return { id, place, status, tag };
 }
 
 export function createStageModel(run: Run, layout: Layout): StageModel {

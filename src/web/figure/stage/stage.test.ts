@@ -9,10 +9,11 @@ import { createShareLink, Player } from '#/web/player';
 import { ManualTicker } from '#/web/player/manual-ticker.fixture';
 import { seek } from './check-scene.fixture';
 import { createMotion, createQueueDrawer } from './draw-motion';
-import { repair } from './edit-faults';
+import { previewSetting } from './edit-faults';
+import { findIdleFault } from './find-idle-fault';
 import { findDrag, findTarget } from './gestures';
 import { listChanges } from './Outcomes';
-import { listActions, listRepairs } from './stage-actions';
+import { listActions } from './stage-actions';
 import { createStageModel, findRoute } from './stage-model';
 
 const MS = 1_000;
@@ -159,18 +160,111 @@ describe('tries', () => {
     expect(run.result().nodesDown).toEqual(['browser', 'payment']);
   });
 
-  it('after the end, cuts from the start, crashes at the suggested moment, and removes what is repaired', async () => {
+  it('starts a fault at the suggested moment, before the first play and after the end', async () => {
     const { run, click, drag, play, getCommands, getModel } = await setUp('neither');
-    run.play();
-    play();
     drag([380, 40], [380, 300]);
+    expect([run.now(), getModel().cracks[0]?.phase]).toEqual([30 * MS, 'present']);
     play();
     click(PAYMENT);
-    expect(getModel().nodes[1]?.tag?.text).toBe('will crash');
+    expect([run.now(), getModel().nodes[1]?.status]).toEqual([30 * MS, 'crashed']);
     play();
-    expect(getCommands()).toEqual(['cut 0', 'crash 30']);
-    click(LINK);
-    expect(getCommands()).toEqual(['crash 30']);
+    expect(getCommands()).toEqual(['cut 30', 'crash 30']);
+    run.play();
+    expect([getModel().nodes[1]?.tag?.text, getModel().cracks[0]?.phase]).toEqual(['will crash', 'future']);
+  });
+
+  it('continues the run when a node is restarted after the end, and moves no slider', async () => {
+    const { run, click, play, getCommands } = await setUp('failover');
+    run.play();
+    play();
+    const end = run.now();
+    click(run.sceneRun('wide').at('A'));
+    expect(run.store.getState()).toMatchObject({ at: end, mode: 'playing', hasEnded: false });
+    play();
+    expect(run.now()).toBeGreaterThan(end);
+    expect(run.trace().filter(({ type }) => type === 'crashed')).toHaveLength(1);
+    expect([run.result().nodesDown, run.knobOverrides(), getCommands()]).toEqual([[], {}, [`restart ${end / MS}`]]);
+  });
+
+  it('repairs a scripted partition now, and leaves its slider alone', async () => {
+    const { run, play, getModel } = await setUp('cap');
+    run.play();
+    play();
+    const [crack] = getModel().cracks;
+    if (!crack) expect.fail('The partition outlasts the story.');
+    listActions(run, getModel(), { type: 'crack', crack })[0]?.apply();
+    play();
+    expect(run.view().links.filter(({ cut }) => cut)).toEqual([]);
+    expect([run.getKnob('cut'), run.result().numbers.paid]).toEqual([2, 120]);
+  });
+
+  it('crashes a node that the story has crashed and restarted', async () => {
+    const { run, click, play } = await setUp('outbox');
+    run.play();
+    play();
+    click(run.sceneRun('wide').at('shop'));
+    play();
+    expect(run.result().nodesDown).toEqual(['shop']);
+  });
+
+  it('leaves a fault that was repaired out of the try that the next fault starts', async () => {
+    const { click, drag, play, getCommands } = await setUp('neither');
+    click(PAYMENT);
+    play();
+    click(PAYMENT);
+    play();
+    drag([380, 40], [380, 300]);
+    expect(getCommands()).toEqual(['cut 30']);
+  });
+
+  it('plays the run when the button in the browser is pressed', async () => {
+    const { run, click, getCommands } = await setUp('neither');
+    click([BROWSER[0], BROWSER[1] + 8]);
+    expect([run.store.getState().mode, getCommands()]).toEqual(['playing', []]);
+  });
+
+  it('says when a fault touched nothing, and offers an earlier moment only if that helps', async () => {
+    const { run, click, play } = await setUp('neither', { knobs: { 'replies-lost': 0 } });
+    run.seek(run.timeScale().end - MS);
+    click(PAYMENT);
+    play();
+    const idleFault = findIdleFault(run);
+    expect(idleFault?.text).toMatch(/^The crash of .* interrupted nothing/);
+    run.tries?.play({ commands: idleFault?.earlier ?? [] });
+    play();
+    expect([findIdleFault(run), run.result().numbers.charges]).toEqual([null, 0]);
+
+    const unused = await setUp('byzantine');
+    unused.run.tries?.inject({ verb: 'cut', links: [{ from: nodeId('A'), to: nodeId('D') }] });
+    unused.play();
+    expect(findIdleFault(unused.run)).toEqual({ text: 'The cut stopped no message.', earlier: null });
+  });
+
+  it('shows the result of a slider while it is dragged, and plays and records only on release', async () => {
+    const { run, play, getTiles } = await setUp('neither');
+    const charges = [1, 2, 3].map((retries) => {
+      run.previewKnobs({ retries });
+      expect(run.store.getState()).toMatchObject({ mode: 'paused', hasEnded: true });
+      return run.result().numbers.charges;
+    });
+    expect([charges, getTiles()]).toEqual([[2, 3, 4], []]);
+    run.setKnobs({ retries: 3 });
+    expect(run.store.getState()).toMatchObject({ at: 0, mode: 'playing' });
+    play();
+    expect(getTiles()).toHaveLength(1);
+    run.undo();
+    expect([run.getKnob('retries'), run.canUndo()]).toEqual([0, false]);
+  });
+
+  it('applies a link that is pulled in mid-run to the whole try, and nothing if the pull is cancelled', async () => {
+    const { run, drag, getModel, getCommands } = await setUp('neither', { knobs: { 'replies-lost': 0 } });
+    run.seek(80 * MS);
+    previewSetting(run, findDrag(run, getModel(), [LINK, [250, 100]], null)?.setting ?? {});
+    expect(run.result().numbers.unanswered).toBe(1);
+    run.tries?.cancelPreview();
+    expect([run.now(), getCommands()]).toEqual([80 * MS, []]);
+    drag(LINK, [250, 100]);
+    expect([run.now(), getCommands()]).toEqual([0, ['rule 0']]);
   });
 
   it('keeps a drop with its message when a delay moves that message', async () => {
@@ -195,9 +289,8 @@ describe('tries', () => {
     play();
     drag([380, 40], [380, 300]);
     play();
-    expect(getTiles().at(-1)).toEqual(['Cut the link', '$0 charged, no answer', 'degraded']);
-    click(LINK);
-    play();
+    expect(getTiles().at(-1)).toEqual(['Cut the link at 30 ms', '$0 charged, no answer', 'degraded']);
+    run.undo();
     expect(run.result().text).toBe('The card was charged. The browser doesn’t know.');
   });
 
@@ -206,7 +299,7 @@ describe('tries', () => {
     click(BROWSER);
     play();
     expect(run.result().text).toBe('Charged once. The browser crashed before it found out.');
-    expect(getTiles()).toEqual([['Crash browser at 24 ms', '$10 charged, no answer', 'neutral']]);
+    expect(getTiles()).toEqual([['Crash browser at 30 ms', '$10 charged, no answer', 'neutral']]);
   });
 
   it('is neutral if Raft has answered everything, but has no majority left', async () => {
@@ -234,16 +327,19 @@ describe('tries', () => {
     run.tries?.undo();
     expect(getCommands()).toEqual([]);
     run.tries?.redo();
-    expect(getCommands()).toEqual(['crash 24']);
+    expect(getCommands()).toEqual(['crash 30']);
   });
 
-  it('moves the failure slider when everything is repaired', async () => {
-    const { run, click, play, getModel, getCommands } = await setUp('neither');
+  it('resets to the scenario’s set-up, and undoes that too', async () => {
+    const { run, click, play, getCommands } = await setUp('neither');
+    run.setKnobs({ retries: 2 });
     click(PAYMENT);
     play();
-    repair(run, listRepairs(getModel()), true);
-    play();
-    expect([run.getKnob('replies-lost'), getCommands(), run.result().status]).toEqual([0, [], 'ok']);
+    const end = run.now();
+    run.restoreDefaults();
+    expect([run.getKnob('retries'), run.getKnob('replies-lost'), getCommands()]).toEqual([0, 100, []]);
+    run.undo();
+    expect([run.getKnob('retries'), getCommands(), run.now()]).toEqual([2, ['crash 0'], end]);
   });
 
   it('shows the end of a new try without playing, for reduced motion', async () => {
@@ -327,6 +423,23 @@ describe('a steady run', () => {
     drag([240, 170], [380, 370]);
     expect(run.userCommands()).toMatchObject([{ at: 20 * SECOND, command: { verb: 'cut' } }]);
     expect(run.result().text).toBe('S2 still thinks it leads, but can’t reach a majority.');
+  });
+
+  it('undoes the last change by going back to the moment before it', async () => {
+    const { run, click, play } = await setUp('raft', { isSteady: true });
+    expect(run.canUndo()).toBe(false);
+    seek(run, 2 * SECOND);
+    click(run.sceneRun('wide').at('S1'));
+    play(3_000);
+    const draggedAt = run.now();
+    for (const loss of [10, 20, 30]) {
+      run.previewKnobs({ loss });
+      play(100);
+    }
+    run.undo();
+    expect([run.now(), run.getKnob('loss')]).toEqual([Math.round(draggedAt), 0]);
+    run.undo();
+    expect([run.now(), run.view().nodes[0]?.status, run.canUndo()]).toEqual([2 * SECOND, 'running', false]);
   });
 
   it('lets its rates fall to zero when the traffic stops', async () => {

@@ -16,9 +16,10 @@ interface Gestures<Target> {
   onClick(target: Target, point: Point): void;
   /** Returns true to suppress the browser's menu. */
   onContextMenu(point: Point): boolean;
-  /** Gets the line from the press to the pointer, and null when the drag is over or cancelled. */
-  onDrag(line: Segment | null): void;
-  onDrop(line: Segment): void;
+  /** Gets the line from the press to the pointer. */
+  onDrag(line: Segment): void;
+  /** Gets null if the drag was cancelled. */
+  onDragEnd(line: Segment | null): void;
 }
 
 interface Press<Target> {
@@ -56,10 +57,9 @@ export function useStagePointer<Target>(model: StageModel, scale: number, gestur
     },
     onPointerUp(event: PointerEvent): void {
       const { current } = press;
-      gestures.onDrag(null);
-      if (!current?.hasDragged) return;
+      if (!current?.hasDragged || !current.canDrag) return;
       current.canDrag = false;
-      gestures.onDrop([current.from, toStagePoint(event, model)]);
+      gestures.onDragEnd([current.from, toStagePoint(event, model)]);
     },
     onClick(event: MouseEvent): void {
       const { current } = press;
@@ -80,7 +80,7 @@ export function useStagePointer<Target>(model: StageModel, scale: number, gestur
     onPointerLeave: () => setHoverPoint(null),
     onPointerCancel(): void {
       press.current = null;
-      gestures.onDrag(null);
+      gestures.onDragEnd(null);
     },
   };
   return { handlers, hoverPoint };

@@ -52,16 +52,18 @@ export async function createExercisePlayer({
   };
   // An exercise's run has an end, so it is played in tries.
   const tries = player.tries as Tries;
-  const [play, { dispatch, load }] = [tries.play.bind(tries), player];
+  const add = tries.add.bind(tries);
+  const play = tries.play.bind(tries);
+  const continueWith = tries.continueWith.bind(tries);
 
-  player.dispatch = (command) => {
-    if (player.validateCommand(command) !== null) return dispatch(command);
+  tries.add = (command) => {
+    if (player.validateCommand(command) !== null) return add(command);
     // The cursor moves on while the worker is busy. The fault still belongs where it was made.
     const at = Math.round(player.now());
     enqueue(async () => {
       const commands = [...tries.current.commands, { at, command }];
       await record(commands);
-      tries.continueWith({ commands }, at);
+      continueWith({ commands }, at);
     });
     return null;
   };
@@ -70,8 +72,15 @@ export async function createExercisePlayer({
       await record(changes.commands ?? tries.current.commands);
       play(changes);
     });
-  // The run's own faults are what the report is about, so starting over discards only those added by hand.
-  player.restoreDefaults = () => load(run.steps, {});
+  tries.continueWith = (changes, at = Math.round(player.now())) =>
+    enqueue(async () => {
+      await record(changes.commands ?? tries.current.commands);
+      continueWith(changes, at);
+    });
+  // Running the code for every position of a drag would only build a backlog.
+  tries.preview = () => {};
+  // The run's own faults are what the report is about, so Reset discards only those added by hand.
+  player.restoreDefaults = () => player.load(run.steps, {});
   player.computeFailures = ({ signal: tableSignal, onProgress }) =>
     runCode(
       'computeFailures',

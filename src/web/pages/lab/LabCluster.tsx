@@ -25,10 +25,10 @@ export async function loadLabCluster() {
     }, [player]);
     return (
       <>
+        <ScenarioFigure {...{ scenario, module, createShare }} isPlayground onPlayer={setPlayer} />
         <div className={styles.header}>
           <ClusterControls {...{ cluster, scenario, player }} />
         </div>
-        <ScenarioFigure {...{ scenario, module, createShare }} isPlayground onPlayer={setPlayer} />
       </>
     );
   };

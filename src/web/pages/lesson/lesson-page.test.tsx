@@ -100,7 +100,7 @@ describe('lesson page', () => {
     }));
     const html = renderToString(<Page>{components}</Page>);
     expect(html).not.toMatch(/ style=/);
-    expect(html).toContain('Watch the story');
+    expect(html).toContain('Watch what happens');
     page = document.createElement('div');
     page.innerHTML = html;
     document.body.append(page);
@@ -116,7 +116,7 @@ describe('lesson page', () => {
 describe('the story on the stage', () => {
   async function startStory() {
     await render(<Intro key="intro">Play.</Intro>);
-    press('Watch the story');
+    act(() => getPart('stage-row').querySelector('button')?.click());
   }
 
   it('stores the prediction at one click, and judges it at the step that answers it', async () => {
@@ -140,7 +140,10 @@ describe('the story on the stage', () => {
     press('Skip');
     expect(getPart('prediction-feedback').textContent).toMatch(/^The answer: Once/);
     expect(getProgress()).toMatchObject({ prediction: null, isPredictionRevealed: false });
-    act(() => lesson.introPlayer.replayNarration());
+    act(() => {
+      lesson.introPlayer.resetNarration();
+      lesson.introPlayer.play();
+    });
     getButton('Not at all');
   });
 

@@ -9,8 +9,20 @@ export function useNativeChange(ref: RefObject<HTMLInputElement | null>, onCommi
   useEffect(() => {
     const input = ref.current;
     if (!input) return;
-    const listener = () => commit(input.value);
-    input.addEventListener('change', listener);
-    return () => input.removeEventListener('change', listener);
+    const controller = new AbortController();
+    const { signal } = controller;
+    let isDirty = false;
+    const listener = () => {
+      isDirty = false;
+      commit(input.value);
+    };
+    input.addEventListener('change', listener, { signal });
+    if (input.type === 'range') {
+      // A slider that is let go where it was picked up fires no `change`.
+      input.addEventListener('input', () => (isDirty = true), { signal });
+      for (const type of ['mouseup', 'touchend', 'touchcancel'])
+        input.addEventListener(type, () => setTimeout(() => isDirty && listener()), { signal });
+    }
+    return () => controller.abort();
   }, [ref]);
 }

@@ -201,7 +201,6 @@ export function Playground({
       <div className={styles.window}>
         <div className={styles.header}>
           {renderHeading(loadedRun?.scenario)}
-          {cluster && <ClusterControls cluster={cluster} scenario={loadedRun.scenario} player={player} />}
         </div>
         <p role="status" className={styles.loadingStatus}>
           {isPending && 'Opening the run…'}
@@ -223,6 +222,7 @@ export function Playground({
           </FallbackNotice>
         )}
         {visibleRun && <RunFigure run={visibleRun} createShare={createShare} onPlayer={setPlayer} />}
+        {cluster && <div className={styles.header}><ClusterControls cluster={cluster} scenario={loadedRun.scenario} player={player} /></div>}
       </div>
       {visibleRun && (
         <RunTools

@@ -1,79 +1,65 @@
-/** A lesson's opening: a short description, the live figure, and a list of tasks to try in it. */
+/** A lesson's opening: a short description, the live figure, and tasks to try in it, one at a time. */
 
 import { Children, isValidElement, type PointerEvent, type ReactNode, useEffect } from 'react';
+import type { FigureTask } from '#/web/figure';
 import { toSavedRun } from '#/web/player';
 import { getProgressStore } from '#/web/progress/use-progress';
-import { cx } from '#/web/ui';
+import { CheckIcon, cx } from '#/web/ui';
 import { useLesson } from '../LessonContext';
 import { RunFigure } from '../lesson-figure/RunFigure';
 import { useNarration } from '../lesson-figure/use-narration';
 import { useOpeningAnimation } from '../lesson-figure/use-opening-animation';
+import { useTasks } from '../tasks/use-tasks';
 import styles from './Intro.module.css';
 import { NarrationText } from './NarrationText';
-import { useDoneTasks } from './use-done-tasks';
 
-interface TasksProps {
-  /** The indexes of the tasks that are done. */
-  done: readonly number[];
-  children: ReactNode;
-}
+/** A finger scrolls the page unless a tool is picked, so these drags need one. */
+const TOUCH_TOOLS = { link: 'delay', hand: 'delay', line: 'partition' } as const;
 
-const listTasks = (children: ReactNode) =>
+const listItems = (children: ReactNode) =>
   Children.toArray(children).filter(isValidElement<{ children: ReactNode }>);
 
-/** A finger scrolls the page unless a tool is picked, so these gestures need one. */
-const DRAG_TOOLS = [
-  [/\bpull\b|\bdrag\b[^.]*\bhand\b/i, 'Delay'],
-  [/\bdraw (a line|lines)\b/i, 'Partition'],
-] as const;
-
-function TouchNote({ task }: { task: ReactNode }) {
-  const tool = DRAG_TOOLS.find(([pattern]) => pattern.test(getText(task)))?.[1];
-  return (
-    tool && (
-      <span className={styles.touchNote}>
-        {' '}
-        Tap <b>{tool}</b> first.
-      </span>
-    )
-  );
+interface TaskListProps {
+  texts: readonly ReactNode[];
+  active: number;
+  done: readonly number[];
+  onStart: (index: number) => void;
 }
 
-/** The first task after the story that is still open. It repeats the list, so screen readers skip it. */
-function CurrentTask({ done, children }: TasksProps) {
-  const tasks = listTasks(children);
-  const current = tasks.findIndex((_, i) => !done.includes(i) && (i > 0 || done.length === 0));
+/** A button for each task, and the text of the active one. The others stay hidden, because each needs its set-up. */
+function TaskList({ texts, active, done, onStart }: TaskListProps) {
   return (
-    <p aria-hidden="true" data-part="current-task">
-      <b className={styles.taskNumber}>{current < 0 ? 'Done.' : `Task ${current + 1}:`}</b>{' '}
-      {tasks[current]?.props.children ?? 'Break something else, or read on.'}
-      <TouchNote task={tasks[current]?.props.children} />
-    </p>
-  );
-}
-
-/** A numbered list of tasks. Each is ticked once it has been done. */
-function TaskList({ done, children }: TasksProps) {
-  return (
-    <ol
-      className={styles.tasks}
-      data-part="tasks"
-      onPointerOver={highlightControl}
-      onPointerLeave={({ pointerType }) => pointerType === 'mouse' && clearHighlight()}
-    >
-      {listTasks(children).map((item, i) => {
-        const isDone = done.includes(i);
-        return (
-          <li key={item.key} className={cx(isDone && styles.done)} data-number={i + 1}>
-            <span>
-              {isDone && <span className="visually-hidden">Done: </span>}
-              {markControlNames(item.props.children)}
-              <TouchNote task={item.props.children} />
-            </span>
-          </li>
-        );
-      })}
-    </ol>
+    <div className={styles.tasks} data-part="tasks">
+      <nav aria-label="Tasks" className={styles.taskButtons}>
+        <span aria-hidden="true">Tasks</span>
+        {texts.map((_, i) => (
+          <button
+            // biome-ignore lint/suspicious/noArrayIndexKey: the tasks never change.
+            key={i}
+            type="button"
+            className={cx(done.includes(i) && styles.done)}
+            aria-label={`Task ${i + 1}${done.includes(i) ? ', done' : ''}`}
+            aria-current={i === active ? 'step' : undefined}
+            onClick={() => onStart(i)}
+          >
+            <span>{done.includes(i) ? <CheckIcon size={16} /> : i + 1}</span>
+          </button>
+        ))}
+      </nav>
+      <div
+        className={styles.taskTexts}
+        aria-live="polite"
+        onPointerOver={highlightControl}
+        onPointerLeave={({ pointerType }) => pointerType === 'mouse' && clearHighlight()}
+      >
+        {texts.map((text, i) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the tasks never change.
+          <p key={i} className={cx(i !== active && styles.inactive)} data-part="task-text">
+            {markControlNames(text)}
+          </p>
+        ))}
+      </div>
+    </div>
   );
 }
 
@@ -117,13 +103,37 @@ export interface IntroProps {
 
 export function Intro({ children }: IntroProps) {
   const { introPlayer, data } = useLesson();
-  const done = useDoneTasks(introPlayer, data.tasks);
+  const { runner, active, done, startCount } = useTasks(introPlayer, data.tasks ?? [{}]);
   const prediction = useNarration(introPlayer);
   useOpeningAnimation(introPlayer);
   useSaveIntroRun();
   const nodes = Children.toArray(children);
   const taskList = nodes.find((node) => isValidElement(node) && node.type === 'ol');
-  const tasks = isValidElement<{ children: ReactNode }>(taskList) && taskList.props.children;
+  const items = isValidElement<{ children: ReactNode }>(taskList) ? listItems(taskList.props.children) : [];
+  const texts = items.map(({ props }) => props.children);
+
+  function start(index: number): void {
+    runner.start(index);
+    document.querySelector('#the-intro figure')?.scrollIntoView({ block: 'nearest' });
+  }
+  const isDone = done.includes(active);
+  const drags = runner.tasks[active]?.drags;
+  const task: FigureTask = {
+    key: startCount,
+    // It repeats the task list, so screen readers skip it.
+    text: (
+      <p aria-hidden="true" data-part="current-task">
+        <b className={cx(styles.taskNumber, isDone && styles.done)}>
+          Task {active + 1}
+          {isDone ? ' ✓' : ':'}
+        </b>{' '}
+        {texts[active]}
+      </p>
+    ),
+    touchTool: drags ? TOUCH_TOOLS[drags] : null,
+    reset: () => (isDone ? runner.reset() : runner.start(active)),
+    startNext: isDone && active + 1 < texts.length ? () => start(active + 1) : null,
+  };
   return (
     <div className={styles.intro} data-part="intro">
       <div className={styles.description}>{nodes.filter((node) => node !== taskList)}</div>
@@ -131,15 +141,11 @@ export function Intro({ children }: IntroProps) {
         {/* The targets of the links in "Left to do in this lesson". */}
         <div id="the-story" />
         <div id="the-prediction" />
-        <RunFigure
-          player={introPlayer}
-          prediction={prediction}
-          task={<CurrentTask done={done}>{tasks}</CurrentTask>}
-        />
+        <RunFigure player={introPlayer} prediction={prediction} task={task} />
       </div>
-      {tasks && (
+      {texts.length > 0 && (
         <div className={styles.instructions}>
-          <TaskList done={done}>{tasks}</TaskList>
+          <TaskList texts={texts} active={active} done={done} onStart={start} />
         </div>
       )}
       <NarrationText />
@@ -163,7 +169,7 @@ function useSaveIntroRun(): void {
         isTouched = true;
         updateProgress((lesson) => (lesson.isIntroTouched ? lesson : { ...lesson, isIntroTouched: true }));
       }
-      if (mode === 'playing' || mode === 'seeking' || introPlayer.isEndless) return;
+      if (mode !== 'paused' || state.isPreviewing || introPlayer.isEndless) return;
       const savedRun = toSavedRun(introPlayer);
       const json = JSON.stringify(savedRun);
       if (json !== lastSavedJson && savedRun.steps.length > 0)

@@ -1,10 +1,6 @@
 import type { Player } from '#/web/player';
 
-/** A narration that holds would go on by itself. */
-function isPlaying(player: Player): boolean {
-  const { mode, narration } = player.store.getState();
-  return mode === 'playing' || narration === 'holding';
-}
+const isPlaying = (player: Player): boolean => player.store.getState().mode === 'playing';
 
 /** Lets only one of a page's players play at a time: starting one pauses the others. */
 export class ExclusivePlayback {

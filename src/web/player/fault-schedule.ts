@@ -38,6 +38,10 @@ function getSettingKeys(command: Command): readonly string[] {
   }
 }
 
+/** True for a command that holds for a whole try, like a knob: a link's rules, or a node's clock or speed. */
+export const isSetting = ({ verb }: Command): boolean =>
+  verb === 'rule' || verb === 'clock' || verb === 'slow';
+
 export function changesSameSetting(a: Command, b: Command): boolean {
   const keys = getSettingKeys(a);
   return getSettingKeys(b).some((key) => keys.includes(key));
@@ -61,4 +65,14 @@ export function clearSettingsFrom(
 ): readonly TimedCommand[] {
   const keys = getSettingKeys(command);
   return schedule.flatMap((timed) => (timed.at < at ? [timed] : omitSettings(timed, keys)));
+}
+
+/** Drops each restart, resume, release and repair of a link, together with the faults that it has ended. */
+export function omitRepairedFaults(schedule: readonly TimedCommand[]): readonly TimedCommand[] {
+  let kept: readonly TimedCommand[] = [];
+  for (const timed of schedule) {
+    const isRepair = ['restart', 'resume', 'release', 'heal'].includes(timed.command.verb);
+    kept = isRepair ? clearSettingsFrom(kept, 0, timed.command) : [...kept, timed];
+  }
+  return kept;
 }

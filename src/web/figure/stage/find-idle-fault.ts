@@ -1,0 +1,61 @@
+/** Finds a crash or cut of the learner's that touched nothing, and an earlier moment at which it would. */
+
+import { getFaultDefaults, type TimedCommand } from '#/engine/scenario/faults';
+import { formatNode } from '#/engine/scenario/labels';
+import { retimeCommands } from '#/engine/scenario/retime-commands';
+import type { Entry } from '#/engine/sim';
+import { isArmedCrash, PlayerRecording } from '#/web/player';
+import type { Run } from '../run';
+
+/** A longer run has traffic all the time, and would make the page wait. */
+const MAX_EVENTS = 3_000;
+
+export interface IdleFault {
+  readonly text: string;
+  /** The try's commands with the fault at an earlier moment, or null if that wouldn't help. */
+  readonly earlier: readonly TimedCommand[] | null;
+}
+
+const isWork = ({ type }: Entry) => ['sent', 'delivered', 'persisted', 'completed'].includes(type);
+
+/** Returns a text that is equal for runs in which the nodes do the same work. Null for a run that is too long. */
+function describeWork(run: Run, commands: readonly TimedCommand[]): string | null {
+  const { protocol } = run.recording;
+  // A command may extend the run, so all runs get the same limit.
+  const config = { ...run.recording.config, stop: { atUs: run.timeLimit() } };
+  const recording = new PlayerRecording(config, protocol);
+  recording.schedule(retimeCommands(config, protocol, commands));
+  if (recording.advance(undefined, MAX_EVENTS) >= MAX_EVENTS) return null;
+  return recording.trace
+    .filter(isWork)
+    .map(({ type, node, at }) => `${type} ${node} ${at}`)
+    .join();
+}
+
+/** Simulates the try up to four times for each crash and cut, so call it only at the end. */
+export function findIdleFault(run: Run): IdleFault | null {
+  const { tries, scenario } = run;
+  // A learner's code can't be run again here.
+  if (!tries || !run.lookahead() || scenario.runLength === 'fixed') return null;
+  const { commands } = tries.current;
+  const faults = commands.filter(
+    ({ command }) => command.verb === 'cut' || (command.verb === 'crash' && !isArmedCrash(command)),
+  );
+  const work = faults.length > 0 ? describeWork(run, commands) : null;
+  if (work === null) return null;
+  for (const fault of faults.toReversed()) {
+    const others = commands.filter((other) => other !== fault);
+    if (describeWork(run, others) !== work) continue;
+    const { command } = fault;
+    const earlier = [getFaultDefaults(scenario).atUs, scenario.tryStartUs ?? 0]
+      .filter((at) => at < fault.at)
+      .map((at) => [...others, { at, command }])
+      .find((moved) => describeWork(run, moved) !== work);
+    const text =
+      command.verb === 'crash'
+        ? `The crash of ${formatNode(scenario, command.node)} interrupted nothing.`
+        : 'The cut stopped no message.';
+    return { text, earlier: earlier ?? null };
+  }
+  return null;
+}

@@ -1,0 +1,84 @@
+/**
+ * Does every task of every lesson: at once, and then early, in mid-run and after the end. `answers/` has each task
+ * with what the stage answers. Renew it with `npx vitest run lesson-tasks --update`, and read the diff.
+ */
+
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { lessons } from '#/course/results/lesson-results.fixture';
+import { type LessonData, lessonData } from '#/course/schema/lesson';
+import { getDisplayStatus } from '#/engine/scenario/result';
+import { getScene } from '#/engine/scenario/scenes';
+import type { Scenario } from '#/engine/scenario/schema/scenario';
+import { formatStageReason } from '#/engine/scenario/stage-result';
+import { loadProtocol } from '#/protocols/load-protocol';
+import { seek } from '#/web/figure/stage/check-scene.fixture';
+import { findIdleFault } from '#/web/figure/stage/find-idle-fault';
+import { nullTicker, Player } from '#/web/player';
+import { type Gesture, listGestures } from './gestures.fixture';
+import { TaskRunner } from './task-runner';
+
+const lessonModules = import.meta.glob<LessonData>('/lessons/*/lesson.ts');
+
+/** How far a try has played when the gesture is made. In a steady run, it is a share of `STEADY_SECONDS`. */
+const TIMINGS = { early: 0.02, 'in mid-run': 0.5, 'after the end': 1 };
+const STEADY_SECONDS = 12;
+
+async function setUp(slug: string | undefined, scenario: Scenario) {
+  const data = await (lessonModules[`/lessons/${slug}/lesson.ts`] as () => Promise<LessonData>)();
+  const tasks = lessonData.shape.tasks.parse(data.tasks) ?? [];
+  const module = await loadProtocol(scenario.protocol);
+  const variant = getScene(scenario, module).drawStrip ? { isSteady: true } : {};
+  const run = new Player({ scenario, module, variant, story: data.story.steps, ticker: nullTicker });
+  const runner = new TaskRunner(run, tasks);
+  runner.watch();
+  const wait = (seconds: number) => seek(run, run.now() + seconds * scenario.playbackUsPerSecond);
+
+  function playTo(share: number): void {
+    if (run.isEndless) return wait(share * STEADY_SECONDS);
+    const { timeAt, lengthMs, end } = run.timeScale();
+    seek(run, share === 1 ? end : Math.round(timeAt(share * lengthMs)));
+  }
+
+  /** Starts a task on whatever the last attempt has left. Returns the answer, or null if the task isn't ticked. */
+  function attempt(index: number, gesture: Gesture | null, share?: number): string | null {
+    runner.resume({ active: index, done: [] });
+    runner.start(index);
+    if (share !== undefined) playTo(share);
+    gesture?.make();
+    const isDone = () => runner.store.getState().done.includes(index);
+    if (!run.isEndless) playTo(1);
+    else for (let second = 0; second < STEADY_SECONDS && !isDone(); second++) wait(1);
+    if (!isDone()) return null;
+    const result = run.result();
+    return `${getDisplayStatus(result)}: ${result.text} ${formatStageReason(result)}`.trim();
+  }
+  return { run, runner, tasks, attempt, wait };
+}
+
+it.each(lessons)('each task of %s gives its answer whenever it is done', async (slug, scenario) => {
+  const { run, runner, tasks, attempt, wait } = await setUp(slug, scenario);
+  const intro = /<Intro>.*<\/Intro>/s.exec(readFileSync(`lessons/${slug}/lesson.mdx`, 'utf8'))?.[0];
+  const texts = intro?.match(/^\d\. .*/gm) ?? [];
+  expect(tasks).toHaveLength(texts.length);
+  const lines: string[] = [];
+  for (const [index, task] of [...tasks.entries()].slice(1)) {
+    const text = texts[index] as string;
+    expect.soft(attempt(index, null), `“${text}” must need a gesture`).toBeNull();
+    runner.start(index);
+    const gesture = listGestures(run, task, () => wait(4)).find((candidate) => attempt(index, candidate) && !findIdleFault(run));
+    if (!gesture) {
+      expect.soft(gesture, `A gesture must tick “${text}”`).toBeDefined();
+      continue;
+    }
+    const answer = attempt(index, gesture);
+    for (const [timing, share] of Object.entries(TIMINGS)) {
+      const other = attempt(index, gesture, share);
+      // A steady run goes on meanwhile, so its numbers differ.
+      if (run.isEndless) expect.soft(other, `“${text}” ${timing}`).not.toBeNull();
+      else expect.soft(other, `“${text}” ${timing}`).toBe(answer);
+    }
+    lines.push(text, `   ${gesture.name} → ${answer}`);
+  }
+  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(`answers/${slug}.txt`);
+});

@@ -1,0 +1,102 @@
+import { expect, it } from 'vitest';
+import { getLessonScenario } from '#/course/results/lesson-results.fixture';
+import type { Task } from '#/course/schema/lesson';
+import { nodeId } from '#/engine/sim';
+import { loadProtocol } from '#/protocols/load-protocol';
+import { nullTicker, Player } from '#/web/player';
+import { takeOpeningSnapshot } from './opening-snapshot';
+import { restoreOpening } from './restore-opening';
+import { TaskRunner } from './task-runner';
+
+const TASKS: readonly Task[] = [
+  {},
+  { knobs: { retries: [2, 3] } },
+  { setup: { 'replies-lost': 0 }, atUs: 40_000, commands: [{ verb: 'crash', nodes: ['payment'] }] },
+];
+
+const crash = (id: string) => ({ verb: 'crash', node: nodeId(id), disk: 'kept' }) as const;
+
+async function setUp(slug = 'neither', tasks = TASKS, variant = {}) {
+  const scenario = getLessonScenario(slug);
+  const module = await loadProtocol(scenario.protocol);
+  const story = [{ until: { type: 'sent' }, caption: 'Sent.' }] as const;
+  const player = new Player({ scenario, module, variant, story, ticker: nullTicker });
+  const runner = new TaskRunner(player, tasks);
+  runner.watch();
+  return {
+    player,
+    runner,
+    getDone: () => runner.store.getState().done,
+    finish: () => player.seek(player.timeScale().end),
+  };
+}
+
+it('ticks a task only when a try that meets its goal has been played to its end', async () => {
+  const { player, runner, getDone, finish } = await setUp();
+  runner.start(1);
+  player.previewKnobs({ retries: 3 });
+  player.setKnobs({ retries: 1 });
+  finish();
+  player.setKnobs({ retries: 2 });
+  expect(getDone()).toEqual([]);
+  finish();
+  expect(getDone()).toEqual([1]);
+});
+
+it('starts a task without the last one’s changes, and waits for its fault', async () => {
+  const { player, runner, finish } = await setUp();
+  runner.start(1);
+  player.setKnobs({ retries: 2 });
+  player.tries?.inject(crash('browser'));
+  runner.start(2);
+  expect(player.tries?.current).toEqual({ knobs: { 'replies-lost': 0 }, commands: [] });
+  expect([player.now(), player.tries?.isWaiting, player.canUndo()]).toEqual([40_000, true, false]);
+
+  player.seek(90_000);
+  player.tries?.inject(crash('browser'));
+  player.tries?.inject(crash('payment'));
+  finish();
+  expect(player.userCommands().map(({ at }) => at)).toEqual([40_000, 90_000]);
+});
+
+it('counts only the commands that follow a steady task’s set-up', async () => {
+  const task = { setup: { retries: 1 }, commands: [{ verb: 'set' }] };
+  const { player, runner, getDone } = await setUp('cascading', [{}, task], { isSteady: true });
+  runner.start(1);
+  player.seek(player.now() + 100_000);
+  expect([getDone(), player.getKnob('retries'), player.canUndo()]).toEqual([[], 1, false]);
+  player.setKnobs({ retries: 0 });
+  expect(getDone()).toEqual([1]);
+});
+
+it.each([
+  ['neither', {}, 'payment'],
+  ['raft', { isSteady: true }, 'S2'],
+])('keeps the faults, tiles and ticks of %s across a reload', async (slug, variant, node) => {
+  const tasks = [{}, { commands: [{ verb: 'crash' }] }];
+  const before = await setUp(slug, tasks, variant);
+  expect(takeOpeningSnapshot(before.player, before.runner)).toBeNull();
+  before.runner.start(1);
+  before.player.dispatch(crash(node));
+  before.finish();
+  const snapshot = JSON.parse(JSON.stringify(takeOpeningSnapshot(before.player, before.runner)));
+
+  const { player, runner, getDone } = await setUp(slug, tasks, variant);
+  expect(restoreOpening(player, runner, snapshot)).toBe(true);
+  expect([getDone(), player.result().nodesDown]).toEqual([[1], [node]]);
+  expect(player.view()).toEqual(before.player.view());
+  expect(player.store.getState().tries).toEqual(before.player.store.getState().tries);
+});
+
+it.each([
+  ['is no snapshot', () => 'text'],
+  ['names a task that is gone', (snapshot: object) => ({ ...snapshot, active: 9 })],
+  ['has a damaged tile', (snapshot: object) => ({ ...snapshot, tries: [{ knobs: {} }] })],
+  ['names a knob that is gone', (snapshot: object) => ({ ...snapshot, run: { knobs: { gone: 1 }, commands: [], at: 0 } })],
+])('starts again if what was stored %s', async (_, damage) => {
+  const before = await setUp();
+  before.runner.start(1);
+  const { player, runner } = await setUp();
+  expect(restoreOpening(player, runner, damage(takeOpeningSnapshot(before.player, before.runner) ?? {}))).toBe(false);
+  expect([player.store.getState().narration, player.isModified()]).toEqual(['ready', false]);
+});
