@@ -101,8 +101,12 @@ export const story = defineStory(variants.byDefault, [
   step('WRITE at most six words', { type: 'completed' }).caption('WRITE who knows what at the end.'),
 ]);
 
-/** When each task of the intro is done. The first is the story. */
-export const tasks = [{}, { knobs: { 'replies-lost': 0 } }, { commands: [{ verb: 'cut' }] }];
+/** How each task of the intro starts, and when it is done. The first is the story. */
+export const tasks = [
+  {},
+  { knobs: { 'replies-lost': 0 } },
+  { setup: { 'replies-lost': 0 }, drags: 'line', commands: [{ verb: 'cut' }] },
+];
 
 /** Facts in the text that no picture checks: claim.run('id', variant, { text, checks }). */
 export const claims = [];
@@ -242,7 +246,7 @@ WRITE two or three sentences about what is in the figure.
 
 1. Watch the story. WRITE a question about what happens.
 2. Drag **Replies lost** to 0 %. WRITE a question about what changes.
-3. Draw a line across the link. WRITE a question about what the browser sees.
+3. Nothing is lost now. Draw a line across the link. WRITE a question about what the browser sees.
 
 </Intro>
 

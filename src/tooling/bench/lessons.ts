@@ -52,7 +52,10 @@ async function withLesson<T>(
     await page.waitForSelector('html[data-hydrated]', { state: 'attached' });
     // Lets the opening animation, which takes up to two seconds, and lazy scripts finish.
     await page.waitForTimeout(2_500);
-    return await measure(page, page.locator('[data-lesson-figure] figure').first());
+    const figure = page.locator('[data-lesson-figure] figure').first();
+    // Most controls appear with the first play.
+    await figure.locator('[data-part=start]').click();
+    return await measure(page, figure);
   } finally {
     await page.close();
   }

@@ -36,7 +36,7 @@ function ActionButton({ action }: { action: Action }) {
 export interface PrimaryControlsProps {
   /** Shows all of the scenario's actions. */
   isLab?: boolean | undefined;
-  /** Hides all but the first failure slider, and keeps their places. */
+  /** Hides all but the story's failure slider, and keeps their places. */
   isCalm?: boolean;
 }
 
@@ -46,7 +46,8 @@ export function PrimaryControls({ isLab = false, isCalm = false }: PrimaryContro
   useRunState((s) => s.revision);
   const visibleKnobs = layout.knobs.filter(({ only }) => !only || run.getKnob(only.knob) === only.is);
   if (visibleKnobs.length === 0 && layout.actions.length === 0) return null;
-  const failureKnob = visibleKnobs.find(({ healthy }) => healthy !== undefined);
+  const failureKnobs = visibleKnobs.filter(({ healthy }) => healthy !== undefined);
+  const failureKnob = failureKnobs.find((knob) => knob.default !== knob.healthy) ?? failureKnobs[0];
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset would put its legend on the line above.
     <div role="group" aria-label="Settings" className={styles.row} data-part="primary-controls">

@@ -127,7 +127,9 @@ export function StageFigure({
   const run = useRun();
   const details = useDetails(run);
   const [tool, setTool] = useState<StageTool | null>(null);
-  const [isToolNew, setIsToolNew] = useState(false);
+  const [pickedAtRevision, setPickedAtRevision] = useState<number | null>(null);
+  // A tool's hint covers the result on a phone, so it gives way to the first change.
+  const isToolNew = useRunState((s) => s.revision === pickedAtRevision);
   const wasPlaying = useRef(false);
   const isReady = useRunState((s) => s.narration === 'ready');
   // An opening starts with few controls. The others keep their places, so that nothing moves when they appear.
@@ -136,7 +138,6 @@ export function StageFigure({
   // biome-ignore lint/correctness/useExhaustiveDependencies: each start of a task picks its tool.
   useEffect(() => {
     setTool(matchMedia('(pointer: coarse)').matches ? (task?.touchTool ?? null) : null);
-    setIsToolNew(true);
   }, [task?.key]);
   const prefersReducedMotion = useReducedMotion();
   useEffect(() => run.setPrefersStills(prefersReducedMotion), [run, prefersReducedMotion]);
@@ -158,7 +159,7 @@ export function StageFigure({
       run.pause();
     } else if (!stopsTime(next) && isStopped && wasPlaying.current) run.play();
     setTool(next);
-    setIsToolNew(true);
+    setPickedAtRevision(run.store.getState().revision);
   }
   function reset(): void {
     setTool(null);
@@ -180,7 +181,6 @@ export function StageFigure({
   }
   /** A tool stays picked until it is pressed again. Only the list of other faults closes by itself. */
   function onAct(): void {
-    setIsToolNew(false);
     if (tool === 'menu') setTool(null);
     // The button of a repaired crack, or of a target without a tool, disappears with the focus.
     const focused = document.activeElement;
@@ -193,7 +193,7 @@ export function StageFigure({
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: handles Escape for the controls inside.
     <div
-      className={cx(styles.rows, isPresenting && styles.presenting)}
+      className={cx(styles.rows, isPresenting && styles.presenting, isLab && styles.lab, isCalm && styles.calm)}
       onKeyDown={onKeyDown}
       data-mode={run.tries ? 'tries' : 'steady'}
     >
@@ -233,18 +233,18 @@ export function StageFigure({
           />
         </div>
       </div>
-      <div className={styles.stage} data-part="stage-row" inert={details.isOpen && details.isExpanded}>
-        {isReady && (
+        {isCalm && (
           <Button
             variant="primary"
             isLarge
-            className={styles.start}
+            className={styles.start} data-part="start"
             icon={<PlayIcon size={18} />}
             onClick={start}
           >
             Play
           </Button>
         )}
+      <div className={styles.stage} data-part="stage-row" inert={details.isOpen && details.isExpanded}>
         <FaultStage tool={tool} isToolNew={isToolNew} isReadOnly={!canBreak} onAct={onAct} />
       </div>
       <Story prediction={prediction} isPresenting={isPresenting} task={task} hasTiles={!locked} />

@@ -38,7 +38,7 @@ const docs: ComponentDocs = {
     reads: ['scenario', 'story', 'prediction'],
     props: {
       children:
-        'A description of the figure and a numbered list of tasks. Each task has a goal in `tasks`, and names its controls in bold.',
+        'A description of the figure and a numbered list of tasks. Each task has its set-up and goal in `tasks`, and names its controls in bold.',
     },
     example:
       '<Intro>\n\nA browser has asked a service to charge a card.\n\n1. Press **Play**.\n2. Drag **Requests lost** to 100 %.\n\n</Intro>',

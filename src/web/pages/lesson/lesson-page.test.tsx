@@ -116,7 +116,7 @@ describe('lesson page', () => {
 describe('the story on the stage', () => {
   async function startStory() {
     await render(<Intro key="intro">Play.</Intro>);
-    act(() => getPart('stage-row').querySelector('button')?.click());
+    act(() => (getPart('start') as HTMLElement).click());
   }
 
   it('stores the prediction at one click, and judges it at the step that answers it', async () => {

@@ -114,6 +114,7 @@ export function Intro({ children }: IntroProps) {
 
   function start(index: number): void {
     runner.start(index);
+    if (index === 0) introPlayer.play();
     document.querySelector('#the-intro figure')?.scrollIntoView({ block: 'nearest' });
   }
   const isDone = done.includes(active);
