@@ -27,7 +27,7 @@ export default definePuzzles(
     goals: [say('$120 is paid out', isOverpaid)],
     explanations: [
       say(
-        'A’s update hadn’t reached B, so B’s copy still said $100. B saw nothing wrong: a missing update looks exactly like no withdrawal. Any server that decides from its own copy, or replica, may be using old data.',
+        'A’s update hadn’t reached B, so B’s copy still said $100. B saw nothing wrong: a missing update looks exactly like no withdrawal. When several copies, or replicas, each approve withdrawals alone, any of them can be out of date.',
       ),
     ],
     deadEnds: [
@@ -40,9 +40,9 @@ export default definePuzzles(
   {
     kind: 'break',
     id: 'majority',
-    title: 'Make $60 vanish',
+    title: 'Make a failed withdrawal cost $60',
     rules:
-      'Alice wants $60. The bank now needs 2 of 3 copies: server A checks another copy, saves $40, and pays once another copy answers “stored”. If that takes too long, it sends an error.',
+      'Alice wants $60. The bank now needs 2 of 3 copies. Its leader, A (the crown), checks another copy, saves $40, and pays once a copy answers “stored”. If that takes too long, A sends an error.',
     concept: 'A timeout is not a rollback',
     hints: [
       'Saving the balance and saying “stored” are two different things.',
@@ -69,7 +69,7 @@ export default definePuzzles(
     ],
     deadEnds: [
       say(
-        'A got its “stored”, so it sends Alice cash, not an error.',
+        'A got its “stored”, so it sends cash. Even if you drop the cash, Alice never gets the error that you need.',
         run.has({ type: 'sent', kind: 'answer' }),
       ),
       say('A gave up before it saved $40, so all $100 is still there.'),
@@ -121,6 +121,6 @@ export default definePuzzles(
       },
     ],
     explanation:
-      'B hears the same silence whether or not Alice took money. During such a partition (P), it can stay consistent (C) and refuse, or stay available (A) and risk being wrong. No design does both.',
+      'B hears the same silence whether or not Alice took money. During such a partition, it can stay consistent and refuse, or stay available and risk being wrong, but not both. CAP stands for consistency, availability and partition.',
   },
 );

@@ -40,7 +40,7 @@ export default definePuzzles(
     },
     explanations: [
       say(
-        'You held the first request until its retry caught up. Both looked for the key before either had saved it, so both charged. Checking a key and saving it must be one step.',
+        'You held the first request until its retry caught up. Both looked for the key before either had saved it, so both charged. A key alone isn’t enough when two requests run at the same time.',
       ),
     ],
     deadEnds: [
@@ -98,7 +98,9 @@ export default definePuzzles(
     rules:
       'Now we attack you, with delays and one crash. Nora must never pay twice, or keep a receipt without paying. One database saves the charge, then the key. It can’t hold a key twice.',
     concept: 'Idempotency key',
-    hints: ['Picture a crash after the first of two writes. What does the retry find?'],
+    hints: [
+      'Suppose Payments crashes when it has saved only the key, or only the charge. What does the retry find?',
+    ],
     scenario,
     variant: { knobs: { retries: 1 }, script: restartsAtOnce },
     choices: [
@@ -157,6 +159,6 @@ export default definePuzzles(
       },
     ],
     explanation:
-      'A transaction saves both or neither. So when the database refuses the repeated key, the second charge is undone. That can’t undo a charge at an outside card provider: pass your key on to it.',
+      'A transaction saves both the key and the charge, or neither. So when the database refuses a repeated key, it cancels that charge too. It can’t cancel a charge at an outside card company, so that company must also check the key.',
   },
 );

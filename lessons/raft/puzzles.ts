@@ -10,7 +10,8 @@ const scenario = {
   primaryKnobs: ['loss'],
   params: { electionMinUs: 1000 * ms, electionMaxUs: 3000 * ms, heartbeatUs: 0 },
 };
-const AFTER_TWO_TIMEOUTS_US = 1900 * ms;
+/** Exact, so that the puzzle that starts at this moment has no time left, and no Wait button. */
+const SECOND_TIMEOUT_US = 1551 * ms;
 const AFTER_THREE_TIMEOUTS_US = 2500 * ms;
 /** Keeps logs out of the puzzles that are only about votes. */
 const withoutWrites = { params: { mutant: 'skips-the-no-op' } };
@@ -19,26 +20,20 @@ const electS3 = ['deliver RequestVote 1 S3>S1', 'deliver Vote 1 S1>S3'];
 const leads = (server: string) => now.node(server, { state: { role: 'leader' } });
 const hasVoted = (server: string, votedFor: string) => now.node(server, { state: { votedFor } });
 const isOldWriteCopied = now.node('S1', { durable: { log: [{ term: 1 }] } });
-const isInTerm = (server: string, currentTerm: number) => now.node(server, { state: { currentTerm } });
-const hasRestarted = (node: string) => run.has({ type: 'crashed', node });
 const hasTwoCrowns = run.counts('servers that act as leader', 2);
 
-const restarts = ['S1', 'S2', 'S3'].flatMap((server) =>
-  (['kept', 'lost'] as const).map((disk) => ({
-    id: `${server.toLowerCase()}-disk-${disk}`,
-    label: `Crash ${server}, and ${disk === 'kept' ? 'keep' : 'replace'} its disk`,
-    menu: 'Crash a server',
-    commands: [crash(server, { disk }), restart(server)],
-    // No restart can help in term 2, and the search stays small.
-    when: [isInTerm('S2', 1)],
-  })),
-);
+const replacements = ['S1', 'S2', 'S3'].map((server) => ({
+  id: `${server.toLowerCase()}-disk-lost`,
+  label: `Replace ${server}`,
+  commands: [crash(server, { disk: 'lost' }), restart(server)],
+  when: [not(run.has({ type: 'crashed' }))],
+}));
 
 export default definePuzzles(
   {
     kind: 'break',
     id: 'elect',
-    title: 'Rig an election: make S3 win',
+    title: 'Rig an election: S3 must win term 1',
     rules:
       'Which server may approve payments? They vote. When a server’s timer ends, it votes for itself and asks the others. Each has one vote per “term”, a numbered round. Two votes win.',
     concept: 'Leader election',
@@ -50,10 +45,10 @@ export default definePuzzles(
     variant: withoutWrites,
     network: {
       holds: ['RequestVote', 'Vote', 'AppendEntries'],
-      untilUs: AFTER_TWO_TIMEOUTS_US,
+      untilUs: SECOND_TIMEOUT_US,
       opening: ['wait'],
     },
-    goals: [say('S3 is the leader', leads('S3'))],
+    goals: [say('S3 leads term 1', leads('S3'))],
     explanations: [
       say(
         'This algorithm is called Raft. S2 asked first, but S3 reached S1 first, and got its only vote. Among servers with the same data, timing picks the leader. But can it pick two?',
@@ -69,11 +64,11 @@ export default definePuzzles(
     id: 'two-crowns',
     title: 'Crown two leaders at once',
     rules:
-      'Two leaders could spend the same money. S3 leads until it hears of a later term. A leader’s write is saved once another server answers “copied”. Servers refuse writes from an earlier term.',
+      'S3 leads until it hears of a later term. It is sending S1 a “write”: new data to copy. Servers refuse writes from an earlier term.',
     concept: 'Stale leader',
     hints: [
       'A server that hears nothing from S3 starts term 2. What must S3 never find out?',
-      'Elect S2 with S1’s vote. Only then deliver both leaders’ writes to S1.',
+      'Elect S2 with S1’s vote. Only then deliver S3’s write to S1.',
     ],
     scenario,
     network: {
@@ -91,8 +86,11 @@ export default definePuzzles(
     },
     goals: [
       say('Two leaders', hasTwoCrowns),
-      say('S2’s write saved', now.node('S2', { state: { commitIndex: 1 } })),
-      say('S3’s write refused', now.waiting({ kind: 'Appended', to: 'S3' }), not(isOldWriteCopied)),
+      say(
+        'S1 refuses S3’s write',
+        not(now.waiting({ kind: 'AppendEntries', from: 'S3', to: 'S1' })),
+        not(isOldWriteCopied),
+      ),
     ],
     explanations: [
       say(
@@ -101,7 +99,10 @@ export default definePuzzles(
     ],
     deadEnds: [
       say('S3 has heard of term 2, so it has stopped leading.', not(leads('S3'))),
-      say('S1 was still in term 1, so it copied S3’s write instead of refusing it.', isOldWriteCopied),
+      say(
+        'S1 was still in term 1, so it copied S3’s write. Now it won’t vote for S2 either, whose data is older.',
+        isOldWriteCopied,
+      ),
     ],
   },
   {
@@ -109,7 +110,7 @@ export default definePuzzles(
     id: 'one-term',
     title: 'Break Raft: two leaders in one term',
     rules:
-      'Raft promises that this never happens: two leaders need four votes, and each of the three servers has one per term. S2 and S3 are both asking. You may crash one server.',
+      'Two leaders need four votes, and three servers have only three per term. So Raft promises that this never happens. You may replace one server with a new machine of the same name.',
     concept: 'Durable votes',
     hints: [
       'One server must vote twice. How does a server know that it has voted?',
@@ -119,35 +120,35 @@ export default definePuzzles(
     variant: withoutWrites,
     network: {
       holds: ['RequestVote', 'Vote', 'AppendEntries'],
-      untilUs: AFTER_THREE_TIMEOUTS_US,
+      untilUs: SECOND_TIMEOUT_US,
       opening: ['wait', 'wait', 'drop RequestVote 1 S2>S3', 'drop RequestVote 1 S3>S2'],
-      keepsLatest: ['RequestVote'],
-      actions: restarts,
+      actions: replacements,
     },
     goals: [say('Two leaders in one term', hasTwoCrowns, run.violates('election safety'))],
     oldTrick: {
-      moves: [...electS3, 'wait', 'deliver RequestVote 2 S2>S1', 'deliver Vote 1 S1>S2'],
-      text: 'Hiding an election from S3 still makes two leaders, but of different terms: 1 and 2.',
+      moves: [...electS3, 'deliver RequestVote 1 S2>S1'],
+      text: 'Delaying messages isn’t enough here: S1 votes once in term 1, and refuses the second request.',
     },
     explanations: [
       say(
-        'S1 lost its vote with its disk, and voted again. Now both leaders can confirm writes, and spend the same money. Raft survives delays and crashes only if disks remember. With a new disk, a server must join as a new member.',
+        'The new S1 had an empty disk, so it voted again. Now both leaders can confirm writes, and spend the same money. Raft survives delays and crashes only if disks remember. With a new disk, a server must join as a new member.',
       ),
     ],
     deadEnds: [
-      say('S2 has moved on to term 2, so it can no longer win term 1.', isInTerm('S2', 2)),
       ...['S2', 'S3'].flatMap((server) => [
-        say(`After its restart, ${server} neither leads nor asks for votes.`, hasRestarted(server)),
+        say(
+          `The new ${server} neither leads nor asks for votes.`,
+          run.has({ type: 'crashed', node: server }),
+        ),
         say(
           `${server} has heard that term 1 has a leader, so it has stopped counting votes.`,
           now.node(server, { state: { role: 'follower' } }),
         ),
       ]),
       say(
-        'S1 had no vote to forget yet, and you have used your only crash.',
+        'S1 had no vote to forget yet, and you may replace only one server.',
         not(run.has({ type: 'sent', kind: 'Vote' })),
       ),
-      say('S1’s vote is still on its disk, so S1 will refuse the other server.', hasRestarted('S1')),
       say('S1 remembered its vote and refused. No request for term 1 is left.'),
     ],
   },

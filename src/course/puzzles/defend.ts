@@ -14,6 +14,9 @@ export interface Design {
   readonly options: readonly DefendPuzzle['choices'][number]['options'][number][];
 }
 
+/** The system as the rules describe it, before any option is chosen. */
+const UNCHANGED_DESIGN: Design = { id: '', options: [] };
+
 export function listDesigns({ choices }: DefendPuzzle): readonly Design[] {
   return choices
     .reduce<readonly Design['options'][]>(
@@ -28,6 +31,10 @@ export const formatDesign = ({ choices }: DefendPuzzle, { options }: Design): st
   options
     .map(({ label }, i) => (choices.length > 1 ? `${choices[i]?.label.replace(/\?$/, '')}: ${label}` : label))
     .join(' · ');
+
+/** Returns the design that is drawn before the learner chooses. Several choices start at their first options. */
+export const getInitialDesign = (puzzle: DefendPuzzle): Design =>
+  puzzle.choices.length === 1 ? UNCHANGED_DESIGN : (listDesigns(puzzle)[0] as Design);
 
 export const getTrialVariant = (puzzle: DefendPuzzle, design: Design, trial: Trial): Variant =>
   mergeVariants(puzzle.variant, ...design.options.map(({ variant }) => variant), trial.variant);

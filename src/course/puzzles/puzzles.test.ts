@@ -8,6 +8,7 @@ import { auditBreak } from './audit-break';
 import { createBreakSearch, findOutlook, startBreak } from './break';
 import { computeSolution } from './compute-solution';
 import { loadCoursePuzzle } from './course-puzzles.fixture';
+import { type Attack, getInitialDesign, startAttack } from './defend';
 import { describeMoves } from './describe-play';
 import { isSolvedBy } from './solution';
 import { solve } from './solver';
@@ -94,6 +95,12 @@ describe('the solver', () => {
       searchedMoves: 2,
     });
   });
+});
+
+test('a Defend with one choice starts from the system that its rules describe', () => {
+  const { puzzle, module } = fixTheKey;
+  const { view } = startAttack(puzzle, module, getInitialDesign(puzzle), puzzle.trials[0] as Attack);
+  expect(view.params.deduplication).toBe('after the work');
 });
 
 describe('grading', () => {

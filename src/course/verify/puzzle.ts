@@ -8,7 +8,7 @@ import type { Entry } from '#/engine/sim';
 import { isHistoryEntry } from '#/engine/sim/trace/run-history';
 import { meetsGoals, startBreak } from '../puzzles/break';
 import { getPuzzleDigest } from '../puzzles/compute-solution';
-import { isAttack, listDesigns, startAttack } from '../puzzles/defend';
+import { getInitialDesign, isAttack, listDesigns, startAttack } from '../puzzles/defend';
 import { describeMoves } from '../puzzles/describe-play';
 import { flattenConditions } from '../puzzles/judge';
 import type { Play } from '../puzzles/play';
@@ -114,7 +114,7 @@ export function verifyPuzzleRules(input: unknown, module: ProtocolModule): Verdi
               texts: [...puzzle.explanations, ...puzzle.deadEnds],
             },
           ]
-        : listDesigns(puzzle).flatMap((design) =>
+        : [getInitialDesign(puzzle), ...listDesigns(puzzle)].flatMap((design) =>
             puzzle.trials.filter(isAttack).map((trial) => ({
               start: startAttack(puzzle, module, design, trial),
               goals: trial.failures,

@@ -47,7 +47,7 @@ function getDecision({ getRecentEntries, now, params }: SceneRun): Token | null 
   const reply = entries.findLast(({ type, id }) => type === 'sent' && id > last.id);
   const isRolledBack =
     reply && !entries.some(({ type, event }) => type === 'persisted' && event === reply.event);
-  if (isRolledBack) return { text: 'Repeat undone', tone: 'ok' };
+  if (isRolledBack) return { text: 'No second charge', tone: 'ok' };
   return { text: `Key ${body.orderNumber} looked new`, tone: 'waiting' };
 }
 
@@ -64,7 +64,7 @@ function drawService(run: SceneRun, node: NodeView): Mark[] {
   const tone = mark([...charges, ...getRequests(confirmedUnbaked)], paid > 0 ? 'stored' : 'plain');
   // The two writes stand in the order in which the service makes them.
   const dx = pick(66, 76) * (params.deduplication === 'before the work' ? -1 : 1);
-  const [glyphY, textY, size] = pick([-6, 56, 84], [0, 46, 58]);
+  const [glyphY, textY, size] = pick([-6, 56, 84], [-8, 36, 58]);
   const decision = getDecision(run);
   const marks: Mark[] = [
     { type: 'text', node: 'till', at: at('till', 0, pick(-80, -56)), text: 'Payments', size: 19 },
@@ -83,7 +83,7 @@ function drawService(run: SceneRun, node: NodeView): Mark[] {
   const jobs =
     node.timers.length > 2 ? [`${node.timers.length} charges running`] : node.timers.map(() => 'charging…');
   jobs.forEach((text, i) => {
-    const jobAt = at('till', 112 * (i - (jobs.length - 1) / 2), pick(88, 68));
+    const jobAt = at('till', 112 * (i - (jobs.length - 1) / 2), pick(88, 64));
     marks.push({
       type: 'token',
       node: 'till',
@@ -96,8 +96,8 @@ function drawService(run: SceneRun, node: NodeView): Mark[] {
     });
   });
   if (jobs.length === 0 && params.deduplication !== 'never') {
-    const text = isAtomic ? 'one write' : 'two writes';
-    marks.push({ type: 'text', at: at('till', 0, pick(88, 68)), text, size: 15, isLight: true });
+    const text = isAtomic ? 'saved together' : 'saved separately';
+    marks.push({ type: 'text', at: at('till', 0, pick(88, 64)), text, size: 15, isLight: true });
   }
   if (node.timers.length > 0) marks.push({ type: 'body', node: 'till', tone: 'stored' });
   if (decision) {
@@ -118,7 +118,7 @@ function describeService({ trigger, entries, after }: SceneEvent): string | null
     return has('crashed') ? 'The request arrives.' : 'Payments finds no saved key, so it starts a charge.';
   }
   if (!writes('ledger'))
-    return has('sent') ? 'The key is taken by now, so this charge is rolled back.' : null;
+    return has('sent') ? 'The second charge has the same key, so the database cancels it.' : null;
   const charges = getNodeDisk<OrdersDisk>(after.nodes.find(({ id }) => id === 'till')).ledger ?? [];
   if (charges.length > 1) return 'The card is charged again.';
   return writes('keys') || after.params.deduplication === 'with the work'

@@ -27,7 +27,7 @@ const MAX_OPENING_LENGTH = 135;
 type Content = Omit<PanelProps, 'title' | 'stage'>;
 
 /** What the learner has asked for. Any move ends it. */
-type Mode = 'move' | 'drop' | 'hint' | 'replay' | 'old trick';
+type Mode = 'move' | 'drop' | 'drop refused' | 'hint' | 'replay' | 'old trick';
 
 function useBreak({ loaded, saved, onChange }: PuzzlePanelProps<BreakPuzzle>) {
   const { puzzle, module, solution } = loaded;
@@ -43,8 +43,6 @@ function useBreak({ loaded, saved, onChange }: PuzzlePanelProps<BreakPuzzle>) {
   // The words wait for the animation, but the buttons don't.
   const [shown, setShown] = useState(play);
   const isWin = (candidate: Play) => meetsGoals(puzzle, candidate.createJudge());
-  const countMetGoals = (candidate: Play) =>
-    puzzle.goals.filter(({ when }) => candidate.createJudge().meets(when)).length;
 
   function goTo(target: Play): void {
     const best = saved.best && start.tryReplay(saved.best);
@@ -53,15 +51,10 @@ function useBreak({ loaded, saved, onChange }: PuzzlePanelProps<BreakPuzzle>) {
     onChange({ ...saved, moves: target.moveIds, best: isBest ? target.moveIds : saved.best });
   }
 
-  /** Waits one move before it tells of a dead end, so that the solver can't be used to test each move. */
+  /** Tells of a dead end as soon as the move that caused it has been seen. */
   function getDeadEnd() {
     if (outlook?.type !== 'dead end') return null;
-    // A new tick beside a goal would look like progress.
-    const isUrgent =
-      play.listMoves().length === 0 || countMetGoals(play) > countMetGoals(play.previous ?? play);
-    return mode === 'hint' || (isUrgent && shown === play) || shown.moves.length > outlook.keptMoves + 1
-      ? outlook
-      : null;
+    return mode === 'hint' || shown.moves.length > outlook.keptMoves ? outlook : null;
   }
 
   function showHint(): void {
@@ -120,6 +113,8 @@ function renderFeedback({
 }: BreakState): ReactNode {
   if (deadEnd) return <DeadEnd puzzle={puzzle} play={play} keptMoves={deadEnd.keptMoves} />;
   if (mode === 'drop') return <p>Tap a message to throw it away. That costs no move.</p>;
+  if (mode === 'drop refused')
+    return <p>You can’t drop that message, because a goal depends on it. Tapping delivers again.</p>;
   if (hint) {
     return (
       <p>
@@ -152,16 +147,13 @@ function renderFeedback({
 
 function renderTools({ start, play, mode, setMode, goTo, showHint, deadEnd }: BreakState): ReactNode {
   const { previous } = play;
+  const kept = deadEnd && (play.path[deadEnd.keptMoves] as Play);
   return (
     <>
       <MoveList play={play} />
-      {deadEnd ? (
-        <Button
-          variant="primary"
-          icon={<UndoIcon />}
-          onClick={() => goTo(play.path[deadEnd.keptMoves] as Play)}
-        >
-          Go back {formatCount(play.moves.length - deadEnd.keptMoves, 'move')}
+      {kept ? (
+        <Button variant="primary" icon={<UndoIcon />} onClick={() => goTo(kept)}>
+          {play.score > kept.score ? `Go back ${formatCount(play.score - kept.score, 'move')}` : 'Go back'}
         </Button>
       ) : (
         <>
@@ -176,7 +168,7 @@ function renderTools({ start, play, mode, setMode, goTo, showHint, deadEnd }: Br
       <Button
         variant="quiet"
         pressed={mode === 'drop'}
-        unavailable={deadEnd !== null || !play.listMoves().some(({ type }) => type === 'drop')}
+        unavailable={deadEnd !== null || !play.listMoves().some(({ type }) => type === 'deliver')}
         onClick={() => setMode(mode === 'drop' ? 'move' : 'drop')}
       >
         Drop
@@ -253,6 +245,7 @@ export function BreakPanel(props: PuzzlePanelProps<BreakPuzzle>) {
     <PlayStage
       play={playback?.play ?? play}
       onMove={playback || isWon ? undefined : makeMove}
+      onDropRefused={() => setMode('drop refused')}
       gesture={mode === 'drop' && !deadEnd ? 'drop' : 'deliver'}
       suggestedMove={suggestedMove}
       onShown={state.setShown}

@@ -1,7 +1,7 @@
 /** A Defend: the learner commits to a design, and watches its trials. */
 
-import { useMemo, useState } from 'react';
-import { type Design, formatDesign, listDesigns } from '#/course/puzzles/defend';
+import { useEffect, useMemo, useState } from 'react';
+import { type Design, formatDesign, getInitialDesign, listDesigns } from '#/course/puzzles/defend';
 import {
   getTrialResults,
   isSolvedBy,
@@ -22,31 +22,58 @@ import { useTrial } from './use-trial';
 /** Without `stage`, the panel shows the trial. */
 type Content = Omit<PanelProps, 'title' | 'stage'> & Partial<Pick<PanelProps, 'stage'>>;
 
+interface Watched {
+  readonly design: Design;
+  readonly trial: number;
+  /** The design's trials that were watched to their end before this one. */
+  readonly seenTrials: readonly number[];
+}
+
 function useDefend({ loaded, saved, onChange }: PuzzlePanelProps<DefendPuzzle>) {
   const { puzzle, solution } = loaded;
   const designs = useMemo(() => listDesigns(puzzle), [puzzle]);
+  const initialDesign = useMemo(() => getInitialDesign(puzzle), [puzzle]);
   const tried = saved.moves.flatMap((id) => designs.find((design) => design.id === id) ?? []);
   const [selected, select] = useState<Design | null>(null);
-  const [watched, setWatched] = useState<{ readonly design: Design; readonly trial: number } | null>(null);
+  const [watched, setWatched] = useState<Watched | null>(null);
   const [showsHint, setShowsHint] = useState(false);
   const isSolved = isSolvedBy(loaded, saved.moves);
   const countFailures = ({ id }: Design) =>
     getTrialResults(solution, id).filter(({ holds }) => !holds).length;
   const findFailure = ({ id }: Design) => getTrialResults(solution, id).findIndex(({ holds }) => !holds);
-  /** A design that fails goes straight to its failure. */
-  const watch = (design: Design) => setWatched({ design, trial: Math.max(0, findFailure(design)) });
+  /** A design that fails goes straight to its failure, unless it is a dilemma's, whose merit must be seen too. */
+  const watch = (design: Design) =>
+    setWatched({ design, trial: puzzle.isDilemma ? 0 : Math.max(0, findFailure(design)), seenTrials: [] });
 
-  const design = watched?.design ?? (isSolved ? null : selected) ?? tried.at(-1) ?? (designs[0] as Design);
+  function getDesign(): Design {
+    if (watched) return watched.design;
+    if (isSolved) return tried.at(-1) as Design;
+    return puzzle.choices.length === 1 ? initialDesign : (selected ?? tried.at(-1) ?? initialDesign);
+  }
+
+  const design = getDesign();
   const lastTrial = puzzle.isDilemma ? findFailure(design) : puzzle.trials.length - 1;
   const trialIndex = watched?.trial ?? (isSolved ? lastTrial : 0);
   const restingMoment = isSolved ? 'end' : 'start';
+  const trial = useTrial(loaded, design, trialIndex, watched ? 'playing' : restingMoment);
+  const hasEnded = trial.playback?.state === 'ended';
+  const seenTrials = [...(watched?.seenTrials ?? []), ...(hasEnded ? [trialIndex] : [])];
+
+  // The page marks a puzzle with a `best` as solved, which would give the result away while a trial plays.
+  const isWinDue =
+    isSolved && !isSolvedBy(loaded, saved.best ?? []) && (!watched || seenTrials.includes(lastTrial));
+  useEffect(() => {
+    if (isWinDue) onChange({ ...saved, best: saved.moves });
+  }, [isWinDue, saved, onChange]);
+
   return {
-    ...useTrial(loaded, design, trialIndex, watched ? 'playing' : restingMoment),
+    ...trial,
     puzzle,
     design,
     trialIndex,
     results: getTrialResults(solution, design.id),
-    isSound: isSoundDesign(solution, design.id),
+    seenTrials,
+    hasNextTrial: trialIndex < lastTrial && (puzzle.isDilemma || isSoundDesign(solution, design.id)),
     isSolved,
     isDamaged: tried.length < saved.moves.length,
     tried,
@@ -57,11 +84,11 @@ function useDefend({ loaded, saved, onChange }: PuzzlePanelProps<DefendPuzzle>) 
     hint: showsHint ? puzzle.hints[(saved.hints - 1) % puzzle.hints.length] : undefined,
     select,
     watch,
-    watchTrial: (trial: number) => setWatched({ design, trial }),
+    watchTrial: (index: number) => setWatched({ design, trial: index, seenTrials }),
     stopWatching: () => setWatched(null),
     commit(chosen: Design): void {
       const moves = [...tried.filter((other) => other !== chosen), chosen].map(({ id }) => id);
-      onChange({ ...saved, moves, best: isSolvedBy(loaded, moves) ? moves : saved.best });
+      onChange({ ...saved, moves });
       setShowsHint(false);
       watch(chosen);
     },
@@ -110,13 +137,13 @@ function renderChoice({
   };
 }
 
-/** Lists the trials, each with its result once that is no spoiler. */
-function TrialButtons({ state, hasEnded }: { state: DefendState; hasEnded: boolean }) {
-  const { puzzle, results, trialIndex, isSound, watchTrial } = state;
+/** Lists the trials, each with its result once that has been seen. */
+function TrialButtons({ state }: { state: DefendState }) {
+  const { puzzle, results, trialIndex, seenTrials, watchTrial } = state;
   return (
     <div className={styles.trials}>
       {puzzle.trials.map(({ title }, i) => {
-        const isKnown = i < trialIndex || (hasEnded && (i === trialIndex || !isSound));
+        const isKnown = seenTrials.includes(i);
         const holds = results[i]?.holds;
         return (
           <Button
@@ -136,14 +163,15 @@ function TrialButtons({ state, hasEnded }: { state: DefendState; hasEnded: boole
 }
 
 function renderTrial(state: DefendState, playback: NonNullable<DefendState['playback']>): Content {
-  const { puzzle, design, results, trialIndex, isSound, isSolved, caption, watchTrial, stopWatching } = state;
+  const { puzzle, design, results, trialIndex, hasNextTrial, isSolved, caption, watchTrial, stopWatching } =
+    state;
   const hasEnded = playback.state === 'ended';
   const { holds, text } = results[trialIndex] as TrialResult;
   const tone = holds ? 'success' : 'failure';
 
   function getNextStep(): readonly [string, () => void] {
     if (!hasEnded) return ['Skip to the result', playback.skip];
-    if (isSound && trialIndex + 1 < results.length) return ['Next test', () => watchTrial(trialIndex + 1)];
+    if (hasNextTrial) return ['Next test', () => watchTrial(trialIndex + 1)];
     return [isSolved ? 'Continue' : 'Try another design', stopWatching];
   }
 
@@ -153,7 +181,7 @@ function renderTrial(state: DefendState, playback: NonNullable<DefendState['play
     rules: (
       <>
         <p>{attachUnits(formatDesign(puzzle, design))}</p>
-        {results.length > 1 && <TrialButtons state={state} hasEnded={hasEnded} />}
+        {results.length > 1 && <TrialButtons state={state} />}
       </>
     ),
     feedback: hasEnded ? (

@@ -22,7 +22,7 @@ interface MoveButtonsProps {
 function describeWait(play: Play, wait: Move | undefined): readonly [string, string] {
   if (!wait) {
     const hasTimers = play.view.nodes.some(({ timers }) => timers.length > 0);
-    return ['Wait', hasTimers ? 'The puzzle ends before the next timer' : 'No timer is running'];
+    return ['Wait', hasTimers ? 'The timers stay paused from here on' : 'No timer is running'];
   }
   const after = play.after(wait);
   const durationUs = Number((after.view.at - play.view.at).toPrecision(2));

@@ -25,6 +25,8 @@ interface PlayStageProps {
   play: Play;
   /** Without it, the piles can't be pressed. */
   onMove?: ((move: Move) => void) | undefined;
+  /** Called instead of `onMove` for a message that may not be dropped. */
+  onDropRefused?: () => void;
   /** What pressing a pile does. Defaults to `deliver`. */
   gesture?: 'deliver' | 'drop';
   /** The id of a move whose pile draws attention. */
@@ -95,6 +97,7 @@ interface FittedStageProps extends PlayStageProps {
 function FittedStage({
   play,
   onMove,
+  onDropRefused,
   gesture = 'deliver',
   suggestedMove,
   fit,
@@ -155,7 +158,10 @@ function FittedStage({
             aria-disabled={!isActive}
             tabIndex={isActive ? 0 : -1}
             data-move={pileMove.id}
-            onClick={() => isActive && onMove(pileMove)}
+            onClick={() => {
+              if (isActive) onMove(pileMove);
+              else if (gesture === 'drop') onDropRefused?.();
+            }}
           >
             <svg viewBox={`${-width / 2} ${-height / 2} ${width} ${height}`} aria-hidden="true">
               <SvgShapes shapes={drawPile(pile, count, isActive)} />

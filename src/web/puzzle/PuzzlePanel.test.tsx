@@ -9,6 +9,8 @@ import { PuzzlePanel } from './PuzzlePanel';
 const payTwice = await loadCoursePuzzle('neither', 'pay-twice');
 const beatTheKey = await loadCoursePuzzle('idempotency-keys', 'beat-the-key');
 const fixTheKey = await loadCoursePuzzle('idempotency-keys', 'fix-the-key');
+const dilemma = await loadCoursePuzzle('neither', 'exactly-once');
+const twoCrowns = await loadCoursePuzzle('raft', 'two-crowns');
 
 let page: Rendered;
 let saved: SavedPlay;
@@ -73,6 +75,33 @@ describe('a Break', () => {
     expect(saved.moves).toEqual(['wait', 'deliver order 1 phone>till']);
   });
 
+  test('tells of a dead end right after its move', async () => {
+    open(twoCrowns);
+    press('Deliver “write T1');
+    await expect.poll(readFeedback).toContain('Move 1 was a dead end.');
+  });
+
+  test('counts no drop among the moves to go back', async () => {
+    open(twoCrowns, { moves: ['deliver AppendEntries 1 S3>S1', 'drop Appended 1 S1>S3'] });
+    await expect.poll(readFeedback).toContain('Move 1 was a dead end.');
+    press('Go back 1 move');
+    expect(saved.moves).toEqual([]);
+  });
+
+  test('says why a message can’t be dropped, and then delivers again', async () => {
+    open(twoCrowns, { moves: ['wait'] });
+    press('Drop', 'Drop “write T1');
+    expect(await readFeedback()).toContain('a goal depends on it');
+    press('Deliver “vote? T2” from S2 to S1');
+    expect(saved.moves).toEqual(['wait', 'deliver RequestVote 2 S2>S1']);
+  });
+
+  test('keeps a refused write ticked after the refusal has arrived', () => {
+    open(twoCrowns, { moves: ['wait', 'deliver RequestVote 2 S2>S1', 'deliver AppendEntries 1 S3>S1'] });
+    press('Deliver “refused');
+    expect(page.get('[aria-label=Goals]').textContent).toContain('S1 refuses S3’s write: met');
+  });
+
   test('hints at the idea first, and then at the next move from the present position', async () => {
     open(payTwice, { moves: ['wait'] });
     press('Hint');
@@ -99,6 +128,21 @@ describe('a Break', () => {
   });
 });
 
+test('a Defend saves a win whose trial was interrupted by a reload', () => {
+  open(fixTheKey, { moves: ['together'] });
+  expect(saved.best).toEqual(['together']);
+});
+
+test('a dilemma plays its trials in order, and marks only those that were seen', async () => {
+  open(dilemma);
+  click(page.get('[data-design=retry]'));
+  expect(await readFeedback()).toContain('It holds.');
+  expect(page.container.textContent).not.toContain('(failed)');
+  press('Next test');
+  expect(await readFeedback()).toContain('It fails.');
+  expect(page.container.textContent).toMatch(/Request lost\(passed\).*Receipt lost\(failed\)/);
+});
+
 test('a Defend steps through the attack on a false fix, and is solved only by a sound one', async () => {
   open(fixTheKey);
   click(page.get('[data-design=patient]'));
@@ -109,7 +153,10 @@ test('a Defend steps through the attack on a false fix, and is solved only by a 
   expect(saved.best).toBeNull();
   press('Try another design');
   click(page.get('[data-design=together]'));
-  press('Skip', 'Continue');
+  expect(saved.best).toBeNull();
+  press('Skip');
+  expect(saved.best).not.toBeNull();
+  press('Continue');
   expect(await readFeedback()).toContain('Your design holds.');
   expect(saved.best).toEqual(['patient', 'together']);
 });

@@ -104,7 +104,7 @@ export const voteScene: Scene = {
           size,
         };
       case 'Appended':
-        if (!body.success) return { text: `now T${body.term}!`, look: 'solid', size };
+        if (!body.success) return { text: `refused: T${body.term}`, size };
         return body.matchIndex > 0 ? { text: 'copied', tone: 'stored', look: 'solid', size } : null;
       default:
         return null;

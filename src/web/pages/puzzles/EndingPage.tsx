@@ -32,7 +32,7 @@ export function EndingPage() {
           <p className={styles.score}>
             {`You solved ${tally}.`}
             {scores.length > 0 &&
-              ` Your attacks took ${formatCount(sum('moves'), 'move')}. Par, the fewest possible, is ${sum('par')}.`}
+              ` Your attacks took ${formatCount(sum('moves'), 'move')}. The fewest possible is ${sum('par')}.`}
           </p>
           <p>
             {solvedCount > 0

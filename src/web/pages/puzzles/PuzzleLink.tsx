@@ -16,7 +16,9 @@ interface Props {
 
 function formatNote({ par }: ListedPuzzle, best: Props['best']): string {
   if (par === null) return 'Defend';
-  return best ? `${formatCount(countMoves(best), 'move')}, par ${par}` : 'Break';
+  if (!best) return 'Break';
+  const count = countMoves(best);
+  return `${formatCount(count, 'move')}${count > par ? `, possible in ${par}` : ''}`;
 }
 
 /** A row in a list of puzzles. */
