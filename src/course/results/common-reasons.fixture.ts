@@ -86,3 +86,19 @@ export function getOutageReasons({
     'Messages between the servers were lost.': view.ledger.dropped > 0,
   };
 }
+
+/** Why a Paxos proposer still waits. */
+export function getBallotReasons({ view, getEffects, isStopped, isCut, isLossy }: ShownRun): Reasons {
+  const acceptors = view.nodes.filter(({ role }) => role === 'acceptor').map(({ id }) => id);
+  const majority = (acceptors.length + 1) / 2;
+  const hasBidAgain = (name: string) => getEffects('ballot', name).length > 1;
+  return {
+    [`* can reach * of ${acceptors.length} acceptors, and needs ${majority}.`]: (name, count) =>
+      Number(count) < majority &&
+      acceptors.filter((id) => !isStopped(id) && !isCut(id, name) && !isLossy(id, name)).length <=
+        Number(count),
+    'A higher ballot of the other proposer shut out *’s, so * bid again.': (name, again) =>
+      name === again && hasBidAgain(name),
+    '* had to start again before a majority had accepted and replied.': hasBidAgain,
+  };
+}

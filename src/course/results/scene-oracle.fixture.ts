@@ -31,17 +31,17 @@ export interface ShownRun extends RunEnd, RunQueries {
  */
 export type SceneOracle = (run: ShownRun) => readonly (Reasons | string | false)[];
 
-/** One for each scenario with a scene, in a file of its name. */
+/** One for each scenario with a scene, in a file of its name. Clusters such as `raft-3` share `raft-cluster`. */
 const oracles = import.meta.glob<{ default: SceneOracle }>('./scene-oracles/*.fixture.ts', { eager: true });
 
 const MAX_SUMMARY_LENGTH = 28;
 const MAX_WHY_LENGTH = 80;
 
 /** @throws If the scenario has no oracle. */
-export function findSceneErrors({ name, nodes }: Scenario, shown: RunEnd): string[] {
-  const oracle = oracles[`./scene-oracles/${name}.fixture.ts`]?.default;
-  if (!oracle)
-    throw new Error(`Add scene-oracles/${name}.fixture.ts, which checks the stage of that lesson.`);
+export function findSceneErrors({ name, nodes, runLength }: Scenario, shown: RunEnd): string[] {
+  const path = `scene-oracles/${name.replace(/-\d$/, '-cluster')}.fixture.ts`;
+  const oracle = oracles[`./${path}`]?.default;
+  if (!oracle) throw new Error(`Add ${path}, which checks the stage of that scenario.`);
   const { summary, marks, result } = shown;
   const why = result.why ?? '';
   const getTexts = (node: string) =>
@@ -56,7 +56,8 @@ export function findSceneErrors({ name, nodes }: Scenario, shown: RunEnd): strin
   const reasons = checks.filter((check) => typeof check === 'object');
   return [
     /undefined|NaN|null|Infinity/.test(`${summary} ${why}`) && `“${summary}” or “${why}” has a missing value`,
-    (summary === '' || summary.length > MAX_SUMMARY_LENGTH) && `the tile “${summary}” doesn’t fit`,
+    summary === '' && runLength !== 'endless' && 'the tile is empty',
+    summary.length > MAX_SUMMARY_LENGTH && `the tile “${summary}” doesn’t fit`,
     why.length > MAX_WHY_LENGTH && `“${why}” is too long`,
     result.status === 'ok' &&
       result.requests.abandoned > 0 &&

@@ -1,9 +1,10 @@
 import type { Reasons } from '../check-reason.fixture';
+import { getBallotReasons } from '../common-reasons.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
   const { history, params, summary, marks, getTexts } = run;
-  const { getId, getEffects, isStopped, isCut, isLossy, hasLostDisk } = run;
+  const { getId, hasLostDisk } = run;
   const accepted = history.flatMap((item) =>
     item.type === 'persisted' && item.key === 'accepted'
       ? { node: item.node, event: item.event, ...(item.value as { n: number; value: string }) }
@@ -21,17 +22,11 @@ const oracle: SceneOracle = (run) => {
     );
   const shownChoice = marks.find(({ alt }) => alt?.startsWith('chosen so far'))?.alt ?? '';
   const acceptors = ['S1', 'S2', 'S3'];
-  const hasBidAgain = (name: string) => getEffects('ballot', name).length > 1;
   const reasons: Reasons = {
     'Without the prepare phase, a proposer never asks what is already accepted.':
       params.mutant === 'skips-prepare',
     'An acceptor lost its disk, which Paxos doesn’t allow for.': acceptors.some(hasLostDisk),
-    '* can reach * of 3 acceptors, and needs 2.': (name, count) =>
-      Number(count) < 2 &&
-      acceptors.filter((id) => !isStopped(id) && !isCut(id, name) && !isLossy(id, name)).length <=
-        Number(count),
-    'A higher ballot of the other proposer shut out *’s, so (Ann|Bob) bid again.': hasBidAgain,
-    '* had to start again before a majority had accepted and replied.': hasBidAgain,
+    ...getBallotReasons(run),
     '*’s server found “*” in a promise, and adopted it.': (name, owner) =>
       name !== owner && wasTold(getId(name), owner),
     'No majority accepted “*” in one ballot.': (name) => !chosen.has(name),

@@ -1,0 +1,51 @@
+/** The reasons that Raft gives for the outcome of the write of “pizza”, in a cluster of any size. */
+
+import type { Reasons } from './check-reason.fixture';
+import type { ShownRun } from './scene-oracle.fixture';
+
+type Entry = { readonly f: string };
+
+const NUMBER_WORDS = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
+
+export function getWriteReasons(run: ShownRun): Reasons {
+  const { view, params, getEffects, hasEffect, isStopped, isCut, isLossy, hasCrashed } = run;
+  const isPizzaCommitted = getEffects<{ entry: Entry }>('applied').some(
+    ({ value }) => value.entry.f === 'write',
+  );
+  const servers = view.nodes.filter(({ role }) => role === 'server').map(({ id }) => id);
+  const isMajority = (count: number) => 2 * count > servers.length;
+  const isImpaired = (id: string) => isStopped(id) || isCut(id) || isLossy(id);
+  const holders = servers.filter((id) =>
+    getEffects<Entry | Entry[]>('log', id).some(({ value }) => [value].flat().some(({ f }) => f === 'write')),
+  );
+  const countFollowers = (leader: string) =>
+    view.nodes.filter(
+      ({ id, role, state }) =>
+        role === 'server' && !isStopped(id) && (state as { leader?: string } | null)?.leader === leader,
+    ).length;
+  const hasWon = (name: string, term: string) =>
+    getEffects<{ term: number }>('leaderships', name).some(({ value }) => value.term === Number(term));
+  const isSuccessor = (name: string, term: string) =>
+    isPizzaCommitted && holders.some((id) => id === name) && hasWon(name, term);
+  return {
+    'The voters didn’t compare its log with their own.': params.mutant === 'votes-for-any-log',
+    [`With * of ${NUMBER_WORDS[servers.length]} servers down, there was no majority.`]: (word) =>
+      isMajority(NUMBER_WORDS.indexOf(word)) &&
+      servers.filter(hasCrashed).length >= NUMBER_WORDS.indexOf(word),
+    'No server can reach a majority.': isMajority(servers.filter(isImpaired).length),
+    'But at the end, no leader has a majority.': view.nodes.every(
+      ({ id, state }) =>
+        (state as { role?: string } | null)?.role !== 'leader' ||
+        isImpaired(id) ||
+        !isMajority(countFollowers(id)),
+    ),
+    'No leader stored “pizza”.': holders.length === 0,
+    '“pizza” was stored, but never committed.': holders.length > 0 && !isPizzaCommitted,
+    '“pizza” was never committed, so a new leader could replace it.': holders.length > 0 && !isPizzaCommitted,
+    'A majority stored it before * answered.': (name) =>
+      isPizzaCommitted && isMajority(holders.length) && hasEffect('leaderships', name),
+    '* lacked it, and didn’t win. * had it, and won term *.': (loser, name, term) =>
+      !hasWon(loser, term) && isSuccessor(name, term),
+    '* had it, and won term *.': isSuccessor,
+  };
+}
