@@ -6,7 +6,7 @@ import type { InputDriver } from './input-driver';
 export const quizPanel = (page: Page): Locator => getByPart(page, 'quiz').locator('[data-part=panel]');
 
 /** Chooses an option, and waits for the verdict, which follows the run. */
-export async function answer(
+async function answer(
   page: Page,
   input: InputDriver,
   id: string,

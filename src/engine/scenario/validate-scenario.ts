@@ -19,7 +19,7 @@ type Fields = Readonly<Record<string, unknown>>;
 const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
 
 /** Yields every object in `value`, outermost first. */
-export function* walkObjects(value: unknown): Generator<Fields> {
+function* walkObjects(value: unknown): Generator<Fields> {
   if (!isObject(value)) return;
   yield value;
   for (const inner of Object.values(value)) yield* walkObjects(inner);

@@ -32,7 +32,6 @@ export {
   findPredecessors,
 } from './trace/causality';
 export { formatDigest } from './trace/digest';
-export { type Divergence, findDivergence, findDivergenceFrom } from './trace/divergence';
 export {
   type Entry,
   type EntryOf,

@@ -1,6 +1,6 @@
 /** The learner's saved work: answers, runs and drafts. */
 
-export { getFirstAttemptResult, getResponses } from './answer';
+export { getFirstAttemptResult } from './answer';
 export { createDraftId, type Draft, type ExerciseProgress, findLastPassingDraft } from './exercise-progress';
 export { ProgressPanel } from './ProgressPanel';
 export { downloadProgress, ProgressWarning } from './ProgressWarning';

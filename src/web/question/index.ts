@@ -1,4 +1,4 @@
 /** The panel on which questions are answered. It stores nothing: pages pass the saved responses in. */
 
 export { QuestionPanel } from './QuestionPanel';
-export type { QuestionPanelProps, SavedResponses } from './question-panel-props';
+export type { SavedResponses } from './question-panel-props';

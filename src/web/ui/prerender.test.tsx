@@ -42,7 +42,6 @@ const samples: Record<string, ReactNode> = {
       x
     </ui.Dialog>
   ),
-  logo: <ui.Logo />,
   openDialog: (
     <ui.Dialog open onClose={noop} title="T" actions={<ui.Button>OK</ui.Button>}>
       x

@@ -1,10 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../faults/command';
-import { Simulation } from '../runtime/simulation';
 import { ring, ringConfig } from '../testing/ring-protocol';
 import { scriptedProtocol } from '../testing/scripted-protocol';
 import { a, b, type ScriptedCall, scriptedConfig } from '../testing/scripted-run';
-import { findDivergence } from '../trace/divergence';
 import { Recording } from './recording';
 
 const calls: ScriptedCall[] = [0, 20_000, 40_000].map((at) => [at, 'a', ['send', 'b', 'ping']]);
@@ -123,42 +121,4 @@ it('equals a replay of its steps after many commands in the past', () => {
   const reference = new Recording(ringConfig(9, 2_500), ring, { steps: recording.steps });
   expect(recording.advance()).toBe(reference.advance());
   expect(recording.trace).toEqual(reference.trace);
-});
-
-describe('findDivergence', () => {
-  it('returns the first visible difference, skipping the command that caused it', () => {
-    const recording = createRecording();
-    recording.advance();
-    const before = [...recording.trace];
-    recording.applyCommand(1, 5_000, {
-      verb: 'drop',
-      message: { from: a, to: b, kind: 'ping', nth: 1 },
-    });
-    recording.advance();
-    const divergence = findDivergence(before, recording.trace);
-    expect(divergence?.left).toMatchObject({ type: 'delivered', nth: 1 });
-    expect(divergence?.right).toMatchObject({ type: 'dropped', reason: 'dropped manually' });
-  });
-
-  it('ignores notes and rejected commands', () => {
-    const simulation = new Simulation(ringConfig(2), ring).run();
-    simulation.apply({ verb: 'resume', node: simulation.view().nodes[0]?.id as typeof b });
-    const { trace } = simulation;
-    const visibleEntries = trace.filter((e) => e.type !== 'note' && e.type !== 'command');
-    expect(trace.length).toBeGreaterThan(visibleEntries.length + 1);
-    expect(findDivergence(trace, visibleEntries)).toBeNull();
-    const last = visibleEntries.findLastIndex((e) => e.type === 'delivered');
-    expect(findDivergence(trace, visibleEntries.slice(0, last))?.right).toBeNull();
-  });
-
-  it('returns null for equal traces, and the next entry if one is longer', () => {
-    const { trace } = new Recording(scriptedConfig(calls), scriptedProtocol);
-    const longerRecording = createRecording();
-    longerRecording.advance();
-    expect(findDivergence(trace, trace)).toBeNull();
-    expect(findDivergence(trace, longerRecording.trace)).toMatchObject({
-      left: null,
-      right: { type: 'invoked' },
-    });
-  });
 });

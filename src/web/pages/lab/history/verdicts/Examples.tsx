@@ -2,7 +2,7 @@
 
 import { anomalies, examples, type History, type ModelName } from '#/engine/checkers';
 import { capitalize } from '#/engine/text';
-import { MODEL_LABELS } from '#/web/figure';
+import { MODEL_LABELS } from '../../model-labels';
 import { createDraft } from '../editor/draft';
 import type { EditorStore } from '../editor/editor-store';
 import styles from './Examples.module.css';

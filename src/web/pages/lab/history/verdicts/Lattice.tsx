@@ -4,8 +4,8 @@
  */
 
 import type { ModelName } from '#/engine/checkers';
-import { MODEL_LABELS, VERDICT_LABELS } from '#/web/figure';
 import { cx } from '#/web/ui';
+import { MODEL_LABELS, VERDICT_LABELS } from '../../model-labels';
 import type { Verdicts } from './check-machine';
 import styles from './Lattice.module.css';
 import { COLUMNS, edges, modelsInReadingOrder, positions, ROWS } from './lattice-layout';

@@ -2,8 +2,8 @@
 
 import type { ModelName } from '#/engine/checkers';
 import { capitalize } from '#/engine/text';
-import { MODEL_LABELS, VERDICT_LABELS } from '#/web/figure';
 import { Select } from '#/web/ui';
+import { MODEL_LABELS, VERDICT_LABELS } from '../../model-labels';
 import type { Draft, DraftOperation } from '../editor/draft';
 import type { EditorStore } from '../editor/editor-store';
 import { useEditorState } from '../editor/editor-store';
