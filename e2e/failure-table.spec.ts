@@ -9,7 +9,7 @@ import {
   timeSlider,
 } from './support/actions';
 import { expect, test } from './support/fixtures';
-import { markers } from './support/stage';
+import { markers, nodeTarget, scrubTo } from './support/stage';
 
 test('the failure table follows the settings', { tag: '@firefox' }, async ({ page }) => {
   const figure = await openLabScenario(page, 'call');
@@ -57,6 +57,13 @@ test('lesson outbox: the failure table names lost work, and its cell plays the l
   await panel.locator('[data-node=shop][data-fault=crash]').getByRole('button').click();
   await closeDetails(figure);
   await timeSlider(figure).press('End');
-  await expect(result).toHaveAttribute('data-status', 'violated');
   await expect(markers(figure).first()).toHaveAccessibleName(/^Crash Shop/);
+  // The stage calls the work lost only once the shop is back.
+  await expect(result).toHaveAttribute('data-status', 'degraded');
+  await expect(result).toContainText('Restart Shop and see.');
+  await scrubTo(figure, 3_000_000);
+  await nodeTarget(figure, 'shop').click();
+  await expect(markers(figure).last()).toHaveAccessibleName(/^Restart Shop/);
+  await timeSlider(figure).press('End');
+  await expect(result).toHaveAttribute('data-status', 'violated');
 });

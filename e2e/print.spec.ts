@@ -66,7 +66,7 @@ test('a handout is compact, and its key adds a page of its own', async ({ page }
     window.print = () => {};
   });
   await page.getByRole('button', { name: 'Print with the answer key' }).click();
-  await expect(getByPart(page, 'answer-key')).toContainText('Publish first, and mark the row afterwards');
+  await expect(getByPart(page, 'answer-key')).toContainText('Publish first, then mark the row.');
   await expect(getByPart(page, 'answer-key')).toBeHidden();
   expect(await countPages()).toBe(handoutPages + 1);
   await expect(getByPart(page, 'answer-key')).toHaveCount(0);

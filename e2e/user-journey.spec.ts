@@ -1,6 +1,6 @@
 // The main user journey, by pointer and by keyboard: complete the first lesson, come back, and share a run.
 
-import { waitForPage, waitForShell, watchClipboard } from './support/actions';
+import { button, waitForPage, waitForShell, watchClipboard } from './support/actions';
 import { expect, test } from './support/fixtures';
 import { keyboardDriver, pointerDriver } from './support/input-driver';
 import { completeLesson, copyRunLink, expectLinkOpens, expectProgressRestored } from './support/user-journey';
@@ -24,6 +24,7 @@ test('a new user completes the first lesson by pointer, returns and shares a run
   // Opening a shared run does not count as progress.
   await recipientPage.goto('learn/neither/');
   await waitForPage(recipientPage);
+  await button(recipientPage, 'Recap').click();
   await expect(recipientPage.getByRole('link', { name: 'Try the figure' })).toBeVisible();
   await expect(recipientPage.getByRole('link', { name: 'Make a prediction' })).toBeVisible();
 });
