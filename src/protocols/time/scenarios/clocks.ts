@@ -80,7 +80,7 @@ export default defineScenario({
       advanced: true,
     }),
   ],
-  primaryKnobs: ['b-clock', 'a-clock'],
+  primaryKnobs: ['a-clock', 'b-clock'],
   actions: [],
   spec: 'lamp',
   opening: { atUs: 410 * ms },

@@ -188,7 +188,7 @@ export function Playground({
   function saveEndlessRun(): void {
     if (!player) return;
     if (isTooLongToSave(player))
-      return toast({ text: 'This run is too long to keep. Start over for a shorter run.' });
+      return toast({ text: 'This run is too long to keep. Press Reset for a shorter run.' });
     if (toSavedRun(player).steps.length === 0) return toast({ text: 'Add a fault or a request first.' });
     savedRuns?.save(player.scenario.name, player);
   }
