@@ -189,6 +189,9 @@ export const quiz = [
         'Every server misses during the refill, and sends one query for all of its readers.',
       ),
       answer('all', '2,000 queries').wrong('2,000 is 4,000 × 0.5, the number without coalescing.'),
+      answer('second', '4,000 queries').wrong(
+        '4,000 counts every read in a whole second. The refill takes half a second, and each server coalesces its reads.',
+      ),
     ],
   }),
 ];

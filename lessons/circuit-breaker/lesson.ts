@@ -17,9 +17,7 @@ export const story = defineStory(variants.withoutBreaker, [
     'Payments crashes',
     { type: 'crashed', node: 'payments' },
     { asks: 'How many will wait 0.5 s for an error?' },
-  ).caption(
-    'Payments crashes, and will be down for 5 s. 100 customers will come, and the shop has no breaker.',
-  ),
+  ).caption('Payments will be down for 5 s, and the shop has no breaker. 100 customers will come.'),
   step(
     'The first timeouts',
     { type: 'timer fired', node: 'shop', name: 'timeout of call 60' },

@@ -195,9 +195,6 @@ export const reserve = [
       answer('own', '5').wrong('Then “mail queued” would sort before “user created”, which caused it.'),
       answer('copy', '12').wrong('Then cause and effect would tie, and could be sorted either way.'),
       answer('max', '13').right('The larger of 4 and 12 is 12, and the new line adds 1.'),
-      answer('sum', '17').wrong(
-        'A Lamport clock doesn’t add counters together. It isn’t a total of all events.',
-      ),
     ],
   }),
 ];

@@ -104,7 +104,6 @@ export const quiz = [
     ],
     reason:
       'Operations that overlap can take effect in either order, whichever of them starts or ends first.',
-    isScale: true,
     options: [
       option('old', '0', run.returns('bob-reads', 0))
         .because(

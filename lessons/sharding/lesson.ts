@@ -67,7 +67,6 @@ export const quiz = [
     section: 'The key picks the shard',
     hints: ['How many queues does a shard have?', 'Does a full queue look at the video of a comment?'],
     reason: 'When a shard is overloaded, every key on it suffers, and no key on another shard does.',
-    isScale: true,
     options: [
       option(
         'viral',

@@ -87,7 +87,6 @@ export const quiz = [
     reason:
       'Below capacity, the queue stays short. Above it, a small overload does the same harm as a large one, only later.',
     pauseBefore: { type: 'command', verb: 'set' },
-    isScale: true,
     options: [
       option('never', 'Most, for as long as it lasts', run.measures('goodput', [11, 13], { atLeast: 35 }))
         .because(
