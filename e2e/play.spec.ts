@@ -7,6 +7,8 @@ import { expect, type Page, test } from './support/fixtures';
 import { type InputDriver, keyboardDriver, pointerDriver } from './support/input-driver';
 import { startIsolatedSite } from './support/isolated-site';
 
+const escapeRegExp = (text: string) => text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
+
 const root = fileURLToPath(new URL('..', import.meta.url));
 const { slugs, game } = readCourse(root);
 const puzzles = (await Promise.all(slugs.map((slug) => readPuzzles(root, slug)))).flat();
@@ -58,7 +60,7 @@ async function solve(page: Page, id: string, input = pointerDriver(page)): Promi
     const action = actions.find((candidate) => `do ${candidate.id}` === move);
     if (puzzle.kind === 'defend') await tryDesign(page, move, input);
     else if (action?.menu && actions.filter(({ menu }) => menu === action.menu).length > 1)
-      await input.selectMenuItem(button(page, `${action.menu}…`), action.label);
+      await input.selectMenuItem(button(page, `${action.menu}…`), escapeRegExp(action.label));
     else await input.press(moveButton(page, move));
   }
   await expect(getByPart(page, 'next')).toBeVisible();
