@@ -154,13 +154,13 @@ export const quiz = [
     reason:
       'A second delete makes a stale set rarer, but no delay is long enough for every reader. Keep the TTL.',
     items: [
-      possibility('lag', 'Can a replication lag of 3 s cause that?').yes(
+      possibility('lag', 'Can a replication lag of 3 s leave an old value there?').yes(
         'A reader misses after the second delete, and the replica still gives it the old value.',
       ),
-      possibility('restart', 'Can the cache cause that by restarting empty between the deletes?').no(
+      possibility('restart', 'Can an old value stay because the cache restarts empty between the deletes?').no(
         'An empty cache has no old value, and the second delete still follows.',
       ),
-      possibility('writers', 'Can two writers cause that if their deletes overtake each other?').no(
+      possibility('writers', 'Can an old value stay because two writers’ deletes overtake each other?').no(
         'Deletes have the same effect in any order. That is why writers delete the entry instead of setting it.',
       ),
     ],

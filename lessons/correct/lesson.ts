@@ -78,7 +78,7 @@ export const prediction = ask.predict('bet', 'Which check notices lost orders', 
 export const quiz = [
   ask.predict('which-property', 'Which kind of property breaks', variants.outboxWithoutKeys, {
     question:
-      'Each paid order must ship in the end, and never twice. For a while, the warehouse’s link loses and delays messages. The shop has an outbox, and no idempotency keys. What is violated?',
+      'Each paid order must ship in the end, and never twice. For a while, the warehouse’s link loses and delays messages in both directions. The shop has an outbox, and no idempotency keys. What is violated?',
     pauseBefore: { type: 'command', verb: 'rule' },
     section: 'Some things must never happen, and others must happen in the end',
     hints: ['Can an order stay without a parcel? Can it get two? Which of these rules says “never”?'],

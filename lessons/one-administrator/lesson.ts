@@ -68,7 +68,7 @@ export const prediction = ask.predict('bet', 'The kitchen deploys first', varian
 export const quiz = [
   ask.predict('apps-first', 'The apps deploy first', variants.withDeployTimes(6, 5, 5, 5), {
     question:
-      'Both apps keep ordering, and switch to “deliverTo” at 5 s. Sam reads only “address” until 6 s, then both names. Web orders travel 0.7 s, phone orders 1.7 s. Which app loses an address?',
+      'Both apps order often, and switch to “deliverTo” at 5 s. Sam reads only “address” until 6 s, then both names. Web orders travel 0.7 s, phone orders 1.7 s. Which app loses an address?',
     section: 'First read both names, then drop the old one',
     hints: [
       'For each app, when can its last old order arrive, and its first new one? What does Sam read then?',
@@ -96,7 +96,7 @@ export const quiz = [
       difference: 'Sam drops “address” at 6 s',
       variant: variants.withDeployTimes(6, 5, 5),
       question:
-        'Both apps keep ordering, and switch to “deliverTo” at 5 s. Sam reads only “address” until 6 s, then only “deliverTo”. Web orders travel 0.7 s, phone orders 1.7 s. Which app loses an address?',
+        'Both apps order often, and switch to “deliverTo” at 5 s. Sam reads only “address” until 6 s, then only “deliverTo”. Web orders travel 0.7 s, phone orders 1.7 s. Which app loses an address?',
       key: 'both',
       because:
         'A new web order arrived before 6 s, and an old phone order after 6 s. Sam could read neither address.',

@@ -81,7 +81,7 @@ export const prediction = ask.predict(
 export const quiz = [
   ask.predict('slow-copy', 'A write and a slow replica', variants.withQuorumsAndSlowLink(3, 1), {
     question:
-      'Leo’s write waits for all three replicas. From Singapore, Dublin is 90 ms away and New York 400 ms. Just after “saved”, Ann reads only New York’s replica. What happens?',
+      'Leo’s write waits for all three replicas. From Singapore, Dublin is 90 ms away and New York 400 ms. Just after “saved”, Ann in New York reads only her nearest replica. What happens?',
     section: 'You choose who waits',
     hints: ['Whose answer completes Leo’s quorum? Has the update reached New York by then?'],
     reason:
@@ -122,7 +122,7 @@ export const quiz = [
       difference: 'the write waits for two replicas',
       variant: variants.withQuorumsAndSlowLink(2, 1),
       question:
-        'Leo’s write waits for two of the three replicas. From Singapore, Dublin is 90 ms away and New York 400 ms. Just after “saved”, Ann reads only New York’s replica. What happens?',
+        'Leo’s write waits for two of the three replicas. From Singapore, Dublin is 90 ms away and New York 400 ms. Just after “saved”, Ann in New York reads only her nearest replica. What happens?',
       key: 'old',
       because:
         'Singapore and Dublin completed the quorum. Ann read the third replica before the update arrived: 2 + 1 isn’t more than 3.',

@@ -37,9 +37,9 @@ export const story = defineStory(variants.splitVote, [
 
 export const tasks = [
   {},
-  {atUs:2000 * ms,commands:[{verb:'crash'}],numbers:{'crashed leaders replaced':[1,2]}},
-  {atUs:2000 * ms,drags:'line',commands:[{verb:'cut'}],numbers:{'servers that act as leader':[2,3]}},
-  {setup:{'election-max':1000},atUs:2000 * ms,knobs:{'election-max':1000},commands:[{verb:'crash'}],numbers:{'terms since the last win':[2,1000],'servers that act as leader':[0,0]}},
+  {atUs: 7000 * ms,commands:[{verb:'crash'}],numbers:{'crashed leaders replaced':[1,2]}},
+  {atUs: 7000 * ms,drags:'line',commands:[{verb:'cut'}],numbers:{'servers that act as leader':[2,3]}},
+  {setup:{'election-max':1000},atUs: 7000 * ms,knobs:{'election-max':1000},commands:[{verb:'crash'}],numbers:{'terms since the last win':[2,1000],'servers that act as leader':[0,0]}},
 ];
 
 export const claims = [

@@ -85,7 +85,7 @@ export const quiz = [
         .rightIf('no other video gets comments', { knobs: { placement: 'ring', hot: 100 } }),
       option(
         'shard',
-        'Some on that shard’s other videos too',
+        'Some on one shard, on any of its videos',
         numbers({ rejectedOthers: { atLeast: 1 }, rejectingShards: 1 }),
       ).because('The shard rejects any comment that finds its queue full, regardless of the video.'),
       option('all', 'Some on every shard', numbers({ rejectingShards: { atLeast: 2 } }))

@@ -23,6 +23,8 @@ const lessonModules = import.meta.glob<LessonData>('/lessons/*/lesson.ts');
 /** How far a try has played when the gesture is made. In a steady run, it is a share of `STEADY_SECONDS`. */
 const TIMINGS = { early: 0.02, 'in mid-run': 0.5, 'after the end': 1 };
 const STEADY_SECONDS = 12;
+/** How long a steady run may play until it shows the answer. */
+const MAX_WAIT_SECONDS = 20;
 
 async function setUp(slug: string | undefined, scenario: Scenario) {
   const data = await (lessonModules[`/lessons/${slug}/lesson.ts`] as () => Promise<LessonData>)();
@@ -48,7 +50,7 @@ async function setUp(slug: string | undefined, scenario: Scenario) {
     gesture?.make();
     const isDone = () => runner.store.getState().done.includes(index);
     if (!run.isEndless) playTo(1);
-    else for (let second = 0; second < STEADY_SECONDS && !isDone(); second++) wait(1);
+    else for (let second = 0; second < MAX_WAIT_SECONDS && !isDone(); second++) wait(1);
     if (!isDone()) return null;
     const result = run.result();
     return `${getDisplayStatus(result)}: ${result.text} ${formatStageReason(result)}`.trim();
