@@ -29,7 +29,7 @@ export function ExhibitView({ exhibit: { type, caption, text } }: { exhibit: Exh
         <pre
           className={styles.listing}
           translate="no"
-          data-wide={lines.some(({ line }) => line.length > MAX_NARROW_COLUMNS)}
+          data-long-lines={lines.some(({ line }) => line.length > MAX_NARROW_COLUMNS)}
         >
           {lines.map(({ line, number }) => (
             <span key={number} className={styles.line} data-number={number} data-depth={getDepth(line)}>
