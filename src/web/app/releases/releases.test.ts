@@ -1,8 +1,10 @@
 /**
- * Opens what people have kept from earlier releases. Each folder has links, relative to the site, and a progress
- * file. Never regenerate them: add a folder per release. A link must open its scenario, but need not replay.
+ * Opens what people have kept from earlier releases. Each folder has links, relative to the site, and may have a
+ * progress file and a hand-in. Never regenerate them: add a folder per release. A link must open its scenario, but
+ * need not replay.
  */
 
+import { lessonLoaders } from 'virtual:lesson-loaders';
 import { lessons } from 'virtual:lessons';
 import { expect, it } from 'vitest';
 import { parseGradingLink } from '#/course/assignments/assignment';
@@ -15,10 +17,10 @@ import { loadContent } from '#/web/pages/lab/load-content';
 import { createGrader } from '#/web/pages/teach/browser-grader';
 import { courseItems } from '#/web/pages/teach/course-items';
 import { createSubmission } from '#/web/pages/teach/create-submission';
+import { parseEmbedHash } from '#/web/pictures/picture-source';
 import { nullTicker, Player } from '#/web/player';
 import { parseProgress } from '#/web/progress/parse-progress';
 import { matchRoute } from '#/web/router';
-import oldSubmission from './before-puzzles/submission.json?raw';
 
 const linkFiles = import.meta.glob<string>('./*/links.txt', {
   eager: true,
@@ -26,6 +28,11 @@ const linkFiles = import.meta.glob<string>('./*/links.txt', {
   import: 'default',
 });
 const progressFiles = import.meta.glob<string>('./*/progress.json', {
+  eager: true,
+  query: '?raw',
+  import: 'default',
+});
+const submissionFiles = import.meta.glob<string>('./*/submission.json', {
   eager: true,
   query: '?raw',
   import: 'default',
@@ -54,10 +61,35 @@ async function expectScenarioToOpen(hash: string): Promise<void> {
   expect(player.scenario.name).toBe(decodeLink(hash).payload?.scenario);
 }
 
+async function expectPictureToOpen(hash: string): Promise<void> {
+  const { slug, name } = parseEmbedHash(hash);
+  const lesson = await lessonLoaders[slug]?.();
+  expect(await lesson?.loadPictures()).toHaveProperty([name]);
+}
+
+/** Grades a release's hand-in, and a new one made from its progress file, against its assignment. */
+async function gradeRelease(folder: string) {
+  const link = links.find(
+    ([file, link]) => file.startsWith(`./${folder}/`) && link.startsWith('assignment/'),
+  );
+  const assignment = parseGradingLink(link?.[1] ?? '', courseItems);
+  const saved = parseProgress(progressFiles[`./${folder}/progress.json`] ?? '');
+  if (typeof assignment === 'string' || !saved.ok) throw new Error('The link or the progress doesn’t open.');
+  const oldSubmission = submissionFiles[`./${folder}/submission.json`] ?? '';
+  const newSubmission = JSON.stringify(createSubmission(assignment, { student: 'Bob' }, saved.progress));
+  const files = [oldSubmission, newSubmission].map((text) => ({ name: 'work.json', read: () => text }));
+  const grader = createGrader(new AbortController().signal);
+  const rows = [];
+  for await (const { cells } of gradeSubmissions(files, grader, assignment)) rows.push(cells);
+  return rows;
+}
+
 it.each(links)('opens the link in %s', async (_, link) => {
   const { pathname, hash } = new URL(link, 'https://example.org/');
   const route = matchRoute(pathname.slice(1));
   if (route.page === 'lab' || route.page === 'embed') return expectScenarioToOpen(hash);
+  if (route.page === 'picture') return expectPictureToOpen(hash);
+  if (route.page === 'puzzle') return expect(courseItems.puzzles).toContain(route.id);
   if (route.page === 'lesson') return expect(lessons.map(({ slug }) => slug)).toContain(route.slug);
   if (route.page === 'assignment')
     return expect(parseGradingLink(hash, courseItems)).toMatchObject({ isDamaged: false });
@@ -72,18 +104,6 @@ it.each(Object.entries(progressFiles))('reads everything in %s', (_, text) => {
 });
 
 it('keeps the credit for a challenge that puzzles have replaced, from a hand-in and from progress', async () => {
-  const assignment = parseGradingLink(linkFiles['./before-puzzles/links.txt'] ?? '', courseItems);
-  const saved = parseProgress(progressFiles['./before-puzzles/progress.json'] ?? '');
-  if (typeof assignment === 'string' || !saved.ok) throw new Error('The link or the progress doesn’t open.');
-  const newSubmission = JSON.stringify(createSubmission(assignment, { student: 'Bob' }, saved.progress));
-  const files = [oldSubmission, newSubmission].map((text) => ({ name: 'work.json', read: () => text }));
-  const rows = [];
-  for await (const { cells } of gradeSubmissions(
-    files,
-    createGrader(new AbortController().signal),
-    assignment,
-  ))
-    rows.push(cells);
   // Of the two challenges, the unsolved one leaves the maximum.
   const expected = {
     'first answers right': 3,
@@ -92,5 +112,16 @@ it('keeps the credit for a challenge that puzzles have replaced, from a hand-in 
     puzzles: 0,
     'neither: challenge solved': 'yes (unverified)',
   };
-  expect(rows).toMatchObject([expected, expected]);
+  expect(await gradeRelease('before-puzzles')).toMatchObject([expected, expected]);
+});
+
+it('keeps the credit for puzzles and guided questions, from a hand-in and from progress', async () => {
+  // The first question was missed before its twin was answered, and one puzzle is half played.
+  const expected = {
+    'first answers right': 1,
+    'puzzles solved': 2,
+    'puzzle majority: solved': 'no',
+    'puzzle majority: hints': 1,
+  };
+  expect(await gradeRelease('v1-0-0')).toMatchObject([expected, expected]);
 });
