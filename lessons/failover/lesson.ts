@@ -35,7 +35,7 @@ export const tasks = [
   {},
   { knobs: { lag: 100 } },
   { knobs: { wait: 1 }, numbers: { failovers: [1, 1], lost: [0, 0] } },
-  { setup: { wait: 1 }, knobs: { wait: 1 }, commands: [{ verb: 'crash', nodes: ['C'] }] },
+  { setup: { wait: 1 }, atUs: 15 * ms, knobs: { wait: 1 }, commands: [{ verb: 'crash', nodes: ['C'] }] },
 ];
 
 export const claims = [

@@ -15,7 +15,7 @@ export interface FigureTask {
   readonly text: ReactNode;
   /** The tool without which a finger can't do the task. It is picked on a touch screen. */
   readonly touchTool: StageTool | null;
-  /** Returns to the task's set-up or, once it is done, to the lesson's. */
+  /** Returns to the task's set-up. */
   readonly reset: () => void;
   /** Starts the next task. Null until this one is done, and for the last. */
   readonly startNext: (() => void) | null;

@@ -42,6 +42,8 @@ function getSettingKeys(command: Command): readonly string[] {
 export const isSetting = ({ verb }: Command): boolean =>
   verb === 'rule' || verb === 'clock' || verb === 'slow';
 
+export const isRepair = ({ verb }: Command): boolean => verb === 'restart' || verb === 'resume' || verb === 'heal';
+
 export function changesSameSetting(a: Command, b: Command): boolean {
   const keys = getSettingKeys(a);
   return getSettingKeys(b).some((key) => keys.includes(key));
@@ -65,14 +67,4 @@ export function clearSettingsFrom(
 ): readonly TimedCommand[] {
   const keys = getSettingKeys(command);
   return schedule.flatMap((timed) => (timed.at < at ? [timed] : omitSettings(timed, keys)));
-}
-
-/** Drops each restart, resume, release and repair of a link, together with the faults that it has ended. */
-export function omitRepairedFaults(schedule: readonly TimedCommand[]): readonly TimedCommand[] {
-  let kept: readonly TimedCommand[] = [];
-  for (const timed of schedule) {
-    const isRepair = ['restart', 'resume', 'release', 'heal'].includes(timed.command.verb);
-    kept = isRepair ? clearSettingsFrom(kept, 0, timed.command) : [...kept, timed];
-  }
-  return kept;
 }

@@ -13,7 +13,7 @@ import { formatTile } from '#/engine/scenario/stage-result';
 import { type Command, canonicalJson, type Micros, type Pattern } from '#/engine/sim';
 import { findStepBeforeCrash } from './crash-steps';
 import type { Cursor } from './cursor';
-import { clearSettingsFrom, omitRepairedFaults } from './fault-schedule';
+import { clearSettingsFrom, isRepair } from './fault-schedule';
 import type { Playback } from './playback';
 import type { RunEditor } from './run-editor';
 import type { RunNavigator } from './run-navigator';
@@ -173,19 +173,18 @@ export class Tries {
 
   /**
    * Injects a crash, cut or similar fault, and plays on from there. It happens now, or at the cue that waits for it.
-   * Before the first play and after the end, it happens at the scenario's suggested moment, in a new try that keeps
-   * only the faults that are still in force.
+   * After the end, it happens at the scenario's suggested moment, in a new try. A try in which the user has repaired
+   * something goes on instead, because a new one would take that repair back.
    */
   inject(command: Command): void {
-    const { hasStarted, hasEnded } = this.store.state;
     const now = this.cursor.getPosition().at;
-    const isNewTry = !hasStarted || hasEnded;
-    const at = this.getCueTime(command) ?? (isNewTry ? getFaultDefaults(this.session.scenario).atUs : now);
     const { commands } = this.current;
+    const isNewTry = this.store.state.hasEnded && !commands.some((timed) => isRepair(timed.command));
+    const at = this.getCueTime(command) ?? (isNewTry ? getFaultDefaults(this.session.scenario).atUs : now);
     // A later crash or repair of the same thing would end the new fault without being asked to.
-    const kept = clearSettingsFrom(isNewTry ? omitRepairedFaults(commands) : commands, at, command);
+    const kept = clearSettingsFrom(commands, at, command);
     // Recording a heavy run again would delay the next frame.
-    const isAppended = !isNewTry && at === now && canonicalJson(kept) === canonicalJson(commands);
+    const isAppended = at === now && canonicalJson(kept) === canonicalJson(commands);
     if (!isAppended) this.continueWith({ commands: [...kept, { at, command }] }, at);
     else if (this.add(command) === null) this.playback.playAfterChange();
   }

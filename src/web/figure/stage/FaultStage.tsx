@@ -8,7 +8,7 @@ import { getCurvePoint } from '#/web/drawing/geometry';
 import { circlePath, path } from '#/web/drawing/shapes';
 import { attachUnits, cx, Menu, type MenuEntry, type MenuHandle } from '#/web/ui';
 import { type Run, useRun, useRunState } from '../run';
-import { createMotion } from './draw-motion';
+import { createMotion, placeHands } from './draw-motion';
 import { previewSetting } from './edit-faults';
 import {
   type Drag,
@@ -206,6 +206,8 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
   const motion = useMemo(() => createMotion(run, drawnModel, { canTurnClocks: true }), [run, drawnModel]);
   const isNarrated = useRunState((s) => s.narration !== 'off');
   const isPlaying = useRunState((s) => s.mode === 'playing');
+  // The grips on the clocks' hands follow a seek, even one that passes no event.
+  useRunState((s) => s.mode !== 'playing' && s.at);
   const dragStart = useRef<{ model: StageModel; now: number } | null>(null);
   const anchorRef = useRef<HTMLSpanElement>(null);
   const actions = useFaultActions(model, props);
@@ -280,6 +282,9 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
       >
         {targets.map((target) => (
           <TargetButton key={getTargetKey(target)} target={target} {...overlay} />
+        ))}
+        {placeHands(model, run.now()).map(({ node, at }) => (
+          <span key={node} className={styles.grip} style={isPlaying ? undefined : toPixels(at, fit.scale)} hidden={isPlaying} data-grip="" />
         ))}
         <span ref={anchorRef} className={styles.anchor} />
         {hoverPoint && canAct && <HoverHint target={hovered} point={hoverPoint} tool={tool} {...overlay} />}

@@ -131,6 +131,7 @@ export function StageFigure({
   // A tool's hint covers the result on a phone, so it gives way to the first change.
   const isToolNew = useRunState((s) => s.revision === pickedAtRevision);
   const wasPlaying = useRef(false);
+  const hasActed = useRef(false);
   const isReady = useRunState((s) => s.narration === 'ready');
   // An opening starts with few controls. The others keep their places, so that nothing moves when they appear.
   const [isCalm, setIsCalm] = useState(isReady);
@@ -182,6 +183,10 @@ export function StageFigure({
   /** A tool stays picked until it is pressed again. Only the list of other faults closes by itself. */
   function onAct(): void {
     if (tool === 'menu') setTool(null);
+    // A phone's first screen ends above the result.
+    if (!hasActed.current && matchMedia('(pointer: coarse)').matches)
+      figureRef.current?.scrollIntoView({ block: 'nearest' });
+    hasActed.current = true;
     // The button of a repaired crack, or of a target without a tool, disappears with the focus.
     const focused = document.activeElement;
     if (focused?.matches(':focus-visible'))

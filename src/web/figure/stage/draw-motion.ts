@@ -96,6 +96,18 @@ export const drawFall = (
 
 const CROSS = [path('M-7-7L7 7M7-7L-7 7', { stroke: '--ink-2', width: 3 })];
 
+/** The length of a clock's hand, as a share of its dial's size. */
+const HAND_LENGTH = 0.33;
+
+/** Returns the tip of each clock's hand, by node. */
+export const placeHands = ({ marks, view }: StageModel, now: Micros) =>
+  marks.flatMap((mark) => {
+    const node = view.nodes.find(({ id }) => id === mark.node);
+    if (mark.type !== 'dial' || !node) return [];
+    const { wall } = getClockReadings(node, { from: view.at, at: now });
+    return { node: node.id, at: getCirclePoint(mark.at, HAND_LENGTH * mark.size, wall / mark.periodUs) };
+  });
+
 /** @param hasHandles Draws a handle on each clock's hand. */
 export function drawTimersAndDials(
   { marks, nodes, view, turned }: StageModel,
@@ -113,7 +125,7 @@ export function drawTimersAndDials(
     }
     const nodeView = view.nodes.find(({ id }) => id === mark.node);
     if (mark.type !== 'dial' || !nodeView) return [];
-    const radius = 0.33 * mark.size;
+    const radius = HAND_LENGTH * mark.size;
     // The clocks stand still while a hand is held, so that it stays under the pointer.
     const shownAt = turned?.at ?? now;
     const trueTurns = shownAt / mark.periodUs;

@@ -30,7 +30,7 @@ import {
   roundOffset,
   type Target,
 } from './stage-actions';
-import { formatOffset, type StageLink, type StageModel } from './stage-model';
+import { formatOffset, type StageLink, type StageModel, setPulledSide } from './stage-model';
 
 /** `menu` opens the target's list of actions. */
 export type StageTool = 'crash' | 'partition' | 'delay' | 'drop' | 'menu';
@@ -163,7 +163,10 @@ function pullLink(run: Run, link: StageLink, to: Point): Drag {
       ),
     ],
     setting,
-    finish: () => applySetting(run, setting),
+    finish() {
+      if (link.delayKnob) setPulledSide(run, link.delayKnob, Math.sign(bend) || link.outward);
+      applySetting(run, setting);
+    },
   };
 }
 

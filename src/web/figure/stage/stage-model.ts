@@ -132,6 +132,14 @@ function getKnobDelay(knob: Knob | undefined, value: number): Micros {
   return Math.max(0, (value - Number(knob.healthy)) * knob.bind.scale);
 }
 
+/** The side to which each knob's link was last pulled. A knob's value can't record that. */
+const pulledSides = new WeakMap<Run, Map<Knob, number>>();
+
+/** @param side 1 for the right of the link's `segment`, or −1. */
+export function setPulledSide(run: Run, knob: Knob, side: number): void {
+  pulledSides.set(run, (pulledSides.get(run) ?? new Map()).set(knob, side));
+}
+
 function createLinks(run: Run, scene: Scene, places: ReadonlyMap<string, NodePlace>, sharedLoss: number) {
   const { scenario } = run;
   const view = run.view();
@@ -193,8 +201,9 @@ function createLinks(run: Run, scene: Scene, places: ReadonlyMap<string, NodePla
     // The crack says enough about a cut of both directions.
     const cuts = directions.map(({ cut }) => Number(cut));
     const cutTag = cuts.includes(0) ? describeRule(segment, cuts, () => 'cut').join() : '';
-    const bend =
-      (pulled ? (pulled.from === a ? 1 : -1) : outward) * maxBend * Math.sqrt(clamp(delayUs / maxDelayUs));
+    const pulledSide = pulled && (pulled.from === a ? 1 : -1);
+    const bendSide = pulledSide ?? (delayKnob && pulledSides.get(run)?.get(delayKnob)) ?? outward;
+    const bend = bendSide * maxBend * Math.sqrt(clamp(delayUs / maxDelayUs));
     return [
       {
         a,

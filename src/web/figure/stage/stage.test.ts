@@ -4,6 +4,7 @@ import { openLink } from '#/engine/scenario/link/open';
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
+import { getCurvePoint, interpolate } from '#/web/drawing/geometry';
 import type { Shape } from '#/web/drawing/shapes';
 import { createShareLink, Player } from '#/web/player';
 import { ManualTicker } from '#/web/player/manual-ticker.fixture';
@@ -14,7 +15,7 @@ import { findIdleFault } from './find-idle-fault';
 import { findDrag, findTarget } from './gestures';
 import { listChanges } from './Outcomes';
 import { listActions } from './stage-actions';
-import { createStageModel, findRoute } from './stage-model';
+import { createStageModel, findRoute, type StageLink } from './stage-model';
 
 const MS = 1_000;
 const SECOND = 1_000_000;
@@ -160,15 +161,15 @@ describe('tries', () => {
     expect(run.result().nodesDown).toEqual(['browser', 'payment']);
   });
 
-  it('starts a fault at the suggested moment, before the first play and after the end', async () => {
+  it('applies a fault to the frame that is shown before the first play, and at the suggested moment after the end', async () => {
     const { run, click, drag, play, getCommands, getModel } = await setUp('neither');
     drag([380, 40], [380, 300]);
-    expect([run.now(), getModel().cracks[0]?.phase]).toEqual([30 * MS, 'present']);
+    expect([run.now(), getModel().cracks[0]?.phase]).toEqual([24 * MS, 'present']);
     play();
     click(PAYMENT);
     expect([run.now(), getModel().nodes[1]?.status]).toEqual([30 * MS, 'crashed']);
     play();
-    expect(getCommands()).toEqual(['cut 30', 'crash 30']);
+    expect(getCommands()).toEqual(['cut 24', 'crash 30']);
     run.play();
     expect([getModel().nodes[1]?.tag?.text, getModel().cracks[0]?.phase]).toEqual(['will crash', 'future']);
   });
@@ -207,14 +208,25 @@ describe('tries', () => {
     expect(run.result().nodesDown).toEqual(['shop']);
   });
 
-  it('leaves a fault that was repaired out of the try that the next fault starts', async () => {
-    const { click, drag, play, getCommands } = await setUp('neither');
+  it('keeps a repair when the next fault comes after the end', async () => {
+    const { run, click, drag, play } = await setUp('neither');
     click(PAYMENT);
     play();
     click(PAYMENT);
     play();
+    const end = run.now();
     drag([380, 40], [380, 300]);
-    expect(getCommands()).toEqual(['cut 30']);
+    expect(run.userCommands().map(({ command }) => command.verb)).toEqual(['crash', 'restart', 'cut']);
+    expect(run.now()).toBe(end);
+  });
+
+  it.each([-40, 40])('keeps a link that moves a slider on the side to which it was pulled: %d', async (dy) => {
+    const { run, drag, getModel } = await setUp('linearizability');
+    const getLink = () => getModel().links.find(({ delayKnob }) => delayKnob) as StageLink;
+    const [x, y] = interpolate(getLink().segment, 0.5);
+    drag([x, y], [x, y + dy]);
+    expect(Object.keys(run.knobOverrides())).toEqual(['latency']);
+    expect(Math.sign(getCurvePoint(getLink().segment, getLink().bend, 0.5)[1] - y)).toBe(Math.sign(dy));
   });
 
   it('plays the run when the button in the browser is pressed', async () => {
@@ -299,7 +311,7 @@ describe('tries', () => {
     click(BROWSER);
     play();
     expect(run.result().text).toBe('Charged once. The browser crashed before it found out.');
-    expect(getTiles()).toEqual([['Crash browser at 30 ms', '$10 charged, no answer', 'neutral']]);
+    expect(getTiles()).toEqual([['Crash browser at 24 ms', '$10 charged, no answer', 'neutral']]);
   });
 
   it('is neutral if Raft has answered everything, but has no majority left', async () => {
@@ -327,7 +339,7 @@ describe('tries', () => {
     run.tries?.undo();
     expect(getCommands()).toEqual([]);
     run.tries?.redo();
-    expect(getCommands()).toEqual(['crash 30']);
+    expect(getCommands()).toEqual(['crash 24']);
   });
 
   it('resets to the scenario’s set-up, and undoes that too', async () => {

@@ -2,7 +2,7 @@
 
 import { type MouseEvent, type PointerEvent, useRef, useState } from 'react';
 import type { Point } from '#/engine/contracts';
-import { getDistance, type Segment } from '#/web/drawing/geometry';
+import { getDistance, type Segment, subtract } from '#/web/drawing/geometry';
 import { toStagePoint } from './StageView';
 import type { StageModel } from './stage-model';
 
@@ -10,7 +10,7 @@ import type { StageModel } from './stage-model';
 const DRAG_THRESHOLD = 8;
 
 interface Gestures<Target> {
-  /** If false, a finger scrolls the page, and only a mouse drags. */
+  /** If false, a finger drags only sideways or from a `data-grip`, and otherwise scrolls the page. */
   readonly canTouchDrag: boolean;
   findTarget(point: Point): Target | null;
   onClick(target: Target, point: Point): void;
@@ -26,6 +26,8 @@ interface Press<Target> {
   readonly from: Point;
   /** Kept, because a message moves on before the button is released. */
   readonly target: Target | null;
+  /** False for a finger that has to start sideways. */
+  readonly isFree: boolean;
   canDrag: boolean;
   hasDragged: boolean;
 }
@@ -41,8 +43,9 @@ export function useStagePointer<Target>(model: StageModel, scale: number, gestur
     onPointerDown(event: PointerEvent): void {
       if (event.button !== 0 || !event.isPrimary) return;
       const from = toStagePoint(event, model);
-      const canDrag = event.pointerType === 'mouse' || gestures.canTouchDrag;
-      press.current = { from, target: gestures.findTarget(from), canDrag, hasDragged: false };
+      const isFree =
+        event.pointerType === 'mouse' || gestures.canTouchDrag || (event.target as Element).matches('[data-grip]');
+      press.current = { from, target: gestures.findTarget(from), isFree, canDrag: true, hasDragged: false };
     },
     onPointerMove(event: PointerEvent): void {
       const point = toStagePoint(event, model);
@@ -50,6 +53,9 @@ export function useStagePointer<Target>(model: StageModel, scale: number, gestur
       if (!current?.canDrag || event.buttons === 0)
         return setHoverPoint(event.pointerType === 'mouse' ? point : null);
       if (!current.hasDragged && getDistance(point, current.from) * scale < DRAG_THRESHOLD) return;
+      const [dx, dy] = subtract(point, current.from);
+      current.canDrag = current.hasDragged || current.isFree || Math.abs(dx) > 2 * Math.abs(dy);
+      if (!current.canDrag) return;
       if (!current.hasDragged) event.currentTarget.setPointerCapture(event.pointerId);
       current.hasDragged = true;
       setHoverPoint(null);

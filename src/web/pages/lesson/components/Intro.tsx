@@ -4,7 +4,7 @@ import { Children, isValidElement, type PointerEvent, type ReactNode, useEffect 
 import type { FigureTask } from '#/web/figure';
 import { toSavedRun } from '#/web/player';
 import { getProgressStore } from '#/web/progress/use-progress';
-import { CheckIcon, cx } from '#/web/ui';
+import { CheckIcon, ChevronRightIcon, cx, IconButton } from '#/web/ui';
 import { useLesson } from '../LessonContext';
 import { RunFigure } from '../lesson-figure/RunFigure';
 import { useNarration } from '../lesson-figure/use-narration';
@@ -118,11 +118,13 @@ export function Intro({ children }: IntroProps) {
     document.querySelector('#the-intro figure')?.scrollIntoView({ block: 'nearest' });
   }
   const isDone = done.includes(active);
+  const following = (active + 1) % runner.tasks.length;
   const drags = runner.tasks[active]?.drags;
   const task: FigureTask = {
     key: startCount,
     // It repeats the task list, so screen readers skip it.
     text: (
+      <>
       <p aria-hidden="true" data-part="current-task">
         <b className={cx(styles.taskNumber, isDone && styles.done)}>
           Task {active + 1}
@@ -130,9 +132,16 @@ export function Intro({ children }: IntroProps) {
         </b>{' '}
         {texts[active]}
       </p>
+      <IconButton
+        label={`Go to task ${following + 1}`}
+        className={styles.skip}
+        icon={<ChevronRightIcon />}
+        onClick={() => start(following)}
+      />
+      </>
     ),
     touchTool: drags ? TOUCH_TOOLS[drags] : null,
-    reset: () => (isDone ? runner.reset() : runner.start(active)),
+    reset: () => runner.reset(),
     startNext: isDone && active + 1 < texts.length ? () => start(active + 1) : null,
   };
   return (

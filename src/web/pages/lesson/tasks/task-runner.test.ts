@@ -31,10 +31,10 @@ async function setUp(slug = 'neither', tasks = TASKS, variant = {}) {
   };
 }
 
-it('ticks a task only when a try that meets its goal has been played to its end', async () => {
+it('ticks a task only when the end of a try that meets its goal is shown', async () => {
   const { player, runner, getDone, finish } = await setUp();
   runner.start(1);
-  player.previewKnobs({ retries: 3 });
+  player.previewKnobs({ retries: 1 });
   player.setKnobs({ retries: 1 });
   finish();
   player.setKnobs({ retries: 2 });

@@ -64,10 +64,11 @@ export class TaskRunner {
     this.store.setState({ active: index, done, startCount: startCount + 1 });
   }
 
-  /** Returns to the lesson's own set-up, in which nothing waits for a task. */
+  /** Returns to the active task's set-up. A story that has been seen isn't narrated again. */
   reset(): void {
-    this.player.tries?.setCue(null);
-    this.player.restoreDefaults();
+    const { active, done } = this.store.getState();
+    if (active === 0 && done.includes(0)) this.player.restoreDefaults();
+    else this.start(active);
   }
 
   /** Goes on with a task whose run is already on the stage, after a reload. */
@@ -100,12 +101,12 @@ export class TaskRunner {
     player.playAfterChange();
   }
 
-  /** A try counts when it has been played to its end, and a steady run at any time. */
-  private isMet(index: number, { hasEnded, isPreviewing, mode, narrationStop, at }: PlayerState): boolean {
+  /** A try counts when its end is on the stage, also during a drag, and a steady run at any time. */
+  private isMet(index: number, { hasEnded, mode, narrationStop, at }: PlayerState): boolean {
     const { player } = this;
     if (index === 0) return narrationStop === player.narrationStops.length - 1;
     const task = this.tasks[index];
-    if (!task || isPreviewing || mode === 'seeking' || !(player.isEndless || hasEnded)) return false;
+    if (!task || mode === 'seeking' || !(player.isEndless || hasEnded)) return false;
     const steps = player.userCommands();
     // Judging heavy traffic at every update would cost frames.
     const check = `${Math.floor(at / player.scenario.playbackUsPerSecond)} ${steps.length}`;
