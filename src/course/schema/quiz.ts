@@ -65,7 +65,7 @@ const isScale = z.optional(z.boolean());
 
 /** The material that a question is about. */
 const exhibit = z.strictObject({
-  /** A proposal is prose. The others keep their line breaks, have line numbers and are never translated. */
+  /** A proposal is prose. The others keep their line breaks and are never translated. Code and config get line numbers. */
   type: z.enum(['code', 'config', 'log', 'proposal']),
   /** A file name or a short description: "checkout.ts", "Gateway log". */
   caption: name,

@@ -14,6 +14,8 @@ const getDepth = (line: string): number =>
 
 export function ExhibitView({ exhibit: { type, caption, text } }: { exhibit: Exhibit }) {
   const lines = text.split('\n').map((line, i) => ({ line, number: i + 1 }));
+  // A log's rows often start with numbers of their own.
+  const hasLineNumbers = type !== 'log';
   return (
     <div className={styles.exhibit} data-part="exhibit">
       <p className={styles.caption}>{caption}</p>
@@ -29,10 +31,15 @@ export function ExhibitView({ exhibit: { type, caption, text } }: { exhibit: Exh
         <pre
           className={styles.listing}
           translate="no"
-          data-wide={lines.some(({ line }) => line.length > MAX_NARROW_COLUMNS)}
+          data-long-lines={lines.some(({ line }) => line.length > MAX_NARROW_COLUMNS)}
         >
           {lines.map(({ line, number }) => (
-            <span key={number} className={styles.line} data-number={number} data-depth={getDepth(line)}>
+            <span
+              key={number}
+              className={styles.line}
+              data-number={hasLineNumbers ? number : undefined}
+              data-depth={getDepth(line)}
+            >
               {`${line}\n`}
             </span>
           ))}
