@@ -283,6 +283,35 @@ describe('Quiz', () => {
     expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^Step 5 of 5/);
   });
 
+  it('marks a question whose twin was missed too, and links to its section from the recap', async () => {
+    await openQuiz();
+    press(/^Step 3/);
+    choose('zero');
+    press(/^Step 4/);
+    choose('longer');
+    choose('unknown');
+    expect(getPart('missed-step')).toBeNull();
+    press(/^Step 3/);
+    press('Try a similar case');
+    choose('zero');
+    press('Recap');
+    expect(getButton(/^Step 3/).getAttribute('aria-label')).toMatch(/, done with a miss$/);
+    expect(getButton(/^Step 4/).getAttribute('aria-label')).toMatch(/, done$/);
+    expect(queryAll('[data-part=missed-step] a').map((link) => link.textContent)).toEqual([
+      neitherLesson.quiz[0]?.section,
+    ]);
+  });
+
+  it('marks possibilities with a miss, even if the last answer is right', async () => {
+    await openQuiz();
+    press(/^Step 5/);
+    for (const [i, id] of ['yes', 'yes', 'no'].entries()) {
+      if (i > 0) press('Next case');
+      choose(id);
+    }
+    expect(getPart('missed-step').textContent).toContain('You missed step 5');
+  });
+
   it('leads from the recap to each activity that is left', async () => {
     await openQuiz();
     press('Recap');

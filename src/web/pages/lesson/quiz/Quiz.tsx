@@ -17,13 +17,15 @@ const NEAR_MARGIN = '100% 0px';
 const RECAP_ID = 'what-to-remember';
 
 async function loadContent(slug: string) {
-  const [{ StepPanel }, { PrintedPuzzles }, { SkillPicture }, puzzles] = await Promise.all([
-    import('./StepPanel'),
-    import('./PrintedPuzzles'),
-    import('#/web/question/SkillPicture'),
-    import('#/web/pages/puzzles/load-puzzles').then(({ loadPuzzles }) => loadPuzzles(slug)),
-  ]);
-  return { StepPanel, PrintedPuzzles, SkillPicture, puzzles };
+  const [{ StepPanel }, { PrintedPuzzles }, { SkillPicture }, { hasUncorrectedMiss }, puzzles] =
+    await Promise.all([
+      import('./StepPanel'),
+      import('./PrintedPuzzles'),
+      import('#/web/question/SkillPicture'),
+      import('#/course/grading/question-state'),
+      import('#/web/pages/puzzles/load-puzzles').then(({ loadPuzzles }) => loadPuzzles(slug)),
+    ]);
+  return { StepPanel, PrintedPuzzles, SkillPicture, hasUncorrectedMiss, puzzles };
 }
 
 /** Loads at the first scroll, because printing from the browser's menu can't wait for a download. */
@@ -46,11 +48,11 @@ function useContent(slug: string, isNear: boolean) {
 
 export function Quiz() {
   const { slug, data } = useLesson();
-  const steps = useQuizSteps(slug, data.quiz);
   const ref = useRef<HTMLDivElement>(null);
   const stepRef = useRef<HTMLElement>(null);
   const isNear = useHasBeenVisible(ref, NEAR_MARGIN);
   const { content, hasFailed } = useContent(slug, isNear);
+  const steps = useQuizSteps(slug, data.quiz, content?.hasUncorrectedMiss);
   const isProgressLoaded = useAllProgress() !== null;
   const [index, setIndex] = useState<number | null>(null);
   const recapIndex = steps.length;

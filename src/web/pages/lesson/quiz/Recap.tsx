@@ -1,6 +1,7 @@
-/** The quiz's last step: the takeaways, what is left to do, and the next lesson. */
+/** The quiz's last step: the takeaways, what was missed, what is left to do, and the next lesson. */
 
 import { createContext, type ReactNode, useContext } from 'react';
+import { getHeadingId } from '#/course/heading-id';
 import { formatCount } from '#/engine/text';
 import { getRemainingActivities, restartQuiz } from '#/web/progress/progress';
 import { useLessonProgress } from '#/web/progress/use-progress';
@@ -55,6 +56,18 @@ function LessonStatus({ steps, onSelect }: RecapProps) {
   );
 }
 
+function MissedSteps({ steps }: Pick<RecapProps, 'steps'>) {
+  return steps.map(
+    ({ id, title, sectionToReread }, i) =>
+      sectionToReread && (
+        <p key={id} className={styles.reread} data-part="missed-step">
+          <b>{`You missed step ${i + 1},`}</b> {`“${title}”. Reread: `}
+          <a href={`#${getHeadingId(sectionToReread)}`}>{sectionToReread}</a>
+        </p>
+      ),
+  );
+}
+
 export function Recap({ steps, onSelect }: RecapProps) {
   const { takeaways, nextLesson } = useContext(RecapContext);
   const { updateProgress } = useLesson();
@@ -74,6 +87,7 @@ export function Recap({ steps, onSelect }: RecapProps) {
       </ul>
       <div className={styles.actions}>
         {nextLesson}
+        <MissedSteps steps={steps} />
         <LessonStatus steps={steps} onSelect={onSelect} />
         {steps.some(({ kind, isDone }) => kind === 'question' && isDone) && (
           <Button variant="quiet" icon={<ResetIcon size={16} />} onClick={restart}>

@@ -1,4 +1,4 @@
-import { CheckIcon, cx } from '#/web/ui';
+import { CheckIcon, CloseIcon } from '#/web/ui';
 import styles from './Quiz.module.css';
 import type { QuizStep } from './use-quiz-steps';
 
@@ -9,23 +9,33 @@ interface StepButtonsProps {
   onSelect: (index: number) => void;
 }
 
+function getAppearance({ isDone, sectionToReread }: QuizStep) {
+  if (sectionToReread) return { className: styles.missed, status: ', done with a miss', Icon: CloseIcon };
+  if (isDone) return { className: styles.done, status: ', done', Icon: CheckIcon };
+  return { className: undefined, status: '', Icon: null };
+}
+
 export function StepButtons({ steps, activeIndex, onSelect }: StepButtonsProps) {
   const getProps = (index: number) =>
     ({ 'aria-current': index === activeIndex ? 'step' : undefined, onClick: () => onSelect(index) }) as const;
   return (
     <nav aria-label="Quiz steps" className={styles.steps}>
-      {steps.map(({ kind, id, title, isDone }, i) => (
-        <button
-          key={`${kind} ${id}`}
-          type="button"
-          className={cx(isDone && styles.done)}
-          aria-label={`Step ${i + 1}: ${title}${isDone ? ', done' : ''}`}
-          title={title}
-          {...getProps(i)}
-        >
-          <span>{isDone ? <CheckIcon size={16} /> : i + 1}</span>
-        </button>
-      ))}
+      {steps.map((step, i) => {
+        const { kind, id, title } = step;
+        const { className, status, Icon } = getAppearance(step);
+        return (
+          <button
+            key={`${kind} ${id}`}
+            type="button"
+            className={className}
+            aria-label={`Step ${i + 1}: ${title}${status}`}
+            title={title}
+            {...getProps(i)}
+          >
+            <span>{Icon ? <Icon size={16} /> : i + 1}</span>
+          </button>
+        );
+      })}
       <button type="button" {...getProps(steps.length)}>
         <span>Recap</span>
       </button>

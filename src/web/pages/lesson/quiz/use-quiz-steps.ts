@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import type { hasUncorrectedMiss } from '#/course/grading/question-state';
 import type { Question } from '#/course/schema/quiz';
 import { emptyProgress, getLessonProgress, getPuzzleProgress } from '#/web/progress/progress';
 import { getQuestionProgress } from '#/web/progress/question-progress';
@@ -12,10 +13,19 @@ export interface QuizStep {
   readonly isDone: boolean;
   /** True if the lesson can't be finished without it. */
   readonly isLeft: boolean;
+  /** For a question that ended on a miss, the heading of the section that explains it. */
+  readonly sectionToReread?: string | undefined;
 }
 
-/** Lists a lesson's puzzles, and then its questions. None is done until the progress has loaded. */
-export function useQuizSteps(slug: string, quiz: readonly Question[]): readonly QuizStep[] {
+/**
+ * Lists a lesson's puzzles, and then its questions. None is done until the progress has loaded.
+ * @param isMissed Undefined until the graders have loaded.
+ */
+export function useQuizSteps(
+  slug: string,
+  quiz: readonly Question[],
+  isMissed: typeof hasUncorrectedMiss | undefined,
+): readonly QuizStep[] {
   const progress = useAllProgress() ?? emptyProgress;
   return useMemo(() => {
     const lesson = getLessonProgress(progress, slug);
@@ -24,10 +34,12 @@ export function useQuizSteps(slug: string, quiz: readonly Question[]): readonly 
         const isDone = getPuzzleProgress(progress, id).best !== null;
         return { kind: 'puzzle', id, title, isDone, isLeft: !isDone && !lesson.challenge.isSolved };
       }),
-      ...quiz.map(({ id, name }): QuizStep => {
-        const isDone = getQuestionProgress(lesson, id).isFinished;
-        return { kind: 'question', id, title: name, isDone, isLeft: !isDone };
+      ...quiz.map((question): QuizStep => {
+        const { id, name, section } = question;
+        const { isFinished: isDone, responses } = getQuestionProgress(lesson, id);
+        const sectionToReread = isMissed?.(question, responses) ? section : undefined;
+        return { kind: 'question', id, title: name, isDone, isLeft: !isDone, sectionToReread };
       }),
     ];
-  }, [progress, slug, quiz]);
+  }, [progress, slug, quiz, isMissed]);
 }
