@@ -95,6 +95,8 @@ const breakPuzzle = z.strictObject({
   explanations: cases(250),
   /** Why no win is left, judged right after the move that lost it. The first case that fits is shown. */
   deadEnds: cases(115),
+  /** Like `deadEnds`, if that move was a drop. Where no case fits, a general text is shown. */
+  dropDeadEnds: z.optional(cases(115)),
   /** In a sequel: the moves that won the puzzle before, and why they now fail. */
   oldTrick: z.optional(z.strictObject({ moves, text: text(130) })),
   /** The lesson's fix, with which no win may exist, or none within `maxMoves`. */

@@ -11,6 +11,7 @@ const beatTheKey = await loadCoursePuzzle('idempotency-keys', 'beat-the-key');
 const fixTheKey = await loadCoursePuzzle('idempotency-keys', 'fix-the-key');
 const dilemma = await loadCoursePuzzle('neither', 'exactly-once');
 const twoCrowns = await loadCoursePuzzle('raft', 'two-crowns');
+const stalePrice = await loadCoursePuzzle('caches', 'stale-price');
 
 let page: Rendered;
 let saved: SavedPlay;
@@ -86,6 +87,14 @@ describe('a Break', () => {
     await expect.poll(readFeedback).toContain('Move 1 was a dead end.');
     press('Go back 1 move');
     expect(saved.moves).toEqual([]);
+  });
+
+  test.each([
+    ['drop delete 1 admin>cache', 'Admin is done only when the delete arrives'],
+    ['drop set 1 web>cache', 'Every win needs a message that you dropped'],
+  ])('explains the dead end after “%s”', async (drop, reason) => {
+    open(stalePrice, { moves: ['deliver query 1 web>database', 'deliver write 1 admin>database', drop] });
+    await expect.poll(readFeedback).toContain(reason);
   });
 
   test('says why a message can’t be dropped, and then delivers again', async () => {

@@ -9,6 +9,9 @@ import { attachUnits, CheckIcon, cx, VisuallyHidden } from '#/web/ui';
 import { Verdict } from './Panel';
 import styles from './Puzzle.module.css';
 
+const DEFAULT_DROP_REASON =
+  'Every win needs a message that you dropped. You can let a message wait instead, and deliver it later.';
+
 interface FeedbackProps {
   puzzle: BreakPuzzle;
   play: Play;
@@ -53,10 +56,10 @@ export function Win({ puzzle, play, par }: FeedbackProps & { par: number }) {
 export function DeadEnd({ puzzle, play, keptMoves }: FeedbackProps & { keptMoves: number }) {
   const lost = play.path[keptMoves + 1] as Play;
   if (lost.moves.at(-1)?.type === 'drop') {
+    const reason = lost.createJudge().findText(puzzle.dropDeadEnds ?? []) ?? DEFAULT_DROP_REASON;
     return (
       <p>
-        <Verdict tone="failure">No win is left.</Verdict> Every win needs a message that you dropped. You can
-        let a message wait instead, and deliver it later.
+        <Verdict tone="failure">No win is left.</Verdict> {attachUnits(reason)}
       </p>
     );
   }
