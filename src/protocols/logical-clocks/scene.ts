@@ -21,13 +21,14 @@ const getMissingLines = ({ hasEnded, history }: SceneRun) => (hasEnded ? findMis
 
 /** Returns the positions of the list's columns and rows. */
 function layOutList({ pick }: SceneRun, rowCount: number) {
-  const [top, height] = pick([62, 288], [172, 207]);
+  const [top, height] = pick([62, 288], [189, 190]);
   const step = height / (Math.max(ROW_COUNT, rowCount) - 1);
   return {
     clockX: pick(474, 34),
     counterX: pick(545, 98),
     lineX: pick(658, 200),
-    headingY: pick(20, 140),
+    // On a phone, two waiting messages of a puzzle must fit above the headings.
+    headingY: pick(20, 163),
     row: { width: pick(126, 108), height: Math.min(pick(38, 29), step - 2), size: pick(18, 15) },
     getY: (index: number) => top + index * step,
   };
