@@ -84,7 +84,7 @@ export const prediction = ask.predict('bet', 'A price change during a read', var
 export const quiz = [
   ask.predict('crowd-without-cache', 'A crowd while the cache is down', variants.cacheDown, {
     question:
-      'The cache, which uses leases, is down, so reads fall back to the database. It runs 8 queries at once, and rejects more. 20 visitors arrive together, with no coalescing. How many get an error?',
+      'The cache, which uses leases, is down, so reads fall back to the database. It runs 8 queries at once, and rejects more. 20 visitors arrive together, and share no queries. How many get an error?',
     pauseBefore: { type: 'invoked', op: 'crowd-reads' },
     section: 'An empty cache can take the database down',
     isScale: true,
@@ -108,14 +108,14 @@ export const quiz = [
       difference: 'only 12 visitors arrive',
       variant: variants.cacheDownSmallCrowd,
       question:
-        'The cache, which uses leases, is down, so reads fall back to the database. It runs 8 queries at once, and rejects more. 12 visitors arrive together, with no coalescing. How many get an error?',
+        'The cache, which uses leases, is down, so reads fall back to the database. It runs 8 queries at once, and rejects more. 12 visitors arrive together, and share no queries. How many get an error?',
       key: 'few',
       because: 'No cache hands out a lease, so all 12 readers send a query. The database rejects 4.',
     },
   }),
   ask.transfer('delete-in-transaction', 'Reviewing an invalidation', {
     question:
-      'Readers use cache-aside. After this code runs, the cache often keeps the old name. Which change removes most of these cases?',
+      'Readers use cache-aside: on a miss, they query the database and cache the result. After this code runs, the cache often keeps the old name. Which change removes most of these cases?',
     exhibit: exhibit.code('rename.ts', [
       'await db.transaction(async (tx) => {',
       '  await tx.users.rename(id, name);',
@@ -144,7 +144,7 @@ export const quiz = [
   }),
   ask.possibilities('second-delete', 'Deleting a second time', {
     question:
-      'Suppose that both deletes always arrive. Without a TTL, an old value that is in the cache after the second delete stays there.',
+      'Suppose that both deletes always arrive. Without a TTL (an expiry time), an old value that is in the cache after the second delete stays there.',
     exhibit: exhibit.proposal('Proposal: delete twice, and drop the TTL', [
       'After each commit, we delete the cached entry. One second later, we delete it again, in case a slow reader has put the old value back.',
       'Readers fill the cache from a read replica. Entries no longer need to expire.',
@@ -157,9 +157,10 @@ export const quiz = [
       possibility('lag', 'Can a replication lag of 3 s leave an old value there?').yes(
         'A reader misses after the second delete, and the replica still gives it the old value.',
       ),
-      possibility('restart', 'Can an old value stay because the cache restarts empty between the deletes?').no(
-        'An empty cache has no old value, and the second delete still follows.',
-      ),
+      possibility(
+        'restart',
+        'Can an old value stay because the cache restarts empty between the deletes?',
+      ).no('An empty cache has no old value, and the second delete still follows.'),
       possibility('writers', 'Can an old value stay because two writers’ deletes overtake each other?').no(
         'Deletes have the same effect in any order. That is why writers delete the entry instead of setting it.',
       ),
@@ -167,7 +168,7 @@ export const quiz = [
   }),
   ask.transfer('many-servers', 'Coalescing on forty servers', {
     question:
-      'Forty servers share one cache, and each coalesces its own requests. Together they read a key 4,000 times per second, evenly spread. The key expires, and a refill takes 500 ms. About how many queries reach the database?',
+      'Forty servers share one cache, and each coalesces its own requests: readers of the same key share a running query. Together the servers read a key 4,000 times per second, evenly spread. The key expires, and a refill takes 500 ms. About how many queries reach the database?',
     exhibit: exhibit.code('front-page.ts', [
       'const load = coalesce(queryAndSet);',
       '',

@@ -166,9 +166,9 @@ export const quiz = [
   }),
   ask.possibilities('showable-posts', 'Which posts must wait', {
     question:
-      'The feed is causally consistent. Your server has received posts 2, 3, 4 and 5, but not post 1. The log lists which posts of other people each author had seen.',
+      'The feed is causally consistent: a post waits for everything that its author had seen or written before. Your server has received posts 2, 3, 4 and 5, but not post 1.',
     exhibit: exhibit.log('posts.log', [
-      'post  author  had seen',
+      'post  author  had seen from others',
       '1     Mia     nothing',
       '2     Raj     post 1',
       '3     Eva     nothing',
@@ -184,7 +184,7 @@ export const quiz = [
         'It depends only on post 3, which your server has and can show.',
       ),
       possibility('four', 'Can your server show post 4 now?').no(
-        'Post 3 is there, but Mia’s own earlier post is a cause too.',
+        'Post 3 is there, but Mia had written post 1 before. Her own earlier post is a cause too.',
       ),
     ],
   }),

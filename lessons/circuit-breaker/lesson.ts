@@ -104,13 +104,13 @@ export const quiz = [
         .rightIf('Payments can handle 27 calls per second', variants.slightlySlow),
     ],
     twin: {
-      difference: 'Payments can handle 27 calls per second',
-      variant: variants.slightlySlow,
+      difference: 'the breaker stays open for 5 s each time',
+      variant: variants.slowOpenLong,
       question:
-        'Payments can handle 27 calls per second, and gets 20. Calls queue, and time out after 0.5 s. A breaker opens for 1 s if 5 of 10 fail. How many customers can pay?',
-      key: 'most',
+        'Payments can handle 16 calls per second, and gets 20. Its queue grows until all calls fail: 13 % of customers can pay. You add a breaker that opens for 5 s if 5 of 10 calls fail. How many can pay now?',
+      key: 'hardly',
       because:
-        'Payments keeps up, so its queue stays short. With so few failures, the breaker has no reason to stop calls.',
+        'The queue soon empties, but the breaker stays open. For most of the time, it rejects calls that Payments could handle.',
     },
   }),
   ask.transfer('breaker-scope', 'One breaker for three regions', {

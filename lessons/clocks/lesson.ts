@@ -166,7 +166,7 @@ export const quiz = [
   }),
   ask.possibilities('trusted-durations', 'Choosing the right clock', {
     question:
-      '`wall()` reads the local wall clock, which NTP can set forwards or back. `mono()` reads the local monotonic clock.',
+      '`wall()` reads the local wall clock, which NTP can set forwards or back. `mono()` reads the local monotonic clock, which counts the time since the machine started.',
     section: 'Measure durations with a monotonic clock',
     hints: ['Can the clock be set between the two readings? Do both readings come from the same clock?'],
     reason: 'A duration is reliable only if both readings come from the same monotonic clock.',

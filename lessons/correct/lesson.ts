@@ -78,7 +78,7 @@ export const prediction = ask.predict('bet', 'Which check notices lost orders', 
 export const quiz = [
   ask.predict('which-property', 'Which kind of property breaks', variants.outboxWithoutKeys, {
     question:
-      'Each paid order must ship in the end, and never twice. For a while, the warehouse’s link loses and delays messages in both directions. The shop has an outbox, and no idempotency keys. What is violated?',
+      'Each paid order must ship in the end, and never twice. For a while, the warehouse’s link loses and delays messages both ways. The outbox resends orders, without idempotency keys. What is violated?',
     pauseBefore: { type: 'command', verb: 'rule' },
     section: 'Some things must never happen, and others must happen in the end',
     hints: ['Can an order stay without a parcel? Can it get two? Which of these rules says “never”?'],
@@ -100,13 +100,13 @@ export const quiz = [
         .rightIf('the shop has idempotency keys', variants.outbox),
     ],
     twin: {
-      difference: 'the shop has no outbox',
-      variant: variants.noOutboxOrKeys,
+      difference: 'the shop has idempotency keys',
+      variant: variants.outbox,
       question:
-        'Each paid order must ship in the end, and never twice. For a while, the warehouse’s link loses and delays messages. The shop sends each order once, without idempotency keys. What is violated?',
-      key: 'liveness',
+        'Each paid order must ship in the end, and never twice. For a while, the warehouse’s link loses and delays messages both ways. The outbox resends orders, with idempotency keys. What is violated?',
+      key: 'neither',
       because:
-        'Nothing is repeated, so nothing ships twice. But a lost order never ships, which violates liveness.',
+        'The keys stop a second parcel, so safety holds. Some parcels are late, but liveness only asks that they ship in the end.',
     },
   }),
   ask.transfer('reconcile-counts', 'Reviewing a nightly check', {

@@ -64,7 +64,7 @@ export const prediction = ask.predict('bet', 'Two offline edits', variants.growO
 export const quiz = [
   ask.predict('cheese-added-again', 'Deleted, then added again', variants.cheeseAgain, {
     question:
-      'The phones use an OR-set, and they are online. Kim deletes the cheese. Half a second later she needs cheese again, and adds it. What do both lists say after Sam has added ham?',
+      'The phones are online, and use an OR-set: a delete removes only the adds that it has seen. Kim deletes the cheese, and 0.5 s later adds it again. What do both lists say after Sam has added ham?',
     pauseBefore: { type: 'invoked', node: 'kim' },
     section: 'Remember the changes',
     hints: [

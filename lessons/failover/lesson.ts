@@ -119,13 +119,12 @@ export const quiz = [
           .rightIf('B lags by 600 ms', { knobs: { ...busyShop, lag: 600 } }),
       ],
       twin: {
-        difference: 'C is promoted',
-        variant: { knobs: { ...busyShop, promote: 'last listed' } },
+        difference: 'both replicas lag three times as much',
+        variant: { knobs: { ...busyShop, lag: 600 } },
         question:
-          'The shop takes 50 orders per second, and A waits for no replica. B lags by 200 ms, and C by 400 ms. A crashes, and C takes over. How many confirmed orders are lost?',
-        key: 'twenty',
-        because:
-          'C lacks the last 0.4 s. At 50 orders per second, that is 20 orders, although B has half of them.',
+          'The shop takes 50 orders per second, and A waits for no replica. B lags by 600 ms, and C by 1.2 s. A crashes, and the most up-to-date replica takes over. How many confirmed orders are lost?',
+        key: 'thirty',
+        because: 'B takes over, so only its lag counts. At 50 orders per second, 0.6 s is 30 orders.',
       },
     },
   ),

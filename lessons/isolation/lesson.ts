@@ -137,7 +137,7 @@ export const quiz = [
       possibility('constraint', 'Is it enough to add `CHECK (balance >= 0)` to the table?').no(
         'Both requests write the same balance, which isn’t negative. The constraint never notices the second purchase.',
       ),
-      possibility('lock', 'Is it enough to select the card `FOR UPDATE` in line 2?').yes(
+      possibility('lock', 'Is it enough to lock the card with `FOR UPDATE` in line 2?').yes(
         'The second request waits in line 2, and then reads the reduced balance.',
       ),
       possibility('reread', 'Is it enough to check the balance again just before line 4?').no(

@@ -112,6 +112,8 @@ export const quiz = [
       question:
         'Shop sends a pizza order with timestamp 1, then a taco order with 2. The pizza order arrives last. Payment starts at 0, and logs one line per order. Where does its counter end?',
       variant: variants.pizzaLate,
+      // By now the taco has visibly overtaken the pizza.
+      pauseBefore: { type: 'delivered', to: 'kitchen' },
       key: 'four',
       because:
         'The taco takes Payment to 3. The pizza brings only a 1, so Payment keeps its own 3, and adds 1.',

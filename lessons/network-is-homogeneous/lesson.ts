@@ -125,7 +125,7 @@ export const quiz = [
   }),
   ask.transfer('regional-timeout', 'One timeout for three regions', {
     question:
-      'These times are for healthy calls to one service. All callers have a timeout of 200 ms. You want false alarms on at most about 1 call in 1,000 in each region, and to notice real failures soon. Which timeout do you choose?',
+      'These times are for healthy calls to one service: 99.9 % of them finish within the p99.9. All callers have a timeout of 200 ms. You want false alarms on at most about 1 call in 1,000 in each region, and to notice real failures soon. Which timeout do you choose?',
     exhibit: exhibit.log('Response times by caller', [
       'caller   share  average    p99.9',
       'local     90 %    10 ms    40 ms',
@@ -133,9 +133,7 @@ export const quiz = [
       'asia       1 %   250 ms   700 ms',
     ]),
     section: 'Measure each link',
-    hints: [
-      'The p99.9 is the time within which 99.9 % of the calls finish. Check each choice for Asia, and for local callers.',
-    ],
+    hints: ['Check each choice for Asia, and for local callers.'],
     reason:
       'Set a timeout from the slow end of each link’s own times, not from an average or from other links.',
     options: [

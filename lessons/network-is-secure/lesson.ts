@@ -97,7 +97,7 @@ export const prediction = ask.predict('bet', 'A flipped bit in an encrypted orde
 export const quiz = [
   ask.predict('readable-order', 'Hiding an order or protecting it', variants.bitFlippedWithOnlyMac, {
     question:
-      'Nora’s order has a MAC, but isn’t encrypted. Your router has no key. It flips the bit that turns “1 pizza” into “9”. Nora doesn’t retry. What does Sam bake?',
+      'Nora’s order has a MAC (a checksum made with a secret key), but isn’t encrypted. Your router has no key. It flips the bit that turns “1 pizza” into “9”. Nora doesn’t retry. What does Sam bake?',
     section: 'A MAC exposes the change',
     hints: ['Does anything in the message let Sam detect a change? Does anything let him undo it?'],
     reason:

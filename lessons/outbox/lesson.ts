@@ -87,7 +87,7 @@ export const prediction = ask.predict('bet', 'A crash after saving an order', va
 export const quiz = [
   ask.predict('lost-ship', 'A lost message to the warehouse', variants.messageLost, {
     question:
-      'The shop has an outbox. The warehouse doesn’t recognise repeats. The first “ship” for Ann’s order gets lost, and nothing else fails. How many parcels does Ann get?',
+      'The shop’s outbox repeats “ship” until confirmed. The warehouse doesn’t recognise repeats. The first “ship” for Ann’s order gets lost, and nothing else fails. How many parcels does Ann get?',
     pauseBefore: { type: 'dropped' },
     section: 'Save the message with the order',
     isScale: true,
@@ -112,7 +112,7 @@ export const quiz = [
       difference: 'the warehouse’s answer is lost instead',
       variant: variants.answerLostOutbox,
       question:
-        'The shop has an outbox. The warehouse doesn’t recognise repeats. Its first confirmation of Ann’s order gets lost, and nothing else fails. How many parcels does Ann get?',
+        'The shop’s outbox repeats “ship” until confirmed. The warehouse doesn’t recognise repeats. Its first confirmation of Ann’s order gets lost, and nothing else fails. How many parcels does Ann get?',
       key: 'two',
       because:
         'The shop sees the same silence as after a lost “ship”, and sends it again. But here both copies arrive.',

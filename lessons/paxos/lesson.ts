@@ -121,7 +121,7 @@ export const quiz = [
   }),
   ask.transfer('choose-value', 'Choosing the value to propose', {
     question:
-      'There are five acceptors. This proposer wants to write `node-c`, and has received these three promises. Which value should it send in its accept request now?',
+      'There are five acceptors. This proposer wants to write `node-c`, and has received these three promises. `n` is the ballot number. Which value should it send in its accept request now?',
     exhibit: exhibit.log('proposer.log', [
       'send prepare n=9',
       'A1 promise n=9 accepted=(n=4, node-a)',

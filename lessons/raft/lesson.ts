@@ -1,4 +1,15 @@
-import { answer, ask, claim, defineStory, exhibit, ms, option, possibility, run, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  claim,
+  defineStory,
+  exhibit,
+  ms,
+  option,
+  possibility,
+  run,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 const elected = { type: 'persisted', key: 'leaderships' } as const;
@@ -37,9 +48,20 @@ export const story = defineStory(variants.splitVote, [
 
 export const tasks = [
   {},
-  {atUs: 7000 * ms,commands:[{verb:'crash'}],numbers:{'crashed leaders replaced':[1,2]}},
-  {atUs: 7000 * ms,drags:'line',commands:[{verb:'cut'}],numbers:{'servers that act as leader':[2,3]}},
-  {setup:{'election-max':1000},atUs: 7000 * ms,knobs:{'election-max':1000},commands:[{verb:'crash'}],numbers:{'terms since the last win':[2,1000],'servers that act as leader':[0,0]}},
+  { atUs: 7000 * ms, commands: [{ verb: 'crash' }], numbers: { 'crashed leaders replaced': [1, 2] } },
+  {
+    atUs: 7000 * ms,
+    drags: 'line',
+    commands: [{ verb: 'cut' }],
+    numbers: { 'servers that act as leader': [2, 3] },
+  },
+  {
+    setup: { 'election-max': 1000 },
+    atUs: 7000 * ms,
+    knobs: { 'election-max': 1000 },
+    commands: [{ verb: 'crash' }],
+    numbers: { 'terms since the last win': [2, 1000], 'servers that act as leader': [0, 0] },
+  },
 ];
 
 export const claims = [
@@ -163,8 +185,8 @@ export const quiz = [
       answer('one-vote', 'No, each server has only one vote.').wrong(
         'A server has one vote in each election, not one vote for ever.',
       ),
-      answer('check-quorum', 'No, provided that CheckQuorum is on.').wrong(
-        'CheckQuorum takes a timeout to notice, and a server can be paused just after `isLeader` has returned.',
+      answer('check-quorum', 'No, if cut-off leaders step down.').wrong(
+        'That check (CheckQuorum) takes a timeout, and a server can be paused just after `isLeader` has returned.',
       ),
     ],
   }),

@@ -87,7 +87,7 @@ export const claims = [
 export const quiz = [
   ask.predict('calls-in-waves', 'Counting the calls', variants.longFixedBackoff, {
     question:
-      '100 phones call at once. The service takes 25 at a time, for 0.5 s, and rejects the rest. With a fixed wait of 1 s, they make 250 calls in all. How many with a fixed wait of 2 s?',
+      '100 phones call at once. The service takes 25 at a time (24 in its queue), for 0.5 s, and rejects the rest. With a fixed wait of 1 s, they make 250 calls in all. How many with a fixed wait of 2 s?',
     section: 'Longer waits don’t break up a crowd',
     hints: ['How many phones get in with each wave? Add up the waves.'],
     reason:
@@ -140,7 +140,7 @@ export const quiz = [
       answer('odd-minute', 'Move the schedule to minute 17.').wrong(
         'At minute 17, all devices still call in the same second.',
       ),
-      answer('retry-jitter', 'Add jitter to the waits between retries.').wrong(
+      answer('retry-jitter', 'Add jitter (randomness) to the retry waits.').wrong(
         'Jitter between retries spreads only the retries. The first tries still arrive together, and most are rejected.',
       ),
       answer('short-delay', 'Start after a random 0 to 10 s.').wrong(

@@ -72,7 +72,7 @@ export const prediction = ask.predict('bet', 'Two buzzes, two screens', variants
 export const quiz = [
   ask.predict('no-sequencer-in-reach', 'A city without the sequencer', variants.lisbonSequencerCutOff, {
     question:
-      'Lisbon is the sequencer. The link is down, and stays down. Ann presses in Oslo, and then Ben in Lisbon. Lost messages are sent again. What does Oslo’s screen show in the end?',
+      'Lisbon, the sequencer, numbers the buzzes. The link is down, and stays down. Ann presses in Oslo, and then Ben in Lisbon. Lost messages are sent again. What does Oslo’s screen show in the end?',
     pauseBefore: { type: 'invoked', op: 'ann-buzzes' },
     section: 'A sequencer decides the order for everybody',
     hints: ['What does a buzz need before a screen may show it?'],
@@ -105,7 +105,7 @@ export const quiz = [
   }),
   ask.possibilities('late-reads', 'Which reads are allowed', {
     question:
-      'This store is sequentially consistent. The limit was 100 at first, and these are all the operations so far. Each case is a separate next read.',
+      'This store is sequentially consistent: all operations fit one order, which keeps each client’s own order. The limit was 100 at first, and these are all the operations so far. Each case is a separate next read.',
     exhibit: exhibit.log('Completed operations', [
       '10:00:01 Ann writes limit = 500',
       '10:00:02 Ben reads  limit: 500',

@@ -125,7 +125,7 @@ export const quiz = [
   }),
   ask.transfer('lease-check', 'Reviewing a job with a lease', {
     question:
-      'Several servers run this job. The file store accepts every write. Now and then, an old report overwrites a newer one. Which change rules that out?',
+      'Several servers run this job. Each lease has a fencing token: a number that grows with every new lease. The file store accepts every write. Now and then, an old report overwrites a newer one. Which change rules that out?',
     exhibit: exhibit.code('report-job.ts', [
       "const lease = await lock('report', {",
       '  seconds: 30,',
@@ -147,7 +147,7 @@ export const quiz = [
       answer('margin', 'Write only if 10 s of the lease are left.').wrong(
         'A margin isn’t enough: the server can freeze for more than 10 s after the check, or the network can delay the write.',
       ),
-      answer('recheck', 'Check the lease again after the write.').wrong(
+      answer('recheck', 'Check your fencing token after the write.').wrong(
         'A check after the write may notice the problem, but the newer report is already overwritten.',
       ),
       answer('fence', 'Make the store reject older fencing tokens.').right(

@@ -163,7 +163,7 @@ export const quiz = [
     reason:
       'Each pattern helps against some faults. Find the step that failed, and choose the pattern that covers it.',
     options: [
-      answer('outbox', 'An outbox for the warehouse messages').right(
+      answer('outbox', 'An outbox: save the message, then send it').right(
         'The message is saved with the order, so the shop still finds it after the restart.',
       ),
       answer('retries', 'More retries for the warehouse call').wrong(

@@ -106,7 +106,7 @@ export const quiz = [
   }),
   ask.transfer('ttl-plan', 'Lowering a TTL before a move', {
     question:
-      'Every client follows the TTL that it got with the address. Until when can a client still use the old address?',
+      'Every client keeps an address for the TTL (time to live) that came with it. Until when can a client still use the old address?',
     exhibit: exhibit.proposal('Plan: move the API to a new server', [
       'The DNS record has a TTL of 60 minutes.',
       'At 11:50, we lower the TTL to 1 minute. At 12:00, we change the record to the new address.',

@@ -1,14 +1,4 @@
-import {
-  answer,
-  ask,
-  defineStory,
-  exhibit,
-  ms,
-  option,
-  possibility,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, defineStory, exhibit, ms, option, possibility, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** The site crashes between its two commit messages, and the airline gives up. */
@@ -92,13 +82,17 @@ export const quiz = [
     reason: 'Until it has logged a commit, the coordinator may abort after a timeout.',
     options: [
       option('abort', 'Both participants abort', expectStatuses('aborted', 'aborted')).because(
-        'The site hasn’t decided, so no participant can have committed. It is safe for the site to abort.',
+        'The site hasn’t decided, so no participant can have committed. When its timeout ends, the site can safely abort.',
       ),
       option('commit', 'Both participants commit', expectStatuses('committed', 'committed'))
-        .because('The site can’t know that the missing vote was a yes.')
+        .because(
+          'The site can’t know that the missing vote was a yes. After 1 s it times out, and tells both to abort.',
+        )
         .rightIf('the vote arrives', variants.faultFree),
-      option('blocked', 'Both stay in doubt', expectStatuses('prepared', 'prepared'))
-        .because('The participants must wait for the site, but the site needn’t wait for a vote.')
+      option('blocked', 'Both keep waiting (“in doubt”)', expectStatuses('prepared', 'prepared'))
+        .because(
+          'The participants wait for the site. But after 1 s without the hotel’s vote, the site times out, and tells both to abort.',
+        )
         .rightIf('the site crashes before its timeout', variants.voteLostAndCrash),
     ],
     twin: {
@@ -143,7 +137,7 @@ export const quiz = [
   }),
   ask.possibilities('finish-by-hand', 'Resolving transactions by hand', {
     question:
-      'The coordinator is unreachable, but will come back. It may have aborted after a timeout. No database gives up alone.',
+      'The coordinator is unreachable, but will come back. It may have aborted after a timeout. A “prepared” database has voted yes, and never gives up alone.',
     exhibit: exhibit.log('State of each transaction, by database', [
       'tx  orders    stock      billing',
       '51  prepared  committed  prepared',

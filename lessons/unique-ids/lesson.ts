@@ -121,7 +121,7 @@ export const quiz = [
   }),
   ask.transfer('machine-ids', 'Machine IDs for sixty instances', {
     question:
-      'This service generates Snowflake IDs, and its database reports duplicate keys every day. No clock is ever set back. Which change ends the duplicates?',
+      'This service generates Snowflake IDs from the time, a machine ID and a counter. Its database reports duplicate keys every day. No clock is ever set back. Which change ends the duplicates?',
     exhibit: exhibit.config('ticket-service.yaml', [
       'instances: 60',
       'env:',
@@ -150,7 +150,7 @@ export const quiz = [
   }),
   ask.possibilities('export-by-id', 'Exporting new orders by ID', {
     question:
-      'Several servers insert orders, each with a unique UUIDv7. This job runs every second, to export each order once.',
+      'Several servers insert orders, each with a unique UUIDv7, an ID that starts with the time on the server’s clock. This job runs every second, to export each order once.',
     exhibit: exhibit.code('export.ts', [
       'const orders = await query(',
       "  'SELECT * FROM orders WHERE id > $1' +",

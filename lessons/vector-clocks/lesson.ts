@@ -169,7 +169,7 @@ export const quiz = [
   }),
   ask.possibilities('siblings-to-keep', 'Versions that a store must keep', {
     question:
-      'After a partition, a store collects four versions of one document from its regions. Each has a version vector.',
+      'After a partition, a store collects four versions of one document from its regions. Each has a version vector. The store keeps conflicting versions side by side, as siblings.',
     exhibit: exhibit.log('Versions of one document', [
       'region   vector    saved at',
       'north    A2 B1     10:04',
