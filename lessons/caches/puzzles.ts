@@ -34,14 +34,12 @@ export default definePuzzles(
       ),
     ],
     deadEnds: [
-      say('The old price reached the cache too early: Admin’s delete will remove it.', hasOldPrice),
-      say('The database has $12 now, so Web can no longer read the old price.'),
-    ],
-    dropDeadEnds: [
       say(
         'Good idea: a lost delete can leave $10 cached. But Admin is done only when the delete arrives. Try another order.',
         run.has({ type: 'dropped', kind: 'delete' }),
       ),
+      say('The old price reached the cache too early: Admin’s delete will remove it.', hasOldPrice),
+      say('The database has $12 now, so Web can no longer read the old price.'),
     ],
     fix: { variant: { knobs: { design: 'leases' } } },
   },

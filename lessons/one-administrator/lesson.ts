@@ -28,9 +28,15 @@ export const story = defineStory(variants.kitchenFirst, [
 
 export const tasks = [
   {},
-  {knobs:{'kitchen-deploys':6,'dual-read':0}},
-  {setup:{'kitchen-deploys':6},knobs:{'dual-read':[0.5,8]},numbers:{lost:[0,0]}},
-  {setup:{'kitchen-deploys':6,'dual-read':2},drags:'link',knobs:{'dual-read':[0.5,8]},commands:[{verb:'rule',nodes:['phone']}],numbers:{lost:[1,99]}},
+  { knobs: { 'kitchen-deploys': 6, 'dual-read': 0 } },
+  { setup: { 'kitchen-deploys': 6 }, knobs: { 'dual-read': [0.5, 8] }, numbers: { lost: [0, 0] } },
+  {
+    setup: { 'kitchen-deploys': 6, 'dual-read': 2 },
+    drags: 'link',
+    knobs: { 'dual-read': [0.5, 8] },
+    commands: [{ verb: 'rule', nodes: ['phone'] }],
+    numbers: { lost: [1, 99] },
+  },
 ];
 
 export const claims = [

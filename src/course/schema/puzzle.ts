@@ -93,10 +93,8 @@ const breakPuzzle = z.strictObject({
   goals: cases(32).check(z.maxLength(3)),
   /** Why the win worked. The first case that fits is shown. */
   explanations: cases(250),
-  /** Why no win is left, judged right after the move that lost it. The first case that fits is shown. */
+  /** Why no win is left, judged right after the move that lost it. The first case that fits is shown. For a drop, only cases that check for a `dropped` event count. */
   deadEnds: cases(115),
-  /** Like `deadEnds`, if that move was a drop. Where no case fits, a general text is shown. */
-  dropDeadEnds: z.optional(cases(115)),
   /** In a sequel: the moves that won the puzzle before, and why they now fail. */
   oldTrick: z.optional(z.strictObject({ moves, text: text(130) })),
   /** The lesson's fix, with which no win may exist, or none within `maxMoves`. */

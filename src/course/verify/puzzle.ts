@@ -111,7 +111,7 @@ export function verifyPuzzleRules(input: unknown, module: ProtocolModule): Verdi
             {
               start: startBreak(puzzle, module),
               goals: puzzle.goals,
-              texts: [...puzzle.explanations, ...puzzle.deadEnds, ...(puzzle.dropDeadEnds ?? [])],
+              texts: [...puzzle.explanations, ...puzzle.deadEnds],
             },
           ]
         : [getInitialDesign(puzzle), ...listDesigns(puzzle)].flatMap((design) =>

@@ -176,7 +176,8 @@ function describeGoodput(run: RunSnapshot, { answered, failed, hasErrors, stalle
   if (failed > 0)
     return `${database}Last ${formatDuration(GOODPUT_WINDOW_US)}: ${toPercent(failed, answered + failed)} % of calls failed.`;
   if (stalled > 0) return `${database}${formatCount(stalled, 'call is', 'calls are')} waiting.`;
-  const hasRecovered = database === '' && !hasOtherFault(run.view) && run.counts.failed + run.counts.unanswered > 0;
+  const hasRecovered =
+    database === '' && !hasOtherFault(run.view) && run.counts.failed + run.counts.unanswered > 0;
   return `${database}Everybody gets an answer${hasRecovered ? ' again' : ''}.`;
 }
 

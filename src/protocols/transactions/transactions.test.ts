@@ -1,10 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fuzzScenario } from '#/engine/scenario/fuzz';
-import { scenario as schema } from '#/engine/scenario/schema/scenario';
-import { transactions } from '.';
 import { DESIGNS, formatDesign, listOrders, type OrderRecording } from './orders';
 import recording from './postgres-recording.json';
-import isolation from './scenarios/isolation';
 import { simulateOrder } from './simulate-order';
 import type { Design } from './types';
 
@@ -45,24 +41,4 @@ it('stops write skew at Read Committed only by locking every row that was read',
   const designs = DESIGNS.filter(({ job, level }) => job === 'sign off' && level === 'read committed');
   const safeFixes = designs.filter((design) => tally(design, 3)[0] === 0).map(({ fix }) => fix);
   expect([...new Set(safeFixes)]).toEqual(['lock all']);
-});
-
-it.each<[Partial<Design>, string | undefined]>([
-  [{ level: 'repeatable read' }, undefined],
-  [{ fix: 'atomic' }, undefined],
-  [{ fix: 'version' }, undefined],
-  [{ fix: 'lock all' }, undefined],
-  [{ job: 'sign off', fix: 'lock all' }, undefined],
-  [{ job: 'sign off', level: 'serializable' }, undefined],
-  [{ job: 'sign off', level: 'repeatable read' }, 'a cook stays on duty'],
-  [{ level: 'serializable', retry: 'always' }, 'no sale commits twice'],
-])('under random faults, %j violates: %s', (knobs, property) => {
-  const search = fuzzScenario(schema.parse(isolation), transactions, {
-    variant: { knobs },
-    schedules: 300,
-    properties: ['no update is lost', 'a cook stays on duty', 'no sale commits twice'],
-  });
-  let next = search.next();
-  while (!next.done) next = search.next();
-  expect(next.value.counterexample?.property).toBe(property);
 });

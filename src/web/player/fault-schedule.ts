@@ -42,7 +42,8 @@ function getSettingKeys(command: Command): readonly string[] {
 export const isSetting = ({ verb }: Command): boolean =>
   verb === 'rule' || verb === 'clock' || verb === 'slow';
 
-export const isRepair = ({ verb }: Command): boolean => verb === 'restart' || verb === 'resume' || verb === 'heal';
+export const isRepair = ({ verb }: Command): boolean =>
+  verb === 'restart' || verb === 'resume' || verb === 'heal';
 
 export function changesSameSetting(a: Command, b: Command): boolean {
   const keys = getSettingKeys(a);

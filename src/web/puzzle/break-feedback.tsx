@@ -56,7 +56,10 @@ export function Win({ puzzle, play, par }: FeedbackProps & { par: number }) {
 export function DeadEnd({ puzzle, play, keptMoves }: FeedbackProps & { keptMoves: number }) {
   const lost = play.path[keptMoves + 1] as Play;
   if (lost.moves.at(-1)?.type === 'drop') {
-    const reason = lost.createJudge().findText(puzzle.dropDeadEnds ?? []) ?? DEFAULT_DROP_REASON;
+    const aboutDrops = puzzle.deadEnds.filter(({ when }) =>
+      when.some((condition) => 'count' in condition && condition.count.type === 'dropped'),
+    );
+    const reason = lost.createJudge().findText(aboutDrops) ?? DEFAULT_DROP_REASON;
     return (
       <p>
         <Verdict tone="failure">No win is left.</Verdict> {attachUnits(reason)}

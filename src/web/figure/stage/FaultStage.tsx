@@ -284,7 +284,13 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
           <TargetButton key={getTargetKey(target)} target={target} {...overlay} />
         ))}
         {placeHands(model, run.now()).map(({ node, at }) => (
-          <span key={node} className={styles.grip} style={isPlaying ? undefined : toPixels(at, fit.scale)} hidden={isPlaying} data-grip="" />
+          <span
+            key={node}
+            className={styles.grip}
+            style={isPlaying ? undefined : toPixels(at, fit.scale)}
+            hidden={isPlaying}
+            data-grip=""
+          />
         ))}
         <span ref={anchorRef} className={styles.anchor} />
         {hoverPoint && canAct && <HoverHint target={hovered} point={hoverPoint} tool={tool} {...overlay} />}

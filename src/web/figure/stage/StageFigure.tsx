@@ -198,7 +198,12 @@ export function StageFigure({
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: handles Escape for the controls inside.
     <div
-      className={cx(styles.rows, isPresenting && styles.presenting, isLab && styles.lab, isCalm && styles.calm)}
+      className={cx(
+        styles.rows,
+        isPresenting && styles.presenting,
+        isLab && styles.lab,
+        isCalm && styles.calm,
+      )}
       onKeyDown={onKeyDown}
       data-mode={run.tries ? 'tries' : 'steady'}
     >
@@ -238,17 +243,18 @@ export function StageFigure({
           />
         </div>
       </div>
-        {isCalm && (
-          <Button
-            variant="primary"
-            isLarge
-            className={styles.start} data-part="start"
-            icon={<PlayIcon size={18} />}
-            onClick={start}
-          >
-            Play
-          </Button>
-        )}
+      {isCalm && (
+        <Button
+          variant="primary"
+          isLarge
+          className={styles.start}
+          data-part="start"
+          icon={<PlayIcon size={18} />}
+          onClick={start}
+        >
+          Play
+        </Button>
+      )}
       <div className={styles.stage} data-part="stage-row" inert={details.isOpen && details.isExpanded}>
         <FaultStage tool={tool} isToolNew={isToolNew} isReadOnly={!canBreak} onAct={onAct} />
       </div>

@@ -184,7 +184,11 @@ describe('tries', () => {
     play();
     expect(run.now()).toBeGreaterThan(end);
     expect(run.trace().filter(({ type }) => type === 'crashed')).toHaveLength(1);
-    expect([run.result().nodesDown, run.knobOverrides(), getCommands()]).toEqual([[], {}, [`restart ${end / MS}`]]);
+    expect([run.result().nodesDown, run.knobOverrides(), getCommands()]).toEqual([
+      [],
+      {},
+      [`restart ${end / MS}`],
+    ]);
   });
 
   it('repairs a scripted partition now, and leaves its slider alone', async () => {
@@ -220,14 +224,17 @@ describe('tries', () => {
     expect(run.now()).toBe(end);
   });
 
-  it.each([-40, 40])('keeps a link that moves a slider on the side to which it was pulled: %d', async (dy) => {
-    const { run, drag, getModel } = await setUp('linearizability');
-    const getLink = () => getModel().links.find(({ delayKnob }) => delayKnob) as StageLink;
-    const [x, y] = interpolate(getLink().segment, 0.5);
-    drag([x, y], [x, y + dy]);
-    expect(Object.keys(run.knobOverrides())).toEqual(['latency']);
-    expect(Math.sign(getCurvePoint(getLink().segment, getLink().bend, 0.5)[1] - y)).toBe(Math.sign(dy));
-  });
+  it.each([-40, 40])(
+    'keeps a link that moves a slider on the side to which it was pulled: %d',
+    async (dy) => {
+      const { run, drag, getModel } = await setUp('linearizability');
+      const getLink = () => getModel().links.find(({ delayKnob }) => delayKnob) as StageLink;
+      const [x, y] = interpolate(getLink().segment, 0.5);
+      drag([x, y], [x, y + dy]);
+      expect(Object.keys(run.knobOverrides())).toEqual(['latency']);
+      expect(Math.sign(getCurvePoint(getLink().segment, getLink().bend, 0.5)[1] - y)).toBe(Math.sign(dy));
+    },
+  );
 
   it('plays the run when the button in the browser is pressed', async () => {
     const { run, click, getCommands } = await setUp('neither');

@@ -44,7 +44,9 @@ export function useStagePointer<Target>(model: StageModel, scale: number, gestur
       if (event.button !== 0 || !event.isPrimary) return;
       const from = toStagePoint(event, model);
       const isFree =
-        event.pointerType === 'mouse' || gestures.canTouchDrag || (event.target as Element).matches('[data-grip]');
+        event.pointerType === 'mouse' ||
+        gestures.canTouchDrag ||
+        (event.target as Element).matches('[data-grip]');
       press.current = { from, target: gestures.findTarget(from), isFree, canDrag: true, hasDragged: false };
     },
     onPointerMove(event: PointerEvent): void {

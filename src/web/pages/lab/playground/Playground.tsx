@@ -199,9 +199,7 @@ export function Playground({
   return (
     <div className={styles.playground}>
       <div className={styles.window}>
-        <div className={styles.header}>
-          {renderHeading(loadedRun?.scenario)}
-        </div>
+        <div className={styles.header}>{renderHeading(loadedRun?.scenario)}</div>
         <p role="status" className={styles.loadingStatus}>
           {isPending && 'Opening the run…'}
         </p>
@@ -222,7 +220,11 @@ export function Playground({
           </FallbackNotice>
         )}
         {visibleRun && <RunFigure run={visibleRun} createShare={createShare} onPlayer={setPlayer} />}
-        {cluster && <div className={styles.header}><ClusterControls cluster={cluster} scenario={loadedRun.scenario} player={player} /></div>}
+        {cluster && (
+          <div className={styles.header}>
+            <ClusterControls cluster={cluster} scenario={loadedRun.scenario} player={player} />
+          </div>
+        )}
       </div>
       {visibleRun && (
         <RunTools

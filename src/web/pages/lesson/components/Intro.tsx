@@ -125,19 +125,19 @@ export function Intro({ children }: IntroProps) {
     // It repeats the task list, so screen readers skip it.
     text: (
       <>
-      <p aria-hidden="true" data-part="current-task">
-        <b className={cx(styles.taskNumber, isDone && styles.done)}>
-          Task {active + 1}
-          {isDone ? ' ✓' : ':'}
-        </b>{' '}
-        {texts[active]}
-      </p>
-      <IconButton
-        label={`Go to task ${following + 1}`}
-        className={styles.skip}
-        icon={<ChevronRightIcon />}
-        onClick={() => start(following)}
-      />
+        <p aria-hidden="true" data-part="current-task">
+          <b className={cx(styles.taskNumber, isDone && styles.done)}>
+            Task {active + 1}
+            {isDone ? ' ✓' : ':'}
+          </b>{' '}
+          {texts[active]}
+        </p>
+        <IconButton
+          label={`Go to task ${following + 1}`}
+          className={styles.skip}
+          icon={<ChevronRightIcon />}
+          onClick={() => start(following)}
+        />
       </>
     ),
     touchTool: drags ? TOUCH_TOOLS[drags] : null,

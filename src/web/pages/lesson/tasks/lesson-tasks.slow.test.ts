@@ -68,7 +68,9 @@ it.each(lessons)('each task of %s gives its answer whenever it is done', async (
     const text = texts[index] as string;
     expect.soft(attempt(index, null), `“${text}” must need a gesture`).toBeNull();
     runner.start(index);
-    const gesture = listGestures(run, task, () => wait(4)).find((candidate) => attempt(index, candidate) && !findIdleFault(run));
+    const gesture = listGestures(run, task, () => wait(4)).find(
+      (candidate) => attempt(index, candidate) && !findIdleFault(run),
+    );
     if (!gesture) {
       expect.soft(gesture, `A gesture must tick “${text}”`).toBeDefined();
       continue;

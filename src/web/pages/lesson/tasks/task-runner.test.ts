@@ -92,11 +92,16 @@ it.each([
   ['is no snapshot', () => 'text'],
   ['names a task that is gone', (snapshot: object) => ({ ...snapshot, active: 9 })],
   ['has a damaged tile', (snapshot: object) => ({ ...snapshot, tries: [{ knobs: {} }] })],
-  ['names a knob that is gone', (snapshot: object) => ({ ...snapshot, run: { knobs: { gone: 1 }, commands: [], at: 0 } })],
+  [
+    'names a knob that is gone',
+    (snapshot: object) => ({ ...snapshot, run: { knobs: { gone: 1 }, commands: [], at: 0 } }),
+  ],
 ])('starts again if what was stored %s', async (_, damage) => {
   const before = await setUp();
   before.runner.start(1);
   const { player, runner } = await setUp();
-  expect(restoreOpening(player, runner, damage(takeOpeningSnapshot(before.player, before.runner) ?? {}))).toBe(false);
+  expect(
+    restoreOpening(player, runner, damage(takeOpeningSnapshot(before.player, before.runner) ?? {})),
+  ).toBe(false);
   expect([player.store.getState().narration, player.isModified()]).toEqual(['ready', false]);
 });
