@@ -176,7 +176,9 @@ export function Story({ prediction, isPresenting, task, hasTiles }: StoryProps) 
           data-part={isWaiting ? 'caption' : undefined}
         >
           {step && attachUnits(step.caption)} {step?.asks && <b>{attachUnits(step.asks)}</b>}
-          {!step && narration !== 'off' && <b>Watch what happens, or break something yourself.</b>}
+          {!step && narration !== 'off' && (
+            <b className={styles.invitation}>Watch what happens, or break something yourself.</b>
+          )}
         </p>
         {narration === 'off' && <ResultSentence />}
       </div>

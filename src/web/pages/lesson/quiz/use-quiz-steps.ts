@@ -24,7 +24,7 @@ export interface QuizStep {
 export function useQuizSteps(
   slug: string,
   quiz: readonly Question[],
-  isMissed: typeof hasUncorrectedMiss | undefined,
+  isMissed?: typeof hasUncorrectedMiss,
 ): readonly QuizStep[] {
   const progress = useAllProgress() ?? emptyProgress;
   return useMemo(() => {
