@@ -18,7 +18,7 @@ export default definePuzzles(
     id: 'stale-price',
     title: 'Leave the old price in the cache',
     rules:
-      'The cache is empty, so Web queries the database, and then sets the price in the cache. Meanwhile, Admin writes a new price, and then deletes the cached price. Entries never expire.',
+      'The cache is empty, so Web queries the database, and then sets the price in the cache. Meanwhile, Admin writes a new price, and then deletes the cached price. The delete must arrive.',
     concept: 'Stale set',
     hints: [
       'A delete removes only what is in the cache at that moment.',
@@ -38,7 +38,7 @@ export default definePuzzles(
         'Good idea: a lost delete can leave $10 cached. But Admin is done only when the delete arrives. Try another order.',
         run.has({ type: 'dropped', kind: 'delete' }),
       ),
-      say('The old price reached the cache too early: Admin’s delete will remove it.', hasOldPrice),
+      say('The old price arrived too early. Admin is done only when the delete arrives, and that would remove it.', hasOldPrice),
       say('The database has $12 now, so Web can no longer read the old price.'),
     ],
     fix: { variant: { knobs: { design: 'leases' } } },

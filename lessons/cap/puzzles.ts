@@ -121,6 +121,6 @@ export default definePuzzles(
       },
     ],
     explanation:
-      'B hears the same silence whether or not Alice took money. During such a partition, it can stay consistent and refuse, or stay available and risk being wrong, but not both. CAP stands for consistency, availability and partition.',
+      'B hears the same silence whether or not Alice took money. During such a partition, it can stay consistent and refuse, or stay available and risk being wrong, but not both. CAP stands for consistency, availability and partition tolerance.',
   },
 );

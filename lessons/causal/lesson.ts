@@ -178,10 +178,10 @@ export const quiz = [
     section: 'Concurrent messages don’t wait',
     hints: ['For each post, follow what its author had seen or written. Do you reach post 1?'],
     reason:
-      'A post waits only for posts that could have influenced it, not for every post that was written earlier.',
+      'A post waits for what its author had seen or written, not for every earlier post.',
     items: [
       possibility('five', 'Can your server show post 5 now?').yes(
-        'It depends only on post 3, which your server has and can show.',
+        'Check both: what Tom had seen, and his own earlier posts. He had seen post 3, which is there, and had written nothing.',
       ),
       possibility('four', 'Can your server show post 4 now?').no(
         'Post 3 is there, but Mia had written post 1 before. Her own earlier post is a cause too.',

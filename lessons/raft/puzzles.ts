@@ -124,7 +124,7 @@ export default definePuzzles(
       opening: ['wait', 'wait', 'drop RequestVote 1 S2>S3', 'drop RequestVote 1 S3>S2'],
       actions: replacements,
     },
-    goals: [say('Two leaders in one term', hasTwoCrowns, run.violates('election safety'))],
+    goals: [say('Two leaders at once, in one term', hasTwoCrowns, run.violates('election safety'))],
     oldTrick: {
       moves: [...electS3, 'deliver RequestVote 1 S2>S1'],
       text: 'Delaying messages isn’t enough here: S1 votes once in term 1, and refuses the second request.',

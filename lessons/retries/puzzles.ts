@@ -11,7 +11,7 @@ export default definePuzzles({
   id: 'reconnect',
   title: 'Reconnect 100 phones',
   rules:
-    'The service runs 1 call, queues 24, and finishes 50 per second. Round trips take 1.2 s. Random waits also double. Pass both tests: normally, finish in 8 s; with an outage, in 20 s and 400 calls.',
+    'The service runs 1 call, queues 24, and finishes 50 per second. Round trips take 1.2 s. Random waits grow too. Pass both tests: normally, finish in 8 s; with an outage, in 20 s and 400 calls.',
   concept: 'Backoff with jitter',
   hints: [
     'Phones that wait equally long return together, and only 25 of them get in.',

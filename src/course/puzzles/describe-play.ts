@@ -68,7 +68,7 @@ export function describeEvents(play: Play): readonly string[] {
     const before = play.views[i] as View;
     return [
       trigger && scene.describeEvent?.({ trigger, entries, before, after, getName }),
-      crash && `${getName(crash.node as string)} crashes.`,
+      crash && `${getName(crash.node as string)} ${crash.disk === 'lost' ? 'loses its disk' : 'crashes'}.`,
     ];
   });
   return [...new Set(sentences.flatMap((sentence) => sentence || []))];

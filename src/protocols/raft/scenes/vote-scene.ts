@@ -42,7 +42,7 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
     marks.push({
       ...label,
       ...placeBeside(run, node, 1),
-      text: isSaved ? 'write saved' : 'write not saved',
+      text: isSaved ? 'write saved' : 'write pending',
       tone: isSaved ? 'ok' : 'waiting',
     });
   } else if (lastWrite) {
