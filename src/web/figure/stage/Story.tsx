@@ -177,7 +177,7 @@ export function Story({ prediction, isPresenting, task, hasTiles }: StoryProps) 
         >
           {step && attachUnits(step.caption)} {step?.asks && <b>{attachUnits(step.asks)}</b>}
           {!step && narration !== 'off' && (
-            <b className={styles.invitation}>Watch what happens, or break something yourself.</b>
+            <b className={styles.invitation}>Watch what happens, or pick a tool and break something.</b>
           )}
         </p>
         {narration === 'off' && <ResultSentence />}
