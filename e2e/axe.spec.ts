@@ -8,6 +8,7 @@ import {
   lessonFigure,
   narrateUntil,
   predict,
+  revealControls,
   seekToEnd,
   waitForPage,
 } from './support/actions';
@@ -56,6 +57,7 @@ for (const theme of themes) {
     await axe(`lesson, ${theme}`);
     const scanFigure = (state: string) => axe(`lesson, ${theme}, ${state}`, '[data-lesson-figure]');
     const figure = lessonFigure(page);
+    await revealControls(figure);
     await button(figure, 'More').click();
     await expect(page.getByRole('menuitem').first()).toBeVisible();
     await scanFigure('menu open');

@@ -1,5 +1,5 @@
 // Course navigation: the outline and search in the header, and Previous and Next at the end of a lesson.
-import { button, openLesson, timeSlider, waitForShell } from './support/actions';
+import { button, openLesson, waitForShell } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { openHistoryLab } from './support/history-lab';
 import { startIsolatedSite } from './support/isolated-site';
@@ -128,7 +128,7 @@ test('Enter opens the best match, even if it is pressed before the search has lo
 
 test('slash works on a Cyrillic layout, but not while typing', async ({ page }) => {
   const figure = await openLesson(page, 'neither');
-  await timeSlider(figure).dispatchEvent('keydown', { key: '.', code: 'Slash' });
+  await figure.getByRole('slider').dispatchEvent('keydown', { key: '.', code: 'Slash' });
   await expect(searchField(page)).toBeFocused();
 
   await openHistoryLab(page);

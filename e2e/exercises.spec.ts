@@ -309,12 +309,12 @@ test('code that redraws every 2 ms still gets a figure that responds', async ({ 
   await expectEnding(page, 'doesn’t show');
 });
 
-test('starting a failing run over keeps its faults', async ({ page }) => {
+test('resetting a failing run keeps its faults', async ({ page }) => {
   await openExercise(page);
   await button(page, 'Test').click();
   await expect(report(page)).toContainText('was charged', TEST_TIMEOUT);
   await openFigure(page);
-  await selectInMenu(figure(page), 'Start over');
+  await button(figure(page), 'Reset').click();
   await expectEnding(page, 'The shop said “failed”');
 });
 

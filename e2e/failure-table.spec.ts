@@ -3,6 +3,7 @@ import {
   getByPart,
   openLabScenario,
   openLesson,
+  openLessonWithControls,
   openPanel,
   revealFigure,
   selectInMenu,
@@ -48,7 +49,7 @@ test('lesson outbox: the failure table names lost work, and its cell plays the l
   page,
   axe,
 }) => {
-  const figure = await openLesson(page, 'outbox');
+  const figure = await openLessonWithControls(page, 'outbox');
   const result = figure.locator('[data-part=result]');
   const panel = await openPanel(figure, 'Failures');
   await expect(panel.getByRole('status')).toContainText('nothing (still lost)');

@@ -4,6 +4,7 @@ import {
   lessonFigure,
   openLabScenario,
   openLesson,
+  openLessonWithControls,
   openPanel,
   resultLine,
   selectInMenu,
@@ -72,14 +73,14 @@ test('undoes and redoes a fault by keyboard', async ({ page }) => {
   await expectOutcome('Charged once, and the browser has the receipt.');
   await page.keyboard.press('Control+y');
   await expectOutcome('Nothing was charged.');
-  await selectInMenu(figure, 'Start over');
+  await button(figure, 'Reset').click();
   await expectOutcome('Charged once, and the browser has the receipt.');
 });
 
 for (const slug of LESSONS) {
   test(`${slug}: causes no horizontal scrolling at 320 px`, { tag: '@firefox' }, async ({ page }) => {
     await page.setViewportSize({ width: 320, height: 640 });
-    const figure = await openLesson(page, slug);
+    const figure = await openLessonWithControls(page, slug);
     await forEachPanel(figure, async (name) => {
       const width = await page.evaluate(() => document.documentElement.scrollWidth);
       expect(width, `with ${name} open`).toBeLessThanOrEqual(320);
@@ -128,7 +129,7 @@ for (const [slug, width, height] of [
 for (const slug of ['neither', 'outbox']) {
   test(`${slug}: Details leaves the stage in place, and expands for the failure table`, async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 650 });
-    const figure = await openLesson(page, slug);
+    const figure = await openLessonWithControls(page, slug);
     const stage = figure.locator('[data-part=stage]');
     const getHeight = () => stage.evaluate((element) => element.clientHeight);
     const height = await getHeight();

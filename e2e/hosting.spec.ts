@@ -8,6 +8,7 @@ import {
   lessonFigure,
   openLabScenario,
   openLesson,
+  openLessonWithControls,
   readFigureState,
   selectInMenu,
   timeSlider,
@@ -134,7 +135,7 @@ test.describe('a script that fails to load', () => {
 
   test('details, the quiz and the search each get a message', async ({ page, axe }) => {
     for (const name of ['Details', 'StepPanel', 'search-lessons']) await removeScript(page, name);
-    await selectInMenu(await openLesson(page, 'neither'), 'Details');
+    await selectInMenu(await openLessonWithControls(page, 'neither'), 'Details');
     await expect(page.getByText(LOAD_FAILURE)).toBeInViewport();
     await axe('the message', '#load-failure');
     await button(page, 'Dismiss').click();
@@ -235,7 +236,7 @@ test('a lesson links to a report with its run, only if the build knows its repos
   const repository = /href="([^"]+)">the repository/.exec(
     readFileSync(`${dist}about/index.html`, 'utf8'),
   )?.[1];
-  await timeSlider(await openLesson(page, 'neither')).press('End');
+  await timeSlider(await openLessonWithControls(page, 'neither')).press('End');
   const link = page.getByRole('link', { name: 'Report a mistake' });
   await expect(link).toHaveCount(repository ? 1 : 0);
   if (!repository) return;

@@ -9,9 +9,10 @@ import {
   narrateUntil,
   openLesson,
   predictionOptions,
+  restartNarration,
   resultLine,
+  revealControls,
   revealIntroFigure,
-  selectInMenu,
   skipNarration,
   timeSlider,
 } from './support/actions';
@@ -117,6 +118,7 @@ test('findOverlaps detects overlapping text', async ({ page }) => {
 
 test('findClippedText detects scrolling parts and clipped text', async ({ page }) => {
   const figure = await openLesson(page, 'neither');
+  await revealControls(figure);
   await figure.locator('[data-part=primary-controls]').evaluate(({ style }) => {
     Object.assign(style, { height: '10px', minHeight: '0', overflow: 'auto' });
   });
@@ -170,6 +172,7 @@ for (const slug of lessonSlugs) {
       fractions.reverse();
     };
     await softExpect(() => expectPhoneLayout(page), 'on a phone').toPass({ timeout: 10_000 });
+    await revealControls(figure);
     await checkRun('on a phone');
     for (const viewport of DESKTOP_VIEWPORTS) {
       const [width, height] = viewport;
@@ -180,7 +183,7 @@ for (const slug of lessonSlugs) {
     }
 
     await test.step('the story holds at each step, in order', async () => {
-      // With reduced motion, a caption waits for the reader.
+      // With reduced motion, the story jumps from stop to stop.
       await page.emulateMedia({ reducedMotion: 'reduce' });
       const storyFigure = await revealIntroFigure(page);
       const stepCount = await getByPart(page, 'narration-text').locator('ol > li').count();
@@ -190,7 +193,7 @@ for (const slug of lessonSlugs) {
       // The options take the place of their step's counter.
       await narrateUntil(storyFigure, predictionOptions(storyFigure), input);
       await predictionOptions(storyFigure).getByRole('button').first().click();
-      await selectInMenu(storyFigure, 'Start over');
+      await restartNarration(storyFigure, input);
       for (let step = 1; step <= stepCount; step++) {
         const counter = button(storyFigure, new RegExp(` ${step} of ${stepCount}$`));
         await narrateUntil(storyFigure, counter, input);

@@ -1,7 +1,15 @@
 // The labs, and lessons that were opened or downloaded, work offline, also after an update.
 import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { button, openLesson, resultLine, timeSlider, waitForPage, watchClipboard } from './support/actions';
+import {
+  button,
+  openLesson,
+  openLessonWithControls,
+  resultLine,
+  timeSlider,
+  waitForPage,
+  watchClipboard,
+} from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { pointerDriver } from './support/input-driver';
 import { startIsolatedSite } from './support/isolated-site';
@@ -36,7 +44,7 @@ const OFFLINE_ERRORS = /learn\/|assets\/lesson\.|REFUSED|ERR_FAILED/;
 const downloadButton = (page: Page) => button(page, /^Download the course \(\d(\.\d)? MB\)$/);
 
 async function expectLessonWorks(page: Page, slug: string): Promise<void> {
-  const figure = await openLesson(page, slug);
+  const figure = await openLessonWithControls(page, slug);
   await timeSlider(figure).press('End');
   await expect(resultLine(figure)).not.toBeEmpty();
 }

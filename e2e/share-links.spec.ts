@@ -120,6 +120,7 @@ test('a link reproduces the end of a long run', async ({ page }) => {
   await page.goto('learn/timeouts/');
   await waitForPage(page);
   const figure = lessonFigure(page);
+  await skipNarration(figure);
   await timeSlider(figure).press('End');
   await expect(resultLine(figure)).not.toHaveText('Running…');
   const snapshot = await readFigureState(figure);
@@ -162,7 +163,7 @@ test.describe('a corrupt or malicious link', () => {
       await page.goto('learn/neither/');
       await waitForPage(page);
       await predict(page, 'Once');
-      // Otherwise the story would go on, and save its progress.
+      // Otherwise the story would reach its next stop, and save its progress.
       await timeSlider(lessonFigure(page)).press('End');
       await expectEnded(lessonFigure(page));
       const readStorage = () => page.evaluate(() => JSON.stringify(localStorage));

@@ -8,11 +8,15 @@ import {
   getByPart,
   narrateUntil,
   openLesson,
+  openLessonWithControls,
   openPanel,
   predictionOptions,
   readFigureState,
+  restartNarration,
   resultLine,
   selectInMenu,
+  startButton,
+  taskButton,
   timeSlider,
   waitForPage,
   watchClipboard,
@@ -33,6 +37,7 @@ import {
 import { findClippedText, findOverlaps, findTruncatedLabels } from './support/text-layout';
 import { SWIPE_UP, touch } from './support/touch';
 
+const CHARGED = 'The card was charged. The browser doesn’t know.';
 const NOT_CHARGED = 'Nothing was charged. The browser doesn’t know.';
 const RECEIPT = 'Charged once, and the browser has the receipt.';
 const TOO_LATE = 'The reply came after the timeout.';
@@ -63,11 +68,15 @@ async function getCentre(...elements: Locator[]): Promise<Point> {
 const getLinkCentre = (figure: Locator, a = 'browser', b = 'payment') =>
   getCentre(nodeTarget(figure, a), nodeTarget(figure, b));
 
-async function drag({ mouse }: Page, from: Point, to: Point): Promise<void> {
+async function dragAndHold({ mouse }: Page, from: Point, to: Point): Promise<void> {
   await mouse.move(from.x, from.y);
   await mouse.down();
   await mouse.move(to.x, to.y, { steps: 4 });
-  await mouse.up();
+}
+
+async function drag(page: Page, from: Point, to: Point): Promise<void> {
+  await dragAndHold(page, from, to);
+  await page.mouse.up();
 }
 
 async function expectOutcome(figure: Locator, text: string): Promise<void> {
@@ -83,9 +92,9 @@ async function openHealthyTry(page: Page): Promise<Locator> {
   return figure;
 }
 
-async function repairAll(figure: Locator): Promise<void> {
-  await button(figure, 'Repair all').click();
-  await expectOutcome(figure, RECEIPT);
+async function undoFault(figure: Locator): Promise<void> {
+  await button(figure, 'Undo').click();
+  await expect(resultLine(figure)).toHaveText(RECEIPT);
   await expect(markers(figure)).toHaveCount(0);
 }
 
@@ -96,18 +105,18 @@ test('a mouse crashes, partitions, delays and drops', { tag: ['@smoke', '@firefo
   await nodeTarget(figure, 'payment').click();
   await expectOutcome(figure, NOT_CHARGED);
   await expect(stageText(figure)).toContainText('payment: crashed');
-  await repairAll(figure);
+  await undoFault(figure);
 
   const link = await getLinkCentre(figure);
   await drag(page, move(link, 0, -70), move(link, 10, 70));
   await expectOutcome(figure, NOT_CHARGED);
   await expect(stageText(figure)).toContainText('browser–payment: cut');
-  await repairAll(figure);
+  await undoFault(figure);
 
   await drag(page, link, move(link, 0, 90));
   await expectOutcome(figure, TOO_LATE);
   await expect(stageText(figure)).toContainText(/browser–payment: \+\d/);
-  await repairAll(figure);
+  await undoFault(figure);
 
   await scrubTo(figure, HALFWAY_US);
   await page.mouse.click(link.x, link.y);
@@ -130,15 +139,16 @@ test('the keyboard alone crashes, partitions, delays and drops', { tag: '@firefo
     ['Delay', () => useTool('Delay', link), TOO_LATE],
     ['Drop', () => dropRequest(figure, input), NOT_CHARGED],
   ] as const;
+  await input.pressKey(slider(figure, 'Replies lost'), 'Home');
+  await input.seekToEnd(timeSlider(figure));
   for (const [tool, apply, outcome] of faults) {
-    await input.seekToEnd(timeSlider(figure));
-    await input.press(button(figure, 'Repair all'));
-    await input.seekToEnd(timeSlider(figure));
     await expect(resultLine(figure)).toHaveText(RECEIPT);
     await apply();
-    await expect(button(figure, tool)).toBeFocused();
+    await expect(figure.locator(':focus'), tool).toHaveCount(1);
+    await expect(button(figure, tool)).toHaveAttribute('aria-pressed', 'true');
     await input.seekToEnd(timeSlider(figure));
     await expect(resultLine(figure), tool).toContainText(outcome);
+    await input.press(button(figure, 'Undo'));
   }
   await input.press(button(figure, 'Partition'));
   await expect(link).toBeVisible();
@@ -146,8 +156,50 @@ test('the keyboard alone crashes, partitions, delays and drops', { tag: '@firefo
   await expect(link).toHaveCount(0);
 });
 
+test('keeps the focus in the figure when a key removes the focused button', async ({ page }) => {
+  const figure = await openLesson(page, 'neither');
+  const input = keyboardDriver(page);
+  await startButton(figure).press('ArrowRight');
+  await expect(button(figure, 'Play')).toBeFocused();
+
+  await input.press(button(figure, 'Partition'));
+  await input.press(linkTarget(figure, 'browser', 'payment'));
+  await input.seekToEnd(timeSlider(figure));
+  await input.press(button(figure, 'Repair the partition'));
+  await expect(markers(figure)).toHaveCount(2);
+  await expect(figure.locator('[data-control=Play]')).toBeFocused();
+});
+
+test('shows the result while a slider or a link is held, and plays on release', {
+  tag: '@firefox',
+}, async ({ page }) => {
+  const figure = await openLesson(page, 'neither');
+  const box = await getBox(slider(figure, 'Replies lost'));
+  const min = { x: box.x + 2, y: box.y + box.height / 2 };
+  const max = move(min, box.width - 12, 0);
+  const releaseAndPlay = async (tileCount: number) => {
+    // Only a try that has been played leaves a tile.
+    await expect(tiles(figure)).toHaveCount(tileCount - 1);
+    await page.mouse.up();
+    await expect(tiles(figure)).toHaveCount(tileCount);
+  };
+  await dragAndHold(page, max, min);
+  await expect(resultLine(figure)).toHaveText(RECEIPT);
+  // A slider that is let go where it was picked up fires no `change` event.
+  await page.mouse.move(max.x, max.y, { steps: 4 });
+  await expect(resultLine(figure)).toContainText(CHARGED);
+  await releaseAndPlay(1);
+
+  await dragAndHold(page, max, min);
+  await releaseAndPlay(2);
+  const link = await getLinkCentre(figure);
+  await dragAndHold(page, link, move(link, 0, 90));
+  await expect(resultLine(figure)).toContainText(TOO_LATE);
+  await releaseAndPlay(3);
+});
+
 test('in a steady run, a fault and its repair act now', { tag: '@firefox' }, async ({ page }) => {
-  const figure = await openLesson(page, 'cascading');
+  const figure = await openLessonWithControls(page, 'cascading');
   const openingUs = await readTimeUs(figure);
   await nodeTarget(figure, 'stock').click();
   await expect(stageText(figure)).toContainText('stock: crashed');
@@ -155,7 +207,8 @@ test('in a steady run, a fault and its repair act now', { tag: '@firefox' }, asy
   const link = await getLinkCentre(figure, 'web', 'orders');
   await drag(page, move(link, 0, -60), move(link, 0, 60));
   await expect(stageText(figure)).toContainText('web–orders: cut');
-  await button(figure, 'Repair all').click();
+  await button(figure, 'Repair the partition').click();
+  await button(figure, 'Restart stock').click();
   await expect(stageText(figure)).not.toContainText(/crashed|cut/);
   await button(figure, 'Pause').click();
   expect(await readTimeUs(figure)).toBeGreaterThan(openingUs);
@@ -172,18 +225,18 @@ test.describe('on a touch screen', () => {
     await button(figure, 'Crash').tap();
     await nodeTarget(figure, 'payment').tap();
     await expectOutcome(figure, NOT_CHARGED);
-    await repairAll(figure);
+    await undoFault(figure);
 
     await button(figure, 'Partition').tap();
     expect(await touch(link, -1.5, { x: 140, y: -40 }), 'scrolled').toBe(0);
     await expectOutcome(figure, NOT_CHARGED);
     await expect(stageText(figure)).toContainText('browser–payment: cut');
-    await repairAll(figure);
+    await undoFault(figure);
 
     await button(figure, 'Delay').tap();
     expect(await touch(link, 0.5, { x: -70, y: -40 }), 'scrolled').toBe(0);
     await expectOutcome(figure, TOO_LATE);
-    await repairAll(figure);
+    await undoFault(figure);
 
     await scrubTo(figure, HALFWAY_US);
     await button(figure, 'Drop').tap();
@@ -197,7 +250,7 @@ test.describe('on a touch screen', () => {
     ['cascading', 'stock'],
   ] as const) {
     test(`twenty swipes over ${slug} only scroll`, async ({ page }) => {
-      const figure = await openLesson(page, slug);
+      const figure = await openLessonWithControls(page, slug);
       const sliders = await figure.getByRole('slider').all();
       expect(sliders).toHaveLength(3);
       const targets = [figure.locator('[data-part=stage]'), nodeTarget(figure, node), ...sliders];
@@ -210,7 +263,7 @@ test.describe('on a touch screen', () => {
         for (const fraction of [0.05, 0.3, 0.5, 0.9])
           expect(await touch(target, fraction, SWIPE_UP), `${target} at ${fraction}`).toBeGreaterThan(50);
       expect(await readState()).toEqual(before);
-      await expect(button(figure, 'Watch the story')).toBeVisible();
+      await expect(figure).toContainText('Watch what happens');
     });
   }
 });
@@ -242,7 +295,7 @@ test('a marker moves by mouse and keys, and is removed', { tag: '@firefox' }, as
 });
 
 test('the scrubber’s keys move from the playhead while the run plays', async ({ page }) => {
-  const figure = await openLesson(page, 'causal');
+  const figure = await openLessonWithControls(page, 'causal');
   await timeSlider(figure).press('Home');
   // The messages leave the text as soon as the run plays, before any time has passed.
   const atStart = (await stageText(figure).textContent())?.split('. On the way')[0];
@@ -283,24 +336,26 @@ test('a cell of the failure table plays as a try', async ({ page }) => {
   await expect(markers(figure).first()).toHaveAccessibleName(/^Crash browser/);
 });
 
-test('the story asks its prediction, answers it and goes on by itself', { tag: '@smoke' }, async ({
+test('the story asks its prediction, answers it and leads to the next task', { tag: '@smoke' }, async ({
   page,
   axe,
 }) => {
   const figure = await openLesson(page, 'neither');
-  await button(figure, 'Watch the story').click();
+  await startButton(figure).click();
   await expect(caption(figure)).toContainText('How many times is the card charged?');
   await expect(stageText(figure)).toContainText('$0 charged');
   await axe('the prediction', '[data-lesson-figure]');
   await button(predictionOptions(figure), 'Once').click();
   await expect(getByPart(page, 'prediction-feedback')).toContainText('Right. The answer: Once');
   await expect(stageText(figure)).toContainText('$10 charged');
+  await button(figure, 'Continue 2 of 4').click();
   await expect(button(figure, 'Continue 3 of 4')).toBeVisible();
   await button(figure, 'Step').click();
   await button(figure, 'Your turn 4 of 4').click();
-  await expect(resultLine(figure)).toContainText('The card was charged. The browser doesn’t know.');
+  await expect(resultLine(figure)).toContainText(CHARGED);
   await expect(tiles(figure)).toHaveText([/^As in the story/]);
-  await expect(getByPart(page, 'tasks').getByRole('listitem').first()).toContainText('Done:');
+  await expect(taskButton(page, 1)).toHaveAccessibleName('Task 1, done');
+  await expect(taskButton(page, 2)).toHaveAttribute('aria-current', 'step');
 });
 
 test('with reduced motion, the story goes by stills and nothing starts by itself', async ({ page }) => {
@@ -321,7 +376,7 @@ test('with reduced motion, the story goes by stills and nothing starts by itself
   for (const slug of ['neither', 'cascading']) {
     const figure = await openLesson(page, slug);
     await expectStill(figure);
-    await button(figure, 'Watch the story').click();
+    await startButton(figure).click();
     const captions = new Set<string>();
     // Play has the focus, and each press shows the next still.
     while (await caption(figure).isVisible()) {
@@ -343,7 +398,7 @@ for (const [slug, node] of [
 ] as const) {
   test(`a link and an embed of ${slug} draw the frame that was shared`, async ({ page }) => {
     const readClipboard = await watchClipboard(page);
-    const figure = await openLesson(page, slug);
+    const figure = await openLessonWithControls(page, slug);
     await slider(figure, 'Retries').press('ArrowRight');
     await nodeTarget(figure, node).click();
     await expect(stageText(figure)).toContainText(`${node}: crashed`);
@@ -379,6 +434,31 @@ const LAPTOP = { width: 1366, height: 650 };
 const PHONE = { width: 390, height: 664 };
 const PHONE_ON_ITS_SIDE = { width: 844, height: 390 };
 
+for (const size of [LAPTOP, PHONE]) {
+  test(`the first screen has few controls, and the rest moves nothing (${size.width} px)`, {
+    tag: size === PHONE ? '@smoke' : [],
+  }, async ({ page }) => {
+    await page.setViewportSize(size);
+    const figure = await openLesson(page, 'neither');
+    await expect(startButton(figure)).toBeInViewport({ ratio: 1 });
+    const controls = figure.locator('button:not([data-target])').filter({ visible: true });
+    await expect(controls).toHaveText(['Crash', 'Partition', 'Delay', 'Drop', 'Play']);
+    await expect(figure.getByRole('slider')).toHaveAccessibleName('Replies lost');
+    // Playing scrolls the figure into view.
+    const measureStage = () =>
+      figure.locator('[data-part=stage]').evaluate((stage) => {
+        const { x, y, width, height } = stage.getBoundingClientRect();
+        return [x, y + scrollY, width, height].map(Math.round);
+      });
+    const before = await measureStage();
+    await startButton(figure).click();
+    await expect(figure.getByRole('slider')).toHaveCount(3);
+    for (const name of ['Undo', 'Reset', 'More', 'Step']) await expect(button(figure, name)).toBeVisible();
+    await expect(startButton(figure)).toHaveCount(0);
+    expect(await measureStage()).toEqual(before);
+  });
+}
+
 /** Reports all of a lesson's layout problems in one run. */
 const softExpect = expect.configure({ soft: true, timeout: 10_000 });
 
@@ -389,11 +469,13 @@ async function forEachState(
   visit: (figure: Locator, state: string) => Promise<void>,
 ) {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.addInitScript(() => location.protocol === 'http:' && localStorage.clear());
+  await page.addInitScript(() => {
+    if (location.protocol === 'http:') for (const storage of [localStorage, sessionStorage]) storage.clear();
+  });
   const figure = await openLesson(page, slug);
   const label = (state: string) => `${state}, ${Object.values(page.viewportSize() ?? {}).join(' × ')}`;
   await visit(figure, label('the opening'));
-  await button(figure, 'Watch the story').click();
+  await startButton(figure).click();
   await expect(caption(figure)).toBeVisible();
   for (let stop = 1; await caption(figure).isVisible(); stop++) {
     await visit(figure, label(`stop ${stop}`));
@@ -401,7 +483,7 @@ async function forEachState(
   }
   await visit(figure, label('after the story'));
   await figure.locator('[data-target][aria-label^="Crash "]').first().press('Enter');
-  await expect(button(figure, 'Repair all')).toBeVisible();
+  await expect(stageText(figure)).toContainText('crashed');
   await visit(figure, label('with a fault'));
 }
 
@@ -454,6 +536,7 @@ for (const slug of lessonSlugs) {
   test(`lesson ${slug}: a presented prediction covers no part of the stage`, async ({ page }) => {
     await page.setViewportSize({ width: 1280, height: 720 });
     const figure = await openLesson(page, slug);
+    await restartNarration(figure, pointerDriver(page));
     await selectInMenu(figure, 'Present');
     await expect(button(figure, 'Leave full screen')).toBeVisible();
     await narrateUntil(figure, predictionOptions(figure), pointerDriver(page));
@@ -467,7 +550,7 @@ for (const slug of lessonSlugs) {
 }
 
 test('cuts one direction of a link by keyboard, and tells a screen reader which', async ({ page }) => {
-  const figure = await openLesson(page, 'neither');
+  const figure = await openLessonWithControls(page, 'neither');
   const input = keyboardDriver(page);
   await selectInMenu(figure, 'Other faults', input);
   await input.selectMenuItem(linkTarget(figure, 'browser', 'payment'), 'Cut only from payment to browser');

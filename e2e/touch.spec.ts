@@ -1,7 +1,14 @@
 // A finger that lands on a slider may be about to scroll.
 
 import type { Locator } from '@playwright/test';
-import { lessonFigure, openLesson, routeFigureScripts, timeSlider, waitForPage } from './support/actions';
+import {
+  lessonFigure,
+  openLesson,
+  openLessonWithControls,
+  routeFigureScripts,
+  timeSlider,
+  waitForPage,
+} from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { SWIPE_UP, touch } from './support/touch';
 
@@ -68,7 +75,7 @@ test('before hydration, a swipe from a slider only scrolls, and a tap is replaye
 });
 
 test('the time scrubber follows a horizontal drag, but not a vertical swipe', async ({ page }) => {
-  const figure = await openLesson(page, 'outbox');
+  const figure = await openLessonWithControls(page, 'outbox');
   const scrubber = figure.locator('[data-scrubber]');
   const value = await timeSlider(figure).inputValue();
   expect(await touch(scrubber, 0.8, SWIPE_UP)).toBeGreaterThan(50);

@@ -8,6 +8,7 @@ import {
   predict,
   resultLine,
   revealIntroFigure,
+  taskButton,
   timeSlider,
   waitForPage,
 } from './support/actions';
@@ -77,10 +78,12 @@ const seek =
 const journeys: Record<string, Step[]> = {
   lesson: [
     visit('learn/neither/'),
+    press('Play'),
     seek('End'),
     (page) => lessonFigure(page).getByRole('slider', { name: 'Retries' }).press('End'),
     press('Crash payment'),
-    press('Repair all'),
+    press('Restart payment'),
+    (page) => taskButton(page, 3).click(),
     (page) => predict(page, 'Once'),
     (page) => revealIntroFigure(page).then((figure) => button(figure, 'Step').click()),
   ],
@@ -161,6 +164,7 @@ test('translates a new result again and leaves other translations in place', asy
   await page.addInitScript(installTranslator, 'wrap' as const);
   await visit('learn/neither/')(page);
   const heading = await page.locator('main h1 font').elementHandle();
+  await press('Play')(page);
   await seek('End')(page);
   await expect(resultLine(lessonFigure(page)).locator('font').first()).toContainText('The card was charged');
   expect(await heading?.evaluate((node) => node.isConnected)).toBe(true);

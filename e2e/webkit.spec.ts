@@ -5,7 +5,7 @@ import { bundleGoldenRuns } from './support/golden-bundle';
 import { type WebKitPage, withWebKitPage } from './support/webkit-page';
 
 const FIGURE = '[data-lesson-figure]';
-const PLAY = `${FIGURE} [data-control=Play]`;
+const PLAY = `${FIGURE} [data-part=start]`;
 const PREDICTION = `${FIGURE} [aria-label="Your prediction"]`;
 
 const expectText = (page: WebKitPage, selector: string) =>

@@ -53,7 +53,14 @@ export const selectInMenu = (figure: Locator, label: string, input = pointerDriv
   input.selectMenuItem(button(figure, 'More'), label);
 
 /** Leaves a figure at its start, with a Play that isn't narrated. */
-export const skipNarration = (figure: Locator): Promise<void> => button(figure, 'Step').press('Home');
+export const skipNarration = (figure: Locator): Promise<void> => button(figure, 'Play').press('Home');
+
+/** Finds the Play of an opening's first screen, which hides most other controls. */
+export const startButton = (figure: Locator): Locator => figure.locator('[data-part=start]');
+
+/** Finds the button that sets up a task. Task 1 is the story. */
+export const taskButton = (page: Page, number: number): Locator =>
+  button(getByPart(page, 'tasks'), new RegExp(`^Task ${number}(, done)?$`));
 
 /** Waits until a finite run stands at its end. */
 export const expectEnded = (figure: Locator): Promise<void> =>
@@ -67,22 +74,16 @@ export const caption = (figure: Locator): Locator => figure.locator('[data-part=
 export const predictionOptions = (figure: Locator): Locator =>
   figure.getByRole('group', { name: 'Your prediction' });
 
-/** Starts the story, unless it waits at a stop. Returns what shows at each of its stops. */
-async function startNarration(figure: Locator, input: InputDriver): Promise<Locator> {
-  const stop = button(figure, /^(Continue|Your turn) /).or(predictionOptions(figure));
-  if (!(await stop.isVisible()) || !(await button(figure, 'Play').isVisible())) {
-    const watch = button(figure, 'Watch the story');
-    if (await watch.isVisible()) await input.press(watch);
-    else await selectInMenu(figure, 'Start over', input);
-    // Waits at the first stop, so that the story can't go on by itself.
-    await input.press(button(figure, 'Back'));
-  }
-  return stop;
+/** Plays a lesson's story from its start, and jumps to its first stop. */
+export async function restartNarration(figure: Locator, input: InputDriver): Promise<void> {
+  await input.press(taskButton(figure.page(), 1));
+  await input.press(button(figure, 'Back'));
 }
 
-/** Starts a figure's narration, again if need be, and jumps from stop to stop until `target` shows. */
+/** Jumps from stop to stop until `target` shows. Restarts the story, unless it waits at a stop. */
 export async function narrateUntil(figure: Locator, target: Locator, input: InputDriver): Promise<void> {
-  const stop = await startNarration(figure, input);
+  const stop = button(figure, /^(Continue|Your turn) /).or(predictionOptions(figure));
+  if (!(await stop.isVisible())) await restartNarration(figure, input);
   for (let i = 0; i < 15; i++) {
     // Look only at a stop. Otherwise playback could reach the target just before Step, which would skip it.
     await expect(stop).toBeVisible();
@@ -156,7 +157,9 @@ export async function cutLinkOnHomePage(page: Page, input: InputDriver): Promise
 /** Follows the first lesson's story until it judges the prediction "Not at all". */
 export async function expectWrongPrediction(page: Page, input: InputDriver): Promise<void> {
   const feedback = getByPart(page, 'prediction-feedback');
-  await narrateUntil(await revealIntroFigure(page), feedback, input);
+  const figure = await revealIntroFigure(page);
+  await restartNarration(figure, input);
+  await narrateUntil(figure, feedback, input);
   await expect(feedback).toContainText('Not quite. The answer: Once');
 }
 
@@ -168,6 +171,18 @@ export async function openLesson(page: Page, slug: string): Promise<Locator> {
   await page.goto(`learn/${slug}/`);
   await waitForPage(page);
   return lessonFigure(page);
+}
+
+/** Shows the controls that an opening's first screen hides. The run and the story are left at their start. */
+export async function revealControls(figure: Locator): Promise<void> {
+  await skipNarration(figure);
+  await button(figure, 'Reset').click();
+}
+
+export async function openLessonWithControls(page: Page, slug: string): Promise<Locator> {
+  const figure = await openLesson(page, slug);
+  await revealControls(figure);
+  return figure;
 }
 
 /** Opens a scenario in the lab, and returns its figure. */

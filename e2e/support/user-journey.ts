@@ -12,6 +12,7 @@ import {
   resultLine,
   seekToEnd,
   selectInMenu,
+  startButton,
   waitForPage,
 } from './actions';
 import { type InputDriver, pointerDriver } from './input-driver';
@@ -33,6 +34,7 @@ export async function completeLesson(page: Page, input: InputDriver): Promise<vo
   await expect(page.getByRole('heading', { level: 1, name: 'Unknown outcomes' })).toBeFocused();
 
   const figure = lessonFigure(page);
+  await input.press(startButton(figure));
   await seekToEnd(figure, input);
   await expect(resultLine(figure)).toContainText('The card was charged. The browser doesn’t know.');
   await allowRetry(figure, input);
