@@ -174,7 +174,17 @@ export function StageFigure({
     details.close();
     focusMenu(figureRef);
   }
+  /** Moves the keyboard's focus to Play if the focused button is about to disappear. */
+  function keepFocus(): void {
+    const focused = document.activeElement;
+    if (!focused?.matches(':focus-visible')) return;
+    requestAnimationFrame(() => {
+      if (!focused.isConnected && document.activeElement === document.body) focusPlay(figureRef.current);
+    });
+  }
   function onKeyDown(event: KeyboardEvent): void {
+    // A shortcut that moves the run removes the first screen's Play.
+    if (isCalm) keepFocus();
     if (event.key !== 'Escape' || (event.target as Element).closest('[popover]')) return;
     if (tool) pick(null);
     else if (details.isOpen) closeDetails();
@@ -183,17 +193,18 @@ export function StageFigure({
   function onAct(): void {
     if (tool === 'menu') setTool(null);
     // The button of a repaired crack, or of a target without a tool, disappears with the focus.
-    const focused = document.activeElement;
-    if (focused?.matches(':focus-visible'))
-      requestAnimationFrame(
-        () => focused.isConnected || document.activeElement !== document.body || focusPlay(figureRef.current),
-      );
+    keepFocus();
   }
 
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: handles Escape for the controls inside.
     <div
-      className={cx(styles.rows, isPresenting && styles.presenting, isLab && styles.lab, isCalm && styles.calm)}
+      className={cx(
+        styles.rows,
+        isPresenting && styles.presenting,
+        isLab && styles.lab,
+        isCalm && styles.calm,
+      )}
       onKeyDown={onKeyDown}
       data-mode={run.tries ? 'tries' : 'steady'}
     >
@@ -233,17 +244,18 @@ export function StageFigure({
           />
         </div>
       </div>
-        {isCalm && (
-          <Button
-            variant="primary"
-            isLarge
-            className={styles.start} data-part="start"
-            icon={<PlayIcon size={18} />}
-            onClick={start}
-          >
-            Play
-          </Button>
-        )}
+      {isCalm && (
+        <Button
+          variant="primary"
+          isLarge
+          className={styles.start}
+          data-part="start"
+          icon={<PlayIcon size={18} />}
+          onClick={start}
+        >
+          Play
+        </Button>
+      )}
       <div className={styles.stage} data-part="stage-row" inert={details.isOpen && details.isExpanded}>
         <FaultStage tool={tool} isToolNew={isToolNew} isReadOnly={!canBreak} onAct={onAct} />
       </div>
