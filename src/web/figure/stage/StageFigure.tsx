@@ -175,7 +175,17 @@ export function StageFigure({
     details.close();
     focusMenu(figureRef);
   }
+  /** Moves the keyboard's focus to Play if the focused button is about to disappear. */
+  function keepFocus(): void {
+    const focused = document.activeElement;
+    if (!focused?.matches(':focus-visible')) return;
+    requestAnimationFrame(() => {
+      if (!focused.isConnected && document.activeElement === document.body) focusPlay(figureRef.current);
+    });
+  }
   function onKeyDown(event: KeyboardEvent): void {
+    // A shortcut that moves the run removes the first screen's Play.
+    if (isCalm) keepFocus();
     if (event.key !== 'Escape' || (event.target as Element).closest('[popover]')) return;
     if (tool) pick(null);
     else if (details.isOpen) closeDetails();
@@ -188,11 +198,7 @@ export function StageFigure({
       figureRef.current?.scrollIntoView({ block: 'nearest' });
     hasActed.current = true;
     // The button of a repaired crack, or of a target without a tool, disappears with the focus.
-    const focused = document.activeElement;
-    if (focused?.matches(':focus-visible'))
-      requestAnimationFrame(
-        () => focused.isConnected || document.activeElement !== document.body || focusPlay(figureRef.current),
-      );
+    keepFocus();
   }
 
   return (
