@@ -245,6 +245,18 @@ test.describe('on a touch screen', () => {
     await expect(markers(figure)).toHaveAccessibleName(/^Drop /);
   });
 
+  test('without a tool, a finger pulls a link sideways, and turns a hand by its tip', async ({ page }) => {
+    let figure = await openHealthyTry(page);
+    const stage = figure.locator('[data-part=stage]');
+    const [box, link] = [await getBox(stage), await getLinkCentre(figure)];
+    expect(await touch(stage, (link.x - box.x - 8) / (box.width - 16), { x: 70, y: 6 }), 'scrolled').toBe(0);
+    await expectOutcome(figure, TOO_LATE);
+
+    figure = await openLessonWithControls(page, 'clocks');
+    expect(await touch(figure.locator('[data-grip]').first(), 0.5, { x: 4, y: -50 }), 'scrolled').toBe(0);
+    await expect(slider(figure, 'A’s clock')).not.toHaveValue('0');
+  });
+
   for (const [slug, node] of [
     ['neither', 'payment'],
     ['cascading', 'stock'],

@@ -164,7 +164,9 @@ export function StageFigure({
   }
   function reset(): void {
     setTool(null);
-    (task?.reset ?? run.restoreDefaults)();
+    // A presenter has no task buttons, and tells the story to each new audience.
+    if (isPresenting && run.narrationStops.length > 0) run.resetNarration();
+    else (task?.reset ?? run.restoreDefaults)();
   }
   function start(): void {
     // The play row must be visible before it can take the focus.
