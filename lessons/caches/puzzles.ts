@@ -38,7 +38,10 @@ export default definePuzzles(
         'Good idea: a lost delete can leave $10 cached. But Admin is done only when the delete arrives. Try another order.',
         run.has({ type: 'dropped', kind: 'delete' }),
       ),
-      say('The old price arrived too early. Admin is done only when the delete arrives, and that would remove it.', hasOldPrice),
+      say(
+        'The old price arrived too early. Admin is done only when the delete arrives, and that would remove it.',
+        hasOldPrice,
+      ),
       say('The database has $12 now, so Web can no longer read the old price.'),
     ],
     fix: { variant: { knobs: { design: 'leases' } } },

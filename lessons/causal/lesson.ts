@@ -177,8 +177,7 @@ export const quiz = [
     ]),
     section: 'Concurrent messages don’t wait',
     hints: ['For each post, follow what its author had seen or written. Do you reach post 1?'],
-    reason:
-      'A post waits for what its author had seen or written, not for every earlier post.',
+    reason: 'A post waits for what its author had seen or written, not for every earlier post.',
     items: [
       possibility('five', 'Can your server show post 5 now?').yes(
         'Check both: what Tom had seen, and his own earlier posts. He had seen post 3, which is there, and had written nothing.',

@@ -141,7 +141,15 @@ function drawHistory(run: SceneRun, initial: Json): Mark[] {
   const to = Math.min(right + 2, ...proofs.map((call) => getEndX(Number(call.completedEntry))));
   const axisY = pick(368, 388);
   const timeAxis: Mark[] = [
-    { type: 'text', at: [right - 66, axisY], align: 'end', text: 'order, not to scale', size: 14, isLight: true, alt: '' },
+    {
+      type: 'text',
+      at: [right - 66, axisY],
+      align: 'end',
+      text: 'order, not to scale',
+      size: 14,
+      isLight: true,
+      alt: '',
+    },
     { type: 'arrow', at: [right - 60, axisY], to: [right - 4, axisY] },
   ];
   const drawPeriod = (start: number, end: number, text: string, value?: Json): Mark[] =>

@@ -176,9 +176,7 @@ export function Story({ prediction, isPresenting, task, hasTiles }: StoryProps) 
           data-part={isWaiting ? 'caption' : undefined}
         >
           {step && attachUnits(step.caption)} {step?.asks && <b>{attachUnits(step.asks)}</b>}
-          {!step && narration !== 'off' && (
-            <b>Watch what happens, or pick a tool and break something.</b>
-          )}
+          {!step && narration !== 'off' && <b>Watch what happens, or pick a tool and break something.</b>}
         </p>
         {narration === 'off' && <ResultSentence />}
       </div>

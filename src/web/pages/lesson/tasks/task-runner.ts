@@ -23,7 +23,7 @@ function listTargets(command: Command): readonly (readonly string[])[] {
   return 'node' in command ? [[command.node]] : [[]];
 }
 
-export const matchesGoal = (command: Command, { verb, nodes = [] }: CommandGoal): boolean =>
+const matchesGoal = (command: Command, { verb, nodes = [] }: CommandGoal): boolean =>
   command.verb === verb && listTargets(command).some((ends) => nodes.every((node) => ends.includes(node)));
 
 const isInRange = (value: unknown, [min, max]: readonly [number, number]) =>
