@@ -291,7 +291,7 @@ export function StageFigure({
       <div className={styles.settings}>
         {!locked && isPartVisible('controls') && <PrimaryControls isLab={isLab} isCalm={isCalm} />}
       </div>
-      {task && <div className={styles.task}>{task.text}</div>}
+      {task && <div className={cx(styles.task, isCalm && styles.deferred)}>{task.text}</div>}
     </div>
   );
 }
