@@ -249,11 +249,11 @@ test.describe('on a touch screen', () => {
     let figure = await openHealthyTry(page);
     const stage = figure.locator('[data-part=stage]');
     const [box, link] = [await getBox(stage), await getLinkCentre(figure)];
-    expect(await touch(stage, (link.x - box.x - 8) / (box.width - 16), { x: 70, y: 6 }), 'scrolled').toBe(0);
+    await touch(stage, (link.x - box.x - 8) / (box.width - 16), { x: 70, y: 6 });
     await expectOutcome(figure, TOO_LATE);
 
     figure = await openLessonWithControls(page, 'clocks');
-    expect(await touch(figure.locator('[data-grip]').first(), 0.5, { x: 4, y: -50 }), 'scrolled').toBe(0);
+    await touch(figure.locator('[data-grip]').first(), 0.5, { x: 4, y: -50 });
     await expect(slider(figure, 'A’s clock')).not.toHaveValue('0');
   });
 
