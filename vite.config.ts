@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import mdx from '@mdx-js/rollup';
@@ -23,13 +24,19 @@ import { termDefinitions } from './src/tooling/vite/term-definitions';
 /** Test files that take minutes. Vitest goes by file size, and would start these short files last. */
 const LONGEST_TESTS = /(exercises|results|overload-full|raft\/fuzz|dead-knobs)\.long\.test/;
 
+/** Keeps the files that need a DOM together, because a worker restarts with no modules when the environment changes. */
+function rankTestFile({ moduleId }: TestSpecification): number {
+  if (readFileSync(moduleId, 'utf8').includes('@vitest-environment')) return 0;
+  return LONGEST_TESTS.test(moduleId) ? 1 : 2;
+}
+
 /** Imported on demand, so that `npm start` doesn't load Vitest. */
-async function createLongestFirstSequencer() {
+async function createSequencer() {
   const { BaseSequencer } = await import('vitest/node');
-  const getRank = ({ moduleId }: TestSpecification) => (LONGEST_TESTS.test(moduleId) ? 0 : 1);
   return class extends BaseSequencer {
     override async sort(files: TestSpecification[]) {
-      return (await super.sort(files)).toSorted((a, b) => getRank(a) - getRank(b));
+      const ranked = (await super.sort(files)).map((file) => ({ file, rank: rankTestFile(file) }));
+      return ranked.toSorted((a, b) => a.rank - b.rank).map(({ file }) => file);
     }
   };
 }
@@ -88,7 +95,7 @@ export default defineConfig(
       // Test files share a module cache per worker, for speed, so they must clean up after themselves.
       maxWorkers: availableParallelism(),
       isolate: false,
-      ...(mode === 'test' && { sequence: { sequencer: await createLongestFirstSequencer() } }),
+      ...(mode === 'test' && { sequence: { sequencer: await createSequencer() } }),
       projects: [
         {
           extends: true,

@@ -6,7 +6,7 @@ import { expect, type Page, test } from './support/fixtures';
 const startLink = (page: Page) => page.getByRole('link', { name: 'Start the first lesson' });
 const getObservationRows = (page: Page) => page.locator('[data-observation-row]');
 
-test('three different faults look the same to node A', { tag: ['@smoke', '@firefox'] }, async ({ page }) => {
+test('three different faults look the same to node A', { tag: ['@slow', '@firefox'] }, async ({ page }) => {
   await page.goto('');
   await waitForPage(page);
   await expect(getObservationRows(page)).toHaveCount(4);

@@ -72,7 +72,7 @@ async function tryControls(picture: Locator) {
 
 for (const slug of pictureSlugs)
   for (const { colorScheme, ...viewport } of VIEWPORTS) {
-    const tag = slug === 'outbox' && viewport.width === 390 ? ['@smoke'] : [];
+    const tag = slug === 'outbox' && viewport.width === 390 ? ['@slow'] : [];
     test(`lesson ${slug}: its pictures work at ${viewport.width} px`, { tag }, async ({ page, axe }) => {
       await page.setViewportSize(viewport);
       await page.emulateMedia({ colorScheme });

@@ -448,7 +448,7 @@ const PHONE_ON_ITS_SIDE = { width: 844, height: 390 };
 
 for (const size of [LAPTOP, PHONE]) {
   test(`the first screen has few controls, and the rest moves nothing (${size.width} px)`, {
-    tag: size === PHONE ? '@smoke' : [],
+    tag: size === PHONE ? '@slow' : [],
   }, async ({ page }) => {
     await page.setViewportSize(size);
     const figure = await openLesson(page, 'neither');

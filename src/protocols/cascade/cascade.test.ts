@@ -1,82 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { getNodeState, getRoleStates } from '#/engine/contracts/selectors';
-import { type Command, nodeId, type Params, Simulation, type SimulationConfig } from '#/engine/sim';
+import { getRoleStates } from '#/engine/contracts/selectors';
+import { type Command, nodeId, type Params } from '#/engine/sim';
 import { findBrokenLaws } from './accounting.fixture';
-import { createChainConfig, NODE_IDS } from './chain.fixture';
+import { cutDatabaseReplies, database, ms, orders, runChain, stock, web } from './cascade.fixture';
 import type { ClientState } from './client';
-import { cascade } from './index';
 import type { TierState } from './tier';
 
-const [users, web, orders, stock, database] = NODE_IDS.map(String) as [
-  string,
-  string,
-  string,
-  string,
-  string,
-];
-const ms = (milliseconds: number): number => milliseconds * 1000;
-/** Work takes exactly 2 ms per tier and 6 ms at the database, so an uncontended call takes 16 ms. */
-const deterministicParams = {
-  callsPerSecond: 0,
-  workDistribution: 'constant',
-  retries: 0,
-  backoff: 'fixed',
-  backoffBaseUs: ms(10),
-};
-const cutDatabaseReplies: Command = {
-  verb: 'cut',
-  links: [{ from: nodeId(database), to: nodeId(stock) }],
-};
-
-interface RunOptions {
-  readonly params?: NonNullable<SimulationConfig['params']>;
-  /** The times of the users' calls, in milliseconds. Each call comes from a separate client. */
-  readonly callTimesMs?: readonly number[];
-  readonly script?: readonly (readonly [number, Command])[];
-  readonly untilMs?: number;
-  readonly seed?: number;
-}
-
-function runChain({ params = {}, callTimesMs = [], script = [], untilMs = 5_000, seed = 1 }: RunOptions) {
-  const chain = createChainConfig({
-    params: { ...deterministicParams, ...params },
-    script: script.map(([at, command]) => [ms(at), command] as const),
-    seed,
-    untilUs: ms(untilMs),
-  });
-  const callers = callTimesMs.map((_, i) => nodeId(`user ${i}`));
-  const config: SimulationConfig = {
-    ...chain,
-    nodes: [...chain.nodes, ...callers.map((id) => ({ id, role: 'client' }))],
-    links: [
-      ...chain.links,
-      ...callers.map((id) => ({
-        between: [id, nodeId(web)] as const,
-        rules: { latency: { profile: 'constant', us: 500 } as const },
-      })),
-    ],
-    workload: callTimesMs.map((at, i) => ({
-      at: ms(at),
-      node: callers[i] as (typeof callers)[0],
-      op: { f: 'call' },
-    })),
-  };
-  const simulation = new Simulation(config, cascade.protocol, { freeze: true }).run();
-  const view = simulation.view();
-  const state = (id: string) => getNodeState(view.nodes.find((milliseconds) => milliseconds.id === id));
-  return {
-    view,
-    trace: simulation.trace,
-    tier: (id: string) => state(id) as TierState,
-    users: state(users) as ClientState,
-    completions: simulation.trace.flatMap((e) =>
-      e.type === 'completed'
-        ? [`${e.at / 1000} ${e.observation.as === 'value' ? 'answered' : e.outcome}`]
-        : [],
-    ),
-    violated: findBrokenLaws(view),
-  };
-}
 const countArrivals = ({ tier }: ReturnType<typeof runChain>) =>
   [web, orders, stock, database].map((id) => tier(id).pool.arrived);
 
@@ -209,40 +138,6 @@ it('ignores replies to requests sent before a crash', () => {
   });
   expect(result.tier(stock).lateReplies).toBe(1);
   expect(result.completions).toEqual(['22 answered', '106 unknown']);
-});
-
-it('satisfies all properties under overload, crashes, duplication and loss', () => {
-  const links = [
-    { from: nodeId(web), to: nodeId(orders) },
-    { from: nodeId(database), to: nodeId(stock) },
-  ];
-  for (let seed = 1; seed <= 12; seed++) {
-    const { violated, users: clientState } = runChain({
-      seed,
-      params: {
-        ...{
-          callsPerSecond: 400,
-          workDistribution: 'long-tailed',
-          retries: 3,
-          userRetries: 1,
-          queueCapacity: 20,
-          workers: 10,
-        },
-        ...{ databaseWorkers: 2, timeoutUs: ms(20), timeoutStepUs: ms(10), userTimeoutUs: ms(100) },
-        ...{ breaker: seed % 4 === 1, budget: seed % 3 === 1, propagatesDeadline: seed % 2 === 0 },
-        ...{ shedsExpired: seed % 4 === 2, deadlineUs: seed % 5 === 0 ? ms(150) : 0 },
-        arrivals: seed % 6 === 0 ? 'closed' : 'open',
-      },
-      script: [
-        [0, { verb: 'rule', links, rules: { loss: 0.1, duplicate: 0.1 } }],
-        [500, { verb: 'crash', node: nodeId(stock), disk: 'kept' }],
-        [600, { verb: 'restart', node: nodeId(stock) }],
-      ],
-      untilMs: 1500,
-    });
-    expect(clientState.lastId).toBeGreaterThan(100);
-    expect(violated).toEqual([]);
-  }
 });
 
 it('violates a property if a counter is off by one', () => {

@@ -1,6 +1,6 @@
 /**
- * `npm test` and `npm run test:full`. Stages run in sequence, since each uses all cores, and continue after a failure.
- * The last line is always `N passed, N failed`.
+ * `npm test` and `npm run test:full`. Stages run in sequence and continue after a failure. Only the build, which
+ * uses one core, runs beside another stage. The last line is always `N passed, N failed`.
  */
 
 import { spawn } from 'node:child_process';
@@ -121,7 +121,6 @@ const stages = {
         (config) => `node_modules/typescript/bin/tsc -p ${config}`,
       ),
     ),
-  unit: () => runVitest('unit'),
   async verify() {
     const { entries, counts } = await runCli<LessonVerdict>('verify', lesson, countVerdicts);
     if (!lesson) {
@@ -145,6 +144,7 @@ const stages = {
     return counts;
   },
   build: () => runChecks('src/tooling/scripts/vite.mjs build --logLevel=warn'),
+  unit: () => runVitest('unit'),
   smoke: () => runPlaywright('smoke'),
   async slow(): Promise<Counts> {
     const unit = await runVitest('slow');
@@ -161,7 +161,7 @@ const stages = {
 type Stage = keyof typeof stages;
 
 const ALL_STAGES = Object.keys(stages) as Stage[];
-const QUICK_STAGES: Stage[] = ['lint', 'types', 'unit', 'verify', 'build', 'smoke'];
+const QUICK_STAGES: Stage[] = ['lint', 'types', 'verify', 'build', 'unit', 'smoke'];
 const LESSON_STAGES: Stage[] = ['verify', 'fuzz', 'smoke', 'size', 'chromium'];
 const BROWSER_STAGES: Stage[] = ['smoke', 'slow', 'size', 'chromium', 'firefox', 'webkit'];
 
@@ -198,7 +198,8 @@ process.env.FAULTLINE_SAMPLE = String(!full && !selected.has('long'));
 process.env.FAULTLINE_SEED = seed;
 if (lesson) process.env.FAULTLINE_LESSON = lesson;
 const results = new Map<Stage, Counts & { seconds: number }>();
-for (const stage of ALL_STAGES.filter((name) => selected.has(name))) {
+
+async function runStage(stage: Stage): Promise<void> {
   console.log(`\n== ${stage}`);
   const startMs = performance.now();
   const counts = await stages[stage]().catch((error: Error) => {
@@ -208,8 +209,18 @@ for (const stage of ALL_STAGES.filter((name) => selected.has(name))) {
   results.set(stage, { ...counts, seconds: Math.round((performance.now() - startMs) / 1000) });
 }
 
+let pendingBuild: Promise<void> | undefined;
+for (const stage of ALL_STAGES.filter((name) => selected.has(name))) {
+  if (BROWSER_STAGES.includes(stage)) await pendingBuild;
+  if (stage === 'build') pendingBuild = runStage(stage);
+  else await runStage(stage);
+}
+await pendingBuild;
+
 const sumCounts = (key: keyof Counts) => [...results.values()].reduce((sum, counts) => sum + counts[key], 0);
 console.table(Object.fromEntries(results));
-console.log(`Samples and random trials used seed ${seed}. Repeat them with --seed ${seed}.`);
+console.log(
+  `Took ${Math.round(process.uptime())} s. Samples and random trials used seed ${seed}. Repeat them with --seed ${seed}.`,
+);
 console.log(`${sumCounts('passed')} passed, ${sumCounts('failed')} failed`);
 process.exitCode = sumCounts('failed') > 0 ? 1 : 0;

@@ -10,15 +10,15 @@ const createVerdict = (kind: string, id: string, status: string) => ({
 });
 
 it.each(['failed', 'unknown'])('throws for a verdict of %s', (status) => {
-  const output = JSON.stringify([createVerdict('claim', 'a', 'passed'), createVerdict('quiz', 'b', status)]);
-  expect(() => assertPassed(output, 'x')).toThrow(`quiz b: ${status}. Details.`);
+  const verdicts = [createVerdict('claim', 'a', 'passed'), createVerdict('quiz', 'b', status)];
+  expect(() => assertPassed(verdicts, 'x')).toThrow(`quiz b: ${status}. Details.`);
 });
 
 it('ignores other lessons, and throws if the lesson has no verdicts', () => {
   const other = { ...createVerdict('claim', 'b', 'failed'), lesson: 'y' };
-  const output = JSON.stringify([createVerdict('claim', 'a', 'passed'), other]);
-  expect(() => assertPassed(output, 'x')).not.toThrow();
-  expect(() => assertPassed(output, 'z')).toThrow('no verdicts for z');
+  const verdicts = [createVerdict('claim', 'a', 'passed'), other];
+  expect(() => assertPassed(verdicts, 'x')).not.toThrow();
+  expect(() => assertPassed(verdicts, 'z')).toThrow('no verdicts for z');
 });
 
 it('keeps the pictures of guides apart from those of their lesson', () => {

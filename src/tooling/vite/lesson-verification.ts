@@ -16,11 +16,11 @@ interface Verdict {
 
 /**
  * Checks a lesson's verdicts.
- * @param output The JSON printed by `lab verify`.
+ * @param courseVerdicts The output of `lab verify --json`.
  * @throws If any of the lesson's checks failed, or it has no verdicts.
  */
-export function assertPassed(output: string, slug: string): void {
-  const verdicts = (JSON.parse(output) as Verdict[]).filter(({ lesson }) => lesson === slug);
+export function assertPassed(courseVerdicts: readonly Verdict[], slug: string): void {
+  const verdicts = courseVerdicts.filter(({ lesson }) => lesson === slug);
   if (verdicts.length === 0) throw new Error(`Verification gave no verdicts for ${slug}.`);
   const failures = verdicts.filter((v) => v.verdict !== 'passed');
   if (failures.length > 0) {
@@ -28,19 +28,19 @@ export function assertPassed(output: string, slug: string): void {
   }
 }
 
-let cachedOutput: Promise<string> | undefined;
+let cachedVerdicts: Promise<Verdict[]> | undefined;
 
 /**
  * Throws unless a lesson passes verification. Reads the verdicts from the file that the test runner has just
  * written, if there is one. Otherwise it verifies all lessons once.
  */
 export async function assertVerified(root: string, slug: string): Promise<void> {
-  assertPassed(await loadOutput(root), slug);
+  assertPassed(await loadVerdicts(root), slug);
 }
 
 /** Returns a lesson's computed pictures by id, from the same verification as `assertVerified`. */
 export async function loadVerifiedPictures(root: string, slug: string): Promise<Record<string, unknown>> {
-  return collectPictures(JSON.parse(await loadOutput(root)), slug);
+  return collectPictures(await loadVerdicts(root), slug);
 }
 
 /** Computes a lesson's pictures without verifying the rest of it. Leaves out those that cannot be computed. */
@@ -65,16 +65,16 @@ const collectPictures = (verdicts: readonly Verdict[], slug: string) =>
     verdicts.flatMap(({ lesson, id, picture }) => (lesson === slug && picture ? [[id, picture]] : [])),
   );
 
-function loadOutput(root: string): Promise<string> {
+function loadVerdicts(root: string): Promise<Verdict[]> {
   const { FAULTLINE_VERIFICATION: reportPath } = process.env;
-  cachedOutput ??= reportPath ? readFile(reportPath, 'utf8') : verifyInParallel(root);
-  return cachedOutput;
+  cachedVerdicts ??= reportPath ? readFile(reportPath, 'utf8').then(JSON.parse) : verifyInParallel(root);
+  return cachedVerdicts;
 }
 
-async function verifyInParallel(root: string): Promise<string> {
+async function verifyInParallel(root: string): Promise<Verdict[]> {
   const length = Math.min(availableParallelism(), 16);
   const shards = Array.from({ length }, (_, i) => runLab(root, ['verify', '--shard', `${i + 1}/${length}`]));
-  return JSON.stringify((await Promise.all(shards)).flat());
+  return (await Promise.all(shards)).flat();
 }
 
 /** Runs a `lab` command in a child process. Rejects with its stderr if it printed no verdicts. */
