@@ -62,7 +62,12 @@ export class StageOracle {
     if (repairs.length === 0) return errors;
     const commands = [...trial.commands, ...repairs.map((command) => ({ at, command }))];
     const repaired = this.simulate({ ...trial, commands });
-    const lateErrors = this.findPictureErrors(repaired, this.computeResult(repaired, []));
+    const late = this.computeResult(repaired, []);
+    const formatOutcome = ({ text, requests, effects }: Result) => `${text} ${requests.answered} ${effects}`;
+    const isPaused = nodes.some(({ status }) => status === 'paused');
+    if (result.suggestion && !isPaused && !this.module.meter && formatOutcome(late) === formatOutcome(result))
+      errors.push(`“${result.suggestion}” changes nothing`);
+    const lateErrors = this.findPictureErrors(repaired, late);
     return [...errors, ...lateErrors.map((error) => `after a late repair, ${error}`)];
   }
 

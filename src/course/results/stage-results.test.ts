@@ -63,10 +63,10 @@ it('counts the users of an entry node that is down', async () => {
   expect(plainErrors).toContain('counts 50 of 400');
 });
 
-it('tells a stuck order from a broken backup', async () => {
+it('tells a stuck order from a broken backup, and suggests no restart that wouldn’t help', async () => {
   const { said } = await play('hybrid-clocks', crash('payment'), { timestamps: 'hybrid' });
   expect(said).toMatchInlineSnapshot(
-    `"degraded: The backup is consistent, but the order is stuck. These servers never send a lost message again. Restart Payment and see."`,
+    `"degraded: The backup is consistent, but the order is stuck. These servers never send a lost message again."`,
   );
 });
 

@@ -14,7 +14,7 @@ import {
 import { formatCount, formatList } from '#/engine/text';
 import type { TimedCommand } from './faults';
 import { quoteName } from './format-result';
-import { LINK_FAILURES } from './repair';
+import { continueAfterRepair, getRepairCommands, LINK_FAILURES } from './repair';
 import { createSnapshot, getSpec, getVisibleResult, type Result, type RunState } from './result';
 import type { Scenario } from './schema/scenario';
 import { getRecoveryPeriod } from './time-limit';
@@ -126,8 +126,29 @@ function findUnstarted(snapshot: RunSnapshot, baseline: RunSnapshot, faults: rea
   });
 }
 
+/** Whether the result changes if the user restarts every node and repairs every cut at the end. */
+function doesRepairHelp(
+  scenario: Scenario,
+  module: ProtocolModule,
+  { view, history }: RunState,
+  end: RunCheckpoint,
+  result: Result,
+): boolean {
+  // Under load there are always new requests, and too many events to check that.
+  if (module.meter) return true;
+  const repairs = getRepairCommands(scenario, view, history).filter(({ verb }) =>
+    ['heal', 'resume', 'restart'].includes(verb),
+  );
+  const copy = continueAfterRepair(scenario, module, end, history, repairs);
+  const run = { ...copy, metrics: null, checkpoint: null };
+  const snapshot = createSnapshot(scenario, module, getSpec(scenario, module), run, true);
+  const { text, requests, effects } = getVisibleResult(scenario, module, run, snapshot);
+  return text !== result.text || requests.answered !== result.requests.answered || effects !== result.effects;
+}
+
 /**
- * Judges a run for the stage. At its end, this may simulate it again, once and then once per fault.
+ * Judges a run for the stage. At its end, this may simulate it again, once and then once per fault. It suggests a
+ * repair only if that would change the result.
  * @param steps The user's commands, in order.
  * @param snapshot Defaults to that of a run that has ended.
  */
@@ -138,9 +159,12 @@ export function getStageResult(
   steps: readonly TimedCommand[],
   snapshot = createSnapshot(scenario, module, getSpec(scenario, module), run, true),
 ): Result {
-  const result = getVisibleResult(scenario, module, run, snapshot);
+  const visible = getVisibleResult(scenario, module, run, snapshot);
   // An exercise has no recovery period, and its code can't be run again here.
-  if (!result.hasEnded || !run.checkpoint || getRecoveryPeriod(scenario) === 0) return result;
+  if (!visible.hasEnded || !run.checkpoint || getRecoveryPeriod(scenario) === 0) return visible;
+  const isRepairUseless =
+    visible.suggestion !== null && !doesRepairHelp(scenario, module, run, run.checkpoint, visible);
+  const result = isRepairUseless ? { ...visible, suggestion: null } : visible;
   const faults = steps.filter(({ command }) => getFaultNoun(command));
   const rerun = createRerun(scenario, module, run.checkpoint, steps);
   const baseline = faults.length > 0 && rerun(faults);
