@@ -121,7 +121,7 @@ export const configure: ConfigureCommand = (command, context) => {
         const isStale = !options.record && canonicalJson(solutions[puzzle.id]) !== canonicalJson(solution);
         const problems = [
           ...report.problems,
-          ...(isStale ? ['solutions.json is out of date. Add --record.'] : []),
+          ...(isStale ? ['Its solution is missing or out of date. Add --record.'] : []),
         ];
         reports.push({ id: puzzle.id, lines: report.lines, problems });
       }

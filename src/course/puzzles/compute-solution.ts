@@ -10,7 +10,7 @@ import { createBreakSearch, MAX_BREAK_STATES, startBreak } from './break';
 import { type Design, getTrialVariant, isAttack, listDesigns, startAttack } from './defend';
 import { Judge } from './judge';
 import { isSoundDesign, type Solution, type TrialResult } from './solution';
-import { solve } from './solver';
+import { type Search, solve } from './solver';
 
 /** The budget of a search that no learner waits for. */
 export const MAX_OFFLINE_STATES = 100_000;
@@ -25,12 +25,23 @@ export function getPuzzleDigest(puzzle: Puzzle, module: ProtocolModule): string 
   return formatDigest(hashValue(DIGEST_START, canonicalJson([config, rules])));
 }
 
+/** Says why a search that has finished found no win, and what to change. */
+function explainNoWin({ goals }: BreakPuzzle, search: Search, states: number): string {
+  const impossible = goals.find(
+    ({ when }) => solve({ ...search, isWon: (judge) => judge.meets(when) }, states).outcome !== 'win',
+  );
+  return impossible
+    ? `“${impossible.text}” holds in none of the ${states} positions. Compare its condition with what --moves prints, hold more kinds, or raise untilUs.`
+    : `Each goal can be met, but none of the ${states} positions meets them all. Hold more kinds, raise untilUs, or change the goals.`;
+}
+
 function findWin(puzzle: BreakPuzzle, module: ProtocolModule): readonly string[] {
-  const result = solve(createBreakSearch(puzzle, startBreak(puzzle, module)), MAX_BREAK_STATES);
+  const search = createBreakSearch(puzzle, startBreak(puzzle, module));
+  const result = solve(search, MAX_BREAK_STATES);
   if (result.outcome === 'win') return result.moves;
   throw new SimulationError(
     result.outcome === 'none'
-      ? `None of the ${result.states} positions meets the goals. Hold more kinds, raise untilUs, or change the goals.`
+      ? explainNoWin(puzzle, search, result.states)
       : `No win was found in ${result.states} positions. Hold fewer kinds, lower untilUs, or add an opening.`,
   );
 }

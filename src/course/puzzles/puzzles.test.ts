@@ -146,6 +146,13 @@ describe('a faulty puzzle', () => {
     expect(() => computeSolution(changeNetwork({ untilUs: 100_000 }), module)).toThrow('raise untilUs');
   });
 
+  test('names the goal that no position meets, unless the goals only conflict', () => {
+    const withGoal = (goal: object) => () =>
+      computeSolution(change({ goals: [...puzzle.goals, goal] }), module);
+    expect(withGoal(say('Nine charges', run.counts('charges', 9)))).toThrow('“Nine charges” holds in none');
+    expect(withGoal(say('No charge', run.counts('charges', 0)))).toThrow('Each goal can be met');
+  });
+
   test.each([
     ['a blind win', { isTutorial: false }, 'Waiting first wins'],
     ['a false fix', { fix: { variant: { knobs: { timeout: 300 } } } }, 'The fix doesn’t stop'],

@@ -1,5 +1,5 @@
 // @ts-check
-// Checks the Node version and installs dependencies. Runs before `npm start`, `npm test` and `npm run build`.
+// Checks the Node version and installs dependencies. Runs before `npm start`, `npm test` and most other scripts.
 // `install.mjs` is imported late, because an old Node would fail on it before reaching the version check.
 import './check-node.cjs';
 

@@ -79,6 +79,9 @@ async function buildBundle() {
   writeAtomically(manifestPath, JSON.stringify(manifest));
 }
 
+// Only on a fresh clone, because hashing the lock file would slow down every call.
+if (!existsSync(join(root, 'node_modules'))) (await import('./install.mjs')).install();
+
 if (process.argv[2] === 'check') {
   if (!isBundleFresh()) await buildBundle();
   await import(pathToFileURL(bundlePath).href);

@@ -25,12 +25,18 @@ export function prerender(): Plugin[] {
   return [injectBootScript(), writePages()];
 }
 
-/** In development nothing is prerendered and there is no CSP, but the boot script is still needed. */
+/**
+ * In development nothing is prerendered and there is no CSP, but the boot script is still needed. One document
+ * serves every address, so its relative links to icons are made absolute.
+ */
 function injectBootScript(): Plugin {
   return {
     name: 'faultline:boot',
     apply: 'serve',
-    transformIndexHtml: (html) => html.replace('<!--boot-->', () => `<script>${readBootScript()}</script>`),
+    transformIndexHtml: (html) =>
+      html
+        .replaceAll('href="./', 'href="/')
+        .replace('<!--boot-->', () => `<script>${readBootScript()}</script>`),
   };
 }
 
@@ -121,7 +127,7 @@ function writePages(): Plugin {
         const styles = parseStyles([await readFile(join(dist, 'assets', styleSheet), 'utf8')]);
         const imageCount =
           (await writeLessonImages(app, styles, dist)) + (await writePreviews(app, styles, dist));
-        builder.config.logger.info(`${count} pages and ${imageCount} images written.`);
+        builder.config.logger.info(`${count} pages and ${imageCount} images written to dist/.`);
       },
     },
   };

@@ -74,5 +74,5 @@ export function describeStage(run: Run, model: StageModel, isPlaying: boolean): 
     note,
     ...(isPlaying ? [] : describeMessages(run, model)),
   ];
-  return lines.filter(Boolean).join('. ');
+  return lines.flatMap((line) => (line ? line.replace(/\.$/, '') : [])).join('. ');
 }
