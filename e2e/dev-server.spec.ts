@@ -75,7 +75,7 @@ test('shows each saved change and reports failed verification', async ({ page, c
   await expect(page.locator('main h1')).toContainText('Uncertain', LONG_TIMEOUT);
   // Vite sends updates only to connected pages, so the next save must wait until this one has reloaded the page.
   const reloaded = page.waitForEvent('load', LONG_TIMEOUT);
-  editLessonFile('lesson.ts', "outcomes: 'all reachable'", "outcomes: 'all toasters'");
+  editLessonFile('lesson.ts', 'isScale: true', "isScale: 'toasters'");
   await reloaded;
   await waitForPage(page);
   await expect(getByPart(page, 'verification')).toContainText('schema lesson:', LONG_TIMEOUT);
