@@ -306,7 +306,7 @@ test('an update waits until the user accepts it', { tag: '@firefox' }, async ({ 
   await expect(page.getByRole('button', { name: 'Update' })).toHaveCount(0);
 
   // Simulate a release: change one page and its revision in the service worker.
-  const updatedHtml = readFileSync(join(root, 'index.html'), 'utf8').replace('<h2', '<h2 data-version="2"');
+  const updatedHtml = readFileSync(join(root, 'index.html'), 'utf8').replace('<h2 ', '<h2 data-version="2" ');
   writeFileSync(join(root, 'index.html'), updatedHtml);
   const workerSource = readFileSync(join(root, 'sw.js'), 'utf8');
   const updatedWorker = workerSource.replace(
@@ -325,7 +325,9 @@ test('an update waits until the user accepts it', { tag: '@firefox' }, async ({ 
   await expect(page.locator('h2[data-version]')).toHaveCount(0);
 
   const otherTab = await context.newPage();
-  await otherTab.goto('lab/');
+  // This page loads nothing after hydration. A fetch during the update keeps the old worker until it is idle,
+  // which it never is while Playwright is attached.
+  await otherTab.goto('about/');
   await waitForPage(otherTab);
   await updateButton.click();
   await expect(page.locator('h2[data-version="2"]')).toHaveCount(1);

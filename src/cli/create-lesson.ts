@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
 import { COURSE_FILE, readCourse } from '#/course/node/read-course';
@@ -45,12 +45,15 @@ export async function createLesson(root: string, argv: readonly string[]): Promi
   if (!slugs.includes(previousSlug)) throw new UsageError(`There is no lesson called ${previousSlug}.`);
   const course = insertSlug(readFileSync(join(root, COURSE_FILE), 'utf8'), slug, previousSlug);
 
-  const folder = join(root, 'lessons', slug);
-  mkdirSync(folder);
+  // Solving the puzzle takes a while, and a running development server must see only the complete lesson.
+  const draftRoot = join(root, '.cache/new-lesson');
+  const folder = join(draftRoot, 'lessons', slug);
+  mkdirSync(folder, { recursive: true });
   for (const [name, text] of Object.entries(renderLessonFiles({ slug, title }))) {
     writeFileSync(join(folder, name), text);
   }
-  await recordSolutions(root, slug);
+  await recordSolutions(draftRoot, slug);
+  renameSync(folder, join(root, 'lessons', slug));
   writeFileSync(join(root, COURSE_FILE), course);
   return slug;
 }
