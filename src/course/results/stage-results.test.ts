@@ -55,6 +55,18 @@ it('blames the lie, not a delay that changes nothing', async () => {
   expect(plainErrors).toContain('blames a fault');
 });
 
+it('blames the overload, not a late cut, although the result quotes a load metric', async () => {
+  const { said } = await play(
+    'timeouts',
+    { verb: 'cut', links: getLinks('web', 'database').slice(1) },
+    {},
+    9_600_000,
+  );
+  expect(said).toMatchInlineSnapshot(
+    `"degraded: Last 2 s: database 100 % busy, no user got an answer. This also happens without the added cut: Requests wait so long in the queue that answers come after the caller gave up. Repair the network and see."`,
+  );
+});
+
 it('counts the users of an entry node that is down', async () => {
   const { said, plainErrors } = await play('sharding', crash('app'));
   expect(said).toMatchInlineSnapshot(

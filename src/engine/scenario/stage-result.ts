@@ -171,7 +171,11 @@ export function getStageResult(
   if (!baseline) return result;
 
   const [one, many] = getSpec(scenario, module).requests.noun;
-  const reason = correctReason(result, faults, baseline.result, rerun, Boolean(module.meter));
+  // A rerun has no load metrics, so its sentence is compared with one that has none either.
+  const { text } = snapshot.load
+    ? getVisibleResult(scenario, module, run, { ...snapshot, load: null })
+    : result;
+  const reason = correctReason({ ...result, text }, faults, baseline.result, rerun, Boolean(module.meter));
   const stopped = findUnstarted(snapshot, baseline.snapshot, faults);
   const unstarted = stopped.reduce((sum, { count }) => sum + count, 0);
   const extraFailures = snapshot.shortfall.length - baseline.snapshot.shortfall.length;
