@@ -74,5 +74,6 @@ export function describeStage(run: Run, model: StageModel, isPlaying: boolean): 
     note,
     ...(isPlaying ? [] : describeMessages(run, model)),
   ];
-  return lines.flatMap((line) => (line ? line.replace(/\.$/, '') : [])).join('. ');
+  // A mark's own text may end in a full stop.
+  return lines.filter(Boolean).join('. ').replaceAll('.. ', '. ');
 }
