@@ -82,7 +82,7 @@ async function playOpening(page: Page, input = pointerDriver(page)): Promise<voi
   await input.press(link(page, 'Now you are the network'));
 }
 
-test('leads from the home page’s first screen to a first win', { tag: '@smoke' }, async ({ page }) => {
+test('leads from the home page’s first screen to a first win', { tag: '@slow' }, async ({ page }) => {
   await page.setViewportSize(PHONE);
   await open(page, '');
   for (const name of ['Play the game', 'Start the first lesson'])

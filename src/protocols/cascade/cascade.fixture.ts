@@ -6,8 +6,7 @@ import type { ClientState } from './client';
 import { cascade } from './index';
 import type { TierState } from './tier';
 
-export const [users, web, orders, stock, database] = NODE_IDS.map(String) as [
-  string,
+export const [web, orders, stock, database] = NODE_IDS.slice(1).map(String) as [
   string,
   string,
   string,
@@ -73,7 +72,7 @@ export function runChain({
     view,
     trace: simulation.trace,
     tier: (id: string) => state(id) as TierState,
-    users: state(users) as ClientState,
+    users: state(String(NODE_IDS[0])) as ClientState,
     completions: simulation.trace.flatMap((e) =>
       e.type === 'completed'
         ? [`${e.at / 1000} ${e.observation.as === 'value' ? 'answered' : e.outcome}`]
