@@ -26,7 +26,10 @@ async function copyWithoutScripts(dist: string): Promise<string> {
   return outDir;
 }
 
-/** Measures the delay between the first paint and the first script request. */
+/**
+ * Measures the delay between the first paint and the first request for the app's scripts. The boot script, which sets
+ * the theme and requests them, must run before that paint. Its cost is part of the LCP.
+ */
 async function measureFirstVisit(url: string): Promise<ReportRow[]> {
   const browser = await chromium.launch({ executablePath: (await ensureBrowser('chromium')).path });
   try {
@@ -36,13 +39,15 @@ async function measureFirstVisit(url: string): Promise<ReportRow[]> {
     await page.waitForSelector('html[data-hydrated]', { state: 'attached' });
     await page.waitForLoadState('networkidle');
     const delayMs = await page.evaluate(() => {
-      const firstScript = performance.getEntriesByType('resource').find(({ name }) => name.endsWith('.js'));
+      const firstScript = performance
+        .getEntriesByType('resource')
+        .find(({ name }) => /\/assets\/(?!boot-).*\.js$/.test(name));
       const [firstPaint] = performance.getEntriesByName('first-contentful-paint');
       return (firstScript?.startTime ?? Number.NaN) - (firstPaint?.startTime ?? Number.NaN);
     });
     return [
       {
-        label: 'first script request',
+        label: 'first script request, apart from the boot script',
         measured: `${delayMs.toFixed(0)} ms after the first text was painted`,
         goal: 'after',
         isMet: delayMs >= 0,

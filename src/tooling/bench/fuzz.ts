@@ -95,9 +95,9 @@ function compareWithShortest(
   };
 }
 
-async function benchmarkRaftMutants(): Promise<ReportRow[]> {
+async function* benchmarkRaftMutants(): AsyncIterable<ReportRow> {
   const module = await loadProtocol('raft');
-  const rows: ReportRow[] = [];
+  let hasFailedControl = false;
   const checkedControls = new Set<string>();
   for (const mutant of Object.keys(module.mutants ?? {})) {
     const mutantSetup = await loadMutantScenario(module, mutant, async (name) =>
@@ -116,36 +116,34 @@ async function benchmarkRaftMutants(): Promise<ReportRow[]> {
       counterexample?.explanation.steps ?? 0,
       findShortestViolation(mutantSetup, module, mutant, MAX_STATES),
     );
-    rows.push({
+    yield {
       label: `${mutant}, in ${scenario.name}`,
       measured: counterexample
         ? `schedule ${counterexample.scheduleNumber}, ${firstViolationSeconds.toFixed(1)} s; ${seconds.toFixed(1)} s in all; ${counterexample.originalStepCount} faults, ${counterexample.steps.length} left; ${counterexample.explanation.steps} steps, ${text}`
         : `not in ${result.schedules} schedules, ${seconds.toFixed(1)} s`,
       goal: `under ${MAX_SECONDS} s, at most ${MAX_LENGTH_RATIO} times`,
       isMet: counterexample !== null && seconds < MAX_SECONDS && lengthRatio <= MAX_LENGTH_RATIO,
-    });
+    };
     const controlName = `${scenario.name} ${JSON.stringify(variant.params ?? {})}`;
     if (checkedControls.has(controlName)) continue;
     checkedControls.add(controlName);
     const control = timeFuzz(scenario, module, { variant, schedules: CONTROL_SCHEDULES }).result;
     if (control.counterexample || control.undecided.length > 0) {
-      rows.push({
+      hasFailedControl = true;
+      yield {
         label: `${controlName}: correct Raft`,
         measured: String(control.counterexample?.property),
         goal: 'none',
         isMet: false,
-      });
+      };
     }
   }
-  return [
-    ...rows,
-    {
-      label: `these ${checkedControls.size} scenarios, correct Raft: ${CONTROL_SCHEDULES} schedules in each`,
-      measured: rows.some(({ goal }) => goal === 'none') ? 'violated' : 'no violation',
-      goal: 'none',
-      isMet: rows.every(({ goal }) => goal !== 'none'),
-    },
-  ];
+  yield {
+    label: `these ${checkedControls.size} scenarios, correct Raft: ${CONTROL_SCHEDULES} schedules in each`,
+    measured: hasFailedControl ? 'violated' : 'no violation',
+    goal: 'none',
+    isMet: !hasFailedControl,
+  };
 }
 
 /** Compares the shrunk counterexample of each two-phase commit mutant with the shortest one. */
@@ -175,10 +173,8 @@ async function benchmarkCommitMutants(): Promise<ReportRow[]> {
   });
 }
 
-export async function run(): Promise<ReportRow[]> {
-  return [
-    ...(await benchmarkThroughput()),
-    ...(await benchmarkRaftMutants()),
-    ...(await benchmarkCommitMutants()),
-  ];
+export async function* run(): AsyncIterable<ReportRow> {
+  yield* await benchmarkThroughput();
+  yield* benchmarkRaftMutants();
+  yield* await benchmarkCommitMutants();
 }

@@ -108,12 +108,11 @@ async function moveFirstSlider(_page: Page, figure: Locator): Promise<SliderMove
   return moves;
 }
 
-export async function run(): Promise<ReportRow[]> {
+export async function* run(): AsyncIterable<ReportRow> {
   const server = await serve({ root: dist, port: 0 });
   const browser = await chromium.launch({ executablePath: (await ensureBrowser('chromium')).path });
   const getUrl = (slug: string) => `${server.url}learn/${slug}/`;
   try {
-    const rows: ReportRow[] = [];
     const idleFramesMs: number[] = [];
     const slugs = process.env.FAULTLINE_BENCH_LESSONS?.split(',') ?? readdirSync(`${dist}learn`);
     const stages: { slug: string; layouts: number; updates: number; faultFrames: number }[] = [];
@@ -128,12 +127,12 @@ export async function run(): Promise<ReportRow[]> {
       const lateMs = LATE_FACTOR * median(idleMs);
       const getLateFraction = (intervalsMs: number[]) =>
         intervalsMs.filter((ms) => ms > lateMs).length / intervalsMs.length;
-      rows.push({
+      yield {
         label: `late frames, ${slug}, CPU ${CPU_SLOWDOWN} times slower`,
         measured: `${formatPercent(getLateFraction(playingMs))} of ${playingMs.length}, idle page ${formatPercent(getLateFraction(idleMs))}`,
         goal: `under ${100 * goals.lateFraction} %`,
         isMet: getLateFraction(playingMs) < goals.lateFraction,
-      });
+      };
     }
 
     const lessons: { slug: string; frames: number; longestTaskMs: number }[] = [];
@@ -153,8 +152,7 @@ export async function run(): Promise<ReportRow[]> {
         .map((lesson) => `${lesson.slug} ${lesson[key].toFixed(digits)}`)
         .join(', ');
     const medianFrames = median(lessons.map(({ frames }) => frames));
-    return [
-      ...rows,
+    yield* [
       {
         label: 'layouts while playing, against updates of the figure',
         measured: stages.map(({ slug, layouts, updates }) => `${slug} ${layouts}/${updates}`).join(', '),

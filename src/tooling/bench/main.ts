@@ -2,19 +2,25 @@
 // absolute times depend on the machine. To add one, export `run` from a file here and list it below.
 import type { ReportRow } from './measure';
 
-const benchmarks: Readonly<Record<string, () => Promise<{ run: () => ReportRow[] | Promise<ReportRow[]> }>>> =
-  {
-    simulator: () => import('./simulator'),
-    explore: () => import('./explore'),
-    fuzz: () => import('./fuzz'),
-    exercises: () => import('./exercises'),
-    solver: () => import('./solver'),
-    checkers: () => import('./checkers'),
-    figure: () => import('./figure'),
-    lessons: () => import('./lessons'),
-    page: () => import('./first-visit'),
-    raft: () => import('./raft'),
-  };
+interface Benchmark {
+  /** A benchmark that takes minutes yields each row as soon as it is measured. */
+  run(): ReportRow[] | Promise<ReportRow[]> | AsyncIterable<ReportRow>;
+}
+
+const LABEL_WIDTH = 60;
+
+const benchmarks: Readonly<Record<string, () => Promise<Benchmark>>> = {
+  simulator: () => import('./simulator'),
+  explore: () => import('./explore'),
+  fuzz: () => import('./fuzz'),
+  exercises: () => import('./exercises'),
+  solver: () => import('./solver'),
+  checkers: () => import('./checkers'),
+  figure: () => import('./figure'),
+  lessons: () => import('./lessons'),
+  page: () => import('./first-visit'),
+  raft: () => import('./raft'),
+};
 
 const selectedNames = process.argv.slice(2);
 const unknownNames = selectedNames.filter((name) => !(name in benchmarks));
@@ -33,11 +39,10 @@ if (!globalThis.gc) {
 
 for (const [name, load] of Object.entries(benchmarks)) {
   if (selectedNames.length > 0 && !selectedNames.includes(name)) continue;
-  const rows = await (await load()).run();
-  const width = Math.max(...rows.map((row) => row.label.length));
   console.log(`\n${name}`);
-  for (const { label, measured, goal, isMet } of rows) {
+  const rows = await (await load()).run();
+  for await (const { label, measured, goal, isMet } of rows) {
     const verdict = goal === undefined ? '' : `  goal ${goal}: ${isMet ? 'met' : 'MISSED'}`;
-    console.log(`  ${label.padEnd(width)}  ${measured}${verdict}`);
+    console.log(`  ${label.padEnd(LABEL_WIDTH)}  ${measured}${verdict}`);
   }
 }
