@@ -75,20 +75,23 @@ export function lessonModules(): Plugin {
   let root = '.';
   let isBuild = false;
   let isTest = false;
+  let isWatching = false;
   let pendingIndex: Promise<LabIndex> | null = null;
-  /** Modules that load at the same time share one process. Only a build can keep its result, since no file changes. */
+  /** Takes seconds, so the result is kept unless files are being watched. */
   const loadLabIndex = () => {
     pendingIndex ??= computeLabIndex(root).finally(() => {
-      if (!isBuild) pendingIndex = null;
+      if (isWatching) pendingIndex = null;
     });
     return pendingIndex;
   };
   return {
     name: 'faultline:lesson-modules',
+    sharedDuringBuild: true,
     configResolved(config) {
       root = config.root;
       isBuild = config.command === 'build';
       isTest = config.mode === 'test';
+      isWatching = !isBuild && config.server.watch !== null;
     },
     // The filters spare the bundler a call into JavaScript for every other module.
     resolveId: { filter: { id: /^virtual:lesson/ }, handler: (source) => `\0${source}` },
