@@ -73,7 +73,7 @@ test('the offline cache fits the budget', { tag: '@size' }, () => {
   );
 });
 
-test('a protocol is bundled once for the page and once for workers', { tag: '@smoke' }, () => {
+test('a protocol is bundled once for the page and once for workers', { tag: '@slow' }, () => {
   const assets = join(dist, 'assets');
   // The lesson says the same sentence, so its text and the search's are left out.
   const copies = readdirSync(assets).filter(

@@ -215,7 +215,7 @@ test.describe('in a course platform’s frame', () => {
   });
 });
 
-test('every lesson and puzzle has a preview image of its own', { tag: '@smoke' }, async ({ request }) => {
+test('every lesson and puzzle has a preview image of its own', { tag: '@slow' }, async ({ request }) => {
   const puzzleIds = readdirSync(`${dist}play`).filter((name) => name !== 'end' && name !== 'index.html');
   const paths = ['', ...lessonSlugs.map((slug) => `learn/${slug}/`), ...puzzleIds.map((id) => `play/${id}/`)];
   const images = new Set<string>();

@@ -1,22 +1,43 @@
 import { button, expectEnded, openLesson, resultLine, skipNarration, timeSlider } from './support/actions';
-import { expect, test } from './support/fixtures';
+import { startDevServer, waitForFirstBundle } from './support/dev-server';
+import { expect, type Page, test } from './support/fixtures';
 import { sampleSlugs } from './support/lesson-slugs';
 
-for (const slug of sampleSlugs) {
-  test(`lesson ${slug}: loads, plays and reaches a result`, { tag: '@smoke' }, async ({ page }) => {
-    const figure = await openLesson(page, slug);
-    await skipNarration(figure);
-    const getTime = async () => Number(await timeSlider(figure).inputValue());
-    const start = await getTime();
-    // The stage's slider follows only while the run stands.
-    await expect(async () => {
-      await button(figure, 'Play').click();
-      await button(figure, 'Pause').click();
-      expect(await getTime()).toBeGreaterThan(start);
-    }).toPass();
-    await timeSlider(figure).press('End');
-    // A steady run has no end.
-    if ((await figure.locator('[data-mode=steady]').count()) === 0) await expectEnded(figure);
-    await expect(resultLine(figure)).not.toBeEmpty();
-  });
+async function expectLessonPlays(page: Page, slug: string): Promise<void> {
+  const figure = await openLesson(page, slug);
+  await skipNarration(figure);
+  const getTime = async () => Number(await timeSlider(figure).inputValue());
+  const start = await getTime();
+  // The stage's slider follows only while the run stands.
+  await expect(async () => {
+    await button(figure, 'Play').click();
+    await button(figure, 'Pause').click();
+    expect(await getTime()).toBeGreaterThan(start);
+  }).toPass();
+  await timeSlider(figure).press('End');
+  // A steady run has no end.
+  if ((await figure.locator('[data-mode=steady]').count()) === 0) await expectEnded(figure);
+  await expect(resultLine(figure)).not.toBeEmpty();
 }
+
+const devServerTest = test.extend({
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's dependencies from this pattern.
+  baseURL: async ({}, use) => {
+    const server = await startDevServer();
+    await use(server.url);
+    await server.stop();
+  },
+});
+
+for (const slug of sampleSlugs.slice(0, 1))
+  devServerTest(`lesson ${slug}: plays after npm start`, { tag: '@smoke' }, async ({ page }) => {
+    await waitForFirstBundle(page.request);
+    await expectLessonPlays(page, slug);
+    // An open page would report the server's exit as an error.
+    await page.close();
+  });
+
+for (const slug of sampleSlugs)
+  test(`lesson ${slug}: loads, plays and reaches a result`, { tag: '@slow' }, async ({ page }) => {
+    await expectLessonPlays(page, slug);
+  });

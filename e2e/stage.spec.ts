@@ -98,7 +98,7 @@ async function undoFault(figure: Locator): Promise<void> {
   await expect(markers(figure)).toHaveCount(0);
 }
 
-test('a mouse crashes, partitions, delays and drops', { tag: ['@smoke', '@firefox'] }, async ({ page }) => {
+test('a mouse crashes, partitions, delays and drops', { tag: ['@slow', '@firefox'] }, async ({ page }) => {
   const figure = await openHealthyTry(page);
   await nodeTarget(figure, 'payment').hover();
   await expect(getByPart(page, 'stage-hint')).toHaveText('Crash payment');
@@ -348,7 +348,7 @@ test('a cell of the failure table plays as a try', async ({ page }) => {
   await expect(markers(figure).first()).toHaveAccessibleName(/^Crash browser/);
 });
 
-test('the story asks its prediction, answers it and leads to the next task', { tag: '@smoke' }, async ({
+test('the story asks its prediction, answers it and leads to the next task', { tag: '@slow' }, async ({
   page,
   axe,
 }) => {

@@ -28,7 +28,7 @@ jobs:
           node-version: ${{ matrix.node }}
           cache: npm
       - run: npm test
-      - run: npm test -- slow --no-build
+      - run: npm test -- slow
         # PowerShell may drop the `--`.
         shell: bash
 

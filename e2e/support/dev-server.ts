@@ -4,7 +4,8 @@ import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
 import { type APIRequestContext, expect } from '@playwright/test';
 
-const STARTUP_TIMEOUT = { timeout: 60_000 };
+/** Only catches hangs. */
+const STARTUP_TIMEOUT = { timeout: 300_000 };
 const URL_PATTERN = /http:\S+\//;
 
 /** Starts the server of `npm start` in `cwd`, and resolves as soon as it prints its URL. */

@@ -31,7 +31,7 @@ function samplePictureSlugs(slugs: readonly string[]): readonly string[] {
     const users = lessons.filter(({ kinds }) => kinds.includes(kind));
     return sample(users, users.length).map(({ slug }) => slug);
   });
-  // The smoke test uses outbox.
+  // The slow stage uses outbox.
   return [...new Set(['outbox', ...selected])];
 }
 

@@ -1,6 +1,6 @@
 /**
- * `npm test` and `npm run test:full`. Stages run in sequence and continue after a failure. Only the build, which
- * uses one core, runs beside another stage. The last line is always `N passed, N failed`.
+ * `npm test` and `npm run test:full`. Stages run in sequence and continue after a failure. Only the build and the
+ * smoke test, which mostly use one core, run beside another stage. The last line is always `N passed, N failed`.
  */
 
 import { spawn } from 'node:child_process';
@@ -106,21 +106,28 @@ async function runCli<Entry>(
   };
 }
 
+/** Searches the whole project for unused code, and for globals that a layer's platform doesn't have. */
+const auditSources = () =>
+  runChecks(
+    'node_modules/knip/bin/knip.js --config=.config/knip.ts --no-progress',
+    // Without tests as entry points, this finds the files that only tests import.
+    'node_modules/knip/bin/knip.js --config=.config/knip.ts --no-progress --production --include=files',
+    'node_modules/typescript/bin/tsc -p .config/tsconfig.headless.json',
+    'node_modules/typescript/bin/tsc -p .config/tsconfig.cli.json',
+  );
+
+const sumCounts = (counts: readonly Counts[]): Counts => ({
+  passed: counts.reduce((sum, { passed }) => sum + passed, 0),
+  failed: counts.reduce((sum, { failed }) => sum + failed, 0),
+});
+
 const stages = {
   lint: () =>
     runChecks(
       'src/tooling/scripts/check-lockfile.mjs',
       'node_modules/@biomejs/biome/bin/biome ci --colors=off .',
-      'node_modules/knip/bin/knip.js --config=.config/knip.ts --no-progress',
-      // Without tests as entry points, this finds the files that only tests import.
-      'node_modules/knip/bin/knip.js --config=.config/knip.ts --no-progress --production --include=files',
     ),
-  types: () =>
-    runChecks(
-      ...['tsconfig.json', '.config/tsconfig.headless.json', '.config/tsconfig.cli.json'].map(
-        (config) => `node_modules/typescript/bin/tsc -p ${config}`,
-      ),
-    ),
+  types: () => runChecks('node_modules/typescript/bin/tsc -p tsconfig.json'),
   async verify() {
     const { entries, counts } = await runCli<LessonVerdict>('verify', lesson, countVerdicts);
     if (!lesson) {
@@ -144,13 +151,10 @@ const stages = {
     return counts;
   },
   build: () => runChecks('src/tooling/scripts/vite.mjs build --logLevel=warn'),
-  unit: () => runVitest('unit'),
   smoke: () => runPlaywright('smoke'),
-  async slow(): Promise<Counts> {
-    const unit = await runVitest('slow');
-    const browser = await runPlaywright('slow-chromium');
-    return { passed: unit.passed + browser.passed, failed: unit.failed + browser.failed };
-  },
+  unit: () => runVitest('unit'),
+  slow: async () =>
+    sumCounts([await auditSources(), await runVitest('slow'), await runPlaywright('slow-chromium')]),
   size: () => runPlaywright('size'),
   chromium: () => runPlaywright('chromium'),
   firefox: () => runPlaywright('firefox', 'firefox'),
@@ -161,9 +165,10 @@ const stages = {
 type Stage = keyof typeof stages;
 
 const ALL_STAGES = Object.keys(stages) as Stage[];
-const QUICK_STAGES: Stage[] = ['lint', 'types', 'verify', 'build', 'unit', 'smoke'];
+const QUICK_STAGES: Stage[] = ['lint', 'types', 'verify', 'smoke', 'unit'];
 const LESSON_STAGES: Stage[] = ['verify', 'fuzz', 'smoke', 'size', 'chromium'];
-const BROWSER_STAGES: Stage[] = ['smoke', 'slow', 'size', 'chromium', 'firefox', 'webkit'];
+/** The smoke test uses the development server instead. */
+const STAGES_NEEDING_BUILD: Stage[] = ['slow', 'size', 'chromium', 'firefox', 'webkit'];
 
 program
   .name('npm test --')
@@ -189,7 +194,7 @@ const defaultStages = (full ? ALL_STAGES : QUICK_STAGES).filter(
 );
 const selected = new Set(program.args.length > 0 ? program.args : defaultStages);
 if (!build) selected.delete('build');
-else if (BROWSER_STAGES.some((stage) => selected.has(stage))) selected.add('build');
+else if (STAGES_NEEDING_BUILD.some((stage) => selected.has(stage))) selected.add('build');
 
 mkdirSync(REPORT_DIR, { recursive: true });
 process.env.VITE_CONFIG_NATIVE_IGNORE_WARNING = 'true';
@@ -209,18 +214,18 @@ async function runStage(stage: Stage): Promise<void> {
   results.set(stage, { ...counts, seconds: Math.round((performance.now() - startMs) / 1000) });
 }
 
-let pendingBuild: Promise<void> | undefined;
+let backgroundStages = Promise.resolve();
 for (const stage of ALL_STAGES.filter((name) => selected.has(name))) {
-  if (BROWSER_STAGES.includes(stage)) await pendingBuild;
-  if (stage === 'build') pendingBuild = runStage(stage);
+  if (STAGES_NEEDING_BUILD.includes(stage)) await backgroundStages;
+  if (stage === 'build' || stage === 'smoke') backgroundStages = backgroundStages.then(() => runStage(stage));
   else await runStage(stage);
 }
-await pendingBuild;
+await backgroundStages;
 
-const sumCounts = (key: keyof Counts) => [...results.values()].reduce((sum, counts) => sum + counts[key], 0);
+const total = sumCounts([...results.values()]);
 console.table(Object.fromEntries(results));
 console.log(
   `Took ${Math.round(process.uptime())} s. Samples and random trials used seed ${seed}. Repeat them with --seed ${seed}.`,
 );
-console.log(`${sumCounts('passed')} passed, ${sumCounts('failed')} failed`);
-process.exitCode = sumCounts('failed') > 0 ? 1 : 0;
+console.log(`${total.passed} passed, ${total.failed} failed`);
+process.exitCode = total.failed > 0 ? 1 : 0;

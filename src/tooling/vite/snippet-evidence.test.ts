@@ -35,6 +35,11 @@ it('labels each snippet as run, unit-tested or a sketch, and names its client', 
   ]);
 });
 
+it('counts a test of the slow stage as a unit test', () => {
+  const slowFiles = { 'snippets.slow.test.ts': files['snippets.test.ts'] };
+  expect(addSnippetEvidence(page, 'a', slowFiles)).toMatch(/tested\.sql.*evidence="Unit-tested/);
+});
+
 it('puts the counts and the command after the fix', () => {
   expect(addSnippetEvidence(page, 'a', files)).toMatch(
     /fix\.ts.*3 of 20\*\* rows were lost.*0 of 20.*npm run test:real a`.*tested\.sql/s,

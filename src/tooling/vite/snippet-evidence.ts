@@ -18,7 +18,7 @@ function describeTests(file: string, files: Files, recordings: readonly Recordin
     .filter(({ snippets }) => file in snippets)
     .flatMap((recording) => Object.entries(recording.products).map((entry) => entry.join(' ')));
   if (products.length > 0) return `Run on ${formatList(products)}.`;
-  const test = files['snippets.test.ts'] ?? '';
+  const test = files['snippets.test.ts'] ?? files['snippets.slow.test.ts'] ?? '';
   const isTested = test.includes(`'./${file.replace(/\.ts$/, '')}'`) || test.includes(`URL('${file}'`);
   return isTested ? 'Unit-tested, without a real server.' : 'Sketch: we haven’t run it.';
 }
