@@ -143,8 +143,9 @@ async function benchmarkExercise({
   ];
 }
 
-export async function run(): Promise<ReportRow[]> {
-  const rows = [...(await benchmarkSandbox()), await benchmarkEffectCache(), await benchmarkWatchdog()];
-  for (const exercise of catalog) rows.push(...(await benchmarkExercise(exercise)));
-  return rows;
+export async function* run(): AsyncIterable<ReportRow> {
+  yield* await benchmarkSandbox();
+  yield await benchmarkEffectCache();
+  yield await benchmarkWatchdog();
+  for (const exercise of catalog) yield* await benchmarkExercise(exercise);
 }
