@@ -329,7 +329,16 @@ test('an update waits until the user accepts it', { tag: '@firefox' }, async ({ 
   // which it never is while Playwright is attached.
   await otherTab.goto('about/');
   await waitForPage(otherTab);
+  // Holds the activation back, as a busy worker does.
+  await page.evaluate(async () => {
+    const worker = (await navigator.serviceWorker.ready).waiting as ServiceWorker;
+    const post = worker.postMessage.bind(worker);
+    const released = new Promise((resolve) => addEventListener('release', resolve));
+    worker.postMessage = (message) => void released.then(() => post(message));
+  });
   await updateButton.click();
+  await expect(button(page, 'Updating…')).toBeDisabled();
+  await page.evaluate(() => dispatchEvent(new Event('release')));
   await expect(page.locator('h2[data-version="2"]')).toHaveCount(1);
   await waitForPage(page);
   await expect(updateButton).toHaveCount(0);

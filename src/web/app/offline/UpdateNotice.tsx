@@ -5,6 +5,7 @@ import styles from './UpdateNotice.module.css';
 
 const MESSAGES = {
   waiting: ['A new version is ready.', 'Update'],
+  activating: ['This page will reload by itself.', 'Updating…'],
   activated: ['Another tab has updated the app. This page still runs the old one.', 'Reload this page'],
 } as const;
 
@@ -16,7 +17,7 @@ export function UpdateNotice() {
       {update !== 'none' && (
         <div className={styles.notice}>
           <span>{MESSAGES[update][0]}</span>
-          <Button variant="primary" onClick={applyUpdate}>
+          <Button variant="primary" unavailable={update === 'activating'} onClick={applyUpdate}>
             {MESSAGES[update][1]}
           </Button>
         </div>

@@ -7,12 +7,14 @@ import { useSyncExternalStore } from 'react';
 import { startDownloads } from '#/web/pages/lesson/lesson-download';
 import { waitForHydration } from '../deferred-hydration';
 
-/** `waiting`: an update is ready. `activated`: another tab applied it, so this page is outdated. */
-export type UpdateStatus = 'none' | 'waiting' | 'activated';
+/**
+ * `waiting`: an update is ready. `activating`: this tab accepted it, and the old worker is finishing its requests.
+ * `activated`: another tab applied it, so this page is outdated.
+ */
+export type UpdateStatus = 'none' | 'waiting' | 'activating' | 'activated';
 
 let updateStatus: UpdateStatus = 'none';
 let waitingWorker: ServiceWorker | undefined;
-let isUpdatingInThisTab = false;
 const listeners = new Set<() => void>();
 
 function setStatus(status: UpdateStatus): void {
@@ -30,7 +32,7 @@ export async function registerServiceWorker(base: string): Promise<void> {
   // The first worker also takes control, but that is not an update.
   let hasController = container.controller !== null;
   container.addEventListener('controllerchange', () => {
-    if (isUpdatingInThisTab) location.reload();
+    if (updateStatus === 'activating') location.reload();
     else if (hasController) setStatus('activated');
     hasController = true;
   });
@@ -68,7 +70,7 @@ export function applyUpdate(): void {
     location.reload();
     return;
   }
-  isUpdatingInThisTab = true;
+  setStatus('activating');
   const worker = waitingWorker;
   // The figure's scripts may still be loading, and a worker with pending fetches is not replaced.
   void waitForHydration().then(() => worker.postMessage({ type: 'SKIP_WAITING' }));
