@@ -67,6 +67,11 @@ describe('a job without a lock', () => {
       '19:59',
     ],
     ['by a map', `const jobs = { 20: () => mail('report') }; ${poll('jobs[now.getHours()]?.();')}`, '19:59'],
+    [
+      'by a map with times as keys',
+      `const jobs = { '13:5': () => mail('report') }; ${poll("jobs[now.getHours() + ':' + now.getMinutes()]?.();")}`,
+      '13:04',
+    ],
     ['after a loop', "while (new Date().getHours() < 22) await sleep(5000); mail('report');", '21:59'],
     ['by counting ticks', `let ticks = 0; ${when('++ticks % 1440 === 0')}`, 'became false'],
   ])('fails if it is due %s', async (_, code, text) => {
@@ -115,6 +120,14 @@ describe('a weekly job with a lock', () => {
   });
 });
 
+it.each(['toDateString', 'toLocaleDateString'])(
+  'passes a daily job whose lock is named by %s',
+  async (method) => {
+    const job = `if (now.getHours() === 6 && (await db.insert('runs', { id: now.${method}() }))) mail(now.getDate());`;
+    expect(await test(writeJob(poll(job, 600_000)))).toMatchObject({ verdict: 'passed' });
+  },
+);
+
 describe('a call that waits', () => {
   const writeWait = (loop: string) =>
     writeDesign(
@@ -134,6 +147,9 @@ describe('a call that waits', () => {
   it.each([
     'for (let i = 0; i !== 86_400; i++) await sleep(1000);',
     'let left = 86_400; while (left--) await sleep(1000);',
+    'for (let left = 86_400; left; left -= 1) await sleep(1000);',
+    'const retry = (left, done) => (left ? setTimeout(retry, 1000, left - 1, done) : done()); await new Promise((done) => retry(86_400, done));',
+    'for (const ms of Array(86_400).fill(1000)) await sleep(ms);',
   ])('is inconclusive with `%s`', async (loop) => {
     expect(await test(writeWait(loop))).toMatchObject(inconclusive('line 8 changes only after about 86,000'));
   });
@@ -142,6 +158,8 @@ describe('a call that waits', () => {
     'for (;;) await sleep(1000);',
     'for (let i = 0; i !== 301; i += 2) await sleep(1000);',
     'for (let i = 0; i < 300; i = (i + 1) % 10) await sleep(1000);',
+    'for (;;) for (const ms of [100, 200, 400, 800, 1600]) await sleep(ms);',
+    'for (let left = 301; left; left -= 2) await sleep(1000);',
     'await new Promise(() => {});',
   ])('fails with `%s`', async (loop) => {
     expect(await test(writeWait(loop))).toMatchObject({ verdict: 'failed', property: 'Calls return' });

@@ -209,9 +209,10 @@ export function findCodeSites(program: Program, outputs: readonly string[]) {
         if (clause.test && clause.consequent.length > 0) add('calendar', clause);
   }
   if (sites.some(({ type }) => type === 'calendar')) for (const job of listJobs(nodes)) add('job', job);
-  const numbers = nodes.flatMap(
-    (node) => (node.type === 'Literal' && String(node.value).match(/\d+/g)) || [],
-  );
+  const numbers = nodes
+    // The walk skips the keys of objects, such as those of `{ '09:30': sendReport }`.
+    .flatMap((node) => (node.type === 'Property' ? node.key : node))
+    .flatMap((node) => (node.type === 'Literal' && String(node.value).match(/\d+/g)) || []);
   const outline: CodeOutline = {
     sites,
     cycleDays: CYCLES.find(([method]) => nodes.some((node) => method.test(getName(node))))?.[1] ?? 1,

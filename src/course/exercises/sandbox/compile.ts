@@ -85,33 +85,41 @@ function instrumentSites(code: string, outputs: readonly string[]): string {
 
 const mayBeNumber = (node: AnyNode): boolean => node.type !== 'Literal' || typeof node.value === 'number';
 
+const isDecrement = (node: AnyNode): boolean =>
+  (node.type === 'UpdateExpression' && node.operator === '--') ||
+  (node.type === 'AssignmentExpression' && node.operator === '-=') ||
+  (node.type === 'BinaryExpression' && node.operator === '-' && node.right.type === 'Literal');
+
 /**
  * Turns `a + b` into `operate(a, '+', b)`, for the operators that can combine a time with a duration. Those that can
- * end a countdown also pass their position and line.
+ * end a countdown also pass their position and line. So do decrements and `for … of`, which end one without comparing.
  */
 function instrumentOperators(code: string): string {
   const edits: Edit[] = [];
   const readsClock = /Date|now/.test(code);
   fullAncestor(parseCode(code), (node: AnyNode, _, ancestors) => {
-    if (node.type !== 'BinaryExpression' && node.type !== 'UpdateExpression') return;
+    if (node.type !== 'BinaryExpression' && node.type !== 'ForOfStatement' && !isDecrement(node)) return;
     // A loop that never waits counts within one event, and watching it would only use up that event's budget.
-    const loop = ancestors.findLast(({ type }) => /^(For|While|DoWhile)Statement$/.test(type));
+    const loop = ancestors.findLast(({ type }) => /^(For|ForOf|While|DoWhile)Statement$/.test(type));
     const canWait = !loop || code.slice(loop.start, loop.end).includes('await');
     const place = `,${node.end},${node.loc?.start.line}`;
-    if (node.type === 'UpdateExpression') {
-      if (node.operator === '--' && canWait)
-        edits.push(insert(node.start, ' __lab.countDown('), insert(node.end, `${place})`));
-      return;
+    if (node.type === 'BinaryExpression') {
+      const { left, right, operator } = node;
+      const mayCount = canWait && /^(%|[<>]=?|[!=]==?)$/.test(operator) && [left, right].every(mayBeNumber);
+      if (mayCount || (readsClock && /^([-+/%]|[<>]=?)$/.test(operator))) {
+        const lineBreaks = code.slice(left.end, right.start).replace(/[^\n]/g, '');
+        edits.unshift(insert(node.start, ' __lab.operate('));
+        edits.push(
+          { start: left.end, end: right.start, text: `,'${operator}',${lineBreaks}` },
+          insert(node.end, mayCount ? `${place})` : ')'),
+        );
+      }
     }
-    const { left, right, operator } = node;
-    const mayCount = canWait && /^(%|[<>]=?|[!=]==?)$/.test(operator) && [left, right].every(mayBeNumber);
-    if (!mayCount && !(readsClock && /^([-+/%]|[<>]=?)$/.test(operator))) return;
-    const lineBreaks = code.slice(left.end, right.start).replace(/[^\n]/g, '');
-    edits.unshift(insert(node.start, ' __lab.operate('));
-    edits.push(
-      { start: left.end, end: right.start, text: `,'${operator}',${lineBreaks}` },
-      insert(node.end, mayCount ? `${place})` : ')'),
-    );
+    if (!canWait || (node.type !== 'ForOfStatement' && !isDecrement(node))) return;
+    const [hook, counted] = node.type === 'ForOfStatement' ? ['countItems', node.right] : ['countDown', node];
+    edits.unshift(insert(counted.start, ` __lab.${hook}(`));
+    // The position is negative, because a comparison may end at the same place, as in `0 < n - 1`.
+    edits.push(insert(counted.end, `,${-counted.end},${node.loc?.start.line})`));
   });
   return applyEdits(code, edits);
 }

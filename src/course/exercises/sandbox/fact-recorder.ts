@@ -120,6 +120,14 @@ export const FACT_RECORDER = `(hooks, findLine) => {
     return value;
   };
 
+  function* countItems(items, position, line) {
+    for (let i = 0; i < items.length; i++) {
+      watchGap(items.length - i, position, line);
+      yield items[i];
+    }
+  }
+  hooks.countItems = (items, position, line) => (Array.isArray(items) ? countItems(items, position, line) : items);
+
   const isQuantity = (value) => typeof value === 'number' || value instanceof Date;
 
   hooks.operate = (a, operator, b, position, line) => {

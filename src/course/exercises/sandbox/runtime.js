@@ -157,19 +157,31 @@
     [`${text}Z`, `${text} GMT`, text].map((candidate) => nativeParse(candidate)).find(Number.isFinite) ?? NaN;
   for (const name of Object.getOwnPropertyNames(Date.prototype).filter((key) => /^[gs]etUTC/.test(key)))
     Date.prototype[name.replace('UTC', '')] = Date.prototype[name];
-  for (const name of ['', 'Date', 'Time', 'Locale', 'LocaleDate', 'LocaleTime'])
-    Date.prototype[`to${name}String`] = Date.prototype.toUTCString;
+  // As in Node with the locale en-US. Code uses these texts as keys, so a date must not contain the time.
+  const DATE_FORMATS = {
+    Date: (date) => date.toUTCString().replace(/(\w+), (\d+) (\w+) (\S+).*/, '$1 $3 $2 $4'),
+    Time: (date) => `${date.toUTCString().slice(-12)}+0000 (Coordinated Universal Time)`,
+    '': (date) => `${date.toDateString()} ${date.toTimeString()}`,
+    LocaleDate: (date) => `${date.getMonth() + 1}/${date.getDate()}/${date.getFullYear()}`,
+    LocaleTime: (date) =>
+      `${date.getHours() % 12 || 12}${date.toUTCString().slice(-10, -3)}${date.getHours() < 12 ? 'AM' : 'PM'}`,
+    Locale: (date) => `${date.toLocaleDateString()}, ${date.toLocaleTimeString()}`,
+  };
+  for (const [name, format] of Object.entries(DATE_FORMATS))
+    Date.prototype[`to${name}String`] = function () {
+      return Number.isNaN(this.getTime()) ? 'Invalid Date' : format(this);
+    };
   delete Date.prototype.getYear;
   delete Date.prototype.setYear;
   Date.prototype.getTimezoneOffset = () => 0;
   Object.assign(Date, { now, parse: parseDate });
   globalThis.Date = new Proxy(NativeDate, {
     construct(_, args, target) {
-      const [first] = args;
-      const single = args.length === 0 ? now() : typeof first === 'string' ? parseDate(first) : first;
+      const [first] = args.length === 0 ? [now()] : args;
+      const single = typeof first === 'string' ? parseDate(first) : first;
       return Reflect.construct(NativeDate, [args.length > 1 ? NativeDate.UTC(...args) : single], target);
     },
-    apply: () => new NativeDate(now()).toUTCString(),
+    apply: () => new NativeDate(now()).toString(),
   });
   NativeDate.prototype.constructor = Date;
 
@@ -300,8 +312,15 @@
   }
 
   globalThis.console = {
-    ...{ log, info: log, debug: log, warn: log, error: log, trace: log },
-    ...{ group, groupCollapsed: group, timeLog },
+    log,
+    info: log,
+    debug: log,
+    warn: log,
+    error: log,
+    trace: log,
+    group,
+    groupCollapsed: group,
+    timeLog,
     dir: (value) => log(inspect(value)),
     /** Logs one line per row. */
     table(rows) {
@@ -341,7 +360,8 @@
     if (value instanceof RegExp) return new RegExp(value);
     if (ArrayBuffer.isView(value)) return value.slice();
     const isCollection = value instanceof Map || value instanceof Set;
-    const result = isCollection ? new value.constructor() : Array.isArray(value) ? [] : {};
+    const plain = Array.isArray(value) ? [] : {};
+    const result = isCollection ? new value.constructor() : plain;
     clones.set(value, result);
     if (value instanceof Map)
       for (const [key, item] of value) result.set(clone(key, clones), clone(item, clones));
@@ -634,8 +654,11 @@
     exitLine: null,
     startProbe(readers) {
       probe = {
-        ...{ notes: [], deferredNotes: [], valuesLeft: MAX_VALUES_PER_INPUT },
-        ...{ handlerLines: new Map(), calls: new WeakMap() },
+        notes: [],
+        deferredNotes: [],
+        valuesLeft: MAX_VALUES_PER_INPUT,
+        handlerLines: new Map(),
+        calls: new WeakMap(),
         variables: readers.map(toVariable),
       };
     },

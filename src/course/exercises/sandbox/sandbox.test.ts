@@ -35,7 +35,30 @@ it('uses virtual time in UTC, whatever the host’s time zone', async () => {
   ).toBe('2026-01-01T00:00:00.005Z 0 0');
   expect(
     await evaluate("+new Date(1970, 0, 1), +new Date('1970-01-01T00:00'), Date.parse('Jan 1 1970'), Date()"),
-  ).toBe('0 0 0 Thu, 01 Jan 2026 00:00:00 GMT');
+  ).toBe('0 0 0 Thu Jan 01 2026 00:00:00 GMT+0000 (Coordinated Universal Time)');
+});
+
+it.each(['2026-03-09T00:05:07Z', '2026-12-24T12:00:00Z', '2027-01-31T21:30:59Z', 'never'])(
+  'formats the date %s as Node does in UTC',
+  async (text) => {
+    vi.stubEnv('TZ', 'UTC');
+    const date = new Date(text);
+    const options = { timeZone: 'UTC' };
+    const expected = {
+      toDateString: date.toDateString(),
+      toLocaleDateString: date.toLocaleDateString('en-US', options),
+      toLocaleTimeString: date.toLocaleTimeString('en-US', options),
+      toLocaleString: date.toLocaleString('en-US', options),
+    };
+    for (const [method, result] of Object.entries(expected))
+      expect(await evaluate(`new Date('${text}').${method}()`)).toBe(result.replace(/\s/g, ' '));
+  },
+);
+
+it('parses its own text of a date', async () => {
+  expect(
+    await evaluate('Date.parse(String(new Date(1e12))), Date.parse(new Date(864e5).toDateString())'),
+  ).toBe('1000000000000 86400000');
 });
 
 it('offers UUIDs and structuredClone', async () => {
