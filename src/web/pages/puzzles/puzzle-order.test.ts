@@ -23,6 +23,18 @@ it('leads through the levels to the ending', () => {
   ]);
 });
 
+it('names the next puzzle of a lesson, and says so when it leaves the lesson', () => {
+  const steps = puzzles.slice(0, -1).flatMap((puzzle, i) => {
+    const next = puzzles[i + 1];
+    return levels.includes(puzzle) || !next ? [] : { puzzle, next, label: findNext(puzzle).label };
+  });
+  const within = steps.filter(({ puzzle, next }) => puzzle.lesson === next.lesson);
+  const across = steps.filter((step) => !within.includes(step));
+  expect(within.length).toBeGreaterThan(0);
+  expect(within.map(({ label }) => label)).toEqual(within.map(({ next }) => next.title));
+  expect(new Set(across.map(({ label }) => label))).toEqual(new Set(['Try the next topic']));
+});
+
 it.each([
   ['pay', 'pay'],
   ['pay-tw', 'pay-twice'],

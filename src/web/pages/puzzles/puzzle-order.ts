@@ -25,9 +25,11 @@ export function getLevelDestination(index: number): Destination {
 export function findNext(puzzle: ListedPuzzle): Destination {
   if (levels.includes(puzzle)) return getLevelDestination(levels.indexOf(puzzle) + 1);
   const next = puzzles[puzzles.indexOf(puzzle) + 1];
-  return next
-    ? { to: getPuzzlePath(next), label: next.title }
-    : { to: '/puzzles/', label: 'See all puzzles' };
+  if (!next) return { to: '/puzzles/', label: 'See all puzzles' };
+  return {
+    to: getPuzzlePath(next),
+    label: next.lesson === puzzle.lesson ? next.title : 'Try the next topic',
+  };
 }
 
 /** Finds the puzzle that an address means, also if it was cut short, or took in the punctuation after it. */
