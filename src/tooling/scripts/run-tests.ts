@@ -150,7 +150,7 @@ const stages = {
     });
     return counts;
   },
-  build: () => runChecks('src/tooling/scripts/vite.mjs build --logLevel=warn'),
+  build: () => runChecks('src/tooling/scripts/vite.mjs build'),
   smoke: () => runPlaywright('smoke'),
   unit: () => runVitest('unit'),
   slow: async () =>

@@ -48,6 +48,8 @@ function writePages(): Plugin {
     sharedDuringBuild: true,
     config: () => ({
       builder: {},
+      // Vite would list each of about a thousand files.
+      logLevel: 'warn',
       build: {
         modulePreload: { polyfill: false },
         reportCompressedSize: false,
@@ -82,10 +84,6 @@ function writePages(): Plugin {
                       tags: ['$initial'],
                       test: /node_modules.*\.m?js$|preload-helper|web[\\/](?:ui[\\/](?:cx|safe-storage)|progress.*\.ts$)/,
                     },
-                    {
-                      name: 'figure-format',
-                      test: /src[\\/]figure[\\/](?:format[\\/](?:time|entries|commands)|text-metrics)\.ts$/,
-                    },
                     { name: 'author', test: /src[\\/]course[\\/]author[\\/](?!thumbnail)/ },
                   ],
                 },
@@ -114,6 +112,7 @@ function writePages(): Plugin {
         const { client, ssr } = builder.environments;
         if (client === undefined || ssr === undefined)
           throw new Error('The build needs the environments client and ssr.');
+        console.log('Verifying the lessons and building the site. This takes a minute or two.');
         await builder.build(client);
         await builder.build(ssr);
         const root = builder.config.root;
@@ -127,7 +126,7 @@ function writePages(): Plugin {
         const styles = parseStyles([await readFile(join(dist, 'assets', styleSheet), 'utf8')]);
         const imageCount =
           (await writeLessonImages(app, styles, dist)) + (await writePreviews(app, styles, dist));
-        builder.config.logger.info(`${count} pages and ${imageCount} images written to dist/.`);
+        console.log(`${count} pages and ${imageCount} images written to dist/.`);
       },
     },
   };

@@ -29,7 +29,7 @@ export function serviceWorker(): Plugin {
           workerPath,
           [...prependedScripts, installCall, readFileSync(workerPath, 'utf8')].join('\n'),
         );
-        builder.config.logger.info(`${count} files precached, ${Math.round(size / 1024)} kB.`);
+        console.log(`${count} files precached, ${Math.round(size / 1024)} kB.`);
       },
     },
   };
