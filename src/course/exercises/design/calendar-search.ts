@@ -7,7 +7,7 @@ import type { Micros } from '#/engine/sim';
 import type { NamedTrial } from '../generate-schedules';
 import { probeCoverage } from '../judge-trial';
 import type { Program } from '../program';
-import type { CodeOutline } from '../sandbox/code-sites';
+import { type CodeOutline, getOutcomeId } from '../sandbox/code-sites';
 import { type Coverage, DAY_US, listMissedDates, mergeCoverage } from './coverage';
 import { EPOCH_MS, EPOCH_YEAR } from './design-run';
 
@@ -40,7 +40,20 @@ function* generateDueTimes({ smallNumbers, cycleDays }: CodeOutline): Generator<
 }
 
 /**
- * Returns copies of the run without faults, each with a start that reaches a further branch. Deterministic.
+ * Returns the ids of the outcomes that another date may reach. Conditions are recognised only by their syntax, so in
+ * periodic code with dates, any call that hasn't run may be waiting for one.
+ */
+function listTargets(code: CodeOutline, coverage: Coverage, isPeriodic: boolean): readonly number[] {
+  const branches = listMissedDates(code, coverage).map(({ id }) => id);
+  if (!isPeriodic || code.cycleDays === 0) return branches;
+  const calls = code.sites.flatMap(({ type }, site) =>
+    type === 'effect' || type === 'call' ? getOutcomeId(site, true) : [],
+  );
+  return [...branches, ...calls.filter((id) => !coverage.outcomes.includes(id))];
+}
+
+/**
+ * Returns copies of the run without faults, each with a start that reaches further code. Deterministic.
  * @param faultFree What `baseline` has covered.
  * @throws {CodeError} Like `judgeTrial`.
  */
@@ -58,14 +71,14 @@ export function findCalendarStarts(
   const starts: NamedTrial[] = [];
   let [coverage, work] = [faultFree, 0];
   for (const dueUs of generateDueTimes(code)) {
-    const missed = listMissedDates(code, coverage);
-    if (missed.length === 0 || work > MAX_WORK || starts.length === MAX_STARTS) break;
+    const targets = listTargets(code, coverage, polls.length > 0);
+    if (targets.length === 0 || work > MAX_WORK || starts.length === MAX_STARTS) break;
     if (dueUs <= leadUs) continue;
     const trial = { ...baseline, calendar: { startUs: dueUs - leadUs, minEndUs } };
     const before = program.budget.spent;
     const reached = probeCoverage(program, trial, minEndUs);
     work += WORK_PER_RUN + program.budget.spent - before;
-    if (!missed.some(({ id }) => reached.outcomes.includes(id))) continue;
+    if (!targets.some((id) => reached.outcomes.includes(id))) continue;
     coverage = mergeCoverage(coverage, reached);
     starts.push(trial);
   }

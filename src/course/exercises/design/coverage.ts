@@ -83,9 +83,9 @@ export function mergeCoverage(a: Coverage, b: Coverage = NO_COVERAGE): Coverage 
 
 /** Returns the branches on the calendar that were tested but never taken, and the jobs that were added but never ran. */
 export const listMissedDates = ({ sites }: CodeOutline, { outcomes: reached }: Coverage) =>
-  sites.flatMap(({ type, line, outcomes }, site) =>
+  sites.flatMap(({ line, outcomes }, site) =>
     outcomes
-      .filter((outcome) => type !== 'effect' && reached.includes(getOutcomeId(site, !outcome)))
+      .filter((outcome) => reached.includes(getOutcomeId(site, !outcome)))
       .map((outcome) => ({ id: getOutcomeId(site, outcome), line }))
       .filter(({ id }) => !reached.includes(id)),
   );

@@ -72,7 +72,35 @@ describe('a job without a lock', () => {
       `const jobs = { '13:5': () => mail('report') }; ${poll("jobs[now.getHours() + ':' + now.getMinutes()]?.();")}`,
       '13:04',
     ],
+    ['by `||`', poll("now.getHours() !== 17 || mail('report');"), '16:59'],
+    ['by a template', when("`${now}`.includes(' 22:40:')"), '22:39'],
+    ['by JSON', when("now.toJSON().includes('T22:40:')"), '22:39'],
+    [
+      'by an async helper',
+      `const getHour = async () => new Date().getHours(); ${when('(await getHour()) === 19')}`,
+      '18:59',
+    ],
+    [
+      'by a renamed field',
+      poll("const { h: hour } = { h: now.getHours() }; if (hour === 21) mail('report');"),
+      '20:59',
+    ],
+    [
+      'by a `Map`',
+      `const jobs = new Map([[17, () => mail('report')]]); ${poll('jobs.get(now.getHours())?.();')}`,
+      '16:59',
+    ],
+    [
+      'by a loop over a lookup',
+      poll("for (const text of { 17: ['report'] }[now.getHours()] ?? []) mail(text);"),
+      '16:59',
+    ],
     ['after a loop', "while (new Date().getHours() < 22) await sleep(5000); mail('report');", '21:59'],
+    [
+      'by the ticks of each job',
+      `const jobs = [{ ticks: 0 }]; ${poll("for (const job of jobs) if (++job.ticks === 1440) mail('report');")}`,
+      'became false',
+    ],
     ['by counting ticks', `let ticks = 0; ${when('++ticks % 1440 === 0')}`, 'became false'],
   ])('fails if it is due %s', async (_, code, text) => {
     const source = writeJob(code);
@@ -120,6 +148,13 @@ describe('a weekly job with a lock', () => {
   });
 });
 
+it('does not blame a nightly job for work that is due later, if the hour has another name', async () => {
+  const job =
+    "const { h: hour } = { h: now.getHours() }; if (hour === 22) await db.insert('runs', { id: 1 });";
+  const fields = 'faults: [], eventually: { Done: ({ tables }) => tables.runs.length > 0 }';
+  expect(await test(writeJob(poll(job, 1000), fields))).toMatchObject({ verdict: 'unknown' });
+});
+
 it.each(['toDateString', 'toLocaleDateString'])(
   'passes a daily job whose lock is named by %s',
   async (method) => {
@@ -150,6 +185,7 @@ describe('a call that waits', () => {
     'for (let left = 86_400; left; left -= 1) await sleep(1000);',
     'const retry = (left, done) => (left ? setTimeout(retry, 1000, left - 1, done) : done()); await new Promise((done) => retry(86_400, done));',
     'for (const ms of Array(86_400).fill(1000)) await sleep(ms);',
+    'const waits = Array(86_400).fill(1000); while (waits.length) await sleep(waits.pop());',
   ])('is inconclusive with `%s`', async (loop) => {
     expect(await test(writeWait(loop))).toMatchObject(inconclusive('line 8 changes only after about 86,000'));
   });

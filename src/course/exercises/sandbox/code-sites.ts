@@ -3,11 +3,16 @@
 import type { AnyNode, Program } from 'acorn';
 import { full, recursive } from 'acorn-walk';
 
-/** A call with an effect, a condition on the calendar, or a job: one of several callbacks that may share a condition. */
 export interface CodeSite {
-  readonly type: 'effect' | 'calendar' | 'job';
+  /**
+   * - `effect`: a call that sends or writes.
+   * - `calendar`: a condition on the date or the time of day.
+   * - `job`: one of several callbacks that may share such a condition.
+   * - `call`: a call of the code's own function. It shows that a date matters, also if no condition was recognised.
+   */
+  readonly type: 'effect' | 'calendar' | 'job' | 'call';
   readonly line: number;
-  /** The results of a condition that lead to further code. An effect or a job counts as true once it runs. */
+  /** The results of a condition that lead to further code. The other sites count as true once they run. */
   readonly outcomes: readonly boolean[];
 }
 
@@ -15,7 +20,7 @@ export interface CodeSite {
 export interface CodeOutline {
   /** The sandbox reports a site by its index: see `getOutcomeId`. */
   readonly sites: readonly CodeSite[];
-  /** The longest period of the calendar's fields that the code reads. */
+  /** The longest period of the calendar's fields that the code reads, or 0 if it has no dates. */
   readonly cycleDays: number;
   /** The whole numbers below 60 in the code, also in strings such as '09:30'. Any may be part of a date. */
   readonly smallNumbers: readonly number[];
@@ -26,7 +31,7 @@ export const getOutcomeId = (site: number, outcome: boolean): number => 2 * site
 const EFFECT =
   /^(node\.(send|call)|disk\.(set|append)|(db|tx)\.(insert|update|delete)|queue\.send|service\.call)$/;
 const CALENDAR_METHOD =
-  /^(get(UTC)?(Seconds|Minutes|Hours|Day|Date|Month|FullYear)|to(ISO|UTC|Locale|(Locale)?(Date|Time))String)$/;
+  /^(get(UTC)?(Seconds|Minutes|Hours|Day|Date|Month|FullYear)|to(ISO|UTC|Locale|(Locale)?(Date|Time))String|toJSON)$/;
 const CYCLES = [
   [/^get(UTC)?(Month|FullYear)$/, 366],
   [/^get(UTC)?Date$/, 31],
@@ -110,7 +115,11 @@ function trackValues(nodes: readonly AnyNode[], isSource: (node: AnyNode) => boo
     });
     return isFound;
   }
-  const bindings = listBindings(nodes);
+  // In `const { h: hour } = time`, `hour` gets the value of `h`.
+  const renamings = nodes
+    .flatMap((node) => (node.type === 'ObjectPattern' ? node.properties : []))
+    .flatMap((field) => (field.type === 'Property' ? [[field.value, field.key]] : []));
+  const bindings = [...listBindings(nodes), ...renamings];
   for (let size = -1; size < names.size; ) {
     size = names.size;
     for (const [target, value] of bindings) {
@@ -173,6 +182,12 @@ function listJobs(nodes: readonly AnyNode[]): readonly AnyNode[] {
   return [...byName.values()].filter((jobs) => jobs.length > 1).flat();
 }
 
+/** Wrapping such a call could change what its `?.` skips. */
+function isInOptionalChain(node: AnyNode): boolean {
+  if (node.type === 'CallExpression') return node.optional || isInOptionalChain(node.callee);
+  return node.type === 'MemberExpression' && (node.optional || isInOptionalChain(node.object));
+}
+
 const isDeclaration = (node: AnyNode): boolean =>
   node.type === 'ExpressionStatement' &&
   node.expression.type === 'CallExpression' &&
@@ -185,11 +200,15 @@ const isDeclaration = (node: AnyNode): boolean =>
 export function findCodeSites(program: Program, outputs: readonly string[]) {
   const nodes = program.body.filter((node) => !isDeclaration(node)).flatMap(listNodes);
   const readsClock = trackValues(nodes, (node) => getName(node) === 'Date');
-  const readsCalendar = trackValues(nodes, (node) =>
+  const isCalendarField = (node: AnyNode) =>
     node.type === 'BinaryExpression'
       ? node.operator === '%' && readsClock(node.left)
-      : CALENDAR_METHOD.test(getName(node)),
+      : CALENDAR_METHOD.test(getName(node));
+  const readsCalendar = trackValues(nodes, isCalendarField);
+  const hasDates = nodes.some(
+    (node) => isCalendarField(node) || ('callee' in node && getName(node.callee) === 'Date'),
   );
+  const ownNames = new Set(listBindings(nodes).flatMap(([target]) => getName(target) || []));
   const sites: CodeSite[] = [];
   const targets: AnyNode[] = [];
   function add(type: CodeSite['type'], target: AnyNode, outcomes: readonly boolean[] = [true]): void {
@@ -197,10 +216,12 @@ export function findCodeSites(program: Program, outputs: readonly string[]) {
     targets.push(target);
   }
   for (const node of nodes) {
-    if (node.type === 'CallExpression' && node.callee.type === 'MemberExpression') {
-      const [object, method] = [getName(node.callee.object), getName(node.callee)];
-      if (EFFECT.test(`${object}.${method}`) || (method === 'add' && outputs.includes(object)))
+    if (node.type === 'CallExpression') {
+      const object = node.callee.type === 'MemberExpression' ? getName(node.callee.object) : '';
+      const name = getName(node.callee);
+      if (EFFECT.test(`${object}.${name}`) || (name === 'add' && outputs.includes(object)))
         add('effect', node);
+      else if (hasDates && ownNames.has(name) && !isInOptionalChain(node)) add('call', node);
     }
     const branch = getBranch(node);
     if (branch && readsCalendar(branch[0])) add('calendar', ...branch);
@@ -215,7 +236,8 @@ export function findCodeSites(program: Program, outputs: readonly string[]) {
     .flatMap((node) => (node.type === 'Literal' && String(node.value).match(/\d+/g)) || []);
   const outline: CodeOutline = {
     sites,
-    cycleDays: CYCLES.find(([method]) => nodes.some((node) => method.test(getName(node))))?.[1] ?? 1,
+    cycleDays:
+      CYCLES.find(([method]) => nodes.some((node) => method.test(getName(node))))?.[1] ?? Number(hasDates),
     smallNumbers: [...new Set(numbers.map(Number).filter((number) => number < 60))],
   };
   return { outline, targets };

@@ -59,7 +59,8 @@ function instrumentSites(code: string, outputs: readonly string[]): string {
   const edits: Edit[] = [];
   for (const [site, target] of targets.entries()) {
     const [ifTrue, ifFalse] = [getOutcomeId(site, true), getOutcomeId(site, false)];
-    let [expression, ids] = [target, [ifTrue, outline.sites[site]?.type === 'effect' ? ifTrue : ifFalse]];
+    const type = outline.sites[site]?.type;
+    let [expression, ids] = [target, [ifTrue, type === 'effect' || type === 'call' ? ifTrue : ifFalse]];
     if (target.type === 'SwitchCase') {
       [expression, ids] = [target.test as AnyNode, [ifFalse, ifFalse]];
       edits.unshift(insert((target.consequent[0] as AnyNode).start, `__lab.reach(${ifTrue},${ifTrue});`));
@@ -75,7 +76,7 @@ function instrumentSites(code: string, outputs: readonly string[]): string {
       );
       continue;
     }
-    const hook = outline.sites[site]?.type === 'job' ? 'reachJob' : 'reach';
+    const hook = type === 'job' ? 'reachJob' : 'reach';
     // Inner sites are listed first, and must open last.
     edits.unshift(insert(expression.start, ` __lab.${hook}(${ids},(`));
     edits.push(insert(expression.end, '))'));
@@ -85,22 +86,34 @@ function instrumentSites(code: string, outputs: readonly string[]): string {
 
 const mayBeNumber = (node: AnyNode): boolean => node.type !== 'Literal' || typeof node.value === 'number';
 
-const isDecrement = (node: AnyNode): boolean =>
-  (node.type === 'UpdateExpression' && node.operator === '--') ||
-  (node.type === 'AssignmentExpression' && node.operator === '-=') ||
-  (node.type === 'BinaryExpression' && node.operator === '-' && node.right.type === 'Literal');
+/** Returns the hook and its argument, if the node may count down without a comparison. */
+function findCounter(node: AnyNode): readonly [hook: string, counter: AnyNode] | null {
+  if (node.type === 'ForOfStatement') return ['countItems', node.right];
+  // As in `while (queue.length)`.
+  if (node.type === 'WhileStatement' && node.test.type === 'MemberExpression')
+    return ['countDown', node.test];
+  const isDecrement =
+    (node.type === 'UpdateExpression' && node.operator === '--') ||
+    (node.type === 'AssignmentExpression' && node.operator === '-=') ||
+    (node.type === 'BinaryExpression' && node.operator === '-' && node.right.type === 'Literal');
+  return isDecrement ? ['countDown', node] : null;
+}
 
 /**
  * Turns `a + b` into `operate(a, '+', b)`, for the operators that can combine a time with a duration. Those that can
- * end a countdown also pass their position and line. So do decrements and `for … of`, which end one without comparing.
+ * end a countdown also pass their position and line. So does what `findCounter` finds.
  */
 function instrumentOperators(code: string): string {
   const edits: Edit[] = [];
   const readsClock = /Date|now/.test(code);
   fullAncestor(parseCode(code), (node: AnyNode, _, ancestors) => {
-    if (node.type !== 'BinaryExpression' && node.type !== 'ForOfStatement' && !isDecrement(node)) return;
+    const counter = findCounter(node);
+    if (node.type !== 'BinaryExpression' && !counter) return;
     // A loop that never waits counts within one event, and watching it would only use up that event's budget.
-    const loop = ancestors.findLast(({ type }) => /^(For|ForOf|While|DoWhile)Statement$/.test(type));
+    const loop =
+      node.type === 'ForOfStatement'
+        ? node
+        : ancestors.findLast(({ type }) => /^(For|While|DoWhile)Statement$/.test(type));
     const canWait = !loop || code.slice(loop.start, loop.end).includes('await');
     const place = `,${node.end},${node.loc?.start.line}`;
     if (node.type === 'BinaryExpression') {
@@ -115,8 +128,8 @@ function instrumentOperators(code: string): string {
         );
       }
     }
-    if (!canWait || (node.type !== 'ForOfStatement' && !isDecrement(node))) return;
-    const [hook, counted] = node.type === 'ForOfStatement' ? ['countItems', node.right] : ['countDown', node];
+    if (!canWait || !counter) return;
+    const [hook, counted] = counter;
     edits.unshift(insert(counted.start, ` __lab.${hook}(`));
     // The position is negative, because a comparison may end at the same place, as in `0 < n - 1`.
     edits.push(insert(counted.end, `,${-counted.end},${node.loc?.start.line})`));
