@@ -320,6 +320,9 @@ test('an update waits until the user accepts it', { tag: '@firefox' }, async ({ 
   const updateButton = page.getByRole('button', { name: 'Update' });
   await expect(updateButton).toBeVisible();
   await expect(page.getByText('A new version is ready.')).toBeVisible();
+  // On a phone, the notice covers a puzzle's buttons.
+  await button(page, 'Dismiss').click();
+  await expect(updateButton).toHaveCount(0);
   await page.reload();
   await expect(updateButton).toBeVisible();
   await expect(page.locator('h2[data-version]')).toHaveCount(0);

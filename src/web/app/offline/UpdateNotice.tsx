@@ -1,6 +1,6 @@
 /** Tells the user that a new version is available. */
-import { Button } from '#/web/ui';
-import { applyUpdate, useUpdate } from './app-update';
+import { Button, CloseIcon, IconButton } from '#/web/ui';
+import { applyUpdate, dismissUpdate, useUpdate } from './app-update';
 import styles from './UpdateNotice.module.css';
 
 const MESSAGES = {
@@ -20,6 +20,7 @@ export function UpdateNotice() {
           <Button variant="primary" unavailable={update === 'activating'} onClick={applyUpdate}>
             {MESSAGES[update][1]}
           </Button>
+          <IconButton label="Dismiss" icon={<CloseIcon size={18} />} onClick={dismissUpdate} />
         </div>
       )}
     </div>

@@ -14,11 +14,19 @@ import { waitForHydration } from '../deferred-hydration';
 export type UpdateStatus = 'none' | 'waiting' | 'activating' | 'activated';
 
 let updateStatus: UpdateStatus = 'none';
+let isDismissed = false;
 let waitingWorker: ServiceWorker | undefined;
 const listeners = new Set<() => void>();
 
 function setStatus(status: UpdateStatus): void {
   updateStatus = status;
+  isDismissed = false;
+  for (const listener of listeners) listener();
+}
+
+/** Hides the notice until the status changes or the page is loaded again. */
+export function dismissUpdate(): void {
+  isDismissed = true;
   for (const listener of listeners) listener();
 }
 
@@ -84,7 +92,7 @@ function subscribe(listener: () => void): () => void {
 export function useUpdate(): UpdateStatus {
   return useSyncExternalStore(
     subscribe,
-    () => updateStatus,
+    () => (isDismissed ? 'none' : updateStatus),
     () => 'none',
   );
 }
