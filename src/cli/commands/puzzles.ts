@@ -12,10 +12,11 @@ import type { Play } from '#/course/puzzles/play';
 import { getTrialResults, type LoadedPuzzle, type Solution } from '#/course/puzzles/solution';
 import type { BreakPuzzle, DefendPuzzle, Puzzle } from '#/course/schema/puzzle';
 import { verifyPuzzle, verifyPuzzleRules } from '#/course/verify/puzzle';
+import { findDuplicates } from '#/engine/scenario/validate-scenario';
 import { canonicalJson, SimulationError } from '#/engine/sim';
 import { formatPercent, formatTime } from '#/engine/text';
 import { loadProtocol } from '#/protocols/load-protocol';
-import { type ConfigureCommand, getExitCode } from '../command';
+import { type ConfigureCommand, getExitCode, UsageError } from '../command';
 import { projectRoot } from '../load-content';
 import { createNotFoundError } from '../scenario-options';
 
@@ -108,6 +109,11 @@ export const configure: ConfigureCommand = (command, context) => {
       const { slugs } = readCourse(projectRoot);
       if (!slugs.includes(lesson)) throw createNotFoundError('lesson', lesson, slugs);
       const all = await readPuzzles(projectRoot, lesson);
+      const [duplicate] = findDuplicates(
+        'puzzles',
+        all.map(({ puzzle }) => puzzle.id),
+      );
+      if (duplicate) throw new UsageError(`${duplicate} Give the newer one another id.`);
       const solutions = Object.fromEntries(all.map(({ puzzle, solution }) => [puzzle.id, solution]));
       if (id !== undefined && !Object.hasOwn(solutions, id))
         throw createNotFoundError('puzzle', id, Object.keys(solutions));

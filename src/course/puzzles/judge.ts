@@ -103,7 +103,11 @@ export class Judge {
       return (this.judgement.findViolation(condition.property) === null) === condition.holds;
     if ('number' in condition) {
       const value = this.getFact(condition.number);
-      return typeof value === 'number' && isInRange(condition, value);
+      if (value === null) return false;
+      if (typeof value === 'number') return isInRange(condition, value);
+      throw new SimulationError(
+        `The fact "${condition.number}" is no number. Use run.hasFacts, or a number that \`lab protocol ${this.scenario.protocol}\` lists.`,
+      );
     }
     return evaluateCheck(condition, this.run, this.scenario, this.module).holds;
   }

@@ -129,7 +129,12 @@ describe('a faulty puzzle', () => {
     [
       'a goal that needs the trace',
       change({ goals: [say('Sent', run.has({ type: 'sent' }))] }),
-      'keeps no trace',
+      '“Sent” needs the trace',
+    ],
+    [
+      'a count of a fact that is no number',
+      change({ goals: [say('Paid', run.counts('calls', 1))] }),
+      '"calls" is no number',
     ],
     ['changed rules', changeNetwork({ untilUs: 900_000 }), '--record'],
     ['an old trick that wins', change({ oldTrick: { moves: solution.moves, text: 'No.' } }), 'still wins'],

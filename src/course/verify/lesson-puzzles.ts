@@ -58,7 +58,7 @@ export function verifyPuzzleIds(
       lesson,
       kind: 'puzzle',
       id,
-      ...failed(`Puzzles in ${owners.join(' and ')} share this id. Rename the newer one.`),
+      ...failed(`Puzzles in ${[...new Set(owners)].join(' and ')} share this id. Rename the newer one.`),
     };
   });
 }

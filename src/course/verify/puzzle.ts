@@ -5,7 +5,7 @@ import { assertKnown } from '#/engine/scenario/build-config';
 import { flattenIssues, formatIssues } from '#/engine/scenario/schema/format-issues';
 import { findDuplicates } from '#/engine/scenario/validate-scenario';
 import type { Entry } from '#/engine/sim';
-import { isHistoryEntry } from '#/engine/sim/trace/run-history';
+import { HISTORY_TYPES, isHistoryEntry } from '#/engine/sim/trace/run-history';
 import { meetsGoals, startBreak } from '../puzzles/break';
 import { getPuzzleDigest } from '../puzzles/compute-solution';
 import { getInitialDesign, isAttack, listDesigns, startAttack } from '../puzzles/defend';
@@ -13,12 +13,23 @@ import { describeMoves } from '../puzzles/describe-play';
 import { flattenConditions } from '../puzzles/judge';
 import type { Play } from '../puzzles/play';
 import { getTrialResults, isSoundDesign, type Solution } from '../puzzles/solution';
-import { type BreakPuzzle, type Case, type DefendPuzzle, puzzleSchema } from '../schema/puzzle';
+import {
+  type BreakPuzzle,
+  type Case,
+  type Condition,
+  type DefendPuzzle,
+  puzzleSchema,
+} from '../schema/puzzle';
 import { failed, failIfAny, failOnThrow, type Verdict } from './verdict';
 
 const MAX_RULE_WORDS = 38;
 const MAX_PAR = 12;
 const RECORD = 'Run `npm run lab -- puzzles <lesson> --record`.';
+
+const isSearchable = (condition: Condition): boolean =>
+  'count' in condition
+    ? isHistoryEntry(condition.count as Entry)
+    : !['earlier', 'measure', 'status'].some((key) => key in condition);
 
 /**
  * Checks the rules of a search.
@@ -35,22 +46,18 @@ function validateNetwork(start: Play, goals: readonly Case[]): readonly string[]
   const nodes = scenario.nodes.map(({ id }) => id);
   for (const command of actions.flatMap(({ commands }) => commands))
     if ('node' in command) assertKnown('node', command.node, nodes);
-  const isSearchable = conditions.every((condition) =>
-    'count' in condition
-      ? isHistoryEntry(condition.count as Entry)
-      : !['earlier', 'measure', 'status'].some((key) => key in condition),
-  );
-  const errors = [
+  return [
     ...findDuplicates(
       'actions',
       actions.map(({ id }) => id),
     ),
+    ...[...goals, ...actions]
+      .filter(({ when = [] }) => !flattenConditions(when).every(isSearchable))
+      .map(
+        (owner) =>
+          `“${'text' in owner ? owner.text : owner.label}” needs the trace, but a search keeps no trace. Use only facts, properties, \`now\`, and entries of the types ${[...HISTORY_TYPES].join(', ')}.`,
+      ),
   ];
-  if (!isSearchable)
-    errors.push(
-      'A search keeps no trace. In goals, use only facts, properties, `now`, and counts of writes, calls and crashes.',
-    );
-  return errors;
 }
 
 const validateNarration = (play: Play): readonly string[] =>

@@ -33,7 +33,7 @@ export type HistoryEvent =
       readonly record: HistoryRecord;
     };
 
-const HISTORY_TYPES: ReadonlySet<EntryType> = new Set<EntryType>([
+export const HISTORY_TYPES: ReadonlySet<EntryType> = new Set<EntryType>([
   ...(['invoked', 'completed', 'late', 'persisted'] as const),
   ...(['command', 'crashed', 'restarted', 'paused', 'resumed'] as const),
 ]);
