@@ -10,10 +10,16 @@ import {
   NODE_FAULTS,
   type TimedCommand,
 } from '#/engine/scenario/faults';
-import { getKnobExtremes, type Scalar } from '#/engine/scenario/knobs';
-import type { Scenario } from '#/engine/scenario/schema/scenario';
+import type { Scalar } from '#/engine/scenario/knobs';
+import type { Knob, Scenario } from '#/engine/scenario/schema/scenario';
 import { type Command, type EntryOf, type Micros, Simulation } from '#/engine/sim';
 import type { Trial } from './result-oracle.fixture';
+
+/** Returns both limits of a slider, or every value of a switch or a list of options. */
+export function getKnobExtremes({ kind }: Knob): readonly Scalar[] {
+  if (kind === 'switch') return [false, true];
+  return Array.isArray(kind) ? kind.map(({ value }) => value) : [kind.min, kind.max];
+}
 
 /** The Park–Miller generator. Returns integers from 0 to `bound` − 1. */
 function createRandom(seed: number): (bound: number) => number {

@@ -190,11 +190,3 @@ export const getInitialKnobValue = (
   knob: Knob,
   knobs: Readonly<Record<string, Scalar>> | undefined,
 ): Scalar => (knobs && Object.hasOwn(knobs, knob.id) ? (knobs[knob.id] as Scalar) : knob.default);
-
-/** Returns both limits of a slider, or every value of a switch or a list of options. */
-export const getKnobExtremes = ({ kind }: Knob): readonly Scalar[] =>
-  kind === 'switch'
-    ? [false, true]
-    : Array.isArray(kind)
-      ? kind.map(({ value }) => value)
-      : [kind.min, kind.max];
