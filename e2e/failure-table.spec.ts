@@ -61,7 +61,9 @@ test('lesson outbox: the failure table names lost work, and its cell plays the l
   await expect(markers(figure).first()).toHaveAccessibleName(/^Crash Shop/);
   // The stage calls the work lost only once the shop is back.
   await expect(result).toHaveAttribute('data-status', 'degraded');
-  await expect(result).toContainText('Restart Shop and see.');
+  await expect(result).toContainText('1 parcel hasn’t shipped');
+  // A restart wouldn't ship it, so none is suggested.
+  await expect(result).not.toContainText('Restart');
   await scrubTo(figure, 3_000_000);
   await nodeTarget(figure, 'shop').click();
   await expect(markers(figure).last()).toHaveAccessibleName(/^Restart Shop/);
