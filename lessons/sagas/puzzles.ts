@@ -6,7 +6,7 @@ export default definePuzzles({
   id: 'hotel-without-flight',
   title: 'Leave Nora with only a hotel',
   rules:
-    'The site books a flight, then a hotel. After a crash, it cancels both, unless the trip was complete. The services keep no record of a cancel. You may crash the site once. Nothing times out.',
+    'The site books a flight, then a hotel. After a crash, it cancels both, unless the trip was complete. The services keep no record of a cancel. You may crash the site once. Its timeout never expires.',
   concept: 'Overtaken compensation',
   hints: [
     'What does the hotel do with a “cancel” if it has no booking yet?',
