@@ -70,9 +70,35 @@ const network = z.strictObject({
 });
 export type NetworkRules = z.infer<typeof network>;
 
+/** How a play can end. The stage stamps the first outcome that fits, or else the spec's own sentence. */
+const outcome = z.strictObject({
+  /** They must prove all that `text` says. */
+  when: z.array(condition).check(z.minLength(1)),
+  /** At most 44 characters once each `{name}` is replaced: "$120 paid out of $100". */
+  text: text(64),
+  /** The system's fate, whoever has won: unharmed, late or refusing, or wrong. */
+  status: z.enum(['ok', 'degraded', 'violated']),
+  /**
+   * Draws a missed limit to scale. The first condition is then the `not` of a number or measure with `atMost` or
+   * `atLeast`. This is how to write its values, with # for the number: "# calls". A measure brings its own unit.
+   */
+  unit: z.optional(text(16)),
+  /** The person who is affected, by name. Someone who isn't in the scene appears beside it. */
+  reaction: z.optional(
+    z.strictObject({
+      person: text(12),
+      mood: z.enum(['calm', 'waiting', 'pleased', 'upset']),
+      says: z.optional(text(36)),
+    }),
+  ),
+});
+export type OutcomeCase = z.infer<typeof outcome>;
+
 const common = {
   /** Unique in the course. It is part of the puzzle's address and of saved progress, so it must never change. */
   id: slug,
+  /** The ids of retired puzzles, whose addresses lead here and whose credit counts for this one. */
+  replaces: z.optional(z.array(slug)),
   /** The goal, as an imperative: "Make the customer pay twice". */
   title: text(36),
   /** All that the learner must know, in about 35 words. */
@@ -83,6 +109,7 @@ const common = {
   hints: z.array(text(130)).check(z.minLength(1), z.maxLength(2)),
   scenario,
   variant: z.optional(variant),
+  outcomes: z.optional(z.array(outcome)),
 };
 
 const breakPuzzle = z.strictObject({
@@ -111,6 +138,8 @@ const trial = z.strictObject({
   network: z.optional(network),
   /** The design fails if any case fits: at the end of a bad day, or at any moment of an attack. */
   failures: cases(150),
+  /** Tried before the puzzle's own, for a limit that only this trial has. */
+  outcomes: z.optional(z.array(outcome)),
   /** What a design has withstood. For an attack, it names the workload and the moves that were tried. */
   success: text(130),
 });
