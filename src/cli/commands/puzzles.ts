@@ -6,8 +6,10 @@ import { getSolutionsPath, readPuzzles } from '#/course/node/read-puzzles';
 import { auditBreak, measureRandomPlay } from '#/course/puzzles/audit-break';
 import { findOutlook, startBreak } from '#/course/puzzles/break';
 import { computeSolution } from '#/course/puzzles/compute-solution';
-import { isAttack, listDesigns, startAttack } from '#/course/puzzles/defend';
+import { listDesigns } from '#/course/puzzles/defend';
 import { describeMoves } from '#/course/puzzles/describe-play';
+import { findAttack } from '#/course/puzzles/find-attack';
+import { getTrialOutcome, judgeDay } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
 import { getTrialResults, type LoadedPuzzle, type Solution } from '#/course/puzzles/solution';
 import type { BreakPuzzle, DefendPuzzle, Puzzle } from '#/course/schema/puzzle';
@@ -47,15 +49,19 @@ function reportBreak(loaded: LoadedPuzzle<BreakPuzzle>): Report {
   return { lines, problems };
 }
 
-function reportDefend({ puzzle, module, solution }: LoadedPuzzle<DefendPuzzle>): Report {
+function reportDefend(loaded: LoadedPuzzle<DefendPuzzle>): Report {
+  const { puzzle, module, solution } = loaded;
   const lines = listDesigns(puzzle).flatMap((design) =>
     puzzle.trials.flatMap((trial, i) => {
       const { holds, text, moves, states } = getTrialResults(solution, design.id)[i] ?? {};
+      const attack = findAttack(loaded, design, i);
+      const judge = attack?.createJudge() ?? judgeDay(puzzle, module, design, trial);
+      const { status, text: stamp, missedLimit } = getTrialOutcome(puzzle, trial, judge);
+      const miss = missedLimit ? ` (misses ${missedLimit.limitText} by ${missedLimit.gapText})` : '';
       return [
         `  ${design.id}, ${trial.title}: ${holds ? 'holds' : 'fails'}${states ? ` in ${states} positions` : ''}. ${text}`,
-        ...(moves && isAttack(trial)
-          ? formatPlay(startAttack(puzzle, module, design, trial).replay(moves))
-          : []),
+        ...(moves && attack ? formatPlay(attack) : []),
+        `    Stamp, ${status}: ${stamp}${miss}`,
       ];
     }),
   );

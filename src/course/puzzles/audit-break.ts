@@ -2,10 +2,11 @@
 
 import { draw, Purpose, scaleToRange } from '#/engine/sim/rng';
 import type { BreakPuzzle } from '../schema/puzzle';
-import { createBreakSearch, MAX_BREAK_STATES, meetsGoals, startBreak } from './break';
+import { createBreakSearch, isOutOfMoves, MAX_BREAK_STATES, meetsGoals, startBreak } from './break';
 import { MAX_OFFLINE_STATES } from './compute-solution';
 import { describeOutcome, getToken } from './describe-play';
 import type { Move } from './manual-network';
+import { getBreakOutcome } from './outcome';
 import type { Play } from './play';
 import type { LoadedPuzzle } from './solution';
 import { explore, getPath, type SearchNode, type SearchResult, solve } from './solver';
@@ -22,6 +23,11 @@ type Strategy = (moves: readonly Move[], turn: number) => Move | undefined;
 
 const findWait: Strategy = (moves) => moves.find(({ type }) => type === 'wait');
 const isDelivery = ({ type }: Move) => type === 'deliver';
+
+const chooseAtRandom =
+  (seed: number): Strategy =>
+  (moves, turn) =>
+    moves[scaleToRange(draw(seed, Purpose.choose, 0, turn), moves.length)];
 
 const BLIND_STRATEGIES: Readonly<Record<string, Strategy>> = {
   'Only waiting': findWait,
@@ -73,12 +79,24 @@ export interface BreakAudit {
   readonly problems: readonly string[];
   readonly states: number;
   readonly fix: SearchResult | null;
-  /** The sampled plays for each explanation and dead end, shortest first, so that an author can check the text. */
+  /** The sampled plays for each explanation, dead end and stamp, shortest first, so that an author can check the text. */
   readonly examples: ReadonlyMap<string, readonly Play[]>;
 }
 
+/** Plays on at random from a dead end, until the panel would announce the loss. */
+function playOut(play: Play, par: number, seed: number): Play {
+  if (isOutOfMoves(play, par)) return play;
+  const moves = play.network.listMoves(play.position);
+  return playOut(play.after(chooseAtRandom(seed)(moves, play.moves.length) as Move), par, seed);
+}
+
 /** Checks that a sample of the positions can be drawn and explained. */
-function auditTexts(puzzle: BreakPuzzle, start: Play, map: NonNullable<ReturnType<typeof mapPositions>>) {
+function auditTexts(
+  puzzle: BreakPuzzle,
+  start: Play,
+  par: number,
+  map: NonNullable<ReturnType<typeof mapPositions>>,
+) {
   const problems = new Map<string, string>();
   const examples = new Map<string, Play[]>();
   const replay = (edges: readonly Edge[]) =>
@@ -97,6 +115,14 @@ function auditTexts(puzzle: BreakPuzzle, start: Play, map: NonNullable<ReturnTyp
       else examples.set(text, [...(examples.get(text) ?? []), play]);
     }
   }
+  const losses = replay(map.deadEnds).flatMap((play, i) => [0, 1].map((k) => playOut(play, par, 2 * i + k)));
+  for (const play of [...replay(map.wins), ...losses]) {
+    const { text, status } = getBreakOutcome(puzzle, play);
+    const key = `Stamp when ${losses.includes(play) ? 'lost' : 'won'}, ${status}: ${text}`;
+    examples.set(key, [...(examples.get(key) ?? []), play]);
+    if (status === 'ok' && play.createJudge().getResult().status === 'violated')
+      report(`The outcome “${text}” is green, although a safety property is violated.`, play);
+  }
   for (const play of replay(map.all)) {
     const outcome = describeOutcome(play);
     if (!outcome) report('Let the scene’s describeEvent say what each delivery does.', play);
@@ -108,10 +134,10 @@ function auditTexts(puzzle: BreakPuzzle, start: Play, map: NonNullable<ReturnTyp
   return { problems: [...problems.values()], examples };
 }
 
-export function auditBreak({ puzzle, module }: LoadedPuzzle<BreakPuzzle>): BreakAudit {
+export function auditBreak({ puzzle, module, solution }: LoadedPuzzle<BreakPuzzle>): BreakAudit {
   const start = startBreak(puzzle, module);
   const map = mapPositions(puzzle, start);
-  const texts = map && auditTexts(puzzle, start, map);
+  const texts = map && auditTexts(puzzle, start, solution.moves.length, map);
   const problems = texts?.problems ?? [
     `There are more than ${MAX_BREAK_STATES} positions, so dead ends would go unnoticed. Hold fewer kinds, or lower untilUs.`,
   ];
@@ -141,11 +167,7 @@ export function auditBreak({ puzzle, module }: LoadedPuzzle<BreakPuzzle>): Break
 export function measureRandomPlay({ puzzle, module }: LoadedPuzzle<BreakPuzzle>) {
   const start = startBreak(puzzle, module);
   const randomPlays = Array.from({ length: RANDOM_PLAYS }, (_, seed) =>
-    playBlindly(
-      puzzle,
-      start,
-      (moves, turn) => moves[scaleToRange(draw(seed, Purpose.choose, 0, turn), moves.length)],
-    ),
+    playBlindly(puzzle, start, chooseAtRandom(seed)),
   );
   return {
     randomWinRate: randomPlays.filter(({ isWon }) => isWon).length / RANDOM_PLAYS,

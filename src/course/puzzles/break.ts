@@ -53,3 +53,10 @@ export function findOutlook(puzzle: BreakPuzzle, play: Play, maxStates = MAX_BRE
   while (kept?.previous && search(kept).outcome === 'none') kept = kept.previous;
   return { type: 'dead end', keptMoves: kept?.moves.length ?? 0 };
 }
+
+/** A lost play may go on for this many moves after par, so that the learner sees the system defend itself. */
+const EXTRA_MOVES = 3;
+
+/** Whether a play ends here if it can't be won any more. Drops count as moves. */
+export const isOutOfMoves = (play: Play, par: number): boolean =>
+  play.moves.length >= par + EXTRA_MOVES || play.listMoves().length === 0;

@@ -2,13 +2,13 @@
 
 import type { ProtocolModule } from '#/engine/contracts';
 import { buildConfig } from '#/engine/scenario/build-config';
-import { runToEnd } from '#/engine/scenario/finished-run';
 import { canonicalJson, formatDigest, SimulationError } from '#/engine/sim';
 import { DIGEST_START, hashValue } from '#/engine/sim/trace/digest';
 import type { BreakPuzzle, DefendPuzzle, Puzzle, Trial } from '../schema/puzzle';
 import { createBreakSearch, MAX_BREAK_STATES, startBreak } from './break';
-import { type Design, getTrialVariant, isAttack, listDesigns, startAttack } from './defend';
-import { Judge } from './judge';
+import { type Design, isAttack, listDesigns, startAttack } from './defend';
+import type { Judge } from './judge';
+import { failsTrial, judgeDay } from './outcome';
 import { isSoundDesign, type Solution, type TrialResult } from './solution';
 import { type Search, solve } from './solver';
 
@@ -49,14 +49,13 @@ function findWin(puzzle: BreakPuzzle, module: ProtocolModule): readonly string[]
 function runTrial(puzzle: DefendPuzzle, module: ProtocolModule, design: Design, trial: Trial): TrialResult {
   const { failures, success } = trial;
   if (!isAttack(trial)) {
-    const run = runToEnd(puzzle.scenario, module, getTrialVariant(puzzle, design, trial));
-    const judge = new Judge(puzzle.scenario, module, run, true);
+    const judge = judgeDay(puzzle, module, design, trial);
     const failure = judge.findText(failures);
     const conditions = failures.flatMap(({ when }) => when);
     return { holds: failure === null, text: failure ?? judge.format(success, conditions) };
   }
   const start = startAttack(puzzle, module, design, trial);
-  const isWon = (judge: Judge) => failures.some(({ when }) => judge.meets(when));
+  const isWon = (judge: Judge) => failsTrial(trial, judge);
   const result = solve({ network: start.network, from: start.position, isWon }, MAX_OFFLINE_STATES);
   switch (result.outcome) {
     case 'win': {

@@ -5,6 +5,7 @@ import { formatNode, getLabels } from '#/engine/scenario/labels';
 import { getScene } from '#/engine/scenario/scenes';
 import { canonicalJson, type Entry, type EntryOf, type View } from '#/engine/sim';
 import { capitalize, formatOrdinal } from '#/engine/text';
+import type { DecisiveAct } from './decisive-act';
 import { matchesFilter } from './judge';
 import type { Move, WaitingMessage } from './manual-network';
 import type { Play } from './play';
@@ -96,3 +97,13 @@ export const describeMoves = (play: Play): readonly { readonly move: string; rea
     move: formatMove(step.previous as Play, step.moves.at(-1) as Move),
     outcome: describeOutcome(step),
   }));
+
+/**
+ * Labels the act to which a win is owed. The label stands beside its message or node.
+ * @param actor Who played the network: the learner, or the lab.
+ */
+export function formatAct(play: Play, act: DecisiveAct, actor: 'You' | 'We'): string {
+  if (act.type === 'action') return `${actor === 'You' ? 'Your' : 'Our'} move: ${act.action.label}`;
+  const name = getToken(play, act.message.sent)?.text ? 'this' : formatMessage(play, act.message);
+  return act.type === 'held' ? `${actor} held ${name} back` : `${actor} ${act.type} ${name}`;
+}

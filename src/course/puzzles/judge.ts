@@ -5,6 +5,8 @@ import { assertKnown } from '#/engine/scenario/build-config';
 import { evaluateCheck, isInRange } from '#/engine/scenario/evaluate-check';
 import type { FinishedRun } from '#/engine/scenario/finished-run';
 import { type Judgement, judgeRun } from '#/engine/scenario/judge-run';
+import { createSnapshot, getSpec, getVisibleResult, type Result } from '#/engine/scenario/result';
+import type { Check } from '#/engine/scenario/schema/check';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { canonicalJson, type Json, type NodeView, SimulationError } from '#/engine/sim';
 import { containsValue } from '#/engine/sim/trace/pattern';
@@ -66,6 +68,22 @@ export class Judge {
       if (typeof fact === 'object') throw new SimulationError(`{${name}} is no number or text in “${text}”.`);
       return String(fact);
     });
+  }
+
+  /** Returns the number that a check compares with its bounds, or null if the run has none. */
+  getValue(check: Check): number | null {
+    const value =
+      'number' in check
+        ? this.getFact(check.number)
+        : evaluateCheck(check, this.run, this.scenario, this.module).value;
+    return typeof value === 'number' ? value : null;
+  }
+
+  /** Returns the spec's own verdict on what the stage shows. */
+  getResult(): Result {
+    const { scenario, module, run, hasEnded } = this;
+    const snapshot = createSnapshot(scenario, module, getSpec(scenario, module), run, hasEnded);
+    return getVisibleResult(scenario, module, run, snapshot);
   }
 
   private get judgement(): Judgement {

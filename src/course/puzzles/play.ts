@@ -113,6 +113,11 @@ export class Play {
     }
   }
 
+  /** Like `replay`, but passes over the moves that are impossible. */
+  replayPossible(ids: readonly string[]): Play {
+    return ids.reduce<Play>((play, id) => play.tryReplay([id]) ?? play, this);
+  }
+
   private getMove(id: string): Move {
     const moves = this.listMoves();
     const move = moves.find((candidate) => candidate.id === id);

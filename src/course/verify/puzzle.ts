@@ -118,7 +118,7 @@ export function verifyPuzzleRules(input: unknown, module: ProtocolModule): Verdi
             {
               start: startBreak(puzzle, module),
               goals: puzzle.goals,
-              texts: [...puzzle.explanations, ...puzzle.deadEnds],
+              texts: [...puzzle.explanations, ...puzzle.deadEnds, ...(puzzle.outcomes ?? [])],
             },
           ]
         : [getInitialDesign(puzzle), ...listDesigns(puzzle)].flatMap((design) =>

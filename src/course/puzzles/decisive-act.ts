@@ -1,0 +1,72 @@
+/** Finds the one act of the network to which a win is owed, by replaying the win without each act. */
+
+import type { PuzzleAction } from '../schema/puzzle';
+import type { Judge } from './judge';
+import { createMessageMove, type Move, type WaitingMessage } from './manual-network';
+import type { Play } from './play';
+
+export type DecisiveAct =
+  | { readonly type: 'action'; readonly action: PuzzleAction }
+  /** A `held` message still waits, and a `delayed` one has arrived. */
+  | { readonly type: 'dropped' | 'held' | 'delayed'; readonly message: WaitingMessage };
+
+interface Candidate {
+  readonly act: DecisiveAct;
+  /** The position before the act. */
+  readonly from: Play;
+  /** The rest of the play without it. */
+  readonly moves: readonly string[];
+}
+
+/** A call is no sabotage, and the last fault usually completes what earlier ones prepared. */
+const listFaults = ({ moves, moveIds, path }: Play): readonly Candidate[] =>
+  moves
+    .flatMap((move, i): Candidate[] =>
+      move.type === 'action' &&
+      move.action.commands.some(({ verb }) => !['invoke', 'restart', 'resume', 'heal'].includes(verb))
+        ? [
+            {
+              act: { type: 'action', action: move.action },
+              from: path[i] as Play,
+              moves: moveIds.slice(i + 1),
+            },
+          ]
+        : [],
+    )
+    .toReversed();
+
+function getFate(move: Move | undefined) {
+  if (!move) return 'held';
+  return move.type === 'drop' ? 'dropped' : 'delayed';
+}
+
+/** Lists the messages that weren't delivered at once, by how many moves they missed, most first. */
+function listWithheld({ moves, moveIds, path }: Play): readonly Candidate[] {
+  const candidates = path.flatMap((from, sentIndex) =>
+    from.position.waiting
+      .filter((message) => !from.previous?.position.waiting.includes(message))
+      .map((message) => {
+        const end = moves.find((move) => 'message' in move && move.message === message);
+        const endIndex = end?.type === 'deliver' ? moves.indexOf(end) : moves.length;
+        return {
+          act: { type: getFate(end), message } as const,
+          from,
+          moves: [createMessageMove('deliver', message).id, ...moveIds.slice(sentIndex)],
+          missedMoves: endIndex - sentIndex,
+        };
+      }),
+  );
+  return candidates
+    .filter(({ missedMoves }) => missedMoves > 0)
+    .sort((a, b) => b.missedMoves - a.missedMoves);
+}
+
+/** Returns a fault or a withheld message without which the same moves don't win, or null if no single one matters. */
+export function findDecisiveAct(win: Play, isWon: (judge: Judge) => boolean): DecisiveAct | null {
+  const isNeeded = ({ from, moves }: Candidate) =>
+    !from
+      .replayPossible(moves)
+      .path.slice(from.moves.length)
+      .some((play) => isWon(play.createJudge()));
+  return [...listFaults(win), ...listWithheld(win)].find(isNeeded)?.act ?? null;
+}
