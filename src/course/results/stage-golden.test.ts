@@ -56,6 +56,8 @@ function formatMark(mark: Mark): string {
       return formatToken(mark);
     case 'glyph':
       return `${mark.count ?? 1} ${formatToken(mark)}`;
+    case 'person':
+      return `${mark.name} ${mark.mood}`;
     case 'dots':
       return `dots (${formatList(mark.items.map((item) => formatToken(item ?? {})))})`;
     case 'body':

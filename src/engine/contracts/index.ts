@@ -6,6 +6,7 @@ export type { LoadListener, Meter } from './meter';
 export type { ProtocolModule } from './module';
 export type {
   Mark,
+  Mood,
   NodePlace,
   Point,
   Scene,

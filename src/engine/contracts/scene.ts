@@ -12,6 +12,9 @@ export type Tone = 'plain' | 'stored' | 'ok' | 'waiting' | 'harm';
 /** A scene gets red only from `SceneRun.mark`, so that it can't disagree with the result. */
 export type SceneTone = Exclude<Tone, 'harm'> | Harmed;
 
+/** What a person's face shows. `getMood` derives it from their request. */
+export type Mood = 'calm' | 'waiting' | 'pleased' | 'upset';
+
 /** In stage units, from the top left corner. */
 export type Point = readonly [x: number, y: number];
 
@@ -39,8 +42,8 @@ export interface Token {
   /** Drawn left of the text. Alone and without a `look`, it has no outline. */
   readonly glyph?: GlyphName | undefined;
   readonly tone?: SceneTone | undefined;
-  /** Defaults to `outline`. A `ghost` is the dashed outline of something that is missing. */
-  readonly look?: 'solid' | 'outline' | 'tint' | 'ghost' | undefined;
+  /** Defaults to `outline`. A `ghost` is the dashed outline of something that is missing. A `banknote` needs a `width`. */
+  readonly look?: 'solid' | 'outline' | 'tint' | 'ghost' | 'banknote' | undefined;
   /** The font size (16), the size of a glyph that stands alone (40), or the diameter of a dot (10). */
   readonly size?: number | undefined;
   /** Makes it a box of this width, instead of a pill that fits its content. */
@@ -91,6 +94,13 @@ export type Mark =
       readonly size: number;
       readonly count?: number;
       readonly tone?: SceneTone | undefined;
+    })
+  /** A person with a face, in a square of `size`. The look follows from `name`, which isn't written. */
+  | (PlacedMark & {
+      readonly type: 'person';
+      readonly name: string;
+      readonly mood: Mood;
+      readonly size: number;
     })
   /** A token at rest. With a `tail`, it is a speech bubble that points there. */
   | (PlacedMark & Token & { readonly type: 'token'; readonly align?: Align; readonly tail?: Point })

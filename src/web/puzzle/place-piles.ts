@@ -39,6 +39,7 @@ export interface Pile extends Box {
 /** Returns the boxes of all that a pile must not hide. */
 const listContent = ({ marks }: StageModel): readonly Box[] =>
   marks.flatMap((mark): Box[] => {
+    if (mark.type === 'person') return [{ at: mark.at, size: [0.9 * mark.size, mark.size] }];
     if (mark.type === 'glyph' || mark.type === 'dial')
       return [{ at: mark.at, size: [0.7 * mark.size, 0.7 * mark.size] }];
     if (mark.type !== 'text' && mark.type !== 'token') return [];

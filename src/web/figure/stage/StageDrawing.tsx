@@ -31,10 +31,11 @@ const FADED_OPACITY = 0.42;
 
 const listBodies = ({ nodes }: StageModel): readonly Box[] => nodes.map(({ place }) => place);
 
-/** Returns the boxes of the texts and dials, which a tag must not cover. */
+/** Returns the boxes of the texts, dials and faces, which a tag must not cover. */
 const listContent = ({ marks }: StageModel): readonly Box[] =>
   marks.flatMap((mark): Box[] => {
-    if (mark.type === 'dial') return [{ at: mark.at, size: [0.7 * mark.size, 0.8 * mark.size] }];
+    if (mark.type === 'dial' || mark.type === 'person')
+      return [{ at: mark.at, size: [0.7 * mark.size, 0.8 * mark.size] }];
     if ((mark.type !== 'text' && mark.type !== 'token') || !mark.text) return [];
     const { centre, width, height } = getTextBox(mark);
     return [{ at: move(mark.at, centre), size: [width, height] }];

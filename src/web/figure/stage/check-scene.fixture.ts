@@ -26,12 +26,15 @@ export function seek(run: Player, at: number): void {
 function findLayoutProblems({ marks, nodes, size }: StageModel): string[] {
   const boxes = marks.flatMap((mark) => {
     if (mark.type === 'glyph')
-      return { name: mark.glyph, hasText: false, at: mark.at, width: mark.size, height: mark.size };
+      return { name: mark.glyph, mustBeClear: false, at: mark.at, width: mark.size, height: mark.size };
+    // Only the hands reach the sides of a person's square.
+    if (mark.type === 'person')
+      return { name: mark.name, mustBeClear: true, at: mark.at, width: 0.8 * mark.size, height: mark.size };
     if (mark.type !== 'text' && mark.type !== 'token') return [];
     const { centre, width, height } = getTextBox(mark);
     return {
       name: `“${mark.text ?? ''}”`,
-      hasText: Boolean(mark.text),
+      mustBeClear: Boolean(mark.text),
       at: move(mark.at, centre),
       width,
       height,
@@ -45,11 +48,11 @@ function findLayoutProblems({ marks, nodes, size }: StageModel): string[] {
   }));
   const isOutside = ({ at: [x, y], width, height }: { at: Point; width: number; height: number }) =>
     x < width / 2 - 1 || y < height / 2 - 1 || x + width / 2 > size[0] + 1 || y + height / 2 > size[1] + 1;
-  const texts = boxes.filter(({ hasText }) => hasText);
+  const clearBoxes = boxes.filter(({ mustBeClear }) => mustBeClear);
   return [
     ...[...boxes, ...bodies].filter(isOutside).map(({ name }) => `${name} leaves the stage`),
-    ...texts.flatMap((a, i) =>
-      texts
+    ...clearBoxes.flatMap((a, i) =>
+      clearBoxes
         .slice(i + 1)
         .filter(
           (b) =>

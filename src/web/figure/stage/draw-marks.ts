@@ -2,6 +2,7 @@
 
 import type { Mark, NodePlace, Point, SceneTone, Token } from '#/engine/contracts';
 import { clamp, move, subtract } from '#/web/drawing/geometry';
+import { drawPerson } from '#/web/drawing/people';
 import {
   arcPath,
   arrowPath,
@@ -26,6 +27,7 @@ const TEXT_SIZE = 16;
 const TINT_OPACITY = 0.16;
 const GLYPH_GAP = 5;
 const MAX_PILE = 5;
+const BANKNOTE_GREEN = '#35a060';
 
 export const getColours = (tone: SceneTone = 'plain') =>
   TONE_COLOURS[(tone as string) === 'wrong' ? 'harm' : (tone as Exclude<SceneTone, 'wrong'>)];
@@ -63,6 +65,12 @@ function getPaints({ tone, look = 'outline' }: Pick<Token, 'tone' | 'look'>): re
       return [{ fill: '--surface', stroke: tone ? shape : '--edge', width: tone ? 2 : 1.5 }];
     case 'tint':
       return [{ fill: '--surface' }, { fill: shape, opacity: TINT_OPACITY }];
+    case 'banknote':
+      return [
+        { fill: '--surface' },
+        { fill: BANKNOTE_GREEN, opacity: 0.25 },
+        { stroke: BANKNOTE_GREEN, width: 2.5 },
+      ];
     case 'ghost':
       return [{ stroke: tone ? shape : '--edge', width: 1.5, dash: [3, 5], opacity: 0.8 }];
   }
@@ -75,6 +83,13 @@ const drawDots = (points: readonly Point[], token: Token): readonly Shape[] =>
     return { type: 'dots', points, radius, ...paint };
   });
 
+/** Draws the inner frame, with notched corners, that tells a banknote from a box. */
+function drawBanknoteBorder(width: number, height: number): Shape {
+  const [w, h, arc] = [width - 18, height - 18, 'a5 5 0 0 0'];
+  const d = `M${-w / 2} ${-h / 2 - 5}h${w}${arc} 5 5v${h}${arc} -5 5h${-w}${arc} -5 -5v${-h}${arc} 5 -5z`;
+  return path(d, { stroke: BANKNOTE_GREEN, width: 1 });
+}
+
 /** Draws a token around the origin. */
 export function drawToken(token: Token): readonly Shape[] {
   const { text, glyph, tone, look, size = TEXT_SIZE } = token;
@@ -82,16 +97,13 @@ export function drawToken(token: Token): readonly Shape[] {
   const colours = getColours(tone);
   if (isDot(token)) return drawDots([ORIGIN], token);
   if (glyph && isBareGlyph(token)) return [drawGlyph(glyph, ORIGIN, width, colours.shape)];
-  const outline = boxPath(
-    ORIGIN,
-    width,
-    height,
-    token.width ? clamp(Math.min(width, height) / 5, 5, 14) : height,
-  );
+  const radius = token.width ? clamp(Math.min(width, height) / 5, 5, 14) : height;
+  const outline = boxPath(ORIGIN, width, height, look === 'banknote' ? 4 : radius);
   const ink = look === 'solid' ? colours.onShape : tone ? colours.text : '--ink';
   const textAt: Point = [contentWidth / 2 - textWidth(text ?? '', size, true) / 2, 0];
   return [
     ...getPaints(token).map((paint) => path(outline, paint)),
+    ...(look === 'banknote' ? [drawBanknoteBorder(width, height)] : []),
     ...(glyph ? [drawGlyph(glyph, [0.7 * size - contentWidth / 2, 0], 1.4 * size, ink)] : []),
     ...(text ? [drawText(text, textAt, size, ink)] : []),
   ];
@@ -199,6 +211,8 @@ export function drawMark(mark: PlacedMark): readonly Shape[] {
         drawGlyph(glyph, move(ORIGIN, [0.06 * size, -0.12 * size], i - (length - 1) / 2), size, shape),
       );
     }
+    case 'person':
+      return [drawPerson(mark.name, mark.mood, ORIGIN, mark.size)];
     case 'token':
       return [
         group(getTextBox(mark).centre, drawToken(mark)),
@@ -240,6 +254,7 @@ export function drawMark(mark: PlacedMark): readonly Shape[] {
 
 /** Returns what a screen reader says for a mark. May be empty. */
 export function describeMark(mark: Mark): string {
+  if (mark.type === 'person') return mark.alt ?? (mark.mood === 'calm' ? '' : `${mark.name} is ${mark.mood}`);
   const text = mark.alt ?? ('text' in mark ? mark.text : undefined) ?? '';
   return text && 'tone' in mark && (mark.tone as string) === 'wrong' ? `${text} (wrong)` : text;
 }
