@@ -1,5 +1,6 @@
 /** Runs the result oracle over the lessons. */
 
+import { resolve } from 'node:path';
 import { expect } from 'vitest';
 import { formatResult } from '#/engine/scenario/result';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
@@ -12,8 +13,12 @@ import { StageOracle } from './stage-oracle.fixture';
 const modules = import.meta.glob<{ default: unknown }>('/lessons/*/scenario.ts', { eager: true });
 
 export const lessons = Object.entries(modules).map(
-  ([path, { default: data }]) => [path.split('/')[2], schema.parse(data)] as const,
+  ([path, { default: data }]) => [path.split('/')[2] as string, schema.parse(data)] as const,
 );
+
+/** Returns the absolute path of one of a lesson's golden files. */
+export const getGoldenPath = (slug: string, name: 'stage' | 'tasks' | 'puzzles'): string =>
+  resolve(`lessons/${slug}/tests/${name}.txt`);
 
 /** In a sample run, leaves out the lesson whose run has two million events. */
 export const sampledLessons = lessons.filter(([slug]) => !isSampleRun || slug !== 'cascading');

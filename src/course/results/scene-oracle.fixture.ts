@@ -31,16 +31,25 @@ export interface ShownRun extends RunEnd, RunQueries {
  */
 export type SceneOracle = (run: ShownRun) => readonly (Reasons | string | false)[];
 
-/** One for each scenario with a scene, in a file of its name. Clusters such as `raft-3` share `raft-cluster`. */
-const oracles = import.meta.glob<{ default: SceneOracle }>('./scene-oracles/*.fixture.ts', { eager: true });
+const oracles = import.meta.glob<{ default: SceneOracle }>(
+  ['/lessons/*/tests/oracle.fixture.ts', '/src/course/results/cluster-oracles/*.fixture.ts'],
+  { eager: true },
+);
+
+/** A lesson's scenario is named after its folder. The lab's clusters, such as `raft-3`, belong to no lesson. */
+function getOraclePath(scenarioName: string): string {
+  const clusterName = scenarioName.replace(/-\d$/, '-cluster');
+  const clusterPath = `src/course/results/cluster-oracles/${clusterName}.fixture.ts`;
+  return `/${clusterPath}` in oracles ? clusterPath : `lessons/${scenarioName}/tests/oracle.fixture.ts`;
+}
 
 const MAX_SUMMARY_LENGTH = 28;
 const MAX_WHY_LENGTH = 80;
 
 /** @throws If the scenario has no oracle. */
 export function findSceneErrors({ name, nodes, runLength }: Scenario, shown: RunEnd): string[] {
-  const path = `scene-oracles/${name.replace(/-\d$/, '-cluster')}.fixture.ts`;
-  const oracle = oracles[`./${path}`]?.default;
+  const path = getOraclePath(name);
+  const oracle = oracles[`/${path}`]?.default;
   if (!oracle) throw new Error(`Add ${path}, which checks the stage of that scenario.`);
   const { summary, marks, result } = shown;
   const why = result.why ?? '';

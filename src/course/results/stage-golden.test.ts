@@ -20,7 +20,7 @@ import { formatStageReason, formatTile, getStageResult } from '#/engine/scenario
 import { type Command, type Entry, type HistoryEvent, type Micros, Simulation } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { getKnobExtremes } from './learner-trials.fixture';
-import { lessons } from './lesson-results.fixture';
+import { getGoldenPath, lessons } from './lesson-results.fixture';
 import type { Trial } from './result-oracle.fixture';
 import { findSceneErrors } from './scene-oracle.fixture';
 
@@ -212,5 +212,5 @@ function formatStage(scenario: Scenario, module: ProtocolModule): string {
 
 it.each(lessons)('the stage of %s matches its golden file', async (slug, scenario) => {
   const text = formatStage(scenario, await loadProtocol(scenario.protocol));
-  await expect(text).toMatchFileSnapshot(`stage-golden/${slug}.txt`);
+  await expect(text).toMatchFileSnapshot(getGoldenPath(slug, 'stage'));
 });

@@ -184,6 +184,8 @@ const lessonImports: Rule = {
     if (!isInside(path, 'lessons') || isTypeOnly) return false;
     if (target === null) return isProduction(path) && !path.includes('/production/');
     if (isExperiment(path) && isInside(target, 'src/tooling/real')) return false;
+    // An oracle must be independent of the protocol that it checks.
+    if (isFixture(path) && /^src\/(?:course\/results|engine)\//.test(target)) return false;
     // Only Node evaluates a lesson's pictures, so they may read a run with the engine's and the protocol's helpers.
     if (path.endsWith('/pictures.ts') && /^src\/(?:engine|protocols)\//.test(target)) return false;
     return !LESSON_VALUES.test(target) && !isInside(target, path.split('/', 2).join('/'));
@@ -191,6 +193,7 @@ const lessonImports: Rule = {
   invalid: [
     example('the engine', 'lessons/a/lesson.ts', "import { a } from '#/engine/scenario/a';"),
     example('protocol code', 'lessons/a/lesson.ts', "import { a } from '#/protocols/rpc/client';"),
+    example('a scene in an oracle', 'lessons/a/tests/oracle.fixture.ts', "import '#/protocols/rpc/scene';"),
     example('another lesson', 'lessons/a/lesson.ts', "import a from '../b/scenario';"),
     example('a package', 'lessons/a/lesson.ts', "import 'react';"),
   ],
@@ -199,6 +202,7 @@ const lessonImports: Rule = {
     example('the authoring API', 'lessons/a/scenario.ts', "import { crash } from '#/course/author';"),
     example('a scenario', 'lessons/a/scenario.ts', "import call from '#/protocols/rpc/scenarios/call';"),
     example('a client in a snippet', 'lessons/a/production/a.ts', "import { a } from 'pg';"),
+    example('a helper in an oracle', 'lessons/a/tests/oracle.fixture.ts', "import '#/course/results/a';"),
     example('the testbed', 'lessons/a/production/a.experiment.ts', "import '#/tooling/real/testbed';"),
     example('a helper in pictures', 'lessons/a/pictures.ts', "import { a } from '#/engine/text';"),
     example('its own scenario', 'lessons/a/lesson.ts', "import * as variants from './scenario';"),

@@ -5,7 +5,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { lessons } from '#/course/results/lesson-results.fixture';
+import { getGoldenPath, lessons } from '#/course/results/lesson-results.fixture';
 import { type LessonData, lessonData } from '#/course/schema/lesson';
 import { getDisplayStatus } from '#/engine/scenario/result';
 import { getScene } from '#/engine/scenario/scenes';
@@ -84,5 +84,5 @@ it.each(lessons)('each task of %s gives its answer whenever it is done', async (
     }
     lines.push(text, `   ${gesture.name} → ${answer}`);
   }
-  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(`answers/${slug}.txt`);
+  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(getGoldenPath(slug, 'tasks'));
 });

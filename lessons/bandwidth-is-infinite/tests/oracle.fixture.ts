@@ -1,0 +1,57 @@
+import type { Reasons } from '#/course/results/check-reason.fixture';
+import { isAbout } from '#/course/results/run-queries.fixture';
+import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+
+const BURNT_AT_US = 90_000_000;
+const DONE_AT_US = 80_000_000;
+
+const oracle: SceneOracle = (run) => {
+  const { history, view, params, summary, marks, getTexts, getEffects, isStopped, isCut } = run;
+  const findWrite = (key: string) =>
+    history.find((item) => item.type === 'persisted' && item.key === key)?.at;
+  const [seenAt, takenOutAt] = [findWrite('seen'), findWrite('taken out')];
+  const isBurnt = (takenOutAt ?? view.at) >= BURNT_AT_US;
+  const [, late] = /seen (\d+) s late/.exec(summary) ?? [];
+  const oven = marks.find((mark) => mark.type === 'glyph' && mark.node === undefined);
+  const isOverloaded = Number(params.pictureBytes) > Number(view.links[0]?.rules.bandwidth?.bytesPerSecond);
+  const isPictureAge = (age: string) =>
+    getEffects('shown').some(
+      (shown) =>
+        shown.at === seenAt &&
+        getEffects('picture taken').some(
+          ({ at, value }) => value === shown.value && isAbout(age, shown.at - at),
+        ),
+    );
+  const reasons: Reasons = {
+    'The camera stopped before the pizza was done.': getEffects('picture taken').every(
+      ({ at }) => at < DONE_AT_US,
+    ),
+    'Sam’s tablet has stopped.': isStopped('tablet'),
+    'The link is cut, so no picture gets through.': isCut() && seenAt === undefined,
+    'The picture of the done pizza is still in the queue.': seenAt === undefined && view.messages.length > 0,
+    'No picture of the done pizza has arrived.': seenAt === undefined,
+    '“Take it out” never reached the oven.': seenAt !== undefined && takenOutAt === undefined,
+    '“Take it out” needed another * to reach the oven.': (time) =>
+      isAbout(time, Number(takenOutAt) - Number(seenAt)),
+    'The first picture of it that Sam saw was taken * after it was done.': (time) =>
+      getEffects('picture taken').some(({ at }) => at <= Number(seenAt) && isAbout(time, at - DONE_AT_US)),
+    'The picture needed * to reach Sam.': isPictureAge,
+    'The picture needed *, because it queued behind older pictures.': (age) =>
+      isOverloaded && isPictureAge(age),
+    'The link carries all that the camera sends, so no picture has to wait.': !isOverloaded,
+    'The short buffer drops pictures, so the others don’t wait long.':
+      isOverloaded && view.ledger.dropped > 0,
+  };
+  return [
+    reasons,
+    summary.startsWith('burnt') !== isBurnt && `the tile “${summary}” is wrong about the pizza`,
+    summary.startsWith('saved') && takenOutAt === undefined && 'the pizza was never taken out',
+    late !== undefined &&
+      Number(late) !== Math.round((Number(seenAt) - DONE_AT_US) / 1e6) &&
+      'Sam wasn’t that late',
+    (oven?.type === 'glyph' && oven.glyph === 'burnt-pizza') !== isBurnt && 'the oven shows another pizza',
+    getTexts('tablet').includes('Take it out') !== (seenAt !== undefined) && 'Sam’s bubble is wrong',
+  ];
+};
+
+export default oracle;

@@ -1,0 +1,48 @@
+import type { Reasons } from '#/course/results/check-reason.fixture';
+import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+
+const oracle: SceneOracle = (run) => {
+  const { history, view, params, summary, marks, isIncomplete } = run;
+  const { getTexts, getEffects, hasEffect, hasCrashed, hasLostDisk, lacksAnswer } = run;
+  const lastChange = history.findLast(
+    (item) =>
+      item.node === 'database' &&
+      (item.type === 'persisted' || (item.type === 'crashed' && item.disk === 'lost')),
+  );
+  const stored = lastChange?.type === 'persisted' ? '$12' : '$10';
+  const state = view.nodes.find(({ id }) => id === 'cache')?.state as { price: number | null } | null;
+  const cached = state?.price ? `$${state.price}` : undefined;
+  const [firstDelete] = getEffects('deleted');
+  const hasLateSet = getEffects('filled').some(
+    ({ event, value }) => value === 10 && event > (firstDelete?.event ?? Infinity),
+  );
+  const isStale = cached !== undefined && cached !== stored;
+  const oldPrices = marks.filter((mark) => mark.type === 'token' && mark.text === '$10').length;
+  const reasons: Reasons = {
+    'The database’s disk was wiped.': hasLostDisk('database'),
+    'The web server’s “set $10” reached the cache after the delete.': hasLateSet,
+    'The admin server crashed, and no delete reached the cache.': hasCrashed('admin') && !firstDelete,
+    'No delete has reached the cache.': !firstDelete,
+    'The cache had no price to give, so more than * reads queried at once.': (count) =>
+      hasEffect('rejected') && Number(count) === params.connections,
+    'The admin server has no confirmation of its (write from the database|delete from the cache).':
+      lacksAnswer('admin'),
+    'The web server got no price in time from the cache or the database.': isIncomplete,
+    'The web server crashed.': hasCrashed('web'),
+    'The admin server crashed before both of its steps were confirmed.': hasCrashed('admin') && isIncomplete,
+    'The cache refused “set $(10|12)”, because its lease was no longer valid.': params.design === 'leases',
+    'The set came before the delete, so the delete removed it.': getEffects('filled').some(({ event }) =>
+      getEffects('deleted').some((deletion) => event < deletion.event),
+    ),
+  };
+  return [
+    reasons,
+    !getTexts('database').includes(stored) && 'the database shows the wrong price',
+    getTexts('cache').find((text) => text.startsWith('$')) !== cached && 'the cache shows the wrong price',
+    getTexts('cache').includes('Cache (stale)') !== isStale && 'is wrong about a stale cache',
+    (summary === `${cached} cached, price ${stored}`) !== isStale && `the tile says “${summary}”`,
+    Number.parseInt(summary, 10) > oldPrices && 'the tile counts stale reads that no visitor had',
+  ];
+};
+
+export default oracle;

@@ -1,0 +1,82 @@
+import type { Reasons } from '#/course/results/check-reason.fixture';
+import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+
+const CLIENTS = { Alice: 'alice', Bob: 'bob' };
+
+const oracle: SceneOracle = (run) => {
+  const { history, params, summary, getTexts, hasCrashed, hasLostDisk, hasError, lacksAnswer } = run;
+  const completions = history.flatMap((item) => (item.type === 'completed' ? item : []));
+  const getAnswers = (value: boolean) => completions.filter(({ observation }) => observation.value === value);
+  const getCash = (client: string) => 60 * getAnswers(true).filter(({ node }) => node === client).length;
+  const paid = getCash('alice') + getCash('bob');
+  const errors = completions.filter(({ observation }) => observation.as === 'error');
+
+  /** Returns the balance on a replica's disk before an index of the history. */
+  const getBalance = (replica: string, end = history.length) => {
+    const last = history
+      .slice(0, end)
+      .findLast(
+        (item) =>
+          item.node === replica &&
+          (item.type === 'persisted' || (item.type === 'crashed' && item.disk === 'lost')),
+      );
+    return last?.type === 'persisted' && JSON.stringify(last.value).includes('"value":40') ? 40 : 100;
+  };
+  /** Whether the replica stored this answer while its copy had this balance. */
+  const hasDecided = (replica: string, answer: boolean, balance?: number) =>
+    history.some(
+      (item, i) =>
+        item.type === 'persisted' &&
+        item.node === replica &&
+        JSON.stringify(item.value).includes(`"answer":${answer}`) &&
+        (balance === undefined || getBalance(replica, i) === balance),
+    );
+
+  const [, count, noun] = /, (\d+) (error|declined)/.exec(summary) ?? [];
+  const hasPaidAgain = (replica: string) => paid > 100 && hasDecided(replica, true, 100);
+  const reasons: Reasons = {
+    '*’s copy still said $100.': hasPaidAgain,
+    '* lost its disk, so its copy said $100 again.': (replica) =>
+      hasLostDisk(replica) && hasPaidAgain(replica),
+    '*’s copy already said $40.': (replica) => hasDecided(replica, false, 40),
+    'Replica * checked the balance with a majority.': (replica) =>
+      params.policy === 'majority' && hasDecided(replica, false),
+    'Even a majority needs its leader: A is cut off, and this bank has no failover.':
+      params.policy === 'majority' && run.isCut('A', 'B') && run.isCut('A', 'C'),
+    'A didn’t hear from a majority in time.': hasError('unavailable'),
+    'Every withdrawal goes through A, which was down.': hasCrashed('A'),
+    'Only the leader can decide, and (B|C) got no reply from A in time.': hasError(
+      'the leader does not answer',
+    ),
+    '* approved, but no answer reached * in time.': (replica, client) =>
+      hasDecided(replica, true) && lacksAnswer(client),
+    '* declined, but no answer reached * in time.': (replica, client) =>
+      hasDecided(replica, false) && lacksAnswer(client),
+    '* can only ask *, which was down. CAP asks only working replicas to answer.': (client, replica) =>
+      lacksAnswer(client) && hasCrashed(replica),
+    '* crashed, and never got an answer.': hasCrashed,
+  };
+  return [
+    reasons,
+    !summary.startsWith(`$${paid} paid`) && `the tile says “${summary}”, but $${paid} was paid`,
+    noun !== undefined &&
+      Number(count) !== (noun === 'error' ? errors : getAnswers(false)).length &&
+      `the tile “${summary}” miscounts`,
+    ...Object.entries(CLIENTS).map(
+      ([name, client]) =>
+        (getTexts(client).find((text) => text.startsWith('$')) ?? '$0') !== `$${getCash(client)}` &&
+        `${name} doesn’t hold $${getCash(client)}`,
+    ),
+    ...['A', 'B', 'C'].flatMap((replica) => [
+      !getTexts(replica).includes(`$${getBalance(replica)}`) && `${replica} doesn’t show its balance`,
+      getTexts(replica).includes('My copy said $100') &&
+        !hasDecided(replica, true, 100) &&
+        `${replica} claims to have approved`,
+      getTexts(replica).includes('My copy said $40') &&
+        !hasDecided(replica, false, 40) &&
+        `${replica} claims to have declined`,
+    ]),
+  ];
+};
+
+export default oracle;

@@ -1,0 +1,1 @@
+export { default } from '#/course/results/cascade-oracle.fixture';

@@ -1,0 +1,33 @@
+import type { Reasons } from '#/course/results/check-reason.fixture';
+import { isTrueFault } from '#/course/results/common-reasons.fixture';
+import { listResponses } from '#/course/results/recorded-calls.fixture';
+import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+
+const oracle: SceneOracle = (run) => {
+  const { history, params, summary, getTexts, isDelayed } = run;
+  const responses = listResponses(history);
+  const paid = responses.filter(({ outcome }) => outcome === 'ok').length;
+  const timedOut = responses.filter(({ observation }) => observation.as === 'timeout').length;
+  const waited = Number(/(\d+) waited/.exec(summary)?.[1]);
+  const showsBreaker = getTexts('shop').some((text) => text.startsWith('breaker'));
+  const causes: Record<string, boolean> = {
+    'Replies came after the timeout': timedOut > 0 || isDelayed(),
+    'Too many calls failed': responses.length > paid,
+  };
+  const isCause = (text: string) => causes[text] ?? isTrueFault(run, text);
+  const reasons: Reasons = {
+    '*, so the breaker stopped * call(|s).': (cause, count) =>
+      isCause(cause) && params.breaker === true && Number(count) <= responses.length - paid - timedOut,
+    '*, and the breaker stopped no call.': (cause) => isCause(cause) && params.breaker === true,
+    '*, and the shop kept calling.': (cause) => isCause(cause) && !params.breaker,
+  };
+  return [
+    reasons,
+    !summary.startsWith(`${paid} paid`) && `the tile says “${summary}”, but ${paid} paid`,
+    (waited < timedOut || waited > responses.length - paid) &&
+      `the tile says “${summary}”, but ${timedOut} timed out`,
+    showsBreaker && !params.breaker && 'shows a breaker, but there is none',
+  ];
+};
+
+export default oracle;

@@ -1,0 +1,13 @@
+import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+import checkShop from '#/course/results/shop-oracle.fixture';
+
+const oracle: SceneOracle = (run) => {
+  const isGreen = run.marks.some((mark) => mark.type === 'token' && mark.text === '0 errors');
+  const check = run.result.properties.find(({ property }) => property === 'nobody sees an error');
+  return [
+    ...checkShop(run),
+    isGreen === (check?.verdict === 'violated') && 'the dashboard contradicts its badge',
+  ];
+};
+
+export default oracle;

@@ -1,0 +1,54 @@
+import type { Reasons } from '#/course/results/check-reason.fixture';
+import { isTrueSkew } from '#/course/results/common-reasons.fixture';
+import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+import { formatNumber } from '#/engine/text';
+
+interface Line {
+  readonly text: string;
+  readonly clock: number;
+  readonly time: { readonly l: number; readonly c: number };
+}
+
+const format = (us: number) => formatNumber(Math.round(us / 1000)).replace('-', '−');
+
+const oracle: SceneOracle = (run) => {
+  const { history, params, summary, marks, hasEffect, hasLostDisk } = run;
+  const lines = history.flatMap((item) =>
+    item.type === 'persisted' && item.key === 'log' ? (item.value as unknown as Line) : [],
+  );
+  const isSaved = lines.map(({ time }) => time.l <= Number(params.backupUs));
+  const hasOrphan = isSaved.some((saved, i) => saved && isSaved[i - 1] === false);
+  const edge = marks.find((mark) => mark.type === 'token')?.width ?? 0;
+  const pizzas = marks.flatMap((mark) => (mark.type === 'glyph' && !mark.tone ? mark.at[0] : []));
+  const hasText = (text: string) => marks.some((mark) => mark.type === 'text' && mark.text === text);
+  const stamps = lines.map(({ time: { l, c } }) => `${format(l)}${c > 0 ? ` + ${c}` : ''}`);
+  const hasEarlyLine = lines.some(({ time }, i) =>
+    lines.slice(0, i).some((earlier) => earlier.time.l > time.l),
+  );
+  const reasons: Reasons = {
+    'A server that loses its disk also loses its logical clock.': hasLostDisk(),
+    'These servers never send a lost message again.': !hasEffect('log', 'kitchen'),
+    '*, so the effect got the earlier timestamp.': (skew) => hasOrphan && isTrueSkew(run, skew),
+    'By luck: an effect has an earlier timestamp than its cause.': hasEarlyLine && !hasOrphan,
+    'At each step, the clock was already past the timestamp of the step before.': lines.every(
+      ({ clock }, i) => clock >= (lines[i - 1]?.time.l ?? clock),
+    ),
+    '*’s clock said *, but its hybrid clock said *.': (name, reading, stamp) =>
+      hasEffect('log', name) &&
+      lines.some(({ clock }, i) => format(clock) === reading && stamps[i] === stamp),
+  };
+  return [
+    reasons,
+    hasText('hybrid') !== hasEarlyLine &&
+      'the hybrid timestamp of a line that is too early is missing, or needless',
+    pizzas.length !== lines.length && 'the ruler lacks a line',
+    pizzas.some((x, i) => x <= edge !== isSaved[i]) && 'a line is on the wrong side of the backup’s edge',
+    !stamps.every(hasText) && 'a timestamp is wrong',
+    summary.includes(', not ') !== hasOrphan && `the tile “${summary}” is wrong`,
+    summary.startsWith('consistent') &&
+      !summary.includes(isSaved.includes(true) ? ` ${isSaved.filter(Boolean).length} of` : 'empty') &&
+      'the tile miscounts',
+  ];
+};
+
+export default oracle;

@@ -1,0 +1,47 @@
+import type { Reasons } from '#/course/results/check-reason.fixture';
+import { getRegisterReasons } from '#/course/results/common-reasons.fixture';
+import { getCalls, getStaleReads, getStoredValues } from '#/course/results/register-history.fixture';
+import { isAbout } from '#/course/results/run-queries.fixture';
+import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+
+const oracle: SceneOracle = (run) => {
+  const { history, params, summary, marks, getTexts, getId, hasEffect } = run;
+  const calls = getCalls(history);
+  const staleCount = getStaleReads(history, '0').length;
+  const hasOneWrite = calls.filter(({ f }) => f === 'write').length === 1;
+  const [, value, waitMs] = /^read (\d) in (\d+) ms/.exec(summary) ?? [];
+  const lastRead = calls.findLast(({ f }) => f === 'read');
+  const reasons: Reasons = {
+    ...getRegisterReasons(run),
+    '(A|B) answered from its own copy, which didn’t have the write.': staleCount > 0 || !hasOneWrite,
+    'No write had ended when the read began, so the old value is allowed.': staleCount === 0,
+    '* already had the write.': (replica) => staleCount === 0 && hasEffect('register', replica),
+    'B asked A, and * waited *.': (client, wait) =>
+      params.policy === 'leader' &&
+      calls.some((call) => call.node === getId(client) && isAbout(wait, 1000 * Number(call.waitMs))),
+  };
+  return [
+    reasons,
+    ...['A', 'B'].map((replica) => {
+      const [stored = ''] = getStoredValues(history, replica, '0').at(-1) ?? [];
+      const isLit = marks.some(
+        (mark) => mark.node === replica && mark.type === 'glyph' && mark.glyph === 'lamp-on',
+      );
+      return (
+        (!getTexts(replica).includes(stored) || isLit !== (stored !== '0')) &&
+        `${replica} doesn’t show ${stored}`
+      );
+    }),
+    ...['alice', 'bob'].map((client) => {
+      const shown = getTexts(client).find((text) => text.startsWith('read '));
+      const isTrue = calls.some(({ node, f, result: got }) => node === client && `${f} ${got}` === shown);
+      return shown !== undefined && !isTrue && `${client} didn’t ${shown}`;
+    }),
+    hasOneWrite && Number(/^(\d+) stale/.exec(summary)?.[1] ?? 0) !== staleCount && `“${summary}” miscounts`,
+    value !== undefined &&
+      (lastRead?.result !== value || Math.abs(Number(lastRead.waitMs) - Number(waitMs)) > 1) &&
+      `“${summary}” isn’t the last read`,
+  ];
+};
+
+export default oracle;

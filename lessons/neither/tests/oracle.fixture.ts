@@ -1,0 +1,30 @@
+import type { Reasons } from '#/course/results/check-reason.fixture';
+import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+
+const oracle: SceneOracle = (run) => {
+  const { history, view, params, summary, getTexts, getEffects, hasEffect, hasCommand } = run;
+  const charged = `$${10 * history.filter((item) => item.type === 'persisted' && item.key === 'ledger').length} charged`;
+  const lastCall = history.findLast((item) => item.type === 'invoked');
+  const hasReceipt = history.some(
+    (item) => item.type === 'completed' && item.outcome === 'ok' && item.op === lastCall?.op,
+  );
+  const isLate = history.some(({ type }) => type === 'late');
+  const isRepeated = getEffects('ledger').length > 1;
+  const reasons: Reasons = {
+    'The service treated (each copy of the request|the duplicate) as a new payment.':
+      isRepeated && (hasCommand('duplicate') || view.links.some(({ rules }) => rules.duplicate > 0)),
+    'The service treated each retry as a new payment.': isRepeated && params.retries !== 0,
+    'The reply came after the timeout.': isLate,
+    'The same silence could mean no charge.': !hasReceipt && hasEffect('ledger'),
+    'The same silence could mean a charge.': !hasReceipt && !hasEffect('ledger'),
+  };
+  return [
+    reasons,
+    !summary.startsWith(`${charged},`) && `the tile says “${summary}”, but the ledger has ${charged}`,
+    !getTexts('payment').includes(charged) && `the service doesn’t show ${charged}`,
+    summary.endsWith('receipt') !== hasReceipt && 'the tile is wrong about the receipt',
+    getTexts('browser').includes('receipt') !== hasReceipt && 'the browser is wrong about the receipt',
+  ];
+};
+
+export default oracle;

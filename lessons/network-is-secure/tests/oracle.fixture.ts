@@ -1,0 +1,39 @@
+import type { Reasons } from '#/course/results/check-reason.fixture';
+import { getOrderReasons } from '#/course/results/common-reasons.fixture';
+import { findOrders } from '#/course/results/order-history.fixture';
+import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+
+const oracle: SceneOracle = (run) => {
+  const { history, params, summary, getTexts, getEffects } = run;
+  const pizzas = findOrders(history, 'ledger').reduce((sum, { amount }) => sum + amount, 0);
+  const isStolen = findOrders(history, 'card read').length > 0;
+  const isDiscarded = findOrders(history, 'order discarded').length > 0;
+  const reasons: Reasons = {
+    ...getOrderReasons(run),
+    'Nora’s phone didn’t check the certificate, so it trusted your key.':
+      isStolen && !params.checksCertificate,
+    'Without a MAC, Sam can’t tell that a bit was flipped.': !params.usesMac && params.attack === 'flip',
+    'Without a MAC, Sam took the changed copy for a new order.':
+      !params.usesMac && params.attack === 'copy with another number' && pizzas > 0,
+    'The order wasn’t encrypted.': !params.encrypts,
+    'Your key isn’t the one in Sam’s certificate.':
+      params.checksCertificate === true && params.attack === 'impersonate',
+    'Without the key, you can’t compute the MAC that fits your change.':
+      params.usesMac === true && isDiscarded,
+    'Sam bakes each message ID only once, so an exact copy does no harm.':
+      params.attack === 'copy' && getEffects('ledger').length <= getEffects('order placed').length,
+  };
+  return [
+    reasons,
+    !summary.startsWith(`${pizzas} pizza`) && `the tile “${summary}” miscounts`,
+    summary.endsWith('stolen') !== isStolen && 'the tile is wrong about the card',
+    getTexts('router').some((text) => text.endsWith('stolen')) !== isStolen &&
+      'the router is wrong about the card',
+    getTexts('router').includes('Just noise to me') && !params.encrypts && 'calls plain text noise',
+    getTexts('kitchen').includes('Wrong MAC. Rejected.') &&
+      !(isDiscarded && params.usesMac) &&
+      'no MAC was wrong',
+  ];
+};
+
+export default oracle;

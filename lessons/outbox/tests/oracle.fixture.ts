@@ -1,0 +1,56 @@
+import type { Reasons } from '#/course/results/check-reason.fixture';
+import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+
+const oracle: SceneOracle = ({ history, params, summary, marks, hasLostDisk }) => {
+  const getWrites = (key: string) =>
+    history.flatMap((item) =>
+      item.type === 'persisted' && item.key === key
+        ? { event: item.event, number: (item.value as { orderNumber: number }).orderNumber }
+        : [],
+    );
+  const [orders, parcels] = [getWrites('orders'), getWrites('parcels')];
+  const countParcels = (number: number) => parcels.filter((parcel) => parcel.number === number).length;
+  const crashes = history.filter((item) => item.type === 'crashed' && item.node === 'shop');
+  const unshipped = orders.filter(({ number }) => countParcels(number) === 0);
+  const endsInCrash = ({ event }: { event: number }) => crashes.some((crash) => crash.event === event);
+  const shows = (alt: string) => marks.some((mark) => mark.alt === alt);
+  const hasOutbox = params.notification === 'outbox';
+  const hasRepeat = parcels.some(({ number }) => countParcels(number) > 1);
+  const reasons: Reasons = {
+    'An order arrived twice, and the shop saved both copies.':
+      new Set(orders.map(({ number }) => number)).size < orders.length,
+    'The warehouse forgot its order numbers with its disk.': hasLostDisk('warehouse'),
+    'The warehouse got the same message again, and didn’t check the order number.':
+      hasRepeat && !params.deduplicates,
+    'A message arrived twice, and the warehouse shipped both copies.': hasRepeat,
+    'The shop told the warehouse, and crashed before it saved the order.':
+      crashes.length > 0 && parcels.some((parcel) => orders.every(({ number }) => number !== parcel.number)),
+    'The shop’s disk was wiped.': hasLostDisk('shop'),
+    'The outbox was wiped with the shop’s disk.': hasOutbox && hasLostDisk('shop'),
+    'A message stays on the shop’s disk until the warehouse confirms it.': hasOutbox && unshipped.length > 0,
+    'The shop saved the order, and crashed before it told the warehouse.':
+      unshipped.length > 0 && unshipped.every(endsInCrash),
+    'The crash kept one message from leaving, and the others haven’t got through.':
+      unshipped.length > 1 && unshipped.some(endsInCrash),
+    'The shop sends each message only once, even if it doesn’t get through.':
+      !hasOutbox && unshipped.length > 0,
+    'The crash cut off an answer, but the outbox kept the message to the warehouse.':
+      hasOutbox && crashes.length > 0 && unshipped.length === 0,
+  };
+  return [
+    reasons,
+    ...['Ann', 'Ben', 'Cleo', 'Dan'].flatMap((name, i) => {
+      const count = countParcels(i + 1);
+      const isMissing = unshipped.some(({ number }) => number === i + 1);
+      return [
+        shows(`${name}: no parcel`) !== isMissing && `is wrong about ${name}’s missing parcel`,
+        count > 0 &&
+          !shows(`${name}: ${count > 1 ? `${count} parcels` : 'sent'}`) &&
+          `miscounts ${name}’s parcels`,
+      ];
+    }),
+    summary.match(/\d+/g)?.join() !== `${orders.length},${parcels.length}` && `the tile says “${summary}”`,
+  ];
+};
+
+export default oracle;

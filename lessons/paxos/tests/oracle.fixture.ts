@@ -1,0 +1,56 @@
+import type { Reasons } from '#/course/results/check-reason.fixture';
+import { getBallotReasons } from '#/course/results/common-reasons.fixture';
+import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+
+const oracle: SceneOracle = (run) => {
+  const { history, params, summary, marks, getTexts } = run;
+  const { getId, hasLostDisk } = run;
+  const accepted = history.flatMap((item) =>
+    item.type === 'persisted' && item.key === 'accepted'
+      ? { node: item.node, event: item.event, ...(item.value as { n: number; value: string }) }
+      : [],
+  );
+  const hasMajority = ({ n, value }: (typeof accepted)[number]) =>
+    new Set(accepted.filter((other) => other.n === n && other.value === value).map(({ node }) => node)).size >
+    1;
+  const chosen = new Set(accepted.filter(hasMajority).map(({ value }) => value));
+  const findWipe = (node: string) =>
+    history.findLast((item) => item.type === 'crashed' && item.node === node && item.disk === 'lost');
+  const wasTold = (node: string, name: string) =>
+    history.some(
+      (item) => item.type === 'completed' && item.node === node && item.observation.value === name,
+    );
+  const shownChoice = marks.find(({ alt }) => alt?.startsWith('chosen so far'))?.alt ?? '';
+  const acceptors = ['S1', 'S2', 'S3'];
+  const reasons: Reasons = {
+    'Without the prepare phase, a proposer never asks what is already accepted.':
+      params.mutant === 'skips-prepare',
+    'An acceptor lost its disk, which Paxos doesn’t allow for.': acceptors.some(hasLostDisk),
+    ...getBallotReasons(run),
+    '*’s server found “*” in a promise, and adopted it.': (name, owner) =>
+      name !== owner && wasTold(getId(name), owner),
+    'No majority accepted “*” in one ballot.': (name) => !chosen.has(name),
+  };
+  return [
+    reasons,
+    ...['S1', 'S2', 'S3'].map((node) => {
+      const last = accepted.findLast(
+        (item) => item.node === node && item.event > (findWipe(node)?.event ?? -1),
+      );
+      return !getTexts(node).includes(last ? `${last.value} #${last.n}` : 'no value') && `${node} is wrong`;
+    }),
+    ...(['Ann', 'Bob'] as const).flatMap((name) => {
+      const node = name.toLowerCase();
+      return [
+        shownChoice.includes(name) !== chosen.has(name) && `is wrong about whether ${name} is chosen`,
+        summary.startsWith(name) !== (chosen.size === 1 && chosen.has(name)) && `the tile says “${summary}”`,
+        getTexts(node).includes('The seat is mine') &&
+          !wasTold(node, name) &&
+          `${name} wasn’t given the seat`,
+      ];
+    }),
+    summary.endsWith('2 owners') !== (chosen.size === 2) && 'the tile is wrong about two owners',
+  ];
+};
+
+export default oracle;

@@ -1,0 +1,48 @@
+import { getWriteReasons } from '#/course/results/raft-reasons.fixture';
+import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+
+type Entry = { readonly index: number; readonly term: number; readonly f: string };
+
+const oracle: SceneOracle = (run) => {
+  const { history, view, summary, marks, getTexts } = run;
+  const applied = history.flatMap((item) =>
+    item.type === 'recorded' && item.record.kind === 'effect' && item.record.name === 'applied'
+      ? (item.record.value as { entry: Entry }).entry
+      : [],
+  );
+  const findAnswer = (node: string) =>
+    history.flatMap((item) =>
+      item.type === 'completed' && item.node === node && item.outcome === 'ok' ? item : [],
+    )[0];
+  const [saved, read] = [findAnswer('alice'), findAnswer('bob')];
+  const readValue = read?.observation.as === 'value' ? read.observation.value : null;
+  const getLog = ({ durable }: (typeof view.nodes)[number]) => (durable.log ?? []) as readonly Entry[];
+  const skipped = Math.max(0, ...view.nodes.map((node) => getLog(node).length - 4));
+
+  const logErrors = view.nodes.map((node) => {
+    const shown = marks.flatMap((mark) =>
+      mark.type === 'token' && mark.node === node.id && mark.width && mark.text
+        ? `${mark.text} ${mark.glyph === 'pizza'} ${mark.look !== 'outline'}`
+        : [],
+    );
+    const expected = getLog(node)
+      .slice(skipped)
+      .map(({ index, term, f }) => {
+        const isCommitted = applied.some(
+          (entry) => entry.index === index && entry.term === term && entry.f === f,
+        );
+        return `${term} ${f === 'write'} ${isCommitted}`;
+      });
+    return shown.join() !== expected.join() && `the log of ${node.id} shows ${shown}, but is ${expected}`;
+  });
+  return [
+    getWriteReasons(run),
+    ...logErrors,
+    /^(saved|lost)/.test(summary) !== Boolean(saved) && `the tile “${summary}” is wrong about Alice`,
+    getTexts('alice').includes('saved') !== Boolean(saved) && 'Alice is wrong about her answer',
+    (read ? !summary.endsWith(`Bob read ${readValue}`) : summary.includes('Bob read')) &&
+      `the tile “${summary}” is wrong about Bob`,
+  ];
+};
+
+export default oracle;

@@ -1,0 +1,55 @@
+import type { Reasons } from '#/course/results/check-reason.fixture';
+import { splitList } from '#/course/results/run-queries.fixture';
+import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+
+const oracle: SceneOracle = (run) => {
+  const { history, view, params, summary, marks, getTexts, getEffects, isStopped, isCut, isLossy } = run;
+  const writes = history.flatMap((item) => (item.type === 'persisted' ? item : []));
+  const wins = writes.filter(({ key }) => key === 'leaderships');
+  const getTerm = ({ value }: (typeof writes)[number]) => (value as { term: number }).term;
+
+  // A leader writes its term again only when it steps down.
+  const crowned = wins.filter(
+    (win) =>
+      !history
+        .slice(history.indexOf(win))
+        .some(
+          (item) =>
+            item.node === win.node &&
+            (item.type === 'crashed' || (item.type === 'persisted' && item.key === 'term and vote')),
+        ),
+  );
+  const serverErrors = view.nodes.flatMap(({ id, durable }) => {
+    const term = (durable['term and vote'] as { currentTerm: number } | undefined)?.currentTerm ?? 0;
+    const hasCrown = marks.some((mark) => mark.node === id && 'glyph' in mark && mark.glyph === 'crown');
+    return [
+      !getTexts(id).includes(`term ${term}`) && `${id} doesn’t show term ${term}`,
+      hasCrown !== crowned.some(({ node }) => node === id) && `the crown of ${id} is wrong`,
+    ];
+  });
+  const running = crowned.filter(({ node }) =>
+    view.nodes.some((n) => n.id === node && n.status === 'running'),
+  );
+  const isTileTrue =
+    running.length === 0
+      ? summary === 'No leader'
+      : running.some((win) =>
+          [`${win.node} leads term ${getTerm(win)}`, `${win.node} has no majority`].includes(summary),
+        );
+  const wasCandidate = (name: string, term: number) =>
+    getEffects<{ currentTerm: number; votedFor: string }>('term and vote', name).some(
+      ({ value }) => value.currentTerm === term && value.votedFor === name,
+    );
+  const reasons: Reasons = {
+    '* split the vote in term *.': (names, term) =>
+      splitList(names).every((name) => wasCandidate(name, Number(term))) &&
+      wins.every((win) => getTerm(win) !== Number(term)),
+    'A winner needs a majority of all servers, also counting those that are down.':
+      running.length === 0 && view.nodes.some(({ id }) => isStopped(id) || isCut(id) || isLossy(id)),
+    'All timeouts are equal, and each server votes for itself.':
+      params.electionMinUs === params.electionMaxUs,
+  };
+  return [reasons, ...serverErrors, !isTileTrue && `the tile says “${summary}”`];
+};
+
+export default oracle;

@@ -1,0 +1,31 @@
+import type { Reasons } from '#/course/results/check-reason.fixture';
+import { isTrueFault } from '#/course/results/common-reasons.fixture';
+import { listResponses } from '#/course/results/recorded-calls.fixture';
+import { isAbout } from '#/course/results/run-queries.fixture';
+import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+
+const oracle: SceneOracle = (run) => {
+  const { history, params, summary, getTexts, isDelayed } = run;
+  const calls = history.filter((item) => item.type === 'recorded' && item.record.kind === 'effect');
+  const connected = listResponses(history).filter(({ outcome }) => outcome === 'ok').length;
+  const waveCount = new Set(calls.map(({ at }) => at)).size;
+  const reasons: Reasons = {
+    '*. Unanswered calls time out after *.': (fault, timeout) =>
+      isTrueFault(run, fault) && isAbout(timeout, Number(params.timeoutUs)),
+    'On the slow link, every call and every reply takes longer.': isDelayed(),
+    'Random waits spread the retries over time.': params.backoff === 'full jitter',
+    'No call of the first wave got in, and equal waits kept them in * waves.': (waves) =>
+      Number(waves) === waveCount,
+    'Equal waits kept them in * waves, and at most * got in each time.': (waves, limit) =>
+      Number(waves) === waveCount && Number(limit) === Number(params.queueCapacity) + Number(params.workers),
+  };
+  return [
+    reasons,
+    Number.parseInt(summary.replace(',', ''), 10) !== calls.length &&
+      `the tile says “${summary}”, but there were ${calls.length} calls`,
+    !getTexts('phones').includes(`${connected} of ${params.users} connected`) &&
+      `doesn’t show ${connected} connected`,
+  ];
+};
+
+export default oracle;

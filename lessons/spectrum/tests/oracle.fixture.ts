@@ -1,0 +1,49 @@
+import type { Reasons } from '#/course/results/check-reason.fixture';
+import { getOutageReasons } from '#/course/results/common-reasons.fixture';
+import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+
+const oracle: SceneOracle = (run) => {
+  const { history, view, params, summary, result, marks, getTexts } = run;
+  const { order } = params;
+  const reads = history.flatMap((item) =>
+    item.type === 'completed' && typeof item.observation.value === 'string' && item.outcome === 'ok'
+      ? { node: item.node, chat: item.observation.value }
+      : [],
+  );
+  const isLit = (anomaly: string) => marks.some(({ alt }) => alt === `Anomaly: ${anomaly}`);
+  const litCount = marks.filter(({ alt }) => alt?.startsWith('Anomaly')).length;
+  const hasTwoOrders = reads.some((a) =>
+    reads.some((b) => !a.chat.startsWith(b.chat) && !b.chat.startsWith(a.chat)),
+  );
+  const reasons: Reasons = {
+    ...getOutageReasons(run),
+    'Every read travels to the only copy, and back.': order === 'one copy',
+    'Each server shows messages as they arrive.': order === 'arrival',
+    'Causal consistency lets concurrent messages appear in either order.': order === 'causal',
+    'Each server answers reads from its own copy, which may lag.': order !== 'one copy',
+  };
+  return [
+    reasons,
+    ...view.nodes.flatMap(({ id, durable }) => {
+      const chat = reads.findLast(({ node }) => node === id)?.chat ?? '';
+      const stored = ((durable.screen ?? []) as { text: string }[]).map(({ text }) => text).join('');
+      const drawn = getTexts(id).filter((text) => /[.?]$/.test(text));
+      const goal = marks.find(({ node, alt }) => node === id && alt?.startsWith('goes for'))?.alt?.slice(9);
+      return [
+        drawn.join('') !== (order === 'one copy' && id !== 'Bob' ? chat : stored) &&
+          `${id}’s chat is drawn as “${drawn.join(' ')}”`,
+        goal !== undefined &&
+          !`${chat}${id === 'Ann' ? 'OK.' : ''}`.toLowerCase().includes(`${goal}?ok.`) &&
+          `${id} has no reason to go for ${goal}`,
+      ];
+    }),
+    !summary.startsWith(`${litCount} anomal`) && `the tile “${summary}” miscounts`,
+    isLit('different orders') !== hasTwoOrders && 'is wrong about different orders',
+    isLit('stale read') &&
+      result.properties.some(({ property, verdict }) => property === 'linearizable' && verdict === 'ok') &&
+      'shows a stale read in a linearizable run',
+    litCount > 0 && result.status === 'ok' && !result.isNeutral && 'is green beside an anomaly',
+  ];
+};
+
+export default oracle;

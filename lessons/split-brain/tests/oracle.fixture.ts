@@ -1,0 +1,48 @@
+import type { Reasons } from '#/course/results/check-reason.fixture';
+import { splitList } from '#/course/results/run-queries.fixture';
+import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+
+const oracle: SceneOracle = (run) => {
+  const { history, view, params, summary, result, isIncomplete } = run;
+  const { getTexts, getId, getEffects, isCut, hasCrashed, hasLostDisk, lacksAnswer } = run;
+  const told = history.flatMap((item) =>
+    item.type === 'completed' && item.outcome === 'ok' ? [item.node as string] : [],
+  );
+  const hasLed = (server: string) =>
+    history.some((item) => item.type === 'persisted' && item.node === server && item.key === 'leads');
+  const [, booked] = /^(\w+) booked/.exec(summary) ?? [];
+  const reasons: Reasons = {
+    '* each acted as leader, with a copy that said “free”.': (servers) => splitList(servers).every(hasLed),
+    'A server lost its disk, and its copy of the table with it.': hasLostDisk(),
+    'It was already taken when *’s request reached the leader.': (guest) =>
+      getEffects('table').some(({ value }) => value !== guest) && !told.includes(getId(guest)),
+    '* can only ask *, which was down.': (guest, server) => lacksAnswer(guest) && hasCrashed(server),
+    '(A|B|C) couldn’t get *’s booking stored by a majority.': (guest) =>
+      params.needsMajority === true && lacksAnswer(guest),
+    '* is cut off from *.': isCut,
+    'No answer from (A|B|C) reached * in time.': (guest) => !told.includes(getId(guest)),
+    '(A|B|C) wasn’t the leader, and no leader’s answer came through in time.': isIncomplete,
+  };
+  return [
+    reasons,
+    ...view.nodes.flatMap(({ id, role, durable, state }) => {
+      const texts = getTexts(id);
+      if (role === 'guest')
+        return texts.includes('has the table') !== told.includes(id) && `is wrong about ${id}’s table`;
+      const isLeader = (state as { role?: string } | null)?.role === 'leader';
+      return [
+        !texts.includes(String(durable.table ?? 'free')) && `${id} doesn’t show its copy`,
+        (texts.includes('I lead') || texts.includes('Need 2 of 3')) !== isLeader &&
+          `is wrong about whether ${id} leads`,
+      ];
+    }),
+    told.length > 1 && !summary.includes('2 guests') && `the tile “${summary}” hides a double booking`,
+    summary.includes('2 guests') !== (result.status === 'violated' && !result.isAfterRepair) &&
+      `the tile “${summary}” contradicts the result`,
+    booked !== undefined &&
+      told.some((guest) => guest !== booked.toLowerCase()) &&
+      `${booked} doesn’t have the table`,
+  ];
+};
+
+export default oracle;

@@ -1,0 +1,34 @@
+import type { Reasons } from '#/course/results/check-reason.fixture';
+import { getOrderReasons } from '#/course/results/common-reasons.fixture';
+import { findOrders, getOrderKey } from '#/course/results/order-history.fixture';
+import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+
+const oracle: SceneOracle = (run) => {
+  const { history, view, summary, getTexts, getEffects, hasCrashed, hasLostDisk } = run;
+  const misdirected = new Set(findOrders(history, 'order misdirected').map(getOrderKey)).size;
+  const baked = findOrders(history, 'ledger').filter(({ node }) => node === 'new').length;
+  const listed = view.nodes.find(({ id }) => id === 'book')?.durable.address === 'new' ? 'Oak St' : 'Elm St';
+  const isClosed = getTexts('old').includes('Hairdresser');
+  const reasons: Reasons = {
+    ...getOrderReasons(run),
+    'The address book lost its disk, and lists the old address.': hasLostDisk('book') && listed === 'Elm St',
+    'The address book was down, and a phone without a copy can’t order.': hasCrashed('book'),
+    'The address book learned of the move late.':
+      Number(getEffects('address')[0]?.at) > Number(getEffects('moved at')[0]?.at),
+    'The old kitchen closed while orders for its address were still coming.': misdirected > 0,
+    'Nothing tells a phone that its copy of the address is out of date.': misdirected > 0,
+    'The old kitchen stayed open until no more orders came.': misdirected === 0,
+  };
+  return [
+    reasons,
+    !summary.startsWith(`${misdirected} misdirected`) && `the tile “${summary}” miscounts`,
+    isClosed &&
+      !getTexts('old').some((text) => text.startsWith(`${misdirected} order`)) &&
+      'the hairdresser miscounts',
+    isClosed && findOrders(history, 'moved at').length === 0 && 'shows a hairdresser before the move',
+    !getTexts('new').some((text) => text.startsWith(`${baked} pizza`)) && 'Oak St miscounts',
+    !getTexts('book').includes(`Sam: ${listed}`) && `the book doesn’t list ${listed}`,
+  ];
+};
+
+export default oracle;

@@ -1,0 +1,47 @@
+import type { Reasons } from '#/course/results/check-reason.fixture';
+import { isAbout } from '#/course/results/run-queries.fixture';
+import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+
+const oracle: SceneOracle = (run) => {
+  const { history, params, summary, marks, getTexts, getEffects, hasEffect, isStopped } = run;
+  const getValues = (name: string) =>
+    history.flatMap((item) =>
+      item.type === 'recorded' && item.record.kind === 'effect' && item.record.name === name
+        ? [item.record.value]
+        : [],
+    );
+  const bytes = getValues('billed').reduce<number>((sum, value) => sum + Number(value), 0);
+  const isBill = (text: string) => Math.abs(Number.parseFloat(text.slice(1)) - 0.00009 * bytes) < 0.006;
+  const news = new Set(getValues('shown')).size;
+  const repeats = getValues('no news').length + getValues('shown').length - news;
+  const dots = marks.flatMap((mark) => (mark.type === 'dots' ? mark.items : []));
+  const storedCount = history.filter((item) => item.type === 'persisted' && item.key === 'latest').length;
+  const findStored = (text: string) =>
+    getEffects<{ text: string; at: number }>('latest').filter(
+      ({ value }) => value.text.toLowerCase() === text.toLowerCase(),
+    );
+  const reasons: Reasons = {
+    '* messages told Nora nothing new, and each is on the bill.': (count) => Number(count) === repeats,
+    'The tracker hasn’t got the report, and the courier doesn’t repeat it.':
+      storedCount !== getValues('reported').length,
+    'The phone hasn’t got the push, and it never asks.':
+      params.delivery === 'push' && getValues('shown').length < storedCount,
+    'The tracker got the report, but no answer has brought it to Nora.': news < storedCount,
+    'The courier has stopped, and sends no more reports.': isStopped('courier'),
+    'A newer report reached Nora before “*” did.': news > 0 && news < getValues('reported').length,
+    '“*” took * to the tracker, and * from there to Nora.': (text, _first, second) =>
+      findStored(text).some((stored) =>
+        getEffects('shown').some(({ at }) => isAbout(second, at - stored.at)),
+      ),
+    'The tracker sends only when something has changed.': params.delivery === 'push' && !hasEffect('no news'),
+  };
+  return [
+    reasons,
+    !isBill(summary) && `the tile “${summary}” has the wrong bill`,
+    !getTexts('tracker').some(isBill) && 'the tracker shows the wrong bill',
+    dots.filter((dot) => dot?.tone === 'ok').length !== news &&
+      `the dots don’t show ${news} messages with news`,
+  ];
+};
+
+export default oracle;

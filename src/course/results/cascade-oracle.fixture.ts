@@ -1,0 +1,47 @@
+import type { Json } from '#/engine/sim';
+import type { Reasons } from './check-reason.fixture';
+import { isTrueFault } from './common-reasons.fixture';
+import type { SceneOracle } from './scene-oracle.fixture';
+
+const WINDOW_US = 2_000_000;
+
+const oracle: SceneOracle = (run) => {
+  const { history, view, params, summary, result, isIncomplete, getTexts, isDelayed } = run;
+  const since = view.at - WINDOW_US;
+  const outcomes = history.flatMap((item) => {
+    const response = item.type === 'recorded' && item.record.kind === 'response' ? item.record : item;
+    return item.at > since && 'outcome' in response ? response.outcome : [];
+  });
+  const database = view.nodes.at(-1)?.state as {
+    pool: { queue: readonly Json[]; rejectedFull: number };
+  } | null;
+  const reasons: Reasons = {
+    '* call(|s) failed earlier.': (count) =>
+      Number(count.replace(',', '')) === result.requests.failed + result.requests.unanswered,
+    '*, and every call needs it.': (fault) => isTrueFault(run, fault),
+    'The first service rejects every call.': params.rejectsAll === true,
+    'On the slow link, answers from * come after the caller gave up.': isDelayed,
+    'Retries (add to a long queue|keep the queue full), so answers come after the caller gave up.':
+      params.retries !== 0 && isIncomplete,
+    'Requests wait so long in the queue that answers come after the caller gave up.':
+      Number(database?.pool.queue.length) > 0,
+    'The database skips requests that have too little time left.': params.propagatesDeadline === true,
+    'The database gets more than it can do, and rejects what its queue can’t hold.':
+      Number(database?.pool.rejectedFull) > 0,
+  };
+  // A crash ends the waiting calls without a response.
+  if (history.some(({ type, node, at }) => type === 'crashed' && node === 'users' && at > since))
+    return [reasons];
+  const percent = (100 * outcomes.filter((outcome) => outcome === 'ok').length) / outcomes.length;
+  const isTrue = (text: string) =>
+    outcomes.length === 0
+      ? text.startsWith('no answers')
+      : Math.abs(Number.parseInt(text, 10) - percent) <= 1;
+  return [
+    reasons,
+    !isTrue(summary) && `the tile says “${summary}”, but ${percent} % were served`,
+    !getTexts('users').some(isTrue) && `the users don’t show that ${percent} % were served`,
+  ];
+};
+
+export default oracle;

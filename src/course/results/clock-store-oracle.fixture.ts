@@ -1,0 +1,69 @@
+import type { Reasons } from './check-reason.fixture';
+import { isAbout } from './run-queries.fixture';
+import type { SceneOracle, ShownRun } from './scene-oracle.fixture';
+
+/** Returns the value on a replica's disk at the end. */
+export function getStoredValue({ history }: ShownRun, replica: string): string {
+  const last = history.findLast(
+    (item) =>
+      item.node === replica &&
+      (item.type === 'persisted' || (item.type === 'crashed' && item.disk === 'lost')),
+  );
+  return last?.type === 'persisted'
+    ? String((last.value as Record<string, { value: string }>)['']?.value)
+    : 'empty';
+}
+
+/** Checks the copies, and lists the reasons. The lessons on clocks and commit wait share this store. */
+export function findStoreErrors(run: ShownRun): ReturnType<SceneOracle> {
+  const { history, params, summary, isIncomplete, getTexts } = run;
+  const { getEffects, hasEffect, hasCrashed, hasLostDisk, hasCommand, lacksAnswer } = run;
+  const [a, b] = ['A', 'B'].map((replica) => getStoredValue(run, replica));
+  const stamps = history.flatMap((item) =>
+    item.type === 'recorded' && item.record.kind === 'effect' && item.record.name === 'stamp'
+      ? { at: item.at, offsetUs: (item.record.value as { wall: number }).wall - item.at }
+      : [],
+  );
+  const [first, second] = stamps;
+  const skewUs = first && second ? first.offsetUs - second.offsetUs : Number.NaN;
+  const gapUs = first && second ? second.at - first.at : Number.NaN;
+  const waitUs = Number(params.commitWaitUs);
+  const reasons: Reasons = {
+    'Both timestamps came from one clock: the timestamp server’s.': params.timestamps === 'oracle',
+    'Both timestamps came from one clock: *’s.': (name) => getEffects('stamp', name).length > 1,
+    '*’s clock went back between the writes.': (name) => hasCommand('clock', name) && skewUs > 0,
+    '* hadn’t heard of the first timestamp, so it used its own clock.': (name) =>
+      params.timestamps === 'hybrid' && hasEffect('stamp', name) && skewUs >= gapUs,
+    '* had heard of a later timestamp, and counted on from it.': (name) =>
+      params.timestamps === 'hybrid' && hasEffect('stamp', name),
+    'The two clocks agreed.': skewUs === 0,
+    'The newer write got its timestamp from the clock that was ahead.': skewUs < 0,
+    'The clocks were * apart, but the writes only * apart.': (skew, gap) =>
+      isAbout(skew, skewUs) && isAbout(gap, gapUs) && skewUs >= gapUs,
+    'The clocks were * apart, but the writes were * apart.': (skew, gap) =>
+      isAbout(skew, skewUs) && isAbout(gap, gapUs) && skewUs <= gapUs,
+    'The clocks were * apart, and the wait was only *.': (skew, wait) =>
+      isAbout(skew, skewUs) && isAbout(wait, waitUs) && waitUs <= skewUs,
+    'The clocks were * apart, and the wait of * covered that.': (skew, wait) =>
+      isAbout(skew, skewUs) && isAbout(wait, waitUs) && waitUs >= skewUs,
+    'The clocks were * apart, more than the wait. It was luck that messages were slow.': (skew) =>
+      isAbout(skew, skewUs) && waitUs < skewUs,
+    'A replication message never arrived, and none is sent twice.': a !== b,
+    'A server lost its disk.': hasLostDisk(),
+    'No “done” came back in time.': lacksAnswer(),
+    '(A|B) can’t save without a timestamp, and it got none.': params.timestamps === 'oracle' && lacksAnswer(),
+    'The write never reached a running server.': history.some(
+      (item) =>
+        item.type === 'invoked' &&
+        getEffects<{ call: string }>('stamp').every(({ value }) => value.call !== item.op),
+    ),
+    '* crashed before it stored the write.': hasCrashed,
+    '* crashed, so a request was left unfinished.': (name) => hasCrashed(name) && isIncomplete,
+  };
+  return [
+    reasons,
+    !getTexts('A').some((text) => text.split(' ')[0] === a) && `A doesn’t show “${a}”`,
+    !getTexts('B').some((text) => text.split(' ')[0] === b) && `B doesn’t show “${b}”`,
+    (a !== b) !== (summary === `A ${a}, B ${b}`) && `the tile “${summary}”, but A has ${a} and B ${b}`,
+  ];
+}

@@ -1,0 +1,66 @@
+import type { Reasons } from './check-reason.fixture';
+import type { SceneOracle } from './scene-oracle.fixture';
+
+const oracle: SceneOracle = (run) => {
+  const { history, params, summary, marks, isIncomplete } = run;
+  const { getTexts, getEffects, hasCrashed, hasLostDisk, hasCommand } = run;
+  const getCustomers = (key: string) =>
+    history.flatMap((item) =>
+      item.type === 'persisted' && item.key === key ? (item.value as { from: string }).from : [],
+    );
+  const countRepeats = (all: readonly string[]) => new Set(all.filter((one, i) => all.indexOf(one) < i)).size;
+  const [charges, orders, parcels] = [
+    getCustomers('charges'),
+    getCustomers('orders'),
+    getCustomers('parcels'),
+  ];
+  const missing = [...new Set(charges)].filter((customer) => !parcels.includes(customer));
+  const counts = {
+    'paid again': countRepeats(charges),
+    'sent again': countRepeats(parcels),
+    'paid, no parcel': missing.length,
+    unshipped: missing.length,
+  };
+  const shown = [summary, ...marks.flatMap((mark) => ('text' in mark ? (mark.text ?? []) : []))].join('\n');
+  const { timeouts, deduplicates, outbox } = params;
+  const unsaved = missing.filter((customer) => !orders.includes(customer));
+  const reasons: Reasons = {
+    'No timeout freed the workers, and no idempotency key caught the repeat.': !timeouts && !deduplicates,
+    'Without idempotency keys, payments takes a repeated charge for a new one.':
+      !deduplicates && countRepeats(charges) > 0,
+    'Without idempotency keys, the warehouse ships every copy of an order.':
+      !deduplicates && countRepeats(parcels) > 0,
+    'An attacker changed the amounts, and none of these patterns notices that.': getEffects<{
+      amount: number;
+    }>('charges').some(({ value }) => value.amount !== 10),
+    'Its disk was wiped.': hasLostDisk(),
+    'Each waits for an answer that isn’t coming, and no timeout ends the wait.': !timeouts,
+    'A card was charged, but the shop hasn’t saved the order that goes with it.': unsaved.length > 0,
+    'Some paid orders aren’t saved, and others haven’t reached the warehouse.':
+      unsaved.length > 0 && unsaved.length < missing.length,
+    'The outbox keeps each order until the warehouse confirms it.': outbox === true,
+    'The outbox sent each late order again until the warehouse confirmed it.': outbox === true,
+    'Those orders haven’t reached the warehouse, and no outbox sends them again.':
+      !outbox && missing.length > 0,
+    'The shop answers nothing while it is down.': hasCrashed('shop'),
+    'Customers are cut off from the shop.': hasCommand('cut', 'shop'),
+    'Charges were sent again, and no circuit breaker held them back.': !params.breaker,
+    'The shop showed an error whenever it couldn’t get a receipt from payments.': isIncomplete,
+    'Some charges were sent again, but each key counts only once.':
+      deduplicates === true && countRepeats(charges) === 0,
+  };
+  return [
+    reasons,
+    ...Object.entries(counts).flatMap(([label, count]) =>
+      [...shown.matchAll(new RegExp(`(\\d+) ${label}`, 'g'))].map(
+        ([text, n]) => Number(n) !== count && `says “${text}”`,
+      ),
+    ),
+    shown.includes('no parcel') !== missing.length > 0 && 'is wrong about missing parcels',
+    shown.includes('paid again') !== countRepeats(charges) > 0 && 'is wrong about repeated charges',
+    !getTexts('payments').includes(`${new Set(charges).size} paid`) && 'miscounts payments',
+    !getTexts('warehouse').includes(`${new Set(parcels).size} shipped`) && 'miscounts parcels',
+  ];
+};
+
+export default oracle;
