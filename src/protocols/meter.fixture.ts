@@ -35,18 +35,22 @@ export interface NodeCounters {
 }
 
 const createCounters = (): NodeCounters => ({
-  ...{
-    callsStarted: 0,
-    ok: 0,
-    failed: 0,
-    unknown: 0,
-    durationUs: 0,
-    attempts: 0,
-    arrived: 0,
-    rejected: 0,
-    rejectedFromQueue: 0,
-  },
-  ...{ started: 0, waitedUs: 0, finished: 0, busyUs: 0, useful: 0, workers: 0, breaker: 'closed' },
+  callsStarted: 0,
+  ok: 0,
+  failed: 0,
+  unknown: 0,
+  durationUs: 0,
+  attempts: 0,
+  arrived: 0,
+  rejected: 0,
+  rejectedFromQueue: 0,
+  started: 0,
+  waitedUs: 0,
+  finished: 0,
+  busyUs: 0,
+  useful: 0,
+  workers: 0,
+  breaker: 'closed',
 });
 
 export class CountingListener implements LoadListener {

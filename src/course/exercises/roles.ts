@@ -163,10 +163,17 @@ export function createLearnerRole(exercise: Exercise, cache: EffectCache): Role<
   function boot(ctx: Context, durable: Partial<Record<string, Json>>, incarnation: number): LearnerState {
     const seed = ctx.choose(1 << 16) * (1 << 16) + ctx.choose(1 << 16);
     const state: LearnerState = {
-      ...{ row: NO_ROW, seed, label: '', hasFailed: false, past: {}, localMessages: 0 },
+      row: NO_ROW,
+      seed,
+      label: '',
+      hasFailed: false,
+      past: {},
+      localMessages: 0,
       heartbeats: {},
       openCalls: [],
-      ...{ second: 0, effectsInSecond: 0, outputLength: 0 },
+      second: 0,
+      effectsInSecond: 0,
+      outputLength: 0,
     };
     const outputs = Object.entries(exercise.outputs).flatMap(([name, { nodes, writer }]) => {
       const entries = nodes.includes(ctx.self) ? (durable[RESERVED_PREFIX + name] ?? []) : null;

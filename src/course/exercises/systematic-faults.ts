@@ -28,7 +28,10 @@ export const EFFECT_TYPES: ReadonlySet<Entry['type']> = new Set([
 ]);
 
 export const toMessageRef = ({ from, to, kind, nth, copy }: MessageRef): MessageRef => ({
-  ...{ from, to, kind, nth },
+  from,
+  to,
+  kind,
+  nth,
   ...(copy && { copy }),
 });
 

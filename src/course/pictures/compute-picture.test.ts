@@ -49,8 +49,12 @@ describe('a picture', () => {
     const { verdict, picture: computed } = verify(crashPoint(twoViolations));
     expect(verdict).toBe('passed');
     expect(computed?.frames.map((frame) => frame.verdict.status)).toEqual([
-      ...['degraded', 'violated', 'degraded'],
-      ...['degraded', 'degraded', 'violated'],
+      'degraded',
+      'violated',
+      'degraded',
+      'degraded',
+      'degraded',
+      'violated',
     ]);
     expect(getFrame(computed as CrashPointPicture, { design: 1, gap: 1 }).verdict.headline).toBe('1 sent');
     expect(JSON.parse(JSON.stringify(computed))).toEqual(computed);

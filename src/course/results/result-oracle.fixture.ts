@@ -118,7 +118,12 @@ function findMarkErrors(
   const { status, harm, harmed, isAfterRepair } = result;
   const history = createSnapshot(scenario, module, getSpec(scenario, module), run, true);
   const displayRun = {
-    ...{ view, history, now: view.at, hasEnded: true, params: view.params, getName: history.getName },
+    view,
+    history,
+    now: view.at,
+    hasEnded: true,
+    params: view.params,
+    getName: history.getName,
     mark: createMarker(() => result),
   };
   const scene = getScene(scenario, module);

@@ -101,7 +101,12 @@ function toNativeJson(events: readonly Event[]): string {
     if (!isOk && f === 'read') continue;
     const end = isOk ? event.index : null;
     operations.push({
-      ...{ process: name, type: f, key, value: event.value, start: index, end },
+      process: name,
+      type: f,
+      key,
+      value: event.value,
+      start: index,
+      end,
       outcome: isOk ? 'ok' : 'unknown',
     });
   }

@@ -84,7 +84,10 @@ export const breakerMachine = setup({
       recentFailures: appendResult(context, true, event.policy),
     })),
     open: assign(({ context, event }) => ({
-      ...{ recentFailures: [], openedAtUs: event.nowUs, probesSent: 0, probesSucceeded: 0 },
+      recentFailures: [],
+      openedAtUs: event.nowUs,
+      probesSent: 0,
+      probesSucceeded: 0,
       generation: context.generation + 1,
     })),
     recordProbeSent: assign(({ context }) => ({ probesSent: context.probesSent + 1 })),

@@ -14,7 +14,10 @@ import {
 import { satisfiesLittlesLaw } from './pool.fixture';
 
 const createPolicy = (changes: Partial<PoolPolicy> = {}): PoolPolicy => ({
-  ...{ workers: 1, queueCapacity: 2, order: 'first in, first out', shedsExpired: false },
+  workers: 1,
+  queueCapacity: 2,
+  order: 'first in, first out',
+  shedsExpired: false,
   ...changes,
 });
 const createJob = (id: string, arrivedUs: number, deadline: number | null = null): Job => ({

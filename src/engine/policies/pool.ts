@@ -52,8 +52,15 @@ export const createPool = <J extends AnyJob = Job>(nowUs: number): Pool<J> => ({
   queue: [],
   running: {},
   busy: 0,
-  ...{ arrived: 0, finished: 0, rejectedFull: 0, rejectedLate: 0, wasted: 0 },
-  ...{ residenceUs: 0, jobIntegralUs: 0, busyIntegralUs: 0, updatedAtUs: nowUs },
+  arrived: 0,
+  finished: 0,
+  rejectedFull: 0,
+  rejectedLate: 0,
+  wasted: 0,
+  residenceUs: 0,
+  jobIntegralUs: 0,
+  busyIntegralUs: 0,
+  updatedAtUs: nowUs,
 });
 
 export function updateIntegrals(pool: Pool<AnyJob>, nowUs: number): void {

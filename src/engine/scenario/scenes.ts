@@ -49,7 +49,13 @@ export function createSceneRun(
   const places = getPlaces(scenario, scene, layout);
   const { view, now, hasEnded, params, getName, mark } = run;
   return {
-    ...{ view, now, hasEnded, params, getName, mark, getRecentEntries },
+    view,
+    now,
+    hasEnded,
+    params,
+    getName,
+    mark,
+    getRecentEntries,
     get history() {
       return run.history;
     },

@@ -43,13 +43,11 @@ function drawVisitors(run: SceneRun): Mark[] {
     { ...label, at: pick<Point>([80, 52], isSmall ? [40, 22] : [180, 10]) },
     ...reads.map(
       (read, i): Mark => ({
-        ...{
-          type: 'token',
-          width,
-          height,
-          size: isSmall ? pick(19, 16) : 14,
-          glyph: isSmall ? 'user' : undefined,
-        },
+        type: 'token',
+        width,
+        height,
+        size: isSmall ? pick(19, 16) : 14,
+        glyph: isSmall ? 'user' : undefined,
         at: [left + (i % columns) * (width + 4), top + Math.floor(i / columns) * (height + pick(6, 2))],
         ...drawAnswer(run, read),
       }),
@@ -104,7 +102,11 @@ function drawCache(run: SceneRun): Mark[] {
           tone: tone ?? 'stored',
         },
     text !== null && {
-      ...{ type: 'token', node, text, tail: at(node), size: pick(17, 14) },
+      type: 'token',
+      node,
+      text,
+      tail: at(node),
+      size: pick(17, 14),
       ...pick(
         { at: at(node, 90, -8), align: 'start' } as const,
         { at: at(node, -22, 66), align: 'end' } as const,
@@ -135,13 +137,11 @@ function drawDatabase(run: SceneRun): Mark[] {
       tone,
     },
     {
-      ...{
-        type: 'dots',
-        node,
-        at: at(node, (step * (1 - length)) / 2, pick(35, 29)),
-        size: step - 2,
-        step: [step, 0],
-      },
+      type: 'dots',
+      node,
+      at: at(node, (step * (1 - length)) / 2, pick(35, 29)),
+      size: step - 2,
+      step: [step, 0],
       items: Array.from({ length }, (_, i) => (i < busy ? { tone: 'waiting' } : { look: 'outline' })),
       alt: `${busy} of ${length}`,
     },

@@ -45,8 +45,12 @@ describe('a database that never replies', () => {
     'gets (user attempts) · (tier attempts)³ requests per call, with %i attempts per tier and %i per user',
     (tierAttempts, userAttempts) => {
       const params = {
-        ...{ retries: tierAttempts - 1, userRetries: userAttempts - 1, timeoutStepUs: ms(2_000) },
-        ...{ userTimeoutUs: ms(10_000), workers: 1000, queueCapacity: 1000 },
+        retries: tierAttempts - 1,
+        userRetries: userAttempts - 1,
+        timeoutStepUs: ms(2_000),
+        userTimeoutUs: ms(10_000),
+        workers: 1000,
+        queueCapacity: 1000,
       };
       const { users: clientState, ...result } = runChain({
         callTimesMs: [],

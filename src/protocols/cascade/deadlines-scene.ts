@@ -51,7 +51,9 @@ export const deadlinesScene: Scene = {
         align: pick('middle', 'start'),
       }),
       {
-        ...{ type: 'token', node, at: pick(at(node, -44, 6), at(node, -38, -6)) },
+        type: 'token',
+        node,
+        at: pick(at(node, -44, 6), at(node, -38, -6)),
         ...pick({ width: 284, height: 150 }, { width: 256, height: 104 }),
         alt: `${queue.length} queued, ${queue.filter((job) => !isAwaited(view, job)).length} of them for users who have left`,
       },

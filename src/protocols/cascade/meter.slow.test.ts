@@ -98,15 +98,22 @@ function expectCountersToMatch({ simulation, listener }: MeteredRun): void {
       const { lastId, idBase, attempts, answered, abandoned } = requireState<ClientState>(node);
       const { callsStarted, ok, failed, unknown } = counters;
       expect({ callsStarted, attempts: counters.attempts, ok, abandoned: failed + unknown }).toEqual({
-        ...{ callsStarted: lastId - idBase, attempts, ok: answered, abandoned },
+        callsStarted: lastId - idBase,
+        attempts,
+        ok: answered,
+        abandoned,
       });
       continue;
     }
     const { pool, attempts, failed, breaker } = requireState<TierState>(node);
     const { arrived, rejected, started, finished, breaker: mode } = counters;
     expect({ arrived, refused: rejected, started, finished, attempts: counters.attempts, mode }).toEqual({
-      ...{ arrived: pool.arrived, refused: pool.rejectedFull + pool.rejectedLate, finished: pool.finished },
-      ...{ started: pool.finished + pool.busy, attempts, mode: breaker.mode },
+      arrived: pool.arrived,
+      refused: pool.rejectedFull + pool.rejectedLate,
+      finished: pool.finished,
+      started: pool.finished + pool.busy,
+      attempts,
+      mode: breaker.mode,
     });
     expect(counters.useful).toBeLessThanOrEqual(finished - failed);
     const runningCount = Object.values(pool.running).length;

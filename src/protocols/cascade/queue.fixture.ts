@@ -65,8 +65,12 @@ export function simulateQueue(
     ],
     links: [{ between: [users, tier], rules: { latency: { profile: 'constant', us: 0 } } }],
     params: {
-      ...{ callsPerSecond: 1_000_000 / interarrivalUs, databaseWorkUs: workUs, databaseWorkers: workers },
-      ...{ workDistribution, queueCapacity: 1_000_000, userTimeoutUs: 5_000_000 },
+      callsPerSecond: 1_000_000 / interarrivalUs,
+      databaseWorkUs: workUs,
+      databaseWorkers: workers,
+      workDistribution,
+      queueCapacity: 1_000_000,
+      userTimeoutUs: 5_000_000,
     },
   };
   const meter = createCascadeMeter(config);

@@ -67,7 +67,10 @@ function drawShop(run: SceneRun, { involved }: Report): Mark[] {
       return { type: 'glyph', node, at: place, glyph: 'user', size, tone: i < blocked ? tone : 'plain' };
     }),
     {
-      ...{ type: 'text', node, at: at(node, 0, pick(37, 27)), size: pick(16, 14) },
+      type: 'text',
+      node,
+      at: at(node, 0, pick(37, 27)),
+      size: pick(16, 14),
       ...(blocked > 0
         ? { text: `${blocked} of ${workers} blocked`, tone }
         : { text: `${workers} workers`, isLight: true }),
@@ -78,12 +81,20 @@ function drawShop(run: SceneRun, { involved }: Report): Mark[] {
   return [
     ...marks,
     {
-      ...{ type: 'text', node, at: pick(at(node, 0, 82), at(node, 122, -20)), size: pick(16, 14) },
-      ...{ text: `${queued} queued`, tone: 'waiting' },
+      type: 'text',
+      node,
+      at: pick(at(node, 0, 82), at(node, 122, -20)),
+      size: pick(16, 14),
+      text: `${queued} queued`,
+      tone: 'waiting',
     },
     {
-      ...{ type: 'dots', node, at: pick(at(node, -63, 104), at(node, 77, -2)), size: pitch - 2 },
-      ...{ step: [pitch, 0], rows: { length: 10, step: [0, pitch] } },
+      type: 'dots',
+      node,
+      at: pick(at(node, -63, 104), at(node, 77, -2)),
+      size: pitch - 2,
+      step: [pitch, 0],
+      rows: { length: 10, step: [0, pitch] },
       items: Array.from({ length: Math.min(MAX_QUEUE_DOTS, queued) }, () => ({ tone: 'waiting' })),
     },
   ];
@@ -143,8 +154,11 @@ function drawLedgers(run: SceneRun, report: Report): Mark[] {
 
   const lostRecords = report.lostOrders + report.lostCharges;
   const erased: Mark = {
-    ...{ type: 'text', at: pick([290, 340], [180, 82]), size: pick(16, 14) },
-    ...{ text: `${formatCount(lostRecords, 'record')} lost`, tone: mark(involved.erased, 'waiting') },
+    type: 'text',
+    at: pick([290, 340], [180, 82]),
+    size: pick(16, 14),
+    text: `${formatCount(lostRecords, 'record')} lost`,
+    tone: mark(involved.erased, 'waiting'),
   };
   const overpaid =
     chargedTwice > 0 ? `${chargedTwice} paid again` : wrongAmount > 0 ? `${wrongAmount} overpaid` : '';

@@ -95,7 +95,11 @@ function drawLine(run: SceneRun, name: string, index: number): Mark[] {
     },
     ...drawNote('customers', request !== undefined && answer, answerTone),
     {
-      ...{ type: 'glyph', glyph: 'receipt', at: getPlace('shop'), size, count: orderCount },
+      type: 'glyph',
+      glyph: 'receipt',
+      at: getPlace('shop'),
+      size,
+      count: orderCount,
       tone: isOrderMissing ? orderTone : orderCount > 0 ? 'stored' : undefined,
     },
     ...(isOrderMissing
@@ -108,7 +112,11 @@ function drawLine(run: SceneRun, name: string, index: number): Mark[] {
             isInOutbox ? 'waiting' : 'stored',
           )),
     {
-      ...{ type: 'glyph', glyph: 'parcel', at: getPlace('warehouse'), size, count: parcels.length },
+      type: 'glyph',
+      glyph: 'parcel',
+      at: getPlace('warehouse'),
+      size,
+      count: parcels.length,
       tone: isParcelMissing ? parcelTone : undefined,
     },
     ...(isParcelMissing || parcels.length > 1

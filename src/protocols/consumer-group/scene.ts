@@ -42,24 +42,28 @@ function drawBroker(run: SceneRun): Mark[] {
     ),
     ...log.slice(0, SLOTS).map(
       ({ offset }): Mark => ({
-        ...{ type: 'token', node, text: String(offset), width: pick(33, 29), height: pick(32, 26), alt: '' },
-        ...{
-          at: getSlot(run, node, offset, -6),
-          tone: 'stored',
-          look: offset < committed ? 'tint' : 'outline',
-        },
+        type: 'token',
+        node,
+        text: String(offset),
+        width: pick(33, 29),
+        height: pick(32, 26),
+        alt: '',
+        at: getSlot(run, node, offset, -6),
+        tone: 'stored',
+        look: offset < committed ? 'tint' : 'outline',
       }),
     ),
     {
-      ...{
-        type: 'token',
-        node,
-        key: 'committed',
-        text: `committed ${committed}`,
-        tone: 'stored',
-        look: 'solid',
-      },
-      ...{ at: at(node, x, pick(31, 29)), tail, size: pick(16, 14), height: pick(26, 23) },
+      type: 'token',
+      node,
+      key: 'committed',
+      text: `committed ${committed}`,
+      tone: 'stored',
+      look: 'solid',
+      at: at(node, x, pick(31, 29)),
+      tail,
+      size: pick(16, 14),
+      height: pick(26, 23),
     },
   ];
 }
@@ -83,7 +87,10 @@ function drawConsumer(run: SceneRun, consumer: NodeView, index: number): Mark[] 
   const marks: (Mark | false)[] = [
     { type: 'text', node, at: at(node, 0, pick(-26, -22)), text: run.getName(node), size: pick(18, 15) },
     {
-      ...{ type: 'dots', node, size: step - 1, step: [step, 0] },
+      type: 'dots',
+      node,
+      size: step - 1,
+      step: [step, 0],
       at: at(node, (step * (1 - batch.length)) / 2, 0),
       items: batch.map(({ offset }) => ({ tone: 'stored', look: offset < position ? 'solid' : 'outline' })),
     },
@@ -96,7 +103,12 @@ function drawConsumer(run: SceneRun, consumer: NodeView, index: number): Mark[] 
       isLight: true,
     },
     text !== null && {
-      ...{ type: 'token', node, text, size: pick(18, 14), tail: at(node), align: side > 0 ? 'start' : 'end' },
+      type: 'token',
+      node,
+      text,
+      size: pick(18, 14),
+      tail: at(node),
+      align: side > 0 ? 'start' : 'end',
       at: at(node, side * pick(80, 62), pick(0, -15 * side)),
       tone: failures > 0 ? 'waiting' : undefined,
     },
@@ -150,13 +162,12 @@ function drawDatabase(run: SceneRun): Mark[] {
         alt: `${offset} is paid`,
       };
       const again: Mark = {
-        ...{
-          ...cell,
-          at: getSlot(run, node, slot, pick(30, 28)),
-          look: 'solid',
-          tone: mark(repeats, 'waiting'),
-        },
-        ...{ text: `×${repeats.length + 1}`, alt: `${offset} is paid again` },
+        ...cell,
+        at: getSlot(run, node, slot, pick(30, 28)),
+        look: 'solid',
+        tone: mark(repeats, 'waiting'),
+        text: `×${repeats.length + 1}`,
+        alt: `${offset} is paid again`,
       };
       return repeats.length > 0 ? [coin, again] : [coin];
     }),

@@ -37,14 +37,13 @@ function layOutGrid(run: SceneRun) {
   });
   const drawCell = (node: string, row: number, number: number, id: number, style: Token): Mark => ({
     // The cells that matter don't fade with a crashed database.
-    ...{
-      type: 'token',
-      node: style.tone === 'stored' ? node : undefined,
-      at: [getX(number), getY(row)],
-      size: pick(16, 14),
-      ...style,
-    },
-    ...{ width: width / count - pick(2, 1), height: pick(40, 25) },
+    type: 'token',
+    node: style.tone === 'stored' ? node : undefined,
+    at: [getX(number), getY(row)],
+    size: pick(16, 14),
+    ...style,
+    width: width / count - pick(2, 1),
+    height: pick(40, 25),
     ...(count <= MAX_NAMED_ORDERS && {
       text: getCustomer(id),
       alt: `${node} #${number}: ${getCustomer(id)}`,

@@ -34,7 +34,11 @@ function drawRecord({ view, at, pick }: SceneRun, { id }: NodeView, row: number)
   return [
     { type: 'text', node, at: at(node, -138, y), text: id, size: pick(24, 20) },
     {
-      ...{ type: 'dots', node, at: at(node, -116 + step / 2, y), size: 0.76 * step, step: [step, 0] },
+      type: 'dots',
+      node,
+      at: at(node, -116 + step / 2, y),
+      size: 0.76 * step,
+      step: [step, 0],
       items: Array.from({ length: params.limit }, (_, i) =>
         i < missed ? { tone: 'waiting' } : { look: 'outline' },
       ),

@@ -49,7 +49,13 @@ function drawQueue(run: SceneRun, queue: NodeView): Mark[] {
   const marks: (Mark | false)[] = [
     { type: 'text', node, at: at(node, 0, pick(-46, -34)), text: 'Queue', size: pick(20, 16) },
     isHeld && {
-      ...{ type: 'token', node, at: at(node), text: 'job', glyph: 'photo', size: pick(22, 16), tone },
+      type: 'token',
+      node,
+      at: at(node),
+      text: 'job',
+      glyph: 'photo',
+      size: pick(22, 16),
+      tone,
       look: status === 'hidden' ? 'ghost' : 'tint',
     },
     {
@@ -67,7 +73,11 @@ function drawQueue(run: SceneRun, queue: NodeView): Mark[] {
     isHeld &&
       queue.status === 'running' &&
       delivery > (status === 'hidden' ? 1 : 0) && {
-        ...{ type: 'token', node, tail: at(node), tone: 'waiting', size: pick(20, 14) },
+        type: 'token',
+        node,
+        tail: at(node),
+        tone: 'waiting',
+        size: pick(20, 14),
         at: at(node, pick(219, 0), pick(-4, 98)),
         text: status === 'hidden' ? `${pick('Time’s up. ', '')}Delivery ${delivery}.` : 'Time’s up.',
       },
@@ -123,8 +133,14 @@ function drawPrinter({ at, pick, mark, history }: SceneRun): Mark[] {
     { ...text, at: at(node, pick(0, -76), pick(-66, -24)), text: 'Printer' },
     ...(shown.length > 0 ? shown : [undefined]).map(
       (book, i): Mark => ({
-        ...{ type: 'glyph', node, at: getPlace(i), glyph: 'book', size, alt: '' },
-        ...{ count: book ? 1 : 0, tone: mark(book, undefined) },
+        type: 'glyph',
+        node,
+        at: getPlace(i),
+        glyph: 'book',
+        size,
+        alt: '',
+        count: book ? 1 : 0,
+        tone: mark(book, undefined),
       }),
     ),
     { ...text, at: at(node, pick(0, -76), pick(52, 0)), text: formatCount(books.length, 'book'), tone },

@@ -120,11 +120,11 @@ function drawMissing(run: SceneRun, lineCount: number): Mark[] {
   const [missing] = run.hasEnded ? findMissingLines(run.history) : [];
   if (!missing) return [];
   return run.view.nodes.slice(lineCount).map((server, i) => ({
-    ...{ type: 'text', at: [run.pick(750, 354), getRowY(run, lineCount + i)], align: 'end' },
-    ...{
-      text: `not ${getNodeDisk<ClockDisk>(server).task?.text}`,
-      tone: run.mark(missing.request, 'waiting'),
-    },
+    type: 'text',
+    at: [run.pick(750, 354), getRowY(run, lineCount + i)],
+    align: 'end',
+    text: `not ${getNodeDisk<ClockDisk>(server).task?.text}`,
+    tone: run.mark(missing.request, 'waiting'),
   }));
 }
 

@@ -31,8 +31,13 @@ describe('the merged log', () => {
   it('sorted by wall clock, puts effects first if a clock is off by more than the latency', () => {
     expect(runScenario()).toEqual({
       log: [
-        ...['! pizza paid', 'pizza ordered', 'pizza cooked'],
-        ...['! taco paid', 'taco ordered', 'taco cooked', 'door opened'],
+        '! pizza paid',
+        'pizza ordered',
+        'pizza cooked',
+        '! taco paid',
+        'taco ordered',
+        'taco cooked',
+        'door opened',
       ],
       lamportNumbers: '2 1 3 3 2 4 1',
       text: 'The log says: pizza paid, then pizza ordered.',
@@ -44,8 +49,13 @@ describe('the merged log', () => {
   it('sorted by Lamport timestamp, puts causes first and orders concurrent lines arbitrarily', () => {
     expect(runScenario({ sort: 'number' })).toEqual({
       log: [
-        ...['pizza ordered', 'door opened', 'taco ordered', 'pizza paid'],
-        ...['taco paid', 'pizza cooked', 'taco cooked'],
+        'pizza ordered',
+        'door opened',
+        'taco ordered',
+        'pizza paid',
+        'taco paid',
+        'pizza cooked',
+        'taco cooked',
       ],
       lamportNumbers: '1 1 2 2 3 3 4',
       text: 'Every line comes after its cause.',

@@ -49,8 +49,14 @@ function drawServer({ at, pick, getName }: SceneRun, server: NodeView): Mark[] {
     { type: 'text', node, at: nameAt, text: getName(node), size: pick(18, 15) },
     { type: 'dial', node, at: at(node), size, periodUs: DIAL_PERIOD_US },
     {
-      ...{ type: 'token', node, at: at(node, ...corner), text: `${counter ?? '–'}`, size: pick(21, 15) },
-      ...{ tone: 'stored', look: 'solid', alt: counter === undefined ? '' : `counter ${counter}` },
+      type: 'token',
+      node,
+      at: at(node, ...corner),
+      text: `${counter ?? '–'}`,
+      size: pick(21, 15),
+      tone: 'stored',
+      look: 'solid',
+      alt: counter === undefined ? '' : `counter ${counter}`,
     },
   ] as Mark[];
 }
@@ -78,17 +84,34 @@ function drawRows(run: SceneRun, lines: readonly MergedLine[], list: ListLayout)
       const tone = isErased ? mark(write, undefined) : undefined;
       return [
         {
-          ...{ type: 'text', key: clockKey, at: [list.clockX, y], text: formatReading(line), size, alt: '' },
+          type: 'text',
+          key: clockKey,
+          at: [list.clockX, y],
+          text: formatReading(line),
+          size,
+          alt: '',
           ...(isByCounter ? { tone: 'plain', isLight: true } : { tone: isErased ? 'plain' : undefined }),
         },
         {
-          ...{ type: 'token', key: counterKey, at: [list.counterX, y], text: `${line.number}`, alt: '' },
-          ...{ size, height: Math.min(list.row.height, size + 13), tone: 'stored' },
+          type: 'token',
+          key: counterKey,
+          at: [list.counterX, y],
+          text: `${line.number}`,
+          alt: '',
+          size,
+          height: Math.min(list.row.height, size + 13),
+          tone: 'stored',
           look: isByCounter ? 'solid' : 'tint',
         },
         {
-          ...{ type: 'token', key, at: [list.lineX, y], glyph: JOB_GLYPHS[line.job], ...list.row, tone },
-          ...{ text: isErased ? 'erased' : line.text, look: isErased ? 'ghost' : 'outline' },
+          type: 'token',
+          key,
+          at: [list.lineX, y],
+          glyph: JOB_GLYPHS[line.job],
+          ...list.row,
+          tone,
+          text: isErased ? 'erased' : line.text,
+          look: isErased ? 'ghost' : 'outline',
           alt: `line ${index + 1}: ${formatLine(line)}${isErased ? ', erased' : ''}, clock ${formatReading(line)}, counter ${line.number}`,
         },
       ] as Mark[];
@@ -147,7 +170,11 @@ export const mergedLogScene: Scene = {
     const list = layOutList(run, lines.length + missing.length);
     const drawHeading = (text: string, x: number, isSorted: boolean): Mark =>
       ({
-        ...{ type: 'text', at: [x, list.headingY], text: isSorted ? `${text} ↓` : text, size: 14, alt: '' },
+        type: 'text',
+        at: [x, list.headingY],
+        text: isSorted ? `${text} ↓` : text,
+        size: 14,
+        alt: '',
         ...(!isSorted && { tone: 'plain', isLight: true }),
       }) as Mark;
     const expectedCount = run.view.nodes.some(({ id }) => id === 'door') ? ROW_COUNT : ROW_COUNT - 1;

@@ -19,7 +19,11 @@ const invokeAt = (atMs: number, node: string, f: string, value?: string) => ({
 /** Ann and Bob write concurrently, Ann replies to what she read, and Cem reads at `readAtMs`. */
 const createScenario = (order: string, bobToCemLatencyMs: number, readAtMs: number): Scenario =>
   schema.parse({
-    ...{ name: 'dinner', title: 'Dinner', summary: 'Three people.', protocol: 'chat', seed: 1 },
+    name: 'dinner',
+    title: 'Dinner',
+    summary: 'Three people.',
+    protocol: 'chat',
+    seed: 1,
     nodes: ['Bob', 'Ann', 'Cem'].map((id) => ({ id, role: 'screen' })),
     links: [
       { between: ['Ann', 'Bob'], rules: withLatency(30_000) },

@@ -46,13 +46,11 @@ function drawAcceptor(run: SceneRun, acceptor: NodeView, chosen: readonly string
     { type: 'text', node, at: at(node, pick(-64, isSeat ? -47 : -60), 0), text: run.getName(node), size: 18 },
     { type: 'token', node, at: at(node, x, 2 - y), ...value, size, height: isLarge ? 36 : 22 },
     {
-      ...{
-        type: 'text',
-        node,
-        at: at(node, x, y + 4),
-        size: pick(isLarge ? 16 : 14, 14),
-        isLight: !promised,
-      },
+      type: 'text',
+      node,
+      at: at(node, x, y + 4),
+      size: pick(isLarge ? 16 : 14, 14),
+      isLight: !promised,
       text: promised ? promise : skipsPrepare(run) ? 'no ballot' : 'no promise',
     },
   ];
@@ -84,7 +82,10 @@ function drawProposer(run: SceneRun, proposer: NodeView, index: number, isSeat: 
   const marks: (Mark | false)[] = [
     { type: 'text', node, at: at(node, 0, pick(-32, -28)), text: run.getName(node), size: pick(22, 19) },
     isCounting && {
-      ...{ type: 'dots', node, size: step - 3, step: [step, 0] },
+      type: 'dots',
+      node,
+      size: step - 3,
+      step: [step, 0],
       at: at(node, (step * (1 - acceptors.length)) / 2, 0),
       items: acceptors.map(({ id }) =>
         state.responders.includes(id) ? { tone: 'stored' } : { look: 'outline' },
@@ -95,11 +96,20 @@ function drawProposer(run: SceneRun, proposer: NodeView, index: number, isSeat: 
     isSeat && isOwn
       ? { type: 'glyph', at: at(node, 0, 16), glyph: 'seat', size: pick(64, 54) }
       : {
-          ...{ type: 'text', node, at: at(node, 0, isCounting ? 25 : 12), size: pick(16, 14), isLight: true },
+          type: 'text',
+          node,
+          at: at(node, 0, isCounting ? 25 : 12),
+          size: pick(16, 14),
+          isLight: true,
           text: isCounting ? (state.phase === 'prepare' ? 'promises' : 'accepted') : 'proposer',
         },
     text !== undefined && {
-      ...{ type: 'token', node, text, tone, size: pick(isSeat ? 18 : 16, 15), tail: at(node) },
+      type: 'token',
+      node,
+      text,
+      tone,
+      size: pick(isSeat ? 18 : 16, 15),
+      tail: at(node),
       at: pick(at(node, 0, -104), [4, index === 0 ? 18 : 382]),
       align: pick('middle', 'start'),
     },

@@ -21,8 +21,19 @@ export const sagas: ProtocolModule = {
     roles: { coordinator, service },
     // A crash may interrupt a handler, but the disk survives.
     assumes: [
-      ...(['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule'] as const),
-      ...(['crash', 'restart', 'pause', 'resume', 'slow'] as const),
+      'drop',
+      'hold',
+      'release',
+      'delay',
+      'duplicate',
+      'cut',
+      'heal',
+      'rule',
+      'crash',
+      'restart',
+      'pause',
+      'resume',
+      'slow',
     ],
     params: {
       ...SAFEGUARDS,

@@ -70,7 +70,11 @@ function drawSite(run: SceneRun): Mark[] {
   const marks: (Mark | false)[] = [
     { type: 'text', node, at: at(node, 0, pick(-34, -28)), text: 'Site', size: pick(22, 19) },
     {
-      ...{ type: 'token', node, at: at(node, 0, 4), width: pick(86, 74), size: pick(17, 15) },
+      type: 'token',
+      node,
+      at: at(node, 0, 4),
+      width: pick(86, 74),
+      size: pick(17, 15),
       ...(logged ? { text: logged, tone: 'stored', look: 'tint' } : { look: 'ghost' }),
     },
     {
@@ -81,7 +85,12 @@ function drawSite(run: SceneRun): Mark[] {
       isLight: true,
     },
     text !== undefined && {
-      ...{ type: 'token', node, text, tone, tail: at(node), size: pick(17, 15) },
+      type: 'token',
+      node,
+      text,
+      tone,
+      tail: at(node),
+      size: pick(17, 15),
       at: pick(at(node, 0, -104), at(node, 34, -82)),
     },
   ];
@@ -89,7 +98,10 @@ function drawSite(run: SceneRun): Mark[] {
     marks.push(
       { type: 'timer', node, dueAt: timer.dueAt, fullUs: timer.dueAt - timer.setAt },
       {
-        ...{ type: 'text', node, size: pick(16, 14), isLight: true },
+        type: 'text',
+        node,
+        size: pick(16, 14),
+        isLight: true,
         at: pick(at(node, 0, 92), at(node, 98, 0)),
         text: timer.name.startsWith('wait') ? 'timeout' : 'next retry',
       },
@@ -132,7 +144,12 @@ function drawService(run: SceneRun, { node, glyph }: (typeof SERVICES)[number], 
       size: pick(17, 15),
     },
     text !== undefined && {
-      ...{ type: 'token', node, text, tone: speechTone, tail: at(node), size: pick(16, 15) },
+      type: 'token',
+      node,
+      text,
+      tone: speechTone,
+      tail: at(node),
+      size: pick(16, 15),
       at: pick(at(node, 0, index === 0 ? 92 : -92), at(node, index === 0 ? 8 : -8, 80)),
     },
   ];

@@ -12,7 +12,11 @@ export const getRequestToken = ({ attempt }: { readonly attempt: number }) => (a
 type TextOptions = Partial<Extract<Mark, { type: 'text' }>>;
 
 export const drawText = (node: string | undefined, at: Point, text: string, options?: TextOptions): Mark => ({
-  ...{ type: 'text', node, at, text, size: 17 },
+  type: 'text',
+  node,
+  at,
+  text,
+  size: 17,
   ...options,
 });
 

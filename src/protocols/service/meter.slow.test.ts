@@ -98,22 +98,22 @@ function expectCountersMatch({ simulation, listener }: MeteredRun): void {
       ...endedCalls,
       mode: counters.breaker,
     }).toEqual({
-      ...{ called: callCount, attempts, ok: answered, abandoned, mode: breaker.mode },
+      called: callCount,
+      attempts,
+      ok: answered,
+      abandoned,
+      mode: breaker.mode,
     });
   }
   const sum = (count: (pool: Pool) => number) =>
     getPools(nodes).reduce((total, pool) => total + count(pool), 0);
   const { arrived, rejected, started, finished, workers } = listener.getCounters(server);
   expect({ arrived, refused: rejected, started, finished, workers }).toEqual({
-    ...{
-      arrived: sum((pool) => pool.arrived),
-      refused: sum((pool) => pool.rejectedFull + pool.rejectedLate),
-    },
-    ...{
-      started: sum((pool) => pool.finished + pool.busy),
-      finished: sum((pool) => pool.finished),
-      workers: 3,
-    },
+    arrived: sum((pool) => pool.arrived),
+    refused: sum((pool) => pool.rejectedFull + pool.rejectedLate),
+    started: sum((pool) => pool.finished + pool.busy),
+    finished: sum((pool) => pool.finished),
+    workers: 3,
   });
 }
 

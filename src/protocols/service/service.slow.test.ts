@@ -45,8 +45,13 @@ function run({
         rules: { latency: { profile: 'constant', us: msToUs(5) } },
       })),
       params: {
-        ...{ callsPerSecond: 0, workUs: msToUs(100), workDistribution: 'constant', workers: 1, retries: 0 },
-        ...{ timeoutUs: msToUs(1000), ...params },
+        callsPerSecond: 0,
+        workUs: msToUs(100),
+        workDistribution: 'constant',
+        workers: 1,
+        retries: 0,
+        timeoutUs: msToUs(1000),
+        ...params,
       },
       workload: calls.map((at, i) => ({
         at: msToUs(at),
@@ -167,8 +172,14 @@ describe('client', () => {
 
 describe('client with a circuit breaker', () => {
   const params = {
-    ...{ breaker: true, breakerWindow: 4, breakerFailures: 2, breakerOpenUs: msToUs(1000), breakerProbes: 2 },
-    ...{ callsPerSecond: 20, workUs: msToUs(10), timeoutUs: msToUs(100) },
+    breaker: true,
+    breakerWindow: 4,
+    breakerFailures: 2,
+    breakerOpenUs: msToUs(1000),
+    breakerProbes: 2,
+    callsPerSecond: 20,
+    workUs: msToUs(10),
+    timeoutUs: msToUs(100),
   };
   const links = [{ from: client, to: server }];
   const outage: readonly [number, Command][] = [
@@ -230,15 +241,15 @@ describe('bulkhead', () => {
           between: [from, server] as const,
         })),
         params: {
-          ...{
-            callsPerSecond: 0,
-            workUs: msToUs(10),
-            workDistribution: 'constant',
-            workers,
-            queueCapacity: 100,
-            retries: 0,
-          },
-          ...{ timeoutUs: msToUs(60_000), heavyFactor: 20, layout },
+          callsPerSecond: 0,
+          workUs: msToUs(10),
+          workDistribution: 'constant',
+          workers,
+          queueCapacity: 100,
+          retries: 0,
+          timeoutUs: msToUs(60_000),
+          heavyFactor: 20,
+          layout,
         },
         workload: [
           ...heavyCallTimesMs.map((at) => ({
@@ -318,21 +329,17 @@ it('satisfies all properties under overload, crashes, duplication and loss', () 
     const { violated, clientState } = run({
       seed,
       params: {
-        ...{
-          callsPerSecond: 40,
-          workDistribution: 'long-tailed',
-          retries: 3,
-          queueCapacity: 5,
-          timeoutUs: msToUs(200),
-        },
-        ...{
-          deadlineUs: msToUs(700),
-          shedsExpired: seed % 2 === 0,
-          breaker: seed % 4 === 1,
-          heavyPercent: seed,
-          layout: seed % 5 === 0 ? 'split' : 'shared',
-          arrivals: seed % 3 === 0 ? 'closed' : 'open',
-        },
+        callsPerSecond: 40,
+        workDistribution: 'long-tailed',
+        retries: 3,
+        queueCapacity: 5,
+        timeoutUs: msToUs(200),
+        deadlineUs: msToUs(700),
+        shedsExpired: seed % 2 === 0,
+        breaker: seed % 4 === 1,
+        heavyPercent: seed,
+        layout: seed % 5 === 0 ? 'split' : 'shared',
+        arrivals: seed % 3 === 0 ? 'closed' : 'open',
       },
       script: [
         [0, { verb: 'rule', links, rules: { loss: 0.1, duplicate: 0.1 } }],
@@ -366,7 +373,11 @@ describe('a burst of calls', () => {
     const reconnect: Command = { verb: 'invoke', node: client, op: { f: 'reconnect', value: null } };
     return run({
       params: {
-        ...{ users: 20, workUs: msToUs(10), queueCapacity: 4, retries: 100, backoff: 'fixed' },
+        users: 20,
+        workUs: msToUs(10),
+        queueCapacity: 4,
+        retries: 100,
+        backoff: 'fixed',
         ...params,
       },
       script: [[100, reconnect], ...script],

@@ -48,14 +48,17 @@ function drawRule({ view, at, pick }: SceneRun): Mark[] {
   const hasChanged = (key: number) =>
     placeKey(key, count, placement) !== placeKey(key, firstCount, placement);
   const drawLetter = (shard: number, place: Point): Mark => ({
-    ...{ type: 'token', node: 'app', key: `letter ${shard}`, at: place, text: LETTERS[shard], alt: '' },
-    ...{
-      look: 'solid',
-      tone: shard < firstCount ? 'plain' : 'stored',
-      size,
-      width: size + 10,
-      height: size + 10,
-    },
+    type: 'token',
+    node: 'app',
+    key: `letter ${shard}`,
+    at: place,
+    text: LETTERS[shard],
+    alt: '',
+    look: 'solid',
+    tone: shard < firstCount ? 'plain' : 'stored',
+    size,
+    width: size + 10,
+    height: size + 10,
   });
   if (placement === 'modulo') {
     const [dx, top] = pick([46, -56], [30, -28]) as [number, number];
@@ -124,14 +127,12 @@ function drawShard(run: SceneRun, { id: node }: NodeView, index: number, rate: n
     const fence = fences.find(({ value }) => value === key);
     const comments = history.requests.filter(({ value }) => (value as KeyOwner).key === key);
     return {
-      ...{
-        type: 'token',
-        node,
-        key: `video ${key}`,
-        width: pitch - 3,
-        height: pick(30, 19),
-        size: pick(16, 14),
-      },
+      type: 'token',
+      node,
+      key: `video ${key}`,
+      width: pitch - 3,
+      height: pick(30, 19),
+      size: pick(16, 14),
       at: pick(at(node, -114 + column * pitch, -16), at(node, (column - 1) * pitch, -32 + row * 21)),
       ...(isViral(key) ? { glyph: 'star', size: pick(17, 12), alt: 'viral video' } : { text: String(key) }),
       look: fence ? 'ghost' : findMove(key) ? 'solid' : 'tint',
@@ -147,7 +148,11 @@ function drawShard(run: SceneRun, { id: node }: NodeView, index: number, rate: n
     name,
     ...tiles,
     {
-      ...{ type: 'dots', node, at: getQueueStart(run, node), size: pick(12, 10), step: [pick(14, 12), 0] },
+      type: 'dots',
+      node,
+      at: getQueueStart(run, node),
+      size: pick(12, 10),
+      step: [pick(14, 12), 0],
       items: Array.from({ length: QUEUE_CAPACITY }, () => ({ look: 'tint' })),
     },
     ...pick([drawNote(node, at(node, -36, 22), 'queue', { alt: '' })], []),

@@ -62,7 +62,11 @@ function begin(
   const { job, fix, level } = start.design;
   const attempt: Attempt = {
     ...start,
-    ...{ next: null, awaited: null, read: null, isUpdated: null, failure: null },
+    next: null,
+    awaited: null,
+    read: null,
+    isUpdated: null,
+    failure: null,
     result: job === 'sell' ? 'sold' : 'signed off',
   };
   state.attempt = attempt;

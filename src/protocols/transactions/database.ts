@@ -155,8 +155,16 @@ function receive(ctx: TransactionContext, state: DatabaseState, client: NodeId, 
   } else if (statement.kind === 'select') {
     const { call, level, keys } = statement.body;
     transaction = {
-      ...{ id, call, client, level, snapshot: getCommits(ctx).length, reads: [...keys] },
-      ...{ locks: [], write: null, step: statement.kind, blocked: null },
+      id,
+      call,
+      client,
+      level,
+      snapshot: getCommits(ctx).length,
+      reads: [...keys],
+      locks: [],
+      write: null,
+      step: statement.kind,
+      blocked: null,
     };
     state.open.push(transaction);
   } else return ctx.send(client, 'error', { id, error: 'closed' });

@@ -48,7 +48,12 @@ function drawClient(run: SceneRun, client: NodeView, index: number): Mark[] {
     { type: 'glyph', node, at: at(node), glyph: 'user', size: pick(84, 60), tone: 'stored' },
     { type: 'text', node, at: at(node, 0, pick(62, 44)), text: name, size: pick(20, 17) },
     text !== undefined && {
-      ...{ type: 'token', node, text, tone, size: pick(17, 15), tail: at(node) },
+      type: 'token',
+      node,
+      text,
+      tone,
+      size: pick(17, 15),
+      tail: at(node),
       at: pick(at(node, 0, -78), at(node, -44 * inward, 80)),
       align: pick('middle', index === 0 ? 'start' : 'end'),
     },
@@ -131,7 +136,10 @@ function drawCommits(run: SceneRun): Mark[] {
     { type: 'text', at: pick([380, 300], [306, 30]), text: 'commits', isLight: true, alt: '' },
     ...(shown.length > 0 ? shown : [{ text: 'none', look: 'ghost' } as const]).map(
       (token, i, { length }): Mark => ({
-        ...{ type: 'token', look: 'tint', size: pick(19, 14), ...token },
+        type: 'token',
+        look: 'tint',
+        size: pick(19, 14),
+        ...token,
         at: pick([380 + 140 * (i - (length - 1) / 2), 336], [306, 60 + 34 * i]),
       }),
     ),

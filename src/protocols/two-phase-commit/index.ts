@@ -21,8 +21,19 @@ export const twoPhaseCommit: ProtocolModule = {
     roles: { coordinator, participant, customer },
     // A crash may interrupt a handler, but the disk survives.
     assumes: [
-      ...(['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule'] as const),
-      ...(['crash', 'restart', 'pause', 'resume', 'slow'] as const),
+      'drop',
+      'hold',
+      'release',
+      'delay',
+      'duplicate',
+      'cut',
+      'heal',
+      'rule',
+      'crash',
+      'restart',
+      'pause',
+      'resume',
+      'slow',
     ],
     params: {
       voteTimeoutUs: 1_000_000,

@@ -35,7 +35,12 @@ function drawSite(run: SceneRun): Mark[] {
   const pips = ITEMS.map((item, i): Mark => {
     const vote = votes[item.node];
     return {
-      ...{ type: 'token', node, text: vote, size: pick(17, 15), width: pick(44, 38), height: pick(36, 32) },
+      type: 'token',
+      node,
+      text: vote,
+      size: pick(17, 15),
+      width: pick(44, 38),
+      height: pick(36, 32),
       at: at(node, (i - 0.5) * pick(50, 43), pick(6, 4)),
       ...(vote ? { look: 'solid', tone: vote === 'yes' ? 'ok' : 'waiting' } : { look: 'ghost' }),
       alt: vote ? `the ${item.node} voted ${vote}` : '',
@@ -49,7 +54,10 @@ function drawSite(run: SceneRun): Mark[] {
     // The log is on disk, so it doesn't fade with a crashed site.
     { type: 'text', at: pick(at(node, 0, 128), at(node, 95, -24)), text: 'log', isLight: true, alt: '' },
     {
-      ...{ type: 'token', size: pick(17, 14), width: pick(88, 62), height: 32 },
+      type: 'token',
+      size: pick(17, 14),
+      width: pick(88, 62),
+      height: 32,
       at: pick(at(node, 0, 98), at(node, 95, 4)),
       ...(isDecided ? { text: log, tone: 'stored', look: 'tint' } : { look: 'ghost' }),
       alt: `Site’s log: ${isDecided ? log : 'no decision'}`,
@@ -71,7 +79,11 @@ function drawParticipant(run: SceneRun, item: Item): Mark[] {
     tone !== undefined && { type: 'body', node, tone },
     { type: 'text', node, at: at(node, 0, pick(-30, -24)), text: run.getName(node), size: pick(18, 16) },
     {
-      ...{ type: 'glyph', node, glyph, size: getItemSize(run), count: isGone ? 0 : 1 },
+      type: 'glyph',
+      node,
+      glyph,
+      size: getItemSize(run),
+      count: isGone ? 0 : 1,
       at: getItemPoint(run, item),
       alt: isGone ? `no ${name} left` : '',
     },
@@ -155,12 +167,19 @@ function drawBen(run: SceneRun): Mark[] {
     { type: 'glyph', node, at: at(node), glyph: 'user', size: pick(60, 44), tone: 'plain' },
     { type: 'text', node, at: pick(at(node, 0, 48), at(node, 0, 34)), text: 'Ben', size: pick(18, 16) },
     answer !== undefined && {
-      ...{ type: 'token', node, text: answer.text, tail: at(node) },
+      type: 'token',
+      node,
+      text: answer.text,
+      tail: at(node),
       at: pick(at(node, 0, -66), at(node, -80, 4)),
       tone: mark(getEffects(history, 'buyer'), answer.tone),
     },
     purchase?.outcome === 'ok' && {
-      ...{ type: 'glyph', node, glyph: 'seat', size: pick(46, 44), alt: 'has the seat' },
+      type: 'glyph',
+      node,
+      glyph: 'seat',
+      size: pick(46, 44),
+      alt: 'has the seat',
       at: pick(at(node, 0, 84), at(node, 54, 18)),
     },
   ];

@@ -73,21 +73,26 @@ function drawTable(run: SceneRun): Mark[] {
             alt: '',
           },
           {
-            ...{
-              type: 'token',
-              node,
-              key: customer,
-              at: at(node, pick(48, 40), y),
-              text: customer,
-              ...getRowStyle(run),
-            },
-            ...{ width: pick(80, 64), tone: 'stored', look: 'tint', alt: `row ${formatId(id)}: ${customer}` },
+            type: 'token',
+            node,
+            key: customer,
+            at: at(node, pick(48, 40), y),
+            text: customer,
+            ...getRowStyle(run),
+            width: pick(80, 64),
+            tone: 'stored',
+            look: 'tint',
+            alt: `row ${formatId(id)}: ${customer}`,
           },
         ];
       }),
     {
-      ...{ type: 'text', node, at: at(node, 0, pick(116, 79)), size: pick(22, 17) },
-      ...{ text: formatCount(rows.size, 'row'), tone: mark(erased, 'stored') },
+      type: 'text',
+      node,
+      at: at(node, 0, pick(116, 79)),
+      size: pick(22, 17),
+      text: formatCount(rows.size, 'row'),
+      tone: mark(erased, 'stored'),
     },
   ];
 }
@@ -109,8 +114,13 @@ function drawOverwritten(run: SceneRun): Mark[] {
     },
     ...overwrites.slice(-VISIBLE_ROWS).map(
       ({ value: { id, replaced } }, row): Mark => ({
-        ...{ type: 'token', key: String(replaced), at: getPlace(pick(-66, -44) + row * pick(44, 30)), tone },
-        ...{ text: `${replaced} ${formatId(id)}`, look: 'solid', ...getRowStyle(run) },
+        type: 'token',
+        key: String(replaced),
+        at: getPlace(pick(-66, -44) + row * pick(44, 30)),
+        tone,
+        text: `${replaced} ${formatId(id)}`,
+        look: 'solid',
+        ...getRowStyle(run),
       }),
     ),
   ];

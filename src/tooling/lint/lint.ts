@@ -15,10 +15,26 @@ export const projectRoot = fileURLToPath(new URL('../../../', import.meta.url));
 
 /** Anything else at the top level is generated or the user's own, such as the output of `lab exercise init`. */
 const TOP_LEVEL_ENTRIES = new Set([
-  ...['src', 'lessons', 'public', 'e2e', '.ci', '.config', '.github'],
-  ...['index.html', 'package.json', 'package-lock.json', 'tsconfig.json', 'vite.config.ts'],
-  ...['.biome.json', '.gitattributes', '.gitignore', '.npmrc'],
-  ...['README.md', 'LICENSE', 'CONTRIBUTING.md', 'CHANGELOG.md'],
+  'src',
+  'lessons',
+  'public',
+  'e2e',
+  '.ci',
+  '.config',
+  '.github',
+  'index.html',
+  'package.json',
+  'package-lock.json',
+  'tsconfig.json',
+  'vite.config.ts',
+  '.biome.json',
+  '.gitattributes',
+  '.gitignore',
+  '.npmrc',
+  'README.md',
+  'LICENSE',
+  'CONTRIBUTING.md',
+  'CHANGELOG.md',
 ]);
 /** Files that macOS and Windows leave in any folder. */
 const SYSTEM_FILE = /^(?:\.DS_Store|\._.*|desktop\.ini|Thumbs\.db)$/i;

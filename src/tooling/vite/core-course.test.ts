@@ -9,8 +9,21 @@ const deeperLessons = lessons.filter(({ deepens }) => deepens !== null);
 
 /** Glossary terms that a reader understands in their everyday sense. */
 const EVERYDAY_WORDS = [
-  ...['anomaly', 'bandwidth', 'buffer', 'cache', 'chosen', 'deadline', 'false alarm', 'in doubt', 'probe'],
-  ...['promise', 'push', 'safety', 'snapshot', 'throughput', 'UUID'],
+  'anomaly',
+  'bandwidth',
+  'buffer',
+  'cache',
+  'chosen',
+  'deadline',
+  'false alarm',
+  'in doubt',
+  'probe',
+  'promise',
+  'push',
+  'safety',
+  'snapshot',
+  'throughput',
+  'UUID',
 ];
 
 /** Returns the text that teaches, without the front matter, the headings and the reference sections. */

@@ -54,7 +54,9 @@ function paintCopies(
 function toCopies(dots: Extract<Shape, { type: 'dots' }>): Extract<Shape, { type: 'copies' }> {
   const { points, radius, fill, stroke, width = 2, dash, opacity } = dots;
   return {
-    ...{ type: 'copies', points, size: [2 * radius + width, 2 * radius + width] },
+    type: 'copies',
+    points,
+    size: [2 * radius + width, 2 * radius + width],
     shapes: [{ ...dots, type: 'path', d: circlePath([0, 0], radius) }],
     key: [fill, stroke, radius, width, dash, opacity].join(),
   };

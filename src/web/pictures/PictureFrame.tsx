@@ -102,7 +102,12 @@ function ExportButton({ state }: Pick<Props, 'state'>) {
       )}
       {typeof open === 'object' &&
         createPortal(
-          <open.Dialog {...{ source, position }} figure={open.figure} onClose={() => setOpen(undefined)} />,
+          <open.Dialog
+            source={source}
+            position={position}
+            figure={open.figure}
+            onClose={() => setOpen(undefined)}
+          />,
           document.body,
         )}
     </>

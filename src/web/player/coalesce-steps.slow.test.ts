@@ -72,7 +72,11 @@ describe('coalesceSteps', () => {
 
 /** The parts of a view that don't depend on event numbering. */
 const normalizeView = ({ nodes, links, messages, params, ledger, at }: View) => ({
-  ...{ nodes, links, params, ledger, at },
+  nodes,
+  links,
+  params,
+  ledger,
+  at,
   messages: messages.map(({ entry: _, ...message }) => message),
 });
 

@@ -79,16 +79,27 @@ const paths = listPaths(validProgress);
 
 const createNestedArray = (levels: number): unknown => (levels === 0 ? 1 : [createNestedArray(levels - 1)]);
 const hostileValues: readonly unknown[] = [
-  ...[null, true, 0, -1, 0.5, 1e308, 2 ** 53, '', 'x'.repeat(5_000), '\u202e\u0000\ud800', [], {}],
-  ...[
-    [null],
-    { length: 1e9 },
-    createNestedArray(500),
-    Array(5_000).fill(0),
-    { verb: 'eval' },
-    '<img src=x onerror=alert(1)>',
-  ],
-  ...[{ constructor: 1 }, { toString: 'no' }, { toJSON: 'no' }],
+  null,
+  true,
+  0,
+  -1,
+  0.5,
+  1e308,
+  2 ** 53,
+  '',
+  'x'.repeat(5_000),
+  '\u202e\u0000\ud800',
+  [],
+  {},
+  [null],
+  { length: 1e9 },
+  createNestedArray(500),
+  Array(5_000).fill(0),
+  { verb: 'eval' },
+  '<img src=x onerror=alert(1)>',
+  { constructor: 1 },
+  { toString: 'no' },
+  { toJSON: 'no' },
 ];
 const hostileKeys = [
   '__proto__',

@@ -82,7 +82,11 @@ it('keeps the start, the faults and the violation of a long run', async () => {
   expect(
     steps.filter(({ type }) => !['log', 'timeout', 'return', 'start', 'timer'].includes(type)),
   ).toMatchObject([
-    ...[{ type: 'call' }, { type: 'answer' }, { text: 'B pauses' }],
-    ...[{ lines: [4], variables: { ticks: { summary: '1000' } } }, { type: 'output' }, { type: 'violation' }],
+    { type: 'call' },
+    { type: 'answer' },
+    { text: 'B pauses' },
+    { lines: [4], variables: { ticks: { summary: '1000' } } },
+    { type: 'output' },
+    { type: 'violation' },
   ]);
 });

@@ -41,7 +41,10 @@ const checkOutcomes = z.array(
     z.object({
       type: z.literal('typo'),
       noun: z.enum(['run', 'outputs', 'call', 'entry', 'record', ...BLOCK_KEYS]),
-      ...{ reads, key: z.string(), known: z.array(z.string()), line },
+      reads,
+      key: z.string(),
+      known: z.array(z.string()),
+      line,
     }),
   ]),
 );

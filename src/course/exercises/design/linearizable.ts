@@ -19,7 +19,11 @@ export function findOperationError(name: LinearizableName, type: string, body: J
   const argument = typeof key === 'string' ? value : body;
   const hasReturned = result !== undefined;
   return getSequentialObject(LINEARIZABLE_OBJECTS[name].object).validateOperation({
-    ...{ process: '', type, start: 0, end: hasReturned ? 1 : null, outcome: hasReturned ? 'ok' : 'unknown' },
+    process: '',
+    type,
+    start: 0,
+    end: hasReturned ? 1 : null,
+    outcome: hasReturned ? 'ok' : 'unknown',
     value: hasReturned && type !== 'cas' && isReader(name, type) ? result : argument,
     ...(hasReturned && type === 'cas' && { result }),
   });

@@ -205,7 +205,11 @@ function parseFields(fields: Json, globals: readonly string[], slice: Declaratio
   if (calls.length === 0 && Object.keys(outputs).length === 0 && blockIds.length === 0)
     reject([], 'The checks have nothing to look at. Declare `calls`, `outputs` or both.');
   return {
-    ...{ calls, outputs, blocks, checks, linearizable },
+    calls,
+    outputs,
+    blocks,
+    checks,
+    linearizable,
     nodes: [...nodes, ...blockIds],
     reliable: [...new Set([...reliable, ...blockIds])],
     faults: [...new Set(faults)],

@@ -165,7 +165,12 @@ it('has the other methods of a console', async () => {
   const source = `console.table([{ a: 1 }, { a: 2 }]); console.assert(true); console.assert(false, 'no');
     console.group('g'); console.count(); console.count(); console.groupEnd(); console.time(); console.timeEnd()`;
   expect((await boot(source)).map(([, text]) => text)).toEqual([
-    ...['0: { a: 1 }', '1: { a: 2 }', 'Assertion failed: no'],
-    ...['g', '| default: 1', '| default: 2', 'default: 0 ms'],
+    '0: { a: 1 }',
+    '1: { a: 2 }',
+    'Assertion failed: no',
+    'g',
+    '| default: 1',
+    '| default: 2',
+    'default: 0 ms',
   ]);
 });

@@ -65,18 +65,21 @@ export interface Load extends Omit<NodeLoad, 'latenciesUs' | 'saturation' | 'bre
 }
 
 const SUMMED_FIELDS = [
-  ...([
-    'callsStarted',
-    'ok',
-    'failed',
-    'unknown',
-    'tries',
-    'retries',
-    'arrived',
-    'rejected',
-    'started',
-  ] as const),
-  ...(['finished', 'wasted', 'workedUs', 'wastedUs', 'busyUs', 'capacityUs'] as const),
+  'callsStarted',
+  'ok',
+  'failed',
+  'unknown',
+  'tries',
+  'retries',
+  'arrived',
+  'rejected',
+  'started',
+  'finished',
+  'wasted',
+  'workedUs',
+  'wastedUs',
+  'busyUs',
+  'capacityUs',
 ] satisfies readonly (keyof Load)[];
 
 /** Sums the load of `nodes` over `buckets`. `queueMax` is the maximum at any single node. */

@@ -61,20 +61,41 @@ describe('bucket', () => {
       workedUs,
       wastedUs,
     }: NodeLoad) => ({
-      ...{ queueMean, queueMax, busyUs, capacityUs, saturation, workedUs, wastedUs },
+      queueMean,
+      queueMax,
+      busyUs,
+      capacityUs,
+      saturation,
+      workedUs,
+      wastedUs,
     });
     expect([0, 1, 2].map((bucketIndex) => pickTimeFields(getFrontendLoad(readings, bucketIndex)))).toEqual([
       {
-        ...{ queueMean: 0.4, queueMax: 1, busyUs: 600, capacityUs: 2000, saturation: 0.3 },
-        ...{ workedUs: 0, wastedUs: 0 },
+        queueMean: 0.4,
+        queueMax: 1,
+        busyUs: 600,
+        capacityUs: 2000,
+        saturation: 0.3,
+        workedUs: 0,
+        wastedUs: 0,
       },
       {
-        ...{ queueMean: 0.5, queueMax: 1, busyUs: 1500, capacityUs: 2000, saturation: 0.75 },
-        ...{ workedUs: 0, wastedUs: 0 },
+        queueMean: 0.5,
+        queueMax: 1,
+        busyUs: 1500,
+        capacityUs: 2000,
+        saturation: 0.75,
+        workedUs: 0,
+        wastedUs: 0,
       },
       {
-        ...{ queueMean: 0, queueMax: 0, busyUs: 900, capacityUs: 2000, saturation: 0.45 },
-        ...{ workedUs: 3000, wastedUs: 1800 },
+        queueMean: 0,
+        queueMax: 0,
+        busyUs: 900,
+        capacityUs: 2000,
+        saturation: 0.45,
+        workedUs: 3000,
+        wastedUs: 1800,
       },
     ]);
   });
@@ -188,9 +209,14 @@ it('matches a naive count over every microsecond', () => {
         });
         const sum = (subset: Requests) => subset.reduce((total, r) => total + r.workUs, 0);
         expect(nodes[frontend]).toMatchObject({
-          ...{ queueMean: queue / WIDTH_US, queueMax: maxQueue, busyUs: busy, capacityUs: capacity },
-          ...{ finished: finishedRequests.length, wasted: finishedRequests.filter((r) => !r.useful).length },
-          ...{ workedUs: sum(finishedRequests), wastedUs: sum(finishedRequests.filter((r) => !r.useful)) },
+          queueMean: queue / WIDTH_US,
+          queueMax: maxQueue,
+          busyUs: busy,
+          capacityUs: capacity,
+          finished: finishedRequests.length,
+          wasted: finishedRequests.filter((r) => !r.useful).length,
+          workedUs: sum(finishedRequests),
+          wastedUs: sum(finishedRequests.filter((r) => !r.useful)),
         });
       }
     }),

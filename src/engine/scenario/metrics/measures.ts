@@ -40,8 +40,16 @@ export function percentile(lists: readonly (readonly number[])[], perMille: numb
 }
 
 export const measureNames = [
-  ...(['rate', 'errors', 'saturation', 'p50', 'p99', 'p99.9'] as const),
-  ...(['queue depth', 'goodput', 'wasted work', 'tries'] as const),
+  'rate',
+  'errors',
+  'saturation',
+  'p50',
+  'p99',
+  'p99.9',
+  'queue depth',
+  'goodput',
+  'wasted work',
+  'tries',
 ] as const;
 export type MeasureName = (typeof measureNames)[number];
 

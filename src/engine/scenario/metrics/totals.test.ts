@@ -72,7 +72,12 @@ describe('computeTotals', () => {
       tries: 1.5,
     });
     expect(nodes[frontend]?.values).toMatchObject({
-      ...{ rate: 1500, errors: 1 / 3, saturation: 0.75, p50: null, goodput: 500, tries: 1.5 },
+      rate: 1500,
+      errors: 1 / 3,
+      saturation: 0.75,
+      p50: null,
+      goodput: 500,
+      tries: 1.5,
     });
     expect(nodes[backend]?.values).toMatchObject({ rate: 0, errors: null, saturation: null, tries: null });
   });

@@ -66,8 +66,20 @@ describe('generateSchedule', () => {
 describe('generated faults', () => {
   it('include every kind if all verbs are allowed', () => {
     const expected: readonly Verb[] = [
-      ...(['crash', 'restart', 'cut', 'heal', 'pause', 'resume', 'slow', 'rule', 'clock'] as const),
-      ...(['drop', 'duplicate', 'delay', 'invoke', 'disarm'] as const),
+      'crash',
+      'restart',
+      'cut',
+      'heal',
+      'pause',
+      'resume',
+      'slow',
+      'rule',
+      'clock',
+      'drop',
+      'duplicate',
+      'delay',
+      'invoke',
+      'disarm',
     ];
     expect([...getVerbs(generateMany(config))].sort()).toEqual([...expected].sort());
   });

@@ -31,7 +31,11 @@ export interface CausalSlice {
 }
 
 const STEP_TYPES: ReadonlySet<string> = new Set([
-  ...(['delivered', 'timer fired', 'invoked', 'restarted', 'crashed'] as const),
+  'delivered',
+  'timer fired',
+  'invoked',
+  'restarted',
+  'crashed',
 ]);
 
 /** A node's state after each event that it took part in. */

@@ -34,8 +34,15 @@ export type HistoryEvent =
     };
 
 export const HISTORY_TYPES: ReadonlySet<EntryType> = new Set<EntryType>([
-  ...(['invoked', 'completed', 'late', 'persisted'] as const),
-  ...(['command', 'crashed', 'restarted', 'paused', 'resumed'] as const),
+  'invoked',
+  'completed',
+  'late',
+  'persisted',
+  'command',
+  'crashed',
+  'restarted',
+  'paused',
+  'resumed',
 ]);
 
 export const isHistoryEntry = (entry: Entry): boolean =>

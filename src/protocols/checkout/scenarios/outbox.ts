@@ -91,7 +91,10 @@ export default defineScenario({
   checks: ['thanks mean an order'],
   limitations: ['A customer whose order gets no answer doesn’t try again.'],
   explore: {
-    ...{ maxCrashes: 1, mayCrash: ['shop'], depth: 60, states: 100_000 },
+    maxCrashes: 1,
+    mayCrash: ['shop'],
+    depth: 60,
+    states: 100_000,
     workload: [createPurchase('ann', 0)],
     params: { maxSends: 2 },
   },

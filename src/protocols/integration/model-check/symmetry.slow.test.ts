@@ -39,8 +39,13 @@ function summarizeResults({
     Object.entries(groups).map(([name, { count, path }]) => [name, count, path.length]);
   const goalResults = Object.entries(goals).map(([name, { path, ...rest }]) => [name, rest, path?.length]);
   return {
-    ...{ representedStates, depth, complete, terminalStates, reach: goalResults },
-    ...{ outcomes: summarizeGroups(outcomes), violations: summarizeGroups(violations) },
+    representedStates,
+    depth,
+    complete,
+    terminalStates,
+    reach: goalResults,
+    outcomes: summarizeGroups(outcomes),
+    violations: summarizeGroups(violations),
   };
 }
 

@@ -46,14 +46,12 @@ function drawServer({ at, pick, mark, history, getName }: SceneRun, server: Node
   return [
     name,
     {
-      ...{
-        type: 'token',
-        node,
-        text,
-        size: pick(18, 14),
-        tail: at(node, 0, pick(0, isLeft ? -16 : 16)),
-        glyph: hasLock ? 'key' : undefined,
-      },
+      type: 'token',
+      node,
+      text,
+      size: pick(18, 14),
+      tail: at(node, 0, pick(0, isLeft ? -16 : 16)),
+      glyph: hasLock ? 'key' : undefined,
       at: pick(at(node, 0, -76), at(node, isLeft ? 42 : -42, isLeft ? -16 : 16)),
       align: pick('middle', isLeft ? 'start' : 'end'),
       tone: mark(requests, hasLock ? 'stored' : job ? 'waiting' : 'plain'),
@@ -66,8 +64,13 @@ function drawStorage({ at, pick, mark, history }: SceneRun, storage: NodeView): 
   const { bookings = [], 'highest lock number': highest } = getNodeDisk<LeaseDisk>(storage);
   const tone = mark(getEffects(history, 'bookings'), bookings.length > 0 ? 'stored' : 'plain');
   const drawSide = (dx: number, dy: number, text: string, style = {}): Mark => ({
-    ...{ type: 'text', node, at: at(node, dx, dy), text, size: pick(19, 15) },
-    ...{ align: dx < 0 ? 'end' : 'start', ...style },
+    type: 'text',
+    node,
+    at: at(node, dx, dy),
+    text,
+    size: pick(19, 15),
+    align: dx < 0 ? 'end' : 'start',
+    ...style,
   });
   return [
     { type: 'body', node, tone },

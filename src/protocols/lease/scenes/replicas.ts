@@ -35,8 +35,12 @@ function drawGuest(run: SceneRun, { id: node }: NodeView): Mark[] {
     { type: 'text', node, at: at(node, 0, pick(-55, -37)), text: getName(node), size: pick(19, 16) },
     { type: 'glyph', node, at: at(node), glyph: 'user', size: pick(62, 48), tone },
     {
-      ...{ type: 'glyph', node, at: pick(at(node, 0, 78), at(node, dx, -16)), size: pick(68, 48) },
-      ...{ glyph: 'dining-table', count: request?.outcome === 'ok' ? 1 : 0 },
+      type: 'glyph',
+      node,
+      at: pick(at(node, 0, 78), at(node, dx, -16)),
+      size: pick(68, 48),
+      glyph: 'dining-table',
+      count: request?.outcome === 'ok' ? 1 : 0,
     },
     { type: 'text', node, at: pick(at(node, 0, 126), at(node, dx, 20)), text, size: pick(17, 14), tone },
   ];
@@ -65,11 +69,13 @@ function drawReplica(run: SceneRun, replica: NodeView): Mark[] {
     { type: 'text', node, at: at(node, 0, pick(-34, -26)), text: getName(node), size: pick(19, 16) },
     { type: 'glyph', node, at: at(node, 0, pick(-2, -2)), glyph: 'dining-table', size: pick(46, 32) },
     {
-      ...{ type: 'text', node, at: at(node, 0, pick(31, 23)), text: table ?? 'free', size: pick(19, 15) },
-      ...{
-        alt: table ? `table booked for ${table}` : 'table free',
-        tone: harm ?? (table ? 'stored' : 'plain'),
-      },
+      type: 'text',
+      node,
+      at: at(node, 0, pick(31, 23)),
+      text: table ?? 'free',
+      size: pick(19, 15),
+      alt: table ? `table booked for ${table}` : 'table free',
+      tone: harm ?? (table ? 'stored' : 'plain'),
     },
   ];
   if (!state) return marks;

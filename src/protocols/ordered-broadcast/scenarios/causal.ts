@@ -71,7 +71,10 @@ export default defineScenario({
   actions: [],
   spec: 'conversation',
   explore: {
-    ...{ maxDuplicated: 1, depth: 60, states: 100_000, params: { resendUs: 0 } },
+    maxDuplicated: 1,
+    depth: 60,
+    states: 100_000,
+    params: { resendUs: 0 },
     workload: [createPost('ann-asks', 0, 'Ann', 'Still used?')],
   },
 });

@@ -84,7 +84,9 @@ export default defineScenario({
   actions: [],
   opening: { atUs: 19 * ms },
   explore: {
-    ...{ depth: 80, states: 200_000, params: { resendUs: 0 } },
+    depth: 80,
+    states: 200_000,
+    params: { resendUs: 0 },
     workload: [
       { at: 0, ...write('Ann', 'Pizza?') },
       { at: 0, ...read('Ann') },

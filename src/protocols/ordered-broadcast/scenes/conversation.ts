@@ -62,8 +62,14 @@ function drawUnshownPosts(run: SceneRun, phone: NodeView): Mark[] {
   const [one, several] = held[0] ? ['held back', 'held'] : ['lost', 'lost'];
   return [
     {
-      ...{ type: 'token', node, key: held[0] && getPostKey(node, held[0]), at: post },
-      ...{ text: texts[0], size: pick(18, 16), tone, look: held[0] ? 'outline' : 'ghost' },
+      type: 'token',
+      node,
+      key: held[0] && getPostKey(node, held[0]),
+      at: post,
+      text: texts[0],
+      size: pick(18, 16),
+      tone,
+      look: held[0] ? 'outline' : 'ghost',
     },
     {
       type: 'text',

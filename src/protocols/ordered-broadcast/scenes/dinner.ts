@@ -53,7 +53,11 @@ function drawChat(run: SceneRun, phone: NodeView): Mark[] {
   if (read?.every((text, i) => text === texts[i]))
     rows.splice(read.length, 0, (row) => [
       {
-        ...{ type: 'text', node, at: getRowPoint(row), size: bubble.size - run.pick(1, 0), isLight: true },
+        type: 'text',
+        node,
+        at: getRowPoint(row),
+        size: bubble.size - run.pick(1, 0),
+        isLight: true,
         text: read.length > 0 ? `${getName(node)} read to here` : `${getName(node)} read nothing`,
       },
     ]);
@@ -124,12 +128,13 @@ export const dinnerScene: Scene = {
       ...ANOMALIES.map(([text, find], i): Mark => {
         const hasOccurred = find(history.operations) !== null;
         return {
-          ...{
-            type: 'token',
-            at: pick([252 + 148 * i, 18], [4, 225 + 26 * i]),
-            align: pick('middle', 'start'),
-          },
-          ...{ text, alt: hasOccurred ? `Anomaly: ${text}` : '', size: pick(16, 14), height: pick(29, 23) },
+          type: 'token',
+          at: pick([252 + 148 * i, 18], [4, 225 + 26 * i]),
+          align: pick('middle', 'start'),
+          text,
+          alt: hasOccurred ? `Anomaly: ${text}` : '',
+          size: pick(16, 14),
+          height: pick(29, 23),
           ...(hasOccurred ? { tone: 'waiting', look: 'solid' } : { tone: 'plain', look: 'ghost' }),
         };
       }),

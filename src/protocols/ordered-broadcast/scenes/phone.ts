@@ -43,9 +43,14 @@ export function layOutChat({ at, pick, getName }: SceneRun, node: string) {
     if (author === node) return [{ ...token, at: getRowPoint(row, width / 2 - margin), align: 'end' }];
     return [
       {
-        ...{ type: 'token', node, at: getRowPoint(row, margin + initialSize / 2 - width / 2) },
-        ...{ text: getName(author)[0], alt: `${getName(author)}:`, size: 14 },
-        ...{ width: initialSize, height: initialSize },
+        type: 'token',
+        node,
+        at: getRowPoint(row, margin + initialSize / 2 - width / 2),
+        text: getName(author)[0],
+        alt: `${getName(author)}:`,
+        size: 14,
+        width: initialSize,
+        height: initialSize,
       },
       { ...token, at: getRowPoint(row, margin + initialSize + 3 - width / 2), align: 'start' },
     ];

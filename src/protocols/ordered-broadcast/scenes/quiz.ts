@@ -49,7 +49,10 @@ function drawScreen(run: SceneRun, screen: NodeView): Mark[] {
   return [
     ...(harm ? [{ type: 'body', node, tone: harm } as const] : []),
     {
-      ...{ type: 'text', node, at: at(node, 0, titleY), size: pick(20, 18) },
+      type: 'text',
+      node,
+      at: at(node, 0, titleY),
+      size: pick(20, 18),
       text: `${getName(node)}${isSequencer ? ': sequencer' : ''}`,
     },
     ...places,
@@ -64,13 +67,22 @@ function drawPlayer({ at, pick, history, hasEnded }: SceneRun, { id: node }: Nod
   const wait = waitUs === null ? (isWaiting ? 'waiting' : 'no answer') : `waited ${formatDuration(waitUs)}`;
   const hasWaited = buzz !== undefined && waitUs !== 0;
   const drawLine = (row: number, text: string, style: object): Mark => ({
-    ...{ type: 'text', node, at: pick(at(node, -22, 132 + 26 * row), at(node, 178, 6 + 21 * row)) },
-    ...{ text, align: pick('start', 'middle'), size: pick(17, 15), ...style },
+    type: 'text',
+    node,
+    at: pick(at(node, -22, 132 + 26 * row), at(node, 178, 6 + 21 * row)),
+    text,
+    align: pick('start', 'middle'),
+    size: pick(17, 15),
+    ...style,
   });
   return [
     {
-      ...{ type: 'glyph', node, at: pick(at(node, -66, 156), at(node, 178, -34)), glyph: 'user' },
-      ...{ size: pick(72, 52), tone: hasWaited ? 'waiting' : buzz ? 'stored' : 'plain' },
+      type: 'glyph',
+      node,
+      at: pick(at(node, -66, 156), at(node, 178, -34)),
+      glyph: 'user',
+      size: pick(72, 52),
+      tone: hasWaited ? 'waiting' : buzz ? 'stored' : 'plain',
     },
     drawLine(0, PLAYERS[node] ?? '', { size: pick(21, 18) }),
     ...(buzz ? [drawLine(1, `pressed at ${formatDuration(buzz.startedAt)}`, { isLight: true })] : []),

@@ -91,7 +91,12 @@ export default defineScenario({
   spec: 'paid',
   groundTruth: { client: 'phone', server: 'till', key: 'ledger', unit: 'charge' },
   explore: {
-    ...{ maxLost: 1, maxDuplicated: 1, maxCrashes: 1, mayCrash: ['till'], depth: 60, states: 100_000 },
+    maxLost: 1,
+    maxDuplicated: 1,
+    maxCrashes: 1,
+    mayCrash: ['till'],
+    depth: 60,
+    states: 100_000,
     params: { retries: 1 },
   },
   checks: [

@@ -88,7 +88,9 @@ export default defineScenario({
   spec: 'posted',
   groundTruth: { client: 'phone', server: 'server', key: 'ledger', unit: 'comment' },
   explore: {
-    ...{ maxLost: 2, depth: 40, states: 50_000 },
+    maxLost: 2,
+    depth: 40,
+    states: 50_000,
     workload: [
       { at: 0, node: 'phone', op: { f: 'comment' } },
       { at: 1, node: 'phone', op: { f: 'resend' } },

@@ -104,7 +104,10 @@ export const moveScene: Scene = {
       type: 'text',
       at: run.pick([8, 362], [6, 76]),
       text: run.pick('Ring: time until the copy expires', 'Ring: time left'),
-      ...{ size: 14, align: 'start', isLight: true, tone: 'plain' },
+      size: 14,
+      align: 'start',
+      isLight: true,
+      tone: 'plain',
     },
   ],
 

@@ -9,15 +9,25 @@ type Options<Type extends Mark['type']> = Partial<Extract<Mark, { type: Type }>>
 export function createMarks({ at }: SceneRun, node: string) {
   return {
     text: (offset: Point, text: string, options: Options<'text'> = {}): Mark => ({
-      ...{ type: 'text', node, at: at(node, ...offset), text },
+      type: 'text',
+      node,
+      at: at(node, ...offset),
+      text,
       ...options,
     }),
     glyph: (offset: Point, glyph: GlyphName, size: number, options: Options<'glyph'> = {}): Mark => ({
-      ...{ type: 'glyph', node, at: at(node, ...offset), glyph, size },
+      type: 'glyph',
+      node,
+      at: at(node, ...offset),
+      glyph,
+      size,
       ...options,
     }),
     token: (offset: Point, text: string, options: Options<'token'> = {}): Mark => ({
-      ...{ type: 'token', node, at: at(node, ...offset), text },
+      type: 'token',
+      node,
+      at: at(node, ...offset),
+      text,
       ...options,
     }),
   };

@@ -83,7 +83,10 @@ function drawLogs(run: SceneRun, servers: readonly NodeView[]): Mark[] {
       { length: Math.max(0, getSnapshotIndex(server) - first + 1) },
       (_, i): Mark => ({
         ...cell,
-        ...{ at: [getX(first + i), y], tone: 'ok', look: 'tint', alt: 'in its snapshot' },
+        at: [getX(first + i), y],
+        tone: 'ok',
+        look: 'tint',
+        alt: 'in its snapshot',
       }),
     );
     return [

@@ -117,7 +117,8 @@ function drawLogs(run: SceneRun, servers: readonly NodeView[]): Mark[] {
       const applied = commits.get(getEntryId(entry));
       const tone: SceneTone = run.mark(applied, applied ? 'ok' : 'stored');
       return {
-        ...{ ...box, tone },
+        ...box,
+        tone,
         at: [getX(entry.index), y],
         text: String(entry.term),
         glyph: isWrite(entry) ? 'pizza' : undefined,

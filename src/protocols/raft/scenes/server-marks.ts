@@ -40,7 +40,9 @@ export function drawRole(
 export function drawVotes(node: string, { members, votes }: ServerState, [x, y]: Point, size: number): Mark {
   const step = 1.25 * size;
   return {
-    ...{ type: 'dots', node, size },
+    type: 'dots',
+    node,
+    size,
     at: [x - (step * (members.length - 1)) / 2, y],
     step: [step, 0],
     items: members.map((_, i) => (i < votes.length ? { tone: 'ok' } : { tone: 'plain', look: 'outline' })),

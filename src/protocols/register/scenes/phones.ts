@@ -6,8 +6,12 @@ import type { Micros } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 
 const FOODS: Readonly<Record<string, GlyphName>> = {
-  ...{ cheese: 'cheese', ham: 'ham', flour: 'flour' },
-  ...{ pizza: 'pizza', sushi: 'sushi', tacos: 'taco' },
+  cheese: 'cheese',
+  ham: 'ham',
+  flour: 'flour',
+  pizza: 'pizza',
+  sushi: 'sushi',
+  tacos: 'taco',
 };
 const MAX_ROWS = 6;
 const MAX_LIST_LENGTH = 22;

@@ -88,7 +88,11 @@ export default defineScenario({
   // No checks, because the initial run shows the failure.
   checks: [],
   explore: {
-    ...{ maxLost: 1, maxCrashes: 1, mayCrash: ['site'], depth: 100, states: 100_000 },
+    maxLost: 1,
+    maxCrashes: 1,
+    mayCrash: ['site'],
+    depth: 100,
+    states: 100_000,
     // Two compensation attempts are enough for one lost message. The count resets when the coordinator
     // restarts.
     params: { compensationTries: 2 },

@@ -37,8 +37,13 @@ export default defineScenario({
     link('shop', 'reviews', { latency }),
   ],
   params: {
-    ...{ callsPerSecond: 30, timeoutUs: second, retries: 0 },
-    ...{ heavyClient: 'readers', heavyFactor: 1, workUs: 50_000, queueCapacity: 20 },
+    callsPerSecond: 30,
+    timeoutUs: second,
+    retries: 0,
+    heavyClient: 'readers',
+    heavyFactor: 1,
+    workUs: 50_000,
+    queueCapacity: 20,
   },
   stop: { atUs: 12 * second },
   // The slowdown outlasts the run.

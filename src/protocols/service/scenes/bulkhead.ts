@@ -51,7 +51,11 @@ function drawShop(run: SceneRun): Mark[] {
     drawNote(node, at(node, 46, top), 'workers', { alt: '' }),
     ...pools.flatMap(({ places, size, queueAt, queued, running }): Mark[] => [
       {
-        ...{ type: 'token', node, at: queueAt, width: 82, height: 66 },
+        type: 'token',
+        node,
+        at: queueAt,
+        width: 82,
+        height: 66,
         alt: `${queued.length} queued, ${running.filter(({ heavy }) => heavy).length} of ${places.length} workers on reviews`,
       },
       ...places.map((place): Mark => ({ type: 'token', node, at: place, width: size, height: size })),

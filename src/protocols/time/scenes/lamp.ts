@@ -32,11 +32,19 @@ function drawReplica(run: SceneRun, node: string): Mark[] {
   const marks: Mark[] = [
     ...drawClock(run, node, getDialSize(pick), DIAL_PERIOD_US, { name: `Replica ${node}` }),
     {
-      ...{ type: 'glyph', node, at: [x, y], size: pick(104, 60), count: stored ? 1 : 0 },
+      type: 'glyph',
+      node,
+      at: [x, y],
+      size: pick(104, 60),
+      count: stored ? 1 : 0,
       glyph: stored?.value === 'on' ? 'lamp-on' : 'lamp-off',
     },
     {
-      ...{ type: 'text', node, at: [x, y + pick(70, 42)], size: pick(20, 16), tone: markStored(run, node) },
+      type: 'text',
+      node,
+      at: [x, y + pick(70, 42)],
+      size: pick(20, 16),
+      tone: markStored(run, node),
       text: stored ? `${formatValue(stored.value)} ${formatStamp(stored.timestamp)}` : 'empty',
     },
   ];
@@ -62,7 +70,11 @@ function drawRuler(run: SceneRun): Mark[] {
   const drawStamp = (stamp: typeof first, key: string, place: Point, replica: string): Mark =>
     stamp
       ? {
-          ...{ type: 'token', key, at: place, size: pick(19, 15), look: 'solid' },
+          type: 'token',
+          key,
+          at: place,
+          size: pick(19, 15),
+          look: 'solid',
           text: `${formatValue(stamp.value.value)} ${formatStamp(stamp.value.timestamp)}`,
           tone: markWrite(run, stamp.value.call, 'stored'),
         }
@@ -130,7 +142,10 @@ export const lampScene: Scene = {
       ...REPLICAS.flatMap((replica) => drawReplica(run, replica)),
       { type: 'glyph', node, at: at(node), glyph: 'user', size: pick(58, 46), tone: heard?.tone },
       {
-        ...{ type: 'text', node, at: at(node, 0, pick(44, 38)), size: pick(18, 15) },
+        type: 'text',
+        node,
+        at: at(node, 0, pick(44, 38)),
+        size: pick(18, 15),
         text: heard ? `Ann: “${formatValue(heard.write.value)}”, ${heard.text}` : 'Ann',
       },
       ...drawRuler(run),

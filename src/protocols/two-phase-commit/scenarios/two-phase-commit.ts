@@ -70,7 +70,11 @@ export default defineScenario({
   ],
   checks: [{ property: 'atomic', only: { param: 'givesUp', is: false } }],
   explore: {
-    ...{ maxLost: 1, maxCrashes: 1, mayCrash: ['site'], depth: 100, states: 200_000 },
+    maxLost: 1,
+    maxCrashes: 1,
+    mayCrash: ['site'],
+    depth: 100,
+    states: 200_000,
     params: { maxInquiries: 1 },
     // Ben's purchase would multiply the states. The unit tests explore it.
     workload: [{ at: 0, node: 'site', op: { f: 'book', value: 'trip' } }],

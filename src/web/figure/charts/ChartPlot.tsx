@@ -69,7 +69,8 @@ export const ChartPlot = memo(function ChartPlot({
       {layout.lines.map(({ id: name, points, lineStyle }) => (
         <g key={name} className={styles[lineStyle.tone]} clipPath={`url(#${id})`}>
           <Series
-            {...{ name, points }}
+            name={name}
+            points={points}
             dash={lineStyle.dash}
             fillTo={layout.isFilled ? layout.bottom : null}
           />

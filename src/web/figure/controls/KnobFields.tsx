@@ -17,7 +17,9 @@ interface KnobFieldProps {
 function KnobField({ knob, value, onChange, onDrag, hint, disabled }: KnobFieldProps) {
   const { kind, label } = knob;
   if (kind === 'switch') {
-    return <Switch label={label} checked={value === true} onChange={onChange} {...{ hint, disabled }} />;
+    return (
+      <Switch label={label} checked={value === true} onChange={onChange} hint={hint} disabled={disabled} />
+    );
   }
   if (Array.isArray(kind)) {
     return (
@@ -26,7 +28,8 @@ function KnobField({ knob, value, onChange, onDrag, hint, disabled }: KnobFieldP
         value={String(value)}
         options={kind}
         onChange={onChange}
-        {...{ hint, disabled }}
+        hint={hint}
+        disabled={disabled}
       />
     );
   }
@@ -35,7 +38,11 @@ function KnobField({ knob, value, onChange, onDrag, hint, disabled }: KnobFieldP
     <Slider
       label={label}
       value={Number(value)}
-      {...{ min, max, step, hint, disabled }}
+      min={min}
+      max={max}
+      step={step}
+      hint={hint}
+      disabled={disabled}
       {...(typeof knob.default === 'number' ? { defaultValue: knob.default } : {})}
       {...(unit === '' ? {} : { unit })}
       onChange={onDrag}

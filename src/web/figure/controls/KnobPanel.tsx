@@ -108,7 +108,13 @@ export function KnobPanel({ knobs }: { knobs: readonly Knob[] }) {
         hint={(knob) => formatKnobEffect(effects?.byKnobId.get(knob.id))}
       />
       {effects && linkKnobs.length > 0 && (
-        <LinkKnobs knobs={linkKnobs} {...{ effects, getValue, onChange, onDrag }} />
+        <LinkKnobs
+          knobs={linkKnobs}
+          effects={effects}
+          getValue={getValue}
+          onChange={onChange}
+          onDrag={onDrag}
+        />
       )}
       {effects && (
         <p role="status" className={styles.analysisStatus}>

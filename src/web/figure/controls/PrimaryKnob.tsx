@@ -103,7 +103,10 @@ function KnobSlider({ knob, unit, min, max, step, value: committedValue }: KnobS
           ref={inputRef}
           id={inputId}
           className={styles.range}
-          {...{ min, max, step, value }}
+          min={min}
+          max={max}
+          step={step}
+          value={value}
           aria-valuetext={spokenValue}
           onChange={(event) => {
             const next = Number(event.target.value);

@@ -14,7 +14,7 @@ it('holds a value while playing, then skips to the latest, and follows at once w
   const container = document.createElement('div');
   const root = createRoot(container);
   const show = (text: string, isPlaying = true) => {
-    act(() => root.render(<Headline {...{ text, isPlaying }} />));
+    act(() => root.render(<Headline text={text} isPlaying={isPlaying} />));
     return container.textContent;
   };
   expect(['a', 'b', 'c', 'd'].map((text) => show(text))).toEqual(['a', 'b', 'b', 'b']);

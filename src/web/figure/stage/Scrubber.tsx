@@ -239,8 +239,13 @@ export function Scrubber({ hasMarkers, violationAt }: ScrubberProps) {
             </span>
           )}
           {commands.map((_, index) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: a marker keeps its focus while it is moved.
-            <Marker key={index} {...{ index, commands }} onRemove={() => inputRef.current?.focus()} />
+            <Marker
+              // biome-ignore lint/suspicious/noArrayIndexKey: a marker keeps its focus while it is moved.
+              key={index}
+              index={index}
+              commands={commands}
+              onRemove={() => inputRef.current?.focus()}
+            />
           ))}
         </div>
       </div>

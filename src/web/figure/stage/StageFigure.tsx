@@ -279,7 +279,13 @@ export function StageFigure({
             Details
           </Button>
           <TimestampsProvider>
-            <LazyDetails {...{ details, isPartVisible, locked, isLab, savedRuns }} />
+            <LazyDetails
+              details={details}
+              isPartVisible={isPartVisible}
+              locked={locked}
+              isLab={isLab}
+              savedRuns={savedRuns}
+            />
           </TimestampsProvider>
         </div>
       )}

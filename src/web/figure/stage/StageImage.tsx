@@ -7,9 +7,9 @@ import styles from './Stage.module.css';
 export function StageImage({ run }: { run: Run }) {
   const [width, height] = STAGE_SIZES.wide;
   return (
-    <svg xmlns="http://www.w3.org/2000/svg" {...{ width, height }} viewBox={`0 0 ${width} ${height}`}>
+    <svg xmlns="http://www.w3.org/2000/svg" width={width} height={height} viewBox={`0 0 ${width} ${height}`}>
       <title>{run.result().text}</title>
-      <rect className={styles.background} {...{ width, height }} />
+      <rect className={styles.background} width={width} height={height} />
       <RunProvider value={run}>
         <StillStage layout="wide" />
       </RunProvider>

@@ -34,7 +34,10 @@ export const getColours = (tone: SceneTone = 'plain') =>
 
 const drawText = (text: string, at: Point, size: number, fill: Colour): Shape => ({
   type: 'text',
-  ...{ text, at, size, fill },
+  text,
+  at,
+  size,
+  fill,
   isBold: true,
   align: 'middle',
 });

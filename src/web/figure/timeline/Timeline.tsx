@@ -72,7 +72,7 @@ export function Timeline() {
       >
         <g ref={plotRef}>
           <rect className={styles.background} width={width} height={height} />
-          <TimelineDrawing {...{ content, viewport, height }} />
+          <TimelineDrawing content={content} viewport={viewport} height={height} />
         </g>
         <rect
           ref={scrubberRef}

@@ -87,7 +87,7 @@ export function TimelineDrawing({ content, viewport, height }: TimelineDrawingPr
           height={axisTop}
         />
       )}
-      <LaneMarks {...{ run, layout, viewport, harm }} clipPath={`url(#${clipId})`} />
+      <LaneMarks run={run} layout={layout} viewport={viewport} harm={harm} clipPath={`url(#${clipId})`} />
       <path className={styles.track} d={`M${left} ${trackY}H${right}`} />
       {viewport.breakAt !== undefined && (
         <path
@@ -97,7 +97,7 @@ export function TimelineDrawing({ content, viewport, height }: TimelineDrawingPr
       )}
       <path className={styles.tick} d={ticks.map(({ x }) => `M${x} ${trackY + 4}v4`).join('')} />
       <XTicks ticks={ticks.map(({ textX, text }) => ({ x: textX, label: text }))} y={height - 8} />
-      <Playhead {...{ viewport, trackY }} hidesFuture={window !== null} />
+      <Playhead viewport={viewport} trackY={trackY} hidesFuture={window !== null} />
       <g className={styles.labels}>
         <LaneLabels run={run} labels={labels} />
         <HarmPoints run={run} points={harm.points} />

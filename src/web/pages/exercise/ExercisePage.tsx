@@ -108,7 +108,14 @@ export function ExercisePage({ slug }: { slug: string }) {
       )}
       {allProgress ? (
         <Suspense fallback={placeholder}>
-          <Workbench {...{ slug, entry, allProgress, view, isOneColumn }} onViewChange={setView} />
+          <Workbench
+            slug={slug}
+            entry={entry}
+            allProgress={allProgress}
+            view={view}
+            isOneColumn={isOneColumn}
+            onViewChange={setView}
+          />
         </Suspense>
       ) : (
         placeholder

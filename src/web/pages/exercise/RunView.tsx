@@ -153,7 +153,7 @@ function ShownRunView({
       {heading}
       {error && <RunError message={error} />}
       {isFigureOpen ? (
-        player && <RunFigure {...{ slug, shown, player }} />
+        player && <RunFigure slug={slug} shown={shown} player={player} />
       ) : (
         <Debugger
           trace={shown.trace}

@@ -246,7 +246,9 @@ export function Workbench({ slug, entry, allProgress, view, isOneColumn, onViewC
               <p>Both versions are kept.</p>
             </Notice>
           )}
-          {!shared && <SkippedStageNotice {...{ startingPoints, draft }} progress={allProgress} />}
+          {!shared && (
+            <SkippedStageNotice startingPoints={startingPoints} draft={draft} progress={allProgress} />
+          )}
           {draft.isUnsaved && <UnsavedNotice slug={slug} source={draft.source} onRetry={draft.save} />}
           <CodeEditor
             key={shared ? 'shared' : 'own'}
@@ -311,7 +313,11 @@ export function Workbench({ slug, entry, allProgress, view, isOneColumn, onViewC
       </section>
       <Pane name="run" view={view}>
         <RunView
-          {...{ slug, runner, source, isOneColumn, player }}
+          slug={slug}
+          runner={runner}
+          source={source}
+          isOneColumn={isOneColumn}
+          player={player}
           onPlayerChange={setPlayer}
           onRun={() => showRun('fault-free', source)}
         />

@@ -106,8 +106,14 @@ export function useCodeRunner(slug: string) {
   }
 
   return {
-    ...{ status, shown, position, runError, isLoading },
-    ...{ test, show, seek: setCursor },
+    status,
+    shown,
+    position,
+    runError,
+    isLoading,
+    test,
+    show,
+    seek: setCursor,
     showFrame: (frame: number) => setPosition({ ...position, frame }),
     stop: () => void startAction(),
     /** Forgets the outcome and the run, because other code is now on screen. */

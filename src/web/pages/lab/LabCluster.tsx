@@ -25,9 +25,15 @@ export async function loadLabCluster() {
     }, [player]);
     return (
       <>
-        <ScenarioFigure {...{ scenario, module, createShare }} isPlayground onPlayer={setPlayer} />
+        <ScenarioFigure
+          scenario={scenario}
+          module={module}
+          createShare={createShare}
+          isPlayground
+          onPlayer={setPlayer}
+        />
         <div className={styles.header}>
-          <ClusterControls {...{ cluster, scenario, player }} />
+          <ClusterControls cluster={cluster} scenario={scenario} player={player} />
         </div>
       </>
     );

@@ -26,7 +26,9 @@ export function LabRun({ content, hash }: { content: Content; hash: string }) {
   return (
     <>
       <Playground
-        {...{ content, hash, createShare }}
+        content={content}
+        hash={hash}
+        createShare={createShare}
         savedRuns={{ runs, save }}
         renderHeading={(scenario) => (
           <div className={styles.heading} data-fills-window>

@@ -121,16 +121,31 @@ function Form({ lanes, diagram, active, children, geometry }: Props & { readonly
   const texts: readonly Text[] = [
     ...events.map(({ id: key, lane, at, label, stamp, tone }) => ({
       ...getPoint(lane, at),
-      ...{ key, lane, label, stamp, tone, gap: key === active ? 18 : 11 },
+      key,
+      lane,
+      label,
+      stamp,
+      tone,
+      gap: key === active ? 18 : 11,
     })),
     ...waits.map(({ text, lane, from, until }, i) => ({
       ...getPoint(lane, (from + until) / 2),
-      ...{ key: `wait ${i}`, lane, label: text, stamp: '', tone: 'waiting' as const, gap: 11 },
+      key: `wait ${i}`,
+      lane,
+      label: text,
+      stamp: '',
+      tone: 'waiting' as const,
+      gap: 11,
     })),
     ...arrows.map(({ text, start, end, tone, sender, receiver }, i) => ({
       // Halfway to the next lane, since the middle of a long arrow can be on a lane.
       ...mix(start, end, 0.5 / Math.abs(receiver - sender)),
-      ...{ key: `message ${i}`, lane: sender, label: text, stamp: '', tone, gap: 6 },
+      key: `message ${i}`,
+      lane: sender,
+      label: text,
+      stamp: '',
+      tone,
+      gap: 6,
     })),
   ].filter(({ label, stamp }) => label || stamp);
   const laneLines = lanes.map((_, lane) => ({ start: getPoint(lane, 0), end: getPoint(lane, 100) }));
@@ -164,7 +179,8 @@ function Form({ lanes, diagram, active, children, geometry }: Props & { readonly
           segment={toSegment(start, end)}
           unit="%"
           fate={reach === 1 ? 'delivered' : 'in flight'}
-          {...{ tone, inset }}
+          tone={tone}
+          inset={inset}
         />
       ))}
       {events.map(({ id: key, tone, isHollow }, i) => (

@@ -65,7 +65,7 @@ export function Interleaving({ picture }: { readonly picture: InterleavingPictur
                     </svg>
                   </span>
                   <b>{label}</b>
-                  <Tag {...{ tag, word, actor }} />
+                  <Tag tag={tag} word={word} actor={actor} />
                   <span className={styles.result}>{text}</span>
                 </div>
               );

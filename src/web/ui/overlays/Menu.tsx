@@ -200,7 +200,7 @@ export function Menu({
         </Button>
       )}
       <div ref={panel} id={id} popover="auto" role="menu" aria-label={label} className={popoverStyles.panel}>
-        {open && <MenuItems {...{ items, hasColumns }} close={hide} />}
+        {open && <MenuItems items={items} hasColumns={hasColumns} close={hide} />}
       </div>
     </>
   );

@@ -194,7 +194,9 @@ describe('a flood', () => {
   const start = async (body: string, fields = {}) => {
     const calls = "[['app', 'write', 1], ['app', 'read']]";
     const source = write('', `node.on('read', () => 1); node.on('write', async () => { ${body} });`, {
-      ...{ calls, always: '{}', linearizable: "'register'" },
+      calls,
+      always: '{}',
+      linearizable: "'register'",
       ...fields,
     });
     const program = await loadDesign(host, source);

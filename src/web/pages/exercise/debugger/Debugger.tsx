@@ -205,7 +205,7 @@ export function Debugger({
           <span className={cx(styles.time, styles.readout)}>{time}</span>
         </div>
       </div>
-      <StepPanels {...{ trace, stops, nodes, cursor, getName }} onSeek={seek}>
+      <StepPanels trace={trace} stops={stops} nodes={nodes} cursor={cursor} getName={getName} onSeek={seek}>
         {hasRoutine && (
           <Switch
             label={

@@ -40,7 +40,8 @@ export function ValueTable({ trace, nodes, cursor, store, expanded, onExpand, on
     );
 
   const columns = owners.map(({ id, label }) => ({
-    ...{ id, label },
+    id,
+    label,
     values: getValues(trace, cursor, id, store),
     previous: steps[cursor]?.node === id ? getValues(trace, cursor - 1, id, store) : null,
     isDown:

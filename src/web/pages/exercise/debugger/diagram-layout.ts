@@ -52,8 +52,14 @@ const FOLD_GAP = 22;
 const MAX_STRETCH = 3;
 const LOST_FRACTION = 0.6;
 const BOXED_TYPES: readonly DebugStep['type'][] = [
-  ...(['call', 'answer', 'output', 'error'] as const),
-  ...(['crash', 'fault', 'repair', 'violation'] as const),
+  'call',
+  'answer',
+  'output',
+  'error',
+  'crash',
+  'fault',
+  'repair',
+  'violation',
 ];
 
 function placeSteps(

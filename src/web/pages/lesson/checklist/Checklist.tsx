@@ -54,7 +54,8 @@ export function Checklist() {
         <CallFieldset
           // biome-ignore lint/suspicious/noArrayIndexKey: calls are only added at the end, and never move.
           key={index}
-          {...{ call, index }}
+          call={call}
+          index={index}
           firstItem={firstTask?.index === index ? firstTask.item : null}
           onChange={(patch) => updateChecklist((list) => updateCall(list, index, patch))}
         />

@@ -17,7 +17,8 @@ export function NarrationText() {
         src={`${base}learn/${slug}/step-${i + 1}.svg`}
         alt={`The figure at step ${i + 1}: ${title ?? caption}`}
         loading="lazy"
-        {...{ width, height }}
+        width={width}
+        height={height}
       />
     </li>
   ));
