@@ -24,10 +24,19 @@ export const story = defineStory(variants.largePictures, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { picture: 135, buffer: 100 }, numbers: { burnt: [0, 0] } },
-  { knobs: { picture: [150, 300], buffer: [1, 5] }, numbers: { burnt: [0, 0] } },
+  { text: 'Watch the story. Does Sam take the pizza out in time?' },
   {
+    text: 'Drag **Picture size** down. What is the largest size that saves the pizza?',
+    knobs: { picture: 135, buffer: 100 },
+    numbers: { burnt: [0, 0] },
+  },
+  {
+    text: 'Press **Shrink the buffer to 2**, so that older pictures can’t pile up. Does Sam need every picture?',
+    knobs: { picture: [150, 300], buffer: [1, 5] },
+    numbers: { burnt: [0, 0] },
+  },
+  {
+    text: 'The buffer holds 2 pictures. Pull the link to add a delay. How little is enough to burn the pizza again?',
     setup: { buffer: 2 },
     drags: 'link',
     knobs: { buffer: [1, 5] },

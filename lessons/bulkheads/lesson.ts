@@ -42,9 +42,10 @@ export const story = defineStory(variants.sharedPool, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { pools: 'split' } },
+  { text: 'Watch the story. The reviews get slow. What happens to the orders?' },
+  { text: 'Set **Worker pools** to *separate*. Who is served now?', knobs: { pools: 'split' } },
   {
+    text: 'Reviews is fast again, and the pool is shared. Pull the link to Reviews. How little delay makes orders fail?',
     setup: { slower: 1 },
     drags: 'link',
     knobs: { pools: 'shared', slower: 1 },
@@ -52,6 +53,7 @@ export const tasks = [
     numbers: { 'failed orders': [1, 1000] },
   },
   {
+    text: 'The pools are separate now. Crash Reviews. Does any order fail?',
     setup: { pools: 'split', slower: 1 },
     knobs: { pools: 'split' },
     commands: [{ verb: 'crash', nodes: ['reviews'] }],

@@ -31,9 +31,10 @@ export const story = defineStory(variants.aLies, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { 'fourth-server': true } },
+  { text: 'Watch the story. Can two honest servers catch one liar?' },
+  { text: 'Turn on **Server D**. What do the honest servers do now?', knobs: { 'fourth-server': true } },
   {
+    text: 'Draw a line across the link between B and C. Can four servers survive a liar and a broken link?',
     setup: { 'fourth-server': true },
     drags: 'line',
     knobs: { 'fourth-server': true },

@@ -35,10 +35,22 @@ export const story = defineStory(variants.staleSet, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { design: 'leases', pause: [250, 1500] } },
-  { setup: { design: 'leases' }, commands: [{ verb: 'crash', nodes: ['cache'] }] },
-  { setup: { pause: 0 }, knobs: { visitors: [20, 100] }, numbers: { rejectedQueries: [1, 20] } },
+  { text: 'Watch the story. Which price do the later visitors see?' },
+  {
+    text: 'Set **Design** to *leases*: a miss now comes with a token, which a delete cancels. What happens to the late $10?',
+    knobs: { design: 'leases', pause: [250, 1500] },
+  },
+  {
+    text: 'Crash the cache. Do the visitors still get a price?',
+    setup: { design: 'leases' },
+    commands: [{ verb: 'crash', nodes: ['cache'] }],
+  },
+  {
+    text: 'Nothing pauses now. Under **More settings**, raise **Crowd** to 20. What goes wrong?',
+    setup: { pause: 0 },
+    knobs: { visitors: [20, 100] },
+    numbers: { rejectedQueries: [1, 20] },
+  },
 ];
 
 export const claims = [

@@ -29,10 +29,19 @@ export const story = defineStory(variants.anyReplica, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { policy: 'majority', cut: [0.1, 2] } },
-  { setup: { policy: 'majority' }, knobs: { cut: 0 }, numbers: { declinedCount: [1, 1] } },
+  { text: 'Watch the story. How much does the bank pay out?' },
   {
+    text: 'Set **Who approves?** to *A majority*, with A as its leader. Who gets money now?',
+    knobs: { policy: 'majority', cut: [0.1, 2] },
+  },
+  {
+    text: 'A majority must approve. Drag **Partition lasts** to 0 s. What does Bob hear when the network works?',
+    setup: { policy: 'majority' },
+    knobs: { cut: 0 },
+    numbers: { declinedCount: [1, 1] },
+  },
+  {
+    text: 'Any replica may approve, and nothing is cut. Pull the link between A and B. Can the bank still pay twice?',
     setup: { cut: 0 },
     drags: 'link',
     knobs: { policy: 'available', cut: 0 },

@@ -46,16 +46,27 @@ export const story = defineStory(variants.collapse, [
 ]);
 
 export const tasks = [
-  {},
-  { atUs: 18_000 * ms, knobs: { retries: 0 }, numbers: { 'per cent served now': [95, 100] } },
+  { text: 'Watch the story. What happens when the database is fast again?' },
   {
+    text: 'The database is fast again, but the shop is still down. Drag **Retries** to 0. Does that end the outage?',
+    atUs: 18_000 * ms,
+    knobs: { retries: 0 },
+    numbers: { 'per cent served now': [95, 100] },
+  },
+  {
+    text: 'The shop is healthy, with 2 retries. Crash Stock for a few seconds, and then restart it. Does the shop come back?',
     knobs: { retries: [1, 4] },
     commands: [
       { verb: 'crash', nodes: ['stock'] },
       { verb: 'restart', nodes: ['stock'] },
     ],
   },
-  { drags: 'link', commands: [{ verb: 'rule' }], numbers: { 'per cent served now': [0, 50] } },
+  {
+    text: 'The shop is healthy again. Pull a link. How much delay starts a new outage?',
+    drags: 'link',
+    commands: [{ verb: 'rule' }],
+    numbers: { 'per cent served now': [0, 50] },
+  },
 ];
 
 export const claims = [

@@ -42,15 +42,24 @@ export const story = defineStory(variants.immediateDelivery, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { hold: 'causal' }, numbers: { released: [1, 4] } },
+  { text: 'Watch the story. What does Cem read?' },
   {
+    text: 'Set **Show messages** to *causal order*. Where is “Yes.” while the question is on its way?',
+    knobs: { hold: 'causal' },
+    numbers: { released: [1, 4] },
+  },
+  {
+    text: 'Messages are shown in causal order. Draw a line across the bent link to cut it. Does Cem ever see “Yes.”?',
     setup: { hold: 'causal' },
     drags: 'line',
     knobs: { hold: 'causal' },
     commands: [{ verb: 'cut', nodes: ['Ann', 'Cem'] }],
   },
-  { knobs: { hold: 'arrival', 'ann-to-cem': [3.5, 4] }, numbers: { early: [1, 4], acted: [0, 0] } },
+  {
+    text: 'Messages are shown on arrival again. Lower **Ann to Cem takes**. Can “Yes.” come first without costing the table?',
+    knobs: { hold: 'arrival', 'ann-to-cem': [3.5, 4] },
+    numbers: { early: [1, 4], acted: [0, 0] },
+  },
 ];
 
 export const claims = [

@@ -22,15 +22,21 @@ export const story = defineStory(variants.byClock, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { wait: [7, 100], error: [1, 30] }, numbers: { discarded: [0, 0] } },
+  { text: 'Watch the story. Keep an eye on the hand of B’s clock.' },
   {
+    text: 'Raise **Commit wait** until the cancellation wins. Is that luck, or does the wait cover the clocks’ error?',
+    knobs: { wait: [7, 100], error: [1, 30] },
+    numbers: { discarded: [0, 0] },
+  },
+  {
+    text: 'The wait is now 7 ms. Drag the hand of A’s clock further ahead. Is the wait still long enough?',
     setup: { wait: 7 },
     drags: 'hand',
     knobs: { wait: [7, 100], error: [9, 30] },
     numbers: { discarded: [1, 1] },
   },
   {
+    text: 'A and B now get every timestamp from T, the time server. What happens if you crash T?',
     setup: { timestamps: 'oracle' },
     knobs: { timestamps: 'oracle' },
     commands: [{ verb: 'crash', nodes: ['time'] }],

@@ -36,9 +36,14 @@ export const story = defineStory(variants.withoutBreaker, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { breaker: true }, numbers: { 'failed at once': [1, 1000] } },
+  { text: 'Watch the story. How many customers wait for an error?' },
   {
+    text: 'Switch **Circuit breaker** on. What happens to the waiting crowd? Can more customers pay?',
+    knobs: { breaker: true },
+    numbers: { 'failed at once': [1, 1000] },
+  },
+  {
+    text: 'The breaker is on, and Payments stays up. Pull the link. Can you trip the breaker anyway?',
     setup: { breaker: true, down: 0 },
     drags: 'link',
     knobs: { breaker: true, down: 0 },

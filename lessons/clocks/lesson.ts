@@ -36,13 +36,15 @@ export const story = defineStory(variants.bSlow, [
 ]);
 
 export const tasks = [
-  {},
+  { text: 'Watch the story. Where does Ann’s “off” go?' },
   {
+    text: 'Drag the hand of A’s clock until it is as slow as B’s. Are two wrong clocks worse than one?',
     drags: 'hand',
     knobs: { 'a-clock': [-150, -50], 'b-clock': [-150, -50] },
     numbers: { discarded: [0, 0] },
   },
   {
+    text: 'Only B’s clock is slow again. Pull the link between Ann and B. Can a slower network save her write?',
     drags: 'link',
     knobs: { 'a-clock': [-20, 300], 'b-clock': [-300, -90] },
     commands: [{ verb: 'rule', nodes: ['ann', 'B'] }],

@@ -30,9 +30,13 @@ export const story = defineStory(variants.greenDashboard, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { outbox: true } },
+  { text: 'Watch the story. Does the dashboard notice?' },
   {
+    text: 'Switch on **Outbox**, which repeats each order until the warehouse confirms it. What changes for the customers, and what changes on the dashboard?',
+    knobs: { outbox: true },
+  },
+  {
+    text: 'The outbox is on. Crash Payments. Does the dashboard notice, and does any customer lose money?',
     setup: { outbox: true },
     commands: [{ verb: 'crash', nodes: ['payments'] }],
     numbers: { errors: [1, 90] },

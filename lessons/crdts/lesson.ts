@@ -24,9 +24,13 @@ export const story = defineStory(variants.growOnly, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { merge: 'observed-remove set' } },
+  { text: 'Watch the story. What will they buy now?' },
   {
+    text: 'Set **Merge rule** to *OR-set*. What does Kim’s phone keep when she deletes the cheese?',
+    knobs: { merge: 'observed-remove set' },
+  },
+  {
+    text: 'The phones use an OR-set, and are online again. Drop a message. Do the lists still end up right?',
     setup: { merge: 'observed-remove set' },
     atUs: 3120 * ms,
     knobs: { merge: 'observed-remove set' },

@@ -32,10 +32,20 @@ export const story = defineStory(variants.asynchronous, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { lag: 100 } },
-  { knobs: { wait: 1 }, numbers: { failovers: [1, 1], lost: [0, 0] } },
-  { setup: { wait: 1 }, atUs: 15 * ms, knobs: { wait: 1 }, commands: [{ verb: 'crash', nodes: ['C'] }] },
+  { text: 'Watch the story. What happens to the last orders that A confirmed?' },
+  { text: 'Drag **Replication lag** to 100 ms. Are the orders safe now?', knobs: { lag: 100 } },
+  {
+    text: 'Drag **Wait for replicas** to 1. How many confirmed orders are lost?',
+    knobs: { wait: 1 },
+    numbers: { failovers: [1, 1], lost: [0, 0] },
+  },
+  {
+    text: 'The primary waits for one replica, and A will crash. Crash C as well. Can B still confirm orders?',
+    setup: { wait: 1 },
+    atUs: 15 * ms,
+    knobs: { wait: 1 },
+    commands: [{ verb: 'crash', nodes: ['C'] }],
+  },
 ];
 
 export const claims = [

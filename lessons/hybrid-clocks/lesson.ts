@@ -32,15 +32,21 @@ export const story = defineStory(variants.byClock, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { timestamps: 'hybrid' }, numbers: { 'count of payment': [1, 1] } },
+  { text: 'Watch the story. Could you restore the shop from this backup?' },
   {
+    text: 'Set **Timestamps** to *Hybrid*. Where does the payment’s timestamp come from now?',
+    knobs: { timestamps: 'hybrid' },
+    numbers: { 'count of payment': [1, 1] },
+  },
+  {
+    text: 'The timestamps are hybrid. Drag Payment’s hand until its clock is fast. Whose time does the kitchen use?',
     setup: { timestamps: 'hybrid' },
     drags: 'hand',
     knobs: { timestamps: 'hybrid', 'payment-clock': [50, 500] },
     numbers: { 'count of kitchen': [1, 1] },
   },
   {
+    text: 'Payment’s clock is 100 ms fast. Pull the link between Payment and the kitchen. When does the kitchen trust its own clock again?',
     setup: { timestamps: 'hybrid', 'payment-clock': 100 },
     drags: 'link',
     knobs: { timestamps: 'hybrid', 'payment-clock': [50, 500] },

@@ -22,9 +22,14 @@ export const story = defineStory(variants.crashBetween, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { 'saves-key': 'with the work' }, numbers: { paid: [10, 10], receipts: [1, 1] } },
+  { text: 'Watch the story. Does the key protect Nora?' },
   {
+    text: 'Set **Key is saved** to *with charge*. What does the same crash cost her now?',
+    knobs: { 'saves-key': 'with the work' },
+    numbers: { paid: [10, 10], receipts: [1, 1] },
+  },
+  {
+    text: 'The key is saved with the charge. Pull the link until Nora’s phone sends three tries. How many are charged?',
     setup: { 'saves-key': 'with the work' },
     drags: 'link',
     knobs: { 'saves-key': 'with the work' },

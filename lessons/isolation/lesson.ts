@@ -30,14 +30,20 @@ export const story = defineStory(variants.overlapping, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { level: 'repeatable read' }, numbers: { aborts: [1, 9] } },
+  { text: 'Watch the story. Are both pizzas counted?' },
   {
+    text: 'Set **Isolation level** to *Repeatable Read*. What happens to Ben’s first try?',
+    knobs: { level: 'repeatable read' },
+    numbers: { aborts: [1, 9] },
+  },
+  {
+    text: 'Ann holds the lock now. Crash her. Does Ben have to wait for ever?',
     setup: { level: 'repeatable read' },
     commands: [{ verb: 'crash', nodes: ['ann'] }],
     numbers: { waits: [1, 9], sold: [1, 1] },
   },
   {
+    text: 'Now Ann and Ben both want to sign off, but one must stay. Set **Isolation level** to *Repeatable Read*. Does one stay?',
     setup: { job: 'sign off' },
     knobs: { job: 'sign off', level: 'repeatable read' },
     numbers: { signOffs: [2, 2] },

@@ -40,15 +40,24 @@ export const story = defineStory(variants.slowJob, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { timeout: [6, 10] }, numbers: { books: [1, 1] } },
+  { text: 'Watch the story. How many books are printed?' },
   {
+    text: 'Raise **Visibility timeout** until Ann gets only one book. Is 5 s enough?',
+    knobs: { timeout: [6, 10] },
+    numbers: { books: [1, 1] },
+  },
+  {
+    text: 'The timeout is 6 s, and A is working. Crash A. How long does Ann wait now?',
     setup: { timeout: 6 },
     knobs: { timeout: [6, 10] },
     commands: [{ verb: 'crash', nodes: ['A'] }],
     numbers: { deliveries: [2, 99] },
   },
-  { knobs: { heartbeats: true }, numbers: { books: [1, 1] } },
+  {
+    text: 'The timeout is 3 s again. Press **Use heartbeats**. What does each heartbeat do to the queue’s ring?',
+    knobs: { heartbeats: true },
+    numbers: { books: [1, 1] },
+  },
 ];
 
 export const claims = [

@@ -28,10 +28,19 @@ export const story = defineStory(variants.byClock, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { sort: 'number' } },
-  { setup: { sort: 'number' }, drags: 'hand', knobs: { 'payment-clock': [100, 500] } },
+  { text: 'Watch the story. Which way do the arrows point?' },
   {
+    text: 'Set **Sort by** to *Counter*. Where does the door go, which opened last?',
+    knobs: { sort: 'number' },
+  },
+  {
+    text: 'Drag the hand of **Payment’s clock**, or its slider, until it is at least 100 ms fast. Does any counter change?',
+    setup: { sort: 'number' },
+    drags: 'hand',
+    knobs: { 'payment-clock': [100, 500] },
+  },
+  {
+    text: 'Payment’s clock is 150 ms fast, and the log is sorted by clock. Which link must you pull to turn every arrow forwards?',
     setup: { 'payment-clock': 150 },
     drags: 'link',
     knobs: { sort: 'clock', 'payment-clock': [100, 500] },

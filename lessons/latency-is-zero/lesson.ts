@@ -20,15 +20,24 @@ export const story = defineStory(variants.sydney, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { work: [0, 0.5], strategy: 'sequential' }, numbers: { dishes: [12, 12] } },
+  { text: 'Watch the story. Where does the time go?' },
   {
+    text: 'Press **Make the server 10× faster**. How much does Nora gain?',
+    knobs: { work: [0, 0.5], strategy: 'sequential' },
+    numbers: { dishes: [12, 12] },
+  },
+  {
+    text: 'Pull the link to add a delay. How many times does Nora pay for it?',
     drags: 'link',
     knobs: { strategy: 'sequential' },
     commands: [{ verb: 'rule' }],
     numbers: { dishes: [12, 12] },
   },
-  { knobs: { strategy: 'batched' }, numbers: { dishes: [12, 12] } },
+  {
+    text: 'Set **Requests** to *batched*. What happens to her wait?',
+    knobs: { strategy: 'batched' },
+    numbers: { dishes: [12, 12] },
+  },
 ];
 
 const expectMs = (expected: number) => run.counts('ms', expected);

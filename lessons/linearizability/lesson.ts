@@ -34,9 +34,13 @@ export const story = defineStory(variants.localReads, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { reads: 'leader' } },
+  { text: 'Watch the story. What does Bob read?' },
   {
+    text: 'Set **B answers from** to *A’s copy*. What does Bob read now, and how long does he wait?',
+    knobs: { reads: 'leader' },
+  },
+  {
+    text: 'B answers from its own copy again. Pull the link between Alice and A until her bar overlaps Bob’s. Is his 0 still wrong?',
     drags: 'link',
     knobs: { reads: 'available' },
     commands: [{ verb: 'rule', nodes: ['alice', 'A'] }],

@@ -42,10 +42,18 @@ export const story = defineStory(variants.commitsLast, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { commit: 'before' }, numbers: { skipped: [1, 10] } },
-  { knobs: { commit: 'transaction', down: [1, 6] } },
+  { text: 'Watch the story. Is every refund paid once?' },
   {
+    text: 'Set **Commit offset** to *before the batch*. Which refunds are paid now?',
+    knobs: { commit: 'before' },
+    numbers: { skipped: [1, 10] },
+  },
+  {
+    text: 'Set **Commit offset** to *with each payment*. Where does B start?',
+    knobs: { commit: 'transaction', down: [1, 6] },
+  },
+  {
+    text: 'The offset goes with each payment. Pick **Delay**, then the link from A to the database, and delay just one payment. Is it still paid only once?',
     setup: { commit: 'transaction' },
     knobs: { commit: 'transaction' },
     commands: [{ verb: 'delay', nodes: ['database'] }],

@@ -24,10 +24,20 @@ export const story = defineStory(variants.receiptLost, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { retries: [1, 3] }, numbers: { charges: [2, 4] } },
-  { setup: { 'replies-lost': 0 }, drags: 'line', commands: [{ verb: 'cut' }] },
+  { text: 'Watch the story. Where does the payment go wrong?' },
   {
+    text: 'Drag **Retries** to 1. Does asking again help?',
+    knobs: { retries: [1, 3] },
+    numbers: { charges: [2, 4] },
+  },
+  {
+    text: 'The request is on its way. Draw a line across the link to cut it. Can the browser tell this from a lost receipt?',
+    setup: { 'replies-lost': 0 },
+    drags: 'line',
+    commands: [{ verb: 'cut' }],
+  },
+  {
+    text: 'Nothing is lost now. Pull the link to the side until the receipt comes too late. Was the card charged?',
     setup: { 'replies-lost': 0 },
     drags: 'link',
     knobs: { 'replies-lost': 0 },

@@ -31,10 +31,19 @@ export const story = defineStory(variants.fixedTimeout, [
 ]);
 
 export const tasks = [
-  {},
-  { drags: 'link', commands: [{ verb: 'rule', nodes: ['train'] }], numbers: { alarms: [4, 12] } },
-  { knobs: { 'timeout-mode': 'adaptive' } },
+  { text: 'Watch the story. Which apps report a failure, and when?' },
   {
+    text: 'Pull the train’s link. How much delay does it take to fool its app too?',
+    drags: 'link',
+    commands: [{ verb: 'rule', nodes: ['train'] }],
+    numbers: { alarms: [4, 12] },
+  },
+  {
+    text: 'Set **Timeout is** to *adaptive*. How long does each app wait now?',
+    knobs: { 'timeout-mode': 'adaptive' },
+  },
+  {
+    text: 'The timeouts are adaptive. Drop a confirmation. Can an app that measures tell that from a crash?',
     setup: { 'timeout-mode': 'adaptive' },
     atUs: 1110 * ms,
     knobs: { 'timeout-mode': 'adaptive' },

@@ -37,16 +37,26 @@ export const story = defineStory(variants.noDeduplication, [
 ]);
 
 export const tasks = [
-  {},
+  { text: 'Watch the story. How many pizzas does Sam bake?' },
   {
+    text: 'The network loses nothing now. Drop a message yourself. Which kind costs Sam a pizza?',
     setup: { lost: 0 },
     atUs: 90 * ms,
     knobs: { lost: 0 },
     commands: [{ verb: 'drop' }],
     numbers: { extra: [1, 100] },
   },
-  { setup: { lost: 0 }, drags: 'link', commands: [{ verb: 'rule' }], numbers: { extra: [4, 100] } },
-  { knobs: { deduplication: 'with the work' } },
+  {
+    text: 'Nothing is lost. Pull the link to slow it down. Does it take a loss to get duplicates?',
+    setup: { lost: 0 },
+    drags: 'link',
+    commands: [{ verb: 'rule' }],
+    numbers: { extra: [4, 100] },
+  },
+  {
+    text: 'Messages get lost again. Set **Sam remembers** to *IDs*. Can any fault still cause an extra pizza?',
+    knobs: { deduplication: 'with the work' },
+  },
 ];
 
 export const claims = [

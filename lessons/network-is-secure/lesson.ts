@@ -43,14 +43,23 @@ export const story = defineStory(variants.bitFlipped, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { mac: true, attack: 'flip' } },
-  { setup: { mac: true }, knobs: { mac: true, attack: 'impersonate' } },
+  { text: 'Watch the story. Your router flips one bit. What does Sam bake?' },
   {
+    text: 'Turn on **MAC**, which lets Sam check the order. Does the trick still work?',
+    knobs: { mac: true, attack: 'flip' },
+  },
+  {
+    text: 'The MAC is on. Press **Pose as Sam**. Does the MAC stop you?',
+    setup: { mac: true },
+    knobs: { mac: true, attack: 'impersonate' },
+  },
+  {
+    text: 'You still pose as Sam. Turn on **Certificate**. What does the phone do now?',
     setup: { mac: true, attack: 'impersonate' },
     knobs: { mac: true, certificate: true, attack: 'impersonate' },
   },
   {
+    text: 'Both switches are on, and your router forges nothing. Drop the order. Does any protection help?',
     setup: { mac: true, certificate: true, attack: 'none' },
     atUs: 235 * ms,
     knobs: { mac: true, certificate: true },

@@ -27,10 +27,19 @@ export const story = defineStory(variants.kitchenFirst, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { 'kitchen-deploys': 6, 'dual-read': 0 } },
-  { setup: { 'kitchen-deploys': 6 }, knobs: { 'dual-read': [0.5, 8] }, numbers: { lost: [0, 0] } },
+  { text: 'Watch the story. What happens to the orders in between?' },
   {
+    text: 'Drag **Sam deploys at** to 6 s, so that all deploy together. Is every pizza safe now?',
+    knobs: { 'kitchen-deploys': 6, 'dual-read': 0 },
+  },
+  {
+    text: 'All deploy together. Raise **Reads both for**. How long must Sam understand both names?',
+    setup: { 'kitchen-deploys': 6 },
+    knobs: { 'dual-read': [0.5, 8] },
+    numbers: { lost: [0, 0] },
+  },
+  {
+    text: 'Sam reads both names for 2 s. Pull the phone’s link to slow it down. Is that still long enough?',
     setup: { 'kitchen-deploys': 6, 'dual-read': 2 },
     drags: 'link',
     knobs: { 'dual-read': [0.5, 8] },

@@ -17,13 +17,20 @@ export const story = defineStory(variants.lostInTunnel, [
 ]);
 
 export const tasks = [
-  {},
-  { atUs: 1200 * ms, commands: [{ verb: 'invoke' }], numbers: { shown: [2, 9] } },
+  { text: 'Watch the story. Can you believe what your phone says?' },
   {
+    text: 'Your phone has given up. Press **Resend**, as most people would. What do your friends see?',
+    atUs: 1200 * ms,
+    commands: [{ verb: 'invoke' }],
+    numbers: { shown: [2, 9] },
+  },
+  {
+    text: 'Press **Retry safely**: your phone keeps trying, and the server ignores repeats. What does the label say meanwhile?',
     knobs: { 'after-timeout': 'until confirmed', deduplication: 'with the work' },
     numbers: { sent: [1, 1] },
   },
   {
+    text: 'Your phone retries safely. Crash the server, and restart it later. Is the label ever false?',
     setup: { 'after-timeout': 'until confirmed', deduplication: 'with the work' },
     knobs: { 'after-timeout': 'until confirmed' },
     commands: [

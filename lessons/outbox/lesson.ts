@@ -35,10 +35,17 @@ export const story = defineStory(variants.savesFirst, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { notification: 'before saving' } },
-  { knobs: { notification: 'outbox' } },
+  { text: 'Watch the story. Does every order get its lamp?' },
   {
+    text: 'Swap the two steps: set **Tell warehouse** to *before saving*. Do orders and parcels match now?',
+    knobs: { notification: 'before saving' },
+  },
+  {
+    text: 'Set **Tell warehouse** to *with outbox*, which saves the message together with the order. Does Ben get his lamp?',
+    knobs: { notification: 'outbox' },
+  },
+  {
+    text: 'The shop uses the outbox. Drop the warehouse’s answer “got Ann’s”. How many lamps does Ann get?',
     setup: { notification: 'outbox' },
     atUs: 600 * ms,
     knobs: { notification: 'outbox' },

@@ -33,15 +33,17 @@ export const story = defineStory({}, [
 ]);
 
 export const tasks = [
-  {},
+  { text: 'Watch the story. Which price do they see?' },
   {
+    text: 'Leo now waits for two replicas (W = 2). Pull the link between Singapore and New York. Can Ann still get the old price?',
     setup: { 'write-quorum': 2 },
     drags: 'link',
     knobs: { 'write-quorum': 2, link: [120, 500] },
     numbers: { stale: [1, 2] },
   },
-  { knobs: { 'write-quorum': 3 } },
+  { text: 'Set **Write quorum (W)** to 3. Who waits now, and for how long?', knobs: { 'write-quorum': 3 } },
   {
+    text: 'W is 3. Crash Dublin. Does Leo’s write ever finish?',
     setup: { 'write-quorum': 3 },
     knobs: { 'write-quorum': 3 },
     commands: [{ verb: 'crash', nodes: ['dublin'] }],

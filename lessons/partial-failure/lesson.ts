@@ -30,10 +30,20 @@ export const story = defineStory(variants.threeFaults, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { limit: [9, 12] }, numbers: { falseAlarms: [0, 0], dead: [1, 3] } },
-  { setup: { limit: 9 }, knobs: { limit: [9, 12], frozen: [4.5, 8] }, numbers: { falseAlarms: [1, 99] } },
+  { text: 'Watch the story. Which verdicts are right?' },
   {
+    text: 'Raise **Missed answers** until the false alarms stop. What does that cost?',
+    knobs: { limit: [9, 12] },
+    numbers: { falseAlarms: [0, 0], dead: [1, 3] },
+  },
+  {
+    text: 'The limit is now 9 missed answers. Make **B’s pause** longer. Is that limit still safe?',
+    setup: { limit: 9 },
+    knobs: { limit: [9, 12], frozen: [4.5, 8] },
+    numbers: { falseAlarms: [1, 99] },
+  },
+  {
+    text: 'All three servers are healthy. Pull a link. Can a server that answers every question be declared dead?',
     setup: { frozen: 0, unplugged: 0, down: 0 },
     drags: 'link',
     knobs: { frozen: 0, unplugged: 0 },

@@ -43,10 +43,18 @@ export const story = defineStory(variants.crashed, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { prepare: 'skips-prepare' } },
-  { knobs: { prepare: 'none' }, commands: [{ verb: 'crash', nodes: ['S1'] }] },
+  { text: 'Watch the story. Whose name does Bob’s server send?' },
   {
+    text: 'Set **Prepare phase** to *no*. Is a majority enough to sell the seat only once?',
+    knobs: { prepare: 'skips-prepare' },
+  },
+  {
+    text: 'The prepare phase is back. Crash S1. Can the other two still decide?',
+    knobs: { prepare: 'none' },
+    commands: [{ verb: 'crash', nodes: ['S1'] }],
+  },
+  {
+    text: 'S1 is down. Draw a line across the link from Bob to S2. What can Bob learn from one acceptor?',
     faults: [{ at: 120 * ms, command: crash('S1') }],
     drags: 'line',
     commands: [{ verb: 'cut', nodes: ['bob', 'S2'] }],

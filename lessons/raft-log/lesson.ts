@@ -49,10 +49,22 @@ export const story = defineStory(variants.storedOnThree, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { voters: 'votes-for-any-log' } },
-  { knobs: { voters: 'none' }, commands: [{ verb: 'crash', nodes: ['S2'] }] },
-  { drags: 'line', knobs: { voters: 'none' }, commands: [{ verb: 'cut' }] },
+  { text: 'Watch the story. Does Alice’s write survive the leader’s crash?' },
+  {
+    text: 'Set **Voters compare logs** to *no*. Who leads next, and what does Bob read?',
+    knobs: { voters: 'votes-for-any-log' },
+  },
+  {
+    text: 'Voters compare logs again, and S1 has just crashed. Crash S2 too. Does the write still survive?',
+    knobs: { voters: 'none' },
+    commands: [{ verb: 'crash', nodes: ['S2'] }],
+  },
+  {
+    text: 'Draw lines to cut links, and try to make Bob read 0 after Alice sees “saved”. Why can’t you?',
+    drags: 'line',
+    knobs: { voters: 'none' },
+    commands: [{ verb: 'cut' }],
+  },
 ];
 
 /** The logs of Figures 7 and 8 of the Raft paper. */

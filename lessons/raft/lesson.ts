@@ -47,15 +47,22 @@ export const story = defineStory(variants.splitVote, [
 ]);
 
 export const tasks = [
-  {},
-  { atUs: 7000 * ms, commands: [{ verb: 'crash' }], numbers: { 'crashed leaders replaced': [1, 2] } },
+  { text: 'Watch the story. What happens when the leader crashes?' },
   {
+    text: 'Crash the leader. Who takes over?',
+    atUs: 7000 * ms,
+    commands: [{ verb: 'crash' }],
+    numbers: { 'crashed leaders replaced': [1, 2] },
+  },
+  {
+    text: 'Draw a line that cuts the leader off from both other servers. How many crowns do you get?',
     atUs: 7000 * ms,
     drags: 'line',
     commands: [{ verb: 'cut' }],
     numbers: { 'servers that act as leader': [2, 3] },
   },
   {
+    text: 'Every timeout is now exactly 1,000 ms. Crash the leader. Who wins?',
     setup: { 'election-max': 1000 },
     atUs: 7000 * ms,
     knobs: { 'election-max': 1000 },

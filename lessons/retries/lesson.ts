@@ -38,9 +38,16 @@ export const story = defineStory(variants.exponentialBackoff, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { wait: 'full jitter' } },
-  { setup: { wait: 'full jitter' }, knobs: { down: [1, 5] } },
+  { text: 'Watch the story. What does the service do between the waves?' },
+  {
+    text: 'Set **Backoff** to *jitter*, which picks each wait at random. What becomes of the waves?',
+    knobs: { wait: 'full jitter' },
+  },
+  {
+    text: 'Drag **Service down** to 2 s. A dead service rejects nothing, so what makes the phones call again?',
+    setup: { wait: 'full jitter' },
+    knobs: { down: [1, 5] },
+  },
 ];
 
 export const extraScenarios = [longOutage];

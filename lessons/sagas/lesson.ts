@@ -31,10 +31,17 @@ export const story = defineStory(variants.lateRequest, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { remembers: true, late: [1.5, 3] } },
-  { knobs: { late: 0 } },
+  { text: 'Watch the story. Does cancelling work?' },
   {
+    text: 'Switch on **Remember cancels**. What does the airline do with the late request?',
+    knobs: { remembers: true, late: [1.5, 3] },
+  },
+  {
+    text: 'Drag **Request delayed** to 0 s. The hotel is full. What happens to the flight?',
+    knobs: { late: 0 },
+  },
+  {
+    text: 'No request is delayed. Draw a line across the link to the hotel. Can the site still undo the flight?',
     setup: { late: 0 },
     drags: 'line',
     knobs: { late: 0 },

@@ -23,15 +23,20 @@ export const story = defineStory(variants.noSequencer, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { order: 'last is sequencer' } },
+  { text: 'Watch the story. Who has won?' },
   {
+    text: 'Set **Sequencer** to *Lisbon*, so that one server numbers the buzzes. Who wins now, and who waits?',
+    knobs: { order: 'last is sequencer' },
+  },
+  {
+    text: 'Lisbon numbers the buzzes. Drop the message “1. Ben” on its way to Oslo. What does Oslo do with number 2?',
     setup: { order: 'last is sequencer' },
     atUs: 35 * ms,
     commands: [{ verb: 'drop' }],
     numbers: { released: [1, 1] },
   },
   {
+    text: 'Lisbon numbers the buzzes. Draw a line across the link. Can the screens still disagree?',
     setup: { order: 'last is sequencer' },
     drags: 'line',
     knobs: { order: 'last is sequencer' },

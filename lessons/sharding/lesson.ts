@@ -21,14 +21,19 @@ export const story = defineStory(variants.viral, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { placement: 'ring' } },
+  { text: 'Watch the story. What does the fourth shard change?' },
   {
+    text: 'Set **Placement** to *ring*. How many videos move now? Does that help Shard B?',
+    knobs: { placement: 'ring' },
+  },
+  {
+    text: 'Lower **Viral share**. How popular may one video be before comments are rejected?',
     setup: { placement: 'ring' },
     knobs: { hot: [10, 100] },
     numbers: { rejected: [0, 0], confirmed: [400, 400] },
   },
   {
+    text: 'No video is viral. Crash Shard D before the move ends. Which video pays for that, although its own shard is running?',
     setup: { placement: 'ring', hot: 0 },
     commands: [{ verb: 'crash', nodes: ['shard3'] }],
     numbers: { stranded: [1, 20] },

@@ -20,10 +20,18 @@ export const story = defineStory(variants.noModel, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { consistency: 'causal' } },
-  { setup: { consistency: 'causal' }, knobs: { consistency: 'one copy' } },
+  { text: 'Watch the story. Do they meet in the same restaurant?' },
   {
+    text: 'Set **Model** to *Causal*. Which of the three anomalies is gone?',
+    knobs: { consistency: 'causal' },
+  },
+  {
+    text: 'Set **Model** to *Sequential*, and then to *Linearizable*. When do all three eat together, and who waits for that?',
+    setup: { consistency: 'causal' },
+    knobs: { consistency: 'one copy' },
+  },
+  {
+    text: 'The chat is linearizable. Draw a line across the link between Bob and Cem. Can Cem still read the chat?',
     setup: { consistency: 'one copy' },
     drags: 'line',
     knobs: { consistency: 'one copy' },

@@ -42,9 +42,17 @@ export const story = defineStory(variants.splitBrain, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { majority: true } },
-  { setup: { majority: true }, knobs: { majority: true }, commands: [{ verb: 'crash', nodes: ['C'] }] },
+  { text: 'Watch the story. Who gets the table?' },
+  {
+    text: 'Turn on **Need a majority**. Which side of the partition may still book?',
+    knobs: { majority: true },
+  },
+  {
+    text: 'A booking needs a majority. Crash C as well. Who gets the table?',
+    setup: { majority: true },
+    knobs: { majority: true },
+    commands: [{ verb: 'crash', nodes: ['C'] }],
+  },
 ];
 
 /** Two servers share one storage, and the holder of the lease freezes. */

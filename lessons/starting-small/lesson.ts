@@ -26,10 +26,18 @@ export const story = defineStory(variants.noSafeguards, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { timeouts: true, retries: false } },
-  { setup: { timeouts: true }, knobs: { timeouts: true, retries: true } },
+  { text: 'Watch the story. What becomes of the shop?' },
   {
+    text: 'Switch on **Timeout and retry**. Is the shop better off? Are its customers?',
+    knobs: { timeouts: true, retries: false },
+  },
+  {
+    text: 'The shop retries. Switch on **Idempotency keys**. Is anything still wrong?',
+    setup: { timeouts: true },
+    knobs: { timeouts: true, retries: true },
+  },
+  {
+    text: 'Both patterns are on. Draw a line across the link to the warehouse. Do they help with that too?',
     setup: { timeouts: true, retries: true },
     drags: 'line',
     knobs: { timeouts: true, retries: true },

@@ -35,9 +35,13 @@ export const story = defineStory(variants.slow, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { 'propagate-deadline': true, slowdown: [2, 10] } },
+  { text: 'Watch the story. For whom is the database working?' },
   {
+    text: 'Switch **Send deadline** on, so that each request says how long its user will still wait. Who gets an answer now?',
+    knobs: { 'propagate-deadline': true, slowdown: [2, 10] },
+  },
+  {
+    text: 'The database is fast now. Pull a link. Can a fast database work for nobody too?',
     setup: { slowdown: 1 },
     drags: 'link',
     knobs: { slowdown: 1 },

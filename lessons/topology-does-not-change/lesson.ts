@@ -29,9 +29,16 @@ export const story = defineStory(variants.moved, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { 'grace-period': [1, 15] }, numbers: { misdirected: [0, 0] } },
-  { commands: [{ verb: 'crash', nodes: ['book'] }] },
+  { text: 'Watch the story. Where do the orders go after the move?' },
+  {
+    text: 'Raise **Drain time**, so that Elm St stays open after the move. How long must it be, for no order to go wrong?',
+    knobs: { 'grace-period': [1, 15] },
+    numbers: { misdirected: [0, 0] },
+  },
+  {
+    text: 'Crash the address book. When does each phone notice?',
+    commands: [{ verb: 'crash', nodes: ['book'] }],
+  },
 ];
 
 export const claims = [

@@ -17,9 +17,14 @@ export const story = defineStory(variants.pollEverySecond, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { delivery: 'push' }, numbers: { news: [3, 3] } },
+  { text: 'Watch the story. What does one minute cost?' },
   {
+    text: 'Set **Updates** to *push*, so that the tracker sends only changes. What happens to the bill?',
+    knobs: { delivery: 'push' },
+    numbers: { news: [3, 3] },
+  },
+  {
+    text: 'The tracker pushes each change. Drop “at the door” on its way to Nora. Does she ever find out?',
     setup: { delivery: 'push' },
     atUs: 48_800 * ms,
     knobs: { delivery: 'push' },
@@ -27,6 +32,7 @@ export const tasks = [
     numbers: { unseen: [1, 3] },
   },
   {
+    text: 'That message is lost again. Set **Updates** to *both*. Does the loss still matter, and what does that cost?',
     setup: { delivery: 'push' },
     faults: [{ at: 48_800 * ms, command: drop({ from: 'tracker', to: 'phone', kind: 'change', nth: 3 }) }],
     knobs: { delivery: 'both' },

@@ -28,15 +28,21 @@ export const story = defineStory(variants.airlineGivesUp, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { 'gives-up': false }, numbers: { purchaseUs: [1_000_000, 60_000_000] } },
+  { text: 'Watch the story. Does Nora get her trip?' },
   {
+    text: 'Switch off **Participants give up**. Who pays for the crash now?',
+    knobs: { 'gives-up': false },
+    numbers: { purchaseUs: [1_000_000, 60_000_000] },
+  },
+  {
+    text: 'Press **Crash**, pick the site, and crash it right after it writes “commit” to its log. Is the trip booked, and does Nora know?',
     setup: { 'gives-up': false },
     atUs: 120 * ms,
     commands: [{ verb: 'crash', nodes: ['site'] }],
     numbers: { unacknowledgedCommits: [1, 1] },
   },
   {
+    text: 'The site stays up, and participants never give up. Draw a line across its link to the airline. Who may give up now?',
     setup: { 'gives-up': false, downtime: 0 },
     atUs: 120 * ms,
     drags: 'line',

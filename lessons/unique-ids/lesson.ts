@@ -40,10 +40,19 @@ export const story = defineStory(variants.timestamps, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { 'clock-step': [300, 500], scheme: 'timestamp' }, numbers: { overwritten: [2, 100] } },
-  { setup: { 'clock-step': 300 }, knobs: { 'clock-step': [50, 500], scheme: 'snowflake' } },
+  { text: 'Watch the story. Is every confirmed order in the database?' },
   {
+    text: 'Drag **A’s clock jumps back** to 300 ms. Why are more orders lost?',
+    knobs: { 'clock-step': [300, 500], scheme: 'timestamp' },
+    numbers: { overwritten: [2, 100] },
+  },
+  {
+    text: 'A’s clock jumps back 300 ms. Set **Order ID** to *Snowflake*. What does checkout A do when its clock goes back?',
+    setup: { 'clock-step': 300 },
+    knobs: { 'clock-step': [50, 500], scheme: 'snowflake' },
+  },
+  {
+    text: 'The IDs are random now. Drag the hand of A’s clock wherever you like. Does the clock still matter?',
     setup: { scheme: 'random' },
     drags: 'hand',
     knobs: { scheme: 'random' },

@@ -42,9 +42,14 @@ export const story = defineStory(variants.singleCounter, [
 ]);
 
 export const tasks = [
-  {},
-  { knobs: { version: 'siblings' }, numbers: { plans: [2, 2] } },
+  { text: 'Watch the story. What happens to Ann’s pizza?' },
   {
+    text: 'Set **Version of a plan** to *One per phone*. A1 is Ann’s first change. What is kept?',
+    knobs: { version: 'siblings' },
+    numbers: { plans: [2, 2] },
+  },
+  {
+    text: 'Cem’s phone has both plans. Press **Cem chooses tacos**. Why may his version replace both?',
     setup: { version: 'siblings' },
     atUs: 200 * ms,
     knobs: { version: 'siblings' },
@@ -52,6 +57,7 @@ export const tasks = [
     numbers: { plans: [1, 1] },
   },
   {
+    text: 'Pull the link between Ann’s and Cem’s phones, so that pizza reaches him after he chooses. What do his tacos replace now?',
     setup: { version: 'siblings' },
     faults: [{ at: 200 * ms, command: invoke('cem', 'choose', 'tacos') }],
     drags: 'link',

@@ -101,11 +101,16 @@ export const story = defineStory(variants.byDefault, [
   step('WRITE at most six words', { type: 'completed' }).caption('WRITE who knows what at the end.'),
 ]);
 
-/** How each task of the intro starts, and when it is done. The first is the story. */
+/** What each task of the intro says, how it starts, and when it is done. The first is the story. */
 export const tasks = [
-  {},
-  { knobs: { 'replies-lost': 0 } },
-  { setup: { 'replies-lost': 0 }, drags: 'line', commands: [{ verb: 'cut' }] },
+  { text: 'Watch the story. WRITE a question about what happens.' },
+  { text: 'Drag **Replies lost** to 0 %. WRITE a question about it.', knobs: { 'replies-lost': 0 } },
+  {
+    text: 'Nothing is lost now. Draw a line across the link. WRITE a question about what the browser sees.',
+    setup: { 'replies-lost': 0 },
+    drags: 'line',
+    commands: [{ verb: 'cut' }],
+  },
 ];
 
 /** Facts in the text that no picture checks: claim.run('id', variant, { text, checks }). */
@@ -243,10 +248,6 @@ terms:
 <Intro>
 
 WRITE two or three sentences about what is in the figure.
-
-1. Watch the story. WRITE a question about what happens.
-2. Drag **Replies lost** to 0 %. WRITE a question about what changes.
-3. Nothing is lost now. Draw a line across the link. WRITE a question about what the browser sees.
 
 </Intro>
 

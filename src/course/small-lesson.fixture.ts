@@ -197,6 +197,7 @@ export const smallLesson = {
       ],
     },
   ],
+  tasks: [{ text: 'Watch the story.' }],
   story: {
     variant: receiptLost,
     steps: [

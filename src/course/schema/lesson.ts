@@ -28,8 +28,10 @@ const storyStep = z.strictObject({
   afterUs: z.optional(micros),
 });
 
-/** A task of the intro. Without any field, it is following the story to its last step. */
+/** A task of the intro. The first has only a text, and is done at the story's last step. */
 const task = z.strictObject({
+  /** What to do, and a question. Write a control's name as `**Timeout**`, and an option's as `*adaptive*`. */
+  text: shortText,
   /** The knobs that starting the task sets. All others get their defaults. */
   setup: z.optional(z.record(name, scalar)),
   /** The faults that it starts with. */
@@ -62,8 +64,8 @@ export const lessonData = z.strictObject({
   prediction: question,
   /** The default run (the variant `{}`), which the first Play of the intro's figure narrates in steps. */
   story: z.strictObject({ variant, steps: z.array(storyStep).check(z.minLength(1), z.maxLength(12)) }),
-  /** The set-up and goal of each task of the intro, in order. The first is the story. */
-  tasks: z.optional(z.array(task)),
+  /** The tasks of the intro, in order. The first is the story. */
+  tasks: z.array(task).check(z.minLength(1)),
   /** Other scenarios with the same protocol, which the lesson's pictures and claims use by name. */
   extraScenarios: z.optional(z.array(scenario).check(z.maxLength(3))),
 });

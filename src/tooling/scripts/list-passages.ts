@@ -85,7 +85,7 @@ async function listLessonSections(root: string, lesson: LessonFolder): Promise<S
   const { slug, folder, summary, takeaways, errors, exercises } = lesson;
   const read = (file: string) => readFileSync(join(root, folder, file), 'utf8');
   const load = (file: string) => import(pathToFileURL(join(root, folder, file)).href);
-  const { story, quiz }: LessonData = await load('lesson.ts');
+  const { story, tasks, quiz }: LessonData = await load('lesson.ts');
   const pictures: Record<string, { caption: string }> = existsSync(join(root, folder, 'pictures.ts'))
     ? await load('pictures.ts')
     : {};
@@ -93,7 +93,11 @@ async function listLessonSections(root: string, lesson: LessonFolder): Promise<S
   const page = splitPage(
     expandSnippets(read('lesson.mdx'), (file) => read(`production/${file}`)),
     (component, name) => {
-      if (component === 'Intro') return story.steps.map(({ caption }) => caption);
+      if (component === 'Intro')
+        return [
+          ...story.steps.map(({ caption }) => caption),
+          ...tasks.map(({ text }) => text.replaceAll('*', '')),
+        ];
       if (component === 'Picture') return [pictures[name]?.caption ?? ''];
       if (component !== 'Quiz') return [];
       // Without options and feedback, which would give the answers away.

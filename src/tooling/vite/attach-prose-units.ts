@@ -7,8 +7,8 @@ interface Node {
 }
 
 function visit(node: Node): void {
-  // Questions and tasks refer to headings and bold control names by their exact text.
-  if (node.type === 'heading' || node.type === 'strong') return;
+  // Questions refer to headings by their exact text.
+  if (node.type === 'heading') return;
   if (node.type === 'text') node.value = attachUnits(node.value ?? '');
   node.children?.forEach(visit);
 }

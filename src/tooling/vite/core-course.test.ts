@@ -2,9 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import type { Task } from '#/course/schema/lesson';
 import { readLessons } from './read-lessons';
 
 const lessons = readLessons('.');
+const tasksByFile = import.meta.glob('/lessons/*/lesson.ts', { eager: true, import: 'tasks' });
 const deeperLessons = lessons.filter(({ deepens }) => deepens !== null);
 
 /** Glossary terms that a reader understands in their everyday sense. */
@@ -33,7 +35,8 @@ const readText = (folder: string): string =>
     .replace(/<(InProduction|Limitations|Sources)>[\s\S]*?<\/\1>|^#.*/gm, '');
 
 describe.each(lessons.filter(({ deepens }) => deepens === null))('the core lesson $slug', ({ folder }) => {
-  const text = readText(folder);
+  const tasks = tasksByFile[`/${folder}/lesson.ts`] as readonly Task[];
+  const text = [readText(folder), ...tasks.map((task) => task.text)].join('\n');
 
   it('opens without a link to a deeper lesson', () => {
     const [intro] = /<Intro>[\s\S]*<\/Intro>/.exec(text) ?? [];

@@ -35,8 +35,10 @@ export function estimateMinutes({
 /** Measures a lesson from its MDX source and its data source. */
 export function measureLesson(mdxSource: string, dataSource: string): LessonLength {
   const count = (source: string, pattern: RegExp) => source.match(pattern)?.length ?? 0;
+  const tasksSource = /^export const tasks\b[\s\S]*?\];$/m.exec(dataSource)?.[0] ?? '';
+  const taskTexts = tasksSource.match(/(?<=\btext: ')[^']*/g) ?? [];
   return {
-    words: countWords(mdxSource),
+    words: countWords([mdxSource, ...taskTexts].join('\n')),
     pictures: count(mdxSource, /<Picture\b/g),
     snippets: count(mdxSource, /<Snippet\b/g),
     storySteps: count(dataSource, /^\s*step\(/gm),

@@ -35,13 +35,11 @@ const docs: ComponentDocs = {
   Intro: {
     description:
       'The opening text and the lesson’s interactive figure. Its first Play narrates the story and asks the prediction, which are both about the default run. The learner’s runs are saved. The figure scrolls away, so later text that names its controls must link to `#the-intro`.',
-    reads: ['scenario', 'story', 'prediction'],
+    reads: ['scenario', 'story', 'prediction', 'tasks'],
     props: {
-      children:
-        'A description of the figure and a numbered list of tasks. Each task has its set-up and goal in `tasks`, and names its controls in bold.',
+      children: 'A description of the figure.',
     },
-    example:
-      '<Intro>\n\nA browser has asked a service to charge a card.\n\n1. Press **Play**.\n2. Drag **Requests lost** to 100 %.\n\n</Intro>',
+    example: '<Intro>\n\nA browser has asked a service to charge a card.\n\n</Intro>',
   },
   Term: {
     description:

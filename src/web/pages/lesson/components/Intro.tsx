@@ -1,6 +1,6 @@
 /** A lesson's opening: a short description, the live figure, and tasks to try in it, one at a time. */
 
-import { Children, isValidElement, type PointerEvent, type ReactNode, useEffect } from 'react';
+import { type PointerEvent, type ReactNode, useEffect } from 'react';
 import type { FigureTask } from '#/web/figure';
 import { toSavedRun } from '#/web/player';
 import { getProgressStore } from '#/web/progress/use-progress';
@@ -9,6 +9,7 @@ import { useLesson } from '../LessonContext';
 import { RunFigure } from '../lesson-figure/RunFigure';
 import { useNarration } from '../lesson-figure/use-narration';
 import { useOpeningAnimation } from '../lesson-figure/use-opening-animation';
+import { TaskText } from '../tasks/TaskText';
 import { useTasks } from '../tasks/use-tasks';
 import styles from './Intro.module.css';
 import { NarrationText } from './NarrationText';
@@ -16,11 +17,8 @@ import { NarrationText } from './NarrationText';
 /** A finger scrolls the page unless a tool is picked, so these drags need one. */
 const TOUCH_TOOLS = { link: 'delay', hand: 'delay', line: 'partition' } as const;
 
-const listItems = (children: ReactNode) =>
-  Children.toArray(children).filter(isValidElement<{ children: ReactNode }>);
-
 interface TaskListProps {
-  texts: readonly ReactNode[];
+  texts: readonly string[];
   active: number;
   done: readonly number[];
   onStart: (index: number) => void;
@@ -55,7 +53,7 @@ function TaskList({ texts, active, done, onStart }: TaskListProps) {
         {texts.map((text, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the tasks never change.
           <p key={i} className={cx(i !== active && styles.inactive)} data-part="task-text">
-            {markControlNames(text)}
+            <TaskText text={text} />
           </p>
         ))}
       </div>
@@ -79,38 +77,18 @@ function highlightControl({ target }: PointerEvent): void {
   control?.setAttribute('data-highlighted', '');
 }
 
-/** Keeps each control's name in an attribute, where a browser's translation leaves it alone. */
-const markControlNames = (nodes: ReactNode): ReactNode =>
-  Children.map(nodes, (node) =>
-    isValidElement<{ children: ReactNode }>(node) && node.type === 'strong' ? (
-      <strong data-control-name={getText(node.props.children)}>{node.props.children}</strong>
-    ) : (
-      node
-    ),
-  );
-
-const getText = (node: ReactNode): string =>
-  Children.toArray(node)
-    .map((child) =>
-      isValidElement<{ children: ReactNode }>(child) ? getText(child.props.children) : String(child),
-    )
-    .join('');
-
 export interface IntroProps {
-  /** A description, followed by a numbered list of tasks. */
+  /** A description of the figure. */
   children: ReactNode;
 }
 
 export function Intro({ children }: IntroProps) {
   const { introPlayer, data } = useLesson();
-  const { runner, active, done, startCount } = useTasks(introPlayer, data.tasks ?? [{}]);
+  const { runner, active, done, startCount } = useTasks(introPlayer, data.tasks);
   const prediction = useNarration(introPlayer);
   useOpeningAnimation(introPlayer);
   useSaveIntroRun();
-  const nodes = Children.toArray(children);
-  const taskList = nodes.find((node) => isValidElement(node) && node.type === 'ol');
-  const items = isValidElement<{ children: ReactNode }>(taskList) ? listItems(taskList.props.children) : [];
-  const texts = items.map(({ props }) => props.children);
+  const texts = data.tasks.map(({ text }) => text);
 
   function start(index: number): void {
     runner.start(index);
@@ -130,7 +108,7 @@ export function Intro({ children }: IntroProps) {
             Task {active + 1}
             {isDone ? ' ✓' : ':'}
           </b>{' '}
-          {texts[active]}
+          <TaskText text={texts[active] ?? ''} />
         </p>
         <IconButton
           label={`Go to task ${following + 1}`}
@@ -146,18 +124,16 @@ export function Intro({ children }: IntroProps) {
   };
   return (
     <div className={styles.intro} data-part="intro">
-      <div className={styles.description}>{nodes.filter((node) => node !== taskList)}</div>
+      <div className={styles.description}>{children}</div>
       <div className={styles.figure} onPointerDown={clearHighlight} id="the-intro" data-lesson-figure="">
         {/* The targets of the links in "Left to do in this lesson". */}
         <div id="the-story" />
         <div id="the-prediction" />
         <RunFigure player={introPlayer} prediction={prediction} task={task} />
       </div>
-      {texts.length > 0 && (
-        <div className={styles.instructions}>
-          <TaskList texts={texts} active={active} done={done} onStart={start} />
-        </div>
-      )}
+      <div className={styles.instructions}>
+        <TaskList texts={texts} active={active} done={done} onStart={start} />
+      </div>
       <NarrationText />
     </div>
   );

@@ -1,9 +1,8 @@
 /**
- * Does every task of every lesson: at once, and then early, in mid-run and after the end. `answers/` has each task
- * with what the stage answers. Renew it with `npx vitest run lesson-tasks --update`, and read the diff.
+ * Does every task of every lesson: at once, and then early, in mid-run and after the end. A lesson's `tests/tasks.txt`
+ * has each task with what the stage answers. Renew it with `npm run lesson -- <slug> --update`, and read the diff.
  */
 
-import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { getGoldenPath, lessons } from '#/course/results/lesson-results.fixture';
 import { type LessonData, lessonData } from '#/course/schema/lesson';
@@ -26,9 +25,9 @@ const STEADY_SECONDS = 12;
 /** How long a steady run may play until it shows the answer. */
 const MAX_WAIT_SECONDS = 20;
 
-async function setUp(slug: string | undefined, scenario: Scenario) {
+async function setUp(slug: string, scenario: Scenario) {
   const data = await (lessonModules[`/lessons/${slug}/lesson.ts`] as () => Promise<LessonData>)();
-  const tasks = lessonData.shape.tasks.parse(data.tasks) ?? [];
+  const tasks = lessonData.shape.tasks.parse(data.tasks);
   const module = await loadProtocol(scenario.protocol);
   const variant = getScene(scenario, module).drawStrip ? { isSteady: true } : {};
   const run = new Player({ scenario, module, variant, story: data.story.steps, ticker: nullTicker });
@@ -60,12 +59,9 @@ async function setUp(slug: string | undefined, scenario: Scenario) {
 
 it.each(lessons)('each task of %s gives its answer whenever it is done', async (slug, scenario) => {
   const { run, runner, tasks, attempt, wait } = await setUp(slug, scenario);
-  const intro = /<Intro>.*<\/Intro>/s.exec(readFileSync(`lessons/${slug}/lesson.mdx`, 'utf8'))?.[0];
-  const texts = intro?.match(/^\d\. .*/gm) ?? [];
-  expect(tasks).toHaveLength(texts.length);
   const lines: string[] = [];
   for (const [index, task] of [...tasks.entries()].slice(1)) {
-    const text = texts[index] as string;
+    const text = `${index + 1}. ${task.text}`;
     expect.soft(attempt(index, null), `“${text}” must need a gesture`).toBeNull();
     runner.start(index);
     const gesture = listGestures(run, task, () => wait(4)).find(

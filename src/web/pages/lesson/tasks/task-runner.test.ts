@@ -9,9 +9,14 @@ import { restoreOpening } from './restore-opening';
 import { TaskRunner } from './task-runner';
 
 const TASKS: readonly Task[] = [
-  {},
-  { knobs: { retries: [2, 3] } },
-  { setup: { 'replies-lost': 0 }, atUs: 40_000, commands: [{ verb: 'crash', nodes: ['payment'] }] },
+  { text: 'Watch.' },
+  { text: 'Retry.', knobs: { retries: [2, 3] } },
+  {
+    text: 'Crash it.',
+    setup: { 'replies-lost': 0 },
+    atUs: 40_000,
+    commands: [{ verb: 'crash', nodes: ['payment'] }],
+  },
 ];
 
 const crash = (id: string) => ({ verb: 'crash', node: nodeId(id), disk: 'kept' }) as const;
@@ -73,7 +78,7 @@ it.each([
   ['neither', {}, 'payment'],
   ['raft', { isSteady: true }, 'S2'],
 ])('keeps the faults, tiles and ticks of %s across a reload', async (slug, variant, node) => {
-  const tasks = [{}, { commands: [{ verb: 'crash' }] }];
+  const tasks = [{ text: 'Watch.' }, { text: 'Crash it.', commands: [{ verb: 'crash' }] }];
   const before = await setUp(slug, tasks, variant);
   expect(takeOpeningSnapshot(before.player, before.runner)).toBeNull();
   before.runner.start(1);
