@@ -42,7 +42,7 @@ test('a core lesson offers deeper ones, which lead back to the core', async ({ p
 test('the core course ends with what the learner has done, and what to do next', async ({ page, axe }) => {
   await page.addInitScript(() =>
     localStorage.setItem(
-      'faultline.progress.5',
+      'faultline.progress.6',
       JSON.stringify({ version: 5, lessons: { cap: { isDone: true } } }),
     ),
   );
@@ -57,7 +57,7 @@ test('the core course ends with what the learner has done, and what to do next',
 test('the outline shows progress and the current lesson, and Escape closes it', async ({ page, axe }) => {
   await page.addInitScript(() =>
     localStorage.setItem(
-      'faultline.progress.5',
+      'faultline.progress.6',
       JSON.stringify({ version: 5, lessons: { neither: { isDone: true } } }),
     ),
   );

@@ -337,10 +337,16 @@ test('drafts survive a reload, a reset and a second tab', async ({ page, context
   await expect(editor(page)).toHaveText('// second tab');
 });
 
-const readProgress = (page: Page) => page.evaluate(() => localStorage.getItem('faultline.progress.5'));
+const readProgress = (page: Page) => page.evaluate(() => localStorage.getItem('faultline.progress.6'));
 
 async function importDrafts(page: Page, sources: readonly string[], firstAtMs: number): Promise<void> {
-  const drafts = sources.map((source, i) => ({ id: `file-${i}`, source, updatedAtMs: firstAtMs + i }));
+  const drafts = sources.map((source, i) => ({
+    id: `file-${i}`,
+    revision: 0,
+    source,
+    updatedAtMs: firstAtMs + i,
+    hasPassed: false,
+  }));
   const buffer = Buffer.from(JSON.stringify({ version: 5, exercises: { neither: { drafts } } }));
   await page
     .getByLabel('A file with progress')

@@ -148,7 +148,7 @@ test.describe('a script that fails to load', () => {
 });
 
 test.describe('in a course platform’s frame', () => {
-  const ASSIGNMENT = 'assignment/#title=Week&lessons=cap';
+  const ASSIGNMENT = 'assignment/#v=2&title=Week&lessons=cap&end=1';
   const WARNING = 'This page is inside another site';
   test.beforeEach(({ monitor }) =>
     monitor.allow(/\/\/localhost|404/, 'the platform is another site, without an icon'),

@@ -6,12 +6,14 @@ import { expect, test } from './support/fixtures';
 test('a review starts with the missed question, links to its section, and remembers the answer', async ({
   page,
 }) => {
-  const answers = { retry: [{ answer: { kind: 'predict', option: 'one' }, isCorrect: false, hints: 0 }] };
-  const lessons = { neither: { isDone: true, finishedOn: '2020-01-01', answers } };
+  const firstAnswers = {
+    retry: { answer: { kind: 'responses', responses: ['one'] }, isCorrect: false, hints: 0 },
+  };
+  const lessons = { neither: { isDone: true, finishedOn: '2020-01-01', firstAnswers } };
   await page.addInitScript(
     // This also runs on a reload, which must keep the new answer.
     (text) =>
-      localStorage.setItem('faultline.progress.5', localStorage.getItem('faultline.progress.5') ?? text),
+      localStorage.setItem('faultline.progress.6', localStorage.getItem('faultline.progress.6') ?? text),
     JSON.stringify({ version: 5, lessons }),
   );
   for (const path of ['', 'course/']) {

@@ -137,7 +137,7 @@ test('a link reproduces the end of a long run', async ({ page }) => {
   await expect(page.getByText(/^Link copied|did not let the page copy/)).toBeVisible();
 });
 
-test('a link from an earlier release opens its scenario and says so, and an unknown one leads to search', async ({
+test('a link that no longer replays opens its scenario and says so, and an unknown one leads to search', async ({
   page,
 }) => {
   await page.goto(

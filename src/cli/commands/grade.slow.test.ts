@@ -23,12 +23,13 @@ const submit = (student: string, source: string, option = 'swap') =>
     lessons: [
       {
         slug: 'outbox',
-        isChallengeSolved: true,
         firstAnswers: [{ question: 'relay-order', options: [option], isCorrect: true, hints: 0 }],
       },
     ],
     puzzles: [],
-    exercises: [{ slug: 'neither', source, hints: 1, hasViewedSolution: student === 'Ann' }],
+    exercises: [
+      { slug: 'neither', source, hints: 1, hasViewedSolution: student === 'Ann', hasComparedSolution: false },
+    ],
   } satisfies Submission);
 
 function createFolder(name: string, files: Record<string, string>): string {
@@ -40,7 +41,7 @@ function createFolder(name: string, files: Record<string, string>): string {
 
 const LINK = [
   '--assignment',
-  'https://example.org/assignment/#title=Week%201&lessons=outbox&exercises=neither',
+  'https://example.org/assignment/#v=2&title=Week%201&lessons=outbox&exercises=neither&end=1',
 ];
 
 const grade = async (...args: string[]) =>
@@ -98,7 +99,11 @@ it('confines each hostile file to its own row and its own line of output', async
 
 it('grades what the link lists, whatever a file lists', async () => {
   const folder = createFolder('linked', { 'a.json': submit('Ann', 'throw 1') });
-  const { files } = await grade(folder, '--assignment', 'https://example.org/assignment/#exercises=lamport');
+  const { files } = await grade(
+    folder,
+    '--assignment',
+    'https://example.org/assignment/#v=2&exercises=lamport&end=1',
+  );
   expect(files[0]).toMatchObject({
     summary: '0 of 1 exercises passed',
     warnings: expect.arrayContaining([expect.stringMatching(/^Missing.*exercise lamport/)]),
@@ -140,7 +145,7 @@ it.each(['break', 'defend'])('gives credit for a %s puzzle only if its moves win
   const { files } = await grade(
     createFolder(kind, Object.fromEntries(texts)),
     '--assignment',
-    `#title=Week%201&puzzles=${puzzle?.id}`,
+    `#v=2&title=Week%201&puzzles=${puzzle?.id}&end=1`,
   );
   const rejected = {
     summary: '0 of 1 puzzles solved',

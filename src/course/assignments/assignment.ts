@@ -23,7 +23,7 @@ export const MAX_TITLE_LENGTH = 80;
 export const MAX_ITEMS = 200;
 export const SLUG = /^[a-z0-9][a-z0-9-]{0,59}$/;
 
-/** A link that has the first mark but not the last was cut off. Older links have neither. */
+/** A link that lacks either mark was cut off. */
 const [START_MARK, END_MARK] = ['v=2', 'end=1'];
 const MAX_LINK_LENGTH = 16_000;
 
@@ -62,7 +62,7 @@ export function decodeAssignment(link: string): DecodedAssignment | null {
     return slugs;
   });
   if (lessons.length + puzzles.length + exercises.length === 0) return null;
-  isDamaged ||= fields.has('v') !== fields.has('end');
+  isDamaged ||= !fields.has('v') || !fields.has('end');
   const title = fields.get('title')?.slice(0, MAX_TITLE_LENGTH) || 'Assignment';
   return { title, lessons, puzzles, exercises, isDamaged };
 }

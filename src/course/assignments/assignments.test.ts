@@ -25,13 +25,6 @@ it.each([').', '.', ',', '%29', '%3E', '”', '%E3%80%82', ' '])(
   'loses nothing from a link that ends in “%s”',
   (end) => {
     expect(decodeAssignment(link + end)).toEqual(intact);
-    expect(decodeAssignment(`#title=Old&lessons=cap&exercises=raft${end}`)).toEqual({
-      title: 'Old',
-      lessons: ['cap'],
-      puzzles: [],
-      exercises: ['raft'],
-      isDamaged: false,
-    });
   },
 );
 
@@ -48,7 +41,7 @@ it.each([
   '#lessons=cap&exercises=ra%20ft',
   '#lessons=cap&lessons=raft',
 ])('reads what is left of %s, and reports the damage', (damaged) => {
-  expect(decodeAssignment(damaged)).toEqual({
+  expect(decodeAssignment(`#v=2&${damaged.slice(1)}&end=1`)).toEqual({
     title: 'Assignment',
     lessons: ['cap'],
     puzzles: [],
@@ -61,7 +54,7 @@ it('grades only against a whole link whose work is in the course', () => {
   expect(parseGradingLink(link, assignment)).toMatchObject(assignment);
   expect(parseGradingLink('#title=Week', assignment)).toMatch(/not the link of an assignment/);
   expect(parseGradingLink(link.slice(0, -12), assignment)).toMatch(/cut off/);
-  expect(parseGradingLink('#lessons=cap.gone', assignment)).toMatch(/nothing called gone\./);
+  expect(parseGradingLink('#v=2&lessons=cap.gone&end=1', assignment)).toMatch(/nothing called gone\./);
 });
 
 const week3 = {
@@ -80,8 +73,11 @@ const complete = {
   format: SUBMISSION_FORMAT,
   student: 'Ann Lee',
   assignment: week3.title,
-  lessons: week3.lessons.map((slug) => ({ slug, isChallengeSolved: false, firstAnswers })),
-  exercises: [{ slug: 'retries', source: 'code', hints: 0, hasViewedSolution: false }],
+  lessons: week3.lessons.map((slug) => ({ slug, firstAnswers })),
+  exercises: [
+    { slug: 'retries', source: 'code', hints: 0, hasViewedSolution: false, hasComparedSolution: false },
+  ],
+  puzzles: [],
 };
 
 async function grade(...changes: object[]): Promise<GradedFile[]> {
@@ -99,7 +95,7 @@ it('counts and names the work that a file leaves out', async () => {
     {},
     {
       student: 'Dropped',
-      lessons: [{ slug: 'cap', isChallengeSolved: false, firstAnswers: [] }],
+      lessons: [{ slug: 'cap', firstAnswers: [] }],
       exercises: [],
     },
     { student: 'Nothing', lessons: [], exercises: [] },
@@ -123,32 +119,28 @@ it('counts and names the work that a file leaves out', async () => {
 it.each([true, false])(
   'counts removed items only if they were earned (%s), as unverified',
   async (isEarned) => {
-    const answer = { question: 'gone', options: null, isCorrect: isEarned, hints: 0 };
+    const answer = { question: 'gone', options: ['a'], isCorrect: isEarned, hints: 0 };
     const submission: Submission = {
       ...complete,
       format: SUBMISSION_FORMAT,
-      lessons: [{ slug: 'cap', isChallengeSolved: isEarned, firstAnswers: [answer, answer] }],
+      lessons: [{ slug: 'cap', firstAnswers: [answer, answer] }],
       puzzles: [{ slug: 'gone', moves: isEarned ? ['wait'] : null, hints: 0 }],
     };
-    const items = parseGradingLink('#lessons=cap&puzzles=gone', assignment);
+    const items = parseGradingLink('#v=2&lessons=cap&puzzles=gone&end=1', assignment);
     if (typeof items === 'string') throw new Error(items);
     const { cells, warnings } = await gradeWork(submission, items, grader);
     const credit = Number(isEarned);
     expect(cells).toMatchObject({
-      score: 3 * credit,
-      'maximum score': neitherLesson.quiz.length + 3 * credit,
+      score: 2 * credit,
+      'maximum score': neitherLesson.quiz.length + 2 * credit,
       'first answers right': credit,
       questions: neitherLesson.quiz.length + credit,
-      'challenges solved': credit,
-      challenges: credit,
       'puzzles solved': credit,
       puzzles: credit,
-      unverified: 3 * credit,
+      unverified: 2 * credit,
     });
     expect(warnings).toEqual(
-      isEarned
-        ? [expect.stringContaining('unverified: question gone of cap, the challenge of cap, puzzle gone.')]
-        : [],
+      isEarned ? [expect.stringContaining('unverified: question gone of cap, puzzle gone.')] : [],
     );
   },
 );
@@ -157,17 +149,15 @@ it.each([
   ['safe-to-resend', ['no', 'yes', 'no'], 1, 0],
   ['safe-to-resend', ['no', 'no'], 0, 0],
   ['safe-to-resend', ['no'], 0, 0],
-  ['safe-to-resend', null, 1, 1],
   ['slow-request', ['zero', 'two'], 0, 0],
   ['refund-handler', ['retry', 'unknown'], 0, 0],
-  ['refund-handler', null, 0, 0],
   // This question has moved to the reserve.
   ['retry', ['two'], 1, 1],
 ])(
   'grades a claim that %s was right with %j: %d earned, %d unverified',
   async (question, options, earned, unverified) => {
     const firstAnswers = [{ question, options, isCorrect: true, hints: 0 }];
-    const [graded] = await grade({ lessons: [{ slug: 'cap', isChallengeSolved: false, firstAnswers }] });
+    const [graded] = await grade({ lessons: [{ slug: 'cap', firstAnswers }] });
     expect(graded?.cells).toMatchObject({ 'first answers right': earned, unverified });
   },
 );

@@ -30,7 +30,7 @@ export interface GradedFile {
 function hasWork(work: Submission[ItemKind][number]): boolean {
   if ('source' in work) return Boolean(work.source);
   // A file holds only wins, so it can't tell an unsolved puzzle from an untouched one.
-  return 'moves' in work || work.isChallengeSolved || work.firstAnswers.length > 0;
+  return 'moves' in work || work.firstAnswers.length > 0;
 }
 
 /** Compares a file with the assignment. */

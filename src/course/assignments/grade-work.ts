@@ -1,5 +1,5 @@
 /**
- * Grades the work in one file. A question, challenge or puzzle that has left the course can't be checked. If the file
+ * Grades the work in one file. A question or puzzle that has left the course can't be checked. If the file
  * records it as right, it counts towards both the score and the maximum, as unverified. Otherwise it counts towards
  * neither.
  */
@@ -27,7 +27,7 @@ export interface Grader {
 
 /** The result of one item. */
 interface Grade {
-  readonly kind: 'question' | 'challenge' | 'puzzle' | 'exercise';
+  readonly kind: 'question' | 'puzzle' | 'exercise';
   readonly isEarned: boolean;
   /** Names the item, if the course no longer has it. */
   readonly removedName?: string;
@@ -50,12 +50,10 @@ const gradeRemoved = (
   cells: column ? { [column]: isEarned ? 'yes (unverified)' : 'not in the course' } : {},
 });
 
-/** Replays the responses. Without any, as for a skill in an earlier release, only the file knows the result. */
+/** Replays the responses. */
 function gradeAnswer(question: Question, answer: FirstAnswer | undefined, column: string): Grade {
   if (!answer) return { kind: 'question', isEarned: false, cells: { [column]: 'not answered' } };
-  if (answer.options === null && answer.isCorrect && !('options' in question))
-    return gradeRemoved('question', `an earlier form of ${column}`, true, column);
-  const { attempts, isFirstAttemptCorrect } = getQuestionState(question, answer.options ?? []);
+  const { attempts, isFirstAttemptCorrect } = getQuestionState(question, answer.options);
   const isEarned = isFirstAttemptCorrect === true;
   const right = answer.hints > 0 ? 'right with a hint' : 'right';
   const chosen = attempts.map(
@@ -66,10 +64,9 @@ function gradeAnswer(question: Question, answer: FirstAnswer | undefined, column
 }
 
 async function gradeLesson(slug: string, { lessons }: Submission, grader: Grader): Promise<Grade[]> {
-  const { firstAnswers = [], isChallengeSolved = false } = lessons.find((work) => work.slug === slug) ?? {};
+  const { firstAnswers = [] } = lessons.find((work) => work.slug === slug) ?? {};
   const answers = new Map(firstAnswers.toReversed().map((answer) => [answer.question, answer]));
   const quiz = await grader.loadQuiz(slug);
-  const column = `${slug}: challenge solved`;
   return [
     ...quiz.map((question, i) =>
       gradeAnswer(question, answers.get(question.id), `${slug}: question ${i + 1} (${question.name})`),
@@ -80,13 +77,6 @@ async function gradeLesson(slug: string, { lessons }: Submission, grader: Grader
       .map(({ question, isCorrect }) =>
         gradeRemoved('question', `question ${question} of ${slug}`, isCorrect),
       ),
-    // Lessons had challenges before they had puzzles.
-    gradeRemoved(
-      'challenge',
-      `the challenge of ${slug}`,
-      isChallengeSolved,
-      isChallengeSolved ? column : undefined,
-    ),
   ];
 }
 
@@ -140,7 +130,6 @@ export async function gradeWork(submission: Submission, assignment: Assignment, 
   }
   const totals = [
     total('question', 'first answers right'),
-    total('challenge', 'challenges solved'),
     total('puzzle', 'puzzles solved'),
     total('exercise', 'exercises passed'),
   ];

@@ -16,8 +16,8 @@ const listOf = <Item extends z.ZodMiniType>(item: Item) => z.array(item).check(z
 
 const firstAnswer = z.object({
   question: name,
-  /** The responses up to the first miss, which grading replays. Null if an earlier release stored none. */
-  options: z.nullable(listOf(name)),
+  /** The responses up to the first miss, which grading replays. */
+  options: listOf(name),
   isCorrect: z.boolean(),
   hints: count,
 });
@@ -35,9 +35,8 @@ const submission = z.object({
   student: z.string().check(z.minLength(1), z.maxLength(MAX_NAME_LENGTH)),
   studentId: z.optional(z.string().check(z.maxLength(MAX_NAME_LENGTH))),
   assignment: z.string().check(z.maxLength(MAX_TITLE_LENGTH)),
-  lessons: listOf(z.object({ slug, isChallengeSolved: z.boolean(), firstAnswers: listOf(firstAnswer) })),
-  /** Older files have none. */
-  puzzles: z.optional(listOf(play)),
+  lessons: listOf(z.object({ slug, firstAnswers: listOf(firstAnswer) })),
+  puzzles: listOf(play),
   exercises: listOf(
     z.object({
       slug,
@@ -46,13 +45,13 @@ const submission = z.object({
       hints: count,
       /** True if our solution was opened before the student's code had passed. */
       hasViewedSolution: z.boolean(),
-      /** True if it was opened afterwards. Older files don't say. */
-      hasComparedSolution: z.optional(z.boolean()),
+      /** True if it was opened afterwards. */
+      hasComparedSolution: z.boolean(),
     }),
   ),
 });
 
-export type Submission = z.infer<typeof submission> & { puzzles: z.infer<typeof play>[] };
+export type Submission = z.infer<typeof submission>;
 export type FirstAnswer = z.infer<typeof firstAnswer>;
 
 const ADVICE = 'Ask the student to download it again from the assignment’s link.';
@@ -67,7 +66,7 @@ export function parseSubmission(text: string): Submission | string {
     return `The file is damaged, or is not a Faultline file. ${ADVICE}`;
   }
   const result = submission.safeParse(data);
-  if (result.success) return { ...result.data, puzzles: result.data.puzzles ?? [] };
+  if (result.success) return result.data;
   const path = result.error.issues[0]?.path.join('.') || 'format';
   const problem = path === 'format' ? 'is not the work for an assignment' : `has been changed at ${path}`;
   return `The file ${problem}. ${ADVICE}`;

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { FakeBrowser } from './fake-browser.fixture';
 import { parseProgress } from './parse-progress';
-import { PROGRESS_KEY, QUARANTINE_KEY } from './progress';
+import { PROGRESS_KEY, QUARANTINE_KEY, VERSION } from './progress';
 
 const createStep = (index: number) => ({
   index,
@@ -14,38 +14,21 @@ const createStep = (index: number) => ({
 const createRun = (firstIndex: number) => ({ steps: [createStep(firstIndex), createStep(firstIndex + 1)] });
 const createLesson = (seed: number) => ({
   isIntroTouched: true,
-  prediction: { option: `o${seed}`, confidence: 'certain' },
+  prediction: { option: `o${seed}` },
   isPredictionRevealed: true,
   storyStepsSeen: seed,
   isStoryFinished: false,
-  answers: {
-    q1: [{ answer: { kind: 'predict', option: 'a' }, isCorrect: true, hints: 0 }],
-    q2: [
-      {
-        answer: { kind: 'adversary', run: createRun(seed) },
-        isCorrect: false,
-        hints: 2,
-        confidence: 'guessing',
-      },
-    ],
-  },
   questions: { q3: { responses: ['a', 'b'], hints: 1, isFinished: true } },
-  firstAnswers: { q1: { answer: { kind: 'predict', option: 'b' }, isCorrect: false, hints: 0 } },
+  firstAnswers: { q1: { answer: { kind: 'responses', responses: ['b'] }, isCorrect: false, hints: 0 } },
   restarts: 1,
   quizRestarts: 2,
-  challenge: {
-    hints: 1,
-    cells: { once: { run: createRun(seed), hints: 0 } },
-    ruledOut: ['never'],
-    isSolved: false,
-  },
   isDone: false,
   finishedOn: null,
   updatedAtMs: seed,
 });
 const slugs = ['neither', 'cap', 'clocks'];
 const validProgress = {
-  version: 5,
+  version: VERSION,
   exercises: {
     raft: {
       drafts: [{ id: 'a', revision: 1, source: 'let term = 0;', updatedAtMs: 5, hasPassed: true }],
@@ -65,7 +48,7 @@ const validProgress = {
     customItem: 'Who is called?',
     updatedAtMs: 6,
   },
-  practice: { 'neither/q1': [{ answeredAtMs: 7, mode: 'review', isCorrect: true, confidence: 'certain' }] },
+  practice: { 'neither/q1': [{ answeredAtMs: 7, mode: 'review', isCorrect: true }] },
   resetAtMs: 0,
   runsDeletedAtMs: 0,
 };

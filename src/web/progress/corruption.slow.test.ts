@@ -10,7 +10,7 @@ it.each([
     'a million zeros in one run',
     `{"version":5,"runs":{"a":[{"made":1,"steps":[${'0,'.repeat(999_999)}0]}]}}`,
   ],
-  ['as many zeros for answers', `{"version":5,"lessons":{"a":{"answers":{"q":[${'0,'.repeat(999_999)}0]}}}}`],
+  ['as many zeros for answers', `{"version":5,"practice":{"a/q":[${'0,'.repeat(999_999)}0]}}`],
   [
     'a hundred thousand lessons',
     `{"version":5,"lessons":{${Array.from({ length: 100_000 }, (_, i) => `"a${i}":0`).join()}}}`,
@@ -21,9 +21,4 @@ it.each([
   // Each invalid value that was examined is reported once.
   if (result.ok) expect(result.invalidPaths.length).toBeLessThan(110_000);
   if (result.ok) expect(result.invalidPaths.length).toBeGreaterThan(0);
-});
-
-it('removes duplicates from the ruled-out outcomes, as merging does', () => {
-  const result = parseProgress('{"version":5,"lessons":{"clocks":{"challenge":{"ruledOut":["a","a"]}}}}');
-  expect(result.ok && result.progress.lessons.clocks?.challenge.ruledOut).toEqual(['a']);
 });

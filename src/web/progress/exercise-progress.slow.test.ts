@@ -50,7 +50,7 @@ it('keeps and exports a design that passed, without marking anything as solved',
 
 it('loads a draft beside a corrupt one', async () => {
   const browser = new FakeBrowser();
-  const drafts = [{ id: 'a', source: 'kept', updatedAtMs: 1 }, { id: 'b' }];
+  const drafts = [{ id: 'a', revision: 0, source: 'kept', updatedAtMs: 1, hasPassed: false }, { id: 'b' }];
   browser.storage.setItem(PROGRESS_KEY, JSON.stringify({ version: 5, exercises: { raft: { drafts } } }));
   const tab = await browser.open();
   expect(getSources(tab)).toEqual(['kept']);
@@ -136,7 +136,9 @@ it('loses no draft in any sequence of edits, switches, passes, imports, clock ch
         }
         if (action === 'import') {
           // The file claims a later revision of this tab's draft, and the deletion of all the others.
-          const drafts = [{ id, revision: 999, source: `file ${n}`, updatedAtMs: n * 1e12 }];
+          const drafts = [
+            { id, revision: 999, source: `file ${n}`, updatedAtMs: n * 1e12, hasPassed: false },
+          ];
           const others = getExercise(page).drafts.filter((draft) => draft.id !== id);
           const removed = others.map((draft) => ({ id: draft.id, revision: 999 }));
           await page.importJson(

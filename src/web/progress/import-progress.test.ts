@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { MAX_ATTEMPTS } from './answer';
 import { MAX_CALLS } from './checklist';
 import { FakeBrowser } from './fake-browser.fixture';
 import { formatImportResult } from './import-progress';
@@ -12,9 +11,17 @@ const createRun = (at: number) => ({
   steps: [{ index: 0, at, command: { verb: 'pause', node: 'browser' } as never }],
 });
 const createDrafts = (sources: readonly string[]) => ({
-  raft: { drafts: sources.map((source, i) => ({ id: `${i}`, source, updatedAtMs: 9e12 + i })) },
+  raft: {
+    drafts: sources.map((source, i) => ({
+      id: `${i}`,
+      revision: 0,
+      source,
+      updatedAtMs: 9e12 + i,
+      hasPassed: false,
+    })),
+  },
 });
-const answer = { mode: 'review', isCorrect: true, confidence: 'certain' } as const;
+const answer = { mode: 'review', isCorrect: true } as const;
 const getProgress = (tab: ProgressStore) => tab.store.getState().progress;
 const importFile = async (tab: ProgressStore, file: object) =>
   formatImportResult(await tab.importJson(JSON.stringify({ version: 5, ...file })), 'a.json');
@@ -50,10 +57,8 @@ it('keeps the learner’s drafts, runs and answers when a file has too many, and
 it('keeps the learner’s value in every conflict, and says so', async () => {
   const tab = await new FakeBrowser().open();
   const createLesson = (option: string) => ({
-    prediction: { option, confidence: 'certain' } as const,
-    answers: {
-      q: Array(MAX_ATTEMPTS).fill({ answer: { kind: 'predict', option }, isCorrect: false, hints: 0 }),
-    },
+    prediction: { option } as const,
+    questions: { q: { responses: [option], hints: 0, isFinished: true } },
   });
   const createChecklist = (text: string) => ({
     calls: range(MAX_CALLS).map((i) => ({ name: `call ${i}`, answers: { [text]: 'no' as const } })),
@@ -75,7 +80,7 @@ it('keeps the learner’s value in every conflict, and says so', async () => {
   });
   expect(getProgress(tab)).toEqual(before);
   expect(message).toMatch(
-    /^Nothing new.*Not added.*: 101 answers, 1 run, 6 checklist entries, the chosen route\.$/,
+    /^Nothing new.*Not added.*: 2 answers, 1 run, 6 checklist entries, the chosen route\.$/,
   );
 });
 

@@ -16,7 +16,6 @@ import {
   extendsRun,
   getAnswerId,
   hasSameKnobs,
-  mergeAttempts,
   mergeLessons,
   mergePracticeAnswers,
   mergeRuns,
@@ -88,13 +87,6 @@ class Importer {
     for (const [id, question] of Object.entries(file.questions))
       if (!extendsResponses(getOwn(lesson.questions, id) ?? question, question))
         this.count(this.skipped, 'answer');
-    for (const [id, attempts] of Object.entries(file.answers)) {
-      const stored = getOwn(lesson.answers, id) ?? [];
-      this.count(this.skipped, 'answer', mergeAttempts(stored, attempts).length - stored.length);
-    }
-    for (const [id, cell] of Object.entries(file.challenge.cells))
-      if (!isEqual(cell.run, (getOwn(lesson.challenge.cells, id) ?? cell).run))
-        this.count(this.skipped, 'run');
     return lesson;
   }
 
@@ -212,7 +204,8 @@ const formatCounts = (counts: Counts): string =>
   Object.entries(ITEM_NAMES)
     .flatMap(([kind, [singular, plural]]) => {
       const count = counts[kind as ItemKind];
-      return count ? (count === 1 ? singular : plural.replace('#', String(count))) : [];
+      if (!count) return [];
+      return count === 1 ? singular : plural.replace('#', String(count));
     })
     .join(', ');
 

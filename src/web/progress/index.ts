@@ -1,6 +1,5 @@
 /** The learner's saved work: answers, runs and drafts. */
 
-export { getFirstAttemptResult } from './answer';
 export { createDraftId, type Draft, type ExerciseProgress, findLastPassingDraft } from './exercise-progress';
 export { ProgressPanel } from './ProgressPanel';
 export { downloadProgress, ProgressWarning } from './ProgressWarning';
@@ -9,7 +8,6 @@ export {
   emptyProgress,
   findLessonToResume,
   getExerciseProgress,
-  getFirstAnswers,
   getLessonProgress,
   getLessonStatus,
   getPuzzleProgress,

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { MAX_STEPS } from '#/engine/scenario/link/constants';
-import { MAX_ATTEMPTS, type SavedRun } from './answer';
+import type { SavedRun } from './answer';
 import { FakeBrowser } from './fake-browser.fixture';
 import { parseProgress } from './parse-progress';
 import { emptyLessonProgress, PROGRESS_KEY } from './progress';
 
-const prediction = { option: 'none', confidence: 'certain' } as const;
+const prediction = { option: 'none' } as const;
 const createRun = (...times: number[]): SavedRun => ({
   steps: times.map((at, index) => ({ index, at, command: { verb: 'pause', node: 'browser' } as never })),
 });
@@ -19,11 +19,6 @@ const getStepTimes = (runs: readonly SavedRun[] | undefined) =>
 
 describe('progress limits', () => {
   const createRunWithSteps = (steps: number) => createRun(...Array.from({ length: steps }, (_, i) => i));
-  const createAttemptWithSteps = (steps: number) => ({
-    answer: { kind: 'adversary', run: createRunWithSteps(steps) } as const,
-    isCorrect: true,
-    hints: 0,
-  });
 
   it.each([-1, 0, 1, 200])('reads back what it wrote at the limit plus %i', async (excess) => {
     const browser = new FakeBrowser();
@@ -31,29 +26,16 @@ describe('progress limits', () => {
     const steps = MAX_STEPS + excess;
     page.saveRun('neither', createRunWithSteps(steps));
     expect(page.store.getState().notice !== null).toBe(excess > 0);
-    page.update('neither', (lesson) => ({
-      ...lesson,
-      answers: {
-        q: Array.from({ length: MAX_ATTEMPTS + excess }, () => createAttemptWithSteps(1)),
-        long: [createAttemptWithSteps(steps)],
-      },
-      challenge: { ...lesson.challenge, cells: { a: { run: createRunWithSteps(steps), hints: 0 } } },
-    }));
-    expect(page.store.getState().notice !== null).toBe(excess > 0);
     const result = parseProgress(browser.storage.getItem(PROGRESS_KEY) ?? '');
     expect(result).toMatchObject({ ok: true, invalidPaths: [] });
     const reloaded = (await browser.open()).store.getState();
     expect(reloaded.progress).toEqual(page.store.getState().progress);
     expect(reloaded.progress.runs.neither?.at(-1)?.steps).toHaveLength(Math.min(steps, MAX_STEPS));
-    expect(reloaded.progress.lessons.neither?.answers.q).toHaveLength(
-      Math.min(MAX_ATTEMPTS + excess, MAX_ATTEMPTS),
-    );
   });
 
   it('truncates oversized data and quarantines the original', async () => {
-    const lessons = { neither: { answers: { long: [createAttemptWithSteps(MAX_STEPS + 1)] } } };
     const runs = { neither: [{ ...createRunWithSteps(MAX_STEPS + 1), savedAtMs: 1 }] };
-    const page = await createBrowserWith(PROGRESS_KEY, { version: 5, lessons, runs }).open();
+    const page = await createBrowserWith(PROGRESS_KEY, { version: 5, runs }).open();
     expect(page.store.getState().progress.runs.neither?.[0]?.steps).toHaveLength(MAX_STEPS);
     expect(page.store.getState().storageStatus.quarantinedKeys).toHaveLength(1);
   });
@@ -125,8 +107,8 @@ describe('export and import', () => {
       const browser = new FakeBrowser();
       const page = await browser.open();
       page.update('cap', (lesson) => ({ ...lesson, isStoryFinished: true }));
-      const attempts = '[{"answer":{"kind":"predict","option":"a"},"isCorrect":true,"hints":0}]';
-      const lesson = `{"isStoryFinished":true,"answers":{"${name}":${attempts}}}`;
+      const attempt = '{"answer":{"kind":"responses","responses":["a"]},"isCorrect":true,"hints":0}';
+      const lesson = `{"isStoryFinished":true,"firstAnswers":{"${name}":${attempt}}}`;
       const file = `{"version":5,"lessons":{"${name}":${lesson},"neither":${lesson}},"runs":{"${name}":[]}}`;
       const result = await page.importJson(file);
       expect(result.ok).toBe(true);

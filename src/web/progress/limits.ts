@@ -5,8 +5,7 @@
 
 import { MAX_STEPS } from '#/engine/scenario/link/constants';
 import { coalesceSteps } from '#/web/player';
-import { type Attempt, MAX_ATTEMPTS, type SavedRun } from './answer';
-import type { LessonProgress } from './progress';
+import type { SavedRun } from './answer';
 
 /** An import adds drafts to an exercise, runs to a scenario or answers to a question up to this total. */
 export const MAX_ITEMS_AFTER_IMPORT = 100;
@@ -37,25 +36,3 @@ export function trimRun<R extends SavedRun>(run: R): R {
 
 export const isRunTooLong = ({ steps }: SavedRun): boolean =>
   steps.length > MAX_STEPS && coalesceSteps(steps).length > MAX_STEPS;
-
-/** Returns true if `trimLesson` would drop data. */
-export const exceedsLessonLimits = ({ answers, challenge }: LessonProgress): boolean =>
-  Object.values(answers).some((attempts) => attempts.length > MAX_ATTEMPTS) ||
-  Object.values(challenge.cells).some(({ run }) => isRunTooLong(run));
-
-const trimAttempts = (attempts: readonly Attempt[]): readonly Attempt[] =>
-  attempts.length > MAX_ATTEMPTS ? attempts.slice(0, MAX_ATTEMPTS) : attempts;
-
-/** Trims a lesson's attempts and runs to the limits. */
-export function trimLesson(lesson: LessonProgress): LessonProgress {
-  const { challenge } = lesson;
-  const cells = mapValuesStable(challenge.cells, (cell) => {
-    const run = trimRun(cell.run);
-    return run === cell.run ? cell : { ...cell, run };
-  });
-  return {
-    ...lesson,
-    answers: mapValuesStable(lesson.answers, trimAttempts),
-    challenge: cells === challenge.cells ? challenge : { ...challenge, cells },
-  };
-}

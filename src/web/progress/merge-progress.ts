@@ -6,9 +6,9 @@
  * adds, and the stored copy is always `first`.
  */
 
-import type { Attempt, SavedRun } from './answer';
+import type { SavedRun } from './answer';
 import { compareText, mergeExercises } from './exercise-progress';
-import { trimLesson, trimRun } from './limits';
+import { trimRun } from './limits';
 import {
   type LessonProgress,
   type PracticeAnswer,
@@ -97,17 +97,6 @@ function mergeRecords<T>(
   return Object.fromEntries(merged);
 }
 
-/** Returns the attempts of `first`, followed by those that only `second` has. */
-export function mergeAttempts(first: readonly Attempt[], second: readonly Attempt[]): readonly Attempt[] {
-  const unmatched = first.map(toCanonicalJson);
-  const additions = second.filter((attempt) => {
-    const index = unmatched.indexOf(toCanonicalJson(attempt));
-    if (index >= 0) unmatched.splice(index, 1);
-    return index < 0;
-  });
-  return additions.length === 0 ? first : [...first, ...additions];
-}
-
 export const getAnswerId = (answer: PracticeAnswer): number => answer.originalAtMs ?? answer.answeredAtMs;
 
 /** Returns the answers of both lists, oldest first. `first` wins if two have the same id. */
@@ -131,32 +120,20 @@ function applyRestarts(lesson: LessonProgress, other: LessonProgress): LessonPro
 /** Returns `preferred` itself if `other` adds nothing but a later time. */
 export function mergeLessons(preferred: LessonProgress, other: LessonProgress): LessonProgress {
   const [first, second] = [applyRestarts(preferred, other), applyRestarts(other, preferred)];
-  const merged = trimLesson({
+  const merged: LessonProgress = {
     isIntroTouched: first.isIntroTouched || second.isIntroTouched,
     prediction: first.prediction ?? second.prediction,
     isPredictionRevealed: first.isPredictionRevealed || second.isPredictionRevealed,
     storyStepsSeen: Math.max(first.storyStepsSeen, second.storyStepsSeen),
     isStoryFinished: first.isStoryFinished || second.isStoryFinished,
     questions: mergeRecords(first.questions, second.questions, mergeQuestions),
-    answers: mergeRecords(first.answers, second.answers, mergeAttempts),
-    firstAnswers: {
-      ...second.firstAnswers,
-      ...first.firstAnswers,
-      ...other.firstAnswers,
-      ...preferred.firstAnswers,
-    },
+    firstAnswers: { ...other.firstAnswers, ...preferred.firstAnswers },
     restarts: Math.max(preferred.restarts, other.restarts),
     quizRestarts: Math.max(preferred.quizRestarts, other.quizRestarts),
-    challenge: {
-      hints: Math.max(first.challenge.hints, second.challenge.hints),
-      cells: mergeRecords(first.challenge.cells, second.challenge.cells, (cell) => cell),
-      ruledOut: [...new Set([...first.challenge.ruledOut, ...second.challenge.ruledOut])],
-      isSolved: first.challenge.isSolved || second.challenge.isSolved,
-    },
     isDone: first.isDone || second.isDone,
     finishedOn: minDate(first.finishedOn, second.finishedOn),
     updatedAtMs: first.updatedAtMs,
-  });
+  };
   if (toCanonicalJson(merged) === toCanonicalJson(preferred)) return preferred;
   return { ...merged, updatedAtMs: Math.max(first.updatedAtMs, second.updatedAtMs) };
 }

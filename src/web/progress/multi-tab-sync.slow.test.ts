@@ -1,11 +1,13 @@
 /** Concurrent writes from several tabs must converge without losing data. */
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SavedRun } from './answer';
 import { deliverAllEvents, FakeBrowser } from './fake-browser.fixture';
 import { emptyLessonProgress } from './progress';
+import { saveResponses } from './question-progress';
 
-const createPrediction = (option: string) => ({ option, confidence: 'certain' }) as const;
+const createPrediction = (option: string) => ({ option }) as const;
 const createRun = (at: number): SavedRun => ({
   steps: [{ index: 0, at, command: { verb: 'pause', node: 'browser' } as never }],
 });
@@ -80,16 +82,10 @@ const actions: readonly ((tab: Tab, seed: number) => (tab: Tab) => boolean)[] = 
     return (otherTab) => otherTab.getLesson(`l${seed % 3}`).storyStepsSeen >= seed;
   },
   (tab, seed) => {
-    const answer = { kind: 'predict', option: `o${seed}` } as const;
-    const id = `q${seed % 4}`;
-    tab.update('quiz', (lesson) => ({
-      ...lesson,
-      answers: {
-        ...lesson.answers,
-        [id]: [...(lesson.answers[id] ?? []), { answer, isCorrect: true, hints: 0 }],
-      },
-    }));
-    return (otherTab) => JSON.stringify(otherTab.getLesson('quiz').answers[id]).includes(`"o${seed}"`);
+    const id = `q${seed}`;
+    const state = { isFinished: true, isFirstAttemptCorrect: true };
+    tab.update('quiz', (lesson) => saveResponses(lesson, id, { responses: ['a'], hints: 0 }, state));
+    return (otherTab) => id in otherTab.getLesson('quiz').firstAnswers;
   },
   (tab, seed) => {
     tab.saveRun('cap', createRun(seed));

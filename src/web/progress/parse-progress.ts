@@ -6,16 +6,22 @@
 import type * as z from 'zod/mini';
 import { type Checklist, MAX_CALLS } from './checklist';
 import { type ExerciseProgress, emptyExerciseProgress, mergeExercises } from './exercise-progress';
-import { exceedsLessonLimits, isRunTooLong, MAX_CHARACTERS, MAX_KEYS, trimLesson, trimRun } from './limits';
+import { isRunTooLong, MAX_CHARACTERS, MAX_KEYS, trimRun } from './limits';
 import { mergePracticeAnswers } from './merge-progress';
-import { emptyLessonProgress, emptyProgress, type LessonProgress, type Progress, VERSION } from './progress';
+import {
+  emptyLessonProgress,
+  emptyProgress,
+  type LessonProgress,
+  MIN_VERSION,
+  type Progress,
+  VERSION,
+} from './progress';
 import type { PuzzleProgress } from './puzzle-progress';
 import {
   attemptSchema,
   bestMovesSchema,
   booleanSchema,
   callSchema,
-  cellSchema,
   countSchema,
   customItemSchema,
   dateSchema,
@@ -27,7 +33,6 @@ import {
   questionProgressSchema,
   routeNameSchema,
   storedRunSchema,
-  stringSchema,
   timestampSchema,
 } from './schema';
 
@@ -206,13 +211,13 @@ class FieldParser {
       this.invalidPaths.push(path);
       return [];
     }
-    const challenge = value.challenge === undefined || isJsonObject(value.challenge) ? value.challenge : {};
-    if (challenge !== value.challenge) this.invalidPaths.push(`${path}.challenge`);
+    // 1.0.0 writes `answers` and `challenge`, but puts nothing into them. Other answers must not vanish unnoticed.
+    if (isJsonObject(value.answers) && Object.keys(value.answers).length > 0)
+      this.invalidPaths.push(`${path}.answers`);
     const parseLessonField = <K extends keyof LessonProgress>(
       key: K,
       schema: z.ZodMiniType<LessonProgress[K]>,
     ) => this.parseField(schema, value[key], emptyLessonProgress[key], `${path}.${key}`);
-    const challengePath = `${path}.challenge`;
     const lesson: LessonProgress = {
       isIntroTouched: parseLessonField('isIntroTouched', booleanSchema),
       prediction: parseLessonField('prediction', predictionSchema),
@@ -222,32 +227,16 @@ class FieldParser {
       questions: this.parseRecord(value.questions, `${path}.questions`, (question, entryPath) =>
         this.parseList(questionProgressSchema, [question], entryPath),
       ),
-      answers: this.parseRecord(value.answers, `${path}.answers`, (attempts, entryPath) => {
-        const parsed = this.parseList(attemptSchema, attempts, entryPath);
-        return parsed.length > 0 ? [parsed] : [];
-      }),
       firstAnswers: this.parseRecord(value.firstAnswers, `${path}.firstAnswers`, (attempt, entryPath) =>
         this.parseList(attemptSchema, [attempt], entryPath),
       ),
       restarts: parseLessonField('restarts', countSchema),
       quizRestarts: parseLessonField('quizRestarts', countSchema),
-      challenge: {
-        hints: this.parseField(countSchema, challenge?.hints, 0, `${challengePath}.hints`),
-        cells: this.parseRecord(challenge?.cells, `${challengePath}.cells`, (item, entryPath) =>
-          this.parseList(cellSchema, [item], entryPath),
-        ),
-        // A set. Merging removes duplicates, so they would make a tab disagree with its own reload.
-        ruledOut: [
-          ...new Set(this.parseList(stringSchema, challenge?.ruledOut, `${challengePath}.ruledOut`)),
-        ],
-        isSolved: this.parseField(booleanSchema, challenge?.isSolved, false, `${challengePath}.isSolved`),
-      },
       isDone: parseLessonField('isDone', booleanSchema),
       finishedOn: parseLessonField('finishedOn', dateSchema),
       updatedAtMs: parseLessonField('updatedAtMs', timestampSchema),
     };
-    if (exceedsLessonLimits(lesson)) this.invalidPaths.push(path);
-    return [trimLesson(lesson)];
+    return [lesson];
   }
 }
 
@@ -321,6 +310,6 @@ export function parseProgress(text: string, maxKeys = MAX_KEYS): ParseResult {
       true,
     );
   }
-  if (version !== VERSION) return reject(`It has a format that the lab can’t read (version ${version}).`);
+  if (version < MIN_VERSION) return reject(`It has a format that the lab can’t read (version ${version}).`);
   return parseFields(value, maxKeys);
 }

@@ -4,7 +4,7 @@ import { PROGRESS_KEY } from './progress';
 import type { ProgressStore } from './progress-store';
 
 const right = { mode: 'final-test', questionId: 'q-twin', isCorrect: true, hints: 1 } as const;
-const wrong = { mode: 'test', isCorrect: false, confidence: 'guessing' } as const;
+const wrong = { mode: 'review', isCorrect: false } as const;
 const getPractice = (tab: ProgressStore) => tab.store.getState().progress.practice;
 
 describe('practice answers', () => {

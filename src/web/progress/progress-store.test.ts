@@ -12,7 +12,7 @@ import {
 } from './progress';
 import { createProgressStore } from './progress-store';
 
-const prediction = { option: 'none', confidence: 'certain' } as const;
+const prediction = { option: 'none' } as const;
 const createRun = (...times: number[]): SavedRun => ({
   steps: times.map((at, index) => ({ index, at, command: { verb: 'pause', node: 'browser' } as never })),
 });
@@ -115,7 +115,7 @@ describe('unreadable progress', () => {
 
   it('does not affect valid neighbouring fields', async () => {
     const validStep = { index: 1, at: 1, command: { verb: 'pause', node: 'browser' } };
-    const attempt = { answer: { kind: 'predict', option: 'a' }, isCorrect: true, hints: 0 };
+    const attempt = { answer: { kind: 'responses', responses: ['a'] }, isCorrect: true, hints: 0 };
     const browser = createBrowserWith(PROGRESS_KEY, {
       version: 5,
       lessons: {
@@ -124,12 +124,7 @@ describe('unreadable progress', () => {
           prediction: 7,
           storyStepsSeen: -1,
           isStoryFinished: true,
-          answers: { one: [attempt, { answer: {} }], two: 'x', three: [attempt] },
-          challenge: {
-            hints: 1,
-            cells: { a: { run: { steps: [validStep] }, hints: 0 }, b: {} },
-            ruledOut: ['c', 4],
-          },
+          firstAnswers: { one: attempt, two: { answer: {} }, three: attempt },
         },
         cap: 'nothing',
         clocks: { isDone: true },
@@ -143,13 +138,7 @@ describe('unreadable progress', () => {
       ...emptyLessonProgress,
       isIntroTouched: true,
       isStoryFinished: true,
-      answers: { one: [attempt], three: [attempt] },
-      challenge: {
-        hints: 1,
-        cells: { a: { run: { steps: [validStep] }, hints: 0 } },
-        ruledOut: ['c'],
-        isSolved: false,
-      },
+      firstAnswers: { one: attempt, three: attempt },
     });
     expect(page.getLesson('clocks').isDone).toBe(true);
     expect(page.store.getState().progress.runs.neither).toHaveLength(1);
@@ -189,10 +178,10 @@ describe('unreadable progress', () => {
 describe('progress from a newer version', () => {
   it.each([
     [KEY_PREFIX, true],
-    [`${KEY_PREFIX}.6`, true],
+    [`${KEY_PREFIX}.99`, true],
     [PROGRESS_KEY, false],
   ])('is left untouched in %s, with a warning', async (key, isSaved) => {
-    const text = JSON.stringify({ version: 6, lessons: { neither: { mastered: 'yes' } } });
+    const text = JSON.stringify({ version: 99, lessons: { neither: { mastered: 'yes' } } });
     const browser = createBrowserWith(key, text);
     const page = await browser.open();
     expect(page.store.getState().warning).toMatch(/newer version of the lab/);
@@ -266,7 +255,7 @@ describe('while stored progress is loading', () => {
     expect(storage.getItem(PROGRESS_KEY)).toBe(before);
     await page.ready;
     expect(page.getLesson('neither')).toMatchObject({ storyStepsSeen: 3, prediction });
-    expect(storage.getItem(PROGRESS_KEY)).toContain('certain');
+    expect(storage.getItem(PROGRESS_KEY)).toContain(JSON.stringify(prediction));
   });
 
   it('keeps changes made in the meantime even after an earlier reset', async () => {
@@ -275,7 +264,7 @@ describe('while stored progress is loading', () => {
     page.update('neither', (lesson) => ({ ...lesson, prediction }));
     await page.ready;
     expect(page.getLesson('neither').prediction).toEqual(prediction);
-    expect(storage.getItem(PROGRESS_KEY)).toContain('certain');
+    expect(storage.getItem(PROGRESS_KEY)).toContain(JSON.stringify(prediction));
   });
 
   it('leaves storage untouched and warns if the parser fails to load', async () => {

@@ -9,11 +9,11 @@ import { MAX_MOVES } from '#/course/puzzles/play-limits';
 import type { SavedPlay } from '#/course/puzzles/solution';
 import { MAX_STEPS } from '#/engine/scenario/link/constants';
 import type { SafeStorage } from '#/web/ui/safe-storage';
-import { MAX_ATTEMPTS, type SavedRun } from './answer';
+import type { SavedRun } from './answer';
 import type { Checklist } from './checklist';
 import { createDraftId, deleteDraft, type ExerciseProgress, writeDraft } from './exercise-progress';
 import { type ImportResult, importProgress } from './import-progress';
-import { exceedsLessonLimits, isRunTooLong, MAX_KEYS, trimLesson } from './limits';
+import { isRunTooLong, MAX_KEYS } from './limits';
 import { addRun } from './merge-progress';
 import {
   emptyProgress,
@@ -78,9 +78,8 @@ export interface ProgressStore {
   /**
    * Marks the exercise as solved, unless it is a design, and keeps the code that passed as a draft that later
    * edits don't change.
-   * @param writtenAtMs The time of an older draft, so that it doesn't become the latest. Defaults to now.
    */
-  savePassingDraft(slug: string, source: string, writtenAtMs?: number): void;
+  savePassingDraft(slug: string, source: string): void;
   /** Deletes a draft, unless it is the last one that passed. */
   deleteDraft(slug: string, id: string): void;
   /** Raises the number of an exercise's hints that are shown. */
@@ -113,7 +112,6 @@ export interface ProgressStore {
 
 const LONG_RUN_NOTICE = `Only the first ${MAX_STEPS} steps of this run were saved.`;
 const LONG_PLAY_NOTICE = `A puzzle keeps at most ${MAX_MOVES} moves. Undo some, or start it again.`;
-const LESSON_LIMIT_NOTICE = `Part of this wasn’t saved. The lab keeps ${MAX_ATTEMPTS} attempts per question, and ${MAX_STEPS} steps per run.`;
 
 export function createProgressStore(
   storage: SafeStorage,
@@ -151,20 +149,14 @@ export function createProgressStore(
   }
 
   function updateLesson(slug: string, update: (lesson: LessonProgress) => LessonProgress): void {
-    let isTrimmed = false;
-    updateProgress(
-      (progress, nowMs) => {
-        const before = getLessonProgress(progress, slug);
-        const after = update(before);
-        if (after === before) return progress;
-        isTrimmed = exceedsLessonLimits(after);
-        const finishedOn =
-          after.finishedOn ?? (after.isDone && !before.isDone ? formatLocalDate(nowMs) : null);
-        const lesson = trimLesson({ ...after, updatedAtMs: nowMs, finishedOn });
-        return { ...progress, lessons: { ...progress.lessons, [slug]: lesson } };
-      },
-      () => (isTrimmed ? LESSON_LIMIT_NOTICE : null),
-    );
+    updateProgress((progress, nowMs) => {
+      const before = getLessonProgress(progress, slug);
+      const after = update(before);
+      if (after === before) return progress;
+      const finishedOn = after.finishedOn ?? (after.isDone && !before.isDone ? formatLocalDate(nowMs) : null);
+      const lesson = { ...after, updatedAtMs: nowMs, finishedOn };
+      return { ...progress, lessons: { ...progress.lessons, [slug]: lesson } };
+    });
   }
 
   function updateExercise(
@@ -214,12 +206,12 @@ export function createProgressStore(
       updateExercise(slug, (exercise, updatedAtMs) =>
         writeDraft(exercise, { id, source, updatedAtMs, hasPassed: false }),
       ),
-    savePassingDraft: (slug, source, writtenAtMs) =>
+    savePassingDraft: (slug, source) =>
       updateExercise(slug, (exercise, nowMs) => ({
         ...writeDraft(exercise, {
           id: createDraftId(),
           source,
-          updatedAtMs: writtenAtMs ?? nowMs,
+          updatedAtMs: nowMs,
           hasPassed: true,
         }),
         isSolved: slug !== DESIGN_SLUG,

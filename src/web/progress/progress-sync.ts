@@ -122,9 +122,9 @@ export class ProgressSync {
       quarantinedKeys: entries.filter(([, { validity }]) => validity === 'unreadable').map(([key]) => key),
     });
     if (!this.write()) return;
-    // Remove quarantined values that are now fully merged.
+    // Remove quarantined values and older formats that are now fully merged.
     for (const [key, { validity }] of entries)
-      if (key.startsWith(QUARANTINE_KEY) && validity === 'valid') storage.remove(key);
+      if (key !== PROGRESS_KEY && validity === 'valid') storage.remove(key);
   }
 
   /** Merges the value at the current key, and quarantines it if overwriting it would lose data. */

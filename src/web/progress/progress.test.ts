@@ -55,7 +55,7 @@ it('agrees with boot.js on whether the course was started', () => {
     { neither: finishedLesson },
     { neither: { ...emptyLessonProgress, storyStepsSeen: 2 } },
     { neither: { ...emptyLessonProgress, questions: { q: { responses: [], hints: 1, isFinished: false } } } },
-    { neither: { ...emptyLessonProgress, prediction: { option: 'one', confidence: 'certain' } } },
+    { neither: { ...emptyLessonProgress, prediction: { option: 'one' } } },
   ];
   expect(cases.map((lessons) => hasStartedCourse(createProgress(lessons)))).toEqual([
     false,

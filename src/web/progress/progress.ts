@@ -3,12 +3,15 @@
  * values.
  */
 
-import type { Attempt, Confidence, SavedRun } from './answer';
+import type { Attempt, SavedRun } from './answer';
 import { type Checklist, emptyChecklist } from './checklist';
 import { type ExerciseProgress, emptyExerciseProgress } from './exercise-progress';
 import { emptyPuzzleProgress, type PuzzleProgress } from './puzzle-progress';
 
-export const VERSION = 5;
+/** Raise it with each release that changes the format, or a tab of the release before would undo the change. */
+export const VERSION = 6;
+/** The format of 1.0.0. */
+export const MIN_VERSION = 5;
 
 /** A run that the learner made. */
 export interface StoredRun extends SavedRun {
@@ -27,33 +30,19 @@ export interface QuestionProgress {
 export interface LessonProgress {
   /** True once the learner has interacted with the intro figure. */
   readonly isIntroTouched: boolean;
-  /** Only predictions from earlier versions have a confidence. */
-  readonly prediction: { readonly option: string; readonly confidence?: Confidence | undefined } | null;
+  readonly prediction: { readonly option: string } | null;
   readonly isPredictionRevealed: boolean;
   /** Number of story steps reached. */
   readonly storyStepsSeen: number;
   readonly isStoryFinished: boolean;
   /** Keyed by question id. Removed questions are retained. */
   readonly questions: Readonly<Record<string, QuestionProgress>>;
-  /** The attempts that earlier releases stored, by question id. They still count. */
-  readonly answers: Readonly<Record<string, readonly Attempt[]>>;
-  /** The first attempts, by question id. A restart keeps them. `getFirstAnswers` adds those in `answers`. */
+  /** The first attempts, by question id. A restart keeps them. */
   readonly firstAnswers: Readonly<Record<string, Attempt>>;
   /** How often the lesson was started again. In a merge, a copy with a lower count loses what was cleared. */
   readonly restarts: number;
   /** Like `restarts`, for the quiz. A restart of the lesson counts here too. */
   readonly quizRestarts: number;
-  /** Work on the challenge that the lesson had before its puzzles. It is kept, but no longer added to. */
-  readonly challenge: {
-    /** Number of hints shown. */
-    readonly hints: number;
-    /** The run that filled each cell, and the number of hints shown before it. */
-    readonly cells: Readonly<Record<string, { readonly run: SavedRun; readonly hints: number }>>;
-    /** Cells correctly declared impossible. */
-    readonly ruledOut: readonly string[];
-    /** Counts for the lesson in place of its puzzles. */
-    readonly isSolved: boolean;
-  };
   readonly isDone: boolean;
   /** Local date of the first completion, such as 2026-03-09, or null. A restart keeps it. */
   readonly finishedOn: string | null;
@@ -67,14 +56,11 @@ export interface PracticeAnswer {
   readonly answeredAtMs: number;
   /** The recorded time, if it was in the future and had to be corrected. It then identifies the answer. */
   readonly originalAtMs?: number | undefined;
-  /** `test` is the mixed test of earlier releases. */
-  readonly mode: 'review' | 'final-test' | 'test';
+  readonly mode: 'review' | 'final-test';
   /** The question that was asked. By default, the one that its key names. */
   readonly questionId?: string | undefined;
   readonly isCorrect: boolean;
   readonly hints?: number | undefined;
-  /** Only from earlier releases. */
-  readonly confidence?: Confidence | undefined;
 }
 
 export interface Progress {
@@ -119,11 +105,9 @@ export const emptyLessonProgress: LessonProgress = {
   storyStepsSeen: 0,
   isStoryFinished: false,
   questions: {},
-  answers: {},
   firstAnswers: {},
   restarts: 0,
   quizRestarts: 0,
-  challenge: { hints: 0, cells: {}, ruledOut: [], isSolved: false },
   isDone: false,
   finishedOn: null,
   updatedAtMs: 0,
@@ -142,18 +126,10 @@ export const getExerciseProgress = (progress: Progress, slug: string): ExerciseP
 export const getPuzzleProgress = (progress: Progress, id: string): PuzzleProgress =>
   getOwn(progress.puzzles, id) ?? emptyPuzzleProgress;
 
-/** Returns the first attempt ever at each question, by question id, however often the quiz was started again. */
-export function getFirstAnswers({ answers, firstAnswers }: LessonProgress): LessonProgress['firstAnswers'] {
-  const current = Object.entries(answers).flatMap(([id, [first]]) => (first ? [[id, first] as const] : []));
-  return { ...Object.fromEntries(current), ...firstAnswers };
-}
-
 /** Clears the quiz, and keeps its first answers. A finished lesson stays finished. */
 export const restartQuiz = (lesson: LessonProgress): LessonProgress => ({
   ...lesson,
   questions: {},
-  answers: {},
-  firstAnswers: getFirstAnswers(lesson),
   quizRestarts: lesson.quizRestarts + 1,
 });
 
@@ -169,14 +145,9 @@ export type LessonStatus = 'new' | 'started' | 'done';
 /** Returns the status shown on the course map. */
 export function getLessonStatus(lesson: LessonProgress): LessonStatus {
   if (lesson.isDone) return 'done';
-  const { isIntroTouched, prediction, storyStepsSeen, answers, challenge } = lesson;
+  const { isIntroTouched, prediction, storyStepsSeen } = lesson;
   const isStarted =
-    isIntroTouched ||
-    prediction !== null ||
-    storyStepsSeen > 0 ||
-    Object.keys(lesson.questions).length > 0 ||
-    Object.keys(answers).length > 0 ||
-    Object.keys(challenge.cells).length > 0;
+    isIntroTouched || prediction !== null || storyStepsSeen > 0 || Object.keys(lesson.questions).length > 0;
   return isStarted ? 'started' : 'new';
 }
 
@@ -212,7 +183,8 @@ export function getRemainingActivities(
     ['story', lesson.isStoryFinished],
     ['quiz', isQuizFinished],
   ];
-  return lesson.isDone ? [] : activities.flatMap(([activity, isFinished]) => (isFinished ? [] : activity));
+  if (lesson.isDone) return [];
+  return activities.flatMap(([activity, isFinished]) => (isFinished ? [] : activity));
 }
 
 /** Returns the slug of the most recently modified unfinished lesson, or null. */

@@ -1,8 +1,8 @@
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { deliverAllEvents, FakeBrowser } from './fake-browser.fixture';
-import { parseProgress } from './parse-progress';
-import { emptyLessonProgress, getFirstAnswers, type LessonProgress, restartQuiz } from './progress';
-import { getQuestionProgress, saveResponses } from './question-progress';
+import { emptyLessonProgress, type LessonProgress, restartQuiz } from './progress';
+import { saveResponses } from './question-progress';
 
 const respond =
   (responses: string[], hints = 0) =>
@@ -26,7 +26,7 @@ it('records the first attempt once, with the hints before it', () => {
     respond(['right']),
   ];
   const lesson = changes.reduce((current, change) => change(current), emptyLessonProgress);
-  expect(getFirstAnswers(lesson)).toEqual({
+  expect(lesson.firstAnswers).toEqual({
     q: { answer: { kind: 'responses', responses: ['wrong'] }, isCorrect: false, hints: 1 },
   });
 });
@@ -52,20 +52,24 @@ it('keeps the learner’s own responses in an import', async () => {
   expect(tab.getLesson('cap').questions.q?.responses).toEqual(['right']);
 });
 
-it('counts an answer from an earlier release, and continues from it', () => {
-  const attempt = { answer: { kind: 'predict', option: 'wrong' }, isCorrect: false, hints: 2 } as const;
-  const lesson = { ...emptyLessonProgress, answers: { q: [attempt] } };
-  expect(getQuestionProgress(lesson, 'q')).toEqual({ responses: ['wrong'], hints: 2, isFinished: true });
-  expect(getFirstAnswers(respond(['wrong', 'right'])(lesson))).toEqual({ q: attempt });
+it('moves what 1.0.0 saved to the present key, without a warning', async () => {
+  const browser = new FakeBrowser();
+  browser.storage.setItem(
+    'faultline.progress.5',
+    readFileSync('src/web/app/releases/v1-0-0/progress.json', 'utf8'),
+  );
+  await browser.open();
+  expect(browser.storage.getItem('faultline.progress.5')).toBeNull();
+  const reloaded = await browser.open();
+  expect(reloaded.getLesson('cap').firstAnswers.balance).toMatchObject({ isCorrect: false, hints: 1 });
+  expect(reloaded.store.getState().warning).toBeNull();
 });
 
-it('keeps every field of an answer to a retired kind of question', () => {
-  const attempt = {
-    answer: { kind: 'order', events: ['a', 'b'] },
-    isCorrect: true,
-    hints: 0,
-    confidence: 'certain',
-  };
-  const progress = { version: 5, lessons: { cap: { answers: { q: [attempt] } } } };
-  expect(parseProgress(JSON.stringify(progress))).toMatchObject({ progress, invalidPaths: [] });
+it('sets answers in an unknown form aside, and keeps their lesson finished', async () => {
+  const browser = new FakeBrowser();
+  const text = JSON.stringify({ version: 5, lessons: { cap: { isDone: true, answers: { q: ['a'] } } } });
+  browser.storage.setItem('faultline.progress.5', text);
+  const tab = await browser.open();
+  expect(tab.getLesson('cap').isDone).toBe(true);
+  expect(tab.store.getState().storageStatus.quarantinedKeys.map(tab.readQuarantined)).toEqual([text]);
 });

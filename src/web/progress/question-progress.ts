@@ -1,15 +1,12 @@
 /** Reads, saves and merges a learner's work on the questions of a lesson. */
 
 import type { QuestionState } from '#/course/grading/question-state';
-import { getResponses } from './answer';
-import { getFirstAnswers, getOwn, type LessonProgress, type QuestionProgress } from './progress';
+import { getOwn, type LessonProgress, type QuestionProgress } from './progress';
 
-/** A question that was answered in an earlier release is finished, and has its first answer as its response. */
-export function getQuestionProgress({ questions, answers }: LessonProgress, id: string): QuestionProgress {
-  const [first] = getOwn(answers, id) ?? [];
-  const responses = (first && getResponses(first.answer)) ?? [];
-  return getOwn(questions, id) ?? { responses, hints: first?.hints ?? 0, isFinished: first !== undefined };
-}
+const emptyQuestionProgress: QuestionProgress = { responses: [], hints: 0, isFinished: false };
+
+export const getQuestionProgress = ({ questions }: LessonProgress, id: string): QuestionProgress =>
+  getOwn(questions, id) ?? emptyQuestionProgress;
 
 /**
  * Saves a question's responses and hints. Records them as the first attempt, once they decide it.
@@ -24,7 +21,7 @@ export function saveResponses(
   const isFinished = state.isFinished || getQuestionProgress(lesson, id).isFinished;
   const questions = { ...lesson.questions, [id]: { responses, hints, isFinished } };
   const isCorrect = state.isFirstAttemptCorrect;
-  if (isCorrect === null || getOwn(getFirstAnswers(lesson), id)) return { ...lesson, questions };
+  if (isCorrect === null || getOwn(lesson.firstAnswers, id)) return { ...lesson, questions };
   const first = { answer: { kind: 'responses', responses }, isCorrect, hints } as const;
   return { ...lesson, questions, firstAnswers: { ...lesson.firstAnswers, [id]: first } };
 }

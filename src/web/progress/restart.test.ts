@@ -1,17 +1,22 @@
 import { expect, it } from 'vitest';
 import { deliverAllEvents, FakeBrowser } from './fake-browser.fixture';
-import { getFirstAnswers, getLessonStatus, restartLesson, restartQuiz } from './progress';
+import { getLessonStatus, restartLesson, restartQuiz } from './progress';
 import type { ProgressStore } from './progress-store';
+import { saveResponses } from './question-progress';
 
 const createAttempt = (option: string) =>
-  ({ answer: { kind: 'predict', option }, isCorrect: option === 'right', hints: 0 }) as const;
+  ({ answer: { kind: 'responses', responses: [option] }, isCorrect: option === 'right', hints: 0 }) as const;
 
 const finish = (tab: ProgressStore, slug: string, option: string) =>
   tab.update(slug, (lesson) => ({
-    ...lesson,
+    ...saveResponses(
+      lesson,
+      'q',
+      { responses: [option], hints: 0 },
+      { isFinished: true, isFirstAttemptCorrect: option === 'right' },
+    ),
     isStoryFinished: true,
     isDone: true,
-    answers: { q: [createAttempt(option)] },
   }));
 
 it('restarts one lesson in every tab, and leaves the others alone', async () => {
@@ -36,7 +41,7 @@ it('restarts a quiz in every tab, and keeps the rest of the lesson', async () =>
   await deliverAllEvents([a, b]);
   b.update('cap', restartQuiz);
   await deliverAllEvents([a, b]);
-  expect(a.getLesson('cap').answers).toEqual({});
+  expect(a.getLesson('cap').questions).toEqual({});
   expect(a.getLesson('cap')).toMatchObject({ isStoryFinished: true, isDone: true });
 });
 
@@ -50,7 +55,7 @@ it.each([restartQuiz, restartLesson])(
     }
     finish(tab, 'cap', 'right');
     await target.importJson(tab.exportJson());
-    expect(getFirstAnswers(target.getLesson('cap'))).toEqual({ q: createAttempt('wrong') });
+    expect(target.getLesson('cap').firstAnswers).toEqual({ q: createAttempt('wrong') });
   },
 );
 
@@ -59,5 +64,5 @@ it('clears nothing when a file with a restart is imported', async () => {
   finish(tab, 'cap', 'right');
   source.update('cap', restartLesson);
   await tab.importJson(source.exportJson());
-  expect(tab.getLesson('cap')).toMatchObject({ isDone: true, answers: { q: [createAttempt('right')] } });
+  expect(tab.getLesson('cap')).toMatchObject({ isDone: true, questions: { q: { responses: ['right'] } } });
 });

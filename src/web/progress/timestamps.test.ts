@@ -9,7 +9,7 @@ const YEAR_9999 = Date.UTC(9999, 0);
 function work(tab: ProgressStore, name: string, at: number): void {
   tab.saveDraft('raft', name, name);
   tab.saveRun('cap', { steps: [{ index: 0, at, command: { verb: 'pause', node: 'browser' } as never }] });
-  tab.addPracticeAnswer('cap/q', { mode: 'review', isCorrect: at === 2, confidence: 'certain' });
+  tab.addPracticeAnswer('cap/q', { mode: 'review', isCorrect: at === 2 });
   tab.update(name, (lesson) => ({ ...lesson, isDone: true }));
   tab.chooseRoute(name);
   tab.updateChecklist((checklist) => ({ ...checklist, customItem: name }));

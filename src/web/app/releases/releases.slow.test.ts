@@ -100,19 +100,24 @@ it.each(links)('opens the link in %s', async (_, link) => {
 
 it.each(Object.entries(progressFiles))('reads everything in %s', (_, text) => {
   const { version, ...work } = JSON.parse(text);
+  for (const lesson of Object.values<Record<string, unknown>>(work.lessons)) {
+    // 1.0.0 writes these, but puts nothing into them.
+    delete lesson.answers;
+    delete lesson.challenge;
+  }
   expect(parseProgress(text)).toMatchObject({ ok: true, invalidPaths: [], progress: work });
 });
 
-it('keeps the credit for a challenge that puzzles have replaced, from a hand-in and from progress', async () => {
-  // Of the two challenges, the unsolved one leaves the maximum.
-  const expected = {
-    'first answers right': 3,
-    'challenges solved': 1,
-    challenges: 1,
-    puzzles: 0,
-    'neither: challenge solved': 'yes (unverified)',
-  };
-  expect(await gradeRelease('before-puzzles')).toMatchObject([expected, expected]);
+it('keeps the full score for every question and puzzle of 1.0.0, from a hand-in and from progress', async () => {
+  // If this fails, a goal or key has changed. Give that item a new id, and list the old one in its `replaces`.
+  const expected = { score: 209, 'maximum score': 209, 'first answers right': 140, 'puzzles solved': 69 };
+  for (const cells of await gradeRelease('v1-0-0-everything')) {
+    const lost = Object.entries(cells).filter(([column, cell]) =>
+      column.endsWith(': solved') ? cell === 'no' : /^(wrong|not answered)/.test(String(cell)),
+    );
+    expect(lost).toEqual([]);
+    expect(cells).toMatchObject(expected);
+  }
 });
 
 it('keeps the credit for puzzles and guided questions, from a hand-in and from progress', async () => {

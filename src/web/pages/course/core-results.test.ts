@@ -29,12 +29,12 @@ it('calls the course finished only if no lesson was skipped', () => {
   expect(getEnding([right], false).title).toBe('You finished the test');
 });
 
-it.each(['review', 'test'] as const)(
-  'still asks about a lesson with only an answer of the mode %s',
-  (mode) => {
-    expect(getEnding([{ ...right, mode }])).toMatchObject({ action: 'Continue the test', next: ['cap'] });
-  },
-);
+it('still asks about a lesson that was only reviewed', () => {
+  expect(getEnding([{ ...right, mode: 'review' }])).toMatchObject({
+    action: 'Continue the test',
+    next: ['cap'],
+  });
+});
 
 it('retests a lesson after a miss or a hint, and says that it took another try', () => {
   for (const answer of [wrong, { ...right, hints: 1 }])

@@ -1,7 +1,6 @@
 // @vitest-environment happy-dom
 /** Tests a lesson page without layout: what is rendered, stored, announced and focused. */
 
-import { readFileSync } from 'node:fs';
 import { act, type ReactNode } from 'react';
 import { createRoot, hydrateRoot, type Root } from 'react-dom/client';
 import { renderToString } from 'react-dom/server';
@@ -96,7 +95,7 @@ describe('lesson page', () => {
   it('renders on the server without inline styles or saved progress, and hydrates', async () => {
     getProgressStore().update('neither', (lesson) => ({
       ...lesson,
-      prediction: { option: 'none', confidence: 'certain' },
+      prediction: { option: 'none' },
     }));
     const html = renderToString(<Page>{components}</Page>);
     expect(html).not.toMatch(/ style=/);
@@ -211,14 +210,14 @@ describe('puzzles', () => {
     act(() => getProgressStore().savePlay(id, { moves: [], hints: 0, best: ['wait'] }, () => true));
 
   function finishOtherActivities(): void {
-    const attempts = [{ answer: { kind: 'predict', option: 'two' }, isCorrect: true, hints: 0 }] as const;
+    const finished = { responses: [], hints: 0, isFinished: true };
     getProgressStore().update('neither', (before) => ({
       ...before,
       isIntroTouched: true,
       prediction: { option: 'none' },
       isPredictionRevealed: true,
       isStoryFinished: true,
-      answers: Object.fromEntries(neitherLesson.quiz.map(({ id }) => [id, attempts])),
+      questions: Object.fromEntries(neitherLesson.quiz.map(({ id }) => [id, finished])),
     }));
   }
 
@@ -229,23 +228,13 @@ describe('puzzles', () => {
     expect(getProgress().isDone).toBe(false);
     solve(ids[1]);
     expect(getButton(/^Step 2: .*, done$/).getAttribute('aria-current')).toBe('step');
-    expect(getProgress()).toMatchObject({ isDone: true, challenge: { isSolved: false } });
+    expect(getProgress()).toMatchObject({ isDone: true });
   });
 
   it('finishes a lesson whose last puzzle was solved on another page', async () => {
     finishOtherActivities();
     for (const id of ids) solve(id);
     await render();
-    expect(getProgress().isDone).toBe(true);
-  });
-
-  it('counts the challenge that was solved before the puzzles replaced it', async () => {
-    await getProgressStore().importJson(
-      readFileSync('src/web/app/releases/before-puzzles/progress.json', 'utf8'),
-    );
-    await render();
-    expect(getProgress().isDone).toBe(false);
-    act(finishOtherActivities);
     expect(getProgress().isDone).toBe(true);
   });
 

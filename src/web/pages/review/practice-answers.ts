@@ -24,12 +24,10 @@ export const listPracticeAnswers = ({ practice }: Progress, slug: string) =>
 export const listTestAnswers = (progress: Progress, slug: string) =>
   listPracticeAnswers(progress, slug).filter(({ mode }) => mode === 'final-test');
 
-/** An admitted guess, from an earlier release, counts like a hint. */
 export function getResult({
   isCorrect,
   hints = 0,
-  confidence,
-}: Omit<PracticeAnswer, 'answeredAtMs'>): FirstAttemptResult {
+}: Pick<PracticeAnswer, 'isCorrect' | 'hints'>): FirstAttemptResult {
   if (!isCorrect) return 'wrong';
-  return hints > 0 || confidence === 'guessing' ? 'hinted' : 'right';
+  return hints > 0 ? 'hinted' : 'right';
 }

@@ -3,7 +3,7 @@
 import { getTwinQuestion } from '#/course/grading/choices';
 import type { LessonData } from '#/course/schema/lesson';
 import type { Question } from '#/course/schema/quiz';
-import { getFirstAnswers, getLessonProgress, type Progress } from '#/web/progress';
+import { getLessonProgress, type Progress } from '#/web/progress';
 import { listPracticeAnswers } from './practice-answers';
 
 export interface Candidate {
@@ -45,7 +45,7 @@ export function getLastSeenMs(slug: string, { question, originalId }: Candidate,
   if (latest) return latest.answeredAtMs;
   const lesson = getLessonProgress(progress, slug);
   const isSeenInLesson =
-    Object.entries(getFirstAnswers(lesson)).some(([id, { isCorrect }]) => hasShown(id, isCorrect)) ||
+    Object.entries(lesson.firstAnswers).some(([id, { isCorrect }]) => hasShown(id, isCorrect)) ||
     Object.entries(lesson.questions).some(([id, { responses }]) => hasShown(id, responses.length < 2));
   return isSeenInLesson ? 0 : NEVER_SEEN;
 }

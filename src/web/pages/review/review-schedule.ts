@@ -1,13 +1,7 @@
 /** Computes review dates with FSRS, a spaced repetition algorithm. Days are counted from 1970-01-01. */
 
 import { createEmptyCard, fsrs, type Grade, Rating } from 'ts-fsrs';
-import {
-  getFirstAnswers,
-  getFirstAttemptResult,
-  getLessonProgress,
-  type PracticeAnswer,
-  type Progress,
-} from '#/web/progress';
+import { getLessonProgress, type PracticeAnswer, type Progress } from '#/web/progress';
 import { type Card, getCardKey, getResult } from './practice-answers';
 
 const MAX_REVIEWS_PER_DAY = 12;
@@ -59,8 +53,8 @@ function getInterval(history: readonly { day: number; grade: Grade }[]): number 
 /** Replays a card's first attempt in the quiz, dated to the day the lesson was finished, and its practice answers. */
 export function getSchedule(card: Card, progress: Progress, nowMs: number): Schedule {
   const lessonProgress = getLessonProgress(progress, card.slug);
-  const first = getFirstAnswers(lessonProgress)[card.cardId];
-  const quizResult = getFirstAttemptResult(first ? [first] : []);
+  const first = lessonProgress.firstAnswers[card.cardId];
+  const quizResult = first && getResult(first);
   // NaN if the lesson is unfinished.
   const finishedDay = Date.parse(lessonProgress.finishedOn ?? '') / DAY_MS;
   const answers = progress.practice[getCardKey(card)] ?? [];

@@ -40,16 +40,16 @@ function createProgress(
   practice: Progress['practice'] = {},
   finishedOn: string | null = '2026-03-09',
 ): Progress {
-  const answers = Object.fromEntries(
+  const firstAnswers = Object.fromEntries(
     Object.entries(quiz).map(([id, isCorrect]) => [
       id,
-      [{ answer: { kind: 'transfer' as const, options: [isCorrect ? 'yes' : 'no'] }, isCorrect, hints: 0 }],
+      { answer: { kind: 'responses' as const, responses: [isCorrect ? 'yes' : 'no'] }, isCorrect, hints: 0 },
     ]),
   );
   return {
     ...emptyProgress,
     practice,
-    lessons: { cap: { ...emptyLessonProgress, isDone: true, finishedOn, answers } },
+    lessons: { cap: { ...emptyLessonProgress, isDone: true, finishedOn, firstAnswers } },
   };
 }
 
@@ -63,13 +63,12 @@ describe('getSchedule', () => {
     expect(getDue(true)).toBeGreaterThan(1);
   });
 
-  it('lengthens the interval with each right answer, and less after a hint or a guess', () => {
+  it('lengthens the interval with each right answer, and less after a hint', () => {
     const first = getDue(true);
     const second = getDue(true, answerOn(first));
     expect(second - first).toBeGreaterThan(first);
     expect(getDue(true, answerOn(first), answerOn(second)) - second).toBeGreaterThan(second - first);
     expect(getDue(true, answerOn(first, { hints: 1 }))).toBeLessThan(second);
-    expect(getDue(true, answerOn(first, { confidence: 'guessing' }))).toBeLessThan(second);
   });
 
   it('repeats a miss the next day, however well the question was known', () => {
@@ -108,7 +107,7 @@ describe('getSchedule', () => {
   });
 
   it('accepts a test taken before the lesson was finished', () => {
-    expect(getDue(true, answerOn(-4, { mode: 'test', isCorrect: false }))).toBeGreaterThan(0);
+    expect(getDue(true, answerOn(-4, { mode: 'final-test', isCorrect: false }))).toBeGreaterThan(0);
   });
 
   it.each([null, '2026-99-99'])('is due at once if the completion date is %s', (finishedOn) => {

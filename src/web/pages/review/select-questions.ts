@@ -1,6 +1,6 @@
 /** Chooses the questions of the final test and of a review. */
 
-import { getFirstAnswers, getLessonProgress, type Progress } from '#/web/progress';
+import { getLessonProgress, type Progress } from '#/web/progress';
 import { shuffle } from '#/web/question/shuffle';
 import { type Card, getCardKey, listPracticeAnswers, listTestAnswers } from './practice-answers';
 import { type Candidate, getLastSeenMs, NEVER_SEEN, type QuestionPool } from './question-pool';
@@ -13,8 +13,8 @@ export interface SelectedQuestion extends Card {
   readonly section: string;
 }
 
-/** The kinds of question that start a card, including a retired one. A skill takes too long for a daily review. */
-const REVIEWED_KINDS: ReadonlySet<string> = new Set(['predict', 'transfer', 'possibilities', 'diagnose']);
+/** The kinds of question that start a card. A skill takes too long for a daily review. */
+const REVIEWED_KINDS: ReadonlySet<string> = new Set(['predict', 'transfer', 'possibilities']);
 
 const select = ({ slug, cardId }: Card, { question }: Candidate): SelectedQuestion => ({
   slug,
@@ -46,12 +46,10 @@ export const selectTest = (pools: readonly QuestionPool[], progress: Progress): 
  * the quiz, so renaming a question neither resets its schedule nor adds a card.
  */
 function listCardIds({ slug, candidates }: QuestionPool, progress: Progress): string[] {
-  const answeredIds = Object.entries(getFirstAnswers(getLessonProgress(progress, slug)))
-    .filter(([id, { answer }]) => {
-      const kind = candidates.find(({ question }) => question.id === id)?.question.kind ?? answer.kind;
-      return kind === 'responses' || REVIEWED_KINDS.has(kind);
-    })
-    .map(([id]) => id);
+  const answeredIds = Object.keys(getLessonProgress(progress, slug).firstAnswers).filter((id) => {
+    const kind = candidates.find(({ question }) => question.id === id)?.question.kind;
+    return kind === undefined || REVIEWED_KINDS.has(kind);
+  });
   const ids = new Set([...answeredIds, ...listPracticeAnswers(progress, slug).map(({ cardId }) => cardId)]);
   const quiz = candidates.filter(
     ({ source, question }) => source === 'quiz' && REVIEWED_KINDS.has(question.kind),

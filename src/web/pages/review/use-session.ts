@@ -28,8 +28,7 @@ export function useSession() {
   const [session, setSession] = useState(NO_SESSION);
   const restored = useEntrySnapshot(() => session);
   useLayoutEffect(() => {
-    // A snapshot from an earlier release has no steps.
-    if (restored?.steps) setSession(restored);
+    if (restored) setSession(restored);
   }, [restored]);
 
   return {

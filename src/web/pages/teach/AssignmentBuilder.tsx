@@ -33,8 +33,7 @@ export function AssignmentBuilder({ onLinkChange }: { onLinkChange: (link: strin
   const [assignment, setAssignment] = useState(emptyAssignment);
   const restored = useEntrySnapshot(() => assignment);
   useEffect(() => {
-    // A history entry from an earlier release has no puzzles.
-    if (restored) setAssignment({ ...emptyAssignment, ...restored });
+    if (restored) setAssignment(restored);
   }, [restored]);
   const to = `/assignment/${encodeAssignment(assignment)}`;
   const isEmpty = ITEM_KINDS.every((kind) => assignment[kind].length === 0);

@@ -13,7 +13,6 @@ import { MAX_NAME_LENGTH } from '#/course/assignments/submission';
 import {
   getExerciseProgress,
   getLessonProgress,
-  getProgressStore,
   getPuzzleProgress,
   type Progress,
   ProgressWarning,
@@ -24,13 +23,7 @@ import { PageHeader } from '#/web/router/PageHeader';
 import { Button, CheckIcon, describeDownload, downloadText, Notice, TextField } from '#/web/ui';
 import { exercises } from '#/web/workers/bundled-exercises';
 import { rememberAssignment } from './AssignmentLink';
-import {
-  getExerciseItemStatus,
-  getLessonItemStatus,
-  getPuzzleItemStatus,
-  isPassingDraftUnknown,
-  retestDrafts,
-} from './assignment-status';
+import { getExerciseItemStatus, getLessonItemStatus, getPuzzleItemStatus } from './assignment-status';
 import { courseItems } from './course-items';
 import { createSubmission, getFileName } from './create-submission';
 import styles from './Teach.module.css';
@@ -59,14 +52,11 @@ export function AssignmentPage() {
   );
 }
 
-/** Loads the ids of each lesson's questions and the puzzles, and finds the passing code of exercises solved in an earlier release. */
-function useWorkDetails(assignment: Assignment, progress: Progress) {
+/** Loads the ids of each lesson's questions and the puzzles. */
+function useWorkDetails(assignment: Assignment) {
   const [questionIds, setQuestionIds] = useState<ReadonlyMap<string, readonly string[]>>(new Map());
   const [winChecks, setWinChecks] = useState<ReadonlyMap<string, (moves: readonly string[]) => boolean>>(
     new Map(),
-  );
-  const [retesting, setRetesting] = useState(() =>
-    assignment.exercises.filter((slug) => isPassingDraftUnknown(getExerciseProgress(progress, slug))),
   );
   const load = useEffectEvent((signal: AbortSignal) => {
     const grader = import('./browser-grader').then(({ createGrader }) => createGrader(signal));
@@ -79,18 +69,11 @@ function useWorkDetails(assignment: Assignment, progress: Progress) {
       const { isSolvedBy } = await import('#/course/puzzles/solution');
       if (puzzle) setWinChecks((loaded) => new Map(loaded).set(id, (moves) => isSolvedBy(puzzle, moves)));
     }
-    async function retest(): Promise<void> {
-      for (const slug of retesting) {
-        const draft = await retestDrafts(slug, getExerciseProgress(progress, slug), (await grader).testCode);
-        if (draft) getProgressStore().savePassingDraft(slug, draft.source, draft.updatedAtMs);
-      }
-    }
     // Offline, each item's status says what is known without these.
     void Promise.allSettled([
       grader,
       ...assignment.lessons.map(loadQuestionIds),
       ...assignment.puzzles.map(loadWinCheck),
-      retest().finally(() => signal.aborted || setRetesting([])),
     ]);
   });
   useEffect(() => {
@@ -98,7 +81,7 @@ function useWorkDetails(assignment: Assignment, progress: Progress) {
     load(controller.signal);
     return () => controller.abort();
   }, []);
-  return { questionIds, winChecks, isRetesting: retesting.length > 0 };
+  return { questionIds, winChecks };
 }
 
 function Work({ assignment, progress }: { assignment: DecodedAssignment; progress: Progress }) {
@@ -109,7 +92,7 @@ function Work({ assignment, progress }: { assignment: DecodedAssignment; progres
     exercises: assignment.exercises.filter((slug) => courseItems.exercises.includes(slug)),
   };
   const unknown = listUnknownItems(assignment, courseItems);
-  const { questionIds, winChecks, isRetesting } = useWorkDetails(known, progress);
+  const { questionIds, winChecks } = useWorkDetails(known);
   const items = [
     ...known.lessons.map((slug) => ({
       path: `/learn/${slug}/`,
@@ -129,7 +112,7 @@ function Work({ assignment, progress }: { assignment: DecodedAssignment; progres
       path: `/exercises/${slug}/`,
       title: exercises.get(slug)?.title,
       kind: 'Exercise',
-      ...getExerciseItemStatus(getExerciseProgress(progress, slug), isRetesting),
+      ...getExerciseItemStatus(getExerciseProgress(progress, slug)),
     })),
   ];
   const doneCount = items.filter(({ isDone }) => isDone).length;
@@ -162,7 +145,7 @@ function Work({ assignment, progress }: { assignment: DecodedAssignment; progres
           </li>
         ))}
       </ol>
-      <HandIn assignment={known} progress={progress} isRetesting={isRetesting}>
+      <HandIn assignment={known} progress={progress}>
         <b>{`${doneCount} of ${items.length} done.`}</b>{' '}
         {doneCount < items.length &&
           'The list above shows what is left. If you hand in now, your teacher sees that work as unfinished.'}
@@ -174,13 +157,11 @@ function Work({ assignment, progress }: { assignment: DecodedAssignment; progres
 interface HandInProps {
   assignment: Assignment;
   progress: Progress;
-  /** True while the file would still get the wrong draft. */
-  isRetesting: boolean;
   /** How much of the work is done. */
   children: ReactNode;
 }
 
-function HandIn({ assignment, progress, isRetesting, children }: HandInProps) {
+function HandIn({ assignment, progress, children }: HandInProps) {
   const [name, setName] = useState('');
   const [studentId, setStudentId] = useState('');
   const [error, setError] = useState<string>();
@@ -188,7 +169,6 @@ function HandIn({ assignment, progress, isRetesting, children }: HandInProps) {
 
   function handleSubmit(event: SyntheticEvent): void {
     event.preventDefault();
-    if (isRetesting) return;
     if (name.trim() === '') {
       setError('Enter your name, so that your teacher knows whose file this is.');
       return;
@@ -226,14 +206,11 @@ function HandIn({ assignment, progress, isRetesting, children }: HandInProps) {
       />
       <div>
         {/* A sandboxed frame may forbid forms, and then fires the click but no submit event. */}
-        <Button type="submit" onClick={handleSubmit} variant="primary" unavailable={isRetesting}>
+        <Button type="submit" onClick={handleSubmit} variant="primary">
           Download my work
         </Button>
       </div>
-      <p role="status">
-        {isRetesting && 'You can download the file when your drafts have been tested.'}
-        {file && `${describeDownload(file.name)} Give this file to your teacher.`}
-      </p>
+      <p role="status">{file && `${describeDownload(file.name)} Give this file to your teacher.`}</p>
       {file && (
         <label className={styles.fileText}>
           No file? Copy this text into a plain text file, and hand that in.

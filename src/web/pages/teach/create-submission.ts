@@ -3,12 +3,10 @@ import { SUBMISSION_FORMAT, type Submission } from '#/course/assignments/submiss
 import {
   findLastPassingDraft,
   getExerciseProgress,
-  getFirstAnswers,
   getLessonProgress,
   getPuzzleProgress,
   type Progress,
 } from '#/web/progress';
-import { getResponses } from '#/web/progress/answer';
 
 /** Collects a student's work on an assignment, and nothing else from their progress. */
 export function createSubmission(
@@ -22,11 +20,15 @@ export function createSubmission(
     assignment: assignment.title,
     lessons: assignment.lessons.map((slug) => {
       const lesson = getLessonProgress(progress, slug);
-      const firstAnswers = Object.entries(getFirstAnswers(lesson)).map(([question, first]) => {
-        const options = getResponses(first.answer);
-        return { question, options: options && [...options], isCorrect: first.isCorrect, hints: first.hints };
+      const firstAnswers = Object.entries(lesson.firstAnswers).map(([question, first]) => {
+        return {
+          question,
+          options: [...first.answer.responses],
+          isCorrect: first.isCorrect,
+          hints: first.hints,
+        };
       });
-      return { slug, isChallengeSolved: lesson.challenge.isSolved, firstAnswers };
+      return { slug, firstAnswers };
     }),
     puzzles: assignment.puzzles.map((slug) => {
       const { best, hints } = getPuzzleProgress(progress, slug);

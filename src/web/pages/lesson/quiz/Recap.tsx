@@ -22,7 +22,7 @@ interface RecapProps {
 
 function LessonStatus({ steps, onSelect }: RecapProps) {
   const progress = useLessonProgress(useLesson().slug);
-  const leftCount = steps.filter(({ isLeft }) => isLeft).length;
+  const leftCount = steps.filter(({ isDone }) => !isDone).length;
   if (progress.isDone) {
     return (
       <p className={styles.finished}>
@@ -37,7 +37,7 @@ function LessonStatus({ steps, onSelect }: RecapProps) {
     story: 'Play the story',
     quiz: `Finish ${formatCount(leftCount, 'quiz step')}`,
   };
-  const showStepLeft = () => onSelect(steps.findIndex(({ isLeft }) => isLeft));
+  const showStepLeft = () => onSelect(steps.findIndex(({ isDone }) => !isDone));
   return (
     <nav aria-labelledby="left-to-do" className={styles.remaining}>
       <b id="left-to-do">Left to do</b>

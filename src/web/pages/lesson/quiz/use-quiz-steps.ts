@@ -11,8 +11,6 @@ export interface QuizStep {
   readonly id: string;
   readonly title: string;
   readonly isDone: boolean;
-  /** True if the lesson can't be finished without it. */
-  readonly isLeft: boolean;
   /** For a question that ended on a miss, the heading of the section that explains it. */
   readonly sectionToReread?: string | undefined;
 }
@@ -32,13 +30,13 @@ export function useQuizSteps(
     return [
       ...listLessonPuzzles(slug).map(({ id, title }): QuizStep => {
         const isDone = getPuzzleProgress(progress, id).best !== null;
-        return { kind: 'puzzle', id, title, isDone, isLeft: !isDone && !lesson.challenge.isSolved };
+        return { kind: 'puzzle', id, title, isDone };
       }),
       ...quiz.map((question): QuizStep => {
         const { id, name, section } = question;
         const { isFinished: isDone, responses } = getQuestionProgress(lesson, id);
         const sectionToReread = isMissed?.(question, responses) ? section : undefined;
-        return { kind: 'question', id, title: name, isDone, isLeft: !isDone, sectionToReread };
+        return { kind: 'question', id, title: name, isDone, sectionToReread };
       }),
     ];
   }, [progress, slug, quiz, isMissed]);
