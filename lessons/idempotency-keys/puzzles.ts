@@ -18,11 +18,35 @@ const hasCrashed = run.has({ type: 'crashed' });
 const isPaidTwice = run.counts('paid', 20);
 const isUnpaid = [run.counts('paid', 0), now.node('till', { timers: [] })];
 
+const outcomes = [
+  {
+    when: [isPaidTwice],
+    text: 'One key, but $20 charged',
+    status: 'violated',
+    reaction: { person: 'Nora', mood: 'upset', says: 'I paid twice for one pizza!' },
+  },
+  {
+    when: [hasReceipt, ...isUnpaid],
+    text: 'A receipt, but $0 charged',
+    status: 'violated',
+    reaction: { person: 'Nora', mood: 'pleased', says: 'Free pizza!' },
+  },
+  {
+    when: [run.counts('paid', 10), hasReceipt],
+    text: 'Charged once: $10',
+    status: 'ok',
+    reaction: { person: 'Nora', mood: 'pleased', says: 'One pizza, one charge!' },
+  },
+  { when: [run.counts('paid', 10)], text: 'Charged once: $10', status: 'ok' },
+  { when: isUnpaid, text: 'No charge, and no receipt', status: 'degraded' },
+  { when: [run.counts('paid', 0)], text: 'The charge is still running', status: 'ok' },
+] as const;
+
 export default definePuzzles(
   {
     kind: 'break',
     id: 'beat-the-key',
-    title: 'Beat their fix: charge twice again',
+    title: 'Beat the key: charge Nora twice',
     rules:
       'Nora’s request and its retry carry the same ID, called a key. Payments skips a request if its key is saved. If not, it charges the card, which takes 80 ms, and then saves the key.',
     concept: 'Check-then-act race',
@@ -31,12 +55,13 @@ export default definePuzzles(
       'Payments must get both requests at about the same time. Where can the first wait for the second?',
     ],
     scenario,
+    outcomes,
     variant: { knobs: { retries: 1 } },
     network,
     goals: [say('Nora pays $20', isPaidTwice)],
     oldTrick: {
       moves: ['deliver order 1 phone>till', 'wait', 'wait', 'deliver order 2 phone>till'],
-      text: 'Keeping the receipt back no longer works: Payments recognises the retry by its key.',
+      text: 'Keeping the receipt back isn’t enough: Payments recognises the retry by its key.',
     },
     explanations: [
       say(
@@ -54,10 +79,11 @@ export default definePuzzles(
     id: 'free-pizza',
     title: 'Get Nora a free pizza',
     rules:
-      'Now Payments saves the key first, and then charges. For a saved key, it only sends a receipt. Nora’s phone retries once. You may plan one crash of Payments, which then restarts.',
+      'Payments first saves a request’s ID, its key, and then charges. For a saved key, it only sends a receipt. Nora’s phone retries once. You may plan one crash of Payments, which then restarts.',
     concept: 'Non-atomic writes',
     hints: ['Payments takes a saved key as proof of a charge. When is that false?'],
     scenario,
+    outcomes,
     variant: { knobs: { retries: 1, 'saves-key': 'before the work' }, script: restartsAtOnce },
     network: {
       ...network,
@@ -102,6 +128,7 @@ export default definePuzzles(
       'Suppose Payments crashes when it has saved only the key, or only the charge. What does the retry find?',
     ],
     scenario,
+    outcomes,
     variant: { knobs: { retries: 1 }, script: restartsAtOnce },
     choices: [
       {

@@ -6,6 +6,33 @@ const failures = [
   say('The card was charged twice: the first request had arrived.', run.counts('charges', 2)),
 ];
 
+const outcomes = [
+  {
+    when: [run.counts('charges', 2)],
+    text: '$20 charged for a $10 pizza',
+    status: 'violated',
+    reaction: { person: 'Nora', mood: 'upset', says: 'I ordered ONE pizza!' },
+  },
+  {
+    when: [run.counts('charges', 1), run.hasFacts({ response: 'receipt' })],
+    text: 'Charged once: $10',
+    status: 'ok',
+    reaction: { person: 'Nora', mood: 'pleased', says: 'I have my receipt!' },
+  },
+  {
+    when: [run.counts('charges', 1)],
+    text: 'Charged once: $10',
+    status: 'ok',
+    reaction: { person: 'Nora', mood: 'waiting', says: 'Did my payment work?' },
+  },
+  {
+    when: [run.counts('charges', 0)],
+    text: 'No payment, so no pizza',
+    status: 'degraded',
+    reaction: { person: 'Nora', mood: 'upset', says: 'Where is my pizza?' },
+  },
+] as const;
+
 export default definePuzzles(
   {
     kind: 'break',
@@ -20,6 +47,7 @@ export default definePuzzles(
     variant: { knobs: { retries: 1 } },
     network: { holds: ['charge', 'receipt'], untilUs: 500 * ms, opening: ['wait'] },
     goals: [say('$20 is charged', run.counts('charges', 2))],
+    outcomes,
     explanations: [
       say(
         'The card was already charged, but the browser heard only silence. A missing receipt looks exactly like a missing request, so it asked again, and the service charged again.',
@@ -38,18 +66,20 @@ export default definePuzzles(
     id: 'exactly-once',
     title: 'Charge exactly once',
     rules:
-      'Now you write the browser. The network loses either the first request or the first receipt. You can’t change the service, which charges for every request. Test both browsers.',
+      'You are Nora’s browser, and no receipt comes. The network has lost either your request or its receipt. The service charges for every request that it gets.',
     concept: 'At most once or at least once',
-    hints: ['What does the browser see on each of the two days? Can any rule tell them apart?'],
+    hints: ['What does the browser see if the request is lost? And if the receipt is lost?'],
     isDilemma: true,
+    viewpoint: { nodes: ['browser'], atUs: 150 * ms },
+    outcomes,
     scenario: { ...scenario, playbackUsPerSecond: 70 * ms },
     variant: { knobs: { 'replies-lost': 0 } },
     choices: [
       {
-        label: 'After a timeout, the browser…',
+        label: 'You must still choose. What do you do?',
         options: [
-          { id: 'give-up', label: 'Gives up', variant: { knobs: { retries: 0 } } },
-          { id: 'retry', label: 'Asks again', variant: { knobs: { retries: 1 } } },
+          { id: 'give-up', label: 'Give up', variant: { knobs: { retries: 0 } } },
+          { id: 'retry', label: 'Ask again', variant: { knobs: { retries: 1 } } },
         ],
       },
     ],
@@ -68,6 +98,6 @@ export default definePuzzles(
       },
     ],
     explanation:
-      'The browser hears the same silence on both days, so any rule is wrong on one of them. It can risk no charge, or two. For exactly one, the service must help, by recognising a repeated request.',
+      'The browser hears the same silence in both worlds, so any rule is wrong in one of them. It can risk no charge, or two. For exactly one, the service must help, by recognising a repeated request.',
   },
 );

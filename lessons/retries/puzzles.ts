@@ -3,7 +3,7 @@ import scenario from './scenario';
 
 const isLate = not(run.counts('seconds', { atMost: 8 }));
 const hasTooManyCalls = not(run.counts('calls', { atMost: 400 }));
-const isUnfinished = not(run.counts('back', 100));
+const isUnfinished = not(run.counts('back', { atLeast: 100 }));
 const hasJitter = now.params({ backoff: 'full jitter' });
 
 export default definePuzzles({
@@ -11,7 +11,7 @@ export default definePuzzles({
   id: 'reconnect',
   title: 'Reconnect 100 phones',
   rules:
-    'The service runs 1 call, queues 24, and finishes 50 per second. Round trips take 1.2 s. Random waits grow too. Pass both tests: normally, finish in 8 s; with an outage, in 20 s and 400 calls.',
+    'The service has room for 25 calls, and finishes 50 per second. Random waits double too. Normally, get all phones back in 8 s. If it’s down for 5 s, you have 20 s and 400 calls.',
   concept: 'Backoff with jitter',
   hints: [
     'Phones that wait equally long return together, and only 25 of them get in.',
@@ -24,6 +24,15 @@ export default definePuzzles({
     stop: { atUs: 20 * second },
     playbackUsPerSecond: 2500 * ms,
   },
+  outcomes: [
+    { when: [isUnfinished], text: 'Only {back} phones got back', status: 'degraded', unit: '# phones' },
+    {
+      when: [run.counts('back', 100)],
+      text: 'All back in {seconds} s, with {calls} calls',
+      status: 'ok',
+      reaction: { person: 'On call', mood: 'pleased', says: 'The service kept up.' },
+    },
+  ],
   choices: [
     {
       label: 'Waits between tries',
@@ -45,6 +54,15 @@ export default definePuzzles({
   trials: [
     {
       title: 'No outage',
+      outcomes: [
+        {
+          when: [isLate, not(isUnfinished)],
+          text: 'The last phone waited {seconds} s',
+          status: 'degraded',
+          unit: '# s',
+          reaction: { person: 'On call', mood: 'upset', says: 'Why is it taking so long?' },
+        },
+      ],
       failures: [
         say(
           'After 20 s, only {back} phones were back. The phones returned together, so only 25 got in each time.',
@@ -65,6 +83,15 @@ export default definePuzzles({
     {
       title: 'Down for 5 s',
       variant: { knobs: { down: 5 } },
+      outcomes: [
+        {
+          when: [hasTooManyCalls],
+          text: '100 phones made {calls} calls',
+          status: 'degraded',
+          unit: '# calls',
+          reaction: { person: 'On call', mood: 'upset', says: 'The phones keep calling!' },
+        },
+      ],
       failures: [
         say(
           'The phones made {calls} calls, more than 400. With such short waits, they kept calling a service that was down.',

@@ -135,6 +135,13 @@ export const GLYPHS: Readonly<Record<GlyphName, Glyph>> = {
     [PAPER, circle(16, 19.5, 6.8)],
     [CRUST, 'M16 24.5v-10m0 4l-2.5-2.5m2.5 2.5l2.5-2.5M16 22l-2.5-2.5M16 22l2.5-2.5', 1.3],
   ],
+  disk: [
+    [DARK, box(4, 1, 24, 30, 4)],
+    [STEEL, box(4, 1, 24, 30, 4), 1],
+    [PAPER, circle(16, 13, 9)],
+    [DARK, circle(16, 13, 2.2)],
+    [STEEL, 'M9 27l6-8', 2.5],
+  ],
   tombstone: [
     [STEEL, 'M7 26V12a9 9 0 0 1 18 0v14h4v4H3v-4z'],
     [PAPER, 'M12 11l8 8m0-8l-8 8', 2.2],

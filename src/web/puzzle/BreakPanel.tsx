@@ -1,120 +1,31 @@
 /** A Break: the learner delivers the messages and lets time pass. */
 
-import { type ReactNode, useMemo, useState } from 'react';
-import { meetsGoals, startBreak } from '#/course/puzzles/break';
-import { describeEvents, describeOutcome, getToken } from '#/course/puzzles/describe-play';
-import { matchesFilter } from '#/course/puzzles/judge';
-import type { Move } from '#/course/puzzles/manual-network';
+import type { ReactNode } from 'react';
+import { describeEvents, describeOutcome } from '#/course/puzzles/describe-play';
+import type { Outcome } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
 import type { BreakPuzzle } from '#/course/schema/puzzle';
-import type { EntryOf } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import { attachUnits, Button, PlayIcon, UndoIcon } from '#/web/ui';
-import { DeadEnd, formatNextMove, Goals, Win } from './break-feedback';
+import { DeadEnd, Goals } from './break-feedback';
 import { MoveButtons } from './MoveButtons';
 import { MoveList } from './MoveList';
 import { Panel, type PanelProps } from './Panel';
 import { PlayStage } from './PlayStage';
 import styles from './Puzzle.module.css';
-import { PlaybackButtons, useMovePlayback } from './playback';
+import { PlaybackButtons } from './playback';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
 import { ShareButton } from './ShareButton';
-import { useOutlook } from './use-outlook';
+import { type BreakState, useBreak } from './use-break';
 
 /** The room for the opening's last move and the instruction together. */
 const MAX_OPENING_LENGTH = 135;
 
 type Content = Omit<PanelProps, 'title' | 'stage'>;
 
-/** What the learner has asked for. Any move ends it. */
-type Mode = 'move' | 'drop' | 'drop refused' | 'hint' | 'replay' | 'old trick';
-
-function useBreak({ loaded, saved, onChange }: PuzzlePanelProps<BreakPuzzle>) {
-  const { puzzle, module, solution } = loaded;
-  const start = useMemo(() => startBreak(puzzle, module), [puzzle, module]);
-  const restored = useMemo(() => start.tryReplay(saved.moves), [start, saved.moves]);
-  const instruction = useMemo(
-    () => formatInstruction(start, start.replay(solution.moves)),
-    [start, solution],
-  );
-  const play = restored ?? start;
-  const outlook = useOutlook(loaded, play);
-  const [mode, setMode] = useState<Mode>('move');
-  // The words wait for the animation, but the buttons don't.
-  const [shown, setShown] = useState(play);
-  const isWin = (candidate: Play) => meetsGoals(puzzle, candidate.createJudge());
-
-  function goTo(target: Play): void {
-    const best = saved.best && start.tryReplay(saved.best);
-    const isBest = isWin(target) && !(best && isWin(best) && best.score <= target.score);
-    setMode('move');
-    onChange({ ...saved, moves: target.moveIds, best: isBest ? target.moveIds : saved.best });
-  }
-
-  /** Tells of a dead end as soon as the move that caused it has been seen. */
-  function getDeadEnd() {
-    if (outlook?.type !== 'dead end') return null;
-    return mode === 'hint' || shown.moves.length > outlook.keptMoves ? outlook : null;
-  }
-
-  function showHint(): void {
-    setMode('hint');
-    onChange({ ...saved, hints: saved.hints + (outlook?.type === 'dead end' ? 0 : 1) });
-  }
-
-  const isWon = isWin(play);
-  const idea = puzzle.hints[saved.hints - 1];
-  const showsNextMove = mode === 'hint' && idea === undefined && outlook?.type === 'winnable';
-  return {
-    puzzle,
-    start,
-    play,
-    shown,
-    setShown,
-    mode,
-    setMode,
-    goTo,
-    showHint,
-    isWon,
-    instruction,
-    isDamaged: restored === null,
-    deadEnd: getDeadEnd(),
-    hint: mode === 'hint' ? (idea ?? formatNextMove(play, outlook)) : null,
-    suggestedMove: showsNextMove ? outlook.moves[0] : undefined,
-    makeMove: (move: Move) => isWon || goTo(play.after(move)),
-  };
-}
-
-type BreakState = ReturnType<typeof useBreak>;
-
-/** @param win A play that shows whether some messages deliver themselves. */
-function formatInstruction(start: Play, win: Play): string {
-  const { waiting, canWait } = start.position;
-  const isHeld = (sent: EntryOf<'sent'>) =>
-    start.network.rules.holds.some((filter) => matchesFilter(filter, sent));
-  const hasAutomatic = win.trace
-    .slice(start.trace.length)
-    .some((entry) => entry.type === 'sent' && !isHeld(entry) && getToken(win, entry));
-  if (hasAutomatic) return 'Messages with an arrow wait for your tap. The others travel by themselves.';
-  if (waiting.length === 0) return 'Your move.';
-  return canWait ? 'Tap a message to deliver it, or wait.' : 'Tap a message to deliver it.';
-}
-
-function renderFeedback({
-  instruction,
-  puzzle,
-  play,
-  shown,
-  mode,
-  setMode,
-  deadEnd,
-  hint,
-  isDamaged,
-}: BreakState): ReactNode {
-  if (deadEnd) return <DeadEnd puzzle={puzzle} play={play} keptMoves={deadEnd.keptMoves} />;
-  if (mode === 'drop') return <p>Tap a message to throw it away. That costs no move.</p>;
-  if (mode === 'drop refused')
-    return <p>You can’t drop that message, because a goal depends on it. Tapping delivers again.</p>;
+function renderFeedback(state: BreakState): ReactNode {
+  const { instruction, puzzle, play, shown, flow, send, lastChance, hint, isDamaged, result } = state;
+  if (lastChance) return <DeadEnd puzzle={puzzle} play={play} keptMoves={lastChance.moves.length} />;
   if (hint) {
     return (
       <p>
@@ -122,6 +33,16 @@ function renderFeedback({
       </p>
     );
   }
+  if (result) {
+    return (
+      <p>
+        {attachUnits(describeOutcome(play))} <strong>No win is left.</strong>
+      </p>
+    );
+  }
+  if (flow.matches({ playing: 'dropping' })) return <p>Tap a message to throw it away.</p>;
+  if (flow.matches({ playing: 'dropRefused' }))
+    return <p>You can’t drop that message, because a goal depends on it. Tapping delivers again.</p>;
   if (isDamaged)
     return <p>Your saved moves don’t fit this puzzle any more, so it starts from the beginning.</p>;
   // The key makes a screen reader announce a sentence that repeats the last.
@@ -138,117 +59,169 @@ function renderFeedback({
   return (
     <p className={styles.invitation}>
       <strong>{instruction}</strong>
-      <Button icon={<PlayIcon />} onClick={() => setMode('old trick')}>
-        Try the old trick
+      <Button icon={<PlayIcon />} onClick={() => send({ type: 'try old trick' })}>
+        Watch a failed try
       </Button>
     </p>
   );
 }
 
-function renderTools({ start, play, mode, setMode, goTo, showHint, deadEnd }: BreakState): ReactNode {
-  const { previous } = play;
-  const kept = deadEnd && (play.path[deadEnd.keptMoves] as Play);
-  return (
-    <>
-      <MoveList play={play} />
-      {kept ? (
-        <Button variant="primary" icon={<UndoIcon />} onClick={() => goTo(kept)}>
-          {play.score > kept.score ? `Go back ${formatCount(play.score - kept.score, 'move')}` : 'Go back'}
+const renderRules = ({ puzzle, shown }: BreakState): ReactNode => (
+  <>
+    <p data-part="rules">{attachUnits(puzzle.rules)}</p>
+    <Goals puzzle={puzzle} play={shown} />
+  </>
+);
+
+const renderWayBack = ({ play, goBack, startOver }: BreakState, target: Play): ReactNode => (
+  <>
+    <Button onClick={startOver}>Start over</Button>
+    <Button variant="primary" icon={<UndoIcon />} onClick={() => goBack(target)}>
+      {play.score > target.score ? `Go back ${formatCount(play.score - target.score, 'move')}` : 'Go back'}
+    </Button>
+  </>
+);
+
+function renderTurn(state: BreakState): Content {
+  const { play, flow, send, lastChance, isExam } = state;
+  const content = { rules: renderRules(state), feedback: renderFeedback(state) };
+  if (lastChance) {
+    const controls = renderWayBack(state, lastChance);
+    return { ...content, tone: 'failure', controls, tools: <MoveList play={play} /> };
+  }
+  return {
+    ...content,
+    controls: <MoveButtons play={play} onMove={state.makeMove} suggestedMove={state.suggestedMove} />,
+    tools: (
+      <>
+        <MoveList play={play} />
+        <Button variant="quiet" unavailable={!play.previous} onClick={state.startOver}>
+          Start over
         </Button>
-      ) : (
-        <>
-          <Button variant="quiet" unavailable={!previous} onClick={() => goTo(start)}>
-            Start over
-          </Button>
-          <Button variant="quiet" unavailable={!previous} onClick={() => goTo(previous as Play)}>
-            Undo
-          </Button>
-        </>
-      )}
-      <Button
-        variant="quiet"
-        pressed={mode === 'drop'}
-        unavailable={deadEnd !== null || !play.listMoves().some(({ type }) => type === 'deliver')}
-        onClick={() => setMode(mode === 'drop' ? 'move' : 'drop')}
-      >
-        Drop
-      </Button>
-      <Button variant="quiet" unavailable={deadEnd !== null} onClick={showHint}>
-        Hint
-      </Button>
-    </>
-  );
+        <Button variant="quiet" unavailable={!state.canUndo} onClick={state.undo}>
+          Undo
+        </Button>
+        <Button
+          variant="quiet"
+          pressed={flow.matches({ playing: 'dropping' })}
+          unavailable={!play.listMoves().some(({ type }) => type === 'deliver')}
+          onClick={() => send({ type: 'toggle drop' })}
+        >
+          Drop
+        </Button>
+        <Button variant="quiet" unavailable={state.isWon} onClick={isExam ? state.giveUp : state.showHint}>
+          {isExam ? 'Give up' : 'Hint'}
+        </Button>
+      </>
+    ),
+  };
 }
 
-function getWatchedPlay({ mode, puzzle, start, play }: BreakState): Play | null {
-  if (mode === 'old trick') return start.replay(puzzle.oldTrick?.moves ?? []);
-  return mode === 'replay' ? play : null;
+function renderLoss(state: BreakState, outcome: Outcome): Content {
+  const { play, lastChance, isExam } = state;
+  const text = outcome.status === 'ok' ? 'No win: it survived you' : 'No win: not your goal';
+  return {
+    tone: 'failure',
+    stamp: { outcome, tab: { text, isSuccess: false } },
+    rules: renderRules(state),
+    feedback: renderFeedback(state),
+    controls: lastChance ? (
+      renderWayBack(state, lastChance)
+    ) : (
+      <>
+        <Button variant="primary" onClick={state.startOver}>
+          Start over
+        </Button>
+        <Button onClick={isExam ? state.giveUp : state.showHint}>
+          {isExam ? 'Give up' : 'Hint: which move lost?'}
+        </Button>
+      </>
+    ),
+    tools: <MoveList play={play} />,
+  };
+}
+
+function renderWin(state: BreakState, outcome: Outcome, props: PuzzlePanelProps<BreakPuzzle>): Content {
+  const { puzzle, play, send, isExam } = state;
+  const { hasGivenUp, hints } = props.saved;
+  const par = props.loaded.solution.moves.length;
+  const moves = formatCount(play.score, 'move');
+  const score = hints > 0 ? `with ${formatCount(hints, 'hint')}` : `in ${moves}`;
+  const comparison = play.score > par ? `It can be done in ${par} moves.` : 'No way is shorter.';
+  return {
+    tone: hasGivenUp ? undefined : 'success',
+    stamp: {
+      outcome,
+      tab: { text: hasGivenUp ? 'Our solution' : `You win ${score}`, isSuccess: !hasGivenUp },
+    },
+    feedback: (
+      <p>
+        <strong>{puzzle.concept}.</strong>{' '}
+        {attachUnits(play.createJudge().findText(puzzle.explanations) ?? '')}{' '}
+        {hints === 0 && !hasGivenUp && <span className={styles.par}>{comparison}</span>}
+      </p>
+    ),
+    controls: props.next,
+    tools: (
+      <>
+        <Button variant="quiet" icon={<PlayIcon />} onClick={() => send({ type: 'replay' })}>
+          Replay
+        </Button>
+        {!isExam && (
+          <>
+            <Button variant="quiet" onClick={state.startOver}>
+              Start over
+            </Button>
+            <ShareButton
+              getUrl={props.getShareUrl}
+              dare={`“${puzzle.title}”: I did it ${score}. ${hints > 0 ? 'Can you do it without?' : 'Can you?'}`}
+            />
+          </>
+        )}
+      </>
+    ),
+  };
+}
+
+function renderPlayback(state: BreakState, playback: NonNullable<BreakState['playback']>): Content {
+  const { puzzle, shown, flow, send, result } = state;
+  const isOldTrick = flow.matches({ watching: 'oldTrick' });
+  const moral = result && isOldTrick ? puzzle.oldTrick?.text : undefined;
+  return {
+    stamp: result && { outcome: result.outcome },
+    rules: renderRules(state),
+    feedback: <p>{attachUnits(moral ?? describeOutcome(shown))}</p>,
+    controls: (
+      <>
+        <PlaybackButtons playback={playback} />
+        <Button variant={result ? 'primary' : 'plain'} onClick={() => send({ type: 'stop watching' })}>
+          {isOldTrick ? 'Your turn' : 'Close the replay'}
+        </Button>
+      </>
+    ),
+    tools: <MoveList play={shown} />,
+  };
 }
 
 export function BreakPanel(props: PuzzlePanelProps<BreakPuzzle>) {
   const state = useBreak(props);
-  const { puzzle, start, play, shown, mode, setMode, isWon, deadEnd, suggestedMove, makeMove } = state;
-  const playback = useMovePlayback(getWatchedPlay(state));
-  const rules = (
-    <>
-      <p>{attachUnits(puzzle.rules)}</p>
-      <Goals puzzle={puzzle} play={shown} />
-    </>
-  );
+  const { puzzle, play, flow, send, playback, result, isWon, isLost, lastChance } = state;
 
   function getContent(): Content {
-    if (playback) {
-      const hasEnded = playback.state === 'ended';
-      const moral = hasEnded && mode === 'old trick' ? puzzle.oldTrick?.text : undefined;
-      return {
-        rules,
-        feedback: <p>{attachUnits(moral ?? describeOutcome(shown))}</p>,
-        controls: (
-          <>
-            <PlaybackButtons playback={playback} />
-            <Button variant={hasEnded ? 'primary' : 'plain'} onClick={() => setMode('move')}>
-              {mode === 'old trick' ? 'Your turn' : 'Close the replay'}
-            </Button>
-          </>
-        ),
-        tools: <MoveList play={shown} />,
-      };
-    }
-    if (isWon && shown === play) {
-      return {
-        tone: 'success',
-        feedback: <Win puzzle={puzzle} play={play} par={props.loaded.solution.moves.length} />,
-        controls: props.next,
-        tools: (
-          <>
-            <Button variant="quiet" icon={<PlayIcon />} onClick={() => setMode('replay')}>
-              Replay
-            </Button>
-            <Button variant="quiet" onClick={() => state.goTo(start)}>
-              Start over
-            </Button>
-            <ShareButton getUrl={props.getShareUrl} />
-          </>
-        ),
-      };
-    }
-    return {
-      rules,
-      tone: deadEnd ? 'failure' : undefined,
-      feedback: renderFeedback(state),
-      controls: <MoveButtons play={play} onMove={makeMove} suggestedMove={suggestedMove} />,
-      tools: renderTools(state),
-    };
+    if (playback) return renderPlayback(state, playback);
+    if (!result) return renderTurn(state);
+    return isWon ? renderWin(state, result.outcome, props) : renderLoss(state, result.outcome);
   }
 
   const stage = (
     <PlayStage
       play={playback?.play ?? play}
-      onMove={playback || isWon ? undefined : makeMove}
-      onDropRefused={() => setMode('drop refused')}
-      gesture={mode === 'drop' && !deadEnd ? 'drop' : 'deliver'}
-      suggestedMove={suggestedMove}
-      onShown={state.setShown}
+      onMove={playback || isWon || isLost || lastChance ? undefined : state.makeMove}
+      onDropRefused={() => send({ type: 'refuse drop' })}
+      gesture={flow.matches({ playing: 'dropping' }) ? 'drop' : 'deliver'}
+      suggestedMove={state.suggestedMove}
+      result={result}
+      onShown={state.onShown}
     />
   );
   return <Panel title={puzzle.title} renderTitle={props.renderTitle} stage={stage} {...getContent()} />;

@@ -11,17 +11,22 @@ interface DesignPickerProps {
   failed: readonly string[];
   onSelect: (design: Design) => void;
   onCommit: (design: Design) => void;
+  /** Set to ask for a prediction: which design always works, or none. */
+  onRejectAll: (() => void) | undefined;
   /** A small button, which shares a row to save height. */
   children: ReactNode;
 }
 
 /** With a single choice, one press commits. Several choices are set first, and then committed together. */
-export function DesignPicker({ puzzle, selected, failed, onSelect, onCommit, children }: DesignPickerProps) {
+export function DesignPicker(props: DesignPickerProps) {
+  const { puzzle, selected, failed, onSelect, onCommit, onRejectAll, children } = props;
   const designs = listDesigns(puzzle);
   if (puzzle.choices.length === 1) {
     return (
       <>
-        <strong className={styles.question}>{puzzle.choices[0]?.label}</strong>
+        <strong className={styles.question}>
+          {onRejectAll ? 'Predict: which choice is always right?' : puzzle.choices[0]?.label}
+        </strong>
         {children}
         {designs.map((design) => (
           <Button
@@ -38,6 +43,11 @@ export function DesignPicker({ puzzle, selected, failed, onSelect, onCommit, chi
             {failed.includes(design.id) && <VisuallyHidden>(failed)</VisuallyHidden>}
           </Button>
         ))}
+        {onRejectAll && (
+          <Button className={cx(styles.option, styles.move)} onClick={onRejectAll}>
+            {designs.length > 2 ? 'None of them' : 'Neither'}
+          </Button>
+        )}
       </>
     );
   }

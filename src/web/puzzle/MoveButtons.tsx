@@ -6,6 +6,7 @@ import type { Move } from '#/course/puzzles/manual-network';
 import type { Play } from '#/course/puzzles/play';
 import { formatDuration } from '#/engine/text';
 import { attachUnits, Button, cx, Menu } from '#/web/ui';
+import { listNodeActions } from './node-actions';
 import styles from './Puzzle.module.css';
 
 /** A puzzle that has no more time than this is only about order, and gets no Wait button. */
@@ -20,10 +21,8 @@ interface MoveButtonsProps {
 
 /** Returns the two lines of the Wait button: how long it waits, and for what. */
 function describeWait(play: Play, wait: Move | undefined): readonly [string, string] {
-  if (!wait) {
-    const hasTimers = play.view.nodes.some(({ timers }) => timers.length > 0);
-    return ['Wait', hasTimers ? 'The timers stay paused from here on' : 'No timer is running'];
-  }
+  // A later move may start a timer, so this promises nothing about the rest of the play.
+  if (!wait) return ['Wait', play.previous ? 'Nothing to wait for now' : 'Nothing to wait for yet'];
   const after = play.after(wait);
   const durationUs = Number((after.view.at - play.view.at).toPrecision(2));
   const [event] = describeEvents(after);
@@ -36,7 +35,9 @@ export function MoveButtons({ play, onMove, suggestedMove }: MoveButtonsProps) {
   const wait = moves.find(({ type }) => type === 'wait');
   const [label, preview] = describeWait(play, wait);
   const hasTime = play.network.rules.untilUs - (play.path[0] as Play).view.at > MIN_TIME_US;
-  const menus = groups(play.network.rules.actions ?? [], ({ menu, label }) => menu ?? label);
+  const onStage = listNodeActions(play);
+  const offStage = (play.network.rules.actions ?? []).filter((action) => !onStage.includes(action));
+  const menus = groups(offStage, ({ menu, label }) => menu ?? label);
   return (
     <>
       {hasTime && (

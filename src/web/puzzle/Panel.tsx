@@ -1,8 +1,9 @@
 /** The layout of every puzzle and question. It is as high as the viewport, less the CSS variable `--panel-offset`. */
 
-import { type ReactNode, type RefObject, useEffect, useRef } from 'react';
+import { type ReactNode, type RefObject, useEffect, useRef, useState } from 'react';
 import { CheckIcon, CloseIcon, cx } from '#/web/ui';
 import styles from './Panel.module.css';
+import { Stamp, type StampProps } from './Stamp';
 
 /** How the learner has done, whatever became of the system. */
 type PanelTone = 'success' | 'failure';
@@ -16,6 +17,8 @@ export interface PanelProps {
   rules?: ReactNode;
   /** Gets all the room that is left. */
   stage: ReactNode;
+  /** The result, above the stage. The feedback then waits for up to two seconds, or for a tap. */
+  stamp?: StampProps | undefined;
   /** Set if the stage is text, which keeps its own height instead of being scaled. */
   isExhibit?: boolean | undefined;
   /** Announced when it changes. Three lines are reserved for it, unless it is null. */
@@ -50,11 +53,22 @@ function useKeptFocus(ref: RefObject<HTMLElement | null>): void {
 }
 
 export function Panel(props: PanelProps) {
-  const { title, renderTitle, titleTool, rules, stage, isExhibit, feedback, tone, controls, tools } = props;
+  const { title, renderTitle, titleTool, rules, stage, stamp, isExhibit, feedback, tone, controls, tools } =
+    props;
   const ref = useRef<HTMLDivElement>(null);
   useKeptFocus(ref);
+  const [isSkipped, setIsSkipped] = useState(false);
+  if (isSkipped && !stamp) setIsSkipped(false);
+  const skip = () => setIsSkipped(stamp !== undefined);
   return (
-    <div ref={ref} className={styles.container} data-part="panel" data-tone={tone}>
+    <div
+      ref={ref}
+      className={cx(styles.container, stamp && styles.withStamp, isSkipped && styles.skipped)}
+      data-part="panel"
+      data-tone={tone}
+      onClickCapture={skip}
+      onKeyDownCapture={skip}
+    >
       <div className={cx(styles.panel, isExhibit && styles.withExhibit)}>
         <div className={styles.intro}>
           {renderTitle ? renderTitle(title) : <h3>{title}</h3>}
@@ -62,7 +76,10 @@ export function Panel(props: PanelProps) {
           {rules && <div className={styles.rules}>{rules}</div>}
         </div>
         <div className={isExhibit ? styles.exhibit : styles.stage} tabIndex={-1} data-keeps-focus>
-          {stage}
+          <div className={styles.band} aria-live="polite">
+            {stamp && <Stamp {...stamp} />}
+          </div>
+          {isExhibit ? stage : <div className={styles.drawing}>{stage}</div>}
         </div>
         <div className={styles.response} tabIndex={-1} data-keeps-focus>
           <div

@@ -2,14 +2,17 @@
 /** Draws a play on the stage, with a button for each pile of waiting messages. */
 
 import { type CSSProperties, useEffect, useMemo } from 'react';
-import { formatMove } from '#/course/puzzles/describe-play';
+import type { DecisiveAct } from '#/course/puzzles/decisive-act';
+import { formatAct, formatMove } from '#/course/puzzles/describe-play';
 import { createMessageMove, type Move } from '#/course/puzzles/manual-network';
+import type { Outcome } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
 import { clamp, getDirection, interpolate, move, subtract } from '#/web/drawing/geometry';
+import { getOverlap } from '#/web/drawing/place-labels';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
-import { arrowPath, boxPath, group, path, polylinePath, type Shape } from '#/web/drawing/shapes';
+import { arrowPath, boxPath, drawGlyph, group, path, polylinePath, type Shape } from '#/web/drawing/shapes';
 import { RunProvider, useRun } from '#/web/figure/run';
-import { drawTag, drawToken } from '#/web/figure/stage/draw-marks';
+import { drawTag, drawToken, getBodyPath } from '#/web/figure/stage/draw-marks';
 import { drawFall, drawTimersAndDials } from '#/web/figure/stage/draw-motion';
 import { Stage } from '#/web/figure/stage/Stage';
 import { type StageFit, StageView, toPixels } from '#/web/figure/stage/StageView';
@@ -17,9 +20,19 @@ import { createStageModel, findRoute, type StageModel } from '#/web/figure/stage
 import type { Player } from '#/web/player';
 import { cx } from '#/web/ui';
 import { createPlayPlayer } from './create-play-player';
+import { withReaction } from './draw-result';
+import { getActionNode, placeNodeActions } from './node-actions';
 import styles from './PlayStage.module.css';
 import { ARROW_WIDTH, type Pile, placePiles } from './place-piles';
+import { ResultLayer } from './ResultLayer';
 import { type AnimationFrame, useMoveAnimation } from './use-move-animation';
+
+export interface PlayResult {
+  readonly outcome: Outcome;
+  readonly act: DecisiveAct | null;
+  /** Who played the network. */
+  readonly actor: 'You' | 'We';
+}
 
 interface PlayStageProps {
   play: Play;
@@ -31,6 +44,8 @@ interface PlayStageProps {
   gesture?: 'deliver' | 'drop';
   /** The id of a move whose pile draws attention. */
   suggestedMove?: string | undefined;
+  /** Set at the end of a play. All messages fade, except the one that decided it. */
+  result?: PlayResult | undefined;
   /** Called when the stage has caught up with a play. */
   onShown?: (play: Play) => void;
 }
@@ -80,6 +95,40 @@ function drawFlights(
   });
 }
 
+/** Blacks a crashing node out, and throws its disk away if that is lost. */
+function drawCrash({ nodes, size }: StageModel, { crash, progress }: AnimationFrame): Shape[] {
+  const place = nodes.find(({ id }) => id === crash?.node)?.place;
+  if (!place) return [];
+  const opacity = clamp(4 * (1 - progress));
+  const blackout = path(getBodyPath(place, 1), { fill: '#0d1116', opacity: 0.9 * opacity });
+  if (crash?.disk !== 'lost') return [blackout];
+  const side = place.at[0] < size[0] / 2 ? 1 : -1;
+  const at = move(place.at, [150 * side * progress, 190 * progress * (progress - 0.7)]);
+  const disk = drawGlyph('disk', [0, 0], 56, '--plum');
+  return [blackout, group(at, [disk], { rotation: 100 * side * progress, opacity })];
+}
+
+const GLOW = { fill: '--plum', opacity: 0.3 };
+
+/** Returns the place of the decisive act, with a glow below the nodes and, for a message, its drawing above them. */
+function placeSpotlight(play: Play, model: StageModel, scale: number, { act, actor }: PlayResult) {
+  if (!act) return undefined;
+  const label = formatAct(play, act, actor);
+  if (act.type === 'action') {
+    const place = model.nodes.find(({ id }) => id === getActionNode(act.action))?.place;
+    const hasLostDisk = act.action.commands.some(
+      (command) => command.verb === 'crash' && command.disk === 'lost',
+    );
+    return place && { ...place, label, hasLostDisk, below: [path(getBodyPath(place, 10), GLOW)], above: [] };
+  }
+  const [pile] = placePiles(play, model, scale, [], [act.message]);
+  if (!pile) return undefined;
+  const { at, size } = pile;
+  const glow = path(boxPath(at, size[0] + 14, size[1] + 14, 26), GLOW);
+  const above = [group(at, drawPile(pile, 1, true))];
+  return { at, size, label, hasLostDisk: false, below: [drawWay(pile), glow], above };
+}
+
 /** The stage's own tag for a planned crash comes from a try, which a play doesn't have. */
 function withPlannedCrashes(model: StageModel): StageModel {
   const tag = { text: 'will crash', look: 'plum' } as const;
@@ -100,13 +149,24 @@ function FittedStage({
   onDropRefused,
   gesture = 'deliver',
   suggestedMove,
+  result,
   fit,
   frame,
   finalPlayer,
 }: FittedStageProps) {
   const { layout, scale } = fit;
   const run = useRun();
-  const model = useMemo(() => withPlannedCrashes(createStageModel(run, layout)), [run, layout]);
+  const reaction = result?.outcome.reaction;
+  const model = useMemo(
+    () => withReaction(withPlannedCrashes(createStageModel(run, layout)), reaction),
+    [run, layout, reaction],
+  );
+  const spotlight = useMemo(
+    () => result && placeSpotlight(play, model, scale, result),
+    [play, model, scale, result],
+  );
+  const canAct = onMove !== undefined;
+  const nodeActions = useMemo(() => (canAct ? placeNodeActions(play, model) : []), [play, model, canAct]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the places are those of one layout.
   const placements = useMemo(() => new WeakMap<Play, readonly Pile[]>(), [layout]);
   const earlierPiles = (play.previous && placements.get(play.previous)) ?? [];
@@ -120,16 +180,46 @@ function FittedStage({
 
   const countSent = ({ messages }: Pile) =>
     messages.filter(({ sent }) => sent.id < frame.view.entries).length;
-  const shownPiles = piles.filter(countSent);
+  const shownPiles = piles.filter(
+    (pile) => countSent(pile) > 0 && !(spotlight && getOverlap(pile, spotlight) > 0),
+  );
   const now = frame.view.at + frame.progress * (frame.untilUs - frame.view.at);
-  const shapes = [...drawTimersAndDials(model, now), ...drawFlights(model, frame, earlierPiles)];
+  const shapes = [
+    ...drawTimersAndDials(model, now),
+    ...drawFlights(model, frame, earlierPiles),
+    ...drawCrash(model, frame),
+  ];
   return (
     <StageView
       fit={fit}
       model={model}
       motion={{ draw: () => shapes, placeMessages: () => [] }}
-      highlights={shownPiles.map(drawWay)}
+      highlights={result ? (spotlight?.below ?? []) : shownPiles.map(drawWay)}
+      foreground={spotlight?.above}
     >
+      {nodeActions.map(({ move: action, place, tag }) => (
+        <button
+          key={action.id}
+          type="button"
+          className={cx(styles.node, action.id === suggestedMove && styles.suggested)}
+          style={{
+            ...toPixels(place.at, scale),
+            width: place.size[0] * scale,
+            height: place.size[1] * scale,
+          }}
+          data-move={action.id}
+          onClick={() => onMove?.(action)}
+        >
+          <span
+            style={{
+              ...toPixels(move(subtract(tag.at, place.at), place.size, 0.5), scale),
+              fontSize: Math.max(12, 14 * scale),
+            }}
+          >
+            {action.action.label}
+          </span>
+        </button>
+      ))}
       {shownPiles.map((pile) => {
         const [message] = pile.messages;
         const pileMove = createMessageMove(gesture, message);
@@ -151,6 +241,7 @@ function FittedStage({
             className={cx(
               styles.pile,
               isNew && styles.new,
+              result && styles.faded,
               pileMove.id === suggestedMove && styles.suggested,
             )}
             style={style}
@@ -169,6 +260,7 @@ function FittedStage({
           </button>
         );
       })}
+      {result && <ResultLayer model={model} fit={fit} spotlight={spotlight} reaction={reaction} />}
     </StageView>
   );
 }

@@ -2,20 +2,36 @@ import { useState } from 'react';
 import { Button, CheckIcon, LinkIcon, useToast } from '#/web/ui';
 import styles from './Puzzle.module.css';
 
-/** Copies a puzzle's address. It confirms on itself, because a toast would cover the button that leads on. */
-export function ShareButton({ getUrl }: { getUrl: () => string }) {
+interface ShareButtonProps {
+  /** The learner's result, without its solution. */
+  dare: string;
+  getUrl: () => string;
+}
+
+/** Opens a phone's share sheet. Returns false if there is none, or it fails for another reason than being closed. */
+async function openShareSheet(text: string): Promise<boolean> {
+  if (!('share' in navigator) || !matchMedia('(pointer: coarse)').matches) return false;
+  return navigator.share({ text }).then(
+    () => true,
+    (error: Error) => error.name === 'AbortError',
+  );
+}
+
+/** Sends or copies a dare. It confirms on itself, because a toast would cover the button that leads on. */
+export function ShareButton({ dare, getUrl }: ShareButtonProps) {
   const showToast = useToast();
   const [isCopied, setIsCopied] = useState(false);
   async function share(): Promise<void> {
-    const url = getUrl();
+    const text = `${dare} ${getUrl()}`;
+    if (await openShareSheet(text)) return;
     try {
-      await navigator.clipboard.writeText(url);
+      await navigator.clipboard.writeText(text);
       setIsCopied(true);
     } catch {
       showToast({
         text: (
           <>
-            Copy this link to the unsolved puzzle: <span className={styles.address}>{url}</span>
+            Copy this dare: <span className={styles.address}>{text}</span>
           </>
         ),
       });

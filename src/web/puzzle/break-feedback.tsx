@@ -1,10 +1,11 @@
-/** What a Break says to the learner: its goals, hints, dead ends and the win. */
+/** What a Break says to the learner: its goals, instruction, hints and dead ends. */
 
 import type { Outlook } from '#/course/puzzles/break';
-import { formatMove } from '#/course/puzzles/describe-play';
+import { formatMove, getToken } from '#/course/puzzles/describe-play';
+import { matchesFilter } from '#/course/puzzles/judge';
 import type { Play } from '#/course/puzzles/play';
 import type { BreakPuzzle } from '#/course/schema/puzzle';
-import { formatCount } from '#/engine/text';
+import type { EntryOf } from '#/engine/sim';
 import { attachUnits, CheckIcon, cx, VisuallyHidden } from '#/web/ui';
 import { Verdict } from './Panel';
 import styles from './Puzzle.module.css';
@@ -37,21 +38,6 @@ export function Goals({ puzzle: { goals }, play }: FeedbackProps) {
   );
 }
 
-export function Win({ puzzle, play, par }: FeedbackProps & { par: number }) {
-  return (
-    <>
-      <p>
-        <Verdict tone="success">You did it in {formatCount(play.score, 'move')}.</Verdict>{' '}
-        {play.score > par ? `It can be done in ${par}.` : 'No way is shorter.'}
-      </p>
-      <p>
-        <strong>{puzzle.concept}.</strong>{' '}
-        {attachUnits(play.createJudge().findText(puzzle.explanations) ?? '')}
-      </p>
-    </>
-  );
-}
-
 /** The reason is about the move that lost the last win, which need not be the latest. */
 export function DeadEnd({ puzzle, play, keptMoves }: FeedbackProps & { keptMoves: number }) {
   const lost = play.path[keptMoves + 1] as Play;
@@ -80,4 +66,17 @@ export function formatNextMove(play: Play, outlook: Outlook | null): string {
   const move = outlook.type === 'winnable' && play.listMoves().find(({ id }) => id === outlook.moves[0]);
   if (!move) return 'The search from here didn’t finish. Undo a move, or start over, and ask again.';
   return `${formatMove(play, move)}.`;
+}
+
+/** @param win A play that shows whether some messages deliver themselves. */
+export function formatInstruction(start: Play, win: Play): string {
+  const { waiting, canWait } = start.position;
+  const isHeld = (sent: EntryOf<'sent'>) =>
+    start.network.rules.holds.some((filter) => matchesFilter(filter, sent));
+  const hasAutomatic = win.trace
+    .slice(start.trace.length)
+    .some((entry) => entry.type === 'sent' && !isHeld(entry) && getToken(win, entry));
+  if (hasAutomatic) return 'Messages with an arrow wait for your tap. The others travel by themselves.';
+  if (waiting.length === 0) return 'Your move.';
+  return canWait ? 'Tap a message to deliver it, or wait.' : 'Tap a message to deliver it.';
 }

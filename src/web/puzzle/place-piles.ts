@@ -5,10 +5,12 @@ import { getOrdinal, getToken } from '#/course/puzzles/describe-play';
 import type { WaitingMessage } from '#/course/puzzles/manual-network';
 import type { Play } from '#/course/puzzles/play';
 import type { Point, Token } from '#/engine/contracts';
-import { clamp, getDistance, getDistanceToSegment, move, type Segment } from '#/web/drawing/geometry';
+import { clamp, getDistance, getDistanceToSegment, type Segment } from '#/web/drawing/geometry';
 import { type Box, getOverlap } from '#/web/drawing/place-labels';
-import { getTextBox, measureToken } from '#/web/figure/stage/draw-marks';
+import { measureToken } from '#/web/figure/stage/draw-marks';
 import { findRoute, type Route, type StageModel } from '#/web/figure/stage/stage-model';
+import { listMarkBoxes } from './mark-boxes';
+import { placeNodeActions } from './node-actions';
 
 /** The smallest touch target, in CSS pixels. */
 const TARGET_PX = 44;
@@ -36,23 +38,17 @@ export interface Pile extends Box {
   readonly targetSize: Point;
 }
 
-/** Returns the boxes of all that a pile must not hide. */
-const listContent = ({ marks }: StageModel): readonly Box[] =>
-  marks.flatMap((mark): Box[] => {
-    if (mark.type === 'person') return [{ at: mark.at, size: [0.9 * mark.size, mark.size] }];
-    if (mark.type === 'glyph' || mark.type === 'dial')
-      return [{ at: mark.at, size: [0.7 * mark.size, 0.7 * mark.size] }];
-    if (mark.type !== 'text' && mark.type !== 'token') return [];
-    const { centre, width, height } = getTextBox(mark);
-    return [{ at: move(mark.at, centre), size: [width + 4, height + 4] }];
-  });
-
 const sumOverlaps = (box: Box, others: readonly Box[]) =>
   others.reduce((sum, other) => sum + getOverlap(box, other), 0);
 
 /** Returns a pile's possible places, each with what it costs apart from other piles. */
-function listPlaces(model: StageModel, route: Route, size: Point, previous: Point | undefined) {
-  const content = listContent(model);
+function listPlaces(
+  model: StageModel,
+  route: Route,
+  size: Point,
+  previous: Point | undefined,
+  content: readonly Box[],
+) {
   const bodies = model.nodes.map(({ place }) => place);
   const otherLinks = model.links.filter((link) => link !== route.link && !link.isQuiet);
   const points = LANES.flatMap((lane) => PROGRESSES.map((progress) => route.getPoint(progress, lane)));
@@ -84,27 +80,27 @@ export function placePiles(
   model: StageModel,
   scale: number,
   previous: readonly Pile[] = [],
+  messages = play.position.waiting,
 ): Pile[] {
-  const items = groups(play.position.waiting, ({ content }) => content).flatMap(
-    ([content, [first, ...rest]]) => {
-      const look = first && getToken(play, first.sent);
-      const route = first && findRoute(model, first.sent);
-      if (!first || !look || !route) return [];
-      const token = look.size ? { ...look, size: Math.min(look.size, MAX_GLYPH_SIZE) } : look;
-      const { width, height } = measureToken(token);
-      const size: Point = [width + ARROW_WIDTH + 2 * PADDING, Math.max(height, ARROW_WIDTH) + 2 * PADDING];
-      const pile: Omit<Pile, 'at'> = {
-        messages: [first, ...rest],
-        token,
-        ordinal: getOrdinal(play, first),
-        way: [route.getPoint(0, 0), route.getPoint(1, 0)],
-        size,
-        targetSize: [Math.max(size[0] + 4, TARGET_PX / scale), Math.max(size[1] + 4, TARGET_PX / scale)],
-      };
-      const before = previous.find(({ messages }) => messages[0].content === content);
-      return { pile, places: listPlaces(model, route, size, before?.at) };
-    },
-  );
+  const obstacles = [...listMarkBoxes(model.marks), ...placeNodeActions(play, model).map(({ tag }) => tag)];
+  const items = groups(messages, ({ content }) => content).flatMap(([content, [first, ...rest]]) => {
+    const look = first && getToken(play, first.sent);
+    const route = first && findRoute(model, first.sent);
+    if (!first || !look || !route) return [];
+    const token = look.size ? { ...look, size: Math.min(look.size, MAX_GLYPH_SIZE) } : look;
+    const { width, height } = measureToken(token);
+    const size: Point = [width + ARROW_WIDTH + 2 * PADDING, Math.max(height, ARROW_WIDTH) + 2 * PADDING];
+    const pile: Omit<Pile, 'at'> = {
+      messages: [first, ...rest],
+      token,
+      ordinal: getOrdinal(play, first),
+      way: [route.getPoint(0, 0), route.getPoint(1, 0)],
+      size,
+      targetSize: [Math.max(size[0] + 4, TARGET_PX / scale), Math.max(size[1] + 4, TARGET_PX / scale)],
+    };
+    const before = previous.find((other) => other.messages[0].content === content);
+    return { pile, places: listPlaces(model, route, size, before?.at, obstacles) };
+  });
 
   /** Lets the piles choose in turn. Later rounds let each make way for those after it. */
   function arrange(order: typeof items) {

@@ -1,5 +1,6 @@
 /** Animates the last move of a play. The move itself takes no virtual time, so this runs on the wall clock. */
 
+import { sum } from 'd3-array';
 import { useEffect, useMemo, useState } from 'react';
 import { getToken } from '#/course/puzzles/describe-play';
 import type { Play } from '#/course/puzzles/play';
@@ -8,6 +9,7 @@ import type { EntryOf, Micros, View } from '#/engine/sim';
 import { useReducedMotion } from '#/web/figure/use-reduced-motion';
 
 const PHASE_MS = 420;
+const CRASH_MS = 900;
 /** A long chain of messages that deliver themselves is cut short. */
 const MAX_PHASES = 4;
 
@@ -23,6 +25,8 @@ interface Phase {
   readonly view: View;
   readonly untilUs: Micros;
   readonly flights: Flight[];
+  /** A crash is a phase of its own, because a restart in the same move would hide it. */
+  readonly crash?: EntryOf<'crashed'>;
 }
 
 function listPhases(play: Play): readonly Phase[] {
@@ -31,6 +35,10 @@ function listPhases(play: Play): readonly Phase[] {
   const phases: Phase[] =
     move?.type === 'wait' ? [{ view: views[0] as View, untilUs: end.at, flights: [] }] : [];
   for (const entry of position.entries) {
+    if (entry.type === 'crashed') {
+      const view = views.find(({ index }) => index === entry.event) as View;
+      phases.push({ view, untilUs: view.at, flights: [], crash: entry });
+    }
     if ((entry.type !== 'delivered' && entry.type !== 'dropped') || end.at - entry.at > 1000) continue;
     const isReplaced =
       entry.type === 'dropped' && entry.reason === 'dropped manually' && move?.type !== 'drop';
@@ -49,6 +57,8 @@ function listPhases(play: Play): readonly Phase[] {
   }
   return phases.slice(0, MAX_PHASES);
 }
+
+const getDurationMs = ({ crash }: Phase) => (crash ? CRASH_MS : PHASE_MS);
 
 export interface AnimationFrame extends Phase {
   /** Within the phase, from 0 to 1. */
@@ -74,11 +84,15 @@ export function useMoveAnimation(play: Play): AnimationFrame {
     let handle = requestAnimationFrame(function onFrame() {
       const sinceMs = performance.now() - startMs;
       setState((current) => (current.play === play ? { ...current, elapsedMs: sinceMs } : current));
-      if (sinceMs < phases.length * PHASE_MS) handle = requestAnimationFrame(onFrame);
+      if (sinceMs < sum(phases, getDurationMs)) handle = requestAnimationFrame(onFrame);
     });
     return () => cancelAnimationFrame(handle);
   }, [play, phases]);
-  const phase = phases[Math.floor(elapsedMs / PHASE_MS)];
-  if (phase) return { ...phase, progress: (elapsedMs / PHASE_MS) % 1, isAnimated, isOver: false };
+  let restMs = elapsedMs;
+  for (const phase of phases) {
+    const progress = restMs / getDurationMs(phase);
+    if (progress < 1) return { ...phase, progress, isAnimated, isOver: false };
+    restMs -= getDurationMs(phase);
+  }
   return { view: play.view, untilUs: play.view.at, flights: [], progress: 1, isAnimated, isOver: true };
 }

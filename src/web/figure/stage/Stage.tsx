@@ -48,6 +48,11 @@ export function Stage({ children = (fit) => <ReadOnlyStage fit={fit} /> }: Stage
   const height = useElementSize(ref, 'clientHeight');
   const layout = width && height && width / height < WIDE_ASPECT ? 'narrow' : 'wide';
   const size = useRun().scene.size ?? STAGE_SIZES[layout];
+  const fit = useMemo((): StageFit => {
+    if (!width || !height) return { layout, scale: 1, room: size };
+    const scale = Math.min(width / size[0], height / size[1]);
+    return { layout, scale, room: [width / scale, height / scale] };
+  }, [layout, size, width, height]);
   return (
     <div ref={ref} className={styles.box}>
       {width === null || height === null ? (
@@ -56,7 +61,7 @@ export function Stage({ children = (fit) => <ReadOnlyStage fit={fit} /> }: Stage
           <StillStage layout="narrow" className={styles.narrowOnly} />
         </div>
       ) : (
-        children({ layout, scale: Math.min(width / size[0], height / size[1]) || 1 })
+        children(fit)
       )}
     </div>
   );

@@ -24,6 +24,8 @@ export interface StageFit {
   readonly layout: Layout;
   /** CSS pixels per stage unit. */
   readonly scale: number;
+  /** The parent's size in stage units. The drawing stands in its middle. */
+  readonly room: Point;
 }
 
 /** Returns the model at the cursor, and re-renders when it changes. */

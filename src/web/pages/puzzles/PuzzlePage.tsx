@@ -1,5 +1,5 @@
 /** One puzzle at its own address, which may be a level of the game. */
-import type { ListedPuzzle } from 'virtual:lesson-puzzle-index';
+import { type ListedPuzzle, levels } from 'virtual:lesson-puzzle-index';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import { AssignmentLink } from '#/web/pages/teach/AssignmentLink';
 import { Link, useHash, useSearch } from '#/web/router';
@@ -9,6 +9,9 @@ import { GameFrame } from './GameFrame';
 import { NextButton } from './NextButton';
 import { findNext, hasUnreadableSuffix } from './puzzle-order';
 import { SavedPuzzle } from './SavedPuzzle';
+
+/** The game's first levels teach the controls, so they tell of a dead end at once. */
+const GUIDED_LEVELS = 2;
 
 interface Props {
   listed: ListedPuzzle;
@@ -36,6 +39,7 @@ export function PuzzlePage({ listed, loaded, isGuess }: Props) {
       )}
       <SavedPuzzle
         loaded={loaded}
+        isGuided={levels.slice(0, GUIDED_LEVELS).includes(listed)}
         next={<NextButton {...next} />}
         renderTitle={(title) => <PageTitle>{title}</PageTitle>}
       />

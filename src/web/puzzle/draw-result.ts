@@ -1,0 +1,183 @@
+/** What a result adds to the stage: the spotlight on the decisive act, and one person's reaction. */
+
+import { range } from 'd3-array';
+import type { Outcome } from '#/course/puzzles/outcome';
+import type { Point } from '#/engine/contracts';
+import { clamp, getDirection, getDistance, getNormal, move } from '#/web/drawing/geometry';
+import { drawPerson } from '#/web/drawing/people';
+import { type Box, getOverlap } from '#/web/drawing/place-labels';
+import { boxPath, type Colour, drawGlyph, path, polylinePath, type Shape } from '#/web/drawing/shapes';
+import { textWidth, wrapText } from '#/web/drawing/text-metrics';
+import type { StageFit } from '#/web/figure/stage/StageView';
+import type { StageModel } from '#/web/figure/stage/stage-model';
+import { listMarkBoxes } from './mark-boxes';
+
+type Reaction = NonNullable<Outcome['reaction']>;
+
+export interface Spotlight extends Box {
+  readonly label: string;
+  /** Draws the disk that has left the node. */
+  readonly hasLostDisk: boolean;
+}
+
+/** In stage units. */
+const GRID_STEP = 8;
+const GAP = 12;
+const DISK_SIZE = 40;
+const LINE_HEIGHT = 1.2;
+/** Covering one square unit costs as much as standing this much further away. */
+const COVER_COST = 0.4;
+/** A speech is left out if it would cover more than this share of its own area. */
+const MAX_COVERED_SHARE = 0.12;
+
+interface TextBlock {
+  readonly lines: readonly string[];
+  readonly fontSize: number;
+  readonly size: Point;
+}
+
+/** Returns a text on one, two and three lines, since a crowded stage may have room for only one of these shapes. */
+const listBlocks = (text: string, fontSize: number, padding: Point): readonly TextBlock[] =>
+  [1.1, 0.65, 0.45].map((share) => {
+    const longestWord = Math.max(...text.split(' ').map((word) => textWidth(word, fontSize)));
+    const lines = wrapText(text, Math.max(longestWord, share * textWidth(text, fontSize)), 9, fontSize);
+    const width = Math.max(...lines.map((line) => textWidth(line, fontSize, true)));
+    return { lines, fontSize, size: move([width, lines.length * LINE_HEIGHT * fontSize], padding) };
+  });
+
+const drawLines = ({ lines, fontSize }: Omit<TextBlock, 'size'>, centre: Point, fill: Colour): Shape[] =>
+  lines.map((text, i) => ({
+    type: 'text',
+    at: move(centre, [0, (i - (lines.length - 1) / 2) * LINE_HEIGHT * fontSize]),
+    text,
+    size: fontSize,
+    fill,
+    isBold: true,
+    align: 'middle',
+  }));
+
+const getNearestPoint = ({ at, size }: Box, [x, y]: Point): Point => [
+  clamp(x, at[0] - size[0] / 2, at[0] + size[0] / 2),
+  clamp(y, at[1] - size[1] / 2, at[1] + size[1] / 2),
+];
+
+/** Finds the free room that is nearest to a point. Unlike a label's, it may be anywhere within `bounds`. */
+function findRoom(blocks: readonly TextBlock[], target: Point, bounds: Box, obstacles: readonly Box[]) {
+  const places = blocks.flatMap((block) => {
+    const { size } = block;
+    const listSteps = (axis: 0 | 1) => {
+      const reach = (bounds.size[axis] - size[axis]) / 2;
+      return range(bounds.at[axis] - reach, bounds.at[axis] + reach, GRID_STEP);
+    };
+    return listSteps(0).flatMap((x) =>
+      listSteps(1).map((y) => {
+        const box: Box = { at: [x, y], size };
+        const covered = obstacles.reduce((sum, other) => sum + getOverlap(box, other), 0);
+        const distance =
+          getDistance(getNearestPoint(box, target), target) + 0.2 * getDistance(box.at, target);
+        return { block, box, covered, cost: COVER_COST * covered + distance + 6 * block.lines.length };
+      }),
+    );
+  });
+  return places.reduce((best, place) => (place.cost < best.cost ? place : best));
+}
+
+const grow = ({ at, size }: Box, margin: number): Box => ({ at, size: move(size, [margin, margin], 2) });
+
+function drawBubble(block: TextBlock, box: Box, speaker: Box): readonly Shape[] {
+  const base = getNearestPoint(grow(box, -10), speaker.at);
+  const edge = getNearestPoint(box, speaker.at);
+  const length = clamp(getDistance(edge, speaker.at) - 0.5 * speaker.size[0], 9, 26);
+  const tip = move(edge, getDirection([edge, speaker.at]), length);
+  const across = getNormal([base, tip]);
+  const outlines = [
+    boxPath(box.at, ...box.size, 12),
+    polylinePath([move(base, across, 10), tip, move(base, across, -10)]),
+  ];
+  return [
+    ...outlines.map((d) => path(d, { stroke: '--ink', width: 4 })),
+    ...outlines.map((d) => path(d, { fill: '--surface' })),
+    ...drawLines(block, box.at, '--ink'),
+  ];
+}
+
+interface Surroundings {
+  readonly bounds: Box;
+  readonly obstacles: readonly Box[];
+  readonly fontSize: number;
+}
+
+function drawSpotlight(spotlight: Spotlight, { bounds, obstacles, fontSize }: Surroundings) {
+  const diskWidth = spotlight.hasLostDisk ? DISK_SIZE + 4 : 0;
+  const blocks = listBlocks(spotlight.label, fontSize, [10 + diskWidth, diskWidth ? 16 : 4]);
+  const { block, box } = findRoom(blocks, spotlight.at, bounds, obstacles);
+  const ring = grow(spotlight, 4);
+  const start = getNearestPoint(box, ring.at);
+  const diskAt = move(box.at, [(diskWidth - box.size[0]) / 2, 0]);
+  const shapes = [
+    path(polylinePath([start, getNearestPoint(ring, start)]), { stroke: '--plum' }),
+    path(boxPath(box.at, ...box.size, 8), { fill: '--well', opacity: 0.9 }),
+    ...(spotlight.hasLostDisk ? [drawGlyph('disk', diskAt, DISK_SIZE, '--plum')] : []),
+    ...drawLines(block, move(box.at, [diskWidth / 2, 0]), '--plum-text'),
+  ];
+  return { shapes, box };
+}
+
+/** Draws someone who isn't in the scene, such as the bank, with their words above and their name below. */
+function drawVisitor({ person, mood, says }: Reaction, { bounds, obstacles, fontSize }: Surroundings) {
+  if (!says) return [];
+  const faceSize = 3.6 * fontSize;
+  const bodyHeight = GAP + faceSize + fontSize;
+  const blocks = listBlocks(says, fontSize, [18, 12 + bodyHeight]);
+  const { block, box, covered } = findRoom(blocks, move(bounds.at, bounds.size, 0.35), bounds, obstacles);
+  if (covered > MAX_COVERED_SHARE * box.size[0] * box.size[1]) return [];
+  const bubble: Box = { at: move(box.at, [0, -bodyHeight / 2]), size: move(box.size, [0, -bodyHeight]) };
+  const at = move(bubble.at, [0, bubble.size[1] / 2 + GAP + faceSize / 2]);
+  const name = { lines: [person], fontSize: 0.85 * fontSize };
+  return [
+    drawPerson(person, mood, at, faceSize),
+    ...drawBubble(block, bubble, { at, size: [faceSize, faceSize] }),
+    ...drawLines(name, move(at, [0, faceSize / 2 + 0.6 * fontSize]), '--ink'),
+  ];
+}
+
+function drawSpeech(model: StageModel, reaction: Reaction, surroundings: Surroundings): readonly Shape[] {
+  const { bounds, obstacles, fontSize } = surroundings;
+  const person = model.marks.find((mark) => mark.type === 'person' && mark.name === reaction.person);
+  if (person?.type !== 'person') return drawVisitor(reaction, surroundings);
+  if (!reaction.says) return [];
+  const speaker: Box = { at: person.at, size: [person.size, person.size] };
+  const blocks = listBlocks(reaction.says, fontSize, [20, 12]);
+  const { block, box, covered } = findRoom(blocks, person.at, bounds, [...obstacles, grow(speaker, GAP)]);
+  return covered > MAX_COVERED_SHARE * box.size[0] * box.size[1] ? [] : drawBubble(block, box, speaker);
+}
+
+/** Gives the affected person the mood of the result, which may be more than they knew during the run. */
+export const withReaction = (model: StageModel, reaction: Reaction | undefined): StageModel => ({
+  ...model,
+  marks: model.marks.map((mark) =>
+    mark.type === 'person' && mark.name === reaction?.person ? { ...mark, mood: reaction.mood } : mark,
+  ),
+});
+
+/** Returns the spotlight's label and the speech, each where it covers least. They may stand in the stage's margins. */
+export function drawResult(
+  model: StageModel,
+  { room, scale }: StageFit,
+  spotlight: Spotlight | undefined,
+  reaction: Reaction | undefined,
+): { readonly label: readonly Shape[]; readonly speech: readonly Shape[] } {
+  const bounds = grow({ at: move([0, 0], model.size, 0.5), size: room }, -3);
+  const obstacles = [
+    ...listMarkBoxes(model.marks, 1).map((box) => grow(box, 2)),
+    ...model.nodes.map(({ place, tag }) => grow(place, tag ? GAP : 3)),
+    ...(spotlight ? [grow(spotlight, 7)] : []),
+  ];
+  const fontSize = clamp(13.5 / scale, 18, 21);
+  const label = spotlight && drawSpotlight(spotlight, { bounds, obstacles, fontSize });
+  if (label) obstacles.push(grow(label.box, 6));
+  return {
+    label: label?.shapes ?? [],
+    speech: reaction ? drawSpeech(model, reaction, { bounds, obstacles, fontSize }) : [],
+  };
+}

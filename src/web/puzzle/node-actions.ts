@@ -1,0 +1,48 @@
+/** The sabotage that is done on a node itself, instead of with a button below the stage. */
+
+import type { Play } from '#/course/puzzles/play';
+import type { PuzzleAction } from '#/course/schema/puzzle';
+import { move } from '#/web/drawing/geometry';
+import { placeLabel } from '#/web/drawing/place-labels';
+import { measureTag } from '#/web/figure/stage/draw-marks';
+import type { StageModel } from '#/web/figure/stage/stage-model';
+import { listMarkBoxes } from './mark-boxes';
+
+/** A longer label would be wider than its node. */
+const MAX_LABEL_LENGTH = 16;
+
+/** Returns the node on which an action starts, if it isn't a link. */
+export const getActionNode = ({ commands: [first] }: PuzzleAction): string | undefined =>
+  first && 'node' in first ? first.node : undefined;
+
+/** Lists the crashes and pauses that are the only one of their node. */
+export function listNodeActions({ network: { rules, scenario } }: Play): readonly PuzzleAction[] {
+  const faults = (rules.actions ?? []).filter(
+    ({ commands: [first] }) => first?.verb === 'crash' || first?.verb === 'pause',
+  );
+  return faults.filter(
+    (action) =>
+      action.menu === undefined &&
+      action.label.length <= MAX_LABEL_LENGTH &&
+      scenario.nodes.some(({ id, host }) => id === getActionNode(action) && host === undefined) &&
+      faults.every((other) => other === action || getActionNode(other) !== getActionNode(action)),
+  );
+}
+
+/** Returns those that are possible now, each with its node's place and the box of a tag on its edge. */
+export function placeNodeActions(play: Play, model: StageModel) {
+  const actions = listNodeActions(play);
+  return play.listMoves().flatMap((next) => {
+    if (next.type !== 'action' || !actions.includes(next.action)) return [];
+    const place = model.nodes.find(({ id }) => id === getActionNode(next.action))?.place;
+    if (!place) return [];
+    const size = measureTag(next.action.label);
+    const [x, y] = [(place.size[0] + size[0]) / 2 - 8, place.size[1] / 2 + 5];
+    const candidates = [
+      ...[-y, y].map((dy) => move(place.at, [0, dy])),
+      ...[x, -x].map((dx) => move(place.at, [dx, 0])),
+    ];
+    const at = placeLabel(candidates, size, listMarkBoxes(model.marks), model.size);
+    return { move: next, place, tag: { at, size } };
+  });
+}
