@@ -1,8 +1,10 @@
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
+import { recordPuzzleGolden } from '#/course/node/golden/puzzle-golden';
 import { COURSE_FILE, readCourse } from '#/course/node/read-course';
 import { getSolutionsPath, readPuzzles } from '#/course/node/read-puzzles';
+import { auditBreak, type CasePlays } from '#/course/puzzles/audit-break';
 import { computeSolution } from '#/course/puzzles/compute-solution';
 import type { Solution } from '#/course/puzzles/solution';
 import { loadProtocol } from '#/protocols/load-protocol';
@@ -48,21 +50,27 @@ export async function createLesson(root: string, argv: readonly string[]): Promi
   // Solving the puzzle takes a while, and a running development server must see only the complete lesson.
   const draftRoot = join(root, '.cache/new-lesson');
   const folder = join(draftRoot, 'lessons', slug);
-  mkdirSync(folder, { recursive: true });
+  mkdirSync(join(folder, 'tests'), { recursive: true });
   for (const [name, text] of Object.entries(renderLessonFiles({ slug, title }))) {
     writeFileSync(join(folder, name), text);
   }
-  await recordSolutions(draftRoot, slug);
+  await recordPuzzles(draftRoot, slug);
   renameSync(folder, join(root, 'lessons', slug));
   writeFileSync(join(root, COURSE_FILE), course);
   return slug;
 }
 
-async function recordSolutions(root: string, slug: string): Promise<void> {
+async function recordPuzzles(root: string, slug: string): Promise<void> {
   const solutions: Record<string, Solution> = {};
-  for (const { puzzle } of await readPuzzles(root, slug))
-    solutions[puzzle.id] = computeSolution(puzzle, await loadProtocol(puzzle.scenario.protocol));
+  const plays: Record<string, CasePlays> = {};
+  for (const { puzzle } of await readPuzzles(root, slug)) {
+    const module = await loadProtocol(puzzle.scenario.protocol);
+    const solution = computeSolution(puzzle, module);
+    solutions[puzzle.id] = solution;
+    if (puzzle.kind === 'break') plays[puzzle.id] = auditBreak({ puzzle, module, solution }).plays;
+  }
   writeFileSync(getSolutionsPath(root, slug), `${JSON.stringify(solutions, null, 2)}\n`);
+  await recordPuzzleGolden(root, slug, plays);
 }
 
 /** Returns the source of `lessons/course.ts` with a line for `slug` below that of `previousSlug`. */

@@ -10,6 +10,7 @@ try {
   console.log(`Created lessons/${slug}, and added it to lessons/course.ts.`);
   console.log(`To see it, run npm start and open /learn/${slug}/.`);
   console.log(`Replace each text that starts with WRITE. To list what is left: npm run lesson -- ${slug}`);
+  console.log('Add --update to renew the golden files in its tests folder after a change.');
   console.log('The lesson uses the rpc protocol. To list the others: npm run -s lab -- list');
 } catch (error) {
   const commanderExitCode = getCommanderExitCode(error);

@@ -229,6 +229,40 @@ export const mainIdea = picture.scene({
 });
 `;
 
+const ORACLE_SOURCE = `import type { Reasons } from '#/course/results/check-reason.fixture';
+import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
+
+/** Checks the stage against the raw history. Rewrite it when you change the scene or the protocol. */
+const oracle: SceneOracle = (run) => {
+  const { history, view, params, summary, getTexts, getEffects, hasEffect, hasCommand } = run;
+  const charges = history.filter((item) => item.type === 'persisted' && item.key === 'ledger');
+  const charged = \`$\${10 * charges.length} charged\`;
+  const lastCall = history.findLast((item) => item.type === 'invoked');
+  const hasReceipt = history.some(
+    (item) => item.type === 'completed' && item.outcome === 'ok' && item.op === lastCall?.op,
+  );
+  const isLate = history.some(({ type }) => type === 'late');
+  const isRepeated = getEffects('ledger').length > 1;
+  const reasons: Reasons = {
+    'The service treated (each copy of the request|the duplicate) as a new payment.':
+      isRepeated && (hasCommand('duplicate') || view.links.some(({ rules }) => rules.duplicate > 0)),
+    'The service treated each retry as a new payment.': isRepeated && params.retries !== 0,
+    'The reply came after the timeout.': isLate,
+    'The same silence could mean no charge.': !hasReceipt && hasEffect('ledger'),
+    'The same silence could mean a charge.': !hasReceipt && !hasEffect('ledger'),
+  };
+  return [
+    reasons,
+    !summary.startsWith(\`\${charged},\`) && \`the tile says “\${summary}”, but the ledger has \${charged}\`,
+    !getTexts('payment').includes(charged) && \`the service doesn’t show \${charged}\`,
+    summary.endsWith('receipt') !== hasReceipt && 'the tile is wrong about the receipt',
+    getTexts('browser').includes('receipt') !== hasReceipt && 'the browser is wrong about the receipt',
+  ];
+};
+
+export default oracle;
+`;
+
 const renderPage = ({ title }: LessonTemplateOptions) => `---
 title: ${JSON.stringify(title)}
 term: WRITE the search term
@@ -288,11 +322,12 @@ WRITE what happened to a real system. Cite the source below.
 </Sources>
 `;
 
-/** Returns the contents of a new lesson's files, by file name. */
+/** Returns the contents of a new lesson's files, by path in its folder. */
 export const renderLessonFiles = (lesson: LessonTemplateOptions): Readonly<Record<string, string>> => ({
   'lesson.mdx': renderPage(lesson),
   'scenario.ts': renderScenario(lesson),
   'lesson.ts': LESSON_SOURCE,
   'puzzles.ts': renderPuzzles(lesson),
   'pictures.ts': PICTURES_SOURCE,
+  'tests/oracle.fixture.ts': ORACLE_SOURCE,
 });

@@ -18,10 +18,11 @@ Generated from the schemas. To update it, run \`npx vitest run src/course/schema
 | File | Contents |
 |---|---|
 | \`scenario.ts\` | A [scenario](#scenario) as the default export, and its [variants](#variant) as named exports |
-| \`lesson.ts\` | \`story\`, [\`claims\`](#claim), [\`prediction\`](#question), [\`quiz\`](#question); optionally \`reserve\` and \`extraScenarios\` (see [lessonData](#lessondata)) |
+| \`lesson.ts\` | \`story\`, [\`tasks\`](#task), [\`claims\`](#claim), [\`prediction\`](#question), [\`quiz\`](#question); optionally \`reserve\` and \`extraScenarios\` (see [lessonData](#lessondata)) |
 | \`puzzles.ts\` | One to three [puzzles](../src/course/puzzles/README.md), as the default export |
 | \`pictures.ts\` | The lesson’s [pictures](../src/course/pictures/README.md), as named exports |
 | \`lesson.mdx\` | The [front matter](#frontmatter), then prose and [components](COMPONENTS.md) |
+| \`tests/\` | Its [oracle and golden files](../src/README.md#a-lessons-tests) |
 
 A picture’s checks verify its caption; \`claims\` is for what else the text states, and may be empty.
 

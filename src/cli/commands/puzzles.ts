@@ -1,9 +1,10 @@
 /** `lab puzzles`: solves and audits a lesson's puzzles, or plays one. Exits with 1 if a puzzle has a problem. */
 
 import { writeFileSync } from 'node:fs';
+import { recordPuzzleGolden } from '#/course/node/golden/puzzle-golden';
 import { readCourse } from '#/course/node/read-course';
 import { getSolutionsPath, readPuzzles } from '#/course/node/read-puzzles';
-import { auditBreak, measureRandomPlay } from '#/course/puzzles/audit-break';
+import { auditBreak, type CasePlays, measureRandomPlay } from '#/course/puzzles/audit-break';
 import { findOutlook, startBreak } from '#/course/puzzles/break';
 import { computeSolution } from '#/course/puzzles/compute-solution';
 import { listDesigns } from '#/course/puzzles/defend';
@@ -26,6 +27,7 @@ interface Report {
   readonly lines: readonly string[];
   readonly problems: readonly string[];
   readonly solution?: Solution;
+  readonly plays?: CasePlays | undefined;
 }
 
 const formatPlay = (play: Play): readonly string[] =>
@@ -34,7 +36,7 @@ const formatPlay = (play: Play): readonly string[] =>
 function reportBreak(loaded: LoadedPuzzle<BreakPuzzle>): Report {
   const { puzzle, module, solution } = loaded;
   const { randomWinRate, maxPiles } = measureRandomPlay(loaded);
-  const { states, fix, examples, problems } = auditBreak(loaded);
+  const { states, fix, examples, problems, plays } = auditBreak(loaded);
   const lines = [
     `  Par ${solution.moves.length}, ${states} positions, up to ${maxPiles} piles. Random play wins ${formatPercent(randomWinRate)}.`,
     ...(fix ? [`  With the fix: ${fix.outcome}, ${fix.states} positions.`] : []),
@@ -46,7 +48,7 @@ function reportBreak(loaded: LoadedPuzzle<BreakPuzzle>): Report {
       ),
     ]),
   ];
-  return { lines, problems };
+  return { lines, problems, plays };
 }
 
 function reportDefend(loaded: LoadedPuzzle<DefendPuzzle>): Report {
@@ -75,11 +77,11 @@ async function reportPuzzle(puzzle: Puzzle): Promise<Report> {
   try {
     const solution = computeSolution(puzzle, module);
     const { verdict, detail } = verifyPuzzle(puzzle, module, solution);
-    const { lines, problems } =
+    const { lines, problems, plays } =
       puzzle.kind === 'break'
         ? reportBreak({ puzzle, module, solution })
         : reportDefend({ puzzle, module, solution });
-    return { lines, solution, problems: verdict === 'passed' ? problems : [detail, ...problems] };
+    return { lines, solution, plays, problems: verdict === 'passed' ? problems : [detail, ...problems] };
   } catch (error) {
     if (error instanceof SimulationError) return { lines: [], problems: [error.message] };
     throw error;
@@ -109,7 +111,7 @@ export const configure: ConfigureCommand = (command, context) => {
   command
     .argument('<lesson>', 'a lesson’s slug')
     .argument('[puzzle]', 'a puzzle’s id (default: all of the lesson)')
-    .option('--record', 'write the solutions to the lesson’s solutions.json')
+    .option('--record', 'write the lesson’s solutions.json, tests/plays.json and tests/puzzles.txt')
     .option('--moves <list>', 'play these moves of a Break, separated by commas, and print the position')
     .action(async (lesson: string, id: string | undefined, options: { record?: true; moves?: string }) => {
       const { slugs } = readCourse(projectRoot);
@@ -124,12 +126,14 @@ export const configure: ConfigureCommand = (command, context) => {
       if (id !== undefined && !Object.hasOwn(solutions, id))
         throw createNotFoundError('puzzle', id, Object.keys(solutions));
 
+      const plays: Record<string, CasePlays | undefined> = {};
       const reports: (Report & { readonly id: string })[] = [];
       for (const { puzzle, solution } of all.filter((entry) => (id ?? entry.puzzle.id) === entry.puzzle.id)) {
         const report = await (options.moves === undefined
           ? reportPuzzle(puzzle)
           : reportPosition(puzzle, options.moves));
         solutions[puzzle.id] = report.solution ?? solution;
+        plays[puzzle.id] = report.plays;
         const isStale = !options.record && canonicalJson(solutions[puzzle.id]) !== canonicalJson(solution);
         const problems = [
           ...report.problems,
@@ -137,8 +141,13 @@ export const configure: ConfigureCommand = (command, context) => {
         ];
         reports.push({ id: puzzle.id, lines: report.lines, problems });
       }
-      if (options.record && all.length > 0)
+      if (options.record && all.length > 0) {
         writeFileSync(getSolutionsPath(projectRoot, lesson), `${JSON.stringify(solutions, null, 2)}\n`);
+        await recordPuzzleGolden(projectRoot, lesson, plays).catch((error) => {
+          if (!(error instanceof SimulationError)) throw error;
+          reports.push({ id: 'tests/puzzles.txt', lines: [], problems: [error.message] });
+        });
+      }
       context.print({
         json: reports,
         lines:

@@ -74,6 +74,24 @@ function takeSample(edges: readonly Edge[]): readonly Edge[] {
   return edges.filter((_, i) => i < half || i % Math.ceil(edges.length / half) === 0);
 }
 
+type CaseField = 'explanations' | 'deadEnds' | 'outcomes';
+
+/** One play for each case that the audit has reached, by `getCaseKey`. Its moves are joined by ", ". */
+export type CasePlays = Readonly<Record<string, string>>;
+
+export const getCaseKey = (field: CaseField, index: number): string => `${field}[${index}]`;
+
+/** Picks the first of the candidates that shows each case. */
+function pickCasePlays(puzzle: BreakPuzzle, field: CaseField, candidates: readonly Play[]): CasePlays {
+  const plays: Record<string, string> = {};
+  for (const play of candidates) {
+    const judge = play.createJudge();
+    const index = (puzzle[field] ?? []).findIndex(({ when }) => judge.meets(when));
+    if (index >= 0) plays[getCaseKey(field, index)] ??= play.moveIds.join(', ');
+  }
+  return plays;
+}
+
 export interface BreakAudit {
   /** What to change. */
   readonly problems: readonly string[];
@@ -81,6 +99,7 @@ export interface BreakAudit {
   readonly fix: SearchResult | null;
   /** The sampled plays for each explanation, dead end and stamp, shortest first, so that an author can check the text. */
   readonly examples: ReadonlyMap<string, readonly Play[]>;
+  readonly plays: CasePlays;
 }
 
 /** Plays on at random from a dead end, until the panel would announce the loss. */
@@ -131,7 +150,13 @@ function auditTexts(
     for (const { sent } of play.position.waiting)
       if (!getToken(play, sent)) report(`The scene hides “${sent.kind}”. Draw it, or don’t hold it.`, play);
   }
-  return { problems: [...problems.values()], examples };
+  const wins = replay(map.wins);
+  const plays = {
+    ...pickCasePlays(puzzle, 'explanations', wins),
+    ...pickCasePlays(puzzle, 'deadEnds', replay(map.deadEnds)),
+    ...pickCasePlays(puzzle, 'outcomes', [...wins, ...losses]),
+  };
+  return { problems: [...problems.values()], examples, plays };
 }
 
 export function auditBreak({ puzzle, module, solution }: LoadedPuzzle<BreakPuzzle>): BreakAudit {
@@ -160,6 +185,7 @@ export function auditBreak({ puzzle, module, solution }: LoadedPuzzle<BreakPuzzl
     states: map?.states ?? MAX_BREAK_STATES,
     fix,
     examples: texts?.examples ?? new Map(),
+    plays: texts?.plays ?? {},
   };
 }
 

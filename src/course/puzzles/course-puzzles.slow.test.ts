@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { readPlays } from '../node/golden/puzzle-golden';
+import { readCourse } from '../node/read-course';
 import { auditBreak } from './audit-break';
 import { createBreakSearch, startBreak } from './break';
 import { computeSolution } from './compute-solution';
@@ -38,6 +40,8 @@ function countMergedPlays(search: Search, depth: number) {
   );
 }
 
+const recordedPlays = new Map(readCourse('.').slugs.flatMap((slug) => Object.entries(readPlays('.', slug))));
+
 describe.each(await loadCoursePuzzles())('puzzle $puzzle.id', ({ puzzle, module, solution }) => {
   test('has the recorded solution', () => {
     expect(computeSolution(puzzle, module)).toEqual(solution);
@@ -45,7 +49,9 @@ describe.each(await loadCoursePuzzles())('puzzle $puzzle.id', ({ puzzle, module,
   if (puzzle.kind !== 'break') return;
 
   test('resists blind play, falls to its fix, and explains its wins and dead ends', () => {
-    expect(auditBreak({ puzzle, module, solution }).problems).toEqual([]);
+    const { problems, plays } = auditBreak({ puzzle, module, solution });
+    expect(problems).toEqual([]);
+    expect(plays, 'Record the puzzle again').toEqual(recordedPlays.get(puzzle.id));
   });
 
   test('gives the solver the same plays as a search that merges no states', () => {

@@ -105,9 +105,10 @@ export function findHarmErrors(
   const repairs = listAllRepairs(scenario, run);
   const judgeAt = startRepair(repairs);
 
-  const isFromRun = (subject: Subject) =>
-    ('at' in subject ? subject.at : 'startedAt' in subject ? subject.startedAt : subject.invokedAt) <=
-    run.view.at;
+  function isFromRun(subject: Subject): boolean {
+    if ('at' in subject) return subject.at <= run.view.at;
+    return ('startedAt' in subject ? subject.startedAt : subject.invokedAt) <= run.view.at;
+  }
   const { unmet, unsafe: unsafeWithJumps, isSettled } = judgeAt(limitUs);
   // What only the jump of a corrected clock breaks is the repair's doing.
   const unsafe = unsafeWithJumps.filter(({ name, involved }) =>

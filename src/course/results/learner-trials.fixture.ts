@@ -13,7 +13,7 @@ import {
 import type { Scalar } from '#/engine/scenario/knobs';
 import type { Knob, Scenario } from '#/engine/scenario/schema/scenario';
 import { type Command, type EntryOf, type Micros, Simulation } from '#/engine/sim';
-import type { Trial } from './result-oracle.fixture';
+import type { LearnerTrial } from './result-oracle.fixture';
 
 /** Returns both limits of a slider, or every value of a switch or a list of options. */
 export function getKnobExtremes({ kind }: Knob): readonly Scalar[] {
@@ -45,7 +45,7 @@ export class LearnerTrials {
   }
 
   /** Every fault of every node and link, at the start, the suggested moment, and two later moments. */
-  singleFaults(): Trial[] {
+  singleFaults(): LearnerTrial[] {
     const { scenario, messages } = this;
     const later = [0.5, 1].map((share) => (messages[Math.floor(share * (messages.length - 1))]?.at ?? 0) + 1);
     const moments = new Set([
@@ -74,14 +74,14 @@ export class LearnerTrials {
   }
 
   /** Each knob at each of its limits or options. */
-  extremeSettings(): Trial[] {
+  extremeSettings(): LearnerTrial[] {
     return this.scenario.knobs.flatMap((knob) =>
       getKnobExtremes(knob).map((value) => ({ variant: { knobs: { [knob.id]: value } }, commands: [] })),
     );
   }
 
   /** One to three faults or button presses. Two trials in three also change some settings. */
-  randomTrial(seed: number): Trial {
+  randomTrial(seed: number): LearnerTrial {
     const { scenario, messages } = this;
     const random = createRandom(seed);
     const pick = <T>(items: readonly T[]) => items[random(items.length)] as T;

@@ -1,24 +1,23 @@
 /** Runs the result oracle over the lessons. */
 
-import { resolve } from 'node:path';
 import { expect } from 'vitest';
 import { formatResult } from '#/engine/scenario/result';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
 import { isSampleRun } from '#/engine/sim/testing/sample.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { LearnerTrials } from './learner-trials.fixture';
-import { ResultOracle, type Trial } from './result-oracle.fixture';
+import { type LearnerTrial, ResultOracle } from './result-oracle.fixture';
 import { StageOracle } from './stage-oracle.fixture';
 
 const modules = import.meta.glob<{ default: unknown }>('/lessons/*/scenario.ts', { eager: true });
 
-export const lessons = Object.entries(modules).map(
-  ([path, { default: data }]) => [path.split('/')[2] as string, schema.parse(data)] as const,
-);
+/** Set by `npm run lesson`. */
+const onlySlug = process.env.FAULTLINE_CHECKED_LESSON;
 
-/** Returns the absolute path of one of a lesson's golden files. */
-export const getGoldenPath = (slug: string, name: 'stage' | 'tasks' | 'puzzles'): string =>
-  resolve(`lessons/${slug}/tests/${name}.txt`);
+export const lessons = Object.entries(modules).flatMap(([path, { default: data }]) => {
+  const slug = path.split('/')[2] as string;
+  return onlySlug === undefined || slug === onlySlug ? [[slug, schema.parse(data)] as const] : [];
+});
 
 /** In a sample run, leaves out the lesson whose run has two million events. */
 export const sampledLessons = lessons.filter(([slug]) => !isSampleRun || slug !== 'cascading');
@@ -26,7 +25,7 @@ export const sampledLessons = lessons.filter(([slug]) => !isSampleRun || slug !=
 /** Fails with the first few trials whose results the oracle rejects. */
 export async function expectTrueResults(
   scenario: Scenario,
-  selectTrials: (generator: LearnerTrials) => readonly Trial[],
+  selectTrials: (generator: LearnerTrials) => readonly LearnerTrial[],
 ): Promise<void> {
   const module = await loadProtocol(scenario.protocol);
   const oracle = new ResultOracle(scenario, module);

@@ -15,12 +15,8 @@ export interface RawOrder {
 export const findOrders = (history: readonly HistoryEvent[], name: string): readonly RawOrder[] =>
   history.flatMap((item) => {
     const effect = item.type === 'recorded' && item.record.kind === 'effect' ? item.record : null;
-    const value =
-      item.type === 'persisted' && item.key === name
-        ? item.value
-        : effect?.name === name
-          ? effect.value
-          : undefined;
+    const effectValue = effect?.name === name ? effect.value : undefined;
+    const value = item.type === 'persisted' && item.key === name ? item.value : effectValue;
     return value === undefined ? [] : { ...(value as unknown as RawOrder), node: String(item.node) };
   });
 

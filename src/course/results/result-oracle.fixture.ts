@@ -15,7 +15,7 @@ import { createLiveView, type Entry, type HistoryEvent, type Micros, Simulation 
 import { findHarmErrors } from './harm-oracle.fixture';
 import { findSceneErrors } from './scene-oracle.fixture';
 
-export interface Trial {
+export interface LearnerTrial {
   readonly variant: Variant;
   readonly commands: readonly TimedCommand[];
 }
@@ -86,8 +86,8 @@ class TraceFacts {
     }
     const isRefusal =
       as === 'error' && this.spec.requests.validRefusals?.some((refusal) => refusal === value);
-    request.state =
-      response.outcome === 'ok' || isRefusal ? 'answered' : as === 'error' ? 'failed' : 'unanswered';
+    if (response.outcome === 'ok' || isRefusal) request.state = 'answered';
+    else request.state = as === 'error' ? 'failed' : 'unanswered';
   }
 }
 
@@ -176,7 +176,11 @@ export class ResultOracle {
    * Simulates a trial, and returns its result and every contradiction in it.
    * @throws If the protocol or the spec throws.
    */
-  check({ variant, commands }: Trial): { result: Result; errors: string[]; requests: readonly RawRequest[] } {
+  check({ variant, commands }: LearnerTrial): {
+    result: Result;
+    errors: string[];
+    requests: readonly RawRequest[];
+  } {
     const { scenario, module } = this;
     const spec = getSpec(scenario, module);
     const limitUs = scenario.stop.atUs;
@@ -322,7 +326,7 @@ export class ResultOracle {
   }
 
   /** Compares a client that went down with what it does in the baseline run. */
-  private findMissedRequests(facts: TraceFacts, commands: Trial['commands']): string[] {
+  private findMissedRequests(facts: TraceFacts, commands: LearnerTrial['commands']): string[] {
     const isCrashedByUser = (node: string) =>
       commands.some(({ command }) => command.verb === 'crash' && command.node === node);
     return facts.outages.flatMap(({ node, to }) => {

@@ -10,7 +10,7 @@ import outboxData from '#/protocols/checkout/scenarios/outbox';
 import { loadProtocol } from '#/protocols/load-protocol';
 import callData from '#/protocols/rpc/scenarios/call';
 import { LearnerTrials } from './learner-trials.fixture';
-import { type ComputeResult, ResultOracle, type Trial } from './result-oracle.fixture';
+import { type ComputeResult, type LearnerTrial, ResultOracle } from './result-oracle.fixture';
 
 const scenario = schema.parse(callData);
 const module = await loadProtocol('rpc');
@@ -110,13 +110,13 @@ describe('the harm oracle', async () => {
     variant: { knobs: { notification: 'outbox' } },
     commands: getFaultCommands(outbox, nodeId('shop'), 'crash', 2_600_000),
   };
-  const check = (trial: Trial, change: Partial<Result>) =>
+  const check = (trial: LearnerTrial, change: Partial<Result>) =>
     new ResultOracle(outbox, checkout, (run, hasEnded) => ({
       ...getResult(outbox, checkout, run, hasEnded),
       ...(hasEnded && change),
     })).check(trial);
 
-  it.each<readonly [string, Trial, string, Partial<Result>, RegExp]>([
+  it.each<readonly [string, LearnerTrial, string, Partial<Result>, RegExp]>([
     [
       'waiting work that is called lost',
       waiting,

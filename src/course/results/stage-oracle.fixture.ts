@@ -12,7 +12,7 @@ import { createSceneRun, getScene } from '#/engine/scenario/scenes';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { getStageResult } from '#/engine/scenario/stage-result';
 import { type Command, extractHistory, type Micros } from '#/engine/sim';
-import type { Trial } from './result-oracle.fixture';
+import type { LearnerTrial } from './result-oracle.fixture';
 import { findSceneErrors } from './scene-oracle.fixture';
 
 const MAX_TRACE_ENTRIES = 200_000;
@@ -37,12 +37,12 @@ export class StageOracle {
   constructor(
     private readonly scenario: Scenario,
     private readonly module: ProtocolModule,
-    private readonly computeResult = (run: FullRun, steps: Trial['commands']) =>
+    private readonly computeResult = (run: FullRun, steps: LearnerTrial['commands']) =>
       getStageResult(scenario, module, run, steps),
   ) {}
 
   /** Lists what is false at the end of a trial, and after its crashes and cuts are repaired at that end. */
-  check(trial: Trial): string[] {
+  check(trial: LearnerTrial): string[] {
     const run = this.simulate(trial);
     const result = this.computeResult(run, trial.commands);
     const errors = [
@@ -71,7 +71,7 @@ export class StageOracle {
     return [...errors, ...lateErrors.map((error) => `after a late repair, ${error}`)];
   }
 
-  private simulate({ variant, commands }: Trial): FullRun {
+  private simulate({ variant, commands }: LearnerTrial): FullRun {
     return simulateFullRun(this.scenario, this.module, variant, commands, MAX_TRACE_ENTRIES);
   }
 
@@ -109,7 +109,7 @@ export class StageOracle {
   }
 
   /** A blamed fault must belong to a minimal set of the trial's faults that has the same result. */
-  private findBlameErrors(trial: Trial, { status, text, why, requests }: Result): string[] {
+  private findBlameErrors(trial: LearnerTrial, { status, text, why, requests }: Result): string[] {
     const faults = trial.commands.filter(({ command }) => command.verb in BLAMING_WORDS);
     const blamed = faults.filter(({ command }) => BLAMING_WORDS[command.verb]?.test(why ?? ''));
     // After a good result, a fault is named as what the system survived.
@@ -135,7 +135,7 @@ export class StageOracle {
   }
 
   /** A node that crashes must account for every request that it starts in the trial without faults. */
-  private findUncountedRequests(trial: Trial, run: FullRun, { comparison }: Result): string[] {
+  private findUncountedRequests(trial: LearnerTrial, run: FullRun, { comparison }: Result): string[] {
     const crashed = trial.commands.flatMap(({ command }) => (command.verb === 'crash' ? command.node : []));
     if (crashed.length === 0) return [];
     const { ignoredOps = [] } = getSpec(this.scenario, this.module).requests;

@@ -1,7 +1,7 @@
 /**
  * `npm run lesson -- <slug>`: quick checks for a lesson's author. Formats the lesson and its protocol, then checks
- * types, lint rules, front matter and every claim and question. Problems in other files are only counted. Runs
- * neither browser tests nor unit tests.
+ * types, lint rules, front matter and every claim and question, and runs its golden files and oracle. Problems in
+ * other files are only counted. Runs neither browser tests nor other unit tests.
  */
 
 import { execFile } from 'node:child_process';
@@ -17,6 +17,14 @@ import { lint, projectRoot, readProjectFiles, rules } from '../lint/lint';
 import { readLessons } from '../vite/read-lessons';
 import { countWords } from '../vite/reading-time';
 import { expandTerms, findDuplicateTerms } from '../vite/term-definitions';
+
+/** The tests that read a lesson's `tests` folder. */
+const LESSON_TESTS = [
+  'src/course/results/stage-golden.test.ts',
+  'src/course/results/puzzle-golden.test.ts',
+  'src/course/results/lesson-results.slow.test.ts',
+  'src/web/pages/lesson/tasks/lesson-tasks.slow.test.ts',
+];
 
 interface ProcessResult {
   readonly hasFailed: boolean;
@@ -55,6 +63,31 @@ async function verifyLesson(slug: string): Promise<readonly string[]> {
       ({ kind, id, verdict, detail }) =>
         `${kind} ${id}: ${verdict === 'unknown' ? 'unknown. ' : ''}${detail}`,
     );
+}
+
+async function recordPuzzles(slug: string): Promise<readonly string[]> {
+  const { stdout, output } = await runNode(
+    '--import',
+    'tsx',
+    'src/cli/main.ts',
+    'puzzles',
+    slug,
+    '--record',
+    '--json',
+  );
+  if (stdout === '') return [output];
+  const reports: { id: string; problems: string[] }[] = JSON.parse(stdout);
+  return reports.flatMap(({ id, problems }) => problems.map((problem) => `${id}: ${problem}`));
+}
+
+async function runLessonTests(slug: string, shouldUpdate: boolean): Promise<readonly string[]> {
+  // Read by `lesson-results.fixture.ts`.
+  process.env.FAULTLINE_CHECKED_LESSON = slug;
+  const args = ['run', ...LESSON_TESTS, '--reporter=dot', '--maxWorkers=1'];
+  if (shouldUpdate) return runTool('vitest/vitest.mjs', ...args, '--update');
+  const lines = await runTool('vitest/vitest.mjs', ...args);
+  if (lines.length === 0) return [];
+  return [...lines, `If a golden file should change, run: npm run lesson -- ${slug} --update`];
 }
 
 function checkFrontMatter(slug: string, page: string): Problems {
@@ -119,7 +152,7 @@ function report(title: string, { own, countElsewhere }: Problems): void {
   if (own.length > 0) process.exitCode = 1;
 }
 
-async function checkLesson(slug: string): Promise<void> {
+async function checkLesson(slug: string, shouldUpdate: boolean): Promise<void> {
   const folders = await findOwnFolders(slug);
   console.log(`Checking ${folders.join(' and ')}.`);
   mkdirSync(`${projectRoot}.cache`, { recursive: true });
@@ -130,12 +163,16 @@ async function checkLesson(slug: string): Promise<void> {
     countElsewhere: 0,
   });
 
+  if (shouldUpdate) report('puzzle recordings', { own: await recordPuzzles(slug), countElsewhere: 0 });
+
+  const testFailures = runLessonTests(slug, shouldUpdate);
   const typeErrors = checkTypes();
   const verificationFailures = verifyLesson(slug);
   const page = readFileSync(`${projectRoot}lessons/${slug}/lesson.mdx`, 'utf8');
   report('front matter and terms', checkFrontMatter(slug, page));
   report('project rules', splitByFolder(lintProject(), folders));
   report('verification', { own: await verificationFailures, countElsewhere: 0 });
+  report('golden files and oracle', { own: await testFailures, countElsewhere: 0 });
   report('types', splitByFolder(await typeErrors, folders));
   console.log(`The page has ${countWords(page)} words.`);
 }
@@ -152,9 +189,10 @@ function readSlugs(): readonly string[] {
 await program
   .name('npm run lesson --')
   .argument('[slug]', 'the name of the lesson’s folder')
-  .action(async (slug: string | undefined) => {
+  .option('--update', 'record its puzzles again, and renew its golden files', false)
+  .action(async (slug: string | undefined, { update }: { update: boolean }) => {
     const slugs = readSlugs();
-    if (slug !== undefined && slugs.includes(slug)) await checkLesson(slug);
+    if (slug !== undefined && slugs.includes(slug)) await checkLesson(slug, update);
     else program.error(`Which lesson? There are: ${slugs.join(', ')}.`, { exitCode: 2 });
   })
   .parseAsync();

@@ -1,6 +1,6 @@
 /** Checks that a scene can be read and tells the truth, in its own run and under the faults that a learner may add. */
 
-import type { Trial } from '#/course/results/result-oracle.fixture';
+import type { LearnerTrial } from '#/course/results/result-oracle.fixture';
 import { type Point, type ProtocolModule, STAGE_SIZES } from '#/engine/contracts';
 import type { Layout } from '#/engine/scenario/scenes';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
@@ -81,7 +81,7 @@ function findLayoutProblems({ marks, nodes, size }: StageModel): string[] {
 export function checkTrial(
   scenario: Scenario,
   module: ProtocolModule,
-  { variant, commands }: Trial,
+  { variant, commands }: LearnerTrial,
   frameCount: number,
 ): string[] {
   const run = new Player({ scenario, module, variant, ticker: nullTicker });

@@ -4,7 +4,8 @@
  */
 
 import { expect, it } from 'vitest';
-import { getGoldenPath, lessons } from '#/course/results/lesson-results.fixture';
+import { getGoldenPath } from '#/course/node/golden/golden-path';
+import { lessons } from '#/course/results/lesson-results.fixture';
 import { type LessonData, lessonData } from '#/course/schema/lesson';
 import { getDisplayStatus } from '#/engine/scenario/result';
 import { getScene } from '#/engine/scenario/scenes';
@@ -80,5 +81,5 @@ it.each(lessons)('each task of %s gives its answer whenever it is done', async (
     }
     lines.push(text, `   ${gesture.name} → ${answer}`);
   }
-  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(getGoldenPath(slug, 'tasks'));
+  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(getGoldenPath('.', slug, 'tasks.txt'));
 });

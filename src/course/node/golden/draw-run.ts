@@ -1,0 +1,121 @@
+/** Draws runs without a browser, for the golden files. */
+
+import type { ProtocolModule } from '#/engine/contracts';
+import type { Token } from '#/engine/contracts/scene';
+import { buildConfig } from '#/engine/scenario/build-config';
+import { createMarker } from '#/engine/scenario/displays';
+import { createSnapshot, getDisplayStatus, getSpec } from '#/engine/scenario/result';
+import { createSceneRun, getScene, type Layout } from '#/engine/scenario/scenes';
+import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
+import { formatStageReason, formatTile, getStageResult } from '#/engine/scenario/stage-result';
+import { type Command, type Entry, type HistoryEvent, type Micros, Simulation } from '#/engine/sim';
+import { formatMark, formatToken, hash } from './format-marks';
+
+/** Enough for what a scene reads of the trace. */
+const KEPT_ENTRIES = 10_000;
+
+interface Moment {
+  readonly run: Parameters<typeof getStageResult>[2];
+  /** The trace so far, or its last part. */
+  readonly entries: readonly Entry[];
+  /** The learner's faults. */
+  readonly commands: readonly { readonly at: Micros; readonly command: Command }[];
+  readonly hasEnded: boolean;
+}
+
+/**
+ * Draws one moment of a run.
+ * @returns `frame` has the wide layout's marks as text, and a hash of everything in both layouts.
+ */
+export function drawMoment(
+  scenario: Scenario,
+  module: ProtocolModule,
+  { run, entries, commands, hasEnded }: Moment,
+) {
+  const scene = getScene(scenario, module);
+  const { view } = run;
+  const snapshot = createSnapshot(scenario, module, getSpec(scenario, module), run, hasEnded);
+  const result = getStageResult(scenario, module, run, commands, snapshot);
+  const displayRun = {
+    view,
+    history: snapshot,
+    now: view.at,
+    hasEnded,
+    params: view.params,
+    getName: snapshot.getName,
+    mark: createMarker(() => result),
+  };
+  const getRecent = (durationUs: Micros) => entries.filter(({ at }) => at >= view.at - durationUs);
+  const inLayout = (layout: Layout) => createSceneRun(scenario, scene, layout, displayRun, getRecent);
+  const wide = inLayout('wide');
+  const layouts = [wide, inLayout('narrow')].map((sceneRun) => [
+    ...scene.draw(sceneRun),
+    ...(scene.drawQueues?.(sceneRun) ?? []),
+  ]);
+  const summary = hasEnded ? scene.summarize(wide) : '';
+  const frame = {
+    atUs: view.at,
+    marks: (layouts[0] ?? []).map(formatMark),
+    tile: hasEnded ? `${getDisplayStatus(result)} “${formatTile(summary, result)}”` : '',
+    why: formatStageReason(result) || null,
+    hash: hash([layouts, scene.drawStrip?.(wide)]),
+  };
+  return { frame, wide, result, summary };
+}
+
+/**
+ * Simulates a run, and draws its messages and a sample of its frames.
+ * @param growth Each frame is drawn after this many times the events of the one before. 1 draws every event.
+ * @returns `shown` is the last frame as a scene oracle reads it.
+ */
+export function drawRun(
+  scenario: Scenario,
+  module: ProtocolModule,
+  { variant, commands }: { readonly variant: Variant; readonly commands: Moment['commands'] },
+  growth: number,
+) {
+  const scene = getScene(scenario, module);
+  const config = buildConfig(scenario, module, variant);
+  const history: HistoryEvent[] = [];
+  const entries: Entry[] = [];
+  const sink = (entry: Entry) => {
+    if (entries.push(entry) > 2 * KEPT_ENTRIES) entries.splice(0, KEPT_ENTRIES);
+  };
+  const simulation = new Simulation(config, module.protocol, { trace: null, sink, history });
+  const tokensByKind = new Map<string, Map<string, Token | null>>();
+  let lastDrawnId = -1;
+
+  function draw(hasEnded: boolean) {
+    const view = simulation.view();
+    const checkpoint = hasEnded ? { config, state: simulation.checkpoint() } : null;
+    const run = { view, history, metrics: null, checkpoint };
+    const moment = drawMoment(scenario, module, { run, entries, commands, hasEnded });
+    for (const entry of entries) {
+      if (entry.type !== 'sent' || entry.id <= lastDrawnId) continue;
+      lastDrawnId = entry.id;
+      const token = scene.drawMessage(entry, moment.wide);
+      const tokens = tokensByKind.get(entry.kind) ?? new Map<string, Token | null>();
+      tokensByKind.set(entry.kind, tokens.set(token ? formatToken(token) : 'hidden', token));
+    }
+    return moment;
+  }
+
+  const frames = [draw(false).frame];
+  let nextFrameIndex = 0;
+  function runUntil(untilUs: Micros): void {
+    while ((simulation.nextAt() ?? Number.POSITIVE_INFINITY) <= untilUs && simulation.next()) {
+      if (simulation.index < nextFrameIndex) continue;
+      nextFrameIndex = Math.floor(simulation.index * growth);
+      frames.push(draw(false).frame);
+    }
+  }
+  for (const { at, command } of commands) {
+    runUntil(at);
+    simulation.apply(command, at);
+  }
+  runUntil(scenario.stop.atUs);
+  const { frame: end, wide, result, summary } = draw(true);
+  const runHash = hash([frames, end, [...tokensByKind.values()].map((tokens) => [...tokens])]);
+  const shown = { history, view: wide.view, result, summary, marks: scene.draw(wide) };
+  return { frames, end, tokensByKind, runHash, shown };
+}

@@ -1,0 +1,158 @@
+/**
+ * Formats all that a puzzle shows, by replaying recorded moves. Nothing is searched.
+ *
+ * A Break's solution is printed move by move: `+` and `-` list the marks that came and went. Of any other play or
+ * trial, only the sentences and final marks that are new in the puzzle are printed. Its hash covers the rest: earlier
+ * frames, messages, both layouts, positions and screen reader text.
+ */
+
+import { type CasePlays, getCaseKey } from '../../puzzles/audit-break';
+import { startBreak } from '../../puzzles/break';
+import { type Design, formatDesign, getTrialVariant, listDesigns } from '../../puzzles/defend';
+import { describeMoves, formatMove, getToken } from '../../puzzles/describe-play';
+import { findAttack } from '../../puzzles/find-attack';
+import { getBreakOutcome, getTrialOutcome, judgeDay, type Outcome } from '../../puzzles/outcome';
+import type { Play } from '../../puzzles/play';
+import { getTrialResults, type LoadedPuzzle } from '../../puzzles/solution';
+import type { BreakPuzzle, DefendPuzzle, Trial } from '../../schema/puzzle';
+import { drawMoment, drawRun } from './draw-run';
+import { formatChanges, hash } from './format-marks';
+
+/** See `drawRun`. */
+const DAY_FRAME_GROWTH = 2;
+
+/** Returns the items that it hasn't been given before. */
+type NewItemFilter = (items: readonly string[]) => string[];
+
+function createNewItemFilter(): NewItemFilter {
+  const seen = new Set<string>();
+  return (items) => {
+    const added = [...new Set(items)].filter((item) => !seen.has(item));
+    for (const item of added) seen.add(item);
+    return added;
+  };
+}
+
+function drawPosition({ network, view, position, trace }: Play) {
+  const run = { view, history: position.history, metrics: null, checkpoint: null };
+  return drawMoment(network.scenario, network.module, { run, entries: trace, commands: [], hasEnded: false })
+    .frame;
+}
+
+function hashPlay(play: Play): string {
+  const positions = play.path.map((step) => [
+    drawPosition(step).hash,
+    step.position.entries.flatMap((entry) => (entry.type === 'sent' ? [getToken(step, entry)] : [])),
+    step.listMoves().map((move) => formatMove(step, move)),
+  ]);
+  return hash([positions, describeMoves(play)]);
+}
+
+function formatNewItems(play: Play, keepNew: NewItemFilter): string[] {
+  const sentences = keepNew(describeMoves(play).map(({ outcome }) => outcome));
+  return [...sentences.map((text) => `  > ${text}`), ...formatChanges([], keepNew(drawPosition(play).marks))];
+}
+
+function formatStamp({ status, text, missedLimit, reaction }: Outcome): string {
+  const parts = [`${status} “${text}”`];
+  if (missedLimit) parts.push(`misses ${missedLimit.limitText} by ${missedLimit.gapText}`);
+  if (reaction) parts.push(`${reaction.person} ${reaction.mood}`);
+  if (reaction?.says) parts.push(`“${reaction.says}”`);
+  return parts.join(', ');
+}
+
+function formatSolution(win: Play, keepNew: NewItemFilter): string[] {
+  const moves = describeMoves(win);
+  const marks = win.path.map((step) => drawPosition(step).marks);
+  keepNew([...marks.flat(), ...moves.map(({ outcome }) => outcome)]);
+  return [
+    `solution: #${hashPlay(win)}`,
+    ...formatChanges([], marks[0] ?? []),
+    ...moves.flatMap(({ move, outcome }, i) => [
+      `${i + 1}. ${move} > ${outcome}`,
+      ...formatChanges(marks[i] ?? [], marks[i + 1] ?? []),
+    ]),
+  ];
+}
+
+function formatBreak({ puzzle, module, solution }: LoadedPuzzle<BreakPuzzle>, plays: CasePlays): string[] {
+  const keepNew = createNewItemFilter();
+  const start = startBreak(puzzle, module);
+  const win = start.replay(solution.moves);
+  const lines = [
+    ...puzzle.goals.map(({ text }) => `goal: ${text}`),
+    ...formatSolution(win, keepNew),
+    `stamp: ${formatStamp(getBreakOutcome(puzzle, win))}`,
+  ];
+  function addPlay(heading: string, play: Play): void {
+    lines.push(heading, `  #${hashPlay(play)} ${play.moveIds.join(', ')}`, ...formatNewItems(play, keepNew));
+  }
+
+  for (const field of ['explanations', 'deadEnds', 'outcomes'] as const) {
+    for (const [index, item] of (puzzle[field] ?? []).entries()) {
+      const key = getCaseKey(field, index);
+      const moves = plays[key];
+      if (moves === undefined) {
+        lines.push(`${key}: ${item.text}`, `  #${hash(item)} (the audit found no play)`);
+        continue;
+      }
+      const play = start.replay(moves.split(', '));
+      const text =
+        field === 'outcomes'
+          ? formatStamp(getBreakOutcome(puzzle, play))
+          : play.createJudge().findText(puzzle[field]);
+      addPlay(`${key}: ${text}`, play);
+    }
+  }
+  if (puzzle.oldTrick)
+    addPlay(`oldTrick: ${puzzle.oldTrick.text}`, start.replayPossible(puzzle.oldTrick.moves));
+  return lines;
+}
+
+function drawTrial(loaded: LoadedPuzzle<DefendPuzzle>, design: Design, trial: Trial, keepNew: NewItemFilter) {
+  const { puzzle, module } = loaded;
+  const attack = findAttack(loaded, design, puzzle.trials.indexOf(trial));
+  if (attack)
+    return { runHash: hashPlay(attack), judge: attack.createJudge(), lines: formatNewItems(attack, keepNew) };
+  const scenario = { ...puzzle.scenario, runLength: 'fixed' } as const;
+  const variant = getTrialVariant(puzzle, design, trial);
+  const { runHash, end } = drawRun(scenario, module, { variant, commands: [] }, DAY_FRAME_GROWTH);
+  return {
+    runHash,
+    judge: judgeDay(puzzle, module, design, trial),
+    lines: formatChanges([], keepNew(end.marks)),
+  };
+}
+
+function formatDefend(loaded: LoadedPuzzle<DefendPuzzle>): string[] {
+  const { puzzle, solution } = loaded;
+  const keepNew = createNewItemFilter();
+  const trials = puzzle.trials.flatMap((trial, index) => [
+    `## ${trial.title}`,
+    ...listDesigns(puzzle).flatMap((design) => {
+      const { holds, text } = getTrialResults(solution, design.id)[index] ?? {};
+      const { runHash, judge, lines } = drawTrial(loaded, design, trial, keepNew);
+      const stamp = formatStamp(getTrialOutcome(puzzle, trial, judge));
+      return [
+        `${formatDesign(puzzle, design)}: #${hash([runHash, text])} ${holds ? 'holds' : 'fails'}, ${stamp}`,
+        ...keepNew([`  ${text}`]),
+        ...lines,
+      ];
+    }),
+  ]);
+  return [`explanation: ${puzzle.explanation}`, ...trials];
+}
+
+/** @throws {SimulationError} If a recorded move is no longer possible. */
+export function formatPuzzle({ puzzle, module, solution }: LoadedPuzzle, plays: CasePlays): string {
+  const details =
+    puzzle.kind === 'break'
+      ? formatBreak({ puzzle, module, solution }, plays)
+      : formatDefend({ puzzle, module, solution });
+  return [
+    `# ${puzzle.id}: ${puzzle.title} (${puzzle.concept})`,
+    `rules: ${puzzle.rules}`,
+    ...puzzle.hints.map((hint) => `hint: ${hint}`),
+    ...details,
+  ].join('\n');
+}

@@ -1,0 +1,57 @@
+/** A lesson's `tests/puzzles.txt`, and `tests/plays.json` with the moves that it replays. */
+
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { SimulationError } from '#/engine/sim';
+import { loadProtocol } from '#/protocols/load-protocol';
+import type { CasePlays } from '../../puzzles/audit-break';
+import { getPuzzleDigest } from '../../puzzles/compute-solution';
+import { readPuzzles } from '../read-puzzles';
+import { formatPuzzle } from './format-puzzle';
+import { getGoldenPath } from './golden-path';
+
+/** By the id of the Break. */
+type LessonPlays = Record<string, CasePlays | undefined>;
+
+export function readPlays(root: string, lesson: string): LessonPlays {
+  const path = getGoldenPath(root, lesson, 'plays.json');
+  return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : {};
+}
+
+/** @throws {SimulationError} If a recording is missing or out of date. The message has the command that renews it. */
+export async function formatPuzzleGolden(root: string, lesson: string): Promise<string> {
+  const plays = readPlays(root, lesson);
+  const sections: string[] = [];
+  for (const { puzzle, solution } of await readPuzzles(root, lesson)) {
+    const module = await loadProtocol(puzzle.scenario.protocol);
+    try {
+      const ownPlays = puzzle.kind === 'break' ? plays[puzzle.id] : {};
+      if (!ownPlays || solution?.digest !== getPuzzleDigest(puzzle, module))
+        throw new SimulationError('Its recording is missing or out of date.');
+      sections.push(`${formatPuzzle({ puzzle, module, solution }, ownPlays)}\n`);
+    } catch (error) {
+      if (!(error instanceof SimulationError)) throw error;
+      throw new SimulationError(
+        `${puzzle.id}: ${error.message} Run: npm run -s lab -- puzzles ${lesson} --record`,
+      );
+    }
+  }
+  return sections.join('\n');
+}
+
+/**
+ * Writes both files, from the lesson's `solutions.json`.
+ * @param newPlays A Break that isn't listed keeps its recorded plays.
+ * @throws {SimulationError} As `formatPuzzleGolden`.
+ */
+export async function recordPuzzleGolden(root: string, lesson: string, newPlays: LessonPlays): Promise<void> {
+  const oldPlays = readPlays(root, lesson);
+  const entries = (await readPuzzles(root, lesson))
+    .filter(({ puzzle }) => puzzle.kind === 'break')
+    .map(({ puzzle: { id } }) => [id, newPlays[id] ?? oldPlays[id]]);
+  const path = getGoldenPath(root, lesson, 'plays.json');
+  mkdirSync(dirname(path), { recursive: true });
+  if (entries.length === 0) rmSync(path, { force: true });
+  else writeFileSync(path, `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`);
+  writeFileSync(getGoldenPath(root, lesson, 'puzzles.txt'), await formatPuzzleGolden(root, lesson));
+}
