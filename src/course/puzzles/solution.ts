@@ -46,6 +46,10 @@ export interface SavedPlay {
   readonly hints: number;
   /** The best moves that solved it, or null. */
   readonly best: readonly string[] | null;
+  /** In a dilemma: whether the learner expected some design to pass every trial. */
+  readonly prediction?: 'possible' | 'impossible' | undefined;
+  /** Only in the final test. */
+  readonly hasGivenUp?: true | undefined;
 }
 
 /** Returns an empty list for an unknown design. */
