@@ -1,31 +1,63 @@
-import { definePuzzles, ms, now, run, say } from '#/course/author';
+import { anyOf, definePuzzles, ms, not, now, run, say, set } from '#/course/author';
 import scenario, { lisbonSequencer } from './scenario';
+
+const showsFirst = (city: string, player: string) =>
+  anyOf(
+    now.node(city, { durable: { screen: [{ text: player }] } }),
+    now.node(city, { durable: { screen: [{ text: player }, {}] } }),
+  );
+const hasMoved = now.params({ order: 'first is sequencer' });
 
 export default definePuzzles({
   kind: 'break',
-  id: 'hold-own-buzz',
-  title: 'Make Oslo hold back Ann’s buzz',
+  id: 'move-the-sequencer',
+  replaces: ['hold-own-buzz'],
+  title: 'Make both players see a defeat',
   rules:
-    'Ann has pressed first, in Oslo. Ben will press soon. Lisbon numbers the buzzes as they reach it, and sends them to Oslo. A screen holds a numbered buzz back while a lower number is missing.',
-  concept: 'Total order',
+    'One city, the sequencer, numbers all buzzes. Number 1 wins. You may move that job from Lisbon to Oslo, which continues after the last number on its screen. Ann has pressed, and Ben will soon.',
+  concept: 'Unsafe sequencer handover',
   hints: [
-    'Number 1 is never held back. Which number does Ann need?',
-    'Ben’s buzz must reach Lisbon first, and Ann’s must reach Oslo first.',
+    'There is only one sequencer at a time. But does the new one know all that the old one has done?',
+    'Lisbon must give number 1 to Ann, and Oslo must give number 1 to Ben.',
   ],
   scenario,
   variant: { ...lisbonSequencer, params: { resendUs: 0 } },
-  network: { holds: ['request', 'post'], untilUs: 20 * ms, opening: ['wait'] },
-  goals: [say('Oslo holds back Ann’s buzz', now.node('Oslo', { state: { holdback: [{ text: 'Ann' }] } }))],
+  network: {
+    holds: ['request', 'post'],
+    untilUs: 20 * ms,
+    opening: ['wait'],
+    actions: [
+      { id: 'move', label: 'Make Oslo the sequencer', commands: [set('order', 'first is sequencer')] },
+    ],
+  },
+  goals: [
+    say('Oslo shows “Ben wins”', showsFirst('Oslo', 'Ben')),
+    say('Lisbon shows “Ann wins”', showsFirst('Lisbon', 'Ann')),
+  ],
   explanations: [
     say(
-      'Ann pressed first, but Ben’s buzz reached the sequencer first. If Oslo showed Ann first, there would be two winners, so it waits for number 1. All screens show the same order, but a screen may be late, and the order need not be fair.',
+      'Oslo took over before it had heard of “1. Ann”, so it gave out number 1 again. One sequencer at a time isn’t enough: the new one must first learn every number that a screen may have shown. Raft’s commit and election rules ensure that.',
     ),
   ],
   deadEnds: [
-    say(
-      'Oslo has number 1, so it will show Ann’s number 2 as soon as that arrives.',
-      run.has({ type: 'persisted', node: 'Oslo', key: 'screen' }),
-    ),
-    say('Ann got number 1. There is no lower number that her buzz could wait for.'),
+    say('Oslo shows Ann as number 1, so Ben can only get number 2.', showsFirst('Oslo', 'Ann')),
+    say('Lisbon was still the sequencer when Ben pressed, so it numbered his buzz itself.', not(hasMoved)),
+    say('Lisbon hasn’t numbered anything, so both screens will follow Oslo’s order.'),
+  ],
+  outcomes: [
+    {
+      when: [showsFirst('Oslo', 'Ben'), showsFirst('Lisbon', 'Ann')],
+      text: 'Number 1 given out twice: 2 winners',
+      status: 'violated',
+      reaction: { person: 'Ann', mood: 'upset', says: 'We BOTH lost?' },
+    },
+    {
+      when: [run.counts('winners', 2)],
+      text: '2 winners, but neither sees a defeat',
+      status: 'violated',
+      reaction: { person: 'Ann', mood: 'pleased', says: 'My screen says that I won!' },
+    },
+    { when: [run.counts('winners', 1)], text: 'Only one number 1: {winner} wins', status: 'ok' },
+    { when: [run.counts('winners', 0)], text: 'No buzz got a number', status: 'degraded' },
   ],
 });

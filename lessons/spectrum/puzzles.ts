@@ -1,4 +1,4 @@
-import { bothWays, cut, definePuzzles, invoke, ms, not, now, run, say } from '#/course/author';
+import { anyOf, bothWays, cut, definePuzzles, invoke, ms, not, now, run, say } from '#/course/author';
 import scenario, { causal, fastLink, withModel } from './scenario';
 
 const question = { id: 'bob-writes', at: 0, node: 'Bob', op: { f: 'append', value: 'Sushi?' } };
@@ -18,39 +18,74 @@ const chat = {
   knobs: scenario.knobs.filter(({ id }) => id !== 'cem-looks'),
 };
 
+const goesFor = (plans: Record<string, string | null>) => run.hasFacts({ plans });
 const isReplyFirst = run.violates('causal');
 
 export default definePuzzles(
   {
     kind: 'break',
-    id: 'fresh-but-backwards',
-    title: 'Make Cem read the chat backwards',
+    id: 'split-the-dinner',
+    replaces: ['fresh-but-backwards'],
+    title: 'Split them up, with no anomaly',
     rules:
-      'Bob asks “Sushi?”. When Ann has his question, she can reply “OK.” Each server shows messages in the order in which they arrive. Cem reads only once, and must see both messages.',
-    concept: 'A reply before its cause',
-    hints: [
-      'The question and the reply reach Cem on different links. What must have arrived before he reads?',
-    ],
+      'This chat is linearizable: Bob’s server has the only copy. Ann reads it, writes “OK.”, and goes for the last idea that she saw. Bob reads once, and goes for the idea just above “OK.”',
+    concept: 'Read-then-write race',
+    hints: ['Ann’s read is up to date, and so is her write. What can happen between the two?'],
     scenario: chat,
-    network: {
-      holds: ['post'],
-      untilUs: 0,
-      actions: [{ ...annReplies, when: [now.stores('Ann', 'screen', 'Sushi?')] }, cemReads],
+    variant: {
+      ...withModel('one copy'),
+      workload: [
+        question,
+        { at: 0, node: 'Cem', op: { f: 'append', value: 'Pizza?' } },
+        { id: 'ann-reads', at: 0, node: 'Ann', op: { f: 'get' } },
+      ],
+      script: [{ when: { type: 'completed', op: 'ann-reads' }, command: invoke('Ann', 'append', 'OK.') }],
     },
-    goals: [say('Cem reads “OK. Sushi?”', isReplyFirst, run.hasFacts({ staleReadText: null }))],
+    network: {
+      holds: ['request', 'read'],
+      untilUs: 0,
+      actions: [{ id: 'bob-reads', label: 'Let Bob read', commands: [invoke('Bob', 'get')] }],
+    },
+    goals: [
+      say('Ann goes for sushi', goesFor({ Ann: 'Sushi?' })),
+      say('Bob goes for pizza', goesFor({ Bob: 'Pizza?' })),
+    ],
     explanations: [
       say(
-        'Cem’s read wasn’t stale: he had every message. But the reply came before its question, which breaks causal consistency. Each stronger model includes that promise, so this chat is neither sequentially consistent nor linearizable.',
+        '“Pizza?” came between Ann’s read and her “OK.” Linearizability makes each operation atomic, but not two together. Ann’s reply must name what it answers, or be saved only if the chat is unchanged since her read (compare-and-set).',
       ),
     ],
     deadEnds: [
       say(
-        'Cem read too early: his server didn’t have both messages yet.',
-        run.has({ type: 'invoked', node: 'Cem' }),
+        'Bob read before “OK.” was in the chat, so he goes nowhere.',
+        run.has({ type: 'invoked', node: 'Bob' }, 2),
       ),
-      say('“Sushi?” is now first in Cem’s chat, so the reply can only come after it.'),
+      say(
+        '“OK.” is right below “Sushi?”, and nothing can come between them now.',
+        now.stores('Bob', 'screen', 'OK.'),
+      ),
+      say('“Pizza?” is saved, and no read is ever stale here. Ann will see it, and go for pizza.'),
     ],
-    fix: { variant: causal },
+    outcomes: [
+      {
+        when: [goesFor({ Ann: 'Sushi?', Bob: 'Pizza?' }), run.satisfies('linearizable')],
+        text: 'No anomaly, yet two restaurants',
+        status: 'degraded',
+        reaction: { person: 'Ann', mood: 'upset', says: 'I said OK to SUSHI!' },
+      },
+      {
+        when: [anyOf(goesFor({ Ann: 'Sushi?', Bob: 'Sushi?' }), goesFor({ Ann: 'Pizza?', Bob: 'Pizza?' }))],
+        text: 'Ann and Bob eat together',
+        status: 'ok',
+        reaction: { person: 'Ann', mood: 'pleased', says: 'Just what I said OK to.' },
+      },
+      {
+        when: [goesFor({ Bob: null })],
+        text: 'Bob hasn’t seen an “OK.”, so he waits',
+        status: 'ok',
+        reaction: { person: 'Bob', mood: 'waiting', says: 'No answer yet.' },
+      },
+    ],
   },
   {
     kind: 'defend',
@@ -89,6 +124,15 @@ export default definePuzzles(
         failures: [
           say('Cem read “OK.” without “Sushi?”. Nothing made the reply wait for its question.', isReplyFirst),
         ],
+        outcomes: [
+          {
+            when: [isReplyFirst],
+            text: 'The reply overtook its question',
+            status: 'violated',
+            reaction: { person: 'Cem', mood: 'upset', says: '“OK” to what?' },
+          },
+          { when: [not(isReplyFirst)], text: 'No reply came before its question', status: 'ok' },
+        ],
         success:
           'The lab tried every order and loss of the messages for one question, one reply and Cem’s read.',
       },
@@ -108,6 +152,20 @@ export default definePuzzles(
             'Cem didn’t get Ann’s “Pizza?”, although their link works. In this design, every message must go through Bob’s server.',
             not(run.returns('cem-looks', 'Pizza?')),
           ),
+        ],
+        outcomes: [
+          {
+            when: [run.returns('cem-looks', 'Pizza?')],
+            text: 'Bob is cut off, and the chat goes on',
+            status: 'ok',
+            reaction: { person: 'Cem', mood: 'pleased', says: 'Pizza? Good idea!' },
+          },
+          {
+            when: [not(run.returns('cem-looks', 'Pizza?'))],
+            text: 'Without Bob’s server, Ann can’t write',
+            status: 'degraded',
+            reaction: { person: 'Ann', mood: 'upset', says: 'But my link to Cem works!' },
+          },
         ],
         success: 'Cem reads Ann’s “Pizza?”. It didn’t need Bob’s server.',
       },

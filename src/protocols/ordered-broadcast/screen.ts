@@ -46,8 +46,6 @@ function getAutoReplyText(ctx: BroadcastContext): string | null {
 
 export interface ScreenState {
   postCount: number;
-  /** Used only by the sequencer. */
-  nextPosition: number;
   /** Posts that were received but cannot be delivered yet. */
   holdback: Post[];
   /** Pending operations by post number. Each completes when its post is delivered locally. */
@@ -129,9 +127,12 @@ function broadcast(ctx: BroadcastContext, state: ScreenState, post: Post): void 
   receivePost(ctx, state, post);
 }
 
+/** Gives a post the next number. A server that is no longer the sequencer passes the post on. */
 function sequencePost(ctx: BroadcastContext, state: ScreenState, post: Post): void {
+  const sequencer = getSequencer(ctx);
+  if (sequencer !== null && sequencer !== ctx.self) return ctx.send(sequencer, 'request', post);
   if ([...state.holdback, ...state.delivered].some((other) => isSamePost(other, post))) return;
-  broadcast(ctx, state, { ...post, position: state.nextPosition++ });
+  broadcast(ctx, state, { ...post, position: state.delivered.length });
 }
 
 export function createPost(ctx: BroadcastContext, state: ScreenState, text: string): Post {
@@ -174,7 +175,7 @@ export const screen: BroadcastRole<ScreenState> = {
     // A crash cancels the timer of a reply that is still due.
     if (!ownPosts.some(({ text }) => text === ctx.durable('autoReply')?.text))
       for (const post of delivered) scheduleAutoReply(ctx, post);
-    return { postCount, nextPosition: delivered.length, holdback: [], calls: {}, delivered, unacked: [] };
+    return { postCount, holdback: [], calls: {}, delivered, unacked: [] };
   },
   onRecover: (ctx): ScreenState => resendAfterRestart(ctx, screen.init(ctx)),
   onInvoke(ctx, state, op) {

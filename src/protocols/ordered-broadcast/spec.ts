@@ -11,6 +11,7 @@ import {
 import type { Effect, NodeView, OperationRecord, RequestRecord } from '#/engine/sim';
 import { formatList } from '#/engine/text';
 import { findMissingCause, findOrderConflict, findStaleRead } from './anomalies';
+import { getPlan } from './dinner-plans';
 import { getCoordinator, getHeldPosts, getNodePosts } from './posts';
 import type { BroadcastDisk, BroadcastParams, Post, WrittenPost } from './types';
 
@@ -436,6 +437,8 @@ export const chatSpec = defineSpec({
       missingCause,
       orderConflict,
       anomalies: [missingCause, orderConflict, staleRead].filter(Boolean).length,
+      /** By person: the idea that they take as agreed, or null. */
+      plans: Object.fromEntries(view.nodes.map(({ id }) => [id, getPlan(operations, id)])),
       staleReadText:
         staleRead &&
         `${run.getName(staleRead.reader)} saw an old chat, without ${quoteLast(staleRead.missing)}`,

@@ -4,7 +4,7 @@ import type { SceneEvent } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { NodeView, View } from '#/engine/sim';
 import { formatList } from '#/engine/text';
-import { getHeldPosts, getNodePosts, isSamePost } from '../posts';
+import { getCoordinator, getHeldPosts, getNodePosts, isSamePost } from '../posts';
 import type { BroadcastMessages, Post } from '../types';
 
 const quote = ({ text }: Post) => `“${text}”`;
@@ -25,6 +25,7 @@ export function describeScreenEvent(
   const [first] = shown;
   if (trigger.type === 'invoked' && trigger.f === 'get') return `${name} reads the chat.`;
   if (trigger.type === 'invoked' && trigger.f === 'buzz') return `${trigger.value} presses in ${name}.`;
+  if (trigger.type === 'invoked') return endSentence(`${name} writes “${trigger.value}”`);
   if (trigger.type !== 'delivered') return first ? endSentence(`${name} writes ${quote(first)}`) : null;
 
   const device = formatDevice(name);
@@ -32,6 +33,11 @@ export function describeScreenEvent(
   if (kind === 'request' && first?.position !== undefined)
     return `${device} gives ${quote(first)} the next free number, ${first.position + 1}.`;
   if (first) return endSentence(`${device} shows ${formatList(shown.map(quote))}`);
+  if (kind === 'request' && getCoordinator(after) !== screen)
+    return `${device} is no longer the sequencer, and passes the request on.`;
+  if (kind === 'read')
+    return endSentence(`${device} answers with ${formatList(posts.map(quote)) || 'an empty chat'}`);
+  if (kind === 'readReply') return `${name} sees the chat.`;
   if (kind !== 'post' || !getHeldPosts(screen).some((post) => isSamePost(post, body))) return null;
   const reason =
     body.position === undefined

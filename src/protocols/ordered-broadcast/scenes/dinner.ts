@@ -4,14 +4,14 @@ import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
-import { findMissingCause, findOrderConflict, findStaleRead, getReads } from '../anomalies';
+import { findMissingCause, findOrderConflict, findStaleRead } from '../anomalies';
+import { getLastRead, getPlan } from '../dinner-plans';
 import { formatPost, getCoordinator, getHeldPosts, getNodePosts } from '../posts';
 import { findMissingPosts, findSlowest } from '../spec';
 import type { BroadcastMessages } from '../types';
 import { describeScreenEvent } from './describe-event';
 import { CHAT_ROWS, layOutChat, placePhones } from './phone';
 
-const AGREEMENT = 'OK.';
 const RESTAURANTS = [
   { idea: 'Pizza?', glyph: 'pizza', wide: [62, 322], narrow: [28, 324] },
   { idea: 'Sushi?', glyph: 'sushi', wide: [698, 322], narrow: [28, 374] },
@@ -22,22 +22,12 @@ const ANOMALIES = [
   ['stale read', findStaleRead],
 ] as const;
 
-const getLastRead = ({ history }: SceneRun, node: string) =>
-  getReads(history.operations).findLast(({ operation }) => operation.node === node)?.posts;
-
-/** Returns the idea that a person takes as agreed: the one above "OK.", or the last that its author had read. */
-function getPlan(run: SceneRun, node: string): string | undefined {
-  const posts = getLastRead(run, node) ?? [];
-  const hasAgreed = run.history.operations.some((call) => call.node === node && call.value === AGREEMENT);
-  return hasAgreed ? posts.at(-1) : posts[posts.indexOf(AGREEMENT) - 1];
-}
-
 function drawChat(run: SceneRun, phone: NodeView): Mark[] {
   const { history, view, mark, getName } = run;
   const node = phone.id;
   const { bubble, getRowPoint, drawPost } = layOutChat(run, node);
   const hasCopy = view.params.order !== 'one copy' || getCoordinator(view) === phone;
-  const read = getLastRead(run, node);
+  const read = getLastRead(history.operations, node);
   const texts = hasCopy ? getNodePosts(phone).map(({ text }) => text) : (read ?? []);
   const rows = texts.map((text) => (row: number) => {
     const author = history.operations.find(({ value }) => value === text)?.node ?? node;
@@ -83,7 +73,7 @@ function drawChat(run: SceneRun, phone: NodeView): Mark[] {
 /** Draws each person on their phone, until they walk to a restaurant. */
 function drawPeople(run: SceneRun): Mark[] {
   const { view, pick, getName } = run;
-  const plans = view.nodes.map(({ id }) => getPlan(run, id));
+  const plans = view.nodes.map(({ id }) => getPlan(run.history.operations, id));
   return view.nodes.flatMap(({ id: node }, i): Mark[] => {
     const { titleAt, titleSize } = layOutChat(run, node);
     const name = getName(node);
