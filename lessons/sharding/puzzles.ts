@@ -1,71 +1,73 @@
-import { definePuzzles, ms, now, run, say } from '#/course/author';
+import { definePuzzles, invoke, ms, not, now, run, say, withoutNodes } from '#/course/author';
 import scenario from './scenario';
 
-const hasRejections = run.counts('rejected', { atLeast: 1 });
+const [ANN, BEN] = [0, 1];
+const [OLD_SHARD, NEW_SHARD] = ['shard0', 'shard1'];
+const hasComment = (shard: string, id: number) => now.stores(shard, 'comments', id);
+const isAnnLeftBehind = [run.counts('moved', 1), hasComment(OLD_SHARD, ANN), not(hasComment(NEW_SHARD, ANN))];
 
 export default definePuzzles({
-  kind: 'defend',
-  id: 'grow-and-go-viral',
-  title: 'Grow, and survive a viral video',
+  kind: 'break',
+  id: 'lose-a-comment',
+  replaces: ['grow-and-go-viral'],
+  title: 'Lose a comment in a careful move',
   rules:
-    'Add a fourth shard, moving under half of the keys. Then a video gets 60 comments per second. Save them all: a shard can write 50. Readers need one query per key, and can afford 3.',
-  concept: 'Consistent hashing, split keys',
+    'To move a video safely, the app has stopped sending comments. Ann’s and Ben’s were the last. It copies the saved comments from Shard A to Shard B, and then reads only B. Saving takes 20 ms.',
+  concept: 'Fencing the old shard',
   hints: [
-    'How many IDs have the same remainder for 3 shards and for 4? On a ring, which keys does a new shard take?',
-    'One key lives on one shard, however many shards there are. But a reader must fetch every key of the video.',
+    'The app has stopped sending. Has Shard A stopped saving?',
+    'The copy has only what is saved at that moment. Wait to let Shard A finish a save.',
   ],
-  scenario: { ...scenario, stop: { atUs: 2_800 * ms }, playbackUsPerSecond: 500 * ms },
-  variant: { params: { comments: 250 } },
-  choices: [
-    {
-      label: 'Place keys by',
-      options: [
-        { id: 'modulo', label: 'ID % shards', variant: { knobs: { placement: 'modulo' } } },
-        { id: 'ring', label: 'A hash ring', variant: { knobs: { placement: 'ring' } } },
-      ],
-    },
-    {
-      label: 'Keys for the viral video',
-      options: [1, 2, 4, 6].map((parts) => ({
-        id: `keys-${parts}`,
-        label: String(parts),
-        variant: { knobs: { parts } },
-      })),
-    },
+  scenario: { ...withoutNodes(scenario, 'shard2', 'shard3'), scene: 'move' },
+  variant: {
+    params: { comments: 0, shards: 1, fencesOldShard: false },
+    workload: [
+      { at: 0, node: 'app', op: { f: 'write', value: ANN } },
+      { at: 0, node: 'app', op: { f: 'write', value: BEN } },
+      { id: 'copy', at: 0, node: 'app', op: { f: 'copy' } },
+    ],
+    script: [{ when: { type: 'completed', op: 'copy' }, command: invoke('app', 'switch') }],
+  },
+  network: { holds: ['comment', 'export'], untilUs: 300 * ms },
+  goals: [
+    say('Ann’s is confirmed, but lost', ...isAnnLeftBehind),
+    say('Ben’s is on Shard B', hasComment(NEW_SHARD, BEN)),
   ],
-  trials: [
-    {
-      title: 'A fourth shard',
-      variant: {
-        knobs: { hot: 0 },
-        workload: [{ id: 'add-shard', at: 300 * ms, node: 'app', op: { f: 'add-shard' } }],
-      },
-      failures: [
-        say(
-          '{moved} keys moved, which is more than half. Most IDs have a different remainder for 4 shards than for 3.',
-          run.counts('moved', { atLeast: 7 }),
-        ),
-      ],
-      success: 'Only {moved} keys moved, all of them to the new shard.',
-    },
-    {
-      title: 'A viral video',
-      variant: { params: { shards: 4 }, workload: [] },
-      failures: [
-        say(
-          '{rejected} comments were rejected. The video is one key, so one shard gets all 60 of its comments per second.',
-          hasRejections,
-          now.params({ parts: 1 }),
-        ),
-        say('{rejected} comments were rejected, because too many busy keys share a shard.', hasRejections),
-        say(
-          'No comment was rejected, but reading the video now takes {parts} queries. The limit is 3.',
-          run.counts('parts', { atLeast: 4 }),
-        ),
-      ],
-      success: 'Two shards each take 30 of the video’s comments per second, and reading it takes 2 queries.',
-    },
+  explanations: [
+    say(
+      'Ann’s comment was sent before the move, but saved after the copy. Stopping the senders doesn’t stop what they have already sent. The old shard itself must refuse writes from the copy on, so that the app retries them on the new shard.',
+    ),
   ],
-  explanation:
-    'These are two problems. A ring moves few keys when you add a shard, but can’t spread one busy key. Splitting the key can, and every read pays for it. Here the two keys landed on different shards. A hash doesn’t guarantee that, so check.',
+  deadEnds: [
+    say('Ben’s comment wasn’t saved yet, so the copy doesn’t have it.', run.counts('moved', 1)),
+    say('Ann’s comment is saved before the copy, so it will move too.', hasComment(OLD_SHARD, ANN)),
+    say('Shard A will save Ann’s comment first, so any copy with Ben’s also has hers.'),
+  ],
+  outcomes: [
+    {
+      when: [run.counts('lost', 2)],
+      text: 'Ben’s comment was left behind too',
+      status: 'violated',
+      reaction: { person: 'Ben', mood: 'upset', says: 'Where is my comment?' },
+    },
+    {
+      when: isAnnLeftBehind,
+      text: 'Ann’s comment was left on the old shard',
+      status: 'violated',
+      reaction: { person: 'Ann', mood: 'upset', says: 'It said “saved”! Where is it?' },
+    },
+    {
+      when: [run.counts('lost', 1)],
+      text: 'Ben’s comment was left behind, not Ann’s',
+      status: 'violated',
+      reaction: { person: 'Ben', mood: 'upset', says: 'Where is my comment?' },
+    },
+    {
+      when: [hasComment(NEW_SHARD, ANN), hasComment(NEW_SHARD, BEN)],
+      text: 'Both comments were saved before the copy',
+      status: 'ok',
+    },
+    { when: [run.counts('lost', 0)], text: 'No confirmed comment was lost', status: 'ok' },
+  ],
+  fix: { variant: { params: { fencesOldShard: true } } },
 });

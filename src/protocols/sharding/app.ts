@@ -99,7 +99,7 @@ export const app: Role<AppState, ShardingMessages, ShardingParams, ShardingDisk>
     return { open: [], lookedUp: null, copyOp: null, copied: null };
   },
   /** Apart from `add-shard`, the operations are the single steps of a write and of a move of the viral video. */
-  onInvoke(ctx, state, { id, f }) {
+  onInvoke(ctx, state, { id, f, value }) {
     const owner = getOwner(ctx, VIRAL_VIDEO);
     if (f === 'copy') {
       state.copyOp = id;
@@ -115,8 +115,9 @@ export const app: Role<AppState, ShardingMessages, ShardingParams, ShardingDisk>
       ctx.append('moves', state.copied);
     } else if (f === 'look-up') state.lookedUp = owner;
     else {
-      // Negative, and so different from the IDs of the steady traffic.
-      sendComment(ctx, state, { id: -1 - ctx.now(), key: VIRAL_VIDEO }, state.lookedUp ?? owner);
+      // By default negative, and so different from the IDs of the steady traffic.
+      const commentId = typeof value === 'number' ? value : -1 - ctx.now();
+      sendComment(ctx, state, { id: commentId, key: VIRAL_VIDEO }, state.lookedUp ?? owner);
     }
     ctx.complete(id, 'ok', DONE);
   },

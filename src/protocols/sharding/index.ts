@@ -5,6 +5,7 @@ import { defineProtocol } from '#/engine/sim';
 import { app } from './app';
 import { commentsDisplay } from './display';
 import { shardingLabels } from './labels';
+import { moveScene } from './move-scene';
 import { PLACEMENTS } from './placement';
 import { shardsScene } from './scene';
 import { shard } from './shard';
@@ -30,7 +31,7 @@ export const sharding: ProtocolModule = {
   specs: { comments: commentsSpec },
   labels: shardingLabels,
   displays: { comments: commentsDisplay },
-  scenes: { shards: shardsScene },
+  scenes: { shards: shardsScene, move: moveScene },
   limitations: [
     'A shard is one server, without replicas.',
     'The app doesn’t retry a comment that is rejected or times out, and gets no comments while it is down.',

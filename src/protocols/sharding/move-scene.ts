@@ -1,0 +1,118 @@
+/** One video moves between two shards, with so few comments that each has an author. */
+
+import { getMood } from '#/engine/contracts/mood';
+import type { Mark, Point, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
+import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
+import { getEffects } from '#/engine/contracts/spec';
+import type { NodeView } from '#/engine/sim';
+import { formatCount } from '#/engine/text';
+import type { Comment, KeyOwner, ShardingDisk, ShardingMessages, ShardState } from './types';
+
+/** By the ID of their comment. */
+const AUTHORS = ['Ann', 'Ben'];
+
+const formatComment = ({ id }: Comment) => `${AUTHORS[id]}’s comment`;
+const findRequest = ({ history }: SceneRun, id: number) =>
+  history.requests.find((request) => request.id === id);
+const getOwner = ({ history }: SceneRun) =>
+  getEffects<KeyOwner>(history, 'moves').at(-1)?.value.shard ?? 'shard0';
+
+function drawAuthor(run: SceneRun, name: string, id: number): Mark[] {
+  const [x, y] = run.pick<Point>([70, 100 + 150 * id], [52 + 256 * id, 36]);
+  const request = findRequest(run, id);
+  const isConfirmed = request?.outcome === 'ok';
+  return [
+    { type: 'person', at: [x, y], name, mood: getMood(run, request), size: run.pick(76, 56) },
+    { type: 'text', at: [x, y + run.pick(52, 40)], text: name },
+    {
+      type: 'text',
+      at: [x, y + run.pick(73, 59)],
+      text: isConfirmed ? 'told “saved”' : 'waiting',
+      tone: isConfirmed ? 'ok' : 'waiting',
+      size: 15,
+    },
+  ];
+}
+
+function drawShard(run: SceneRun, shard: NodeView): Mark[] {
+  const { at, mark, getName } = run;
+  const node = shard.id;
+  const isOwner = getOwner(run) === node;
+  const { comments = [] } = getNodeDisk<ShardingDisk>(shard);
+  const queue = getNodeState<ShardState>(shard)?.queue ?? [];
+  const rows = AUTHORS.map((name, id): Mark => {
+    const row = {
+      type: 'token',
+      node,
+      at: at(node, 0, 2 + 34 * id),
+      width: 140,
+      height: 28,
+      size: 15,
+    } as const;
+    const harm = mark(findRequest(run, id), undefined);
+    const saved = comments.find((comment) => comment.id === id);
+    const place = queue.findIndex(({ comment }) => comment.id === id);
+    if (saved) return { ...row, text: formatComment(saved), tone: harm ?? 'stored', look: 'solid' };
+    if (place >= 0)
+      return { ...row, text: `${name}’s: ${place === 0 ? 'saving…' : 'queued'}`, tone: 'waiting' };
+    return { ...row, text: harm && `${name}’s is missing`, tone: harm, look: 'ghost' };
+  });
+  return [
+    { type: 'body', node, tone: isOwner ? 'stored' : 'plain' },
+    {
+      type: 'text',
+      node,
+      at: at(node, 0, -34),
+      text: `${getName(node)} (${node === 'shard0' ? 'old' : 'new'})`,
+      size: 17,
+    },
+    ...rows,
+  ];
+}
+
+function describeEvent({ trigger, entries, getName }: SceneEvent): string | null {
+  const name = getName(String(trigger.node));
+  if (trigger.type === 'invoked')
+    return trigger.f === 'switch' ? 'The app now reads only the new shard.' : null;
+  const message = entries.find((entry) => entry.type === 'sent') ?? trigger;
+  if (message.type !== 'sent' && message.type !== 'delivered') return null;
+  const { kind, body } = asMessage<ShardingMessages>(message);
+  if (message.type === 'delivered')
+    return kind === 'comment' ? `${name} has ${formatComment(body)}, but hasn’t saved it yet.` : null;
+  if (kind === 'saved') return `${name} saves and confirms ${formatComment(body)}.`;
+  return kind === 'exported'
+    ? `${name} sends a copy with ${formatCount(body.comments.length, 'comment')}.`
+    : null;
+}
+
+export const moveScene: Scene = {
+  place: (pick) => ({
+    app: { at: pick([214, 190], [180, 44]), shape: 'box', size: [128, 68] },
+    shard0: { at: pick([660, 84], [86, 334]), shape: 'box', size: [160, 120] },
+    shard1: { at: pick([660, 296], [274, 334]), shape: 'box', size: [160, 120] },
+  }),
+
+  draw: (run) => [
+    ...AUTHORS.flatMap((name, id) => drawAuthor(run, name, id)),
+    { type: 'text', node: 'app', at: run.at('app', 0, -12), text: run.getName('app'), size: 18 },
+    {
+      type: 'text',
+      node: 'app',
+      at: run.at('app', 0, 13),
+      text: `reads ${run.getName(getOwner(run))}`,
+      tone: 'stored',
+      size: 15,
+    },
+    ...getRoleNodes(run.view, 'shard').flatMap((shard) => drawShard(run, shard)),
+  ],
+
+  drawMessage(message) {
+    const { kind, body } = asMessage<ShardingMessages>(message);
+    if (kind === 'comment') return { text: formatComment(body), tone: 'stored', look: 'solid' };
+    return kind === 'export' ? { text: 'copy now' } : null;
+  },
+
+  describeEvent,
+
+  summarize: () => '',
+};
