@@ -1,53 +1,77 @@
-import { definePuzzles, ms, now, run, say } from '#/course/author';
+import { definePuzzles, delay, inFlight, message, ms, not, now, run, say, second } from '#/course/author';
 import scenario, { oneRequest, parallelRequests } from './scenario';
 
-const isLate = run.violates('the menu loads within 1 s');
-
-const failures = [
-  say(
-    'Nora waited {ms} ms. There was only one round trip, but the server made {all} dishes one after another, which took {workMs} ms.',
-    isLate,
-    now.params({ strategy: 'batched' }),
-  ),
-  say(
-    'Nora waited {ms} ms, although the server worked for {workMs} ms. The phone still made {trips} round trips, one after another.',
-    isLate,
-  ),
-];
+const VISITS = 10;
+const VISIT_INTERVAL_US = 1300 * ms;
+/** Every 30th answer. The first comes early, so that every design meets one. */
+const DELAYED_ANSWERS = [7, 37, 67, 97];
+const isRarelySlow = run.counts('slowMenus', { atMost: 1 });
 
 export default definePuzzles({
   kind: 'defend',
-  id: 'fast-menu',
-  title: 'Load the menu within 1 s',
+  id: 'rarely-slow',
+  replaces: ['fast-menu'],
+  title: 'Make slow menus rare',
   rules:
-    'Nora’s phone asks for up to 30 dishes, one after another. Each request takes 170 ms of travel, plus 40 ms of server work for each dish in it. Requests don’t slow each other down.',
-  concept: 'Critical path',
-  hints: [
-    'For each change, ask which steps still wait for each other. Add up their times.',
-    'How long do 30 round trips take? And how long does one request with 30 dishes take?',
-  ],
-  scenario: { ...scenario, playbackUsPerSecond: 200 * ms },
-  variant: { knobs: { work: 40 } },
+    'Nora’s phone asks for 12 dishes in parallel, which usually takes 175 ms. But the network delays 1 answer in 30 by a second. She opens the menu 10 times, and accepts one slow menu.',
+  concept: 'Tail latency',
+  hints: ['A menu is complete when its last answer is in. How many chances does it have to be unlucky?'],
+  scenario: { ...scenario, stop: { atUs: VISITS * VISIT_INTERVAL_US }, playbackUsPerSecond: 1600 * ms },
+  variant: {
+    ...parallelRequests,
+    workload: Array.from({ length: VISITS }, (_, i) => ({
+      at: 1 + i * VISIT_INTERVAL_US,
+      node: 'phone',
+      op: { f: 'open the menu' },
+    })),
+  },
   choices: [
     {
       label: 'Make one change',
       options: [
-        { id: 'faster', label: 'Make the server 10× faster', variant: { knobs: { work: 4 } } },
-        { id: 'parallel', label: 'Send all requests at once', variant: parallelRequests },
-        { id: 'cache', label: 'Cache all dishes on the server', variant: { knobs: { work: 0 } } },
-        { id: 'batched', label: 'Put all dishes in one request', variant: oneRequest },
+        { id: 'cache', label: 'Cache on the server: usually 170 ms', variant: { knobs: { work: 0 } } },
+        { id: 'shorter', label: 'Load only 8 dishes: usually 175 ms', variant: { knobs: { dishes: 8 } } },
+        { id: 'batched', label: 'Batch the requests: usually 230 ms', variant: oneRequest },
       ],
     },
   ],
   trials: [
-    { title: '12 dishes', failures, success: 'Nora waited {ms} ms. She paid for the distance only once.' },
     {
-      title: '30 dishes',
-      variant: { knobs: { dishes: 30 } },
-      failures,
-      success: 'Nora waited {ms} ms again, because no dish waited for another.',
+      title: '10 visits',
+      variant: {
+        script: DELAYED_ANSWERS.map((nth) =>
+          inFlight(delay(message('server', 'phone', 'answer', nth), second)),
+        ),
+      },
+      failures: [
+        say(
+          '{slowMenus} menus were slow. The delay is in the network, so a cache on the server can’t help. Each menu still waits for {all} answers.',
+          not(isRarelySlow),
+          now.params({ workUs: 0 }),
+        ),
+        say(
+          '{slowMenus} menus were slow. Fewer requests help, but each menu still waits for the slowest of {all} answers.',
+          not(isRarelySlow),
+        ),
+      ],
+      success: 'Ten menus needed only {requests} answers, and {slowMenus} of them was delayed.',
     },
   ],
   explanation:
-    'The longest chain of steps that wait for each other sets the time. Yours is one round trip and one dish. A batch saves the round trips too, with fewer requests. It would be just as fast if the server made its dishes in parallel.',
+    'The design that is usually slowest is least often slow. With 12 answers, a menu has 12 chances to be delayed, and with a batch it has one. That works because the delay hits messages. If one dish were slow to make, the batch would wait for it too.',
+  outcomes: [
+    {
+      when: [not(isRarelySlow)],
+      text: '{slowMenus} of 10 menus waited for one late dish',
+      status: 'degraded',
+      unit: '# of 10',
+      reaction: { person: 'Nora', mood: 'upset', says: 'Why is it slow so often?' },
+    },
+    {
+      when: [isRarelySlow, run.counts('requests', VISITS)],
+      text: 'One request per menu: only {slowMenus} in 10 slow',
+      status: 'ok',
+      reaction: { person: 'Nora', mood: 'pleased', says: 'Fast almost every time!' },
+    },
+  ],
 });

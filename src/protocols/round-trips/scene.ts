@@ -11,6 +11,7 @@ type MenuFacts = ReturnType<typeof measureMenu>;
 
 /** All tries share one scale, so that they can be compared. It has room for a pulled link. */
 const FULL_BAR_MS = 17_000;
+const MAX_WAITS = 10;
 /** Playback fast-forwards between the first round trips and the last. */
 const WATCHED_FIRST_US = 880_000;
 const WATCHED_LAST_US = 180_000;
@@ -73,6 +74,20 @@ function drawBars({ pick }: SceneRun, { ms, workMs, isOnlyTravel }: MenuFacts): 
   ];
 }
 
+/** Draws the wait of each recent visit, for a run in which the menu is opened again and again. */
+function drawWaits({ pick }: SceneRun, { waitsMs }: MenuFacts): Mark[] {
+  return waitsMs.slice(-MAX_WAITS).map((ms, i) => ({
+    type: 'token',
+    at: pick([47 + 74 * i, 342], [38 + 71 * (i % 5), 328 + 40 * Math.floor(i / 5)]),
+    text: formatLoadTime(ms),
+    size: 15,
+    width: 67,
+    height: 32,
+    tone: ms > SLOW_THRESHOLD_MS ? 'waiting' : 'ok',
+    look: ms > SLOW_THRESHOLD_MS ? 'solid' : 'outline',
+  }));
+}
+
 /** Parallel messages cover each other, so their number is written beside the link. */
 function drawMessageCount({ view, hasEnded, pick }: SceneRun): Mark[] {
   const { length } = view.messages;
@@ -93,7 +108,7 @@ export const menuScene: Scene = {
       ...(tone ? [{ type: 'body', node: 'phone', tone } as const] : []),
       ...drawPhone(run, facts),
       ...drawServer(run, facts),
-      ...drawBars(run, facts),
+      ...(facts.isOnlyRequest ? drawBars(run, facts) : drawWaits(run, facts)),
       ...drawMessageCount(run),
     ];
   },

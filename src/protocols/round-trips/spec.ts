@@ -70,7 +70,13 @@ export function measureMenu(run: RunSnapshot) {
   );
   const [startUs, endUs] = [request?.startedAt ?? view.at, request?.endedAt ?? view.at];
   const hasLostWork = view.ledger.dropped > 0 || run.outages.length > 0;
+  const waitsMs = run.requests.flatMap(({ outcome, startedAt, endedAt }) =>
+    outcome === 'ok' && endedAt !== null ? toMs(endedAt - startedAt) : [],
+  );
   return {
+    /** Of every menu that has loaded. The other times are those of the latest. */
+    waitsMs,
+    slowMenus: waitsMs.filter((ms) => ms > SLOW_THRESHOLD_MS).length,
     dishes: progress?.value.dishes ?? 0,
     all: getRunParams<MenuParams>(view).dishes,
     trips: progress?.value.trips ?? 0,
