@@ -1,82 +1,69 @@
-import { bothWays, cut, definePuzzles, heal, ms, not, now, run, say, second } from '#/course/author';
+import { definePuzzles, not, now, run, say, second } from '#/course/author';
 import { createReport } from '#/protocols/live-updates/scenarios/transport-is-free';
 import scenario from './scenario';
 
-const links = bothWays('phone', 'tracker');
-const reports = Array.from({ length: 20 }, (_, i) =>
-  createReport(i * second + 500 * ms, `${20 - i} s to go`),
-);
-const isTooExpensive = not(run.counts('dollars', { atMost: 25 }));
+const shows = (text: string) => now.node('phone', { state: { current: { text } } });
+const trackerKnows = (text: string) => now.stores('tracker', 'latest', text);
 
 export default definePuzzles({
-  kind: 'defend',
-  id: 'cheap-live-map',
-  title: 'Pay less for a live map',
+  kind: 'break',
+  id: 'undo-the-push',
+  replaces: ['cheap-live-map'],
+  title: 'Leave the courier at the door',
   rules:
-    'The courier reports a position every second, for 20 s. Each message to Nora adds $1.80 to the bill. Stay under $25, and keep her map under 5 s late, even if one message is lost.',
-  concept: 'Polling versus push',
+    'The courier will report “on its way”, “nearby” and “at the door”. Each is pushed to Nora at once, and you can’t stop that. To be safe, her phone also polls, rarely. It shows each status it gets.',
+  concept: 'A poll races with a push',
   hints: [
-    'Push sends every position. Does Nora need them all, or only the latest?',
-    'If one poll is lost, how long does the map go without an update?',
+    'An answer says what the tracker knew when the poll arrived. Is that still true when the answer arrives?',
   ],
-  scenario: {
-    ...scenario,
-    stop: { atUs: 20_900 * ms },
-    gracePeriodUs: 5 * second,
-    playbackUsPerSecond: 3 * second,
+  scenario,
+  variant: {
+    knobs: { delivery: 'both', 'poll-interval': 30 },
+    params: { ignoresOlderUpdates: false },
+    workload: [
+      createReport(0, 'picked up'),
+      createReport(32 * second, 'on its way'),
+      createReport(34 * second, 'nearby'),
+      createReport(36 * second, 'at the door'),
+    ],
   },
-  variant: { workload: reports },
-  choices: [
+  network: { holds: ['question', 'answer'], untilUs: 40 * second, opening: ['wait'] },
+  goals: [
+    say('The courier is at the door', trackerKnows('at the door')),
+    say('Nora’s phone says “nearby”', shows('nearby')),
+  ],
+  explanations: [
+    say(
+      'The poll’s old answer arrived after a newer push, and replaced it until the next poll. Push and poll are two channels, with no order between them. Keep both, but number the updates, and let the phone ignore any that is older than what it shows.',
+    ),
+  ],
+  deadEnds: [
+    say(
+      'The tracker already knows “at the door”, so no answer will say “nearby”.',
+      trackerKnows('at the door'),
+    ),
+    say('The answer has arrived, and the next push will replace it.', not(now.waiting('answer'))),
+    say('The tracker answered before it knew “nearby”, and an answer doesn’t change on its way.'),
+  ],
+  outcomes: [
     {
-      label: 'Updates',
-      options: [
-        { id: 'poll', label: 'Poll', variant: { knobs: { delivery: 'poll' } } },
-        { id: 'push', label: 'Push', variant: { knobs: { delivery: 'push' } } },
-        { id: 'both', label: 'Both', variant: { knobs: { delivery: 'both' } } },
-      ],
+      when: [run.hasFacts({ isOverwritten: true }), shows('nearby')],
+      text: 'An old answer replaced “at the door”',
+      status: 'violated',
+      reaction: { person: 'Nora', mood: 'waiting', says: 'Only nearby? I’ll stay upstairs.' },
     },
     {
-      label: 'Poll interval',
-      options: [1, 2, 4].map((seconds) => ({
-        id: `${seconds}s`,
-        label: `${seconds} s`,
-        variant: { knobs: { 'poll-interval': seconds } },
-      })),
+      when: [run.hasFacts({ isOverwritten: true })],
+      text: 'An old status is back, but not “nearby”',
+      status: 'violated',
+      reaction: { person: 'Nora', mood: 'upset', says: 'Is he driving backwards?' },
+    },
+    {
+      when: [shows('at the door')],
+      text: 'The newest status arrived last',
+      status: 'ok',
+      reaction: { person: 'Nora', mood: 'pleased', says: 'At the door? Coming!' },
     },
   ],
-  trials: [
-    {
-      title: 'Good signal',
-      failures: [
-        say(
-          '{messages} answers cost {bill}, more than $25. Nora doesn’t need a new position every second.',
-          isTooExpensive,
-          now.params({ delivery: 'poll' }),
-        ),
-        say(
-          '{messages} messages cost {bill}, more than $25. Push pays for every change, and the position changes every second.',
-          isTooExpensive,
-        ),
-      ],
-      success: '{messages} answers cost {bill}. The map was at most {late} s late.',
-    },
-    {
-      title: 'A short tunnel',
-      variant: {
-        script: [
-          { at: 7950 * ms, command: cut(links) },
-          { at: 8850 * ms, command: heal(links) },
-        ],
-      },
-      failures: [
-        say(
-          'The map was {late} s late, more than 5 s. One poll was lost, so Nora waited twice as long for an update.',
-          not(run.counts('late', { atMost: 5 })),
-        ),
-      ],
-      success: 'The next update repaired the loss. The map was at most {late} s late.',
-    },
-  ],
-  explanation:
-    'Pushing every change is cheap only if changes are rare. A poll gets the latest position, and skips the others. One lost poll doubles the wait, so two intervals must fit into 5 s. Pushing only every 2 s would work too.',
+  fix: { variant: { params: { ignoresOlderUpdates: true } } },
 });

@@ -1,6 +1,6 @@
 /** The scene of the delivery tracker: every message to Nora adds to the bill, and few of them bring news. */
 
-import type { Mark, Scene, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
+import type { Mark, Scene, SceneEvent, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import type { Entry } from '#/engine/sim';
 import type { ScreenState } from './roles';
@@ -18,13 +18,14 @@ const RECEIPTS = {
 
 const getNode = ({ view }: SceneRun, id: string) => view.nodes.find((node) => node.id === id);
 
-function drawPhone(run: SceneRun, { reports, hasEnded }: BillFacts): Mark[] {
+function drawPhone(run: SceneRun, { reports, hasEnded, isOverwritten }: BillFacts): Mark[] {
   const { at, pick, mark } = run;
   const node = getNode(run, 'phone');
   const text = (node && getNodeState<ScreenState>(node)?.current?.text) ?? 'no news';
   const unseen = reports.filter((report) => report.isSent && report.isPending && isOverdue(report, hasEnded));
   const requests = unseen.map(({ request }) => request);
-  const tone: SceneTone | undefined = unseen.length > 0 ? mark(requests, 'waiting') : undefined;
+  const tone: SceneTone | undefined =
+    unseen.length > 0 || isOverwritten ? mark(requests, 'waiting') : undefined;
   const marks: Mark[] = [
     { type: 'text', at: at('phone', 0, pick(-58, -28)), text: 'Nora’s phone', size: pick(18, 16) },
     {
@@ -126,6 +127,18 @@ function omitRepetition(trace: readonly Entry[]): readonly Entry[] {
   );
 }
 
+function describeEvent({ trigger, after }: SceneEvent): string | null {
+  if (trigger.type === 'invoked') return `The courier reports “${trigger.value}”.`;
+  if (trigger.type !== 'delivered') return null;
+  const receiver = after.nodes.find(({ id }) => id === trigger.to);
+  const { kind } = asMessage<UpdateMessages>(trigger);
+  if (kind === 'question')
+    return `The tracker answers with “${getNodeDisk<UpdateDisk>(receiver).latest?.text ?? 'not yet'}”.`;
+  if (kind !== 'answer' && kind !== 'change') return null;
+  const shown = getNodeState<ScreenState>(receiver)?.current?.text ?? 'no news';
+  return `Nora’s phone gets the ${kind === 'change' ? 'push' : 'answer'}, and shows “${shown}”.`;
+}
+
 export const billScene: Scene = {
   place: (pick) => ({
     phone: { at: pick([84, 134], [68, 254]), shape: 'box', size: pick([144, 172], [124, 92]) },
@@ -147,6 +160,8 @@ export const billScene: Scene = {
     if (body.isNew) return { ...box, text: String(body.text), tone: 'ok', look: 'solid' };
     return { ...box, text: body.text === null ? 'not yet' : `still ${body.text}`, tone: 'plain' };
   },
+
+  describeEvent,
 
   omitRepetition,
 

@@ -26,6 +26,7 @@ export const liveUpdates: ProtocolModule = {
       burntAtUs: 0,
       delivery: 'poll',
       pollIntervalUs: 1_000_000,
+      ignoresOlderUpdates: true,
       answerBytes: 20_000,
       changeBytes: 20_000,
     },

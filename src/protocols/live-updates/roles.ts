@@ -30,7 +30,9 @@ function handleScreenMessage(
 ): void {
   if (update === null) return;
   state.messages++;
-  if (update.sequenceNumber <= (state.current?.sequenceNumber ?? 0)) {
+  const shownNumber = state.current?.sequenceNumber ?? 0;
+  const isIgnored = ctx.params.ignoresOlderUpdates && update.sequenceNumber < shownNumber;
+  if (isIgnored || update.sequenceNumber === shownNumber) {
     if (kind !== 'picture') ctx.record({ kind: 'effect', name: 'no news' });
     return;
   }

@@ -201,6 +201,8 @@ export function measureBill(run: RunSnapshot) {
     bill: `${formatDollars(dollars)} per million customers`,
     reports,
     unseen: reports.filter(({ isSent, isPending }) => isSent && isPending).length,
+    /** True if the screen shows an older update than it has shown before. */
+    isOverwritten: shown.some(({ value }) => value > Number(shown.at(-1)?.value)),
     receipts: listReceipts(run),
     delivery: getRunParams<UpdateParams>(run.view).delivery,
     hasEnded: run.hasEnded,

@@ -35,6 +35,8 @@ export interface UpdateParams {
   readonly burntAtUs: number;
   readonly delivery: (typeof DELIVERY_MODES)[number];
   readonly pollIntervalUs: number;
+  /** If false, the screen shows whichever update has arrived last. */
+  readonly ignoresOlderUpdates: boolean;
   readonly answerBytes: number;
   readonly changeBytes: number;
 }
