@@ -102,7 +102,10 @@ function FigureError({ run, message, retry }: Failure & { run: Run }) {
       actions={<Button onClick={reload}>Reload the figure</Button>}
     >
       <p>This is a fault in the lab, not something you did. The rest of the page still works.</p>
-      <p>The error says: {message}</p>
+      <details>
+        <summary>Details for a bug report</summary>
+        <p>The error says: {message}</p>
+      </details>
     </Notice>
   );
 }

@@ -173,8 +173,10 @@ export class Playback {
     const { speed } = this.store.state;
     const nowMs = timeScale.msAt(this.cursor.time);
     const targetMs = nowMs + elapsedMs * this.speedup * (SPEEDS[speed]?.factor ?? 1);
+    // The last frame must not pass the end: routine events go on after it.
+    const frameEnd = Math.min(this.preview.end, timeScale.timeAt(targetMs));
     // Rounding could otherwise move the cursor back across the event at which it stands.
-    const target = Math.max(this.cursor.time, timeScale.timeAt(targetMs));
+    const target = Math.max(this.cursor.time, frameEnd);
     recording.advance(target, MAX_EVENTS_PER_FRAME);
     const at = recording.clampToRecorded(target);
     const index = recording.indexAt(at);
@@ -186,7 +188,7 @@ export class Playback {
 
     const end = Math.min(this.preview.end, this.session.endTime() ?? this.preview.end);
     if (at >= end && !recording.hasEventsDueBy(end)) {
-      this.cursor.moveTo(index, end);
+      this.cursor.moveTo(recording.indexAt(end), end);
       if (this.store.state.mode === 'playing') this.store.update({ mode: 'paused' });
       this.destination?.onArrive();
       return false;

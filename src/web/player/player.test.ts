@@ -175,8 +175,8 @@ describe('commands', () => {
   it('are rejected with a reason and not recorded if invalid', () => {
     const player = createPlayer(new ManualTicker());
     const message = { from: payment, to: browser, kind: 'receipt', nth: 1 };
-    expect(player.dispatch({ verb: 'drop', message })).toMatch(/not in flight/);
-    expect(player.store.getState().rejection).toMatch(/not in flight/);
+    expect(player.dispatch({ verb: 'drop', message })).toMatch(/^That isn’t possible/);
+    expect(player.store.getState().rejection).toMatch(/^That isn’t possible/);
     expect(player.recording.steps).toHaveLength(0);
   });
 

@@ -16,6 +16,9 @@ import type { RunReader } from './run-reader';
 import type { KnobValues, Session } from './session';
 import type { PlayerStore } from './store';
 
+/** Replaces the simulator's reasons, which are written for authors, with ids and microseconds. */
+const NOT_POSSIBLE = 'That isn’t possible at this moment of the run, so nothing has changed.';
+
 /**
  * Changes a run at the cursor, and discards what was recorded after it. `Tries` builds on this for a run that has an
  * end. Methods that return `string | null` return the reason for a rejection, or null on success.
@@ -32,7 +35,8 @@ export class RunEditor {
 
   validateCommand(command: Command): string | null {
     const { index } = this.store.state;
-    return this.session.recording.validateCommand(index, command) ?? explainNoOp(command, this.reader.view());
+    if (this.session.recording.validateCommand(index, command) !== null) return NOT_POSSIBLE;
+    return explainNoOp(command, this.reader.view());
   }
 
   dispatch(command: Command): string | null {
@@ -41,7 +45,7 @@ export class RunEditor {
     this.playback.cancelSeek();
     const { index, at } = this.cursor.getPosition();
     const rejection = this.session.recording.applyCommand(index, at, command);
-    if (rejection !== null) return this.reject(rejection);
+    if (rejection !== null) return this.reject(NOT_POSSIBLE);
     this.cursor.moveTo(index + 1, at);
     return null;
   }
@@ -173,7 +177,7 @@ export class RunEditor {
 
   private dispatchAt(at: Micros, command: Command): string | null {
     const { recording } = this.session;
-    return recording.applyCommand(recording.advance(at), at, command);
+    return recording.applyCommand(recording.advance(at), at, command) === null ? null : NOT_POSSIBLE;
   }
 
   private explainRedundantAction({ setKnobs = {}, command, followUps }: Action): string | null {
@@ -194,7 +198,7 @@ function explainNoOp(command: Command, { links, nodes }: View): string | null {
   const { verb } = command;
   if (verb === 'slow') {
     const isSameSpeed = nodes.some((node) => node.id === command.node && node.slowdown === command.factor);
-    return isSameSpeed ? `${command.node} has that speed already.` : null;
+    return isSameSpeed ? 'That node has that speed already.' : null;
   }
   if (verb !== 'cut' && verb !== 'heal') return null;
   const changesLink = links.some(

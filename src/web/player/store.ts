@@ -83,7 +83,7 @@ export interface PlayerState {
   readonly hasMetrics: boolean;
   /** Why the last command or knob change was rejected. Cleared when the cursor moves. */
   readonly rejection: string | null;
-  /** The error that stopped the simulation at the cursor, or null. */
+  /** The error that stopped the simulation at the cursor, or null. Not written for learners. */
   readonly simulationError: string | null;
   /** The error thrown by a painter, or null. */
   readonly paintError: unknown;

@@ -26,7 +26,10 @@ export function PageFailure({ message }: Pick<Failure, 'message'>) {
       }
     >
       <p>This is a fault in the lab, not something you did. Your progress is still kept in this browser.</p>
-      <p>The error says: {message}</p>
+      <details>
+        <summary>Details for a bug report</summary>
+        <p>The error says: {message}</p>
+      </details>
       {import.meta.hot && (
         <p>
           Are you writing this lesson? Then <code>npm run lesson -- its-short-name</code> says what to fix.

@@ -47,7 +47,11 @@ function ResultSentence() {
   const result = run.result(useHasMetrics());
   const isSeeking = useRunState((s) => s.seekTarget !== null);
   const isPlaying = useRunState((s) => s.mode === 'playing');
-  const error = useRunState((s) => s.simulationError ?? s.rejection);
+  const error = useRunState((s) =>
+    s.simulationError === null
+      ? s.rejection
+      : 'The lab can’t continue this run. Undo your last change, or reset the run.',
+  );
   const spoken = useHeldValue(result.text, result.text, isPlaying, SPOKEN_HOLD_MS);
   const isWaiting = useRunState(() => run.tries?.isWaiting ?? false);
   const progress = isWaiting ? 'The run waits here for your move.' : isSeeking && 'Running…';
