@@ -119,6 +119,45 @@ describe('a failed compare-and-set', () => {
   });
 });
 
+describe('"no such key"', () => {
+  const failRead = (error: string) => ['1 invoke read nil', `1 fail read nil, :error ${error}`];
+
+  it.each([':key-does-not-exist', ':not-found', '[20 "gone"]', '{:type "error", :code 20}', '"NoSuchKey"'])(
+    'as %s is right before a write, and wrong after it',
+    (error) => {
+      expect(checkText(toEdn(...failRead(error), ...completedWrite)).verdict).toBe('ok');
+      const lostWrite = toEdn(...completedWrite, ...failRead(error));
+      expect(checkText(lostWrite).verdict).toBe('violated');
+      expect(checkText(lostWrite, { nil: 'unknown' }).verdict).toBe('ok');
+    },
+  );
+
+  it('is also an answer in a log, and to a compare-and-set', () => {
+    const log = toLog(...completedWrite, '1 invoke read nil', '1 fail read nil\t[:key-does-not-exist "no"]');
+    expect(checkText(log).verdict).toBe('violated');
+    const cas = ['1 invoke cas [3 4]', '1 fail cas [3 4], :error :key-does-not-exist'];
+    expect(checkText(toEdn(...completedWrite, ...cas)).verdict).toBe('violated');
+    expect(checkText(toEdn(...cas, ...completedWrite)).verdict).toBe('ok');
+  });
+
+  it.each([':timeout', ':node-not-found', '"leader not found"', '"20 ms passed"'])(
+    'is not what %s says',
+    (error) => {
+      expect(checkText(toEdn(...completedWrite, ...failRead(error)))).toMatchObject({
+        verdict: 'ok',
+        text: expect.stringContaining('leaves out 1 read'),
+      });
+    },
+  );
+});
+
+it.each([
+  toEdn(...invokedCas, '1 fail cas [1 2], :error :unavailable', '2 invoke read nil', '2 info read nil'),
+  toNativeJson({ type: 'write', value: 1, outcome: 'failed' }, { type: 'read', outcome: 'failed' }),
+])('counts the failures that it leaves out (%#)', (text) => {
+  expect(checkText(text).text).toMatch(/leaves out 1 read .* leaves out 1 operation/);
+});
+
 describe('explanations', () => {
   it.each<[name: string, verdict: string, pattern: RegExp, text: string]>([
     [

@@ -48,4 +48,5 @@ export const expectedResults: readonly (readonly [name: string, verdict: string,
   ['62', 'ok', /records only completions/],
   ['63', 'violated', /says the value did not match, and was taken to have found another value/],
   ['64', 'ok', /every answer is right/],
+  ['65', 'violated', /1 operation failed because the key did not exist/],
 ];

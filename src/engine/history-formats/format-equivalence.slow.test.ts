@@ -47,8 +47,11 @@ const eventSequences = fc
       .map(({ time: _, ...event }, index) => ({ ...event, index }));
   });
 
-const toEdn = (value: Json): string =>
-  value === null ? 'nil' : Array.isArray(value) ? `[${value.map(toEdn).join(' ')}]` : JSON.stringify(value);
+function toEdn(value: Json): string {
+  if (value === null) return 'nil';
+  return Array.isArray(value) ? `[${value.map(toEdn).join(' ')}]` : JSON.stringify(value);
+}
+
 const toEdnMap = (event: Event, value: Json, extraFields = ''): string =>
   `{:index ${event.index}, :type :${event.type}, :process ${event.process}, :f :${event.f}${extraFields}, :value ${toEdn(value)}}`;
 const toLogLine = ({ process, type, f, key, value }: Event): string =>

@@ -3,8 +3,10 @@
 import { formatCount } from '#/engine/text';
 import { inferEventKeys } from './infer-keys';
 import { resolveInitialValues } from './initial-values';
+import { createMissingKeyReader, createMissingKeyRemark } from './missing-keys';
 import { findImpossibleRead } from './observed-values';
 import {
+  type Ambiguity,
   addInvocations,
   type CasFailure,
   casFailures,
@@ -16,7 +18,12 @@ import {
 import { ParseError } from './parse-error';
 import type { ParseOptions, ParseRemark } from './parse-options';
 import { findUnsupportedWorkload } from './unsupported-workloads';
-import { getMissingResultWarnings, type ParsedHistory, validateHistory } from './validate-history';
+import {
+  getLeftOutRemarks,
+  getMissingResultWarnings,
+  type ParsedHistory,
+  validateHistory,
+} from './validate-history';
 
 const createNilRemark = (count: number): ParseRemark => ({
   text: `${formatCount(count, 'read')} came back with nil, which says nothing in this form of file, and ${count === 1 ? 'was' : 'were'} passed over. If nil means that nothing was there, the verdict may be another.`,
@@ -94,13 +101,14 @@ function buildHistory(
 ): ParsedHistory {
   const { events, remarks } = inferEventKeys(rawEvents, options);
   const isNilUnknown = options.nil === undefined ? dialect.isNilUnknown : options.nil === 'unknown';
-  const casMismatches =
-    options.cas === undefined ? dialect.casMismatches : options.cas === 'answered' ? casFailures : [];
+  const chosenMismatches = options.cas === 'answered' ? casFailures : [];
+  const casMismatches = options.cas === undefined ? dialect.casMismatches : chosenMismatches;
   const needsInvocations = hasOnlyCompletions(events);
-  const paired = pairEvents(needsInvocations ? addInvocations(events) : events, {
-    isNilUnknown,
-    casMismatches,
-  });
+  const { paired, droppedReadCount } = pairEvents(
+    needsInvocations ? addInvocations(events) : events,
+    { isNilUnknown, casMismatches },
+    createMissingKeyReader(events, options),
+  );
   const operations = paired.map(({ operation }) => operation);
   const getOffset = (index: number) => paired[index]?.offset ?? 0;
   const keylessIndex = operations.findIndex(({ key, outcome }) => key === undefined && outcome !== 'failed');
@@ -110,9 +118,10 @@ function buildHistory(
       `Other operations name a key, and this ${operations[keylessIndex]?.type} names none.`,
     );
   }
-  const countAmbiguous = (kind: 'nil' | CasFailure) =>
-    paired.filter(({ ambiguity }) => ambiguity === kind).length;
+  const countAmbiguous = (kind: Ambiguity) => paired.filter(({ ambiguity }) => ambiguity === kind).length;
   const nilCount = countAmbiguous('nil');
+  const missingKeyCount = countAmbiguous('missing-key');
+  const unambiguous = paired.flatMap(({ operation, ambiguity }) => (ambiguity ? [] : operation));
   const casRemarks = casFailures.flatMap((failure) => {
     const count = countAmbiguous(failure);
     return count > 0 ? createCasRemark(count, failure, casMismatches.includes(failure)) : [];
@@ -127,8 +136,10 @@ function buildHistory(
       ...remarks,
       ...(needsInvocations ? [ONLY_COMPLETIONS_REMARK] : []),
       ...(nilCount > 0 ? [createNilRemark(nilCount)] : []),
+      ...(missingKeyCount > 0 ? [createMissingKeyRemark(missingKeyCount)] : []),
       ...casRemarks,
-      ...getMissingResultWarnings(paired.flatMap(({ operation, ambiguity }) => (ambiguity ? [] : operation))),
+      ...getMissingResultWarnings(unambiguous),
+      ...getLeftOutRemarks(unambiguous, droppedReadCount),
     ],
   );
 }

@@ -17,7 +17,12 @@ import type { Dialect } from './pair-events';
 import { getLineNumbers, MAX_OPERATIONS, ParseError } from './parse-error';
 import type { ParseOptions, ParseRemark } from './parse-options';
 import { isTime, normalizeTimes } from './precise-numbers';
-import { getMissingResultWarnings, type ParsedHistory, validateHistory } from './validate-history';
+import {
+  getLeftOutRemarks,
+  getMissingResultWarnings,
+  type ParsedHistory,
+  validateHistory,
+} from './validate-history';
 
 const OUTCOMES = ['ok', 'failed', 'unknown'] as const;
 const OPERATION_FIELDS = [
@@ -141,6 +146,7 @@ function parseNativeHistory(
     ...keyed.remarks,
     ...(failedCasCount > 0 ? [createCasRemark(failedCasCount, 'no-error', isCasMismatch)] : []),
     ...getMissingResultWarnings(keyed.operations),
+    ...getLeftOutRemarks(keyed.operations.filter((op) => !isFailedCas(op))),
   ];
   return validateHistory(
     history,

@@ -58,6 +58,9 @@ function classifyCasFailure(error: string | undefined): CasFailure | null {
   return UNAVAILABLE_ERROR.test(error) ? null : 'unrecognized-error';
 }
 
+/** Returns the type of read that a failure amounts to, or null if it doesn't say that its key is missing. */
+export type MissingKeyReader = (failure: OperationEvent) => string | null;
+
 /** Operations whose `value` is their result rather than their argument. */
 const RESULT_TYPES = new Set(['read', 'get', 'dequeue', 'pop', 'length', 'txn']);
 /** Operations that can be dropped if they have no result. */
@@ -65,12 +68,14 @@ const READ_ONLY_TYPES = new Set(['read', 'get', 'length']);
 /** Operations whose value is ignored, since some locks return a token. */
 const VALUELESS_TYPES = new Set(['acquire', 'release']);
 
+export type Ambiguity = 'nil' | 'missing-key' | CasFailure;
+
 interface PairedOperation {
   readonly operation: HistoryOperation;
   /** The offset of the invocation. */
   readonly offset: number;
   /** Set if the operation's meaning depends on the dialect. */
-  readonly ambiguity?: 'nil' | CasFailure;
+  readonly ambiguity?: Ambiguity;
 }
 
 const isNil = (value: Json | undefined): boolean => value === undefined || value === null;
@@ -122,6 +127,7 @@ function toOperation(
   invocation: OperationEvent,
   completion: OperationEvent | null,
   dialect: Dialect,
+  readMissingKey: MissingKeyReader,
 ): Omit<PairedOperation, 'offset'> | null {
   const { f: type, time: start, line } = invocation;
   const key = invocation.key ?? completion?.key;
@@ -135,6 +141,13 @@ function toOperation(
   }
   const { value, time: end } = completion;
   if (completion.type === 'fail') {
+    const readType = readMissingKey(completion);
+    if (readType !== null) {
+      return {
+        operation: { ...commonFields, type: readType, value: null, end, outcome: 'ok' },
+        ambiguity: 'missing-key',
+      };
+    }
     if (READ_ONLY_TYPES.has(type)) return null;
     const casFailure = type === 'cas' ? classifyCasFailure(completion.error) : null;
     const outcomeFields: Pick<HistoryOperation, 'outcome' | 'result'> =
@@ -148,11 +161,8 @@ function toOperation(
   }
   validateCompletion(invocation, completion);
   const isIgnoredNil = READ_ONLY_TYPES.has(type) && value === null && dialect.isNilUnknown;
-  const valueField = !RESULT_TYPES.has(type)
-    ? argumentField
-    : value === undefined || isIgnoredNil
-      ? {}
-      : { value };
+  const returnedField = value === undefined || isIgnoredNil ? {} : { value };
+  const valueField = RESULT_TYPES.has(type) ? returnedField : argumentField;
   const resultField = type === 'cas' ? { result: true } : {};
   return {
     operation: { ...commonFields, ...valueField, ...resultField, end, outcome: 'ok' },
@@ -178,10 +188,14 @@ export function addInvocations(completions: readonly OperationEvent[]): readonly
 }
 
 /**
- * Returns the operations in invocation order.
+ * Returns the operations in invocation order, and the number of reads that were dropped for lack of a result.
  * @throws {ParseError} If an event cannot be paired.
  */
-export function pairEvents(events: readonly OperationEvent[], dialect: Dialect): readonly PairedOperation[] {
+export function pairEvents(
+  events: readonly OperationEvent[],
+  dialect: Dialect,
+  readMissingKey: MissingKeyReader,
+): { readonly paired: readonly PairedOperation[]; readonly droppedReadCount: number } {
   const openIndexByProcess = new Map<string, number>();
   const operations: (PairedOperation | null)[] = [];
   const invocations: OperationEvent[] = [];
@@ -191,7 +205,7 @@ export function pairEvents(events: readonly OperationEvent[], dialect: Dialect):
     const invocation = invocations[index] as OperationEvent;
     const incarnation = incarnations.get(process) ?? 1;
     const name = incarnation === 1 ? process : `${process}/${incarnation}`;
-    const paired = toOperation(name, invocation, completion, dialect);
+    const paired = toOperation(name, invocation, completion, dialect, readMissingKey);
     operations[index] = paired && { ...paired, offset: invocation.offset };
     if (paired?.operation.outcome === 'unknown') incarnations.set(process, incarnation + 1);
     openIndexByProcess.delete(process);
@@ -219,5 +233,6 @@ export function pairEvents(events: readonly OperationEvent[], dialect: Dialect):
     closeOperation(process, event);
   }
   for (const process of [...openIndexByProcess.keys()]) closeOperation(process, null);
-  return operations.filter((paired): paired is PairedOperation => paired !== null && paired !== undefined);
+  const paired = operations.filter((operation) => operation !== null);
+  return { paired, droppedReadCount: invocations.length - paired.length };
 }

@@ -41,7 +41,7 @@ describe('normalizeTimes', () => {
       fc.property(fc.array(hugeInteger, { minLength: 2 }), (values) => {
         const { times } = normalizeTimes(values.map(String));
         const compareAll = (list: readonly (bigint | number | null)[]) =>
-          list.map((x) => list.map((y) => (x === y ? 0 : (x as number) < (y as number) ? -1 : 1)));
+          list.map((x) => list.map((y) => (x as number) < (y as number)));
         expect(compareAll(times)).toEqual(compareAll(values));
       }),
     );

@@ -83,7 +83,7 @@ export function normalizeTimes(values: readonly Json[]): NormalizedTimes {
     return BigInt(`${time.sign}${time.digits}${'0'.repeat(time.power - minPower)}`);
   });
   const sorted = scaled.filter((time) => time !== null);
-  sorted.sort((x, y) => (x < y ? -1 : x > y ? 1 : 0));
+  sorted.sort((x, y) => Number(x - y));
   const first = sorted[0] ?? 0n;
   const isSafeSpan = (sorted.at(-1) ?? 0n) - first <= BigInt(Number.MAX_SAFE_INTEGER);
   // If the span exceeds a safe integer, use ranks: only the order matters.

@@ -12,7 +12,7 @@ import {
   type ObjectName,
   objectNames,
 } from '#/engine/checkers';
-import { capitalize, formatList } from '#/engine/text';
+import { capitalize, formatCount, formatList } from '#/engine/text';
 import { resolveInitialValues } from './initial-values';
 import { isJsonObject } from './json-values';
 import { ParseError } from './parse-error';
@@ -118,6 +118,29 @@ export function getMissingResultWarnings(operations: readonly HistoryOperation[]
   return count === 0 ? [] : [{ text, isWarning: true }];
 }
 
+/**
+ * Counts the failures that the check leaves out. Reads get a warning, because their error may have been an answer.
+ * @param droppedReadCount Reads without a result that are not among the operations.
+ */
+export function getLeftOutRemarks(
+  operations: readonly HistoryOperation[],
+  droppedReadCount = 0,
+): readonly ParseRemark[] {
+  const failed = operations.filter(({ outcome }) => outcome === 'failed');
+  const updateCount = failed.filter(({ type }) => type !== 'read' && type !== 'get').length;
+  const readCount = droppedReadCount + failed.length - updateCount;
+  const remarks: ParseRemark[] = [];
+  if (readCount > 0) {
+    const text = `The check leaves out ${formatCount(readCount, 'read')} that failed or never returned.`;
+    remarks.push({ text, isWarning: true });
+  }
+  if (updateCount > 0) {
+    const text = `The check leaves out ${formatCount(updateCount, 'operation')} that failed and so had no effect.`;
+    remarks.push({ text });
+  }
+  return remarks;
+}
+
 /** What the file declares about the history. */
 interface Declarations {
   readonly object: ObjectName | null;
@@ -144,8 +167,8 @@ export function validateHistory(
   const object = options.object ?? declared.object ?? inferObject(history, offsets);
   const isEmptyStringDefault =
     options.initial === undefined && !declared.hasInitial && hasEmptyStringDefault(history, object);
-  const initial =
-    options.initial !== undefined ? options.initial : isEmptyStringDefault ? '' : history.initial;
+  const defaultInitial = isEmptyStringDefault ? '' : history.initial;
+  const initial = options.initial === undefined ? defaultInitial : options.initial;
   const resolved = { ...history, initial };
   const { initial: sharedInitial, initialByKey } = resolveInitialValues(resolved, object);
   for (const value of [sharedInitial, ...(initialByKey?.values() ?? [])]) {
@@ -157,10 +180,11 @@ export function validateHistory(
   });
   validateProcesses(resolved.operations, offsets);
   const text = 'A key without a write is taken to hold an empty text, since reads found one.';
+  const defaultSource = declared.object ? 'file' : 'operations';
   return {
     history: resolved,
     object,
-    objectSource: options.object ? 'options' : declared.object ? 'file' : 'operations',
+    objectSource: options.object ? 'options' : defaultSource,
     remarks: isEmptyStringDefault ? [...remarks, { text }] : remarks,
   };
 }

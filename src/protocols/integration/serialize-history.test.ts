@@ -55,7 +55,14 @@ it('round-trips any history through JSON', () => {
       expect(result).toEqual({
         ok: true,
         format: 'json',
-        histories: [{ history, object: 'cas-register', objectSource: 'file', remarks: [] }],
+        histories: [
+          {
+            history,
+            object: 'cas-register',
+            objectSource: 'file',
+            remarks: history.operations.some(({ outcome }) => outcome === 'failed') ? expect.any(Array) : [],
+          },
+        ],
       });
       const inferred = parseHistories(serializeHistory(history));
       expect(inferred).toMatchObject({ histories: [{ history, object: 'register' }] });
