@@ -171,6 +171,16 @@ test('the next stage of the project starts from your code, and folds heartbeats'
   await expect(editor(page)).not.toContainText('// My own Raft');
 });
 
+test('a design without a failure is not called passed', async ({ page }) => {
+  await openExercise(page, 'exercises/design/');
+  const source = `design({ nodes: ['a', 'b'], calls: [['a', 'put']], faults: [], outputs: { errors: ['a'] },
+    always: { Quiet: ({ outputs }) => outputs.errors.length === 0 } });
+    node.on('put', (body) => body && errors.add(body));`;
+  await testCode(page, source, 'No failure found');
+  await expect(report(page)).toContainText('Warning: “Quiet” on line 2 may have judged nothing');
+  await expect(report(page)).not.toContainText('Passed');
+});
+
 test('a design is tested, debugged, saved and shared', async ({ page }) => {
   const readClipboard = await watchClipboard(page);
   await openExercise(page, 'exercises/design/');

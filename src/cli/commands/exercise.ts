@@ -172,7 +172,7 @@ export const configure: ConfigureCommand = async (command, { print, printEarly, 
           if (!(error instanceof UsageError)) throw error;
           results.push({ file, verdict: 'unreadable', result: getErrorMessage(error) });
         }
-        printEarly(results.slice(-1).flatMap(formatReport));
+        printEarly(results.slice(-1).flatMap((report) => formatReport(report, name === DESIGN_SLUG)));
       }
       const json: JsonOutput<'exercise'> = { exercise: name, results };
       print({ json, lines: [], exitCode: getBatchExitCode(results) });
@@ -188,6 +188,7 @@ function toReport(file: string, source: string, result: TestResult, pageUrl: str
       verdict,
       schedules,
       cost: result.cost,
+      ...(result.warnings && { warnings: [...result.warnings] }),
       result: `Every property held in ${schedules} runs. That is not a proof.${result.note ? ` ${result.note}` : ''}`,
     };
   }
@@ -213,18 +214,12 @@ const formatCost = (cost: CostComparison): string[] =>
     ({ label, own, reference }) => `  ${label}: ${own.text}${reference ? ` (ours: ${reference.text})` : ''}`,
   );
 
-const formatReport = ({
-  file,
-  verdict,
-  result,
-  line,
-  property,
-  foundWith,
-  link,
-  cost,
-  ...run
-}: FileReport): string[] => [
-  `${file}${line ? `:${line}` : ''}: ${verdict}. ${result}`,
+const formatReport = (
+  { file, verdict, result, line, property, foundWith, link, cost, warnings = [], ...run }: FileReport,
+  isDesign: boolean,
+): string[] => [
+  `${file}${line ? `:${line}` : ''}: ${isDesign && verdict === 'passed' ? 'No failure found' : verdict}. ${result}`,
+  ...warnings.map((text) => `  Warning: ${text}`),
   ...(cost ? formatCost(cost) : []),
   ...(property ? [`  That breaks “${property}”. It was first found with ${foundWith}.`] : []),
   ...formatFailingRun(run).map((text) => `  ${text}`),

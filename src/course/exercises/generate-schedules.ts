@@ -9,7 +9,6 @@ import { createRng } from '#/engine/search/fuzz/rng';
 import type { Trial } from '#/engine/search/trial';
 import { type Entry, type Micros, type NodeId, Simulation, type SimulationConfig } from '#/engine/sim';
 import { planDesign } from './design/plan-design';
-import { planCoverage } from './design/validate-checks';
 import type { Exercise, PlannedCall, Search } from './exercise';
 import { getCallPool, getFaultFreeRun, getWorkload } from './exercise-run';
 import {
@@ -283,10 +282,7 @@ export function planTest(program: Program, { seed = 1, randomSchedules }: Schedu
     calls: getCalls(exercise, schedule.calls),
   }));
   const context = { program, seed, baseline, trace, config, model, authored };
-  if (exercise.declaration) {
-    const parts = [faultFree, ...planDesign(context, outcome, planSearch, randomSchedules)];
-    return [...parts, planCoverage(program, exercise.declaration, parts)];
-  }
+  if (exercise.declaration) return [faultFree, ...planDesign(context, outcome, planSearch, randomSchedules)];
   const searches = (exercise.searches ?? DEFAULT_SEARCHES).map((search) =>
     'count' in search ? { ...search, count: randomSchedules ?? search.count } : search,
   );

@@ -12,9 +12,11 @@ import {
   type View,
 } from '#/engine/sim';
 import type { CodeError } from './code-error';
+import { getCheckResults } from './design/check-runner';
 import type { Coverage } from './design/coverage';
 import type { Declaration } from './design/declaration';
 import { MAX_DESIGN_EVENTS, RunMonitor } from './design/run-monitor';
+import type { RunFacts } from './exercise';
 import {
   createScenario,
   DEFAULT_SEED,
@@ -154,7 +156,7 @@ function judgeExerciseTrial(program: Program, trial: Trial, options: JudgeOption
   return outcome;
 }
 
-/** Returns the history that a new run should fill, and a function that judges it. */
+/** Returns the history that a new run should fill, and functions that judge it. */
 function startRun({ exercise, cache }: Program) {
   if (cache.size > MAX_CACHE_SIZE) cache.clear();
   const { safety, liveness } = getProperties(exercise);
@@ -162,11 +164,13 @@ function startRun({ exercise, cache }: Program) {
 
   /** Safety depends only on the history, and held when the history had this length. */
   let safeLength = -1;
+  let judgedRun: RunFacts | null = null;
 
   function findViolation(view: View, includesLiveness: boolean) {
     const isKnownSafe = history.length === safeLength;
     if (isKnownSafe && !includesLiveness) return NO_VIOLATION;
     const run = getRunFacts(exercise, extractHistory(history), view);
+    if (!isKnownSafe) judgedRun = run;
     const isRequired = {
       'every-run': true,
       healed: includesLiveness && run.isHealed(),
@@ -187,7 +191,15 @@ function startRun({ exercise, cache }: Program) {
     safeLength = history.length;
     return NO_VIOLATION;
   }
-  return { history, findViolation };
+
+  /** Returns what a design's checks have looked at so far. */
+  function getCheckReads(): Coverage['checkReads'] {
+    if (!exercise.declaration || !judgedRun) return [];
+    return getCheckResults(exercise.declaration, cache, judgedRun).map(({ reads }) =>
+      Object.fromEntries(reads),
+    );
+  }
+  return { history, findViolation, getCheckReads };
 }
 
 /**
@@ -244,7 +256,7 @@ function runUntilSettled(
   trial: DatedTrial,
   { endUs, settlesAfterUs = 0, trace = [], stopAt }: JudgeOptions,
 ): TrialResult & { readonly coverage: Coverage; readonly isStuck: boolean } {
-  const { history, findViolation } = startRun(program);
+  const { history, findViolation, getCheckReads } = startRun(program);
   const { code } = program.exercise.declaration as Declaration;
   const times = [...trial.calls.map(({ at }) => at), trial.calendar?.minEndUs ?? 0];
   const monitor = new RunMonitor(code, trial, [...times, ...trial.faults.map(getFaultEnd)], trace);
@@ -280,14 +292,16 @@ function runUntilSettled(
     isCutShort ||= events >= MAX_DESIGN_EVENTS;
     // If nothing is left to simulate, more time is free, and leaves room for faults that are added by hand.
     const isIdle = view.messages.length === 0 && view.nodes.every(({ timers }) => timers.length === 0);
+    const judgement = findViolation(view, !isCutShort);
+    const checkReads = judgement.violation ? [] : getCheckReads();
     return {
-      ...findViolation(view, !isCutShort),
+      ...judgement,
       steps,
       events,
       stoppedAt: view.at,
       isCutShort,
       isStuck,
-      coverage: { ...monitor.getCoverage(), pendingProperty },
+      coverage: { ...monitor.getCoverage(), pendingProperty, checkReads },
       endUs: Math.min(MAX_TIME_US, view.at + (isIdle ? RECOVERY_US : 1)),
     };
   } finally {

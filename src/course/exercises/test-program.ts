@@ -9,8 +9,9 @@ import type { Entry, Micros } from '#/engine/sim';
 import { CodeError, TestTimeoutError } from './code-error';
 import {
   type Coverage,
+  describeCoverage,
   describeInconclusive,
-  describePass,
+  listCheckWarnings,
   listMissedDates,
   mergeCoverage,
   NO_COVERAGE,
@@ -47,14 +48,19 @@ export interface TestProgress {
   readonly total: number;
 }
 
+/** Set for a design. Nothing says which bugs it could have, so its `passed` is shown as "No failure found". */
+interface DesignRemarks {
+  /** What was tried, and what never ran. */
+  readonly note?: string;
+  readonly warnings?: readonly string[];
+}
+
 export type TestResult =
-  | {
+  | (DesignRemarks & {
       readonly verdict: 'passed';
       readonly schedules: Readonly<ScheduleCounts>;
       readonly cost: CostComparison;
-      /** For a design, what the pass covers. */
-      readonly note?: string;
-    }
+    })
   | (Violation & {
       readonly verdict: 'failed';
       /** Completes "It failed with …". */
@@ -72,7 +78,7 @@ type Unfinished = Extract<TestResult, { verdict: 'error' | 'unknown' }>;
 
 /** What the parts of a test add up to. A pass still needs its cost, and a failure is still to be shrunk. */
 export type Decision =
-  | { readonly verdict: 'passed'; readonly schedules: ScheduleCounts; readonly note?: string }
+  | (DesignRemarks & { readonly verdict: 'passed'; readonly schedules: ScheduleCounts })
   | { readonly verdict: 'failed'; readonly index: number; readonly passed: number }
   | Unfinished;
 
@@ -167,8 +173,6 @@ export class TestTally {
     const schedules = { authored: 0, singleFault: 0, random: 0 };
     let [work, passed, coverage, isIncomplete] = [0, 0, NO_COVERAGE, false];
     const { declaration } = this.outline;
-    const isInconclusive = () =>
-      isIncomplete || (declaration !== undefined && listMissedDates(declaration.code, coverage).length > 0);
     const getInconclusive = (): Unfinished => ({
       verdict: 'unknown',
       sentence: describeInconclusive(declaration as Declaration, coverage),
@@ -184,15 +188,16 @@ export class TestTally {
       if (work > this.outline.workLimit)
         return isIncomplete ? getInconclusive() : toErrorResult(new CodeError(TOO_MUCH_WORK));
       if (result.problem?.verdict === 'failed') return { verdict: 'failed', index, passed };
-      // A check may have seen no data only because the runs were too short.
-      if (result.problem) return isInconclusive() && category === null ? getInconclusive() : result.problem;
+      if (result.problem) return result.problem;
       if (category) schedules[category] += result.passed;
     }
-    if (isInconclusive()) return getInconclusive();
+    if (!declaration) return { verdict: 'passed', schedules };
+    if (isIncomplete || listMissedDates(declaration.code, coverage).length > 0) return getInconclusive();
     return {
       verdict: 'passed',
       schedules,
-      ...(declaration && { note: describePass(declaration, coverage) }),
+      note: describeCoverage(declaration, coverage),
+      warnings: listCheckWarnings(declaration, coverage),
     };
   }
 }

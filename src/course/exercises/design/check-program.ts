@@ -42,17 +42,34 @@ const HARNESS = String.raw`(main, lastLine) => async (hooks) => {
     return value;
   };
 
+  /** The lists that have had entries. That one of them is empty again is something to judge. */
+  const filled = new Set();
+
   /** Returns a copy that a check may sort, and notes whether the check looks at it. */
-  const watch = (name, list) => new Proxy(list.slice(), {
-    get(target, key) {
-      reads[name] = list.length > 0;
-      return typeof target[key] === 'function' && key !== 'constructor' ? target[key].bind(target) : target[key];
-    },
-  });
+  function watch(name, list) {
+    if (list.length > 0) filled.add(name);
+    return new Proxy(list.slice(), {
+      get(target, key) {
+        reads[name] = filled.has(name);
+        return typeof target[key] === 'function' && key !== 'constructor' ? target[key].bind(target) : target[key];
+      },
+    });
+  }
+
+  function getOrder(item) {
+    if (recordOrders.has(item)) return recordOrders.get(item);
+    return 'order' in Object(item) ? item.order : item.startOrder;
+  }
+
+  function getKind(value) {
+    if (value instanceof Promise) return 'promise';
+    if (Array.isArray(value)) return 'array';
+    return value === null ? 'null' : typeof value;
+  }
 
   globalThis.design = (value) => void (declaration = value);
   globalThis.fail = (sentence, ...evidence) => {
-    const orders = evidence.flat().flatMap((item) => item && (recordOrders.has(item) ? recordOrders.get(item) : 'order' in Object(item) ? item.order : item.startOrder));
+    const orders = evidence.flat().flatMap((item) => item && getOrder(item));
     failure ??= typeof sentence === 'string' && sentence.trim()
       ? { type: 'failed', sentence: sentence.slice(0, 300), evidence: orders.filter(Number.isInteger).slice(0, 50) }
       : { type: 'no-sentence', line: findLine(new Error()) };
@@ -86,8 +103,7 @@ const HARNESS = String.raw`(main, lastLine) => async (hooks) => {
     try {
       const result = check(create(RUN, run));
       if (typeof result === 'boolean') return result ? { type: 'held' } : { type: 'failed', sentence: null, evidence: [] };
-      const kind = result instanceof Promise ? 'promise' : Array.isArray(result) ? 'array' : result === null ? 'null' : typeof result;
-      return { type: 'not-boolean', kind };
+      return { type: 'not-boolean', kind: getKind(result) };
     } catch (error) {
       return { type: 'threw', message: String(error?.message ?? error).slice(0, 200), line: findLine(error) };
     }
@@ -102,7 +118,7 @@ const HARNESS = String.raw`(main, lastLine) => async (hooks) => {
     try {
       const text = JSON.stringify(declaration ?? null, (_, value) => {
         if (value instanceof Map || value instanceof Set) throw new TypeError();
-        return typeof value === 'function' ? '${FUNCTION_MARK}' : value === undefined ? null : value;
+        return typeof value === 'function' ? '${FUNCTION_MARK}' : (value ?? null);
       });
       return text.length > ${MAX_DECLARATION_LENGTH} ? 'too-large' : { value: JSON.parse(text), globals, members: listMembers() };
     } catch {

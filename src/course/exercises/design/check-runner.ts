@@ -24,7 +24,7 @@ export const CHECKS_BOOT = JSON.stringify([
 ] satisfies Input);
 
 const line = z.nullable(z.int());
-/** Whether each list that the check looked at had entries. */
+/** Whether each list that the check looked at has had entries so far. */
 const reads = z.record(z.string(), z.boolean());
 const checkOutcomes = z.array(
   z.discriminatedUnion('type', [
@@ -57,10 +57,10 @@ interface Observation extends RunEvent {
 
 export type CheckedRun = Pick<RunFacts, 'getCalls' | 'getOutputs' | 'getEventIndex' | 'getName' | 'waiting'>;
 
-export interface CheckResult {
+interface CheckResult {
   /** For `always`, the first violation in the run. For `eventually`, the one at its end. */
   finding: Finding | null;
-  /** The lists that the check looked at, such as `outputs.sent`, and whether they ever had an entry then. */
+  /** The lists that the check looked at, such as `outputs.sent`, and whether they had ever had an entry by then. */
   readonly reads: Map<string, boolean>;
 }
 
@@ -86,6 +86,11 @@ const TYPO_SUBJECTS = {
   queues: '`queues`',
   services: '`services`',
 };
+
+const TYPO_ADVICE: ReadonlyMap<string, string> = new Map([
+  ['entry', ' What the node recorded is in `value`.'],
+  ['record', ' What the node sent is in `body`.'],
+]);
 
 const RETURN_ADVICE: ReadonlyMap<string, string> = new Map([
   ['undefined', 'returned nothing. End it with `return true`, or return its condition.'],
@@ -115,12 +120,7 @@ function toMistake(
       return new CodeError("`fail` needs a sentence first, such as `fail('Two nodes hold the lock.')`.", at);
     case 'typo': {
       const { noun, key, known } = outcome;
-      const advice =
-        noun === 'entry'
-          ? ' What the node recorded is in `value`.'
-          : noun === 'record'
-            ? ' What the node sent is in `body`.'
-            : '';
+      const advice = TYPO_ADVICE.get(noun) ?? '';
       return new CodeError(
         `${TYPO_SUBJECTS[noun]} has no \`${key.slice(0, 40)}\`.${formatSuggestion(key, known)}${advice}`,
         at,
@@ -255,5 +255,18 @@ export function runChecks(
       } else throw toMistake(check, outcome);
     }
   }
+  return results;
+}
+
+const resultsByRun = new WeakMap<RunFacts, readonly CheckResult[]>();
+
+/** Like `runChecks`, but runs them only once for the same facts. */
+export function getCheckResults(
+  declaration: Declaration,
+  cache: EffectCache,
+  run: RunFacts,
+): readonly CheckResult[] {
+  const results = resultsByRun.get(run) ?? runChecks(declaration, cache, run);
+  resultsByRun.set(run, results);
   return results;
 }

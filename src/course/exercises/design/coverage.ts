@@ -17,6 +17,9 @@ export interface Duration {
   readonly firings: number;
 }
 
+/** The lists that a check looked at, such as `outputs.sent`, and whether it ever saw one that had had entries. */
+type CheckReads = Readonly<Record<string, boolean>>;
+
 export interface Coverage {
   /** The faults that were applied. */
   readonly verbs: readonly Verb[];
@@ -32,6 +35,8 @@ export interface Coverage {
   readonly countdown: { readonly line: number | null; readonly rounds: number } | null;
   /** A liveness property that was still false when a run was cut short, and that may wait for a date. */
   readonly pendingProperty: string | null;
+  /** In the order of the declaration's checks. */
+  readonly checkReads: readonly CheckReads[];
 }
 
 export const NO_COVERAGE: Coverage = {
@@ -44,6 +49,7 @@ export const NO_COVERAGE: Coverage = {
   outcomes: [],
   countdown: null,
   pendingProperty: null,
+  checkReads: [],
 };
 
 export const DAY_US = 86_400_000_000;
@@ -62,6 +68,11 @@ export const mergeDuration = (a: Duration | undefined, b: Duration): Duration =>
   firings: (a?.firings ?? 0) + b.firings,
 });
 
+const mergeReads = (a: CheckReads = {}, b: CheckReads = {}): CheckReads =>
+  Object.fromEntries(
+    unite(Object.keys(a), Object.keys(b)).map((list) => [list, Boolean(a[list] || b[list])]),
+  );
+
 export function mergeCoverage(a: Coverage, b: Coverage = NO_COVERAGE): Coverage {
   const keys = unite(Object.keys(a.durations), Object.keys(b.durations));
   const merge = (key: string) => {
@@ -78,6 +89,9 @@ export function mergeCoverage(a: Coverage, b: Coverage = NO_COVERAGE): Coverage 
     outcomes: [...new Set([...a.outcomes, ...b.outcomes])],
     countdown: (b.countdown?.rounds ?? 0) > (a.countdown?.rounds ?? 0) ? b.countdown : a.countdown,
     pendingProperty: a.pendingProperty ?? b.pendingProperty,
+    checkReads: Array.from({ length: Math.max(a.checkReads.length, b.checkReads.length) }, (_, i) =>
+      mergeReads(a.checkReads[i], b.checkReads[i]),
+    ),
   };
 }
 
@@ -102,7 +116,7 @@ function describeMissedEffects({ sites }: CodeOutline, { outcomes }: Coverage): 
   const [subject, object] = missed.length > 1 ? ['Messages or writes', 'them'] : ['A message or write', 'it'];
   return (
     missed.length > 0 &&
-    `${subject} on ${formatLines(missed)} never ran, so the pass doesn’t cover ${object}.`
+    `${subject} on ${formatLines(missed)} never ran, so the test says nothing about ${object}.`
   );
 }
 
@@ -130,8 +144,24 @@ function describeFaults({ faults, reliable }: Declaration, { verbs }: Coverage):
   ];
 }
 
-/** Says what a pass covers. */
-export function describePass(declaration: Declaration, coverage: Coverage): string {
+/** Returns a warning for each check that seems to have judged nothing. A list may also be empty by design. */
+export function listCheckWarnings({ checks }: Declaration, { checkReads }: Coverage): string[] {
+  return checks.flatMap(({ name, line }, index) => {
+    const reads = checkReads[index] ?? {};
+    const start = `“${name}” on line ${line} may have judged nothing`;
+    const lists = Object.keys(reads);
+    if (lists.length === 0)
+      return `${start}: it looks at neither \`calls\`, \`outputs\` nor a building block.`;
+    // Calls alone are no evidence for a check that compares them with something else.
+    const needed = lists.length > 1 ? lists.filter((list) => list !== 'calls') : lists;
+    if (needed.some((list) => reads[list])) return [];
+    const names = formatList(needed.map((list) => `\`${list}\``));
+    return `${start}: it never saw an entry in ${names}. If you expected one, make sure that a call or a timer reaches the line that adds it.`;
+  });
+}
+
+/** Says what a test without a failure has tried, and what never ran. */
+export function describeCoverage(declaration: Declaration, coverage: Coverage): string {
   const { longestFaultUs, longestRunUs, durations, addedHandlers, usedHandlers } = coverage;
   const unfired = Object.values(durations)
     .filter(({ type, firings }) => type !== 'deadline' && firings === 0)
@@ -162,12 +192,12 @@ export function describeInconclusive({ code }: Declaration, coverage: Coverage):
   const all = Object.values(durations);
   const [slow] = all.toSorted((a, b) => b.minUs - a.minUs);
   const [fast] = all.filter(({ firings }) => firings > 0).sort((a, b) => b.firings - a.firings);
-  const start = 'No check failed, but this is not a pass: the lab couldn’t finish the runs that it needs.';
+  const start = 'No check failed, but the lab couldn’t finish the runs that it needs.';
   if (slow && slow.minUs > MAX_DURATION_US)
     return `${start} ${capitalize(describeDuration(slow))} is too long. Use at most ${formatDuration(MAX_DURATION_US)}.`;
   const missed = listMissedDates(code, coverage);
   if (missed.length > 0)
-    return `No check failed, but this is not a pass: the code on ${formatLines(missed)} waits for a date or time that no run reached. For the test, make it due every day.`;
+    return `No check failed, but the code on ${formatLines(missed)} waits for a date or time that no run reached. For the test, make it due every day.`;
   if (pendingProperty)
     return `${start} “${pendingProperty}” was still false, but work that waits for a date or time may make it true later. For the test, run that work from a plain interval.`;
   const hasSlowDuration = slow && fast && slow.minUs > AFFORDABLE_RATIO * fast.minUs;

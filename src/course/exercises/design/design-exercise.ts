@@ -5,7 +5,7 @@ import { crash, schedule, stepClock } from '../author';
 import type { EffectCache } from '../effect-cache';
 import type { Exercise, FaultSchedule, PlannedCall, RunFacts } from '../exercise';
 import { BLOCKS, listBlockKeys } from './blocks/blocks';
-import { type CheckResult, runChecks } from './check-runner';
+import { getCheckResults } from './check-runner';
 import {
   type Declaration,
   type DeclaredCheck,
@@ -44,14 +44,11 @@ function getRestarts({ reliable, calls, faults }: Declaration, id: string): read
 export function createDesignExercise(declaration: Declaration, getCache: () => EffectCache): Exercise {
   const { nodes, reliable, calls, outputs, checks, linearizable, initial } = declaration;
   const findBlock = (id: string) => listBlockKeys(declaration.blocks).find((key) => BLOCKS[key].id === id);
-  const results = new WeakMap<RunFacts, readonly CheckResult[]>();
   const getProperties = <Fields>(kind: DeclaredCheck['kind'], getFields: (line: number) => Fields) =>
     Object.fromEntries(
       checks.flatMap((check, index) => {
-        const findViolation = (run: RunFacts) => {
-          if (!results.has(run)) results.set(run, runChecks(declaration, getCache(), run));
-          return results.get(run)?.[index]?.finding ?? null;
-        };
+        const findViolation = (run: RunFacts) =>
+          getCheckResults(declaration, getCache(), run)[index]?.finding ?? null;
         return check.kind === kind
           ? [[check.name, { ...getFields(check.line), findViolation }] as const]
           : [];

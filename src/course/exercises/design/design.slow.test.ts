@@ -51,7 +51,6 @@ describe('a mistake', () => {
     ['must be a function', always('true'), 6],
     ['design checks nothing', writeDesign({ always: null }), 1],
     ['nothing to look at', writeDesign({ calls: null, outputs: null }), 1],
-    ['looks at neither', always('({ calls, outputs }) => true'), 6],
     ['returned nothing', always('({ calls }) => { calls.length < 9; }'), 6],
     ['returned a string', always("({ calls }) => calls.length < 2 || 'too many'"), 6],
     ['returned an array', always('({ calls }) => calls.filter(Boolean)'), 6],
@@ -97,7 +96,6 @@ describe('a mistake', () => {
     ],
     ['before anything has happened', always('({ outputs }) => outputs.seen.length > 0'), 6],
     ['run without calls', eventually('({ outputs }) => outputs.seen.length === 2'), 7],
-    ['stayed empty', writeDesign({}, '', "node.on('put', (n) => n > 5 && seen.add(n));"), 6],
     ['no register operation `put`', writeDesign({ linearizable: "'register'" }), 3],
     ['needs a `key`', writeDesign({ linearizable: "'kv'" }), 3],
     ['change and read', writeDesign({ calls: "[['a', 'write', 1]]", linearizable: "'register'" }), 7],
@@ -123,6 +121,34 @@ it.each([
 });
 
 describe('a check', () => {
+  it.each([
+    ['looks at neither', always('({ calls, outputs }) => true')],
+    [
+      'never saw an entry in `outputs.seen`',
+      writeDesign({}, '', "node.on('put', (n) => n > 5 && seen.add(n));"),
+    ],
+    [
+      'never saw an entry in `tables.users`',
+      writeDesign({ tables: '{ users: {} }', always: '{ Rule: ({ tables }) => tables.users.length < 2 }' }),
+    ],
+  ])('gets only a warning if it %s', async (text, source) => {
+    expect(await test(source)).toMatchObject({
+      verdict: 'passed',
+      warnings: [expect.stringContaining(text)],
+    });
+  });
+
+  it('gets no warning if it looks at a table only after its row was deleted', async () => {
+    const fields = {
+      outputs: null,
+      tables: '{ sessions: { rows: [{ id: 1 }] } }',
+      always:
+        '{ Rule: ({ calls, tables }) => !calls.some((call) => call.returned) || !tables.sessions.length }',
+    };
+    const source = writeDesign(fields, '', "node.on('put', () => db.delete('sessions', { id: 1 }));");
+    expect(await test(source)).toMatchObject({ verdict: 'passed', warnings: [] });
+  });
+
   it.each([
     ["value.name !== 'pat'", ''],
     ["!value['key1'] && !value.key2", "const KEYS = ['key2'];"],

@@ -60,6 +60,7 @@ describe.each([1, 1_000])('with all durations multiplied by %i', (factor) => {
     ['seat-hold', 'The seat is sold once'],
     ['key-expiry', 'An order is charged once'],
     ['stale-confirmation', 'Ticket holder owns the seat'],
+    ['grace-period', 'Every image has its blob'],
     ['sliding-expiry', 'Revoked within TTL'],
   ])('finds the flaw of %s', async (name, property) => {
     expect(await testDesign(readScaled(name))).toMatchObject({ verdict: 'failed', property });
@@ -96,7 +97,7 @@ it.each(Object.entries(FAULT_VERBS))(
       writeDesign({ faults: `['${fault}']`, reliable: "['a']" }, '', code),
     );
     const commands: Command[] = [];
-    for (const part of planTest(program, { randomSchedules: 18 }).slice(0, -1)) {
+    for (const part of planTest(program, { randomSchedules: 18 })) {
       const schedules = part.generate();
       for (let next = schedules.next(); !next.done; ) {
         const trace: Entry[] = [];

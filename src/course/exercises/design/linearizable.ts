@@ -40,7 +40,8 @@ export function createLinearizableProperty(name: LinearizableName, initial: Json
     if (calls.length === 0) return null;
     const sentences = calls.map((call, i) => {
       const isAfterPrevious = (calls[i - 1]?.answer?.order ?? Number.POSITIVE_INFINITY) < call.order;
-      const start = i === 0 ? '' : isAfterPrevious ? 'Then ' : 'Meanwhile, ';
+      const connective = isAfterPrevious ? 'Then ' : 'Meanwhile, ';
+      const start = i === 0 ? '' : connective;
       const result = call.answer && isReader(name, call.name) ? ` ${formatShortJson(call.answer.value)}` : '';
       return `${start}${formatCall(run, call)} ${call.answer ? 'returned' : 'started'}${result}.`;
     });

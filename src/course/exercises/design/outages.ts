@@ -4,7 +4,7 @@ import type { FaultEvent, Trial } from '#/engine/search/trial';
 import type { Command, Entry, EntryOf, LinkRef, Micros, NodeId } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import type { NamedTrial } from '../generate-schedules';
-import type { FaultModel } from '../random-workload';
+import { byTime, type FaultModel } from '../random-workload';
 import { getDelayedCopy, toMessageRef } from '../systematic-faults';
 
 /** Returns a trial with one fault of this length. */
@@ -21,12 +21,8 @@ const getShape = (entry: Entry): string =>
   JSON.stringify([
     entry.type,
     entry.node,
-    'kind' in entry
-      ? [entry.kind, entry.to, 'body' in entry && entry.body]
-      : 'key' in entry
-        ? entry.key
-        : null,
-    'name' in entry ? entry.name : 'f' in entry ? entry.f : null,
+    'kind' in entry ? [entry.kind, entry.to, 'body' in entry && entry.body] : 'key' in entry && entry.key,
+    'name' in entry ? entry.name : 'f' in entry && entry.f,
   ]).replace(/[\d.]+/g, '#');
 
 /** Returns the first two handlers with each input and effects, in order. Further ones are periodic work. */
@@ -124,4 +120,21 @@ export function postponeCalls(trial: NamedTrial, byUs: Micros, gapUs: Micros = 0
     i < first ? call : { ...call, at: call.at + byUs + (i - first) * gapUs },
   );
   return { ...trial, name: `${trial.name}, with calls during it`, calls };
+}
+
+/**
+ * Returns a trial for each call that precedes a trial's fault, with that call moved into the fault. A clean-up then
+ * meets work that has stalled in one of its later steps.
+ * @param afterUs From the start of the fault to the call.
+ */
+export function moveEarlierCalls(trial: NamedTrial, afterUs: Micros): NamedTrial[] {
+  const start = trial.faults[0]?.at ?? 0;
+  const earlier = trial.calls.filter(({ at }) => at <= start + 1);
+  // One call has to stay, to start the work that stalls.
+  if (earlier.length < 2) return [];
+  return earlier.map((moved) => ({
+    ...trial,
+    name: `${trial.name}, with a call during it`,
+    calls: trial.calls.map((call) => (call === moved ? { ...call, at: start + afterUs } : call)).sort(byTime),
+  }));
 }

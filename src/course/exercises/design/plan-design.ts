@@ -14,7 +14,7 @@ import { generateTargetedTrials } from '../targeted-faults';
 import { findCalendarStarts, MAX_STARTS } from './calendar-search';
 import { type Coverage, DAY_US, MAX_DURATION_US, mergeCoverage, NO_COVERAGE } from './coverage';
 import type { Declaration } from './declaration';
-import { listDistinctHandlers, listOutages, type Outage, postponeCalls } from './outages';
+import { listDistinctHandlers, listOutages, moveEarlierCalls, type Outage, postponeCalls } from './outages';
 import { alignCalls, generateSpacedCalls, listOrigins } from './timing-search';
 
 /** In the units of `WORK`. A part stops once it has spent its share. */
@@ -336,6 +336,7 @@ function planFromStart(
       'optional',
       streams(outages.length > 0 ? 2 : 0).map((i) => planCombinations(context, starts, lengthsUs, i, size)),
     ],
+    ['optional', shuffle(longest.flatMap((trial) => moveEarlierCalls(trial, lateUs)))],
     ['finished', otherRandom],
   ];
   const isBeyondReach =

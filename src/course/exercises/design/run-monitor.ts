@@ -139,7 +139,7 @@ export class RunMonitor {
     return readsCalendar && (this.event * dueAt) / this.now > MAX_DESIGN_EVENTS;
   }
 
-  getCoverage(): Coverage {
+  getCoverage(): Omit<Coverage, 'pendingProperty' | 'checkReads'> {
     return {
       verbs: [...this.verbs],
       longestFaultUs: this.longestFaultUs,
@@ -149,7 +149,6 @@ export class RunMonitor {
       usedHandlers: [...this.handlers.handled],
       outcomes: [...this.outcomes],
       countdown: this.longestCountdown,
-      pendingProperty: null,
     };
   }
 

@@ -6,7 +6,7 @@ import type { TestProgress, TestResult } from '#/course/exercises/test-program';
 import { formatDuration, groupDigits } from '#/engine/text';
 import { InlineCode } from '#/web/question/InlineCode';
 import { Link } from '#/web/router';
-import { ArrowRightIcon, CheckIcon, CloseIcon } from '#/web/ui';
+import { ArrowRightIcon, CheckIcon, CloseIcon, SearchIcon } from '#/web/ui';
 import { CostComparison } from './CostComparison';
 import styles from './Exercise.module.css';
 import type { TestStatus } from './use-code-runner';
@@ -20,6 +20,8 @@ interface Props {
   status: TestStatus;
   /** The code that is in the editor now. */
   source: string;
+  /** True for the learner's own design. */
+  isDesign: boolean;
   /** Where a pass leads. */
   next: NextExercise | undefined;
 }
@@ -30,7 +32,7 @@ function Progress({ phase, passed, total }: TestProgress) {
       ? 'Found a failure. Making it smaller…'
       : total === 1
         ? 'Starting…'
-        : `Runs passed: ${groupDigits(String(passed))}`;
+        : `Runs without a failure: ${groupDigits(String(passed))}`;
   return (
     <label className={styles.progress}>
       {text}
@@ -39,10 +41,12 @@ function Progress({ phase, passed, total }: TestProgress) {
   );
 }
 
-function Headline({ hasPassed = false, children }: { hasPassed?: boolean; children: ReactNode }) {
+function Headline({ icon: Icon = CloseIcon, children }: { icon?: typeof CloseIcon; children: ReactNode }) {
   return (
     <p className={styles.headline}>
-      <span className={styles.badge}>{hasPassed ? <CheckIcon size={14} /> : <CloseIcon size={14} />}</span>
+      <span className={styles.badge}>
+        <Icon size={14} />
+      </span>
       <b>{children}</b>
     </p>
   );
@@ -51,20 +55,30 @@ function Headline({ hasPassed = false, children }: { hasPassed?: boolean; childr
 function Verdict({
   result,
   passedRuns,
+  isDesign,
   next,
-}: Pick<Props, 'next'> & { result: TestResult; passedRuns: number }) {
+}: Pick<Props, 'isDesign' | 'next'> & { result: TestResult; passedRuns: number }) {
   switch (result.verdict) {
     case 'passed':
       return (
         <>
           <div className={styles.passed}>
-            <Headline hasPassed>Passed</Headline>
+            {isDesign ? (
+              <Headline icon={SearchIcon}>No failure found</Headline>
+            ) : (
+              <Headline icon={CheckIcon}>Passed</Headline>
+            )}
             {next && (
               <Link to={`/exercises/${next.slug}/`} className={styles.next}>
                 Next: {next.title} <ArrowRightIcon size={16} />
               </Link>
             )}
           </div>
+          {result.warnings?.map((warning) => (
+            <p key={warning}>
+              <b>Warning:</b> <InlineCode text={warning} />
+            </p>
+          ))}
           <p>
             Every property held in {groupDigits(String(passedRuns))} runs. That is evidence, not a proof.{' '}
             {result.note && <InlineCode text={result.note} />}
@@ -109,7 +123,7 @@ function Verdict({
   }
 }
 
-export function TestReport({ status, source, next }: Props) {
+export function TestReport({ status, source, isDesign, next }: Props) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable.
     <section className={styles.report} aria-label="Verdict" data-part="test-report" tabIndex={0}>
@@ -119,7 +133,7 @@ export function TestReport({ status, source, next }: Props) {
         {status.state === 'testing' && <p className="visually-hidden">Testing.</p>}
         {status.state === 'stopped' && <p>The test was stopped.</p>}
         {status.state === 'finished' && (
-          <Verdict result={status.result} passedRuns={status.passedRuns} next={next} />
+          <Verdict result={status.result} passedRuns={status.passedRuns} isDesign={isDesign} next={next} />
         )}
       </div>
       {status.state === 'finished' && status.source !== source && (

@@ -263,7 +263,7 @@ export function Workbench({ slug, entry, allProgress, view, isOneColumn, onViewC
             {...(!shared && { onChange: draft.edit })}
           />
         </div>
-        <div className={styles.verdict} data-verdict={result?.verdict}>
+        <div className={styles.verdict} data-design={!entry || undefined} data-verdict={result?.verdict}>
           <div className={styles.test}>
             <Button variant="primary" onClick={isTesting ? runner.stop : () => void test()}>
               {isTesting ? 'Stop' : hasPassed ? 'Test more' : 'Test'}
@@ -271,6 +271,7 @@ export function Workbench({ slug, entry, allProgress, view, isOneColumn, onViewC
             <span className={styles.shortcut}>Ctrl + Enter</span>
           </div>
           <TestReport
+            isDesign={!entry}
             status={status}
             source={source}
             next={entry ? findNext(entry, allProgress) : undefined}

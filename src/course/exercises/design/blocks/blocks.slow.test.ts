@@ -181,7 +181,6 @@ it.each<[string, string, number]>([
   ['Did you mean pay?', withCheck('({ services }) => !services.pai.length'), 7],
   ['is in `body`', withCheck('({ services }) => services.pay.every((charge) => charge.amount)'), 7],
   ['can’t use `db`', withCheck("() => !db.get('users', 1)"), 7],
-  ['`tables.users` stayed empty', withCheck('({ tables }) => tables.users.length < 2'), 7],
 ])('reports a mistake that says “%s” (%#)', async (text, source, line) => {
   expect(await testDesign(source, { randomSchedules: 0 })).toMatchObject({
     sentence: expect.stringContaining(text),
