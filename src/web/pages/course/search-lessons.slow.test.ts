@@ -34,6 +34,9 @@ it.each([
   ['packet loss', 'network-is-reliable'],
   ['works on my machine', 'network-is-homogeneous'],
   ['why were our customers charged twice yesterday?', 'idempotency-keys'],
+  ['same id after restart', 'unique-ids'],
+  ['TOCTOU', 'isolation'],
+  ['check then act', 'isolation'],
   // Topics and glossary entries
   ['CAP', 'cap'],
   ['raft election', 'raft'],
