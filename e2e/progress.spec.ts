@@ -78,3 +78,22 @@ test('starts a quiz and then its lesson again, and keeps the first answer', asyn
     cap: { isDone: true },
   });
 });
+
+test('the game warns in sight if storage is blocked, until that is dismissed', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.addInitScript(() =>
+    Object.defineProperty(window, 'localStorage', {
+      get() {
+        throw new DOMException('Access is denied.', 'SecurityError');
+      },
+    }),
+  );
+  await page.goto('play/');
+  const warning = page.getByRole('status').filter({ hasText: 'does not let the lab keep anything' });
+  await expect(warning).toBeInViewport({ ratio: 1 });
+  await warning.getByRole('button', { name: 'Dismiss' }).click();
+  const level = page.getByRole('link', { name: /^Level 2/ });
+  await level.click();
+  await expect(level).toHaveAttribute('aria-current', 'page');
+  await expect(warning).toHaveCount(0);
+});

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { create } from 'zustand';
 import { Button, cx, Dialog, downloadText, Notice } from '#/web/ui';
 import styles from './ProgressPanel.module.css';
 import { getProgressStore, useProgressWarning, useStorageStatus } from './use-progress';
@@ -7,18 +8,24 @@ import { getProgressStore, useProgressWarning, useStorageStatus } from './use-pr
 export const downloadProgress = (): void =>
   downloadText('faultline-progress.json', getProgressStore().exportJson());
 
+/** Outlives a page, so that the game doesn't repeat the same warning at each level. */
+const useDismissedWarning = create<string | null>(() => null);
+
 export interface ProgressWarningProps {
   /** Announces the warning to screen readers. Set this on one instance per page. */
   isLive?: boolean;
+  /** For a page that needs the whole screen. */
+  isDismissible?: boolean;
   className?: string | undefined;
 }
 
 /** Shows storage problems with actions that resolve them. Renders nothing if there are none. */
-export function ProgressWarning({ isLive = false, className }: ProgressWarningProps) {
+export function ProgressWarning({ isLive = false, isDismissible = false, className }: ProgressWarningProps) {
   const warning = useProgressWarning();
-  const { quarantinedKeys, overflow } = useStorageStatus();
+  const { quarantinedKeys, overflow, isPersistent } = useStorageStatus();
   const [confirmation, setConfirmation] = useState<Confirmation | null>(null);
-  if (warning === null) return null;
+  const dismissedWarning = useDismissedWarning();
+  if (warning === null || (isDismissible && warning === dismissedWarning)) return null;
 
   const download = () =>
     quarantinedKeys.forEach((key, i) => {
@@ -46,13 +53,16 @@ export function ProgressWarning({ isLive = false, className }: ProgressWarningPr
               </Button>
             </>
           )}
+          {(overflow || !isPersistent) && <Button onClick={downloadProgress}>Export my progress</Button>}
           {overflow && (
-            <>
-              <Button onClick={downloadProgress}>Export my progress</Button>
-              <Button variant="quiet" onClick={() => setConfirmation(deleteRunsConfirmation)}>
-                Delete saved runs
-              </Button>
-            </>
+            <Button variant="quiet" onClick={() => setConfirmation(deleteRunsConfirmation)}>
+              Delete saved runs
+            </Button>
+          )}
+          {isDismissible && (
+            <Button variant="quiet" onClick={() => useDismissedWarning.setState(warning)}>
+              Dismiss
+            </Button>
           )}
         </>
       }

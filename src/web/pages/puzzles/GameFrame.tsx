@@ -61,8 +61,8 @@ export function GameFrame({ current, links, children }: Props) {
       <noscript>
         <p>The puzzles need JavaScript. You can read the lessons without it.</p>
       </noscript>
+      <ProgressWarning isLive isDismissible />
       {children}
-      <ProgressWarning isLive />
     </div>
   );
 }

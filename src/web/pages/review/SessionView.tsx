@@ -2,7 +2,7 @@
 
 import { useEffect, useRef, useState } from 'react';
 import { loadProtocol } from '#/protocols/load-protocol';
-import { getProgressStore } from '#/web/progress';
+import { getProgressStore, ProgressWarning } from '#/web/progress';
 import type { SavedResponses } from '#/web/question';
 import { hrefTo, useRouteContext } from '#/web/router';
 import { Button, CloseIcon, IconButton } from '#/web/ui';
@@ -103,6 +103,7 @@ export function SessionView({ mode, session, onChange }: SessionViewProps) {
           Skip
         </Button>
       </div>
+      <ProgressWarning isLive isDismissible />
       <StepPanel key={index} mode={mode} session={session} onChange={onChange} />
     </div>
   );
