@@ -35,6 +35,10 @@ it.each([
   ['works on my machine', 'network-is-homogeneous'],
   ['why were our customers charged twice yesterday?', 'idempotency-keys'],
   ['same id after restart', 'unique-ids'],
+  ['duplicate ids after reboot', 'unique-ids'],
+  ['read-modify-write', 'isolation'],
+  ['ACID', 'isolation'],
+  ['singleflight', 'caches'],
   ['TOCTOU', 'isolation'],
   ['check then act', 'isolation'],
   // Topics and glossary entries

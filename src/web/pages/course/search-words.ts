@@ -37,6 +37,7 @@ const SYNONYMS = new Map(
     'write wrote written',
     'fail failure',
     'stale outdated',
+    'restart reboot',
     'job task',
     'primary master',
     'replica slave standby',
