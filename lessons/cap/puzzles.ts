@@ -78,12 +78,39 @@ export default definePuzzles(
   {
     kind: 'defend',
     id: 'pay-or-refuse',
-    title: 'Can any bank survive a cut cable?',
+    title: 'You are server B: do you pay Bob?',
     rules:
-      'Server B is cut off. Alice and Bob may each ask for $60. A perfect bank never pays more than $100, and never refuses you when the money is there. Test both banks.',
+      'You are cut off from the other servers. Your copy of Alice and Bob’s account says $100, and Bob wants $60. A perfect bank never overpays, and never refuses when the money is there.',
     concept: 'The CAP theorem',
     hints: ['Alice may or may not have taken $60 through A. What does B see in each case?'],
     isDilemma: true,
+    viewpoint: { nodes: ['B', 'bob'], atUs: 137 * ms },
+    outcomes: [
+      {
+        when: [run.counts('paid', 120)],
+        text: '$120 paid out of $100',
+        status: 'violated',
+        reaction: { person: 'Bank', mood: 'upset', says: 'The account only had $100!' },
+      },
+      {
+        when: [run.counts('paid', 0)],
+        text: '$100 is there, but Bob got $0',
+        status: 'degraded',
+        reaction: { person: 'Bob', mood: 'upset', says: 'But that’s my money!' },
+      },
+      {
+        when: [run.counts('paid', 60), hasEnded('bob', 'error')],
+        text: 'Only $60 paid out of $100',
+        status: 'ok',
+        reaction: { person: 'Bank', mood: 'pleased', says: 'Good: only $40 was left.' },
+      },
+      {
+        when: [run.counts('paid', 60)],
+        text: 'Bob got $60 out of $100',
+        status: 'ok',
+        reaction: { person: 'Bob', mood: 'pleased', says: 'Thank you!' },
+      },
+    ],
     scenario: { ...scenario, stop: { atUs: 450 * ms }, playbackUsPerSecond: 50 * ms },
     // Shorter waits, so that B's timeout comes after a few seconds of playback.
     variant: {
@@ -93,24 +120,28 @@ export default definePuzzles(
     },
     choices: [
       {
-        label: 'Who approves a withdrawal?',
+        label: 'Bob still needs your answer.',
         options: [
-          { id: 'alone', label: 'Any server, alone', variant: { knobs: { policy: 'available' } } },
-          { id: 'majority', label: '2 of 3 servers, together', variant: { knobs: { policy: 'majority' } } },
+          { id: 'alone', label: 'Pay Bob: trust your own copy', variant: { knobs: { policy: 'available' } } },
+          {
+            id: 'majority',
+            label: 'Refuse, unless another server agrees',
+            variant: { knobs: { policy: 'majority' } },
+          },
         ],
       },
     ],
     trials: [
       {
-        title: 'Alice and Bob ask',
+        title: 'Alice took $60',
         failures: [
           say('The bank paid out $120 of $100. B never heard that Alice had taken $60.', isOverpaid),
         ],
         success: 'Only $60 is paid out. A and C approve for Alice, and B sends Bob an error.',
       },
       {
-        title: 'Only Bob asks',
-        variant: { workload: [{ id: 'bob-withdraws', at: 10 * ms, node: 'bob', op: withdrawal }] },
+        title: 'Alice stayed home',
+        variant: { workload: [{ id: 'bob-withdraws', at: 120 * ms, node: 'bob', op: withdrawal }] },
         failures: [
           say(
             'Bob got an error, although all $100 is there. B can’t reach a second server.',

@@ -76,9 +76,9 @@ export default definePuzzles(
     variant: { knobs: { 'replies-lost': 0 } },
     choices: [
       {
-        label: 'You must still choose. What do you do?',
+        label: 'You still have to choose.',
         options: [
-          { id: 'give-up', label: 'Give up', variant: { knobs: { retries: 0 } } },
+          { id: 'give-up', label: 'Don’t ask again', variant: { knobs: { retries: 0 } } },
           { id: 'retry', label: 'Ask again', variant: { knobs: { retries: 1 } } },
         ],
       },

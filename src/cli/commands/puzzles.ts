@@ -36,9 +36,10 @@ const formatPlay = (play: Play): readonly string[] =>
 function reportBreak(loaded: LoadedPuzzle<BreakPuzzle>): Report {
   const { puzzle, module, solution } = loaded;
   const { randomWinRate, maxPiles } = measureRandomPlay(loaded);
-  const { states, fix, examples, problems, plays } = auditBreak(loaded);
+  const { states, randomClickRate, fix, examples, problems, plays } = auditBreak(loaded);
   const lines = [
     `  Par ${solution.moves.length}, ${states} positions, up to ${maxPiles} piles. Random play wins ${formatPercent(randomWinRate)}.`,
+    ...(randomClickRate === null ? [] : [`  40 random clicks win ${formatPercent(randomClickRate)}.`]),
     ...(fix ? [`  With the fix: ${fix.outcome}, ${fix.states} positions.`] : []),
     ...formatPlay(startBreak(puzzle, module).replay(solution.moves)),
     ...[...examples].flatMap(([text, plays]) => [

@@ -2,7 +2,14 @@
 
 import { draw, Purpose, scaleToRange } from '#/engine/sim/rng';
 import type { BreakPuzzle } from '../schema/puzzle';
-import { createBreakSearch, isOutOfMoves, MAX_BREAK_STATES, meetsGoals, startBreak } from './break';
+import {
+  createBreakSearch,
+  EXTRA_MOVES,
+  isOutOfMoves,
+  MAX_BREAK_STATES,
+  meetsGoals,
+  startBreak,
+} from './break';
 import { MAX_OFFLINE_STATES } from './compute-solution';
 import { describeOutcome, getToken } from './describe-play';
 import type { Move } from './manual-network';
@@ -65,7 +72,7 @@ function mapPositions(puzzle: BreakPuzzle, start: Play) {
   const winnable = new Set(wins.map(({ to }) => to));
   for (const node of winnable) for (const source of sources.get(node) ?? []) winnable.add(source);
   const deadEnds = all.filter(({ from, to }) => winnable.has(from) && !winnable.has(to));
-  return { states: sources.size, all, wins, deadEnds };
+  return { states: sources.size, all, wins, deadEnds, winnable };
 }
 
 /** Takes half of a sample from near the start, where learners are, and spreads the rest evenly. */
@@ -92,7 +99,30 @@ function pickCasePlays(puzzle: BreakPuzzle, field: CaseField, candidates: readon
   return plays;
 }
 
+type PositionMap = NonNullable<ReturnType<typeof mapPositions>>;
+
+/** Returns the share of random clickers, from 0 to 1, who win within 40 clicks. Each starts over when told to. */
+function measureRandomClicks({ all, winnable }: PositionMap, par: number): number {
+  const successors = new Map<SearchNode, SearchNode[]>();
+  for (const { from, to } of all) successors.set(from, [...(successors.get(from) ?? []), to]);
+  const root = all[0]?.from;
+  if (!root) return 1;
+  const wins = Array.from({ length: RANDOM_PLAYS }).filter((_, seed) => {
+    let [node, moveCount] = [root, 0];
+    for (let click = 0; click < MAX_BLIND_MOVES && !node.isWon; click++) {
+      const options = successors.get(node) ?? [];
+      const next = options[scaleToRange(draw(seed, Purpose.choose, 0, click), options.length)];
+      const isLost = moveCount >= par + EXTRA_MOVES && !winnable.has(node);
+      [node, moveCount] = next && !isLost ? [next, moveCount + 1] : [root, 0];
+    }
+    return node.isWon;
+  });
+  return wins.length / RANDOM_PLAYS;
+}
+
 export interface BreakAudit {
+  /** See `measureRandomClicks`. Null if there are too many positions. */
+  readonly randomClickRate: number | null;
   /** What to change. */
   readonly problems: readonly string[];
   readonly states: number;
@@ -110,12 +140,7 @@ function playOut(play: Play, par: number, seed: number): Play {
 }
 
 /** Checks that a sample of the positions can be drawn and explained. */
-function auditTexts(
-  puzzle: BreakPuzzle,
-  start: Play,
-  par: number,
-  map: NonNullable<ReturnType<typeof mapPositions>>,
-) {
+function auditTexts(puzzle: BreakPuzzle, start: Play, par: number, map: PositionMap) {
   const problems = new Map<string, string>();
   const examples = new Map<string, Play[]>();
   const replay = (edges: readonly Edge[]) =>
@@ -182,6 +207,7 @@ export function auditBreak({ puzzle, module, solution }: LoadedPuzzle<BreakPuzzl
   }
   return {
     problems,
+    randomClickRate: map && measureRandomClicks(map, solution.moves.length),
     states: map?.states ?? MAX_BREAK_STATES,
     fix,
     examples: texts?.examples ?? new Map(),

@@ -55,7 +55,7 @@ export function findOutlook(puzzle: BreakPuzzle, play: Play, maxStates = MAX_BRE
 }
 
 /** A lost play may go on for this many moves after par, so that the learner sees the system defend itself. */
-const EXTRA_MOVES = 3;
+export const EXTRA_MOVES = 3;
 
 /** Whether a play ends here if it can't be won any more. Drops count as moves. */
 export const isOutOfMoves = (play: Play, par: number): boolean =>

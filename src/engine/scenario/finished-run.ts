@@ -23,7 +23,7 @@ export const runToEnd = (scenario: Scenario, module: ProtocolModule, variant: Va
   toFinishedRun(simulateFullRun(scenario, module, variant, [], MAX_TRACE_ENTRIES));
 
 /** Wraps a run so that reading a discarded trace throws. */
-function toFinishedRun({ trace, ...run }: FullRun): FinishedRun {
+export function toFinishedRun({ trace, ...run }: FullRun): FinishedRun {
   if (trace) return { ...run, trace, hasTrace: true };
   return {
     ...run,

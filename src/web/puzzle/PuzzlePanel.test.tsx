@@ -5,13 +5,14 @@ import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
 import type { LoadedPuzzle, SavedPlay } from '#/course/puzzles/solution';
 import { click, type Rendered, render } from '#/web/ui/render.fixture';
 import { PuzzlePanel } from './PuzzlePanel';
+import type { PuzzlePanelProps } from './puzzle-panel-props';
 
 const payTwice = await loadCoursePuzzle('neither', 'pay-twice');
 const beatTheKey = await loadCoursePuzzle('idempotency-keys', 'beat-the-key');
 const fixTheKey = await loadCoursePuzzle('idempotency-keys', 'fix-the-key');
 const dilemma = await loadCoursePuzzle('neither', 'exactly-once');
-const twoCrowns = await loadCoursePuzzle('raft', 'two-crowns');
-const stalePrice = await loadCoursePuzzle('caches', 'stale-price');
+const extraPizza = await loadCoursePuzzle('network-is-reliable', 'extra-pizza');
+const reconnect = await loadCoursePuzzle('retries', 'reconnect');
 
 let page: Rendered;
 let saved: SavedPlay;
@@ -30,12 +31,23 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-function open(loaded: LoadedPuzzle, initial: Partial<SavedPlay> = {}): void {
+function open(
+  loaded: LoadedPuzzle,
+  initial: Partial<SavedPlay> = {},
+  props: Partial<PuzzlePanelProps> = {},
+): void {
   function Host() {
     const [state, setState] = useState<SavedPlay>({ moves: [], hints: 0, best: null, ...initial });
     saved = state;
     return (
-      <PuzzlePanel loaded={loaded} saved={state} onChange={setState} next={null} getShareUrl={() => ''} />
+      <PuzzlePanel
+        loaded={loaded}
+        saved={state}
+        onChange={setState}
+        next={null}
+        getShareUrl={() => 'URL'}
+        {...props}
+      />
     );
   }
   page = render(<Host />);
@@ -58,63 +70,102 @@ async function readFeedback(): Promise<string> {
   return page.get('[data-part=feedback]').textContent;
 }
 
+const readStamp = () => page.container.querySelector('[data-part=stamp]')?.textContent;
+
 describe('a Break', () => {
   test('compares a win with par, and keeps the shortest', async () => {
     open(payTwice);
     press('Wait', 'Wait', 'Deliver “charge', 'Deliver “charge');
-    expect(await readFeedback()).toContain('You did it in 4 moves. It can be done in 3.');
+    expect(readStamp()).toBe('You win in 4 moves $20 charged for a $10 pizza');
+    expect(await readFeedback()).toContain('It can be done in 3 moves.');
     press('Start over', 'Wait', 'Deliver “charge', 'Deliver “charge');
     press('Start over', 'Wait', 'Wait', 'Deliver “charge', 'Deliver “charge');
     expect([saved.moves.length, saved.best?.length]).toEqual([4, 3]);
   });
 
-  test('says why no win is left, and goes back to where one was', async () => {
-    open(beatTheKey);
-    press('Wait', 'Deliver “pay', 'Wait', 'Deliver “pay');
+  test('tells a beginner of a dead end at once, and goes back for free', async () => {
+    open(beatTheKey, {}, { isGuided: true });
+    press('Wait', 'Deliver “pay', 'Wait');
     await expect.poll(readFeedback).toContain('The key is saved');
     press('Go back');
-    expect(saved.moves).toEqual(['wait', 'deliver order 1 phone>till']);
+    expect(saved).toMatchObject({ moves: ['wait', 'deliver order 1 phone>till'], hints: 0 });
   });
 
-  test('tells of a dead end right after its move', async () => {
-    open(twoCrowns);
-    press('Deliver “write T1');
+  test('lets a lost play go on, and names its dead end only as a hint', async () => {
+    open(beatTheKey);
+    press('Deliver “pay', 'Hint');
     await expect.poll(readFeedback).toContain('Move 1 was a dead end.');
+    press('Go back 1 move', 'Deliver “pay', 'Wait');
+    expect(await readFeedback()).not.toMatch(/dead end|No win/);
+    expect([readStamp(), saved.moves.length, saved.hints]).toEqual([undefined, 2, 1]);
+  });
+
+  test('stamps a lost play green, and offers no Undo', async () => {
+    open(payTwice);
+    press('Deliver “charge', 'Deliver the receipt');
+    expect(await readFeedback()).toContain('No win is left.');
+    expect(readStamp()).toBe('No win: it survived you Charged once: $10');
+    expect(page.get('[data-part=stamp]').getAttribute('data-status')).toBe('ok');
+    expect(page.container.textContent).not.toMatch(/Undo|Go back/);
+    press('Hint: which move');
+    await expect.poll(readFeedback).toContain('Move 2 was a dead end.');
+  });
+
+  test('undoes Start over', () => {
+    open(payTwice);
+    press('Wait', 'Wait', 'Start over', 'Undo');
+    expect(saved.moves).toEqual(['wait', 'wait']);
+  });
+
+  test('doesn’t praise a win that needed hints', async () => {
+    open(payTwice, { moves: payTwice.solution.moves, hints: 2 });
+    expect(readStamp()).toContain('You win with 2 hints');
+    expect(await readFeedback()).not.toContain('No way is shorter');
+  });
+
+  test('shares a dare with the result, and no moves', async () => {
+    const writeText = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
+    open(payTwice, { moves: payTwice.solution.moves });
+    press('Share');
+    await readFeedback();
+    expect(writeText).toHaveBeenCalledWith(
+      '“Make the customer pay twice”: I did it in 3 moves. Can you? URL',
+    );
+  });
+
+  test('has no hints in a test, and shows the solution without credit when it is given up', () => {
+    open(payTwice, {}, { isExam: true });
+    expect(page.container.textContent).not.toContain('Hint');
+    press('Give up');
+    expect(readStamp()).toContain('Our solution');
+    expect(saved).toMatchObject({ hasGivenUp: true, best: null, moves: [] });
   });
 
   test('counts no drop among the moves to go back', async () => {
-    open(twoCrowns, { moves: ['deliver AppendEntries 1 S3>S1', 'drop Appended 1 S1>S3'] });
+    open(beatTheKey, { moves: ['deliver order 1 phone>till', 'wait', 'drop confirmation 1 till>phone'] });
+    press('Hint');
     await expect.poll(readFeedback).toContain('Move 1 was a dead end.');
-    press('Go back 1 move');
+    press('Go back 2 moves');
     expect(saved.moves).toEqual([]);
   });
 
-  test.each([
-    ['drop delete 1 admin>cache', 'Admin is done only when the delete arrives'],
-    ['drop set 1 web>cache', 'Every win needs a message that you dropped'],
-  ])('explains the dead end after “%s”', async (drop, reason) => {
-    open(stalePrice, { moves: ['deliver query 1 web>database', 'deliver write 1 admin>database', drop] });
-    await expect.poll(readFeedback).toContain(reason);
+  test('explains a dead end that a drop has caused', async () => {
+    open(payTwice, { moves: ['drop charge 1 browser>payment'] }, { isGuided: true });
+    await expect.poll(readFeedback).toContain('Every win needs a message that you dropped');
   });
 
   test('says why a message can’t be dropped, and then delivers again', async () => {
-    open(twoCrowns, { moves: ['wait'] });
-    press('Drop', 'Drop “write T1');
+    open(extraPizza);
+    press('Drop', 'Drop ');
     expect(await readFeedback()).toContain('a goal depends on it');
-    press('Deliver “vote? T2” from S2 to S1');
-    expect(saved.moves).toEqual(['wait', 'deliver RequestVote 2 S2>S1']);
-  });
-
-  test('keeps a refused write ticked after the refusal has arrived', () => {
-    open(twoCrowns, { moves: ['wait', 'deliver RequestVote 2 S2>S1', 'deliver AppendEntries 1 S3>S1'] });
-    press('Deliver “refused');
-    expect(page.get('[aria-label=Goals]').textContent).toContain('S1 refuses S3’s write: met');
+    press('Deliver');
+    expect(saved.moves).toEqual([expect.stringMatching(/^deliver /)]);
   });
 
   test('hints at the idea first, and then at the next move from the present position', async () => {
     open(payTwice, { moves: ['wait'] });
     press('Hint');
-    expect(await readFeedback()).toContain(payTwice.puzzle.hints[0]);
+    await expect.poll(readFeedback).toContain(payTwice.puzzle.hints[0]);
     press('Hint');
     await expect.poll(readFeedback).toContain('Deliver “charge $10”');
     expect(saved.hints).toBe(2);
@@ -142,13 +193,14 @@ test('a Defend saves a win whose trial was interrupted by a reload', () => {
   expect(saved.best).toEqual(['together']);
 });
 
-test('a dilemma plays its trials in order, and marks only those that were seen', async () => {
+test('a dilemma plays its trials in order, and marks only those that were seen', () => {
   open(dilemma);
   click(page.get('[data-design=retry]'));
-  expect(await readFeedback()).toContain('It holds.');
+  expect(readStamp()).toContain('It passed this test');
+  expect(saved.prediction).toBe('possible');
   expect(page.container.textContent).not.toContain('(failed)');
-  press('Next test');
-  expect(await readFeedback()).toContain('It fails.');
+  press('See the other world');
+  expect(readStamp()).toContain('This design fails');
   expect(page.container.textContent).toMatch(/Request lost\(passed\).*Receipt lost\(failed\)/);
 });
 
@@ -158,7 +210,7 @@ test('a Defend steps through the attack on a false fix, and is solved only by a 
   press('Step forward');
   expect(await readFeedback()).toContain('times out');
   press('Skip');
-  expect(await readFeedback()).toContain('It fails. Nora paid twice.');
+  expect(await readFeedback()).toContain('Nora paid twice.');
   expect(saved.best).toBeNull();
   press('Try another design');
   click(page.get('[data-design=together]'));
@@ -166,6 +218,24 @@ test('a Defend steps through the attack on a false fix, and is solved only by a 
   press('Skip');
   expect(saved.best).not.toBeNull();
   press('Continue');
-  expect(await readFeedback()).toContain('Your design holds.');
+  expect(readStamp()).toContain('Your design holds');
   expect(saved.best).toEqual(['patient', 'together']);
+});
+
+test('a dilemma hides the other side, and judges the prediction at its end', () => {
+  open(dilemma);
+  expect(page.get('[data-part=stage-text]').textContent).not.toContain('charged');
+  press('Neither', 'Ask again');
+  expect(page.get('[data-part=stage-text]').textContent).toContain('charged');
+  press('See the other world', 'Try the other choice', 'See the other world', 'Continue');
+  expect(readStamp()).toBe('As you predicted No choice is always right');
+  expect(saved.prediction).toBe('impossible');
+});
+
+test('a failed design shows its limit, and stops before everything is calm again', async () => {
+  open(reconnect);
+  press('Test this design');
+  await expect.poll(readStamp).toContain('650');
+  expect(page.get('[data-part=limit]').textContent).toMatch(/400.calls.250.calls over/);
+  expect(page.get('[data-part=stage-text]').textContent).toContain('75 of 100');
 });

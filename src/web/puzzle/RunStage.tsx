@@ -23,9 +23,9 @@ function FittedStage({ fit, outcome, visibleNodes }: RunStageProps & { fit: Stag
   const { model, cover } = useMemo(
     () =>
       visibleNodes
-        ? coverStage(whole, visibleNodes, fit.room)
+        ? coverStage(whole, visibleNodes)
         : { model: outcome ? withReaction(whole, outcome.reaction) : whole, cover: undefined },
-    [whole, outcome, visibleNodes, fit],
+    [whole, outcome, visibleNodes],
   );
   const motion = useMemo(() => createMotion(run, model), [run, model]);
   return (

@@ -7,13 +7,14 @@ import type { StageModel } from '#/web/figure/stage/stage-model';
 import { listMarkBoxes } from './mark-boxes';
 
 const WINDOW_MARGIN = 12;
+/** Larger than any stage with its margins. The panel clips it. */
+const COVER_SIZE = 3000;
 
 /**
  * Hides all but some nodes, also from the stage's text alternative.
- * @param room The size of the stage with its margins, in stage units.
  * @returns The model without the others, and a cover with a window for those that are left.
  */
-export function coverStage(whole: StageModel, visibleNodes: readonly string[], room: Point) {
+export function coverStage(whole: StageModel, visibleNodes: readonly string[]) {
   const isVisible = (id: string | undefined) => id !== undefined && visibleNodes.includes(id);
   const messages = whole.view.messages.filter(({ from, to }) => isVisible(from) && isVisible(to));
   const model: StageModel = {
@@ -28,14 +29,11 @@ export function coverStage(whole: StageModel, visibleNodes: readonly string[], r
   function getRange(axis: 0 | 1) {
     const edges = boxes.flatMap(({ at, size }) => [at[axis] - size[axis] / 2, at[axis] + size[axis] / 2]);
     const [low = 0, high = 0] = extent(edges);
-    return [
-      Math.max(low - WINDOW_MARGIN, centre[axis] - room[axis] / 2),
-      Math.min(high + WINDOW_MARGIN, centre[axis] + room[axis] / 2),
-    ] as const;
+    return [low - WINDOW_MARGIN, high + WINDOW_MARGIN] as const;
   }
   const [[left, right], [top, bottom]] = [getRange(0), getRange(1)];
   const opening = toBox([left, top], [right, bottom]);
-  const outline = boxPath(centre, ...room, 16) + boxPath(opening.at, ...opening.size, 16);
+  const outline = boxPath(centre, COVER_SIZE, COVER_SIZE, 0) + boxPath(opening.at, ...opening.size, 16);
   const hidden = whole.nodes.flatMap(({ id, place }) => (isVisible(id) ? [] : [place.at]));
   const at: Point = [mean(hidden, ([x]) => x) ?? 0, mean(hidden, ([, y]) => y) ?? 0];
   const cover: readonly Shape[] = [

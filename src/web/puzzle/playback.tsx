@@ -3,6 +3,7 @@
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { describeOutcome } from '#/course/puzzles/describe-play';
 import type { Play } from '#/course/puzzles/play';
+import type { Micros } from '#/engine/sim';
 import { useCursorSelector } from '#/web/figure/cursor-hooks';
 import { useReducedMotion } from '#/web/figure/use-reduced-motion';
 import type { Player } from '#/web/player';
@@ -57,24 +58,41 @@ const subscribeToNothing = () => () => {};
 
 /**
  * Plays a timed run once. With reduced motion, it shows the end at once.
+ * @param stopUs Where playback ends, or null for the end of the run.
  * @returns Null without a player.
  */
-export function useTimedPlayback(player: Player | null): Playback | null {
+export function useTimedPlayback(player: Player | null, stopUs: Micros | null = null): Playback | null {
   const prefersReducedMotion = useReducedMotion();
   function getState(): Playback['state'] {
-    const { hasEnded, mode } = player?.store.getState() ?? {};
-    if (hasEnded) return 'ended';
+    const { hasEnded, mode, at = 0 } = player?.store.getState() ?? {};
+    if (hasEnded || (stopUs !== null && at >= stopUs)) return 'ended';
     return mode === 'playing' ? 'playing' : 'paused';
   }
   const state = useSyncExternalStore(player?.store.subscribe ?? subscribeToNothing, getState, getState);
   useEffect(() => {
-    player?.setPrefersStills(prefersReducedMotion);
-    player?.playAfterChange();
-    return () => player?.pause();
-  }, [player, prefersReducedMotion]);
+    if (!player) return;
+    // The player can't be moved while it paints.
+    const unsubscribe = player.onPaint((now) => {
+      if (stopUs !== null && now > stopUs) queueMicrotask(() => player.seek(stopUs));
+    });
+    if (prefersReducedMotion) player.seek(stopUs ?? player.timeLimit());
+    else player.playAfterChange();
+    return () => {
+      unsubscribe();
+      player.pause();
+    };
+  }, [player, stopUs, prefersReducedMotion]);
   if (!player) return null;
-  const { toggle, step, stepBack } = player;
-  return { state, toggle, step, stepBack, skip: () => player.seek(player.timeLimit()) };
+  return {
+    state,
+    toggle(): void {
+      if (state === 'ended') player.seek(player.scenario.tryStartUs ?? 0);
+      player.toggle();
+    },
+    step: player.step,
+    stepBack: player.stepBack,
+    skip: () => player.seek(stopUs ?? player.timeLimit()),
+  };
 }
 
 const PROGRESS_STEPS = 25;

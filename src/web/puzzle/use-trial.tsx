@@ -6,9 +6,10 @@ import { type Design, getTrialVariant, isAttack } from '#/course/puzzles/defend'
 import { describeOutcome } from '#/course/puzzles/describe-play';
 import { findAttack } from '#/course/puzzles/find-attack';
 import type { Judge } from '#/course/puzzles/judge';
-import { failsTrial, getTrialOutcome, judgeDay } from '#/course/puzzles/outcome';
+import { failsTrial, getTrialOutcome } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
+import { getDayEnding } from '#/course/puzzles/timed-ending';
 import type { DefendPuzzle, Trial } from '#/course/schema/puzzle';
 import { RunProvider } from '#/web/figure/run';
 import { animationTicker, Player } from '#/web/player';
@@ -40,18 +41,23 @@ export function useTrial(
     const variant = getTrialVariant(puzzle, design, trial);
     return new Player({ scenario, module, variant, opening: { atUs }, ticker: animationTicker });
   }, [puzzle, module, design, trial, moment, viewpoint]);
+  const needsEnding = !attack && moment !== 'start';
+  const ending = useMemo(
+    () => (needsEnding ? getDayEnding(puzzle, module, design, trial) : null),
+    [needsEnding, puzzle, module, design, trial],
+  );
   const movePlayback = useMovePlayback(moment === 'playing' ? attack : null);
-  const timedPlayback = useTimedPlayback(moment === 'playing' ? player : null);
+  const timedPlayback = useTimedPlayback(moment === 'playing' ? player : null, ending?.stopUs);
   const [shown, setShown] = useState<Play | null>(null);
   const hasEnded = moment === 'end' || (movePlayback ?? timedPlayback)?.state === 'ended';
   const result = useMemo((): PlayResult | undefined => {
-    if (!hasEnded) return undefined;
-    const judge = attack?.createJudge() ?? judgeDay(puzzle, module, design, trial);
+    if (!hasEnded || !attack) return undefined;
+    const judge = attack.createJudge();
     const isBroken = (other: Judge) => failsTrial(trial, other);
-    const act = attack && isBroken(judge) ? findDecisiveAct(attack, isBroken) : null;
+    const act = isBroken(judge) ? findDecisiveAct(attack, isBroken) : null;
     return { outcome: getTrialOutcome(puzzle, trial, judge), act, actor: 'We' };
-  }, [hasEnded, attack, puzzle, module, design, trial]);
-  const outcome = result?.outcome;
+  }, [hasEnded, attack, puzzle, trial]);
+  const outcome = hasEnded ? (result ?? ending)?.outcome : undefined;
 
   if (attack) {
     const play = movePlayback?.play ?? (moment === 'end' ? attack : (attack.path[0] as Play));

@@ -14,7 +14,7 @@ import styles from './Question.module.css';
 import { toSentence } from './to-sentence';
 import { type ChoicePanelProps, type ChoiceState, useChoiceQuestion } from './use-choice-question';
 
-type Content = Pick<PanelProps, 'titleTool' | 'feedback' | 'tone' | 'controls'>;
+type Content = Pick<PanelProps, 'titleTool' | 'stamp' | 'feedback' | 'tone' | 'controls'>;
 
 const getChosenText = ({ prompt, response }: Attempt): string =>
   prompt.options.find(({ id }) => id === response)?.text ?? response;
@@ -107,12 +107,17 @@ function renderExplanation(result: Attempt, state: ChoiceState, props: ChoicePan
 }
 
 function renderResult(result: Attempt, state: ChoiceState, props: ChoicePanelProps): Content {
-  const { playback, rightIf, isFinished, setPhase } = state;
+  const { playback, rightIf, outcome, isFinished, setPhase } = state;
   const isRunning = playback !== null && playback.state !== 'ended';
   const hasVerdict = !isRunning && !rightIf;
   const tone = result.isCorrect ? 'success' : 'failure';
   const nextLabel = props.question.kind === 'predict' ? 'Try a similar case' : 'Next case';
+  const tab = {
+    text: result.isCorrect ? 'You were right' : 'Not what you expected',
+    isSuccess: result.isCorrect,
+  };
   return {
+    stamp: outcome && { outcome, tab: hasVerdict ? tab : undefined },
     tone: hasVerdict ? tone : undefined,
     feedback: (
       <>
@@ -168,7 +173,7 @@ export function ChoicePanel(props: ChoicePanelProps) {
         title={question.name}
         renderTitle={renderTitle}
         rules={
-          <p className={styles.question}>
+          <p className={styles.question} data-part="rules">
             <InlineCode text={question.kind === 'possibilities' ? question.question : prompt.text} />
           </p>
         }

@@ -2,7 +2,9 @@
 
 import { useMemo, useState } from 'react';
 import { type Attempt, getQuestionState, type Prompt } from '#/course/grading/question-state';
+import { getQuestionEnding } from '#/course/puzzles/timed-ending';
 import type { QuestionOf } from '#/course/schema/quiz';
+import type { Check } from '#/engine/scenario/schema/check';
 import { animationTicker } from '#/web/player';
 import { useTimedPlayback } from '#/web/puzzle/playback';
 import { createQuestionPlayer } from './create-question-player';
@@ -13,8 +15,16 @@ export type ChoicePanelProps = QuestionPanelProps<QuestionOf<'predict' | 'transf
 /** `restored` is the result of a saved answer. Its run stands at the end, because the learner hasn't acted. */
 type Phase = 'restored' | 'asking' | 'answered' | 'right-if';
 
+/** Returns what a prompt's answers assert about its run. */
+function listChecks(question: ChoicePanelProps['question'], promptId: string): readonly Check[] {
+  if (question.kind === 'predict') return question.options.flatMap(({ checks }) => checks);
+  if (question.kind === 'transfer') return [];
+  return question.items.find(({ id }) => id === promptId)?.checks ?? [];
+}
+
 function useQuestionRun(
   { scenario, module }: ChoicePanelProps['lesson'],
+  question: ChoicePanelProps['question'],
   prompt: Prompt,
   result: Attempt | undefined,
   phase: Phase,
@@ -24,14 +34,19 @@ function useQuestionRun(
   // Another run may differ before the pause, so it plays from its start.
   const pauseBefore = variant === prompt.run?.variant ? prompt.run?.pauseBefore : undefined;
   const isAtEnd = played !== undefined && phase === 'restored';
+  const ending = useMemo(
+    () => played && getQuestionEnding({ scenario, module, variant: played }, listChecks(question, prompt.id)),
+    [scenario, module, played, question, prompt.id],
+  );
   // biome-ignore lint/correctness/useExhaustiveDependencies: each prompt starts paused, even if it has the same run.
   const player = useMemo(() => {
     if (!variant) return null;
     const created = createQuestionPlayer({ scenario, module, ticker: animationTicker }, variant, pauseBefore);
-    if (isAtEnd) created.seek(created.timeLimit());
+    if (isAtEnd) created.seek(ending?.stopUs ?? created.timeLimit());
     return created;
   }, [scenario, module, variant, pauseBefore, isAtEnd, prompt.id]);
-  return { player, playback: useTimedPlayback(played && !isAtEnd ? player : null) };
+  const playback = useTimedPlayback(played && !isAtEnd ? player : null, ending?.stopUs);
+  return { player, playback, outcome: isAtEnd || playback?.state === 'ended' ? ending?.outcome : undefined };
 }
 
 export function useChoiceQuestion({ question, lesson, saved, onChange }: ChoicePanelProps) {
@@ -52,7 +67,7 @@ export function useChoiceQuestion({ question, lesson, saved, onChange }: ChoiceP
 
   return {
     ...state,
-    ...useQuestionRun(lesson, prompt, result, phase),
+    ...useQuestionRun(lesson, question, prompt, result, phase),
     /** The prompt that is asked, or that `result` answers. */
     prompt,
     /** The answer whose result is shown instead of the options. */

@@ -1,0 +1,64 @@
+import { describe, expect, test } from 'vitest';
+import type { BreakPuzzle, DefendPuzzle, Trial } from '../schema/puzzle';
+import { isOutOfMoves, meetsGoals, startBreak } from './break';
+import { loadCoursePuzzle } from './course-puzzles.fixture';
+import { findDecisiveAct } from './decisive-act';
+import { type Design, listDesigns } from './defend';
+import { formatAct } from './describe-play';
+import { getBreakOutcome } from './outcome';
+import { getDayEnding } from './timed-ending';
+
+const payTwice = await loadCoursePuzzle<BreakPuzzle>('neither', 'pay-twice');
+const freePizza = await loadCoursePuzzle<BreakPuzzle>('idempotency-keys', 'free-pizza');
+const reconnect = await loadCoursePuzzle<DefendPuzzle>('retries', 'reconnect');
+const [first, retry] = ['deliver charge 1 browser>payment', 'deliver charge 2 browser>payment'];
+const dropReceipt = 'drop receipt 1 payment>browser';
+const start = startBreak(payTwice.puzzle, payTwice.module);
+
+test.each([
+  ['You held the receipt back', payTwice, [first, 'wait', retry]],
+  ['You dropped the receipt', payTwice, [first, dropReceipt, 'wait', retry]],
+  ['You delayed this', payTwice, ['wait', first, retry]],
+  ['Your move: Plan a crash right after the key is saved', freePizza, freePizza.solution.moves],
+])('finds the decisive act “%s”', (label, { puzzle, module }, moves) => {
+  const win = startBreak(puzzle, module).replay(moves);
+  const act = findDecisiveAct(win, (judge) => meetsGoals(puzzle, judge));
+  expect(act && formatAct(win, act, 'You')).toBe(label);
+});
+
+test('takes the spec’s sentence and status if no outcome fits', () => {
+  expect(getBreakOutcome({ ...payTwice.puzzle, outcomes: [] }, start.replay([first, 'wait', retry]))).toEqual(
+    {
+      text: 'The card was charged twice for one payment.',
+      status: 'violated',
+    },
+  );
+});
+
+test('runs out of moves three after par, drops included', () => {
+  const play = start.replay([first, dropReceipt, 'wait', 'wait']);
+  expect([isOutOfMoves(play, 1), isOutOfMoves(play, 2)]).toEqual([true, false]);
+});
+
+describe('a scripted day', () => {
+  const { puzzle, module } = reconnect;
+  const end = (id: string, trial: number) =>
+    getDayEnding(
+      puzzle,
+      module,
+      listDesigns(puzzle).find((design) => design.id === id) as Design,
+      puzzle.trials[trial] as Trial,
+    );
+
+  test('says by how much a design misses a maximum or a minimum', () => {
+    expect(end('fixed short', 1).outcome.missedLimit).toMatchObject({ value: 650, gapText: '250 calls' });
+    expect(end('fixed long', 0).outcome.missedLimit).toMatchObject({ limit: 100, gapText: '40 phones' });
+  });
+
+  test('stops while the late phones still wait, but plays a success to its end', () => {
+    const { stopUs } = end('fixed medium', 0);
+    expect(stopUs).toBeGreaterThan(8e6);
+    expect(stopUs).toBeLessThan(11.3e6);
+    expect(end('jitter medium', 0).stopUs).toBeNull();
+  });
+});

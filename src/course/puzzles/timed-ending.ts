@@ -1,0 +1,118 @@
+/**
+ * How a run that plays in time ends on the stage. Harm that stays is on its last frame. Trouble that passes, such
+ * as a full queue or a false alarm, is not, so playback stops while it can be seen.
+ */
+
+import type { ProtocolModule } from '#/engine/contracts';
+import { type FinishedRun, runToEnd, toFinishedRun } from '#/engine/scenario/finished-run';
+import { IncrementalRun } from '#/engine/scenario/full-run';
+import { computeMeasure } from '#/engine/scenario/metrics/totals';
+import { createSubjectMatcher } from '#/engine/scenario/result';
+import type { Check } from '#/engine/scenario/schema/check';
+import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
+import { extractHistory, type Micros } from '#/engine/sim';
+import type { Condition, DefendPuzzle, Trial } from '../schema/puzzle';
+import { type Design, getTrialVariant } from './defend';
+import { flattenConditions, Judge } from './judge';
+import { getTrialOutcome, type Outcome } from './outcome';
+
+/** A longer run is judged at this many points. */
+const MAX_SAMPLES = 60;
+/** In playback time: how long a run goes on after its deciding event, so that a message has left its sender. */
+const TAIL_SECONDS = 0.25;
+
+export interface TimedEnding {
+  readonly outcome: Outcome;
+  /** The time of the deciding frame, or null if that is the last. */
+  readonly stopUs: Micros | null;
+}
+
+interface Setup {
+  readonly scenario: Scenario;
+  readonly module: ProtocolModule;
+  readonly variant: Variant;
+}
+
+/** Returns the end of the bucket in which a load measure is furthest on the wrong side of its bound. */
+function findWorstTime(check: Extract<Check, { measure: string }>, { metrics }: FinishedRun): Micros | null {
+  if (!metrics) return null;
+  const sign = check.atMost === undefined ? -1 : 1;
+  let worst: { readonly atUs: Micros; readonly badness: number } | undefined;
+  for (let atUs = check.from + metrics.widthUs; atUs <= check.to; atUs += metrics.widthUs) {
+    const value = computeMeasure(metrics, check.measure, atUs - metrics.widthUs, atUs, check.node);
+    if (value !== null && (!worst || sign * value >= worst.badness)) worst = { atUs, badness: sign * value };
+  }
+  return worst?.atUs ?? null;
+}
+
+/** Returns the time from which the counted things have their final values, or null if only the end gives them. */
+function findLastChange(
+  { scenario, module, variant }: Setup,
+  conditions: readonly Condition[],
+  end: FinishedRun,
+) {
+  const checks = conditions.filter((condition) => 'number' in condition || 'count' in condition);
+  if (checks.length === 0 || !end.hasTrace) return null;
+  const readValues = (run: FinishedRun) => {
+    const judge = new Judge(scenario, module, run, run === end);
+    return checks.map((check) => judge.getValue(check));
+  };
+  const finalValues = readValues(end);
+  const run = new IncrementalRun(scenario, module, variant, [], end.trace.length);
+  const samples: { readonly atUs: Micros; readonly values: readonly (number | null)[] }[] = [];
+  do {
+    const sample = toFinishedRun(run.result());
+    samples.push({ atUs: sample.view.at, values: readValues(sample) });
+  } while (run.advance(Math.max(1, Math.ceil(end.view.index / MAX_SAMPLES))));
+  const index = samples.findLastIndex(({ values }) => values.some((value, i) => value !== finalValues[i]));
+  const [before, after] = [samples[index], samples[index + 1]];
+  if (!before) return null;
+  // A duration has no value until the waiting is over, and the waiting is what must be seen.
+  if (before.values.includes(null)) return before.atUs;
+  if (!after) return null;
+  const next = samples.find(({ atUs }) => atUs > after.atUs);
+  if (!next) return null;
+  return Math.min(next.atUs - 1, after.atUs + Math.round(TAIL_SECONDS * scenario.playbackUsPerSecond));
+}
+
+/** Simulates a Defend's scripted day. */
+export function getDayEnding(
+  puzzle: DefendPuzzle,
+  module: ProtocolModule,
+  design: Design,
+  trial: Trial,
+): TimedEnding {
+  const { scenario } = puzzle;
+  const variant = getTrialVariant(puzzle, design, trial);
+  const end = runToEnd(scenario, module, variant);
+  const judge = new Judge(scenario, module, end, true);
+  const outcome = getTrialOutcome(puzzle, trial, judge);
+  const failure = trial.failures.find(({ when }) => judge.meets(when));
+  if (!failure || judge.getResult().status === 'violated') return { outcome, stopUs: null };
+  const conditions = flattenConditions(failure.when);
+  const measure = conditions.find((condition) => 'measure' in condition);
+  const stopUs = measure
+    ? findWorstTime(measure, end)
+    : findLastChange({ scenario, module, variant }, conditions, end);
+  return { outcome, stopUs };
+}
+
+/**
+ * Simulates a question's run, whose outcome is the spec's own sentence.
+ * @param checks What the question asks about.
+ */
+export function getQuestionEnding(setup: Setup, checks: readonly Check[]): TimedEnding {
+  const { scenario, module, variant } = setup;
+  const end = runToEnd(scenario, module, variant);
+  const { text, status, isNeutral, involved } = new Judge(scenario, module, end, true).getResult();
+  if (status === 'violated' || (status === 'ok' && !isNeutral))
+    return { outcome: { text, status }, stopUs: null };
+  const stopUs = findLastChange(setup, checks, end);
+  // The sentence must be true of the frame, so the requests that it is about must have ended.
+  const isTrueYet =
+    stopUs !== null &&
+    extractHistory(end.history)
+      .requests.filter(createSubjectMatcher(involved))
+      .every(({ endedAt }) => endedAt !== null && endedAt <= stopUs);
+  return { outcome: { text, status: 'degraded' }, stopUs: isTrueYet ? stopUs : null };
+}
