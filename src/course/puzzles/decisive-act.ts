@@ -61,6 +61,15 @@ function listWithheld({ moves, moveIds, path }: Play): readonly Candidate[] {
     .sort((a, b) => b.missedMoves - a.missedMoves);
 }
 
+/** Also delivers the replies to the first move, which could otherwise take its place as the withheld message. */
+function withReplies({ act, from, moves }: Candidate): Candidate {
+  const delivered = from.replayPossible(moves.slice(0, 1));
+  const replies = delivered.position.waiting
+    .filter((message) => !from.position.waiting.includes(message))
+    .map((message) => createMessageMove('deliver', message).id);
+  return { act, from: delivered, moves: [...replies, ...moves.slice(1)] };
+}
+
 /** Returns a fault or a withheld message without which the same moves don't win, or null if no single one matters. */
 export function findDecisiveAct(win: Play, isWon: (judge: Judge) => boolean): DecisiveAct | null {
   const isNeeded = ({ from, moves }: Candidate) =>
@@ -68,5 +77,7 @@ export function findDecisiveAct(win: Play, isWon: (judge: Judge) => boolean): De
       .replayPossible(moves)
       .path.slice(from.moves.length)
       .some((play) => isWon(play.createJudge()));
-  return [...listFaults(win), ...listWithheld(win)].find(isNeeded)?.act ?? null;
+  const withheld = listWithheld(win);
+  const found = [...listFaults(win), ...withheld].find(isNeeded) ?? withheld.map(withReplies).find(isNeeded);
+  return found?.act ?? null;
 }

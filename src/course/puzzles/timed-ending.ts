@@ -66,13 +66,18 @@ function findLastChange(
   } while (run.advance(Math.max(1, Math.ceil(end.view.index / MAX_SAMPLES))));
   const index = samples.findLastIndex(({ values }) => values.some((value, i) => value !== finalValues[i]));
   const [before, after] = [samples[index], samples[index + 1]];
-  if (!before) return null;
-  // A duration has no value until the waiting is over, and the waiting is what must be seen.
-  if (before.values.includes(null)) return before.atUs;
-  if (!after) return null;
+  if (!before || !after) return null;
   const next = samples.find(({ atUs }) => atUs > after.atUs);
   if (!next) return null;
   return Math.min(next.atUs - 1, after.atUs + Math.round(TAIL_SECONDS * scenario.playbackUsPerSecond));
+}
+
+/** Returns the moment before the last answer, if nothing follows it. Until then, someone can be seen waiting. */
+function findLastWait({ history, view }: FinishedRun, { playbackUsPerSecond }: Scenario): Micros | null {
+  const last = extractHistory(history).requests.find(
+    ({ outcome, endedAt }) => outcome === 'ok' && endedAt === view.at,
+  );
+  return last ? Math.max(last.startedAt, view.at - Math.round(TAIL_SECONDS * playbackUsPerSecond)) : null;
 }
 
 /** Simulates a Defend's scripted day. */
@@ -94,7 +99,7 @@ export function getDayEnding(
   const stopUs = measure
     ? findWorstTime(measure, end)
     : findLastChange({ scenario, module, variant }, conditions, end);
-  return { outcome, stopUs };
+  return { outcome, stopUs: stopUs ?? (outcome.missedLimit ? findLastWait(end, scenario) : null) };
 }
 
 /**

@@ -1,6 +1,6 @@
 /** What a result adds to the stage: the spotlight on the decisive act, and one person's reaction. */
 
-import { range } from 'd3-array';
+import { cross, range } from 'd3-array';
 import type { Outcome } from '#/course/puzzles/outcome';
 import type { Point } from '#/engine/contracts';
 import { clamp, getDirection, getDistance, getNormal, move } from '#/web/drawing/geometry';
@@ -27,6 +27,7 @@ const DISK_SIZE = 40;
 const LINE_HEIGHT = 1.2;
 /** Covering one square unit costs as much as standing this much further away. */
 const COVER_COST = 0.4;
+const LINE_COST = 6;
 /** A speech is left out if it would cover more than this share of its own area. */
 const MAX_COVERED_SHARE = 0.12;
 
@@ -63,23 +64,22 @@ const getNearestPoint = ({ at, size }: Box, [x, y]: Point): Point => [
 
 /** Finds the free room that is nearest to a point. Unlike a label's, it may be anywhere within `bounds`. */
 function findRoom(blocks: readonly TextBlock[], target: Point, bounds: Box, obstacles: readonly Box[]) {
-  const places = blocks.flatMap((block) => {
-    const { size } = block;
+  let best = { block: blocks[0] as TextBlock, box: bounds, covered: Infinity, cost: Infinity };
+  for (const block of blocks) {
     const listSteps = (axis: 0 | 1) => {
-      const reach = (bounds.size[axis] - size[axis]) / 2;
+      const reach = (bounds.size[axis] - block.size[axis]) / 2;
       return range(bounds.at[axis] - reach, bounds.at[axis] + reach, GRID_STEP);
     };
-    return listSteps(0).flatMap((x) =>
-      listSteps(1).map((y) => {
-        const box: Box = { at: [x, y], size };
-        const covered = obstacles.reduce((sum, other) => sum + getOverlap(box, other), 0);
-        const distance =
-          getDistance(getNearestPoint(box, target), target) + 0.2 * getDistance(box.at, target);
-        return { block, box, covered, cost: COVER_COST * covered + distance + 6 * block.lines.length };
-      }),
-    );
-  });
-  return places.reduce((best, place) => (place.cost < best.cost ? place : best));
+    for (const at of cross(listSteps(0), listSteps(1))) {
+      const box: Box = { at, size: block.size };
+      const distance = getDistance(getNearestPoint(box, target), target) + 0.2 * getDistance(at, target);
+      if (distance >= best.cost) continue;
+      const covered = obstacles.reduce((sum, other) => sum + getOverlap(box, other), 0);
+      const cost = distance + COVER_COST * covered + LINE_COST * block.lines.length;
+      if (cost < best.cost) best = { block, box, covered, cost };
+    }
+  }
+  return best;
 }
 
 const grow = ({ at, size }: Box, margin: number): Box => ({ at, size: move(size, [margin, margin], 2) });
