@@ -1,38 +1,93 @@
-import { definePuzzles, ms, not, run, say, withoutNodes } from '#/course/author';
+import { crash, definePuzzles, ms, not, now, restart, run, say, second, withoutNodes } from '#/course/author';
+import { formatCustomer } from '#/protocols/checkout/crowd';
 import scenario from './scenario';
 
-const hasNoErrors = run.counts('errors', 0);
+const [ANN, BEN] = [formatCustomer(0), formatCustomer(1)];
+const isSaved = (customer: string) => now.stores('shop', 'orders', customer);
+const hasParcel = (customer: string) => now.stores('warehouse', 'parcels', customer);
+const hasRestarted = run.has({ type: 'crashed' });
+const hasTwoParcels = run.has({ type: 'persisted', key: 'parcels' }, 2);
 
 export default definePuzzles({
   kind: 'break',
-  id: 'raise-no-alarm',
-  title: 'Charge twice, and raise no alarm',
+  id: 'fool-the-check',
+  replaces: ['raise-no-alarm'],
+  title: 'Lose Ben’s lamp, and pass the check',
   rules:
-    'The team has two alarms: for errors, and for paid orders without a parcel. If a receipt is late, the shop charges again, with no idempotency key. If that receipt is late too, it shows an error.',
-  concept: 'Silent safety violation',
+    'Ann and Ben have paid. A nightly check counts charges and parcels. On a receipt, the shop saves the order and sends “ship”. A restart forgets unsaved orders, and repeats any unconfirmed “ship”.',
+  concept: 'Errors that cancel out',
   hints: [
-    'One timeout causes a retry, and two cause an error.',
-    'After the retry, the shop accepts only the retry’s receipt.',
+    'The check wants two parcels. Does it ask who gets them?',
+    'The warehouse sends a parcel for every “ship”. One restart can forget one order, and repeat another.',
   ],
-  scenario: { ...withoutNodes(scenario, 'train'), scene: 'purchase' },
+  scenario: { ...withoutNodes(scenario, 'train'), scene: 'totals' },
   variant: {
-    knobs: { incident: 'none', retries: false },
-    params: { purchases: 1, purchaseIntervalUs: 10 * ms, pageUs: 0, chargeUs: 0 },
+    knobs: { incident: 'none', retries: false, outbox: true },
+    params: {
+      purchases: 2,
+      purchaseIntervalUs: 10 * ms,
+      pageUs: 0,
+      chargeUs: 0,
+      resubmitAfterUs: 60 * second,
+    },
   },
-  network: { holds: ['charge', 'receipt', 'ship'], untilUs: 2500 * ms, opening: ['wait', 'wait', 'wait'] },
+  network: {
+    holds: ['receipt', 'ship'],
+    untilUs: 200 * ms,
+    // Four page requests come before the two purchases.
+    opening: ['wait', 'wait', 'wait', 'wait', 'wait', 'wait'],
+    actions: [{ id: 'restart', label: 'Restart the shop', commands: [crash('shop'), restart('shop')] }],
+  },
   goals: [
-    say('Charged twice', run.counts('chargedTwice', 1)),
-    say('Parcel sent', run.counts('shipped', 1)),
-    say('No error', hasNoErrors),
+    say('Ben will never get a parcel', hasRestarted, not(isSaved(BEN))),
+    say('2 charges, 2 parcels', hasTwoParcels),
   ],
   explanations: [
     say(
-      'The retry hid the timeout, and the parcel was sent, so both alarms stay silent. Yet the customer paid twice. A check finds only what it asks about. “No order is charged twice” is a property too, and needs its own check.',
+      'One restart lost Ben’s order and doubled Ann’s, so the totals match. Check the property for each order: every charge has exactly one parcel. Start from the list of charges, because the shop’s own orders don’t include Ben’s.',
     ),
   ],
   deadEnds: [
-    say('The retry timed out too, so the customer saw an error. That raises an alarm.', not(hasNoErrors)),
-    say('The first receipt arrived in time, so the shop won’t charge again.'),
+    say('Ben’s order is saved, so the shop will send it until the warehouse confirms it.', isSaved(BEN)),
+    say(
+      'The shop has forgotten both orders. With no parcel at all, the check raises an alarm.',
+      not(isSaved(ANN)),
+    ),
+    say('Ann’s “ship” is confirmed, so a restart won’t repeat it. Only Ben’s could be the second parcel.'),
   ],
-  fix: { variant: { knobs: { retries: true } } },
+  outcomes: [
+    {
+      when: [hasTwoParcels, not(hasParcel(BEN))],
+      text: 'Check passed: Ann got 2 parcels, Ben 0',
+      status: 'violated',
+      reaction: { person: 'Ben', mood: 'upset', says: 'I paid, and got nothing!' },
+    },
+    {
+      when: [hasTwoParcels, not(hasParcel(ANN))],
+      text: 'Check passed, but Ann’s lamp is the lost one',
+      status: 'violated',
+      reaction: { person: 'Ann', mood: 'upset', says: 'I paid, and got nothing!' },
+    },
+    {
+      when: [hasTwoParcels],
+      text: 'Ann and Ben each got one parcel',
+      status: 'ok',
+      reaction: { person: 'Ben', mood: 'pleased', says: 'My lamp is on its way!' },
+    },
+    {
+      when: [run.counts('doubleParcels', { atLeast: 1 })],
+      text: 'The check caught it: too many parcels',
+      status: 'violated',
+    },
+    {
+      when: [hasRestarted, run.counts('unsaved', { atLeast: 1 })],
+      text: 'The check caught it: too few parcels',
+      status: 'violated',
+    },
+    {
+      when: [run.counts('missing', { atLeast: 1 })],
+      text: 'A parcel is late, and the check shows it',
+      status: 'degraded',
+    },
+  ],
 });

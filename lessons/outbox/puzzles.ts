@@ -1,43 +1,87 @@
-import { definePuzzles, ms, not, now, run, say } from '#/course/author';
+import { crash, definePuzzles, ms, not, now, restart, run, say, second } from '#/course/author';
 import scenario from './scenario';
 
-const [ANN, BEN] = [1, 2];
-const hasParcels = (orderNumber: number, count: number) =>
-  run.has({ type: 'persisted', key: 'parcels', contains: orderNumber }, count);
+const [ANN, BEN, CLEO, DAN] = [1, 2, 3, 4];
+const hasParcel = (orderNumber: number) => now.stores('warehouse', 'parcels', orderNumber);
+const isSaved = (orderNumber: number) => now.stores('shop', 'orders', orderNumber);
+const isBenSkipped = [now.stores('shop', 'sent', BEN), not(hasParcel(BEN))];
+const isWarehouseUp = now.node('warehouse', { status: 'running' });
 
 export default definePuzzles({
   kind: 'break',
-  id: 'three-parcels',
-  title: 'Send Ann 3 parcels, and Ben only 1',
+  id: 'skip-bens-lamp',
+  replaces: ['three-parcels'],
+  title: 'Beat the outbox: lose Ben’s lamp',
   rules:
-    'Ann and Ben each ordered one lamp. Whenever you wait, the shop repeats every “ship” that isn’t confirmed yet. The warehouse sends a parcel for each “ship”. You must deliver them all.',
-  concept: 'At-least-once delivery',
+    'You may wait once: the outbox then repeats unconfirmed orders. Messages arrive in order, so the warehouse keeps only its highest order number, on disk. It confirms lower numbers without shipping.',
+  concept: 'Retries reorder messages',
   hints: [
-    'The shop can’t see the parcels. What makes it stop repeating an order?',
-    'Before you wait, the shop must know about Ben’s parcel, but not about Ann’s.',
+    'The warehouse must see a higher number before it sees Ben’s. What if it misses his first message?',
+    'The warehouse must be down for Ben’s order, and back for Cleo’s before the shop repeats Ben’s.',
   ],
   scenario,
   variant: {
-    knobs: { notification: 'outbox' },
-    workload: [ANN, BEN].map(() => ({ at: 0, node: 'customers', op: { f: 'buy', value: 'lamp' } })),
+    knobs: { notification: 'outbox', deduplicates: true },
+    params: { remembersOnlyHighest: true, customerTimeoutUs: 60 * second },
+    workload: [ANN, BEN, CLEO, DAN].map(() => ({
+      at: 0,
+      node: 'customers',
+      op: { f: 'buy', value: 'lamp' },
+    })),
   },
-  network: { holds: ['ship', 'shipped'], untilUs: 1100 * ms },
+  network: {
+    holds: ['order'],
+    untilUs: 600 * ms,
+    actions: [
+      { id: 'crash', label: 'Crash Warehouse', commands: [crash('warehouse')] },
+      { id: 'restart', label: 'Restart Warehouse', commands: [restart('warehouse')] },
+    ],
+  },
   goals: [
-    say('Ann gets 3', hasParcels(ANN, 3)),
-    say('Ben gets 1', hasParcels(BEN, 1)),
-    say('No “ship” is left', not(now.waiting('ship'))),
+    say('Ben’s: confirmed, no parcel', ...isBenSkipped),
+    say('The other 3 get parcels', run.counts('parcels', 3), not(hasParcel(BEN))),
   ],
   explanations: [
     say(
-      'Ben’s order was confirmed in time, and Ann’s wasn’t. The shop can’t tell late from lost, so its outbox sent Ann’s order again. That needs no crash. The warehouse must remember order numbers, and ignore repeats.',
+      'No message overtook another, but Ben’s retry was sent after Cleo’s order. The warehouse took it for a repeat, and the outbox trusted its confirmation. Retries change the order, so remember each order number, not only the highest.',
     ),
   ],
   deadEnds: [
+    say('The warehouse got Ben’s order before any higher number, so it shipped his lamp.', hasParcel(BEN)),
     say(
-      'The shop knows that Ann’s order has arrived, so it won’t send it again.',
-      now.stores('shop', 'sent', ANN),
+      'The warehouse is back before Ben has ordered, so it will get his first message.',
+      isWarehouseUp,
+      not(isSaved(BEN)),
     ),
-    say('The shop had no confirmation for Ben, so it repeated his order too. He will get a second parcel.'),
+    say('Too early: to miss Ben’s order, the warehouse must now miss Ann’s too.', not(hasParcel(ANN))),
+    say('The warehouse has missed Cleo’s order too. It will ship both lamps, or neither.', isSaved(CLEO)),
+    say('You used your wait while the warehouse was down. Ben’s order is still safe in the outbox.'),
   ],
-  fix: { variant: { knobs: { deduplicates: true } } },
+  outcomes: [
+    {
+      when: [run.counts('skipped', 1), ...isBenSkipped],
+      text: 'Ben’s order was mistaken for a repeat',
+      status: 'violated',
+      reaction: { person: 'Ben', mood: 'upset', says: 'I paid. Where is my lamp?' },
+    },
+    { when: isBenSkipped, text: '{skipped} lamps lost, not only Ben’s', status: 'violated' },
+    {
+      when: [run.counts('skipped', { atLeast: 1 })],
+      text: 'A lamp was lost, but not Ben’s',
+      status: 'violated',
+    },
+    {
+      when: [run.counts('missing', 0), hasParcel(BEN)],
+      text: 'Every saved order got one parcel',
+      status: 'ok',
+      reaction: { person: 'Ben', mood: 'pleased', says: 'My lamp is on its way!' },
+    },
+    {
+      when: [run.counts('missing', { atLeast: 1 })],
+      text: 'Unshipped orders are still in the outbox',
+      status: 'degraded',
+    },
+    { when: [not(isSaved(BEN))], text: 'Ben’s order never reached the shop', status: 'degraded' },
+  ],
+  fix: { variant: { params: { remembersOnlyHighest: false } } },
 });

@@ -1,22 +1,14 @@
 /** The scenes of the busy shop. Payments and the warehouse have one dot per customer, in the same position. */
 
-import type {
-  Mark,
-  NodePlace,
-  Point,
-  Scene,
-  SceneEvent,
-  SceneRun,
-  SceneTone,
-} from '#/engine/contracts/scene';
-import { asMessage, getNodeState, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
+import type { Mark, NodePlace, Point, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
+import { getNodeState, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import { formatCount } from '#/engine/text';
 import { type BusyShopState, getPurchaseTimerName } from './busy-shop';
 import { createReport, getPendingCustomers, type Report } from './busy-shop-spec';
 import { formatCustomer } from './crowd';
 import type { CheckoutParams } from './params';
-import type { CheckoutMessages, Order } from './types';
+import type { Order } from './types';
 
 const MAX_QUEUE_DOTS = 30;
 const GLYPHS = { order: 'user', charge: 'card', receipt: 'receipt', ship: 'mail' } as const;
@@ -206,21 +198,6 @@ function summarize({ history }: SceneRun): string {
   return second ? `${first}, ${second}` : `${paid} paid, ${first}`;
 }
 
-function describeEvent({ trigger, entries }: SceneEvent): string | null {
-  const hasSent = (kind: string) => entries.some((entry) => entry.type === 'sent' && entry.kind === kind);
-  const hasWritten = (key: string) =>
-    entries.some((entry) => entry.type === 'persisted' && entry.key === key);
-  if (hasWritten('charges')) return 'Payments charges the card, and sends a receipt.';
-  if (hasWritten('orders')) return 'The shop saves the order, and tells the warehouse.';
-  if (hasWritten('parcels')) return 'The warehouse sends a parcel.';
-  if (hasSent('error')) return 'The shop gives up, and shows an error.';
-  if (hasSent('confirmed')) return 'The shop thanks the customer.';
-  if (trigger.type === 'timer fired' && hasSent('charge')) return 'The shop times out, and charges again.';
-  return trigger.type === 'delivered' && trigger.kind === 'receipt'
-    ? 'The shop no longer waits for this receipt, and ignores it.'
-    : null;
-}
-
 function createScene(hasDashboard: boolean): Scene {
   return {
     sampleEvery: 1,
@@ -253,42 +230,3 @@ function createScene(hasDashboard: boolean): Scene {
 
 export const incidentScene = createScene(false);
 export const dashboardScene = createScene(true);
-
-/** A single purchase, which leaves room for longer links and for words on the messages. */
-export const purchaseScene: Scene = {
-  place(pick) {
-    const box = (at: Point): NodePlace => ({ at, shape: 'box', size: pick([124, 64], [112, 52]) });
-    return {
-      customers: box(pick([72, 180], [62, 38])),
-      shop: { at: pick([290, 180], [180, 132]), shape: 'box', size: pick([164, 116], [124, 88]) },
-      payments: box(pick([680, 70], [62, 364])),
-      warehouse: box(pick([680, 290], [298, 364])),
-    };
-  },
-
-  draw(run) {
-    const report = createReport(run.history);
-    const { mostCharges, mostParcels, involved } = report;
-    return [
-      ...drawCrowd(run, 'customers', report),
-      ...drawShop(run, report),
-      ...drawLabels(run, 'payments', [
-        formatCount(mostCharges, 'charge'),
-        run.mark(involved.wrongCharges, 'stored'),
-      ]),
-      ...drawLabels(run, 'warehouse', [formatCount(mostParcels, 'parcel'), 'stored']),
-      ...drawDashboard(run, report),
-    ];
-  },
-
-  drawMessage(message) {
-    const { kind, body } = asMessage<CheckoutMessages>(message);
-    if (kind === 'charge') return { text: `charge ${body.attempt}`, tone: 'stored', look: 'solid' };
-    if (kind === 'receipt') return { text: `receipt ${body.attempt}`, tone: 'ok' };
-    return kind === 'ship' ? { text: kind, tone: 'stored', look: 'solid' } : null;
-  },
-
-  describeEvent,
-
-  summarize,
-};

@@ -3,7 +3,7 @@
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol } from '#/engine/sim';
 import { busyShop } from './busy-shop';
-import { dashboardScene, incidentScene, purchaseScene } from './busy-shop-scene';
+import { dashboardScene, incidentScene } from './busy-shop-scene';
 import { dashboardSpec, incidentSpec } from './busy-shop-spec';
 import { crowd } from './crowd';
 import { customer } from './customer';
@@ -14,6 +14,7 @@ import { payments } from './payments';
 import { smallShop } from './small-shop';
 import { smallShopScene } from './small-shop-scene';
 import { parcelsSpec } from './small-shop-spec';
+import { totalsScene } from './totals-scene';
 import type { CheckoutDisk, CheckoutMessages } from './types';
 import { warehouse } from './warehouse';
 
@@ -31,7 +32,7 @@ export const checkout: ProtocolModule = {
     parcels: smallShopScene,
     incident: incidentScene,
     dashboard: dashboardScene,
-    purchase: purchaseScene,
+    totals: totalsScene,
   },
   limitations: [
     'People repair things in a fixed time, and never by mistake.',

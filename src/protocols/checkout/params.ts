@@ -61,6 +61,10 @@ export const DEFAULT_PARAMS = {
   blindRepairUs: 13_000_000,
   preparedRepairUs: 500_000,
 
+  // The warehouse.
+  /** A bug: with `deduplicates`, it takes every order number up to its highest for a repeat. */
+  remembersOnlyHighest: false,
+
   // The payment service.
   /** Rejects every charge immediately. */
   rejectsCharges: false,

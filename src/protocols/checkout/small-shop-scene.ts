@@ -49,9 +49,12 @@ function drawSteps(run: SceneRun): Mark[] {
   });
 }
 
+const getLinePlace = ({ at, pick }: SceneRun, node: string, index: number) =>
+  pick<Point>([at(node)[0] - 36, 184 + 53 * index], [166 + 55 * index, at(node)[1] - 14]);
+
 /** Draws one customer's line. Orders and parcels outlast a crash, so they don't fade with their nodes. */
 function drawLine(run: SceneRun, name: string, index: number): Mark[] {
-  const { at, pick, mark, view, history, hasEnded } = run;
+  const { pick, mark, view, history, hasEnded } = run;
   const isOwn = ({ orderNumber }: Order) => orderNumber === index + 1;
   const find = (key: string) => getEffects<Order>(history, key).filter(({ value }) => isOwn(value));
   const [saves, parcels] = [find('orders'), find('parcels')];
@@ -59,8 +62,7 @@ function drawLine(run: SceneRun, name: string, index: number): Mark[] {
   const orderCount = disk.orders?.filter(isOwn).length ?? 0;
   const request = history.requests.find(({ id }) => getOrderNumber(String(id)) === index + 1);
   const size = pick(44, 40);
-  const getPlace = (node: string) =>
-    pick<Point>([at(node)[0] - 36, 184 + 53 * index], [166 + 55 * index, at(node)[1] - 14]);
+  const getPlace = (node: string) => getLinePlace(run, node, index);
   const drawNote = (node: string, text: string | false, tone?: SceneTone): Mark[] => {
     if (!text) return [];
     const [x, y] = getPlace(node);
@@ -125,21 +127,39 @@ function drawLine(run: SceneRun, name: string, index: number): Mark[] {
   ];
 }
 
-function describeEvent({ trigger, entries }: SceneEvent): string | null {
-  if (trigger.type === 'timer fired' && trigger.node === 'shop')
-    return 'The shop repeats what is in its outbox.';
+/** Draws each order's number and the warehouse's highest, if that is all that it remembers. */
+function drawOrderNumbers(run: SceneRun): Mark[] {
+  const { view, history, at, pick } = run;
+  if (!getRunParams<CheckoutParams>(view).remembersOnlyHighest) return [];
+  const highest = getEffects<Order>(history, 'parcels').at(-1)?.value.orderNumber;
+  const text = highest ? `highest: #${highest}` : 'highest: none';
+  const numbers = CUSTOMER_NAMES.map((name, i): Mark => {
+    const [x, y] = getLinePlace(run, 'shop', i);
+    return {
+      type: 'text',
+      at: pick([x - 40, y], [x, y - 32]),
+      text: `#${i + 1}`,
+      alt: `${name}: order ${i + 1}`,
+    };
+  });
+  return [
+    ...numbers,
+    { type: 'text', at: at('warehouse', 0, pick(50, 32)), text, tone: 'stored', size: pick(17, 15) },
+  ];
+}
+
+function describeEvent({ trigger, entries, after }: SceneEvent): string | null {
+  const isWarehouseDown = getRoleNodes(after, 'warehouse')[0]?.status === 'crashed';
+  const loss = isWarehouseDown ? ' The warehouse is down.' : '';
+  if (trigger.type === 'timer fired' && trigger.node === 'shop') return 'The shop repeats its outbox.';
   if (trigger.type !== 'delivered') return null;
   const { kind, body } = asMessage<CheckoutMessages>(trigger);
-  if (kind !== 'ship' && kind !== 'shipped') return null;
-  const name = getCustomerName(body.orderNumber);
-  const hasWritten = entries.some(({ type }) => type === 'persisted');
-  if (kind === 'ship')
-    return hasWritten
-      ? `The warehouse sends ${name} a parcel, and confirms it.`
-      : 'The warehouse ignores the repeat.';
-  return hasWritten
-    ? `The shop takes ${name}’s order out of its outbox.`
-    : `${name}’s order is no longer in the outbox.`;
+  if (kind === 'order')
+    return `The shop saves and sends ${getCustomerName(body.orderNumber)}’s order, #${body.orderNumber}.${loss}`;
+  if (kind !== 'ship') return null;
+  return entries.some(({ type }) => type === 'persisted')
+    ? `The warehouse ships #${body.orderNumber}.`
+    : `The warehouse only confirms #${body.orderNumber}.`;
 }
 
 export const smallShopScene: Scene = {
@@ -157,6 +177,7 @@ export const smallShopScene: Scene = {
       return { type: 'text', node: id, at, text: run.getName(id), size: run.pick(19, 17) };
     }),
     ...drawSteps(run),
+    ...drawOrderNumbers(run),
     ...CUSTOMER_NAMES.flatMap((name, i) => drawLine(run, name, i)),
   ],
 

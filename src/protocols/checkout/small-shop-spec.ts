@@ -35,6 +35,7 @@ export const parcelsSpec = defineSpec({
     const saved = new Set(saves.map(({ value }) => formatOrder(value)));
     const shipped = new Set(parcels.map(({ value }) => formatOrder(value)));
     const unshipped = saves.filter(({ value }) => !shipped.has(formatOrder(value)));
+    const skipped = getEffects<Order>(run, 'sent').filter(({ value }) => !shipped.has(formatOrder(value)));
     const unordered = parcels.filter(
       (parcel) => !saves.some(({ value, event }) => event < parcel.event && isSameOrder(value, parcel.value)),
     );
@@ -51,6 +52,8 @@ export const parcelsSpec = defineSpec({
       paid: saves.length,
       parcels: parcels.length,
       missing: new Set(unshipped.map(({ value }) => formatOrder(value))).size,
+      /** Orders that the warehouse confirmed without a parcel. */
+      skipped: skipped.length,
       /** Parcels for an order that already had one. */
       extra: parcels.length - shipped.size,
       repeatedOrders: saves.length - saved.size,
@@ -70,7 +73,9 @@ export const parcelsSpec = defineSpec({
       /** Orders without a parcel whose message the shop never sent. */
       untold: unshipped.filter((save) => interrupted.includes(save)).length,
       wasInterrupted: interrupted.length > 0,
-      isInOutbox: unshipped.every((save) => save.value.message === true && !isErased(run, save)),
+      isInOutbox:
+        skipped.length === 0 &&
+        unshipped.every((save) => save.value.message === true && !isErased(run, save)),
       hasLateAnswer: run.operations.some(({ outcome, late }) => outcome !== 'ok' && late.length > 0),
       totals: `${formatCount(saves.length, 'order')} saved, ${formatCount(parcels.length, 'parcel')} sent`,
       isRequested: run.counts.total > 0,
@@ -157,6 +162,7 @@ export const parcelsSpec = defineSpec({
     if (facts.parcelsWithoutOrder > 0)
       return 'The shop told the warehouse, and crashed before it saved the order.';
     if (facts.lostOrders > 0) return 'The shop’s disk was wiped.';
+    if (facts.skipped > 0) return 'The warehouse mistook a late order for a repeat.';
     if (missing > 0 && notification === 'outbox')
       return facts.isInOutbox
         ? 'A message stays on the shop’s disk until the warehouse confirms it.'

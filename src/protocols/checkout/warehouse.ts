@@ -4,15 +4,19 @@
  */
 
 import { isEnabled, type ReadFlags } from './safeguards';
-import { type CheckoutRole, hasOrder } from './types';
+import { type CheckoutContext, type CheckoutRole, hasOrder, type Order } from './types';
+
+function isKnown(ctx: CheckoutContext, order: Order): boolean {
+  if (!ctx.params.remembersOnlyHighest) return hasOrder(ctx, 'parcels', order);
+  return order.orderNumber <= (ctx.durable('parcels')?.at(-1)?.orderNumber ?? 0);
+}
 
 export const warehouse: CheckoutRole<{ readFlags: ReadFlags }> = {
   init: () => ({ readFlags: {} }),
   onMessage(ctx, state, { from: shop, kind, body }) {
     if (kind !== 'ship') return;
     const { from, orderNumber } = body;
-    const isDuplicate =
-      hasOrder(ctx, 'parcels', { from, orderNumber }) && isEnabled(ctx, state.readFlags, 'deduplicates');
+    const isDuplicate = isKnown(ctx, body) && isEnabled(ctx, state.readFlags, 'deduplicates');
     if (!isDuplicate) ctx.append('parcels', { from, orderNumber });
     ctx.send(shop, 'shipped', { from, orderNumber });
   },
