@@ -3,8 +3,8 @@ import scenario, { oneRequest, parallelRequests } from './scenario';
 
 const VISITS = 10;
 const VISIT_INTERVAL_US = 1300 * ms;
-/** Every 30th answer. The first comes early, so that every design meets one. */
-const DELAYED_ANSWERS = [7, 37, 67, 97];
+/** Every 35th answer. The first comes early, so that every design meets one. */
+const DELAYED_ANSWERS = [8, 43, 78, 113];
 const isRarelySlow = run.counts('slowMenus', { atMost: 1 });
 
 export default definePuzzles({
@@ -13,7 +13,7 @@ export default definePuzzles({
   replaces: ['fast-menu'],
   title: 'Make slow menus rare',
   rules:
-    'Nora’s phone asks for 12 dishes in parallel, which usually takes 175 ms. But the network delays 1 answer in 30 by a second. She opens the menu 10 times, and accepts one slow menu.',
+    'Nora’s phone asks for 12 dishes in parallel, which usually takes 175 ms. But the network delays 1 answer in 35 by a second. She opens the menu 10 times, and accepts one slow menu.',
   concept: 'Tail latency',
   hints: ['A menu is complete when its last answer is in. How many chances does it have to be unlucky?'],
   scenario: { ...scenario, stop: { atUs: VISITS * VISIT_INTERVAL_US }, playbackUsPerSecond: 1600 * ms },
@@ -64,7 +64,7 @@ export default definePuzzles({
       when: [not(isRarelySlow)],
       text: '{slowMenus} of 10 menus waited for one late dish',
       status: 'degraded',
-      unit: '# of 10',
+      unit: '# slow',
       reaction: { person: 'Nora', mood: 'upset', says: 'Why is it slow so often?' },
     },
     {

@@ -26,9 +26,7 @@ export default definePuzzles({
     holds: ['request', 'post'],
     untilUs: 20 * ms,
     opening: ['wait'],
-    actions: [
-      { id: 'move', label: 'Make Oslo the sequencer', commands: [set('order', 'first is sequencer')] },
-    ],
+    actions: [{ id: 'move', label: 'Move the sequencer', commands: [set('order', 'first is sequencer')] }],
   },
   goals: [
     say('Oslo shows “Ben wins”', showsFirst('Oslo', 'Ben')),

@@ -108,7 +108,7 @@ export const moveScene: Scene = {
 
   drawMessage(message) {
     const { kind, body } = asMessage<ShardingMessages>(message);
-    if (kind === 'comment') return { text: formatComment(body), tone: 'stored', look: 'solid' };
+    if (kind === 'comment') return { glyph: 'chat', text: AUTHORS[body.id], tone: 'stored' };
     return kind === 'export' ? { text: 'copy now' } : null;
   },
 
