@@ -11,7 +11,7 @@ export default definePuzzles({
   replaces: ['cheap-live-map'],
   title: 'Leave the courier at the door',
   rules:
-    'The courier will report “on its way”, “nearby” and “at the door”. Each is pushed to Nora at once, and you can’t stop that. To be safe, her phone also polls, rarely. It shows each status it gets.',
+    'The courier will report “on its way”, “nearby” and “at the door”. Each is pushed to Nora at once, and you can’t stop that. Her phone also polls (“news?”), and shows each status that it gets.',
   concept: 'A poll races with a push',
   hints: [
     'An answer says what the tracker knew when the poll arrived. Is that still true when the answer arrives?',
@@ -30,7 +30,7 @@ export default definePuzzles({
   network: { holds: ['question', 'answer'], untilUs: 40 * second, opening: ['wait'] },
   goals: [
     say('The courier is at the door', trackerKnows('at the door')),
-    say('Nora’s phone says “nearby”', shows('nearby')),
+    say('Nora sees “on its way”', shows('on its way')),
   ],
   explanations: [
     say(
@@ -38,23 +38,20 @@ export default definePuzzles({
     ),
   ],
   deadEnds: [
-    say(
-      'The tracker already knows “at the door”, so no answer will say “nearby”.',
-      trackerKnows('at the door'),
-    ),
+    say('The tracker already knows “nearby”, so no answer will say “on its way”.', now.waiting('question')),
     say('The answer has arrived, and the next push will replace it.', not(now.waiting('answer'))),
-    say('The tracker answered before it knew “nearby”, and an answer doesn’t change on its way.'),
+    say('The tracker answered “picked up”, and an answer doesn’t change while it travels.'),
   ],
   outcomes: [
     {
-      when: [run.hasFacts({ isOverwritten: true }), shows('nearby')],
+      when: [run.hasFacts({ isOverwritten: true }), shows('on its way')],
       text: 'An old answer replaced “at the door”',
       status: 'violated',
-      reaction: { person: 'Nora', mood: 'waiting', says: 'Only nearby? I’ll stay upstairs.' },
+      reaction: { person: 'Nora', mood: 'waiting', says: 'On its way? I’ll wait upstairs.' },
     },
     {
       when: [run.hasFacts({ isOverwritten: true })],
-      text: 'An old status is back, but not “nearby”',
+      text: 'An old status is back, but not “on its way”',
       status: 'violated',
       reaction: { person: 'Nora', mood: 'upset', says: 'Is he driving backwards?' },
     },
