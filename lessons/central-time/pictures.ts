@@ -120,6 +120,12 @@ export const oneClock = picture.causality({
 
 const getTime = (facts: PictureRun, pattern: Pattern) => Number(facts.find(pattern)?.at);
 
+function describeQuicker(distance: number): string {
+  if (distance === 7) return 'Both take equally long.';
+  if (distance < 7) return 'Asking is quicker.';
+  return 'Waiting is quicker.';
+}
+
 export const price = picture.callTree({
   controls: { distance: control.slider('Delay to T', [1, 3, 7, 12, 20], { start: 20, unit: 'ms' }) },
   runs: ({ distance }) => ({
@@ -151,7 +157,7 @@ export const price = picture.callTree({
     },
   },
   verdict: (_, { distance }) => [
-    distance === 7 ? 'Both take equally long.' : distance < 7 ? 'Asking is quicker.' : 'Waiting is quicker.',
+    describeQuicker(distance),
     `The round trip takes ${2 * distance} ms, and the wait 14 ms.`,
   ],
   caption:

@@ -19,8 +19,10 @@ export const converge = picture.scene({
   lanes: Object.entries(PHONES).map(([node, label]) => ({ node, label })),
   // Kim's first try, and Sam's first try after she is back.
   messages: {
-    replicate: ({ from, nth }) =>
-      from === 'K' ? (nth === 1 ? 'Kim’s list' : null) : nth === 3 ? 'Sam’s list' : null,
+    replicate({ from, nth }) {
+      if (from === 'K') return nth === 1 ? 'Kim’s list' : null;
+      return nth === 3 ? 'Sam’s list' : null;
+    },
   },
   bands: [
     { text: 'flour, cheese', tone: 'stored', from: kimAdds, until: kimMerges },

@@ -30,8 +30,9 @@ function readLog(view: View, facts: PictureRun, name: string, hasNames = false):
   const lost = primary ? getLostOrders(facts.history) : [];
   const entries = log.map(({ id }, i): LogEntry => {
     const has = (orders: readonly { id: number }[]) => orders.some((order) => order.id === id);
-    const look = has(lost) ? LOST : has(receipts) ? CONFIRMED : UNCONFIRMED;
-    return { ...look, text: hasNames ? getCustomer(id) : String(i + 1) };
+    const text = hasNames ? getCustomer(id) : String(i + 1);
+    if (has(lost)) return { ...LOST, text };
+    return { ...(has(receipts) ? CONFIRMED : UNCONFIRMED), text };
   });
   if (node?.status === 'crashed') return { label: name, icon: 'crashed', note: 'primary, crashed', entries };
   if (primary?.node === name) return { label: name, icon: 'leader', note: 'new primary', entries };

@@ -140,6 +140,12 @@ export const oneTransaction = picture.crashPoint({
 const countCharges = ({ nodes }: ReturnType<PictureRun['viewAt']>) =>
   (nodes.find(({ id }) => id === 'till')?.durable.ledger as readonly unknown[] | undefined)?.length ?? 0;
 
+function explainRace(paid: number, isUnique: boolean): string {
+  if (paid > 10) return 'Both copies look before either has saved the key.';
+  if (isUnique) return 'The database accepts the key only once.';
+  return 'One copy happens to finish before the other looks.';
+}
+
 export const race = picture.interleaving({
   controls: { isUnique: control.toggle('Unique index on the key') },
   actors: [
@@ -185,11 +191,7 @@ export const race = picture.interleaving({
   harm: 'Charged twice',
   verdict: (facts, { isUnique }) => [
     `Nora pays $${facts.number('paid')}.`,
-    facts.number('paid') > 10
-      ? 'Both copies look before either has saved the key.'
-      : isUnique
-        ? 'The database accepts the key only once.'
-        : 'One copy happens to finish before the other looks.',
+    explainRace(facts.number('paid'), isUnique),
   ],
   caption: 'Reorder the steps: 4 of the 6 orderings charge twice. With a unique index, none does.',
   checks: [

@@ -56,14 +56,10 @@ function describeStep({ tag, run: facts }: StepFacts, order: string, { job, fix 
   const waits = (text: string) => ({ text, tone: 'waiting' }) as const;
 
   if (results.includes('40001')) return waits('aborted with error 40001');
-  if (results.includes('waits'))
-    return waits(
-      isAborted
-        ? 'waits, then gets error 40001'
-        : tag.endsWith('R')
-          ? `waits, then ${found}`
-          : 'waits for the lock',
-    );
+  if (results.includes('waits')) {
+    if (isAborted) return waits('waits, then gets error 40001');
+    return waits(tag.endsWith('R') ? `waits, then ${found}` : 'waits for the lock');
+  }
   if (tag.endsWith('R')) return { text: found };
   if (isAborted && results.length === 0) return waits('never runs');
   const isLate = results.length === 0;

@@ -34,8 +34,8 @@ function getCrashRows(facts: PictureRun, crashUs: number): LogRow[] {
     const payments = facts.effects<Refund>('payments').filter(({ value }) => value.id === entry.value.id);
     const text = String(entry.value.offset);
     const [byA, byB] = [payments.some(({ at }) => at <= crashUs), payments.some(({ at }) => at > crashUs)];
-    const later = byB ? (byA ? PAID_AGAIN : PAID) : byA ? null : SKIPPED;
-    return { text, before: byA ? { ...PAID, text } : null, after: later && { ...later, text } };
+    if (byA) return { text, before: { ...PAID, text }, after: byB ? { ...PAID_AGAIN, text } : null };
+    return { text, before: null, after: { ...(byB ? PAID : SKIPPED), text } };
   });
   const span =
     offset < log.length
@@ -223,7 +223,11 @@ export const poison = picture.logs({
         icon: 'database',
         note: '',
         from: 0,
-        entries: draw((refund) => (isIn(payments, refund) ? PAID : isIn(deadLetters, refund) ? null : STUCK)),
+        entries: draw((refund) => {
+          if (isIn(payments, refund)) return PAID;
+          if (isIn(deadLetters, refund)) return null;
+          return STUCK;
+        }),
       },
       {
         label: 'Dead letters',

@@ -27,6 +27,12 @@ function describePizzas(facts: PictureRun): Wording {
     : [headline, 'Every order arrived once.'];
 }
 
+function formatMismatch(extra: number, missing: number): string {
+  if (extra > 0) return `${extra} too many`;
+  if (missing > 0) return `${missing} missing`;
+  return 'One pizza each';
+}
+
 const pizzasByLoss = {
   x: { label: 'Messages lost', values: [0, 5, 10, 15, 20, 25, 30, 35, 40, 45, 50], start: 30, unit: '%' },
   plots: [
@@ -38,7 +44,7 @@ const pizzasByLoss = {
   tally: (facts: PictureRun) => {
     const [extra, missing] = [facts.number('extra'), facts.number('missing')];
     return {
-      text: extra > 0 ? `${extra} too many` : missing > 0 ? `${missing} missing` : 'One pizza each',
+      text: formatMismatch(extra, missing),
       groups: [
         { count: facts.number('pizzas') - extra, tone: 'ok' },
         { count: extra, tone: 'harm' },

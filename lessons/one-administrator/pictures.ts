@@ -84,8 +84,10 @@ export const inFlight = picture.scene({
   until: 8800 * ms,
   isToScale: true,
   messages: {
-    order: ({ nth, body }) =>
-      [BEFORE, ACROSS, AFTER].includes(nth) ? ('address' in Object(body) ? NAMES.old : NAMES.new) : null,
+    order({ nth, body }) {
+      if (![BEFORE, ACROSS, AFTER].includes(nth)) return null;
+      return 'address' in Object(body) ? NAMES.old : NAMES.new;
+    },
   },
   bands: ['phone', 'kitchen'].flatMap((row) => [
     { text: 'old code', tone: 'plain', row, from: 0, until: DEPLOY_US } as const,

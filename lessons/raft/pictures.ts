@@ -220,18 +220,19 @@ export const ties = picture.curve({
     return { status: percent > RARE_PERCENT ? ('degraded' as const) : ('ok' as const), percent };
   },
   plots: [{ title: 'Chance of a split vote', unit: '%', value: ({ percent }) => percent }],
-  verdict: ({ percent }) =>
-    percent === 100
-      ? ['The vote is split for certain.', 'Both timeouts end before a request can arrive.']
-      : percent > RARE_PERCENT
-        ? [
-            `${percent} % of these elections are split.`,
-            'In the others, one request arrives before the second timeout ends.',
-          ]
-        : [
-            `${100 - percent} % of these elections have a winner.`,
-            'One request usually arrives before the second timeout ends.',
-          ],
+  verdict({ percent }) {
+    if (percent === 100)
+      return ['The vote is split for certain.', 'Both timeouts end before a request can arrive.'];
+    if (percent > RARE_PERCENT)
+      return [
+        `${percent} % of these elections are split.`,
+        'In the others, one request arrives before the second timeout ends.',
+      ];
+    return [
+      `${100 - percent} % of these elections have a winner.`,
+      'One request usually arrives before the second timeout ends.',
+    ];
+  },
   caption:
     'From a formula: two servers are left, and got their last heartbeat together. The vote is split if their timeouts end less than one message delay apart.',
   checks: [

@@ -29,13 +29,14 @@ function getRequests(facts: PictureRun) {
   return findRequests('database').map(({ sentUs, reply }, i) => {
     const [webReply, call] = [atWeb[i]?.reply, facts.history.requests[i]];
     if (!reply || !webReply || !call?.endedAt) throw new Error('Every request must get a reply.');
+    const answerOutcome = call.outcome === 'ok' ? 'useful' : 'wasted';
     return {
       askedUs: call.startedAt,
       leftUs: call.endedAt,
       webEndUs: webReply.sentUs,
       queuedUs: sentUs,
       doneUs: reply.sentUs,
-      outcome: reply.kind === 'answer' ? (call.outcome === 'ok' ? 'useful' : 'wasted') : 'rejected',
+      outcome: reply.kind === 'answer' ? answerOutcome : 'rejected',
     } as const;
   });
 }

@@ -52,11 +52,9 @@ export const birthday = picture.curve({
   formula({ x }) {
     const allDiffer = Array.from({ length: x }, (_, taken) => 1 - taken / 1000).reduce((a, b) => a * b, 1);
     const percent = Math.round(100 * (1 - allDiffer));
-    return {
-      percent,
-      pairs: Math.abs(countPairs(x)),
-      status: percent >= 50 ? 'violated' : x > 0 ? 'degraded' : 'ok',
-    };
+    const pairs = Math.abs(countPairs(x));
+    if (percent >= 50) return { percent, pairs, status: 'violated' };
+    return { percent, pairs, status: x > 0 ? 'degraded' : 'ok' };
   },
   plots: [
     {

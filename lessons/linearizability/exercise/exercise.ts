@@ -50,7 +50,8 @@ function explainNonLinearizable(run: RunFacts) {
   if (!last) return null;
   const sentences = calls.map(({ node, name, value, answer, order }, i) => {
     const isAfterPrevious = (calls[i - 1]?.answer?.order ?? Number.POSITIVE_INFINITY) < order;
-    const start = i === 0 ? '' : isAfterPrevious ? 'Then ' : 'Meanwhile, ';
+    const connective = isAfterPrevious ? 'Then ' : 'Meanwhile, ';
+    const start = i === 0 ? '' : connective;
     const hasReturned = answer && answer.order < last.order;
     const action =
       name === 'read' ? `read ${answer?.value}` : `${hasReturned ? 'wrote' : 'started to write'} ${value}`;

@@ -14,6 +14,12 @@ export interface CacheState {
   lease: number | null;
 }
 
+function getContents(state: CacheState): 'entry' | 'lease' | 'nothing' {
+  if (state.price !== null) return 'entry';
+  if (state.lease !== null) return 'lease';
+  return 'nothing';
+}
+
 export const cache: CacheRole<CacheState> = {
   init: () => ({ price: null, lease: null }),
   onMessage(ctx, state, { from, kind, body }) {
@@ -39,7 +45,7 @@ export const cache: CacheRole<CacheState> = {
       else ctx.cancel(EXPIRY_TIMER);
     } else if (kind === 'delete') {
       if (state.price !== null) ctx.record({ kind: 'effect', name: EFFECTS.emptied });
-      const removed = state.price !== null ? 'entry' : state.lease !== null ? 'lease' : 'nothing';
+      const removed = getContents(state);
       ctx.record({ kind: 'effect', name: EFFECTS.deleted, value: removed });
       state.price = null;
       state.lease = null;

@@ -24,7 +24,8 @@ function drawAnswer({ mark, hasEnded, history, view }: SceneRun, read: RequestRe
     observation?.value !== getStoredPrice(view) &&
     getEffects(history, 'changes').some(({ at }) => at < startedAt);
   const tone = mark(read, isOld ? 'waiting' : 'stored');
-  return { text, tone, look: tone === 'wrong' ? 'solid' : isOld ? 'tint' : 'outline' };
+  if (tone === 'wrong') return { text, tone, look: 'solid' };
+  return { text, tone, look: isOld ? 'tint' : 'outline' };
 }
 
 /** Draws what each visitor saw. A small crowd has room for faces. */

@@ -102,7 +102,11 @@ export const deadlinesScene: Scene = {
     ];
   },
 
-  drawMessage: ({ kind }) => (kind === 'request' ? REQUEST : kind === 'answer' ? ANSWER : ERROR),
+  drawMessage({ kind }) {
+    if (kind === 'request') return REQUEST;
+    if (kind === 'answer') return ANSWER;
+    return ERROR;
+  },
 
   summarize: summarizeServed,
 };

@@ -175,6 +175,11 @@ export function summarizeServed(run: SceneRun): string {
     : 'no answers at the end';
 }
 
+function getShape(index: number): NodePlace['shape'] {
+  if (index === 0) return 'none';
+  return index === CHAIN.length - 1 ? 'database' : 'box';
+}
+
 export const chainScene: Scene = {
   sampleEvery: SAMPLE_EVERY,
 
@@ -184,7 +189,7 @@ export const chainScene: Scene = {
         id,
         {
           at: pick([58 + 160 * i, 274], [52, 28 + 86 * i]),
-          shape: i === 0 ? 'none' : i === CHAIN.length - 1 ? 'database' : 'box',
+          shape: getShape(i),
           size: pick([76, 72], [52, 46]),
         },
       ]),
@@ -201,7 +206,9 @@ export const chainScene: Scene = {
 
   drawMessage(message) {
     const { kind, body } = asMessage<CascadeMessages>(message);
-    return kind === 'request' ? getRequestToken(body) : kind === 'answer' ? ANSWER : ERROR;
+    if (kind === 'request') return getRequestToken(body);
+    if (kind === 'answer') return ANSWER;
+    return ERROR;
   },
 
   summarize: summarizeServed,

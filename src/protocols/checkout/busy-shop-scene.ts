@@ -101,6 +101,12 @@ function drawLosses({ getRecentEntries, now, pick }: SceneRun, node: string, at:
   return count > 0 ? [{ type: 'token', at, text, size: 14, look: 'ghost', tone: 'plain' }] : [];
 }
 
+function formatOverpaid(chargedTwice: number, wrongAmount: number): string {
+  if (chargedTwice > 0) return `${chargedTwice} paid again`;
+  if (wrongAmount > 0) return `${wrongAmount} overpaid`;
+  return '';
+}
+
 /** Draws what happened to each customer's money and parcel. That outlasts a crash, so it doesn't fade. */
 function drawLedgers(run: SceneRun, report: Report): Mark[] {
   const { at, pick, mark, view, history, hasEnded } = run;
@@ -152,8 +158,7 @@ function drawLedgers(run: SceneRun, report: Report): Mark[] {
     text: `${formatCount(lostRecords, 'record')} lost`,
     tone: mark(involved.erased, 'waiting'),
   };
-  const overpaid =
-    chargedTwice > 0 ? `${chargedTwice} paid again` : wrongAmount > 0 ? `${wrongAmount} overpaid` : '';
+  const overpaid = formatOverpaid(chargedTwice, wrongAmount);
   const parcelNote: Line =
     missing.size > 0
       ? [`${missing.size} paid, no parcel`, missingTone]
@@ -175,7 +180,8 @@ function drawLedgers(run: SceneRun, report: Report): Mark[] {
 function drawDashboard({ pick }: SceneRun, { errors, timeouts, hasAnswers }: Report): Mark[] {
   const [x, y] = pick([290, 62], [56, 150]);
   const text = errors > 0 || timeouts === 0 ? formatCount(errors, 'error') : formatCount(timeouts, 'timeout');
-  const tone = errors + timeouts > 0 ? 'waiting' : hasAnswers ? 'ok' : 'plain';
+  const healthyTone = hasAnswers ? 'ok' : 'plain';
+  const tone = errors + timeouts > 0 ? 'waiting' : healthyTone;
   const [width, height] = pick([150, 48], [98, 36]);
   return [
     { type: 'text', at: [x, y - height / 2 - 14], text: 'Dashboard', size: pick(16, 14), isLight: true },

@@ -211,12 +211,8 @@ function handlePurchaseTimer(ctx: CheckoutContext, state: BusyShopState, id: num
  */
 function startAddressRepair(ctx: CheckoutContext, state: BusyShopState): void {
   const { preparedRepairUs, measuredRepairUs, blindRepairUs } = ctx.params;
-  const durationUs = getAddressLookup(ctx).isAutomatic
-    ? preparedRepairUs
-    : isEnabled(ctx, state.readFlags, 'metrics')
-      ? measuredRepairUs
-      : blindRepairUs;
-  ctx.after('address repair', durationUs);
+  if (getAddressLookup(ctx).isAutomatic) return ctx.after('address repair', preparedRepairUs);
+  ctx.after('address repair', isEnabled(ctx, state.readFlags, 'metrics') ? measuredRepairUs : blindRepairUs);
 }
 
 /**

@@ -77,7 +77,8 @@ function drawLine(run: SceneRun, name: string, index: number): Mark[] {
 
   const [x, y] = getPlace('customers');
   const isThanked = request?.outcome === 'ok';
-  const answer = isThanked ? pick('thanked', 'done') : request?.outcome === 'open' ? 'waiting' : 'no answer';
+  const unansweredText = request?.outcome === 'open' ? 'waiting' : 'no answer';
+  const answer = isThanked ? pick('thanked', 'done') : unansweredText;
   const answerTone = request ? mark(request, isThanked ? ('ok' as const) : ('waiting' as const)) : 'plain';
   const isOrderMissing = orderCount === 0 && saves.length + parcels.length > 0;
   const orderTone = mark(saves.length > 0 ? saves : parcels, 'waiting' as const);
@@ -86,6 +87,13 @@ function drawLine(run: SceneRun, name: string, index: number): Mark[] {
   const isOnItsWay = view.messages.some(({ kind, body }) => kind === 'ship' && isOwn(body as Order));
   const isOver = hasEnded || !(isInOutbox || isOnItsWay || request?.outcome === 'open');
   const isParcelMissing = parcels.length === 0 && saves.length > 0 && isOver;
+  const savedTone = orderCount > 0 ? 'stored' : undefined;
+  const drawOrderNote = (): Mark[] => {
+    if (isOrderMissing) return drawNote('shop', saves.length > 0 ? 'order lost' : 'no order', orderTone);
+    if (orderCount === 0) return [];
+    if (orderCount > 1) return drawNote('shop', `${orderCount} orders`, orderTone);
+    return isInOutbox ? drawNote('shop', 'in outbox', 'waiting') : drawNote('shop', 'saved', 'stored');
+  };
   return [
     { type: 'glyph', glyph: 'user', at: [x, y], size: size - 4, tone: request ? 'stored' : 'plain' },
     {
@@ -102,17 +110,9 @@ function drawLine(run: SceneRun, name: string, index: number): Mark[] {
       at: getPlace('shop'),
       size,
       count: orderCount,
-      tone: isOrderMissing ? orderTone : orderCount > 0 ? 'stored' : undefined,
+      tone: isOrderMissing ? orderTone : savedTone,
     },
-    ...(isOrderMissing
-      ? drawNote('shop', saves.length > 0 ? 'order lost' : 'no order', orderTone)
-      : orderCount > 1
-        ? drawNote('shop', `${orderCount} orders`, orderTone)
-        : drawNote(
-            'shop',
-            orderCount > 0 && (isInOutbox ? 'in outbox' : 'saved'),
-            isInOutbox ? 'waiting' : 'stored',
-          )),
+    ...drawOrderNote(),
     {
       type: 'glyph',
       glyph: 'parcel',

@@ -82,7 +82,8 @@ function drawConsumer(run: SceneRun, consumer: NodeView, index: number): Mark[] 
   const { batch = [], position = 0, failures = 0 } = state ?? {};
   const text = state && describeConsumer(state);
   const done = batch.filter(({ offset }) => offset < position).length;
-  const status = batch.length > 0 ? `${done} of ${batch.length} done` : state ? 'polling' : 'memory lost';
+  const idleStatus = state ? 'polling' : 'memory lost';
+  const status = batch.length > 0 ? `${done} of ${batch.length} done` : idleStatus;
   const [side, step] = [index === 0 ? 1 : -1, pick(11, 9)];
   const marks: (Mark | false)[] = [
     { type: 'text', node, at: at(node, 0, pick(-26, -22)), text: run.getName(node), size: pick(18, 15) },

@@ -82,7 +82,9 @@ function findOutage({ view }: RunSnapshot): string | null {
     );
   if (isDown('consumer')) return 'Both consumers are down.';
   const [down, cutOff] = [isDown, isCutOff].map((test) => ['broker', 'database'].find(test));
-  return down ? `The ${down} is down.` : cutOff ? `No running consumer can reach the ${cutOff}.` : null;
+  if (down) return `The ${down} is down.`;
+  if (cutOff) return `No running consumer can reach the ${cutOff}.`;
+  return null;
 }
 
 export const refundsSpec = defineSpec({

@@ -71,6 +71,15 @@ function drawGrid(run: SceneRun): Mark[] {
   const numbers = Array.from({ length: labelCount }, (_, i) => Math.ceil((i + 1) * step));
   const lostCount = receipts.filter(({ id }) => getHarm(id)).length;
   const noteAt: Point = [getX(count + 0.5), getY(3) - pick(36, 24)];
+  const drawLossNote = (): Mark[] => {
+    if (lostCount > 0)
+      return [
+        drawLabel(noteAt, `${lostCount} saved, then lost`, { align: 'end', tone: mark(harmed, undefined) }),
+      ];
+    if (logs.flat().some(({ id }) => hasOneCopy(id)))
+      return [drawLabel(noteAt, 'amber: on one disk only', { align: 'end', tone: 'waiting', alt: '' })];
+    return [];
+  };
   return [
     ...numbers.map((number) =>
       drawLabel(
@@ -104,11 +113,7 @@ function drawGrid(run: SceneRun): Mark[] {
       const style = { tone: harm ?? 'ok', look: harm ? 'solid' : 'tint' } as const;
       return isReused && isCovered ? [] : drawCell('shop', isReused ? 4 : 3, number, id, style);
     }),
-    ...(lostCount > 0
-      ? [drawLabel(noteAt, `${lostCount} saved, then lost`, { align: 'end', tone: mark(harmed, undefined) })]
-      : logs.flat().some(({ id }) => hasOneCopy(id))
-        ? [drawLabel(noteAt, 'amber: on one disk only', { align: 'end', tone: 'waiting', alt: '' })]
-        : []),
+    ...drawLossNote(),
   ];
 }
 

@@ -14,6 +14,9 @@ export const generalsLabels = defineLabels<GeneralsMessages, GeneralsDisk>({
   },
   timers: { 'wait for': TIMEOUT },
   lanes: {
-    change: ({ key, value }) => (key === 'pays' ? (value === true ? 'pays' : 'doesn’t pay') : null),
+    change({ key, value }) {
+      if (key !== 'pays') return null;
+      return value === true ? 'pays' : 'doesn’t pay';
+    },
   },
 });

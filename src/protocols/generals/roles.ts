@@ -207,13 +207,11 @@ export const lieutenant: GeneralsRole<LieutenantState> = {
    */
   onRecover: (ctx, { pays }) => createState(ctx, pays ?? null),
   describe({ isParticipant, order: receivedOrder, reports, pays }) {
-    const pendingLabel = receivedOrder
-      ? `told ${formatOrder(receivedOrder.pays)}`
-      : isParticipant
-        ? 'told nothing'
-        : 'not in use';
+    const idleLabel = isParticipant ? 'told nothing' : 'not in use';
+    const pendingLabel = receivedOrder ? `told ${formatOrder(receivedOrder.pays)}` : idleLabel;
+    const decisionLabel = pays ? 'pays' : 'doesn’t pay';
     return {
-      label: pays === null ? pendingLabel : pays ? 'pays' : 'doesn’t pay',
+      label: pays === null ? pendingLabel : decisionLabel,
       facts: Object.entries(reports).map(([id, order]) => ({
         name: `${id} was told`,
         value: `${formatOrder(order.pays)}${order.signature === 'forged' ? ', signature forged' : ''}`,

@@ -113,7 +113,8 @@ function drawLieutenant(run: SceneRun, server: NodeView): Mark[] {
       },
     ];
   });
-  const decision = pays === undefined ? '' : pays ? ' pays' : ' doesn’t pay';
+  const verb = pays ? 'pays' : 'doesn’t pay';
+  const decision = pays === undefined ? '' : ` ${verb}`;
   const reason = getReason(state, senders.length, getRunParams<GeneralsParams>(view));
   const liar = drawLiar(run, node);
   // D has no body of its own, because it isn't always there.

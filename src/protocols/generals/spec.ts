@@ -33,7 +33,8 @@ function measure(run: RunSnapshot) {
   const faultyCount =
     lieutenants.filter((id) => !honest.includes(id) || hasCrashed(id)).length +
     Number(!isCommanderHonest || isOrderDisrupted);
-  const deviators = order && isCommanderHonest ? (order.value ? refusers : payers) : [];
+  const dissenters = order?.value ? refusers : payers;
+  const deviators = order && isCommanderHonest ? dissenters : [];
   // Silence can only keep a server from paying, so it explains a disagreement only at one that doesn't pay.
   const listeners = refusers.length > 0 ? refusers : payers;
   const silence = getEffects<string>(run, 'missing message').find(({ node }) => listeners.includes(node));

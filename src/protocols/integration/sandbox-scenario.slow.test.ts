@@ -49,12 +49,12 @@ it('applies each added knob from the start of the run', async () => {
   const { scenario, toBaseVariant } = createPlaygroundScenario(call, module);
   for (const knob of scenario.knobs) {
     const { kind } = knob;
-    const value =
-      kind === 'switch'
-        ? true
-        : Array.isArray(kind)
-          ? (kind[1]?.value ?? 0)
-          : Math.min(7, 'max' in kind ? kind.max : 0);
+    const pickValue = () => {
+      if (kind === 'switch') return true;
+      if (Array.isArray(kind)) return kind[1]?.value ?? 0;
+      return Math.min(7, 'max' in kind ? kind.max : 0);
+    };
+    const value = pickValue();
     const variant = toBaseVariant({ knobs: { [knob.id]: value } });
     const simulation = new Simulation(buildConfig(call, module, variant), module.protocol);
     expect(readKnobValue(knob, simulation.view()), knob.label).toBe(value);

@@ -42,7 +42,10 @@ export const leaseLabels = defineLabels<LeaseMessages, LeaseDisk>({
     timeout: TIMEOUT,
   },
   lanes: {
-    formatLeadership: ({ key, value }) => (key === 'leads' ? (value ? 'leads' : null) : undefined),
+    formatLeadership({ key, value }) {
+      if (key !== 'leads') return undefined;
+      return value ? 'leads' : null;
+    },
     change({ key, value }) {
       if (key === 'table') return String(value);
       if (key !== 'bookings') return null;

@@ -90,7 +90,8 @@ export const server: LeaseRole<ServerState> = {
   },
   describe({ jobs, lastResult }) {
     const [job] = jobs;
-    const label = !job ? lastResult : job.step === 'acquiring' ? 'waits for lock' : `has lock ${job.token}`;
+    let label: string = lastResult;
+    if (job) label = job.step === 'acquiring' ? 'waits for lock' : `has lock ${job.token}`;
     return {
       label,
       facts: [{ name: 'books for', value: jobs.map(({ guest }) => guest).join(', ') || 'nobody' }],

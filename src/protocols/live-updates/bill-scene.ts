@@ -167,7 +167,8 @@ export const billScene: Scene = {
 
   summarize({ history }) {
     const { dollars, late, news, unseen } = measureBill(history);
-    const outcome = unseen > 0 ? `${unseen} not seen` : news > 0 ? `${late} s late` : 'no news';
+    const delay = news > 0 ? `${late} s late` : 'no news';
+    const outcome = unseen > 0 ? `${unseen} not seen` : delay;
     return `${formatDollars(dollars)}, ${outcome}`;
   },
 };

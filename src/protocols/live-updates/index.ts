@@ -12,7 +12,13 @@ import { updateLabels } from './labels';
 import { ovenScene } from './oven-scene';
 import { screen, source, tracker } from './roles';
 import { billSpec, ovenSpec } from './spec';
-import { DELIVERY_MODES, EMPTY_OVEN, type UpdateDisk, type UpdateMessages, type UpdateParams } from './types';
+import {
+  DELIVERY_MODES,
+  EMPTY_CAPTION,
+  type UpdateDisk,
+  type UpdateMessages,
+  type UpdateParams,
+} from './types';
 
 export const liveUpdates: ProtocolModule = {
   protocol: defineProtocol<UpdateMessages, UpdateParams, UpdateDisk>({
@@ -38,7 +44,7 @@ export const liveUpdates: ProtocolModule = {
   // Polls are not routine, because each one adds to the bill.
   isRoutine(message) {
     const { kind, body } = asMessage<UpdateMessages>(message);
-    return kind === 'picture' && body.text === EMPTY_OVEN;
+    return kind === 'picture' && body.text === EMPTY_CAPTION;
   },
   isRoutineTimer: (name) => name === 'picture',
   limitations: [

@@ -36,8 +36,10 @@ function getTextPlaces({ at, pick }: SceneRun, node: string): readonly [Point, P
 function drawOven(run: SceneRun, { isBurnt, isTakenOut, isDone, pizza, takenOutSecond }: OvenFacts): Mark[] {
   const { at, pick, mark, now } = run;
   const [nameAt, stateAt, timeAt] = getTextPlaces(run, 'camera');
-  const state = isBurnt ? 'burnt' : isDone ? 'done' : 'raw';
-  const tone = mark(pizza, isDone ? (isTakenOut ? 'ok' : 'waiting') : undefined);
+  const doneness = isDone ? 'done' : 'raw';
+  const state = isBurnt ? 'burnt' : doneness;
+  const doneTone = isTakenOut ? 'ok' : 'waiting';
+  const tone = mark(pizza, isDone ? doneTone : undefined);
   const time = isTakenOut ? `taken out at ${takenOutSecond} s` : `now, at ${formatSeconds(now)}`;
   return [
     { type: 'text', node: 'camera', at: nameAt, text: pick('Oven camera', 'Camera'), size: pick(19, 16) },
@@ -139,7 +141,8 @@ export const ovenScene: Scene = {
 
   summarize({ history }) {
     const { isBurnt, isTakenOut, sighting, late } = measureOven(history);
-    const fate = isBurnt ? 'burnt' : isTakenOut ? 'saved' : 'still in the oven';
+    const unburntFate = isTakenOut ? 'saved' : 'still in the oven';
+    const fate = isBurnt ? 'burnt' : unburntFate;
     return sighting && (isBurnt || isTakenOut) ? `${fate}, seen ${late} s late` : fate;
   },
 };

@@ -4,7 +4,13 @@
  */
 
 import type { Message, NodeId } from '#/engine/sim';
-import { EMPTY_OVEN, type Update, type UpdateContext, type UpdateMessages, type UpdateRole } from './types';
+import {
+  EMPTY_CAPTION,
+  type Update,
+  type UpdateContext,
+  type UpdateMessages,
+  type UpdateRole,
+} from './types';
 
 export interface ScreenState {
   current: Update | null;
@@ -16,11 +22,11 @@ export interface ScreenState {
 }
 
 /** Tells the source to take the pizza out of the oven, on the first picture that shows it done. */
-function checkOven(ctx: UpdateContext, { at }: Update): void {
+function reactIfDone(ctx: UpdateContext, { at }: Update): void {
   const doneAtUs = ctx.params.doneAtUs;
   if (doneAtUs === 0 || at < doneAtUs || ctx.durable('seen') !== undefined) return;
   ctx.persist('seen', ctx.monotonic() - doneAtUs);
-  for (const oven of ctx.nodes('source')) ctx.send(oven, 'take out', null, 0);
+  for (const source of ctx.nodes('source')) ctx.send(source, 'take out', null, 0);
 }
 
 function handleScreenMessage(
@@ -39,9 +45,9 @@ function handleScreenMessage(
   state.current = { sequenceNumber: update.sequenceNumber, at: update.at, text: update.text };
   state.updateCount++;
   state.maxDelayUs = Math.max(state.maxDelayUs, ctx.monotonic() - update.at);
-  if (update.text === EMPTY_OVEN) return;
+  if (update.text === EMPTY_CAPTION) return;
   ctx.record({ kind: 'effect', name: 'shown', value: update.sequenceNumber });
-  checkOven(ctx, update);
+  reactIfDone(ctx, update);
 }
 
 /** Shows the newest update it has received by polling, by push, or both. */
@@ -91,12 +97,14 @@ function sendUpdate(
 }
 
 /** Returns what the camera sees, or null if there is no oven. */
-function describeOven(ctx: UpdateContext): string | null {
+function getCaption(ctx: UpdateContext): string | null {
   const { doneAtUs, burntAtUs } = ctx.params;
   if (doneAtUs === 0) return null;
-  if (ctx.durable('taken out')) return EMPTY_OVEN;
+  if (ctx.durable('taken out')) return EMPTY_CAPTION;
   const now = ctx.monotonic();
-  return now < doneAtUs ? 'pizza raw' : now < burntAtUs ? 'pizza done' : 'pizza burnt';
+  if (now < doneAtUs) return 'pizza raw';
+  if (now < burntAtUs) return 'pizza done';
+  return 'pizza burnt';
 }
 
 function startSource(ctx: UpdateContext, sequenceNumber: number): SourceState {
@@ -114,9 +122,9 @@ export const source: UpdateRole<SourceState> = {
   // Receivers ignore old sequence numbers. Taking the next one from the clock saves a disk write per update.
   onRecover: (ctx) => startSource(ctx, ctx.monotonic()),
   onTimer(ctx, state) {
-    const text = describeOven(ctx);
+    const text = getCaption(ctx);
     // Keeps playback going while the pizza is in the oven, even if no picture arrives.
-    if (text !== EMPTY_OVEN)
+    if (text !== EMPTY_CAPTION)
       ctx.record({ kind: 'effect', name: 'picture taken', value: state.sequenceNumber + 1 });
     sendUpdate(ctx, state, 'picture', text, ctx.params.pictureBytes);
     ctx.after('picture', ctx.params.pictureIntervalUs);

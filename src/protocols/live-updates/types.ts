@@ -10,7 +10,7 @@ export interface Update {
 }
 
 /** The caption of a picture after the pizza was taken out. */
-export const EMPTY_OVEN = 'oven empty';
+export const EMPTY_CAPTION = 'oven empty';
 
 export interface UpdateMessages {
   picture: Update;

@@ -44,11 +44,10 @@ export const chatLabels = defineLabels<BroadcastMessages, BroadcastDisk>({
   ...shared,
   operations: { append: formatPost, get: 'read' },
   lanes: {
-    call: ({ f, value }, observation) =>
-      f === 'get'
-        ? observation?.as === 'value'
-          ? `sees ${addSpacesBetweenPosts(String(observation.value ?? 'nothing'))}`
-          : 'reads'
-        : `writes ${String(value)}`,
+    call({ f, value }, observation) {
+      if (f !== 'get') return `writes ${String(value)}`;
+      if (observation?.as !== 'value') return 'reads';
+      return `sees ${addSpacesBetweenPosts(String(observation.value ?? 'nothing'))}`;
+    },
   },
 });

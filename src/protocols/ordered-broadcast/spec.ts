@@ -301,6 +301,11 @@ export const conversationSpec = defineSpec({
     const latenciesUs = run.view.links.map(({ rules: { latency } }) =>
       latency.profile === 'constant' ? latency.us : 0,
     );
+    const describeProgress = (): string => {
+      if (hold) return `${run.getName(hold.node)}’s phone holds “${hold.post}” back.`;
+      if (last) return `${run.getName(last.node)} wrote “${last.value.text}”`;
+      return 'Nobody has written anything yet.';
+    };
     return {
       acted: deletion ? 1 : 0,
       /** How often a post was shown without one of its causes. */
@@ -324,11 +329,7 @@ export const conversationSpec = defineSpec({
       misorderedStates: misorderings.map(({ state }) => state),
       deletionStates: findDeletions(run),
       run,
-      progress: hold
-        ? `${run.getName(hold.node)}’s phone holds “${hold.post}” back.`
-        : last
-          ? `${run.getName(last.node)} wrote “${last.value.text}”`
-          : 'Nobody has written anything yet.',
+      progress: describeProgress(),
       assumption: findBrokenAssumption(run, Boolean(deletion || misordered), 'phone'),
     };
   },

@@ -1,10 +1,10 @@
-/** Service discovery: apps look up the kitchen in an address book and cache the result. */
+/** Service discovery: apps look up the server in an address book and cache the result. */
 
 import type { NodeId } from '#/engine/sim';
-import { type OrdersContext, type OrdersRole, recordEffect } from './types';
+import { type OrdersContext, type OrdersRole, recordEffect, SERVER_ROLE } from './types';
 
 export interface AddressCache {
-  /** The kitchen's node, or null if a lookup is needed. */
+  /** The server's node, or null if a lookup is needed. */
   readonly address: NodeId | null;
   readonly lookupCount: number;
 }
@@ -12,9 +12,9 @@ export interface AddressCache {
 export const EMPTY_ADDRESS_CACHE: AddressCache = { address: null, lookupCount: 0 };
 
 /** Returns where to send orders. On a cache miss, sends a lookup and returns null. */
-export function resolveKitchen(ctx: OrdersContext, state: { addressCache: AddressCache }): NodeId | null {
+export function resolveServer(ctx: OrdersContext, state: { addressCache: AddressCache }): NodeId | null {
   const addressBookNode = ctx.nodes('address book')[0];
-  if (addressBookNode === undefined) return ctx.nodes('router')[0] ?? ctx.nodes('kitchen')[0] ?? null;
+  if (addressBookNode === undefined) return ctx.nodes('router')[0] ?? ctx.nodes(SERVER_ROLE)[0] ?? null;
   const { address, lookupCount } = state.addressCache;
   if (address !== null) return address;
   state.addressCache = { address, lookupCount: lookupCount + 1 };
@@ -46,14 +46,14 @@ interface AddressBookState {
   lookupCount: number;
 }
 
-/** Answers lookups. The `move` operation points it to the last kitchen. */
+/** Answers lookups. The `move` operation points it to the last server. */
 export const addressBook: OrdersRole<AddressBookState> = {
   init: (ctx): AddressBookState => ({
-    address: ctx.durable('address') ?? ctx.nodes('kitchen')[0] ?? null,
+    address: ctx.durable('address') ?? ctx.nodes(SERVER_ROLE)[0] ?? null,
     lookupCount: 0,
   }),
   onInvoke(ctx, state, op) {
-    state.address = ctx.nodes('kitchen').at(-1) ?? null;
+    state.address = ctx.nodes(SERVER_ROLE).at(-1) ?? null;
     ctx.persist('address', state.address);
     ctx.complete(op.id, 'ok', { as: 'value', value: state.address });
   },

@@ -1,5 +1,5 @@
 /**
- * A schema migration. Each app renames the `address` field to `deliverTo` in its own deployment; the kitchen
+ * A schema migration. Each app renames the `address` field to `deliverTo` in its own deployment; the server
  * adds support for the new name and later drops the old one.
  */
 
@@ -15,7 +15,7 @@ export const writeAddress = (field: AddressField | null): Pick<PlainOrder, Addre
   field === null ? {} : { [field]: DELIVERY_ADDRESS };
 
 /**
- * Returns `to: null` if the order uses a name that the kitchen cannot read, and `{}` if orders carry no
+ * Returns `to: null` if the order uses a name that the server cannot read, and `{}` if orders carry no
  * address.
  */
 export function readAddress(readableFields: ReadableFields | null, body: PlainOrder): { to?: string | null } {

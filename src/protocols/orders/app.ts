@@ -1,4 +1,4 @@
-/** The app role. It places orders, sends each to the kitchen and waits for a confirmation until the timeout. */
+/** The app role. It places orders, sends each to the server and waits for a confirmation until the timeout. */
 
 import type { Json, Message, Observation, Outcome } from '#/engine/sim';
 import {
@@ -6,7 +6,7 @@ import {
   cacheAddress,
   EMPTY_ADDRESS_CACHE,
   invalidateAddress,
-  resolveKitchen,
+  resolveServer,
 } from './address-book';
 import { getDeployedField, writeAddress } from './address-field';
 import type { OrdersParams } from './params';
@@ -107,14 +107,14 @@ function createOrderBody(
 }
 
 function sendOrder(ctx: OrdersContext, state: AppState, order: PlacedOrder): void {
-  const kitchen = resolveKitchen(ctx, state);
-  if (kitchen === null) return;
+  const server = resolveServer(ctx, state);
+  if (server === null) return;
   const body = createOrderBody(ctx, state, order);
-  if (body === null) return sendHello(ctx, kitchen, order.orderNumber);
+  if (body === null) return sendHello(ctx, server, order.orderNumber);
   const timeoutUs = getTimeoutUs(ctx.params, state.rtt);
   const sentAtUs = isTimeoutAdaptive(ctx.params) ? ctx.monotonic() : 0;
   updateOrder(state, order, { attempts: order.attempts + 1, timeoutUs, sentAtUs });
-  ctx.send(kitchen, 'order', body);
+  ctx.send(server, 'order', body);
   ctx.after(getTimeoutTimerName(order.orderNumber), timeoutUs, order.orderNumber);
 }
 

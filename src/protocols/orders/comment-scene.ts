@@ -107,7 +107,8 @@ function drawServer(run: SceneRun, node: NodeView): Mark[] {
   );
   const title = entries.length > MAX_COMMENTS ? `friends see ${entries.length}` : 'friends see';
   const isClosed = getNodeDisk<OrdersDisk>(node)['moved at'] !== undefined;
-  const rule = isClosed ? 'refuses all' : params.deduplication === 'never' ? '' : 'ignores repeats';
+  const repeatRule = params.deduplication === 'never' ? '' : 'ignores repeats';
+  const rule = isClosed ? 'refuses all' : repeatRule;
   const marks: Mark[] = [
     { type: 'text', at: at('server'), text: 'Server', size: pick(19, 17) },
     { type: 'text', at: at('server', 0, pick(-64, -60)), text: rule, size: 15, isLight: true },
@@ -129,7 +130,8 @@ export const commentScene: Scene = {
   },
 
   drawMessage(message) {
-    const tone = message.kind === 'order' ? 'stored' : message.kind === 'confirmation' ? 'ok' : 'waiting';
+    const replyTone = message.kind === 'confirmation' ? 'ok' : 'waiting';
+    const tone = message.kind === 'order' ? 'stored' : replyTone;
     return { text: formatCommentMessage(message), tone, look: 'solid' };
   },
 

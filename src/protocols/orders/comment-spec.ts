@@ -12,7 +12,7 @@ import {
   isConfirmed,
   type OrderHistory,
 } from './order-outcomes';
-import type { OrderStatus } from './types';
+import { type OrderStatus, SERVER_ROLE } from './types';
 
 export function getStatusLabel(status: OrderStatus): 'sending' | 'sent' | 'not sent' | 'refused' {
   if (status === 'pending') return 'sending';
@@ -53,7 +53,7 @@ function toComment(order: OrderHistory, wipes: readonly Micros[]) {
 export type Comment = ReturnType<typeof toComment>;
 
 export function measureComments(run: RunSnapshot) {
-  const server = getRoleNodes(run.view, 'kitchen')[0]?.id;
+  const server = getRoleNodes(run.view, SERVER_ROLE)[0]?.id;
   const wipes = run.outages
     .filter(({ node, isDiskLost }) => node === server && isDiskLost)
     .map(({ from }) => from);
@@ -78,7 +78,7 @@ export function measureComments(run: RunSnapshot) {
     /** The comments marked "not sent" that friends can see, and those that they cannot. */
     mislabelled: count(({ label, shown }) => label === 'not sent' && shown > 0),
     labelledCorrectly: count(({ label, shown }) => label === 'not sent' && shown === 0),
-    hasLostPhoneDisk: hasLostDisk(run, 'app'),
+    hasLostAppDisk: hasLostDisk(run, 'app'),
     hasLostServerDisk: wipes.length > 0,
     /** How often the phone has sent its latest comment since it started. */
     tries: Object.values(getRoleStates<AppState>(run.view, 'app')[0]?.orders ?? {}).at(-1)?.attempts ?? 0,
@@ -209,9 +209,9 @@ export const commentSpec = defineSpec({
       ? `The server refused ${formatShare(refused, sent + refused)}.`
       : `All ${formatNumber(sent)} comments are sent. Friends see each once.`;
   },
-  findBrokenAssumption({ all, hasLostServerDisk, hasLostPhoneDisk }) {
+  findBrokenAssumption({ all, hasLostServerDisk, hasLostAppDisk }) {
     if (!all.some(({ wasLost }) => wasLost)) return null;
     if (hasLostServerDisk) return '“Sent” is only true while the server keeps its disk.';
-    return hasLostPhoneDisk ? 'Deduplication fails if the phone reuses idempotency keys.' : null;
+    return hasLostAppDisk ? 'Deduplication fails if the phone reuses idempotency keys.' : null;
   },
 });

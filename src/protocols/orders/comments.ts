@@ -1,6 +1,6 @@
 /**
  * The orders protocol relabelled as a phone that posts comments to a server. An order is a comment, and a
- * kitchen that has moved is a server that refuses comments. Only labels, specs and properties differ.
+ * server that has moved refuses comments. Only labels, specs and properties differ.
  */
 
 import type { Display } from '#/engine/contracts/display';
@@ -10,9 +10,9 @@ import { type AppState, app } from './app';
 import { commentScene, formatCommentMessage } from './comment-scene';
 import { commentSpec, getStatusLabel } from './comment-spec';
 import { orders, ordersProtocol } from './index';
-import { type KitchenState, kitchen } from './kitchen';
 import { commentLabels } from './labels';
-import type { OrdersRole } from './types';
+import { type ServerState, server } from './server';
+import { type OrdersRole, SERVER_ROLE } from './types';
 
 const phone: OrdersRole<AppState> = {
   ...app,
@@ -31,9 +31,9 @@ const phone: OrdersRole<AppState> = {
   },
 };
 
-const server: OrdersRole<KitchenState> = {
-  ...kitchen,
-  describe({ isOpen }: KitchenState, durable) {
+const commentServer: OrdersRole<ServerState> = {
+  ...server,
+  describe({ isOpen }: ServerState, durable) {
     const visibleCount = durable.ledger?.length ?? 0;
     const countLabel = `${visibleCount} ${visibleCount === 1 ? 'comment' : 'comments'}`;
     return {
@@ -53,7 +53,11 @@ const commentDisplay: Display = {
 };
 
 export const comments: ProtocolModule = {
-  protocol: defineProtocol({ ...ordersProtocol, name: 'comments', roles: { app: phone, kitchen: server } }),
+  protocol: defineProtocol({
+    ...ordersProtocol,
+    name: 'comments',
+    roles: { app: phone, [SERVER_ROLE]: commentServer },
+  }),
   specs: { posted: commentSpec },
   labels: commentLabels,
   displays: { posted: commentDisplay },

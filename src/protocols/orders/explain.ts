@@ -15,7 +15,7 @@ import {
   type OrderHistory,
 } from './order-outcomes';
 import type { OrdersParams } from './params';
-import type { LedgerEntry, ReadableFields } from './types';
+import { type LedgerEntry, type ReadableFields, SERVER_ROLE } from './types';
 
 const getParams = ({ view }: RunSnapshot) => getRunParams<OrdersParams>(view);
 
@@ -55,28 +55,29 @@ function explainSilence(run: RunSnapshot): string | null {
   ];
   const link = cut ?? lossy ?? slow;
   if (!link) return silent.length > 0 ? 'No answer came in time, and the app can’t tell why.' : null;
-  const fault = cut ? 'is cut' : lossy ? 'loses messages' : 'is slow';
+  const degradation = lossy ? 'loses messages' : 'is slow';
+  const fault = cut ? 'is cut' : degradation;
   return `No answer came in time: the link ${getName(link.from)}–${getName(link.to)} ${fault}.`;
 }
 
 export function explainPizzas(run: RunSnapshot): string | null {
-  const { histories, extra, unbaked, confirmedUnbaked } = measureOrders(run);
+  const { histories, extra, unfulfilled, confirmedUnfulfilled } = measureOrders(run);
   const { deduplication, sends } = getParams(run);
   const remembers = deduplication !== 'never';
   const placed = getNodeState<AppState>(getRoleNodes(run.view, 'app')[0])?.orders ?? {};
   const getAttempts = ({ orderNumber }: OrderHistory) => placed[orderNumber]?.attempts ?? 1;
   if (extra > 0) {
     if (remembers)
-      return hasLostDisk(run, 'kitchen') ? 'Sam lost his disk, and with it the IDs that he knew.' : null;
+      return hasLostDisk(run, SERVER_ROLE) ? 'Sam lost his disk, and with it the IDs that he knew.' : null;
     return histories.every((order) => order.entries.length <= getAttempts(order))
       ? 'No confirmation came in time, so the app repeated orders that did arrive.'
       : 'Sam remembers nothing, so he baked every copy of an order that arrived.';
   }
-  if (confirmedUnbaked.length > 0)
+  if (confirmedUnfulfilled.length > 0)
     return hasLostDisk(run, 'app')
       ? 'The app lost its disk and reused IDs, so Sam took new orders for repeats.'
       : null;
-  if (unbaked.length > 0 && sends === 'once')
+  if (unfulfilled.length > 0 && sends === 'once')
     return 'The app sends each order only once, so a lost order stays lost.';
   if (run.shortfall.length > 0) return explainSilence(run);
   if (histories.some(({ isAbandoned }) => isAbandoned))
@@ -172,7 +173,7 @@ export function explainAlarms(run: RunSnapshot): string | null {
       ? `Sam baked a pizza for the ${getPlace(alarm)}, but its confirmation never arrived.`
       : `An answer to the ${getPlace(alarm)} took ${formatDuration(roundTripUs)}, but its app gave up after ${formatDuration(waitUs)}.`;
   }
-  const isDown = getRoleNodes(run.view, 'kitchen')[0]?.status === 'crashed';
+  const isDown = getRoleNodes(run.view, SERVER_ROLE)[0]?.status === 'crashed';
   const answered = histories.findLast(
     (order) => order.from === histories[0]?.from && order.status === 'confirmed',
   );

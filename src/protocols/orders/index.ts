@@ -5,7 +5,6 @@ import { defineProtocol, type Protocol } from '#/engine/sim';
 import { addressBook } from './address-book';
 import { app } from './app';
 import { ordersDisplay } from './display';
-import { kitchen } from './kitchen';
 import { orderLabels } from './labels';
 import { DEFAULT_PARAMS, type OrdersParams, PARAM_CHOICES } from './params';
 import { router } from './router';
@@ -14,12 +13,13 @@ import { attackScene } from './scenes/attack-scene';
 import { moveScene } from './scenes/move-scene';
 import { pizzasScene } from './scenes/pizzas-scene';
 import { renameScene } from './scenes/rename-scene';
+import { server } from './server';
 import { alarmsSpec, attackSpec, moveSpec, pizzasSpec, renameSpec } from './spec';
-import type { OrdersDisk, OrdersMessages } from './types';
+import { type OrdersDisk, type OrdersMessages, SERVER_ROLE } from './types';
 
 export const ordersProtocol: Protocol<OrdersMessages, OrdersParams, OrdersDisk> = {
   name: 'orders',
-  roles: { app, kitchen, 'address book': addressBook, router },
+  roles: { app, [SERVER_ROLE]: server, 'address book': addressBook, router },
   assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule', 'crash', 'restart'],
   params: DEFAULT_PARAMS,
 };

@@ -89,35 +89,35 @@ export function getOrderHistories(run: RunSnapshot): readonly OrderHistory[] {
 export const getRequests = (orders: readonly OrderHistory[]): readonly Subject[] =>
   orders.map(({ request }) => request);
 
-/** Compares what was ordered with what was baked. */
+/** Compares what was ordered with what was fulfilled. */
 export function measureOrders(run: RunSnapshot) {
   const histories = getOrderHistories(run);
   const ledger = getEffects<LedgerEntry>(run, 'ledger');
   const ordered = sumAmounts(histories);
-  const pizzas = sumAmounts(ledger.map(({ value }) => value));
-  const bakedAsOrdered = sumAmounts(histories.filter(({ entries }) => entries.length > 0));
+  const fulfilled = sumAmounts(ledger.map(({ value }) => value));
+  const fulfilledAsOrdered = sumAmounts(histories.filter(({ entries }) => entries.length > 0));
   const asOrdered = new Set(
     histories.flatMap(({ entries, amount }) =>
       sumAmounts(entries.map(({ value }) => value)) <= amount ? entries : [],
     ),
   );
-  const unbaked = histories.filter(({ entries, isAbandoned }) => entries.length === 0 && !isAbandoned);
+  const unfulfilled = histories.filter(({ entries, isAbandoned }) => entries.length === 0 && !isAbandoned);
   return {
     histories,
     orders: histories.length,
     ordered,
-    pizzas,
-    /** Pizzas baked beyond what was ordered. */
-    extra: pizzas - bakedAsOrdered,
-    /** All ledger entries of the orders that were baked too often, or never placed. */
+    fulfilled,
+    /** The amount fulfilled beyond what was ordered. */
+    extra: fulfilled - fulfilledAsOrdered,
+    /** All ledger entries of the orders that were fulfilled too often, or never placed. */
     surplus: ledger.filter((entry) => !asOrdered.has(entry)),
-    /** Pizzas that were ordered but not baked, unless their app crashed. */
-    missing: sumAmounts(unbaked),
-    unbaked,
-    unbakedOrders: unbaked.length,
+    /** The amount that was ordered but not fulfilled, unless its app crashed. */
+    missing: sumAmounts(unfulfilled),
+    unfulfilled,
+    unfulfilledOrders: unfulfilled.length,
     /** Orders that were confirmed after the app had given up. */
     late: histories.filter((order) => isConfirmed(order) && findTimeout(order) !== undefined),
     /** A confirmation can overtake work in progress, so these only count at the end. */
-    confirmedUnbaked: run.hasEnded ? unbaked.filter(isConfirmed) : [],
+    confirmedUnfulfilled: run.hasEnded ? unfulfilled.filter(isConfirmed) : [],
   };
 }

@@ -13,7 +13,10 @@ function drawPhone({ at, pick, mark, history }: SceneRun, node: NodeView): Mark[
   const order = Object.values(getNodeState<AppState>(node)?.orders ?? {}).at(-1);
   const timer = node.timers.find(({ name }) => name === getTimeoutTimerName(order?.orderNumber ?? 0));
   const hasReceipt = order !== undefined && isConfirmed(order);
-  const status = hasReceipt ? 'receipt' : timer ? 'waiting' : order ? 'no receipt' : '';
+  let status = '';
+  if (hasReceipt) status = 'receipt';
+  else if (timer) status = 'waiting';
+  else if (order) status = 'no receipt';
   const tone = mark(getRequests(measureOrders(history).histories), hasReceipt ? 'ok' : 'waiting');
   const marks: Mark[] = [
     { type: 'text', at: pick(at('phone', 0, -98), at('phone', 156, -36)), text: 'Nora', size: 19 },
@@ -51,17 +54,23 @@ function getDecision({ getRecentEntries, now, params }: SceneRun): Token | null 
   return { text: `Key ${body.orderNumber} looked new`, tone: 'waiting' };
 }
 
+function formatKeys(keys: readonly number[]): string {
+  if (keys.length > 1) return `${keys.length} keys`;
+  if (keys.length > 0) return `key ${keys[0]}`;
+  return 'no key';
+}
+
 function drawService(run: SceneRun, node: NodeView): Mark[] {
   const { at, pick, mark, history, params } = run;
-  const { pizzas: paid, confirmedUnbaked } = measureOrders(history);
+  const { fulfilled: paid, confirmedUnfulfilled } = measureOrders(history);
   const charges = getEffects(history, 'ledger');
   const isAtomic = params.deduplication === 'with the work';
   const disk = getNodeDisk<OrdersDisk>(node);
   const keys = [
     ...new Set(((isAtomic ? disk.ledger : disk.keys) ?? []).map(({ orderNumber }) => orderNumber)),
   ];
-  const keyText = keys.length > 1 ? `${keys.length} keys` : keys.length > 0 ? `key ${keys[0]}` : 'no key';
-  const tone = mark([...charges, ...getRequests(confirmedUnbaked)], paid > 0 ? 'stored' : 'plain');
+  const keyText = formatKeys(keys);
+  const tone = mark([...charges, ...getRequests(confirmedUnfulfilled)], paid > 0 ? 'stored' : 'plain');
   // The two writes stand in the order in which the service makes them.
   const dx = pick(66, 76) * (params.deduplication === 'before the work' ? -1 : 1);
   const [glyphY, textY, size] = pick([-6, 56, 84], [-8, 36, 58]);
@@ -156,7 +165,7 @@ export const paymentScene: Scene = {
   offersCrashPoints: true,
 
   summarize({ history }) {
-    const { pizzas: paid, histories } = measureOrders(history);
+    const { fulfilled: paid, histories } = measureOrders(history);
     return `$${paid} charged, ${histories.some(isConfirmed) ? 'receipt' : 'no receipt'}`;
   },
 };

@@ -6,6 +6,7 @@ import { formatCount } from '#/engine/text';
 import type { AppState } from './app';
 import { getRequests, isConfirmed, measureOrders, type OrderHistory } from './order-outcomes';
 import type { OrdersParams } from './params';
+import { SERVER_ROLE } from './types';
 
 const formatPaid = ({
   paid,
@@ -40,7 +41,7 @@ function explainPurchase(run: RunSnapshot, order: OrderHistory, tries: number): 
   const isCharged = order.entries.length > 0;
   if (order.entries.length > 1) return explainRepeat(run, order);
   if (order.isAbandoned) return 'Her phone crashed, and forgot the purchase.';
-  const isDown = run.view.nodes.some(({ role, status }) => role === 'kitchen' && status === 'crashed');
+  const isDown = run.view.nodes.some(({ role, status }) => role === SERVER_ROLE && status === 'crashed');
   if (!isConfirmed(order) && !isCharged && isDown)
     return 'Payments crashed, and no try got as far as a charge.';
   if (!isConfirmed(order))
@@ -56,7 +57,7 @@ export const paymentSpec = defineSpec({
   requests: { noun: ['payment', 'payments'] },
   effect: 'ledger',
   measure(run) {
-    const { histories, ordered, pizzas, extra, surplus, late, confirmedUnbaked } = measureOrders(run);
+    const { histories, ordered, fulfilled, extra, surplus, late, confirmedUnfulfilled } = measureOrders(run);
     const placed = getRoleStates<AppState>(run.view, 'app').flatMap((state) =>
       Object.values(state?.orders ?? {}),
     );
@@ -68,18 +69,18 @@ export const paymentSpec = defineSpec({
           ? explainPurchase(run, histories[0], tries)
           : null,
       price: ordered,
-      paid: pizzas,
+      paid: fulfilled,
       purchases: histories.length,
       receipts: histories.filter(isConfirmed).length,
-      falseReceipts: confirmedUnbaked,
+      falseReceipts: confirmedUnfulfilled,
       surplus,
       isOvercharged: extra > 0,
       late,
       unconfirmed: histories.filter((order) => !isConfirmed(order) && !order.isAbandoned),
       unsent: run.shortfall.filter(({ id }) => id === null),
       isSettled: run.isSettled,
-      hasLostPhoneDisk: hasLostDisk(run, 'app'),
-      hasLostServiceDisk: hasLostDisk(run, 'kitchen'),
+      hasLostAppDisk: hasLostDisk(run, 'app'),
+      hasLostServiceDisk: hasLostDisk(run, SERVER_ROLE),
     };
   },
   explain: ({ cause }) => cause,
@@ -114,7 +115,8 @@ export const paymentSpec = defineSpec({
     'every payment gets a receipt in time': {
       coversRequests: true,
       findViolation({ paid, purchases, unconfirmed, unsent, late, isSettled }) {
-        const charged = `Nora paid ${paid > 0 ? `$${paid}` : isSettled ? 'nothing' : 'nothing so far'}`;
+        const unpaidText = isSettled ? 'nothing' : 'nothing so far';
+        const charged = `Nora paid ${paid > 0 ? `$${paid}` : unpaidText}`;
         if (unsent.length > 0)
           return {
             text: `${charged}. ${formatCount(unsent.length, 'payment was', 'payments were')} not sent.`,
@@ -141,8 +143,8 @@ export const paymentSpec = defineSpec({
     return `$${paid} charged. ${receipts === 0 ? 'No receipt yet' : `${formatCount(receipts, 'receipt')} so far`}.`;
   },
   describeSuccess: (facts) => formatPaid(facts),
-  findBrokenAssumption({ hasLostServiceDisk, hasLostPhoneDisk, paid, falseReceipts }) {
-    if (hasLostPhoneDisk && falseReceipts.length > 0)
+  findBrokenAssumption({ hasLostServiceDisk, hasLostAppDisk, paid, falseReceipts }) {
+    if (hasLostAppDisk && falseReceipts.length > 0)
       return 'Idempotency keys fail if the phone uses a key again.';
     return hasLostServiceDisk && paid > 0 ? 'A lost disk loses the keys, but doesn’t undo a charge.' : null;
   },

@@ -9,13 +9,13 @@ import { asMessage } from '#/engine/contracts/selectors';
 import { defineProtocol } from '#/engine/sim';
 import { type AppState, app } from './app';
 import { orders, ordersProtocol } from './index';
-import { type KitchenState, kitchen } from './kitchen';
 import { paymentLabels } from './labels';
 import { isConfirmed } from './order-outcomes';
 import { DEFAULT_PARAMS } from './params';
 import { paymentScene } from './payment-scene';
 import { paymentSpec } from './payment-spec';
-import type { OrdersMessages, OrdersRole } from './types';
+import { type ServerState, server } from './server';
+import { type OrdersMessages, type OrdersRole, SERVER_ROLE } from './types';
 
 const buyer: OrdersRole<AppState> = {
   ...app,
@@ -23,7 +23,8 @@ const buyer: OrdersRole<AppState> = {
     const placedOrders = Object.values(state.orders);
     const receiptCount = placedOrders.filter(isConfirmed).length;
     const isWaiting = placedOrders.some(({ status }) => status === 'pending');
-    const statusLabel = isWaiting ? 'no receipt yet' : receiptCount > 0 ? 'has a receipt' : 'doesn’t know';
+    const outcomeLabel = receiptCount > 0 ? 'has a receipt' : 'doesn’t know';
+    const statusLabel = isWaiting ? 'no receipt yet' : outcomeLabel;
     return {
       label: placedOrders.length === 0 ? 'ready to pay' : statusLabel,
       facts: [
@@ -37,8 +38,8 @@ const buyer: OrdersRole<AppState> = {
   },
 };
 
-const paymentService: OrdersRole<KitchenState> = {
-  ...kitchen,
+const paymentService: OrdersRole<ServerState> = {
+  ...server,
   describe(_state, durable) {
     const charges = durable.ledger ?? [];
     const totalLabel = `${charges.reduce((sum, { amount }) => sum + amount, 0)} dollars`;
@@ -54,7 +55,7 @@ const paymentService: OrdersRole<KitchenState> = {
 };
 
 const paymentDisplay: Display = {
-  icons: { app: 'phone', kitchen: 'card' },
+  icons: { app: 'phone', [SERVER_ROLE]: 'card' },
   formatMessage(message) {
     const { kind, body } = asMessage<OrdersMessages>(message);
     if (kind === 'confirmation') return `receipt, key ${body.orderNumber}`;
@@ -66,7 +67,7 @@ export const payments: ProtocolModule = {
   protocol: defineProtocol({
     ...ordersProtocol,
     name: 'payments',
-    roles: { app: buyer, kitchen: paymentService },
+    roles: { app: buyer, [SERVER_ROLE]: paymentService },
     params: { ...DEFAULT_PARAMS, sends: 'with retries', timeoutUs: 300_000, workUs: 80_000 },
   }),
   specs: { paid: paymentSpec },

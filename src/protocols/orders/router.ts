@@ -22,13 +22,14 @@ import {
   type OrdersContext,
   type OrdersRole,
   recordEffect,
+  SERVER_ROLE,
   type SecureOrder,
 } from './types';
 
 export interface RouterState {
   /** When impersonating both sides, it has a session key with each. */
   appKeys: SessionKeys;
-  kitchenKeys: SessionKeys;
+  serverKeys: SessionKeys;
   hasInspected: boolean;
   /** The last inspected order, or null if it was unreadable. */
   lastPlaintext: string | null;
@@ -43,23 +44,23 @@ function selectAttack(ctx: OrdersContext, orderNumber: number): Attack {
   return (['read', 'flip', 'impersonate'] as const)[(orderNumber - 1) % 3] as Attack;
 }
 
-const getKitchen = (ctx: OrdersContext): NodeId => ctx.nodes('kitchen')[0] as NodeId;
+const getServer = (ctx: OrdersContext): NodeId => ctx.nodes(SERVER_ROLE)[0] as NodeId;
 
 function onHello(ctx: OrdersContext, state: RouterState, hello: Hello): void {
   if (selectAttack(ctx, hello.orderNumber) !== 'impersonate')
-    return ctx.send(getKitchen(ctx), 'hello', { ...hello });
+    return ctx.send(getServer(ctx), 'hello', { ...hello });
   const privateKey = getPrivateKey(ctx.self);
   state.appKeys[formatOrderId(hello)] = getSharedKey(privateKey, hello.key);
-  ctx.send(getKitchen(ctx), 'hello', { ...hello, key: getPublicKey(privateKey) });
+  ctx.send(getServer(ctx), 'hello', { ...hello, key: getPublicKey(privateKey) });
 }
 
-/** An impersonator can forward the kitchen's signature, but it does not match the substituted key. */
+/** An impersonator can forward the server's signature, but it does not match the substituted key. */
 function onCertificate(ctx: OrdersContext, state: RouterState, certificate: Certificate): void {
   const to = certificate.from;
   if (selectAttack(ctx, certificate.orderNumber) !== 'impersonate')
     return ctx.send(to, 'certificate', { ...certificate });
   const privateKey = getPrivateKey(ctx.self);
-  state.kitchenKeys[formatOrderId(certificate)] = getSharedKey(privateKey, certificate.key);
+  state.serverKeys[formatOrderId(certificate)] = getSharedKey(privateKey, certificate.key);
   ctx.send(to, 'certificate', { ...certificate, key: getPublicKey(privateKey) });
 }
 
@@ -67,7 +68,7 @@ function onOrder(ctx: OrdersContext, state: RouterState, message: SecureOrder): 
   const forward = (outgoing: SecureOrder): void => {
     const [received = 0, forwarded = 0] = [message, outgoing].map(({ bytes }) => bytes[AMOUNT_OFFSET]);
     recordEffect(ctx, 'order forwarded', { received, forwarded });
-    ctx.send(getKitchen(ctx), 'order', { ...outgoing });
+    ctx.send(getServer(ctx), 'order', { ...outgoing });
   };
   const attack = selectAttack(ctx, message.orderNumber);
   if (attack === 'none') return forward(message);
@@ -91,17 +92,23 @@ function onOrder(ctx: OrdersContext, state: RouterState, message: SecureOrder): 
       forward(message);
       return forward(flipBits(message, ORDER_NUMBER_OFFSET, 1));
     case 'impersonate': {
-      const key = state.kitchenKeys[orderId];
+      const key = state.serverKeys[orderId];
       if (text === null || key === undefined) return;
       return forward(encodeOrder(ctx.params, message, text.replace(': 1 pizza', ': 9 pizza'), key));
     }
   }
 }
 
+function getLabel({ knowsCard, hasInspected }: RouterState): string {
+  if (knowsCard) return 'has the card number';
+  if (hasInspected) return 'sees only noise';
+  return 'passes it on';
+}
+
 export const router: OrdersRole<RouterState> = {
   init: (): RouterState => ({
     appKeys: {},
-    kitchenKeys: {},
+    serverKeys: {},
     hasInspected: false,
     lastPlaintext: null,
     knowsCard: false,
@@ -112,8 +119,8 @@ export const router: OrdersRole<RouterState> = {
     else if (kind === 'order' && 'bytes' in body) onOrder(ctx, state, body);
     else if (kind === 'confirmation' || kind === 'wrong address') ctx.send(body.from, kind, body);
   },
-  describe: ({ hasInspected, lastPlaintext, knowsCard }: RouterState) => ({
-    label: knowsCard ? 'has the card number' : hasInspected ? 'sees only noise' : 'passes it on',
-    facts: [{ name: 'read', value: lastPlaintext ?? 'nothing' }],
+  describe: (state: RouterState) => ({
+    label: getLabel(state),
+    facts: [{ name: 'read', value: state.lastPlaintext ?? 'nothing' }],
   }),
 };

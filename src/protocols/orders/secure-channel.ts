@@ -1,6 +1,6 @@
 /**
  * A toy secure channel for orders that pass through an untrusted router. For each order, the app sends a
- * hello and the kitchen replies with its certificate, which gives both a session key. The order is then one
+ * hello and the server replies with its certificate, which gives both a session key. The order is then one
  * line of text, optionally encrypted and authenticated. Its layout is fixed, so an attacker knows where the
  * amount is without reading it.
  */
@@ -74,7 +74,7 @@ export function sendHello(ctx: OrdersContext, to: NodeId, orderNumber: number): 
   ctx.send(to, 'hello', { from: ctx.self, orderNumber, key: getPublicKey(getPrivateKey(ctx.self)) });
 }
 
-/** The kitchen's side of the handshake. It does not authenticate the app's key. */
+/** The server's side of the handshake. It does not authenticate the app's key. */
 export function handleHello(
   ctx: OrdersContext,
   sessionKeys: SessionKeys,

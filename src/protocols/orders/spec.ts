@@ -23,16 +23,20 @@ import {
   findStoppedApp,
 } from './explain';
 import { countMisdirected, findTimeout, getRecorded, getRequests, measureOrders } from './order-outcomes';
-import { formatOrderId, type LedgerEntry } from './types';
+import { formatOrderId, type LedgerEntry, SERVER_ROLE } from './types';
 
-const measurePizzas = (run: RunSnapshot) => ({
-  ...measureOrders(run),
-  run,
-  shortfall: run.shortfall,
-  deduplicates: run.view.params.deduplication !== 'never',
-  hasLostAppDisk: hasLostDisk(run, 'app'),
-  hasLostKitchenDisk: hasLostDisk(run, 'kitchen'),
-});
+function measurePizzas(run: RunSnapshot) {
+  const { fulfilled, ...outcomes } = measureOrders(run);
+  return {
+    ...outcomes,
+    pizzas: fulfilled,
+    run,
+    shortfall: run.shortfall,
+    deduplicates: run.view.params.deduplication !== 'never',
+    hasLostAppDisk: hasLostDisk(run, 'app'),
+    hasLostServerDisk: hasLostDisk(run, SERVER_ROLE),
+  };
+}
 
 type PizzaFacts = ReturnType<typeof measurePizzas>;
 
@@ -63,12 +67,12 @@ const safety = {
 const obligations = {
   'a confirmation means a pizza': {
     harm: 'lost',
-    findViolation({ confirmedUnbaked }, isPermanent) {
-      if (confirmedUnbaked.length === 0) return null;
-      const subject = formatCount(confirmedUnbaked.length, 'order was', 'orders were');
+    findViolation({ confirmedUnfulfilled }, isPermanent) {
+      if (confirmedUnfulfilled.length === 0) return null;
+      const subject = formatCount(confirmedUnfulfilled.length, 'order was', 'orders were');
       return {
         text: `${subject} confirmed, but ${isPermanent ? 'never' : 'not'} baked.`,
-        involved: getRequests(confirmedUnbaked),
+        involved: getRequests(confirmedUnfulfilled),
       };
     },
   },
@@ -94,10 +98,10 @@ export const pizzasSpec = defineSpec({
     ...obligations,
     'every customer gets a pizza': {
       findViolation: (facts) =>
-        facts.unbaked.length > 0
+        facts.unfulfilled.length > 0
           ? {
-              text: `${formatTotals(facts)}. ${formatCount(facts.unbaked.length, 'customer stays', 'customers stay')} hungry.`,
-              involved: getRequests(facts.unbaked),
+              text: `${formatTotals(facts)}. ${formatCount(facts.unfulfilled.length, 'customer stays', 'customers stay')} hungry.`,
+              involved: getRequests(facts.unfulfilled),
               lastingText: 'A repeat will make Sam bake an order a second time.',
             }
           : null,
@@ -109,11 +113,11 @@ export const pizzasSpec = defineSpec({
     `${formatTotals(facts)}.${facts.pizzas === facts.ordered ? ' Every customer got one.' : ''}`,
   explain: ({ run }) => explainPizzas(run),
   findCaveat: ({ run }) => findStoppedApp(run),
-  findBrokenAssumption({ deduplicates, hasLostAppDisk, hasLostKitchenDisk, extra, confirmedUnbaked }) {
+  findBrokenAssumption({ deduplicates, hasLostAppDisk, hasLostServerDisk, extra, confirmedUnfulfilled }) {
     if (!deduplicates) return null;
-    if (hasLostAppDisk && confirmedUnbaked.length > 0)
+    if (hasLostAppDisk && confirmedUnfulfilled.length > 0)
       return 'Deduplication fails if an app reuses message IDs.';
-    return hasLostKitchenDisk && extra > 0
+    return hasLostServerDisk && extra > 0
       ? 'Deduplication fails if the kitchen loses its message IDs.'
       : null;
   },
@@ -122,10 +126,10 @@ export const pizzasSpec = defineSpec({
 function measureAttack(run: RunSnapshot) {
   const facts = measurePizzas(run);
   const discardedIds = new Set(getRecorded(run, 'order discarded').map(({ value }) => formatOrderId(value)));
-  const { unbaked } = facts;
+  const { unfulfilled } = facts;
   const cardReads = getRecorded(run, 'card read');
-  const discarded = unbaked.filter((order) => discardedIds.has(formatOrderId(order)));
-  const refused = unbaked.filter(({ status }) => status === 'invalid-certificate');
+  const discarded = unfulfilled.filter((order) => discardedIds.has(formatOrderId(order)));
+  const refused = unfulfilled.filter(({ status }) => status === 'invalid-certificate');
   return {
     ...facts,
     cardReads,
@@ -174,11 +178,11 @@ export const attackSpec = defineSpec<ReturnType<typeof measureAttack>>({
     ...obligations,
     'Nora gets her pizzas': {
       coversRequests: true,
-      findViolation({ orders, missing, unbaked, rejected, isCertificateRejected }) {
+      findViolation({ orders, missing, unfulfilled, rejected, isCertificateRejected }) {
         if (missing === 0) return null;
-        const involved = getRequests(unbaked);
+        const involved = getRequests(unfulfilled);
         const shortfall = orders === 1 ? 'gets no pizza' : `is ${formatCount(missing, 'pizza')} short`;
-        if (rejected < unbaked.length)
+        if (rejected < unfulfilled.length)
           return { text: `You learned nothing, but Nora ${shortfall}.`, involved };
         if (rejected > 1) return { text: `${rejected} attacks were detected. Nora ${shortfall}.`, involved };
         const rejection = isCertificateRejected
@@ -354,7 +358,7 @@ const MAX_DETECTION_MS = 50;
 export function measureAlarms(run: RunSnapshot) {
   const facts = measurePizzas(run);
   const firstApp = getRoleNodes(run.view, 'app')[0]?.id ?? '';
-  const outages = run.outages.filter(({ node }) => getRoleNodes(run.view, 'kitchen')[0]?.id === node);
+  const outages = run.outages.filter(({ node }) => getRoleNodes(run.view, SERVER_ROLE)[0]?.id === node);
   // The first app detects a crash when an order that it placed during the outage times out.
   const detections = facts.histories.flatMap((order) => {
     const { from, placedAt } = order;

@@ -3,16 +3,19 @@
 import type { Context, NodeId, Role } from '#/engine/sim';
 import type { OrdersParams } from './params';
 
+/** The ID of the server role in every story. It is part of a run's trace, whose digest links store. */
+export const SERVER_ROLE = 'kitchen';
+
 /** Identifies an order: the app that placed it, and its number there. */
 export type OrderId = { readonly from: NodeId; readonly orderNumber: number };
 
 /** The name of the field that holds the delivery address, before and after the rename. */
 export type AddressField = 'address' | 'deliverTo';
 
-/** The field names that the kitchen understands. */
+/** The field names that the server understands. */
 export type ReadableFields = Readonly<Record<AddressField, boolean>>;
 
-/** An order sent directly to the kitchen. */
+/** An order sent directly to the server. */
 export type PlainOrder = OrderId & { readonly amount: number } & Readonly<
     Partial<Record<AddressField, string>>
   >;
@@ -29,10 +32,10 @@ export type SecureOrder = OrderId & {
 export type Hello = OrderId & { readonly key: number };
 export type Certificate = Hello & { readonly signature: number };
 
-/** An order that the kitchen has fulfilled. */
+/** An order that the server has fulfilled. */
 export type LedgerEntry = OrderId & {
   readonly amount: number;
-  /** The delivery address. Null if the kitchen could not read it; omitted if orders carry none. */
+  /** The delivery address. Null if the server could not read it; omitted if orders carry none. */
   readonly to?: string | null;
 };
 
@@ -89,7 +92,7 @@ export type OrdersEffects = {
   'order placed': OrderId & { readonly amount: number };
   'status changed': OrderId & { readonly status: OrderStatus };
   'order misdirected': OrderId;
-  /** The kitchen found that an order was changed on its way. */
+  /** The server found that an order was changed on its way. */
   'order discarded': OrderId;
   'address looked up': null;
   'card read': null;

@@ -41,6 +41,7 @@ function drawAcceptor(run: SceneRun, acceptor: NodeView, chosen: readonly string
       }
     : { text: 'no value', look: 'ghost' };
   const promise = `${skipsPrepare(run) ? 'has seen' : 'promised'} #${promised}`;
+  const noPromise = skipsPrepare(run) ? 'no ballot' : 'no promise';
   const size = isLarge && (value.text ?? '').length < 10 ? pick(19, 16) : 14;
   return [
     { type: 'text', node, at: at(node, pick(-64, isSeat ? -47 : -60), 0), text: run.getName(node), size: 18 },
@@ -51,7 +52,7 @@ function drawAcceptor(run: SceneRun, acceptor: NodeView, chosen: readonly string
       at: at(node, x, y + 4),
       size: pick(isLarge ? 16 : 14, 14),
       isLight: !promised,
-      text: promised ? promise : skipsPrepare(run) ? 'no ballot' : 'no promise',
+      text: promised ? promise : noPromise,
     },
   ];
 }
@@ -73,10 +74,12 @@ function drawProposer(run: SceneRun, proposer: NodeView, index: number, isSeat: 
   const request = history.requests.findLast((other) => other.node === node);
   const told = request?.outcome === 'ok' ? String(request.observation?.value) : null;
   const isOwn = told === request?.value;
-  const answer = isSeat ? (isOwn ? 'The seat is mine' : `The seat is ${told}’s`) : `“${told}” is chosen`;
+  const owner = isOwn ? 'mine' : `${told}’s`;
+  const answer = isSeat ? `The seat is ${owner}` : `“${told}” is chosen`;
   const [text, tone] =
     told === null ? (describeBallot(run, state) ?? []) : ([answer, mark(request, 'ok')] as const);
   const isCounting = state?.phase === 'prepare' || state?.phase === 'accept';
+  const countLabel = state?.phase === 'prepare' ? 'promises' : 'accepted';
   const acceptors = getRoleNodes(view, 'acceptor');
   const step = Math.min(24, pick(96, 84) / acceptors.length);
   const marks: (Mark | false)[] = [
@@ -101,7 +104,7 @@ function drawProposer(run: SceneRun, proposer: NodeView, index: number, isSeat: 
           at: at(node, 0, isCounting ? 25 : 12),
           size: pick(16, 14),
           isLight: true,
-          text: isCounting ? (state.phase === 'prepare' ? 'promises' : 'accepted') : 'proposer',
+          text: isCounting ? countLabel : 'proposer',
         },
     text !== undefined && {
       type: 'token',
@@ -226,7 +229,8 @@ export const createPaxosScene = (
   summarize({ history }) {
     const { chosen, attempts } = measureConsensus(history);
     if (chosen.length > 1) return isSeat ? '1 seat, 2 owners' : `${chosen.length} values chosen`;
-    const outcome = chosen[0] ? (isSeat ? `${chosen[0]}’s seat` : `“${chosen[0]}”`) : 'none chosen';
+    const formatChoice = (value: string) => (isSeat ? `${value}’s seat` : `“${value}”`);
+    const outcome = chosen[0] ? formatChoice(chosen[0]) : 'none chosen';
     return `${outcome}, ${formatCount(attempts, 'ballot')}`;
   },
 

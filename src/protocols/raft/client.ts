@@ -86,7 +86,8 @@ function onAnswer(ctx: RaftContext, state: ClientState, message: RaftMessage<'an
   if (index > 0) state.receipts.push([index, term, call, inTerm]);
   if (call === state.call) {
     state.server = message.from;
-    const result = value === false ? 'no, it was another' : state.f === 'read' ? formatValue(value) : 'done';
+    const success = state.f === 'read' ? formatValue(value) : 'done';
+    const result = value === false ? 'no, it was another' : success;
     finishCall(ctx, state, 'ok', result);
   }
   ctx.complete(call, 'ok', { as: 'value', value });

@@ -36,11 +36,8 @@ export const clusterDisplay: Display = {
           ? formatCommand(body)
           : `${body.f} ${formatValue(body.value)}`;
       case 'answer':
-        return typeof body.value === 'boolean'
-          ? body.value
-            ? 'done'
-            : 'refused'
-          : `value ${formatValue(body.value)}`;
+        if (typeof body.value === 'boolean') return body.value ? 'done' : 'refused';
+        return `value ${formatValue(body.value)}`;
       case 'redirect':
         return body.leader ? `ask ${body.leader}` : 'no leader';
       case 'rejection':

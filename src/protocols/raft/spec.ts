@@ -87,7 +87,11 @@ function areElectionsHopeless({ view }: RunSnapshot): boolean {
     .map(({ rules }) => rules.latency);
   if (electionMinUs >= electionMaxUs && latencies.every(({ profile }) => profile === 'constant')) return true;
   const minLatencyUs = Math.min(
-    ...latencies.map((latency) => ('us' in latency ? latency.us : 'minUs' in latency ? latency.minUs : 0)),
+    ...latencies.map((latency) => {
+      if ('us' in latency) return latency.us;
+      if ('minUs' in latency) return latency.minUs;
+      return 0;
+    }),
   );
   return 2 * minLatencyUs >= Math.max(electionMinUs, electionMaxUs);
 }

@@ -141,7 +141,8 @@ export function executeLocally(
     return;
   }
   const edit = applyEdit(f, cell, next);
-  const result = edit ? edit.result : f === 'cas' ? true : value;
+  const writeResult = f === 'cas' ? true : value;
+  const result = edit ? edit.result : writeResult;
   const updated = applyWrite(ctx, cell, edit ? edit.next : next);
   persistChange(ctx, { key, cell: updated, call, answer: result, isReplicated: true });
   sendReply(ctx, from, call, result);

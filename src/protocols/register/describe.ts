@@ -30,8 +30,11 @@ const formatVersionedCell = (cell: Cell): string =>
 export const formatListCell = ({ versions }: Cell): string =>
   unionItems(versions.map(({ value }) => value)).join(', ');
 
-export const getCellFormatter = ({ edit, showsVersion }: RegisterSpec): ((cell: Cell) => string) =>
-  showsVersion ? formatVersionedCell : edit === 'add' ? formatListCell : formatCell;
+export function getCellFormatter({ edit, showsVersion }: RegisterSpec): (cell: Cell) => string {
+  if (showsVersion) return formatVersionedCell;
+  if (edit === 'add') return formatListCell;
+  return formatCell;
+}
 
 function formatVersion(cell: Cell): string {
   if (cell.versions.length > 1) return `${cell.versions.length} siblings`;

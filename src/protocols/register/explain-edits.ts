@@ -11,23 +11,23 @@ import { findPreviousWrite, getCellWrites } from './stored-cells';
 /** Says why some copies differ at the end of a run. */
 export function explainDivergence(run: RunSnapshot, getName = run.getName): string | null {
   const { view } = run;
-  const phones = getRoleNodes(view, 'replica');
-  const stopped = phones.find(({ status }) => status !== 'running');
+  const replicas = getRoleNodes(view, 'replica');
+  const stopped = replicas.find(({ status }) => status !== 'running');
   if (stopped)
     return `${getName(stopped.id)} is ${stopped.status === 'paused' ? 'paused' : 'down'}, so it can’t sync.`;
-  const isPhone = (node: string) => phones.some(({ id }) => id === node);
-  const cut = view.links.find((link) => link.cut && isPhone(link.from) && isPhone(link.to));
+  const isReplica = (node: string) => replicas.some(({ id }) => id === node);
+  const cut = view.links.find((link) => link.cut && isReplica(link.from) && isReplica(link.to));
   return cut ? `${getName(cut.from)} can’t reach ${getName(cut.to)}.` : explainLostDisk(run);
 }
 
 /** Explains an edit whose client got no answer. */
 export function explainUnanswered(run: RunSnapshot): string | null {
   const [request] = run.shortfall;
-  const phone = getRoleNodes(run.view, 'replica').find(({ id }) =>
+  const replica = getRoleNodes(run.view, 'replica').find(({ id }) =>
     run.view.links.some(({ from, to }) => from === request?.node && to === id),
   );
-  return request && phone && run.outages.some(({ node }) => node === phone.id)
-    ? `${run.getName(phone.id)} crashed, and didn’t confirm the change to ${formatClients(run, [request])}.`
+  return request && replica && run.outages.some(({ node }) => node === replica.id)
+    ? `${run.getName(replica.id)} crashed, and didn’t confirm the change to ${formatClients(run, [request])}.`
     : null;
 }
 

@@ -80,7 +80,8 @@ function startStorePhase(ctx: RegisterContext, state: ReplicaState, round: Quoru
   const [expected, next] = (f === 'cas' ? value : [null, value]) as readonly [Json, Json];
   const isUpdate = f === 'write' || (f === 'cas' && isEqual(readCell(latest), expected));
   const cell = isUpdate ? writeVersion(latest, next, ctx.self) : latest;
-  round.answer = f === 'read' ? readCell(latest) : f === 'cas' ? isUpdate : value;
+  const writeResult = f === 'cas' ? isUpdate : value;
+  round.answer = f === 'read' ? readCell(latest) : writeResult;
   if (f === 'read' && !ctx.params.writeBack) return completeRound(ctx, state, round);
   round.phase = 'storing';
   round.responders = [ctx.self];

@@ -39,9 +39,11 @@ function findNonlinearizableAnswers(run: RunSnapshot): Violation | null {
 /** Whether a command has disturbed a node's links or messages. */
 function hasLinkFault({ commands }: RunSnapshot, node: string): boolean {
   return commands
-    .flatMap((command) =>
-      'links' in command ? command.links : 'message' in command ? [command.message] : [],
-    )
+    .flatMap((command) => {
+      if ('links' in command) return command.links;
+      if ('message' in command) return [command.message];
+      return [];
+    })
     .some(({ from, to }) => from === node || to === node);
 }
 
@@ -123,6 +125,12 @@ export const createPayoutSpec = (initial: number) =>
       const paid = sumDebits(payouts);
       const remaining = initial - sumDebits(confirmed);
       const isPaid = ({ node }: RequestRecord) => payouts.some((payout) => payout.node === node);
+      const describePayouts = (): string => {
+        if (paid === 0) return 'Nothing was paid out.';
+        if (payouts.every(({ node }) => node === payouts[0]?.node))
+          return `${formatClients(run, payouts)} got $${paid}.`;
+        return `Paid out: $${paid} of $${remaining + paid}.`;
+      };
       return {
         run,
         paid,
@@ -136,12 +144,7 @@ export const createPayoutSpec = (initial: number) =>
         ),
         waiting: formatClients(run, withdrawals.filter(isOpen)),
         bookedUnpaid: withdrawals.filter((call) => !isAnswered(call) && executed.get(`${call.id}`) === true),
-        paidText:
-          paid === 0
-            ? 'Nothing was paid out.'
-            : payouts.every(({ node }) => node === payouts[0]?.node)
-              ? `${formatClients(run, payouts)} got $${paid}.`
-              : `Paid out: $${paid} of $${remaining + paid}.`,
+        paidText: describePayouts(),
       };
     },
     safety: {

@@ -103,7 +103,8 @@ export const menuScene: Scene = {
 
   draw(run) {
     const facts = measureMenu(run.history);
-    const tone = facts.ms > SLOW_THRESHOLD_MS ? 'waiting' : facts.outcome === 'ok' ? 'ok' : undefined;
+    const outcomeTone = facts.outcome === 'ok' ? 'ok' : undefined;
+    const tone = facts.ms > SLOW_THRESHOLD_MS ? 'waiting' : outcomeTone;
     return [
       ...(tone ? [{ type: 'body', node: 'phone', tone } as const] : []),
       ...drawPhone(run, facts),

@@ -65,7 +65,8 @@ function onMessage(ctx: RpcContext, state: ClientState, message: Message<RpcMess
   const observation = isReceipt
     ? ({ as: 'value', value: message.body.charged } as const)
     : ({ as: 'error', value: message.body.code } as const);
-  const outcome = isReceipt ? 'ok' : message.body.code === 'declined' ? 'failed' : 'unknown';
+  const errorOutcome = observation.value === 'declined' ? 'failed' : 'unknown';
+  const outcome = isReceipt ? 'ok' : errorOutcome;
   if (call.response !== null) {
     state.calls[body.call] = { ...call, lateReplies: call.lateReplies + 1 };
     ctx.complete(body.call, outcome, observation);

@@ -80,8 +80,8 @@ export const chargeSpec = defineSpec({
       findViolation({ call, client, isSettled, shortfall }) {
         if (!call || shortfall.length === 0) return null;
         const told = call.observation?.as === 'error' ? 'got an error' : 'doesn’t know';
-        const charge =
-          call.charges > 0 ? 'The card was charged' : isSettled ? 'Nothing was charged' : 'No charge so far';
+        const noCharge = isSettled ? 'Nothing was charged' : 'No charge so far';
+        const charge = call.charges > 0 ? 'The card was charged' : noCharge;
         const text =
           call.id === null ? `The ${client} hasn’t sent the payment.` : `${charge}. The ${client} ${told}.`;
         return { text, involved: shortfall };

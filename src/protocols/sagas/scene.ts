@@ -202,7 +202,8 @@ export const tripScene: Scene = {
     const text = MESSAGE_TEXTS[kind];
     if (kind === 'transaction') return { text, tone: 'stored', look: 'solid', size: 19 };
     if (kind === 'compensation') return { text, look: 'solid', size: 19 };
-    return { text, tone: kind === 'done' ? 'stored' : kind === 'rejected' ? 'waiting' : 'plain', size: 17 };
+    if (kind === 'done') return { text, tone: 'stored', size: 17 };
+    return { text, tone: kind === 'rejected' ? 'waiting' : 'plain', size: 17 };
   },
 
   describeEvent,

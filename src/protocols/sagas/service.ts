@@ -12,14 +12,12 @@ type TransactionState = 'done' | 'rejected' | 'compensated';
 /** The state of each saga's transaction, by saga ID. Null if the service has forgotten it. */
 export type ServiceDisk = Record<string, TransactionState | null>;
 
-export const formatTransactionState = (transactionState: Json | undefined): string =>
-  transactionState === 'done'
-    ? 'booked'
-    : transactionState === 'rejected'
-      ? 'full'
-      : transactionState === 'compensated'
-        ? 'cancelled'
-        : 'not booked';
+export function formatTransactionState(transactionState: Json | undefined): string {
+  if (transactionState === 'done') return 'booked';
+  if (transactionState === 'rejected') return 'full';
+  if (transactionState === 'compensated') return 'cancelled';
+  return 'not booked';
+}
 
 const isFull = (ctx: Context<SagaMessages, SagaParams, ServiceDisk>): boolean =>
   ctx.params.lastServiceRejects && ctx.self === ctx.nodes('service').at(-1);

@@ -13,6 +13,7 @@ export const bulkheadDisplay: Display = {
   ...callsDisplay,
   formatMessage(message) {
     const { kind, body } = asMessage<ServiceMessages>(message);
-    return kind === 'request' ? (body.heavy ? 'reviews?' : 'order') : null;
+    if (kind !== 'request') return null;
+    return body.heavy ? 'reviews?' : 'order';
   },
 };

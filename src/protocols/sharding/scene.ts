@@ -126,6 +126,7 @@ function drawShard(run: SceneRun, { id: node }: NodeView, index: number, rate: n
     const [column, row] = [i % rowLength, Math.floor(i / rowLength)];
     const fence = fences.find(({ value }) => value === key);
     const comments = history.requests.filter(({ value }) => (value as KeyOwner).key === key);
+    const unfencedLook = findMove(key) ? 'solid' : 'tint';
     return {
       type: 'token',
       node,
@@ -135,7 +136,7 @@ function drawShard(run: SceneRun, { id: node }: NodeView, index: number, rate: n
       size: pick(16, 14),
       at: pick(at(node, -114 + column * pitch, -16), at(node, (column - 1) * pitch, -32 + row * 21)),
       ...(isViral(key) ? { glyph: 'star', size: pick(17, 12), alt: 'viral video' } : { text: String(key) }),
-      look: fence ? 'ghost' : findMove(key) ? 'solid' : 'tint',
+      look: fence ? 'ghost' : unfencedLook,
       tone: mark(
         [...comments, ...(fence ? [fence] : [])],
         fence ? ('waiting' as const) : ('stored' as const),

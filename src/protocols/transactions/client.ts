@@ -72,7 +72,8 @@ function begin(
   state.attempt = attempt;
   const keys = job === 'sell' ? [COUNTER] : [...ctx.nodes('client')];
   const own = job === 'sell' ? COUNTER : ctx.self;
-  const locks = fix === 'lock all' ? [...keys] : fix === 'lock own' ? [own] : [];
+  const ownLocks = fix === 'lock own' ? [own] : [];
+  const locks = fix === 'lock all' ? [...keys] : ownLocks;
   send(ctx, attempt, { kind: 'select', body: { id: getId(attempt), call: start.call, level, keys, locks } });
 }
 

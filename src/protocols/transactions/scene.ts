@@ -25,11 +25,10 @@ function describeAttempt(attempt: Attempt, request: RequestRecord | undefined): 
   if (request?.outcome === 'ok')
     return [{ sold: 'Sold', 'signed off': 'Signed off', stays: 'I stay' }[result], 'plain'];
   if (read === null) return [design.job === 'sell' ? 'How many sold?' : 'Who is on duty?', 'plain'];
-  if (design.fix === 'atomic')
-    return [
-      awaited === 'commit' ? 'Commit' : design.job === 'sell' ? 'Just add 1' : 'Go, unless last',
-      'stored',
-    ];
+  if (design.fix === 'atomic') {
+    if (awaited === 'commit') return ['Commit', 'stored'];
+    return [design.job === 'sell' ? 'Just add 1' : 'Go, unless last', 'stored'];
+  }
   if (design.job === 'sell') return [`I read ${read}, so write ${read + 1}`, 'stored'];
   return [`${read} on duty, so I ${result === 'stays' ? 'stay' : 'go'}`, 'stored'];
 }
@@ -128,7 +127,8 @@ function drawCommits(run: SceneRun): Mark[] {
     if (key !== COUNTER) return { text: `${getName(client)}: off`, tone: mark(commit, 'stored') };
     const before = previous?.value.value ?? 0;
     const isRepeat = commits.slice(0, i).some((other) => other.value.call === commit.value.call);
-    const tone = value <= before ? mark(previous, 'stored') : isRepeat ? mark(commit, 'stored') : 'stored';
+    const increaseTone = isRepeat ? mark(commit, 'stored') : 'stored';
+    const tone = value <= before ? mark(previous, 'stored') : increaseTone;
     return { text: `${getName(client)}: ${before} → ${value}`, tone };
   });
   const shown = tokens.slice(-SHOWN_COMMITS);

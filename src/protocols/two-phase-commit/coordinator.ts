@@ -28,6 +28,12 @@ function decide(ctx: BookingContext, state: CoordinatorState, decision: Decision
   announce(ctx, decision);
 }
 
+function formatPhase(log: string | undefined): string {
+  if (log === undefined) return 'ready';
+  if (log === 'started') return 'collects votes';
+  return `decided to ${log}`;
+}
+
 export const coordinator: BookingRole<CoordinatorState> = {
   init: () => ({ call: null, votes: {} }),
   onInvoke(ctx, state, { id }) {
@@ -61,7 +67,7 @@ export const coordinator: BookingRole<CoordinatorState> = {
     return state;
   },
   describe: ({ votes }, { log }) => ({
-    label: log === undefined ? 'ready' : log === 'started' ? 'collects votes' : `decided to ${log}`,
+    label: formatPhase(log),
     facts: [
       { name: 'log', value: log ?? 'empty' },
       { name: 'votes', value: String(Object.keys(votes).length) },

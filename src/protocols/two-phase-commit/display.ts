@@ -10,7 +10,9 @@ export const bookingDisplay: Display = {
     const { kind, body } = asMessage<BookingMessages>(message);
     if (kind === 'vote') return `vote ${body}`;
     if (kind === 'result') return body.isBooked ? 'booked' : 'sold out';
-    return kind === 'inquiry' ? 'decision?' : kind === 'purchase' ? 'buy seat' : kind;
+    if (kind === 'inquiry') return 'decision?';
+    if (kind === 'purchase') return 'buy seat';
+    return kind;
   },
   isRefusal(message) {
     const { kind, body } = asMessage<BookingMessages>(message);

@@ -23,8 +23,14 @@ export const bookingLabels = defineLabels<BookingMessages, BookingDisk>({
   },
   timers: { timeout: TIMEOUT, send: 'send timer', retry: 'retry timer', 'give-up': 'give-up timer' },
   lanes: {
-    call: ({ f }, observation) =>
-      observation ? String(observation.value ?? 'no answer') : f === 'book' ? 'a trip' : 'a seat',
-    change: ({ key, value }) => (key === 'buyer' ? 'sold' : value === 'started' ? null : String(value)),
+    call({ f }, observation) {
+      if (observation) return String(observation.value ?? 'no answer');
+      return f === 'book' ? 'a trip' : 'a seat';
+    },
+    change({ key, value }) {
+      if (key === 'buyer') return 'sold';
+      if (value === 'started') return null;
+      return String(value);
+    },
   },
 });

@@ -74,7 +74,8 @@ function drawParticipant(run: SceneRun, item: Item): Mark[] {
   const isLocked = status === 'prepared';
   const tone = status === 'committed' ? 'ok' : mark(writes, isLocked ? 'waiting' : undefined);
   const isGone = isFull || buyer !== undefined;
-  const text = isLocked ? `${name} locked` : status === 'committed' ? `${name} booked` : status;
+  const unlockedText = status === 'committed' ? `${name} booked` : status;
+  const text = isLocked ? `${name} locked` : unlockedText;
   const marks: (Mark | false)[] = [
     tone !== undefined && { type: 'body', node, tone },
     { type: 'text', node, at: at(node, 0, pick(-30, -24)), text: run.getName(node), size: pick(18, 16) },

@@ -9,12 +9,17 @@ import type { LockState } from '../lock-service';
 import type { ServerState } from '../server';
 import type { Booking, LeaseDisk, LeaseMessages } from '../types';
 
+function formatHolder(holder: LockState['holder'] | undefined, getName: SceneRun['getName']): string {
+  if (holder === null) return 'free';
+  if (!holder || holder === 'unknown') return 'holder?';
+  return `${getName(holder)}’s lease`;
+}
+
 function drawLock({ at, pick, getName }: SceneRun, lock: NodeView): Mark[] {
   const node = lock.id;
   const holder = getNodeState<LockState>(lock)?.holder;
   const [timer] = lock.timers;
-  const text =
-    holder === null ? 'free' : !holder || holder === 'unknown' ? 'holder?' : `${getName(holder)}’s lease`;
+  const text = formatHolder(holder, getName);
   return [
     { type: 'glyph', node, at: at(node), glyph: 'lock', size: 50 },
     { type: 'text', node, at: at(node, -58, -14), text: 'Lock service', align: 'end', size: pick(19, 16) },
@@ -41,7 +46,9 @@ function drawServer({ at, pick, mark, history, getName }: SceneRun, server: Node
   const name: Mark = { type: 'text', node, at: at(node), text: getName(node), size: 28 };
   if (!state || requests.length === 0) return [name];
   const hasLock = job !== undefined && job.step !== 'acquiring';
-  const text = hasLock ? `I have token ${job.token}` : job ? 'I wait for the lock' : state.lastResult;
+  const textWithoutLock = job ? 'I wait for the lock' : state.lastResult;
+  const toneWithoutLock = job ? 'waiting' : 'plain';
+  const text = hasLock ? `I have token ${job.token}` : textWithoutLock;
   const isLeft = node === 'A';
   return [
     name,
@@ -54,7 +61,7 @@ function drawServer({ at, pick, mark, history, getName }: SceneRun, server: Node
       glyph: hasLock ? 'key' : undefined,
       at: pick(at(node, 0, -76), at(node, isLeft ? 42 : -42, isLeft ? -16 : 16)),
       align: pick('middle', isLeft ? 'start' : 'end'),
-      tone: mark(requests, hasLock ? 'stored' : job ? 'waiting' : 'plain'),
+      tone: mark(requests, hasLock ? 'stored' : toneWithoutLock),
     },
   ];
 }
@@ -95,9 +102,11 @@ export const lockScene: Scene = {
   },
 
   draw: (run) =>
-    run.view.nodes.flatMap((node) =>
-      (node.role === 'server' ? drawServer : node.role === 'storage' ? drawStorage : drawLock)(run, node),
-    ),
+    run.view.nodes.flatMap((node) => {
+      if (node.role === 'server') return drawServer(run, node);
+      if (node.role === 'storage') return drawStorage(run, node);
+      return drawLock(run, node);
+    }),
 
   drawMessage(message) {
     const { kind, body } = asMessage<LeaseMessages>(message);
@@ -127,10 +136,8 @@ export const lockScene: Scene = {
     const guests = getEffects<readonly Booking[]>(history, 'bookings').map(
       ({ value }) => value.at(-1)?.guest,
     );
-    return guests.length > 1
-      ? `1 table, ${guests.length} guests`
-      : guests[0]
-        ? `${guests[0]} booked`
-        : 'no booking';
+    if (guests.length > 1) return `1 table, ${guests.length} guests`;
+    if (guests[0]) return `${guests[0]} booked`;
+    return 'no booking';
   },
 };

@@ -64,7 +64,8 @@ function drawPlayer({ at, pick, history, hasEnded }: SceneRun, { id: node }: Nod
   const buzz = history.requests.find((request) => request.node === node);
   const waitUs = buzz?.outcome === 'ok' ? Number(buzz.endedAt) - buzz.startedAt : null;
   const isWaiting = buzz?.outcome === 'open' && !hasEnded;
-  const wait = waitUs === null ? (isWaiting ? 'waiting' : 'no answer') : `waited ${formatDuration(waitUs)}`;
+  const unansweredText = isWaiting ? 'waiting' : 'no answer';
+  const wait = waitUs === null ? unansweredText : `waited ${formatDuration(waitUs)}`;
   const hasWaited = buzz !== undefined && waitUs !== 0;
   const drawLine = (row: number, text: string, style: object): Mark => ({
     type: 'text',
@@ -75,6 +76,7 @@ function drawPlayer({ at, pick, history, hasEnded }: SceneRun, { id: node }: Nod
     size: pick(17, 15),
     ...style,
   });
+  const buzzTone = buzz ? 'stored' : 'plain';
   return [
     {
       type: 'glyph',
@@ -82,7 +84,7 @@ function drawPlayer({ at, pick, history, hasEnded }: SceneRun, { id: node }: Nod
       at: pick(at(node, -66, 156), at(node, 178, -34)),
       glyph: 'user',
       size: pick(72, 52),
-      tone: hasWaited ? 'waiting' : buzz ? 'stored' : 'plain',
+      tone: hasWaited ? 'waiting' : buzzTone,
     },
     drawLine(0, PLAYERS[node] ?? '', { size: pick(21, 18) }),
     ...(buzz ? [drawLine(1, `pressed at ${formatDuration(buzz.startedAt)}`, { isLight: true })] : []),

@@ -17,6 +17,7 @@ import {
   timedFault,
   toggle,
 } from '#/engine/scenario/builders';
+import { SERVER_ROLE } from '../types';
 
 const receiptLinks = [{ from: 'till', to: 'phone' }] as const;
 
@@ -35,7 +36,7 @@ export default defineScenario({
   playbackUsPerSecond: 80 * ms,
   nodes: [
     { id: 'phone', role: 'app', label: 'Nora' },
-    { id: 'till', role: 'kitchen', label: 'Payments' },
+    { id: 'till', role: SERVER_ROLE, label: 'Payments' },
   ],
   links: [link('phone', 'till', constantLatency(50 * ms))],
   workload: [{ id: 'nora-pays', at: 10 * ms, node: 'phone', op: { f: 'pay', value: 10 } }],

@@ -17,6 +17,7 @@ import {
   second,
   slider,
 } from '#/engine/scenario/builders';
+import { SERVER_ROLE } from '../types';
 
 const clientLatencies = [
   ['office', 4, 6],
@@ -39,7 +40,7 @@ export default defineScenario({
       role: 'app',
       label: `${id[0]?.toUpperCase()}${id.slice(1)}`,
     })),
-    { id: 'kitchen', role: 'kitchen', label: 'Sam' },
+    { id: 'kitchen', role: SERVER_ROLE, label: 'Sam' },
   ],
   links: clientLatencies.map(([id, minMs, maxMs]) =>
     link(id, 'kitchen', { latency: { profile: 'uniform', minUs: minMs * 1000, maxUs: maxMs * 1000 } }),

@@ -14,6 +14,7 @@ import {
   second,
 } from '#/engine/scenario/builders';
 import { deduplicationKnob, lossKnob, repeatAfterKnob, sendModeKnob } from '../knobs';
+import { SERVER_ROLE } from '../types';
 
 const bothDirections = bothWays('app', 'kitchen');
 
@@ -28,7 +29,7 @@ export default defineScenario({
   playbackUsPerSecond: 60 * ms,
   nodes: [
     { id: 'app', role: 'app', label: 'App' },
-    { id: 'kitchen', role: 'kitchen', label: 'Sam' },
+    { id: 'kitchen', role: SERVER_ROLE, label: 'Sam' },
   ],
   links: [link('app', 'kitchen', constantLatency(50 * ms))],
   params: { orders: 6, initialDelayUs: 10_000, intervalUs: 60_000 },

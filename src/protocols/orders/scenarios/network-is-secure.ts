@@ -5,6 +5,7 @@
 
 import { bothWays, constantLatency, cut, defineScenario, link, ms, second } from '#/engine/scenario/builders';
 import { attackKnob, certificateKnob, encryptKnob, lossKnob, macKnob } from '../knobs';
+import { SERVER_ROLE } from '../types';
 
 export default defineScenario({
   protocol: 'orders',
@@ -18,7 +19,7 @@ export default defineScenario({
   nodes: [
     { id: 'phone', role: 'app', label: 'Nora' },
     { id: 'router', role: 'router', label: 'Router' },
-    { id: 'kitchen', role: 'kitchen', label: 'Sam' },
+    { id: 'kitchen', role: SERVER_ROLE, label: 'Sam' },
   ],
   links: [
     link('phone', 'router', constantLatency(50 * ms)),

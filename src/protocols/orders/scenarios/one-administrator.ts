@@ -12,6 +12,7 @@ import {
   slider,
 } from '#/engine/scenario/builders';
 import { deployTimeKnob, dualReadKnob } from '../knobs';
+import { SERVER_ROLE } from '../types';
 
 const createDeployment = (id: string, at: number, node: string) =>
   ({ id, at, node, op: { f: 'deploy' } }) as const;
@@ -28,7 +29,7 @@ export default defineScenario({
   nodes: [
     { id: 'phone', role: 'app', label: 'Phone app' },
     { id: 'web', role: 'app', label: 'Web shop' },
-    { id: 'kitchen', role: 'kitchen', label: 'Sam' },
+    { id: 'kitchen', role: SERVER_ROLE, label: 'Sam' },
   ],
   links: [
     link('phone', 'kitchen', constantLatency(1700 * ms)),

@@ -18,6 +18,7 @@ import {
   timedFault,
 } from '#/engine/scenario/builders';
 import { deduplicationKnob, lossKnob, sendModeKnob, timeoutKnob } from '../knobs';
+import { SERVER_ROLE } from '../types';
 
 const bothDirections = bothWays('phone', 'server');
 
@@ -32,7 +33,7 @@ export default defineScenario({
   playbackUsPerSecond: 200 * ms,
   nodes: [
     { id: 'phone', role: 'app', label: 'Phone' },
-    { id: 'server', role: 'kitchen', label: 'Server' },
+    { id: 'server', role: SERVER_ROLE, label: 'Server' },
   ],
   links: [link('phone', 'server', constantLatency(150 * ms))],
   workload: [{ id: 'you-write', at: 100 * ms, node: 'phone', op: { f: 'comment' } }],

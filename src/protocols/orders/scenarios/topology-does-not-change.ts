@@ -16,6 +16,7 @@ import {
   timedFault,
 } from '#/engine/scenario/builders';
 import { addressTtlKnob, gracePeriodKnob, repeatLookupKnob } from '../knobs';
+import { SERVER_ROLE } from '../types';
 
 const phones = ['nora', 'ben', 'ivy'] as const;
 
@@ -36,8 +37,8 @@ export default defineScenario({
     { id: 'ben', role: 'app', label: 'Ben' },
     { id: 'ivy', role: 'app', label: 'Ivy' },
     { id: 'book', role: 'address book', label: 'Address book' },
-    { id: 'old', role: 'kitchen', label: 'Elm St' },
-    { id: 'new', role: 'kitchen', label: 'Oak St' },
+    { id: 'old', role: SERVER_ROLE, label: 'Elm St' },
+    { id: 'new', role: SERVER_ROLE, label: 'Oak St' },
   ],
   links: phones.flatMap((phone) =>
     ['book', 'old', 'new'].map((server) => link(phone, server, constantLatency(800 * ms))),

@@ -89,7 +89,8 @@ function drawRouter(run: SceneRun, order: OrderHistory | undefined): Mark[] {
   const hasCard = cardReads.length > 0;
   const isChanged = forwarding?.received !== forwarding?.forwarded;
   const change = params.attack === 'impersonate' ? 'rewritten' : 'one bit flipped';
-  const handling = isChanged ? change : String(params.attack).startsWith('copy') ? 'and copied' : 'unchanged';
+  const intactHandling = String(params.attack).startsWith('copy') ? 'and copied' : 'unchanged';
+  const handling = isChanged ? change : intactHandling;
   const digit = forwarding && {
     byte: forwarding.forwarded,
     original: forwarding.received,
@@ -98,11 +99,9 @@ function drawRouter(run: SceneRun, order: OrderHistory | undefined): Mark[] {
   };
   const isNoise = params.encrypts && forwarding;
   const tone = mark(cardReads, 'plain');
-  const words: Words | undefined = hasCard
-    ? ['I can read it', tone]
-    : isNoise
-      ? ['Just noise to me', tone]
-      : undefined;
+  let words: Words | undefined;
+  if (hasCard) words = ['I can read it', tone];
+  else if (isNoise) words = ['Just noise to me', tone];
   return [
     ...drawParty(run, 'router', words, digit),
     ...(hasCard || pick(true, false)
@@ -135,12 +134,9 @@ function drawKitchen(run: SceneRun, order: OrderHistory | undefined, pizzas: num
           tone,
         }
       : undefined;
-  const words: Words | undefined =
-    pizzas > 0
-      ? [`${formatCount(pizzas, 'pizza')}, coming up`, tone]
-      : isRejected
-        ? ['Wrong MAC. Rejected.', 'waiting']
-        : undefined;
+  let words: Words | undefined;
+  if (pizzas > 0) words = [`${formatCount(pizzas, 'pizza')}, coming up`, tone];
+  else if (isRejected) words = ['Wrong MAC. Rejected.', 'waiting'];
   const count = Math.min(MAX_PIZZAS, pizzas || pick(1, 0));
   const columns = pick(5, MAX_PIZZAS);
   return [
@@ -169,7 +165,7 @@ export const attackScene: Scene = {
   },
 
   draw(run) {
-    const { histories, pizzas } = measureOrders(run.history);
+    const { histories, fulfilled: pizzas } = measureOrders(run.history);
     const order = histories.at(-1);
     return [...drawPhone(run, order), ...drawRouter(run, order), ...drawKitchen(run, order, pizzas)];
   },
@@ -206,6 +202,6 @@ export const attackScene: Scene = {
 
   summarize({ history }) {
     const hasCard = getRecorded(history, 'card read').length > 0;
-    return `${formatCount(measureOrders(history).pizzas, 'pizza')}, card ${hasCard ? 'stolen' : 'safe'}`;
+    return `${formatCount(measureOrders(history).fulfilled, 'pizza')}, card ${hasCard ? 'stolen' : 'safe'}`;
   },
 };

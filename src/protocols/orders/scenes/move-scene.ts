@@ -22,7 +22,8 @@ function drawPhone(run: SceneRun, node: string): Mark[] {
   const { text, token } = createMarks(run, node);
   const address = getCachedAddress(run, node);
   const isStale = address === 'old' && getDisk(run, 'old')['moved at'] !== undefined;
-  const tone = address === 'new' ? 'ok' : isStale ? 'waiting' : 'stored';
+  const oldAddressTone = isStale ? 'waiting' : 'stored';
+  const tone = address === 'new' ? 'ok' : oldAddressTone;
   const size = pick(16, 14);
   return [
     ...(address ? drawTimer(run, node, 'address expiry') : []),
@@ -72,7 +73,8 @@ function drawStreet(run: SceneRun, node: string): Mark[] {
       ]
     : [formatCount(pizzas.length, 'pizza'), mark(pizzas, 'plain' as const)];
   const x = pick(34, 28);
-  const streetTone = node === 'new' ? 'ok' : isClosed || occupant === 'draining' ? 'waiting' : 'stored';
+  const oldStreetTone = isClosed || occupant === 'draining' ? 'waiting' : 'stored';
+  const streetTone = node === 'new' ? 'ok' : oldStreetTone;
   return [
     ...(isClosed ? [{ type: 'body', node, tone: 'waiting' } as const] : []),
     glyph([pick(-56, -54), 0], occupantGlyph, pick(68, 50)),

@@ -66,9 +66,13 @@ function drawApp(run: SceneRun, slots: Slots): Mark[] {
     ...slots.flatMap((order, i) => {
       const [at, labelAt] = getSlot(run, 'app', i, slots.length);
       if (!order) return glyph(at, 'receipt', pick(58, 46), { count: 0 });
-      const failure = order.status === 'pending' ? 'forgot' : 'gave up';
-      const status = isConfirmed(order) ? 'done' : isWaiting(order) ? 'waiting' : failure;
-      const tone = mark(order.request, isConfirmed(order) ? 'ok' : isWaiting(order) ? 'waiting' : 'plain');
+      const describeStatus = () => {
+        if (isConfirmed(order)) return ['done', 'ok'] as const;
+        if (isWaiting(order)) return ['waiting', 'waiting'] as const;
+        return [order.status === 'pending' ? 'forgot' : 'gave up', 'plain'] as const;
+      };
+      const [status, statusTone] = describeStatus();
+      const tone = mark(order.request, statusTone);
       return [
         glyph(at, 'receipt', pick(58, 46), { count: isConfirmed(order) ? 1 : 0, tone }),
         text(labelAt, `#${order.orderNumber} ${status}`, { tone, size: pick(16, 14) }),
@@ -163,7 +167,7 @@ export const pizzasScene: Scene = {
   },
 
   summarize({ history }) {
-    const { orders, pizzas } = measureOrders(history);
+    const { orders, fulfilled: pizzas } = measureOrders(history);
     return `${formatCount(orders, 'order')}, ${formatCount(pizzas, 'pizza')}`;
   },
 };

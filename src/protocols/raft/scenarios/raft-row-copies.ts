@@ -26,13 +26,11 @@ export default createSmallScenario({
   },
   params: { timeoutUs: 300_000 },
   durable: { alice: { home: 'S1' } },
-  workload: [300, 450, 600, 750, 900, 1050].map((at, i) =>
-    i % 3 === 0
-      ? createCall(at, 'alice', 'cas', [0, i + 1])
-      : i % 3 === 1
-        ? createCall(at, 'alice', 'read')
-        : createCall(at, 'alice', 'write', i + 1),
-  ),
+  workload: [300, 450, 600, 750, 900, 1050].map((at, i) => {
+    if (i % 3 === 0) return createCall(at, 'alice', 'cas', [0, i + 1]);
+    if (i % 3 === 1) return createCall(at, 'alice', 'read');
+    return createCall(at, 'alice', 'write', i + 1);
+  }),
   // S3 is paused at first, so that S1 has time to become leader.
   script: [
     { at: 0, command: pause('S3') },

@@ -182,10 +182,8 @@ export const clusterScene: Scene = {
       case 'request':
         return word(body.f === 'read' ? 'read?' : formatCommand(body));
       case 'answer':
-        return word(
-          typeof body.value === 'boolean' ? (body.value ? 'done' : 'refused') : formatValue(body.value),
-          'ok',
-        );
+        if (typeof body.value === 'boolean') return word(body.value ? 'done' : 'refused', 'ok');
+        return word(formatValue(body.value), 'ok');
       case 'redirect':
         return { text: body.leader ? `ask ${body.leader}` : 'no leader', size: 14 };
       case 'rejection':

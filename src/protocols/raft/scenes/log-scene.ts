@@ -116,13 +116,14 @@ function drawLogs(run: SceneRun, servers: readonly NodeView[]): Mark[] {
     const cells = log.slice(skipped).map((entry): Mark => {
       const applied = commits.get(getEntryId(entry));
       const tone: SceneTone = run.mark(applied, applied ? 'ok' : 'stored');
+      const appliedLook = isWrite(entry) ? 'solid' : 'tint';
       return {
         ...box,
         tone,
         at: [getX(entry.index), y],
         text: String(entry.term),
         glyph: isWrite(entry) ? 'pizza' : undefined,
-        look: !applied ? 'outline' : isWrite(entry) ? 'solid' : 'tint',
+        look: applied ? appliedLook : 'outline',
         alt: `${isWrite(entry) ? 'pizza' : 'no-op'} of term ${entry.term}, ${applied ? '' : 'not '}committed`,
       };
     });

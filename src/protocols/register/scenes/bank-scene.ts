@@ -37,8 +37,12 @@ function drawClient(run: SceneRun, { id: node }: NodeView): Mark[] {
   const payouts = requests.filter(isPayout);
   const cash = sumDebits(payouts);
   const request = requests.at(-1);
-  const [text, ownTone]: Phrase =
-    cash > 0 ? [`$${cash}`, 'ok'] : request ? describeRequest(request) : ['$0', 'plain'];
+  const describeCash = (): Phrase => {
+    if (cash > 0) return [`$${cash}`, 'ok'];
+    if (request) return describeRequest(request);
+    return ['$0', 'plain'];
+  };
+  const [text, ownTone] = describeCash();
   // The first payout was right, so only a later one is red.
   const first = run.history.requests
     .filter(isPayout)

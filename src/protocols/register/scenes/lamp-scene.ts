@@ -118,11 +118,14 @@ function drawHistory(run: SceneRun, initial: Json): Mark[] {
   const bars = calls.flatMap((call, row): Mark[] => {
     const end = getEnd(call);
     const isRunning = call.outcome === 'open' && !run.hasEnded;
-    const to = end !== null ? getEndX(end) : isRunning ? first + (entries.length + 0.9) * slot : right;
-    const value = call.f === 'read' ? (call.outcome === 'ok' ? call.observation?.value : '?') : call.value;
+    const openEndX = isRunning ? first + (entries.length + 0.9) * slot : right;
+    const to = end === null ? openEndX : getEndX(end);
+    const readValue = call.outcome === 'ok' ? call.observation?.value : '?';
+    const value = call.f === 'read' ? readValue : call.value;
     const text = `${call.f} ${formatShort(value ?? null)}`;
     const tone = mark(call, call.outcome === 'ok' ? 'ok' : 'waiting');
-    const look = call.outcome === 'ok' ? 'solid' : isRunning ? 'outline' : 'ghost';
+    const unansweredLook = isRunning ? 'outline' : 'ghost';
+    const look = call.outcome === 'ok' ? 'solid' : unansweredLook;
     return [
       drawLabel(row, getName(call.node)),
       { ...drawBar(row, getStartX(call.invokedEntry), to), text, tone, look },

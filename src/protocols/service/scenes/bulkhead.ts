@@ -150,7 +150,9 @@ export const bulkheadScene: Scene = {
   drawMessage(message) {
     const { kind, body } = asMessage<ServiceMessages>(message);
     if (kind === 'request') return { glyph: getGlyph(body), size: 24 };
-    return kind === 'lookup' ? { glyph: 'star', size: 24 } : kind === 'rejection' ? ERROR : ANSWER;
+    if (kind === 'lookup') return { glyph: 'star', size: 24 };
+    if (kind === 'rejection') return ERROR;
+    return ANSWER;
   },
 
   summarize: (run) => `${formatCount(countFailed(run, 'customers'), 'order')} failed`,

@@ -148,11 +148,9 @@ export const reconnectScene: Scene = {
 
   drawMessage(message) {
     const { kind, body } = asMessage<ServiceMessages>(message);
-    return kind === 'request'
-      ? { ...getRequestToken(body), size: 7 }
-      : kind === 'answer'
-        ? ANSWER
-        : REJECTION;
+    if (kind === 'request') return { ...getRequestToken(body), size: 7 };
+    if (kind === 'answer') return ANSWER;
+    return REJECTION;
   },
 
   summarize(run) {

@@ -159,6 +159,8 @@ export const lampScene: Scene = {
   summarize(run) {
     const [a, b] = REPLICAS.map((replica) => formatValue(getStored(run, replica)?.value ?? 'empty'));
     if (a !== b) return `A ${a}, B ${b}`;
-    return a === 'empty' ? 'nothing stored' : a === 'on' ? 'lamp stays on' : 'lamp off';
+    if (a === 'empty') return 'nothing stored';
+    if (a === 'on') return 'lamp stays on';
+    return 'lamp off';
   },
 };

@@ -68,7 +68,8 @@ export function describeWrite({ history }: SceneRun, client: string) {
     ({ node, f, id }) => node === client && f === 'write' && id !== null,
   );
   if (!write) return null;
-  const text = write.outcome === 'ok' ? 'done' : write.outcome === 'open' ? 'waiting' : 'no answer';
+  const unansweredText = write.outcome === 'open' ? 'waiting' : 'no answer';
+  const text = write.outcome === 'ok' ? 'done' : unansweredText;
   return { write, text, tone: write.outcome === 'ok' ? 'ok' : 'waiting' } as const;
 }
 

@@ -1,9 +1,10 @@
 /**
- * The kitchen role. It bakes each order, appends it to the ledger (its durable log of fulfilled orders) and
+ * The server role. It fulfils each order, appends it to the ledger (its durable log of fulfilled orders) and
  * confirms it. It can also move to a new address, and deploy support for the renamed address field.
  */
 
 import type { NodeId } from '#/engine/sim';
+import { formatCount } from '#/engine/text';
 import { readAddress } from './address-field';
 import { decodeOrder, handleHello, type SessionKeys } from './secure-channel';
 import {
@@ -49,16 +50,16 @@ function recordWork(ctx: OrdersContext, entry: LedgerEntry): void {
   if (deduplication === 'after the work') saveKey(ctx, entry);
 }
 
-export interface KitchenState {
+export interface ServerState {
   /** Null if orders carry no address. */
   readableFields: ReadableFields | null;
   sessionKeys: SessionKeys;
-  /** When the kitchen moved, on its monotonic clock, or null. It may stay open for a grace period. */
+  /** When the server moved, on its monotonic clock, or null. It may stay open for a grace period. */
   movedAtUs: number | null;
   isOpen: boolean;
   /** The number of orders that arrived after closing. */
   misdirected: number;
-  /** The number of baking jobs started, which gives each a unique timer name. */
+  /** The number of jobs started, which gives each a unique timer name. */
   jobs: number;
 }
 
@@ -70,7 +71,7 @@ const sendConfirmation = (ctx: OrdersContext, to: NodeId, { from, orderNumber }:
 /** Returns null if the order fails authentication or cannot be parsed. */
 function parseOrder(
   ctx: OrdersContext,
-  state: KitchenState,
+  state: ServerState,
   body: OrdersMessages['order'],
 ): LedgerEntry | null {
   if (!('bytes' in body)) {
@@ -92,7 +93,7 @@ function parseOrder(
 
 function onOrder(
   ctx: OrdersContext,
-  state: KitchenState,
+  state: ServerState,
   sender: NodeId,
   body: OrdersMessages['order'],
 ): void {
@@ -112,7 +113,7 @@ function completeOrder(ctx: OrdersContext, { order, to }: Job): void {
 
 function rejectMisdirected(
   ctx: OrdersContext,
-  state: KitchenState,
+  state: ServerState,
   sender: NodeId,
   { from, orderNumber }: OrderId,
 ): void {
@@ -121,13 +122,13 @@ function rejectMisdirected(
   ctx.send(sender, 'wrong address', { from, orderNumber });
 }
 
-function setReadableFields(ctx: OrdersContext, state: KitchenState, readableFields: ReadableFields): void {
+function setReadableFields(ctx: OrdersContext, state: ServerState, readableFields: ReadableFields): void {
   state.readableFields = readableFields;
   ctx.persist('reads', { ...readableFields });
 }
 
 /** Starts reading the new field name, and keeps reading the old one for `dualReadUs`. */
-function deploy(ctx: OrdersContext, state: KitchenState): void {
+function deploy(ctx: OrdersContext, state: ServerState): void {
   const dualReadUs = ctx.params.dualReadUs;
   if (state.readableFields?.deliverTo === true) return;
   setReadableFields(ctx, state, { address: dualReadUs > 0, deliverTo: true });
@@ -136,7 +137,7 @@ function deploy(ctx: OrdersContext, state: KitchenState): void {
   ctx.after('end dual read', dualReadUs);
 }
 
-function moveOut(ctx: OrdersContext, state: KitchenState): void {
+function moveOut(ctx: OrdersContext, state: ServerState): void {
   if (state.movedAtUs !== null) return;
   state.movedAtUs = ctx.monotonic();
   ctx.persist('moved at', state.movedAtUs);
@@ -145,7 +146,7 @@ function moveOut(ctx: OrdersContext, state: KitchenState): void {
   else state.isOpen = false;
 }
 
-const createState = (ctx: OrdersContext): KitchenState => ({
+const createState = (ctx: OrdersContext): ServerState => ({
   readableFields: ctx.params.hasAddressField ? { address: true, deliverTo: false } : null,
   sessionKeys: {},
   movedAtUs: null,
@@ -154,10 +155,10 @@ const createState = (ctx: OrdersContext): KitchenState => ({
   jobs: 0,
 });
 
-export const kitchen: OrdersRole<KitchenState> = {
+export const server: OrdersRole<ServerState> = {
   init: createState,
   /** Deployments and moves survive a restart, and a dual read or grace period still ends on time. */
-  onRecover(ctx, durable): KitchenState {
+  onRecover(ctx, durable): ServerState {
     const initial = createState(ctx);
     const movedAtUs = durable['moved at'] ?? null;
     const readableFields = durable.reads ?? initial.readableFields;
@@ -185,22 +186,21 @@ export const kitchen: OrdersRole<KitchenState> = {
       setReadableFields(ctx, state, { address: false, deliverTo: true });
     else completeOrder(ctx, timer.data as Job);
   },
-  describe(state: KitchenState, durable) {
+  describe(state: ServerState, durable) {
     const ledger = durable.ledger ?? [];
-    const pizzas = ledger.reduce((sum, { amount }) => sum + amount, 0);
-    const pizzasLabel = pizzas === 1 ? '1 pizza' : `${pizzas} pizzas`;
+    const total = ledger.reduce((sum, { amount }) => sum + amount, 0);
+    const amountLabel = formatCount(total, 'pizza');
     const { isOpen, misdirected, readableFields } = state;
     const undeliverableCount = ledger.filter(({ to }) => to === null).length;
     const fieldNames =
       readableFields && (['address', 'deliverTo'] as const).filter((name) => readableFields[name]);
+    let label = amountLabel;
+    if (!isOpen) label = formatCount(misdirected, 'wrong order');
+    else if (undeliverableCount > 0) label = formatCount(undeliverableCount, 'lost pizza');
     return {
-      label: !isOpen
-        ? `${misdirected} wrong ${misdirected === 1 ? 'order' : 'orders'}`
-        : undeliverableCount > 0
-          ? `${undeliverableCount} lost ${undeliverableCount === 1 ? 'pizza' : 'pizzas'}`
-          : pizzasLabel,
+      label,
       facts: [
-        { name: 'baked', value: pizzasLabel },
+        { name: 'baked', value: amountLabel },
         ...(fieldNames ? [{ name: 'reads', value: fieldNames.join(', ') }] : []),
         ...(isOpen ? [] : [{ name: 'wrong orders', value: String(misdirected) }]),
       ],
