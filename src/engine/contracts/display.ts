@@ -16,7 +16,7 @@ export type IconName =
 /** The keys of `GLYPHS` in `web/drawing/glyphs.ts`. */
 export type GlyphName =
   | ('pizza' | 'raw-pizza' | 'burnt-pizza' | 'sushi' | 'taco' | 'dish' | 'parcel' | 'lamp-on' | 'lamp-off')
-  | ('chef' | 'scissors' | 'router' | 'book' | 'office' | 'train' | 'ferry')
+  | ('scissors' | 'router' | 'book' | 'office' | 'train' | 'ferry')
   | ('cheese' | 'ham' | 'flour' | 'tombstone' | 'disk')
   | ('coin' | 'banknote' | 'card' | 'receipt' | 'ticket' | 'seat' | 'bed' | 'plane' | 'car')
   | ('document' | 'table' | 'dining-table' | 'mail' | 'photo' | 'chat' | 'lock' | 'key' | 'phone' | 'user')

@@ -16,7 +16,7 @@ it.each([
   ['open', 'waiting'],
   ['unknown', 'waiting'],
   ['ok', 'pleased'],
-  ['failed', 'upset'],
+  ['failed', 'calm'],
 ] as const)('shows an outcome of %s as %s, whatever harm the person can’t see yet', (outcome, mood) => {
   expect(getMood(createRun(false, charge), { ...request, outcome }, [charge])).toBe(mood);
 });

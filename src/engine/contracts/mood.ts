@@ -5,6 +5,7 @@ import type { Subject } from './spec';
 /**
  * Returns the mood of a person. During a run, it follows only from what they were told: someone who has heard
  * nothing is waiting, also after a timeout. At the end, the result upsets those whom it names as harmed.
+ * A clear refusal leaves a person calm, or a system that rightly says no would look broken.
  * @param request The person's latest request or operation, if they have made one.
  * @param stakes Other requests and effects that can harm this person, such as the charges on their card.
  */
@@ -16,13 +17,12 @@ export function getMood(
   if (hasEnded && mark(request ? [request, ...stakes] : stakes, null)) return 'upset';
   switch (request?.outcome) {
     case undefined:
+    case 'failed':
       return 'calm';
     case 'open':
     case 'unknown':
       return 'waiting';
     case 'ok':
       return 'pleased';
-    case 'failed':
-      return 'upset';
   }
 }

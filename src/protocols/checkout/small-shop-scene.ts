@@ -1,5 +1,6 @@
 /** The scene of the small shop. Each customer's answer, order and parcel line up, so that a gap stands out. */
 
+import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Point, Scene, SceneEvent, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
@@ -95,7 +96,13 @@ function drawLine(run: SceneRun, name: string, index: number): Mark[] {
     return isInOutbox ? drawNote('shop', 'in outbox', 'waiting') : drawNote('shop', 'saved', 'stored');
   };
   return [
-    { type: 'glyph', glyph: 'user', at: [x, y], size: size - 4, tone: request ? 'stored' : 'plain' },
+    {
+      type: 'person',
+      at: [x, y],
+      name,
+      mood: getMood(run, request, [...saves, ...parcels]),
+      size: pick(48, 42),
+    },
     {
       type: 'text',
       text: name,

@@ -1,6 +1,7 @@
 /** The scene of the oven camera: the pizza as it is now, opposite the picture that has reached Sam. */
 
 import type { GlyphName } from '#/engine/contracts/display';
+import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeState } from '#/engine/contracts/selectors';
 import type { ScreenState } from './roles';
@@ -54,12 +55,20 @@ function drawOven(run: SceneRun, { isBurnt, isTakenOut, isDone, pizza, takenOutS
   ];
 }
 
-function drawTablet(run: SceneRun, { screen, sighting }: OvenFacts): Mark[] {
+function drawTablet(run: SceneRun, { screen, sighting, pizza }: OvenFacts): Mark[] {
   const { view, at, pick } = run;
   const [nameAt, stateAt, timeAt] = getTextPlaces(run, 'tablet');
   const caption = (view.nodes[1] && getNodeState<ScreenState>(view.nodes[1])?.current?.text) ?? 'no picture';
   const glyph = PIZZAS[caption];
+  const samAt = pick(at('tablet', 50, -134), at('tablet', 32, -94));
   const marks: Mark[] = [
+    {
+      type: 'person',
+      at: samAt,
+      name: 'Sam',
+      mood: getMood(run, undefined, [pizza ?? []].flat()),
+      size: pick(82, 62),
+    },
     { type: 'text', at: nameAt, text: 'Sam’s tablet', size: pick(19, 16) },
     {
       type: 'glyph',
@@ -75,8 +84,8 @@ function drawTablet(run: SceneRun, { screen, sighting }: OvenFacts): Mark[] {
     marks.push({ type: 'text', at: timeAt, text: `picture is ${screen.age} s old`, isLight: !tone, tone });
   }
   if (sighting) {
-    const bubbleAt = at('tablet', 0, pick(-124, -92));
-    marks.push({ type: 'token', at: bubbleAt, text: 'Take it out', tail: at('tablet') });
+    const bubbleAt = pick(at('tablet', -52, -134), at('tablet', 10, -150));
+    marks.push({ type: 'token', at: bubbleAt, text: 'Take it out', tail: samAt });
   }
   return marks.map((own) => ({ ...own, node: 'tablet' }));
 }

@@ -87,6 +87,7 @@ function drawPhone(run: SceneRun, phone: NodeView): Mark[] {
   const hasTime =
     payload.last.replica && params.merge === 'last writer wins' && params.versions === 'wall clock';
   return drawList(run, phone.id, {
+    owner: phone.id,
     title: `${run.getName(phone.id)}’s phone`,
     stamp: hasTime ? `changed at ${formatClock(payload.last.at)}` : '',
     rows: [...gone, ...items, ...tombstones],

@@ -5,11 +5,15 @@ import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selecto
 import { getEffects } from '#/engine/contracts/spec';
 import type { EntryType, NodeView } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
+import { drawCharges } from '../rpc/draw-charges';
 import { type AppState, getTimeoutTimerName } from './app';
 import { getRequests, isConfirmed, measureOrders } from './order-outcomes';
-import type { OrdersDisk, OrdersMessages } from './types';
+import { getCustomerMood } from './scenes/order-marks';
+import type { LedgerEntry, OrdersDisk, OrdersMessages } from './types';
 
-function drawPhone({ at, pick, mark, history }: SceneRun, node: NodeView): Mark[] {
+function drawPhone(run: SceneRun, node: NodeView): Mark[] {
+  const { at, pick, mark, history } = run;
+  const { histories, extra } = measureOrders(history);
   const order = Object.values(getNodeState<AppState>(node)?.orders ?? {}).at(-1);
   const timer = node.timers.find(({ name }) => name === getTimeoutTimerName(order?.orderNumber ?? 0));
   const hasReceipt = order !== undefined && isConfirmed(order);
@@ -17,21 +21,30 @@ function drawPhone({ at, pick, mark, history }: SceneRun, node: NodeView): Mark[
   if (hasReceipt) status = 'receipt';
   else if (timer) status = 'waiting';
   else if (order) status = 'no receipt';
-  const tone = mark(getRequests(measureOrders(history).histories), hasReceipt ? 'ok' : 'waiting');
+  const tone = mark(getRequests(histories), hasReceipt ? 'ok' : 'waiting');
+  // A receipt without a charge harms the shop, not Nora.
+  const mood = hasReceipt && extra === 0 ? 'pleased' : getCustomerMood(run, histories);
   const marks: Mark[] = [
-    { type: 'text', at: pick(at('phone', 0, -98), at('phone', 156, -36)), text: 'Nora', size: 19 },
+    { type: 'text', at: pick(at('phone', 0, -108), at('phone', 156, -36)), text: 'Nora', size: 19 },
     {
-      type: 'glyph',
+      type: 'person',
       at: at('phone'),
-      glyph: hasReceipt ? 'receipt' : 'phone',
-      size: pick(80, 58),
-      tone: 'stored',
+      name: 'Nora',
+      mood,
+      size: pick(132, 94),
     },
-    { type: 'text', at: pick(at('phone', 0, 100), at('phone', 156, -8)), text: status, size: 20, tone },
+    { type: 'text', at: pick(at('phone', 0, 110), at('phone', 156, -8)), text: status, size: 20, tone },
   ];
+  if (hasReceipt)
+    marks.push({
+      type: 'glyph',
+      at: pick(at('phone', 72, 60), at('phone', 54, 38)),
+      glyph: 'receipt',
+      size: pick(56, 42),
+    });
   if (order) {
     const text = timer ? `try ${order.attempts}` : `after ${formatCount(order.attempts, 'try', 'tries')}`;
-    marks.push({ type: 'text', at: pick(at('phone', 0, 126), at('phone', 156, 18)), text, isLight: true });
+    marks.push({ type: 'text', at: pick(at('phone', 0, 136), at('phone', 156, 18)), text, isLight: true });
   }
   if (timer)
     marks.push({ type: 'timer', node: 'phone', dueAt: timer.dueAt, fullUs: timer.dueAt - timer.setAt });
@@ -63,7 +76,7 @@ function formatKeys(keys: readonly number[]): string {
 function drawService(run: SceneRun, node: NodeView): Mark[] {
   const { at, pick, mark, history, params } = run;
   const { fulfilled: paid, confirmedUnfulfilled } = measureOrders(history);
-  const charges = getEffects(history, 'ledger');
+  const charges = getEffects<LedgerEntry>(history, 'ledger');
   const isAtomic = params.deduplication === 'with the work';
   const disk = getNodeDisk<OrdersDisk>(node);
   const keys = [
@@ -72,12 +85,12 @@ function drawService(run: SceneRun, node: NodeView): Mark[] {
   const keyText = formatKeys(keys);
   const tone = mark([...charges, ...getRequests(confirmedUnfulfilled)], paid > 0 ? 'stored' : 'plain');
   // The two writes stand in the order in which the service makes them.
-  const dx = pick(66, 76) * (params.deduplication === 'before the work' ? -1 : 1);
+  const dx = pick(72, 76) * (params.deduplication === 'before the work' ? -1 : 1);
   const [glyphY, textY, size] = pick([-6, 56, 84], [-8, 36, 58]);
   const decision = getDecision(run);
   const marks: Mark[] = [
     { type: 'text', node: 'till', at: at('till', 0, pick(-80, -56)), text: 'Payments', size: 19 },
-    { type: 'glyph', at: at('till', -dx, glyphY), glyph: 'banknote', size, count: charges.length },
+    ...drawCharges(run, charges, at('till', -dx, glyphY), 68),
     { type: 'text', at: at('till', -dx, textY), text: `$${paid} charged`, size: 18, tone },
     { type: 'glyph', at: at('till', dx, glyphY), glyph: 'key', size, count: keys.length },
     {
@@ -137,8 +150,8 @@ function describeService({ trigger, entries, after }: SceneEvent): string | null
 
 export const paymentScene: Scene = {
   place: (pick) => ({
-    phone: { at: pick([104, 196], [70, 62]), shape: 'circle', size: pick([128, 128], [92, 92]) },
-    till: { at: pick([612, 196], [180, 314]), shape: 'box', size: pick([276, 220], [320, 164]) },
+    phone: { at: pick([104, 196], [72, 70]), shape: 'circle', size: pick([168, 168], [120, 120]) },
+    till: { at: pick([600, 196], [180, 314]), shape: 'box', size: pick([304, 220], [320, 164]) },
   }),
 
   draw(run) {

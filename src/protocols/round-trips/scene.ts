@@ -1,6 +1,7 @@
 /** The scene of the menu: dishes fill the phone, and two bars split the wait into travel and server work. */
 
 import type { GlyphName } from '#/engine/contracts/display';
+import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage, getNodeState } from '#/engine/contracts/selectors';
 import { formatCount, formatNumber } from '#/engine/text';
@@ -18,7 +19,9 @@ const WATCHED_LAST_US = 180_000;
 
 const getDishGlyph = (dish: number) => ['dish', 'pizza', 'sushi', 'taco'][dish % 4] as GlyphName;
 
-function drawPhone({ view, at, pick, mark }: SceneRun, { all, km, involved }: MenuFacts): Mark[] {
+function drawPhone(run: SceneRun, { all, km, ms, involved }: MenuFacts): Mark[] {
+  const { view, at, pick, mark, history } = run;
+  const mood = getMood(run, history.requests.at(-1));
   const dishes = (view.nodes[0] && getNodeState<PhoneState>(view.nodes[0])?.dishes) ?? [];
   const columns = Math.max(3, Math.ceil(Math.sqrt(0.75 * all)));
   const step = pick(150, 102) / columns;
@@ -38,6 +41,13 @@ function drawPhone({ view, at, pick, mark }: SceneRun, { all, km, involved }: Me
   const marks: Mark[] = [
     { type: 'text', at: at('phone', 0, pick(-132, -114)), text: 'Nora', size: 19 },
     { type: 'text', at: at('phone', 0, pick(130, 112)), text: describeLocation(km), isLight: true },
+    {
+      type: 'person',
+      at: pick(at('phone', 134, -96), at('phone', 94, -106)),
+      name: 'Nora',
+      mood: mood === 'pleased' && ms > SLOW_THRESHOLD_MS ? 'upset' : mood,
+      size: pick(84, 64),
+    },
     ...slots,
   ];
   return marks.map((own) => ({ ...own, node: 'phone' }));

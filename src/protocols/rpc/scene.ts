@@ -1,10 +1,12 @@
-/** The scene of a card payment: what the browser has, opposite what the service has charged. */
+/** The scene of a card payment: what Nora's browser has, opposite what the service has charged. */
 
+import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { EntryType, RequestRecord } from '#/engine/sim';
 import { getTimeoutTimerName } from './client';
+import { drawCharges } from './draw-charges';
 import type { Charge, RpcMessages } from './types';
 
 const getPayment = ({ history }: SceneRun) => history.requests.findLast(({ id }) => id !== null);
@@ -20,48 +22,74 @@ function describeAnswer(payment: RequestRecord | undefined): readonly [string, S
   return [payment.observation?.as === 'error' ? 'error' : 'no answer', 'waiting'];
 }
 
-/** Draws a node's name, and the one thing that it has, with a word. */
-function drawSide(
-  run: SceneRun,
-  node: string,
-  name: string,
-  thing: Partial<Mark>,
-  text: string,
-  tone?: SceneTone,
-) {
-  const { at, pick } = run;
+function drawBrowser(run: SceneRun): Mark[] {
+  const { view, at, pick, mark } = run;
+  const node = 'browser';
+  const payment = getPayment(run);
+  const [text, tone] = describeAnswer(payment);
+  const count = payment?.outcome === 'ok' ? 1 : 0;
+  const timer = view.nodes[0]?.timers.find(({ name }) => name === getTimeoutTimerName(String(payment?.id)));
+  const mood = getMood(run, payment, getCharges(run));
+  const marks: Mark[] = [
+    // Nora belongs to no node, so she stays if her browser crashes.
+    { type: 'person', at: pick([66, 176], [58, 72]), name: 'Nora', mood, size: pick(128, 108) },
+    { type: 'glyph', node, at: at(node), glyph: 'browser', size: pick(54, 50) },
+    {
+      type: 'text',
+      node,
+      at: pick(at(node, 0, -70), at(node, 120, -44)),
+      text: 'Browser',
+      size: pick(19, 17),
+    },
+    {
+      type: 'glyph',
+      node,
+      at: pick(at(node, 0, 104), at(node, 120, 2)),
+      glyph: 'receipt',
+      size: pick(64, 52),
+      count,
+      tone,
+    },
+    {
+      type: 'text',
+      node,
+      at: pick(at(node, 0, 162), at(node, 120, 46)),
+      text,
+      size: 18,
+      tone: mark(payment, tone),
+    },
+  ];
+  if (timer) marks.push({ type: 'timer', node, dueAt: timer.dueAt, fullUs: timer.dueAt - timer.setAt });
+  return marks;
+}
+
+function drawService(run: SceneRun): Mark[] {
+  const { at, pick, mark } = run;
+  const node = 'payment';
+  const charges = getCharges(run);
+  const text = `${formatTotal(run)} charged`;
+  const tone = mark(charges, charges.length > 0 ? 'stored' : 'plain');
   return [
-    { type: 'text', node, at: pick(at(node, 0, -98), at(node, 150, -42)), text: name, size: 19 },
-    { type: 'glyph', node, at: pick(at(node, 0, 124), at(node, 150, 6)), size: pick(68, 54), ...thing },
-    { type: 'text', node, at: pick(at(node, 0, 178), at(node, 150, 50)), text, size: 18, tone },
-  ] as Mark[];
+    { type: 'glyph', node, at: at(node), glyph: 'card', size: pick(70, 52) },
+    {
+      type: 'text',
+      node,
+      at: pick(at(node, 0, -78), at(node, 120, -44)),
+      text: 'Payment service',
+      size: pick(19, 17),
+    },
+    ...drawCharges(run, charges, pick(at(node, 0, 106), at(node, 120, 2)), pick(84, 64)),
+    { type: 'text', node, at: pick(at(node, 0, 162), at(node, 120, 46)), text, size: 18, tone },
+  ];
 }
 
 export const chargeScene: Scene = {
   place: (pick) => ({
-    browser: { at: pick([110, 156], [110, 68]), shape: 'circle', size: pick([136, 136], [96, 96]) },
-    payment: { at: pick([650, 156], [110, 338]), shape: 'circle', size: pick([136, 136], [96, 96]) },
+    browser: { at: pick([183, 176], [166, 72]), shape: 'circle', size: pick([88, 88], [84, 84]) },
+    payment: { at: pick([660, 176], [166, 338]), shape: 'circle', size: pick([112, 112], [84, 84]) },
   }),
 
-  draw(run) {
-    const { view, at, pick, mark } = run;
-    const payment = getPayment(run);
-    const charges = getCharges(run);
-    const [answer, answerTone] = describeAnswer(payment);
-    const timer = view.nodes[0]?.timers.find(({ name }) => name === getTimeoutTimerName(String(payment?.id)));
-    const receipt = { glyph: 'receipt', count: payment?.outcome === 'ok' ? 1 : 0, tone: answerTone } as const;
-    const money = { glyph: 'banknote', count: charges.length } as const;
-    const chargeTone = mark(charges, charges.length > 0 ? 'stored' : 'plain');
-    return [
-      { type: 'glyph', node: 'browser', at: at('browser'), glyph: 'browser', size: pick(80, 58) },
-      ...(timer
-        ? [{ type: 'timer', node: 'browser', dueAt: timer.dueAt, fullUs: timer.dueAt - timer.setAt } as const]
-        : []),
-      ...drawSide(run, 'browser', 'Browser', receipt, answer, mark(payment, answerTone)),
-      { type: 'glyph', node: 'payment', at: at('payment'), glyph: 'card', size: pick(80, 58) },
-      ...drawSide(run, 'payment', 'Payment service', money, `${formatTotal(run)} charged`, chargeTone),
-    ];
-  },
+  draw: (run) => [...drawBrowser(run), ...drawService(run)],
 
   drawMessage(message) {
     const { kind, body } = asMessage<RpcMessages>(message);

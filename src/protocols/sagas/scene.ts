@@ -1,5 +1,6 @@
 /** The scene of Nora's saga: what she is told and what the site decides, opposite what the services have booked. */
 
+import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Point, Scene, SceneEvent, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
 import { getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
@@ -39,7 +40,13 @@ function drawNora(run: SceneRun): Mark[] {
     size: pick(17, 15),
   } as const;
   return [
-    { type: 'glyph', at, glyph: 'user', size: pick(72, 52), tone: 'stored' },
+    {
+      type: 'person',
+      at,
+      name: 'Nora',
+      mood: getMood(run, getTrip(run), run.history.effects),
+      size: pick(88, 62),
+    },
     { type: 'text', at: [at[0], at[1] + pick(56, 42)], text: 'Nora', size: pick(19, 16) },
     ...(getTrip(run) ? [{ ...bubble, text, tone: mark(getTrip(run), tone) }] : []),
   ];

@@ -1,5 +1,6 @@
 /** The scene of two transactions: what each client has read, and the database's rows, locks and commits. */
 
+import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Point, Scene, SceneEvent, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects, isErased } from '#/engine/contracts/spec';
@@ -41,10 +42,17 @@ function drawClient(run: SceneRun, client: NodeView, index: number): Mark[] {
   const [text, tone] = attempt ? describeAttempt(attempt, request) : [];
   const name = run.getName(node) + (attempt && attempt.number > 1 ? `, try ${attempt.number}` : '');
   const inward = index === 0 ? 1 : -1;
-  const sold = new Set(getCommits(run).flatMap(({ value }) => (value.client === node ? value.call : [])))
-    .size;
+  const commits = getCommits(run).filter(({ value }) => value.client === node);
+  const sold = new Set(commits.map(({ value }) => value.call)).size;
   const marks: (Mark | false)[] = [
-    { type: 'glyph', node, at: at(node), glyph: 'user', size: pick(84, 60), tone: 'stored' },
+    {
+      type: 'person',
+      node,
+      at: at(node),
+      name: run.getName(node),
+      mood: getMood(run, request, commits),
+      size: pick(98, 68),
+    },
     { type: 'text', node, at: at(node, 0, pick(62, 44)), text: name, size: pick(20, 17) },
     text !== undefined && {
       type: 'token',

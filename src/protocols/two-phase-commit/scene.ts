@@ -1,5 +1,6 @@
 /** The scene of Nora's trip: the site's votes and log, the locked room and seat, and who has them in the end. */
 
+import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Point, Scene, SceneEvent, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
@@ -142,7 +143,7 @@ function drawNora(run: SceneRun): Mark[] {
     ];
   });
   return [
-    { type: 'glyph', at, glyph: 'user', size: pick(60, 44), tone: 'stored' },
+    { type: 'person', at, name: 'Nora', mood: getMood(run, trip), size: pick(76, 54) },
     { type: 'text', at: [at[0], at[1] + pick(48, 36)], text: 'Nora', size: pick(18, 16) },
     ...(answer
       ? [
@@ -165,7 +166,14 @@ function drawBen(run: SceneRun): Mark[] {
   const purchase = findRequest(run, node);
   const answer = purchase && describeAnswer(purchase);
   const marks: (Mark | false)[] = [
-    { type: 'glyph', node, at: at(node), glyph: 'user', size: pick(60, 44), tone: 'plain' },
+    {
+      type: 'person',
+      node,
+      at: at(node),
+      name: 'Ben',
+      mood: getMood(run, purchase, getEffects(history, 'buyer')),
+      size: pick(76, 52),
+    },
     { type: 'text', node, at: pick(at(node, 0, 48), at(node, 0, 34)), text: 'Ben', size: pick(18, 16) },
     answer !== undefined && {
       type: 'token',

@@ -47,6 +47,8 @@ const CAST: ReadonlyMap<string, Look> = new Map([
   ['Ann', { skin: SKINS.pale, hair: HAIRS.red, haircut: HAIRCUTS.bob, shirt: SHIRTS.green }],
   ['Ben', { skin: SKINS.dark, hair: HAIRS.black, haircut: HAIRCUTS.curls, shirt: SHIRTS.sky }],
   ['Cem', { skin: SKINS.tan, hair: HAIRS.black, haircut: HAIRCUTS.crop, shirt: SHIRTS.olive }],
+  ['Cleo', { skin: SKINS.brown, hair: HAIRS.brown, haircut: HAIRCUTS.bun, shirt: SHIRTS.pink }],
+  ['Dan', { skin: SKINS.pale, hair: HAIRS.brown, haircut: HAIRCUTS.crop, shirt: SHIRTS.blue }],
   ['Kim', { skin: SKINS.light, hair: HAIRS.black, haircut: HAIRCUTS.bob, shirt: SHIRTS.pink }],
   ['Leo', { skin: SKINS.light, hair: HAIRS.fair, haircut: HAIRCUTS.curls, shirt: SHIRTS.olive }],
   ['Ivy', { skin: SKINS.tan, hair: HAIRS.brown, haircut: HAIRCUTS.bun, shirt: SHIRTS.gold }],

@@ -1,5 +1,6 @@
 /** The scene of the last table on replicas: who acts as leader, whose name each copy has, and what the guests hold. */
 
+import { getMood } from '#/engine/contracts/mood';
 import type {
   Mark,
   NodePlace,
@@ -33,7 +34,14 @@ function drawGuest(run: SceneRun, { id: node }: NodeView): Mark[] {
   const dx = 78 * getInwardSign(run, node);
   return [
     { type: 'text', node, at: at(node, 0, pick(-55, -37)), text: getName(node), size: pick(19, 16) },
-    { type: 'glyph', node, at: at(node), glyph: 'user', size: pick(62, 48), tone },
+    {
+      type: 'person',
+      node,
+      at: at(node),
+      name: getName(node),
+      mood: getMood(run, request),
+      size: pick(80, 56),
+    },
     {
       type: 'glyph',
       node,

@@ -1,5 +1,6 @@
 /** The scene of the conversation about a table: three phones with their chats, and the table. */
 
+import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
@@ -24,7 +25,7 @@ const getPostKey = (node: string, { author, sequenceNumber }: Post) => `${node} 
 function drawChat(run: SceneRun, phone: NodeView): Mark[] {
   const { mark, getName, history } = run;
   const node = phone.id;
-  const { drawPost, titleAt, titleSize } = layOutChat(run, node);
+  const { drawPost, portrait, titleAt, titleSize } = layOutChat(run, node);
   const missingAuthor = findMissingAuthor(phone);
   const isTyping = isTypingReply(phone);
   const posts = getNodePosts(phone).slice(missingAuthor || isTyping ? 1 - CHAT_ROWS : -CHAT_ROWS);
@@ -45,6 +46,13 @@ function drawChat(run: SceneRun, phone: NodeView): Mark[] {
     marks.push(
       ...drawPost(row, { author: node, text: '…' }, { alt: 'is typing', tone: 'stored', look: 'tint' }),
     );
+  marks.push({
+    type: 'person',
+    node,
+    ...portrait,
+    name: getName(node),
+    mood: getMood(run, undefined, states),
+  });
   return [{ type: 'text', node, at: titleAt, text: getName(node), size: titleSize }, ...marks];
 }
 

@@ -1,5 +1,6 @@
 /** The scene of the dinner plans: three chats, the restaurant that each reader goes to, and the anomalies so far. */
 
+import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
@@ -75,17 +76,28 @@ function drawPeople(run: SceneRun): Mark[] {
   const { view, pick, getName } = run;
   const plans = view.nodes.map(({ id }) => getPlan(run.history.operations, id));
   return view.nodes.flatMap(({ id: node }, i): Mark[] => {
-    const { titleAt, titleSize } = layOutChat(run, node);
+    const { portrait, titleAt, titleSize } = layOutChat(run, node);
     const name = getName(node);
-    const person = { type: 'token', node, key: node, glyph: 'user', text: name, size: pick(16, 14) } as const;
+    const calls = run.history.requests.filter((call) => call.node === node);
+    const unanswered = calls.find(({ outcome }) => outcome !== 'ok');
+    const person = { type: 'person', node, key: node, name, mood: getMood(run, unanswered, calls) } as const;
+    const title: Mark = { type: 'text', node, at: titleAt, text: name, size: titleSize };
     const restaurant = RESTAURANTS.find(({ idea }) => idea === plans[i]);
-    if (!restaurant) return [{ ...person, at: titleAt, height: pick(24, 22) }];
+    if (!restaurant) return [title, { ...person, ...portrait }];
     const [x, y] = pick<Point>(restaurant.wide, restaurant.narrow);
     const seat = plans.slice(0, i).filter((plan) => plan === plans[i]).length;
-    const at = pick<Point>([x + (x < 380 ? 100 : -100), y - 34 + 34 * seat], [x + 54 + 54 * seat, y]);
+    const seatX = x + pick((x < 380 ? 1 : -1) * (82 + 60 * seat), 50 + 50 * seat);
     return [
-      { type: 'text', node, at: titleAt, text: `${name}’s chat`, size: titleSize - 2 },
-      { ...person, at, glyph: pick('user', undefined), tone: 'stored', alt: `goes for ${restaurant.glyph}` },
+      title,
+      { ...person, at: [seatX, y - 8], size: pick(62, 34) },
+      {
+        type: 'text',
+        node,
+        at: [seatX, y + pick(36, 17)],
+        text: name,
+        size: pick(16, 14),
+        alt: `goes for ${restaurant.glyph}`,
+      },
     ];
   });
 }

@@ -57,5 +57,7 @@ export function layOutChat({ at, pick, getName }: SceneRun, node: string) {
   }
 
   const titleAt = at(node, 0, (margin - CHAT_ROWS * rowHeight) / 2 - pick(1, 3));
-  return { bubble, getRowPoint, drawPost, titleAt, titleSize: textSize + 2 };
+  /** The phone's owner looks over its top left corner. */
+  const portrait = { at: at(node, pick(30, 22) - width / 2, pick(4, 8) - height / 2), size: pick(62, 38) };
+  return { bubble, getRowPoint, drawPost, portrait, titleAt, titleSize: textSize + 2 };
 }

@@ -1,5 +1,6 @@
 /** The scene of the quiz show: each city's screen with its two places, and the player who stands at it. */
 
+import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
@@ -60,8 +61,12 @@ function drawScreen(run: SceneRun, screen: NodeView): Mark[] {
 }
 
 /** Says what the player at a screen has done, and how long the answer took. */
-function drawPlayer({ at, pick, history, hasEnded }: SceneRun, { id: node }: NodeView): Mark[] {
+function drawPlayer(run: SceneRun, { id: node }: NodeView): Mark[] {
+  const { at, pick, history, hasEnded } = run;
+  const screens = getScreenHistory(history).filter((state) => state.node === node);
   const buzz = history.requests.find((request) => request.node === node);
+  const mood = getMood(run, buzz, screens);
+  const isWinner = screens.at(-1)?.value[0] === buzz?.value;
   const waitUs = buzz?.outcome === 'ok' ? Number(buzz.endedAt) - buzz.startedAt : null;
   const isWaiting = buzz?.outcome === 'open' && !hasEnded;
   const unansweredText = isWaiting ? 'waiting' : 'no answer';
@@ -76,15 +81,14 @@ function drawPlayer({ at, pick, history, hasEnded }: SceneRun, { id: node }: Nod
     size: pick(17, 15),
     ...style,
   });
-  const buzzTone = buzz ? 'stored' : 'plain';
   return [
     {
-      type: 'glyph',
+      type: 'person',
       node,
-      at: pick(at(node, -66, 156), at(node, 178, -34)),
-      glyph: 'user',
-      size: pick(72, 52),
-      tone: hasWaited ? 'waiting' : buzzTone,
+      at: pick(at(node, -70, 156), at(node, 178, -38)),
+      name: PLAYERS[node] ?? node,
+      mood: mood === 'pleased' && !isWinner ? 'calm' : mood,
+      size: pick(88, 64),
     },
     drawLine(0, PLAYERS[node] ?? '', { size: pick(21, 18) }),
     ...(buzz ? [drawLine(1, `pressed at ${formatDuration(buzz.startedAt)}`, { isLight: true })] : []),

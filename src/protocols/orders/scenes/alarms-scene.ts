@@ -1,5 +1,6 @@
 /** One timeout on three networks. The slower an app's link, the further it stands from the kitchen. */
 
+import { getMood } from '#/engine/contracts/mood';
 import type { Mark, NodePlace, Point, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage, getNodeState, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
@@ -88,12 +89,12 @@ export const alarmsScene: Scene = {
 
   draw(run) {
     const { pick, history, mark } = run;
-    const { text, glyph } = createMarks(run, 'kitchen');
+    const { text, glyph, person } = createMarks(run, 'kitchen');
     const pizzas = getEffects(history, 'ledger');
     const { falseAlarms } = measureAlarms(history);
     return [
       ...APPS.filter((app) => findNode(run, app)).flatMap((app) => drawApp(run, app, falseAlarms)),
-      glyph([0, pick(-14, -11)], 'chef', pick(64, 46)),
+      person([0, pick(-14, -11)], 'Sam', getMood(run, undefined, pizzas), pick(72, 50)),
       text([0, pick(32, 22)], run.getName('kitchen'), { size: pick(17, 14) }),
       glyph(pick([0, 112], [122, -6]), 'pizza', pick(56, 42), { count: pizzas.length }),
       text(pick([0, 172], [122, 40]), formatCount(pizzas.length, 'pizza'), {

@@ -8,10 +8,9 @@ import { getRecorded, isWaiting, measureOrders, type OrderHistory } from '../ord
 import { CARD_NUMBER } from '../secure-channel';
 import { getPrivateKey, getPublicKey } from '../toy-cipher';
 import { isSameOrder, type OrderStatus, type OrdersMessages } from '../types';
-import { createMarks, isRunning } from './order-marks';
+import { createMarks, getCustomerMood, isRunning } from './order-marks';
 
 const MAX_PIZZAS = 10;
-const GLYPHS = { phone: 'user', router: 'router', kitchen: 'chef' } as const;
 const KEY_OWNERS = { phone: 'Nora’s', router: 'yours', kitchen: 'Sam’s' };
 
 type Words = readonly [text: string, tone: SceneTone];
@@ -38,9 +37,19 @@ const toByte = (amount: number) => String(amount).charCodeAt(0);
 const getOffset = ({ pick }: SceneRun, dx: number, wideY: number, narrowY: number): Point =>
   pick([dx, wideY], [178 + dx, narrowY]);
 
-function drawParty(run: SceneRun, node: keyof typeof GLYPHS, words?: Words, digit?: Digit): Mark[] {
+function drawPortrait(run: SceneRun, node: string): Mark {
+  const { pick, history } = run;
+  const { glyph, person } = createMarks(run, node);
+  const [offset, size] = [pick<Point>([0, -12], [0, -11]), pick(64, 42)];
+  if (node === 'router') return glyph(offset, 'router', pick(56, 38), { tone: 'stored' });
+  if (node === 'kitchen') return person(offset, 'Sam', 'calm', size);
+  const mood = getCustomerMood(run, measureOrders(history).histories, getRecorded(history, 'card read'));
+  return person(offset, 'Nora', mood, size);
+}
+
+function drawParty(run: SceneRun, node: string, words?: Words, digit?: Digit): Mark[] {
   const { pick } = run;
-  const { text, glyph, token } = createMarks(run, node);
+  const { text, token } = createMarks(run, node);
   const bits = [7, 6, 5, 4, 3, 2, 1, 0].map((bit, i) => {
     const at = getOffset(run, pick(26, 25) * (i - 3.5), 92, -1);
     const cell = { width: 23, height: pick(32, 27), size: pick(18, 16), alt: '' };
@@ -54,7 +63,7 @@ function drawParty(run: SceneRun, node: keyof typeof GLYPHS, words?: Words, digi
   });
   const bubble = { tone: words?.[1], size: pick(17, 15), tail: run.at(node, 0, pick(0, -32)) };
   return [
-    glyph([0, pick(-14, -12)], GLYPHS[node], pick(56, 38), { tone: 'stored' }),
+    drawPortrait(run, node),
     text([0, pick(30, 17)], run.getName(node), { size: pick(17, 14) }),
     ...(words && isRunning(run, node) ? [token(getOffset(run, 0, -84, -32), words[0], bubble)] : []),
     ...bits,

@@ -1,5 +1,6 @@
 /** A kitchen moves: each phone's cached address, between the address book and the two streets. */
 
+import { getMood } from '#/engine/contracts/mood';
 import type { Mark, NodePlace, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
@@ -62,10 +63,10 @@ function getOccupant(run: SceneRun, node: string) {
 
 function drawStreet(run: SceneRun, node: string): Mark[] {
   const { pick, history, mark } = run;
-  const { text, glyph, token } = createMarks(run, node);
-  const [occupantGlyph, occupant] = getOccupant(run, node);
+  const { text, glyph, person, token } = createMarks(run, node);
+  const [drawing, occupant] = getOccupant(run, node);
   const pizzas = getEffects(history, 'ledger').filter((effect) => effect.node === node);
-  const isClosed = occupantGlyph === 'scissors';
+  const isClosed = drawing === 'scissors';
   const [count, tone] = isClosed
     ? [
         formatCount(countMisdirected(history), 'order'),
@@ -77,7 +78,14 @@ function drawStreet(run: SceneRun, node: string): Mark[] {
   const streetTone = node === 'new' ? 'ok' : oldStreetTone;
   return [
     ...(isClosed ? [{ type: 'body', node, tone: 'waiting' } as const] : []),
-    glyph([pick(-56, -54), 0], occupantGlyph, pick(68, 50)),
+    drawing === 'chef'
+      ? person(
+          [-54, 0],
+          'Sam',
+          getMood(run, undefined, [...pizzas, ...getRecorded(history, 'order misdirected')]),
+          pick(80, 58),
+        )
+      : glyph([pick(-56, -54), 0], drawing, pick(68, 50)),
     token([x, pick(-34, -27)], run.getName(node), { tone: streetTone, look: 'solid', size: pick(16, 14) }),
     text([x, 3], occupant, { size: pick(18, 16) }),
     text([x, pick(34, 27)], count, { tone, size: pick(20, 17) }),

@@ -1,7 +1,10 @@
 /** What the pizza scenes share. */
 
 import type { GlyphName } from '#/engine/contracts/display';
-import type { Mark, Point, SceneRun } from '#/engine/contracts/scene';
+import { getMood } from '#/engine/contracts/mood';
+import type { Mark, Mood, Point, SceneRun } from '#/engine/contracts/scene';
+import type { Subject } from '#/engine/contracts/spec';
+import { isConfirmed, type OrderHistory } from '../order-outcomes';
 
 type Options<Type extends Mark['type']> = Partial<Extract<Mark, { type: Type }>>;
 
@@ -23,6 +26,14 @@ export function createMarks({ at }: SceneRun, node: string) {
       size,
       ...options,
     }),
+    person: (offset: Point, name: string, mood: Mood, size: number): Mark => ({
+      type: 'person',
+      node,
+      at: at(node, ...offset),
+      name,
+      mood,
+      size,
+    }),
     token: (offset: Point, text: string, options: Options<'token'> = {}): Mark => ({
       type: 'token',
       node,
@@ -31,6 +42,17 @@ export function createMarks({ at }: SceneRun, node: string) {
       ...options,
     }),
   };
+}
+
+/** Returns the mood of the customer who placed these orders. A late confirmation counts, because the app shows it. */
+export function getCustomerMood(
+  run: SceneRun,
+  orders: readonly OrderHistory[],
+  stakes: readonly Subject[] = [],
+): Mood {
+  const last = orders.at(-1);
+  const told = last && isConfirmed(last) ? { ...last.request, outcome: 'ok' as const } : last?.request;
+  return getMood(run, told, [...orders.flatMap(({ request, entries }) => [request, ...entries]), ...stakes]);
 }
 
 export const findNode = ({ view }: SceneRun, node: string) => view.nodes.find(({ id }) => id === node);

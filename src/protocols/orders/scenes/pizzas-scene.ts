@@ -1,5 +1,6 @@
 /** Orders over a lossy link: the app's confirmations, opposite the pizzas that Sam has baked for each order. */
 
+import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import { formatCount } from '#/engine/text';
@@ -83,10 +84,11 @@ function drawApp(run: SceneRun, slots: Slots): Mark[] {
 
 function drawKitchen(run: SceneRun, slots: Slots): Mark[] {
   const { pick, mark, hasEnded } = run;
-  const { text, glyph, token } = createMarks(run, 'kitchen');
+  const { text, glyph, person, token } = createMarks(run, 'kitchen');
+  const pizzas = slots.flatMap((order) => order?.entries ?? []);
   const [size, textSize] = [pick(60, 46), pick(16, 14)];
   return [
-    glyph([0, pick(-14, -11)], 'chef', pick(62, 44)),
+    person([0, pick(-13, -10)], 'Sam', getMood(run, undefined, pizzas), pick(68, 48)),
     text([0, pick(32, 22)], run.getName('kitchen'), { size: pick(18, 15) }),
     ...slots.flatMap((order, i) => {
       const [[x, y], labelAt] = getSlot(run, 'kitchen', i, slots.length);

@@ -1,5 +1,6 @@
 /** What the scenes of a plain register share: the clients' calls, the replicas' quorums and the messages. */
 
+import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Point, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import type { Json, NodeView, OperationRecord } from '#/engine/sim';
@@ -65,7 +66,7 @@ export function drawCaller(
       align: captionAt?.align ?? 'middle',
     }) as const;
   return [
-    { type: 'glyph', node, at, glyph: 'user', size: run.pick(58, 44), tone },
+    { type: 'person', node, at, name: run.getName(node), mood: getMood(run, call), size: run.pick(72, 52) },
     { ...getLine(-47, -20), text: run.getName(node), size: run.pick(19, 16) },
     { ...getLine(47, 0), text, size: run.pick(19, 16), tone },
     { ...getLine(69, 19), text: wait, size: run.pick(16, 14), isLight: true },

@@ -77,6 +77,7 @@ export function createListScene(initial: string): Scene {
       return edits.length > 0 ? [{ text, note: 'lost', tone: mark(edits, 'waiting'), isMissing: true }] : [];
     });
     return drawList(run, phone.id, {
+      owner: getOwner(phone.id, run)?.id ?? phone.id,
       title: run.getName(phone.id),
       stamp: formatStamp(cell, params),
       rows: [...items, ...lost],

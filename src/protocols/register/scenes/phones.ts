@@ -1,6 +1,7 @@
 /** What the scenes of phones share: the foods, and two shopping lists that face each other. */
 
 import type { GlyphName } from '#/engine/contracts/display';
+import { getMood } from '#/engine/contracts/mood';
 import type { Mark, NodePlace, Point, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import type { Micros } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
@@ -28,6 +29,15 @@ export function formatItems(items: readonly string[]): string {
   return text.length > MAX_LIST_LENGTH ? formatCount(items.length, 'item') : text;
 }
 
+/**
+ * Draws the owner of a phone. An edit is saved at once, so it is nothing to cheer about.
+ * @param owner The node that makes this person's edits.
+ */
+export function drawOwner(run: SceneRun, owner: string, at: Point, size: number): Mark {
+  const edits = run.history.requests.filter(({ node }) => node === owner);
+  return { type: 'person', at, size, name: run.getName(owner), mood: getMood(run, undefined, edits) };
+}
+
 export interface Row {
   readonly text: string;
   readonly note?: string | undefined;
@@ -52,6 +62,8 @@ export function drawList(
   run: SceneRun,
   node: string,
   list: {
+    /** The node that makes the edits. */
+    readonly owner: string;
     readonly title: string;
     readonly stamp: string;
     readonly rows: readonly Row[];
@@ -95,6 +107,12 @@ export function drawList(
   });
   const [x, y] = at(node);
   const marks: Mark[] = [
+    drawOwner(
+      run,
+      list.owner,
+      pick([x < 380 ? 286 : 474, 322], y < 200 ? [40, 184] : [320, 218]),
+      pick(84, 62),
+    ),
     {
       type: 'text',
       node,

@@ -12,7 +12,7 @@ import { getCells, getCellWrites } from '../stored-cells';
 import type { RegisterMessages } from '../types';
 import { getCopyChange } from './events';
 import { findLastMerge } from './find-last-merge';
-import { getFood, type Row } from './phones';
+import { drawOwner, getFood, type Row } from './phones';
 
 const MAX_DISHES = 3;
 
@@ -107,6 +107,12 @@ function drawPhone(run: SceneRun, phone: NodeView, initial: string): Mark[] {
       ];
     }),
   ];
+  const owner = getOwner(node, run);
+  const ownerAt =
+    node === 'C'
+      ? at(node, pick(-140, -100), pick(36, 34))
+      : at(node, node === 'A' ? -30 : 30, pick(126, 96));
+  if (owner) marks.push(drawOwner(run, owner.id, ownerAt, pick(82, 58)));
   const text = getSpeech(run, phone);
   if (!text) return marks;
   const [x] = at(node);

@@ -1,5 +1,6 @@
 /** The scene of the lamp: two clocks with a copy each, above a ruler on which the writes land by their timestamps. */
 
+import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Point, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
@@ -140,7 +141,14 @@ export const lampScene: Scene = {
     const heard = describeWrite(run, node);
     return [
       ...REPLICAS.flatMap((replica) => drawReplica(run, replica)),
-      { type: 'glyph', node, at: at(node), glyph: 'user', size: pick(58, 46), tone: heard?.tone },
+      {
+        type: 'person',
+        node,
+        at: at(node),
+        name: 'Ann',
+        mood: getMood(run, heard?.write, run.history.requests),
+        size: pick(68, 56),
+      },
       {
         type: 'text',
         node,
