@@ -57,7 +57,11 @@ export function layOutChat({ at, pick, getName }: SceneRun, node: string) {
   }
 
   const titleAt = at(node, 0, (margin - CHAT_ROWS * rowHeight) / 2 - pick(1, 3));
-  /** The phone's owner looks over its top left corner. */
-  const portrait = { at: at(node, pick(30, 22) - width / 2, pick(4, 8) - height / 2), size: pick(62, 38) };
+  const side = at(node)[0] > pick(380, 180) ? 1 : -1;
+  /** The phone's owner looks over one of its top corners. */
+  const portrait = {
+    at: at(node, side * (width / 2 - pick(30, 22)), pick(4, 8) - height / 2),
+    size: pick(62, 38),
+  };
   return { bubble, getRowPoint, drawPost, portrait, titleAt, titleSize: textSize + 2 };
 }
