@@ -29,7 +29,7 @@ export function parseLesson(input: unknown): { readonly data: LessonData } | { r
   return { error: sentences.join(' ') };
 }
 
-type OptionalPart = 'prediction' | 'story';
+type OptionalPart = 'prediction' | 'story' | 'tasks';
 
 /** A lesson's data, of which some parts may be left out. */
 export type LessonParts = Omit<LessonData, OptionalPart> & {
@@ -51,5 +51,6 @@ export function parseValidParts(input: unknown): LessonParts | null {
     quiz: [raw.quiz].flat().flatMap((item) => question.safeParse(item).data ?? []),
     prediction: shape.prediction.safeParse(raw.prediction).data,
     story: shape.story.safeParse(raw.story).data,
+    tasks: shape.tasks.safeParse(raw.tasks).data,
   };
 }

@@ -65,8 +65,10 @@ it('starts a task without the last one’s changes, and waits for its fault', as
 });
 
 it('counts only the commands that follow a steady task’s set-up', async () => {
-  const task = { setup: { retries: 1 }, commands: [{ verb: 'set' }] };
-  const { player, runner, getDone } = await setUp('cascading', [{}, task], { isSteady: true });
+  const task = { text: 'Try it.', setup: { retries: 1 }, commands: [{ verb: 'set' }] };
+  const { player, runner, getDone } = await setUp('cascading', [{ text: 'Watch.' }, task], {
+    isSteady: true,
+  });
   runner.start(1);
   player.seek(player.now() + 100_000);
   expect([getDone(), player.getKnob('retries'), player.canUndo()]).toEqual([[], 1, false]);
