@@ -1,125 +1,175 @@
-import { bothWays, crash, cut, definePuzzles, ms, not, now, run, say, second } from '#/course/author';
-import scenario from './scenario';
+import { definePuzzles, ms, not, now, pause, restart, resume, run, say, second } from '#/course/author';
+import scenario from '#/protocols/lease/scenarios/frozen-lease';
 
-const book = (guest: string, at: number) => {
-  const node = guest.toLowerCase();
-  return { id: `${node}-books`, at, node, op: { f: 'book', value: guest } };
-};
+const withBobAt = (at: number) => [
+  { id: 'nora-books', at: 0, node: 'A', op: { f: 'book', value: 'Nora' } },
+  { id: 'bob-books', at, node: 'B', op: { f: 'book', value: 'Bob' } },
+];
+const fencedWrites = { knobs: { checks: 'write tokens' }, workload: withBobAt(0) };
+const fencedReads = { knobs: { checks: 'all tokens' } };
 
 const isBookedTwice = run.counts('bookings', 2);
-const hasBooking = (server: string, guest: string) => now.stores(server, 'table', guest);
-const isUnanswered = not(run.endsWith('bob-books', 'ok'));
+const isBookedOnce = run.counts('bookings', 1);
+const isNoraFirst = run.hasFacts({ guest: 'Nora' });
+const doubleBooking = {
+  when: [isBookedTwice],
+  text: '1 table, booked for 2 guests',
+  status: 'violated',
+  reaction: { person: 'Bob', mood: 'upset', says: 'Nora is sitting at my table!' },
+} as const;
 
 export default definePuzzles(
   {
     kind: 'break',
-    id: 'book-it-twice',
-    title: 'Give the last table to both guests',
+    id: 'beat-the-fence',
+    replaces: ['book-it-twice'],
+    title: 'Book one table twice, past a fence',
     rules:
-      'Each leader books from its own copy. Heartbeats (♥) carry the booking, and A sends them only once more. Followers pass requests to their leader. After 1 s with no heartbeat, B leads.',
-    concept: 'Split brain',
+      'The server with the 3 s lease reads the table, and books it if free. A has just read “free”, and B is next. The storage refuses a booking with a lower token than an earlier booking’s.',
+    concept: 'Fence the reads too',
     hints: [
-      'B must lead before Bob’s request arrives, and must not know about Nora.',
-      'Let Nora book first, so that A’s next heartbeat has her name. Deliver it only to C.',
+      'When does the storage learn that token 2 exists?',
+      'B must read “free”, and A’s booking must not be refused. Which moment to wake A allows both?',
     ],
     scenario,
-    variant: { params: { heartbeatUs: 600 * ms }, workload: [book('Nora', 0), book('Bob', 0)] },
+    variant: fencedWrites,
     network: {
-      holds: ['heartbeat', { kind: 'book', from: 'nora' }, { kind: 'book', from: 'bob' }],
-      keepsLatest: ['heartbeat'],
-      untilUs: 1100 * ms,
-      opening: ['deliver heartbeat 1 A>B', 'deliver heartbeat 1 A>C'],
+      holds: [
+        { kind: 'lock', to: 'B' },
+        { kind: 'read', from: 'B' },
+        { kind: 'write', from: 'B' },
+      ],
+      untilUs: 3_200 * ms,
+      actions: [
+        { id: 'freeze', label: 'Freeze A', commands: [pause('A')], when: [run.counts('bookings', 0)] },
+        { id: 'wake', label: 'Wake A', commands: [resume('A')], when: [now.node('A', { status: 'paused' })] },
+      ],
     },
-    goals: [say('Both have the table', isBookedTwice), say('C’s copy says Nora', hasBooking('C', 'Nora'))],
+    goals: [say('Nora and Bob have the table', isBookedTwice)],
     explanations: [
       say(
-        'Server A never crashed, but to B a late heartbeat looks the same as a crash. B took over and booked from its own copy, without asking another server. Copies on A and C don’t protect Nora’s booking if B may decide alone.',
+        'A woke between B’s read and B’s booking. The tokens arrived in order, 1 and then 2, so the storage refused nothing, but B’s “free” was out of date. A new leader must shut out the old leader before it reads, so reads need the token check too.',
       ),
     ],
     deadEnds: [
+      say('A booked before B had read the table, so B can only read “taken”.', isNoraFirst),
       say(
-        'B was still a follower, so A booked for Bob. Now Nora’s name can’t reach C in time.',
-        hasBooking('A', 'Bob'),
+        'B’s booking has shown token 2 to the storage, which refuses A’s token 1 from then on.',
+        isBookedOnce,
       ),
-      say(
-        'B was still a follower, so it passed Bob’s request to A, which had booked for Nora.',
-        run.has({ type: 'sent', kind: 'book', from: 'B' }),
-      ),
-      say('B now knows about Nora’s booking, so it won’t give Bob the table.', hasBooking('B', 'Nora')),
-      say(
-        'These heartbeats left before Nora had booked, and the puzzle ends before A sends more.',
-        not(hasBooking('A', 'Nora')),
-      ),
-      say(
-        'C now follows B, so it ignores A’s heartbeat with Nora’s booking.',
-        now.node('C', { state: { leader: 'B' } }),
-      ),
+      say('A woke while it still had the lease, so it books before B can read.'),
     ],
-    fix: { variant: { knobs: { majority: true } } },
+    outcomes: [
+      doubleBooking,
+      {
+        when: [isBookedOnce, run.hasFacts({ refusedServer: 'A' })],
+        text: 'Booked once: A’s old token was refused',
+        status: 'ok',
+        reaction: { person: 'Bob', mood: 'pleased', says: 'The table is mine.' },
+      },
+      {
+        when: [isBookedOnce, run.endsWith('bob-books', 'failed')],
+        text: 'Booked once: B read “taken”',
+        status: 'ok',
+        reaction: { person: 'Nora', mood: 'pleased', says: 'The table is mine.' },
+      },
+      {
+        when: [isBookedOnce, isNoraFirst],
+        text: 'Booked once, but Bob has no answer',
+        status: 'degraded',
+        reaction: { person: 'Bob', mood: 'waiting', says: 'Is there a table for me?' },
+      },
+    ],
+    fix: { variant: fencedReads },
   },
   {
     kind: 'defend',
-    id: 'one-table',
-    title: 'Book once, and survive a crash',
+    id: 'distrust-the-lock',
+    replaces: ['one-table'],
+    title: 'Never book the table twice',
     rules:
-      'Takeovers and bookings are decisions. Never book twice, even if A is cut off. If A crashes, you need a new leader within 2.5 s. Each timeout starts a new takeover, and a vote takes 0.6 s.',
-    concept: 'Majority quorum',
-    hints: [
-      'A partition can last longer than any timeout. Which rule can’t say yes on both sides?',
-      'A vote must come back before B’s next timeout, and B must lead before Bob asks.',
-    ],
-    scenario: { ...scenario, stop: { atUs: 10 * second }, playbackUsPerSecond: 1500 * ms },
-    variant: { knobs: { partition: 0 } },
+      'A server takes a lease, reads the table, and books it if free. The storage checks the fencing tokens of bookings. The lab can delay requests, and replace the lock service with an empty one.',
+    concept: 'Compare-and-set',
+    hints: ['Which token does an empty lock service give out first? Which designs rely on that service?'],
+    scenario,
+    variant: fencedWrites,
     choices: [
       {
-        label: 'Decisions need',
+        label: 'What do you change?',
         options: [
-          { id: 'alone', label: '1 server', variant: { knobs: { majority: false } } },
-          { id: 'majority', label: '2 servers', variant: { knobs: { majority: true } } },
+          { id: 'fence', label: 'Check the tokens of reads too', variant: fencedReads },
+          {
+            id: 'check',
+            label: 'Check the lease just before booking',
+            variant: { knobs: { 'checks-lease': true } },
+          },
+          { id: 'longer', label: 'Make the lease 10 s, instead of 3 s', variant: { knobs: { lease: 10 } } },
+          {
+            id: 'compare',
+            label: 'Replace tokens with compare-and-set',
+            variant: { knobs: { checks: 'free table' } },
+          },
         ],
-      },
-      {
-        label: 'Timeout',
-        options: [0.5, 1.5, 3, 5].map((takeover) => ({
-          id: `${takeover * 1000}-ms`,
-          label: `${takeover} s`,
-          variant: { knobs: { takeover } },
-        })),
       },
     ],
     trials: [
       {
-        title: 'A is cut off',
-        variant: {
-          script: [{ at: 750 * ms, command: cut(bothWays('A', 'B', 'C')) }],
-          workload: [book('Nora', 6 * second), book('Bob', 6500 * ms)],
-        },
+        title: 'Slow requests',
+        network: { holds: ['read', 'write'], untilUs: 11 * second },
         failures: [
           say(
-            'Both guests have the table. The partition lasted longer than the timeout, and each leader booked alone.',
+            'A’s lease was valid when A checked it. But it ended while the booking was on its way, and B read “free”.',
+            isBookedTwice,
+            now.params({ checksLease: true }),
+          ),
+          say(
+            'A’s booking arrived after its lease had ended, and B had read “free”. A delay can outlast any lease.',
             isBookedTwice,
           ),
         ],
-        success: 'No double booking: A couldn’t reach a second server, so Nora got no answer.',
+        success:
+          'The lab tried every order and loss of two reads and two bookings, with delays of up to 11 s.',
       },
       {
-        title: 'A crashes',
-        variant: { script: [{ at: second, command: crash('A') }], workload: [book('Bob', 3200 * ms)] },
+        title: 'An empty lock service',
+        variant: { workload: withBobAt(100 * ms) },
+        network: {
+          holds: ['read', 'write'],
+          untilUs: second,
+          actions: [
+            {
+              id: 'replace',
+              label: 'Replace the lock service',
+              commands: [{ verb: 'crash', node: 'lock', disk: 'lost' }, restart('lock')],
+            },
+          ],
+        },
         failures: [
           say(
-            'Bob got no answer. A vote takes 0.6 s, but B started again every 0.5 s, so each vote came too late.',
-            isUnanswered,
-            now.params({ takeoverUs: 500 * ms }),
-          ),
-          say(
-            'Bob got no answer. B’s timeout hadn’t ended, so it passed his request to A, which was down.',
-            isUnanswered,
+            'The new lock service gave out token 1 again, so the storage accepted both servers. Fencing needs a counter that is never lost.',
+            isBookedTwice,
           ),
         ],
-        success: 'Another server took over in time, and Bob got the table.',
+        outcomes: [
+          {
+            ...doubleBooking,
+            when: [isBookedTwice, run.hasFacts({ hasLockLostData: true })],
+            text: 'Booked twice: both servers got token 1',
+          },
+        ],
+        success: 'The lab replaced the lock service at every step of two bookings.',
+      },
+    ],
+    outcomes: [
+      doubleBooking,
+      {
+        when: [not(isBookedTwice)],
+        text: 'No double booking',
+        status: 'ok',
+        reaction: { person: 'Waiter', mood: 'pleased', says: 'No fight over the table.' },
       },
     ],
     explanation:
-      'Only one side of a partition can have two of the three servers, and any two include a copy of each confirmed booking. The timeout only decides how soon you can book again. The price: Nora’s side gets no answer.',
+      'With compare-and-set, the storage checks “still free” and books in one step, whichever server has the lock. If your work takes several writes, fence reads and writes instead, with tokens from a store that keeps its counter, such as etcd.',
   },
 );

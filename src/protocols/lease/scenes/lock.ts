@@ -1,6 +1,6 @@
 /** The scene of a lease: whom the lock service has given it to, what each server believes, and the bookings. */
 
-import type { Mark, NodePlace, Point, Scene, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, NodePlace, Point, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView } from '#/engine/sim';
@@ -90,6 +90,33 @@ function drawStorage({ at, pick, mark, history }: SceneRun, storage: NodeView): 
   ];
 }
 
+/** Describes an event by what it makes a node send, or by the token that a server receives. */
+function describeEvent({ trigger, entries, getName }: SceneEvent): string | null {
+  if (trigger.type === 'restarted') return `${getName(String(trigger.node))} starts again.`;
+  const sent = entries.find((entry) => entry.type === 'sent');
+  if (trigger.type === 'timer fired' && trigger.node === 'lock')
+    return sent ? `The lease ends, and ${getName(sent.to)} is next.` : 'The lease ends.';
+  if (!sent) return null;
+  const { kind, body } = asMessage<LeaseMessages>(sent);
+  const [sender, receiver] = [sent.from, sent.to].map(getName);
+  switch (kind) {
+    case 'acquire':
+      return `${sender} asks for the lock.`;
+    case 'read':
+      return `${sender} gets token ${body.token}, and asks if the table is free.`;
+    case 'table':
+      return `${receiver} reads “${body.isFree ? 'free' : 'taken'}”.`;
+    case 'write':
+      return `${sender} sends ${body.guest}’s booking, with token ${body.token}.`;
+    case 'done':
+      return `The storage accepts ${receiver}’s booking.`;
+    case 'rejected':
+      return `The storage refuses ${receiver}’s request.`;
+    default:
+      return null;
+  }
+}
+
 export const lockScene: Scene = {
   place(pick) {
     const circle = (at: Point, size: number): NodePlace => ({ at, shape: 'circle', size: [size, size] });
@@ -131,6 +158,8 @@ export const lockScene: Scene = {
         return null;
     }
   },
+
+  describeEvent,
 
   summarize({ history }) {
     const guests = getEffects<readonly Booking[]>(history, 'bookings').map(
