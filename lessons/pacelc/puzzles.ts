@@ -1,10 +1,14 @@
-import { definePuzzles, invoke, ms, run, say } from '#/course/author';
+import { definePuzzles, invoke, ms, not, run, say } from '#/course/author';
 import scenario, { withQuorums } from './scenario';
 
 const write = { id: 'leo-saves', at: 0, node: 'leo', op: { f: 'write', value: '$12' } };
 const annReads = { id: 'ann-reads', label: 'Let Ann read', commands: [invoke('ann', 'read')] };
 
 const isStale = run.counts('stale', { atLeast: 1 });
+const isBackwards = run.violates('linearizable');
+const isWriteSlow = not(run.counts('writeMs', { atMost: 210 }));
+const isReadSlow = not(run.counts('readMs', { atMost: 210 }));
+const hasAnnRead = run.has({ type: 'completed', node: 'ann' });
 const bobGets = (price: string) => run.returns('bob-reads', price);
 const hasNewPrice = (node: string) => run.has({ type: 'persisted', node });
 
@@ -16,45 +20,6 @@ const listSizes = (knob: string) =>
   }));
 
 export default definePuzzles(
-  {
-    kind: 'break',
-    id: 'old-price',
-    title: 'Show Bob $12, and then Ann $10',
-    rules:
-      'Leo has saved $12 in Singapore. A read returns the newer of two copies: the local copy, and the first other copy to answer. Bob is reading in Dublin. Then Ann can read in New York.',
-    concept: 'Quorums that don’t overlap',
-    hints: [
-      'Ann’s read uses two copies. Which two can both still say $10?',
-      'A read doesn’t change any copy. Can Bob get $12 while Dublin keeps $10?',
-    ],
-    scenario,
-    variant: {
-      ...withQuorums(1, 2),
-      workload: [write, { id: 'bob-reads', at: 20 * ms, node: 'bob', op: { f: 'read' } }],
-    },
-    network: {
-      holds: ['store', 'query'],
-      untilUs: 20 * ms,
-      opening: ['wait'],
-      actions: [{ ...annReads, when: [run.endsWith('bob-reads', 'ok')] }],
-    },
-    goals: [say('Bob gets $12, and Ann $10', bobGets('$12'), isStale)],
-    explanations: [
-      say(
-        'Leo’s write waited for 1 copy, and Ann read the other 2. Bob was just lucky that Singapore answered first. A read is sure to find a saved write only if the two groups must share a copy, and 1 + 2 isn’t more than 3.',
-      ),
-    ],
-    deadEnds: [
-      say('Bob got $10: neither of his two copies had the new price.', bobGets('$10')),
-      say(
-        'Singapore answered first, so Ann’s read found the $12.',
-        run.has({ type: 'completed', node: 'ann' }),
-      ),
-      say('Dublin and Singapore now both have $12, and Ann’s read needs one of them.', hasNewPrice('dublin')),
-      say('New York now has $12, and Ann’s read will use that copy.', hasNewPrice('york')),
-    ],
-    fix: { variant: withQuorums(2, 2) },
-  },
   {
     kind: 'defend',
     id: 'fresh-and-fast',
@@ -81,6 +46,15 @@ export default definePuzzles(
             isStale,
           ),
         ],
+        outcomes: [
+          {
+            when: [isStale],
+            text: 'Ann read $10 after $12 was saved',
+            status: 'violated',
+            reaction: { person: 'Leo', mood: 'upset', says: 'But it said “saved”!' },
+          },
+          { when: [not(isStale)], text: 'No old price after “saved”', status: 'ok' },
+        ],
         success:
           'The lab tried every order and loss of the messages between the cities, for one write and one read.',
       },
@@ -89,17 +63,96 @@ export default definePuzzles(
         failures: [
           say(
             'Leo’s write took {writeMs} ms. To reach all three copies, it had to wait for New York.',
-            run.counts('writeMs', { atLeast: 211 }),
+            isWriteSlow,
           ),
           say(
             'Ann’s read took {readMs} ms. To reach all three copies, it had to wait for Singapore.',
-            run.counts('readMs', { atLeast: 211 }),
+            isReadSlow,
           ),
+          say(
+            'Every request was fast, but a read after “saved” got $10. The update was still on its way.',
+            isStale,
+          ),
+        ],
+        outcomes: [
+          {
+            when: [isWriteSlow],
+            text: 'Saving took {writeMs} ms. The limit is 210.',
+            status: 'degraded',
+            unit: '# ms',
+            reaction: { person: 'Leo', mood: 'upset', says: 'I waited for New York.' },
+          },
+          {
+            when: [isReadSlow],
+            text: 'Reading took {readMs} ms. The limit is 210.',
+            status: 'degraded',
+            unit: '# ms',
+            reaction: { person: 'Ann', mood: 'upset', says: 'I waited for Singapore.' },
+          },
+          { when: [isStale], text: 'Fast, but a read got the old $10', status: 'violated' },
+          {
+            when: [not(isStale)],
+            text: 'Fresh: saved in {writeMs} ms, read in {readMs} ms',
+            status: 'ok',
+            reaction: { person: 'Leo', mood: 'pleased', says: 'They both see $12.' },
+          },
         ],
         success: 'The write took {writeMs} ms, and the reads took {readMs} ms.',
       },
     ],
     explanation:
-      'Any two groups of 2 share a copy, and neither has to wait for the farthest city. But fresh reads aren’t free: Leo waits 200 ms and Ann 100 ms, instead of 20 ms each. You pay that on every request, even when nothing is broken.',
+      'Any two groups of 2 share a copy, and neither waits for the farthest city. But Leo now waits 200 ms and Ann 100 ms, instead of 20 ms each, even when nothing is broken. And the overlap only protects reads that start after “saved”.',
+  },
+  {
+    kind: 'break',
+    id: 'beat-the-quorums',
+    replaces: ['old-price'],
+    title: 'Show Bob $12, and then Ann $10',
+    rules:
+      'Writes and reads each wait for 2 of 3 copies: the local one, and the first other to answer. Reads return the newer price. Leo is saving $12, and Bob is reading. Ann can read after Bob.',
+    concept: 'Overlap isn’t linearizability',
+    hints: [
+      'Once two copies have $12, every read finds it. What can reads find before that?',
+      'A read doesn’t change any copy. Can Bob get $12 while Dublin keeps $10?',
+    ],
+    scenario,
+    variant: {
+      ...withQuorums(2, 2),
+      workload: [write, { id: 'bob-reads', at: 0, node: 'bob', op: { f: 'read' } }],
+    },
+    network: {
+      holds: ['store', 'query'],
+      untilUs: 0,
+      actions: [{ ...annReads, when: [run.endsWith('bob-reads', 'ok')] }],
+    },
+    goals: [say('Bob gets $12', bobGets('$12')), say('Then Ann gets $10', isBackwards)],
+    explanations: [
+      say(
+        'Leo’s write wasn’t finished when Ann began. Bob’s read included Singapore, and hers didn’t. R + W > N only protects finished writes. To stop this, Bob’s read must store the $12 on two copies before it answers, which is called read repair.',
+      ),
+    ],
+    deadEnds: [
+      say('Bob got $10: neither of his two copies had the new price.', bobGets('$10')),
+      say('Singapore answered first, so Ann’s read found the $12.', hasAnnRead),
+      say('With $12 in Dublin and Singapore, any two copies include the new price.', hasNewPrice('dublin')),
+      say('With $12 in New York and Singapore, any two copies include the new price.', hasNewPrice('york')),
+    ],
+    outcomes: [
+      {
+        when: [isBackwards],
+        text: 'The price went backwards: $12, then $10',
+        status: 'violated',
+        reaction: { person: 'Bob', mood: 'upset', says: 'Ann came later, and pays less!' },
+      },
+      {
+        when: [bobGets('$12'), hasAnnRead],
+        text: 'Both reads found a copy with $12',
+        status: 'ok',
+        reaction: { person: 'Bob', mood: 'pleased', says: 'The same price for both.' },
+      },
+      { when: [bobGets('$10')], text: 'Bob read $10 first: nothing went backwards', status: 'ok' },
+      { when: [not(hasAnnRead)], text: 'No wrong price, but Ann has none yet', status: 'degraded' },
+    ],
+    fix: { variant: { params: { writeBack: true } } },
   },
 );

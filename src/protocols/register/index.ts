@@ -154,7 +154,7 @@ export const price: ProtocolModule = {
   ...register,
   protocol: {
     ...priceProtocol,
-    params: { ...priceProtocol.params, policy: 'quorum', writeQuorum: 1, readQuorum: 1 },
+    params: { ...priceProtocol.params, policy: 'quorum', writeQuorum: 1, readQuorum: 1, writeBack: false },
   },
   labels: createPriceLabels(priceSpec),
   scenes: { cities: createPriceScene(priceSpec.initial) },

@@ -67,7 +67,7 @@ export function onValue(ctx: RegisterContext, state: ReplicaState, message: Regi
   if (progress === null) return;
   round.latest = mergeLatest(round.latest, cell);
   if (progress !== 'quorum reached') return;
-  if (ctx.params.policy !== 'quorum') return startStorePhase(ctx, state, round);
+  if (ctx.params.policy !== 'quorum' || ctx.params.writeBack) return startStorePhase(ctx, state, round);
   round.answer = readCell(round.latest);
   completeRound(ctx, state, round);
 }
@@ -90,6 +90,7 @@ function startStorePhase(ctx: RegisterContext, state: ReplicaState, round: Quoru
   if (f !== 'read') persistChange(ctx, { key, cell, call, answer: round.answer });
   else if (isChanged) persistChange(ctx, { key, cell });
   for (const peer of getPeers(ctx)) ctx.send(peer, 'store', { call, key, cell });
+  if (getQuorumSize(ctx, round) <= 1) completeRound(ctx, state, round);
 }
 
 export function onStore(ctx: RegisterContext, state: ReplicaState, message: RegisterMessage<'store'>): void {
@@ -133,8 +134,8 @@ export function abortRound(ctx: RegisterContext, state: ReplicaState, call: stri
 
 /**
  * The `quorum` policy. A write is acknowledged once `writeQuorum` replicas have it; a read returns the latest
- * of `readQuorum` values. Reads see all completed writes if W + R > N. This is not linearizable: reads do not
- * write back, and concurrent writers may choose the same version number.
+ * of `readQuorum` values. Reads see all completed writes if W + R > N. That is linearizable only with
+ * `writeBack`, and with a single writer, because two writers may choose the same version number.
  */
 export function serveViaQuorum(
   ctx: RegisterContext,
@@ -156,6 +157,8 @@ export function serveViaQuorum(
     persistChange(ctx, { key, cell: latest, call, answer: result });
     for (const peer of getPeers(ctx)) ctx.send(peer, 'store', { call, key, cell: latest });
   } else if (!isLocalOnly) for (const peer of getPeers(ctx)) ctx.send(peer, 'query', { call, key });
-  if (isLocalOnly) completeRound(ctx, state, round);
-  else startPeerTimeout(ctx, call);
+  if (!isLocalOnly) return startPeerTimeout(ctx, call);
+  if (!isRead || !ctx.params.writeBack) return completeRound(ctx, state, round);
+  startPeerTimeout(ctx, call);
+  startStorePhase(ctx, state, round);
 }

@@ -20,6 +20,18 @@ it.each([
   expect(results[1]).toBe('ok value "$12"');
 });
 
+it.each([
+  [2, 2, 60],
+  [3, 1, 40],
+  [1, 3, 40],
+  [1, 1, 20],
+])('writes a read back before it replies, with W = %i and R = %i', (writeQuorum, readQuorum, readMs) => {
+  const params = { writeQuorum, readQuorum, writeBack: true, peerTimeoutUs: ms(1000) };
+  const { operations, results } = runCluster(price, params, [[0, 'bob', 'read']]);
+  expect(operations[0]?.completedAt).toBe(ms(readMs));
+  expect(results).toEqual(['ok value "$10"']);
+});
+
 it('gives up on a quorum that it cannot reach', () => {
   const { results } = runCluster(price, { readQuorum: 4, peerTimeoutUs: ms(100) }, [[0, 'bob', 'read']]);
   expect(results).toEqual(['failed error "unavailable"']);
