@@ -1,20 +1,9 @@
-import { adapt, definePuzzles, lose, message, ms, not, now, run, say } from '#/course/author';
+import { adapt, definePuzzles, ms, not, now, run, say } from '#/course/author';
 import scenario from './scenario';
 
-const failures = [
-  say(
-    'Both read 0 and wrote 1, so two sales added only 1. Read Committed allows that.',
-    run.violates('no update is lost'),
-  ),
-  say(
-    'Ann’s commit worked, and only its answer was lost. She retried, so her sale was counted twice.',
-    run.violates('no sale commits twice'),
-  ),
-  say(
-    'The database aborted Ben’s transaction, because Ann had changed the counter. Ben didn’t retry, so his sale is missing.',
-    not(run.counts('counter', 2)),
-  ),
-];
+const isKitchenEmpty = run.violates('a cook stays on duty');
+const isAborted = run.counts('aborts', { atLeast: 1 });
+const isUpdateLost = run.violates('no update is lost');
 
 export default definePuzzles(
   {
@@ -50,51 +39,122 @@ export default definePuzzles(
       ),
       say('Ben’s write comes too early. Ann’s second sale will follow it, and write 2 or 3.'),
     ],
+    outcomes: [
+      {
+        when: [isUpdateLost],
+        text: '{sold} pizzas sold, but only {counter} counted',
+        status: 'violated',
+        reaction: { person: 'Ann', mood: 'upset', says: 'We sold more than that!' },
+      },
+      {
+        when: [run.counts('sold', 3), run.counts('counter', 3)],
+        text: '3 pizzas sold, and all 3 counted',
+        status: 'ok',
+        reaction: { person: 'Ann', mood: 'pleased', says: 'It all adds up.' },
+      },
+      { when: [not(isUpdateLost)], text: 'Counted right, but only {sold} of 3 sold', status: 'degraded' },
+    ],
     fix: { variant: { knobs: { level: 'serializable' } } },
   },
   {
     kind: 'defend',
-    id: 'count-each-sale',
-    title: 'Count each sale exactly once',
+    id: 'keep-a-cook',
+    replaces: ['count-each-sale'],
+    title: 'Keep a cook in the kitchen',
     rules:
-      'Ann and Ben each sell a pizza, so the counter must end at 2. Here, Serializable aborts a sale whose read is out of date. An answer from the database may get lost, which causes a timeout error.',
-    concept: 'Serializable, with retries',
-    hints: ['An abort proves that nothing was saved. What does a timeout after “commit” prove?'],
+      'Ann and Ben each count the cooks on duty. If there are two, they sign off in their own row. One must stay. This old PostgreSQL app can’t retry, so no transaction may be aborted.',
+    concept: 'Write skew',
+    hints: [
+      'Ann’s decision relies on a row that she doesn’t write. What keeps that row from changing?',
+      'Ben waits for a lock, and the row changes meanwhile. Which level lets him read the new value?',
+    ],
     scenario: adapt(scenario, { playbackUsPerSecond: 120 * ms }),
+    variant: { knobs: { job: 'sign off', retry: 'never' } },
     choices: [
       {
         label: 'Isolation level',
         options: [
           { id: 'read-committed', label: 'Read Committed', variant: { knobs: { level: 'read committed' } } },
+          {
+            id: 'repeatable-read',
+            label: 'Repeatable Read',
+            variant: { knobs: { level: 'repeatable read' } },
+          },
           { id: 'serializable', label: 'Serializable', variant: { knobs: { level: 'serializable' } } },
         ],
       },
       {
-        label: 'Retry the sale',
+        label: 'Count the cooks',
         options: [
-          { id: 'never', label: 'Never', variant: { knobs: { retry: 'never' } } },
-          { id: 'always', label: 'On any error', variant: { knobs: { retry: 'always' } } },
-          { id: 'aborted', label: 'If aborted', variant: { knobs: { retry: 'if rolled back' } } },
+          { id: 'atomic', label: 'Inside the UPDATE', variant: { knobs: { fix: 'atomic' } } },
+          { id: 'lock-own', label: 'Locking your row', variant: { knobs: { fix: 'lock own' } } },
+          { id: 'lock-all', label: 'Locking both rows', variant: { knobs: { fix: 'lock all' } } },
         ],
       },
     ],
     trials: [
       {
-        title: 'Two sales at once',
-        failures,
-        success: 'The database aborted Ben’s first try, and his retry read the new counter.',
+        title: 'The lab attacks',
+        variant: { workload: ['ann', 'ben'].map((node) => ({ at: 0, node, op: { f: 'run' } })) },
+        network: { holds: ['select', 'update', 'commit'], untilUs: ms },
+        failures: [
+          say(
+            'Both snapshots showed two cooks. Ann and Ben wrote different rows, so Repeatable Read saw no conflict.',
+            isKitchenEmpty,
+            now.params({ level: 'repeatable read' }),
+          ),
+          say(
+            'Each UPDATE counted two cooks, because neither had committed. An UPDATE locks only the row that it changes.',
+            isKitchenEmpty,
+            now.params({ fix: 'atomic' }),
+          ),
+          say(
+            'Ann and Ben locked different rows, so neither waited, and both counted two cooks.',
+            isKitchenEmpty,
+          ),
+        ],
+        success:
+          'The lab tried every order and loss of both transactions’ statements, and a cook always stayed.',
       },
       {
-        title: 'An answer is lost',
-        variant: {
-          params: { timeoutUs: 500 * ms },
-          script: [lose(message('database', 'ann', 'committed'), 25 * ms)],
-        },
-        failures,
-        success: 'Ann’s commit worked. She got no answer, and didn’t repeat the sale.',
+        title: 'Both ask at once',
+        failures: [
+          say(
+            'Ben waited for the locks, but then Ann’s row was newer than his snapshot. The abort is safe, but this level needs a retry loop.',
+            isAborted,
+            now.params({ fix: 'lock all' }),
+          ),
+          say(
+            'Serializable saved the kitchen by aborting Ben’s transaction. That is a good fix if you can retry, but this app can’t.',
+            isAborted,
+          ),
+          say('Both counted two cooks, and both signed off.', isKitchenEmpty),
+        ],
+        success: 'Ben waited for Ann’s locks, counted one cook, and stayed.',
       },
     ],
+    outcomes: [
+      {
+        when: [isKitchenEmpty],
+        text: 'Both signed off: the kitchen is empty',
+        status: 'violated',
+        reaction: { person: 'Ann', mood: 'upset', says: 'I thought Ben was staying!' },
+      },
+      {
+        when: [isAborted, run.has({ type: 'completed', node: 'ben', outcome: 'failed' })],
+        text: 'A cook stays, but Ben got an error',
+        status: 'degraded',
+        reaction: { person: 'Ben', mood: 'upset', says: 'Aborted? May I go or not?' },
+      },
+      {
+        when: [run.counts('onDuty', 1), now.node('ben', { state: { attempt: { result: 'stays' } } })],
+        text: 'Ann signed off, so Ben stayed',
+        status: 'ok',
+        reaction: { person: 'Ben', mood: 'calm', says: 'I’ll watch the oven.' },
+      },
+      { when: [not(isKitchenEmpty)], text: 'The kitchen still has a cook', status: 'ok' },
+    ],
     explanation:
-      'Serializable turns the lost update into an abort, which is safe to retry. A commit without an answer is different: it may have worked. Look the sale up, or give it an idempotency key, before you retry it.',
+      'Lock every row that your decision relies on, in a fixed order. At Read Committed, the second cook waits, and then reads the new values. Stricter levels abort instead. If you can add a retry loop, Serializable works without these locks.',
   },
 );
