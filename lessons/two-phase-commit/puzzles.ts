@@ -1,4 +1,4 @@
-import { crash, definePuzzles, ms, not, now, run, say } from '#/course/author';
+import { anyOf, bothWays, crash, cut, definePuzzles, ms, not, now, run, say } from '#/course/author';
 import scenario from './scenario';
 
 const workload = [
@@ -13,20 +13,38 @@ const network = {
 };
 
 const hasStatus = (node: string, status: string) => now.node(node, { durable: { status } });
-const hasRoom = say('Nora has the room', hasStatus('hotel', 'committed'));
+const hasRoom = hasStatus('hotel', 'committed');
+const hasLogged = (log: string) => now.node('site', { durable: { log } });
 const hasBenSeat = run.endsWith('ben-buys', 'ok');
 const isSiteDown = now.node('site', { status: 'crashed' });
-const isCommitComing = now.waiting({ kind: 'commit', to: 'airline' });
-const abortDeadEnds = [
-  say(
-    'Ben got the seat before it was locked. The airline can’t vote yes now, so Nora gets no room.',
-    hasBenSeat,
-  ),
-  say(
-    'The site didn’t get two yes votes in time. It has aborted the whole trip, including the room.',
-    now.node('site', { durable: { log: 'abort' } }),
-  ),
-];
+const isSiteCutOff = run.has({ type: 'command', verb: 'cut' });
+const isBenWaiting = now.node('airline', { state: { waiting: [{ customer: 'ben' }] } });
+const areBothInDoubt = [hasStatus('hotel', 'prepared'), hasStatus('airline', 'prepared')];
+
+const sharedOutcomes = [
+  {
+    when: [hasRoom, hasStatus('airline', 'committed')],
+    text: 'Both committed: Nora has her whole trip',
+    status: 'ok',
+    reaction: { person: 'Nora', mood: 'pleased', says: 'A room and a seat!' },
+  },
+  {
+    when: [hasStatus('airline', 'prepared')],
+    text: 'The seat is locked until a decision comes',
+    status: 'degraded',
+  },
+  {
+    when: [hasStatus('hotel', 'prepared')],
+    text: 'The room is locked until a decision comes',
+    status: 'degraded',
+  },
+  {
+    when: [not(hasLogged('commit'))],
+    text: 'No trip: nothing half booked or locked',
+    status: 'ok',
+    reaction: { person: 'Nora', mood: 'calm', says: 'Then I’ll try another day.' },
+  },
+] as const;
 
 export default definePuzzles(
   {
@@ -43,7 +61,7 @@ export default definePuzzles(
     scenario,
     variant: { workload, params: { ...params, sendIntervalUs: 0 } },
     network,
-    goals: [hasRoom, say('Ben has the seat', hasBenSeat)],
+    goals: [say('Nora has the room', hasRoom), say('Ben has the seat', hasBenSeat)],
     explanations: [
       say(
         'The airline voted yes, heard no decision, and guessed “abort”. But the site had committed, so Nora has half a trip. After a yes vote, silence can hide either decision. In correct two-phase commit, the voter keeps its lock until it knows.',
@@ -52,58 +70,91 @@ export default definePuzzles(
     deadEnds: [
       say('The hotel has given up too, so Nora gets no room.', hasStatus('hotel', 'gave up')),
       say('The airline has heard “commit”, so the seat is Nora’s.', hasStatus('airline', 'committed')),
-      ...abortDeadEnds,
+      say(
+        'Ben got the seat before it was locked. The airline can’t vote yes now, so Nora gets no room.',
+        hasBenSeat,
+      ),
+      say(
+        'The site didn’t get two yes votes in time. It has aborted the whole trip, including the room.',
+        hasLogged('abort'),
+      ),
+    ],
+    outcomes: [
+      {
+        when: [hasRoom, hasBenSeat],
+        text: 'Half a trip: Nora’s seat was sold to Ben',
+        status: 'violated',
+        reaction: { person: 'Nora', mood: 'upset', says: 'A room, but no flight!' },
+      },
+      {
+        when: [run.violates('atomic')],
+        text: 'The site committed, but a voter gave up',
+        status: 'violated',
+        reaction: { person: 'Nora', mood: 'upset', says: 'But it said “booked”!' },
+      },
+      ...sharedOutcomes,
     ],
     fix: { variant: { knobs: { 'gives-up': false } } },
   },
   {
     kind: 'break',
-    id: 'block-ben',
-    title: 'Leave Ben without an answer',
+    id: 'both-in-doubt',
+    replaces: ['block-ben'],
+    title: 'Get two yes votes, and an abort',
     rules:
-      'Now a yes voter keeps its lock until it hears the decision. The site tells the hotel first, and the airline 200 ms later. You can’t drop the airline’s “commit”, but you may crash the site.',
+      'A yes voter keeps its lock, and asks the site until it hears the decision. Could two yes voters just agree to commit? Show why not. Before the site decides, you may crash it or cut its links.',
     concept: 'Two-phase commit blocks',
     hints: [
-      'Ben waits while the seat is locked. Which message unlocks it, and when is that message sent?',
-      'Crash the site after it has decided, but before it tells the airline.',
+      'A vote that is sent isn’t yet a vote that is counted. What does the site do when its timer ends?',
+      'A crashed site decides nothing. The site must keep running, but not be heard.',
     ],
     scenario,
-    variant: { workload, params, knobs: { 'gives-up': false } },
+    variant: { workload, params: { ...params, sendIntervalUs: 0 }, knobs: { 'gives-up': false } },
     network: {
       ...network,
-      actions: [{ id: 'crash-site', label: 'Crash the site', commands: [crash('site')] }],
+      actions: [
+        { id: 'crash-site', label: 'Crash the site', commands: [crash('site')] },
+        {
+          id: 'cut-site',
+          label: 'Cut the site’s links',
+          commands: [cut(bothWays('site', 'hotel', 'airline'))],
+        },
+      ].map((action) => ({ ...action, menu: 'Attack the site', when: [hasLogged('started')] })),
     },
     goals: [
-      hasRoom,
-      say('Ben waits at the lock', now.node('airline', { state: { waiting: [{ customer: 'ben' }] } })),
-      say('No decision can come', isSiteDown, not(isCommitComing)),
+      say('Room and seat are locked', ...areBothInDoubt),
+      say('Site aborts, but can’t tell them', hasLogged('abort'), isSiteCutOff),
+      say('Ben waits at the lock', isBenWaiting),
     ],
-    oldTrick: {
-      moves: [
-        'deliver prepare 1 site>hotel',
-        'deliver prepare 1 site>airline',
-        'deliver vote 1 hotel>site',
-        'deliver vote 1 airline>site',
-        'deliver commit 1 site>hotel',
-        'deliver purchase 1 ben>airline',
-        'wait',
-        'wait',
-        'deliver commit 2 site>airline',
-      ],
-      text: 'A late “commit” no longer splits the trip. The airline waits for it, and then tells Ben “sold out”.',
-    },
     explanations: [
       say(
-        'The airline can’t sell the seat, because Nora may have it. It can’t say “sold out”, because she may not. It asks only the site, so Ben waits until the site restarts. Two-phase commit stays correct by blocking, even for other customers.',
+        'Both voted yes, but a vote never arrived, so the site aborted. Had both arrived, it would have committed, and the voters could see the same silence. Even by asking each other, they can’t tell which. So they keep their locks, and Ben waits.',
       ),
     ],
     deadEnds: [
-      ...abortDeadEnds,
+      say('Ben got the seat before it was locked, so the airline can’t vote yes.', hasBenSeat),
+      say('The site counted two yes votes, and committed. It never changes a decision.', hasLogged('commit')),
+      say('A crashed site blocks its yes voters, but it can’t log “abort” while it is down.', isSiteDown),
+      say('The links were cut before both had received “prepare”, so they can’t both vote.', isSiteCutOff),
       say(
-        'The airline’s “commit” has left the site. When it arrives, Ben can get his answer.',
-        isCommitComing,
+        'The site has decided, so it’s too late to cut it off. If an “abort” is lost, a voter just asks again.',
+        hasLogged('abort'),
       ),
-      say('The site crashed before it decided, so the hotel can’t give Nora the room.', isSiteDown),
+    ],
+    outcomes: [
+      {
+        when: [...areBothInDoubt, hasLogged('abort'), isBenWaiting],
+        text: 'Trip aborted, but room and seat stay locked',
+        status: 'degraded',
+        reaction: { person: 'Ben', mood: 'upset', says: 'Why can’t I buy that seat?' },
+      },
+      {
+        when: [isBenWaiting, anyOf(isSiteDown, isSiteCutOff)],
+        text: 'The site is silent, so the seat stays locked',
+        status: 'degraded',
+        reaction: { person: 'Ben', mood: 'waiting', says: 'Is the seat free or not?' },
+      },
+      ...sharedOutcomes,
     ],
   },
 );
