@@ -7,17 +7,23 @@ const aliceReads = { id: 'alice-reads', label: 'Let Alice read', commands: [invo
 
 const isConfirmed = run.endsWith('alice-writes', 'ok');
 const isBroken = run.violates('linearizable');
+const staleRead = {
+  when: [run.counts('stale', { atLeast: 1 })],
+  text: 'Bob read 0 after Alice’s 1 was “done”',
+  status: 'violated',
+  reaction: { person: 'Alice', mood: 'upset', says: 'But I turned it on!' },
+} as const;
 
 export default definePuzzles(
   {
     kind: 'break',
     id: 'back-to-zero',
-    title: 'Read 1, then 0, with no alarm',
+    title: 'Make the value go from 1 back to 0',
     rules:
-      'Alice writes 1. After “done” or a timeout, she can read once from A. Bob can read once from B. An alarm rings if Alice gets “done” in time, and a later read returns 0.',
+      'Alice is writing 1, but must not get “done” in time. When she stops waiting, she can read once from A. Bob can read once from B. Make one read return 1, and a later read 0.',
     concept: 'Linearizability',
     hints: [
-      'The alarm only checks reads after “done”. Can A have the 1 although Alice never gets “done”?',
+      'A timeout doesn’t undo a write. Can A have the 1 although Alice never gets “done”?',
       'Keep the 1 on A and the 0 on B, and let Alice time out. Who must read first?',
     ],
     scenario,
@@ -27,20 +33,38 @@ export default definePuzzles(
       untilUs: 150 * ms,
       actions: [aliceReads, { id: 'bob-reads', label: 'Let Bob read', commands: [invoke('bob', 'read')] }],
     },
-    goals: [say('Reads get 1, then 0: no alarm', isBroken, run.counts('stale', 0))],
+    goals: [say('Read 1, then 0, without “done”', isBroken, run.counts('stale', 0))],
     explanations: [
       say(
         'Alice’s write timed out, so each read alone is allowed. But her 1 proved that the write had happened, and Bob then read 0. A single copy can’t do that. To find this bug, you must check the order of all operations together.',
       ),
     ],
     deadEnds: [
-      say('Alice has her “done”. From now on, every read of 0 rings the alarm.', isConfirmed),
+      say(
+        'Alice got “done”, so a later 0 is an ordinary stale read. Can you do it with a write that never ends?',
+        isConfirmed,
+      ),
       say(
         'Bob read too early. His read must start after Alice has received a 1.',
         run.has({ type: 'invoked', node: 'bob' }),
       ),
       say('Both copies say 1, so no later read can return 0.', run.has({ type: 'persisted', node: 'B' })),
       say('Alice read too early: her write hasn’t reached A, so her only read returns 0.'),
+    ],
+    outcomes: [
+      staleRead,
+      {
+        when: [isBroken],
+        text: 'Alice read 1, and then Bob read 0',
+        status: 'violated',
+        reaction: { person: 'Bob', mood: 'upset', says: 'Off? Alice just saw it on!' },
+      },
+      {
+        when: [not(isBroken)],
+        text: 'No read went back from 1 to 0',
+        status: 'ok',
+        reaction: { person: 'Bob', mood: 'calm', says: 'It looks like one lamp.' },
+      },
     ],
     fix: { variant: { knobs: { reads: 'leader' } } },
   },
@@ -100,6 +124,7 @@ export default definePuzzles(
             isBroken,
           ),
         ],
+        outcomes: [staleRead, { when: [not(isBroken)], text: 'Two copies answer like one', status: 'ok' }],
         success: 'The lab tried every order and loss of the messages for one write and one read.',
       },
       {
@@ -114,6 +139,20 @@ export default definePuzzles(
             'Alice got an error. If a write needs both copies, one crash stops all writes.',
             not(isConfirmed),
           ),
+        ],
+        outcomes: [
+          {
+            when: [not(isConfirmed)],
+            text: 'B is down, so Alice’s write fails',
+            status: 'degraded',
+            reaction: { person: 'Alice', mood: 'upset', says: 'An error? But A is running!' },
+          },
+          {
+            when: [isConfirmed],
+            text: 'B is down, and the write still works',
+            status: 'ok',
+            reaction: { person: 'Alice', mood: 'pleased', says: 'The lamp is on.' },
+          },
         ],
         success: 'A confirms Alice’s write without B.',
       },
