@@ -1,4 +1,4 @@
-import { definePuzzles, ms, now, run, say } from '#/course/author';
+import { definePuzzles, ms, not, now, run, say } from '#/course/author';
 import scenario from './scenario';
 
 const ERROR_US = 120 * ms;
@@ -22,7 +22,15 @@ const network = {
   actions: ['A', 'B'].flatMap((node) => [setClock(node, 'forward'), setClock(node, 'back')]),
 };
 const isOffDiscarded = run.counts('discarded', 1);
-const hybridClocks = { params: { timestamps: 'hybrid' } };
+const hasLamps = (a: string, b: string) => run.hasFacts({ storedValues: [a, b] });
+const oneReplica = { knobs: { 'both-replicas': false } };
+const counters = { params: { timestamps: 'counter' } };
+const lostWrite = {
+  when: [isOffDiscarded],
+  text: 'The older “on” beat the newer “off”',
+  status: 'violated',
+  reaction: { person: 'Ann', mood: 'upset', says: 'I turned it off!' },
+} as const;
 
 export default definePuzzles(
   {
@@ -39,9 +47,7 @@ export default definePuzzles(
     scenario,
     variant: { knobs: { 'b-clock': 0 }, workload: writeWithGap(200 * ms) },
     network,
-    goals: [
-      say('Both lamps are on after “off”', isOffDiscarded, run.hasFacts({ storedValues: ['on', 'on'] })),
-    ],
+    goals: [say('Both lamps are on after “off”', isOffDiscarded, hasLamps('on', 'on'))],
     explanations: [
       say(
         'Each clock was only 120 ms wrong, but they were 240 ms apart, which is more than the 200 ms between the writes. So “on” got the timestamp 520, and the later “off” got 480. Ann heard “done”, and her write was thrown away.',
@@ -62,33 +68,47 @@ export default definePuzzles(
       ),
       say('“On” has the timestamp 400. Even with B’s clock set back, “off” gets 480 and wins.'),
     ],
-    fix: { variant: hybridClocks },
+    outcomes: [
+      lostWrite,
+      {
+        when: [hasLamps('off', 'off')],
+        text: 'Lamps off: “off” got the later timestamp',
+        status: 'ok',
+        reaction: { person: 'Ann', mood: 'pleased', says: 'Off, as I wanted.' },
+      },
+      { when: [hasLamps('on', 'off')], text: 'B is off, but A hasn’t heard of it', status: 'degraded' },
+    ],
+    fix: { variant: { ...oneReplica, ...counters } },
   },
   {
     kind: 'defend',
-    id: 'keep-the-last-write',
+    id: 'order-the-writes',
+    replaces: ['keep-the-last-write'],
     title: 'Make Ann’s last write win',
     rules:
-      'Ann writes “on”, and 60 ms later “off”. The later timestamp wins. At any moment, the lab may set each clock forward or back once, by 120 ms.',
-    concept: 'Hybrid logical clock',
-    hints: ['A clock can also jump between the two writes. Which design works with any clock reading?'],
-    scenario,
+      'Ann writes “on”, hears “done”, and writes “off” 60 ms later. Replicas stamp her writes. The higher stamp wins, and B wins ties. The lab can delay updates, and move each clock by 120 ms.',
+    concept: 'One replica numbers the writes',
+    hints: [
+      'A clock can also jump between the two writes.',
+      'A counter gives a write the stored number plus 1. What if that replica hasn’t heard of “on” yet?',
+    ],
+    // Ann starts at B, so that a tie doesn't save her second write by luck.
+    scenario: { ...scenario, durable: { ann: { home: 'B' } } },
     variant: { knobs: { 'b-clock': 0 } },
     choices: [
       {
-        label: 'What do you change?',
+        label: 'Writes go to',
         options: [
-          {
-            id: 'one-clock',
-            label: 'Timestamp both writes with A’s clock',
-            variant: { knobs: { 'both-replicas': false } },
-          },
-          {
-            id: 'pause',
-            label: 'Make Ann wait 150 ms between writes',
-            variant: { workload: writeWithGap(150 * ms) },
-          },
-          { id: 'hybrid', label: 'Pick a timestamp above Ann’s last one', variant: hybridClocks },
+          { id: 'both', label: 'B, then A', variant: {} },
+          { id: 'pause', label: 'B, then A after 150 ms', variant: { workload: writeWithGap(150 * ms) } },
+          { id: 'one', label: 'Only B', variant: oneReplica },
+        ],
+      },
+      {
+        label: 'A replica stamps with',
+        options: [
+          { id: 'clock', label: 'Its wall clock', variant: {} },
+          { id: 'counter', label: 'Its counter', variant: counters },
         ],
       },
     ],
@@ -98,12 +118,17 @@ export default definePuzzles(
         network,
         failures: [
           say(
-            'A’s clock was set back between the writes, so “off” looked older. Even a single wall clock can jump back when it is corrected.',
+            'A hadn’t heard of “on”, so both writes got number 1, and B’s “on” won the tie. A counter orders only the writes that it has seen.',
+            isOffDiscarded,
+            now.params(counters.params),
+          ),
+          say(
+            'B’s clock was set back between the writes, so “off” looked older. Even a single wall clock can jump back when it is corrected.',
             isOffDiscarded,
             now.params({ roundRobin: false }),
           ),
           say(
-            'The clocks were 240 ms apart, which is more than the 150 ms pause. “Off” looked older, and was thrown away.',
+            'The clocks were further apart than the {gapMs} ms between the writes. “Off” looked older, and was thrown away.',
             isOffDiscarded,
           ),
         ],
@@ -111,7 +136,16 @@ export default definePuzzles(
           'The lab tried one jump of each clock before, between and after two writes, with every order and loss of the updates.',
       },
     ],
+    outcomes: [
+      lostWrite,
+      {
+        when: [not(isOffDiscarded)],
+        text: 'No write lost to an older write',
+        status: 'ok',
+        reaction: { person: 'Ann', mood: 'pleased', says: 'My last write counts.' },
+      },
+    ],
     explanation:
-      'Ann sends her last timestamp with each write. If the replica’s clock isn’t past it, the replica reuses that time and raises a counter. So a write beats every write that its author has seen. Between concurrent writes, clocks still decide.',
+      'B sees every write, and numbers them as they arrive, so no clock takes part. The price: Ann can’t write while B is down. If both replicas must accept writes, Ann has to carry the number from one to the other, as with a Lamport clock.',
   },
 );

@@ -1,73 +1,79 @@
-import { definePuzzles, ms, not, now, run, say } from '#/course/author';
-import scenario from './scenario';
+import { anyOf, definePuzzles, ms, not, now, run, say } from '#/course/author';
+import scenario from '#/protocols/time/scenarios/clocks';
 
-const servers = [
-  { node: 'shop', name: 'Shop' },
-  { node: 'payment', name: 'Payment' },
-];
-const setClock = (node: string, offsetUs: number) => ({ verb: 'clock', node, offsetUs }) as const;
-const hasClockCommands = (atLeast: number) => run.has({ type: 'command', verb: 'clock' }, { atLeast });
-const isCorrected = hasClockCommands(1 + servers.length);
+const ERROR_US = 300 * ms;
 
-const clockFaults = servers.flatMap(({ node, name }) =>
-  Object.entries({ fast: 400 * ms, slow: -400 * ms }).map(([error, offsetUs]) => ({
-    id: `${node}-${error}`,
-    label: `Make ${name}’s clock 400 ms ${error}`,
+const clockFaults = ['A', 'B'].flatMap((node) =>
+  Object.entries({ fast: ERROR_US, slow: -ERROR_US }).map(([error, offsetUs]) => ({
+    id: `${node.toLowerCase()}-${error}`,
+    label: `Make ${node}’s clock 300 ms ${error}`,
     menu: 'Set a clock',
-    commands: [setClock(node, offsetUs)],
+    commands: [{ verb: 'clock', node, offsetUs } as const],
   })),
 );
 
+const isOffDiscarded = run.counts('discarded', 1);
+const hasLamps = (a: string, b: string) => run.hasFacts({ storedValues: [a, b] });
+
 export default definePuzzles({
   kind: 'break',
-  id: 'missed-pizza',
-  title: 'Make the backup miss the baking',
+  id: 'beat-the-hybrid-clock',
+  replaces: ['missed-pizza'],
+  title: 'Make a hybrid clock lose a write',
   rules:
-    'It is 1,100 ms. The backup takes timestamps up to 1,300 ms. Each server stamps its step with its clock or the time in the message, whichever is later. Set one clock wrong, and then fix it.',
-  concept: 'A fast clock pulls others ahead',
+    'Ann will send “on” to A, and 200 ms later “off” to B. The later hybrid timestamp wins. Every message, even Ann’s, carries the latest timestamp that its sender knows. You may set one clock wrong.',
+  concept: 'Only messages carry order',
   hints: [
-    'You can’t change the kitchen’s clock. Where else can the kitchen get a time after 1,300 ms?',
-    'Payment’s clock must be fast at the moment when the order arrives there.',
+    'A wrong clock isn’t enough: once B knows the timestamp of “on”, it picks a later one. How can B learn it?',
+    'That timestamp has two ways to B, and one leads through Ann. She sends “off” even without an answer.',
   ],
   scenario,
-  variant: { knobs: { timestamps: 'hybrid', 'payment-clock': 0, backup: 1300 } },
-  network: {
-    holds: ['job'],
-    untilUs: 1_100 * ms,
-    opening: ['wait'],
-    actions: [
-      ...clockFaults,
-      {
-        id: 'correct',
-        label: 'Fix the clock',
-        commands: servers.map(({ node }) => setClock(node, 0)),
-        when: [hasClockCommands(1)],
-      },
+  variant: {
+    knobs: { 'b-clock': 0 },
+    workload: [
+      { id: 'ann-turns-it-on', at: 400 * ms, node: 'ann', op: { f: 'write', value: 'on' } },
+      { id: 'ann-turns-it-off', at: 600 * ms, node: 'ann', op: { f: 'write', value: 'off' } },
     ],
+    params: { timestamps: 'hybrid', timeoutUs: 150 * ms },
   },
-  goals: [
-    say(
-      '“baked” is outside the backup',
-      now.stores('kitchen', 'log', 'baked'),
-      run.counts('saved of kitchen', 0),
-    ),
-    say('Clock fixed', isCorrected),
-  ],
+  network: { holds: ['gossip', { kind: 'done', from: 'A' }], untilUs: 600 * ms, actions: clockFaults },
+  goals: [say('Both lamps are on after “off”', isOffDiscarded, hasLamps('on', 'on'))],
   explanations: [
     say(
-      'The kitchen’s clock was always right, but it had to follow Payment’s 1,500 ms. Correcting a clock doesn’t bring hybrid timestamps back. The backup is still consistent, with no effect that lacks its cause, but it is older than its label says.',
+      'Neither A’s update nor Ann brought the timestamp of “on” to B in time, so B had only its wall clock. A hybrid clock orders events that a chain of messages connects. Between all other events, clock skew still decides.',
     ),
   ],
   deadEnds: [
     say(
-      'Payment has already put 1,100 ms in its message. No clock can change that now.',
-      not(hasClockCommands(1)),
+      'A’s “done” told Ann the timestamp of “on”. She passes it to B, which picks a later one for “off”.',
+      run.has({ type: 'persisted', node: 'ann' }),
+      not(run.endsWith('ann-turns-it-off', 'ok')),
     ),
-    say('You corrected the clock before Payment stamped anything with it.', isCorrected),
+    say('A’s update told B the timestamp of “on”, so B picks a later one for “off”.', hasLamps('on', 'on')),
     say(
-      'Shop has already stamped the order, so its clock no longer matters.',
-      run.has({ type: 'clock changed', node: 'shop' }),
+      'That clock error only helps “off” to get the later timestamp.',
+      anyOf(now.node('A', { offsetUs: -ERROR_US }), now.node('B', { offsetUs: ERROR_US })),
     ),
-    say('A slow clock changes nothing: Payment will use the later time in the message, 1,100 ms.'),
+    say(
+      'A had already stamped “on”, so its fast clock came too late.',
+      now.node('A', { offsetUs: ERROR_US }),
+    ),
+    say('Both clocks were right, so “off” got the later timestamp.'),
   ],
+  outcomes: [
+    {
+      when: [isOffDiscarded],
+      text: 'The older “on” beat the newer “off”',
+      status: 'violated',
+      reaction: { person: 'Ann', mood: 'upset', says: 'I turned it off!' },
+    },
+    {
+      when: [hasLamps('off', 'off')],
+      text: 'Lamps off: “off” got the later timestamp',
+      status: 'ok',
+      reaction: { person: 'Ann', mood: 'pleased', says: 'Off, as I wanted.' },
+    },
+    { when: [hasLamps('on', 'off')], text: 'B is off, but A hasn’t heard of it', status: 'degraded' },
+  ],
+  fix: { variant: { knobs: { 'both-replicas': false } } },
 });

@@ -1,5 +1,5 @@
 /**
- * The `clock-store` protocol: a last-writer-wins store with wall-clock, hybrid or oracle timestamps
+ * The `clock-store` protocol: a last-writer-wins store with wall-clock, hybrid, oracle or counter timestamps
  * (`timestamps`). Replicas can synchronize with a time server.
  */
 
@@ -63,7 +63,7 @@ export const clockStore: ProtocolModule = {
     'A replica that restarts no longer recognizes duplicates of earlier requests.',
     'There is at most one time server, and no clock learns its own drift.',
   ],
-  choices: { ...DISCIPLINE_CHOICES, timestamps: ['wall clock', 'hybrid', 'oracle'] },
+  choices: { ...DISCIPLINE_CHOICES, timestamps: ['wall clock', 'hybrid', 'oracle', 'counter'] },
   minimums: { gossipUs: 10_000 },
   history: { object: 'register', initial: null },
 };

@@ -13,7 +13,7 @@ function findStamp(run: RunSnapshot, call: unknown): Effect<Stamp> | undefined {
   return stamps.length === 1 ? stamps[0] : undefined;
 }
 
-/** Explains the order of two writes' timestamps, given the IDs of the older and the newer call. */
+/** Explains how clocks ordered two writes' timestamps, given the IDs of the older and the newer call. */
 export function explainOrder(
   run: RunSnapshot,
   olderCall: unknown,
@@ -22,7 +22,7 @@ export function explainOrder(
 ): string | null {
   const { timestamps, commitWaitUs } = getRunParams<StoreParams>(run.view);
   const [older, newer] = [findStamp(run, olderCall), findStamp(run, newerCall)];
-  if (!older || !newer || newer.at < older.at) return null;
+  if (!older || !newer || newer.at < older.at || timestamps === 'counter') return null;
   const name = run.getName(newer.node);
   if (timestamps === 'oracle')
     return isLost ? null : 'Both timestamps came from one clock: the timestamp server’s.';

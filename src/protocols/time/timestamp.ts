@@ -1,4 +1,4 @@
-/** Timestamps for last-writer-wins, from the wall clock or a hybrid logical clock. */
+/** Timestamps for last-writer-wins, from the wall clock, a hybrid logical clock or a counter. */
 
 import { canonicalJson, type HybridTimestamp, hybridClock } from '#/engine/sim';
 import { formatNumber } from '#/engine/text';
@@ -22,8 +22,13 @@ export function tickClock(
   return received === null ? hybridClock.local(clock, event) : hybridClock.receive(clock, received, event);
 }
 
-export const createTimestamp = (ctx: StoreContext, clock: HybridTimestamp): Timestamp =>
-  isHybrid(ctx) ? { ...clock, writer: ctx.self } : { l: ctx.now(), c: 0, writer: ctx.self };
+export function createTimestamp(ctx: StoreContext, clock: HybridTimestamp): Timestamp {
+  const writer = ctx.self;
+  if (isHybrid(ctx)) return { ...clock, writer };
+  if (ctx.params.timestamps !== 'counter') return { l: ctx.now(), c: 0, writer };
+  const counts = Object.values(ctx.durable('store') ?? {}).map(({ timestamp }) => timestamp.c);
+  return { l: 0, c: Math.max(0, ...counts) + 1, writer, isCounter: true };
+}
 
 /** True if `incoming` wins over `stored`. Ties are broken by replica name, then by value. */
 export function isSupersededBy(stored: Cell | undefined, incoming: Cell): boolean {
@@ -38,15 +43,22 @@ export function isSupersededBy(stored: Cell | undefined, incoming: Cell): boolea
 export const maxClock = (a: HybridTimestamp, b: HybridTimestamp): HybridTimestamp =>
   hybridClock.compare(a, b) === -1 ? b : a;
 
-/** Formats a clock value as "420 ms", or "420 ms + 1" with a counter. */
-export const formatClock = ({ l, c }: HybridTimestamp): string => `${l / 1000} ms${c > 0 ? ` + ${c}` : ''}`;
+type Reading = Omit<Timestamp, 'writer'>;
+
+function formatReading({ c, isCounter }: Reading, milliseconds: string): string {
+  if (isCounter) return `#${c}`;
+  return c > 0 ? `${milliseconds} ms + ${c}` : `${milliseconds} ms`;
+}
+
+/** Formats a clock value as "420 ms", as "420 ms + 1" with a counter, or as "#1" if it is only a counter. */
+export const formatClock = (clock: Reading): string => formatReading(clock, String(clock.l / 1000));
 
 /** Like `formatClock`, in whole milliseconds with grouped digits: "1,100 ms + 1". */
-export const formatRoundedClock = ({ l, c }: HybridTimestamp): string =>
-  `${formatNumber(Math.round(l / 1000)).replace('-', '−')} ms${c > 0 ? ` + ${c}` : ''}`;
+export const formatRoundedClock = (clock: Reading): string =>
+  formatReading(clock, formatNumber(Math.round(clock.l / 1000)).replace('-', '−'));
 
 /** Like `formatRoundedClock`, without the unit: "1,100 + 1". */
-export const formatStamp = (clock: HybridTimestamp): string => formatRoundedClock(clock).replace(' ms', '');
+export const formatStamp = (clock: Reading): string => formatRoundedClock(clock).replace(' ms', '');
 
 export const formatTimestamp = (timestamp: Timestamp): string =>
   `${formatClock(timestamp)} by ${timestamp.writer}`;

@@ -5,8 +5,8 @@ import type { Context, Json, Message, Micros, NodeId, Role } from '#/engine/sim'
 /** A hybrid logical clock value: physical time `l` in microseconds and counter `c`. */
 type ClockValue = { readonly l: Micros; readonly c: number };
 
-/** Wall-clock timestamps have c = 0. `writer` is the replica that accepted the write. */
-export type Timestamp = ClockValue & { readonly writer: string };
+/** Wall-clock timestamps have c = 0, and counters have l = 0. `writer` is the replica that accepted the write. */
+export type Timestamp = ClockValue & { readonly writer: string; readonly isCounter?: true };
 
 /** The value that a replica stores under one key, with the write that produced it. */
 export type Cell = {
@@ -67,7 +67,7 @@ export interface SyncParams {
 }
 
 export interface StoreParams extends SyncParams {
-  readonly timestamps: 'wall clock' | 'hybrid' | 'oracle';
+  readonly timestamps: 'wall clock' | 'hybrid' | 'oracle' | 'counter';
   /** Commit wait: the delay between timestamping a write and storing and acknowledging it. */
   readonly commitWaitUs: Micros;
   /** Sends each call to the next replica, like a load balancer. */

@@ -7,7 +7,7 @@ import { getEffects } from '#/engine/contracts/spec';
 import { formatValue } from '#/engine/text';
 import { getCells } from '../replica';
 import { formatStamp, isSupersededBy } from '../timestamp';
-import type { Cell, Stamp, TimeMessages } from '../types';
+import type { Cell, Stamp, TimeDisk, TimeMessages } from '../types';
 import {
   describeChoice,
   describeWrite,
@@ -65,8 +65,12 @@ function drawRuler(run: SceneRun): Mark[] {
   const first = stamps[0];
   const second = stamps.findLast(({ value }) => value.call !== first?.value.call);
   const differenceMs = first && second ? (second.value.timestamp.l - first.value.timestamp.l) / 1000 : 0;
+  const countDifference = first && second ? second.value.timestamp.c - first.value.timestamp.c : 0;
   // In a tie, B's write wins.
-  const side = Math.sign(differenceMs) || (first?.node === 'B' && second?.node === 'A' ? -1 : 1);
+  const side =
+    Math.sign(differenceMs || countDifference) || (first?.node === 'B' && second?.node === 'A' ? -1 : 1);
+  const isHomeB = getNodeDisk<TimeDisk>(run.view.nodes.find(({ id }) => id === 'ann')).home === 'B';
+  const [home, other] = isHomeB ? (['B', 'A'] as const) : (['A', 'B'] as const);
   const dx = side * Math.min(pick(260, 124), pick(120, 92) + Math.abs(differenceMs) * pick(0.6, 0.2));
   const drawStamp = (stamp: typeof first, key: string, place: Point, replica: string): Mark =>
     stamp
@@ -85,8 +89,8 @@ function drawRuler(run: SceneRun): Mark[] {
   const marks: Mark[] = [
     { type: 'arrow', at: [centre - reach, y], to: [centre + reach, y] },
     { ...label, at: [centre + reach, y + 29], text: 'the later timestamp wins', align: 'end' },
-    drawStamp(first, 'first write', [centre, y], 'A'),
-    drawStamp(second, 'second write', [centre + dx, y], run.params.roundRobin ? 'B' : 'A'),
+    drawStamp(first, 'first write', [centre, y], home),
+    drawStamp(second, 'second write', [centre + dx, y], run.params.roundRobin ? other : home),
   ];
   if (second) {
     const top = y - pick(20, 18);
@@ -111,6 +115,13 @@ function describeEvent({ trigger, entries, before, getName }: SceneEvent): strin
   const write = messages.find((message) => message.kind === 'write');
   if (write && trigger.type === 'invoked')
     return `${name} sends “${formatValue(write.body.value)}” to ${getName(write.to)}.`;
+  if (node.role === 'client') {
+    if (trigger.type === 'timer fired') return `${name} stops waiting for an answer.`;
+    const done = messages.find((message) => message.kind === 'done');
+    return done && before.params.timestamps === 'hybrid'
+      ? `${name} hears of timestamp ${formatStamp(done.body.clock)}.`
+      : null;
+  }
   // A replica passes on every write with its timestamp, even a write that it doesn't keep.
   const cell = messages.find((message) => message.kind === 'gossip')?.body.cells[''];
   if (!cell) return null;
@@ -160,7 +171,12 @@ export const lampScene: Scene = {
     ];
   },
 
-  drawMessage: drawStoreMessage,
+  drawMessage(message, run) {
+    const { kind, body } = asMessage<TimeMessages>(message);
+    return kind === 'done' && run.params.timestamps === 'hybrid'
+      ? { text: `done ${formatStamp(body.clock)}`, tone: 'ok' }
+      : drawStoreMessage(message, run);
+  },
 
   describeEvent,
 
