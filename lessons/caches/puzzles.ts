@@ -1,61 +1,25 @@
-import { adapt, crash, definePuzzles, ms, run, say } from '#/course/author';
+import { adapt, crash, definePuzzles, ms, not, run, say } from '#/course/author';
 import scenario from './scenario';
 
-const race = {
-  params: { queryUs: 0 },
-  workload: [
-    { at: 0, node: 'web', op: { f: 'read' } },
-    { id: 'change', at: 0, node: 'admin', op: { f: 'change', value: 12 } },
-  ],
-};
-const network = { holds: ['query', 'set', 'write', 'delete'], untilUs: ms };
+const change = { id: 'change', at: 0, node: 'admin', op: { f: 'change', value: 12 } };
+
 const isChanged = run.endsWith('change', 'ok');
 const hasOldPrice = run.hasFacts({ cachedPrice: 10 });
+const isCacheStale = run.hasFacts({ isCacheStale: true });
+const hasTooManyQueries = not(run.counts('queries', { atMost: 3 }));
+const isReadStale = run.counts('staleReads', 1);
 
 export default definePuzzles(
-  {
-    kind: 'break',
-    id: 'stale-price',
-    title: 'Leave the old price in the cache',
-    rules:
-      'The cache is empty, so Web queries the database, and then sets the price in the cache. Meanwhile, Admin writes a new price, and then deletes the cached price. The delete must arrive.',
-    concept: 'Stale set',
-    hints: [
-      'A delete removes only what is in the cache at that moment.',
-      'Web must read the old price. Where can that price wait until Admin is done?',
-    ],
-    scenario,
-    variant: race,
-    network,
-    goals: [say('Admin is done', isChanged), say('The cache has $10', hasOldPrice)],
-    explanations: [
-      say(
-        'Web read $10 before the write, and its set arrived after the delete. No message was lost, yet visitors now see $10 until something removes the entry. The cache can’t tell that a set carries an old value.',
-      ),
-    ],
-    deadEnds: [
-      say(
-        'Good idea: a lost delete can leave $10 cached. But Admin is done only when the delete arrives. Try another order.',
-        run.has({ type: 'dropped', kind: 'delete' }),
-      ),
-      say(
-        'The old price arrived too early. Admin is done only when the delete arrives, and that would remove it.',
-        hasOldPrice,
-      ),
-      say('The database has $12 now, so Web can no longer read the old price.'),
-    ],
-    fix: { variant: { knobs: { design: 'leases' } } },
-  },
   {
     kind: 'defend',
     id: 'fix-the-cache',
     title: 'Keep the cached price fresh',
     rules:
-      'The old price must be gone once Admin is done, or 5 s after Admin crashes. Allow at most 3 queries in 7 s of reads. With leases, Admin deletes last, which blocks sets from older misses.',
+      'Web fills the cache after a miss. Admin writes $12, and deletes the cached $10, which must be gone once Admin is done, or 5 s after Admin crashes. Allow 3 queries in 7 s of reads.',
     concept: 'Leases and a TTL',
     hints: [
       'A late set and a delete that is never sent are different problems. Each needs its own fix.',
-      'Whenever the entry expires, the next read causes a query.',
+      'A set needs the lease from its miss, and a delete cancels that lease. Each expiry costs a query.',
     ],
     scenario: adapt(scenario, { playbackUsPerSecond: 700 * ms }),
     choices: [
@@ -63,8 +27,8 @@ export default definePuzzles(
         label: 'Design',
         options: [
           { id: 'write-first', label: 'Write first', variant: { knobs: { design: 'write first' } } },
-          { id: 'leases', label: 'Use leases', variant: { knobs: { design: 'leases' } } },
           { id: 'delete-first', label: 'Delete first', variant: { knobs: { design: 'delete first' } } },
+          { id: 'leases', label: 'Write first, with leases', variant: { knobs: { design: 'leases' } } },
         ],
       },
       {
@@ -79,14 +43,23 @@ export default definePuzzles(
     trials: [
       {
         title: 'A late set',
-        variant: race,
-        network,
+        variant: { params: { queryUs: 0 }, workload: [{ at: 0, node: 'web', op: { f: 'read' } }, change] },
+        network: { holds: ['query', 'set', 'write', 'delete'], untilUs: ms },
         failures: [
           say(
             'Admin is done, but the cache has $10. Web read it before the write, and set it after the delete.',
             isChanged,
             hasOldPrice,
           ),
+        ],
+        outcomes: [
+          {
+            when: [isChanged, hasOldPrice],
+            text: 'A late set cached $10. The price is $12.',
+            status: 'violated',
+            reaction: { person: 'Owner', mood: 'upset', says: 'But I deleted that price!' },
+          },
+          { when: [not(isCacheStale)], text: 'No old price is left in the cache', status: 'ok' },
         ],
         success: 'The lab tried every order of one query, set, write and delete.',
       },
@@ -96,8 +69,17 @@ export default definePuzzles(
         failures: [
           say(
             'Admin crashed between its write and its delete. The entry never expires, so the cache keeps $10.',
-            run.hasFacts({ isCacheStale: true }),
+            isCacheStale,
           ),
+        ],
+        outcomes: [
+          {
+            when: [isCacheStale],
+            text: 'No delete, no expiry: $10 stays cached',
+            status: 'violated',
+            reaction: { person: 'Owner', mood: 'upset', says: 'The lamp costs $12 now!' },
+          },
+          { when: [not(isCacheStale)], text: 'Admin crashed, but no wrong price stayed', status: 'ok' },
         ],
         success: 'Admin crashed between its two steps, and 5 s later the cache had no wrong price.',
       },
@@ -111,13 +93,96 @@ export default definePuzzles(
         failures: [
           say(
             'The entry expired so often that the database got {queries} queries. The limit is 3.',
-            run.counts('queries', { atLeast: 4 }),
+            hasTooManyQueries,
           ),
+        ],
+        outcomes: [
+          {
+            when: [hasTooManyQueries],
+            text: '{queries} queries. The limit is 3.',
+            status: 'degraded',
+            unit: '# queries',
+            reaction: { person: 'Owner', mood: 'upset', says: 'The entry keeps expiring!' },
+          },
+          {
+            when: [not(hasTooManyQueries)],
+            text: '{answeredReads} reads, and the database got only {queries}',
+            status: 'ok',
+            reaction: { person: 'Owner', mood: 'pleased', says: 'The cache does the work.' },
+          },
         ],
         success: 'Fourteen reads in 7 s caused no more than 3 queries.',
       },
     ],
     explanation:
       'A lease stops a late set, but only if the delete arrives. If Admin crashes before sending it, the expiry time (TTL) limits how long the old price stays. A shorter TTL costs more queries.',
+  },
+  {
+    kind: 'break',
+    id: 'beat-the-lease',
+    replaces: ['stale-price'],
+    title: 'Show the old price, despite leases',
+    rules:
+      'Admin writes $12, and then deletes the cached price. Leases make the cache refuse late sets. Web is fetching the price for one visitor, and coalesces overlapping reads. Wait brings a second visitor.',
+    concept: 'A shared read can be stale',
+    hints: [
+      'The lease keeps $10 out of the cache. Where else can the second visitor get a price from?',
+      'Coalesced reads share one answer. Keep the database’s $10 on its way until the second visitor has come.',
+    ],
+    scenario,
+    variant: {
+      knobs: { design: 'leases', coalesces: true, visitors: 2 },
+      params: { queryUs: 0, crowdGapUs: 100 * ms },
+      workload: [{ at: 0, node: 'web', op: { f: 'stream' } }, change],
+    },
+    network: { holds: ['query', 'row', 'set', 'write', 'delete'], untilUs: 100 * ms },
+    goals: [say('Admin is done', isChanged), say('Then a new visitor gets $10', isReadStale)],
+    explanations: [
+      say(
+        'The second visitor came after the change, but shared a query from before it. A lease guards only the cache, which this $10 never entered. Keep coalescing for pages, but give a read that must be fresh, such as at checkout, its own query.',
+      ),
+    ],
+    deadEnds: [
+      say(
+        'Good idea: a lost delete can leave $10 cached. But Admin is done only when the delete arrives. Try another order.',
+        run.has({ type: 'dropped', kind: 'delete' }),
+      ),
+      say(
+        'The second visitor came before Admin was done, when $10 was still an allowed answer.',
+        run.has({ type: 'timer fired', node: 'web' }),
+      ),
+      say(
+        'Web’s read has ended. The delete removes its $10 or cancels its lease, so a later visitor gets $12.',
+        run.counts('answeredReads', 1),
+      ),
+      say('The database saved $12 before Web’s query arrived, so no read can find $10.'),
+    ],
+    outcomes: [
+      {
+        when: [isReadStale],
+        text: 'A shared query gave $10. The price is $12.',
+        status: 'violated',
+        reaction: { person: 'Owner', mood: 'upset', says: 'I had already changed it!' },
+      },
+      {
+        when: [not(isChanged)],
+        text: 'Admin’s change isn’t finished',
+        status: 'degraded',
+        reaction: { person: 'Owner', mood: 'waiting', says: 'Is my new price saved?' },
+      },
+      {
+        when: [run.hasFacts({ refusedPrice: 10 })],
+        text: 'The lease kept the late $10 out of the cache',
+        status: 'ok',
+        reaction: { person: 'Owner', mood: 'pleased', says: 'New visitors will see $12.' },
+      },
+      {
+        when: [not(isReadStale)],
+        text: 'No $10 for visits after Admin was done',
+        status: 'ok',
+        reaction: { person: 'Owner', mood: 'pleased', says: 'New visitors will see $12.' },
+      },
+    ],
+    fix: { variant: { knobs: { coalesces: false } } },
   },
 );

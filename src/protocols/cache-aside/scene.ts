@@ -165,16 +165,23 @@ function describeAdmin(run: SceneRun): string {
     : 'server';
 }
 
-function describeEvent({ trigger, before, after }: SceneEvent): string | null {
+function describeEvent({ trigger, entries, before, after }: SceneEvent): string | null {
+  const sent = entries.find((entry) => entry.type === 'sent');
+  if (trigger.type === 'timer fired' && trigger.name.startsWith('visitor'))
+    return sent ? 'A visitor comes, and Web asks the cache.' : 'A visitor comes, and joins the running read.';
+  const answer = sent && asMessage<CacheMessages>(sent);
+  if (answer?.kind === 'row') return `The database answers ${formatPrice(answer.body.price)}.`;
   if (trigger.type !== 'delivered') return null;
   const { kind, body } = asMessage<CacheMessages>(trigger);
-  if (kind === 'row') return `Web reads ${formatPrice(body.price)} from the database.`;
+  if (kind === 'row' || kind === 'hit') return `Web shows ${formatPrice(body.price)}.`;
   if (kind === 'write') return `The database saves ${formatPrice(body.price)}.`;
   if (kind === 'set')
     return getCachedPrice(after) === body.price
       ? `The cache stores ${formatPrice(body.price)}.`
       : 'The cache refuses the set: its lease is no longer valid.';
   if (kind !== 'delete') return null;
+  const lease = getNodeState<CacheState>(getRoleNodes(before, 'cache')[0])?.lease ?? null;
+  if (lease !== null) return 'The delete cancels Web’s lease.';
   const cached = getCachedPrice(before);
   return cached === null ? 'The cache has no price to delete.' : `The cache deletes ${formatPrice(cached)}.`;
 }
