@@ -123,7 +123,7 @@ export default definePuzzles(
     replaces: ['stale-price'],
     title: 'Show the old price, despite leases',
     rules:
-      'Admin writes $12, and then deletes the cached price. Leases make the cache refuse late sets. Web is fetching the price for one visitor, and coalesces overlapping reads. Wait brings a second visitor.',
+      'Admin writes $12, and then deletes the cached price. Leases make the cache refuse late sets. Web is fetching the price for one visitor, and coalesces overlapping reads. A second visitor will come soon.',
     concept: 'A shared read can be stale',
     hints: [
       'The lease keeps $10 out of the cache. Where else can the second visitor get a price from?',
@@ -160,7 +160,7 @@ export default definePuzzles(
     outcomes: [
       {
         when: [isReadStale],
-        text: 'A shared query gave $10. The price is $12.',
+        text: 'A shared query gave the old $10',
         status: 'violated',
         reaction: { person: 'Owner', mood: 'upset', says: 'I had already changed it!' },
       },

@@ -100,15 +100,15 @@ export default definePuzzles(
         label: 'Writes go to',
         options: [
           { id: 'both', label: 'B, then A', variant: {} },
-          { id: 'pause', label: 'B, then A after 150 ms', variant: { workload: writeWithGap(150 * ms) } },
+          { id: 'pause', label: 'B, wait 150 ms, A', variant: { workload: writeWithGap(150 * ms) } },
           { id: 'one', label: 'Only B', variant: oneReplica },
         ],
       },
       {
-        label: 'A replica stamps with',
+        label: 'Stamp with',
         options: [
-          { id: 'clock', label: 'Its wall clock', variant: {} },
-          { id: 'counter', label: 'Its counter', variant: counters },
+          { id: 'clock', label: 'Wall clock', variant: {} },
+          { id: 'counter', label: 'Local counter', variant: counters },
         ],
       },
     ],

@@ -63,7 +63,7 @@ export default definePuzzles({
   outcomes: [
     {
       when: [isOffDiscarded],
-      text: 'The older “on” beat the newer “off”',
+      text: '“Off” lost: B hadn’t heard of “on”',
       status: 'violated',
       reaction: { person: 'Ann', mood: 'upset', says: 'I turned it off!' },
     },

@@ -72,7 +72,7 @@ export default definePuzzles(
     variant: { knobs: { job: 'sign off', retry: 'never' } },
     choices: [
       {
-        label: 'Isolation level',
+        label: 'Level',
         options: [
           { id: 'read-committed', label: 'Read Committed', variant: { knobs: { level: 'read committed' } } },
           {
@@ -84,7 +84,7 @@ export default definePuzzles(
         ],
       },
       {
-        label: 'Count the cooks',
+        label: 'Count',
         options: [
           { id: 'atomic', label: 'Inside the UPDATE', variant: { knobs: { fix: 'atomic' } } },
           { id: 'lock-own', label: 'Locking your row', variant: { knobs: { fix: 'lock own' } } },

@@ -140,7 +140,7 @@ export default definePuzzles(
     outcomes: [
       {
         when: [isBackwards],
-        text: 'The price went backwards: $12, then $10',
+        text: 'Price went back: $12, then $10',
         status: 'violated',
         reaction: { person: 'Bob', mood: 'upset', says: 'Ann came later, and pays less!' },
       },

@@ -15,7 +15,7 @@ const doubleBooking = {
   when: [isBookedTwice],
   text: '1 table, booked for 2 guests',
   status: 'violated',
-  reaction: { person: 'Bob', mood: 'upset', says: 'Nora is sitting at my table!' },
+  reaction: { person: 'Bob', mood: 'upset', says: 'That’s my table!' },
 } as const;
 
 export default definePuzzles(
@@ -131,7 +131,7 @@ export default definePuzzles(
           'The lab tried every order and loss of two reads and two bookings, with delays of up to 11 s.',
       },
       {
-        title: 'An empty lock service',
+        title: 'New lock service',
         variant: { workload: withBobAt(100 * ms) },
         network: {
           holds: ['read', 'write'],
@@ -154,7 +154,7 @@ export default definePuzzles(
           {
             ...doubleBooking,
             when: [isBookedTwice, run.hasFacts({ hasLockLostData: true })],
-            text: 'Booked twice: both servers got token 1',
+            text: 'Booked twice, both with token 1',
           },
         ],
         success: 'The lab replaced the lock service at every step of two bookings.',

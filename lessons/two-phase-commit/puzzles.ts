@@ -102,7 +102,7 @@ export default definePuzzles(
     replaces: ['block-ben'],
     title: 'Get two yes votes, and an abort',
     rules:
-      'A yes voter keeps its lock, and asks the site until it hears the decision. Could two yes voters just agree to commit? Show why not. Before the site decides, you may crash it or cut its links.',
+      'The hotel and airline vote, and stay locked until they hear the site’s decision. Could two yes voters just commit together? Show why not. Before the site decides, you may crash it or cut its links.',
     concept: 'Two-phase commit blocks',
     hints: [
       'A vote that is sent isn’t yet a vote that is counted. What does the site do when its timer ends?',
@@ -122,9 +122,9 @@ export default definePuzzles(
       ].map((action) => ({ ...action, menu: 'Attack the site', when: [hasLogged('started')] })),
     },
     goals: [
-      say('Room and seat are locked', ...areBothInDoubt),
-      say('Site aborts, but can’t tell them', hasLogged('abort'), isSiteCutOff),
-      say('Ben waits at the lock', isBenWaiting),
+      say('Both are locked', ...areBothInDoubt),
+      say('Site aborts, unheard', hasLogged('abort'), isSiteCutOff),
+      say('Ben is blocked', isBenWaiting),
     ],
     explanations: [
       say(
