@@ -10,7 +10,7 @@ import { startIsolatedSite } from './support/isolated-site';
 const escapeRegExp = (text: string) => text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const { slugs, game } = readCourse(root);
+const { slugs, game, finalBreaks } = readCourse(root);
 const puzzles = (await Promise.all(slugs.map((slug) => readPuzzles(root, slug)))).flat();
 
 const PHONE = { width: 390, height: 664 };
@@ -116,7 +116,7 @@ for (const viewport of [PHONE, LAPTOP]) {
     await expect.poll(readClipboard).toContain(`${baseURL}play/`);
     await link(page, `All ${puzzles.length} puzzles`).click();
     await expect(heading(page)).toHaveText('Puzzles');
-    await expect(link(page, /^Solved:/)).toHaveCount(game.length);
+    await expect(link(page, /^(Done unaided|To revisit):/)).toHaveCount(game.length);
   });
 }
 
@@ -125,6 +125,7 @@ for (const slug of slugs) {
     await page.setViewportSize(PHONE);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     for (const { puzzle } of await readPuzzles(root, slug)) {
+      if (finalBreaks.includes(puzzle.id)) continue;
       await open(page, `play/${puzzle.id}/`);
       await button(page, 'Hint').click();
       await expect(getByPart(page, 'feedback')).toContainText('Hint:');

@@ -61,10 +61,10 @@ test('starts a quiz and then its lesson again, and keeps the first answer', asyn
   await page.goto('learn/neither/');
   await waitForPage(page);
   const steps = page.getByRole('navigation', { name: 'Quiz steps' });
-  await expect(button(steps, /done$/)).toHaveCount(1);
+  await expect(button(steps, /to revisit$/)).toHaveCount(1);
   await button(steps, 'Recap').click();
   await button(page, 'Answer the questions again').click();
-  await expect(button(steps, /done$/)).toHaveCount(0);
+  await expect(button(steps, /to revisit$/)).toHaveCount(1);
   await button(steps, 'Recap').click();
   await expect(page.getByText('You have finished this lesson.')).toBeVisible();
 

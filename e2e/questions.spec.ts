@@ -68,7 +68,7 @@ for (const slug of lessonSlugs) {
       await goToNextStep(page, pointerDriver(page));
       await expect(steps).toBeInViewport();
     }
-    await expect(button(steps, /, done( with a miss)?$/)).toHaveCount(quiz.length);
+    await expect(button(steps, /, (done unaided|to revisit)$/)).toHaveCount(quiz.length);
     await expect(getByPart(page, 'recap').getByRole('link', { name: /^(Next|The end)/ })).toBeInViewport();
   });
 }

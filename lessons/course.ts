@@ -139,3 +139,6 @@ export const game = [
   'overdraw', 'majority', 'pay-or-refuse',
   'elect', 'two-crowns', 'one-term',
 ];
+
+/** The Breaks that end the core's final test, as puzzle ids. No lesson or list shows them. */
+export const finalBreaks = [];

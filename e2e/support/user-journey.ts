@@ -52,7 +52,7 @@ export async function expectProgressRestored(page: Page): Promise<void> {
   await page.reload();
   await waitForPage(page);
   await expectWrongPrediction(page, pointerDriver(page));
-  await expect(button(getByPart(page, 'quiz'), /, done$/)).toHaveCount(5);
+  await expect(button(getByPart(page, 'quiz'), /, (done unaided|to revisit)$/)).toHaveCount(5);
   await expectLessonDone(page);
 }
 

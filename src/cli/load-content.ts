@@ -41,7 +41,7 @@ async function loadLessons(
 ): Promise<RawContent['lessons']> {
   const scenarios = new Map(labScenarios.map(({ source, data }) => [basename(source, '.ts'), data]));
   const lessons: RawLesson[] = [];
-  const { slugs } = withUsageErrors(() => readCourse(root));
+  const { slugs, finalBreaks } = withUsageErrors(() => readCourse(root));
   for (const slug of onlySlug && slugs.includes(onlySlug) ? [onlySlug] : slugs) {
     const directory = join(root, 'lessons', slug);
     // If a file is missing, schema validation reports the missing fields later.
@@ -74,6 +74,7 @@ async function loadLessons(
           `lessons/${slug}/puzzles.ts or its solutions.json cannot be read: ${getErrorMessage(error)}`,
         );
       }),
+      finalBreaks,
       files: texts,
     });
   }

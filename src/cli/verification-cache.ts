@@ -33,10 +33,15 @@ export function createVerificationCache(
   if (env.CI) return disabledCache;
   const directory = join(root, '.cache/verify');
   let engineHash = '';
-  const hashLesson = ({ files = {}, puzzles = [] }: RawLesson): string => {
+  const hashLesson = ({ files = {}, puzzles = [], finalBreaks = [] }: RawLesson): string => {
     engineHash ||= hashEngine(root);
     // The puzzles' data covers `solutions.json`, and whatever they import from another lesson.
-    return hashStrings([engineHash, JSON.stringify(puzzles), ...Object.entries(files).flat()]);
+    return hashStrings([
+      engineHash,
+      JSON.stringify(puzzles),
+      ...finalBreaks,
+      ...Object.entries(files).flat(),
+    ]);
   };
   return {
     get(lesson) {

@@ -48,6 +48,8 @@ export interface RawLesson {
   readonly guides?: readonly RawGuide[];
   /** The items of `puzzles.ts`, each with its entry in `solutions.json`. Only set when loaded from disk. */
   readonly puzzles?: readonly { readonly puzzle: Puzzle; readonly solution: Solution | undefined }[];
+  /** The ids of the puzzles that the final test sets instead of a lesson. Only set when loaded from disk. */
+  readonly finalBreaks?: readonly string[];
   /** The contents of the lesson's files, by file name. Only set when loaded from disk. */
   readonly files?: Readonly<Record<string, string>>;
 }

@@ -13,6 +13,7 @@ import type { Grader } from '#/course/assignments/grade-work';
 import type { Exercise } from '#/course/exercises/exercise';
 import { loadExercises } from '#/course/exercises/node/load-exercises';
 import { createSandboxHost } from '#/course/exercises/node/sandbox-host';
+import { listIds } from '#/course/grading/successors';
 import type { LessonData } from '#/course/schema/lesson';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { type ConfigureCommand, ExitCode, resolveUserPath, UsageError, withUsageErrors } from '../command';
@@ -57,7 +58,9 @@ export const configure: ConfigureCommand = (command, { print, printEarly, readFi
       const quizzes = new Map(lessons.map(({ slug, data }) => [slug, (data as LessonData).quiz]));
       const exercises = new Map(folders.map(({ slug, exercise }) => [slug, exercise]));
       const puzzles = new Map(
-        lessons.flatMap((lesson) => lesson.puzzles ?? []).map((item) => [item.puzzle.id, item]),
+        lessons
+          .flatMap((lesson) => lesson.puzzles ?? [])
+          .flatMap((item) => listIds(item.puzzle).map((id) => [id, item] as const)),
       );
       const assignment = parseGradingLink(link, {
         lessons: [...quizzes.keys()],

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { neitherLesson } from '../neither-lesson.fixture';
+import { loadCoursePuzzle } from '../puzzles/course-puzzles.fixture';
 import { decodeAssignment, encodeAssignment, parseGradingLink } from './assignment';
 import { formatCsv, type GradedFile, gradeSubmissions } from './grade-submissions';
 import { type Grader, gradeWork } from './grade-work';
@@ -159,6 +160,45 @@ it.each([
     const firstAnswers = [{ question, options, isCorrect: true, hints: 0 }];
     const [graded] = await grade({ lessons: [{ slug: 'cap', firstAnswers }] });
     expect(graded?.cells).toMatchObject({ 'first answers right': earned, unverified });
+  },
+);
+
+const payTwice = await loadCoursePuzzle('neither', 'pay-twice');
+const successorGrader: Grader = {
+  ...grader,
+  loadQuiz: async () =>
+    neitherLesson.quiz.slice(0, 1).map((question) => ({ ...question, replaces: ['old'] })),
+  loadPuzzle: async () => ({ ...payTwice, puzzle: { ...payTwice.puzzle, replaces: ['old', 'other'] } }),
+};
+
+it.each([
+  ['old', 'old', { score: 1, unverified: 1, unaided: 1 }],
+  ['old', 'pay-twice', { score: 1, unverified: 0, unaided: 1 }],
+  ['pay-twice', 'old', { score: 1, unverified: 1, unaided: 1 }],
+  ['old', 'other', { score: 0, unverified: 0, unaided: 0 }],
+])('grades the assigned puzzle %s by a win of %s', async (assigned, slug, expected) => {
+  const puzzles = [{ slug, moves: [...payTwice.solution.moves], hints: 0 }];
+  const { cells } = await gradeWork(
+    { ...complete, format: SUBMISSION_FORMAT, lessons: [], puzzles },
+    { title: '', lessons: [], puzzles: [assigned], exercises: [] },
+    successorGrader,
+  );
+  expect(cells).toMatchObject({ ...expected, 'maximum score': 1 });
+});
+
+it.each([true, false])(
+  'counts a retired question (right: %s) once, as the first attempt at its successor',
+  async (isCorrect) => {
+    const firstAnswers = [
+      { question: 'slow-request', options: ['one'], isCorrect: true, hints: 0 },
+      { question: 'old', options: ['a'], isCorrect, hints: 1 },
+    ];
+    const { cells } = await gradeWork(
+      { ...complete, format: SUBMISSION_FORMAT, lessons: [{ slug: 'cap', firstAnswers }] },
+      { title: '', lessons: ['cap'], puzzles: [], exercises: [] },
+      successorGrader,
+    );
+    expect(cells).toMatchObject({ score: Number(isCorrect), 'maximum score': 1, unaided: 0 });
   },
 );
 

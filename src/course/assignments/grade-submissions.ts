@@ -2,6 +2,7 @@
 
 import { escapeInvisible } from '#/engine/history-formats/escape-invisible';
 import { formatCount } from '#/engine/text';
+import { listAcceptedIds } from '../grading/successors';
 import { type Assignment, ITEM_KINDS, type ItemKind } from './assignment';
 import { type Grader, gradeWork } from './grade-work';
 import { parseSubmission, type Submission } from './submission';
@@ -34,18 +35,22 @@ function hasWork(work: Submission[ItemKind][number]): boolean {
 }
 
 /** Compares a file with the assignment. */
-function listWorkWarnings(submission: Submission, assignment: Assignment): string[] {
-  const missing = ITEM_KINDS.flatMap((kind) =>
-    assignment[kind]
-      .filter((slug) => !submission[kind].some((work) => work.slug === slug))
-      .map((slug) => formatItem(kind, slug)),
-  );
-  const untouched = ITEM_KINDS.flatMap((kind) =>
-    assignment[kind].flatMap((slug) => {
-      const work = submission[kind].find((other) => other.slug === slug);
-      return !work || hasWork(work) ? [] : formatItem(kind, slug);
-    }),
-  );
+async function listWorkWarnings(
+  submission: Submission,
+  assignment: Assignment,
+  grader: Grader,
+): Promise<string[]> {
+  const missing: string[] = [];
+  const untouched: string[] = [];
+  for (const kind of ITEM_KINDS) {
+    for (const slug of assignment[kind]) {
+      const accepted =
+        kind === 'puzzles' ? listAcceptedIds(slug, (await grader.loadPuzzle(slug))?.puzzle) : [slug];
+      const work = submission[kind].find((other) => accepted.includes(other.slug));
+      if (!work) missing.push(formatItem(kind, slug));
+      else if (!hasWork(work)) untouched.push(formatItem(kind, slug));
+    }
+  }
   return [
     submission.assignment !== assignment.title &&
       `Made for “${submission.assignment}”, not for “${assignment.title}”.`,
@@ -127,11 +132,12 @@ export async function* gradeSubmissions(
     };
     try {
       const submission = await readSubmission(file);
+      graded = { ...graded, student: submission.student, studentId: submission.studentId ?? '' };
       const warnings = [
         ...listIdentityWarnings(identities[i] as Identity, identities),
-        ...listWorkWarnings(submission, assignment),
+        ...(await listWorkWarnings(submission, assignment, grader)),
       ];
-      graded = { ...graded, student: submission.student, studentId: submission.studentId ?? '', warnings };
+      graded = { ...graded, warnings };
       const work = await gradeWork(submission, assignment, grader);
       graded = { ...graded, ...work, warnings: [...warnings, ...work.warnings] };
     } catch (error) {

@@ -1,11 +1,13 @@
 /**
  * Grades the work in one file. A question or puzzle that has left the course can't be checked. If the file
  * records it as right, it counts towards both the score and the maximum, as unverified. Otherwise it counts towards
- * neither.
+ * the maximum only if it has a successor.
  */
 
 import { formatCount } from '#/engine/text';
+import { wasUnaidedInFirstRelease } from '../grading/first-release';
 import { getQuestionState } from '../grading/question-state';
+import { listAcceptedIds, listIds } from '../grading/successors';
 import { isSolvedBy, type LoadedPuzzle } from '../puzzles/solution';
 import type { Question } from '../schema/quiz';
 import type { Assignment } from './assignment';
@@ -19,7 +21,7 @@ type CodeVerdict =
 /** The course, as the browser or Node provides it. */
 export interface Grader {
   readonly loadQuiz: (slug: string) => Promise<readonly Question[]>;
-  /** Resolves to undefined if the course has no such puzzle. */
+  /** Loads the puzzle that has this id or has replaced it. Resolves to undefined if there is none. */
   readonly loadPuzzle: (id: string) => Promise<LoadedPuzzle | undefined>;
   /** Tests untrusted code within its budget. */
   readonly testCode: (slug: string, source: string) => Promise<CodeVerdict>;
@@ -29,69 +31,104 @@ export interface Grader {
 interface Grade {
   readonly kind: 'question' | 'puzzle' | 'exercise';
   readonly isEarned: boolean;
-  /** Names the item, if the course no longer has it. */
-  readonly removedName?: string;
+  /** For a question or puzzle: true if it was earned at the first attempt, without help. */
+  readonly isUnaided?: boolean;
+  /** Starts the heading of the column that says so. */
+  readonly name?: string;
+  /** Names the item, if only the file says that it was earned. */
+  readonly unverifiedName?: string | undefined;
+  /** True if it has left the course without a successor. */
+  readonly isRemoved?: boolean;
   /** By the heading of the column. */
   readonly cells: Readonly<Record<string, string | number>>;
-  readonly warning?: string;
+  readonly warning?: string | undefined;
 }
 
 const formatFlag = (flag: boolean) => (flag ? 'yes' : 'no');
 
-const gradeRemoved = (
-  kind: Grade['kind'],
-  removedName: string,
-  isEarned: boolean,
-  column?: string,
-): Grade => ({
-  kind,
-  isEarned,
-  removedName,
-  cells: column ? { [column]: isEarned ? 'yes (unverified)' : 'not in the course' } : {},
+/** Takes an answer to a question that has left the quiz as the file records it. */
+const gradeRetiredAnswer = (slug: string, { question, isCorrect, hints }: FirstAnswer): Grade => ({
+  kind: 'question',
+  isEarned: isCorrect,
+  isUnaided: isCorrect && hints === 0,
+  unverifiedName: isCorrect ? `question ${question} of ${slug}` : undefined,
+  cells: {},
 });
 
-/** Replays the responses. */
-function gradeAnswer(question: Question, answer: FirstAnswer | undefined, column: string): Grade {
-  if (!answer) return { kind: 'question', isEarned: false, cells: { [column]: 'not answered' } };
+function gradeAnswer(slug: string, question: Question, answer: FirstAnswer | undefined, name: string): Grade {
+  if (!answer) return { kind: 'question', name, isEarned: false, cells: { [name]: 'not answered' } };
+  const right = answer.hints > 0 ? 'right with a hint' : 'right';
+  if (answer.question !== question.id) {
+    const cell = `${answer.isCorrect ? right : 'wrong'} | an earlier version of this question`;
+    return { ...gradeRetiredAnswer(slug, answer), name, cells: { [name]: cell } };
+  }
   const { attempts, isFirstAttemptCorrect } = getQuestionState(question, answer.options);
   const isEarned = isFirstAttemptCorrect === true;
-  const right = answer.hints > 0 ? 'right with a hint' : 'right';
   const chosen = attempts.map(
     ({ prompt, response }) => prompt.options.find(({ id }) => id === response)?.text ?? response,
   );
   const cell = [isEarned ? right : 'wrong', ...chosen].join(' | ');
-  return { kind: 'question', isEarned, cells: { [column]: cell } };
+  return {
+    kind: 'question',
+    name,
+    isEarned,
+    isUnaided: isEarned && answer.hints === 0,
+    cells: { [name]: cell },
+  };
 }
 
 async function gradeLesson(slug: string, { lessons }: Submission, grader: Grader): Promise<Grade[]> {
   const { firstAnswers = [] } = lessons.find((work) => work.slug === slug) ?? {};
-  const answers = new Map(firstAnswers.toReversed().map((answer) => [answer.question, answer]));
-  const quiz = await grader.loadQuiz(slug);
-  return [
-    ...quiz.map((question, i) =>
-      gradeAnswer(question, answers.get(question.id), `${slug}: question ${i + 1} (${question.name})`),
-    ),
-    // Removed, or moved to the reserve. These get no columns, or one file could add thousands to the table.
-    ...[...answers.values()]
-      .filter(({ question }) => !quiz.some(({ id }) => id === question))
-      .map(({ question, isCorrect }) =>
-        gradeRemoved('question', `question ${question} of ${slug}`, isCorrect),
-      ),
-  ];
+  const ungraded = new Map(firstAnswers.toReversed().map((answer) => [answer.question, answer]));
+  const grades: Grade[] = [];
+  for (const [i, question] of (await grader.loadQuiz(slug)).entries()) {
+    // If a student has answered a retired question and its successor, the retired one was the first attempt.
+    const id = listIds(question).find((other) => ungraded.has(other)) ?? question.id;
+    grades.push(
+      gradeAnswer(slug, question, ungraded.get(id), `${slug}: question ${i + 1} (${question.name})`),
+    );
+    ungraded.delete(id);
+    ungraded.delete(question.id);
+  }
+  // Removed, or moved to the reserve. These get no columns, or one file could add thousands to the table.
+  for (const answer of ungraded.values())
+    grades.push({ ...gradeRetiredAnswer(slug, answer), isRemoved: true });
+  return grades;
 }
 
 async function gradePuzzle(id: string, { puzzles }: Submission, grader: Grader): Promise<Grade> {
-  const { moves = null, hints = 0 } = puzzles.find((work) => work.slug === id) ?? {};
   const loaded = await grader.loadPuzzle(id);
+  const plays = listAcceptedIds(id, loaded?.puzzle).flatMap(
+    (accepted) => puzzles.find(({ slug }) => slug === accepted) ?? [],
+  );
+  const current = plays.find(({ slug }) => slug === loaded?.puzzle.id);
+  const isVerified = Boolean(loaded && current?.moves && isSolvedBy(loaded, current.moves));
+  const firstWin = plays.find((play) => (play === current ? isVerified : play.moves !== null));
   const name = `puzzle ${id}`;
-  if (!loaded) return gradeRemoved('puzzle', name, moves !== null, `${name}: solved`);
-  const isEarned = moves !== null && isSolvedBy(loaded, moves);
+  const toCells = (solved: string, hints: number) => ({
+    [`${name}: solved`]: solved,
+    [`${name}: hints`]: hints,
+  });
+  if (!firstWin) {
+    return {
+      kind: 'puzzle',
+      name,
+      isEarned: false,
+      isRemoved: !loaded,
+      cells: toCells(loaded ? 'no' : 'not in the course', Math.max(0, ...plays.map(({ hints }) => hints))),
+      warning: current?.moves
+        ? `The moves for ${name} don’t solve it. The file or the puzzle has changed.`
+        : undefined,
+    };
+  }
+  const { slug, moves, hints, isUnaided } = firstWin;
   return {
     kind: 'puzzle',
-    isEarned,
-    cells: { [`${name}: solved`]: formatFlag(isEarned), [`${name}: hints`]: hints },
-    ...(moves &&
-      !isEarned && { warning: `The moves for ${name} don’t solve it. The file or the puzzle has changed.` }),
+    name,
+    isEarned: true,
+    isUnaided: isUnaided ?? wasUnaidedInFirstRelease(slug, moves, hints),
+    unverifiedName: isVerified ? undefined : `puzzle ${slug}`,
+    cells: toCells(isVerified ? 'yes' : 'yes (unverified)', hints),
   };
 }
 
@@ -118,8 +155,8 @@ export async function gradeWork(submission: Submission, assignment: Assignment, 
   for (const id of assignment.puzzles) grades.push(await gradePuzzle(id, submission, grader));
   for (const slug of assignment.exercises) grades.push(await gradeExercise(slug, submission, grader));
 
-  const counted = grades.filter(({ isEarned, removedName }) => isEarned || !removedName);
-  const unverified = counted.flatMap(({ removedName }) => removedName ?? []);
+  const counted = grades.filter(({ isEarned, isRemoved }) => isEarned || !isRemoved);
+  const unverified = counted.flatMap(({ unverifiedName }) => unverifiedName ?? []);
   function total(kind: Grade['kind'], label: string) {
     const items = counted.filter((grade) => grade.kind === kind);
     const score = items.filter(({ isEarned }) => isEarned).length;
@@ -147,6 +184,9 @@ export async function gradeWork(submission: Submission, assignment: Assignment, 
     );
   const joinCells = (parts: readonly Pick<Grade, 'cells'>[]) =>
     Object.fromEntries(parts.flatMap(({ cells }) => Object.entries(cells)));
+  const unaidedCells = grades.flatMap(({ name, isUnaided = false }) =>
+    name ? { cells: { [`${name}: unaided`]: formatFlag(isUnaided) } } : [],
+  );
   return {
     summary: summary.filter(Boolean).join(', '),
     cells: {
@@ -156,6 +196,8 @@ export async function gradeWork(submission: Submission, assignment: Assignment, 
       ...joinCells(totals),
       unverified: unverified.length,
       ...joinCells(grades),
+      unaided: grades.filter(({ isUnaided }) => isUnaided).length,
+      ...joinCells(unaidedCells),
     },
     warnings,
   };

@@ -27,7 +27,10 @@ const play = z.object({
   slug,
   /** The best win, which grading replays. Null if the puzzle was not solved. */
   moves: z.nullable(z.array(z.string().check(z.maxLength(MAX_MOVE_LENGTH))).check(z.maxLength(MAX_MOVES))),
+  /** Those before the first win. */
   hints: count,
+  /** Of the first attempt. Files from 1.0.0 don't say. */
+  isUnaided: z.optional(z.boolean()),
 });
 
 const submission = z.object({

@@ -91,13 +91,6 @@ export function getQuestionState(question: Question, responses: readonly string[
   return { prompt, attempts, isFinished, isFirstAttemptCorrect: isFinished || hasMissed ? !hasMissed : null };
 }
 
-/** Returns true if a finished question ended on a miss. Each possibility is asked once, so any miss there counts. */
-export function hasUncorrectedMiss(question: Question, responses: readonly string[]): boolean {
-  const { attempts, isFinished } = getQuestionState(question, responses);
-  const finalAttempts = question.kind === 'possibilities' ? attempts : attempts.slice(-1);
-  return isFinished && finalAttempts.some(({ isCorrect }) => !isCorrect);
-}
-
 /** Returns the key in words, for print: one line for each part of the question, without its twin. */
 export const describeKey = (question: Question): readonly string[] =>
   getGrader(question).describeKey(question);

@@ -20,6 +20,7 @@ const courseModule = z.object({
   /** Defaults to all lessons. */
   core: z.optional(z.array(z.string())),
   game: z.optional(z.array(z.string())),
+  finalBreaks: z.optional(z.array(z.string())),
 });
 
 interface Course {
@@ -33,6 +34,8 @@ interface Course {
   readonly deepens: ReadonlyMap<string, string | undefined>;
   /** The puzzle ids of the game's levels. */
   readonly game: readonly string[];
+  /** The ids of the puzzles that only the final test sets. */
+  readonly finalBreaks: readonly string[];
 }
 
 /** `lessons/course.ts` is invalid, or disagrees with the folders beside it. */
@@ -80,7 +83,7 @@ export function readCourse(root: string): Course {
       ),
   ];
   if (problems.length > 0) throw new CourseError(problems.join('\n'));
-  return { parts, slugs, core, deepens, game: file.game ?? [] };
+  return { parts, slugs, core, deepens, game: file.game ?? [], finalBreaks: file.finalBreaks ?? [] };
 }
 
 /** Evaluates the file on each call. Node would cache an import, and the dev server must see every edit. */

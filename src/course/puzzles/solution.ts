@@ -32,7 +32,7 @@ export interface LoadedPuzzle<Kind extends Puzzle = Puzzle> {
 }
 
 /** What is known of a puzzle without loading it. */
-export interface ListedPuzzle extends Pick<Puzzle, 'id' | 'kind' | 'title' | 'concept'> {
+export interface ListedPuzzle extends Pick<Puzzle, 'id' | 'replaces' | 'kind' | 'title' | 'concept'> {
   /** The lesson's slug. */
   readonly lesson: string;
   /** The fewest moves that win a Break. Null for a Defend. */
@@ -74,4 +74,14 @@ export function isSolvedBy({ puzzle, solution, module }: LoadedPuzzle, moves: re
   if (puzzle.kind === 'defend') return isDefended(puzzle, solution, moves);
   const play = startBreak(puzzle, module).tryReplay(moves);
   return play !== null && meetsGoals(puzzle, play.createJudge());
+}
+
+/** Returns true if an attempt has had no hint, failed design or giving up so far. In a dilemma, only the prediction counts. */
+export function isUnaided(
+  { puzzle, solution }: LoadedPuzzle,
+  { moves, hints, prediction, hasGivenUp }: SavedPlay,
+): boolean {
+  if (puzzle.kind === 'break') return hints === 0 && !hasGivenUp;
+  if (puzzle.isDilemma) return prediction ? prediction === 'impossible' : moves.length === 0;
+  return hints === 0 && moves.every((design) => isSoundDesign(solution, design));
 }

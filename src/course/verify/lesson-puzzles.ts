@@ -9,11 +9,15 @@ const MAX_PUZZLES = 3;
 const MIN_STEPS = 4;
 const MAX_STEPS = 6;
 
+const countQuizPuzzles = ({ puzzles = [], finalBreaks = [] }: RawLesson): number =>
+  puzzles.filter(({ puzzle }) => !finalBreaks.includes(puzzle.id)).length;
+
 /** Returns a failure if the puzzles and the quiz together are too short or too long. */
-export function verifyStepCount({ slug: lesson, data, puzzles }: RawLesson): readonly ItemVerdict[] {
+export function verifyStepCount(raw: RawLesson): readonly ItemVerdict[] {
+  const { slug: lesson, data, puzzles } = raw;
   const { quiz } = Object(data);
   if (!puzzles || !Array.isArray(quiz)) return [];
-  const count = puzzles.length + quiz.length;
+  const count = countQuizPuzzles(raw) + quiz.length;
   if (count >= MIN_STEPS && count <= MAX_STEPS) return [];
   const advice = count < MIN_STEPS ? 'Add a question.' : 'Move a question to the reserve.';
   const detail = `The puzzles and the quiz have ${count} steps, not ${MIN_STEPS} to ${MAX_STEPS}. ${advice}`;
@@ -21,14 +25,13 @@ export function verifyStepCount({ slug: lesson, data, puzzles }: RawLesson): rea
 }
 
 /** Returns one verdict per puzzle, and a failure if the lesson has too many, or none. */
-export async function verifyLessonPuzzles({
-  slug: lesson,
-  puzzles,
-}: RawLesson): Promise<readonly ItemVerdict[]> {
+export async function verifyLessonPuzzles(raw: RawLesson): Promise<readonly ItemVerdict[]> {
+  const { slug: lesson, puzzles } = raw;
   if (!puzzles) return [];
   const verdicts: ItemVerdict[] = [];
-  if (puzzles.length > MAX_PUZZLES || puzzles.length === 0) {
-    const detail = `The lesson has ${puzzles.length} puzzles. Export 1 to ${MAX_PUZZLES} from its puzzles.ts.`;
+  const count = countQuizPuzzles(raw);
+  if (count > MAX_PUZZLES || count === 0) {
+    const detail = `The lesson has ${count} puzzles. Export 1 to ${MAX_PUZZLES} from its puzzles.ts.`;
     verdicts.push({ lesson, kind: 'puzzle', id: 'puzzles.ts', ...failed(detail) });
   }
   for (const { puzzle, solution } of puzzles) {

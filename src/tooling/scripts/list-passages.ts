@@ -10,6 +10,7 @@ import type { Exercise } from '#/course/exercises/author';
 import { DESIGN_TEXT } from '#/course/exercises/design/design-api';
 import { DESIGN_SLUG, type ExerciseFolder } from '#/course/exercises/exercise-folders';
 import { getHeadingId } from '#/course/heading-id';
+import { readCourse } from '#/course/node/read-course';
 import { readPuzzles } from '#/course/node/read-puzzles';
 import type { Section } from '#/course/passage';
 import type { LessonData } from '#/course/schema/lesson';
@@ -89,7 +90,8 @@ async function listLessonSections(root: string, lesson: LessonFolder): Promise<S
   const pictures: Record<string, { caption: string }> = existsSync(join(root, folder, 'pictures.ts'))
     ? await load('pictures.ts')
     : {};
-  const puzzles = await readPuzzles(root, slug);
+  const { finalBreaks } = readCourse(root);
+  const puzzles = (await readPuzzles(root, slug)).filter(({ puzzle }) => !finalBreaks.includes(puzzle.id));
   const page = splitPage(
     expandSnippets(read('lesson.mdx'), (file) => read(`production/${file}`)),
     (component, name) => {

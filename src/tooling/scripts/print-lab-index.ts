@@ -34,9 +34,9 @@ const scenarios = Object.values(content.scenarios).map(({ name, protocol, term }
 const puzzles: LabIndex['puzzles'] = [];
 for (const { slug, puzzles: own = [] } of raw.lessons)
   for (const { puzzle, solution } of own) {
-    const { id, kind, title, concept } = puzzle;
+    const { id, replaces, kind, title, concept } = puzzle;
     const par = kind === 'break' && solution ? solution.moves.length : null;
-    puzzles.push({ id, lesson: slug, kind, title, concept, par });
+    puzzles.push({ id, replaces, lesson: slug, kind, title, concept, par });
   }
 
 const BUCKET_US = 100_000;

@@ -133,9 +133,9 @@ export function lessonModules(): Plugin {
           return generateLabIndexModule(await loadLabIndex(), readLessons(root));
         }
         if (id === puzzleIndexId) {
-          const { slugs, game } = readCourse(root);
+          const { slugs, game, finalBreaks } = readCourse(root);
           for (const file of slugs.flatMap((slug) => listPuzzleFiles(root, slug))) this.addWatchFile(file);
-          return generatePuzzleIndexModule((await loadLabIndex()).puzzles, game);
+          return generatePuzzleIndexModule((await loadLabIndex()).puzzles, game, finalBreaks);
         }
         if (id === puzzleLoadersId) return generatePuzzleLoadersModule(root, readCourse(root).slugs);
         if (id.startsWith(puzzlesIdPrefix))

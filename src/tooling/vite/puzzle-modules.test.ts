@@ -13,7 +13,20 @@ const puzzle = {
 it.each([
   ['an unknown level', [puzzle], ['loose'], "'loose' in `game`, but no puzzle"],
   ['a repeated level', [puzzle], ['lose', 'lose'], "'lose' in `game` twice"],
-  ['an id that two puzzles share', [puzzle, puzzle], [], "Two puzzles have the id 'lose'"],
+  ['an id that two puzzles share', [puzzle, puzzle], [], "Two puzzles have or replace the id 'lose'"],
+  [
+    'a retired id that is still in use',
+    [puzzle, { ...puzzle, id: 'new', replaces: ['lose'] }],
+    [],
+    "replace the id 'lose'",
+  ],
 ])('rejects %s', (_, puzzles, game, message) => {
-  expect(() => generatePuzzleIndexModule(puzzles, game)).toThrow(message);
+  expect(() => generatePuzzleIndexModule(puzzles, game, [])).toThrow(message);
+});
+
+it('lists a final Break apart, and rejects an unknown one', () => {
+  expect(generatePuzzleIndexModule([puzzle], [], ['lose'])).toMatch(
+    /puzzles = \[\];\n.*finalBreaks = .*"lose"/,
+  );
+  expect(() => generatePuzzleIndexModule([puzzle], [], ['loose'])).toThrow('no Break has that id');
 });

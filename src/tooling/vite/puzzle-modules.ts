@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { listIds } from '../../course/grading/successors';
 import { COURSE_FILE } from '../../course/node/read-course';
 import type { ListedPuzzle } from '../../course/puzzles/solution';
 
@@ -13,13 +14,26 @@ export const listPuzzleFiles = (root: string, slug: string): string[] =>
 
 /**
  * @param game The ids of the game's levels.
- * @throws If two puzzles share an id, or the game repeats an id or has an unknown one.
+ * @param finalIds The ids of the final test's Breaks, which are listed apart from the other puzzles.
+ * @throws If two puzzles have or replace the same id, or a list repeats an id or has an unknown one.
  */
-export function generatePuzzleIndexModule(puzzles: readonly ListedPuzzle[], game: readonly string[]): string {
+export function generatePuzzleIndexModule(
+  all: readonly ListedPuzzle[],
+  game: readonly string[],
+  finalIds: readonly string[],
+): string {
+  const puzzles = all.filter(({ id }) => !finalIds.includes(id));
+  const findBreak = (id: string) => all.find((puzzle) => puzzle.id === id && puzzle.kind === 'break');
   const ids = puzzles.map(({ id }) => id);
   const listRepeats = (list: readonly string[]) => list.filter((id, i) => list.indexOf(id) < i);
   const problems = [
-    ...listRepeats(ids).map((id) => `Two puzzles have the id '${id}'. Rename the newer one.`),
+    ...listRepeats(all.flatMap(listIds)).map(
+      (id) => `Two puzzles have or replace the id '${id}'. Keep it in only one.`,
+    ),
+    ...listRepeats(finalIds).map((id) => `${COURSE_FILE} has '${id}' in \`finalBreaks\` twice.`),
+    ...finalIds
+      .filter((id) => !findBreak(id))
+      .map((id) => `${COURSE_FILE} has '${id}' in \`finalBreaks\`, but no Break has that id.`),
     ...listRepeats(game).map((id) => `${COURSE_FILE} has '${id}' in \`game\` twice.`),
     ...game
       .filter((id) => !ids.includes(id))
@@ -28,6 +42,7 @@ export function generatePuzzleIndexModule(puzzles: readonly ListedPuzzle[], game
   if (problems.length > 0) throw new Error(problems.join('\n'));
   return [
     `export const puzzles = ${JSON.stringify(puzzles)};`,
+    `export const finalBreaks = ${JSON.stringify(finalIds.map(findBreak))};`,
     `export const levels = [${game.map((id) => `puzzles[${ids.indexOf(id)}]`)}];`,
   ].join('\n');
 }

@@ -4,6 +4,7 @@ import { lessonLoaders } from 'virtual:lesson-loaders';
 import { lessons } from 'virtual:lessons';
 import { createElement, type ReactElement } from 'react';
 import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
+import { listIds } from '#/course/grading/successors';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { matchRoute, type Route } from '#/web/router';
 import { sitePages } from '#/web/router/site-pages';
@@ -202,19 +203,24 @@ async function loadRoute(route: Route, isPrerendered: boolean): Promise<PageCont
 }
 
 async function loadPuzzlePage(route: Extract<Route, { page: 'puzzle' }>): Promise<PageContent> {
-  const [{ PuzzlePage }, { findPuzzle }, { loadPuzzles }] = await Promise.all([
+  const [{ PuzzlePage }, { findPuzzle }, { loadPuzzle }] = await Promise.all([
     import('#/web/pages/puzzles/PuzzlePage'),
     import('#/web/pages/puzzles/puzzle-order'),
     import('#/web/pages/puzzles/load-puzzles'),
   ]);
   const listed = findPuzzle(route.id);
-  const loaded = listed && (await loadPuzzles(listed.lesson)).find(({ puzzle }) => puzzle.id === listed.id);
+  const loaded = listed && (await loadPuzzle(listed));
   if (!listed || !loaded) {
     const { PuzzlesPage } = await import('#/web/pages/puzzles/PuzzlesPage');
     return createSitePage({ page: 'puzzles' }, createElement(PuzzlesPage, { isFallback: true }));
   }
-  const page = createElement(PuzzlePage, { listed, loaded, isGuess: listed.id !== route.id });
-  return createPage(route, `${listed.title} · Faultline`, `A puzzle. ${loaded.puzzle.rules}`, page);
+  const page = createElement(PuzzlePage, { listed, loaded, isGuess: !listIds(listed).includes(route.id) });
+  return createPage(
+    { ...route, id: listed.id },
+    `${listed.title} · Faultline`,
+    `A puzzle. ${loaded.puzzle.rules}`,
+    page,
+  );
 }
 
 export async function loadNotDownloadedPage(path: string): Promise<Page> {

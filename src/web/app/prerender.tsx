@@ -4,6 +4,7 @@ import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
 import { renderToString } from 'react-dom/server';
 import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
+import { listIds } from '#/course/grading/successors';
 import { capitalize } from '#/engine/text';
 import { preloadedFonts } from '#/web/ui';
 import { App } from './App';
@@ -45,7 +46,7 @@ export async function listPaths(): Promise<string[]> {
     ...lessons.map((lesson) => `learn/${lesson.slug}/`),
     'play/',
     'play/end/',
-    ...puzzles.map(({ id }) => `play/${id}/`),
+    ...puzzles.flatMap(listIds).map((id) => `play/${id}/`),
     'puzzles/',
     'picture/',
     'teach/',

@@ -32,6 +32,8 @@ declare module 'virtual:lesson-puzzle-index' {
   export const puzzles: ListedPuzzle[];
   /** The puzzles of the game, in its order. */
   export const levels: ListedPuzzle[];
+  /** The Breaks of the final test. They are not in `puzzles`. */
+  export const finalBreaks: ListedPuzzle[];
 }
 
 declare module 'virtual:lesson-puzzle-loaders' {

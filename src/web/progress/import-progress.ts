@@ -125,16 +125,22 @@ class Importer {
 
   importPuzzle(own: PuzzleProgress, file: PuzzleProgress): PuzzleProgress {
     const takesMoves = own.moves.length === 0 && file.moves.length > 0;
+    const isOtherAttempt = !takesMoves && file.restarts < own.restarts;
     // Even a shorter win doesn't replace the learner's, because it may be for an older version of the puzzle.
     const puzzle = mergePuzzles(own, {
       ...file,
+      hints: isOtherAttempt ? own.hints : file.hints,
+      prediction: takesMoves ? file.prediction : own.prediction,
+      hasGivenUp: isOtherAttempt ? own.hasGivenUp : file.hasGivenUp,
+      restarts: own.restarts,
+      firstAttempt: own.best ? own.firstAttempt : file.firstAttempt,
       best: own.best ?? file.best,
       movedAtMs: own.movedAtMs + Number(takesMoves),
       bestRevision: own.bestRevision,
     });
     const skipsMoves = file.moves.length > 0 && !hasSameMoves(file.moves, puzzle.moves);
     const skipsWin = own.best && file.best && countMoves(file.best) < countMoves(own.best);
-    if (puzzle !== own) this.count(this.added, 'puzzle');
+    if (!isEqual(puzzle, own)) this.count(this.added, 'puzzle');
     if (skipsMoves || skipsWin) this.count(this.skipped, 'puzzle');
     return puzzle;
   }

@@ -1,5 +1,6 @@
 /** The learner's saved work: answers, runs and drafts. */
 
+export type { Mark } from './credit';
 export { createDraftId, type Draft, type ExerciseProgress, findLastPassingDraft } from './exercise-progress';
 export { ProgressPanel } from './ProgressPanel';
 export { downloadProgress, ProgressWarning } from './ProgressWarning';
@@ -10,6 +11,7 @@ export {
   getExerciseProgress,
   getLessonProgress,
   getLessonStatus,
+  getPuzzleMark,
   getPuzzleProgress,
   hasStartedCourse,
   type LessonStatus,

@@ -7,6 +7,7 @@
  */
 
 import type { SavedRun } from './answer';
+import { mergeCredits } from './credit';
 import { compareText, mergeExercises } from './exercise-progress';
 import { trimRun } from './limits';
 import {
@@ -128,6 +129,7 @@ export function mergeLessons(preferred: LessonProgress, other: LessonProgress): 
     isStoryFinished: first.isStoryFinished || second.isStoryFinished,
     questions: mergeRecords(first.questions, second.questions, mergeQuestions),
     firstAnswers: { ...other.firstAnswers, ...preferred.firstAnswers },
+    credits: mergeRecords(first.credits, second.credits, mergeCredits),
     restarts: Math.max(preferred.restarts, other.restarts),
     quizRestarts: Math.max(preferred.quizRestarts, other.quizRestarts),
     isDone: first.isDone || second.isDone,

@@ -84,7 +84,9 @@ const actions: readonly ((tab: Tab, seed: number) => (tab: Tab) => boolean)[] = 
   (tab, seed) => {
     const id = `q${seed}`;
     const state = { isFinished: true, isFirstAttemptCorrect: true };
-    tab.update('quiz', (lesson) => saveResponses(lesson, id, { responses: ['a'], hints: 0 }, state));
+    tab.update('quiz', (lesson) =>
+      saveResponses(lesson, id, { responses: ['a'], hints: 0 }, state, '2026-03-09'),
+    );
     return (otherTab) => id in otherTab.getLesson('quiz').firstAnswers;
   },
   (tab, seed) => {

@@ -16,17 +16,21 @@ import {
   type Progress,
   VERSION,
 } from './progress';
-import type { PuzzleProgress } from './puzzle-progress';
+import { emptyPuzzleProgress, type PuzzleProgress } from './puzzle-progress';
 import {
   attemptSchema,
   bestMovesSchema,
   booleanSchema,
   callSchema,
   countSchema,
+  creditSchema,
   customItemSchema,
   dateSchema,
+  dilemmaPredictionSchema,
   draftSchema,
   draftVersionSchema,
+  firstAttemptSchema,
+  givenUpSchema,
   movesSchema,
   practiceAnswerSchema,
   predictionSchema,
@@ -35,6 +39,7 @@ import {
   storedRunSchema,
   timestampSchema,
 } from './schema';
+import { upgradeProgress } from './upgrade-progress';
 
 export type ParseResult =
   | {
@@ -195,13 +200,22 @@ class FieldParser {
       this.invalidPaths.push(path);
       return [];
     }
+    const parsePuzzleField = <K extends keyof PuzzleProgress>(
+      key: K,
+      schema: z.ZodMiniType<PuzzleProgress[K]>,
+    ) => this.parseField(schema, value[key], emptyPuzzleProgress[key], `${path}.${key}`);
     return [
       {
-        moves: this.parseField(movesSchema, value.moves, [], `${path}.moves`),
-        hints: this.parseField(countSchema, value.hints, 0, `${path}.hints`),
-        best: this.parseField(bestMovesSchema, value.best, null, `${path}.best`),
-        movedAtMs: this.parseField(timestampSchema, value.movedAtMs, 0, `${path}.movedAtMs`),
-        bestRevision: this.parseField(countSchema, value.bestRevision, 0, `${path}.bestRevision`),
+        moves: parsePuzzleField('moves', movesSchema),
+        hints: parsePuzzleField('hints', countSchema),
+        prediction: parsePuzzleField('prediction', dilemmaPredictionSchema),
+        hasGivenUp: parsePuzzleField('hasGivenUp', givenUpSchema),
+        best: parsePuzzleField('best', bestMovesSchema),
+        movedAtMs: parsePuzzleField('movedAtMs', timestampSchema),
+        bestRevision: parsePuzzleField('bestRevision', countSchema),
+        restarts: parsePuzzleField('restarts', countSchema),
+        firstAttempt: parsePuzzleField('firstAttempt', firstAttemptSchema),
+        credit: parsePuzzleField('credit', creditSchema),
       },
     ];
   }
@@ -229,6 +243,9 @@ class FieldParser {
       ),
       firstAnswers: this.parseRecord(value.firstAnswers, `${path}.firstAnswers`, (attempt, entryPath) =>
         this.parseList(attemptSchema, [attempt], entryPath),
+      ),
+      credits: this.parseRecord(value.credits, `${path}.credits`, (credit, entryPath) =>
+        this.parseList(creditSchema, [credit], entryPath),
       ),
       restarts: parseLessonField('restarts', countSchema),
       quizRestarts: parseLessonField('quizRestarts', countSchema),
@@ -289,7 +306,11 @@ function parseFields(value: JsonObject, maxKeys: number): ParseResult {
   };
   if (route !== undefined && !isJsonObject(route)) parser.invalidPaths.push('route');
   for (const key of Object.keys(value)) if (!knownKeys.has(key)) parser.invalidPaths.push(key);
-  return { ok: true, progress, invalidPaths: parser.invalidPaths };
+  return {
+    ok: true,
+    progress: value.version === VERSION ? progress : upgradeProgress(progress),
+    invalidPaths: parser.invalidPaths,
+  };
 }
 
 /** Parses serialized progress. Never throws. */

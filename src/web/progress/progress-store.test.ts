@@ -117,7 +117,7 @@ describe('unreadable progress', () => {
     const validStep = { index: 1, at: 1, command: { verb: 'pause', node: 'browser' } };
     const attempt = { answer: { kind: 'responses', responses: ['a'] }, isCorrect: true, hints: 0 };
     const browser = createBrowserWith(PROGRESS_KEY, {
-      version: 5,
+      version: 6,
       lessons: {
         neither: {
           isIntroTouched: true,

@@ -27,7 +27,14 @@ import {
   type Progress,
 } from './progress';
 import { type LoadParser, type ProgressParser, ProgressSync } from './progress-sync';
-import { hasSameMoves, mergePuzzles, type PuzzleProgress } from './puzzle-progress';
+import {
+  hasSameMoves,
+  mergePuzzles,
+  type PlayGrader,
+  type PuzzleProgress,
+  recordPlay,
+  restartPuzzle,
+} from './puzzle-progress';
 import { formatStorageWarning, healthyStatus, type StorageStatus } from './storage-status';
 import { clampTimestamps, formatLocalDate, nextLogicalTime } from './timestamps';
 
@@ -87,11 +94,11 @@ export interface ProgressStore {
   /** Records that the solution was opened, and whether the exercise was solved by then. */
   viewSolution(slug: string): void;
   /**
-   * Saves a puzzle's moves. Its hints never decrease, and its best win never gets longer.
-   * @param isWin Grades moves. A stored win that fails it, because the puzzle has changed, yields to any new one.
+   * Saves and marks an attempt at a puzzle. Clearing the moves of a win starts a new attempt. The best win never gets
+   * longer, unless the stored one no longer wins.
    */
-  savePlay(id: string, play: SavedPlay, isWin: (moves: readonly string[]) => boolean): void;
-  /** Puts puzzles back at their start. Their wins and hints stay on record. */
+  savePlay(id: string, play: SavedPlay, grader: PlayGrader): void;
+  /** Starts a new attempt at each puzzle. Wins, marks and first attempts stay. */
   restartPuzzles(ids: readonly string[]): void;
   /** Saves a run under its scenario's name. */
   saveRun(scenario: string, run: SavedRun): void;
@@ -169,10 +176,10 @@ export function createProgressStore(
     });
   }
 
-  function updatePuzzle(id: string, update: (puzzle: PuzzleProgress) => Partial<PuzzleProgress>): void {
+  function updatePuzzle(id: string, update: (puzzle: PuzzleProgress, today: string) => PuzzleProgress): void {
     updateProgress((progress, nowMs) => {
       const before = getPuzzleProgress(progress, id);
-      const after = { ...before, ...update(before) };
+      const after = update(before, formatLocalDate(nowMs));
       const movedAtMs = hasSameMoves(before.moves, after.moves)
         ? before.movedAtMs
         : nextLogicalTime(before.movedAtMs, nowMs);
@@ -225,15 +232,12 @@ export function createProgressStore(
         hasViewedSolution: exercise.hasViewedSolution || !exercise.isSolved,
         hasComparedSolution: exercise.hasComparedSolution || exercise.isSolved,
       })),
-    savePlay(id, { moves, hints, best }, isWin) {
-      if (moves.length > MAX_MOVES) return store.setState({ notice: LONG_PLAY_NOTICE });
-      updatePuzzle(id, (stored) => {
-        const isOutdated = best && stored.best && !hasSameMoves(best, stored.best) && !isWin(stored.best);
-        return { moves, hints, best, bestRevision: stored.bestRevision + (isOutdated ? 1 : 0) };
-      });
+    savePlay(id, play, grader) {
+      if (play.moves.length > MAX_MOVES) return store.setState({ notice: LONG_PLAY_NOTICE });
+      updatePuzzle(id, (stored, today) => recordPlay(stored, play, grader, today));
     },
     restartPuzzles(ids) {
-      for (const id of ids) updatePuzzle(id, () => ({ moves: [] }));
+      for (const id of ids) updatePuzzle(id, restartPuzzle);
     },
     saveRun(scenario, run) {
       // The storage warning already says that new runs aren't saved.

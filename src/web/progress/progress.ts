@@ -3,8 +3,10 @@
  * values.
  */
 
+import { listIds, type Replaceable } from '#/course/grading/successors';
 import type { Attempt, SavedRun } from './answer';
 import { type Checklist, emptyChecklist } from './checklist';
+import { type Credit, getBestMark, type Mark } from './credit';
 import { type ExerciseProgress, emptyExerciseProgress } from './exercise-progress';
 import { emptyPuzzleProgress, type PuzzleProgress } from './puzzle-progress';
 
@@ -39,6 +41,8 @@ export interface LessonProgress {
   readonly questions: Readonly<Record<string, QuestionProgress>>;
   /** The first attempts, by question id. A restart keeps them. */
   readonly firstAnswers: Readonly<Record<string, Attempt>>;
+  /** By question id. A restart keeps them. */
+  readonly credits: Readonly<Record<string, Credit>>;
   /** How often the lesson was started again. In a merge, a copy with a lower count loses what was cleared. */
   readonly restarts: number;
   /** Like `restarts`, for the quiz. A restart of the lesson counts here too. */
@@ -106,6 +110,7 @@ export const emptyLessonProgress: LessonProgress = {
   isStoryFinished: false,
   questions: {},
   firstAnswers: {},
+  credits: {},
   restarts: 0,
   quizRestarts: 0,
   isDone: false,
@@ -126,7 +131,15 @@ export const getExerciseProgress = (progress: Progress, slug: string): ExerciseP
 export const getPuzzleProgress = (progress: Progress, id: string): PuzzleProgress =>
   getOwn(progress.puzzles, id) ?? emptyPuzzleProgress;
 
-/** Clears the quiz, and keeps its first answers. A finished lesson stays finished. */
+/** Returns the best mark of a puzzle and those that it replaces. */
+export const getPuzzleMark = (progress: Progress, puzzle: Replaceable): Mark =>
+  getBestMark(listIds(puzzle).map((id) => getPuzzleProgress(progress, id).credit.mark));
+
+/** Returns the best mark of a question and those that it replaces. */
+export const getQuestionMark = ({ credits }: LessonProgress, question: Replaceable): Mark =>
+  getBestMark(listIds(question).flatMap((id) => getOwn(credits, id)?.mark ?? []));
+
+/** Clears the quiz, and keeps its first answers and marks. A finished lesson stays finished. */
 export const restartQuiz = (lesson: LessonProgress): LessonProgress => ({
   ...lesson,
   questions: {},
@@ -135,9 +148,9 @@ export const restartQuiz = (lesson: LessonProgress): LessonProgress => ({
 
 /** Clears every activity. Keeps the first answers and the completion date, and with them the review schedule. */
 export function restartLesson(lesson: LessonProgress): LessonProgress {
-  const { firstAnswers, quizRestarts, finishedOn, updatedAtMs } = restartQuiz(lesson);
+  const { firstAnswers, credits, quizRestarts, finishedOn, updatedAtMs } = restartQuiz(lesson);
   const restarts = lesson.restarts + 1;
-  return { ...emptyLessonProgress, firstAnswers, quizRestarts, restarts, finishedOn, updatedAtMs };
+  return { ...emptyLessonProgress, firstAnswers, credits, quizRestarts, restarts, finishedOn, updatedAtMs };
 }
 
 export type LessonStatus = 'new' | 'started' | 'done';

@@ -3,19 +3,26 @@ import { MAX_MOVES } from '#/course/puzzles/play-limits';
 import type { SavedPlay } from '#/course/puzzles/solution';
 import { deliverAllEvents, FakeBrowser } from './fake-browser.fixture';
 import { parseProgress } from './parse-progress';
-import { getPuzzleProgress } from './progress';
+import { getPuzzleMark, getPuzzleProgress } from './progress';
 import type { ProgressStore } from './progress-store';
 
 const read = (tab: ProgressStore, id = 'pay') => getPuzzleProgress(tab.store.getState().progress, id);
 const save = (tab: ProgressStore, change: Partial<SavedPlay>, id = 'pay') =>
-  tab.savePlay(id, { ...read(tab, id), ...change }, (moves) => !moves.includes('outdated'));
+  tab.savePlay(
+    id,
+    { ...read(tab, id), ...change },
+    {
+      isWin: (moves) => moves.includes('x'),
+      isUnaided: ({ hints, hasGivenUp }) => hints === 0 && !hasGivenUp,
+    },
+  );
 
 async function openTabs(play: Partial<SavedPlay>) {
   const browser = new FakeBrowser();
   const [a, b] = [await browser.open(), await browser.open()];
   save(a, play);
   await deliverAllEvents([a, b]);
-  async function expectEverywhere(expected: Partial<SavedPlay>): Promise<void> {
+  async function expectEverywhere(expected: object): Promise<void> {
     await deliverAllEvents([a, b]);
     for (const tab of [a, b, await browser.open()]) expect(read(tab)).toMatchObject(expected);
   }
@@ -53,11 +60,22 @@ it('replaces a shorter win that no longer solves the puzzle', async () => {
   await expectEverywhere({ best: ['x', 'y'] });
 });
 
-it('restarts only the given puzzles, and keeps their wins and hints', async () => {
-  const { a, expectEverywhere } = await openTabs({ moves: ['x'], best: ['x'], hints: 1 });
+it('restarts only the given puzzles, and keeps their wins and marks', async () => {
+  const { a, expectEverywhere } = await openTabs({
+    moves: ['x'],
+    prediction: 'possible',
+    best: ['x'],
+    hints: 1,
+  });
   save(a, { moves: ['y'] }, 'other');
   a.restartPuzzles(['pay']);
-  await expectEverywhere({ moves: [], best: ['x'], hints: 1 });
+  await expectEverywhere({
+    moves: [],
+    best: ['x'],
+    hints: 0,
+    prediction: undefined,
+    credit: { mark: 'revisit' },
+  });
   expect(read(a, 'other').moves).toEqual(['y']);
 });
 
@@ -89,3 +107,53 @@ it('refuses a play that it couldn’t read back, and says so', async () => {
   expect(a.store.getState().notice).toContain(`${MAX_MOVES} moves`);
   await expectEverywhere({ moves: ['x'] });
 });
+
+const DAY_MS = 86_400_000;
+const win = { moves: ['x'], best: ['x'] };
+
+it('gives the tick for a clean replay only on a later day, and keeps the first attempt', async () => {
+  const { browser, a, expectEverywhere } = await openTabs({ ...win, hints: 2 });
+  for (const mark of ['revisit', 'unaided']) {
+    save(a, { moves: [] });
+    save(a, win);
+    await expectEverywhere({ hints: 0, credit: { mark }, firstAttempt: { hints: 2, isUnaided: false } });
+    browser.now += DAY_MS;
+  }
+});
+
+it('forgets no hint by starting over before the win', async () => {
+  const { a, expectEverywhere } = await openTabs({ moves: ['y'], hints: 1 });
+  save(a, { moves: [] });
+  await expectEverywhere({ hints: 1, credit: { mark: 'open' } });
+  a.restartPuzzles(['pay']);
+  save(a, win);
+  await expectEverywhere({ credit: { mark: 'revisit' }, firstAttempt: { hints: 1, isUnaided: false } });
+});
+
+it('keeps a tick and the first attempt after a replay with a hint', async () => {
+  const { a, expectEverywhere } = await openTabs(win);
+  save(a, { moves: [] });
+  save(a, { ...win, hints: 1 });
+  await expectEverywhere({ credit: { mark: 'unaided' }, firstAttempt: { hints: 0, isUnaided: true } });
+});
+
+it('marks a puzzle that was given up, without a win', async () => {
+  const { expectEverywhere } = await openTabs({ hasGivenUp: true });
+  await expectEverywhere({ hasGivenUp: true, best: null, credit: { mark: 'revisit' } });
+});
+
+it.each([
+  ['pay-twice', ['a', 'b'], 0, 'unaided'],
+  ['pay-twice', ['a', 'b'], 1, 'revisit'],
+  ['pay-twice', null, 1, 'open'],
+  ['one-table', ['a'], 0, 'unaided'],
+  ['one-table', ['a', 'b'], 0, 'revisit'],
+  ['exactly-once', ['a', 'b'], 0, 'unaided'],
+])(
+  'marks what 1.0.0 saved for %s, %j with %i hints, as %s, also for a successor',
+  (id, best, hints, mark) => {
+    const result = parseProgress(JSON.stringify({ version: 5, puzzles: { [id]: { best, hints } } }));
+    for (const puzzle of [{ id }, { id: 'new', replaces: ['other', id] }])
+      expect(result.ok && getPuzzleMark(result.progress, puzzle)).toBe(mark);
+  },
+);

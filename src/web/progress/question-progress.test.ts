@@ -1,11 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { deliverAllEvents, FakeBrowser } from './fake-browser.fixture';
-import { emptyLessonProgress, type LessonProgress, restartQuiz } from './progress';
+import {
+  emptyLessonProgress,
+  getQuestionMark,
+  type LessonProgress,
+  restartLesson,
+  restartQuiz,
+} from './progress';
 import { saveResponses } from './question-progress';
 
 const respond =
-  (responses: string[], hints = 0) =>
+  (responses: string[], hints = 0, today = '2026-03-09') =>
   (lesson: LessonProgress) =>
     saveResponses(
       lesson,
@@ -15,6 +21,7 @@ const respond =
         isFinished: responses.includes('right'),
         isFirstAttemptCorrect: responses.length === 0 ? null : responses[0] === 'right',
       },
+      today,
     );
 
 it('records the first attempt once, with the hints before it', () => {
@@ -62,6 +69,10 @@ it('moves what 1.0.0 saved to the present key, without a warning', async () => {
   expect(browser.storage.getItem('faultline.progress.5')).toBeNull();
   const reloaded = await browser.open();
   expect(reloaded.getLesson('cap').firstAnswers.balance).toMatchObject({ isCorrect: false, hints: 1 });
+  expect(reloaded.getLesson('cap').credits).toMatchObject({
+    balance: { mark: 'revisit' },
+    'zone-requests': { mark: 'unaided' },
+  });
   expect(reloaded.store.getState().warning).toBeNull();
 });
 
@@ -72,4 +83,22 @@ it('sets answers in an unknown form aside, and keeps their lesson finished', asy
   const tab = await browser.open();
   expect(tab.getLesson('cap').isDone).toBe(true);
   expect(tab.store.getState().storageStatus.quarantinedKeys.map(tab.readQuarantined)).toEqual([text]);
+});
+
+it.each([
+  ['a miss that is not corrected yet', 'open', [respond(['wrong'])]],
+  ['a right answer', 'unaided', [respond(['right'])]],
+  ['a hint', 'revisit', [respond(['right'], 1)]],
+  ['a corrected miss', 'revisit', [respond(['wrong', 'right'])]],
+  ['a clean replay on the day of a miss', 'revisit', [respond(['wrong']), restartQuiz, respond(['right'])]],
+  [
+    'a clean replay on a later day',
+    'unaided',
+    [respond(['right'], 1), restartQuiz, respond(['right'], 0, '2026-03-10')],
+  ],
+  ['a miss after the tick', 'unaided', [respond(['right']), restartLesson, respond(['wrong', 'right'])]],
+])('marks %s as %s, also for a successor', (_, mark, changes) => {
+  const lesson = changes.reduce((current, change) => change(current), emptyLessonProgress);
+  expect(getQuestionMark(lesson, { id: 'q' })).toBe(mark);
+  expect(getQuestionMark(lesson, { id: 'new', replaces: ['q'] })).toBe(mark);
 });

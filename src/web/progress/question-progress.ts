@@ -1,6 +1,7 @@
 /** Reads, saves and merges a learner's work on the questions of a lesson. */
 
 import type { QuestionState } from '#/course/grading/question-state';
+import { creditAttempt, emptyCredit } from './credit';
 import { getOwn, type LessonProgress, type QuestionProgress } from './progress';
 
 const emptyQuestionProgress: QuestionProgress = { responses: [], hints: 0, isFinished: false };
@@ -11,19 +12,26 @@ export const getQuestionProgress = ({ questions }: LessonProgress, id: string): 
 /**
  * Saves a question's responses and hints. Records them as the first attempt, once they decide it.
  * @param state What `getQuestionState` makes of the responses.
+ * @param today The local date.
  */
 export function saveResponses(
   lesson: LessonProgress,
   id: string,
   { responses, hints }: Omit<QuestionProgress, 'isFinished'>,
   state: Pick<QuestionState, 'isFinished' | 'isFirstAttemptCorrect'>,
+  today: string,
 ): LessonProgress {
   const isFinished = state.isFinished || getQuestionProgress(lesson, id).isFinished;
   const questions = { ...lesson.questions, [id]: { responses, hints, isFinished } };
   const isCorrect = state.isFirstAttemptCorrect;
-  if (isCorrect === null || getOwn(lesson.firstAnswers, id)) return { ...lesson, questions };
+  const attempt = { isFinished: state.isFinished, isUnaided: hints === 0 && isCorrect !== false };
+  const credits = {
+    ...lesson.credits,
+    [id]: creditAttempt(getOwn(lesson.credits, id) ?? emptyCredit, attempt, today),
+  };
+  if (isCorrect === null || getOwn(lesson.firstAnswers, id)) return { ...lesson, questions, credits };
   const first = { answer: { kind: 'responses', responses }, isCorrect, hints } as const;
-  return { ...lesson, questions, firstAnswers: { ...lesson.firstAnswers, [id]: first } };
+  return { ...lesson, questions, credits, firstAnswers: { ...lesson.firstAnswers, [id]: first } };
 }
 
 /** Returns true if the responses of `longer` equal or continue those of `other`. */

@@ -14,6 +14,7 @@ const finish = (tab: ProgressStore, slug: string, option: string) =>
       'q',
       { responses: [option], hints: 0 },
       { isFinished: true, isFirstAttemptCorrect: option === 'right' },
+      '2026-03-09',
     ),
     isStoryFinished: true,
     isDone: true,

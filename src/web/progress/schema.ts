@@ -6,6 +6,7 @@ import { MAX_MOVE_LENGTH, MAX_MOVES } from '#/course/puzzles/play-limits';
 import { step } from '#/engine/scenario/schema/command';
 import type { Attempt } from './answer';
 import { type Call, checklistAnswers, MAX_CALL_NAME_LENGTH, MAX_CUSTOM_ITEM_LENGTH } from './checklist';
+import { MARKS } from './credit';
 import type { Draft, DraftVersion } from './exercise-progress';
 import type { PracticeAnswer, QuestionProgress, StoredRun } from './progress';
 
@@ -66,6 +67,9 @@ export const movesSchema = z
   .array(z.string().check(z.maxLength(MAX_MOVE_LENGTH)))
   .check(z.maxLength(MAX_MOVES));
 export const bestMovesSchema = z.nullable(movesSchema);
+export const dilemmaPredictionSchema = z.optional(z.enum(['possible', 'impossible']));
+export const givenUpSchema = z.optional(z.literal(true));
+export const firstAttemptSchema = z.strictObject({ hints: countSchema, isUnaided: z.boolean() });
 
 export const callSchema: z.ZodMiniType<Call> = z.strictObject({
   name: z.string().check(z.maxLength(MAX_CALL_NAME_LENGTH)),
@@ -77,3 +81,4 @@ export const predictionSchema = z.nullable(z.strictObject({ option: stringSchema
 export const booleanSchema = z.boolean();
 export const routeNameSchema = z.nullable(stringSchema);
 export const dateSchema = z.nullable(z.string().check(z.regex(/^\d{4}-\d\d-\d\d$/)));
+export const creditSchema = z.strictObject({ mark: z.enum(MARKS), aidedOn: dateSchema });

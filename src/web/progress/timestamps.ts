@@ -3,6 +3,7 @@
  * future count as now. Timestamps that decide whether data is discarded are logical instead.
  */
 
+import type { Credit } from './credit';
 import { mapValuesStable } from './limits';
 import { getAnswerId } from './merge-progress';
 import type { Progress } from './progress';
@@ -36,13 +37,21 @@ function clampList<T>(
 /** Returns progress in which everything is dated before `nowMs`, so that the next change is the newest. */
 export function clampTimestamps(progress: Progress, nowMs: number): Progress {
   const today = formatLocalDate(nowMs);
+  const clampCredit = (credit: Credit): Credit =>
+    credit.aidedOn !== null && credit.aidedOn > today ? { ...credit, aidedOn: today } : credit;
   return {
     ...progress,
     lessons: mapValuesStable(progress.lessons, (lesson) => {
       const updatedAtMs = Math.min(lesson.updatedAtMs, nowMs - 1);
       const finishedOn = lesson.finishedOn !== null && lesson.finishedOn > today ? today : lesson.finishedOn;
-      const isUnchanged = updatedAtMs === lesson.updatedAtMs && finishedOn === lesson.finishedOn;
-      return isUnchanged ? lesson : { ...lesson, finishedOn, updatedAtMs };
+      const credits = mapValuesStable(lesson.credits, clampCredit);
+      const isUnchanged =
+        credits === lesson.credits && updatedAtMs === lesson.updatedAtMs && finishedOn === lesson.finishedOn;
+      return isUnchanged ? lesson : { ...lesson, credits, finishedOn, updatedAtMs };
+    }),
+    puzzles: mapValuesStable(progress.puzzles, (puzzle) => {
+      const credit = clampCredit(puzzle.credit);
+      return credit === puzzle.credit ? puzzle : { ...puzzle, credit };
     }),
     runs: mapValuesStable(progress.runs, (runs) =>
       clampList(

@@ -6,6 +6,7 @@ import { RunProvider } from '#/web/figure/run';
 import { Stage } from '#/web/figure/stage/Stage';
 import { Panel, type PanelProps, Verdict } from '#/web/puzzle/Panel';
 import { PlaybackButtons, RunProgress } from '#/web/puzzle/playback';
+import { usePendingResult } from '#/web/puzzle/use-pending-result';
 import { Button, PlayIcon, VisuallyHidden } from '#/web/ui';
 import { ExhibitView } from './ExhibitView';
 import { InlineCode } from './InlineCode';
@@ -166,6 +167,10 @@ export function ChoicePanel(props: ChoicePanelProps) {
   const { question, renderTitle } = props;
   const state = useChoiceQuestion(props);
   const { player, prompt, result } = state;
+  usePendingResult(
+    state.playback !== null && state.playback.state !== 'ended' && !state.rightIf,
+    props.onPendingChange,
+  );
   const exhibit = player || question.kind === 'predict' ? undefined : question.exhibit;
   return (
     <RunProvider value={player}>

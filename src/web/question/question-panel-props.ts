@@ -17,6 +17,8 @@ export interface QuestionPanelProps<Kind extends Question = Question> {
   lesson: { readonly slug: string; readonly scenario: Scenario; readonly module: ProtocolModule };
   saved: SavedResponses;
   onChange: (saved: SavedResponses) => void;
+  /** See `usePendingResult`. Must keep its identity between renders. */
+  onPendingChange?: ((isResultPending: boolean) => void) | undefined;
   /** The main button of a finished question, which leads on. */
   next: ReactNode;
   /** The address of the section that explains the answer. It is offered at the end, after a miss. */

@@ -57,6 +57,7 @@ export const MoreIcon = fromLucide(lucide.Ellipsis);
 export const DownloadIcon = fromLucide(lucide.Download);
 export const UploadIcon = fromLucide(lucide.Upload);
 export const CheckIcon = fromLucide(lucide.Check);
+export const RevisitIcon = fromLucide(lucide.Bookmark, 'currentColor');
 export const MenuIcon = fromLucide(lucide.Menu);
 export const ListIcon = fromLucide(lucide.List);
 export const SearchIcon = fromLucide(lucide.Search);

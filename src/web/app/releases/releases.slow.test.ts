@@ -5,11 +5,13 @@
  */
 
 import { lessonLoaders } from 'virtual:lesson-loaders';
+import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
 import { expect, it } from 'vitest';
 import { parseGradingLink } from '#/course/assignments/assignment';
 import { gradeSubmissions } from '#/course/assignments/grade-submissions';
 import { decodeSharedCode } from '#/course/exercises/link';
+import { findCurrent } from '#/course/grading/successors';
 import { decodeLink } from '#/engine/scenario/link/codec';
 import { openLink } from '#/engine/scenario/link/open';
 import { loadProtocol } from '#/protocols/load-protocol';
@@ -89,7 +91,7 @@ it.each(links)('opens the link in %s', async (_, link) => {
   const route = matchRoute(pathname.slice(1));
   if (route.page === 'lab' || route.page === 'embed') return expectScenarioToOpen(hash);
   if (route.page === 'picture') return expectPictureToOpen(hash);
-  if (route.page === 'puzzle') return expect(courseItems.puzzles).toContain(route.id);
+  if (route.page === 'puzzle') return expect(findCurrent(puzzles, route.id)).toBeDefined();
   if (route.page === 'lesson') return expect(lessons.map(({ slug }) => slug)).toContain(route.slug);
   if (route.page === 'assignment')
     return expect(parseGradingLink(hash, courseItems)).toMatchObject({ isDamaged: false });
@@ -108,9 +110,22 @@ it.each(Object.entries(progressFiles))('reads everything in %s', (_, text) => {
   expect(parseProgress(text)).toMatchObject({ ok: true, invalidPaths: [], progress: work });
 });
 
+it.each(Object.entries(progressFiles))(
+  'has every puzzle in %s, or a successor for its address',
+  (_, text) => {
+    expect(Object.keys(JSON.parse(text).puzzles).filter((id) => !findCurrent(puzzles, id))).toEqual([]);
+  },
+);
+
 it('keeps the full score for every question and puzzle of 1.0.0, from a hand-in and from progress', async () => {
   // If this fails, a goal or key has changed. Give that item a new id, and list the old one in its `replaces`.
-  const expected = { score: 209, 'maximum score': 209, 'first answers right': 140, 'puzzles solved': 69 };
+  const expected = {
+    score: 209,
+    unaided: 209,
+    'maximum score': 209,
+    'first answers right': 140,
+    'puzzles solved': 69,
+  };
   for (const cells of await gradeRelease('v1-0-0-everything')) {
     const lost = Object.entries(cells).filter(([column, cell]) =>
       column.endsWith(': solved') ? cell === 'no' : /^(wrong|not answered)/.test(String(cell)),
@@ -125,6 +140,8 @@ it('keeps the credit for puzzles and guided questions, from a hand-in and from p
   const expected = {
     'first answers right': 1,
     'puzzles solved': 2,
+    'puzzle overdraw: unaided': 'yes',
+    'puzzle fix-the-key: unaided': 'no',
     'puzzle majority: solved': 'no',
     'puzzle majority: hints': 1,
   };

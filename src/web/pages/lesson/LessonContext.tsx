@@ -46,7 +46,7 @@ export interface LessonProviderProps {
 export function LessonProvider({ lesson, slug, base = '../../', children }: LessonProviderProps) {
   const [context] = useState(() => createLesson(lesson, slug, base));
   const progress = useLessonProgress(slug);
-  const isQuizFinished = useQuizSteps(slug, lesson.data.quiz).every(({ isDone }) => isDone);
+  const isQuizFinished = useQuizSteps(slug, lesson.data.quiz).every(({ mark }) => mark !== 'open');
   const hasJustFinished = !progress.isDone && getRemainingActivities(progress, isQuizFinished).length === 0;
 
   useEffect(() => {

@@ -38,8 +38,8 @@ export function RestartLesson({ slug }: { slug: string }) {
       >
         <p>
           This clears the lesson’s prediction and quiz, and puts its puzzles back at their start. Your wins
-          still count. Your first quiz answers stay on record, and your review schedule and the other lessons
-          don’t change.
+          and marks stay. Your first quiz answers stay on record, and your review schedule and the other
+          lessons don’t change.
         </p>
       </Dialog>
     </div>

@@ -207,17 +207,23 @@ describe('saved runs', () => {
 describe('puzzles', () => {
   const ids = listLessonPuzzles('neither').map(({ id }) => id);
   const solve = (id = '') =>
-    act(() => getProgressStore().savePlay(id, { moves: [], hints: 0, best: ['wait'] }, () => true));
+    act(() =>
+      getProgressStore().savePlay(
+        id,
+        { moves: ['wait'], hints: 0, best: ['wait'] },
+        { isWin: () => true, isUnaided: () => true },
+      ),
+    );
 
   function finishOtherActivities(): void {
-    const finished = { responses: [], hints: 0, isFinished: true };
+    const finished = { mark: 'revisit', aidedOn: null } as const;
     getProgressStore().update('neither', (before) => ({
       ...before,
       isIntroTouched: true,
       prediction: { option: 'none' },
       isPredictionRevealed: true,
       isStoryFinished: true,
-      questions: Object.fromEntries(neitherLesson.quiz.map(({ id }) => [id, finished])),
+      credits: Object.fromEntries(neitherLesson.quiz.map(({ id }) => [id, finished])),
     }));
   }
 
@@ -227,7 +233,7 @@ describe('puzzles', () => {
     await render(<Quiz key="quiz" />);
     expect(getProgress().isDone).toBe(false);
     solve(ids[1]);
-    expect(getButton(/^Step 2: .*, done$/).getAttribute('aria-current')).toBe('step');
+    expect(getButton(/^Step 2: .*, done unaided$/).getAttribute('aria-current')).toBe('step');
     expect(getProgress()).toMatchObject({ isDone: true });
   });
 
@@ -272,23 +278,34 @@ describe('Quiz', () => {
     expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^Step 5 of 5/);
   });
 
-  it('marks a question whose twin was missed too, and links to its section from the recap', async () => {
+  it('marks a question after any miss, and links to its section from the recap', async () => {
     await openQuiz();
     press(/^Step 3/);
     choose('zero');
     press(/^Step 4/);
     choose('longer');
     choose('unknown');
-    expect(getPart('missed-step')).toBeNull();
     press(/^Step 3/);
     press('Try a similar case');
     choose('zero');
     press('Recap');
-    expect(getButton(/^Step 3/).getAttribute('aria-label')).toMatch(/, done with a miss$/);
-    expect(getButton(/^Step 4/).getAttribute('aria-label')).toMatch(/, done$/);
-    expect(queryAll('[data-part=missed-step] a').map((link) => link.textContent)).toEqual([
+    expect(getButton(/^Step 3/).getAttribute('aria-label')).toMatch(/, to revisit$/);
+    expect(getButton(/^Step 4/).getAttribute('aria-label')).toMatch(/, to revisit$/);
+    expect(queryAll('[data-part=to-revisit] a').map((link) => link.textContent)).toEqual([
       neitherLesson.quiz[0]?.section,
+      neitherLesson.quiz[1]?.section,
     ]);
+  });
+
+  it('shows a step’s mark only once its run has ended', async () => {
+    await openQuiz();
+    press(/^Step 3/);
+    const getSteps = () => page.querySelector('[aria-label="Quiz steps"]')?.innerHTML;
+    const before = getSteps();
+    choose('one');
+    expect(getSteps()).toBe(before);
+    press('Skip to the result');
+    expect(getButton(/^Step 3/).getAttribute('aria-label')).toMatch(/, done unaided$/);
   });
 
   it('marks possibilities with a miss, even if the last answer is right', async () => {
@@ -298,7 +315,7 @@ describe('Quiz', () => {
       if (i > 0) press('Next case');
       choose(id);
     }
-    expect(getPart('missed-step').textContent).toContain('You missed step 5');
+    expect(getPart('to-revisit').textContent).toContain('Step 5');
   });
 
   it('leads from the recap to each activity that is left', async () => {

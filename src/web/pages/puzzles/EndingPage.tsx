@@ -3,7 +3,7 @@ import { levels, puzzles } from 'virtual:lesson-puzzle-index';
 import { countMoves } from '#/course/puzzles/count-moves';
 import { formatCount } from '#/engine/text';
 import { coreLessons } from '#/web/pages/course/learning-paths';
-import { emptyProgress, getPuzzleProgress, useAllProgress } from '#/web/progress';
+import { emptyProgress, getPuzzleMark, getPuzzleProgress, useAllProgress } from '#/web/progress';
 import { hrefTo, Link, useRouteContext } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { ArrowRightIcon, ButtonLink, CopyButton, LinkIcon } from '#/web/ui';
@@ -15,8 +15,12 @@ import { GAME_TITLE } from './puzzle-order';
 export function EndingPage() {
   const { path } = useRouteContext();
   const progress = useAllProgress() ?? emptyProgress;
-  const results = levels.map((level) => ({ level, best: getPuzzleProgress(progress, level.id).best }));
-  const solvedCount = results.filter(({ best }) => best).length;
+  const results = levels.map((level) => ({
+    level,
+    mark: getPuzzleMark(progress, level),
+    best: getPuzzleProgress(progress, level.id).best,
+  }));
+  const solvedCount = results.filter(({ mark }) => mark !== 'open').length;
   const scores = results.flatMap(({ level: { par }, best }) =>
     best && par !== null ? { moves: countMoves(best), par } : [],
   );
@@ -57,9 +61,9 @@ export function EndingPage() {
           )}
         </div>
         <ol className={styles.results} aria-label="Your results">
-          {results.map(({ level, best }) => (
+          {results.map(({ level, mark, best }) => (
             <li key={level.id}>
-              <PuzzleLink puzzle={level} best={best} concept={level.concept} />
+              <PuzzleLink puzzle={level} mark={mark} best={best} concept={level.concept} />
             </li>
           ))}
         </ol>

@@ -1,8 +1,10 @@
 /** The frame of the pages under `/play/`. Its slim bar replaces the site's header, so that a panel fits a phone. */
+
 import { type ListedPuzzle, levels } from 'virtual:lesson-puzzle-index';
 import { type ReactNode, useEffect } from 'react';
 import { cacheLesson } from '#/web/pages/lesson/lesson-download';
-import { emptyProgress, getPuzzleProgress, useAllProgress } from '#/web/progress';
+import { emptyProgress, getPuzzleMark, useAllProgress } from '#/web/progress';
+import { formatMarkedName, MarkIcon } from '#/web/progress/MarkIcon';
 import { ProgressWarning } from '#/web/progress/ProgressWarning';
 import { Link } from '#/web/router';
 import { Logo } from '#/web/ui';
@@ -42,16 +44,17 @@ export function GameFrame({ current, links, children }: Props) {
         </div>
         <ol className={styles.dots}>
           {series.map((puzzle, i) => {
-            const isSolved = getPuzzleProgress(progress, puzzle.id).best !== null;
+            const mark = getPuzzleMark(progress, puzzle);
             return (
               <li key={puzzle.id}>
                 <Link
                   to={getPuzzlePath(puzzle)}
                   title={puzzle.title}
-                  aria-label={`Level ${i + 1}: ${puzzle.title}${isSolved ? ', solved' : ''}`}
+                  aria-label={formatMarkedName(`Level ${i + 1}: ${puzzle.title}`, mark)}
                   aria-current={puzzle === current ? 'page' : undefined}
-                  data-solved={isSolved || undefined}
-                />
+                >
+                  <MarkIcon mark={mark} />
+                </Link>
               </li>
             );
           })}

@@ -3,7 +3,7 @@ import { levels } from 'virtual:lesson-puzzle-index';
 import { type ReactNode, useEffect, useState } from 'react';
 import type { Play } from '#/course/puzzles/play';
 import { useReducedMotion } from '#/web/figure/use-reduced-motion';
-import { emptyProgress, getPuzzleProgress, useAllProgress } from '#/web/progress';
+import { emptyProgress, getPuzzleMark, getPuzzleProgress, useAllProgress } from '#/web/progress';
 import { Panel, PlayStage } from '#/web/puzzle';
 import { Link } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
@@ -45,7 +45,12 @@ function useScriptedPlay(start: Play) {
 
 function ResumeLink() {
   const progress = useAllProgress() ?? emptyProgress;
-  const index = findResumeIndex(levels.map(({ id }) => getPuzzleProgress(progress, id)));
+  const index = findResumeIndex(
+    levels.map((level) => ({
+      mark: getPuzzleMark(progress, level),
+      movedAtMs: getPuzzleProgress(progress, level.id).movedAtMs,
+    })),
+  );
   if (index === null) return null;
   const { to, label } = getLevelDestination(index);
   return <NextButton to={to} label={index < levels.length ? `Continue with level ${index + 1}` : label} />;

@@ -1,13 +1,16 @@
 import type { ListedPuzzle } from 'virtual:lesson-puzzle-index';
 import { countMoves } from '#/course/puzzles/count-moves';
-import { formatCount } from '#/engine/text';
+import { capitalize, formatCount } from '#/engine/text';
+import type { Mark } from '#/web/progress';
+import { MARK_LABELS, MarkIcon } from '#/web/progress/MarkIcon';
 import { Link } from '#/web/router';
-import { CheckIcon, VisuallyHidden } from '#/web/ui';
+import { VisuallyHidden } from '#/web/ui';
 import styles from './PuzzleLink.module.css';
 import { getPuzzlePath } from './puzzle-order';
 
 interface Props {
   puzzle: ListedPuzzle;
+  mark: Mark;
   /** The moves of the learner's best win, if there is one. */
   best: readonly string[] | null;
   /** The name of what the puzzle shows. It stays hidden until the win. */
@@ -22,13 +25,13 @@ function formatNote({ par }: ListedPuzzle, best: Props['best']): string {
 }
 
 /** A row in a list of puzzles. */
-export function PuzzleLink({ puzzle, best, concept }: Props) {
+export function PuzzleLink({ puzzle, mark, best, concept }: Props) {
   return (
-    <Link to={getPuzzlePath(puzzle)} className={styles.link} data-solved={best ? true : undefined}>
-      <span className={styles.mark}>{best && <CheckIcon size={15} />}</span>
+    <Link to={getPuzzlePath(puzzle)} className={styles.link}>
+      <MarkIcon mark={mark} />
       <span>
-        {best && <VisuallyHidden>Solved: </VisuallyHidden>}
-        {best && concept && <b>{concept}</b>} {puzzle.title}
+        {mark !== 'open' && <VisuallyHidden>{`${capitalize(MARK_LABELS[mark])}: `}</VisuallyHidden>}
+        {mark !== 'open' && concept && <b>{concept}</b>} {puzzle.title}
       </span>{' '}
       <small>{formatNote(puzzle, best)}</small>
     </Link>

@@ -43,7 +43,7 @@ export function PuzzlePage({ listed, loaded, isGuess }: Props) {
         next={<NextButton {...next} />}
         renderTitle={(title) => <PageTitle>{title}</PageTitle>}
       />
-      <AssignmentLink kind="puzzles" slug={listed.id} />
+      <AssignmentLink kind="puzzles" slug={listed.id} replaces={listed.replaces} />
     </GameFrame>
   );
 }

@@ -2,7 +2,7 @@
 import { levels, puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
 import { getLessonDrawing, Thumbnail } from '#/web/pages/course/Thumbnail';
-import { emptyProgress, getPuzzleProgress, useAllProgress } from '#/web/progress';
+import { emptyProgress, getPuzzleMark, getPuzzleProgress, useAllProgress } from '#/web/progress';
 import { Link } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
 import { Notice } from '#/web/ui';
@@ -14,7 +14,7 @@ import { listLessonPuzzles } from './puzzle-order';
 export function PuzzlesPage({ isFallback = false }: { isFallback?: boolean }) {
   const progress = useAllProgress() ?? emptyProgress;
   const getBest = (id: string) => getPuzzleProgress(progress, id).best;
-  const solvedCount = puzzles.filter(({ id }) => getBest(id)).length;
+  const solvedCount = puzzles.filter((puzzle) => getPuzzleMark(progress, puzzle) !== 'open').length;
   return (
     <>
       {isFallback && (
@@ -25,6 +25,8 @@ export function PuzzlesPage({ isFallback = false }: { isFallback?: boolean }) {
       <PageHeader title="Puzzles" status={`${solvedCount} of ${puzzles.length} solved`}>
         Break a system, or defend it against the lab. New here? Start with{' '}
         <Link to="/play/">{`the game of ${levels.length} levels`}</Link>.
+        {puzzles.some((puzzle) => getPuzzleMark(progress, puzzle) === 'revisit') &&
+          ' A bookmark means “to revisit”: solve that puzzle unaided on another day to earn its tick.'}
       </PageHeader>
       <div className={styles.lessons}>
         {lessons
@@ -38,7 +40,11 @@ export function PuzzlesPage({ isFallback = false }: { isFallback?: boolean }) {
               <ul>
                 {listLessonPuzzles(slug).map((puzzle) => (
                   <li key={puzzle.id}>
-                    <PuzzleLink puzzle={puzzle} best={getBest(puzzle.id)} />
+                    <PuzzleLink
+                      puzzle={puzzle}
+                      mark={getPuzzleMark(progress, puzzle)}
+                      best={getBest(puzzle.id)}
+                    />
                   </li>
                 ))}
               </ul>

@@ -1,5 +1,6 @@
 import type { ComponentProps } from 'react';
-import { isSolvedBy } from '#/course/puzzles/solution';
+import { isSolvedBy, isUnaided } from '#/course/puzzles/solution';
+import type { PlayGrader } from '#/web/progress/puzzle-progress';
 import { getProgressStore, usePuzzleProgress } from '#/web/progress/use-progress';
 import { PuzzlePanel } from '#/web/puzzle';
 import { hrefTo, useRouteContext } from '#/web/router';
@@ -12,12 +13,16 @@ export function SavedPuzzle(props: Props) {
   const { id } = loaded.puzzle;
   const { path } = useRouteContext();
   const saved = usePuzzleProgress(id);
+  const grader: PlayGrader = {
+    isWin: (moves) => isSolvedBy(loaded, moves),
+    isUnaided: (play) => isUnaided(loaded, play),
+  };
   return (
     <PuzzlePanel
       key={id}
       {...props}
       saved={saved}
-      onChange={(play) => getProgressStore().savePlay(id, play, (moves) => isSolvedBy(loaded, moves))}
+      onChange={(play) => getProgressStore().savePlay(id, play, grader)}
       getShareUrl={() => new URL(hrefTo(path, `/play/${id}/`), location.href).href}
     />
   );

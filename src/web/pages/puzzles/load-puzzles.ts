@@ -1,3 +1,4 @@
+import { finalBreaks, type ListedPuzzle } from 'virtual:lesson-puzzle-index';
 import { puzzleLoaders } from 'virtual:lesson-puzzle-loaders';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import { loadProtocol } from '#/protocols/load-protocol';
@@ -7,7 +8,7 @@ import { loadProtocol } from '#/protocols/load-protocol';
  * @param lesson The lesson's slug.
  * @throws If the chunk can't be fetched, or a puzzle has no recorded solution.
  */
-export async function loadPuzzles(lesson: string): Promise<LoadedPuzzle[]> {
+async function loadChunk(lesson: string): Promise<LoadedPuzzle[]> {
   const load = Object.hasOwn(puzzleLoaders, lesson) ? puzzleLoaders[lesson] : undefined;
   if (!load) return [];
   const { puzzles, solutions } = await load();
@@ -20,3 +21,14 @@ export async function loadPuzzles(lesson: string): Promise<LoadedPuzzle[]> {
     }),
   );
 }
+
+/** Loads the puzzles that a lesson sets, without those of the final test. Throws like `loadChunk`. */
+export const loadPuzzles = async (lesson: string): Promise<LoadedPuzzle[]> =>
+  (await loadChunk(lesson)).filter(({ puzzle }) => !finalBreaks.some(({ id }) => id === puzzle.id));
+
+/** Resolves to undefined if the lesson has no such puzzle. Throws like `loadChunk`. */
+export const loadPuzzle = async ({
+  lesson,
+  id,
+}: Pick<ListedPuzzle, 'lesson' | 'id'>): Promise<LoadedPuzzle | undefined> =>
+  (await loadChunk(lesson)).find(({ puzzle }) => puzzle.id === id);

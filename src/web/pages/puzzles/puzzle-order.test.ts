@@ -59,10 +59,16 @@ it.each([
 });
 
 it('resumes after the last level played, and not at one that was skipped', () => {
-  const untouched = { best: null, movedAtMs: 0 };
-  const solved = { best: ['wait'], movedAtMs: 1 };
+  const untouched = { mark: 'open' as const, movedAtMs: 0 };
+  const solved = { mark: 'revisit' as const, movedAtMs: 1 };
   expect(findResumeIndex([untouched, untouched])).toBeNull();
   expect(findResumeIndex([untouched, solved, untouched])).toBe(2);
-  expect(findResumeIndex([{ best: null, movedAtMs: 2 }, solved])).toBe(0);
+  expect(findResumeIndex([{ mark: 'open' as const, movedAtMs: 2 }, solved])).toBe(0);
   expect(findResumeIndex([solved, solved])).toBe(2);
+});
+
+it('leads a retired address to its successor', () => {
+  const candidates = puzzles.slice(0, 2).map((puzzle, i) => ({ ...puzzle, replaces: [`old-${i}`] }));
+  expect(findPuzzle('old-1', candidates)).toBe(candidates[1]);
+  expect(findPuzzle('old-', candidates)).toBeUndefined();
 });

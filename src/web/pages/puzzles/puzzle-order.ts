@@ -1,6 +1,8 @@
 /** Where puzzles are, and what follows each. */
+
 import { type ListedPuzzle, levels, puzzles } from 'virtual:lesson-puzzle-index';
-import type { PuzzleProgress } from '#/web/progress/puzzle-progress';
+import { findCurrent, listIds } from '#/course/grading/successors';
+import type { Mark } from '#/web/progress';
 
 export const GAME_TITLE = 'You are the network';
 export const ENDING_PATH = '/play/end/';
@@ -32,14 +34,14 @@ export function findNext(puzzle: ListedPuzzle): Destination {
   };
 }
 
-/** Finds the puzzle that an address means, also if it was cut short, or took in the punctuation after it. */
+/** Finds the puzzle that an address means, also if its id is retired, was cut short, or took in the punctuation after it. */
 export function findPuzzle(
   address: string,
   candidates: readonly ListedPuzzle[] = puzzles,
 ): ListedPuzzle | undefined {
   const start = address.toLowerCase().replace(/[^a-z0-9-].*/, '');
-  const matches = candidates.filter(({ id }) => id.startsWith(start));
-  return matches.length === 1 ? matches[0] : matches.find(({ id }) => id === start);
+  const matches = candidates.filter((puzzle) => listIds(puzzle).some((id) => id.startsWith(start)));
+  return matches.length === 1 ? matches[0] : findCurrent(matches, start);
 }
 
 /** Parameters that social sites and newsletters add to healthy links. */
@@ -54,10 +56,10 @@ export const hasUnreadableSuffix = (search: string, hash: string): boolean =>
  * @param plays One for each level.
  * @returns An index for `getLevelDestination`, or null if no level has been played.
  */
-export function findResumeIndex(plays: readonly Pick<PuzzleProgress, 'best' | 'movedAtMs'>[]): number | null {
+export function findResumeIndex(plays: readonly { mark: Mark; movedAtMs: number }[]): number | null {
   const latestMs = Math.max(...plays.map(({ movedAtMs }) => movedAtMs));
   if (latestMs <= 0) return null;
   const latest = plays.findLastIndex(({ movedAtMs }) => movedAtMs === latestMs);
-  const index = plays.findIndex(({ best }, i) => i >= latest && !best);
+  const index = plays.findIndex(({ mark }, i) => i >= latest && mark === 'open');
   return index < 0 ? plays.length : index;
 }

@@ -12,12 +12,19 @@ const storage = createSafeStorage(() => window.localStorage);
 /** @param hash The fragment of the assignment's link. */
 export const rememberAssignment = (hash: string): void => void storage.write(KEY, hash);
 
+interface Props {
+  kind: ItemKind;
+  slug: string;
+  /** The item's retired ids. */
+  replaces?: readonly string[] | undefined;
+}
+
 /** Renders nothing unless that assignment lists this item. */
-export function AssignmentLink({ kind, slug }: { kind: ItemKind; slug: string }) {
+export function AssignmentLink({ kind, slug, replaces = [] }: Props) {
   const [hash, setHash] = useState('');
   useEffect(() => setHash(storage.read(KEY) ?? ''), []);
   const assignment = decodeAssignment(hash);
-  if (!assignment?.[kind].includes(slug)) return null;
+  if (!assignment?.[kind].some((id) => id === slug || replaces.includes(id))) return null;
   return (
     <Link
       to={`/assignment/${hash}`}

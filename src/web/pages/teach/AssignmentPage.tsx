@@ -10,10 +10,10 @@ import {
   listUnknownItems,
 } from '#/course/assignments/assignment';
 import { MAX_NAME_LENGTH } from '#/course/assignments/submission';
+import { findCurrent, listIds, type Replaceable } from '#/course/grading/successors';
 import {
   getExerciseProgress,
   getLessonProgress,
-  getPuzzleProgress,
   type Progress,
   ProgressWarning,
   useAllProgress,
@@ -52,17 +52,17 @@ export function AssignmentPage() {
   );
 }
 
-/** Loads the ids of each lesson's questions and the puzzles. */
+/** Loads each lesson's questions and the puzzles. */
 function useWorkDetails(assignment: Assignment) {
-  const [questionIds, setQuestionIds] = useState<ReadonlyMap<string, readonly string[]>>(new Map());
+  const [quizzes, setQuizzes] = useState<ReadonlyMap<string, readonly Replaceable[]>>(new Map());
   const [winChecks, setWinChecks] = useState<ReadonlyMap<string, (moves: readonly string[]) => boolean>>(
     new Map(),
   );
   const load = useEffectEvent((signal: AbortSignal) => {
     const grader = import('./browser-grader').then(({ createGrader }) => createGrader(signal));
-    async function loadQuestionIds(slug: string): Promise<void> {
-      const ids = (await (await grader).loadQuiz(slug)).map(({ id }) => id);
-      setQuestionIds((loaded) => new Map(loaded).set(slug, ids));
+    async function loadQuiz(slug: string): Promise<void> {
+      const quiz = await (await grader).loadQuiz(slug);
+      setQuizzes((loaded) => new Map(loaded).set(slug, quiz));
     }
     async function loadWinCheck(id: string): Promise<void> {
       const puzzle = await (await grader).loadPuzzle(id);
@@ -72,7 +72,7 @@ function useWorkDetails(assignment: Assignment) {
     // Offline, each item's status says what is known without these.
     void Promise.allSettled([
       grader,
-      ...assignment.lessons.map(loadQuestionIds),
+      ...assignment.lessons.map(loadQuiz),
       ...assignment.puzzles.map(loadWinCheck),
     ]);
   });
@@ -81,7 +81,7 @@ function useWorkDetails(assignment: Assignment) {
     load(controller.signal);
     return () => controller.abort();
   }, []);
-  return { questionIds, winChecks };
+  return { quizzes, winChecks };
 }
 
 function Work({ assignment, progress }: { assignment: DecodedAssignment; progress: Progress }) {
@@ -91,23 +91,25 @@ function Work({ assignment, progress }: { assignment: DecodedAssignment; progres
     lessons: assignment.lessons.filter((slug) => courseItems.lessons.includes(slug)),
     exercises: assignment.exercises.filter((slug) => courseItems.exercises.includes(slug)),
   };
-  const unknown = listUnknownItems(assignment, courseItems);
-  const { questionIds, winChecks } = useWorkDetails(known);
+  const unknown = listUnknownItems(assignment, { ...courseItems, puzzles: puzzles.flatMap(listIds) });
+  const { quizzes, winChecks } = useWorkDetails(known);
   const items = [
     ...known.lessons.map((slug) => ({
       path: `/learn/${slug}/`,
       title: lessons.find((lesson) => lesson.slug === slug)?.term,
       kind: 'Lesson',
-      ...getLessonItemStatus(getLessonProgress(progress, slug), questionIds.get(slug)),
+      ...getLessonItemStatus(getLessonProgress(progress, slug), quizzes.get(slug)),
     })),
-    ...puzzles
-      .filter(({ id }) => assignment.puzzles.includes(id))
-      .map(({ id, title }) => ({
+    ...assignment.puzzles.flatMap((id) => {
+      const puzzle = findCurrent(puzzles, id);
+      if (!puzzle) return [];
+      return {
         path: `/play/${id}/`,
-        title,
+        title: puzzle.title,
         kind: 'Puzzle',
-        ...getPuzzleItemStatus(getPuzzleProgress(progress, id), winChecks.get(id)),
-      })),
+        ...getPuzzleItemStatus(progress, id, puzzle, winChecks.get(id)),
+      };
+    }),
     ...known.exercises.map((slug) => ({
       path: `/exercises/${slug}/`,
       title: exercises.get(slug)?.title,
@@ -120,7 +122,7 @@ function Work({ assignment, progress }: { assignment: DecodedAssignment; progres
     <>
       <p>
         Your work is saved only in this browser, so use the same one throughout. In a quiz, your teacher sees
-        your first answer.
+        your first answer, and whether you first solved a puzzle unaided.
       </p>
       {assignment.isDamaged && (
         <Notice tone="warning" title="This link is damaged">

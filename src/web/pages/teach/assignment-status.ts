@@ -1,8 +1,13 @@
 /** What a student has left to do. It describes what the file will hold, so that they see what the teacher will. */
 
-import type { SavedPlay } from '#/course/puzzles/solution';
+import { listAcceptedIds, listIds, type Replaceable } from '#/course/grading/successors';
 import { formatCount } from '#/engine/text';
-import { type ExerciseProgress, findLastPassingDraft } from '#/web/progress';
+import {
+  type ExerciseProgress,
+  findLastPassingDraft,
+  getPuzzleProgress,
+  type Progress,
+} from '#/web/progress';
 import type { LessonProgress } from '#/web/progress/progress';
 
 export interface ItemStatus {
@@ -10,26 +15,37 @@ export interface ItemStatus {
   readonly text: string;
 }
 
-/** @param questionIds The lesson's quiz. Undefined if it hasn't loaded. */
+/** @param questions The lesson's quiz. Undefined if it hasn't loaded. */
 export function getLessonItemStatus(
   lesson: LessonProgress,
-  questionIds: readonly string[] | undefined,
+  questions: readonly Replaceable[] | undefined,
 ): ItemStatus {
   const answered = Object.keys(lesson.firstAnswers);
-  if (!questionIds) return { isDone: false, text: `${formatCount(answered.length, 'question')} answered` };
-  const openCount = questionIds.filter((id) => !answered.includes(id)).length;
+  if (!questions) return { isDone: false, text: `${formatCount(answered.length, 'question')} answered` };
+  const openCount = questions.filter(
+    (question) => !listIds(question).some((id) => answered.includes(id)),
+  ).length;
   return {
     isDone: openCount === 0,
     text:
-      openCount === 0 ? 'Done' : `Left to do: ${openCount} of ${formatCount(questionIds.length, 'question')}`,
+      openCount === 0 ? 'Done' : `Left to do: ${openCount} of ${formatCount(questions.length, 'question')}`,
   };
 }
 
-/** @param isWin Replays moves. Undefined if the puzzle hasn't loaded. */
+/**
+ * @param puzzle The puzzle that has the assigned id, or has replaced it.
+ * @param isWin Replays moves. Undefined if the puzzle hasn't loaded.
+ */
 export function getPuzzleItemStatus(
-  { moves, hints, best }: SavedPlay,
+  progress: Progress,
+  assignedId: string,
+  puzzle: Replaceable,
   isWin: ((moves: readonly string[]) => boolean) | undefined,
 ): ItemStatus {
+  const retiredIds = listAcceptedIds(assignedId, puzzle).filter((id) => id !== puzzle.id);
+  if (retiredIds.some((id) => getPuzzleProgress(progress, id).best))
+    return { isDone: true, text: 'You solved the puzzle that this one replaces' };
+  const { moves, hints, best } = getPuzzleProgress(progress, puzzle.id);
   if (!best)
     return { isDone: false, text: moves.length + hints > 0 ? 'Started, not solved yet' : 'Not started' };
   if (isWin && !isWin(best))

@@ -4,8 +4,9 @@ import { lessonLoaders } from 'virtual:lesson-loaders';
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import type { Grader } from '#/course/assignments/grade-work';
 import { MAX_TEST_MS, TEST_TIMEOUT_MESSAGE } from '#/course/exercises/code-error';
+import { findCurrent } from '#/course/grading/successors';
 import type { LessonData } from '#/course/schema/lesson';
-import { loadPuzzles } from '#/web/pages/puzzles/load-puzzles';
+import { loadPuzzle } from '#/web/pages/puzzles/load-puzzles';
 import { testCode } from '#/web/workers/exercise-client';
 
 export const createGrader = (signal: AbortSignal): Grader => ({
@@ -15,11 +16,11 @@ export const createGrader = (signal: AbortSignal): Grader => ({
     return (lesson.data as LessonData).quiz;
   },
   async loadPuzzle(id) {
-    const lesson = puzzles.find((listed) => listed.id === id)?.lesson;
-    if (!lesson) return undefined;
-    const loaded = await loadPuzzles(lesson).catch(() => undefined);
+    const listed = findCurrent(puzzles, id);
+    if (!listed) return undefined;
+    const loaded = await loadPuzzle(listed).catch(() => undefined);
     if (!loaded) throw new Error('A puzzle could not be loaded. Check your connection, and try again.');
-    return loaded.find(({ puzzle }) => puzzle.id === id);
+    return loaded;
   },
   async testCode(slug, source) {
     const timeout = AbortSignal.timeout(MAX_TEST_MS);

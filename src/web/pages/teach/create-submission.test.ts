@@ -6,7 +6,13 @@ import { getLessonItemStatus, getPuzzleItemStatus } from './assignment-status';
 import { createSubmission } from './create-submission';
 
 const answer = (option: string, isFirstAttemptCorrect: boolean, lesson = emptyLessonProgress) =>
-  saveResponses(lesson, 'q', { responses: [option], hints: 0 }, { isFinished: true, isFirstAttemptCorrect });
+  saveResponses(
+    lesson,
+    'q',
+    { responses: [option], hints: 0 },
+    { isFinished: true, isFirstAttemptCorrect },
+    '2026-03-09',
+  );
 
 it('hands in the answer from before a quiz was started again', () => {
   const restarted = restartQuiz(answer('a', false));
@@ -21,18 +27,26 @@ it('hands in the answer from before a quiz was started again', () => {
 
 it('tells a student which questions of the present quiz are left', () => {
   const lesson = answer('a', false);
-  expect(getLessonItemStatus(lesson, ['q', 'r']).text).toBe('Left to do: 1 of 2 questions');
-  expect(getLessonItemStatus(lesson, ['q'])).toEqual({ isDone: true, text: 'Done' });
-  expect(getLessonItemStatus(lesson, ['new']).isDone).toBe(false);
+  expect(getLessonItemStatus(lesson, [{ id: 'q' }, { id: 'r' }]).text).toBe('Left to do: 1 of 2 questions');
+  expect(getLessonItemStatus(lesson, [{ id: 'new', replaces: ['q'] }])).toEqual({
+    isDone: true,
+    text: 'Done',
+  });
+  expect(getLessonItemStatus(lesson, [{ id: 'new' }]).isDone).toBe(false);
 });
 
 it('hands in the best win of a puzzle, and shows it as done only while it still wins', async () => {
   const tab = await new FakeBrowser().open();
   const play = { moves: ['later'], hints: 1, best: ['wait'] };
-  for (const id of ['assigned', 'other']) tab.savePlay(id, play, () => true);
+  for (const id of ['assigned', 'other'])
+    tab.savePlay(id, play, { isWin: () => true, isUnaided: () => false });
   const assignment = { title: 'Week 1', lessons: [], puzzles: ['assigned'], exercises: [] };
-  const { puzzles } = createSubmission(assignment, { student: 'Ann' }, tab.store.getState().progress);
-  expect(puzzles).toEqual([{ slug: 'assigned', moves: ['wait'], hints: 1 }]);
-  expect(getPuzzleItemStatus(play, () => true).isDone).toBe(true);
-  expect(getPuzzleItemStatus(play, () => false).isDone).toBe(false);
+  const { progress } = tab.store.getState();
+  const { puzzles } = createSubmission(assignment, { student: 'Ann' }, progress);
+  expect(puzzles).toEqual([{ slug: 'assigned', moves: ['wait'], hints: 1, isUnaided: false }]);
+  expect(getPuzzleItemStatus(progress, 'assigned', { id: 'assigned' }, () => true).isDone).toBe(true);
+  expect(getPuzzleItemStatus(progress, 'assigned', { id: 'assigned' }, () => false).isDone).toBe(false);
+  expect(
+    getPuzzleItemStatus(progress, 'new', { id: 'new', replaces: ['assigned'] }, () => false).isDone,
+  ).toBe(true);
 });

@@ -1,5 +1,7 @@
+import { puzzles } from 'virtual:lesson-puzzle-index';
 import type { Assignment } from '#/course/assignments/assignment';
 import { SUBMISSION_FORMAT, type Submission } from '#/course/assignments/submission';
+import { findCurrent, listAcceptedIds } from '#/course/grading/successors';
 import {
   findLastPassingDraft,
   getExerciseProgress,
@@ -14,6 +16,9 @@ export function createSubmission(
   identity: Pick<Submission, 'student' | 'studentId'>,
   progress: Progress,
 ): Submission {
+  const puzzleIds = new Set(
+    assignment.puzzles.flatMap((id) => listAcceptedIds(id, findCurrent(puzzles, id))),
+  );
   return {
     format: SUBMISSION_FORMAT,
     ...identity,
@@ -30,9 +35,9 @@ export function createSubmission(
       });
       return { slug, firstAnswers };
     }),
-    puzzles: assignment.puzzles.map((slug) => {
-      const { best, hints } = getPuzzleProgress(progress, slug);
-      return { slug, moves: best && [...best], hints };
+    puzzles: Array.from(puzzleIds, (slug) => {
+      const { best, firstAttempt } = getPuzzleProgress(progress, slug);
+      return { slug, moves: best && [...best], ...firstAttempt };
     }),
     exercises: assignment.exercises.map((slug) => {
       const exercise = getExerciseProgress(progress, slug);

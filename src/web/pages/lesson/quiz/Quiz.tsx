@@ -17,15 +17,13 @@ const NEAR_MARGIN = '100% 0px';
 const RECAP_ID = 'what-to-remember';
 
 async function loadContent(slug: string) {
-  const [{ StepPanel }, { PrintedPuzzles }, { SkillPicture }, { hasUncorrectedMiss }, puzzles] =
-    await Promise.all([
-      import('./StepPanel'),
-      import('./PrintedPuzzles'),
-      import('#/web/question/SkillPicture'),
-      import('#/course/grading/question-state'),
-      import('#/web/pages/puzzles/load-puzzles').then(({ loadPuzzles }) => loadPuzzles(slug)),
-    ]);
-  return { StepPanel, PrintedPuzzles, SkillPicture, hasUncorrectedMiss, puzzles };
+  const [{ StepPanel }, { PrintedPuzzles }, { SkillPicture }, puzzles] = await Promise.all([
+    import('./StepPanel'),
+    import('./PrintedPuzzles'),
+    import('#/web/question/SkillPicture'),
+    import('#/web/pages/puzzles/load-puzzles').then(({ loadPuzzles }) => loadPuzzles(slug)),
+  ]);
+  return { StepPanel, PrintedPuzzles, SkillPicture, puzzles };
 }
 
 /** Loads at the first scroll, because printing from the browser's menu can't wait for a download. */
@@ -52,11 +50,12 @@ export function Quiz() {
   const stepRef = useRef<HTMLElement>(null);
   const isNear = useHasBeenVisible(ref, NEAR_MARGIN);
   const { content, hasFailed } = useContent(slug, isNear);
-  const steps = useQuizSteps(slug, data.quiz, content?.hasUncorrectedMiss);
+  const steps = useQuizSteps(slug, data.quiz);
   const isProgressLoaded = useAllProgress() !== null;
   const [index, setIndex] = useState<number | null>(null);
+  const [isResultPending, setIsResultPending] = useState(false);
   const recapIndex = steps.length;
-  const firstOpenIndex = steps.findIndex(({ isDone }) => !isDone);
+  const firstOpenIndex = steps.findIndex(({ mark, isPlayed }) => mark === 'open' || !isPlayed);
   // Chosen once, so that a finished step stays on screen.
   if (index === null && isProgressLoaded) setIndex(firstOpenIndex < 0 ? recapIndex : firstOpenIndex);
   const activeIndex = index ?? 0;
@@ -85,7 +84,12 @@ export function Quiz() {
   );
   return (
     <div ref={ref} id="the-quiz" data-part="quiz" data-wide="" className={styles.quiz}>
-      <StepButtons steps={steps} activeIndex={activeIndex} onSelect={goTo} />
+      <StepButtons
+        steps={steps}
+        activeIndex={activeIndex}
+        isResultPending={isResultPending}
+        onSelect={goTo}
+      />
       {content ? (
         <content.PrintedPuzzles puzzles={content.puzzles} />
       ) : (
@@ -108,7 +112,12 @@ export function Quiz() {
               <p role="alert">The quiz didn’t load. Check your connection, and reload the page.</p>
             )}
             {isNear && isProgressLoaded && content && (
-              <content.StepPanel index={activeIndex} puzzles={content.puzzles} next={next} />
+              <content.StepPanel
+                index={activeIndex}
+                puzzles={content.puzzles}
+                next={next}
+                onPendingChange={setIsResultPending}
+              />
             )}
           </div>
         )}

@@ -1,8 +1,9 @@
-/** The quiz's last step: the takeaways, what was missed, what is left to do, and the next lesson. */
+/** The quiz's last step: the takeaways, what to revisit, what is left to do, and the next lesson. */
 
 import { createContext, type ReactNode, useContext } from 'react';
 import { getHeadingId } from '#/course/heading-id';
 import { formatCount } from '#/engine/text';
+import { MarkIcon } from '#/web/progress/MarkIcon';
 import { getRemainingActivities, restartQuiz } from '#/web/progress/progress';
 import { useLessonProgress } from '#/web/progress/use-progress';
 import { Button, CheckIcon, ResetIcon } from '#/web/ui';
@@ -22,7 +23,7 @@ interface RecapProps {
 
 function LessonStatus({ steps, onSelect }: RecapProps) {
   const progress = useLessonProgress(useLesson().slug);
-  const leftCount = steps.filter(({ isDone }) => !isDone).length;
+  const leftCount = steps.filter(({ mark }) => mark === 'open').length;
   if (progress.isDone) {
     return (
       <p className={styles.finished}>
@@ -37,7 +38,7 @@ function LessonStatus({ steps, onSelect }: RecapProps) {
     story: 'Play the story',
     quiz: `Finish ${formatCount(leftCount, 'quiz step')}`,
   };
-  const showStepLeft = () => onSelect(steps.findIndex(({ isDone }) => !isDone));
+  const showStepLeft = () => onSelect(steps.findIndex(({ mark }) => mark === 'open'));
   return (
     <nav aria-labelledby="left-to-do" className={styles.remaining}>
       <b id="left-to-do">Left to do</b>
@@ -56,15 +57,31 @@ function LessonStatus({ steps, onSelect }: RecapProps) {
   );
 }
 
-function MissedSteps({ steps }: Pick<RecapProps, 'steps'>) {
-  return steps.map(
-    ({ id, title, sectionToReread }, i) =>
-      sectionToReread && (
-        <p key={id} className={styles.reread} data-part="missed-step">
-          <b>{`You missed step ${i + 1},`}</b> {`“${title}”. Reread: `}
-          <a href={`#${getHeadingId(sectionToReread)}`}>{sectionToReread}</a>
-        </p>
-      ),
+function StepsToRevisit({ steps, onSelect }: RecapProps) {
+  if (!steps.some(({ mark }) => mark === 'revisit')) return null;
+  return (
+    <div className={styles.revisit} data-part="to-revisit">
+      <p>
+        <b>To revisit.</b> On another day, do a step without a hint or a miss to earn its tick.
+      </p>
+      {steps.map(
+        ({ kind, id, title, mark, section }, i) =>
+          mark === 'revisit' && (
+            <div key={`${kind} ${id}`}>
+              <Button
+                variant="quiet"
+                icon={<MarkIcon mark={mark} />}
+                onClick={() => onSelect(i)}
+              >{`Step ${i + 1}: ${title}`}</Button>
+              {section && (
+                <span>
+                  Reread: <a href={`#${getHeadingId(section)}`}>{section}</a>
+                </span>
+              )}
+            </div>
+          ),
+      )}
+    </div>
   );
 }
 
@@ -87,9 +104,9 @@ export function Recap({ steps, onSelect }: RecapProps) {
       </ul>
       <div className={styles.actions}>
         {nextLesson}
-        <MissedSteps steps={steps} />
+        <StepsToRevisit steps={steps} onSelect={onSelect} />
         <LessonStatus steps={steps} onSelect={onSelect} />
-        {steps.some(({ kind, isDone }) => kind === 'question' && isDone) && (
+        {steps.some(({ kind, isPlayed }) => kind === 'question' && isPlayed) && (
           <Button variant="quiet" icon={<ResetIcon size={16} />} onClick={restart}>
             Answer the questions again
           </Button>

@@ -1,4 +1,4 @@
-import { CheckIcon, CloseIcon } from '#/web/ui';
+import { formatMarkedName, MarkIcon } from '#/web/progress/MarkIcon';
 import styles from './Quiz.module.css';
 import type { QuizStep } from './use-quiz-steps';
 
@@ -6,40 +6,36 @@ interface StepButtonsProps {
   steps: readonly QuizStep[];
   /** The index after the last step is the recap. */
   activeIndex: number;
+  /** Hides the active step's mark, which would give the answer away while its run plays. */
+  isResultPending: boolean;
   onSelect: (index: number) => void;
 }
 
-function getAppearance({ isDone, sectionToReread }: QuizStep) {
-  if (sectionToReread) return { className: styles.missed, status: ', done with a miss', Icon: CloseIcon };
-  if (isDone) return { className: styles.done, status: ', done', Icon: CheckIcon };
-  return { className: undefined, status: '', Icon: null };
-}
-
-export function StepButtons({ steps, activeIndex, onSelect }: StepButtonsProps) {
+export function StepButtons({ steps, activeIndex, isResultPending, onSelect }: StepButtonsProps) {
+  const marks = steps.map(({ mark }, i) => (isResultPending && i === activeIndex ? 'open' : mark));
   const getProps = (index: number) =>
     ({ 'aria-current': index === activeIndex ? 'step' : undefined, onClick: () => onSelect(index) }) as const;
   return (
     <nav aria-label="Quiz steps" className={styles.steps}>
       {steps.map((step, i) => {
         const { kind, id, title } = step;
-        const { className, status, Icon } = getAppearance(step);
+        const mark = marks[i] ?? 'open';
         return (
           <button
             key={`${kind} ${id}`}
             type="button"
-            className={className}
-            aria-label={`Step ${i + 1}: ${title}${status}`}
+            aria-label={formatMarkedName(`Step ${i + 1}: ${title}`, mark)}
             title={title}
             {...getProps(i)}
           >
-            <span>{Icon ? <Icon size={16} /> : i + 1}</span>
+            <span>{mark === 'open' ? i + 1 : <MarkIcon mark={mark} />}</span>
           </button>
         );
       })}
       <button type="button" {...getProps(steps.length)}>
         <span>Recap</span>
       </button>
-      {steps[activeIndex]?.isDone === false && (
+      {marks[activeIndex] === 'open' && (
         <button
           type="button"
           className={styles.skip}

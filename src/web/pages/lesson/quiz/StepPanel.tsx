@@ -7,6 +7,7 @@ import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import type { Question } from '#/course/schema/quiz';
 import { SavedPuzzle } from '#/web/pages/puzzles/SavedPuzzle';
 import { getQuestionProgress, saveResponses } from '#/web/progress/question-progress';
+import { formatLocalDate } from '#/web/progress/timestamps';
 import { useLessonProgress } from '#/web/progress/use-progress';
 import { QuestionPanel } from '#/web/question';
 import { useLesson } from '../LessonContext';
@@ -16,9 +17,10 @@ interface StepPanelProps {
   index: number;
   puzzles: readonly LoadedPuzzle[];
   next: ReactNode;
+  onPendingChange: (isResultPending: boolean) => void;
 }
 
-export function StepPanel({ index, puzzles, next }: StepPanelProps) {
+export function StepPanel({ index, puzzles, next, onPendingChange }: StepPanelProps) {
   const { slug, data, module, updateProgress } = useLesson();
   const progress = useLessonProgress(slug);
   const loaded = puzzles[index];
@@ -31,9 +33,16 @@ export function StepPanel({ index, puzzles, next }: StepPanelProps) {
       saved={getQuestionProgress(progress, question.id)}
       onChange={(saved) =>
         updateProgress((lesson) =>
-          saveResponses(lesson, question.id, saved, getQuestionState(question, saved.responses)),
+          saveResponses(
+            lesson,
+            question.id,
+            saved,
+            getQuestionState(question, saved.responses),
+            formatLocalDate(Date.now()),
+          ),
         )
       }
+      onPendingChange={onPendingChange}
       sectionUrl={`#${getHeadingId(question.section)}`}
       next={next}
     />

@@ -1,7 +1,13 @@
 import { useMemo } from 'react';
-import type { hasUncorrectedMiss } from '#/course/grading/question-state';
 import type { Question } from '#/course/schema/quiz';
-import { emptyProgress, getLessonProgress, getPuzzleProgress } from '#/web/progress/progress';
+import type { Mark } from '#/web/progress/credit';
+import {
+  emptyProgress,
+  getLessonProgress,
+  getPuzzleMark,
+  getPuzzleProgress,
+  getQuestionMark,
+} from '#/web/progress/progress';
 import { getQuestionProgress } from '#/web/progress/question-progress';
 import { useAllProgress } from '#/web/progress/use-progress';
 import { listLessonPuzzles } from './list-lesson-puzzles';
@@ -10,34 +16,36 @@ export interface QuizStep {
   readonly kind: 'puzzle' | 'question';
   readonly id: string;
   readonly title: string;
-  readonly isDone: boolean;
-  /** For a question that ended on a miss, the heading of the section that explains it. */
-  readonly sectionToReread?: string | undefined;
+  readonly mark: Mark;
+  /** False if it was started again, or only has the credit of one that it replaces. */
+  readonly isPlayed: boolean;
+  /** For a question, the heading of the section that explains it. */
+  readonly section?: string;
 }
 
-/**
- * Lists a lesson's puzzles, and then its questions. None is done until the progress has loaded.
- * @param isMissed Undefined until the graders have loaded.
- */
-export function useQuizSteps(
-  slug: string,
-  quiz: readonly Question[],
-  isMissed?: typeof hasUncorrectedMiss,
-): readonly QuizStep[] {
+/** Lists a lesson's puzzles, and then its questions. All are open until the progress has loaded. */
+export function useQuizSteps(slug: string, quiz: readonly Question[]): readonly QuizStep[] {
   const progress = useAllProgress() ?? emptyProgress;
   return useMemo(() => {
     const lesson = getLessonProgress(progress, slug);
     return [
-      ...listLessonPuzzles(slug).map(({ id, title }): QuizStep => {
-        const isDone = getPuzzleProgress(progress, id).best !== null;
-        return { kind: 'puzzle', id, title, isDone };
+      ...listLessonPuzzles(slug).map((puzzle): QuizStep => {
+        const { id, title } = puzzle;
+        const isPlayed = getPuzzleProgress(progress, id).moves.length > 0;
+        return { kind: 'puzzle', id, title, mark: getPuzzleMark(progress, puzzle), isPlayed };
       }),
       ...quiz.map((question): QuizStep => {
         const { id, name, section } = question;
-        const { isFinished: isDone, responses } = getQuestionProgress(lesson, id);
-        const sectionToReread = isMissed?.(question, responses) ? section : undefined;
-        return { kind: 'question', id, title: name, isDone, sectionToReread };
+        const isPlayed = getQuestionProgress(lesson, id).isFinished;
+        return {
+          kind: 'question',
+          id,
+          title: name,
+          mark: getQuestionMark(lesson, question),
+          isPlayed,
+          section,
+        };
       }),
     ];
-  }, [progress, slug, quiz, isMissed]);
+  }, [progress, slug, quiz]);
 }

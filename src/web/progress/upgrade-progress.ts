@@ -1,0 +1,45 @@
+/** Gives the work that 1.0.0 saved its marks. */
+
+import { wasUnaidedInFirstRelease } from '#/course/grading/first-release';
+import { creditAttempt, emptyCredit } from './credit';
+import type { LessonProgress, Progress } from './progress';
+import type { PuzzleProgress } from './puzzle-progress';
+import { getQuestionProgress } from './question-progress';
+import { formatLocalDate } from './timestamps';
+
+/** A damaged timestamp must still give a date that can be read back. */
+const MAX_DATE_MS = Date.UTC(9999, 0);
+const toDate = (ms: number): string => formatLocalDate(Math.min(ms, MAX_DATE_MS));
+
+function upgradeLesson(lesson: LessonProgress): LessonProgress {
+  const credits = Object.entries(lesson.firstAnswers).map(([id, { isCorrect, hints }]) => {
+    // A restart has cleared `questions`, but not the date on which the lesson was finished.
+    const isFinished = isCorrect || getQuestionProgress(lesson, id).isFinished || lesson.finishedOn !== null;
+    const attempt = { isFinished, isUnaided: isCorrect && hints === 0 };
+    return [id, creditAttempt(emptyCredit, attempt, toDate(lesson.updatedAtMs))];
+  });
+  return { ...lesson, credits: Object.fromEntries(credits) };
+}
+
+function upgradePuzzle(id: string, play: PuzzleProgress): PuzzleProgress {
+  const { moves, best, hints, movedAtMs } = play;
+  const isFinished = best !== null;
+  const isUnaided = wasUnaidedInFirstRelease(id, best, hints);
+  return {
+    ...play,
+    // Starting over after a win used to keep the hints.
+    hints: isFinished && moves.length === 0 ? 0 : hints,
+    firstAttempt: { hints, isUnaided },
+    credit: creditAttempt(emptyCredit, { isFinished, isUnaided }, toDate(movedAtMs)),
+  };
+}
+
+export const upgradeProgress = (progress: Progress): Progress => ({
+  ...progress,
+  lessons: Object.fromEntries(
+    Object.entries(progress.lessons).map(([slug, lesson]) => [slug, upgradeLesson(lesson)]),
+  ),
+  puzzles: Object.fromEntries(
+    Object.entries(progress.puzzles).map(([id, play]) => [id, upgradePuzzle(id, play)]),
+  ),
+});
