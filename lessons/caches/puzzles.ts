@@ -123,7 +123,7 @@ export default definePuzzles(
     replaces: ['stale-price'],
     title: 'Show the old price, despite leases',
     rules:
-      'Admin writes $12, and then deletes the cached price. Leases make the cache refuse late sets. Web is fetching the price for one visitor, and coalesces overlapping reads. A second visitor will come soon.',
+      'Admin writes $12, and then deletes the cached price. Leases make the cache refuse late sets. Web is fetching the price for one visitor, and coalesces overlapping reads. Another visitor comes soon.',
     concept: 'A shared read can be stale',
     hints: [
       'The lease keeps $10 out of the cache. Where else can the second visitor get a price from?',
