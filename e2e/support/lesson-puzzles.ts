@@ -19,15 +19,10 @@ export async function solveFirstLessonPuzzles(page: Page, input: InputDriver): P
     await input.press(panel.locator(`[data-move="${move}"]`));
   await input.press(button(panel, 'Next puzzle'));
   await expect(page.getByRole('region', { name: /^Step 2 of 5: / })).toBeFocused();
-  for (const design of ['give-up', 'retry']) {
-    await input.press(panel.locator(`[data-design=${design}]`));
-    if (design === 'retry') {
-      await button(panel, 'Next test').waitFor();
-      await input.press(button(panel, 'Next test'));
-    }
-    const goOn = button(panel, /^(Try another design|Continue)$/);
-    await goOn.waitFor();
-    await input.press(goOn);
+  const otherWorld = 'See the other world';
+  for (const name of ['Neither', 'Ask again', otherWorld, 'Try the other choice', otherWorld, 'Continue']) {
+    await button(panel, name).waitFor();
+    await input.press(button(panel, name));
   }
   await input.press(button(panel, 'Next question'));
 }

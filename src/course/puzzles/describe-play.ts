@@ -98,11 +98,13 @@ export const describeMoves = (play: Play): readonly { readonly move: string; rea
     outcome: describeOutcome(step),
   }));
 
+/** Who played the network: the learner, the lab, or chance. */
+export type Actor = 'You' | 'We' | 'The network';
+
 /**
  * Labels the act to which a win is owed. The label stands beside its message or node.
- * @param actor Who played the network: the learner, or the lab.
  */
-export function formatAct(play: Play, act: DecisiveAct, actor: 'You' | 'We'): string {
+export function formatAct(play: Play, act: DecisiveAct, actor: Actor): string {
   if (act.type === 'action') return `${actor === 'You' ? 'Your' : 'Our'} move: ${act.action.label}`;
   const name = getToken(play, act.message.sent)?.text ? 'this' : formatMessage(play, act.message);
   return act.type === 'held' ? `${actor} held ${name} back` : `${actor} ${act.type} ${name}`;

@@ -37,6 +37,17 @@ export interface ListedPuzzle extends Pick<Puzzle, 'id' | 'replaces' | 'kind' | 
   readonly lesson: string;
   /** The fewest moves that win a Break. Null for a Defend. */
   readonly par: number | null;
+  readonly difficulty: 'Easy' | 'Medium' | 'Hard';
+}
+
+/** Rates a puzzle by how much there is to think through: a Break by its par, and a Defend by its number of designs. */
+export function rateDifficulty({
+  moves,
+  designs,
+}: Pick<Solution, 'moves' | 'designs'>): ListedPuzzle['difficulty'] {
+  const size = designs ? Object.keys(designs).length : moves.length;
+  if (size <= 4) return 'Easy';
+  return size <= 6 ? 'Medium' : 'Hard';
 }
 
 /** A learner's work on a puzzle. Moves are as in `isSolvedBy`. */

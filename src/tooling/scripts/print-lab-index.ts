@@ -5,6 +5,7 @@
 
 import { loadRawContent } from '#/cli/load-content';
 import { parseContent } from '#/course/parse-content';
+import { rateDifficulty } from '#/course/puzzles/solution';
 import { runToEnd } from '#/engine/scenario/finished-run';
 import { protocolNames } from '#/protocols';
 import { loadProtocol } from '#/protocols/load-protocol';
@@ -36,7 +37,8 @@ for (const { slug, puzzles: own = [] } of raw.lessons)
   for (const { puzzle, solution } of own) {
     const { id, replaces, kind, title, concept } = puzzle;
     const par = kind === 'break' && solution ? solution.moves.length : null;
-    puzzles.push({ id, replaces, lesson: slug, kind, title, concept, par });
+    const difficulty = rateDifficulty(solution ?? { moves: [] });
+    puzzles.push({ id, replaces, lesson: slug, kind, title, concept, par, difficulty });
   }
 
 const BUCKET_US = 100_000;

@@ -8,6 +8,7 @@ const puzzle = {
   title: 'Lose a note',
   concept: 'Durability',
   par: 2,
+  difficulty: 'Easy',
 } as const;
 
 it.each([

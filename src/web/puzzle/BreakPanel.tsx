@@ -169,7 +169,7 @@ function renderWin(state: BreakState, outcome: Outcome, props: PuzzlePanelProps<
         </Button>
         {!isExam && (
           <>
-            <Button variant="quiet" onClick={state.startOver}>
+            <Button variant="quiet" onClick={() => state.goBack(play.path[0] as Play)}>
               Start over
             </Button>
             <ShareButton

@@ -3,7 +3,7 @@
 
 import { type CSSProperties, useEffect, useMemo } from 'react';
 import type { DecisiveAct } from '#/course/puzzles/decisive-act';
-import { formatAct, formatMove } from '#/course/puzzles/describe-play';
+import { type Actor, formatAct, formatMove } from '#/course/puzzles/describe-play';
 import { createMessageMove, type Move } from '#/course/puzzles/manual-network';
 import type { Outcome } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
@@ -30,8 +30,7 @@ import { type AnimationFrame, useMoveAnimation } from './use-move-animation';
 export interface PlayResult {
   readonly outcome: Outcome;
   readonly act: DecisiveAct | null;
-  /** Who played the network. */
-  readonly actor: 'You' | 'We';
+  readonly actor: Actor;
 }
 
 interface PlayStageProps {
@@ -95,12 +94,20 @@ function drawFlights(
   });
 }
 
+const DARKNESS = '#0d1116';
+
+/** What a crashed node has on its disk must stay readable. */
+const dimCrashedNodes = ({ nodes }: StageModel): Shape[] =>
+  nodes
+    .filter(({ status, place }) => status === 'crashed' && place.shape !== 'none')
+    .map(({ place }) => path(getBodyPath(place, 1), { fill: DARKNESS, opacity: 0.35 }));
+
 /** Blacks a crashing node out, and throws its disk away if that is lost. */
 function drawCrash({ nodes, size }: StageModel, { crash, progress }: AnimationFrame): Shape[] {
   const place = nodes.find(({ id }) => id === crash?.node)?.place;
   if (!place) return [];
   const opacity = clamp(4 * (1 - progress));
-  const blackout = path(getBodyPath(place, 1), { fill: '#0d1116', opacity: 0.9 * opacity });
+  const blackout = path(getBodyPath(place, 1), { fill: DARKNESS, opacity: 0.9 * opacity });
   if (crash?.disk !== 'lost') return [blackout];
   const side = place.at[0] < size[0] / 2 ? 1 : -1;
   const at = move(place.at, [150 * side * progress, 190 * progress * (progress - 0.7)]);
@@ -185,6 +192,7 @@ function FittedStage({
   );
   const now = frame.view.at + frame.progress * (frame.untilUs - frame.view.at);
   const shapes = [
+    ...dimCrashedNodes(model),
     ...drawTimersAndDials(model, now),
     ...drawFlights(model, frame, earlierPiles),
     ...drawCrash(model, frame),

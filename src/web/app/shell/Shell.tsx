@@ -18,6 +18,7 @@ type NavLink = readonly [to: string, text: string, children?: RegExp];
 
 const HEADER_LINKS: readonly NavLink[] = [
   ['/course/', 'Course', /^(course|learn|practice|glossary)\//],
+  ['/play/', 'Play', /^puzzles\//],
   ['/exercises/', 'Exercises', /^exercises\//],
   ['/lab/', 'Lab', /^(history|chaos)\//],
 ];

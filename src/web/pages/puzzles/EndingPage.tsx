@@ -1,16 +1,25 @@
 /** The end of the game: what the learner broke, what it is called, and where to go on. */
 import { levels, puzzles } from 'virtual:lesson-puzzle-index';
-import { countMoves } from '#/course/puzzles/count-moves';
-import { formatCount } from '#/engine/text';
 import { coreLessons } from '#/web/pages/course/learning-paths';
-import { emptyProgress, getPuzzleMark, getPuzzleProgress, useAllProgress } from '#/web/progress';
+import {
+  emptyProgress,
+  getProgressStore,
+  getPuzzleMark,
+  getPuzzleProgress,
+  useAllProgress,
+} from '#/web/progress';
+import { ShareButton } from '#/web/puzzle/ShareButton';
 import { hrefTo, Link, useRouteContext } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
-import { ArrowRightIcon, ButtonLink, CopyButton, LinkIcon } from '#/web/ui';
+import { ArrowRightIcon, ButtonLink } from '#/web/ui';
 import styles from './EndingPage.module.css';
 import { GameFrame } from './GameFrame';
+import { PuzzleCard } from './PuzzleCard';
 import { PuzzleLink } from './PuzzleLink';
 import { GAME_TITLE } from './puzzle-order';
+import { suggestPuzzles } from './suggest-puzzles';
+
+const SUGGESTION_COUNT = 3;
 
 export function EndingPage() {
   const { path } = useRouteContext();
@@ -21,44 +30,52 @@ export function EndingPage() {
     best: getPuzzleProgress(progress, level.id).best,
   }));
   const solvedCount = results.filter(({ mark }) => mark !== 'open').length;
-  const scores = results.flatMap(({ level: { par }, best }) =>
-    best && par !== null ? { moves: countMoves(best), par } : [],
-  );
-  const sum = (key: 'moves' | 'par') => scores.reduce((total, score) => total + score[key], 0);
-  const tally = `${solvedCount} of ${levels.length} levels`;
-  const getShareText = () =>
-    `I solved ${tally} of “${GAME_TITLE}”. Your turn: ${new URL(hrefTo(path, '/play/'), location.href)}`;
+  const unaidedCount = results.filter(({ mark }) => mark === 'unaided').length;
+  const tally = `${solvedCount} of ${levels.length} levels, ${unaidedCount} without help`;
+  const suggestions = suggestPuzzles(progress)
+    .filter((puzzle) => !levels.includes(puzzle))
+    .slice(0, SUGGESTION_COUNT);
   return (
     <GameFrame links={<Link to="/course/">Course</Link>}>
       <div className={styles.ending}>
         <div className={styles.summary}>
           <PageTitle>{solvedCount > 0 ? 'You were the network' : 'Nothing is broken yet'}</PageTitle>
-          <p className={styles.score}>
-            {`You solved ${tally}.`}
-            {scores.length > 0 &&
-              ` Your attacks took ${formatCount(sum('moves'), 'move')}. The fewest possible is ${sum('par')}.`}
-          </p>
+          <p className={styles.score}>{`You solved ${tally}.`}</p>
           <p>
             {solvedCount > 0
-              ? 'You never changed a message. Real networks and servers make your moves by accident, and the course shows how to build systems that survive them.'
+              ? 'Real networks make your moves by accident. The course shows how to survive them.'
               : 'Pick any level. Each win reveals what engineers call it.'}
           </p>
         </div>
         <div className={styles.actions}>
+          {suggestions.length > 0 && <h2>What will you break next?</h2>}
+          {suggestions.map((puzzle) => (
+            <PuzzleCard key={puzzle.id} puzzle={puzzle} />
+          ))}
           <ButtonLink isLarge variant="primary" href={hrefTo(path, `/learn/${coreLessons[0]?.slug}/`)}>
             Start the core course <ArrowRightIcon size={18} />
           </ButtonLink>
-          <ButtonLink isLarge href={hrefTo(path, '/puzzles/')}>{`All ${puzzles.length} puzzles`}</ButtonLink>
-          {solvedCount > 0 && (
-            <CopyButton
+          <div className={styles.more}>
+            <ButtonLink
               variant="quiet"
-              icon={<LinkIcon />}
-              text={getShareText}
-              successMessage="Copied, with a link to the game’s start."
-            >
-              Share your result
-            </CopyButton>
-          )}
+              href={hrefTo(path, '/puzzles/')}
+            >{`All ${puzzles.length} puzzles`}</ButtonLink>
+            {solvedCount > 0 && (
+              <>
+                <ButtonLink
+                  variant="quiet"
+                  href={hrefTo(path, '/play/')}
+                  onClick={() => getProgressStore().restartPuzzles(levels.map(({ id }) => id))}
+                >
+                  Play again
+                </ButtonLink>
+                <ShareButton
+                  dare={`Can you rob a bank just by delaying messages? In “${GAME_TITLE}” I solved ${tally}. Your turn:`}
+                  getUrl={() => new URL(hrefTo(path, '/play/'), location.href).href}
+                />
+              </>
+            )}
+          </div>
         </div>
         <ol className={styles.results} aria-label="Your results">
           {results.map(({ level, mark, best }) => (

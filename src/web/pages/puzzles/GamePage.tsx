@@ -11,7 +11,7 @@ import { Button, VisuallyHidden } from '#/web/ui';
 import { GameFrame } from './GameFrame';
 import styles from './GamePage.module.css';
 import { NextButton } from './NextButton';
-import { describeOpening, listOpeningMoves, type StuckMessage } from './opening';
+import { describeOpening, getOpeningResult, listOpeningMoves, type StuckMessage } from './opening';
 import { findResumeIndex, getLevelDestination } from './puzzle-order';
 
 const MOVE_MS = 750;
@@ -46,10 +46,12 @@ function useScriptedPlay(start: Play) {
 function ResumeLink() {
   const progress = useAllProgress() ?? emptyProgress;
   const index = findResumeIndex(
-    levels.map((level) => ({
-      mark: getPuzzleMark(progress, level),
-      movedAtMs: getPuzzleProgress(progress, level.id).movedAtMs,
-    })),
+    levels.map((level) => {
+      const { moves, restarts, movedAtMs } = getPuzzleProgress(progress, level.id);
+      // After Play again, a level keeps its mark, but waits to be played.
+      if (restarts > 0 && moves.length === 0) return { mark: 'open', movedAtMs: 0 };
+      return { mark: getPuzzleMark(progress, level), movedAtMs };
+    }),
   );
   if (index === null) return null;
   const { to, label } = getLevelDestination(index);
@@ -125,11 +127,12 @@ export function GamePage({ start }: { start: Play }) {
   }
 
   const { title, text, controls } = getContent();
+  const result = step.type === 'reveal' && !isPlaying ? getOpeningResult(play) : undefined;
   const stage = (
     <div className={styles.stage}>
       {/* The stage's text would tell a screen reader what is under the cover. */}
       <div className={styles.run} inert={isCovered} aria-hidden={isCovered}>
-        <PlayStage play={play} />
+        <PlayStage play={play} result={result} />
       </div>
       <p className={styles.cover} data-lifted={!isCovered || undefined}>
         <b aria-hidden="true">?</b> The payment service is somewhere out here
@@ -146,6 +149,7 @@ export function GamePage({ start }: { start: Play }) {
           </PageTitle>
         )}
         stage={stage}
+        stamp={result && { outcome: result.outcome }}
         feedback={
           <div className={styles.text}>
             <VisuallyHidden>{`${title}. `}</VisuallyHidden>

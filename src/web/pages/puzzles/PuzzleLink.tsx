@@ -17,9 +17,9 @@ interface Props {
   concept?: string | undefined;
 }
 
-function formatNote({ par }: ListedPuzzle, best: Props['best']): string {
-  if (par === null) return 'Defend';
-  if (!best) return 'Break';
+function formatNote({ par, difficulty }: ListedPuzzle, best: Props['best']): string {
+  if (par === null) return `Defend · ${difficulty}`;
+  if (!best) return `Break · ${difficulty}`;
   const count = countMoves(best);
   return `${formatCount(count, 'move')}${count > par ? `, possible in ${par}` : ''}`;
 }

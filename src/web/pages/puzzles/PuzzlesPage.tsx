@@ -6,15 +6,18 @@ import { emptyProgress, getPuzzleMark, getPuzzleProgress, useAllProgress } from 
 import { Link } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
 import { Notice } from '#/web/ui';
+import { PuzzleCard } from './PuzzleCard';
 import { PuzzleLink } from './PuzzleLink';
 import styles from './PuzzlesPage.module.css';
 import { listLessonPuzzles } from './puzzle-order';
+import { suggestPuzzles } from './suggest-puzzles';
 
 /** @param isFallback True if the list stands in for a puzzle that doesn't exist. */
 export function PuzzlesPage({ isFallback = false }: { isFallback?: boolean }) {
   const progress = useAllProgress() ?? emptyProgress;
   const getBest = (id: string) => getPuzzleProgress(progress, id).best;
   const solvedCount = puzzles.filter((puzzle) => getPuzzleMark(progress, puzzle) !== 'open').length;
+  const [next] = suggestPuzzles(progress);
   return (
     <>
       {isFallback && (
@@ -28,6 +31,12 @@ export function PuzzlesPage({ isFallback = false }: { isFallback?: boolean }) {
         {puzzles.some((puzzle) => getPuzzleMark(progress, puzzle) === 'revisit') &&
           ' A bookmark means “to revisit”: solve that puzzle unaided on another day to earn its tick.'}
       </PageHeader>
+      {next && (
+        <section className={styles.next}>
+          <h2>Play next</h2>
+          <PuzzleCard puzzle={next} />
+        </section>
+      )}
       <div className={styles.lessons}>
         {lessons
           .filter(({ slug }) => listLessonPuzzles(slug).length > 0)

@@ -6,7 +6,7 @@ import { loadPuzzles } from './load-puzzles';
 it('loads the puzzles that the index lists, ready to be played', async () => {
   const loaded = await loadPuzzles('neither');
   expect(puzzles.filter(({ lesson }) => lesson === 'neither')).toMatchObject([
-    { id: loaded[0]?.puzzle.id, kind: 'break', par: 3 },
+    { id: loaded[0]?.puzzle.id, kind: 'break', par: 3, difficulty: 'Easy' },
     { id: loaded[1]?.puzzle.id, kind: 'defend', par: null },
   ]);
   expect(loaded.map((entry) => isSolvedBy(entry, entry.solution.moves))).toEqual([true, true]);

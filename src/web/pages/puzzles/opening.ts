@@ -1,11 +1,16 @@
 /** The runs of the game's opening, in which the learner is the customer. */
 import { ManualNetwork } from '#/course/puzzles/manual-network';
+import type { Outcome } from '#/course/puzzles/outcome';
 import { Play } from '#/course/puzzles/play';
 import { invoke, second } from '#/engine/scenario/builders';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Command } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import neither from '#/protocols/rpc/scenarios/neither';
+import type { PlayResult } from '#/web/puzzle/PlayStage';
+
+/** In dollars. */
+const PRICE = 10;
 
 export type StuckMessage = 'receipt' | 'request';
 
@@ -15,7 +20,7 @@ export async function loadOpening(): Promise<Play> {
   const actions = ['pay', 'pay-again'].map((id) => ({
     id,
     label: 'Pay',
-    commands: [invoke('browser', 'charge', 10) as Command],
+    commands: [invoke('browser', 'charge', PRICE) as Command],
   }));
   const rules = { holds: ['charge', 'receipt'], untilUs: second, actions };
   return Play.start(new ManualNetwork(scenario, await loadProtocol(scenario.protocol), {}, rules));
@@ -51,4 +56,19 @@ export function describeOpening(stuck: StuckMessage, paysAgain: boolean): { titl
     title: 'You couldn’t have known',
     text: `This time your request got stuck. ${outcome} Your browser saw exactly the same silence.`,
   };
+}
+
+/** Stamps what a run has charged, and spotlights the message that is stuck. */
+export function getOpeningResult(play: Play): PlayResult {
+  const charges = play.createJudge().getValue({ number: 'charges' });
+  const [message] = play.position.waiting;
+  const act = message ? ({ type: 'held', message } as const) : null;
+  return { outcome: getOutcome(charges ?? 0), act, actor: 'The network' };
+}
+
+function getOutcome(charges: number): Outcome {
+  const text = `$${PRICE * charges} charged for a $${PRICE} pizza`;
+  if (charges === 0) return { text: 'No payment, so no pizza', status: 'degraded' };
+  if (charges === 1) return { text, status: 'ok' };
+  return { text, status: 'violated', reaction: { person: 'Nora', mood: 'upset' } };
 }

@@ -44,7 +44,8 @@ it.each([
   ['%00', undefined],
 ])('takes the address %s for %s', (address, expected) => {
   const candidates = ['pay-twice', 'pay', 'pay-once'].map(
-    (id) => ({ id, lesson: 'shop', kind: 'break', title: id, concept: id, par: 1 }) as const,
+    (id) =>
+      ({ id, lesson: 'shop', kind: 'break', title: id, concept: id, par: 1, difficulty: 'Easy' }) as const,
   );
   expect(findPuzzle(address, candidates)?.id).toBe(expected);
 });

@@ -70,8 +70,12 @@ export function AssignmentBuilder({ onLinkChange }: { onLinkChange: (link: strin
       </Disclosure>
       <Disclosure summary={`Choose puzzles (${assignment.puzzles.length} chosen)`}>
         <div className={styles.choices}>
-          {puzzles.map(({ id, lesson, title }) =>
-            renderChoice('puzzles', id, `${title} (${lessons.find(({ slug }) => slug === lesson)?.term})`),
+          {puzzles.map(({ id, lesson, title, concept, difficulty }) =>
+            renderChoice(
+              'puzzles',
+              id,
+              `${title} (${lessons.find(({ slug }) => slug === lesson)?.term}). ${concept}. ${difficulty}.`,
+            ),
           )}
         </div>
       </Disclosure>
