@@ -2,7 +2,7 @@ import { adapt, definePuzzles, ms, not, now, run, say } from '#/course/author';
 import scenario from './scenario';
 
 const isKitchenEmpty = run.violates('a cook stays on duty');
-const isAborted = run.counts('aborts', { atLeast: 1 });
+const isAborted = now.node('ben', { state: { attempt: { failure: { reason: '40001' } } } });
 const isUpdateLost = run.violates('no update is lost');
 
 export default definePuzzles(
@@ -72,7 +72,7 @@ export default definePuzzles(
     variant: { knobs: { job: 'sign off', retry: 'never' } },
     choices: [
       {
-        label: 'Level',
+        label: 'Isolation level',
         options: [
           { id: 'read-committed', label: 'Read Committed', variant: { knobs: { level: 'read committed' } } },
           {
@@ -84,7 +84,7 @@ export default definePuzzles(
         ],
       },
       {
-        label: 'Count',
+        label: 'Count the cooks',
         options: [
           { id: 'atomic', label: 'Inside the UPDATE', variant: { knobs: { fix: 'atomic' } } },
           { id: 'lock-own', label: 'Locking your row', variant: { knobs: { fix: 'lock own' } } },
@@ -141,10 +141,10 @@ export default definePuzzles(
         reaction: { person: 'Ann', mood: 'upset', says: 'I thought Ben was staying!' },
       },
       {
-        when: [isAborted, run.has({ type: 'completed', node: 'ben', outcome: 'failed' })],
+        when: [isAborted],
         text: 'A cook stays, but Ben got an error',
         status: 'degraded',
-        reaction: { person: 'Ben', mood: 'upset', says: 'Aborted? May I go or not?' },
+        reaction: { person: 'Ben', mood: 'upset', says: 'May I go or not?' },
       },
       {
         when: [run.counts('onDuty', 1), now.node('ben', { state: { attempt: { result: 'stays' } } })],

@@ -57,7 +57,7 @@ export default definePuzzles(
         when: [isBroken],
         text: 'Alice read 1, and then Bob read 0',
         status: 'violated',
-        reaction: { person: 'Bob', mood: 'upset', says: 'Off? Alice just saw it on!' },
+        reaction: { person: 'Bob', mood: 'upset', says: 'Off again?' },
       },
       {
         when: [not(isBroken)],

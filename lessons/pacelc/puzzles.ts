@@ -142,7 +142,7 @@ export default definePuzzles(
         when: [isBackwards],
         text: 'Price went back: $12, then $10',
         status: 'violated',
-        reaction: { person: 'Bob', mood: 'upset', says: 'Ann came later, and pays less!' },
+        reaction: { person: 'Bob', mood: 'upset', says: 'Unfair!' },
       },
       {
         when: [bobGets('$12'), hasAnnRead],
