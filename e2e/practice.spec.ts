@@ -1,5 +1,6 @@
 // Spaced review, and the final test of the core course.
 
+import { core, finalBreaks } from '../lessons/course';
 import { button, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
 
@@ -51,5 +52,23 @@ test('the final test fits a phone, survives a reload, and names the section to r
     'A retry can charge the card twice',
   );
   await button(page, 'Continue the test').click();
-  await expect(page.getByRole('heading', { name: 'Test: 1 of 15' })).toBeVisible();
+  await expect(
+    page.getByRole('heading', { name: `Test: 1 of ${core.length - 1 + finalBreaks.length}` }),
+  ).toBeVisible();
+});
+
+test('the final test ends with Breaks that have no hints, and can be given up', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('course/summary/');
+  await waitForPage(page);
+  await button(page, 'Start the test').click();
+  for (const _ of core) await button(page, 'Skip').press('Enter');
+  for (const _ of finalBreaks) {
+    await expect(button(page, 'Give up')).toBeInViewport({ ratio: 1 });
+    await expect(button(page, 'Hint')).toHaveCount(0);
+    await button(page, 'Give up').press('Enter');
+    await button(page, /^(Next: break a system|See your results)$/).press('Enter');
+  }
+  await expect(page.getByText(`You solved 0 of ${finalBreaks.length}`)).toBeVisible();
+  await expect(page.getByText('try again on another day')).toHaveCount(finalBreaks.length);
 });

@@ -1,4 +1,4 @@
-import { crash, definePuzzles, invoke, ms, not, now, run, say } from '#/course/author';
+import { anyOf, crash, definePuzzles, invoke, ms, not, now, run, say } from '#/course/author';
 import scenario from './scenario';
 
 const write = { id: 'alice-writes', at: 0, node: 'alice', op: { f: 'write', value: 1 } };
@@ -13,6 +13,12 @@ const staleRead = {
   status: 'violated',
   reaction: { person: 'Alice', mood: 'upset', says: 'But I turned it on!' },
 } as const;
+
+const isLampOn = now.node('A', { durable: { register: { cells: { '': { versions: [{ value: 1 }] } } } } });
+const isAliceDone = run.has({ type: 'completed', node: 'alice', outcome: 'ok' });
+const isBobDone = run.has({ type: 'completed', node: 'bob', outcome: 'ok' });
+const hasAliceGivenUp = now.node('alice', { state: { unknown: 2 } });
+const hasAliceTimedOut = run.has({ type: 'completed', node: 'alice', outcome: 'unknown' });
 
 export default definePuzzles(
   {
@@ -159,5 +165,63 @@ export default definePuzzles(
     ],
     explanation:
       'Every operation now takes effect at one moment, when it reaches A. The price: Bob waits longer, and gets no value if B can’t reach A. And if another replica can take over, A must first make sure that it is still the leader.',
+  },
+  {
+    kind: 'break',
+    id: 'lamp-back-on',
+    title: 'Turn the lamp on after Bob’s “off”',
+    rules:
+      'Alice writes 1 (on), and can retry after a timeout. Server A skips her older request after a newer one. Bob can write 0 (off) once the lamp is on, and Alice has “done” or two timeouts.',
+    concept: 'A delayed write',
+    hints: ['A timeout ends Alice’s wait. Does it end her request?'],
+    scenario,
+    variant: {
+      workload: [write],
+      knobs: { reads: 'leader' },
+      params: { timeoutUs: 100 * ms, peerTimeoutUs: 0, resendUs: 0 },
+    },
+    network: {
+      holds: ['write'],
+      untilUs: 200 * ms,
+      actions: [
+        {
+          id: 'retry',
+          label: 'Let Alice retry',
+          commands: [invoke('alice', 'write', 1)],
+          when: [hasAliceTimedOut],
+        },
+        {
+          id: 'switch-off',
+          label: 'Let Bob switch off',
+          commands: [invoke('bob', 'write', 0)],
+          when: [isLampOn, anyOf(isAliceDone, hasAliceGivenUp)],
+        },
+      ],
+    },
+    goals: [say('Bob gets “done”', isBobDone), say('Then the lamp is on', isBobDone, isLampOn)],
+    outcomes: [
+      {
+        when: [isBobDone, isLampOn],
+        text: 'An old write put the lamp back on',
+        status: 'violated',
+        reaction: { person: 'Bob', mood: 'upset', says: 'But I switched it off!' },
+      },
+      { when: [isBobDone], text: 'Bob wrote last, and the lamp is off', status: 'ok' },
+      { when: [isLampOn], text: 'Bob’s “off” hasn’t been confirmed', status: 'degraded' },
+      { when: [not(isLampOn)], text: 'The lamp is off', status: 'ok' },
+    ],
+    explanations: [
+      say(
+        'A timeout doesn’t cancel a request. Alice’s retry arrived after Bob’s write, and A took it for a new write. Repeating “write 1” is harmless only if no other write comes between. With one idempotency key on both requests, A could skip the retry.',
+      ),
+    ],
+    deadEnds: [
+      say('Alice got “done” in time, so she never retries.', isAliceDone, not(hasAliceTimedOut)),
+      say(
+        'A has applied the retry. From now on, it skips Alice’s older request.',
+        now.waiting({ kind: 'write', from: 'alice' }),
+      ),
+      say('No request of Alice’s is left to arrive after Bob’s write.'),
+    ],
   },
 );

@@ -10,6 +10,8 @@ export interface PuzzlePanelProps<Kind extends Puzzle = Puzzle> {
   isGuided?: boolean | undefined;
   /** For a Break in a test: it has no hints, and can be given up. */
   isExam?: boolean | undefined;
+  /** See `usePendingResult`. Must keep its identity between renders. */
+  onPendingChange?: ((isResultPending: boolean) => void) | undefined;
   /** The main button after a success, which leads on. */
   next: ReactNode;
   /** Returns the address of the unsolved puzzle. */

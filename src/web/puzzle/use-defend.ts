@@ -7,9 +7,10 @@ import { getTrialResults, isSolvedBy, isSoundDesign } from '#/course/puzzles/sol
 import type { DefendPuzzle } from '#/course/schema/puzzle';
 import { defendMachine } from './defend-machine';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
+import { usePendingResult } from './use-pending-result';
 import { useTrial } from './use-trial';
 
-export function useDefend({ loaded, saved, onChange }: PuzzlePanelProps<DefendPuzzle>) {
+export function useDefend({ loaded, saved, onChange, onPendingChange }: PuzzlePanelProps<DefendPuzzle>) {
   const { puzzle, solution } = loaded;
   const designs = useMemo(() => listDesigns(puzzle), [puzzle]);
   const initialDesign = useMemo(() => getInitialDesign(puzzle), [puzzle]);
@@ -46,6 +47,8 @@ export function useDefend({ loaded, saved, onChange }: PuzzlePanelProps<DefendPu
   useEffect(() => {
     if (isWinDue) onChange({ ...saved, best: saved.moves });
   }, [isWinDue, saved, onChange]);
+  // A puzzle that is played again already has a `best`, so its mark can improve at once.
+  usePendingResult(isWatching && !seenTrials.includes(lastTrial), onPendingChange);
 
   return {
     ...trial,

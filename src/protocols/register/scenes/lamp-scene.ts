@@ -188,7 +188,7 @@ function describeClientEvent(event: SceneEvent, name: string): string | null {
   if (entries.some(({ type }) => type === 'late')) return `${name} has timed out, and ignores this answer.`;
   const { kind, body } = asMessage<RegisterMessages>(trigger);
   if (kind !== 'answer') return `${name} gets an error.`;
-  return body.call === WRITE_CALL
+  return entries.some((entry) => entry.type === 'completed' && entry.request?.f === 'write')
     ? `${name} gets “done”: the write has ended.`
     : `${name} reads ${formatShort(body.value)}.`;
 }
@@ -204,6 +204,7 @@ function describeEvent(event: SceneEvent, initial: Json): string | null {
   if (sent?.kind === 'forward' || sent?.kind === 'query') return `${name} asks ${getName(sent.to)}.`;
   if (trigger.type !== 'delivered') return null;
   const [old, value] = getCopyChange(event, initial).map((cell) => formatShort(readCell(cell)));
+  if (trigger.kind === 'write' && !sent) return `${name} skips this write: it has applied a newer request.`;
   if (trigger.kind === 'write') return `${name} saves ${value}. It sends “done” and an update.`;
   if (old !== value) return `${name} saves ${value}.`;
   return ['read', 'forward', 'query', 'replicate', 'store'].includes(trigger.kind)

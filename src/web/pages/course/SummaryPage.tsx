@@ -1,4 +1,5 @@
 /** The end of the core course: its final test, and then what the learner can do, should revisit, and can do next. */
+
 import { lessons } from 'virtual:lessons';
 import { useEffect, useState } from 'react';
 import { listFinished } from '#/web/pages/review/list-finished';
@@ -7,15 +8,19 @@ import { MissingLessons } from '#/web/pages/review/MissingLessons';
 import { SessionView } from '#/web/pages/review/SessionView';
 import { selectTest } from '#/web/pages/review/select-questions';
 import { getSectionPath, useSession } from '#/web/pages/review/use-session';
-import { emptyProgress, type Progress, useAllProgress } from '#/web/progress';
+import { emptyProgress, getProgressStore, type Progress, useAllProgress } from '#/web/progress';
+import { MarkIcon } from '#/web/progress/MarkIcon';
+import { Link } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { Button } from '#/web/ui';
 import {
+  type BreakResult,
   type CoreResult,
   describeResults,
   isPassed,
+  listBreakResults,
   listCoreResults,
-  listLessonsToTest,
+  planTest,
 } from './core-results';
 import { coreSkills } from './core-skills';
 import styles from './SummaryPage.module.css';
@@ -76,6 +81,31 @@ function RevisitTile({ result: { slug, term, test, isFinished } }: { result: Cor
       description={section ? `Read “${section}”` : 'Read the lesson'}
       note={`${test?.result === 'hinted' ? 'Right with a hint' : 'Missed in the test'}${isFinished ? '' : ' · lesson not finished'}`}
     />
+  );
+}
+
+function BreakList({ breaks }: { breaks: readonly BreakResult[] }) {
+  const played = breaks.filter(({ mark }) => mark !== 'open');
+  if (played.length === 0) return null;
+  return (
+    <ul className={styles.breaks} aria-label="The test’s puzzles">
+      {played.map(({ puzzle, mark, canRetest }) => (
+        <li key={puzzle.id}>
+          <MarkIcon mark={mark} />
+          <span>
+            <b>{puzzle.title}</b>{' '}
+            {mark === 'unaided' ? (
+              'Done unaided.'
+            ) : (
+              <>
+                To revisit: read <Link to={`/learn/${puzzle.lesson}/`}>its lesson</Link>
+                {canRetest ? '.' : ', and try again on another day.'}
+              </>
+            )}
+          </span>
+        </li>
+      ))}
+    </ul>
   );
 }
 
@@ -154,16 +184,19 @@ export function SummaryPage() {
 
   const progress = loadedProgress ?? emptyProgress;
   const results = listCoreResults(progress);
-  const { title, text, action } = describeResults(results);
+  const breaks = listBreakResults(progress, Date.now());
+  const plan = planTest(results, breaks);
+  const { title, text, action } = describeResults(results, breaks);
   const finishedCount = results.filter(({ isFinished }) => isFinished).length;
-  const isTestOver = results.every(({ test }) => test);
 
   async function startTest(): Promise<void> {
     setIsStarting(true);
-    const loaded = await loadPools(listLessonsToTest(results).map(({ slug }) => slug));
+    const loaded = await loadPools(plan.lessons.map(({ slug }) => slug));
     setIsStarting(false);
     setMissingCount(loaded.missingCount);
-    start(selectTest(loaded.pools, progress));
+    const puzzles = plan.breaks.map(({ puzzle }) => puzzle);
+    if (plan.isRetest) getProgressStore().restartPuzzles(puzzles.map(({ id }) => id));
+    start(selectTest(loaded.pools, progress), puzzles);
   }
 
   return (
@@ -173,11 +206,12 @@ export function SummaryPage() {
           <p className={styles.kicker}>{`${finishedCount} of ${results.length} core lessons finished`}</p>
           <PageTitle>{title}</PageTitle>
           <p>{text}</p>
+          <BreakList breaks={breaks} />
           <div className={styles.actions}>
-            {isTestOver && action && <a href="#revisit">See what to reread</a>}
+            {plan.isRetest && plan.lessons.length > 0 && <a href="#revisit">See what to reread</a>}
             {action && (
               <Button
-                variant={isTestOver ? 'plain' : 'primary'}
+                variant={plan.isRetest ? 'plain' : 'primary'}
                 isLarge
                 unavailable={isStarting || loadedProgress === null}
                 onClick={() => void startTest()}

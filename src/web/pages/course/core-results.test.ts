@@ -1,15 +1,19 @@
+import { finalBreaks } from 'virtual:lesson-puzzle-index';
 import { expect, it } from 'vitest';
 import { emptyLessonProgress, emptyProgress, type PracticeAnswer } from '#/web/progress';
-import { describeResults, listCoreResults, listLessonsToTest } from './core-results';
+import type { Credit } from '#/web/progress/credit';
+import { emptyPuzzleProgress } from '#/web/progress/puzzle-progress';
+import { describeResults, listBreakResults, listCoreResults, planTest } from './core-results';
 import { coreSkills } from './core-skills';
 import { coreLessons } from './learning-paths';
 
 const slugs = coreLessons.map(({ slug }) => slug);
 const right: PracticeAnswer = { answeredAtMs: 2, mode: 'final-test', isCorrect: true };
+const tick: Credit = { mark: 'unaided', aidedOn: null };
 const wrong = { ...right, answeredAtMs: 1, isCorrect: false };
 
-/** Every lesson but CAP is finished and passed. */
-function getEnding(capAnswers: PracticeAnswer[], isCapDone = true) {
+/** Every lesson but CAP is finished and passed, and every Break but the first is solved. Today is 2026-03-09. */
+function getEnding(capAnswers: PracticeAnswer[], isCapDone = true, firstBreak = tick) {
   const results = listCoreResults({
     ...emptyProgress,
     lessons: Object.fromEntries(
@@ -17,7 +21,14 @@ function getEnding(capAnswers: PracticeAnswer[], isCapDone = true) {
     ),
     practice: Object.fromEntries(slugs.map((slug) => [`${slug}/q`, slug === 'cap' ? capAnswers : [right]])),
   });
-  return { ...describeResults(results), next: listLessonsToTest(results).map(({ slug }) => slug) };
+  const puzzles = Object.fromEntries(
+    finalBreaks.map(({ id }, i) => [id, { ...emptyPuzzleProgress, credit: i === 0 ? firstBreak : tick }]),
+  );
+  const breaks = listBreakResults({ ...emptyProgress, puzzles }, new Date(2026, 2, 9, 12).getTime());
+  return {
+    ...describeResults(results, breaks),
+    next: planTest(results, breaks).lessons.map(({ slug }) => slug),
+  };
 }
 
 it('names a skill for each core lesson', () => {
@@ -40,4 +51,21 @@ it('retests a lesson after a miss or a hint, and says that it took another try',
   for (const answer of [wrong, { ...right, hints: 1 }])
     expect(getEnding([answer])).toMatchObject({ action: 'Retest 1 lesson', next: ['cap'] });
   expect(getEnding([wrong, right]).text).toContain('1 of them on a later try');
+});
+
+it('goes on to an open Break before it retests a lesson', () => {
+  expect(getEnding([wrong], true, { mark: 'open', aidedOn: null })).toMatchObject({
+    text: expect.stringContaining('You have 1 puzzle left.'),
+    action: 'Continue the test',
+    next: [],
+  });
+});
+
+it('ends after a Break was given up, counts that, and retests it on a later day', () => {
+  expect(getEnding([right], true, { mark: 'revisit', aidedOn: '2026-03-09' })).toMatchObject({
+    title: 'You finished the core course',
+    text: expect.stringContaining(`You solved ${finalBreaks.length - 1} of ${finalBreaks.length}`),
+    action: null,
+  });
+  expect(getEnding([right], true, { mark: 'revisit', aidedOn: '2026-03-08' }).action).toBe('Retest 1 puzzle');
 });

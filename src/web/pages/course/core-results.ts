@@ -1,10 +1,13 @@
 /** Where a learner stands in the core course, and how the ending says so. */
+import { finalBreaks, type ListedPuzzle } from 'virtual:lesson-puzzle-index';
 import type { ListedLesson } from 'virtual:lessons';
 import { formatCount } from '#/engine/text';
 import { listFinished } from '#/web/pages/review/list-finished';
 import { getResult, listTestAnswers } from '#/web/pages/review/practice-answers';
-import type { Progress } from '#/web/progress';
+import { getPuzzleMark, getPuzzleProgress, type Mark, type Progress } from '#/web/progress';
 import type { FirstAttemptResult } from '#/web/progress/answer';
+import { canEarnTick } from '#/web/progress/credit';
+import { formatLocalDate } from '#/web/progress/timestamps';
 import { coreLessons } from './learning-paths';
 
 export interface CoreResult extends ListedLesson {
@@ -31,14 +34,49 @@ export function listCoreResults(progress: Progress): CoreResult[] {
 
 export const isPassed = ({ test }: CoreResult): boolean => test?.result === 'right';
 
-/** Returns the lessons that the test asks about next: those without an answer, and after them those to revisit. */
-export function listLessonsToTest(results: readonly CoreResult[]): CoreResult[] {
-  const untested = results.filter(({ test }) => !test);
-  return untested.length > 0 ? untested : results.filter((result) => !isPassed(result));
+export interface BreakResult {
+  readonly puzzle: ListedPuzzle;
+  /** The test has no hints, so `revisit` means that it was given up. */
+  readonly mark: Mark;
+  readonly wasGivenUp: boolean;
+  /** Giving up shows the solution, so the retest waits for another day. */
+  readonly canRetest: boolean;
 }
 
+export const listBreakResults = (progress: Progress, nowMs: number): BreakResult[] =>
+  finalBreaks.map((puzzle) => {
+    const { credit, firstAttempt } = getPuzzleProgress(progress, puzzle.id);
+    const mark = getPuzzleMark(progress, puzzle);
+    const canRetest = mark === 'revisit' && canEarnTick(credit, formatLocalDate(nowMs));
+    return { puzzle, mark, wasGivenUp: !firstAttempt.isUnaided, canRetest };
+  });
+
+/** Returns what the test asks next: all that has no result, and once there is none of that, what is to revisit. */
+export function planTest(results: readonly CoreResult[], breaks: readonly BreakResult[]) {
+  const untested = results.filter(({ test }) => !test);
+  const open = breaks.filter(({ mark }) => mark === 'open');
+  if (untested.length + open.length > 0) return { isRetest: false, lessons: untested, breaks: open };
+  return {
+    isRetest: true,
+    lessons: results.filter((result) => !isPassed(result)),
+    breaks: breaks.filter(({ canRetest }) => canRetest),
+  };
+}
+
+/** Returns a text such as "3 questions and 1 puzzle", without what there is none of. */
+const formatCounts = (counts: Readonly<Record<string, number>>): string =>
+  Object.entries(counts)
+    .filter(([, count]) => count > 0)
+    .map(([noun, count]) => formatCount(count, noun))
+    .join(' and ');
+
+const formatRetakes = (count: number): string => (count > 0 ? `, ${count} of them on a later try` : '');
+
 /** Returns the ending's heading, its first paragraph, and the label of the test's button, if anything is left to ask. */
-export function describeResults(results: readonly CoreResult[]): {
+export function describeResults(
+  results: readonly CoreResult[],
+  breaks: readonly BreakResult[],
+): {
   title: string;
   text: string;
   action: string | null;
@@ -47,23 +85,35 @@ export function describeResults(results: readonly CoreResult[]): {
   const tested = results.filter(({ test }) => test).length;
   const passed = results.filter(isPassed);
   const isFinished = results.every((result) => result.isFinished);
-  if (tested === 0)
+  const played = breaks.filter(({ mark }) => mark !== 'open');
+  const solved = breaks.filter(({ mark }) => mark === 'unaided');
+  if (tested + played.length === 0)
     return {
       title: isFinished ? 'One step left: the final test' : 'The final test',
-      text: `${total} new questions, one for each core lesson, show what you can now do. Try to get each right the first time, without a hint. You can stop and continue later.`,
+      text: `${total} new questions, one for each core lesson, show what you can now do. Try to get each right the first time, without a hint. Then you break ${formatCount(breaks.length, 'system')}, with no hints at all. You can stop and continue later.`,
       action: 'Start the test',
     };
   const retakes = passed.filter(({ test }) => test?.isRetake).length;
-  const score = `You got ${passed.length} of ${formatCount(tested, 'question')} right without help${retakes > 0 ? `, ${retakes} of them on a later try` : ''}.`;
-  if (tested < total)
+  const replays = solved.filter(({ wasGivenUp }) => wasGivenUp).length;
+  const score = [
+    tested > 0 &&
+      `You got ${passed.length} of ${formatCount(tested, 'question')} right without help${formatRetakes(retakes)}.`,
+    played.length > 0 &&
+      `You solved ${solved.length} of ${formatCount(played.length, 'puzzle')}${formatRetakes(replays)}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+  const plan = planTest(results, breaks);
+  if (!plan.isRetest)
     return {
       title: 'Your results so far',
-      text: `${score} You have ${formatCount(total - tested, 'question')} left.`,
+      text: `${score} You have ${formatCounts({ question: plan.lessons.length, puzzle: plan.breaks.length })} left.`,
       action: 'Continue the test',
     };
+  const retest = formatCounts({ lesson: plan.lessons.length, puzzle: plan.breaks.length });
   return {
     title: isFinished ? 'You finished the core course' : 'You finished the test',
     text: score,
-    action: passed.length < total ? `Retest ${formatCount(total - passed.length, 'lesson')}` : null,
+    action: retest ? `Retest ${retest}` : null,
   };
 }

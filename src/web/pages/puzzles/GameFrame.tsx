@@ -14,12 +14,14 @@ import { GAME_TITLE, getPuzzlePath, listLessonPuzzles } from './puzzle-order';
 interface Props {
   /** The puzzle on the page. If it is no level of the game, the dots are the puzzles of its lesson. */
   current?: ListedPuzzle;
+  /** Hides the current puzzle's mark, which would give the result away while a trial plays. */
+  isResultPending?: boolean;
   /** At the end of the bar. */
   links: ReactNode;
   children: ReactNode;
 }
 
-export function GameFrame({ current, links, children }: Props) {
+export function GameFrame({ current, isResultPending, links, children }: Props) {
   const progress = useAllProgress() ?? emptyProgress;
   const isGame = !current || levels.includes(current);
   const series = isGame ? levels : listLessonPuzzles(current.lesson);
@@ -44,7 +46,7 @@ export function GameFrame({ current, links, children }: Props) {
         </div>
         <ol className={styles.dots}>
           {series.map((puzzle, i) => {
-            const mark = getPuzzleMark(progress, puzzle);
+            const mark = isResultPending && puzzle === current ? 'open' : getPuzzleMark(progress, puzzle);
             return (
               <li key={puzzle.id}>
                 <Link

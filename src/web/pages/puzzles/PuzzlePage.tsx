@@ -1,5 +1,7 @@
 /** One puzzle at its own address, which may be a level of the game. */
+
 import { type ListedPuzzle, levels } from 'virtual:lesson-puzzle-index';
+import { useState } from 'react';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import { AssignmentLink } from '#/web/pages/teach/AssignmentLink';
 import { Link, useHash, useSearch } from '#/web/router';
@@ -22,6 +24,7 @@ interface Props {
 
 export function PuzzlePage({ listed, loaded, isGuess }: Props) {
   const isDamaged = hasUnreadableSuffix(useSearch(), useHash()) || isGuess;
+  const [isResultPending, setIsResultPending] = useState(false);
   const next = findNext(listed);
   const links = (
     <>
@@ -30,7 +33,7 @@ export function PuzzlePage({ listed, loaded, isGuess }: Props) {
     </>
   );
   return (
-    <GameFrame current={listed} links={links}>
+    <GameFrame current={listed} isResultPending={isResultPending} links={links}>
       {isDamaged && (
         <Notice tone="warning" live="polite">
           Part of this link is damaged. This puzzle matches the rest, or you can{' '}
@@ -39,6 +42,7 @@ export function PuzzlePage({ listed, loaded, isGuess }: Props) {
       )}
       <SavedPuzzle
         loaded={loaded}
+        onPendingChange={setIsResultPending}
         isGuided={levels.slice(0, GUIDED_LEVELS).includes(listed)}
         next={<NextButton {...next} />}
         renderTitle={(title) => <PageTitle>{title}</PageTitle>}

@@ -1,15 +1,22 @@
-/** Asks a session's questions one at a time, under a slim bar. Together they fill the window. */
+/** Asks a session's questions and Breaks one at a time, under a slim bar. Together they fill the window. */
 
-import { useEffect, useRef, useState } from 'react';
+import type { ListedPuzzle } from 'virtual:lesson-puzzle-index';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { loadProtocol } from '#/protocols/load-protocol';
-import { getProgressStore, ProgressWarning } from '#/web/progress';
+import {
+  emptyProgress,
+  getProgressStore,
+  getPuzzleProgress,
+  ProgressWarning,
+  useAllProgress,
+} from '#/web/progress';
 import type { SavedResponses } from '#/web/question';
 import { hrefTo, useRouteContext } from '#/web/router';
 import { Button, CloseIcon, IconButton } from '#/web/ui';
 import { loadPool } from './load-pools';
 import { getCardKey, getResult } from './practice-answers';
 import styles from './SessionView.module.css';
-import { getSectionPath, type Session, type Step } from './use-session';
+import { countSteps, getSectionPath, type Session, type Step } from './use-session';
 
 const TITLES = { 'final-test': 'Test', review: 'Review' } as const;
 
@@ -35,7 +42,15 @@ async function loadStep(slug: string, questionId: string) {
   return { QuestionPanel, question, lesson, grade };
 }
 
-function StepPanel({ mode, session: { steps, index }, onChange }: SessionViewProps) {
+const renderTitle = (title: string) => <h2>{title}</h2>;
+
+interface QuestionStepProps extends SessionViewProps {
+  next: ReactNode;
+  onPendingChange: (isResultPending: boolean) => void;
+}
+
+function QuestionStep({ mode, session, onChange, next, onPendingChange }: QuestionStepProps) {
+  const { steps, index } = session;
   const { path } = useRouteContext();
   const step = steps[index] as Step;
   const { slug, questionId } = step;
@@ -57,7 +72,7 @@ function StepPanel({ mode, session: { steps, index }, onChange }: SessionViewPro
       getProgressStore().addPracticeAnswer(getCardKey(step), answer);
       result = getResult(answer);
     }
-    onChange({ steps: steps.with(index, { ...step, saved, result }), index });
+    onChange({ ...session, steps: steps.with(index, { ...step, saved, result }) });
   };
 
   return (
@@ -67,18 +82,63 @@ function StepPanel({ mode, session: { steps, index }, onChange }: SessionViewPro
       saved={step.saved}
       onChange={save}
       sectionUrl={hrefTo(path, getSectionPath(slug, step.section))}
-      renderTitle={(title) => <h2>{title}</h2>}
-      next={
-        <Button variant="primary" onClick={() => onChange({ steps, index: index + 1 })}>
-          {index + 1 < steps.length ? 'Next question' : 'See your results'}
-        </Button>
-      }
+      renderTitle={renderTitle}
+      next={next}
+      onPendingChange={onPendingChange}
     />
   );
 }
 
+async function loadBreak(listed: ListedPuzzle) {
+  const [{ SavedPuzzle }, loaded] = await Promise.all([
+    import('#/web/pages/puzzles/SavedPuzzle'),
+    import('#/web/pages/puzzles/load-puzzles').then(({ loadPuzzle }) => loadPuzzle(listed)),
+  ]);
+  return loaded ? { SavedPuzzle, loaded } : null;
+}
+
+function BreakStep({ listed, next }: { listed: ListedPuzzle; next: ReactNode }) {
+  const [content, setContent] = useState<Awaited<ReturnType<typeof loadBreak>>>();
+  useEffect(() => {
+    loadBreak(listed).then(setContent, () => setContent(null));
+  }, [listed]);
+  if (content === undefined) return null;
+  if (content === null)
+    return (
+      <p role="alert">This puzzle didn’t load. Check your connection and reload the page, or skip it.</p>
+    );
+  return <content.SavedPuzzle isExam loaded={content.loaded} renderTitle={renderTitle} next={next} />;
+}
+
+function getNextLabel(session: Session): string {
+  const nextIndex = session.index + 1;
+  if (nextIndex < session.steps.length) return 'Next question';
+  return nextIndex < countSteps(session) ? 'Next: break a system' : 'See your results';
+}
+
 export function SessionView({ mode, session, onChange }: SessionViewProps) {
-  const { steps, index } = session;
+  const { steps, breaks = [], index } = session;
+  const progress = useAllProgress() ?? emptyProgress;
+  const [isResultPending, setIsResultPending] = useState(false);
+  const total = countSteps(session);
+  const currentBreak = breaks[index - steps.length];
+  const segments = [
+    ...steps.map((step, i) => ({
+      key: getCardKey(step),
+      result: isResultPending && i === index ? null : step.result,
+    })),
+    ...breaks.map(({ id }) => {
+      const { credit, hasGivenUp } = getPuzzleProgress(progress, id);
+      if (hasGivenUp) return { key: id, result: 'wrong' };
+      return { key: id, result: credit.mark === 'unaided' ? 'right' : null };
+    }),
+  ];
+  const goOn = () => onChange({ ...session, index: index + 1 });
+  const next = (
+    <Button variant="primary" onClick={goOn}>
+      {getNextLabel(session)}
+    </Button>
+  );
   const ref = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each step starts at its heading.
   useEffect(() => {
@@ -91,20 +151,31 @@ export function SessionView({ mode, session, onChange }: SessionViewProps) {
         <IconButton
           label="Stop"
           icon={<CloseIcon />}
-          onClick={() => onChange({ steps, index: steps.length })}
+          onClick={() => onChange({ ...session, index: total })}
         />
-        <h1 tabIndex={-1}>{`${TITLES[mode]}: ${index + 1} of ${steps.length}`}</h1>
+        <h1 tabIndex={-1}>{`${TITLES[mode]}: ${index + 1} of ${total}`}</h1>
         <div className={styles.steps} aria-hidden="true">
-          {steps.map((step, i) => (
-            <span key={getCardKey(step)} data-result={step.result} data-current={i === index || undefined} />
+          {segments.map(({ key, result }, i) => (
+            <span key={key} data-result={result} data-current={i === index || undefined} />
           ))}
         </div>
-        <Button variant="quiet" onClick={() => onChange({ steps, index: index + 1 })}>
+        <Button variant="quiet" onClick={goOn}>
           Skip
         </Button>
       </div>
       <ProgressWarning isLive isDismissible />
-      <StepPanel key={index} mode={mode} session={session} onChange={onChange} />
+      {currentBreak ? (
+        <BreakStep key={index} listed={currentBreak} next={next} />
+      ) : (
+        <QuestionStep
+          key={index}
+          mode={mode}
+          session={session}
+          onChange={onChange}
+          next={next}
+          onPendingChange={setIsResultPending}
+        />
+      )}
     </div>
   );
 }

@@ -1,5 +1,6 @@
 /** A sitting of the final test or of a review. It survives Back and reload. Its first attempts go to the progress. */
 
+import type { ListedPuzzle } from 'virtual:lesson-puzzle-index';
 import { useLayoutEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { getHeadingId } from '#/course/heading-id';
@@ -15,11 +16,15 @@ export interface Step extends SelectedQuestion {
 
 export interface Session {
   readonly steps: readonly Step[];
-  /** The current step, or `steps.length` once the session is over. */
+  /** In the final test, these follow the questions. Their plays are in the progress. */
+  readonly breaks?: readonly ListedPuzzle[];
+  /** The current question or Break, or their total once the session is over. */
   readonly index: number;
 }
 
 const NO_SESSION: Session = { steps: [], index: 0 };
+
+export const countSteps = ({ steps, breaks = [] }: Session): number => steps.length + breaks.length;
 
 export const getSectionPath = (slug: string, section: string): string =>
   `/learn/${slug}/#${getHeadingId(section)}`;
@@ -33,14 +38,18 @@ export function useSession() {
 
   return {
     session,
-    isActive: session.index < session.steps.length,
-    start(questions: readonly SelectedQuestion[]): void {
+    isActive: session.index < countSteps(session),
+    start(questions: readonly SelectedQuestion[], breaks: readonly ListedPuzzle[] = []): void {
       const saved = { responses: [], hints: 0 };
-      setSession({ steps: questions.map((question) => ({ ...question, saved, result: null })), index: 0 });
+      setSession({
+        steps: questions.map((question) => ({ ...question, saved, result: null })),
+        breaks,
+        index: 0,
+      });
     },
     change(next: Session): void {
       flushSync(() => setSession(next));
-      if (next.index < next.steps.length) return;
+      if (next.index < countSteps(next)) return;
       // The results replace the whole page.
       document.querySelector('h1')?.focus({ preventScroll: true });
       scrollTo({ top: 0, behavior: 'instant' });

@@ -24,7 +24,7 @@ export function StepPanel({ index, puzzles, next, onPendingChange }: StepPanelPr
   const { slug, data, module, updateProgress } = useLesson();
   const progress = useLessonProgress(slug);
   const loaded = puzzles[index];
-  if (loaded) return <SavedPuzzle loaded={loaded} next={next} />;
+  if (loaded) return <SavedPuzzle loaded={loaded} next={next} onPendingChange={onPendingChange} />;
   const question = data.quiz[index - puzzles.length] as Question;
   return (
     <QuestionPanel
