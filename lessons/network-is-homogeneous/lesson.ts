@@ -110,7 +110,7 @@ export const quiz = [
           'timeout',
         ]),
       option('office', 'Only the office', expectTimeouts('office')).because(
-        'The office had about 15 ms to spare, and the others over 500 ms. A measured timeout needs a minimum.',
+        'The office had about 15 ms to spare, and the others over 500 ms. A measured timeout needs a minimum margin.',
       ),
       option('slow', 'Only the ferry', expectTimeouts('ferry'))
         .because(
@@ -208,10 +208,10 @@ export const reserve = [
     ]),
     section: 'A measured timeout is still a guess',
     hints: ['What are `average` and `spread` after an hour of equal answers?'],
-    reason: 'A measured timeout knows only the past. Give it a minimum that covers harmless pauses.',
+    reason: 'A measured timeout knows only the past. Give it a margin that covers harmless pauses.',
     options: [
       answer('false-alarm', 'It reports a failure after about 2 ms.').right(
-        'The spread has shrunk to almost 0, so the timeout is barely above the average. The code needs a minimum.',
+        'The spread has shrunk to almost 0, so the timeout is barely above the average. The code needs a minimum margin.',
       ),
       answer('four-times', 'It reports a failure after about 8 ms.').wrong(
         'The code multiplies the spread by 4, not the average.',

@@ -1,31 +1,106 @@
-import { definePuzzles, ms, run, say, withoutNodes } from '#/course/author';
+import { crash, definePuzzles, ms, not, now, run, say, second, set, withoutNodes } from '#/course/author';
 import scenario, { adaptiveTimeout } from './scenario';
 
+/** Enough for the measured timeouts to settle. The fault hits the last order. */
+const ORDERS = 14;
+const FAULT_AT_US = 9750 * ms;
+
+const hasFalseAlarm = (app: string) =>
+  now.node(app, { state: { orders: { [ORDERS]: { status: 'confirmed-late' } } } });
+const isCrashNoticedSoon = run.counts('detectionMs', { atMost: 500 });
+const annoyedSam = { person: 'Sam', mood: 'upset', says: 'Failed? I baked that pizza!' } as const;
+
 export default definePuzzles({
-  kind: 'break',
-  id: 'stretch-the-timeout',
-  title: 'Teach the app to wait too long',
+  kind: 'defend',
+  id: 'survive-a-hiccup',
+  replaces: ['stretch-the-timeout'],
+  title: 'Fix the measured timeout',
   rules:
-    'The app sends four orders, 400 ms apart. Its timeout starts at 1 s. The first receipt sets the timeout for new orders to three times its round trip. Later receipts count much less.',
-  concept: 'Adaptive timeout',
+    'Answers take 10 ms in the office, and 600 ms on the ferry. Each app learns a timeout just above that. Allow Sam pauses of 300 ms, but let the office notice crashes within 500 ms.',
+  concept: 'A margin for the timeout',
   hints: [
-    'The first receipt that arrives must be slow, but not so slow that its order times out.',
-    'Three times 800 ms is enough. The new timeout shows with the next order.',
+    'A pause adds the same time to every answer.',
+    'For each change, ask how much spare time the office gets, and how much the ferry.',
   ],
-  scenario: withoutNodes(scenario, 'office', 'train'),
-  variant: { ...adaptiveTimeout, params: { initialDelayUs: 0, intervalUs: 400 * ms } },
-  network: { holds: ['confirmation'], untilUs: 1300 * ms },
-  goals: [
-    say('A timeout of 2 s or more', run.counts('timeoutMs', { atLeast: 2000 })),
-    say('No order times out', run.counts('alarms', 0)),
+  scenario: { ...withoutNodes(scenario, 'train'), script: [], playbackUsPerSecond: 1.5 * second },
+  variant: { ...adaptiveTimeout, params: { orders: ORDERS } },
+  choices: [
+    {
+      label: 'Change the timeout',
+      options: [
+        { id: 'margin', label: 'Add 400 ms to it', variant: { params: { timeoutMarginUs: 400 * ms } } },
+        { id: 'minimum', label: 'Use at least 450 ms', variant: { params: { minTimeoutUs: 450 * ms } } },
+        { id: 'triple', label: 'Multiply it by 3', variant: { params: { timeoutFactor: 3 } } },
+        {
+          id: 'fixed',
+          label: 'Always use 1 s',
+          variant: { knobs: { 'timeout-mode': 'fixed', timeout: 1000 } },
+        },
+      ],
+    },
   ],
-  explanations: [
-    say(
-      'You held the first receipt for 800 ms, just within the timeout, and the app took that for normal. If Sam crashes, a new order now waits over 2 s. An adaptive timeout is only as good as its measurements, so give it a maximum too.',
-    ),
+  trials: [
+    {
+      title: 'Sam crashes',
+      variant: { script: [{ at: FAULT_AT_US, command: crash('kitchen') }] },
+      failures: [
+        say(
+          'The office waited {detectionMs} ms. A single timeout that is long enough for the ferry is slow for the office.',
+          not(isCrashNoticedSoon),
+        ),
+      ],
+      outcomes: [
+        {
+          when: [not(isCrashNoticedSoon)],
+          text: 'Crash noticed only after {detectionMs} ms',
+          status: 'degraded',
+          unit: '# ms',
+        },
+        {
+          when: [isCrashNoticedSoon, run.counts('alarms', 0)],
+          text: 'The office noticed the crash in {detectionMs} ms',
+          status: 'ok',
+        },
+      ],
+      success: 'The office reported the real failure after {detectionMs} ms.',
+    },
+    {
+      title: 'A pause of 300 ms',
+      variant: { script: [{ at: FAULT_AT_US, command: set('workUs', 300 * ms) }] },
+      failures: [
+        say(
+          'The office gave up too early. Three times a tiny timeout is still tiny, and Sam’s pause is no shorter on a fast link.',
+          hasFalseAlarm('office'),
+        ),
+        say(
+          'The ferry gave up too early. Its timeout was already above your minimum, so it got no spare time from it.',
+          hasFalseAlarm('ferry'),
+        ),
+        say('An app gave up, although Sam baked its pizza.', run.counts('alarms', { atLeast: 1 })),
+      ],
+      outcomes: [
+        {
+          when: [hasFalseAlarm('office')],
+          text: 'False alarm: the office gave up too early',
+          status: 'degraded',
+          reaction: annoyedSam,
+        },
+        {
+          when: [hasFalseAlarm('ferry')],
+          text: 'False alarm: the ferry gave up too early',
+          status: 'degraded',
+          reaction: annoyedSam,
+        },
+        {
+          when: [run.counts('alarms', 0)],
+          text: 'Sam paused: no false alarm',
+          status: 'ok',
+          reaction: { person: 'Sam', mood: 'pleased', says: 'Thanks for waiting!' },
+        },
+      ],
+      success: 'Both apps had enough spare time for the pause.',
+    },
   ],
-  deadEnds: [
-    say('The first order got no receipt within 1 s, so it timed out.', run.counts('alarms', { atLeast: 1 })),
-    say('That receipt took 400 ms or less. Three times that is under 2 s, and the others can’t add enough.'),
-  ],
+  explanation:
+    'A pause adds the same time on every link, so add a margin to what you measure. A minimum helps only links that are faster than it, and a factor helps mostly the slow ones. A pause that is longer than your margin still looks like a crash.',
 });

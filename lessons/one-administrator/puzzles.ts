@@ -1,66 +1,63 @@
-import { definePuzzles, ms, run, say } from '#/course/author';
+import { definePuzzles, ms, not, now, run, say } from '#/course/author';
 import scenario from './scenario';
 
-const appsDeployAt = (seconds: number) => ({ knobs: { 'phone-deploys': seconds, 'web-deploys': seconds } });
-const toOptions = (knob: string, values: readonly number[]) =>
-  values.map((seconds) => ({
-    id: `${seconds}s`,
-    label: `${seconds} s`,
-    variant: { knobs: { [knob]: seconds } },
-  }));
-
 const hasLostAddress = run.counts('lost', { atLeast: 1 });
-const success = 'All {pizzas} pizzas had an address. Sam could read each order when it arrived.';
+const hasTimeout = run.counts('timeouts', { atLeast: 1 });
 
 export default definePuzzles({
-  kind: 'defend',
-  id: 'rename-the-field',
-  title: 'Rename the field, and lose no pizza',
+  kind: 'break',
+  id: 'fool-the-count',
+  replaces: ['rename-the-field'],
+  title: 'Make Sam drop a name still in use',
   rules:
-    'Another team switches the apps from “address” to “deliverTo”, at some time between 4 s and 6 s. Orders travel for 0.7 to 1.7 s. Plan Sam’s side, so that he can read every order.',
-  concept: 'Expand and contract',
+    'A field is being renamed. Sam drops the old “address” after 2.5 s without it. The phone app still sends it every second, and its orders time out after 1.8 s. The run lasts 4 s.',
+  concept: 'Silence isn’t proof',
   hints: [
-    'What counts is when an order arrives, not when it is sent.',
-    'How early can the first “deliverTo” reach Sam? How late can the last “address”?',
+    'Sam sees when orders arrive, not when they are sent. How far apart can two arrivals be?',
+    'Make one order as fast as you can, and the next ones slow.',
   ],
-  scenario: { ...scenario, playbackUsPerSecond: 1600 * ms },
-  choices: [
-    { label: 'Sam learns “deliverTo” at', options: toOptions('kitchen-deploys', [3, 4, 5]) },
-    { label: 'He then reads both names for', options: toOptions('dual-read', [2, 3, 4]) },
+  scenario,
+  variant: {
+    knobs: { 'dual-read': 2.5 },
+    params: { extendsDualRead: true, orders: 4, initialDelayUs: 10, staggerUs: 0, timeoutUs: 1800 * ms },
+    workload: ['kitchen', 'web'].map((node) => ({ at: 0, node, op: { f: 'deploy' } })),
+  },
+  network: { holds: [{ kind: 'order', from: 'phone' }], untilUs: 4000 * ms },
+  goals: [
+    say('A pizza has no address', hasLostAddress),
+    say('All orders arrive in time', not(hasTimeout), not(now.waiting('order'))),
   ],
-  trials: [
+  explanations: [
+    say(
+      'A fast order and then a slow one left a gap, which Sam took for the end. A count of zero shows only what has arrived. Watch it for far longer than a sender’s longest pause plus the longest delay, and check which versions still run.',
+    ),
+  ],
+  deadEnds: [
+    say('An order waited for 1.8 s, so it timed out.', hasTimeout),
+    say(
+      'A waiting order will time out before Sam’s countdown ends, and the run is too short to begin again.',
+      now.waiting('order'),
+    ),
+    say('That order restarted Sam’s 2.5 s, and the run ends before they are over.'),
+  ],
+  outcomes: [
     {
-      title: 'Apps switch at 4 s',
-      variant: appsDeployAt(4),
-      failures: [
-        say(
-          'A pizza had no address. The web shop’s first “deliverTo” arrived before Sam had learned that name.',
-          hasLostAddress,
-          // The web shop's fourth order is its first with the new name.
-          run.inOrder(
-            { type: 'delivered', from: 'web', kind: 'order', message: 4 },
-            { type: 'invoked', op: 'kitchen-deploys' },
-          ),
-        ),
-        say(
-          'A pizza had no address. Both apps had switched, but an old order was still on its way when Sam stopped reading “address”.',
-          hasLostAddress,
-        ),
-      ],
-      success,
+      when: [hasLostAddress, hasTimeout],
+      text: 'An address is lost, but an order timed out',
+      status: 'violated',
     },
     {
-      title: 'Apps switch at 6 s',
-      variant: appsDeployAt(6),
-      failures: [
-        say(
-          '{lost} of {pizzas} pizzas had no address. Sam stopped reading “address” before the last old order had arrived.',
-          hasLostAddress,
-        ),
-      ],
-      success,
+      when: [hasLostAddress],
+      text: 'Sam dropped “address” too soon',
+      status: 'violated',
+      reaction: { person: 'Sam', mood: 'upset', says: 'But my count was zero!' },
+    },
+    { when: [hasTimeout], text: 'An order timed out. No address is lost', status: 'degraded' },
+    {
+      when: [run.counts('lost', 0)],
+      text: 'Every pizza has an address',
+      status: 'ok',
+      reaction: { person: 'Sam', mood: 'pleased', says: 'I could read every order.' },
     },
   ],
-  explanation:
-    'A new order can arrive from 4.7 s on, and an old one until 7.7 s. Sam must read both names for all that time. In real life you rarely know these limits: add the new name first, and drop the old one when it no longer arrives.',
 });

@@ -43,11 +43,14 @@ const CLOCK_GRANULARITY_US = 1_000;
 
 const isTimeoutAdaptive = ({ timeoutMode }: OrdersParams): boolean => timeoutMode === 'adaptive';
 
-export function getTimeoutUs(params: OrdersParams, rtt: RttEstimate | null): number {
+function getTimeoutUs(params: OrdersParams, rtt: RttEstimate | null): number {
   if (!isTimeoutAdaptive(params)) return params.timeoutUs;
-  return rtt === null
-    ? INITIAL_TIMEOUT_US
-    : Math.round(rtt.meanUs + Math.max(CLOCK_GRANULARITY_US, 4 * rtt.variationUs));
+  if (rtt === null) return INITIAL_TIMEOUT_US;
+  const measuredUs = rtt.meanUs + Math.max(CLOCK_GRANULARITY_US, 4 * rtt.variationUs);
+  return Math.max(
+    params.minTimeoutUs,
+    Math.round(params.timeoutFactor * measuredUs + params.timeoutMarginUs),
+  );
 }
 
 function updateRtt(rtt: RttEstimate | null, sampleUs: number): RttEstimate {

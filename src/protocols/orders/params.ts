@@ -15,6 +15,10 @@ export const DEFAULT_PARAMS = {
   // Timeouts.
   timeoutUs: 1_000_000,
   timeoutMode: 'fixed' as Choice<'timeoutMode'>,
+  /** An adaptive timeout is the measured one times the factor, plus the margin, and at least the minimum. */
+  timeoutFactor: 1,
+  timeoutMarginUs: 0,
+  minTimeoutUs: 0,
   // Deduplication.
   deduplication: 'never' as Choice<'deduplication'>,
   workUs: 0,
@@ -25,6 +29,8 @@ export const DEFAULT_PARAMS = {
   // Renaming the address field.
   hasAddressField: false,
   dualReadUs: 0,
+  /** If true, every order with the old name starts `dualReadUs` again. */
+  extendsDualRead: false,
   // The secure channel.
   encrypts: false,
   usesMac: false,

@@ -99,6 +99,8 @@ function onOrder(
 ): void {
   const order = parseOrder(ctx, state, body);
   if (order === null) return;
+  const readsBoth = state.readableFields?.address && state.readableFields.deliverTo;
+  if (ctx.params.extendsDualRead && readsBoth && 'address' in body) scheduleDualReadEnd(ctx);
   if (isDuplicate(ctx, order)) return sendConfirmation(ctx, sender, order);
   saveKeyBeforeWork(ctx, order);
   const workUs = ctx.params.workUs;
@@ -127,14 +129,18 @@ function setReadableFields(ctx: OrdersContext, state: ServerState, readableField
   ctx.persist('reads', { ...readableFields });
 }
 
+function scheduleDualReadEnd(ctx: OrdersContext): void {
+  const { dualReadUs } = ctx.params;
+  ctx.persist('dual read ends at', ctx.monotonic() + dualReadUs);
+  ctx.after('end dual read', dualReadUs);
+}
+
 /** Starts reading the new field name, and keeps reading the old one for `dualReadUs`. */
 function deploy(ctx: OrdersContext, state: ServerState): void {
   const dualReadUs = ctx.params.dualReadUs;
   if (state.readableFields?.deliverTo === true) return;
   setReadableFields(ctx, state, { address: dualReadUs > 0, deliverTo: true });
-  if (dualReadUs === 0) return;
-  ctx.persist('dual read ends at', ctx.monotonic() + dualReadUs);
-  ctx.after('end dual read', dualReadUs);
+  if (dualReadUs > 0) scheduleDualReadEnd(ctx);
 }
 
 function moveOut(ctx: OrdersContext, state: ServerState): void {

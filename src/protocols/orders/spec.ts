@@ -1,6 +1,6 @@
 /** The specs of the pizza scenarios. All require one pizza per order, and each adds its lesson's properties. */
 
-import { getRoleNodes, getRoleStates } from '#/engine/contracts/selectors';
+import { getRoleNodes } from '#/engine/contracts/selectors';
 import {
   defineSpec,
   getEffects,
@@ -13,7 +13,6 @@ import {
 import { formatShortfall } from '#/engine/scenario/format-result';
 import type { Params } from '#/engine/sim';
 import { formatCount, formatDuration, formatNumber } from '#/engine/text';
-import type { AppState } from './app';
 import {
   explainAlarms,
   explainAttack,
@@ -308,6 +307,7 @@ const measureRename = (run: RunSnapshot) => ({
   ...measurePizzas(run),
   unaddressed: getUnaddressed(run),
   lost: getUnaddressed(run).length,
+  timeouts: getRecorded(run, 'status changed').filter(({ value }) => value.status === 'timed-out').length,
   shortfallText: formatShortfall(run, requests.noun),
   hasLostDeployment: run.outages.some(
     ({ node, from, isDiskLost }) =>
@@ -370,7 +370,6 @@ export function measureAlarms(run: RunSnapshot) {
       ? [{ request: order.request, waitUs: timeout.at - placedAt }]
       : [];
   });
-  const latestOrder = Object.values(getRoleStates<AppState>(run.view, 'app')[0]?.orders ?? {}).at(-1);
   const falseAlarms = facts.histories.filter((order) => findTimeout(order) && order.entries.length > 0);
   return {
     ...facts,
@@ -380,8 +379,6 @@ export function measureAlarms(run: RunSnapshot) {
     detections,
     /** The first app's longest wait for a crashed kitchen, in milliseconds. 0 if it detected no crash. */
     detectionMs: Math.round(Math.max(0, ...detections.map(({ waitUs }) => waitUs)) / 1000),
-    /** The timeout of the first app's latest order. 0 if it has none. */
-    timeoutMs: Math.round((latestOrder?.timeoutUs ?? 0) / 1000),
     app: run.getName(firstApp).toLowerCase(),
   };
 }

@@ -2,10 +2,10 @@
 
 import { getMood } from '#/engine/contracts/mood';
 import type { Mark, NodePlace, Point, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
-import { asMessage, getNodeState, getRunParams } from '#/engine/contracts/selectors';
+import { asMessage, getNodeState } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import { formatCount, formatDuration } from '#/engine/text';
-import { type AppState, getTimeoutTimerName, getTimeoutUs } from '../app';
+import { type AppState, getTimeoutTimerName } from '../app';
 import {
   findTimeout,
   getOrderHistories,
@@ -13,7 +13,6 @@ import {
   isWaiting,
   type OrderHistory,
 } from '../order-outcomes';
-import type { OrdersParams } from '../params';
 import { measureAlarms } from '../spec';
 import type { OrdersMessages } from '../types';
 import { createMarks, drawTimer, findNode, isRunning } from './order-marks';
@@ -109,22 +108,6 @@ export const alarmsScene: Scene = {
     return kind === 'confirmation'
       ? { glyph: 'receipt', text: String(body.orderNumber) }
       : { text: 'order', tone: 'stored', look: 'solid' };
-  },
-
-  describeEvent({ trigger, after }) {
-    if (trigger.type === 'timer fired')
-      return trigger.name === 'next order' ? 'The app sends its next order.' : 'An order times out.';
-    if (trigger.type !== 'delivered') return null;
-    const { kind, body } = asMessage<OrdersMessages>(trigger);
-    if (kind !== 'confirmation') return null;
-    const app = getNodeState<AppState>(after.nodes.find(({ id }) => id === trigger.to));
-    const order = app?.orders[body.orderNumber];
-    if (!app?.rtt || !order) return null;
-    const [roundTripMs, timeoutMs] = [
-      after.at - order.sentAtUs,
-      getTimeoutUs(getRunParams<OrdersParams>(after), app.rtt),
-    ].map((us) => Math.round(us / 1000));
-    return `Order ${order.orderNumber} took ${roundTripMs} ms. New orders get a timeout of ${timeoutMs} ms.`;
   },
 
   summarize({ history }) {

@@ -1,11 +1,13 @@
 /** A field is renamed: the name that each app writes, the names that Sam reads, and the pizzas that he bakes. */
 
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, Point, Scene, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, Point, Scene, SceneEvent, SceneRun, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
+import { formatDuration } from '#/engine/text';
 import { detectField } from '../address-field';
-import { getOrderHistories, isConfirmed } from '../order-outcomes';
+import { getTimeoutTimerName } from '../app';
+import { findTimeout, getOrderHistories, isConfirmed, isWaiting } from '../order-outcomes';
 import type { AddressField, LedgerEntry, OrdersDisk, OrdersMessages } from '../types';
 import { createMarks, findNode, isRunning } from './order-marks';
 
@@ -86,6 +88,41 @@ function drawShelf(run: SceneRun): Mark[] {
   ];
 }
 
+/** If Sam waits for the old name to stop arriving, draws his deadline and that of the phone's oldest order. */
+function drawDeadlines(run: SceneRun): Mark[] {
+  const { view, history, pick } = run;
+  if (!view.params.extendsDualRead) return [];
+  const formatTimeLeft = (node: string, timerName: string) => {
+    const timer = findNode(run, node)?.timers.find(({ name }) => name === timerName);
+    return timer && formatDuration(1000 * Math.round((timer.dueAt - view.at) / 1000));
+  };
+  const orders = getOrderHistories(history).filter(({ from }) => from === 'phone');
+  const untilTimeout = formatTimeLeft('phone', getTimeoutTimerName(orders.find(isWaiting)?.orderNumber ?? 0));
+  const untilDrop = formatTimeLeft('kitchen', 'end dual read');
+  const countdown = untilTimeout ? ['timeout', `in ${untilTimeout}`] : [];
+  const phoneLines = orders.some(findTimeout) ? ['timed out'] : countdown;
+  const kitchenLines = untilDrop ? ['drops “address”', `in ${untilDrop}`] : ['has dropped', '“address”'];
+  const drawLines = (node: string, [x, y]: Point, lines: readonly string[]) =>
+    lines.map((line, i) => createMarks(run, node).text([x, y + 20 * i], line, { tone: 'waiting' }));
+  return [
+    ...drawLines('phone', pick([0, 66], [-44, 64]), phoneLines),
+    ...drawLines('kitchen', pick([0, 116], [112, -70]), kitchenLines),
+  ];
+}
+
+function describeEvent({ trigger, entries }: SceneEvent): string | null {
+  if (trigger.type === 'timer fired') {
+    if (trigger.name === 'end dual read') return 'Sam drops “address”.';
+    return trigger.name === 'next order' ? 'The apps send new orders.' : 'An order times out.';
+  }
+  if (trigger.type !== 'delivered' || trigger.from !== 'phone') return null;
+  const writes = entries.filter((entry) => entry.type === 'persisted');
+  if (writes.some(({ key }) => key === 'dual read ends at'))
+    return 'Sam sees “address”, and starts his countdown again.';
+  const isLost = writes.some(({ key, value }) => key === 'ledger' && (value as LedgerEntry).to === null);
+  return isLost ? 'Sam finds no address, but confirms the order.' : 'Sam reads the order, and confirms it.';
+}
+
 export const renameScene: Scene = {
   place: (pick) => ({
     phone: { at: pick([88, 84], [88, 52]), shape: 'box', size: [164, 98] },
@@ -93,13 +130,21 @@ export const renameScene: Scene = {
     kitchen: { at: pick([478, 186], [180, 260]), shape: 'box', size: pick([128, 196], [320, 70]) },
   }),
 
-  draw: (run) => [...drawApp(run, 'phone'), ...drawApp(run, 'web'), ...drawKitchen(run), ...drawShelf(run)],
+  draw: (run) => [
+    ...drawApp(run, 'phone'),
+    ...drawApp(run, 'web'),
+    ...drawKitchen(run),
+    ...drawShelf(run),
+    ...drawDeadlines(run),
+  ],
 
   drawMessage(message) {
     const { kind, body } = asMessage<OrdersMessages>(message);
     const field = kind === 'order' && !('bytes' in body) && detectField(body);
     return field ? FIELDS[field] : { glyph: 'receipt', size: 24 };
   },
+
+  describeEvent,
 
   summarize(run) {
     const pizzas = getPizzas(run);
