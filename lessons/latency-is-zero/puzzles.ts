@@ -64,7 +64,7 @@ export default definePuzzles({
       when: [not(isRarelySlow)],
       text: '{slowMenus} of 10 menus waited for one late dish',
       status: 'degraded',
-      unit: '# slow',
+      unit: '#',
       reaction: { person: 'Nora', mood: 'upset', says: 'Why is it slow so often?' },
     },
     {

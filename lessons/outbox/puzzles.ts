@@ -62,7 +62,7 @@ export default definePuzzles({
       when: [run.counts('skipped', 1), ...isBenSkipped],
       text: 'Ben’s order was mistaken for a repeat',
       status: 'violated',
-      reaction: { person: 'Ben', mood: 'upset', says: 'No lamp?!' },
+      reaction: { person: 'Ben', mood: 'upset' },
     },
     { when: isBenSkipped, text: '{skipped} lamps lost, not only Ben’s', status: 'violated' },
     {
@@ -74,7 +74,7 @@ export default definePuzzles({
       when: [run.counts('missing', 0), hasParcel(BEN)],
       text: 'Every saved order got one parcel',
       status: 'ok',
-      reaction: { person: 'Ben', mood: 'pleased', says: 'A lamp!' },
+      reaction: { person: 'Ben', mood: 'pleased' },
     },
     {
       when: [run.counts('missing', { atLeast: 1 })],

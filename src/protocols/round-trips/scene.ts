@@ -2,7 +2,7 @@
 
 import type { GlyphName } from '#/engine/contracts/display';
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
+import type { Mark, Scene, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeState } from '#/engine/contracts/selectors';
 import { formatCount, formatNumber } from '#/engine/text';
 import type { MenuMessages, PhoneState } from './roles';
@@ -85,16 +85,19 @@ function drawBars({ pick }: SceneRun, { ms, workMs, isOnlyTravel }: MenuFacts): 
 }
 
 /** Draws the wait of each recent visit, for a run in which the menu is opened again and again. */
-function drawWaits({ pick }: SceneRun, { waitsMs }: MenuFacts): Mark[] {
-  return waitsMs.slice(-MAX_WAITS).map((ms, i) => ({
+function drawWaits({ pick }: SceneRun, { waitsMs, outcome }: MenuFacts): Mark[] {
+  const visits = waitsMs.map((ms): Token => {
+    const text = formatLoadTime(ms);
+    return ms > SLOW_THRESHOLD_MS ? { text, tone: 'waiting', look: 'solid' } : { text, tone: 'ok' };
+  });
+  if (outcome === 'open') visits.push({ text: 'waiting', tone: 'waiting', look: 'tint' });
+  return visits.slice(-MAX_WAITS).map((visit, i) => ({
+    ...visit,
     type: 'token',
     at: pick([47 + 74 * i, 342], [38 + 71 * (i % 5), 328 + 40 * Math.floor(i / 5)]),
-    text: formatLoadTime(ms),
     size: 15,
     width: 67,
     height: 32,
-    tone: ms > SLOW_THRESHOLD_MS ? 'waiting' : 'ok',
-    look: ms > SLOW_THRESHOLD_MS ? 'solid' : 'outline',
   }));
 }
 
