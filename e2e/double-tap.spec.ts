@@ -1,10 +1,10 @@
 // The second half of a double tap must not press what the first half has put under the finger.
 
 import type { Locator } from '@playwright/test';
-import { button, getByPart, openLesson, waitForPage } from './support/actions';
+import { button, openLesson, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { pointerDriver } from './support/input-driver';
-import { answerCorrectly, answerIncorrectly, quizPanel } from './support/quiz';
+import { answerIncorrectly, quizPanel } from './support/quiz';
 
 test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
@@ -52,13 +52,12 @@ async function addButtons(page: Page, ...buttons: string[][]) {
   return () => presses.jsonValue();
 }
 
-test('a double tap on Next doesn’t answer the next question, but a later tap does', async ({ page }) => {
+test('a double tap in a quiz doesn’t answer the next question, but a later tap does', async ({ page }) => {
   await openLesson(page, 'neither');
   await answerIncorrectly(page, pointerDriver(page));
-  await answerCorrectly(page, pointerDriver(page));
-  const tap = await aimAt(getByPart(page, 'next-step'));
+  const tap = await aimAt(button(page, 'Try a similar case'));
   await tap(0);
-  await expect(quizPanel(page).locator('[data-option=longer]')).toBeVisible();
+  await expect(quizPanel(page).locator('[data-option=two]')).toBeVisible();
   const unanswered = await quizPanel(page).innerText();
   await tap(200);
   expect(await quizPanel(page).innerText()).toBe(unanswered);
