@@ -18,12 +18,12 @@ interface Candidate {
   readonly moves: readonly string[];
 }
 
-/** A call is no sabotage, and the last fault usually completes what earlier ones prepared. */
+/** A call or a setting is no sabotage, and the last fault usually completes what earlier ones prepared. */
 const listFaults = ({ moves, moveIds, path }: Play): readonly Candidate[] =>
   moves
     .flatMap((move, i): Candidate[] =>
       move.type === 'action' &&
-      move.action.commands.some(({ verb }) => !['invoke', 'restart', 'resume', 'heal'].includes(verb))
+      move.action.commands.some(({ verb }) => ['crash', 'pause', 'clock', 'cut'].includes(verb))
         ? [
             {
               act: { type: 'action', action: move.action },

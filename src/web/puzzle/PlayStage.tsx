@@ -21,7 +21,7 @@ import type { Player } from '#/web/player';
 import { cx } from '#/web/ui';
 import { createPlayPlayer } from './create-play-player';
 import { withReaction } from './draw-result';
-import { getActionNode, placeNodeActions } from './node-actions';
+import { findActionPlace, placeNodeActions } from './node-actions';
 import styles from './PlayStage.module.css';
 import { ARROW_WIDTH, type Pile, placePiles } from './place-piles';
 import { ResultLayer } from './ResultLayer';
@@ -122,7 +122,7 @@ function placeSpotlight(play: Play, model: StageModel, scale: number, { act, act
   if (!act) return undefined;
   const label = formatAct(play, act, actor);
   if (act.type === 'action') {
-    const place = model.nodes.find(({ id }) => id === getActionNode(act.action))?.place;
+    const place = findActionPlace(act.action, model);
     const hasLostDisk = act.action.commands.some(
       (command) => command.verb === 'crash' && command.disk === 'lost',
     );

@@ -23,6 +23,7 @@ export interface Spotlight extends Box {
 /** In stage units. */
 const GRID_STEP = 8;
 const GAP = 12;
+const TAIL_LENGTH = 9;
 const DISK_SIZE = 40;
 const LINE_HEIGHT = 1.2;
 /** Covering one square unit costs as much as standing this much further away. */
@@ -87,8 +88,7 @@ const grow = ({ at, size }: Box, margin: number): Box => ({ at, size: move(size,
 function drawBubble(block: TextBlock, box: Box, speaker: Box): readonly Shape[] {
   const base = getNearestPoint(grow(box, -10), speaker.at);
   const edge = getNearestPoint(box, speaker.at);
-  const length = clamp(getDistance(edge, speaker.at) - 0.5 * speaker.size[0], 9, 26);
-  const tip = move(edge, getDirection([edge, speaker.at]), length);
+  const tip = move(edge, getDirection([edge, speaker.at]), TAIL_LENGTH);
   const across = getNormal([base, tip]);
   const outlines = [
     boxPath(box.at, ...box.size, 12),
@@ -147,8 +147,15 @@ function drawSpeech(model: StageModel, reaction: Reaction, surroundings: Surroun
   if (person?.type !== 'person') return drawVisitor(reaction, surroundings);
   if (!reaction.says) return [];
   const speaker: Box = { at: person.at, size: [person.size, person.size] };
-  const blocks = listBlocks(reaction.says, fontSize, [20, 12]);
-  const { block, box, covered } = findRoom(blocks, person.at, bounds, [...obstacles, grow(speaker, GAP)]);
+  const place = (text: string) =>
+    findRoom(listBlocks(text, fontSize, [20, 12]), person.at, bounds, [
+      ...obstacles.map((other) => grow(other, 3)),
+      grow(speaker, GAP),
+    ]);
+  const plain = place(reaction.says);
+  const isNear = getOverlap(plain.box, grow(speaker, 3 * GAP)) > 0;
+  // From further away, the tail could point at someone else.
+  const { block, box, covered } = isNear ? plain : place(`${reaction.person}: ${reaction.says}`);
   return covered > MAX_COVERED_SHARE * box.size[0] * box.size[1] ? [] : drawBubble(block, box, speaker);
 }
 
