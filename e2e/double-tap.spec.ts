@@ -18,6 +18,7 @@ async function aimAt(target: Locator) {
   if (!box) throw new Error('The target has no bounding box.');
   const point = { x: box.x + box.width - 10, y: box.y + box.height / 2 };
   const cdp = await target.page().context().newCDPSession(target.page());
+  // biome-ignore lint/nursery/noJsRestrictedProperties: dates the touches, and measures nothing.
   const startMs = Date.now();
   return async (atMs: number, dx = 0) => {
     const timestamp = (startMs + atMs) / 1000;
