@@ -216,7 +216,9 @@ test.describe('in a course platform’s frame', () => {
 });
 
 test('every lesson and puzzle has a preview image of its own', { tag: '@slow' }, async ({ request }) => {
-  const puzzleIds = readdirSync(`${dist}play`).filter((name) => name !== 'end' && name !== 'index.html');
+  const puzzleIds = readdirSync(`${dist}play`).filter(
+    (name) => !['finale', 'end', 'index.html'].includes(name),
+  );
   const paths = ['', ...lessonSlugs.map((slug) => `learn/${slug}/`), ...puzzleIds.map((id) => `play/${id}/`)];
   const images = new Set<string>();
   for (const path of paths) {

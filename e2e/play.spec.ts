@@ -82,6 +82,13 @@ async function playOpening(page: Page, input = pointerDriver(page)): Promise<voi
   await input.press(link(page, 'Now you are the network'));
 }
 
+async function playFinale(page: Page): Promise<void> {
+  await button(page, 'Open the shop').click();
+  await page.getByRole('switch', { name: /^Your fix/ }).check();
+  await expectNoScrolling(page, 'the finale');
+  await link(page, 'See your results').click();
+}
+
 test('leads from the home page’s first screen to a first win', { tag: '@slow' }, async ({ page }) => {
   await page.setViewportSize(PHONE);
   await open(page, '');
@@ -106,6 +113,7 @@ for (const viewport of [PHONE, LAPTOP]) {
       await solve(page, id);
       await getByPart(page, 'next').click();
     }
+    await playFinale(page);
     await expect(page.getByText(`You solved ${game.length} of ${game.length} levels.`)).toContainText(
       /took (\d+) moves.* is \1\./,
     );
@@ -186,6 +194,7 @@ test('works offline once entered, and names only what was solved', async ({ brow
     await expect(heading(page)).toHaveText(getLevel(id).puzzle.title);
     await link(page, 'Skip').click();
   }
+  await playFinale(page);
   await expect(page.getByRole('list', { name: 'Your results' }).locator('b')).toHaveText([
     getLevel('beat-the-key').puzzle.concept,
   ]);

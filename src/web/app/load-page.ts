@@ -118,6 +118,15 @@ async function loadRoute(route: Route, isPrerendered: boolean): Promise<PageCont
     }
     case 'puzzle':
       return loadPuzzlePage(route);
+    case 'finale': {
+      const { FinalePage } = await import('#/web/pages/puzzles/finale/FinalePage');
+      return createPage(
+        route,
+        'Take your hands off · Faultline',
+        sitePages.game.description,
+        createElement(FinalePage),
+      );
+    }
     case 'ending': {
       const { EndingPage } = await import('#/web/pages/puzzles/EndingPage');
       return createPage(

@@ -45,6 +45,7 @@ export async function listPaths(): Promise<string[]> {
     'glossary/',
     ...lessons.map((lesson) => `learn/${lesson.slug}/`),
     'play/',
+    'play/finale/',
     'play/end/',
     ...puzzles.flatMap(listIds).map((id) => `play/${id}/`),
     'puzzles/',

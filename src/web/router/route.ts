@@ -10,6 +10,7 @@ export type Route =
   | { page: 'lesson'; slug: string }
   | { page: 'game' }
   | { page: 'puzzle'; id: string }
+  | { page: 'finale' }
   | { page: 'ending' }
   | { page: 'puzzles' }
   | { page: 'review' }
@@ -49,6 +50,7 @@ export function matchRoute(path: string): Route {
   if (path === 'assignment/') return { page: 'assignment' };
   if (path === 'puzzles/') return { page: 'puzzles' };
   if (path === 'play/') return { page: 'game' };
+  if (path === 'play/finale/') return { page: 'finale' };
   if (path === 'play/end/') return { page: 'ending' };
   const id = PUZZLE_PATH.exec(path)?.[1];
   if (id !== undefined) return { page: 'puzzle', id };

@@ -75,7 +75,7 @@ export function Shell({ page, children }: { page: Route['page']; children: React
   const { path } = useRouteContext();
   if (page === 'embed' || page === 'picture') return <main id="main">{children}</main>;
   // These pages bring a slim bar of their own.
-  if (page === 'game' || page === 'puzzle' || page === 'ending')
+  if (page === 'game' || page === 'puzzle' || page === 'finale' || page === 'ending')
     return (
       <>
         <FrameNotice />

@@ -2,7 +2,7 @@ import { levels, puzzles } from 'virtual:lesson-puzzle-index';
 import { expect, it } from 'vitest';
 import { matchRoute } from '#/web/router';
 import {
-  ENDING_PATH,
+  FINALE_PATH,
   findNext,
   findPuzzle,
   findResumeIndex,
@@ -16,10 +16,10 @@ it('gives every puzzle an address that no other page has', () => {
   );
 });
 
-it('leads through the levels to the ending', () => {
+it('leads through the levels to the finale', () => {
   expect(levels.map((level) => findNext(level).to)).toEqual([
     ...levels.slice(1).map(getPuzzlePath),
-    ENDING_PATH,
+    FINALE_PATH,
   ]);
 });
 

@@ -5,6 +5,7 @@ import { findCurrent, listIds } from '#/course/grading/successors';
 import type { Mark } from '#/web/progress';
 
 export const GAME_TITLE = 'You are the network';
+export const FINALE_PATH = '/play/finale/';
 export const ENDING_PATH = '/play/end/';
 
 export interface Destination {
@@ -23,8 +24,9 @@ export function getLevelDestination(index: number): Destination {
     : { to: ENDING_PATH, label: 'See your results' };
 }
 
-/** A level leads on through the game, and any other puzzle through the course. */
+/** A level leads on through the game to its finale, and any other puzzle through the course. */
 export function findNext(puzzle: ListedPuzzle): Destination {
+  if (puzzle === levels.at(-1)) return { to: FINALE_PATH, label: 'Now take your hands off' };
   if (levels.includes(puzzle)) return getLevelDestination(levels.indexOf(puzzle) + 1);
   const next = puzzles[puzzles.indexOf(puzzle) + 1];
   if (!next) return { to: '/puzzles/', label: 'See all puzzles' };
