@@ -5,7 +5,7 @@ import { useReducedMotion } from '#/web/figure/use-reduced-motion';
 import { Panel } from '#/web/puzzle';
 import { Link } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
-import { Button, cx, Slider, Switch } from '#/web/ui';
+import { Button, cx, Range, Switch } from '#/web/ui';
 import { GameFrame } from '../GameFrame';
 import { NextButton } from '../NextButton';
 import { ENDING_PATH } from '../puzzle-order';
@@ -90,21 +90,15 @@ export function FinalePage() {
 
   const controls = (
     <>
-      <Slider
-        className={cx(styles.setting, next === 'loss' && styles.suggested)}
-        label="Messages lost"
-        unit="%"
-        min={0}
-        step={LOSS_STEP_PERCENT}
-        max={MAX_LOSS_PERCENT}
-        value={settings.lossPercent}
-        disabled={!hasEnded}
-        onChange={(lossPercent) => setSettings({ ...settings, lossPercent })}
-      />
+<div className={cx(styles.setting, styles.loss, next === 'loss' && styles.suggested)}>
+<span className={styles.label} aria-hidden="true"><b>{settings.lossPercent}&nbsp;%</b> of messages lost</span>
+<Range hasNativeLook aria-label="Messages lost" aria-valuetext={`${settings.lossPercent} %`} min={0} max={MAX_LOSS_PERCENT} step={LOSS_STEP_PERCENT} value={settings.lossPercent} disabled={!hasEnded}
+onChange={({ target }) => setSettings({ ...settings, lossPercent: Number(target.value) })} />
+</div>
       <Switch
         className={cx(styles.setting, next === 'fix' && styles.suggested)}
         label={
-          <span className={styles.fix}>
+          <span className={styles.label}>
             <b>Your fix</b> Key and charge in one transaction
           </span>
         }
