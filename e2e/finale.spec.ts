@@ -18,7 +18,7 @@ async function openShop(page: Page): Promise<void> {
   await expect(getByPart(page, 'customer')).toHaveCount(100);
   await expect(getByPart(page, 'stamp')).toHaveCount(0);
   await button(page, 'Open the shop').press('Enter');
-  await expect(getByPart(page, 'feedback')).toContainText('Drag the loss up.');
+  await expect(getByPart(page, 'feedback')).toContainText('Drag the loss further up.');
 }
 
 for (const viewport of [

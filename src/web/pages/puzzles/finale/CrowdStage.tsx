@@ -90,7 +90,7 @@ const Face = memo(({ name, at, mood, charges, highlight }: FaceProps) => (
       {highlight && (
         <>
           <path className={styles.tag} d={boxPath([0, 21], 40, 18, 9)} />
-          <text y={27}>{`$${PRICE_DOLLARS * charges}`}</text>
+          <text y={26.5}>{`$${PRICE_DOLLARS * charges}`}</text>
         </>
       )}
     </g>
@@ -107,7 +107,7 @@ function drawFlight(
   if (now < sentAt || now >= goneAt) return [];
   const progress = (Math.min(now, lostAt ?? now) - sentAt) / LATENCY_US;
   const at = interpolate(isReceipt ? [service, seat] : [seat, service], progress);
-  const message = drawGlyph(isReceipt ? 'receipt' : 'banknote', [0, 0], 30, '--blue');
+  const message = drawGlyph(isReceipt ? 'receipt' : 'banknote', [0, 0], 36, '--blue');
   if (lostAt === undefined || now < lostAt) return [group(at, [message])];
   const cross = [path(CROSS, { stroke: '--well', width: 8 }), path(CROSS, { stroke: '--ink', width: 4 })];
   return [
@@ -173,7 +173,7 @@ export function CrowdStage({ run, now }: CrowdProps) {
   const { once, twice, uncharged } = countCustomers(run, now);
   const outcome = getCrowdOutcome(run);
   return (
-    <div className={styles.stage} data-part="crowd">
+    <div className={styles.stage} data-part="crowd" data-own-stamp>
       <div ref={ref} className={styles.drawing}>
         {width && height ? <CrowdDrawing run={run} now={now} width={width} height={height} /> : null}
         <div className={styles.band}>

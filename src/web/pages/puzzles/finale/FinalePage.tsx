@@ -28,7 +28,7 @@ const MAX_FRAME_MS = 200;
 
 type Phase = 'ready' | 'playing' | 'ended';
 
-const PROMPTS = { loss: 'Drag the loss up.', fix: 'Switch your fix on.' };
+const PROMPTS = { loss: 'Drag the loss further up.', fix: 'Switch your fix on.' };
 
 function getGuidance(run: CrowdRun, phase: Phase): Guidance {
   switch (phase) {
@@ -90,11 +90,22 @@ export function FinalePage() {
 
   const controls = (
     <>
-<div className={cx(styles.setting, styles.loss, next === 'loss' && styles.suggested)}>
-<span className={styles.label} aria-hidden="true"><b>{settings.lossPercent}&nbsp;%</b> of messages lost</span>
-<Range hasNativeLook aria-label="Messages lost" aria-valuetext={`${settings.lossPercent} %`} min={0} max={MAX_LOSS_PERCENT} step={LOSS_STEP_PERCENT} value={settings.lossPercent} disabled={!hasEnded}
-onChange={({ target }) => setSettings({ ...settings, lossPercent: Number(target.value) })} />
-</div>
+      <div className={cx(styles.setting, styles.loss, next === 'loss' && styles.suggested)}>
+        <span className={styles.label} aria-hidden="true">
+          <b>{settings.lossPercent}&nbsp;%</b> of messages lost
+        </span>
+        <Range
+          hasNativeLook
+          aria-label="Messages lost"
+          aria-valuetext={`${settings.lossPercent} %`}
+          min={0}
+          max={MAX_LOSS_PERCENT}
+          step={LOSS_STEP_PERCENT}
+          value={settings.lossPercent}
+          disabled={!hasEnded}
+          onChange={({ target }) => setSettings({ ...settings, lossPercent: Number(target.value) })}
+        />
+      </div>
       <Switch
         className={cx(styles.setting, next === 'fix' && styles.suggested)}
         label={
