@@ -1,4 +1,4 @@
-import { answer, ask, defineStory, exhibit, ms, option, possibility, run, step } from '#/course/author';
+import { answer, ask, claim, defineStory, exhibit, ms, option, possibility, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** Any replica may approve a withdrawal, so both sides of the partition do. */
@@ -31,11 +31,11 @@ export const story = defineStory(variants.anyReplica, [
 export const tasks = [
   { text: 'Watch the story. How much does the bank pay out?' },
   {
-    text: 'Set **Who approves?** to *A majority*, with A as its leader. Who gets money now?',
+    text: 'Set **Who approves?** to *A + one more*: the leader, A, and a second replica. Who gets money now?',
     knobs: { policy: 'majority', cut: [0.1, 2] },
   },
   {
-    text: 'A majority must approve. Drag **Partition lasts** to 0 s. What does Bob hear when the network works?',
+    text: 'A and one more replica must approve. Drag **Partition lasts** to 0 s. What does Bob hear when the network works?',
     setup: { policy: 'majority' },
     knobs: { cut: 0 },
     numbers: { declinedCount: [1, 1] },
@@ -50,7 +50,12 @@ export const tasks = [
   },
 ];
 
-export const claims = [];
+export const claims = [
+  claim.run('majority-without-leader', variants.withoutLeader, {
+    text: 'If A is cut off, B and C can show the balance, but they can’t pay.',
+    checks: [run.returns('bob-reads', 100), run.endsWith('bob-withdraws', 'unknown'), run.counts('paid', 0)],
+  }),
+];
 
 export const prediction = ask.predict('bet', 'A withdrawal while B is cut off', variants.anyReplica, {
   question: 'Alice has taken $60 of $100 through A. B is cut off, but may approve. What does Bob get from B?',
@@ -72,7 +77,7 @@ export const prediction = ask.predict('bet', 'A withdrawal while B is cut off', 
       .because(
         'B has no reason for an error: nothing tells it about the partition, and it may approve alone.',
       )
-      .rightIf('a majority must approve', variants.byMajority),
+      .rightIf('A and one more replica must approve', variants.byMajority),
     option(
       'nothing',
       'No reply at all',
@@ -86,11 +91,11 @@ export const prediction = ask.predict('bet', 'A withdrawal while B is cut off', 
 export const quiz = [
   ask.predict('balance', 'Asking for the balance', variants.readWithoutB, {
     question:
-      'Every read and withdrawal needs 2 of the 3 replicas. B is cut off from A and C. Alice has taken $60 of $100. Bob only asks B for the balance. What does he get?',
+      'A withdrawal needs A and one more replica. A read needs any 2 of the 3. B is cut off from A and C. Alice has taken $60 of $100. Bob only asks B for the balance. What does he get?',
     section: 'A majority keeps one side working',
     hints: ['Count the replicas on B’s side of the partition.'],
     reason:
-      'With majorities, the larger side gives current answers. The smaller side can’t even answer a read.',
+      'A read needs a majority too, so the smaller side can’t even show the balance.',
     pauseBefore: { type: 'invoked', op: 'bob-reads' },
     options: [
       option('old', 'The old balance, $100', run.returns('bob-reads', 100))
@@ -113,7 +118,7 @@ export const quiz = [
       difference: 'B can reach A again',
       variant: variants.readAfterReconnect,
       question:
-        'Every read and withdrawal needs 2 of the 3 replicas. B was cut off while Alice took $60, so its copy says $100. Just as Bob asks B for the balance, B can reach A again, but not C. What does he get?',
+        'A withdrawal needs A and one more replica. A read needs any 2 of the 3. B was cut off while Alice took $60, so its copy says $100. Just as Bob asks B for the balance, B can reach A again, but not C. What does he get?',
       key: 'new',
       because: 'B never answers from its copy alone. A and B are a majority, and A knows of the withdrawal.',
     },
@@ -128,6 +133,7 @@ export const quiz = [
     exhibit: exhibit.config('store.yaml', [
       'east: [db1, db2, db3]',
       'west: [db4, db5]',
+      'leader: db1',
       '# majority: of all replicas',
       '# local: any replica in the same zone',
       'stock:',
@@ -137,7 +143,7 @@ export const quiz = [
     ]),
     items: [
       possibility('east-write', 'Can a client in the east write `stock`?').yes(
-        'The east has three of the five replicas. A majority doesn’t need the other zone.',
+        'The east has the leader, and three of the five replicas. It doesn’t need the other zone.',
       ),
       possibility('west-write', 'Can a client in the west write `reviews`?').no(
         'A write needs three replicas, and the west has two.',

@@ -143,17 +143,17 @@ export const majority = picture.scene({
     { at: bobIsAnswered, icon: 'wrong', tone: 'waiting' },
   ],
   steps: [
-    { at: bobAsks, title: 'Both ask for $60.', text: 'Each withdrawal now needs two of the three replicas.' },
+    { at: bobAsks, title: 'Both ask for $60.', text: 'Each withdrawal now needs A and one more replica.' },
     { at: cReplies, title: 'C stores the new balance.', text: 'A and C are two of three: a majority.' },
     {
       at: { type: 'completed', node: 'alice' },
       title: 'Alice gets her $60.',
-      text: 'B is still waiting for the others.',
+      text: 'B is still waiting for A.',
     },
   ],
-  verdict: () => ['Alice gets $60, and Bob gets an error.', 'B alone isn’t a majority.'],
+  verdict: () => ['Alice gets $60, and Bob gets an error.', 'B can reach neither A nor a majority.'],
   caption:
-    'The side with two replicas keeps working, and the account stays consistent. Only Bob’s side is unavailable.',
+    'The side with the leader and a majority keeps working, and the account stays consistent. Only Bob’s side is unavailable.',
   checks: [
     {
       expect: [
@@ -181,12 +181,14 @@ export const sides = picture.quorums({
     if (!first.isQuorum && !second.isQuorum)
       return ['Both sides must refuse.', 'Exactly half is not a majority.'];
     const [name, { members }] = first.isQuorum ? ['Alice', first] : ['Bob', second];
+    if (!members.includes('A'))
+      return ['Neither side can pay out.', `${name}’s side has a majority, but not the leader, A.`];
     return [
       `Only ${name}’s side may pay out.`,
-      `It has ${members.length} of the ${servers.length} replicas${members.includes('A') ? '' : ', but needs a new leader'}.`,
+      `It has the leader, A, and ${members.length} of the ${servers.length} replicas.`,
     ];
   },
   caption:
-    'Move replicas across the partition. The two sides never both have a majority. This only counts replicas: our bank also needs A on the larger side, because it never replaces its primary.',
+    'Move replicas across the partition. The two sides never both have a majority. To pay, a side needs a majority that includes the leader, A.',
   checks: [{ expect: [run.counts('quorums', { atMost: 1 })] }],
 });

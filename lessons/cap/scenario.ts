@@ -60,4 +60,13 @@ export const readAfterReconnect: Variant = {
   ...readWithoutB,
   script: [cutLinks(partitionLinks), { at: 300 * ms, command: heal(bothWays('A', 'B')) }],
 };
+/** B and C are a majority without the leader. Bob reads the balance, and then tries to withdraw. */
+export const withoutLeader: Variant = {
+  knobs: majority,
+  script: [cutLinks(bothWays('A', 'B', 'C'))],
+  workload: [
+    { id: 'bob-reads', at: 20 * ms, node: 'bob', op: readBalance },
+    { id: 'bob-withdraws', at: 400 * ms, node: 'bob', op: withdrawal },
+  ],
+};
 export const localReadWithoutB: Variant = { ...readWithoutB, knobs: { cut: 0 } };

@@ -72,7 +72,7 @@ export default defineScenario({
       },
     ),
     choice('policy', 'Who approves?', param('policy'), {
-      options: { available: 'Any replica', majority: 'A majority' },
+      options: { available: 'Any replica', majority: 'A + one more' },
       default: 'available',
     }),
     slider('peer-timeout', 'Replica timeout', param('peerTimeoutUs'), range(20, 1000, 20, 'ms'), {
