@@ -137,7 +137,7 @@ export const core = [
 export const game = [
   'pay-twice', 'beat-the-key', 'fix-the-key',
   'overdraw', 'majority', 'pay-or-refuse',
-  'elect', 'two-crowns', 'one-term',
+  'pick-the-leader', 'old-leader', 'both-leaders-pay',
 ];
 
 /** The Breaks that end the core's final test, as puzzle ids. No lesson or list shows them. */

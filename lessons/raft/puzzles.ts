@@ -1,26 +1,24 @@
-import { crash, definePuzzles, ms, not, now, restart, run, say } from '#/course/author';
-import lessonScenario from './scenario';
+import { anyOf, crash, definePuzzles, ms, not, now, restart, run, say } from '#/course/author';
+import { accountScenario as scenario, withdrawal } from '#/protocols/raft/account';
 
-/** With this seed, S2's timer ends first, then S3's, and then S2's again. */
-const scenario = {
-  ...lessonScenario,
-  scene: 'vote',
-  seed: 70,
-  knobs: lessonScenario.knobs.filter(({ id }) => id !== 'election-max'),
-  primaryKnobs: ['loss'],
-  params: { electionMinUs: 1000 * ms, electionMaxUs: 3000 * ms, heartbeatUs: 0 },
-};
 /** Exact, so that the puzzle that starts at this moment has no time left, and no Wait button. */
 const SECOND_TIMEOUT_US = 1551 * ms;
 const AFTER_THREE_TIMEOUTS_US = 2500 * ms;
-/** Keeps logs out of the puzzles that are only about votes. */
-const withoutWrites = { params: { mutant: 'skips-the-no-op' } };
+
+/** Leaves only payouts in the logs. Raft's writes are safe without a new leader's no-op. */
+const withWithdrawals = (...clients: string[]) => ({
+  params: { mutant: 'skips-the-no-op' },
+  workload: clients.map((node) => ({ id: `${node}-withdraws`, at: 0, node, op: withdrawal })),
+});
+const startTwoCandidates = ['wait', 'wait', 'drop RequestVote 1 S2>S3', 'drop RequestVote 1 S3>S2'];
 const electS3 = ['deliver RequestVote 1 S3>S1', 'deliver Vote 1 S1>S3'];
 
 const leads = (server: string) => now.node(server, { state: { role: 'leader' } });
 const hasVoted = (server: string, votedFor: string) => now.node(server, { state: { votedFor } });
-const isOldWriteCopied = now.node('S1', { durable: { log: [{ term: 1 }] } });
-const hasTwoCrowns = run.counts('servers that act as leader', 2);
+const isPaid = (client: string) => run.returns(`${client}-withdraws`, true);
+const wasRefused = (client: string) => run.has({ type: 'delivered', kind: 'redirect', to: client });
+const hasCopiedBobsPayout = run.has({ type: 'persisted', node: 'S1', key: 'log', contains: 'bob/1' });
+const hasTwoLeadersInOneTerm = run.violates('election safety');
 
 const replacements = ['S1', 'S2', 'S3'].map((server) => ({
   id: `${server.toLowerCase()}-disk-lost`,
@@ -29,112 +27,198 @@ const replacements = ['S1', 'S2', 'S3'].map((server) => ({
   when: [not(run.has({ type: 'crashed' }))],
 }));
 
+const askedTooSoon = (name: string, server: string) =>
+  say(
+    `${server} wasn’t the leader when ${name}’s request arrived, so it refused. Only a leader may pay.`,
+    wasRefused(name.toLowerCase()),
+  );
+
+const paidOnly = (name: string, other: string) =>
+  ({
+    when: [isPaid(name.toLowerCase()), not(isPaid(other.toLowerCase()))],
+    text: `Raft survived: only ${name} got $60`,
+    status: 'ok',
+    reaction: { person: name, mood: 'pleased', says: 'I got my $60.' },
+  }) as const;
+
+const paidNobody = {
+  when: [not(anyOf(isPaid('alice'), isPaid('bob')))],
+  text: 'No money lost, but nobody was paid',
+  status: 'degraded',
+  reaction: { person: 'Bob', mood: 'waiting', says: 'I still have no cash.' },
+} as const;
+
 export default definePuzzles(
   {
     kind: 'break',
-    id: 'elect',
-    title: 'Rig an election: S3 must win term 1',
+    id: 'pick-the-leader',
+    replaces: ['elect'],
+    title: 'Get S3 elected, and Bob paid',
     rules:
-      'Which server may approve payments? They vote. When a server’s timer ends, it votes for itself and asks the others. Each has one vote per “term”, a numbered round. Two votes win.',
+      'Only this bank’s leader may pay. When a server’s timer (its ring) ends, it votes for itself and asks the others. Each has one vote per “term”, a numbered election. Two votes win. Bob won’t retry.',
     concept: 'Leader election',
     hints: [
       'S2 asked first, but you decide whose request arrives first.',
-      'Deliver nothing until S3 asks too. Which server still has its vote then?',
+      'Deliver nothing until S3 asks for votes too. Keep Bob’s request until S3 has won.',
     ],
     scenario,
-    variant: withoutWrites,
-    network: {
-      holds: ['RequestVote', 'Vote', 'AppendEntries'],
-      untilUs: SECOND_TIMEOUT_US,
-      opening: ['wait'],
-    },
-    goals: [say('S3 leads term 1', leads('S3'))],
+    variant: withWithdrawals('bob'),
+    network: { holds: ['RequestVote', 'Vote', 'request'], untilUs: SECOND_TIMEOUT_US, opening: ['wait'] },
+    goals: [say('S3 leads term 1', leads('S3')), say('Bob gets $60', isPaid('bob'))],
+    outcomes: [
+      {
+        when: [leads('S3'), isPaid('bob')],
+        text: 'One leader: S3 won, and paid Bob',
+        status: 'ok',
+        reaction: { person: 'Bob', mood: 'pleased', says: 'I got my $60.' },
+      },
+      {
+        when: [leads('S2'), isPaid('bob')],
+        text: 'S2 won instead, and paid Bob',
+        status: 'ok',
+        reaction: { person: 'Bob', mood: 'pleased', says: 'Any leader is fine with me.' },
+      },
+      {
+        when: [wasRefused('bob'), now.node('bob', { state: { wasRedirected: false } })],
+        text: 'Bob asked before there was a leader',
+        status: 'degraded',
+        reaction: { person: 'Bob', mood: 'upset', says: 'Who is in charge here?' },
+      },
+      {
+        when: [anyOf(leads('S2'), leads('S3'))],
+        text: 'Bob’s request hasn’t reached the leader',
+        status: 'degraded',
+        reaction: paidNobody.reaction,
+      },
+      {
+        when: [not(anyOf(leads('S2'), leads('S3')))],
+        text: 'No leader, so no payout',
+        status: 'degraded',
+        reaction: paidNobody.reaction,
+      },
+    ],
     explanations: [
       say(
-        'This algorithm is called Raft. S2 asked first, but S3 reached S1 first, and got its only vote. Among servers with the same data, timing picks the leader. But can it pick two?',
+        'S2 asked first, but S3 reached S1 first, and got its only vote. In Raft, any two of the three servers can elect a leader, so the bank depends on no single server. Among servers with the same data, timing picks the winner. But can it pick two?',
       ),
     ],
     deadEnds: [
+      askedTooSoon('Bob', 'S3'),
       say('S3 has given its only vote in term 1 to S2, so S3 can’t win this election.', hasVoted('S3', 'S2')),
       say('S1 and S2 have both voted for S2, so S3 can’t get two votes in term 1.', hasVoted('S1', 'S2')),
     ],
   },
   {
     kind: 'break',
-    id: 'two-crowns',
-    title: 'Crown two leaders at once',
+    id: 'old-leader',
+    replaces: ['two-crowns'],
+    title: 'Crown two leaders. Can both pay?',
     rules:
-      'S3 leads until it hears of a later term. It is sending S1 a “write”: new data to copy. Servers refuse writes from an earlier term.',
+      'Alice and Bob each want $60 of their $100, and won’t retry. Only a leader pays, once a second server copies the payout. S3 leads until it hears of a later term (a numbered election).',
     concept: 'Stale leader',
     hints: [
       'A server that hears nothing from S3 starts term 2. What must S3 never find out?',
-      'Elect S2 with S1’s vote. Only then deliver S3’s write to S1.',
+      'Elect S2 with S1’s vote. Only then deliver Alice’s request, and both payouts to S1.',
     ],
     scenario,
+    variant: withWithdrawals('alice', 'bob'),
     network: {
-      holds: ['RequestVote', 'Vote', 'AppendEntries', 'Appended'],
+      holds: ['RequestVote', 'Vote', 'request', 'AppendEntries', { kind: 'Appended', to: 'S3' }],
+      keepsLatest: ['AppendEntries'],
       untilUs: AFTER_THREE_TIMEOUTS_US,
       opening: [
-        'wait',
-        'wait',
+        ...startTwoCandidates,
         ...electS3,
         'drop RequestVote 1 S2>S1',
-        'drop RequestVote 1 S2>S3',
-        'drop RequestVote 1 S3>S2',
-        'drop AppendEntries 1 S3>S2',
+        'deliver request 1 bob>S3',
+        'drop AppendEntries 2 S3>S2',
       ],
     },
     goals: [
-      say('Two leaders', hasTwoCrowns),
-      say(
-        'S1 refuses S3’s write',
-        not(now.waiting({ kind: 'AppendEntries', from: 'S3', to: 'S1' })),
-        not(isOldWriteCopied),
-      ),
+      say('Two leaders', leads('S2'), leads('S3')),
+      say('Alice gets $60', isPaid('alice')),
+      say('“pay Bob” reaches S1', not(now.waiting({ kind: 'AppendEntries', from: 'S3', to: 'S1' }))),
+    ],
+    outcomes: [
+      {
+        when: [leads('S2'), leads('S3'), isPaid('alice'), not(hasCopiedBobsPayout)],
+        text: 'Raft survived: the old leader can’t pay',
+        status: 'ok',
+        reaction: { person: 'Bob', mood: 'waiting', says: 'My payout is still pending…' },
+      },
+      paidOnly('Alice', 'Bob'),
+      paidOnly('Bob', 'Alice'),
+      paidNobody,
     ],
     explanations: [
       say(
-        'S3 never heard of term 2, so it keeps its crown. But it can’t save a new write: that needs a second server, and both others now refuse term 1. So far, Raft has survived you.',
+        'S3 never heard of term 2, so it keeps its crown. But Bob’s payout needs a second copy, and both other servers now refuse anything from term 1. Two servers think that they lead, and only the newer leader can pay.',
       ),
     ],
     deadEnds: [
+      askedTooSoon('Alice', 'S2'),
       say('S3 has heard of term 2, so it has stopped leading.', not(leads('S3'))),
       say(
-        'S1 was still in term 1, so it copied S3’s write. Now it won’t vote for S2 either, whose data is older.',
-        isOldWriteCopied,
+        'S1 was still in term 1, so it copied Bob’s payout. Now it won’t vote for S2, which lacks that payout.',
+        hasCopiedBobsPayout,
       ),
     ],
   },
   {
     kind: 'break',
-    id: 'one-term',
-    title: 'Break Raft: two leaders in one term',
+    id: 'both-leaders-pay',
+    replaces: ['one-term'],
+    title: 'Break Raft: get $120 out of $100',
     rules:
-      'Two leaders need four votes, and three servers have only three per term. So Raft promises that this never happens. You may replace one server with a new machine of the same name.',
+      'Each server has one vote per term (a numbered election). Two votes win. Only a leader pays, once a second server confirms. You may replace one server with a new machine of the same name.',
     concept: 'Durable votes',
     hints: [
-      'One server must vote twice. How does a server know that it has voted?',
-      'Let S1 vote. Then make it forget, before the other request arrives.',
+      'Two leaders need four votes, so one server must vote twice. How does a server know that it has voted?',
+      'Let S1 vote, replace it, and let it vote again. Keep Alice’s and Bob’s requests until S2 and S3 both lead.',
     ],
     scenario,
-    variant: withoutWrites,
+    variant: withWithdrawals('alice', 'bob'),
     network: {
-      holds: ['RequestVote', 'Vote', 'AppendEntries'],
+      holds: ['RequestVote', 'Vote', 'request', 'AppendEntries'],
+      keepsLatest: ['AppendEntries'],
       untilUs: SECOND_TIMEOUT_US,
-      opening: ['wait', 'wait', 'drop RequestVote 1 S2>S3', 'drop RequestVote 1 S3>S2'],
+      opening: startTwoCandidates,
       actions: replacements,
     },
-    goals: [say('Two leaders at once, in one term', hasTwoCrowns, run.violates('election safety'))],
+    goals: [
+      say('Two leaders in term 1', hasTwoLeadersInOneTerm),
+      say('Alice gets $60', isPaid('alice')),
+      say('Bob gets $60', isPaid('bob')),
+    ],
     oldTrick: {
       moves: [...electS3, 'deliver RequestVote 1 S2>S1'],
       text: 'Delaying messages isn’t enough here: S1 votes once in term 1, and refuses the second request.',
     },
+    outcomes: [
+      {
+        when: [hasTwoLeadersInOneTerm, isPaid('alice'), isPaid('bob')],
+        text: 'Two leaders paid $120 out of $100',
+        status: 'violated',
+        reaction: { person: 'Bank', mood: 'upset', says: 'They both paid the same money!' },
+      },
+      {
+        when: [hasTwoLeadersInOneTerm],
+        text: 'Two leaders in one term, but no $120',
+        status: 'violated',
+        reaction: { person: 'Bank', mood: 'upset', says: 'That was only luck!' },
+      },
+      paidOnly('Alice', 'Bob'),
+      paidOnly('Bob', 'Alice'),
+      paidNobody,
+    ],
     explanations: [
       say(
-        'The new S1 had an empty disk, so it voted again. Now both leaders can confirm writes, and spend the same money. Raft survives delays and crashes only if disks remember. With a new disk, a server must join as a new member.',
+        'The new S1 had an empty disk, so it voted again. Neither leader’s term was older, so S1 confirmed both payouts. Raft survives delays and crashes only if disks remember. With a new disk, a server must join as a new member.',
       ),
     ],
     deadEnds: [
+      askedTooSoon('Alice', 'S2'),
+      askedTooSoon('Bob', 'S3'),
       ...['S2', 'S3'].flatMap((server) => [
         say(
           `The new ${server} neither leads nor asks for votes.`,
@@ -149,7 +233,12 @@ export default definePuzzles(
         'S1 had no vote to forget yet, and you may replace only one server.',
         not(run.has({ type: 'sent', kind: 'Vote' })),
       ),
-      say('S1 remembered its vote and refused. No request for term 1 is left.'),
+      say(
+        'The new S1 has copied a payout, so it won’t vote for a server that lacks that payout.',
+        run.has({ type: 'crashed', node: 'S1' }),
+        now.stores('S1', 'log', 'cas'),
+      ),
+      say('S1 remembered its vote and refused. No request for a vote is left.'),
     ],
   },
 );

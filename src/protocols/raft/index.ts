@@ -18,7 +18,7 @@ import { clusterScene } from './scenes/cluster-scene';
 import { electionScene } from './scenes/election-scene';
 import { entryScene } from './scenes/entry-scene';
 import { logScene } from './scenes/log-scene';
-import { voteScene } from './scenes/vote-scene';
+import { accountScene } from './scenes/account-scene';
 import { server } from './server';
 import { clusterSpec } from './spec';
 import { INITIAL_VALUE } from './state';
@@ -67,11 +67,11 @@ export const raft: ProtocolModule = {
   clientRole: 'client',
   displays: { cluster: clusterDisplay, election: electionDisplay },
   scenes: {
+    account: accountScene,
     cluster: clusterScene,
     election: electionScene,
     entry: entryScene,
     log: logScene,
-    vote: voteScene,
   },
   selectLastingEffects: selectRecentLeaders,
   invariants,

@@ -3,60 +3,72 @@
 import type { Mark, Point, Scene, SceneRun, Token } from '#/engine/contracts/scene';
 import { asMessage, getRoleNodes } from '#/engine/contracts/selectors';
 import type { NodeView, View } from '#/engine/sim';
+import { getEffects } from '#/engine/contracts/spec';
+import { LOG } from '../disk';
 import { getLog } from '../cluster-state';
 import type { LogEntry, RaftMessages } from '../types';
 import { describeElection, type ServerEvent, toServerEvent } from './describe-election';
-import { CORNERS, drawCornerServer, TRIANGLE_SIZE } from './triangle';
-import { voteScene } from './vote-scene';
+import { drawCornerPerson, drawCornerServer, drawServerMessage, isQuietLink, placeTriangle } from './triangle';
 
 const isPizza = ({ f }: LogEntry) => f === 'write';
 const formatEntry = (entry: LogEntry) => (isPizza(entry) ? 'the pizza' : `the entry of term ${entry.term}`);
 const findSavedWrite = ({ history }: SceneRun) => history.requests.find(({ outcome }) => outcome === 'ok');
 
 const drawEntry = (entry: LogEntry): Token => ({
-  text: `T${entry.term}`,
+  text: `term ${entry.term}`,
   glyph: isPizza(entry) ? 'pizza' : undefined,
   tone: 'stored',
-  size: 15,
+  size: 14,
 });
 
-const LOG_STARTS: Readonly<Record<string, Point>> = { S1: [265, 48], S2: [12, 340], S3: [298, 340] };
+const ENTRY_GAP = 2;
+const getEntryWidth = (entry: LogEntry) => (isPizza(entry) ? 70 : 50);
 
-function drawLog(server: NodeView): Mark[] {
+/** Returns the left end of a server's log. */
+function placeLog({ at, pick }: SceneRun, node: string): Point {
+  if (node === 'S1') return pick(at(node, 56, -14), at(node, -70, -78));
+  return pick(at(node, -86, 66), at(node, node === 'S2' ? -44 : -130, 58));
+}
+
+/** Whether a server has stored the pizza, and then replaced it. */
+const hasErasedPizza = ({ history }: SceneRun, server: NodeView) =>
+  !getLog(server).some(isPizza) &&
+  getEffects<LogEntry | LogEntry[]>(history, LOG).some(
+    ({ node, value }) => node === server.id && [value].flat().some(isPizza),
+  );
+
+function drawLog(run: SceneRun, server: NodeView): Mark[] {
   const node = server.id;
-  let [x, y] = LOG_STARTS[node] as Point;
-  return getLog(server).map((entry) => {
-    const width = isPizza(entry) ? 54 : 32;
+  const [left, y] = placeLog(run, node);
+  let x = left;
+  const entries = getLog(server).map((entry): Mark => {
+    const width = getEntryWidth(entry);
     const centre: Point = [x + width / 2, y];
-    x += width + 2;
+    x += width + ENTRY_GAP;
     return {
       type: 'token',
       node,
       ...drawEntry(entry),
       width,
-      height: 30,
+      height: 28,
       at: centre,
       look: 'tint',
       alt: `stores ${formatEntry(entry)}`,
     };
   });
+  if (!hasErasedPizza(run, server)) return entries;
+  const tone = run.mark(findSavedWrite(run), 'waiting' as const);
+  return [
+    ...entries,
+    { type: 'text', node, at: [left, y + 26], align: 'start', text: 'pizza overwritten', size: 15, tone },
+  ];
 }
 
 function drawAlice(run: SceneRun): Mark[] {
-  const node = 'alice';
   const write = findSavedWrite(run);
-  return [
-    { type: 'text', node, at: run.at(node, 0, -32), text: run.getName(node) },
-    { type: 'glyph', node, at: run.at(node), glyph: 'user', size: 40 },
-    {
-      type: 'token',
-      node,
-      at: run.at(node, 0, 38),
-      size: 15,
-      text: write ? 'saved' : 'waiting',
-      tone: write ? run.mark(write, 'ok') : 'waiting',
-    },
-  ];
+  return write
+    ? drawCornerPerson(run, 'alice', 'pleased', { text: 'saved', tone: run.mark(write, 'ok') })
+    : drawCornerPerson(run, 'alice', 'waiting', { text: 'waiting', tone: 'waiting' });
 }
 
 function describeReplication({ trigger, name, before, after, previous, state }: ServerEvent): string | null {
@@ -81,36 +93,22 @@ function describeReplication({ trigger, name, before, after, previous, state }: 
 
 /** Needs `maxEntries: 1`, and has room for three entries per log. */
 export const entryScene: Scene = {
-  size: TRIANGLE_SIZE,
-  place: () => ({
-    ...CORNERS,
-    alice: { at: [42, 52], shape: 'none', size: [44, 44] },
-  }),
-
-  isQuietLink: (a, b) => a === 'alice' || b === 'alice',
+  place: placeTriangle,
+  isQuietLink,
 
   draw: (run) => [
     ...getRoleNodes(run.view, 'server').flatMap((server) => [
       ...drawCornerServer(run, server),
-      ...drawLog(server),
+      ...drawLog(run, server),
     ]),
     ...drawAlice(run),
-    {
-      type: 'text',
-      at: run.at('S1', 50, -44),
-      text: 'Log (T1 = term 1)',
-      size: 14,
-      align: 'start',
-      isLight: true,
-    },
   ],
 
-  drawMessage(message, run) {
+  drawMessage(message) {
     const { kind, body } = asMessage<RaftMessages>(message);
     if (kind === 'answer') return { text: 'saved', tone: 'ok', look: 'solid' };
     if (kind === 'AppendEntries' && body.entries[0]) return drawEntry(body.entries[0]);
-    if (kind === 'Appended' && !body.success && body.conflictIndex > 0) return { text: 'no', look: 'solid' };
-    return voteScene.drawMessage(message, run);
+    return drawServerMessage(message);
   },
 
   describeEvent(event) {

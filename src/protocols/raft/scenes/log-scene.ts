@@ -1,5 +1,6 @@
 /** The scene of log replication: five servers in a ring, two clients, and one grid with every server's log. */
 
+import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Point, Scene, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import type { Entry, NodeView, RequestRecord } from '#/engine/sim';
@@ -44,7 +45,7 @@ function drawClient(run: SceneRun, node: string): Mark[] {
     align: side > 0 ? 'start' : 'end',
   } as const);
   return [
-    { type: 'glyph', node, at: at(node), glyph: 'user', size: pick(48, 34) },
+    { type: 'person', node, at: at(node), name: run.getName(node), mood: getMood(request), size: pick(48, 34) },
     { type: 'text', node, at: at(node, 0, pick(37, 27)), text: run.getName(node), size: pick(17, 14) },
     ...(request
       ? [{ type: 'token', node, size: pick(15, 14), ...drawOutcome(run, request), ...place } as const]

@@ -1,40 +1,82 @@
 /** The layout of the puzzles: three servers far apart, so that several messages can wait on each link. */
 
-import type { Mark, Point, SceneRun } from '#/engine/contracts/scene';
-import { getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
+import type { Mark, Mood, NodePlace, Point, Scene, SceneRun, Token } from '#/engine/contracts/scene';
+import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
 import { getTermAndVote } from '../disk';
+import { getLeaders } from '../safety';
 import type { ServerState } from '../state';
-import type { RaftDisk } from '../types';
-import { drawRole, drawVotes, isCampaigning } from './server-marks';
+import type { RaftDisk, RaftMessages } from '../types';
+import { drawRole, drawVote, drawVotes, isCampaigning } from './server-marks';
 
-export const TRIANGLE_SIZE: Point = [430, 370];
+const CLIENTS = ['alice', 'bob'];
 
-const body = { shape: 'circle', size: [72, 72] } as const;
-export const CORNERS = {
-  S1: { at: [215, 62], ...body },
-  S2: { at: [52, 274], ...body },
-  S3: { at: [378, 274], ...body },
-} as const;
+export const placeTriangle: Scene['place'] = (pick) => {
+  const server = (at: Point): NodePlace => ({ at, shape: 'circle', size: pick([78, 78], [68, 68]) });
+  const person = (at: Point): NodePlace => ({ at, shape: 'none', size: pick([80, 80], [56, 56]) });
+  return {
+    S1: server(pick([380, 64], [180, 96])),
+    S2: server(pick([210, 266], [46, 300])),
+    S3: server(pick([550, 266], [314, 300])),
+    alice: person(pick([58, 104], [46, 50])),
+    bob: person(pick([702, 104], [314, 50])),
+  };
+};
 
-/** Draws a server with its term and a candidate's votes. */
+export const isQuietLink = (a: string, b: string): boolean => CLIENTS.includes(a) || CLIENTS.includes(b);
+
+/** Draws a server with its term and a candidate's votes. A leader that has been replaced keeps only its crown. */
 export function drawCornerServer(run: SceneRun, server: NodeView): Mark[] {
-  const { at } = run;
+  const { at, pick } = run;
   const node = server.id;
   const state = getNodeState<ServerState>(server);
   const { currentTerm } = getTermAndVote(getNodeDisk<RaftDisk>(server));
-  const ink = state?.role === 'leader' ? ({ tone: 'stored', isInverse: true } as const) : {};
+  const leaders = getLeaders(run.history);
+  const isLatestLeader = state?.role === 'leader' && leaders.every(({ value }) => value.term <= currentTerm);
+  const tone = run.mark(
+    leaders.findLast((leader) => leader.node === node),
+    'stored' as const,
+  );
+  const body: Mark = isLatestLeader
+    ? { type: 'body', node, tone, isSolid: true }
+    : { type: 'body', node, tone: 'waiting' };
+  const ink = isLatestLeader ? { tone, isInverse: true } : {};
   return [
-    ...drawRole(run, server, state, { dy: -44, size: 34 }),
-    {
-      type: 'text',
-      node,
-      at: at(node, 0, -15),
-      text: run.getName(node),
-      size: 19,
-      ...ink,
-    },
-    { type: 'text', node, at: at(node, 0, 5), text: `term ${currentTerm}`, size: 16, ...ink },
+    ...drawRole(run, server, state, { dy: pick(-47, -42), size: 34 }).map((mark) =>
+      mark.type === 'body' ? body : mark,
+    ),
+    { type: 'text', node, at: at(node, 0, -14), text: run.getName(node), size: 19, ...ink },
+    { type: 'text', node, at: at(node, 0, 6), text: `term ${currentTerm}`, size: 16, ...ink },
     ...(state && isCampaigning(state) ? [drawVotes(node, state, at(node, 0, 22), 9)] : []),
   ];
+}
+
+/** Draws a client, and beneath it a token for what it has received. */
+export function drawCornerPerson(run: SceneRun, node: string, mood: Mood, token: Token): Mark[] {
+  const { at, pick } = run;
+  const name = run.getName(node);
+  return [
+    { type: 'text', node, at: at(node, 0, pick(-56, -39)), text: name, size: pick(19, 15) },
+    { type: 'person', node, at: at(node), name, mood, size: pick(84, 58) },
+    { type: 'token', node, at: at(node, 0, pick(66, 47)), size: pick(17, 14), ...token },
+  ];
+}
+
+/** Draws a message between servers, without its entries. */
+export function drawServerMessage(message: Parameters<Scene['drawMessage']>[0]): Token | null {
+  const { kind, body } = asMessage<RaftMessages>(message);
+  const size = 14;
+  switch (kind) {
+    case 'RequestVote':
+      return { text: `vote? term ${body.term}`, tone: 'waiting', size };
+    case 'Vote':
+      return drawVote(body.voteGranted, 16);
+    case 'AppendEntries':
+      return { text: `I lead term ${body.term}`, tone: 'stored', size };
+    case 'Appended':
+      if (!body.success) return { text: body.conflictIndex > 0 ? 'no' : `no: it’s term ${body.term}`, size };
+      return body.matchIndex > 0 ? { text: 'copied', tone: 'stored', look: 'solid', size } : null;
+    default:
+      return null;
+  }
 }
