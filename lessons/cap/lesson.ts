@@ -1,4 +1,15 @@
-import { answer, ask, claim, defineStory, exhibit, ms, option, possibility, run, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  claim,
+  defineStory,
+  exhibit,
+  ms,
+  option,
+  possibility,
+  run,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 /** Any replica may approve a withdrawal, so both sides of the partition do. */
@@ -94,8 +105,7 @@ export const quiz = [
       'A withdrawal needs A and one more replica. A read needs any 2 of the 3. B is cut off from A and C. Alice has taken $60 of $100. Bob only asks B for the balance. What does he get?',
     section: 'A majority keeps one side working',
     hints: ['Count the replicas on B’s side of the partition.'],
-    reason:
-      'A read needs a majority too, so the smaller side can’t even show the balance.',
+    reason: 'A read needs a majority too, so the smaller side can’t even show the balance.',
     pauseBefore: { type: 'invoked', op: 'bob-reads' },
     options: [
       option('old', 'The old balance, $100', run.returns('bob-reads', 100))

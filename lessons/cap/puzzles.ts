@@ -11,6 +11,8 @@ const workload = [
 const hasEnded = (node: string, observation: 'error' | 'timeout') =>
   run.has({ type: 'completed', node, observation });
 const isOverpaid = run.counts('paid', 120);
+const isDebited = (node: string) => run.has({ type: 'persisted', node, contains: 40 });
+const isDebitedEverywhere = ['A', 'B', 'C'].map(isDebited);
 
 export default definePuzzles(
   {
@@ -25,6 +27,41 @@ export default definePuzzles(
     variant: { workload, params: { timeoutUs: 300 * ms, resendUs: 0 } },
     network: { holds: ['cas', 'replicate', 'answer'], untilUs: 700 * ms },
     goals: [say('$120 is paid out', isOverpaid)],
+    outcomes: [
+      {
+        when: [isOverpaid],
+        text: '$120 paid out of $100',
+        status: 'violated',
+        reaction: { person: 'Bank', mood: 'upset', says: 'The account only had $100!' },
+      },
+      {
+        when: [run.returns('alice-withdraws', true), run.returns('bob-withdraws', false)],
+        text: 'B heard in time: only $60 paid',
+        status: 'ok',
+        reaction: { person: 'Bank', mood: 'pleased', says: 'Sorry Bob, only $40 is left.' },
+      },
+      ...['Alice', 'Bob'].map(
+        (person) =>
+          ({
+            when: [hasEnded(person.toLowerCase(), 'timeout')],
+            text: `No overdraft: ${person} left without cash`,
+            status: 'degraded',
+            reaction: { person, mood: 'upset', says: 'The machine never answered.' },
+          }) as const,
+      ),
+      {
+        when: [run.counts('paid', 60)],
+        text: 'No overdraft: only $60 paid',
+        status: 'ok',
+        reaction: { person: 'Bank', mood: 'calm' },
+      },
+      {
+        when: [run.counts('paid', 0)],
+        text: 'No overdraft: nobody has any cash',
+        status: 'degraded',
+        reaction: { person: 'Alice', mood: 'waiting', says: 'Where is my cash?' },
+      },
+    ],
     explanations: [
       say(
         'A’s update hadn’t reached B, so B’s copy still said $100. B saw nothing wrong: a missing update looks exactly like no withdrawal. When several copies, or replicas, each approve withdrawals alone, any of them can be out of date.',
@@ -42,7 +79,7 @@ export default definePuzzles(
     id: 'majority',
     title: 'Make a failed withdrawal cost $60',
     rules:
-      'Alice wants $60. The bank now needs 2 of 3 copies. Its leader, A (the crown), checks another copy, saves $40, and pays once a copy answers “stored”. If that takes too long, A sends an error.',
+      'Alice wants $60. This bank needs its leader, A (the crown), and one more copy. A checks another copy, saves $40, and pays once a copy says “stored”. After a timeout, A sends an error.',
     concept: 'A timeout is not a rollback',
     hints: [
       'Saving the balance and saying “stored” are two different things.',
@@ -53,14 +90,43 @@ export default definePuzzles(
     network: { holds: ['query', 'value', 'store', 'stored', 'answer', 'rejection'], untilUs: 300 * ms },
     goals: [
       say('Alice gets an error', hasEnded('alice', 'error')),
-      say(
-        'Every copy says $40',
-        ...['A', 'B', 'C'].map((node) => run.has({ type: 'persisted', node, contains: 40 })),
-      ),
+      say('Every copy says $40', ...isDebitedEverywhere),
+    ],
+    outcomes: [
+      {
+        when: [hasEnded('alice', 'error'), ...isDebitedEverywhere],
+        text: 'An error, no cash, and $60 gone',
+        status: 'degraded',
+        reaction: { person: 'Alice', mood: 'upset', says: 'It failed, but took my $60!' },
+      },
+      {
+        when: [run.counts('paid', 60)],
+        text: 'Two copies agreed: Alice got her $60',
+        status: 'ok',
+        reaction: { person: 'Alice', mood: 'pleased', says: 'That worked.' },
+      },
+      {
+        when: [hasEnded('alice', 'error'), isDebited('A')],
+        text: 'An error, but only some copies say $40',
+        status: 'degraded',
+        reaction: { person: 'Alice', mood: 'upset', says: 'Is my $60 gone or not?' },
+      },
+      {
+        when: [isDebited('A')],
+        text: 'A saved $40, but Alice has heard nothing',
+        status: 'degraded',
+        reaction: { person: 'Alice', mood: 'waiting', says: 'Where is my cash?' },
+      },
+      {
+        when: [not(isDebited('A'))],
+        text: 'No cash, but all $100 is still there',
+        status: 'degraded',
+        reaction: { person: 'Alice', mood: 'calm', says: 'I’ll try again later.' },
+      },
     ],
     oldTrick: {
       moves: ['deliver query 1 A>C', 'deliver value 1 C>A'],
-      text: 'Hiding the new balance no longer gets you cash. A pays only once 2 of the 3 copies have it.',
+      text: 'Hiding the new balance gets you no cash here. A pays only once a second copy has it.',
     },
     explanations: [
       say(

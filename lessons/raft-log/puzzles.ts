@@ -1,5 +1,8 @@
-import { anyOf, definePuzzles, ms, not, now, run, say, withoutNodes } from '#/course/author';
+import { anyOf, definePuzzles, invoke, ms, not, now, run, say, withoutNodes } from '#/course/author';
+import { accountScenario, withdrawal } from '#/protocols/raft/account';
 import lessonScenario from './scenario';
+
+const writePizza = { id: 'alice-writes', node: 'alice', op: { f: 'write', value: 'pizza' } };
 
 const scenario = {
   ...withoutNodes(lessonScenario, 'S4', 'S5', 'bob'),
@@ -8,7 +11,7 @@ const scenario = {
   knobs: lessonScenario.knobs.filter(({ id }) => id === 'voters'),
   primaryKnobs: ['voters'],
   params: { electionMaxUs: 600 * ms, heartbeatUs: 0, maxEntries: 1, retriesWrites: false, timeoutUs: 0 },
-  workload: [{ id: 'alice-writes', at: 250 * ms, node: 'alice', op: { f: 'write', value: 'pizza' } }],
+  workload: [{ ...writePizza, at: 250 * ms }],
 };
 
 /** S1 wins term 1, and all servers store its no-op. */
@@ -22,15 +25,43 @@ const electS1 = [
 
 const hasPizza = (server: string) => now.stores(server, 'log', 'pizza');
 const isSaved = run.endsWith('alice-writes', 'ok');
-const goals = [
-  say('Alice is told “saved”', isSaved),
-  say('No log has the pizza', not(anyOf(...['S1', 'S2', 'S3'].map(hasPizza)))),
-];
-const deposedTooSoon = say(
+const isErased = not(anyOf(...['S1', 'S2', 'S3'].map(hasPizza)));
+const goals = [say('Alice is told “saved”', isSaved), say('No log has the pizza', isErased)];
+const replacedTooSoon = say(
   'S1 stopped leading before it had counted two copies, so it won’t tell Alice “saved”.',
   not(isSaved),
   now.node('S1', { state: { role: 'follower' } }),
 );
+const outcomes = [
+  {
+    when: [isSaved, isErased],
+    text: 'A new leader erased a “saved” order',
+    status: 'violated',
+    reaction: { person: 'Alice', mood: 'upset', says: 'You said my pizza was saved!' },
+  },
+  {
+    when: [run.violates('leader completeness')],
+    text: 'A leader lacks the “saved” order',
+    status: 'violated',
+    reaction: { person: 'Alice', mood: 'waiting', says: 'Is my pizza still coming?' },
+  },
+  {
+    when: [isSaved],
+    text: 'The saved order survived',
+    status: 'ok',
+    reaction: { person: 'Alice', mood: 'pleased', says: 'My pizza is on its way.' },
+  },
+  {
+    when: [not(isSaved)],
+    text: 'Never “saved”, so no promise was broken',
+    status: 'degraded',
+    reaction: { person: 'Alice', mood: 'waiting', says: 'Did my order go through?' },
+  },
+] as const;
+
+const isAlicePaid = run.returns('alice-withdraws', true);
+const hasBobLooked = run.has({ type: 'completed', node: 'bob' });
+const isReadStale = run.violates('linearizable');
 
 export default definePuzzles(
   {
@@ -41,29 +72,35 @@ export default definePuzzles(
       'S1 tells Alice “saved” once another server answers that it has copied her pizza. A new leader’s entries replace any that differ. These servers have a bug: they vote without comparing logs.',
     concept: 'Election restriction',
     hints: [
-      'The next leader must lack the pizza. Whose timer (the ring) ends first?',
-      'Copy the pizza only to S3, and let S1 hear of it. Then elect S2.',
+      'The next leader must lack the pizza. A server that hears from S1 restarts its timer (the ring).',
+      'Copy the pizza to only one server, and let S1 hear of it. Then elect the server that lacks the pizza.',
     ],
     scenario,
-    // With this seed, S2's timer ends next.
-    variant: { seed: 355, knobs: { voters: 'votes-for-any-log' } },
+    // With this seed, S2 and S3 have similar timeouts, so the next to end is that of a server without the pizza.
+    variant: {
+      seed: 441,
+      workload: [{ ...writePizza, at: 450 * ms }],
+      knobs: { voters: 'votes-for-any-log' },
+    },
     network: {
       holds: ['RequestVote', 'AppendEntries', { kind: 'Appended', to: 'S1' }],
-      untilUs: 480 * ms,
+      untilUs: 650 * ms,
       opening: [...electS1, 'deliver Appended 1 S2>S1', 'deliver Appended 1 S3>S1', 'wait'],
     },
     goals,
+    outcomes,
     explanations: [
       say(
-        'S2 won without the pizza, and overwrote both copies. In real Raft, S1 and S3 would refuse to vote for S2, because their logs are newer. A saved entry is on a majority, so every winner needs a vote from a server that has it.',
+        'A server won without the pizza, and overwrote both copies. In real Raft, the other two would refuse to vote for it, because their logs are newer. A saved entry is on a majority, so every winner needs a vote from a server that has it.',
       ),
     ],
     deadEnds: [
       say(
-        'S2’s timer ends first, and S2 now has the pizza. A leader never erases its own entries.',
+        'Every server now has the pizza, so the next leader has it too. A leader never erases its own entries.',
         hasPizza('S2'),
+        hasPizza('S3'),
       ),
-      deposedTooSoon,
+      replacedTooSoon,
       say('S2 and S3 are in term 2 and refuse S1’s pizza, so Alice won’t be told “saved”.'),
     ],
     fix: { variant: { knobs: { voters: 'none' } } },
@@ -108,6 +145,7 @@ export default definePuzzles(
       ],
     },
     goals,
+    outcomes,
     explanations: [
       say(
         'The pizza was on a majority, but S2’s log ended in term 1 and S3’s in term 2, so S2 voted for S3. That’s why a Raft leader counts copies only for entries of its own term. With S1’s entry of term 3, S2 would have refused S3.',
@@ -118,8 +156,83 @@ export default definePuzzles(
         'Two logs now end in term 3, so S3 can’t be elected. The pizza is really safe.',
         now.node('S2', { durable: { log: [{}, {}, { term: 3 }] } }),
       ),
-      deposedTooSoon,
+      replacedTooSoon,
       say('S2 and S3 are in term 4 and refuse S1’s entries, so Alice won’t be told “saved”.'),
+    ],
+    fix: { variant: { params: { mutant: 'none' } } },
+  },
+  {
+    kind: 'break',
+    id: 'stale-leader-read',
+    title: 'Show Bob money that is gone',
+    rules:
+      'Three Raft servers keep a $100 account. A leader pays once a second server copies the payout, but reads the balance from its own copy. Alice wants $60, and won’t retry. You choose when Bob looks.',
+    concept: 'Stale read from an old leader',
+    hints: [
+      'A leader knows of every payout that it has made. Could another server pay Alice?',
+      'Elect S2 and let it pay Alice, while S3 hears nothing. Then let Bob look.',
+    ],
+    scenario: accountScenario,
+    variant: {
+      seed: 97,
+      params: { mutant: 'reads-without-quorum' },
+      workload: [{ id: 'alice-withdraws', at: 0, node: 'alice', op: withdrawal }],
+    },
+    network: {
+      holds: ['RequestVote', 'Vote', 'AppendEntries', { kind: 'request', from: 'alice' }],
+      untilUs: 2417 * ms,
+      // With this seed, S3's timer ends first, and then S2's.
+      opening: [
+        'wait',
+        'deliver RequestVote 1 S3>S1',
+        'deliver RequestVote 1 S3>S2',
+        'deliver Vote 1 S1>S3',
+        'deliver Vote 1 S2>S3',
+        'deliver AppendEntries 1 S3>S1',
+        'deliver AppendEntries 1 S3>S2',
+      ],
+      actions: [
+        { id: 'bob-reads', label: 'Let Bob ask S3 for the balance', commands: [invoke('bob', 'read')] },
+      ],
+    },
+    goals: [say('Alice gets $60', isAlicePaid), say('After that, Bob sees $100', isReadStale)],
+    outcomes: [
+      {
+        when: [isAlicePaid, isReadStale],
+        text: 'Bob saw $100, but only $40 is left',
+        status: 'violated',
+        reaction: { person: 'Bob', mood: 'upset', says: 'That money was already gone!' },
+      },
+      {
+        when: [hasBobLooked, not(isReadStale)],
+        text: 'The balance was right when Bob looked',
+        status: 'ok',
+        reaction: { person: 'Bob', mood: 'pleased', says: 'That adds up.' },
+      },
+      {
+        when: [run.has({ type: 'invoked', node: 'bob' }), not(hasBobLooked)],
+        text: 'S3 stepped down, and showed no balance',
+        status: 'degraded',
+        reaction: { person: 'Bob', mood: 'waiting', says: 'I’ll have to ask again.' },
+      },
+      { when: [not(hasBobLooked)], text: 'Bob hasn’t looked, so he saw nothing wrong', status: 'ok' },
+    ],
+    explanations: [
+      say(
+        'S3 never heard that S2 had replaced it and paid Alice. An old leader can’t get a write confirmed, but this read asked no other server. Before it answers a read, a Raft leader must check with a majority that it still leads.',
+      ),
+    ],
+    deadEnds: [
+      say('Bob looked before Alice was paid, so $100 was the right answer.', hasBobLooked, not(isAlicePaid)),
+      say(
+        'S3 has heard of term 2, so it no longer answers from its own copy.',
+        now.node('S3', { state: { role: 'follower' } }),
+      ),
+      say(
+        'S2 sent Alice to S3. If S3 pays her, its own copy is up to date.',
+        now.node('alice', { state: { server: 'S3' } }),
+      ),
+      say('S2 wasn’t the leader yet, so it refused Alice. No money leaves the account.'),
     ],
     fix: { variant: { params: { mutant: 'none' } } },
   },

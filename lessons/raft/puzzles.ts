@@ -1,4 +1,4 @@
-import { anyOf, crash, definePuzzles, ms, not, now, restart, run, say } from '#/course/author';
+import { anyOf, bothWays, crash, cut, definePuzzles, ms, not, now, restart, run, say } from '#/course/author';
 import { accountScenario as scenario, withdrawal } from '#/protocols/raft/account';
 
 /** Exact, so that the puzzle that starts at this moment has no time left, and no Wait button. */
@@ -10,7 +10,6 @@ const withWithdrawals = (...clients: string[]) => ({
   params: { mutant: 'skips-the-no-op' },
   workload: clients.map((node) => ({ id: `${node}-withdraws`, at: 0, node, op: withdrawal })),
 });
-const startTwoCandidates = ['wait', 'wait', 'drop RequestVote 1 S2>S3', 'drop RequestVote 1 S3>S2'];
 const electS3 = ['deliver RequestVote 1 S3>S1', 'deliver Vote 1 S1>S3'];
 
 const leads = (server: string) => now.node(server, { state: { role: 'leader' } });
@@ -43,7 +42,7 @@ const paidOnly = (name: string, other: string) =>
 
 const paidNobody = {
   when: [not(anyOf(isPaid('alice'), isPaid('bob')))],
-  text: 'No money lost, but nobody was paid',
+  text: 'Raft survived, but nobody was paid',
   status: 'degraded',
   reaction: { person: 'Bob', mood: 'waiting', says: 'I still have no cash.' },
 } as const;
@@ -127,9 +126,12 @@ export default definePuzzles(
       keepsLatest: ['AppendEntries'],
       untilUs: AFTER_THREE_TIMEOUTS_US,
       opening: [
-        ...startTwoCandidates,
+        'wait',
+        'wait',
         ...electS3,
         'drop RequestVote 1 S2>S1',
+        'drop RequestVote 1 S2>S3',
+        'drop RequestVote 1 S3>S2',
         'deliver request 1 bob>S3',
         'drop AppendEntries 2 S3>S2',
       ],
@@ -177,12 +179,12 @@ export default definePuzzles(
       'Let S1 vote, replace it, and let it vote again. Keep Alice’s and Bob’s requests until S2 and S3 both lead.',
     ],
     scenario,
-    variant: withWithdrawals('alice', 'bob'),
+    variant: { ...withWithdrawals('alice', 'bob'), script: [{ at: 0, command: cut(bothWays('S2', 'S3')) }] },
     network: {
       holds: ['RequestVote', 'Vote', 'request', 'AppendEntries'],
       keepsLatest: ['AppendEntries'],
       untilUs: SECOND_TIMEOUT_US,
-      opening: startTwoCandidates,
+      opening: ['wait', 'wait'],
       actions: replacements,
     },
     goals: [
@@ -203,7 +205,7 @@ export default definePuzzles(
       },
       {
         when: [hasTwoLeadersInOneTerm],
-        text: 'Two leaders in one term, but no $120',
+        text: 'Two leaders in one term, but no overdraft',
         status: 'violated',
         reaction: { person: 'Bank', mood: 'upset', says: 'That was only luck!' },
       },
@@ -219,16 +221,12 @@ export default definePuzzles(
     deadEnds: [
       askedTooSoon('Alice', 'S2'),
       askedTooSoon('Bob', 'S3'),
-      ...['S2', 'S3'].flatMap((server) => [
+      ...['S2', 'S3'].map((server) =>
         say(
           `The new ${server} neither leads nor asks for votes.`,
           run.has({ type: 'crashed', node: server }),
         ),
-        say(
-          `${server} has heard that term 1 has a leader, so it has stopped counting votes.`,
-          now.node(server, { state: { role: 'follower' } }),
-        ),
-      ]),
+      ),
       say(
         'S1 had no vote to forget yet, and you may replace only one server.',
         not(run.has({ type: 'sent', kind: 'Vote' })),

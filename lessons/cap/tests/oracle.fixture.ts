@@ -69,7 +69,7 @@ const oracle: SceneOracle = (run) => {
     ),
     ...['A', 'B', 'C'].flatMap((replica) => [
       !getTexts(replica).includes(`$${getBalance(replica)}`) && `${replica} doesn’t show its balance`,
-      getTexts(replica).includes('My copy said $100') &&
+      getTexts(replica).some((text) => ['My copy said $100', 'had $100', 'paid $60'].includes(text)) &&
         !hasDecided(replica, true, 100) &&
         `${replica} claims to have approved`,
       getTexts(replica).includes('My copy said $40') &&

@@ -12,7 +12,13 @@ import { getLeaders } from '../safety';
 import type { ServerState } from '../state';
 import type { RaftDisk, RaftMessages, TermAndVote } from '../types';
 import { describeAccountEvent, findPayee, formatBalance } from './describe-account-event';
-import { drawCornerPerson, drawCornerServer, drawServerMessage, isQuietLink, placeTriangle } from './triangle';
+import {
+  drawCornerPerson,
+  drawCornerServer,
+  drawServerMessage,
+  isQuietLink,
+  placeTriangle,
+} from './triangle';
 
 interface Line {
   readonly text: string;
@@ -47,7 +53,7 @@ function listLeaderLines(run: SceneRun, server: NodeView, state: ServerState): L
     return [
       title,
       { text: `${pendingPayee}’s payout:`, isLight: true },
-      { text: 'has 1 copy, needs 2', tone: 'waiting' },
+      { text: 'counts 1 copy, needs 2', tone: 'waiting' },
     ];
   const hasPaid = log.find(({ f }) => f === 'cas')?.term === state.currentTerm;
   return [
@@ -180,7 +186,9 @@ export const accountScene: Scene = {
       return { text: body.value === false ? 'no' : formatBalance(body.value) };
     }
     const payee = kind === 'AppendEntries' && findPayee(body.entries, run);
-    return payee ? { text: `pay ${payee}`, tone: 'stored', look: 'solid', size: 15 } : drawServerMessage(message);
+    return payee
+      ? { text: `pay ${payee}`, tone: 'stored', look: 'solid', size: 15 }
+      : drawServerMessage(message);
   },
 
   describeEvent: describeAccountEvent,

@@ -1,5 +1,6 @@
 /** The scene of any cluster: its servers in a ring, up to two clients, and each server's log as it knows it. */
 
+import { getMood } from '#/engine/contracts/mood';
 import {
   getRingPoint,
   type Mark,
@@ -9,7 +10,6 @@ import {
   type SceneRun,
   type Token,
 } from '#/engine/contracts/scene';
-import { getMood } from '#/engine/contracts/mood';
 import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import type { NodeView, RequestRecord } from '#/engine/sim';
 import { formatValue } from '#/engine/text';
@@ -44,7 +44,14 @@ function drawClient(run: SceneRun, { id: node }: NodeView, isFirst: boolean): Ma
     align: isFirst ? 'start' : 'end',
   } as const);
   return [
-    { type: 'person', node, at: at(node), name: run.getName(node), mood: getMood(request), size: pick(46, 32) },
+    {
+      type: 'person',
+      node,
+      at: at(node),
+      name: run.getName(node),
+      mood: getMood(request),
+      size: pick(46, 32),
+    },
     { type: 'text', node, at: at(node, 0, pick(35, 26)), text: run.getName(node), size: pick(16, 14) },
     ...(request ? [{ type: 'token', node, size: 14, ...drawOutcome(run, request), ...place } as const] : []),
   ];

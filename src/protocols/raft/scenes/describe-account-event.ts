@@ -13,7 +13,10 @@ import { describeElection, type ServerEvent, toServerEvent } from './describe-el
 export const formatBalance = (withdrawn: Json): string => `$${OPENING_BALANCE - Number(withdrawn)}`;
 
 /** Returns the name of the client whose withdrawal is the last among some entries, or null. */
-export function findPayee(entries: readonly LogEntry[], { getName }: Pick<SceneEvent, 'getName'>): string | null {
+export function findPayee(
+  entries: readonly LogEntry[],
+  { getName }: Pick<SceneEvent, 'getName'>,
+): string | null {
   const entry = entries.findLast(({ f }) => f === 'cas');
   return entry ? getName(parseCallId(entry.call).client) : null;
 }

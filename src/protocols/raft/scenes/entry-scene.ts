@@ -2,13 +2,19 @@
 
 import type { Mark, Point, Scene, SceneRun, Token } from '#/engine/contracts/scene';
 import { asMessage, getRoleNodes } from '#/engine/contracts/selectors';
-import type { NodeView, View } from '#/engine/sim';
 import { getEffects } from '#/engine/contracts/spec';
-import { LOG } from '../disk';
+import type { NodeView, View } from '#/engine/sim';
 import { getLog } from '../cluster-state';
+import { LOG } from '../disk';
 import type { LogEntry, RaftMessages } from '../types';
 import { describeElection, type ServerEvent, toServerEvent } from './describe-election';
-import { drawCornerPerson, drawCornerServer, drawServerMessage, isQuietLink, placeTriangle } from './triangle';
+import {
+  drawCornerPerson,
+  drawCornerServer,
+  drawServerMessage,
+  isQuietLink,
+  placeTriangle,
+} from './triangle';
 
 const isPizza = ({ f }: LogEntry) => f === 'write';
 const formatEntry = (entry: LogEntry) => (isPizza(entry) ? 'the pizza' : `the entry of term ${entry.term}`);

@@ -45,7 +45,14 @@ function drawClient(run: SceneRun, node: string): Mark[] {
     align: side > 0 ? 'start' : 'end',
   } as const);
   return [
-    { type: 'person', node, at: at(node), name: run.getName(node), mood: getMood(request), size: pick(48, 34) },
+    {
+      type: 'person',
+      node,
+      at: at(node),
+      name: run.getName(node),
+      mood: getMood(request),
+      size: pick(48, 34),
+    },
     { type: 'text', node, at: at(node, 0, pick(37, 27)), text: run.getName(node), size: pick(17, 14) },
     ...(request
       ? [{ type: 'token', node, size: pick(15, 14), ...drawOutcome(run, request), ...place } as const]

@@ -1,6 +1,6 @@
 /** The scene of a shared account: the banknotes in each replica's copy, and the cash in each client's hands. */
 
-import type { Mark, NodePlace, Point, Scene, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, Mood, NodePlace, Point, Scene, SceneRun, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import type { NodeView, RequestRecord } from '#/engine/sim';
 import { getDebit, getDecisions, getHomeReplica, isPayout, sumDebits } from '../bank-facts';
@@ -31,18 +31,19 @@ function describeRequest({ id, outcome, observation }: RequestRecord): Phrase {
   return [observation?.as === 'error' ? 'error' : 'no answer', 'waiting'];
 }
 
+function getMoodWithoutCash(request: RequestRecord | undefined): Mood {
+  if (!request || request.id === null || request.outcome === 'ok') return 'calm';
+  return request.observation?.as === 'error' ? 'upset' : 'waiting';
+}
+
 function drawClient(run: SceneRun, { id: node }: NodeView): Mark[] {
   const { at, pick, mark, getName } = run;
   const requests = getRequests(run, node);
   const payouts = requests.filter(isPayout);
   const cash = sumDebits(payouts);
   const request = requests.at(-1);
-  const describeCash = (): Phrase => {
-    if (cash > 0) return [`$${cash}`, 'ok'];
-    if (request) return describeRequest(request);
-    return ['$0', 'plain'];
-  };
-  const [text, ownTone] = describeCash();
+  const [text, ownTone]: Phrase = request && cash === 0 ? describeRequest(request) : ['', 'ok'];
+  const mood = cash > 0 ? 'pleased' : getMoodWithoutCash(request);
   // The first payout was right, so only a later one is red.
   const first = run.history.requests
     .filter(isPayout)
@@ -53,26 +54,48 @@ function drawClient(run: SceneRun, { id: node }: NodeView): Mark[] {
     ownTone,
   );
   const dx = 76 * getInwardSign(run, node);
-  return [
-    { type: 'text', node, at: at(node, 0, pick(-55, -45)), text: getName(node), size: pick(19, 16) },
-    { type: 'glyph', node, at: at(node), glyph: 'user', size: pick(62, 48), tone },
+  const marks: Mark[] = [
+    { type: 'text', node, at: at(node, 0, pick(-55, -42)), text: getName(node), size: pick(19, 16) },
+    { type: 'person', node, at: at(node), name: getName(node), mood, size: pick(80, 58) },
     {
-      type: 'glyph',
+      type: 'token',
       node,
-      at: pick(at(node, 0, 82), at(node, dx, -18)),
-      glyph: 'banknote',
-      size: pick(68, 54),
-      count: Math.ceil(cash / BANKNOTE),
-    },
-    {
-      type: 'text',
-      node,
-      at: pick(at(node, 0, 132), at(node, dx, 20)),
-      text,
-      size: text.startsWith('$') ? pick(26, 20) : pick(18, 16),
-      tone,
+      at: pick(at(node, 0, 72), at(node, dx, -18)),
+      text: `$${cash}`,
+      look: cash > 0 ? 'banknote' : 'ghost',
+      width: pick(76, 62),
+      height: pick(40, 32),
+      size: pick(23, 19),
+      tone: cash > 0 ? tone : 'plain',
     },
   ];
+  if (text !== '')
+    marks.push({
+      type: 'text',
+      node,
+      at: pick(at(node, 0, 110), at(node, dx, 14)),
+      text,
+      size: pick(18, 16),
+      tone,
+    });
+  return marks;
+}
+
+/** Says what a replica's copy had when it last paid without asking the others. */
+function drawPayout(run: SceneRun, node: string, initial: number): Mark[] {
+  const { at, pick, history, params } = run;
+  const approvals = getDecisions(history, initial).filter(({ isApproved }) => isApproved);
+  const approval = approvals.findLast(({ replica }) => replica === node);
+  if (!approval || params.policy !== 'available') return [];
+  const tone = approval === approvals[0] ? 'stored' : run.mark(approval.request, 'stored' as const);
+  return [`had $${approval.balance}`, `paid $${getDebit(approval.request)}`].map((text, line) => ({
+    type: 'text',
+    node,
+    at: at(node, -6 * getInwardSign(run, node), pick(86 + 23 * line, 68 + 19 * line)),
+    text,
+    size: pick(19, 15),
+    tone,
+  }));
 }
 
 /** Returns what a replica waits for, or else why it answered its client as it did. */
@@ -101,7 +124,8 @@ function getSpeech(run: SceneRun, node: NodeView, initial: number): Phrase | nul
   if (decision?.request !== request) return null;
   if (params.policy === 'majority')
     return reply || request.outcome === 'ok' ? ['2 of 3 agreed', 'plain'] : null;
-  return decision.replica === node.id
+  const isDrawnAsPayout = decision.isApproved && params.policy === 'available';
+  return decision.replica === node.id && !isDrawnAsPayout
     ? [`My copy said $${decision.balance}`, run.mark(request, 'plain')]
     : null;
 }
@@ -142,6 +166,7 @@ function drawReplica(run: SceneRun, replica: NodeView, initial: number): Mark[] 
     const place = pick(at(node, -52, -62), at(node, -28, -49));
     marks.push({ type: 'glyph', node, at: place, glyph: 'crown', size: pick(38, 28), alt: 'leader' });
   }
+  marks.push(...drawPayout(run, node, initial));
   const speech = getSpeech(run, replica, initial);
   if (!speech) return marks;
   const sign = getInwardSign(run, node);
