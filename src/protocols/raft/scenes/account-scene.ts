@@ -20,6 +20,8 @@ import {
   placeTriangle,
 } from './triangle';
 
+type LinePlace = Pick<Extract<Mark, { type: 'text' }>, 'at' | 'align'>;
+
 interface Line {
   readonly text: string;
   readonly tone?: SceneTone;
@@ -82,14 +84,14 @@ function listDiskLines(run: SceneRun, server: NodeView): Line[] {
 }
 
 /** Places a line of text beside a server, clear of its links. */
-function placeLine({ at, pick }: SceneRun, node: string, line: number, lineCount: number) {
+function placeLine({ at, pick }: SceneRun, node: string, line: number, lineCount: number): LinePlace {
   if (node === 'S1')
-    return pick({ at: at(node, 56, 21 * line - 26), align: 'start' }, {
+    return pick<LinePlace>({ at: at(node, 56, 21 * line - 26), align: 'start' }, {
       at: at(node, 0, 17 * (line - lineCount) - 34),
       align: 'middle',
-    } as const);
+    });
   const [dx, align] = node === 'S2' ? ([-40, 'start'] as const) : ([40, 'end'] as const);
-  return pick({ at: at(node, 0, 58 + 21 * line) }, { at: at(node, dx, 52 + 18 * line), align });
+  return pick<LinePlace>({ at: at(node, 0, 58 + 21 * line) }, { at: at(node, dx, 52 + 18 * line), align });
 }
 
 /** Draws the vote that elected a leader, while its voter is still in that term and no message needs the link. */
