@@ -32,7 +32,7 @@ export default definePuzzles(
         when: [isOverpaid],
         text: '$120 paid out of $100',
         status: 'violated',
-        reaction: { person: 'Bank', mood: 'upset', says: 'The account only had $100!' },
+        reaction: { person: 'Bank', mood: 'upset', says: 'We’re $20 short!' },
       },
       {
         when: [run.returns('alice-withdraws', true), run.returns('bob-withdraws', false)],
@@ -156,7 +156,7 @@ export default definePuzzles(
         when: [run.counts('paid', 120)],
         text: '$120 paid out of $100',
         status: 'violated',
-        reaction: { person: 'Bank', mood: 'upset', says: 'The account only had $100!' },
+        reaction: { person: 'Bank', mood: 'upset', says: 'We’re $20 short!' },
       },
       {
         when: [run.counts('paid', 0)],

@@ -37,7 +37,7 @@ const outcomes = [
     when: [isSaved, isErased],
     text: 'A new leader erased a “saved” order',
     status: 'violated',
-    reaction: { person: 'Alice', mood: 'upset', says: 'You said my pizza was saved!' },
+    reaction: { person: 'Alice', mood: 'upset', says: 'You said “saved”!' },
   },
   {
     when: [run.violates('leader completeness')],

@@ -98,7 +98,7 @@ export default definePuzzles(
     ],
     explanations: [
       say(
-        'S2 asked first, but S3 reached S1 first, and got its only vote. In Raft, any two of the three servers can elect a leader, so the bank depends on no single server. Among servers with the same data, timing picks the winner. But can it pick two?',
+        'S2 asked first, but S3 reached S1 first, and got its only vote. In Raft, any two of the three servers can elect a leader, so the bank depends on no single server. But can there be two leaders?',
       ),
     ],
     deadEnds: [
@@ -138,8 +138,12 @@ export default definePuzzles(
     },
     goals: [
       say('Two leaders', leads('S2'), leads('S3')),
-      say('Alice gets $60', isPaid('alice')),
-      say('“pay Bob” reaches S1', not(now.waiting({ kind: 'AppendEntries', from: 'S3', to: 'S1' }))),
+      say('S2 pays', isPaid('alice')),
+      say(
+        'S1 refuses S3',
+        not(hasCopiedBobsPayout),
+        not(now.waiting({ kind: 'AppendEntries', from: 'S3', to: 'S1' })),
+      ),
     ],
     outcomes: [
       {
@@ -172,7 +176,7 @@ export default definePuzzles(
     replaces: ['one-term'],
     title: 'Break Raft: get $120 out of $100',
     rules:
-      'Each server has one vote per term (a numbered election). Two votes win. Only a leader pays, once a second server confirms. You may replace one server with a new machine of the same name.',
+      'Each server has one vote per term (a numbered election). Two votes win. Only a leader pays, once a second server confirms. Customers won’t retry. You may replace one server with a new machine.',
     concept: 'Durable votes',
     hints: [
       'Two leaders need four votes, so one server must vote twice. How does a server know that it has voted?',
@@ -189,8 +193,7 @@ export default definePuzzles(
     },
     goals: [
       say('Two leaders in term 1', hasTwoLeadersInOneTerm),
-      say('Alice gets $60', isPaid('alice')),
-      say('Bob gets $60', isPaid('bob')),
+      say('Both pay $60', isPaid('alice'), isPaid('bob')),
     ],
     oldTrick: {
       moves: [...electS3, 'deliver RequestVote 1 S2>S1'],
@@ -201,7 +204,7 @@ export default definePuzzles(
         when: [hasTwoLeadersInOneTerm, isPaid('alice'), isPaid('bob')],
         text: 'Two leaders paid $120 out of $100',
         status: 'violated',
-        reaction: { person: 'Bank', mood: 'upset', says: 'They both paid the same money!' },
+        reaction: { person: 'Bank', mood: 'upset', says: 'Paid twice!' },
       },
       {
         when: [hasTwoLeadersInOneTerm],
@@ -215,7 +218,7 @@ export default definePuzzles(
     ],
     explanations: [
       say(
-        'The new S1 had an empty disk, so it voted again. Neither leader’s term was older, so S1 confirmed both payouts. Raft survives delays and crashes only if disks remember. With a new disk, a server must join as a new member.',
+        'The new S1 had the old name but an empty disk, so it voted again. With no later term to prefer, S1 confirmed both payouts. Raft is safe only if disks remember. With a new disk, a server must join as a new member.',
       ),
     ],
     deadEnds: [

@@ -18,6 +18,7 @@ import {
   drawServerMessage,
   isQuietLink,
   placeTriangle,
+  TRIANGLE_SIZE,
 } from './triangle';
 
 type LinePlace = Pick<Extract<Mark, { type: 'text' }>, 'at' | 'align'>;
@@ -55,7 +56,7 @@ function listLeaderLines(run: SceneRun, server: NodeView, state: ServerState): L
     return [
       title,
       { text: `${pendingPayee}’s payout:`, isLight: true },
-      { text: 'counts 1 copy, needs 2', tone: 'waiting' },
+      { text: '1 copy, needs 2', tone: 'waiting' },
     ];
   const hasPaid = log.find(({ f }) => f === 'cas')?.term === state.currentTerm;
   return [
@@ -84,14 +85,10 @@ function listDiskLines(run: SceneRun, server: NodeView): Line[] {
 }
 
 /** Places a line of text beside a server, clear of its links. */
-function placeLine({ at, pick }: SceneRun, node: string, line: number, lineCount: number): LinePlace {
-  if (node === 'S1')
-    return pick<LinePlace>({ at: at(node, 56, 21 * line - 26), align: 'start' }, {
-      at: at(node, 0, 17 * (line - lineCount) - 34),
-      align: 'middle',
-    });
-  const [dx, align] = node === 'S2' ? ([-40, 'start'] as const) : ([40, 'end'] as const);
-  return pick<LinePlace>({ at: at(node, 0, 58 + 21 * line) }, { at: at(node, dx, 52 + 18 * line), align });
+function placeLine({ at }: SceneRun, node: string, line: number, lineCount: number): LinePlace {
+  if (node === 'S1') return { at: at(node, 0, 17 * (line - lineCount) - 35) };
+  const dy = 52 + 18 * line;
+  return node === 'S2' ? { at: at(node, -42, dy), align: 'start' } : { at: at(node, 42, dy), align: 'end' };
 }
 
 /** Draws the vote that elected a leader, while its voter is still in that term and no message needs the link. */
@@ -115,7 +112,7 @@ function drawWinningVote(run: SceneRun, leader: string, { votes, currentTerm }: 
       align: isLeft ? 'end' : 'start',
       text,
       alt: `${voter.id} voted for ${leader}`,
-      size: run.pick(17, 15),
+      size: 15,
       tone,
     },
   ];
@@ -133,7 +130,7 @@ function drawServer(run: SceneRun, server: NodeView): Mark[] {
       (line, i): Mark => ({
         type: 'text',
         node,
-        size: run.pick(17, 15),
+        size: 15,
         ...line,
         ...placeLine(run, node, i, lines.length),
       }),
@@ -150,7 +147,7 @@ function isRefused(run: SceneRun, client: string): boolean {
 }
 
 function getClientLook(run: SceneRun, request: RequestRecord | undefined): readonly [Mood, Token] {
-  const note = { width: run.pick(68, 56), height: run.pick(36, 28), size: run.pick(21, 17) };
+  const note = { width: 56, height: 28, size: 17 };
   const noCash = { ...note, text: '$0', look: 'ghost' } as const;
   if (!request) return ['calm', noCash];
   if (request.outcome !== 'ok')
@@ -168,6 +165,7 @@ function getClientLook(run: SceneRun, request: RequestRecord | undefined): reado
 
 /** Expects the nodes of `accountScenario`, and one call per client. */
 export const accountScene: Scene = {
+  size: TRIANGLE_SIZE,
   place: placeTriangle,
   isQuietLink,
 

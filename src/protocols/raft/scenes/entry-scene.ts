@@ -14,6 +14,7 @@ import {
   drawServerMessage,
   isQuietLink,
   placeTriangle,
+  TRIANGLE_SIZE,
 } from './triangle';
 
 const isPizza = ({ f }: LogEntry) => f === 'write';
@@ -27,13 +28,15 @@ const drawEntry = (entry: LogEntry): Token => ({
   size: 14,
 });
 
-const ENTRY_GAP = 2;
-const getEntryWidth = (entry: LogEntry) => (isPizza(entry) ? 70 : 50);
+const ENTRY_GAP = 3;
+const getEntryWidth = (entry: LogEntry) => (isPizza(entry) ? 74 : 52);
 
 /** Returns the left end of a server's log. */
-function placeLog({ at, pick }: SceneRun, node: string): Point {
-  if (node === 'S1') return pick(at(node, 56, -14), at(node, -70, -78));
-  return pick(at(node, -86, 66), at(node, node === 'S2' ? -44 : -130, 58));
+function placeLog({ at }: SceneRun, server: NodeView): Point {
+  if (server.id === 'S1') return at('S1', 38, -58);
+  if (server.id === 'S2') return at('S2', -44, 60);
+  const width = getLog(server).reduce((sum, entry) => sum + getEntryWidth(entry) + ENTRY_GAP, 0);
+  return at('S3', 46 - width, 60);
 }
 
 /** Whether a server has stored the pizza, and then replaced it. */
@@ -45,7 +48,7 @@ const hasErasedPizza = ({ history }: SceneRun, server: NodeView) =>
 
 function drawLog(run: SceneRun, server: NodeView): Mark[] {
   const node = server.id;
-  const [left, y] = placeLog(run, node);
+  const [left, y] = placeLog(run, server);
   let x = left;
   const entries = getLog(server).map((entry): Mark => {
     const width = getEntryWidth(entry);
@@ -58,7 +61,6 @@ function drawLog(run: SceneRun, server: NodeView): Mark[] {
       width,
       height: 28,
       at: centre,
-      look: 'tint',
       alt: `stores ${formatEntry(entry)}`,
     };
   });
@@ -66,7 +68,7 @@ function drawLog(run: SceneRun, server: NodeView): Mark[] {
   const tone = run.mark(findSavedWrite(run), 'waiting' as const);
   return [
     ...entries,
-    { type: 'text', node, at: [left, y + 26], align: 'start', text: 'pizza overwritten', size: 15, tone },
+    { type: 'text', node, at: [left, y + 26], align: 'start', text: 'pizza erased', size: 15, tone },
   ];
 }
 
@@ -99,6 +101,7 @@ function describeReplication({ trigger, name, before, after, previous, state }: 
 
 /** Needs `maxEntries: 1`, and has room for three entries per log. */
 export const entryScene: Scene = {
+  size: TRIANGLE_SIZE,
   place: placeTriangle,
   isQuietLink,
 
@@ -108,6 +111,7 @@ export const entryScene: Scene = {
       ...drawLog(run, server),
     ]),
     ...drawAlice(run),
+    { type: 'text', at: run.at('S1', 38, -84), text: 'Log entries', size: 14, align: 'start', isLight: true },
   ],
 
   drawMessage(message) {

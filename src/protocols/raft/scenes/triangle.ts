@@ -1,6 +1,6 @@
 /** The layout of the puzzles: three servers far apart, so that several messages can wait on each link. */
 
-import type { Mark, Mood, NodePlace, Point, Scene, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, Mood, Point, Scene, SceneRun, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
 import { getTermAndVote } from '../disk';
@@ -11,23 +11,25 @@ import { drawRole, drawVote, drawVotes, isCampaigning } from './server-marks';
 
 const CLIENTS = ['alice', 'bob'];
 
-export const placeTriangle: Scene['place'] = (pick) => {
-  const server = (at: Point): NodePlace => ({ at, shape: 'circle', size: pick([78, 78], [68, 68]) });
-  const person = (at: Point): NodePlace => ({ at, shape: 'none', size: pick([80, 80], [56, 56]) });
-  return {
-    S1: server(pick([380, 64], [180, 96])),
-    S2: server(pick([210, 266], [46, 300])),
-    S3: server(pick([550, 266], [314, 300])),
-    alice: person(pick([58, 104], [46, 50])),
-    bob: person(pick([702, 104], [314, 50])),
-  };
-};
+/** One layout serves all screens: under a puzzle's rules, even a phone's stage is wider than it is high. */
+export const TRIANGLE_SIZE: Point = [450, 360];
+
+const serverBody = { shape: 'circle', size: [70, 70] } as const;
+const personBody = { shape: 'none', size: [60, 60] } as const;
+
+export const placeTriangle: Scene['place'] = () => ({
+  S1: { at: [225, 96], ...serverBody },
+  S2: { at: [48, 262], ...serverBody },
+  S3: { at: [402, 262], ...serverBody },
+  alice: { at: [38, 54], ...personBody },
+  bob: { at: [412, 54], ...personBody },
+});
 
 export const isQuietLink = (a: string, b: string): boolean => CLIENTS.includes(a) || CLIENTS.includes(b);
 
 /** Draws a server with its term and a candidate's votes. A leader that has been replaced keeps only its crown. */
 export function drawCornerServer(run: SceneRun, server: NodeView): Mark[] {
-  const { at, pick } = run;
+  const { at } = run;
   const node = server.id;
   const state = getNodeState<ServerState>(server);
   const { currentTerm } = getTermAndVote(getNodeDisk<RaftDisk>(server));
@@ -42,7 +44,7 @@ export function drawCornerServer(run: SceneRun, server: NodeView): Mark[] {
     : { type: 'body', node, tone: 'waiting' };
   const ink = isLatestLeader ? { tone, isInverse: true } : {};
   return [
-    ...drawRole(run, server, state, { dy: pick(-47, -42), size: 34 }).map((mark) =>
+    ...drawRole(run, server, state, { dy: -42, size: 34 }).map((mark) =>
       mark.type === 'body' ? body : mark,
     ),
     { type: 'text', node, at: at(node, 0, -14), text: run.getName(node), size: 19, ...ink },
@@ -51,21 +53,21 @@ export function drawCornerServer(run: SceneRun, server: NodeView): Mark[] {
   ];
 }
 
-/** Draws a client, and beneath it a token for what it has received. */
+/** Draws a client, and beside it a token for what it has received. */
 export function drawCornerPerson(run: SceneRun, node: string, mood: Mood, token: Token): Mark[] {
-  const { at, pick } = run;
+  const { at } = run;
   const name = run.getName(node);
   return [
-    { type: 'text', node, at: at(node, 0, pick(-56, -39)), text: name, size: pick(19, 15) },
-    { type: 'person', node, at: at(node), name, mood, size: pick(84, 58) },
-    { type: 'token', node, at: at(node, 0, pick(66, 47)), size: pick(17, 14), ...token },
+    { type: 'text', node, at: at(node, 0, -42), text: name, size: 15 },
+    { type: 'person', node, at: at(node), name, mood, size: 64 },
+    { type: 'token', node, at: at(node, node === 'alice' ? 74 : -74, 8), size: 15, ...token },
   ];
 }
 
 /** Draws a message between servers, without its entries. */
 export function drawServerMessage(message: Parameters<Scene['drawMessage']>[0]): Token | null {
   const { kind, body } = asMessage<RaftMessages>(message);
-  const size = 14;
+  const size = 15;
   switch (kind) {
     case 'RequestVote':
       return { text: `vote? term ${body.term}`, tone: 'waiting', size };
