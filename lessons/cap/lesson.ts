@@ -128,7 +128,7 @@ export const quiz = [
       difference: 'B can reach A again',
       variant: variants.readAfterReconnect,
       question:
-        'A withdrawal needs A and one more replica. A read needs any 2 of the 3. B was cut off while Alice took $60, so its copy says $100. Just as Bob asks B for the balance, B can reach A again, but not C. What does he get?',
+        'A read needs any 2 of the 3 replicas. B was cut off while Alice took $60, so its copy says $100. Just as Bob asks B for the balance, B can reach A again, but not C. What does he get?',
       key: 'new',
       because: 'B never answers from its copy alone. A and B are a majority, and A knows of the withdrawal.',
     },

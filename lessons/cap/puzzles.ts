@@ -191,7 +191,7 @@ export default definePuzzles(
           { id: 'alone', label: 'Pay Bob: trust your own copy', variant: { knobs: { policy: 'available' } } },
           {
             id: 'majority',
-            label: 'Refuse, unless another server agrees',
+            label: 'Refuse, unless the leader, A, agrees',
             variant: { knobs: { policy: 'majority' } },
           },
         ],
@@ -210,7 +210,7 @@ export default definePuzzles(
         variant: { workload: [{ id: 'bob-withdraws', at: 120 * ms, node: 'bob', op: withdrawal }] },
         failures: [
           say(
-            'Bob got an error, although all $100 is there. B can’t reach a second server.',
+            'Bob got an error, although all $100 is there. B can’t reach the leader, A.',
             not(run.counts('paid', 60)),
           ),
         ],

@@ -1,5 +1,5 @@
 import { anyOf, definePuzzles, invoke, ms, not, now, run, say, withoutNodes } from '#/course/author';
-import { accountScenario, withdrawal } from '#/protocols/raft/account';
+import { accountScenario, withdrawal } from '#/protocols/raft/scenarios/puzzles/account';
 import lessonScenario from './scenario';
 
 const writePizza = { id: 'alice-writes', node: 'alice', op: { f: 'write', value: 'pizza' } };

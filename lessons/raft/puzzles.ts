@@ -1,5 +1,5 @@
 import { anyOf, bothWays, crash, cut, definePuzzles, ms, not, now, restart, run, say } from '#/course/author';
-import { accountScenario as scenario, withdrawal } from '#/protocols/raft/account';
+import { accountScenario as scenario, withdrawal } from '#/protocols/raft/scenarios/puzzles/account';
 
 /** Exact, so that the puzzle that starts at this moment has no time left, and no Wait button. */
 const SECOND_TIMEOUT_US = 1551 * ms;

@@ -100,7 +100,7 @@ export const knobs = {
   loss: (servers: readonly string[]) => ({
     id: 'loss',
     label: 'Lost between servers',
-    bind: { rule: 'loss' as const, links: getDirectedLinks(servers), scale: 0.01 },
+    bind: { rule: 'loss', links: getDirectedLinks(servers), scale: 0.01 },
     kind: { unit: '%', min: 0, max: 100, step: 5 },
     default: 0,
     healthy: 0,

@@ -5,7 +5,7 @@ import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/con
 import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView, RequestRecord } from '#/engine/sim';
 import { formatOrdinal } from '#/engine/text';
-import { OPENING_BALANCE, PAYOUT } from '../account';
+import { OPENING_BALANCE, PAYOUT } from '../scenarios/puzzles/account';
 import { getLog } from '../cluster-state';
 import { getTermAndVote, TERM_AND_VOTE } from '../disk';
 import { getLeaders } from '../safety';

@@ -3,7 +3,7 @@
 import type { SceneEvent } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { Json } from '#/engine/sim';
-import { OPENING_BALANCE, PAYOUT } from '../account';
+import { OPENING_BALANCE, PAYOUT } from '../scenarios/puzzles/account';
 import { getLog } from '../cluster-state';
 import { parseCallId } from '../state-machine';
 import type { LogEntry, RaftMessages } from '../types';

@@ -3,8 +3,8 @@
  * dollars that have been withdrawn, and not the balance.
  */
 
-import { defineScenario, ms, second } from '#/engine/scenario/builders';
-import { createLinks, knobs } from './scenario-builders';
+import { defineScenario, ms, param, range, second, slider } from '#/engine/scenario/builders';
+import { createLinks } from '../../scenario-builders';
 
 /** In dollars. */
 export const OPENING_BALANCE = 100;
@@ -29,10 +29,10 @@ export const accountScenario = defineScenario({
   ],
   links: createLinks(servers, ['alice', 'bob']),
   durable: { alice: { home: 'S2' }, bob: { home: 'S3' } },
-  params: { electionMinUs: second, electionMaxUs: 3 * second, heartbeatUs: 0, timeoutUs: 0, retryUs: 0 },
+  params: { electionMinUs: second, heartbeatUs: 0, timeoutUs: 0, retryUs: 0 },
   stop: { atUs: 9 * second },
   playbackUsPerSecond: 240 * ms,
-  knobs: [knobs.loss(servers)],
+  knobs: [slider('election-max', 'Longest timeout', param('electionMaxUs'), range(1000, 3000, 100, 'ms'), { default: 3000 })],
   actions: [],
   opening: { atUs: 0 },
   faultDefaults: { atUs: 2 * second, downtimeUs: 3 * second, delayUs: 500 * ms },
