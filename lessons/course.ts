@@ -141,4 +141,4 @@ export const game = [
 ];
 
 /** The Breaks that end the core's final test, as puzzle ids. No lesson or list shows them. */
-export const finalBreaks = ['lamp-back-on'];
+export const finalBreaks = ['lamp-back-on', 'stale-leader-read'];

@@ -5,10 +5,10 @@ import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/con
 import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView, RequestRecord } from '#/engine/sim';
 import { formatOrdinal } from '#/engine/text';
-import { OPENING_BALANCE, PAYOUT } from '../scenarios/puzzles/account';
 import { getLog } from '../cluster-state';
 import { getTermAndVote, TERM_AND_VOTE } from '../disk';
 import { getLeaders } from '../safety';
+import { OPENING_BALANCE, PAYOUT } from '../scenarios/puzzles/account';
 import type { ServerState } from '../state';
 import type { RaftDisk, RaftMessages, TermAndVote } from '../types';
 import { describeAccountEvent, findPayee, formatBalance } from './describe-account-event';

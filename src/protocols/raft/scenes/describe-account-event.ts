@@ -3,8 +3,8 @@
 import type { SceneEvent } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { Json } from '#/engine/sim';
-import { OPENING_BALANCE, PAYOUT } from '../scenarios/puzzles/account';
 import { getLog } from '../cluster-state';
+import { OPENING_BALANCE, PAYOUT } from '../scenarios/puzzles/account';
 import { parseCallId } from '../state-machine';
 import type { LogEntry, RaftMessages } from '../types';
 import { describeElection, type ServerEvent, toServerEvent } from './describe-election';

@@ -32,7 +32,11 @@ export const accountScenario = defineScenario({
   params: { electionMinUs: second, heartbeatUs: 0, timeoutUs: 0, retryUs: 0 },
   stop: { atUs: 9 * second },
   playbackUsPerSecond: 240 * ms,
-  knobs: [slider('election-max', 'Longest timeout', param('electionMaxUs'), range(1000, 3000, 100, 'ms'), { default: 3000 })],
+  knobs: [
+    slider('election-max', 'Longest timeout', param('electionMaxUs'), range(1000, 3000, 100, 'ms'), {
+      default: 3000,
+    }),
+  ],
   actions: [],
   opening: { atUs: 0 },
   faultDefaults: { atUs: 2 * second, downtimeUs: 3 * second, delayUs: 500 * ms },
