@@ -166,7 +166,7 @@ export default definePuzzles(
     id: 'stale-leader-read',
     title: 'Show Bob money that is gone',
     rules:
-      'Three Raft servers keep a $100 account. A leader pays once a second server copies the payout, but reads the balance from its own copy. Alice wants $60, and won’t retry. You choose when Bob looks.',
+      'Three Raft servers keep a $100 account. A leader pays once a second server copies the payout, but reads the balance from its own copy. Alice wants $60, and won’t retry. Bob will check the balance.',
     concept: 'Stale read from an old leader',
     hints: [
       'A leader knows of every payout that it has made. Could another server pay Alice?',
@@ -191,9 +191,7 @@ export default definePuzzles(
         'deliver AppendEntries 1 S3>S1',
         'deliver AppendEntries 1 S3>S2',
       ],
-      actions: [
-        { id: 'bob-reads', label: 'Let Bob ask S3 for the balance', commands: [invoke('bob', 'read')] },
-      ],
+      actions: [{ id: 'bob-reads', label: 'Let Bob ask S3', commands: [invoke('bob', 'read')] }],
     },
     goals: [say('Alice gets $60', isAlicePaid), say('After that, Bob sees $100', isReadStale)],
     outcomes: [

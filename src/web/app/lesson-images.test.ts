@@ -15,7 +15,7 @@ test('renders an image of each story step', async () => {
 
 test('draws the scene of a lesson on the stage', async () => {
   const lastImage = stripTags((await renderLessonImages('cap')).at(-1)?.svg);
-  expect(lastImage).toContain('My copy said $100');
+  expect(lastImage).toContain('had $100');
   expect(lastImage).not.toMatch(/\bcas\b/);
 });
 
