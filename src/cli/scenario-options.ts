@@ -71,8 +71,12 @@ export function addKnobOptions(
   }
   for (const { id, kind, label, default: defaultValue } of scenario.knobs) {
     if (command.options.some(({ long }) => long === `--${id}`)) continue;
-    const parse = kind === 'switch' ? parseSwitch : Array.isArray(kind) ? String : Number;
-    const placeholder = kind === 'switch' ? 'on|off' : Array.isArray(kind) ? 'choice' : 'number';
+    const getValueSyntax = () => {
+      if (kind === 'switch') return { parse: parseSwitch, placeholder: 'on|off' };
+      if (Array.isArray(kind)) return { parse: String, placeholder: 'choice' };
+      return { parse: Number, placeholder: 'number' };
+    };
+    const { parse, placeholder } = getValueSyntax();
     const option = new Option(`--${id} <${placeholder}>`, `${label} (default: ${defaultValue})`);
     // Commander would treat a knob such as `no-receipts` as a negated flag.
     option.negate = false;

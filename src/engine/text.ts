@@ -68,12 +68,11 @@ export function formatOrdinal(n: number): string {
 }
 
 /** Formats JSON data for a sentence: a string without quotes, and null as "nothing". */
-export const formatValue = (value: unknown): string =>
-  typeof value === 'string'
-    ? value
-    : value === null || value === undefined
-      ? 'nothing'
-      : JSON.stringify(value);
+export function formatValue(value: unknown): string {
+  if (typeof value === 'string') return value;
+  if (value === null || value === undefined) return 'nothing';
+  return JSON.stringify(value);
+}
 
 // biome-ignore lint/style/noRestrictedGlobals: The locale is fixed, and no run depends on a sentence.
 const { ListFormat } = Intl;

@@ -121,7 +121,8 @@ function explore(
     goals: mapValues(goalResults, (goal) => ({ ...goal, path: goal.path && formatSteps(goal.path) })),
   };
   const goalLines = Object.entries(goalResults).map(([name, goal]) => {
-    const status = goal.holds === null ? 'Unknown' : goal.holds ? 'Holds' : 'FAILS';
+    const verdict = goal.holds ? 'Holds' : 'FAILS';
+    const status = goal.holds === null ? 'Unknown' : verdict;
     const path = goal.path ? ` ${formatShortestPath(formatSteps(goal.path))}` : '';
     return `${status}: ${name}: ${formatGoalResult(goal)}.${path}`;
   });

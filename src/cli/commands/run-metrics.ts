@@ -84,7 +84,8 @@ function formatMeasure(measures: MeasuresJson, { key, isPercent }: Column): stri
   const value = measures[key];
   if (value === null) return '–';
   const scaled = isPercent ? value * 100 : value;
-  return scaled.toFixed(scaled >= 100 ? 0 : scaled >= 10 ? 1 : 2);
+  if (scaled >= 100) return scaled.toFixed(0);
+  return scaled.toFixed(scaled >= 10 ? 1 : 2);
 }
 
 export function formatMetrics(metrics: MetricsJson): readonly string[] {

@@ -146,6 +146,12 @@ function formatResponse({ response, late }: OperationJson): string {
   return late > 0 ? `${text}, ${late} late` : text;
 }
 
+function formatHolds(holds: boolean | null): string {
+  if (holds === null) return 'nothing to check';
+  if (holds) return 'holds';
+  return 'FAILS';
+}
+
 function formatRun(json: RunJson): readonly string[] {
   const { scenario, seed, events, virtualMs, digest, ledger, result, metrics } = json;
   const operationRows = json.operations.map((operation) => [
@@ -164,9 +170,6 @@ function formatRun(json: RunJson): readonly string[] {
     ...(values.length === 0 ? [] : [`Values: ${values.join(', ')}`]),
     ...(metrics === null ? [] : formatMetrics(metrics)),
     ...(operationRows.length === 0 ? [] : ['Operations:', ...formatTable(operationRows)]),
-    ...json.checks.map(
-      ({ holds, property }) =>
-        `${holds === null ? 'nothing to check' : holds ? 'holds' : 'FAILS'}: ${property}`,
-    ),
+    ...json.checks.map(({ holds, property }) => `${formatHolds(holds)}: ${property}`),
   ];
 }

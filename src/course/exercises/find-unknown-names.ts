@@ -29,14 +29,15 @@ const SANDBOX_GLOBALS: readonly string[] = `
 
 const getName = (node: AnyNode | null | undefined) => (node?.type === 'Identifier' ? node.name : null);
 
+function getKeyAndValue(node: AnyNode): readonly (AnyNode | null | undefined)[] {
+  if (node.type === 'Property') return [node.key, node.value];
+  if (node.type === 'VariableDeclarator') return [node.id, node.init];
+  return [];
+}
+
 /** A design's `outputs: { delivered: … }` creates the global `delivered`. */
 function listOutputPaths(node: AnyNode): readonly string[] {
-  const [key, value] =
-    node.type === 'Property'
-      ? [node.key, node.value]
-      : node.type === 'VariableDeclarator'
-        ? [node.id, node.init]
-        : [];
+  const [key, value] = getKeyAndValue(node);
   if (getName(key) !== 'outputs' || value?.type !== 'ObjectExpression') return [];
   return value.properties.flatMap((field) => {
     if (field.type !== 'Property') return [];

@@ -111,8 +111,9 @@ export function findCrashPoints(trace: readonly Entry[]): Pick<Cluster, 'crashPo
     if (on === null || !EFFECT_TYPES.has(entry.type)) continue;
     if (isDiskWrite(entry))
       for (const [i, earlier] of effects.entries()) {
-        const points = earlier.type === 'sent' ? afterSend : isDiskWrite(earlier) ? afterWrite : null;
-        points?.set(`${on} ${i}`, { on, afterEffect: i + 1 });
+        const point = { on, afterEffect: i + 1 };
+        if (earlier.type === 'sent') afterSend.set(`${on} ${i}`, point);
+        else if (isDiskWrite(earlier)) afterWrite.set(`${on} ${i}`, point);
       }
     effects.push(entry);
     if (entry.type === 'persisted' && entry.key === LEADERS_KEY)

@@ -58,13 +58,17 @@ export const readLogRows = (nodes: readonly NodeView[], getName: (node: string) 
     if (!log) return [];
     const role = status === 'running' ? facts.find(({ name }) => name === 'role')?.value : status;
     const metadata = (log.metadata ?? []).map(({ name, value }) => `${name}\u00a0${value}`);
+    const getLook = (isCommitted: boolean) => {
+      if (status === 'crashed') return ON_DISK;
+      return isCommitted ? COMMITTED : STORED;
+    };
     return {
       label: getName(id),
       icon: status === 'running' ? 'server' : status,
       note: [role ?? [], metadata].flat().join(', '),
       from: log.from,
       entries: log.cells.map(({ term, label, committed }) => ({
-        ...(status === 'crashed' ? ON_DISK : committed ? COMMITTED : STORED),
+        ...getLook(committed),
         term,
         text: String(term),
         detail: label,

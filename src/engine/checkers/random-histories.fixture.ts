@@ -313,7 +313,8 @@ export function appendHistory(
     if (client.type === '') {
       if (invokedCount === operations) continue;
       const kind = rng(100);
-      const type = kind < readPercent ? 'get' : kind < readPercent + putPercent ? 'put' : 'append';
+      const writeType = kind < readPercent + putPercent ? 'put' : 'append';
+      const type = kind < readPercent ? 'get' : writeType;
       Object.assign(client, {
         type,
         value: `x ${clientIndex} ${invokedCount++} y`,

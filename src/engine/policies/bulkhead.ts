@@ -24,8 +24,11 @@ export const createCompartments = (nowUs: number): Compartments => ({
   heavy: createPool(nowUs),
 });
 
-export const selectCompartment = ({ layout }: BulkheadPolicy, isHeavy: boolean): Compartment =>
-  layout === 'shared' ? 'all' : isHeavy ? 'heavy' : 'quick';
+export function selectCompartment({ layout }: BulkheadPolicy, isHeavy: boolean): Compartment {
+  if (layout === 'shared') return 'all';
+  if (isHeavy) return 'heavy';
+  return 'quick';
+}
 
 /** Derives a compartment's policy from the overall one. Each compartment gets the full queue capacity. */
 export function getCompartmentPolicy(

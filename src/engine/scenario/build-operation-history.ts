@@ -23,7 +23,9 @@ type Nodes = readonly { readonly id: string; readonly label?: string | undefined
 function getProcessName(process: string, nodes: Nodes): string {
   const [id, epoch] = process.split('#');
   const label = nodes.find((node) => node.id === id)?.label;
-  return label === undefined ? process : epoch === undefined ? label : `${label}#${epoch}`;
+  if (label === undefined) return process;
+  if (epoch === undefined) return label;
+  return `${label}#${epoch}`;
 }
 
 function toHistoryOperation(
@@ -34,6 +36,7 @@ function toHistoryOperation(
   const { key, value: argument } = splitOperand(op.value);
   const result = op.observation?.as === 'value' ? (op.observation.value ?? null) : null;
   const isOk = op.outcome === 'ok';
+  const outcome = op.outcome === 'open' ? 'unknown' : op.outcome;
   return {
     process: getProcessName(op.process, nodes),
     type: op.f,
@@ -43,7 +46,7 @@ function toHistoryOperation(
     start: toMs(op.invokedAt),
     end: (isOk || op.outcome === 'failed') && op.completedAt !== null ? toMs(op.completedAt) : null,
     // Calls that don't access the shared object are marked as failed, so that checkers ignore them.
-    outcome: ignoredOps.includes(op.f) ? 'failed' : op.outcome === 'open' ? 'unknown' : op.outcome,
+    outcome: ignoredOps.includes(op.f) ? 'failed' : outcome,
   };
 }
 

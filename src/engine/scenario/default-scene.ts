@@ -38,7 +38,8 @@ const HEAVY_TRAFFIC_SAMPLE = 5;
 function placeBoxes(ids: readonly string[], pick: SceneRun['pick']): Record<string, NodePlace> {
   const [, wide, narrow] = BOX_SIZES.find(([max]) => ids.length <= max) as (typeof BOX_SIZES)[number];
   const [size, stage] = pick<readonly [Point, Point]>([wide, STAGE_SIZES.wide], [narrow, STAGE_SIZES.narrow]);
-  const firstTurn = ids.length === 2 ? pick(-0.25, 0) : ids.length % 2 === 0 ? -0.5 / ids.length : 0;
+  const ringTurn = ids.length % 2 === 0 ? -0.5 / ids.length : 0;
+  const firstTurn = ids.length === 2 ? pick(-0.25, 0) : ringTurn;
   const ring = ids.map((_, i) => getRingPoint([0, 0], [1000, 1000], firstTurn + i / ids.length));
   const stretch = (point: Point, axis: 0 | 1) => {
     const values = ring.map((other) => other[axis]);
@@ -104,7 +105,8 @@ export function createDefaultScene(scenario: Scenario, module: ProtocolModule): 
     },
     drawMessage(message, context) {
       const { label, isReply } = labels.getMessage(message.kind);
-      const tone = display.isRefusal?.(message) ? 'waiting' : isReply ? 'ok' : 'stored';
+      const usualTone = isReply ? 'ok' : 'stored';
+      const tone = display.isRefusal?.(message) ? 'waiting' : usualTone;
       if (module.meter || module.isRoutine?.(message)) return { tone, size: 9 };
       const text = display.formatMessage?.(message, context) ?? label;
       return { text, tone, look: isReply ? 'outline' : 'solid', size: 15 };

@@ -97,8 +97,11 @@ function formatCountCheck({ count, is, atLeast, atMost }: CheckWith<'count'>): s
   return `${event} ${bounds.join(' and ')}`;
 }
 
-const formatOrdinal = (position: number): string =>
-  position === 2 ? 'second' : position === 3 ? 'third' : `${position}th`;
+function formatOrdinal(position: number): string {
+  if (position === 2) return 'second';
+  if (position === 3) return 'third';
+  return `${position}th`;
+}
 
 const formatContent = (value: Json): string =>
   typeof value === 'string' ? `“${value}”` : canonicalJson(value);

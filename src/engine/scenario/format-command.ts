@@ -80,13 +80,15 @@ export function formatLinks(scenario: Scenario, links: readonly Link[]): string 
   return sides?.join(' from ') ?? label;
 }
 
+function formatLatencyRange(latency: Latency): string {
+  if (latency.profile === 'constant') return formatTime(latency.us);
+  if (latency.profile === 'uniform')
+    return `between ${formatTime(latency.minUs)} and ${formatTime(latency.maxUs)}`;
+  return `at least ${formatTime(latency.minUs)}`;
+}
+
 function describeLatency(latency: Latency, healthy: Latency | undefined): CommandWording {
-  const time =
-    latency.profile === 'constant'
-      ? formatTime(latency.us)
-      : latency.profile === 'uniform'
-        ? `between ${formatTime(latency.minUs)} and ${formatTime(latency.maxUs)}`
-        : `at least ${formatTime(latency.minUs)}`;
+  const time = formatLatencyRange(latency);
   const isHealthy =
     healthy && Object.entries(healthy).every(([key, value]) => latency[key as keyof Latency] === value);
   return isHealthy

@@ -162,8 +162,11 @@ const findSafetyViolations = (spec: Spec, facts: unknown): Finding[] =>
     harm: violation.isAllowed ? null : 'wrong',
   }));
 
-const getStartTime = (subject: Subject): number =>
-  'at' in subject ? subject.at : 'startedAt' in subject ? subject.startedAt : subject.invokedAt;
+function getStartTime(subject: Subject): number {
+  if ('at' in subject) return subject.at;
+  if ('startedAt' in subject) return subject.startedAt;
+  return subject.invokedAt;
+}
 
 /** Claims and scenes judge the same run many times. */
 const repairedRuns = new WeakMap<RunCheckpoint, RunSnapshot>();
@@ -324,16 +327,16 @@ function buildResult(
     Object.entries<SpecProperty>(spec[kind]).map(([property, definition]): PropertyVerdict => {
       const isBroken = [...unsafe, ...unmet].some((other) => other.property === property);
       const isExercised = definition.isExercised?.(facts) ?? counts.answered > 0;
+      const getVerdict = () => {
+        if (isBroken) return 'violated';
+        if (allowed.some((other) => other.property === property)) return 'allowed';
+        if (isExercised) return 'ok';
+        return 'unchecked';
+      };
       return {
         property,
         kind,
-        verdict: isBroken
-          ? 'violated'
-          : allowed.some((other) => other.property === property)
-            ? 'allowed'
-            : isExercised
-              ? 'ok'
-              : 'unchecked',
+        verdict: getVerdict(),
         harm: harms.find((other) => other.property === property)?.harm ?? null,
         ...(definition.badge && { badge: definition.badge }),
       };

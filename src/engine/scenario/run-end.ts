@@ -38,11 +38,12 @@ export function findPlaybackEnd(
   isSettled: boolean,
 ): Micros {
   const { isIdle } = findPendingWork(view, module);
-  const lastEntry = isIdle
-    ? trace.findLast(({ type }) => type !== 'timer cancelled')
-    : isSettled
-      ? trace.findLast((entry) => entry.type === 'delivered' && !module.isRoutine?.(entry))
-      : findLastProgress(trace);
+  const findLastEntry = () => {
+    if (isIdle) return trace.findLast(({ type }) => type !== 'timer cancelled');
+    if (isSettled) return trace.findLast((entry) => entry.type === 'delivered' && !module.isRoutine?.(entry));
+    return findLastProgress(trace);
+  };
+  const lastEntry = findLastEntry();
   const lastRecordAt = history.at(-1)?.at ?? 0;
   const limit = lastRecordAt + (module.playbackTailUs ?? Number.POSITIVE_INFINITY);
   return Math.max(Math.min(lastEntry?.at ?? 0, limit), lastRecordAt);

@@ -18,14 +18,18 @@ const WIDE_CHARACTERS = '→←…—';
 
 const DEFAULT_SIZE = 14;
 
+function estimateCharacterWidth(character: string): number {
+  if (NARROW_CHARACTERS.includes(character)) return 38;
+  if (WIDE_CHARACTERS.includes(character)) return 100;
+  return 62;
+}
+
 /** Returns the width in pixels. It ignores kerning, so it is slightly too large. */
 export function textWidth(text: string, size = DEFAULT_SIZE, isBold = false): number {
   const widths = isBold ? BOLD_WIDTHS : REGULAR_WIDTHS;
   let sum = 0;
   for (const character of text) {
-    sum +=
-      widths[character.charCodeAt(0) - 32] ??
-      (NARROW_CHARACTERS.includes(character) ? 38 : WIDE_CHARACTERS.includes(character) ? 100 : 62);
+    sum += widths[character.charCodeAt(0) - 32] ?? estimateCharacterWidth(character);
   }
   return (sum * size) / 100;
 }

@@ -17,7 +17,8 @@ it.each(sampledLessons)('%s: each cell of the failure table plays to its own res
   const cells = scenario.nodes.flatMap(({ id }) =>
     NODE_FAULTS.map((fault) => getFaultCommands(scenario, id, fault)),
   );
-  const stride = module.meter ? 9 : isSampleRun ? 5 : 1;
+  const usualStride = isSampleRun ? 5 : 1;
+  const stride = module.meter ? 9 : usualStride;
   for (const commands of [[], ...cells.filter((_cell, i) => i % stride === 0)]) {
     player.tries?.play({ commands });
     await player.loadMetrics();

@@ -63,6 +63,19 @@ function toLab(rgb: LinearRgb): Lab {
 
 const toRadians = (degrees: number): number => (degrees * Math.PI) / 180;
 
+/** Returns the shortest turn from one hue to another, in degrees. */
+function getHueDelta(from: number, to: number): number {
+  const delta = to - from;
+  if (Math.abs(delta) <= 180) return delta;
+  return delta > 180 ? delta - 360 : delta + 360;
+}
+
+function getMeanHue(a: number, b: number): number {
+  const sum = a + b;
+  if (Math.abs(b - a) <= 180) return sum / 2;
+  return (sum < 360 ? sum + 360 : sum - 360) / 2;
+}
+
 /**
  * CIEDE2000 difference of two Lab colours, with all weights 1. Variable names follow Sharma, Wu and Dalal
  * 2005.
@@ -79,22 +92,8 @@ export function ciede2000([l1, a1, b1]: Lab, [l2, a2, b2]: Lab): number {
   const h1 = hue(p1, b1);
   const h2 = hue(p2, b2);
   const isGrey = c1 * c2 === 0;
-  const hueDelta = h2 - h1;
-  const dh = isGrey
-    ? 0
-    : Math.abs(hueDelta) <= 180
-      ? hueDelta
-      : hueDelta > 180
-        ? hueDelta - 360
-        : hueDelta + 360;
-  const sum = h1 + h2;
-  const meanH = isGrey
-    ? sum
-    : Math.abs(hueDelta) <= 180
-      ? sum / 2
-      : sum < 360
-        ? (sum + 360) / 2
-        : (sum - 360) / 2;
+  const dh = isGrey ? 0 : getHueDelta(h1, h2);
+  const meanH = isGrey ? h1 + h2 : getMeanHue(h1, h2);
   const dL = l2 - l1;
   const dC = c2 - c1;
   const dH = 2 * Math.sqrt(c1 * c2) * Math.sin(toRadians(dh / 2));

@@ -22,7 +22,8 @@ export function formatLiteral(value: Json | undefined, length = MAX_LENGTH): str
     const name = isList ? '' : `${/^[\w$]+$/.test(key) ? key : formatLiteral(key)}: `;
     text += `${text && ', '}${name}${formatLiteral(item, length - text.length)}`;
   }
-  return shorten(isList ? `[${text}]` : text ? `{ ${text} }` : '{}', length);
+  if (isList) return shorten(`[${text}]`, length);
+  return shorten(text ? `{ ${text} }` : '{}', length);
 }
 
 /**

@@ -318,12 +318,8 @@ export class StepBuilder {
     lines: readonly number[],
   ): Flight {
     const from = entry.node as string;
-    const text =
-      error === undefined
-        ? body === undefined
-          ? ''
-          : formatLiteral(body, MAX_BODY_LENGTH)
-        : shorten(`Error: ${error}`);
+    const bodyText = body === undefined ? '' : formatLiteral(body, MAX_BODY_LENGTH);
+    const text = error === undefined ? bodyText : shorten(`Error: ${error}`);
     const flight: Flight = { from, to, kind, body: text, sentIn: 0, fate: 'in flight', endedIn: null };
     const receiver = to === from ? 'itself' : this.getName(to);
     this.add(
@@ -372,12 +368,8 @@ export class StepBuilder {
     if (!lines) return;
     const delay = formatDuration(delayUs);
     const noun = kind === 'interval' ? 'an interval' : 'a timer';
-    const action =
-      kind === 'sleep'
-        ? `sleeps for ${delay}`
-        : isReset
-          ? `resets ${noun} to ${delay}`
-          : `sets ${noun} of ${delay}`;
+    const timerAction = isReset ? `resets ${noun} to ${delay}` : `sets ${noun} of ${delay}`;
+    const action = kind === 'sleep' ? `sleeps for ${delay}` : timerAction;
     const label = `${kind === 'sleep' ? 'sleep' : 'timer'} ${delay}`;
     this.add(entry, {
       type: 'timer',
@@ -419,7 +411,8 @@ export class StepBuilder {
     // Much code saves its whole state on every heartbeat.
     const isUnchanged = this.isKept && !append && JSON.stringify(list) === JSON.stringify(value);
     if (append && Array.isArray(list)) (list as Json[]).push(value);
-    else disk.set(key, append ? [value] : Array.isArray(value) ? [...value] : value);
+    else if (append) disk.set(key, [value]);
+    else disk.set(key, Array.isArray(value) ? [...value] : value);
     changedKeys.add(key);
     const output =
       key.startsWith(RESERVED_PREFIX) && this.exercise.outputs[key.slice(RESERVED_PREFIX.length)];

@@ -344,7 +344,9 @@ function relate({ events, messages }: Source, origin: SourceEvent) {
   function getRelation(event: SourceEvent): Relation {
     if (event === origin) return 'same';
     if (event.lane === origin.lane) return events.indexOf(event) < events.indexOf(origin) ? 'past' : 'future';
-    return isPast(event) ? 'past' : isFuture(event) ? 'future' : 'concurrent';
+    if (isPast(event)) return 'past';
+    if (isFuture(event)) return 'future';
+    return 'concurrent';
   }
   return { origin, past, future, isPast, isFuture, getRelation };
 }
@@ -398,21 +400,21 @@ function drawDiagram(
     return Math.max(after + margin, Math.min(before - margin, nominal));
   }
   const cutAt = source.cutTime === undefined ? null : axis(source.cutTime);
+  const getMessageTone = ({ start, end, reach }: (typeof source.messages)[number]) => {
+    if (reach === 1 && relations?.isPast(end)) return 'stored';
+    if (isPicked && relations?.isFuture(start)) return 'ok';
+    return 'plain';
+  };
   return {
     events,
-    messages: source.messages.map(({ text, start, end, reach }) => ({
-      text,
-      sender: start.lane,
-      receiver: end.lane,
-      from: axis(start.time),
-      until: axis(end.time),
-      reach,
-      tone:
-        reach === 1 && relations?.isPast(end)
-          ? 'stored'
-          : isPicked && relations?.isFuture(start)
-            ? 'ok'
-            : 'plain',
+    messages: source.messages.map((message) => ({
+      text: message.text,
+      sender: message.start.lane,
+      receiver: message.end.lane,
+      from: axis(message.start.time),
+      until: axis(message.end.time),
+      reach: message.reach,
+      tone: getMessageTone(message),
     })),
     waits: source.waits.map(({ text, start, end }) => ({
       text,

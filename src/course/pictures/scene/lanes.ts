@@ -73,7 +73,8 @@ export function findMessages(
       const { label, isReply } = { ...module.labels.getMessage(entry.kind), ...scenario.kinds?.[entry.kind] };
       const text =
         wording === true ? (display.formatMessage?.(original, context) ?? label) : resolve(wording, original);
-      const tone = display.isRefusal?.(original) ? 'waiting' : isReply ? 'plain' : 'ok';
+      const usualTone = isReply ? 'plain' : 'ok';
+      const tone = display.isRefusal?.(original) ? 'waiting' : usualTone;
       if (text !== null)
         messages.set(key, {
           text,

@@ -295,11 +295,10 @@ function readRun(options: AnyOptions, run: PictureRun, values: Values<Controls>,
     .flatMap(({ icon, tone = 'ok', at, row }) => {
       const first = finder.find(run, at);
       const isRepeated = typeof at !== 'number' && at.nth === undefined;
+      const firstOnly = first ? [first] : [];
       const moments = isRepeated
         ? run.finished.trace.filter((entry) => matchesPattern(at, entry))
-        : first
-          ? [first]
-          : [];
+        : firstOnly;
       return moments.filter(isInside).map((moment) => ({ icon, tone, row: getRow(moment, row), moment }));
     })
     .filter(

@@ -92,12 +92,9 @@ export class Automaton {
   #computeTransition(state: number, classId: number): number {
     const op = this.#classes[classId] as HistoryOperation;
     const next = this.#object.apply(this.#states[state] as State, op);
-    const id =
-      next === undefined
-        ? IMPOSSIBLE
-        : this.#isUnobservable(next)
-          ? this.#getUnobservableId(next)
-          : this.#getStateId(next);
+    let id = IMPOSSIBLE;
+    if (next !== undefined)
+      id = this.#isUnobservable(next) ? this.#getUnobservableId(next) : this.#getStateId(next);
     if (2 * ++this.#count > this.#mask) this.#grow();
     this.#put(state + 1, classId, id);
     return id;

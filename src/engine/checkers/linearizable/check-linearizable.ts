@@ -39,7 +39,9 @@ export function isLinearizable(history: History, name: ObjectName, options: Chec
   const object = getSequentialObject(name);
   if (findHistoryError(history, object) !== null) return null;
   const { status } = findLinearization(history, object, new BudgetTracker(options));
-  return status === 'linearizable' ? true : status === 'not-linearizable' ? false : null;
+  if (status === 'linearizable') return true;
+  if (status === 'not-linearizable') return false;
+  return null;
 }
 
 export function checkLinearizable(

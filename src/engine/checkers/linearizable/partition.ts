@@ -203,7 +203,9 @@ function sortOperations(
   );
   openIndices.sort((x, y) => {
     const [a, b] = [invocations.get(x) as string, invocations.get(y) as string];
-    return a < b ? -1 : a > b ? 1 : getOp(x).start - getOp(y).start || x - y;
+    if (a < b) return -1;
+    if (a > b) return 1;
+    return getOp(x).start - getOp(y).start || x - y;
   });
   return { indices: [...completedIndices, ...openIndices], completedCount: completedIndices.length };
 }

@@ -23,7 +23,9 @@ const runChecker = (history: History, name: ComparedModel): boolean | string => 
     name === 'sequential'
       ? checkSequential(history, 'register', {}).verdict
       : getVerdict(definitions[name], createExecution(history), {});
-  return verdict === 'ok' ? true : verdict === 'violated' ? false : verdict;
+  if (verdict === 'ok') return true;
+  if (verdict === 'violated') return false;
+  return verdict;
 };
 
 const runBruteForce = (history: History, name: ComparedModel): boolean =>

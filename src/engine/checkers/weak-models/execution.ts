@@ -67,8 +67,11 @@ export function groupBySession(operations: readonly HistoryOperation[]): number[
   });
   const getStart = (index: number) => at(operations, index).start;
   const getEnd = (index: number) => at(operations, index).end ?? Number.POSITIVE_INFINITY;
-  const compare = (x: number, y: number) =>
-    getStart(x) - getStart(y) || (getEnd(x) === getEnd(y) ? x - y : getEnd(x) < getEnd(y) ? -1 : 1);
+  const compareEnds = (x: number, y: number) => {
+    if (getEnd(x) === getEnd(y)) return 0;
+    return getEnd(x) < getEnd(y) ? -1 : 1;
+  };
+  const compare = (x: number, y: number) => getStart(x) - getStart(y) || compareEnds(x, y) || x - y;
   return [...sessions.values()].map((session) => session.sort(compare));
 }
 

@@ -4,12 +4,18 @@ import { checkHistory } from '../check-history';
 import { type ModelName, modelNames } from '../names';
 import type { History, HistoryOperation } from '../operation-history';
 
+function parseValue(text: string): string | number | null {
+  if (text === '-') return null;
+  if (/^\d+$/.test(text)) return Number(text);
+  return text;
+}
+
 /** Parses `P0 x=1 0-8` (a write) or `P0 x?1 0-8` (a read). The value `-` means null. */
 function parseOperation(line: string): HistoryOperation {
   const [process, access, times] = line.split(' ') as [string, string, string];
   const [key, text] = access.split(/[=?]/) as [string, string];
   const [start, end] = times.split('-').map(Number) as [number, number];
-  const value = text === '-' ? null : /^\d+$/.test(text) ? Number(text) : text;
+  const value = parseValue(text);
   return { process, type: access.includes('=') ? 'write' : 'read', key, value, start, end, outcome: 'ok' };
 }
 

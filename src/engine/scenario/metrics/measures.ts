@@ -149,11 +149,17 @@ export const measures: Readonly<Record<MeasureName, Measure>> = {
   },
 };
 
+function countDecimals(number: number): number {
+  if (Math.abs(number) >= 100) return 0;
+  if (Math.abs(number) >= 10) return 1;
+  return 2;
+}
+
 /** Formats a value to three significant digits: "132 ms", "16.7 %", "1,670 per second". */
 export function formatMeasure(name: MeasureName, value: number): string {
   const { unit } = measures[name];
   const number = unit === 'share' ? value * 100 : value;
-  const digits = Math.abs(number) >= 100 ? 0 : Math.abs(number) >= 10 ? 1 : 2;
+  const digits = countDecimals(number);
   const text = formatNumber(Number(number.toFixed(digits)));
   return `${text} ${unit === 'share' ? '%' : unit}`;
 }

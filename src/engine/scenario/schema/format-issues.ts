@@ -48,15 +48,15 @@ function formatIssue(issue: Issue): string {
   }
 }
 
+function getIssueWeight({ code, keys }: Issue): number {
+  if (code === 'unrecognized_keys') return 3 * (keys?.length ?? 1);
+  if (code === 'invalid_value') return 5;
+  return 2;
+}
+
 /** Scores how badly an alternative fits. A wrong literal or unknown field weighs more than other issues. */
 function scoreMismatch(issues: readonly Issue[]): number {
-  return issues.reduce(
-    (sum, { code, keys, path }) =>
-      sum +
-      (code === 'unrecognized_keys' ? 3 * (keys?.length ?? 1) : code === 'invalid_value' ? 5 : 2) -
-      Math.min(1, path.length / 10),
-    0,
-  );
+  return issues.reduce((sum, issue) => sum + getIssueWeight(issue) - Math.min(1, issue.path.length / 10), 0);
 }
 
 const formatType = (expected: unknown): string =>
@@ -64,8 +64,11 @@ const formatType = (expected: unknown): string =>
     String(expected)
   ] ?? `of the kind ${String(expected)}`;
 
-const getLengthUnit = (issue: Issue & { origin?: string }): string =>
-  issue.origin === 'string' ? ' characters' : issue.origin === 'array' ? ' items' : '';
+function getLengthUnit(issue: Issue & { origin?: string }): string {
+  if (issue.origin === 'string') return ' characters';
+  if (issue.origin === 'array') return ' items';
+  return '';
+}
 
 /** Returns up to `max` messages, followed by a count of the rest. */
 export function formatIssues(error: { readonly issues: readonly unknown[] }, max = 5): readonly string[] {

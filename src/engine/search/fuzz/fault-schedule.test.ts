@@ -32,9 +32,11 @@ const generateMany = (nemesis: NemesisConfig, count = 400): readonly FaultSchedu
 const getVerbs = (schedules: readonly FaultSchedule[]): readonly string[] => [
   ...new Set(
     schedules.flatMap(({ faults }) =>
-      faults.flatMap((fault) =>
-        'command' in fault ? [fault.command.verb] : 'messageVerb' in fault ? [fault.messageVerb] : [],
-      ),
+      faults.flatMap((fault) => {
+        if ('command' in fault) return [fault.command.verb];
+        if ('messageVerb' in fault) return [fault.messageVerb];
+        return [];
+      }),
     ),
   ),
 ];

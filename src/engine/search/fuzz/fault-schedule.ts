@@ -72,7 +72,8 @@ const restrictForSwarm = (rng: Rng, nemesis: NemesisConfig): NemesisConfig => ({
 /** Picks a small, medium or large fault count with equal probability. */
 function pickFaultCount(rng: Rng, maxFaults: number): number {
   const sizeClass = rng(3);
-  return 1 + rng(sizeClass === 0 ? Math.min(3, maxFaults) : sizeClass === 1 ? maxFaults : 3 * maxFaults);
+  if (sizeClass === 0) return 1 + rng(Math.min(3, maxFaults));
+  return 1 + rng(sizeClass === 1 ? maxFaults : 3 * maxFaults);
 }
 
 export function generateSchedule(config: NemesisConfig, seed: number, scheduleIndex: number): FaultSchedule {

@@ -89,7 +89,9 @@ function groupEventTimes(trace: readonly Entry[], until: Micros): NemesisConfig[
   const byKind = new Map<string, Micros[]>();
   for (const entry of trace) {
     if (entry.at > until) break;
-    const name = 'kind' in entry ? entry.kind : 'name' in entry ? entry.name : '';
+    let name = '';
+    if ('kind' in entry) name = entry.kind;
+    else if ('name' in entry) name = entry.name;
     const kind = `${entry.type} ${name}`;
     const times = byKind.get(kind);
     if (times) times.push(entry.at);

@@ -178,7 +178,9 @@ export class GoalChecker {
             if (firstStuck < 0) firstStuck = state;
           }
         }
-        const holds = counts.stuck > 0 ? false : isComplete ? true : null;
+        let holds: boolean | null = null;
+        if (counts.stuck > 0) holds = false;
+        else if (isComplete) holds = true;
         return [name, { holds, ...counts, path: firstStuck < 0 ? null : pathTo(firstStuck) }];
       }),
     );

@@ -105,12 +105,8 @@ function execute<S>(
     const node = 'abcd'[nodeIndex] as string;
     const previous = lastEventByNode.get(node);
     // Different nodes may act at the same time, but each acts at most once per tick.
-    now +=
-      advancesTime && events[previous ?? -1]?.wall === now + (clockOffsets[nodeIndex] as number)
-        ? elapsed + 1
-        : advancesTime
-          ? elapsed
-          : 0;
+    const hasActed = events[previous ?? -1]?.wall === now + (clockOffsets[nodeIndex] as number);
+    if (advancesTime) now += hasActed ? elapsed + 1 : elapsed;
     const site = { node, wall: now + (clockOffsets[nodeIndex] as number) };
     const current =
       previous === undefined ? clock.init([...'abcd']) : (events[previous] as Event<S>).timestamp;

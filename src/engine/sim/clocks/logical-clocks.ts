@@ -22,7 +22,11 @@ export interface LogicalClock<S> {
   readonly compare: (a: S, b: S) => TimestampOrder;
 }
 
-const compareNumbers = (a: number, b: number): -1 | 0 | 1 => (a < b ? -1 : a > b ? 1 : 0);
+function compareNumbers(a: number, b: number): -1 | 0 | 1 {
+  if (a < b) return -1;
+  if (a > b) return 1;
+  return 0;
+}
 
 /**
  * A hybrid logical clock timestamp (Kulkarni, Demirbas et al., "Logical physical clocks", OPODIS 2014, figure
@@ -101,7 +105,9 @@ const hasGreaterSlot = (a: VectorTimestamp, b: VectorTimestamp): boolean =>
 function compareVectors(a: VectorTimestamp, b: VectorTimestamp): TimestampOrder {
   const [isGreater, isLess] = [hasGreaterSlot(a, b), hasGreaterSlot(b, a)];
   if (isGreater && isLess) return null;
-  return isGreater ? 1 : isLess ? -1 : 0;
+  if (isGreater) return 1;
+  if (isLess) return -1;
+  return 0;
 }
 
 /**

@@ -56,6 +56,12 @@ const sampleMany = (latency: Latency, seed = 1): number[] =>
 const quantile = (sorted: readonly number[], q: number): number =>
   sorted[Math.floor(q * sorted.length)] as number;
 
+function getTolerance(q: number): number {
+  if (q > 0.99) return 0.15;
+  if (q > 0.9) return 0.05;
+  return 0.03;
+}
+
 /**
  * Compares sample quantiles with a closed form. The tolerance is 3%; 5% at the 99th percentile, where
  * interpolation is coarse; and 15% at the 99.9th, which has only 100 samples above it.
@@ -64,7 +70,7 @@ function hasQuantiles(values: readonly number[], closedForm: (q: number) => numb
   const sorted = [...values].sort((x, y) => x - y);
   return [0.1, 0.25, 0.5, 0.75, 0.9, 0.99, 0.999].every((q) => {
     const relativeError = Math.abs(quantile(sorted, q) - closedForm(q)) / closedForm(q);
-    return relativeError < (q > 0.99 ? 0.15 : q > 0.9 ? 0.05 : 0.03);
+    return relativeError < getTolerance(q);
   });
 }
 

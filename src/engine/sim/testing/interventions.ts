@@ -116,12 +116,12 @@ export function selectCommand(view: View, protocol: Protocol, intervention: Inte
     case 'set': {
       const param = digits.pick(Object.keys(protocol.params)) ?? 'none';
       const current = view.params[param];
-      const value =
-        typeof current === 'number'
-          ? 1 + digits.nextInt(4)
-          : typeof current === 'boolean'
-            ? !current
-            : 'other';
+      const pickValue = () => {
+        if (typeof current === 'number') return 1 + digits.nextInt(4);
+        if (typeof current === 'boolean') return !current;
+        return 'other';
+      };
+      const value = pickValue();
       return { verb, param, value };
     }
     case 'invoke':

@@ -42,8 +42,11 @@ export function containsValue(value: Json | undefined, target: string): boolean 
   );
 }
 
-const getPayload = (entry: Entry): Json | undefined =>
-  'body' in entry ? entry.body : 'value' in entry ? entry.value : undefined;
+function getPayload(entry: Entry): Json | undefined {
+  if ('body' in entry) return entry.body;
+  if ('value' in entry) return entry.value;
+  return undefined;
+}
 
 /** Returns whether an entry matches, ignoring `nth`. */
 export function matchesPattern(pattern: Pattern, entry: Entry): boolean {

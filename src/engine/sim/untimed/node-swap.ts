@@ -27,7 +27,9 @@ export class NodeSwap {
   ) {}
 
   mapIndex(nodeIndex: number): number {
-    return nodeIndex === this.a ? this.b : nodeIndex === this.b ? this.a : nodeIndex;
+    if (nodeIndex === this.a) return this.b;
+    if (nodeIndex === this.b) return this.a;
+    return nodeIndex;
   }
 
   mapNode(id: number): number {

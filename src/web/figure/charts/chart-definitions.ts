@@ -12,10 +12,16 @@ import { formatNode } from '../format/names';
 import { formatTime } from '../format/time';
 import { getNodeLineStyle, LINE_STYLES, type LineStyle } from './line-styles';
 
+function countDecimals(magnitude: number): number {
+  if (magnitude < 1) return 2;
+  if (magnitude < 10) return 1;
+  return 0;
+}
+
 /** Formats a number with fewer decimals as it grows: "0", "0.25", "3.4", "86", "1,240". */
 export function formatChartNumber(value: number): string {
   const magnitude = Math.abs(value);
-  return groupDigits(String(Number(value.toFixed(magnitude < 1 ? 2 : magnitude < 10 ? 1 : 0))));
+  return groupDigits(String(Number(value.toFixed(countDecimals(magnitude)))));
 }
 
 export type ChartName = NonNullable<Scenario['charts']>[number];

@@ -76,13 +76,14 @@ function formatCompletion(entry: EntryOf<'completed' | 'late'>, context: FormatC
   return `${call}: ${outcome === 'ok' ? formatObservation(observation) : `${formatOutcome(outcome)} (${formatObservation(observation)})`}`;
 }
 
+function formatCrashTiming(entry: EntryOf<'crashed'>): string {
+  if (entry.afterEffect === null) return '';
+  if (entry.afterEffect === 0) return ' before its first effect';
+  return ` after its ${formatOrdinal(entry.afterEffect)} effect`;
+}
+
 function formatCrash(entry: EntryOf<'crashed'>, nodeName: string): string {
-  const timing =
-    entry.afterEffect === null
-      ? ''
-      : entry.afterEffect === 0
-        ? ' before its first effect'
-        : ` after its ${formatOrdinal(entry.afterEffect)} effect`;
+  const timing = formatCrashTiming(entry);
   return `${nodeName} crashes${timing}${entry.disk === 'lost' ? ', and its disk is lost' : ''}`;
 }
 
@@ -153,11 +154,10 @@ export function formatEntryClause(entry: Entry, context: FormatContext): string 
     case 'late':
       return `a reply to an earlier call of ${nodeName} arrives too late: ${formatObservation(entry.observation)}`;
     case 'queued':
-      return entry.itemType === 'call'
-        ? `${nodeName} is busy or down, and a call waits`
-        : entry.itemType === 'timer'
-          ? `${nodeName} is paused, and its ${labels.getTimer(entry.name).noun} waits`
-          : `${nodeName} is not ready, and a message waits: ${formatKind(context, entry.name)}`;
+      if (entry.itemType === 'call') return `${nodeName} is busy or down, and a call waits`;
+      if (entry.itemType === 'timer')
+        return `${nodeName} is paused, and its ${labels.getTimer(entry.name).noun} waits`;
+      return `${nodeName} is not ready, and a message waits: ${formatKind(context, entry.name)}`;
     case 'chose':
       return `${nodeName} makes a random choice`;
     case 'note':

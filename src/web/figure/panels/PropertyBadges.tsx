@@ -18,14 +18,15 @@ function VerdictBadge({ property, hasEnded }: { property: PropertyVerdict; hasEn
   const { badge } = property;
   const status = getPropertyStatus(property);
   if (!badge || (status === 'untested' && !hasEnded)) return null;
+  const getText = (): string => {
+    if (status === 'ok') return badge.holds;
+    if (status === 'untested') return `${badge.holds}? Nothing to check`;
+    return `${badge.violated}${BADGE_SUFFIXES[property.verdict]}`;
+  };
   return (
     <li className={styles.verdict} data-status={status}>
       <StatusIcon status={status} />
-      {status === 'ok'
-        ? badge.holds
-        : status === 'untested'
-          ? `${badge.holds}? Nothing to check`
-          : `${badge.violated}${BADGE_SUFFIXES[property.verdict]}`}
+      {getText()}
     </li>
   );
 }

@@ -61,14 +61,11 @@ export function getCrackHandle({ line, links }: Crack, model: StageModel): Point
 }
 
 function drawLink({ segment, bend, isCut, isLossy, delayUs }: StageLink, isIdle: boolean): Shape {
-  const dash = isCut ? ([1, 8] as const) : isLossy ? ([9, 8] as const) : undefined;
-  const isSlow = delayUs > 0 && !isCut;
-  return path(curvePath(segment, bend), {
-    stroke: isCut ? '--ink' : isSlow ? '--amber' : '--edge',
-    width: isCut ? 3 : 2.5,
-    dash,
-    opacity: isSlow || isCut ? 0.9 : isIdle && !isLossy ? 0.14 : 0.55,
-  });
+  const curve = curvePath(segment, bend);
+  if (isCut) return path(curve, { stroke: '--ink', width: 3, dash: [1, 8], opacity: 0.9 });
+  const dash = isLossy ? ([9, 8] as const) : undefined;
+  if (delayUs > 0) return path(curve, { stroke: '--amber', width: 2.5, dash, opacity: 0.9 });
+  return path(curve, { stroke: '--edge', width: 2.5, dash, opacity: isIdle && !isLossy ? 0.14 : 0.55 });
 }
 
 /**

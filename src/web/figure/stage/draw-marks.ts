@@ -102,7 +102,8 @@ export function drawToken(token: Token): readonly Shape[] {
   if (glyph && isBareGlyph(token)) return [drawGlyph(glyph, ORIGIN, width, colours.shape)];
   const radius = token.width ? clamp(Math.min(width, height) / 5, 5, 14) : height;
   const outline = boxPath(ORIGIN, width, height, look === 'banknote' ? 4 : radius);
-  const ink = look === 'solid' ? colours.onShape : tone ? colours.text : '--ink';
+  const textColour = tone ? colours.text : '--ink';
+  const ink = look === 'solid' ? colours.onShape : textColour;
   const textAt: Point = [contentWidth / 2 - textWidth(text ?? '', size, true) / 2, 0];
   return [
     ...getPaints(token).map((paint) => path(outline, paint)),
@@ -202,7 +203,8 @@ export function drawMark(mark: PlacedMark): readonly Shape[] {
   switch (mark.type) {
     case 'text': {
       const { text, size = TEXT_SIZE, tone, align = 'middle', isLight, isInverse } = mark;
-      const fill = isInverse ? getColours(tone).onShape : tone ? getColours(tone).text : '--ink';
+      const textColour = tone ? getColours(tone).text : '--ink';
+      const fill = isInverse ? getColours(tone).onShape : textColour;
       return [{ type: 'text', at: ORIGIN, text, size, fill, align, isBold: !isLight }];
     }
     case 'glyph': {

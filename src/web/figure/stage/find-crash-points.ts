@@ -47,7 +47,9 @@ function simulate(run: Run, commands: readonly TimedCommand[], untilUs: Micros):
 /** Returns the name by which a crash can wait for the handler that this entry starts, or null. */
 function getTrigger(entry: Entry): string | null {
   if (entry.type === 'invoked') return 'invoke';
-  return entry.type === 'delivered' ? entry.kind : entry.type === 'timer fired' ? entry.name : null;
+  if (entry.type === 'delivered') return entry.kind;
+  if (entry.type === 'timer fired') return entry.name;
+  return null;
 }
 
 /**

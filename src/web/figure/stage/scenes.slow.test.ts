@@ -28,7 +28,7 @@ describe.each(lessons)('the scene of %s', (slug, scenario) => {
       ...generator.extremeSettings(),
       ...Array.from({ length: 20 }, (_, i) => generator.randomTrial(i)),
     ];
-    const stride = module.meter ? (isSampleRun ? 18 : 6) : isSampleRun ? 3 : 1;
+    const stride = (module.meter ? 6 : 1) * (isSampleRun ? 3 : 1);
     const problems = trials
       .filter((_, i) => i % stride === 0)
       .flatMap((trial) =>

@@ -88,20 +88,18 @@ export const LaneMarks = memo(function LaneMarks({ run, layout, viewport, harm, 
         })}
         {arrows.map(({ flight: { start, end, isReply, progress }, line }) => {
           const isLost = end?.type === 'dropped';
+          const direction = isReply ? 'reply' : 'request';
+          const delivery = progress < 1 ? 'in flight' : 'delivered';
           return (
             <g
               key={start.id}
               className={cx(styles.mark, toneClass(isLost || isReply ? 'plain' : 'ok'))}
               data-entry={start.id}
-              data-message={isLost ? 'lost' : isReply ? 'reply' : 'request'}
+              data-message={isLost ? 'lost' : direction}
               data-relation={relate(start.id, end?.id)}
             >
               <path className={styles.hitArea} d={polylinePath(line)} />
-              <Arrow
-                segment={line}
-                fate={isLost ? 'lost' : progress < 1 ? 'in flight' : 'delivered'}
-                isSmall
-              />
+              <Arrow segment={line} fate={isLost ? 'lost' : delivery} isSmall />
             </g>
           );
         })}

@@ -64,7 +64,8 @@ function listLessonEntries({ slug, term, title, symptoms }: SearchableLesson): E
 
 function listSectionEntries({ texts, errors = [], ...place }: Section): Entry[] {
   const { title, section } = place;
-  const boost = title ? BOOSTS.exercise : section === 'Sources' ? BOOSTS.source : BOOSTS.prose;
+  const lessonBoost = section === 'Sources' ? BOOSTS.source : BOOSTS.prose;
+  const boost = title ? BOOSTS.exercise : lessonBoost;
   return [
     ...(title ? [toPhraseEntry({ ...place, text: texts[0] ?? '' }, title, BOOSTS.title)] : []),
     ...texts.map((text) => ({ ...toPhraseEntry({ ...place, text }, text, boost), kind: 'prose' as const })),

@@ -19,6 +19,11 @@ const OUTCOME_WIDTH_US = 130_000;
 const toPercent = (us: number): string => `${(100 * us) / AXIS_LENGTH_US}%`;
 
 export function ObservationTimeline({ player, condition, isPlaying, observations }: FaultDemoState) {
+  const renderBar = (rowCondition: DemoCondition) => {
+    if (isPlaying && rowCondition === condition) return <GrowingBar player={player} />;
+    if (observations[rowCondition]) return <CompletedBar observation={observations[rowCondition]} />;
+    return <span className={styles.placeholder}>not tried yet</span>;
+  };
   return (
     <ul className={styles.rows}>
       {(Object.keys(CONDITION_LABELS) as DemoCondition[]).map((rowCondition) => (
@@ -28,13 +33,7 @@ export function ObservationTimeline({ player, condition, isPlaying, observations
           data-observation-row={rowCondition}
         >
           <span className={styles.label}>{CONDITION_LABELS[rowCondition]}</span>
-          {isPlaying && rowCondition === condition ? (
-            <GrowingBar player={player} />
-          ) : observations[rowCondition] ? (
-            <CompletedBar observation={observations[rowCondition]} />
-          ) : (
-            <span className={styles.placeholder}>not tried yet</span>
-          )}
+          {renderBar(rowCondition)}
         </li>
       ))}
     </ul>

@@ -48,6 +48,12 @@ interface Props {
   readonly parts: Parts;
 }
 
+function getTickAnchor(at: number) {
+  if (at < 3) return 'start';
+  if (at > 97) return 'end';
+  return 'middle';
+}
+
 export function Timeline({ drawing, all, parts }: Props) {
   const tallest = all.reduce((a, b) => (countLanes(b) > countLanes(a) ? b : a));
   const tiers = Math.max(
@@ -99,7 +105,7 @@ export function Timeline({ drawing, all, parts }: Props) {
       <svg className={styles.axis} width="100%" height="22" aria-hidden="true">
         <line x2="100%" />
         {ticks.map(({ at, label }) => (
-          <text key={at} x={`${at}%`} y="18" textAnchor={at < 3 ? 'start' : at > 97 ? 'end' : 'middle'}>
+          <text key={at} x={`${at}%`} y="18" textAnchor={getTickAnchor(at)}>
             {label}
           </text>
         ))}

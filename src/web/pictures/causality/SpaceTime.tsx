@@ -98,7 +98,8 @@ function Form({ lanes, diagram, active, children, geometry }: Props & { readonly
     const end = getPoint(message.sender + (message.receiver - message.sender) * message.reach, message.until);
     const target = events.find(({ lane, at }) => lane === message.receiver && at === message.until);
     // The head stops at the edge of what it points at.
-    const inset = !target || message.reach < 1 ? 0 : target.id === active ? 13 : 7;
+    const targetRadius = target?.id === active ? 13 : 7;
+    const inset = !target || message.reach < 1 ? 0 : targetRadius;
     return { ...message, start, end, inset };
   });
   const getEdge = (positions: readonly number[]) =>

@@ -89,14 +89,16 @@ const measure = (cards: readonly PictureCard[]): number =>
 /** A comment, a string, or a keyword of JavaScript or SQL. */
 const TOKEN = /(\/\/.*|-- .*|'[^']*'|\b(?:await|const|let|for|of|if|else|return|while|[A-Z]{2,})\b)/;
 
+function getSyntaxClass(part: string) {
+  if (/^\w/.test(part)) return styles.keyword;
+  if (part.startsWith("'")) return styles.string;
+  return styles.comment;
+}
+
 const highlight = (statement: string): ReactNode =>
   statement.split(TOKEN).map((part, i) => {
     if (i % 2 === 0) return part;
-    const className = /^\w/.test(part)
-      ? styles.keyword
-      : part.startsWith("'")
-        ? styles.string
-        : styles.comment;
+    const className = getSyntaxClass(part);
     return (
       // biome-ignore lint/suspicious/noArrayIndexKey: the parts are never reordered.
       <span key={i} className={className}>

@@ -48,7 +48,8 @@ interface CurvePlotProps {
 function CurvePlot({ shared, state, index }: CurvePlotProps) {
   const { stops, plots, lineControl, lineNames, mark } = shared;
   const { title, ticks, limit, references } = plots[index] as (typeof plots)[number];
-  const height = plots.length > 1 ? 104 : state.frame.drawing.tally ? 180 : 210;
+  const singlePlotHeight = state.frame.drawing.tally ? 180 : 210;
+  const height = plots.length > 1 ? 104 : singlePlotHeight;
   const handle = state.getControl('x');
   const readLine = (changes: Position) =>
     stops.map((x, i) => {

@@ -48,12 +48,14 @@ export function History({ picture }: { readonly picture: HistoryPicture }) {
     const { client, from, to, label, isWrite, isOpen } = operation;
     const lane = clients.indexOf(client);
     const control = drag && operation === findDragged(frame) ? state.getControl(drag.control) : null;
+    const answeredLabel = control ? `←\u00a0${label}\u00a0→` : label;
+    const usualTone = isWrite ? 'stored' : 'ok';
     return {
       lane,
       from,
       to,
-      label: isOpen ? `${label}, no answer` : control ? `←\u00a0${label}\u00a0→` : label,
-      tone: wrong.includes(i) ? 'harm' : isWrite ? 'stored' : 'ok',
+      label: isOpen ? `${label}, no answer` : answeredLabel,
+      tone: wrong.includes(i) ? 'harm' : usualTone,
       look: isOpen ? 'open' : undefined,
       isSelected: control !== null,
       overlay: control && (

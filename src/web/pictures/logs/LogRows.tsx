@@ -106,12 +106,18 @@ function Entry({ entry, legend, name }: { entry: LogEntry; legend: LogLegend; na
   );
 }
 
+function getTextAlign(middle: number) {
+  if (middle < 30) return 'left';
+  if (middle > 70) return 'right';
+  return 'center';
+}
+
 function Bracket({ span, columns: [first, last] }: { span: LogSpan; columns: LogColumns }) {
   const toPercent = (index: number) => (100 * (index - first)) / (last - first + 1);
   const [left, right] = [toPercent(span.from), toPercent(span.until + 1)];
   const middle = (left + right) / 2;
   // The text is centred under the bracket, unless it would then leave the row.
-  const align = middle < 30 ? 'left' : middle > 70 ? 'right' : 'center';
+  const align = getTextAlign(middle);
   const reach = Math.min(middle, 100 - middle);
   const [x, width] = { left: [left, 100 - left], right: [0, right], center: [middle - reach, 2 * reach] }[
     align

@@ -64,8 +64,13 @@ export function Notes({ notes, top, bottom, getTargetY }: NotesProps) {
   });
 }
 
+function getAlign(at: number) {
+  if (at < 2) return 'start';
+  if (at > 98) return 'end';
+  return 'middle';
+}
+
 export function Ticks({ ticks, y }: { readonly ticks: SceneLayout['ticks']; readonly y: number }) {
-  const getAlign = (at: number) => (at < 2 ? 'start' : at > 98 ? 'end' : 'middle');
   return (
     <XTicks ticks={ticks.map(({ at, label }) => ({ x: `${at}%`, label, align: getAlign(at) }))} y={y + 12} />
   );

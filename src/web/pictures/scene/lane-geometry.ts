@@ -51,7 +51,8 @@ export function getLaneGeometry(
   const last = lanes.length - 1;
   if (isNarrow) {
     const isRoomy = last === 1;
-    const inset = isRoomy ? 14 : last === 2 ? 12 : 9;
+    const tightInset = last === 2 ? 12 : 9;
+    const inset = isRoomy ? 14 : tightInset;
     const left = inset + (ticks.length > 0 ? 14 : 0);
     const axis = Math.round(Math.max(200, Math.min(400, length * (isRoomy ? 0.7 : 0.9))));
     return {

@@ -95,7 +95,8 @@ export function Debugger({
   const [line] = lines;
   const time = formatStepTime(step?.at ?? 0);
   const message = trace.messages[step?.message ?? -1];
-  const otherEnd = message ? (step?.type === 'send' ? message.endedIn : message.sentIn) : null;
+  const otherEnd = (step?.type === 'send' ? message?.endedIn : message?.sentIn) ?? null;
+  const endLabel = message?.fate === 'lost' ? 'Go to its loss' : 'Go to its arrival';
 
   return (
     <div
@@ -133,11 +134,7 @@ export function Debugger({
           </p>
           {otherEnd !== null && (
             <Button variant="quiet" onClick={() => seek(otherEnd)}>
-              {step?.type !== 'send'
-                ? 'Go to the send'
-                : message?.fate === 'lost'
-                  ? 'Go to its loss'
-                  : 'Go to its arrival'}
+              {step?.type === 'send' ? endLabel : 'Go to the send'}
             </Button>
           )}
         </div>

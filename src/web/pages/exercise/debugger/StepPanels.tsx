@@ -172,6 +172,15 @@ export function StepPanels({ children, ...props }: Props & { children: ReactNode
   const [expanded, setExpanded] = useState<ReadonlySet<string>>(new Set());
   const [filter, setFilter] = useState('');
   const hasFilter = tab === 'messages' && props.trace.messages.length > MAX_MESSAGES_WITHOUT_FILTER;
+  const renderPanel = () => {
+    if (tab === 'comparison')
+      return (
+        comparison && <ComparisonTables comparison={comparison} cursor={props.cursor} onSeek={props.onSeek} />
+      );
+    if (tab === 'variables' || tab === 'disk')
+      return <ValueTable {...props} store={tab} expanded={expanded} onExpand={setExpanded} />;
+    return <StepList {...props} list={tab} filter={tab === 'messages' ? filter : ''} />;
+  };
   return (
     <div className={styles.panels}>
       <div className={styles.tabRow}>
@@ -197,15 +206,7 @@ export function StepPanels({ children, ...props }: Props & { children: ReactNode
       )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable. */}
       <div key={tab} {...getPanelProps(id, tab, tab)} className={styles.panel} tabIndex={0}>
-        {tab === 'comparison' ? (
-          comparison && (
-            <ComparisonTables comparison={comparison} cursor={props.cursor} onSeek={props.onSeek} />
-          )
-        ) : tab === 'variables' || tab === 'disk' ? (
-          <ValueTable {...props} store={tab} expanded={expanded} onExpand={setExpanded} />
-        ) : (
-          <StepList {...props} list={tab} filter={tab === 'messages' ? filter : ''} />
-        )}
+        {renderPanel()}
         {tab === 'summary' && (
           <p className={styles.hint}>
             To go to a line’s next effect, click its number in the editor, or press Alt + Enter on the line.

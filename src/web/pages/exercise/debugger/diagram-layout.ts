@@ -112,6 +112,12 @@ function placeMessages(
   });
 }
 
+/** Returns the type of the step that ends an outage, or null if this type starts none. */
+function getEndType(type: string): 'start' | 'repair' | null {
+  if (type === 'crash') return 'start';
+  return type === 'fault' ? 'repair' : null;
+}
+
 function findSpans(steps: readonly PlacedStep[], width: number) {
   const handlers = new Map<string, Span>();
   const outages: Span[] = [];
@@ -121,7 +127,7 @@ function findSpans(steps: readonly PlacedStep[], width: number) {
     const handler = handlers.get(key) ?? { index, lane, x: [x] };
     if (step.type !== 'fault' && step.type !== 'repair')
       handlers.set(key, { ...handler, x: [handler.x[0], x] });
-    const endType = step.type === 'crash' ? 'start' : step.type === 'fault' ? 'repair' : null;
+    const endType = getEndType(step.type);
     const end =
       endType &&
       steps.find((other) => other.index > index && other.lane === lane && other.step.type === endType);

@@ -125,8 +125,11 @@ function ModelCheckDetails({
   );
 }
 
-const formatLimit = (max: number, singular: string, plural: string): string =>
-  max === 0 ? `no ${plural}` : max === 1 ? `at most one ${singular}` : `at most ${max} ${plural}`;
+function formatLimit(max: number, singular: string, plural: string): string {
+  if (max === 0) return `no ${plural}`;
+  if (max === 1) return `at most one ${singular}`;
+  return `at most ${max} ${plural}`;
+}
 
 /** Describes the faults that the bounds allow. */
 export const formatBounds = ({

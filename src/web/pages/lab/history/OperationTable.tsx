@@ -12,8 +12,11 @@ import type { Annotations } from './verdicts/annotations';
 
 const PAGE_SIZE = 25;
 
-const formatOutcome = (op: DraftOperation): string =>
-  op.outcome === 'failed' ? 'failed' : isOpen(op) ? 'unknown' : 'answered';
+function formatOutcome(op: DraftOperation): string {
+  if (op.outcome === 'failed') return 'failed';
+  if (isOpen(op)) return 'unknown';
+  return 'answered';
+}
 
 export function OperationTable({ editor, annotations }: { editor: EditorStore; annotations: Annotations }) {
   const draft = useEditorState(editor, (state) => state.draft);
@@ -46,12 +49,11 @@ export function OperationTable({ editor, annotations }: { editor: EditorStore; a
     {
       id: 'verdict',
       header: 'In the verdict',
-      cell: (op) =>
-        annotations.blamed.has(op.id)
-          ? 'blamed'
-          : annotations.ranks.has(op.id)
-            ? `number ${annotations.ranks.get(op.id)?.rank}`
-            : '',
+      cell: (op) => {
+        if (annotations.blamed.has(op.id)) return 'blamed';
+        if (annotations.ranks.has(op.id)) return `number ${annotations.ranks.get(op.id)?.rank}`;
+        return '';
+      },
     },
   ];
   return (

@@ -45,8 +45,8 @@ function findNearestStart(
   let nearestStart: number | null = null;
   for (const { from, to } of findGaps(getOtherOperations(draft, op, process), margin, earliest)) {
     // A pending operation must be last in its lane.
-    const latest =
-      length === INFINITY ? (to === INFINITY ? INFINITY : Number.NEGATIVE_INFINITY) : to - length;
+    const latestIfPending = to === INFINITY ? INFINITY : Number.NEGATIVE_INFINITY;
+    const latest = length === INFINITY ? latestIfPending : to - length;
     if (latest < from) continue;
     const start = Math.min(Math.max(target, from), latest);
     if (nearestStart === null || Math.abs(start - target) < Math.abs(nearestStart - target))

@@ -21,12 +21,9 @@ export function formatLabel(op: DraftOperation, object: ObjectName): string {
   if (value === 'steps') return formatTxn(op.value) || short;
   if (value === 'none') return [short, key].filter(Boolean).join(' ');
   // A pending or failed read has no known result.
-  const valueLabel =
-    value === 'out' && (isOpen(op) || op.outcome === 'failed')
-      ? '?'
-      : value === 'pair'
-        ? formatPair(op.value)
-        : displayValue(op.value);
+  const isUnknown = value === 'out' && (isOpen(op) || op.outcome === 'failed');
+  const formatKnown = value === 'pair' ? formatPair : displayValue;
+  const valueLabel = isUnknown ? '?' : formatKnown(op.value);
   const mismatchSuffix = value === 'pair' && op.result === false ? ' no' : '';
   return `${short} ${key ? `${key}=` : ''}${valueLabel}${mismatchSuffix}`;
 }
@@ -50,13 +47,18 @@ export function formatAction(op: DraftOperation, object: ObjectName): string {
     : `${op.type}${keySuffix}, which gave ${displayValue(op.value)}`;
 }
 
+function formatOutcomeSuffix(op: DraftOperation): string {
+  if (op.outcome === 'failed') return ', failed: it did not happen';
+  if (isOpen(op)) return ', outcome unknown';
+  return '';
+}
+
 /** Describes an operation fully: process, action, times and outcome. */
 export function describeOperation(op: DraftOperation, object: ObjectName): string {
   const interval =
     op.end === null
       ? `from ${formatHistoryTime(op.start)}, never answered`
       : `from ${formatHistoryTime(op.start)} to ${formatHistoryTime(op.end)}`;
-  const outcome =
-    op.outcome === 'failed' ? ', failed: it did not happen' : isOpen(op) ? ', outcome unknown' : '';
+  const outcome = formatOutcomeSuffix(op);
   return `${op.process}: ${formatAction(op, object)}, ${interval}${outcome}`;
 }

@@ -45,6 +45,19 @@ function layoutLabelsBelow(bars: readonly Bar[], getText: (bar: Bar) => string |
   });
 }
 
+function getBarTone(bar: Bar, annotations: Annotations) {
+  if (annotations.blamed.has(bar.op.id)) return 'harm';
+  if (bar.op.outcome === 'failed') return 'plain';
+  if (bar.isOpen) return 'waiting';
+  return 'stored';
+}
+
+function getBarLook(bar: Bar) {
+  if (bar.op.outcome === 'failed') return 'absent';
+  if (bar.isOpen) return 'open';
+  return undefined;
+}
+
 export function OperationBars({
   layout,
   view,
@@ -58,9 +71,11 @@ export function OperationBars({
   const points = layoutOrderBadges(bars, view, annotations);
   const left = Math.max(0, viewport.left);
   const right = Math.min(width, viewport.right);
-  const labelsBelow = layoutLabelsBelow(bars, ({ op }) =>
-    annotations.blamed.has(op.id) ? 'blamed' : op.outcome === 'failed' ? 'failed' : null,
-  );
+  const labelsBelow = layoutLabelsBelow(bars, ({ op }) => {
+    if (annotations.blamed.has(op.id)) return 'blamed';
+    if (op.outcome === 'failed') return 'failed';
+    return null;
+  });
   return (
     <svg
       className={styles.svg}
@@ -97,16 +112,8 @@ export function OperationBars({
             y={bar.y}
             width={bar.x2 - bar.x1}
             height={BAR_HEIGHT}
-            tone={
-              annotations.blamed.has(bar.op.id)
-                ? 'harm'
-                : bar.op.outcome === 'failed'
-                  ? 'plain'
-                  : bar.isOpen
-                    ? 'waiting'
-                    : 'stored'
-            }
-            look={bar.op.outcome === 'failed' ? 'absent' : bar.isOpen ? 'open' : undefined}
+            tone={getBarTone(bar, annotations)}
+            look={getBarLook(bar)}
             isSelected={bar.op.id === selected}
           />
           {bar.op.id === selected && (
