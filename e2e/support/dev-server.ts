@@ -12,7 +12,7 @@ const URL_PATTERN = /http:\S+\//;
 export async function startDevServer(cwd = fileURLToPath(new URL('../../', import.meta.url))) {
   // An earlier test that ran a build may have left NODE_ENV set to production.
   const env = { ...process.env, NODE_ENV: 'development' };
-  const server = spawn(process.execPath, ['src/tooling/scripts/vite.mjs', '--host', '127.0.0.1'], {
+  const server = spawn(process.execPath, ['node_modules/vite/bin/vite.js', '--host', '127.0.0.1'], {
     cwd,
     env,
   });

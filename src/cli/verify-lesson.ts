@@ -1,10 +1,11 @@
 /** Verifies one lesson's source files. Changing this file invalidates the verification cache. */
 
 import type { RawLesson } from '#/course/parse-content';
+import type { ComponentUsage } from '#/course/verify/component-usage';
 import { verifyGuide } from '#/course/verify/guide';
 import { verifyLesson } from '#/course/verify/lesson';
 import { verifyLessonPuzzles, verifyStepCount } from '#/course/verify/lesson-puzzles';
-import type { ComponentUsage, PageOutline } from '#/course/verify/page-components';
+import type { PageOutline } from '#/course/verify/page-components';
 import { failed, type ItemVerdict } from '#/course/verify/verdict';
 import { getErrorMessage } from './command';
 import { getProtocol } from './scenario-options';

@@ -1,6 +1,6 @@
 /** How exercises are named and ordered. Node and the bundler find their folders, and share these rules. */
 
-import { DIFFICULTIES, type Exercise } from './exercise';
+import { DIFFICULTIES, type Exercise } from './exercise.ts';
 
 /** The blank exercise, in which learners test a design of their own. It has no folder, and is never solved. */
 export const DESIGN_SLUG = 'design';

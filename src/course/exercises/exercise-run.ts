@@ -1,9 +1,12 @@
 /** One run of an exercise as plain data, and the scenario that simulates it. */
 
 import type { Scenario } from '#/engine/scenario/schema/scenario';
-import type { Command, Invocation, Micros, NodeId } from '#/engine/sim';
+import type { Command, Invocation, Micros, NodeId, TimedCommand } from '#/engine/sim';
 import type { Exercise, PlannedCall } from './exercise';
 import { LEARNER_ROLE } from './roles';
+
+/** Faults after a number of events, or after all events up to a time. */
+export type Faults = readonly (ExerciseRun['steps'][number] | TimedCommand)[];
 
 export interface ExerciseRun {
   readonly seed: number;

@@ -6,19 +6,12 @@
 import { generateSchedule } from '#/engine/search/fuzz/fault-schedule';
 import { createNemesisConfig } from '#/engine/search/fuzz/nemesis';
 import { createRng } from '#/engine/search/fuzz/rng';
-import type { Trial } from '#/engine/search/trial';
-import { type Entry, type Micros, type NodeId, Simulation, type SimulationConfig } from '#/engine/sim';
+import type { FuzzCase } from '#/engine/search/trial';
+import { type Entry, type Micros, type NodeId, Simulation } from '#/engine/sim';
 import { planDesign } from './design/plan-design';
 import type { Exercise, PlannedCall, Search } from './exercise';
 import { getCallPool, getFaultFreeRun, getWorkload } from './exercise-run';
-import {
-  createConfig,
-  type DatedTrial,
-  getLastFaultEnd,
-  judgeTrial,
-  MAX_EVENTS_PER_RUN,
-  type TrialResult,
-} from './judge-trial';
+import { createConfig, getLastFaultEnd, judgeTrial, MAX_EVENTS_PER_RUN } from './judge-trial';
 import { LeaderSearch } from './leader-search';
 import type { Program } from './program';
 import { type FaultModel, generateUnstableRun, generateWorkload } from './random-workload';
@@ -31,67 +24,13 @@ import {
   getTwoDigitFaults,
 } from './systematic-faults';
 import { generateTargetedTrials, RUNS_PER_SEQUENCE } from './targeted-faults';
-
-export interface NamedTrial extends DatedTrial {
-  /** Completes "It failed with …". */
-  readonly name: string;
-  /** Replaces `judgeTrial`, for example to add faults that react to the run. It receives the run's trace. */
-  readonly judge?: (trace: Entry[]) => TrialResult;
-  /**
-   * A first shrinking step. Yields between runs, and returns a trial that fails by its `faults` alone, under
-   * `judgeTrial`. Required if `judge` adds faults.
-   */
-  readonly shrink?: (outcome: TrialResult) => Generator<undefined, { trial: Trial; outcome: TrialResult }>;
-}
-
-/** What a run did, from which later schedules are derived. */
-interface RunFeedback {
-  readonly trace: readonly Entry[];
-  readonly events: number;
-  readonly isCutShort?: boolean | undefined;
-}
-
-/** The number of schedules of each kind, besides the fault-free run. */
-export interface ScheduleCounts {
-  authored: number;
-  singleFault: number;
-  random: number;
-}
+import type { NamedTrial, Schedules, SearchContext, TestPart } from './test-part';
 
 export interface ScheduleOptions {
   /** Selects the random schedules. */
   readonly seed?: number;
   /** Replaces the `count` of each search. */
   readonly randomSchedules?: number;
-}
-
-/**
- * The caller runs each trial, and passes what it did to `next`. A design's part returns `incomplete` if it couldn't
- * finish the runs that a pass needs.
- */
-// biome-ignore lint/suspicious/noConfusingVoidType: most generators return nothing.
-export type Schedules = Generator<NamedTrial, 'incomplete' | void, RunFeedback>;
-
-/** Schedules that one worker runs in order. They depend only on the program, the seed and each other's runs. */
-export interface TestPart {
-  /** Null for the fault-free run, and for a part without schedules. */
-  readonly category: keyof ScheduleCounts | null;
-  /** The number of schedules, without those that are derived from its own runs. */
-  readonly size: number;
-  generate(): Schedules;
-}
-
-/** What every search starts from. */
-export interface SearchContext {
-  readonly program: Program;
-  readonly seed: number;
-  /** The run without faults, its trace, and its configuration up to the time when untargeted faults end. */
-  readonly baseline: NamedTrial;
-  readonly trace: readonly Entry[];
-  readonly config: SimulationConfig;
-  readonly model: FaultModel;
-  /** The exercise's own schedules. */
-  readonly authored: readonly NamedTrial[];
 }
 
 const DEFAULT_SEARCHES: readonly Search[] = [
@@ -117,7 +56,7 @@ const MAX_STRETCH = 20;
 const MAX_STRETCHED_EVENTS = 8_000;
 
 /** Returns a trial with a longer outage, to catch code that gives up or forgets after some minutes. */
-function stretchOutage(trial: Trial, events: number): NamedTrial[] {
+function stretchOutage(trial: FuzzCase, events: number): NamedTrial[] {
   const factor = Math.min(MAX_STRETCH, Math.floor(MAX_STRETCHED_EVENTS / events));
   if (factor < 2 || !trial.faults.some(({ at }) => at >= LONG_OUTAGE_US)) return [];
   const stretch = <Timed extends { at: Micros }>(item: Timed): Timed =>
@@ -129,7 +68,7 @@ function stretchOutage(trial: Trial, events: number): NamedTrial[] {
 const getCalls = (exercise: Exercise, calls?: readonly PlannedCall[]) =>
   getWorkload(exercise, getFaultFreeRun(exercise, calls).calls);
 
-const isShort = (trial: Trial, baseline: Trial): boolean =>
+const isShort = (trial: FuzzCase, baseline: FuzzCase): boolean =>
   getLastFaultEnd(trial) <= MAX_START_US && trial.calls.length <= baseline.calls.length;
 
 const createPart = (category: TestPart['category'], trials: readonly NamedTrial[]): TestPart => ({

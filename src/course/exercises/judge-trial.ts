@@ -1,7 +1,7 @@
 /** Runs a learner's program under one fault schedule, and judges the run. */
 
 import { buildConfig } from '#/engine/scenario/build-config';
-import { type Adversary, type FaultEvent, runTrial, type Trial } from '#/engine/search/trial';
+import { type Adversary, type FaultEvent, type FuzzCase, runTrial } from '#/engine/search/trial';
 import {
   type Entry,
   extractHistory,
@@ -28,7 +28,7 @@ import {
 import type { Program } from './program';
 import { getProperties, getRunFacts, getSentence, NO_ERRORS } from './properties';
 
-export interface DatedTrial extends Trial {
+export interface DatedTrial extends FuzzCase {
   /** For a design that waits for a date: see `ExerciseRun.startUs`. The date has come by `minEndUs` of the run. */
   readonly calendar?: { readonly startUs: Micros; readonly minEndUs: Micros } | undefined;
 }
@@ -113,10 +113,10 @@ export function getFaultEnd(fault: FaultEvent): Micros {
   return at + (command.verb === 'rule' ? (command.rules.delayUs ?? 0) : 0);
 }
 
-export const getLastFaultEnd = ({ faults }: Trial): Micros => Math.max(0, ...faults.map(getFaultEnd));
+export const getLastFaultEnd = ({ faults }: FuzzCase): Micros => Math.max(0, ...faults.map(getFaultEnd));
 
 /** Leaves time for backoff that doubles without a limit: it waits at most as long as the outage lasted. */
-export const getTimeLimit = (trial: Trial): Micros =>
+export const getTimeLimit = (trial: FuzzCase): Micros =>
   RECOVERY_US + Math.max(2 * getLastFaultEnd(trial), trial.calls.at(-1)?.at ?? 0);
 
 /**
@@ -144,7 +144,7 @@ export function findFaultFreeEnd(program: Program): Micros {
   return Math.min(MAX_TIME_US, judgeTrial(program, trial).stoppedAt + SETTLE_US);
 }
 
-function judgeExerciseTrial(program: Program, trial: Trial, options: JudgeOptions): TrialResult {
+function judgeExerciseTrial(program: Program, trial: FuzzCase, options: JudgeOptions): TrialResult {
   let outcome = judgeWithTimeLimit(program, trial, options.endUs ?? getTimeLimit(trial), options);
   // A fault that waits for a message or a crash happens later than planned, which moves the time limit.
   while (options.endUs === undefined && outcome.violation && !outcome.isSafetyViolation) {
@@ -311,7 +311,7 @@ function runUntilSettled(
 
 function judgeWithTimeLimit(
   program: Program,
-  trial: Trial,
+  trial: FuzzCase,
   endUs: Micros,
   { settlesAfterUs = 0, trace, stopAt, createAdversary }: JudgeOptions,
 ): TrialResult {

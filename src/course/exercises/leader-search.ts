@@ -5,10 +5,9 @@
 
 import { createRng, pickLogUniform, pickOne, type Rng } from '#/engine/search/fuzz/rng';
 import { ddmin } from '#/engine/search/shrink/ddmin';
-import type { Trial } from '#/engine/search/trial';
+import type { FuzzCase } from '#/engine/search/trial';
 import type { Entry, Invocation, Micros } from '#/engine/sim';
 import { oneWay } from './author';
-import type { NamedTrial } from './generate-schedules';
 import { judgeTrial, type TrialResult } from './judge-trial';
 import {
   type Action,
@@ -20,8 +19,9 @@ import {
 } from './leader-adversary';
 import type { Program } from './program';
 import { type FaultModel, generateWorkload } from './random-workload';
+import type { NamedTrial } from './test-part';
 
-interface Plan extends Trial {
+interface Plan extends FuzzCase {
   readonly moves: readonly Move[];
 }
 
@@ -248,7 +248,7 @@ export class LeaderSearch {
   private *shrink(
     plan: Plan,
     outcome: TrialResult,
-  ): Generator<undefined, { trial: Trial; outcome: TrialResult }> {
+  ): Generator<undefined, { trial: FuzzCase; outcome: TrialResult }> {
     const { violation, isSafetyViolation } = outcome;
     let best = { plan, outcome };
     let events = 0;

@@ -1,6 +1,6 @@
 /** Measures how many messages a solution sends without faults, and how long its work takes. */
 
-import { runTrial, type Trial } from '#/engine/search/trial';
+import { type FuzzCase, runTrial } from '#/engine/search/trial';
 import {
   type Entry,
   extractHistory,
@@ -53,7 +53,7 @@ const getMean = (values: readonly number[]): number =>
   values.reduce((sum, value) => sum + value, 0) / values.length;
 
 /** Returns the first time at which a trial's last call has started and its work is done, or null. */
-function findEndOfWork(program: Program, trial: Trial): Micros | null {
+function findEndOfWork(program: Program, trial: FuzzCase): Micros | null {
   const { exercise, module } = program;
   // The others are about availability, and may need time to pass, as "the leader stays" does.
   const obligations = Object.values(exercise.liveness).filter(({ harm }) => harm === 'lost');
@@ -92,7 +92,7 @@ function countBusyMessages(trace: readonly Entry[], periods: readonly BusyPeriod
     .length;
 }
 
-function* measureRun(program: Program, trial: Trial): Generator<undefined, Cost> {
+function* measureRun(program: Program, trial: FuzzCase): Generator<undefined, Cost> {
   const { calls } = trial;
   const periods: BusyPeriod[] = [];
   let isFinished = true;

@@ -1,7 +1,6 @@
 /** Loads a learner's source into sandboxes, and records runs of it for the page. */
 
 import type { ProtocolModule } from '#/engine/contracts';
-import type { TimedCommand } from '#/engine/scenario/faults';
 import { simulateFullRun } from '#/engine/scenario/full-run';
 import { retimeCommands } from '#/engine/scenario/retime-commands';
 import { buildInteractiveConfig } from '#/engine/scenario/time-limit';
@@ -11,6 +10,7 @@ import { runChecks } from './design/check-runner';
 import { assertRunFits } from './design/design-run';
 import { type CacheRow, EffectCache } from './effect-cache';
 import type { Exercise } from './exercise';
+import type { Faults } from './exercise-run';
 import { createScenario, type ExerciseRun } from './exercise-run';
 import { createModule } from './module';
 import { getRunFacts } from './properties';
@@ -54,9 +54,6 @@ export async function loadProgram(
   }
   return { exercise, cache, budget, module: createModule(exercise, cache), createProbedSandbox };
 }
-
-/** Faults after a number of events, or after all events up to a time. */
-export type Faults = readonly (ExerciseRun['steps'][number] | TimedCommand)[];
 
 /** Above this number of faults, prefixes are not recorded, which bounds the work that a link can cause. */
 const MAX_RECORDED_PREFIXES = 12;

@@ -1,7 +1,7 @@
 /** Generates random orders of calls, and long runs of them on a network whose links keep changing. */
 
 import { pickOne, type Rng } from '#/engine/search/fuzz/rng';
-import type { FaultEvent, Trial } from '#/engine/search/trial';
+import type { FaultEvent, FuzzCase } from '#/engine/search/trial';
 import type { Command, Invocation, LinkRef, LinkRules, Micros, NodeId, Verb } from '#/engine/sim';
 import { HEALTHY_LATENCY } from './exercise-run';
 
@@ -64,7 +64,7 @@ const LINK_FAULTS: readonly (readonly [Verb, LinkFault])[] = [
  * Returns many calls on a network in which each link direction fails in its own way, and differently in each
  * period. One such run has many chances to hit a bug that needs three or four faults.
  */
-export function generateUnstableRun(rng: Rng, { verbs, mayCrash, links, callPool }: FaultModel): Trial {
+export function generateUnstableRun(rng: Rng, { verbs, mayCrash, links, callPool }: FaultModel): FuzzCase {
   const calls = generateWorkload(rng, callPool, MAX_CALLS);
   const allowed = LINK_FAULTS.filter(([verb]) => verbs.includes(verb));
   const selected = rng(2) === 0 ? allowed : [pickOne(rng, allowed), pickOne(rng, allowed)];

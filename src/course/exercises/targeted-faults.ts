@@ -4,28 +4,28 @@
  */
 
 import { createRng, pickLogUniform, pickOne, pickSubset, type Rng } from '#/engine/search/fuzz/rng';
-import type { FaultEvent, Trial } from '#/engine/search/trial';
+import type { FaultEvent, FuzzCase } from '#/engine/search/trial';
 import type { Command, Entry, EntryOf, Micros, NodeId, Verb } from '#/engine/sim';
 import { byTime, type FaultModel, generateWorkload } from './random-workload';
 import { getCrashPoints, getDelayedCopy, isSameMessage, toMessageRef } from './systematic-faults';
 
 interface TargetingOptions extends FaultModel {
   /** The trials from which a sequence of changes may start. */
-  readonly starts: readonly Trial[];
+  readonly starts: readonly FuzzCase[];
   /** Picks the length of half of the faults, instead of at most `MAX_FAULT_US`. */
   readonly pickLength?: (rng: Rng) => Micros;
 }
 
 interface Context extends TargetingOptions {
   readonly rng: Rng;
-  readonly trial: Trial;
+  readonly trial: FuzzCase;
   readonly trace: readonly Entry[];
   /** The node that most changes of this sequence affect. */
   readonly focus: NodeId;
 }
 
 /** Returns the changed trial, or null if the trace has no suitable event. */
-type Mutation = (context: Context) => Trial | null;
+type Mutation = (context: Context) => FuzzCase | null;
 
 export const RUNS_PER_SEQUENCE = 6;
 /** How many of the events after a call or fault are candidates. Later ones are mostly periodic traffic. */
@@ -33,7 +33,7 @@ const CANDIDATE_COUNT = 8;
 const MAX_REPLAYED_MESSAGES = 6;
 const MAX_FAULT_US = 4_000_000;
 
-const withFaults = (trial: Trial, faults: readonly FaultEvent[]): Trial => ({
+const withFaults = (trial: FuzzCase, faults: readonly FaultEvent[]): FuzzCase => ({
   ...trial,
   faults: [...trial.faults, ...faults].sort(byTime),
 });
@@ -80,11 +80,11 @@ const getSendTime = (trace: readonly Entry[], delivery: EntryOf<'delivered'>): M
 
 /** Delays a message, by extending its delay if it has one. */
 function addDelay(
-  trial: Trial,
+  trial: FuzzCase,
   trace: readonly Entry[],
   delivery: EntryOf<'delivered'>,
   byUs: Micros,
-): Trial {
+): FuzzCase {
   const message = toMessageRef(delivery);
   let isExtended = false;
   const faults = trial.faults.map((fault) => {
@@ -233,7 +233,7 @@ export function* generateTargetedTrials(
   options: TargetingOptions,
   seed: number,
   firstSequence: number,
-): Generator<Trial, never, readonly Entry[]> {
+): Generator<FuzzCase, never, readonly Entry[]> {
   const { verbs, starts, callPool, links } = options;
   const mutations = MUTATIONS.filter(([verb]) => verb === null || verbs.includes(verb));
   for (let sequence = firstSequence; ; sequence++) {

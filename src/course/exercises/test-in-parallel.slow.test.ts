@@ -2,10 +2,11 @@ import { describe, expect, it, vi } from 'vitest';
 import { CodeError } from './code-error';
 import type { Exercise } from './exercise';
 import { getExercise, host, runToEnd, testSource } from './exercises.fixture';
-import { planTest, type TestPart } from './generate-schedules';
+import { planTest } from './generate-schedules';
 import { measureCost } from './measure-cost';
 import { loadProgram } from './program';
 import { type TestWorker, testInParallel } from './test-in-parallel';
+import type { TestPart } from './test-part';
 import { getOutline, runPart, shrinkPart, type TestProgress } from './test-program';
 import { TOO_MUCH_WORK } from './work-budget';
 

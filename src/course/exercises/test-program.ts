@@ -4,7 +4,7 @@
  */
 
 import { shrink } from '#/engine/search/shrink/shrink';
-import type { Trial } from '#/engine/search/trial';
+import type { FuzzCase } from '#/engine/search/trial';
 import type { Entry, Micros } from '#/engine/sim';
 import { CodeError, TestTimeoutError } from './code-error';
 import {
@@ -20,13 +20,7 @@ import type { Declaration } from './design/declaration';
 import { describeStart, WORKLOAD_NOTE } from './design/design-run';
 import { removeFaults } from './design/remove-faults';
 import { DEFAULT_SEED, type ExerciseRun } from './exercise-run';
-import {
-  type NamedTrial,
-  planTest,
-  type ScheduleCounts,
-  type ScheduleOptions,
-  type TestPart,
-} from './generate-schedules';
+import { planTest, type ScheduleOptions } from './generate-schedules';
 import {
   type DatedTrial,
   getLastFaultEnd,
@@ -39,6 +33,7 @@ import {
 import { type CostComparison, measureCost } from './measure-cost';
 import type { Program } from './program';
 import { NO_ERRORS } from './properties';
+import type { NamedTrial, ScheduleCounts, TestPart } from './test-part';
 import { TOO_MUCH_WORK } from './work-budget';
 
 export interface TestProgress {
@@ -337,11 +332,11 @@ function* shrinkFailure(
   const { property } = violation as Violation;
   // A candidate without the late faults has an earlier time limit, and may settle. It must still get the time
   // that the original needed to violate safety. Liveness is judged by the candidate's own limit.
-  const getEnd = (candidate: Trial) => (isSafetyViolation ? endUs : getTimeLimit(candidate));
+  const getEnd = (candidate: FuzzCase) => (isSafetyViolation ? endUs : getTimeLimit(candidate));
   const settlesAfterUs = isSafetyViolation ? stoppedAt : 0;
   const { events: maxEvents = MAX_SHRINK_EVENTS, recoveryMs } = program.exercise.shrinkLimits ?? {};
   const shortRecoveryUs = isSafetyViolation || recoveryMs === undefined ? null : 1000 * recoveryMs;
-  const getCandidateEnd = (candidate: Trial) =>
+  const getCandidateEnd = (candidate: FuzzCase) =>
     shortRecoveryUs === null
       ? getEnd(candidate)
       : shortRecoveryUs + Math.max(getLastFaultEnd(candidate), candidate.calls.at(-1)?.at ?? 0);
@@ -349,7 +344,7 @@ function* shrinkFailure(
   const isDesign = program.exercise.declaration !== undefined;
   let events = 0;
   let skipsConfirmation = true;
-  function fails(candidate: Trial): boolean {
+  function fails(candidate: FuzzCase): boolean {
     // The other half of the budget is for recording the failure.
     if (events > maxEvents || program.budget.spent > program.budget.limit / 2) return false;
     const outcome = judgeTrial(
@@ -363,7 +358,7 @@ function* shrinkFailure(
   const resolved = { ...trial, faults: steps.map(({ at, command }) => ({ at, command })) };
   // An endless loop costs a whole budget in every run.
   const maxRuns = MAX_SHRINK_RUNS / (property === NO_ERRORS ? 30 : 1);
-  function* minimize(): Generator<undefined, Trial> {
+  function* minimize(): Generator<undefined, FuzzCase> {
     events = 0;
     const smaller = yield* shrink(resolved, fails, maxRuns);
     if (!isDesign || property === NO_ERRORS) return smaller;

@@ -2,7 +2,7 @@
 
 import { canonicalJson } from '#/engine/sim';
 import type { QuestionOf } from '../schema/quiz';
-import type { Prompt, QuestionGrader } from './question-state';
+import type { Prompt, QuestionGrader } from './question-grader';
 
 type Prediction = QuestionOf<'predict'>;
 export type ChoiceQuestion = QuestionOf<'predict' | 'transfer'>;

@@ -2,7 +2,7 @@
 
 import type { Question } from '../schema/quiz';
 import type { Choice } from './choices';
-import type { Attempt, QuestionGrader } from './question-state';
+import type { Attempt, QuestionGrader } from './question-grader';
 
 export interface SkillStep {
   readonly text: string;

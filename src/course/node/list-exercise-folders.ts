@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { type ExerciseFolder, parseExerciseFolder } from '../exercises/exercise-folders';
+import { type ExerciseFolder, parseExerciseFolder } from '../exercises/exercise-folders.ts';
 
 /**
  * Lists a lesson's exercise and the stages of its project, under the project folder `root`.

@@ -14,7 +14,7 @@ import {
   type Wording,
 } from './definition';
 import type { PictureRun } from './picture-run';
-import type { SceneRun } from './scene/drawing';
+import type { LaneRun } from './scene/drawing';
 import { describeLanes, getLaneNode, type LaneOptions } from './scene/lanes';
 import { drawTimelines, type TimelineOptions } from './scene/scene';
 
@@ -70,7 +70,7 @@ export function twoWorlds<C extends Controls = NoControls>(typedOptions: TwoWorl
             const status = WORST_FIRST.find((worst) => runs.some((run) => run.status === worst)) ?? 'running';
             const isCovered = values.view === 'own';
             // A partition lies at the curtain's edge, where it would give the run away.
-            const cover = (run: SceneRun): SceneRun => (isCovered ? { ...run, partitions: [] } : run);
+            const cover = (run: LaneRun): LaneRun => (isCovered ? { ...run, partitions: [] } : run);
             return {
               drawing: {
                 lanes: describeLanes(first.lanes, first.run),
@@ -120,7 +120,7 @@ function assertSameObservations(
 }
 
 /** A band or a mark can be anchored to a hidden event, or take its tone from the outcome. */
-function assertSameAnnotations(runs: Pair<SceneRun>, visibleCount: number): void {
+function assertSameAnnotations(runs: Pair<LaneRun>, visibleCount: number): void {
   const [a, b] = runs.map(({ bands, marks }) =>
     JSON.stringify([...bands, ...marks].filter(({ row }) => row < visibleCount)),
   );
@@ -128,7 +128,7 @@ function assertSameAnnotations(runs: Pair<SceneRun>, visibleCount: number): void
 }
 
 /** Gives a lost message the slope that it has in the other run, so that both leave their sender alike. */
-function alignLostMessages(run: SceneRun, other: SceneRun): SceneRun {
+function alignLostMessages(run: LaneRun, other: LaneRun): LaneRun {
   const messages = run.messages.map((message) => {
     const { sender, receiver, from, fate, reach } = message;
     const twin = other.messages.find(

@@ -4,7 +4,7 @@ import type { ProtocolModule } from '#/engine/contracts';
 import { scenario as scenarioSchema } from '#/engine/scenario/schema/scenario';
 import type { RawGuide } from '../parse-content';
 import type { PictureDefinition } from '../pictures/definition';
-import type { ComponentUsage } from './page-components';
+import type { ComponentUsage } from './component-usage';
 import { validatePictureUsages, verifyPicture } from './pictures';
 import { ScenarioRunner } from './scenario-runner';
 import { failIfAny, failOnThrow, type ItemVerdict } from './verdict';

@@ -2,15 +2,9 @@
 
 import { formatSuggestion } from '#/engine/sim';
 import type { LessonParts } from '../parse-lesson';
+import type { ComponentUsage } from './component-usage';
 import { type PictureExports, validatePictureUsages } from './pictures';
 import { failIfAny, type Verdict } from './verdict';
-
-/** A component as it appears in `lesson.mdx`. */
-export interface ComponentUsage {
-  readonly component: string;
-  readonly attributes: Readonly<Record<string, string>>;
-  readonly line: number;
-}
 
 export interface PageOutline {
   readonly components: readonly ComponentUsage[];

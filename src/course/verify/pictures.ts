@@ -4,7 +4,7 @@ import { formatSuggestion } from '#/engine/sim';
 import { computePicture } from '../pictures/compute-picture';
 import type { ComputedPicture } from '../pictures/computed-picture';
 import type { PictureDefinition } from '../pictures/definition';
-import type { ComponentUsage } from './page-components';
+import type { ComponentUsage } from './component-usage';
 import type { ScenarioRunner } from './scenario-runner';
 import { failOnThrow, type Verdict } from './verdict';
 

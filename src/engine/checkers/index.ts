@@ -11,5 +11,5 @@ export {
 } from './lattice';
 export { isLinearizable } from './linearizable/check-linearizable';
 export { type ModelName, modelNames, type ObjectName, objectNames } from './names';
-export { canonicalJson, findHistoryError, getSequentialObject, jsonEquals } from './object-specs';
+export { findHistoryError, getSequentialObject, jsonEquals } from './object-specs';
 export { getInitialValue, type History, type HistoryOperation, isOk, isOpen } from './operation-history';

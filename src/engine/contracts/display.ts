@@ -1,8 +1,13 @@
 /** A display gives a run's icons and message wording, for lanes and for the default scene. It only returns data. */
 
 import type { Json, Micros, NodeView, Params, View } from '#/engine/sim';
-import type { SceneTone } from './scene';
 import type { RunSnapshot, Subject } from './spec';
+
+/** Each colour has one meaning: `stored` is blue, `ok` teal, `waiting` amber, `harm` red and `plain` grey. */
+export type Tone = 'plain' | 'stored' | 'ok' | 'waiting' | 'harm';
+
+/** A scene gets red only from `SceneRun.mark`, so that it can't disagree with the result. */
+export type SceneTone = Exclude<Tone, 'harm'> | Harmed;
 
 /** The status `wrong`. It is branded, so that a scene can get it only from `DisplayRun.mark`. */
 export type Harmed = 'wrong' & { readonly fromResult: true };

@@ -4,13 +4,7 @@
  */
 
 import type { Entry, EntryOf, Json, Micros, View } from '#/engine/sim';
-import type { DisplayRun, GlyphName, Harmed } from './display';
-
-/** Each colour has one meaning: `stored` is blue, `ok` teal, `waiting` amber, `harm` red and `plain` grey. */
-export type Tone = 'plain' | 'stored' | 'ok' | 'waiting' | 'harm';
-
-/** A scene gets red only from `SceneRun.mark`, so that it can't disagree with the result. */
-export type SceneTone = Exclude<Tone, 'harm'> | Harmed;
+import type { DisplayRun, GlyphName, SceneTone } from './display';
 
 /** What a person's face shows. `getMood` derives it from their request. */
 export type Mood = 'calm' | 'waiting' | 'pleased' | 'upset';

@@ -2,13 +2,13 @@
 
 import {
   type CheckOptions,
-  canonicalJson,
   checkHistory,
   type History,
   type HistoryOperation,
   isOk,
 } from '#/engine/checkers';
 import type { Json } from '#/engine/sim';
+import { canonicalJson } from '#/engine/sim';
 import { isJsonObject } from './json-values';
 import { getTransactionSteps, getWrittenValues } from './observed-values';
 

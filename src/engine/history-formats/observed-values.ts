@@ -1,7 +1,6 @@
 /** Extracts the values that operations read and write, and finds reads that no write can explain. */
 
 import {
-  canonicalJson,
   getInitialValue,
   type History,
   type HistoryOperation,
@@ -9,6 +8,7 @@ import {
   type ObjectName,
 } from '#/engine/checkers';
 import type { Json } from '#/engine/sim';
+import { canonicalJson } from '#/engine/sim';
 import { toArray } from './json-values';
 
 interface KeyedValue {

@@ -5,11 +5,11 @@
 
 import type { ProtocolModule } from '#/engine/contracts';
 import {
+  type FuzzCase,
   type Counterexample as FuzzCounterexample,
   type FuzzProgress,
   fuzz,
   type Property,
-  type Trial,
   type TrialRun,
 } from '#/engine/search';
 import { type Entry, type LinkRef, type NodeId, Recording, SimulationError, type Verb } from '#/engine/sim';
@@ -134,7 +134,7 @@ export function* fuzzScenario(
   const properties = options.properties ?? getDefaultProperties(scenario, module, options.mutant);
   const config = buildConfig(scenario, module, variant);
   const mayCrash = scenario.explore?.mayCrash;
-  const getTrialVariant = ({ seed, calls }: Pick<Trial, 'seed' | 'calls'>): Variant => ({
+  const getTrialVariant = ({ seed, calls }: Pick<FuzzCase, 'seed' | 'calls'>): Variant => ({
     ...variant,
     ...(seed === null ? {} : { seed }),
     ...(calls === config.workload ? {} : { workload: calls as NonNullable<Variant['workload']> }),

@@ -4,7 +4,7 @@
  */
 
 import type { ProtocolModule } from '#/engine/contracts';
-import { type Command, type Entry, Simulation } from '#/engine/sim';
+import { type Command, type Entry, editDistance, Simulation } from '#/engine/sim';
 import { getActionCommands } from './action-commands';
 import { assertKnown, assertKnownOperations, buildConfig } from './build-config';
 import { getDisplay } from './displays';
@@ -33,20 +33,6 @@ function getCallIds({ workload }: Fields): readonly string[] {
 /** Returns the call id that a check or pattern refers to, if any. */
 const getCallReference = ({ op, operation, type }: Fields): unknown =>
   operation ?? (type === undefined ? undefined : op);
-
-/** Levenshtein distance. */
-function editDistance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, i) => i);
-  for (let i = 1; i <= a.length; i++) {
-    const next = [i];
-    for (let j = 1; j <= b.length; j++) {
-      const substitution = (row[j - 1] as number) + (a[i - 1] === b[j - 1] ? 0 : 1);
-      next.push(Math.min(substitution, (row[j] as number) + 1, (next[j - 1] as number) + 1));
-    }
-    row = next;
-  }
-  return row.at(-1) as number;
-}
 
 /** Returns the candidate closest to `input`, or null if there are none. */
 export function findClosest(input: string, candidates: readonly string[]): string | null {

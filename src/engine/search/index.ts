@@ -12,4 +12,4 @@ export {
 export type { Goal, GoalResult } from './model-check/goals';
 export type { Symmetry } from './model-check/symmetry';
 
-export type { Property, Trial, TrialRun } from './trial';
+export type { FuzzCase, Property, TrialRun } from './trial';

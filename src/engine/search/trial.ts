@@ -53,7 +53,7 @@ export interface Adversary {
 }
 
 /** The inputs of one fuzzing run. */
-export interface Trial {
+export interface FuzzCase {
   /** Null selects the scenario's own seed. */
   readonly seed: number | null;
   readonly faults: readonly FaultEvent[];

@@ -29,7 +29,7 @@ export function findClosestName(input: string, knownNames: readonly string[]): s
 }
 
 /** The Damerau–Levenshtein distance (optimal string alignment). */
-function editDistance(a: string, b: string): number {
+export function editDistance(a: string, b: string): number {
   let previousRow: number[] = [];
   let row = Array.from({ length: b.length + 1 }, (_, i) => i);
   for (let i = 1; i <= a.length; i++) {

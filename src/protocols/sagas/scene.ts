@@ -1,7 +1,8 @@
 /** The scene of Nora's saga: what she is told and what the site decides, opposite what the services have booked. */
 
+import type { SceneTone } from '#/engine/contracts/display';
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, Point, Scene, SceneEvent, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
+import type { Mark, Point, Scene, SceneEvent, SceneRun, Token } from '#/engine/contracts/scene';
 import { getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView } from '#/engine/sim';

@@ -1,7 +1,8 @@
 /** The scene of two transactions: what each client has read, and the database's rows, locks and commits. */
 
+import type { SceneTone } from '#/engine/contracts/display';
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, Point, Scene, SceneEvent, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
+import type { Mark, Point, Scene, SceneEvent, SceneRun, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects, isErased } from '#/engine/contracts/spec';
 import type { NodeView, RequestRecord } from '#/engine/sim';

@@ -2,6 +2,7 @@
 
 import { posix } from 'node:path';
 import { DESIGN_SLUG, parseExerciseFolder } from '../../course/exercises/exercise-folders';
+import { PAGE_PATHS } from '../../web/router/route';
 import {
   blankCode,
   blankCodeFences,
@@ -19,17 +20,6 @@ const LINK_PATTERNS = [
   /\]\(\s*<?([^\s()<>]+(?:\([^\s()]*\)[^\s()]*)?)>?(?:\s+"[^"]*")?\s*\)/g,
   /\b(?:href|src)="([^"]+)"/g,
   /^\[[^\]]+\]:\s*(\S+)/gm,
-];
-const STATIC_ROUTES = [
-  '/',
-  '/course/',
-  '/about/',
-  '/practice/',
-  '/exercises/',
-  '/lab/',
-  '/history/',
-  '/chaos/',
-  '/glossary/',
 ];
 
 function slugify(heading: string): string {
@@ -70,7 +60,7 @@ function checkLink(file: SourceFile, target: string, files: readonly SourceFile[
       .filter((other) => /^lessons\/.+\/exercise\.ts$/.test(other.path))
       .map((other) => parseExerciseFolder(posix.dirname(other.path)).slug);
     const routes = [
-      ...STATIC_ROUTES,
+      ...Object.values(PAGE_PATHS).map((pagePath) => `/${pagePath}`),
       ...slugs.map((slug) => `/learn/${slug}/`),
       ...[...exercises, DESIGN_SLUG].map((slug) => `/exercises/${slug}/`),
     ];

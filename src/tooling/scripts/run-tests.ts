@@ -150,7 +150,7 @@ const stages = {
     });
     return counts;
   },
-  build: () => runChecks('src/tooling/scripts/vite.mjs build'),
+  build: () => runChecks('node_modules/vite/bin/vite.js build'),
   smoke: () => runPlaywright('smoke'),
   unit: () => runVitest('unit'),
   slow: async () =>
@@ -197,7 +197,6 @@ if (!build) selected.delete('build');
 else if (STAGES_NEEDING_BUILD.some((stage) => selected.has(stage))) selected.add('build');
 
 mkdirSync(REPORT_DIR, { recursive: true });
-process.env.VITE_CONFIG_NATIVE_IGNORE_WARNING = 'true';
 // Read by `sample.fixture.ts` and `e2e/support/lesson-slugs.ts`.
 process.env.FAULTLINE_SAMPLE = String(!full && !selected.has('long'));
 process.env.FAULTLINE_SEED = seed;

@@ -1,4 +1,4 @@
-import { attachUnits } from '../../web/ui/attach-units';
+import { attachUnits } from '../../web/ui/attach-units.ts';
 
 interface Node {
   type: string;

@@ -1,6 +1,6 @@
 /** A rehype plugin that gives each heading an ID derived from its text. */
 
-import { getHeadingId } from '../../course/heading-id';
+import { getHeadingId } from '../../course/heading-id.ts';
 
 interface Node {
   type: string;

@@ -1,6 +1,6 @@
 /** Builds the HTML document for a prerendered page: metadata, CSP, boot scripts and relative URLs. */
 import { readFileSync } from 'node:fs';
-import { createPolicy, findCspViolation } from './csp';
+import { createPolicy, findCspViolation } from './csp.ts';
 
 export interface PageData {
   /** The path relative to the base, such as 'learn/neither/'. */

@@ -10,22 +10,22 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
-import { COURSE_FILE, readCourse } from '../../course/node/read-course';
-import { computeLabIndex, generateLabIndexModule, type LabIndex } from './lab-index';
+import { COURSE_FILE, readCourse } from '../../course/node/read-course.ts';
+import { computeLabIndex, generateLabIndexModule, type LabIndex } from './lab-index.ts';
 import {
   assertVerified,
   computePictures,
   DEV_PICTURES_PATH,
   loadVerifiedPictures,
   selectPictures,
-} from './lesson-verification';
+} from './lesson-verification.ts';
 import {
   generatePuzzleIndexModule,
   generatePuzzleLoadersModule,
   generatePuzzlesModule,
   listPuzzleFiles,
-} from './puzzle-modules';
-import { type LessonFolder, readLessons, toListedLesson, toSearchableLesson } from './read-lessons';
+} from './puzzle-modules.ts';
+import { type LessonFolder, readLessons, toListedLesson, toSearchableLesson } from './read-lessons.ts';
 
 const indexId = '\0virtual:lessons';
 const searchId = '\0virtual:lesson-search';

@@ -14,10 +14,10 @@ import {
   renderDocument,
   renderNotFoundDocument,
   renderShellDocument,
-} from './html-document';
-import { chunkFileNames } from './lesson-modules';
-import { rasterizeSvg } from './rasterize-svg';
-import { parseStyles, type Styles, toStandaloneSvg } from './standalone-svg';
+} from './html-document.ts';
+import { chunkFileNames } from './lesson-modules.ts';
+import { rasterizeSvg } from './rasterize-svg.ts';
+import { parseStyles, type Styles, toStandaloneSvg } from './standalone-svg.ts';
 
 type PrerenderModule = typeof import('../../web/app/prerender');
 

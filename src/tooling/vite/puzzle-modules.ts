@@ -2,8 +2,8 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { listIds } from '../../course/grading/successors';
-import { COURSE_FILE } from '../../course/node/read-course';
+import { listIds } from '../../course/grading/successors.ts';
+import { COURSE_FILE } from '../../course/node/read-course.ts';
 import type { ListedPuzzle } from '../../course/puzzles/solution';
 
 /** Returns the absolute paths of a lesson's `puzzles.ts` and `solutions.json`, as far as they exist. */

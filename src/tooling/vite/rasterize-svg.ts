@@ -1,7 +1,7 @@
 /** Turns a rendered figure into a PNG file, without a browser or the machine's fonts. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { type Styles, toPlainSvg } from './standalone-svg';
+import { type Styles, toPlainSvg } from './standalone-svg.ts';
 
 const require = createRequire(import.meta.url);
 

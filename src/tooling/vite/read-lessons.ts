@@ -3,11 +3,11 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { type ExerciseFolder, getStarterPath } from '../../course/exercises/exercise-folders';
-import { listExerciseFolders } from '../../course/node/list-exercise-folders';
-import { readCourse } from '../../course/node/read-course';
+import { type ExerciseFolder, getStarterPath } from '../../course/exercises/exercise-folders.ts';
+import { listExerciseFolders } from '../../course/node/list-exercise-folders.ts';
+import { readCourse } from '../../course/node/read-course.ts';
 import type { LessonMinutes, ListedLesson, SearchableLesson } from '../../web/pages/lesson/lesson-module';
-import { estimateMinutes, measureLesson } from './reading-time';
+import { estimateMinutes, measureLesson } from './reading-time.ts';
 
 const nonEmptyText = z.string().trim().min(1);
 

@@ -7,7 +7,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Plugin } from 'vite';
-import { readLessons } from './read-lessons';
+import { readLessons } from './read-lessons.ts';
 
 export function serviceWorker(): Plugin {
   return {

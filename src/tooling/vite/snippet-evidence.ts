@@ -6,7 +6,7 @@ import {
   hashSnippet,
   RECORDING_SUFFIX,
   type Recording,
-} from '../real/recording';
+} from '../real/recording.ts';
 
 /** The text of each file in a `production` folder, by name. */
 type Files = Readonly<Record<string, string>>;

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
 import { diffArrays } from 'diff';
 import type { Plugin } from 'vite';
-import { addSnippetEvidence } from './snippet-evidence';
+import { addSnippetEvidence } from './snippet-evidence.ts';
 
 /** Everything up to a comment line with this marker is left off the page: imports, types and set-up. */
 const HIDDEN_PREAMBLE = /^[\s\S]*---cut---.*\n/;

@@ -1,8 +1,8 @@
 /** Gives each `<Term>` its definition at build time, so that a lesson ships only the definitions that it shows. */
 import { join, relative } from 'node:path';
 import type { Plugin } from 'vite';
-import { getHeadingId } from '../../course/heading-id';
-import { type LessonFolder, readLessons } from './read-lessons';
+import { getHeadingId } from '../../course/heading-id.ts';
+import { type LessonFolder, readLessons } from './read-lessons.ts';
 
 type DefiningLesson = Pick<LessonFolder, 'folder' | 'terms'>;
 

@@ -6,6 +6,7 @@ import { renderToString } from 'react-dom/server';
 import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { listIds } from '#/course/grading/successors';
 import { capitalize } from '#/engine/text';
+import { PAGE_PATHS } from '#/web/router/route';
 import { preloadedFonts } from '#/web/ui';
 import { App } from './App';
 import { renderLessonImages } from './lesson-images';
@@ -34,25 +35,9 @@ export async function listPaths(): Promise<string[]> {
   const { exercises } = await import('#/web/workers/bundled-exercises');
   const scenarios = await loadScenarioNames();
   return [
-    '',
-    'course/',
-    'course/summary/',
-    'about/',
-    'practice/',
-    'lab/',
-    'history/',
-    'chaos/',
-    'glossary/',
+    ...Object.values(PAGE_PATHS),
     ...lessons.map((lesson) => `learn/${lesson.slug}/`),
-    'play/',
-    'play/finale/',
-    'play/end/',
     ...puzzles.flatMap(listIds).map((id) => `play/${id}/`),
-    'puzzles/',
-    'picture/',
-    'teach/',
-    'assignment/',
-    'exercises/',
     ...[...exercises.keys(), DESIGN_SLUG].map((slug) => `exercises/${slug}/`),
     ...scenarios.map((name) => `embed/${name}/`),
   ];

@@ -5,7 +5,13 @@ import type { ShareSource } from './controls/FigureMenu';
 import type { FigurePart } from './figure-parts';
 import type { Run } from './run';
 import type { StageTool } from './stage/gestures';
-import type { Prediction } from './stage/Story';
+
+export interface Prediction {
+  readonly options: readonly { readonly id: string; readonly text: string; readonly isCorrect: boolean }[];
+  /** The learner's answer, which may be from an earlier visit. */
+  readonly chosenId: string | null;
+  readonly onChoose: (id: string) => void;
+}
 
 /** The task that the learner is at. */
 export interface FigureTask {

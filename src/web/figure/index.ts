@@ -9,7 +9,7 @@ export {
 } from './controls/knob-effects';
 export { Figure } from './Figure';
 export { FIGURE_PARTS, type FigurePart } from './figure-parts';
-export type { FigureProps, FigureTask } from './figure-props';
+export type { FigureProps, FigureTask, Prediction } from './figure-props';
 export { formatEntry, formatEntryClause } from './format/entries';
 export { formatTime } from './format/time';
 export { LazyFailureTable } from './panels/LazyFailureTable';
@@ -17,6 +17,5 @@ export { StatusIcon } from './panels/StatusIcon';
 export { RunProvider, useStateOfRun } from './run';
 export { Stage } from './stage/Stage';
 export { StageImage } from './stage/StageImage';
-export type { Prediction } from './stage/Story';
 export { useElementSize } from './use-element-size';
 export { useHasBeenVisible } from './use-has-been-visible';

@@ -15,11 +15,11 @@ import { MAX_ITEMS_AFTER_IMPORT } from './limits';
 import {
   extendsRun,
   getAnswerId,
+  getContentKey,
   hasSameKnobs,
   mergeLessons,
   mergePracticeAnswers,
   mergeRuns,
-  toCanonicalJson,
 } from './merge-progress';
 import {
   emptyLessonProgress,
@@ -59,7 +59,7 @@ export type ImportResult =
   | { readonly ok: false; readonly reason: string };
 
 const isFilled = (call: Call): boolean => call.name !== '' || Object.keys(call.answers).length > 0;
-const isEqual = (a: object, b: object): boolean => toCanonicalJson(a) === toCanonicalJson(b);
+const isEqual = (a: object, b: object): boolean => getContentKey(a) === getContentKey(b);
 
 /** Combines each part of a file with the learner's own, and counts the items. */
 class Importer {

@@ -6,6 +6,7 @@
  * adds, and the stored copy is always `first`.
  */
 
+import { canonicalJson } from '#/engine/sim/values';
 import type { SavedRun } from './answer';
 import { mergeCredits } from './credit';
 import { compareText, mergeExercises } from './exercise-progress';
@@ -21,41 +22,37 @@ import {
 import { mergePuzzles } from './puzzle-progress';
 import { mergeQuestions } from './question-progress';
 
-const canonicalJsonCache = new WeakMap<object, string>();
+const contentKeys = new WeakMap<object, string>();
 
 /** Serializes a value with sorted keys, so that equal values give equal strings. Cached by identity. */
-export function toCanonicalJson(value: object): string {
-  const cached = canonicalJsonCache.get(value);
+export function getContentKey(value: object): string {
+  const cached = contentKeys.get(value);
   if (cached !== undefined) return cached;
-  const text = JSON.stringify(value, (_, child: unknown) =>
-    typeof child === 'object' && child !== null && !Array.isArray(child)
-      ? Object.fromEntries(Object.entries(child).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : child,
-  );
-  canonicalJsonCache.set(value, text);
+  const text = canonicalJson(value);
+  contentKeys.set(value, text);
   return text;
 }
 
 /** Serializes the steps so that a run's key is a prefix of the key of any run that extends it. */
-const getStepsKey = ({ steps }: SavedRun): string => toCanonicalJson(steps).slice(0, -1);
+const getStepsKey = ({ steps }: SavedRun): string => getContentKey(steps).slice(0, -1);
 
 /** Returns true if `longer` equals or extends `run`. Knob settings are ignored. */
 export const extendsRun = (longer: SavedRun, run: SavedRun): boolean =>
   getStepsKey(longer).startsWith(getStepsKey(run));
 
 export const hasSameKnobs = (a: SavedRun, b: SavedRun): boolean =>
-  toCanonicalJson(a.knobs ?? {}) === toCanonicalJson(b.knobs ?? {});
+  getContentKey(a.knobs ?? {}) === getContentKey(b.knobs ?? {});
 
 /** Orders runs by timestamp, breaking ties the same way in every tab. */
 const compareByAge = (a: StoredRun, b: StoredRun): number =>
-  a.savedAtMs - b.savedAtMs || compareText(toCanonicalJson(a), toCanonicalJson(b));
+  a.savedAtMs - b.savedAtMs || compareText(getContentKey(a), getContentKey(b));
 
 /**
  * Merges two lists of runs, oldest first. Omits a run that another one extends; of two with the same steps, the
  * newer one stays. A run that both lists have keeps its time in `first`, where a future date may be corrected.
  */
 export function mergeRuns(first: readonly StoredRun[], second: readonly StoredRun[]): readonly StoredRun[] {
-  const getKey = (run: SavedRun) => getStepsKey(run) + toCanonicalJson(run.knobs ?? {});
+  const getKey = (run: SavedRun) => getStepsKey(run) + getContentKey(run.knobs ?? {});
   const firstKeys = new Set(first.map(getKey));
   // In this order, a run comes directly before the runs that extend it.
   const runs = [...first, ...second.filter((run) => !firstKeys.has(getKey(run)))].sort(
@@ -136,7 +133,7 @@ export function mergeLessons(preferred: LessonProgress, other: LessonProgress): 
     finishedOn: minDate(first.finishedOn, second.finishedOn),
     updatedAtMs: first.updatedAtMs,
   };
-  if (toCanonicalJson(merged) === toCanonicalJson(preferred)) return preferred;
+  if (getContentKey(merged) === getContentKey(preferred)) return preferred;
   return { ...merged, updatedAtMs: Math.max(first.updatedAtMs, second.updatedAtMs) };
 }
 

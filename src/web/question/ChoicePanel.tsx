@@ -1,7 +1,8 @@
 /** The panel of the questions that are answered by choosing an option. */
 
 import type { ReactNode } from 'react';
-import { type Attempt, getQuestionState } from '#/course/grading/question-state';
+import type { Attempt } from '#/course/grading/question-grader';
+import { getQuestionState } from '#/course/grading/question-state';
 import { RunProvider } from '#/web/figure/run';
 import { Stage } from '#/web/figure/stage/Stage';
 import { Panel, type PanelProps, Verdict } from '#/web/puzzle/Panel';

@@ -1,4 +1,4 @@
-import type { Prompt } from '#/course/grading/question-state';
+import type { Prompt } from '#/course/grading/question-grader';
 import { Button, VisuallyHidden } from '#/web/ui';
 import { InlineCode } from './InlineCode';
 import styles from './Question.module.css';

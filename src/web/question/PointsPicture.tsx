@@ -1,7 +1,7 @@
 /** A question's history, with the points placed so far. Each bar that is on offer is a button. */
 
 import { nameOperation, placePoints } from '#/course/grading/linearization-points';
-import type { Prompt } from '#/course/grading/question-state';
+import type { Prompt } from '#/course/grading/question-grader';
 import { NEVER, replay } from '#/course/pictures/history/placement';
 import type { QuestionOf } from '#/course/schema/quiz';
 import { formatValue } from '#/engine/text';

@@ -2,7 +2,8 @@
 
 import { type ReactNode, useMemo, useState } from 'react';
 import { NO_ORDER } from '#/course/grading/linearization-points';
-import { getQuestionState, type Prompt } from '#/course/grading/question-state';
+import type { Prompt } from '#/course/grading/question-grader';
+import { getQuestionState } from '#/course/grading/question-state';
 import { listAccepted } from '#/course/grading/skill-grader';
 import type { QuestionOf } from '#/course/schema/quiz';
 import { Panel, type PanelProps, Verdict } from '#/web/puzzle/Panel';

@@ -1,7 +1,8 @@
 /** What the panel of a choice question shows: a prompt, the result of an answer, or "You’d be right if…". */
 
 import { useMemo, useState } from 'react';
-import { type Attempt, getQuestionState, type Prompt } from '#/course/grading/question-state';
+import type { Attempt, Prompt } from '#/course/grading/question-grader';
+import { getQuestionState } from '#/course/grading/question-state';
 import { getQuestionEnding } from '#/course/puzzles/timed-ending';
 import type { QuestionOf } from '#/course/schema/quiz';
 import type { Check } from '#/engine/scenario/schema/check';

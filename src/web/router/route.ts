@@ -2,26 +2,34 @@
  * Pure functions on paths relative to the base: '' is home, 'learn/neither/' is a lesson. Every path ends in
  * a slash, because it is a folder with an index.html on a static server.
  */
+
+/** The pages with a fixed path. The router, the prerenderer, the search and the link check all read this table. */
+export const PAGE_PATHS = {
+  home: '',
+  course: 'course/',
+  summary: 'course/summary/',
+  about: 'about/',
+  review: 'practice/',
+  exercises: 'exercises/',
+  lab: 'lab/',
+  history: 'history/',
+  fuzz: 'chaos/',
+  glossary: 'glossary/',
+  picture: 'picture/',
+  teach: 'teach/',
+  assignment: 'assignment/',
+  puzzles: 'puzzles/',
+  game: 'play/',
+  finale: 'play/finale/',
+  ending: 'play/end/',
+} as const;
+
+type FixedPage = keyof typeof PAGE_PATHS;
+
 export type Route =
-  | { page: 'home' }
-  | { page: 'course' }
-  | { page: 'summary' }
-  | { page: 'about' }
+  | { [Page in FixedPage]: { page: Page } }[FixedPage]
   | { page: 'lesson'; slug: string }
-  | { page: 'game' }
   | { page: 'puzzle'; id: string }
-  | { page: 'finale' }
-  | { page: 'ending' }
-  | { page: 'puzzles' }
-  | { page: 'review' }
-  | { page: 'lab' }
-  | { page: 'history' }
-  | { page: 'fuzz' }
-  | { page: 'glossary' }
-  | { page: 'picture' }
-  | { page: 'teach' }
-  | { page: 'assignment' }
-  | { page: 'exercises' }
   | { page: 'exercise'; slug: string }
   | { page: 'embed'; scenario: string }
   | { page: 'notFound' };
@@ -35,23 +43,9 @@ const PUZZLE_PATH = /^play\/(.+)\/$/;
 
 /** Returns the route for a path. It doesn't check that a slug or scenario exists. */
 export function matchRoute(path: string): Route {
-  if (path === '' || path === 'index.html') return { page: 'home' };
-  if (path === 'course/') return { page: 'course' };
-  if (path === 'course/summary/') return { page: 'summary' };
-  if (path === 'about/') return { page: 'about' };
-  if (path === 'practice/') return { page: 'review' };
-  if (path === 'exercises/') return { page: 'exercises' };
-  if (path === 'lab/') return { page: 'lab' };
-  if (path === 'history/') return { page: 'history' };
-  if (path === 'chaos/') return { page: 'fuzz' };
-  if (path === 'glossary/') return { page: 'glossary' };
-  if (path === 'picture/') return { page: 'picture' };
-  if (path === 'teach/') return { page: 'teach' };
-  if (path === 'assignment/') return { page: 'assignment' };
-  if (path === 'puzzles/') return { page: 'puzzles' };
-  if (path === 'play/') return { page: 'game' };
-  if (path === 'play/finale/') return { page: 'finale' };
-  if (path === 'play/end/') return { page: 'ending' };
+  if (path === 'index.html') return { page: 'home' };
+  const page = (Object.keys(PAGE_PATHS) as FixedPage[]).find((name) => PAGE_PATHS[name] === path);
+  if (page !== undefined) return { page };
   const id = PUZZLE_PATH.exec(path)?.[1];
   if (id !== undefined) return { page: 'puzzle', id };
   const slug = LESSON_PATH.exec(path)?.[1];

@@ -1,62 +1,51 @@
 /** The pages that the search lists besides lessons and exercises, by route. The descriptions are also for link previews. */
 export const sitePages = {
   course: {
-    path: '/course/',
     title: 'Course',
     description:
       'Faultline’s core course, the lessons that go deeper, and paths for an outage or a semester.',
   },
   game: {
-    path: '/play/',
     title: 'You are the network',
     description:
       'A game of fifteen minutes. Decide which messages arrive, and break a shop, a bank and an election.',
   },
   puzzles: {
-    path: '/puzzles/',
     title: 'Puzzles',
     description: 'All puzzles, by lesson. Break a system, or defend it against the lab.',
   },
   about: {
-    path: '/about/',
     title: 'About',
     description: 'What Faultline is, how its claims are checked, and what the course leaves out.',
   },
   glossary: {
-    path: '/glossary/',
     title: 'Glossary',
     description: 'The terms of distributed systems in plain words, each with the lesson that teaches it.',
   },
   review: {
-    path: '/practice/',
     title: 'Review',
     description: 'Review the lessons that you have finished, with a few questions per day.',
   },
   teach: {
-    path: '/teach/',
     title: 'For teachers',
     description:
       'Present, assign, grade and print lessons on distributed systems, without accounts or a server.',
   },
   exercises: {
-    path: '/exercises/',
     title: 'Exercises',
     description:
       'Write the fix yourself, and watch the lab break it with lost messages, partitions and crashes.',
   },
   lab: {
-    path: '/lab/',
     title: 'Lab',
     description: 'Run any scenario with every fault and setting, and share the run as a link.',
   },
   history: {
-    path: '/history/',
     title: 'History checker',
     description:
       'Draw a history of operations or open one from a file, and see which consistency models it satisfies, and why.',
   },
   fuzz: {
-    path: '/chaos/',
     title: 'Fuzzer',
     description:
       'Pick a protocol and a bug. The lab tries random fault schedules until one violates it, then shrinks that run.',

@@ -4,10 +4,10 @@
  */
 
 import type { Micros } from '#/engine/sim';
-import type { NamedTrial } from '../generate-schedules';
 import { probeCoverage } from '../judge-trial';
 import type { Program } from '../program';
 import { type CodeOutline, getOutcomeId } from '../sandbox/code-sites';
+import type { NamedTrial } from '../test-part';
 import { type Coverage, DAY_US, listMissedDates, mergeCoverage } from './coverage';
 import { EPOCH_MS, EPOCH_YEAR } from './design-run';
 

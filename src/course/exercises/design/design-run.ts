@@ -2,8 +2,7 @@
 
 import type { Micros } from '#/engine/sim';
 import { CodeError } from '../code-error';
-import type { ExerciseRun } from '../exercise-run';
-import type { Faults } from '../program';
+import type { ExerciseRun, Faults } from '../exercise-run';
 import type { Declaration } from './declaration';
 
 /** @throws {CodeError} If the run, which may come from a link, has a call or a node that isn't declared. */

@@ -1,11 +1,11 @@
 /** Derives long faults from a design's run: each declared kind, just before each handler that does something new. */
 
-import type { FaultEvent, Trial } from '#/engine/search/trial';
+import type { FaultEvent, FuzzCase } from '#/engine/search/trial';
 import type { Command, Entry, EntryOf, LinkRef, Micros, NodeId } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
-import type { NamedTrial } from '../generate-schedules';
 import { byTime, type FaultModel } from '../random-workload';
 import { getDelayedCopy, toMessageRef } from '../systematic-faults';
+import type { NamedTrial } from '../test-part';
 
 /** Returns a trial with one fault of this length. */
 export type Outage = (lengthUs: Micros) => NamedTrial;
@@ -89,7 +89,11 @@ function listMessageFaults({ verbs }: FaultModel, delivery: EntryOf<'delivered'>
 }
 
 /** @param trace Of `baseline`, which has no faults. */
-export function listOutages(model: FaultModel, baseline: Trial, trace: readonly Entry[]): readonly Outage[] {
+export function listOutages(
+  model: FaultModel,
+  baseline: FuzzCase,
+  trace: readonly Entry[],
+): readonly Outage[] {
   const handlers = listDistinctHandlers(trace);
   return handlers
     .flatMap(([start], index) => {

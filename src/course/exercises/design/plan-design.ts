@@ -4,13 +4,13 @@
  */
 
 import { createRng, pickOne, type Rng } from '#/engine/search/fuzz/rng';
-import type { Trial } from '#/engine/search/trial';
+import type { FuzzCase } from '#/engine/search/trial';
 import { type Entry, MAX_TIME_US, type Micros, type Verb } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import type { Search } from '../exercise';
-import type { NamedTrial, Schedules, SearchContext, TestPart } from '../generate-schedules';
 import { getLastFaultEnd, judgeTrial, type TrialResult } from '../judge-trial';
 import { generateTargetedTrials } from '../targeted-faults';
+import type { NamedTrial, Schedules, SearchContext, TestPart } from '../test-part';
 import { findCalendarStarts, MAX_STARTS } from './calendar-search';
 import { type Coverage, DAY_US, MAX_DURATION_US, mergeCoverage, NO_COVERAGE } from './coverage';
 import type { Declaration } from './declaration';
@@ -66,11 +66,11 @@ const getLongerThanAll = (durations: readonly Micros[]): Micros =>
 const getLongerThanRetries = (durations: readonly Micros[]): Micros =>
   Math.min(MAX_FAULT_US, Math.max(6 * MIN_LONG_FAULT_US, RETRY_FACTOR * (durations.at(-1) ?? 0)));
 
-const fitsInTime = (trial: Trial): boolean =>
+const fitsInTime = (trial: FuzzCase): boolean =>
   Math.max(getLastFaultEnd(trial), trial.calls.at(-1)?.at ?? 0) < MAX_TIME_US / 2;
 
 /** Runs a trial, and adds the work that it took. */
-function measure({ program }: SearchContext, trial: Trial): TrialResult & { readonly work: number } {
+function measure({ program }: SearchContext, trial: FuzzCase): TrialResult & { readonly work: number } {
   const before = program.budget.spent;
   const outcome = judgeTrial(program, trial);
   return { ...outcome, work: program.budget.spent - before + WORK_PER_EVENT * outcome.events };
@@ -199,7 +199,7 @@ function planOverlaps(outages: readonly Outage[], longUs: Micros, lateUs: Micros
 /** Adds further faults and calls to long ones, aimed at the events that those bring about. */
 function planCombinations(
   { seed, model }: SearchContext,
-  starts: readonly Trial[],
+  starts: readonly FuzzCase[],
   lengthsUs: readonly Micros[],
   stream: number,
   size: number,

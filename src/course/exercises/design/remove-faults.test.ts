@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import type { Trial } from '#/engine/search/trial';
+import type { FuzzCase } from '#/engine/search/trial';
 import type { NodeId } from '#/engine/sim';
 import { runToEnd } from '../exercises.fixture';
 import { removeFaults } from './remove-faults';
 
 const node = 'a' as NodeId;
-const trial: Trial = {
+const trial: FuzzCase = {
   seed: null,
   calls: [100_000, 400_000].map((at, i) => ({ id: String(i), at, node, op: { f: 'put', value: null } })),
   faults: [
@@ -16,7 +16,7 @@ const trial: Trial = {
 };
 
 it('replaces an outage with a later call, and keeps the fault that is needed', () => {
-  const fails = ({ calls, faults }: Trial) =>
+  const fails = ({ calls, faults }: FuzzCase) =>
     faults[0] === trial.faults[0] && calls[0]?.at === 100_000 && calls[1]?.at === 8_960_000;
   expect(runToEnd(removeFaults(trial, fails)).faults).toEqual(trial.faults.slice(0, 1));
 });

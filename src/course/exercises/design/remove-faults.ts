@@ -3,7 +3,7 @@
  * Ordinary shrinking keeps that crash, because it doesn't move the call.
  */
 
-import type { FaultEvent, Trial } from '#/engine/search/trial';
+import type { FaultEvent, FuzzCase } from '#/engine/search/trial';
 import { getFaultEnd } from '../judge-trial';
 import { byTime } from '../random-workload';
 import { FAULT_VERBS } from './declaration';
@@ -22,7 +22,7 @@ function getGroup(fault: FaultEvent): string {
 }
 
 /** Yields the trial without some faults, with other latencies, or with calls that start when those faults ended. */
-function* generateCandidates(trial: Trial, removed: readonly FaultEvent[]): Generator<Trial> {
+function* generateCandidates(trial: FuzzCase, removed: readonly FaultEvent[]): Generator<FuzzCase> {
   const rest = { ...trial, faults: trial.faults.filter((fault) => !removed.includes(fault)) };
   yield rest;
   const endUs = Math.max(...removed.map(getFaultEnd));
@@ -38,7 +38,10 @@ function* generateCandidates(trial: Trial, removed: readonly FaultEvent[]): Gene
 }
 
 /** Returns a failing trial with fewer faults, or `trial` itself if it finds none. Yields between runs. */
-export function* removeFaults(trial: Trial, fails: (trial: Trial) => boolean): Generator<undefined, Trial> {
+export function* removeFaults(
+  trial: FuzzCase,
+  fails: (trial: FuzzCase) => boolean,
+): Generator<undefined, FuzzCase> {
   const groups = [...new Set(trial.faults.map(getGroup))];
   let [best, runs] = [trial, 0];
   for (const chosen of [...(groups.length > 1 ? [groups] : []), ...groups.map((group) => [group])]) {

@@ -4,7 +4,7 @@
  * from the trace, so it also sees those of the lab's own nodes.
  */
 
-import type { Trial } from '#/engine/search/trial';
+import type { FuzzCase } from '#/engine/search/trial';
 import { type Command, type Entry, type EntryOf, MAX_TIME_US, type Micros, type Verb } from '#/engine/sim';
 import { HEALTHY_LATENCY } from '../exercise-run';
 import { type CodeOutline, getOutcomeId } from '../sandbox/code-sites';
@@ -85,7 +85,7 @@ export class RunMonitor {
   /** @param plannedTimes When the trial's calls start and its faults end. */
   constructor(
     private readonly code: CodeOutline,
-    private readonly trial: Trial,
+    private readonly trial: FuzzCase,
     private readonly plannedTimes: readonly Micros[],
     private readonly trace: readonly Entry[],
   ) {}

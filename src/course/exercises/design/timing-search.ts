@@ -1,7 +1,7 @@
 /** Varies when a design's calls start, without any fault. This finds plain races, and what expires too early. */
 
 import { pickOne, type Rng } from '#/engine/search/fuzz/rng';
-import type { Trial } from '#/engine/search/trial';
+import type { FuzzCase } from '#/engine/search/trial';
 import type { Entry, Invocation, Micros } from '#/engine/sim';
 import { byTime, generateWorkload } from '../random-workload';
 
@@ -37,7 +37,7 @@ export function listOrigins(trace: readonly Entry[]): readonly (string | undefin
  * @param trace Of `trial`.
  * @returns Null if no node has such a pair of handlers.
  */
-export function alignCalls(rng: Rng, trial: Trial, trace: readonly Entry[]): Trial | null {
+export function alignCalls(rng: Rng, trial: FuzzCase, trace: readonly Entry[]): FuzzCase | null {
   const origins = listOrigins(trace);
   const starts = trace.filter(({ type }) => ['delivered', 'invoked', 'timer fired'].includes(type));
   const getRivals = ({ id, node, at }: Entry) =>

@@ -1,6 +1,6 @@
 /** Finds checks that could fail for no reason. */
 
-import type { Trial } from '#/engine/search/trial';
+import type { FuzzCase } from '#/engine/search/trial';
 import { CodeError } from '../code-error';
 import { judgeTrial } from '../judge-trial';
 import type { Program } from '../program';
@@ -17,7 +17,7 @@ const EMPTY_RUN: CheckedRun = {
 };
 
 /** Runs a trial, and also returns its calls and outputs. */
-function observeTrial(program: Program, trial: Trial) {
+function observeTrial(program: Program, trial: FuzzCase) {
   let run = EMPTY_RUN;
   const findViolation = (facts: CheckedRun) => {
     run = facts;

@@ -76,7 +76,7 @@ export interface SceneSeries {
 }
 
 /** One run. */
-export interface SceneRun {
+export interface LaneRun {
   readonly label: string;
   readonly status: Status;
   readonly messages: readonly SceneMessage[];

@@ -17,7 +17,7 @@ import {
 } from '../definition';
 import type { PictureRun } from '../picture-run';
 import { type ChartOptions, describeChart, sampleSeries } from './charts';
-import { estimateWidth, type NotePlacement, type SceneLayout, type SceneRun } from './drawing';
+import { estimateWidth, type LaneRun, type NotePlacement, type SceneLayout } from './drawing';
 import {
   describeLanes,
   findMessages,
@@ -146,7 +146,7 @@ export function drawTimelines(
   options: TimelineOptions<Controls>,
   sources: readonly TimelineSource[],
   sharesAxis: boolean,
-): readonly SceneRun[] {
+): readonly LaneRun[] {
   const finder = new AnchorFinder();
   const all = sources.map(({ run, lanes, values }) =>
     readRun({ ...options, lanes } as AnyOptions, run, values, finder),
@@ -194,7 +194,7 @@ function drawScene(options: AnyOptions, { positions, simulate, runner }: Picture
   const getAxis = (timed: TimedRun) => linearAxis ?? createAxis(timed);
   const drawings = frames.map((runs, i) => {
     const step = options.steps?.[Number(positions[i]?.step)];
-    return runs.map((timed): SceneRun => {
+    return runs.map((timed): LaneRun => {
       const moment = step && findMoment(timed.run, step.at);
       if (moment === null) throw new Error(`The event of the step "${step?.title}" never occurs.`);
       return { ...placeRun(timed, getAxis(timed), rowCount, moment), series: sample(timed.run) };

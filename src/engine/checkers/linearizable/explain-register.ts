@@ -4,6 +4,7 @@
  */
 
 import type { Json } from '#/engine/sim';
+import { canonicalJson } from '#/engine/sim';
 import { formatList } from '#/engine/text';
 import {
   formatOperation,
@@ -12,7 +13,7 @@ import {
   type Op,
   precedes,
 } from '../format-operation';
-import { canonicalJson, hasResult, jsonEquals } from '../object-specs';
+import { hasResult, jsonEquals } from '../object-specs';
 import { isOk } from '../operation-history';
 
 /** An operation with the values it read and wrote, as canonical JSON; null where it did not. */

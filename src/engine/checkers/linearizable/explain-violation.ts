@@ -5,6 +5,7 @@
  */
 
 import type { Json } from '#/engine/sim';
+import { canonicalJson } from '#/engine/sim';
 import { capitalize, formatList } from '#/engine/text';
 import {
   formatOperation,
@@ -14,7 +15,7 @@ import {
   type Op,
   precedes,
 } from '../format-operation';
-import { canonicalJson, hasResult, jsonEquals, type SequentialObject } from '../object-specs';
+import { hasResult, jsonEquals, type SequentialObject } from '../object-specs';
 import { getInitialValue, type History, isOk } from '../operation-history';
 import { explainKv, explainMultiRegister, explainRegister } from './explain-register';
 

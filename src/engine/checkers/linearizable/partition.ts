@@ -7,7 +7,8 @@
  * its operation is behind the frontier.
  */
 
-import { canonicalJson, type SequentialObject } from '../object-specs';
+import { canonicalJson } from '#/engine/sim';
+import type { SequentialObject } from '../object-specs';
 import { getInitialValue, type History, type HistoryOperation, isOpen } from '../operation-history';
 import type { Automaton } from './automaton';
 

@@ -10,7 +10,7 @@ import { casRegister, register } from './register';
 import type { SequentialObject } from './sequential-object';
 import { set } from './set';
 
-export { canonicalJson, jsonEquals } from './canonical-json';
+export { jsonEquals } from './json-equals';
 export {
   createRelevanceFilter,
   findHistoryError,

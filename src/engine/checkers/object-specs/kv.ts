@@ -1,7 +1,8 @@
 /** A key-value store with `get`, `put` and string `append`. A missing key reads as null. */
 
+import { canonicalJson } from '#/engine/sim';
 import type { HistoryOperation } from '../operation-history';
-import { canonicalJson, jsonEquals } from './canonical-json';
+import { jsonEquals } from './json-equals';
 import { findLatestWriters } from './latest-writers';
 import { hasResult, type SequentialObject } from './sequential-object';
 

@@ -1,8 +1,9 @@
 /** A set of registers that transactions read and write atomically. */
 
 import type { Json } from '#/engine/sim';
+import { canonicalJson } from '#/engine/sim';
 import type { HistoryOperation } from '../operation-history';
-import { canonicalJson, jsonEquals } from './canonical-json';
+import { jsonEquals } from './json-equals';
 import { getPairwiseDependencies, hasResult, type SequentialObject, type State } from './sequential-object';
 
 type Step = readonly ['read' | 'write', string, Json];

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '#/engine/sim';
+import { canonicalJson } from '#/engine/sim';
 import { type ObjectName, objectNames } from '../names';
 import type { HistoryOperation } from '../operation-history';
 import { randomHistory } from '../random-histories.fixture';
-import { canonicalJson, findHistoryError, getSequentialObject, jsonEquals, type State } from './index';
+import { findHistoryError, getSequentialObject, jsonEquals, type State } from './index';
 
 type Call = Partial<HistoryOperation> & { readonly type: string };
 

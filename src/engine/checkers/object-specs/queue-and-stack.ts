@@ -1,9 +1,10 @@
 /** A FIFO queue and a LIFO stack. Removing from an empty one returns null. */
 
 import type { Json } from '#/engine/sim';
+import { canonicalJson } from '#/engine/sim';
 import type { ObjectName } from '../names';
 import { type HistoryOperation, isOk } from '../operation-history';
-import { canonicalJson, jsonEquals } from './canonical-json';
+import { jsonEquals } from './json-equals';
 import { getPairwiseDependencies, hasResult, type SequentialObject, type State } from './sequential-object';
 
 /** The operation types of a container, and the end that it removes from. */

@@ -1,8 +1,9 @@
 /** A register with `read` and `write`, and a variant that adds compare-and-set (`cas`). */
 
 import type { Json } from '#/engine/sim';
+import { canonicalJson } from '#/engine/sim';
 import { type HistoryOperation, isOk } from '../operation-history';
-import { canonicalJson, jsonEquals } from './canonical-json';
+import { jsonEquals } from './json-equals';
 import { findLatestWriters } from './latest-writers';
 import { hasResult, type SequentialObject } from './sequential-object';
 

@@ -1,7 +1,8 @@
 /** A grow-only set with `add` and `read`. */
 
 import type { Json } from '#/engine/sim';
-import { canonicalJson, jsonEquals } from './canonical-json';
+import { canonicalJson } from '#/engine/sim';
+import { jsonEquals } from './json-equals';
 import { getPairwiseDependencies, hasResult, type SequentialObject } from './sequential-object';
 
 const getElements = (value: Json | undefined): readonly Json[] => (value ?? []) as readonly Json[];

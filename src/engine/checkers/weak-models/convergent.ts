@@ -1,9 +1,9 @@
 /** Convergence: all replicas hold the same value at quiescence. Reads are not constrained. */
 
+import { canonicalJson } from '#/engine/sim';
 import { formatList } from '#/engine/text';
 import type { CheckResult } from '../check-result';
 import { formatQuotedValue } from '../format-operation';
-import { canonicalJson } from '../object-specs';
 import type { History } from '../operation-history';
 
 export function checkConvergent(history: History): CheckResult {

@@ -3,7 +3,7 @@
  * heuristic, to choose among writes of equal values.
  */
 
-import { canonicalJson } from '../object-specs';
+import { canonicalJson } from '#/engine/sim';
 import { getInitialValue, type History, type HistoryOperation, isOk, isOpen } from '../operation-history';
 
 /** In a reads-from assignment, marks a read that returned the initial value. */

@@ -8,8 +8,9 @@
  */
 
 import type { Json } from '#/engine/sim';
+import { canonicalJson } from '#/engine/sim';
 import type { BudgetTracker } from '../budget-tracker';
-import { canonicalJson, type SequentialObject, type State } from '../object-specs';
+import type { SequentialObject, State } from '../object-specs';
 import { getInitialValue, type History, type HistoryOperation, isOk } from '../operation-history';
 import { ConfigurationSet } from './configuration-set';
 import { at } from './execution';

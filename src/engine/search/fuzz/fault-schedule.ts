@@ -4,7 +4,7 @@
  */
 
 import type { Micros } from '#/engine/sim';
-import type { FaultEvent, Trial } from '../trial';
+import type { FaultEvent, FuzzCase } from '../trial';
 import { getWeightedGenerators } from './fault-generators';
 import type { NemesisConfig } from './nemesis';
 import { createRng, pickLogUniform, pickOne, type Rng } from './rng';
@@ -104,7 +104,7 @@ const MAX_SHIFT_US = 400_000;
  * Returns a trial with a new simulation seed and some faults shifted in time. A perturbed failure often fails
  * again, sometimes sooner, whereas a fresh schedule rarely fails at all.
  */
-export function perturbTrial({ calls, faults }: Trial, seed: number, scheduleIndex: number): Trial {
+export function perturbTrial({ calls, faults }: FuzzCase, seed: number, scheduleIndex: number): FuzzCase {
   const rng = createRng(seed, scheduleIndex);
   const simulationSeed = rng(1 << 20);
   const shiftedFaults = faults.map((fault) => {

@@ -8,9 +8,9 @@ import { type CausalSlice, findCausalSlice } from '../shrink/causal-slice';
 import { shrink } from '../shrink/shrink';
 import {
   type CheckOptions,
+  type FuzzCase,
   type Property,
   runTrial,
-  type Trial,
   type TrialResult,
   type Violation,
 } from '../trial';
@@ -20,7 +20,7 @@ import { createNemesisConfig, type NemesisConfig, type NemesisOptions } from './
 export interface FuzzOptions extends NemesisOptions {
   readonly protocol: Protocol;
   /** Builds the configuration for a trial. A null seed selects the scenario's own seed. */
-  readonly createConfig: (trial: Pick<Trial, 'seed' | 'calls'>) => SimulationConfig;
+  readonly createConfig: (trial: Pick<FuzzCase, 'seed' | 'calls'>) => SimulationConfig;
   /** The scenario's client calls. */
   readonly workload: readonly Invocation[];
   readonly properties: readonly Property[];
@@ -49,10 +49,10 @@ export interface Counterexample {
   readonly scheduleIndex: number;
   /** The commands of the original failing run. */
   readonly steps: readonly Step[];
-  readonly trial: Trial;
+  readonly trial: FuzzCase;
   /** The minimized run, in which the property stays violated from `violation` until the end. */
   readonly shrunk: {
-    readonly trial: Trial;
+    readonly trial: FuzzCase;
     readonly steps: readonly Step[];
     readonly violation: Violation;
     readonly events: number;
@@ -107,10 +107,10 @@ export function* fuzz(options: FuzzOptions): Generator<FuzzProgress, FuzzResult>
 interface Failure {
   readonly scheduleIndex: number;
   readonly result: TrialResult;
-  readonly trial: Trial;
+  readonly trial: FuzzCase;
 }
 
-const toTrial = (seed: number | null, { steps }: TrialResult, calls: Trial['calls']): Trial => ({
+const toTrial = (seed: number | null, { steps }: TrialResult, calls: FuzzCase['calls']): FuzzCase => ({
   seed,
   faults: steps.map(({ at, command }) => ({ at, command })),
   calls,
@@ -202,7 +202,11 @@ const getSize = ({ shrunk }: Counterexample): number =>
   (shrunk.slice?.steps ?? Number.POSITIVE_INFINITY) + shrunk.steps.length;
 
 /** Finds when a trial's violation starts, and its causal slice. */
-function explainFailure({ createConfig, protocol }: FuzzOptions, targetChecks: CheckOptions, trial: Trial) {
+function explainFailure(
+  { createConfig, protocol }: FuzzOptions,
+  targetChecks: CheckOptions,
+  trial: FuzzCase,
+) {
   const config = createConfig(trial);
   const location = locateViolation(config, protocol, trial, targetChecks);
   const slice = findCausalSlice(
@@ -226,7 +230,7 @@ function* shrinkFailure(
 ): Generator<FuzzProgress, Counterexample> {
   const { createConfig, protocol, maxShrinkRuns } = options;
   let steps = trial.faults.length;
-  const fails = (candidate: Trial): boolean => {
+  const fails = (candidate: FuzzCase): boolean => {
     const { violation, events } = runTrial(createConfig(candidate), protocol, candidate.faults, targetChecks);
     budgetUsed.events += events;
     if (violation === null) return false;
@@ -260,7 +264,7 @@ function* shrinkFailure(
 function locateViolation(
   config: SimulationConfig,
   protocol: Protocol,
-  { faults }: Trial,
+  { faults }: FuzzCase,
   { properties }: CheckOptions,
 ): { readonly steps: readonly Step[]; readonly violation: Violation; readonly events: number } {
   const currentViolation: { since: Violation | null } = { since: null };

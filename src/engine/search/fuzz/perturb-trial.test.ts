@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
 import { type Command, nodeId } from '#/engine/sim';
-import type { Trial } from '../trial';
+import type { FuzzCase } from '../trial';
 import { perturbTrial } from './fault-schedule';
 
 const restartAt = (at: number) => ({
   at,
   command: { verb: 'restart', node: nodeId(`n${at}`) } satisfies Command,
 });
-const trial: Trial = { seed: 7, faults: [restartAt(0), restartAt(1_000), restartAt(500_000)], calls: [] };
+const trial: FuzzCase = { seed: 7, faults: [restartAt(0), restartAt(1_000), restartAt(500_000)], calls: [] };
 const perturbedTrials = Array.from({ length: 50 }, (_, index) => perturbTrial(trial, 1, index));
 
 it('keeps the same commands and calls, sorted by time and never before time 0', () => {
-  const serializeCommands = ({ faults }: Trial) =>
+  const serializeCommands = ({ faults }: FuzzCase) =>
     faults.map((fault) => ('command' in fault ? JSON.stringify(fault.command) : '')).sort();
   for (const candidate of perturbedTrials) {
     expect(serializeCommands(candidate)).toEqual(serializeCommands(trial));

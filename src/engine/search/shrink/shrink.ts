@@ -4,7 +4,7 @@
  */
 
 import type { Command, Micros } from '#/engine/sim';
-import type { FaultEvent, Trial } from '../trial';
+import type { FaultEvent, FuzzCase } from '../trial';
 import { ddmin } from './ddmin';
 
 const ROUNDING_UNITS_US = [100_000, 10_000, 1_000];
@@ -75,14 +75,14 @@ const MIN_START_US = 100_000;
  * @param maxRuns The maximum number of calls to `fails`.
  */
 export function* shrink(
-  trial: Trial,
-  fails: (trial: Trial) => boolean,
+  trial: FuzzCase,
+  fails: (trial: FuzzCase) => boolean,
   maxRuns: number,
-): Generator<undefined, Trial> {
+): Generator<undefined, FuzzCase> {
   let runsLeft = maxRuns;
   let best = trial;
   /** Accepts a candidate if it still fails. */
-  const tryCandidate = (candidate: Trial): boolean => {
+  const tryCandidate = (candidate: FuzzCase): boolean => {
     if (runsLeft <= 0) return false;
     runsLeft--;
     if (!fails(candidate)) return false;
@@ -103,10 +103,10 @@ export function* shrink(
 }
 
 /** Returns the time of the first call or fault. */
-const getStartTime = ({ calls, faults }: Trial): Micros =>
+const getStartTime = ({ calls, faults }: FuzzCase): Micros =>
   Math.min(...[...calls, ...faults].map(({ at }) => at));
 
-const shiftEarlier = ({ calls, seed, faults }: Trial, byUs: Micros): Trial => ({
+const shiftEarlier = ({ calls, seed, faults }: FuzzCase, byUs: Micros): FuzzCase => ({
   seed,
   calls: calls.map((call) => ({ ...call, at: call.at - byUs })),
   faults: faults.map((fault) => ({ ...fault, at: fault.at - byUs })),
@@ -115,14 +115,14 @@ const shiftEarlier = ({ calls, seed, faults }: Trial, byUs: Micros): Trial => ({
 /** Simplifies the fault at index `i`, then minimizes its list of links. */
 function* shrinkFault(
   i: number,
-  getBest: () => Trial,
-  tryCandidate: (trial: Trial) => boolean,
+  getBest: () => FuzzCase,
+  tryCandidate: (trial: FuzzCase) => boolean,
 ): Generator<undefined, void> {
-  const withFault = (fault: FaultEvent): Trial => {
+  const withFault = (fault: FaultEvent): FuzzCase => {
     const faults = getBest().faults.map((existing, j) => (j === i ? fault : existing));
     return { ...getBest(), faults };
   };
-  const isSorted = ({ faults }: Trial) =>
+  const isSorted = ({ faults }: FuzzCase) =>
     faults.every(({ at }, j) => j === 0 || at >= (faults[j - 1] as FaultEvent).at);
   for (const fault of simplifyFault(getBest().faults[i] as FaultEvent)) {
     yield;

@@ -1,6 +1,7 @@
 /** An attack on an order: the digit that Nora writes, what your router passes on, and what Sam reads. */
 
-import type { Mark, NodePlace, Point, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
+import type { SceneTone } from '#/engine/contracts/display';
+import type { Mark, NodePlace, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import { formatCount } from '#/engine/text';
 import { formatSecureOrder } from '../display';

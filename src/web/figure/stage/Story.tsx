@@ -5,7 +5,7 @@ import { getDisplayStatus } from '#/engine/scenario/result';
 import { formatStageReason } from '#/engine/scenario/stage-result';
 import { isAtStop } from '#/web/player';
 import { ArrowRightIcon, attachUnits, Button, CheckIcon, CloseIcon, cx } from '#/web/ui';
-import type { FigureTask } from '../figure-props';
+import type { FigureTask, Prediction } from '../figure-props';
 import { PropertyBadges } from '../panels/PropertyBadges';
 import { StatusIcon } from '../panels/StatusIcon';
 import { useHeldValue } from '../panels/use-held-value';
@@ -14,13 +14,6 @@ import { findIdleFault } from './find-idle-fault';
 import { OutcomeStrip, Tiles } from './Outcomes';
 import styles from './StageFigure.module.css';
 import { usePosition } from './use-position';
-
-export interface Prediction {
-  readonly options: readonly { readonly id: string; readonly text: string; readonly isCorrect: boolean }[];
-  /** The learner's answer, which may be from an earlier visit. */
-  readonly chosenId: string | null;
-  readonly onChoose: (id: string) => void;
-}
 
 /** A steady run never ends, so a screen reader gets its sentence this often at most. */
 const SPOKEN_HOLD_MS = 5_000;

@@ -1,4 +1,3 @@
-import type { SearchMatch } from './search-lessons';
 import { findMatchingWords, findWords } from './search-words';
 
 const BLOCKS = 'h2, h3, p, li, dl, dd, pre, tr, figcaption';
@@ -7,7 +6,13 @@ const BLOCKS = 'h2, h3, p, li, dl, dd, pre, tr, figcaption';
  * Scrolls to a passage of the page, and highlights its matching words. Does nothing if the passage is not on the
  * screen, as a later quiz question is not: the router has then scrolled to its section.
  */
-export function revealPassage({ text, words }: Pick<SearchMatch, 'text' | 'words'>): void {
+export function revealPassage({
+  text,
+  words,
+}: {
+  readonly text: string;
+  readonly words: readonly string[];
+}): void {
   globalThis.CSS?.highlights?.delete('search');
   const wanted = findWords(text).map(({ word }) => word);
   const candidates = [...document.querySelectorAll<HTMLElement>(`main :is(${BLOCKS})`)].filter((element) => {

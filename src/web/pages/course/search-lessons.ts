@@ -1,9 +1,11 @@
 /** Full-text search over the course. Import it lazily: it brings MiniSearch, the glossary and every lesson's text. */
+
 import { lessons } from 'virtual:lesson-search';
 import { loadSections } from 'virtual:search-passages';
 import type { Passage, Section } from '#/course/passage';
 import { type GlossaryEntry, glossaryEntries } from '#/web/pages/glossary/glossary-entries';
 import type { SearchableLesson } from '#/web/pages/lesson/lesson-module';
+import { PAGE_PATHS } from '#/web/router/route';
 import { sitePages } from '#/web/router/site-pages';
 import { createIndex, type IndexEntry } from './search-index';
 import { getExcerpt } from './search-words';
@@ -77,7 +79,8 @@ function listSectionEntries({ texts, errors = [], ...place }: Section): Entry[] 
   ];
 }
 
-const pageEntries = Object.values(sitePages).flatMap(({ path, title, description }) => {
+const pageEntries = Object.entries(sitePages).flatMap(([page, { title, description }]) => {
+  const path = `/${PAGE_PATHS[page as keyof typeof sitePages]}`;
   const passage = { slug: null, title, path, section: '', text: description };
   return [
     toPhraseEntry(passage, `${title} ${path}`, BOOSTS.name),

@@ -3,9 +3,9 @@
 import { createDesignExercise } from '#/course/exercises/design/design-exercise';
 import { EffectCache } from '#/course/exercises/effect-cache';
 import type { Exercise } from '#/course/exercises/exercise';
+import type { Faults } from '#/course/exercises/exercise-run';
 import { createScenario, type ExerciseRun } from '#/course/exercises/exercise-run';
 import { createModule } from '#/course/exercises/module';
-import type { Faults } from '#/course/exercises/program';
 import { withConsistencyChecker } from '#/engine/scenario/consistency-checker';
 import { animationTicker, Player, type Tries } from '#/web/player';
 import { runCode } from '#/web/workers/exercise-client';

@@ -1,11 +1,11 @@
 /** A run as lanes, with its messages, state bands, marks and notes. */
 
 import {
+  type LaneRun,
   NAME_WIDTH,
   type SceneBand,
   type SceneLayout,
   type SceneMessage,
-  type SceneRun,
 } from '#/course/pictures/scene/drawing';
 import { XTicks } from '#/web/drawing/charts';
 import { Arrow, Lane } from '#/web/drawing/lanes';
@@ -162,7 +162,7 @@ export function LaneEvents({
 }
 
 /** Puts a note's number beside its event: outside the outer lanes if there is room, and otherwise after the event. */
-function placeNumber(run: SceneRun, geometry: LaneGeometry, row: number, at: number, last: number): Point {
+function placeNumber(run: LaneRun, geometry: LaneGeometry, row: number, at: number, last: number): Point {
   const clearance = getClearance(run, geometry, row, at);
   const outwards = row < last / 2 ? -1 : 1;
   if (!Number.isInteger(row)) {
@@ -201,7 +201,7 @@ function Band({ band, geometry, isNarrow }: { band: SceneBand; geometry: LaneGeo
 }
 
 /** Tells the run in time order, for screen readers. The narrow form lists its notes separately. */
-export function describeRun({ lanes }: Pick<SceneLayout, 'lanes'>, run: SceneRun, isNarrow: boolean): string {
+export function describeRun({ lanes }: Pick<SceneLayout, 'lanes'>, run: LaneRun, isNarrow: boolean): string {
   const getName = (row: number) => lanes[row]?.label;
   const events = [
     ...run.partitions.map((partition) => ({

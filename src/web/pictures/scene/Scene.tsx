@@ -1,6 +1,6 @@
 /** One run or two, as lanes or charts. A single run has a wide and a narrow form, of which CSS shows one. */
 
-import type { SceneLayout, SceneRun } from '#/course/pictures/scene/drawing';
+import type { LaneRun, SceneLayout } from '#/course/pictures/scene/drawing';
 import type { ScenePicture } from '#/course/pictures/scene/scene';
 import { PictureFrame } from '../PictureFrame';
 import { NoteList } from '../primitives/Note';
@@ -49,5 +49,5 @@ export function Scene({ picture }: { readonly picture: ScenePicture }) {
 }
 
 /** Estimates the lines that the notes take in a list. */
-const measure = (notes: SceneRun['notes']): number =>
+const measure = (notes: LaneRun['notes']): number =>
   notes.reduce((sum, { title, text }) => sum + 1 + (title.length + text.length) / 40, 0);

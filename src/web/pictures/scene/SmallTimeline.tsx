@@ -1,6 +1,6 @@
 /** A run as lanes in half of a picture's width, for the kinds that show something beside it. */
 
-import type { SceneLane, SceneRun } from '#/course/pictures/scene/drawing';
+import type { LaneRun, SceneLane } from '#/course/pictures/scene/drawing';
 import { Lane } from '#/web/drawing/lanes';
 import { cx } from '#/web/ui';
 import { Icon } from '../primitives/Card';
@@ -29,7 +29,7 @@ export function getSmallGeometry(gaps: readonly number[]): LaneGeometry {
 
 interface Props {
   readonly lanes: readonly SceneLane[];
-  readonly run: SceneRun;
+  readonly run: LaneRun;
   readonly geometry: LaneGeometry;
   /** Replaces the account of the run for screen readers. */
   readonly description?: string | undefined;

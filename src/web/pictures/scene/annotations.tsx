@@ -1,14 +1,14 @@
 /** What lanes and charts share: labels, the notes around a wide drawing, and the ticks under it. */
 
 import type { ReactNode } from 'react';
-import type { SceneLayout, SceneNote, SceneRun } from '#/course/pictures/scene/drawing';
+import type { LaneRun, SceneLayout, SceneNote } from '#/course/pictures/scene/drawing';
 import { XTicks } from '#/web/drawing/charts';
 import { NOTE_HEIGHT, Note } from '../primitives/Note';
 import styles from './Scene.module.css';
 
 export interface ViewProps {
   readonly layout: SceneLayout;
-  readonly run: SceneRun;
+  readonly run: LaneRun;
   readonly isNarrow: boolean;
 }
 

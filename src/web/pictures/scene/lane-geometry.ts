@@ -2,10 +2,10 @@
 
 import {
   estimateWidth,
+  type LaneRun,
   MIN_AXIS_WIDTH,
   type SceneLayout,
   type SceneMessage,
-  type SceneRun,
 } from '#/course/pictures/scene/drawing';
 import type { Segment } from '#/web/drawing/geometry';
 import { type Box, placeLabels, toBox } from '#/web/drawing/place-labels';
@@ -82,7 +82,7 @@ export function getLaneGeometry(
 
 /** Returns how far a mark or band at this place reaches out from its lane, in pixels. */
 export function getClearance(
-  { marks, bands }: SceneRun,
+  { marks, bands }: LaneRun,
   geometry: LaneGeometry,
   row: number,
   at: number,
@@ -105,7 +105,7 @@ export const interpolate = (a: Point, b: Point, fraction: number): Point => ({
 });
 
 /** Returns each message's arrow, with its label where it covers the least of other labels, bands and marks. */
-export function layOutArrows(run: SceneRun, geometry: LaneGeometry): readonly Arrow[] {
+export function layOutArrows(run: LaneRun, geometry: LaneGeometry): readonly Arrow[] {
   const toPixels = ({ x, y }: Point) => [(x * geometry.width) / 100, y] as const;
   const getPixels = (row: number, at: number, offset = 0) => toPixels(geometry.getPoint(row, at, offset));
   const half = geometry.bandThickness / 2;

@@ -1,6 +1,6 @@
 /** Two runs side by side, with a curtain over everything in which they differ. */
 
-import { estimateWidth, type SceneRun } from '#/course/pictures/scene/drawing';
+import { estimateWidth, type LaneRun } from '#/course/pictures/scene/drawing';
 import type { TwoWorldsPicture } from '#/course/pictures/two-worlds';
 import { getStatusTone, toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
@@ -40,7 +40,7 @@ export function TwoWorlds({ picture }: { readonly picture: TwoWorldsPicture }) {
       );
     },
   };
-  const keepLossesHidden = (run: SceneRun): SceneRun => ({
+  const keepLossesHidden = (run: LaneRun): LaneRun => ({
     ...run,
     messages: run.messages.map((message) =>
       message.fate !== 'delivered' && !isVisible(message.sender) && isVisible(message.receiver)
@@ -49,7 +49,7 @@ export function TwoWorlds({ picture }: { readonly picture: TwoWorldsPicture }) {
     ),
   });
   /** Removes what the curtain covers, so that no label pokes out and a screen reader doesn't tell. */
-  const cover = (run: SceneRun): SceneRun => ({
+  const cover = (run: LaneRun): LaneRun => ({
     ...run,
     bands: run.bands.filter(({ row }) => isVisible(row)),
     marks: run.marks.filter(({ row }) => isVisible(row)),
@@ -60,7 +60,7 @@ export function TwoWorlds({ picture }: { readonly picture: TwoWorldsPicture }) {
       .map((message) => ({ ...message, fate: 'delivered' })),
   });
   const covered = cover(runs[0]);
-  const renderRun = (run: SceneRun, i: number) => (
+  const renderRun = (run: LaneRun, i: number) => (
     <div className={styles.world} data-covered={isCovered}>
       <p className={styles.heading}>
         Run {i + 1}
