@@ -1,7 +1,8 @@
 /** One run of an exercise as plain data, and the scenario that simulates it. */
 
+import type { TimedCommand } from '#/engine/scenario/faults';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
-import type { Command, Invocation, Micros, NodeId, TimedCommand } from '#/engine/sim';
+import type { Command, Invocation, Micros, NodeId } from '#/engine/sim';
 import type { Exercise, PlannedCall } from './exercise';
 import { LEARNER_ROLE } from './roles';
 

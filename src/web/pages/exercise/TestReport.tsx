@@ -26,13 +26,14 @@ interface Props {
   next: NextExercise | undefined;
 }
 
+function formatProgress({ phase, passed, total }: TestProgress): string {
+  if (phase === 'shrinking') return 'Found a failure. Making it smaller…';
+  if (total === 1) return 'Starting…';
+  return `Runs without a failure: ${groupDigits(String(passed))}`;
+}
+
 function Progress({ phase, passed, total }: TestProgress) {
-  const text =
-    phase === 'shrinking'
-      ? 'Found a failure. Making it smaller…'
-      : total === 1
-        ? 'Starting…'
-        : `Runs without a failure: ${groupDigits(String(passed))}`;
+  const text = formatProgress({ phase, passed, total });
   return (
     <label className={styles.progress}>
       {text}
@@ -50,6 +51,12 @@ function Headline({ icon: Icon = CloseIcon, children }: { icon?: typeof CloseIco
       <b>{children}</b>
     </p>
   );
+}
+
+function formatUnfinishedTitle(result: { readonly line: number | null; readonly verdict: string }): string {
+  if (result.line !== null) return `Line ${result.line}`;
+  if (result.verdict === 'unknown') return 'Inconclusive';
+  return 'The test could not finish';
 }
 
 function Verdict({
@@ -108,13 +115,7 @@ function Verdict({
     case 'unknown':
       return (
         <>
-          <Headline>
-            {result.line !== null
-              ? `Line ${result.line}`
-              : result.verdict === 'unknown'
-                ? 'Inconclusive'
-                : 'The test could not finish'}
-          </Headline>
+          <Headline>{formatUnfinishedTitle(result)}</Headline>
           <p>
             <InlineCode text={result.sentence} />
           </p>

@@ -195,6 +195,7 @@ export function Workbench({ slug, entry, allProgress, view, isOneColumn, onViewC
   }
   const { newerDraft } = draft;
 
+  const testLabel = hasPassed ? 'Test more' : 'Test';
   return (
     <>
       {entry && (
@@ -266,7 +267,7 @@ export function Workbench({ slug, entry, allProgress, view, isOneColumn, onViewC
         <div className={styles.verdict} data-design={!entry || undefined} data-verdict={result?.verdict}>
           <div className={styles.test}>
             <Button variant="primary" onClick={isTesting ? runner.stop : () => void test()}>
-              {isTesting ? 'Stop' : hasPassed ? 'Test more' : 'Test'}
+              {isTesting ? 'Stop' : testLabel}
             </Button>
             <span className={styles.shortcut}>Ctrl + Enter</span>
           </div>
