@@ -114,38 +114,38 @@ function drawSpotlight(spotlight: Spotlight, { bounds, obstacles, fontSize }: Su
   const ring = grow(spotlight, 4);
   const start = getNearestPoint(box, ring.at);
   const diskAt = move(box.at, [(diskWidth - box.size[0]) / 2, 0]);
-  const shapes = [
+  return [
     path(polylinePath([start, getNearestPoint(ring, start)]), { stroke: '--plum' }),
     path(boxPath(box.at, ...box.size, 8), { fill: '--well', opacity: 0.9 }),
     ...(spotlight.hasLostDisk ? [drawGlyph('disk', diskAt, DISK_SIZE, '--plum')] : []),
     ...drawLines(block, move(box.at, [diskWidth / 2, 0]), '--plum-text'),
   ];
-  return { shapes, box };
 }
 
 /** Draws someone who isn't in the scene, such as the bank, with their words above and their name below. */
 function drawVisitor({ person, mood, says }: Reaction, { bounds, obstacles, fontSize }: Surroundings) {
-  if (!says) return [];
+  if (!says) return null;
   const faceSize = 3.6 * fontSize;
   const bodyHeight = GAP + faceSize + fontSize;
   const blocks = listBlocks(says, fontSize, [18, 12 + bodyHeight]);
   const { block, box, covered } = findRoom(blocks, move(bounds.at, bounds.size, 0.35), bounds, obstacles);
-  if (covered > MAX_COVERED_SHARE * box.size[0] * box.size[1]) return [];
+  if (covered > MAX_COVERED_SHARE * box.size[0] * box.size[1]) return null;
   const bubble: Box = { at: move(box.at, [0, -bodyHeight / 2]), size: move(box.size, [0, -bodyHeight]) };
   const at = move(bubble.at, [0, bubble.size[1] / 2 + GAP + faceSize / 2]);
   const name = { lines: [person], fontSize: 0.85 * fontSize };
-  return [
+  const shapes = [
     drawPerson(person, mood, at, faceSize),
     ...drawBubble(block, bubble, { at, size: [faceSize, faceSize] }),
     ...drawLines(name, move(at, [0, faceSize / 2 + 0.6 * fontSize]), '--ink'),
   ];
+  return { shapes, box };
 }
 
-function drawSpeech(model: StageModel, reaction: Reaction, surroundings: Surroundings): readonly Shape[] {
+function drawSpeech(model: StageModel, reaction: Reaction, surroundings: Surroundings) {
   const { bounds, obstacles, fontSize } = surroundings;
   const person = model.marks.find((mark) => mark.type === 'person' && mark.name === reaction.person);
   if (person?.type !== 'person') return drawVisitor(reaction, surroundings);
-  if (!reaction.says) return [];
+  if (!reaction.says) return null;
   const speaker: Box = { at: person.at, size: [person.size, person.size] };
   const place = (text: string) =>
     findRoom(listBlocks(text, fontSize, [20, 12]), person.at, bounds, [
@@ -156,7 +156,8 @@ function drawSpeech(model: StageModel, reaction: Reaction, surroundings: Surroun
   const isNear = getOverlap(plain.box, grow(speaker, 3 * GAP)) > 0;
   // From further away, the tail could point at someone else.
   const { block, box, covered } = isNear ? plain : place(`${reaction.person}: ${reaction.says}`);
-  return covered > MAX_COVERED_SHARE * box.size[0] * box.size[1] ? [] : drawBubble(block, box, speaker);
+  if (covered > MAX_COVERED_SHARE * box.size[0] * box.size[1]) return null;
+  return { shapes: drawBubble(block, box, speaker), box };
 }
 
 /** Gives the affected person the mood of the result, which may be more than they knew during the run. */
@@ -181,10 +182,9 @@ export function drawResult(
     ...(spotlight ? [grow(spotlight, 7)] : []),
   ];
   const fontSize = clamp(13.5 / scale, 18, 21);
+  // The speech chooses first, because a line joins the label to its place from anywhere.
+  const speech = reaction && drawSpeech(model, reaction, { bounds, obstacles, fontSize });
+  if (speech) obstacles.push(grow(speech.box, 6));
   const label = spotlight && drawSpotlight(spotlight, { bounds, obstacles, fontSize });
-  if (label) obstacles.push(grow(label.box, 6));
-  return {
-    label: label?.shapes ?? [],
-    speech: reaction ? drawSpeech(model, reaction, { bounds, obstacles, fontSize }) : [],
-  };
+  return { label: label ?? [], speech: speech?.shapes ?? [] };
 }

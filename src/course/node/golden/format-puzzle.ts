@@ -7,7 +7,8 @@
  */
 
 import { type CasePlays, getCaseKey } from '../../puzzles/audit-break';
-import { startBreak } from '../../puzzles/break';
+import { meetsGoals, startBreak } from '../../puzzles/break';
+import { findDecisiveAct } from '../../puzzles/decisive-act';
 import { type Design, formatDesign, getTrialVariant, listDesigns } from '../../puzzles/defend';
 import { describeMoves, formatMove, getToken } from '../../puzzles/describe-play';
 import { findAttack } from '../../puzzles/find-attack';
@@ -61,6 +62,14 @@ function formatStamp({ status, text, missedLimit, reaction }: Outcome): string {
   return parts.join(', ');
 }
 
+function formatSpotlight(puzzle: BreakPuzzle, win: Play): string {
+  const act = findDecisiveAct(win, (judge) => meetsGoals(puzzle, judge));
+  if (!act) return 'none';
+  if (act.type === 'action') return act.action.label;
+  const { kind, nth, from, to } = act.message.sent;
+  return `${act.type} ${kind} ${nth} ${from}>${to}`;
+}
+
 function formatSolution(win: Play, keepNew: NewItemFilter): string[] {
   const moves = describeMoves(win);
   const marks = win.path.map((step) => drawPosition(step).marks);
@@ -83,6 +92,7 @@ function formatBreak({ puzzle, module, solution }: LoadedPuzzle<BreakPuzzle>, pl
     ...puzzle.goals.map(({ text }) => `goal: ${text}`),
     ...formatSolution(win, keepNew),
     `stamp: ${formatStamp(getBreakOutcome(puzzle, win))}`,
+    `spotlight: ${formatSpotlight(puzzle, win)}`,
   ];
   function addPlay(heading: string, play: Play): void {
     lines.push(heading, `  #${hashPlay(play)} ${play.moveIds.join(', ')}`, ...formatNewItems(play, keepNew));
