@@ -36,13 +36,17 @@ const EMOJI = /\p{Emoji_Presentation}/gu;
 const MARKETING_WORD =
   /\b(?:seamless(?:ly)?|effortless(?:ly)?|blazing(?:ly)?|world-class|cutting-edge|best-in-class|revolutionary|game-chang\w+|supercharge\w*|next-level|powerful|stunning)\b/gi;
 
+/** The people on the stage may exclaim, unlike the course itself. */
+const isSpeech = ({ text }: SourceFile, { offset }: TextSpan): boolean =>
+  /\bsays: ['`]?$/.test(text.slice(Math.max(0, offset - 8), offset));
+
 const neutralTone: Rule = {
   name: 'neutral tone',
   fix: 'state the fact plainly',
   check: (files) =>
     files.flatMap((file) =>
       findReadableText(file).flatMap((span) => [
-        ...findMatches(file, span, EXCLAMATION, 'no exclamation marks'),
+        ...(isSpeech(file, span) ? [] : findMatches(file, span, EXCLAMATION, 'no exclamation marks')),
         ...findMatches(file, span, EMOJI, 'no emoji'),
         ...findMatches(file, span, MARKETING_WORD, 'no marketing words'),
       ]),
@@ -56,6 +60,7 @@ const neutralTone: Rule = {
   ],
   valid: [
     example('code in a page', 'lessons/a/lesson.mdx', 'Write `!lost` here.\n\n```ts\nif (!lost) go!\n```'),
+    example('a person’s speech', 'lessons/a/puzzles.ts', "const reaction = { says: 'My pizza!' };"),
     example('an image', 'README.md', '![The figure of a lesson](public/screenshot.png)'),
     example('negation', 'src/web/pages/a.tsx', 'const element = <p hidden={!open}>{a !== b}</p>;'),
     example('arrows and check marks', 'src/web/figure/a.ts', "const label = 'a → b ✓';"),
