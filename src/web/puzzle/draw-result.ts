@@ -3,7 +3,7 @@
 import { cross, range } from 'd3-array';
 import type { Outcome } from '#/course/puzzles/outcome';
 import type { Point } from '#/engine/contracts';
-import { clamp, getDirection, getDistance, getNormal, move } from '#/web/drawing/geometry';
+import { clamp, getDirection, getDistance, getNormal, interpolate, move } from '#/web/drawing/geometry';
 import { drawPerson } from '#/web/drawing/people';
 import { type Box, getOverlap } from '#/web/drawing/place-labels';
 import { boxPath, type Colour, drawGlyph, path, polylinePath, type Shape } from '#/web/drawing/shapes';
@@ -179,6 +179,9 @@ export function drawResult(
   const obstacles = [
     ...listMarkBoxes(model.marks, 1).map((box) => grow(box, 2)),
     ...model.nodes.map(({ place, tag }) => grow(place, tag ? GAP : 3)),
+    ...model.cracks.flatMap(({ line }) =>
+      range(0, 1.01, 0.1).map((share): Box => ({ at: interpolate(line, share), size: [GAP, GAP] })),
+    ),
     ...(spotlight ? [grow(spotlight, 7)] : []),
   ];
   const fontSize = clamp(13.5 / scale, 18, 21);

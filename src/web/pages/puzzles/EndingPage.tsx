@@ -16,7 +16,7 @@ import styles from './EndingPage.module.css';
 import { GameFrame } from './GameFrame';
 import { PuzzleCard } from './PuzzleCard';
 import { PuzzleLink } from './PuzzleLink';
-import { GAME_TITLE } from './puzzle-order';
+import { FINALE_PATH, GAME_TITLE } from './puzzle-order';
 import { suggestPuzzles } from './suggest-puzzles';
 
 const SUGGESTION_COUNT = 3;
@@ -36,7 +36,14 @@ export function EndingPage() {
     .filter((puzzle) => !levels.includes(puzzle))
     .slice(0, SUGGESTION_COUNT);
   return (
-    <GameFrame links={<Link to="/course/">Course</Link>}>
+    <GameFrame
+      links={
+        <>
+          <Link to={FINALE_PATH}>Finale</Link>
+          <Link to="/course/">Course</Link>
+        </>
+      }
+    >
       <div className={styles.ending}>
         <div className={styles.summary}>
           <PageTitle>{solvedCount > 0 ? 'You were the network' : 'Nothing is broken yet'}</PageTitle>
