@@ -298,6 +298,8 @@ describe('Quiz', () => {
   });
 
   it('shows a step’s mark only once its run has ended', async () => {
+    // With reduced motion, the run would end at once.
+    vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener() {}, removeEventListener() {} }));
     await openQuiz();
     press(/^Step 3/);
     const getSteps = () => page.querySelector('[aria-label="Quiz steps"]')?.innerHTML;
