@@ -1,4 +1,4 @@
-import { definePuzzles, run, say, second, set } from '#/course/author';
+import { definePuzzles, not, run, say, second, set } from '#/course/author';
 import scenario, { withBuffer, withPictures } from './scenario';
 
 const resizeAt = (seconds: number, kB: number) => ({
@@ -31,6 +31,21 @@ export default definePuzzles({
   trials: [
     {
       title: 'Overload',
+      outcomes: [
+        {
+          when: [not(run.counts('late', { atMost: 10 })), run.counts('burnt', 1)],
+          text: 'Seen {late} s late: pizza burnt',
+          status: 'violated',
+          unit: '# s',
+          reaction: { person: 'Sam', mood: 'upset', says: 'I was watching old pictures!' },
+        },
+        {
+          when: [run.counts('burnt', 0)],
+          text: 'Seen {late} s late: pizza saved',
+          status: 'ok',
+          reaction: { person: 'Sam', mood: 'pleased', says: 'Fewer pictures, but fresh enough.' },
+        },
+      ],
       failures: [
         say(
           'The pizza burnt. Sam saw it {late} s late, because its picture had to wait for all the older ones in the buffer.',
@@ -42,6 +57,20 @@ export default definePuzzles({
     {
       title: 'Burst',
       variant: { ...withPictures(100), script: [resizeAt(20.5, 250), resizeAt(24.5, 100)] },
+      outcomes: [
+        {
+          when: [run.counts('missing', { atLeast: 1 })],
+          text: 'Buffer full: {missing} pictures lost',
+          status: 'degraded',
+          reaction: { person: 'Sam', mood: 'upset', says: 'My video has a gap!' },
+        },
+        {
+          when: [run.counts('missing', 0), run.counts('burnt', 0)],
+          text: 'Pizza saved, no picture lost',
+          status: 'ok',
+          reaction: { person: 'Sam', mood: 'pleased', says: 'The buffer held the whole burst.' },
+        },
+      ],
       failures: [
         say(
           'The buffer dropped {missing} pictures. With more room, they could have waited until the burst was over.',

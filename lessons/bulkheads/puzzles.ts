@@ -1,4 +1,4 @@
-import { definePuzzles, not, now, run, say, second } from '#/course/author';
+import { definePuzzles, not, run, say, second } from '#/course/author';
 import scenario, { withSplitPools, withWorkers } from './scenario';
 
 /** A healthy review takes three times as long as an order. */
@@ -6,14 +6,10 @@ const NORMAL_FACTOR = 3;
 
 const failsOften = (node: string) => not(run.measures('errors', [0, 12], { node, atMost: 0.05 }));
 
-const tooFewForOrders = say(
-  '{measure} of orders failed. One worker can handle only 20 orders per second, and the others aren’t allowed to help.',
-  failsOften('customers'),
-);
-
 export default definePuzzles({
   kind: 'defend',
-  id: 'divide-the-workers',
+  id: 'size-the-pools',
+  replaces: ['divide-the-workers'],
   title: 'Keep the orders going',
   rules:
     'Each second brings 30 orders and 30 review requests. An order holds a worker for 50 ms, a review normally for 150 ms. Serve 95 % of both. If reviews take 3 s, save just the orders.',
@@ -28,10 +24,10 @@ export default definePuzzles({
     {
       label: 'Workers',
       options: [
-        { id: 'shared', label: '18 shared by orders and reviews', variant: withWorkers(18) },
-        { id: 'six-three', label: '6 for orders, 3 for reviews', variant: withSplitPools(9, 3) },
         { id: 'three-six', label: '3 for orders, 6 for reviews', variant: withSplitPools(9, 6) },
-        { id: 'one-eight', label: '1 for orders, 8 for reviews', variant: withSplitPools(9, 8) },
+        { id: 'five-four', label: '5 for orders, 4 for reviews', variant: withSplitPools(9, 4) },
+        { id: 'six-three', label: '6 for orders, 3 for reviews', variant: withSplitPools(9, 3) },
+        { id: 'shared', label: '18 shared by orders and reviews', variant: withWorkers(18) },
       ],
     },
   ],
@@ -39,10 +35,19 @@ export default definePuzzles({
     {
       title: 'A normal day',
       variant: { knobs: { slower: NORMAL_FACTOR } },
+      outcomes: [
+        {
+          when: [failsOften('readers')],
+          text: '{measure} of reviews failed',
+          status: 'degraded',
+          unit: '#',
+          reaction: { person: 'Visitor', mood: 'upset', says: 'Reviews have too few workers!' },
+        },
+        { when: [not(failsOften('customers'))], text: 'Enough workers for both', status: 'ok' },
+      ],
       failures: [
-        tooFewForOrders,
         say(
-          '{measure} of reviews failed. Three workers can handle only 20 reviews per second, and the idle ones aren’t allowed to help.',
+          '{measure} of reviews failed. Reviews need more workers than you gave them, and the idle order workers aren’t allowed to help.',
           failsOften('readers'),
         ),
       ],
@@ -51,13 +56,26 @@ export default definePuzzles({
     {
       title: 'Reviews take 3 s',
       variant: { knobs: { slower: 60 } },
+      outcomes: [
+        {
+          when: [failsOften('customers')],
+          text: '{measure} of orders failed',
+          status: 'degraded',
+          unit: '#',
+          reaction: { person: 'Customer', mood: 'upset', says: 'No pizza, because reviews are slow?' },
+        },
+        {
+          when: [run.counts('failed orders', 0)],
+          text: 'Slow reviews, no failed order',
+          status: 'ok',
+          reaction: { person: 'Customer', mood: 'pleased', says: 'I still get my pizza!' },
+        },
+      ],
       failures: [
         say(
           '{measure} of orders failed. Slow reviews would keep 90 workers busy, so even 18 left almost none for orders.',
           failsOften('customers'),
-          now.params({ layout: 'shared' }),
         ),
-        tooFewForOrders,
       ],
       success: 'The orders went on. Slow reviews could take only their own workers.',
     },

@@ -1,7 +1,8 @@
-import { definePuzzles, ms, now, say } from '#/course/author';
+import { definePuzzles, ms, not, now, run, say } from '#/course/author';
 import scenario from './scenario';
 
 const decides = (node: string, pays: boolean) => now.node(node, { durable: { pays } });
+const allDecide = (pays: boolean) => ['B', 'C', 'D'].map((node) => decides(node, pays));
 
 export default definePuzzles({
   kind: 'break',
@@ -27,6 +28,43 @@ export default definePuzzles({
   goals: [
     say('C pays', decides('C', true)),
     say('B and D decide not to', decides('B', false), decides('D', false)),
+  ],
+  outcomes: [
+    {
+      when: [decides('C', true), decides('B', false), decides('D', false)],
+      text: 'C pays, but B and D don’t',
+      status: 'violated',
+      reaction: { person: 'On call', mood: 'upset', says: 'Three honest servers disagree!' },
+    },
+    {
+      when: [...allDecide(true)],
+      text: 'The lie is outvoted: all pay',
+      status: 'ok',
+      reaction: { person: 'On call', mood: 'pleased', says: 'The honest reports came in time.' },
+    },
+    {
+      when: [...allDecide(false)],
+      text: 'They still agree: none pays',
+      status: 'ok',
+      reaction: { person: 'On call', mood: 'calm', says: 'No server heard “pay” twice.' },
+    },
+    {
+      when: [run.counts('paying', 2), run.hasFacts({ hasRefuser: true })],
+      text: 'A split, but two servers pay',
+      status: 'violated',
+      reaction: { person: 'On call', mood: 'upset', says: 'The honest servers disagree!' },
+    },
+    {
+      when: [run.counts('paying', 1), decides('C', false)],
+      text: 'A split, but C doesn’t pay',
+      status: 'violated',
+      reaction: { person: 'On call', mood: 'upset', says: 'The honest servers disagree!' },
+    },
+    {
+      when: [not(run.counts('paying', { atLeast: 1 }), run.hasFacts({ hasRefuser: true }))],
+      text: 'No split: a server still waits',
+      status: 'degraded',
+    },
   ],
   explanations: [
     say(

@@ -44,6 +44,28 @@ export default definePuzzles({
   trials: [
     {
       title: 'Slow for 9 s',
+      outcomes: [
+        {
+          when: [staysDown, now.params({ budget: false }), not(now.params({ retries: 0 }))],
+          text: 'Retry storm: {measure} still fail',
+          status: 'violated',
+          unit: '#',
+          reaction: { person: 'On call', mood: 'upset', says: 'But the database is fast again!' },
+        },
+        {
+          when: [staysDown],
+          text: 'Long queue: {measure} still fail',
+          status: 'degraded',
+          unit: '#',
+          reaction: { person: 'On call', mood: 'upset', says: 'It’s still working on old requests!' },
+        },
+        {
+          when: [not(staysDown)],
+          text: 'The shop recovered by itself',
+          status: 'ok',
+          reaction: { person: 'On call', mood: 'pleased', says: 'I didn’t have to do anything.' },
+        },
+      ],
       failures: [
         say(
           'The database is fast again, but {measure} of calls still fail. Requests time out in its queue, and their retries refill it.',
@@ -62,6 +84,21 @@ export default definePuzzles({
     {
       title: '5 % get lost',
       variant: { knobs: { slowdown: 1 }, rules: [{ from: 'stock', to: 'database', rules: { loss: 0.05 } }] },
+      outcomes: [
+        {
+          when: [losesCalls],
+          text: 'No retries: {measure} failed',
+          status: 'degraded',
+          unit: '#',
+          reaction: { person: 'User', mood: 'upset', says: 'One lost request, and an error?' },
+        },
+        {
+          when: [not(losesCalls)],
+          text: 'Only {measure} of calls failed',
+          status: 'ok',
+          reaction: { person: 'On call', mood: 'pleased', says: 'A few retries were enough.' },
+        },
+      ],
       failures: [
         say(
           '{measure} of calls failed, more than 2 %. Without a retry, every lost request is a failed call.',

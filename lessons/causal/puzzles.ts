@@ -1,4 +1,4 @@
-import { definePuzzles, now, say, second } from '#/course/author';
+import { definePuzzles, not, now, say, second } from '#/course/author';
 import scenario, { ANSWER, causalOrder, QUESTION } from './scenario';
 
 const holdsAnswer = (node: string) => now.node(node, { state: { holdback: [{ text: ANSWER }] } });
@@ -18,6 +18,44 @@ export default definePuzzles({
   variant: { ...causalOrder, params: { resendUs: 0 } },
   network: { holds: ['post'], untilUs: 3 * second, opening: ['wait', 'wait'] },
   goals: [say('Ann’s phone holds it', holdsAnswer('Ann')), say('Cem’s phone holds it', holdsAnswer('Cem'))],
+  outcomes: [
+    {
+      when: [holdsAnswer('Ann'), holdsAnswer('Cem')],
+      text: '“Yes.” is stuck on two phones',
+      status: 'degraded',
+      reaction: { person: 'Ann', mood: 'waiting', says: 'Why doesn’t Bob answer me?' },
+    },
+    {
+      when: [holdsAnswer('Ann')],
+      text: 'Only Ann’s phone holds “Yes.”',
+      status: 'degraded',
+      reaction: { person: 'Ann', mood: 'waiting', says: 'Why doesn’t Bob answer me?' },
+    },
+    {
+      when: [holdsAnswer('Cem')],
+      text: 'Only Cem’s phone holds “Yes.”',
+      status: 'degraded',
+      reaction: { person: 'Cem', mood: 'waiting', says: 'I see no answer yet.' },
+    },
+    {
+      when: [now.stores('Ann', 'screen', ANSWER), now.stores('Cem', 'screen', ANSWER)],
+      text: 'Both see “Yes.” after its causes',
+      status: 'ok',
+      reaction: { person: 'Cem', mood: 'pleased', says: 'My phone showed the question first.' },
+    },
+    {
+      when: [not(now.stores('Bob', 'screen', ANSWER))],
+      text: 'Bob hasn’t written “Yes.”',
+      status: 'degraded',
+      reaction: { person: 'Ann', mood: 'waiting', says: 'Why doesn’t Bob answer me?' },
+    },
+    {
+      when: [now.stores('Bob', 'screen', ANSWER)],
+      text: '“Yes.” didn’t reach both phones',
+      status: 'degraded',
+      reaction: { person: 'Bob', mood: 'waiting', says: 'Did you both get my answer?' },
+    },
+  ],
   explanations: [
     say(
       'Cem’s phone waits for “Still used?”, and that saves the table. Ann’s phone waits for “Delete it?”, which Bob wasn’t answering. The app can’t know what Bob meant, so everything that he had seen counts as a cause.',

@@ -2,11 +2,12 @@ import { definePuzzles, ms, not, now, run, say } from '#/course/author';
 import scenario from './scenario';
 
 const isCancellationLost = not(run.hasFacts({ storedValues: ['cancelled', 'cancelled'] }));
-const isSlow = run.counts('writeMs', { atLeast: 51 });
+const isSlow = not(run.counts('writeMs', { atMost: 50 }));
 
 export default definePuzzles({
   kind: 'defend',
-  id: 'cancel-in-time',
+  id: 'cancel-with-bad-clocks',
+  replaces: ['cancel-in-time'],
   title: 'Cancel the order, with bad clocks',
   rules:
     'After A confirms “ordered”, B saves “cancelled” before hearing from A. Later timestamps win. Clocks may be 20 ms wrong. Asking server T takes 60 ms. Keep saves (6 ms plus waiting) within 50 ms.',
@@ -17,6 +18,27 @@ export default definePuzzles({
   ],
   scenario: { ...scenario, stop: { atUs: 310 * ms }, playbackUsPerSecond: 16 * ms },
   variant: { knobs: { error: 20, distance: 30 } },
+  outcomes: [
+    {
+      when: [isCancellationLost],
+      text: 'The cancelled pizza gets baked',
+      status: 'violated',
+      reaction: { person: 'Sam', mood: 'upset', says: 'Both servers say “ordered”!' },
+    },
+    {
+      when: [isSlow],
+      text: 'Cancelled, but saves take {writeMs} ms',
+      status: 'degraded',
+      unit: '# ms',
+      reaction: { person: 'Customer', mood: 'waiting', says: 'Why is saving so slow?' },
+    },
+    {
+      when: [not(isCancellationLost)],
+      text: 'Cancelled, and saved in {writeMs} ms',
+      status: 'ok',
+      reaction: { person: 'Sam', mood: 'pleased', says: 'I won’t bake that pizza.' },
+    },
+  ],
   choices: [
     {
       label: 'Timestamps come from',
@@ -28,7 +50,7 @@ export default definePuzzles({
     },
     {
       label: 'Wait before “done”',
-      options: [0, 20, 40, 60].map((wait) => ({
+      options: [0, 10, 20, 40].map((wait) => ({
         id: `wait-${wait}`,
         label: `${wait} ms`,
         variant: { knobs: { wait } },
@@ -50,11 +72,6 @@ export default definePuzzles({
         ),
         say(
           'The order is cancelled, but a save took {writeMs} ms. The trip to T and back alone takes 60 ms.',
-          isSlow,
-          now.params({ timestamps: 'oracle' }),
-        ),
-        say(
-          'The order is cancelled, but a save took {writeMs} ms. The wait is longer than these clocks need.',
           isSlow,
         ),
       ],

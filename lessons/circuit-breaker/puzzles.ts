@@ -5,6 +5,9 @@ const openAt = (breakerFailures: number) => ({ params: { breaker: true, breakerF
 const openFor = (seconds: number) => ({ params: { breakerOpenUs: seconds * second } });
 
 const tooManyWait = not(run.counts('failed after a wait', { atMost: 50 }));
+const tooFewPay = not(run.counts('share', { atLeast: 60 }));
+/** The outage ends at 8 s. */
+const staysOpen = not(run.measures('errors', [10, 11], { atMost: 0 }));
 
 export default definePuzzles({
   kind: 'defend',
@@ -48,16 +51,52 @@ export default definePuzzles({
     {
       title: '30 % get lost',
       variant: { knobs: { down: 0, lost: 30 } },
+      outcomes: [
+        {
+          when: [tooFewPay],
+          text: 'Only {share} % could pay',
+          status: 'degraded',
+          unit: '# %',
+          reaction: { person: 'Customer', mood: 'upset', says: 'The breaker didn’t let me try!' },
+        },
+        {
+          when: [not(tooFewPay)],
+          text: '{share} % could still pay',
+          status: 'ok',
+          reaction: { person: 'Customer', mood: 'pleased', says: 'My payment went through.' },
+        },
+      ],
       failures: [
         say(
           'Only {share} % could pay. Payments was running, but the breaker opened and stopped {failed at once} calls. Most of them would have worked.',
-          not(run.counts('share', { atLeast: 60 })),
+          tooFewPay,
         ),
       ],
       success: '{share} % could pay. No call was stopped, so only the lost requests failed.',
     },
     {
       title: 'Dead for 5 s',
+      outcomes: [
+        {
+          when: [tooManyWait],
+          text: '{failed after a wait} waited for a dead service',
+          status: 'degraded',
+          unit: '# customers',
+          reaction: { person: 'Customer', mood: 'upset', says: 'All that waiting, for an error?' },
+        },
+        {
+          when: [staysOpen],
+          text: 'Payments is back, but blocked',
+          status: 'degraded',
+          reaction: { person: 'Customer', mood: 'upset', says: 'Why can’t I pay yet?' },
+        },
+        {
+          when: [not(staysOpen)],
+          text: 'Only {failed after a wait} waited for a timeout',
+          status: 'ok',
+          reaction: { person: 'Customer', mood: 'pleased', says: 'And now I can pay again.' },
+        },
+      ],
       failures: [
         say(
           '{failed after a wait} customers waited for a timeout, more than 50. The shop kept calling a dead service.',
@@ -65,8 +104,7 @@ export default definePuzzles({
         ),
         say(
           'Payments had been back for 2 s, but the breaker was still open. It sent no call, so it couldn’t notice.',
-          // The outage ends at 8 s.
-          not(run.measures('errors', [10, 11], { atMost: 0 })),
+          staysOpen,
         ),
       ],
       success:

@@ -27,6 +27,26 @@ export default definePuzzles({
     ],
   },
   goals: [say('The cheese is back on Kim’s list', run.violates('nothing deleted comes back'))],
+  outcomes: [
+    {
+      when: [run.violates('nothing deleted comes back')],
+      text: 'The deleted cheese is back',
+      status: 'violated',
+      reaction: { person: 'Kim', mood: 'upset', says: 'I deleted that!' },
+    },
+    {
+      when: [run.hasFacts({ items: ['ham'] })],
+      text: 'The cheese stayed deleted',
+      status: 'ok',
+      reaction: { person: 'Kim', mood: 'pleased', says: 'My tombstone lasted long enough.' },
+    },
+    {
+      when: [run.has({ type: 'completed', node: 'kim' })],
+      text: 'Kim’s cheese stayed deleted',
+      status: 'ok',
+      reaction: { person: 'Kim', mood: 'calm', says: 'No old copy got past my tombstone.' },
+    },
+  ],
   explanations: [
     say(
       'Both phones knew of the deletion, but an older list was still on its way. Without her tombstone, Kim’s phone took the cheese as new. A later list from Sam could repair that. Keep a tombstone for as long as an older message can arrive.',

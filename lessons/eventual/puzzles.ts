@@ -1,4 +1,4 @@
-import { definePuzzles, run, say, second } from '#/course/author';
+import { definePuzzles, not, run, say, second } from '#/course/author';
 import { add } from '#/protocols/register/scenarios/eventual';
 import scenario from './scenario';
 
@@ -6,6 +6,9 @@ import scenario from './scenario';
 const addInTurn = (...additions: readonly (readonly [node: string, item: string])[]) =>
   additions.map(([node, item], i) => ({ id: item, at: (i + 1) * second, node, op: add(item) }));
 const isAdded = (item: string) => run.endsWith(item, 'ok');
+
+const listsDiffer = run.hasFacts({ items: null });
+const losesOnlyCheese = [not(listsDiffer), run.hasFacts({ lost: ['cheese'] })];
 
 const network = { holds: ['replicate'], keepsLatest: ['replicate'], untilUs: 4 * second, opening: ['wait'] };
 const goals = [
@@ -16,6 +19,33 @@ const goals = [
   ),
 ];
 const fix = { variant: { knobs: { merge: 'siblings' } } };
+
+const otherOutcomes = [
+  {
+    when: [listsDiffer],
+    text: 'The two lists still differ',
+    status: 'degraded',
+    reaction: { person: 'Kim', mood: 'waiting', says: 'Which list is right?' },
+  },
+  {
+    when: [run.counts('lostCount', 0)],
+    text: 'Every item survived',
+    status: 'ok',
+    reaction: { person: 'Kim', mood: 'pleased', says: 'We each added to the latest list.' },
+  },
+  {
+    when: [run.counts('lostCount', 1)],
+    text: 'The {missing} is lost, not the cheese',
+    status: 'violated',
+    reaction: { person: 'Sam', mood: 'upset', says: 'Where did the {missing} go?' },
+  },
+  {
+    when: [run.counts('lostCount', { atLeast: 2 })],
+    text: '{lostCount} items lost: {missing}',
+    status: 'violated',
+    reaction: { person: 'Kim', mood: 'upset', says: 'One list replaced the other!' },
+  },
+] as const;
 
 export default definePuzzles(
   {
@@ -35,6 +65,15 @@ export default definePuzzles(
     },
     network,
     goals,
+    outcomes: [
+      {
+        when: [...losesOnlyCheese],
+        text: 'The lists agree: no cheese',
+        status: 'violated',
+        reaction: { person: 'Kim', mood: 'upset', says: 'But I added cheese!' },
+      },
+      ...otherOutcomes,
+    ],
     explanations: [
       say(
         'Sam added ham before he saw the cheese, so his later list replaced Kim’s. One late or lost message was enough, and neither phone reported an error. The lists agree, which is all that eventual consistency promises.',
@@ -75,6 +114,15 @@ export default definePuzzles(
       moves: ['wait', 'wait', 'deliver replicate 2 K>S', 'wait', 'deliver replicate 2 S>K'],
       text: 'Keeping the first list back loses the oldest item, the ham. The cheese now comes last, and survives.',
     },
+    outcomes: [
+      {
+        when: [...losesOnlyCheese],
+        text: 'Added last, and still lost',
+        status: 'violated',
+        reaction: { person: 'Sam', mood: 'upset', says: 'I just added that cheese!' },
+      },
+      ...otherOutcomes,
+    ],
     explanations: [
       say(
         'Kim’s version 3 beat Sam’s version 2, although his change came last. So clocks weren’t the problem: if each list has an item that the other lacks, picking a winner always loses data. Merge the items instead, for example by union.',

@@ -23,6 +23,13 @@ const roles = [
 
 const countReplicas = (count: number) => (count === 1 ? '1 replica' : `${count} replicas`);
 
+const lostOrder = {
+  when: [isLost],
+  text: 'Ada’s confirmed order is gone',
+  status: 'violated',
+  reaction: { person: 'Ada', mood: 'upset', says: 'But I have a receipt!' },
+} as const;
+
 export default definePuzzles(
   {
     kind: 'break',
@@ -39,6 +46,33 @@ export default definePuzzles(
     variant: { ...crashBetweenOrders, knobs: { lag: 0, wait: 1 } },
     network,
     goals: [say('A confirmed order is lost', isLost)],
+    outcomes: [
+      lostOrder,
+      {
+        when: [run.counts('confirmed', 0)],
+        text: 'No receipt, so nothing to lose',
+        status: 'degraded',
+        reaction: { person: 'Ada', mood: 'waiting', says: 'Did my order go through?' },
+      },
+      {
+        when: [run.counts('failovers', 0)],
+        text: 'No new primary, nothing lost',
+        status: 'degraded',
+        reaction: { person: 'Ada', mood: 'calm', says: 'A replica still has my order.' },
+      },
+      {
+        when: [run.has({ type: 'delivered', kind: 'replicate', from: 'A' }, 0)],
+        text: 'No copy, so A never confirmed',
+        status: 'ok',
+        reaction: { person: 'Ada', mood: 'calm', says: 'The shop sent my order again.' },
+      },
+      {
+        when: [run.counts('failovers', { atLeast: 1 })],
+        text: '{promoted} took over, no order lost',
+        status: 'ok',
+        reaction: { person: 'Ada', mood: 'pleased', says: 'The new primary has my order.' },
+      },
+    ],
     explanations: roles.map(([holder, promoted]) =>
       say(
         `Only A and ${holder} had Ada’s order. The shop heard only from ${promoted}, so ${promoted} became primary, and its log replaced ${holder}’s. Waiting for a replica protects a write only if the failover hears from a replica that has it.`,
@@ -101,6 +135,10 @@ export default definePuzzles(
         title: 'A crashes',
         variant: crashBetweenOrders,
         network,
+        outcomes: [
+          lostOrder,
+          { when: [run.counts('lost', 0)], text: 'No confirmed order is lost', status: 'ok' },
+        ],
         failures: [
           say(
             'Ada’s order is lost. Database A confirmed it before any replica had a copy, and then crashed.',
@@ -122,6 +160,20 @@ export default definePuzzles(
           params: { ordersPerSecond: 4 },
           script: [{ at: 0, command: crash('C') }],
         },
+        outcomes: [
+          {
+            when: [run.counts('confirmed', 0)],
+            text: 'A waits for C: 0 confirmed',
+            status: 'degraded',
+            reaction: { person: 'Ada', mood: 'waiting', says: 'Where is my receipt?' },
+          },
+          {
+            when: [run.counts('confirmed', 4)],
+            text: '4 orders confirmed without C',
+            status: 'ok',
+            reaction: { person: 'Ada', mood: 'pleased', says: 'I have my receipt!' },
+          },
+        ],
         failures: [
           say(
             'No order is confirmed. A and B are running, but A waits for C, which is down.',

@@ -27,6 +27,33 @@ export default definePuzzles({
     opening: ['wait', 'wait'],
   },
   goals: [say('Ann gets 2 books', run.counts('books', 2)), say('A and B never work at once', hasNoOverlap)],
+  outcomes: [
+    {
+      when: [run.counts('books', { atLeast: 2 }), hasNoOverlap],
+      text: '1 book ordered, {books} printed',
+      status: 'violated',
+      reaction: { person: 'Ann', mood: 'upset', says: 'I ordered only ONE!' },
+    },
+    {
+      when: [run.counts('books', { atLeast: 2 })],
+      text: '{books} books, but A and B overlapped',
+      status: 'violated',
+      reaction: { person: 'Ann', mood: 'upset', says: 'I ordered only ONE!' },
+    },
+    {
+      when: [not(hasNoOverlap)],
+      text: 'A and B had the job at once',
+      status: 'degraded',
+      reaction: { person: 'Ann', mood: 'waiting', says: 'Two workers for one book?' },
+    },
+    {
+      when: [run.counts('books', 1), now.stores('queue', 'job', 'deleted')],
+      text: 'Job deleted, 1 book printed',
+      status: 'ok',
+      reaction: { person: 'Ann', mood: 'pleased', says: 'One book, as I ordered.' },
+    },
+    { when: [run.counts('books', 1)], text: '1 book, and the job is still open', status: 'degraded' },
+  ],
   explanations: [
     say(
       'Worker A printed the book, but its “delete” didn’t arrive in time, so the queue gave the job out again. Printing and deleting are two steps, and no heartbeat closes the gap between them. The printer needs an idempotency key.',

@@ -25,6 +25,19 @@ export default definePuzzles(
     variant: { knobs },
     network,
     goals: [say('Kitchen’s counter is 6', hasCounter('kitchen', 6))],
+    outcomes: [
+      { when: [hasCounter('kitchen', 6)], text: 'One chain of 6: Kitchen is at 6', status: 'ok' },
+      {
+        when: [run.counts('lines', 6)],
+        text: 'A shorter chain: Kitchen is at {number of kitchen}',
+        status: 'ok',
+      },
+      {
+        when: [run.counts('lines', { atMost: 5 })],
+        text: 'An order never reached Kitchen',
+        status: 'degraded',
+      },
+    ],
     explanations: [
       say(
         'You put all six lines into one chain: each follows the last on the same server, or through a message. A Lamport timestamp counts the longest such chain, not time. You reordered messages twice, and causes still sort before effects.',
@@ -70,6 +83,16 @@ export default definePuzzles(
       ],
     },
     goals: [say('“opened” has the number 4', run.counts('number of door', 4))],
+    outcomes: [
+      { when: [run.counts('number of door', 4)], text: 'Opened later, but also a 4', status: 'ok' },
+      { when: [run.counts('number of door', 1)], text: 'Door knew of no line: it logs 1', status: 'ok' },
+      {
+        when: [run.counts('number of door', { atLeast: 5 })],
+        text: 'Door heard too much: it logs {number of door}',
+        status: 'ok',
+      },
+      { when: [run.counts('lines', { atMost: 6 })], text: 'The door hasn’t opened', status: 'degraded' },
+    ],
     explanations: [
       say(
         'The door opened half a second after the taco was cooked, yet both lines have a 4. No chain of messages leads from one to the other: they count as concurrent. For such events, Lamport timestamps don’t tell you which came first.',

@@ -24,6 +24,38 @@ export default definePuzzles({
   },
   network: { holds: ['write'], untilUs: 900 * ms, opening: ['wait', 'wait'] },
   goals: [say('Only #2 is paid twice', isLastPaid(2), run.counts('repeated', 1))],
+  outcomes: [
+    {
+      when: [isLastPaid(2), run.counts('repeated', 1)],
+      text: 'A and B both paid refund #2',
+      status: 'violated',
+      reaction: { person: 'Accountant', mood: 'upset', says: '{payments} payments for 3 refunds!' },
+    },
+    {
+      when: [run.counts('repeated', 1)],
+      text: 'An earlier refund was paid twice',
+      status: 'violated',
+      reaction: { person: 'Accountant', mood: 'upset', says: 'A and B both paid it!' },
+    },
+    {
+      when: [run.counts('repeated', { atLeast: 2 })],
+      text: '{repeated} refunds were paid twice',
+      status: 'violated',
+      reaction: { person: 'Accountant', mood: 'upset', says: 'A and B both paid them!' },
+    },
+    {
+      when: [run.counts('paid', 3)],
+      text: '3 refunds, each paid once',
+      status: 'ok',
+      reaction: { person: 'Accountant', mood: 'pleased', says: 'No second payment arrived.' },
+    },
+    {
+      when: [run.counts('repeated', 0)],
+      text: '{paid} of 3 paid, none twice',
+      status: 'degraded',
+      reaction: { person: 'Accountant', mood: 'waiting', says: 'Customers still wait for refunds.' },
+    },
+  ],
   explanations: [
     say(
       'B read offset 2 before A’s last payment arrived, so both paid #2. The broker had replaced A, but the database didn’t know that. It should accept a payment only if the stored offset is still the one that the consumer saw.',

@@ -13,9 +13,12 @@ const repeatAfter = (timeoutMs: number) => ({
 });
 const sendsOnce = now.params({ sends: 'once' });
 const hasExtraPizza = run.counts('pizzas', { atLeast: 2 });
+const hasRepeated = run.has({ type: 'sent', kind: 'order' }, { atLeast: 2 });
+const isConfirmed = hasOrder(1, { status: 'confirmed' });
+const isLate = not(run.counts('slowestMs', { atMost: 700 }));
 const tooLate = say(
   'No confirmation after 700 ms. The app repeated the order after 500 ms, and the confirmation needs 240 ms more.',
-  not(hasOrder(1, { status: 'confirmed' })),
+  isLate,
 );
 
 export default definePuzzles(
@@ -37,6 +40,38 @@ export default definePuzzles(
       say('Two pizzas for order #1', hasPizzas(1, 2)),
       say('One for #2', hasPizzas(2, 1)),
       say('No message is left waiting', not(now.waiting('order')), not(now.waiting('confirmation'))),
+    ],
+    outcomes: [
+      {
+        when: [hasPizzas(1, 2), hasPizzas(2, 1), not(now.waiting('order'))],
+        text: '3 pizzas for 2 orders',
+        status: 'violated',
+        reaction: { person: 'Sam', mood: 'upset', says: 'Order #1 reached me twice!' },
+      },
+      {
+        when: [hasPizzas(1, 2), hasPizzas(2, 1)],
+        text: '3 pizzas, and more on the way',
+        status: 'violated',
+        reaction: { person: 'Sam', mood: 'upset', says: 'The app keeps repeating its orders!' },
+      },
+      {
+        when: [run.counts('extra', { atLeast: 1 })],
+        text: '{pizzas} pizzas for 2 orders',
+        status: 'violated',
+        reaction: { person: 'Sam', mood: 'upset', says: 'I baked every copy I got!' },
+      },
+      {
+        when: [run.counts('pizzas', 2)],
+        text: '2 orders, 2 pizzas',
+        status: 'ok',
+        reaction: { person: 'Sam', mood: 'pleased', says: 'Each order reached me once.' },
+      },
+      {
+        when: [run.counts('missing', { atLeast: 1 })],
+        text: 'An order hasn’t reached Sam',
+        status: 'degraded',
+        reaction: { person: 'Sam', mood: 'waiting', says: 'I bake only what arrives.' },
+      },
     ],
     explanations: [
       say(
@@ -73,10 +108,49 @@ export default definePuzzles(
     scenario: {
       ...scenario,
       links: [link('app', 'kitchen', constantLatency(120 * ms))],
-      stop: { atUs: 710 * ms },
+      stop: { atUs: 800 * ms },
       playbackUsPerSecond: 110 * ms,
     },
     variant: { knobs: { lost: 0 }, params: { orders: 1 } },
+    outcomes: [
+      {
+        when: [hasExtraPizza],
+        text: '{pizzas} pizzas for 1 order',
+        status: 'violated',
+        reaction: { person: 'Sam', mood: 'upset', says: 'Each repeat looked like a new order!' },
+      },
+      {
+        when: [run.counts('pizzas', 0)],
+        text: 'Order lost, so no pizza',
+        status: 'degraded',
+        reaction: { person: 'Sam', mood: 'waiting', says: 'I never got an order.' },
+      },
+      {
+        when: [sendsOnce, not(isConfirmed)],
+        text: 'Baked, but the app never knew',
+        status: 'degraded',
+        reaction: { person: 'Sam', mood: 'upset', says: 'My confirmation got lost!' },
+      },
+      {
+        when: [isLate],
+        text: 'Confirmed only after {slowestMs} ms',
+        status: 'degraded',
+        unit: '# ms',
+        reaction: { person: 'Sam', mood: 'waiting', says: 'The repeat came so late.' },
+      },
+      {
+        when: [isConfirmed, run.has({ type: 'delivered', kind: 'order' }, { atLeast: 2 })],
+        text: 'A repeat, but only 1 pizza',
+        status: 'ok',
+        reaction: { person: 'Sam', mood: 'pleased', says: 'I know that order number.' },
+      },
+      {
+        when: [isConfirmed],
+        text: '1 pizza, confirmed in time',
+        status: 'ok',
+        reaction: { person: 'Sam', mood: 'pleased', says: 'One order, one pizza.' },
+      },
+    ],
     choices: [
       {
         label: 'The app repeats after',
@@ -98,10 +172,18 @@ export default definePuzzles(
     trials: [
       {
         title: 'No loss',
+        outcomes: [
+          {
+            when: [hasRepeated, run.counts('pizzas', 1)],
+            text: 'Nothing lost, yet sent twice',
+            status: 'degraded',
+            reaction: { person: 'Sam', mood: 'upset', says: 'My confirmation was on its way!' },
+          },
+        ],
         failures: [
           say(
             'Nothing was lost, but the app repeated the order after 150 ms. The order and its confirmation need 240 ms together.',
-            run.has({ type: 'sent', kind: 'order' }, { atLeast: 2 }),
+            hasRepeated,
           ),
         ],
         success: 'One pizza, a confirmation after 240 ms, and no repeat.',
@@ -130,7 +212,7 @@ export default definePuzzles(
           say(
             'Sam baked the pizza, but the app has no confirmation, and never asks again.',
             sendsOnce,
-            ...tooLate.when,
+            not(isConfirmed),
           ),
           say(
             'Sam baked {pizzas} pizzas. Only the confirmation was lost, but he treats a repeat as a new order.',

@@ -44,6 +44,54 @@ export default definePuzzles({
     ],
   },
   goals: [say('Sam bakes exactly two pizzas', run.counts('pizzas', 2))],
+  outcomes: [
+    {
+      when: [run.counts('extra', { atLeast: 1 })],
+      text: '1 pizza ordered, {pizzas} baked',
+      status: 'violated',
+      reaction: { person: 'Nora', mood: 'upset', says: 'I ordered only ONE!' },
+    },
+    {
+      when: [run.counts('cards', { atLeast: 1 })],
+      text: 'Card stolen, no extra pizza',
+      status: 'violated',
+      reaction: { person: 'Nora', mood: 'upset', says: 'My order wasn’t encrypted!' },
+    },
+    {
+      when: [run.counts('rejected', { atLeast: 1 }), run.counts('pizzas', 1)],
+      text: 'The MAC exposed your copy',
+      status: 'ok',
+      reaction: { person: 'Sam', mood: 'pleased', says: 'That copy was changed. Rejected!' },
+    },
+    {
+      when: [run.counts('rejected', { atLeast: 1 })],
+      text: 'The MAC exposed your change',
+      status: 'degraded',
+      reaction: { person: 'Sam', mood: 'calm', says: 'I won’t bake a changed order.' },
+    },
+    {
+      when: [
+        run.counts('pizzas', 1),
+        now.params({ attack: 'copy' }),
+        run.has({ type: 'delivered', kind: 'order', to: 'kitchen' }, 2),
+      ],
+      text: 'Same ID: Sam ignored your copy',
+      status: 'ok',
+      reaction: { person: 'Sam', mood: 'pleased', says: 'I already baked that order.' },
+    },
+    {
+      when: [run.counts('pizzas', 1)],
+      text: '1 pizza ordered, 1 baked',
+      status: 'ok',
+      reaction: { person: 'Sam', mood: 'pleased', says: 'Only one order reached me.' },
+    },
+    {
+      when: [run.counts('pizzas', 0)],
+      text: 'No order arrived, so no pizza',
+      status: 'degraded',
+      reaction: { person: 'Nora', mood: 'waiting', says: 'Where is my pizza?' },
+    },
+  ],
   explanations: [
     say(
       'You never read the order. Its ID is just more bits, and without a MAC, Sam couldn’t see that you had flipped one. He took the copy for a new order. Ignoring repeated IDs stops a replay only if the ID can’t be changed.',

@@ -24,6 +24,31 @@ export default definePuzzles({
     say('Friends see the comment', run.counts('shown', 1)),
     say('Your phone says “refused”', run.counts('refused', 1)),
   ],
+  outcomes: [
+    {
+      when: [run.counts('refused', 1), run.counts('shown', 1)],
+      text: '“Refused”, but friends see it',
+      status: 'violated',
+      reaction: { person: 'Friend', mood: 'pleased', says: 'Thanks for the birthday wishes!' },
+    },
+    {
+      when: [run.counts('sent', 1), run.counts('shown', 1)],
+      text: '“Sent” came first, and it’s true',
+      status: 'ok',
+      reaction: { person: 'Friend', mood: 'pleased', says: 'Thanks for the birthday wishes!' },
+    },
+    {
+      when: [run.counts('refused', 1), run.counts('shown', 0)],
+      text: '“Refused” is true: never posted',
+      status: 'ok',
+      reaction: { person: 'Friend', mood: 'calm', says: 'I see no comment.' },
+    },
+    {
+      when: [run.counts('sent', 0), run.counts('refused', 0)],
+      text: 'No answer, so still “sending”',
+      status: 'degraded',
+    },
+  ],
   explanations: [
     say(
       'The server posted one try and refused the other, and your phone heard only the refusal. A server must check the idempotency key first, and answer a repeat as it did before, even if comments have closed since then.',

@@ -1,4 +1,5 @@
 import {
+  anyOf,
   crash,
   definePuzzles,
   lose,
@@ -19,6 +20,7 @@ const hasCrashed = now.node('A', { status: 'crashed' });
 const hasFalseAlarm = run.counts('falseAlarms', { atLeast: 1 });
 const hasAnsweredLast = (server: string) =>
   now.node('monitor', { state: { peers: { [server]: { unanswered: 0 } } } });
+const isFoundLate = not(run.counts('detectionSeconds', { atMost: 4 }), run.counts('dead', 1));
 
 export default definePuzzles(
   {
@@ -50,6 +52,50 @@ export default definePuzzles(
       ),
       say('B: running, but “dead”', isCalledDead('B')),
     ],
+    outcomes: [
+      {
+        when: [hasCrashed, not(isCalledDead('A')), isCalledDead('B'), hasAnsweredLast('A')],
+        text: 'Dead A “alive”, live B “dead”',
+        status: 'degraded',
+        reaction: { person: 'On call', mood: 'upset', says: 'Both verdicts are wrong!' },
+      },
+      {
+        when: [hasCrashed, isCalledDead('A'), isCalledDead('B')],
+        text: 'Wrong about B, right about A',
+        status: 'degraded',
+        reaction: { person: 'On call', mood: 'calm', says: 'A stayed silent after its crash.' },
+      },
+      {
+        when: [hasCrashed, isCalledDead('A')],
+        text: 'The monitor found the crash',
+        status: 'ok',
+        reaction: { person: 'On call', mood: 'pleased', says: 'A stayed silent, and B answered.' },
+      },
+      {
+        when: [hasCrashed, not(isCalledDead('B'))],
+        text: 'Wrong about A, right about B',
+        status: 'degraded',
+        reaction: { person: 'On call', mood: 'calm', says: 'B’s answer got through.' },
+      },
+      {
+        when: [hasCrashed],
+        text: 'The monitor noticed A’s silence',
+        status: 'degraded',
+        reaction: { person: 'On call', mood: 'waiting', says: 'A has missed another answer.' },
+      },
+      {
+        when: [anyOf(isCalledDead('A'), isCalledDead('B'))],
+        text: 'A false alarm, but no crash',
+        status: 'degraded',
+        reaction: { person: 'On call', mood: 'upset', says: 'Both servers are running!' },
+      },
+      {
+        when: [not(hasCrashed)],
+        text: 'Both run, and neither is “dead”',
+        status: 'ok',
+        reaction: { person: 'On call', mood: 'pleased', says: 'Each answer reset the count.' },
+      },
+    ],
     explanations: [
       say(
         'B answered every question, but you kept answers from the monitor: silence doesn’t prove a crash. A’s last answer arrived after A had crashed: a heartbeat proves only that a server was running when it sent it.',
@@ -80,7 +126,8 @@ export default definePuzzles(
   },
   {
     kind: 'defend',
-    id: 'tune-the-monitor',
+    id: 'slow-or-dead',
+    replaces: ['tune-the-monitor'],
     title: 'Find the crash, with no false alarm',
     rules:
       'A healthy server may pause for 2 s, or the network may lose 3 of its answers in a row. The monitor must not call that server dead. But it must find a real crash within 4 s.',
@@ -89,7 +136,7 @@ export default definePuzzles(
       'Multiply your two choices. That is about how long a server can be silent before it is called dead.',
       'Lost answers are counted, not timed. Asking less often doesn’t help against them.',
     ],
-    scenario: { ...scenario, stop: { atUs: 5 * second }, playbackUsPerSecond: 800 * ms },
+    scenario: { ...scenario, stop: { atUs: 7 * second }, playbackUsPerSecond: second },
     variant: { knobs: { down: 0, frozen: 0, unplugged: 0 } },
     choices: [
       {
@@ -102,7 +149,7 @@ export default definePuzzles(
       },
       {
         label: 'Missed answers until “dead”',
-        options: [2, 3, 6, 10].map((limit) => ({
+        options: [2, 3, 6].map((limit) => ({
           id: `limit-${limit}`,
           label: `${limit}`,
           variant: { knobs: { limit } },
@@ -113,6 +160,15 @@ export default definePuzzles(
       {
         title: 'B pauses',
         variant: { knobs: { frozen: 2 } },
+        outcomes: [
+          {
+            when: [hasFalseAlarm],
+            text: 'B only paused, but is “dead”',
+            status: 'degraded',
+            reaction: { person: 'On call', mood: 'upset', says: 'You woke me for a pause?' },
+          },
+          { when: [not(hasFalseAlarm)], text: 'B paused: no false alarm', status: 'ok' },
+        ],
         failures: [
           say(
             'False alarm: B only paused, but 2 s was long enough to miss {limit} answers in a row.',
@@ -124,6 +180,15 @@ export default definePuzzles(
       {
         title: 'Answers lost',
         variant: { script: [2, 3, 4].map((nth) => lose(message('C', 'monitor', 'answer', nth), 95 * ms)) },
+        outcomes: [
+          {
+            when: [hasFalseAlarm],
+            text: 'C is running, but “dead”',
+            status: 'degraded',
+            reaction: { person: 'On call', mood: 'upset', says: 'Only its answers were lost!' },
+          },
+          { when: [not(hasFalseAlarm)], text: '3 answers lost: no false alarm', status: 'ok' },
+        ],
         failures: [
           say(
             'False alarm: C answered every question. But 3 answers got lost, and your limit is {limit}.',
@@ -135,10 +200,25 @@ export default definePuzzles(
       {
         title: 'A crashes',
         variant: { knobs: { down: 60 } },
+        outcomes: [
+          {
+            when: [isFoundLate],
+            text: 'Crash found only after {detectionSeconds} s',
+            status: 'degraded',
+            unit: '# s',
+            reaction: { person: 'On call', mood: 'upset', says: 'A was down all that time!' },
+          },
+          {
+            when: [not(isFoundLate)],
+            text: 'Crash found in {detectionSeconds} s',
+            status: 'ok',
+            reaction: { person: 'On call', mood: 'pleased', says: 'This alarm is real.' },
+          },
+        ],
         failures: [
           say(
-            'Too slow: A crashed 4 s ago, and the monitor still hasn’t counted {limit} missed answers.',
-            run.counts('dead', 0),
+            'Too slow: the monitor needed {detectionSeconds} s to count {limit} missed answers.',
+            isFoundLate,
           ),
         ],
         success: 'The monitor found the crash within 4 s.',

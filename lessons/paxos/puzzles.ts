@@ -18,16 +18,34 @@ const network = {
 const hasBobSeat = run.returns('bob-books', 'Bob');
 const hasAnnSeat = run.returns('ann-books', 'Ann');
 const hasRestarted = (node: string) => run.has({ type: 'crashed', node });
+const hasHeardOfAnn = now.node('bob', { state: { proposal: { value: 'Ann' } } });
+const isAnnRejected = now.node('ann', { state: { phase: 'refused' } });
 const adoptionDeadEnds = [
   say(
     'A promise has told Bob about “Ann”. That name may already be chosen, so Bob must propose it too.',
-    now.node('bob', { state: { proposal: { value: 'Ann' } } }),
+    hasHeardOfAnn,
   ),
   say(
     'Two servers have “Ann” now. Bob can’t get two promises without hearing that name and adopting it.',
     run.hasFacts({ owner: 'Ann' }),
   ),
 ];
+
+const outcomes = [
+  {
+    when: [run.hasFacts({ chosen: ['Bob'] }), isAnnRejected],
+    text: 'A promise stopped Ann: Bob’s seat',
+    status: 'ok',
+  },
+  { when: [run.hasFacts({ chosen: ['Bob'] })], text: 'Only Bob gets the seat', status: 'ok' },
+  {
+    when: [run.hasFacts({ chosen: ['Ann'] }), hasHeardOfAnn],
+    text: 'Bob heard “Ann”: it’s her seat',
+    status: 'ok',
+  },
+  { when: [run.hasFacts({ chosen: ['Ann'] })], text: 'A majority gave Ann the seat', status: 'ok' },
+  { when: [run.hasFacts({ chosen: [] })], text: 'No majority, so no owner', status: 'degraded' },
+] as const;
 
 export default definePuzzles(
   {
@@ -42,6 +60,7 @@ export default definePuzzles(
     variant: { workload, params },
     network,
     goals: [say('Bob gets the seat', hasBobSeat)],
+    outcomes,
     explanations: [
       say(
         'Only S1 had accepted “Ann”, so that name wasn’t chosen. S2 and S3 reported no name, and promised to reject Ann’s older ballot. So Bob could safely propose his own. If two servers had accepted “Ann”, he would have heard from at least one.',
@@ -83,6 +102,10 @@ export default definePuzzles(
       ],
       text: 'Avoiding S1 still gets Bob the seat. But S2 and S3 have promised #2, so they reject Ann’s ballot #1.',
     },
+    outcomes: [
+      { when: [hasAnnSeat, hasBobSeat], text: 'One seat, two owners', status: 'violated' },
+      ...outcomes,
+    ],
     explanations: [
       say(
         'S2 told Bob that it had no name, and promised to reject ballot #1. After its restart it accepted #1, so Bob relied on a report that had become false. That’s why a real acceptor writes each promise to disk before it answers.',
@@ -90,10 +113,7 @@ export default definePuzzles(
     ],
     deadEnds: [
       ...adoptionDeadEnds,
-      say(
-        'S2 remembered its promise, and rejected Ann. She has given up ballot #1.',
-        now.node('ann', { state: { phase: 'refused' } }),
-      ),
+      say('S2 remembered its promise, and rejected Ann. She has given up ballot #1.', isAnnRejected),
       say(
         'Ann can only reach S2, so S2 must forget its promise. No restart is left.',
         not(hasRestarted('S2')),

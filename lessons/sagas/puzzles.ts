@@ -1,5 +1,7 @@
-import { crash, definePuzzles, ms, restart, run, say } from '#/course/author';
+import { crash, definePuzzles, ms, not, restart, run, say } from '#/course/author';
 import scenario from './scenario';
+
+const isUndone = run.hasFacts({ loggedStatus: 'compensated' });
 
 export default definePuzzles({
   kind: 'break',
@@ -22,6 +24,38 @@ export default definePuzzles({
   },
   goals: [
     say('Only the hotel is booked', run.hasFacts({ loggedStatus: 'compensated', bookedServices: ['hotel'] })),
+  ],
+  outcomes: [
+    {
+      when: [isUndone, run.hasFacts({ bookedServices: ['hotel'] })],
+      text: 'A hotel, but no flight',
+      status: 'violated',
+      reaction: { person: 'Nora', mood: 'upset', says: 'How do I get there?' },
+    },
+    {
+      when: [isUndone, run.hasFacts({ bookedServices: ['flight'] })],
+      text: 'The flight stayed, not the hotel',
+      status: 'violated',
+      reaction: { person: 'Nora', mood: 'upset', says: 'Where will I sleep?' },
+    },
+    {
+      when: [isUndone, run.counts('booked', 0)],
+      text: 'Undone: nothing is booked',
+      status: 'ok',
+      reaction: { person: 'Nora', mood: 'calm', says: 'No booking came after its cancel.' },
+    },
+    {
+      when: [run.counts('booked', 2)],
+      text: 'Flight and hotel are booked',
+      status: 'ok',
+      reaction: { person: 'Nora', mood: 'calm', says: 'Neither booking was cancelled.' },
+    },
+    {
+      when: [not(isUndone)],
+      text: 'The log still says “begun”',
+      status: 'degraded',
+      reaction: { person: 'Nora', mood: 'waiting', says: 'The site hasn’t finished my trip.' },
+    },
   ],
   explanations: [
     say(

@@ -29,17 +29,43 @@ export default definePuzzles({
   ],
   scenario: adapt(scenario, { playbackUsPerSecond: 6 * second }),
   variant: { knobs: { timeouts: true } },
+  outcomes: [
+    {
+      when: [run.counts('chargedTwice', { atLeast: 1 })],
+      text: '{chargedTwice} customers paid again',
+      status: 'violated',
+      reaction: { person: 'Customer', mood: 'upset', says: 'Your retry charged me again!' },
+    },
+    {
+      when: [run.counts('doubleParcels', { atLeast: 1 })],
+      text: '{doubleParcels} customers got extra parcels',
+      status: 'violated',
+      reaction: { person: 'Customer', mood: 'upset', says: 'I ordered only ONE!' },
+    },
+    {
+      when: [run.counts('missing', { atLeast: 1 })],
+      text: '{missing} paid, but got no parcel',
+      status: 'violated',
+      reaction: { person: 'Customer', mood: 'upset', says: 'The warehouse never got my order!' },
+    },
+    {
+      when: [run.counts('missing', 0)],
+      text: '{paid} paid once, {shipped} parcels',
+      status: 'ok',
+      reaction: { person: 'Customer', mood: 'pleased', says: 'One charge, one parcel.' },
+    },
+  ],
   choices: [
     {
-      label: 'First change',
+      label: 'Change 1',
       options: [
-        { id: 'breaker', label: 'Circuit breaker', variant: { knobs: { breaker: true } } },
+        { id: 'breaker', label: 'Breaker', variant: { knobs: { breaker: true } } },
         { id: 'keys', label: 'Idempotency', variant: { knobs: { retries: true } } },
         { id: 'tries', label: 'More retries', variant: { params: { tries: 4 } } },
       ],
     },
     {
-      label: 'Second change',
+      label: 'Change 2',
       options: [
         { id: 'hasty', label: '0.5 s timeout', variant: { params: { timeoutUs: second / 2 } } },
         { id: 'patient', label: '2 s timeout', variant: { params: { timeoutUs: 2 * second } } },

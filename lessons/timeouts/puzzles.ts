@@ -14,14 +14,15 @@ const rejectsSome = not(run.measures('errors', [0, 5], { atMost: 0 }));
 
 export default definePuzzles({
   kind: 'defend',
-  id: 'still-waiting',
+  id: 'skip-late-work',
+  replaces: ['still-waiting'],
   title: 'Work for users who still wait',
   rules:
     '50 users come per second, and each waits 1 s. On a slow day, a query takes 36 ms: answer 25 per second. Normally it takes 12 ms: answer all, even if about 60 come in a rush.',
   concept: 'Deadlines with a margin',
   hints: [
     'The database takes the oldest request. How much time must be left, so that the answer arrives before the user leaves?',
-    'In the rush, the last user waits about 0.5 s in the queue. That request needs room, and must not be skipped.',
+    'In the rush, the last user waits about 0.5 s in the queue. That request needs room.',
   ],
   scenario: {
     ...scenario,
@@ -36,8 +37,8 @@ export default definePuzzles({
       options: [
         { id: 'never', label: 'Never', variant: {} },
         { id: 'expired', label: '0 s', variant: skipBelow(0) },
-        { id: 'small', label: '0.1 s', variant: skipBelow(100 * ms) },
-        { id: 'large', label: '0.8 s', variant: skipBelow(800 * ms) },
+        { id: 'small', label: '0.02 s', variant: skipBelow(20 * ms) },
+        { id: 'large', label: '0.1 s', variant: skipBelow(100 * ms) },
       ],
     },
     {
@@ -51,6 +52,21 @@ export default definePuzzles({
   trials: [
     {
       title: 'A slow day',
+      outcomes: [
+        {
+          when: [answersTooFew],
+          text: 'Answers in time: {measure}',
+          status: 'degraded',
+          unit: '#',
+          reaction: { person: 'User', mood: 'upset', says: 'I left before my answer came.' },
+        },
+        {
+          when: [not(answersTooFew)],
+          text: 'Answers in time: {measure}',
+          status: 'ok',
+          reaction: { person: 'On call', mood: 'pleased', says: 'It works for users who still wait.' },
+        },
+      ],
       failures: [
         say(
           'Answers fell to {measure}. The database started requests that were nearly late, and finished most after the user had left.',
@@ -68,14 +84,23 @@ export default definePuzzles({
     {
       title: 'A short rush',
       variant: { knobs: { slowdown: 1 }, script: rush },
+      outcomes: [
+        {
+          when: [rejectsSome],
+          text: 'Queue full: users rejected',
+          status: 'degraded',
+          reaction: { person: 'User', mood: 'upset', says: 'I had time to wait!' },
+        },
+        {
+          when: [not(rejectsSome)],
+          text: 'Every user got an answer',
+          status: 'ok',
+          reaction: { person: 'User', mood: 'pleased', says: 'A short wait, then my answer.' },
+        },
+      ],
       failures: [
         say(
           'In the rush, users found the queue full. The database could have answered them all in time.',
-          rejectsSome,
-          now.params({ queueCapacity: 10 }),
-        ),
-        say(
-          'In the rush, requests were skipped with almost 0.8 s left, although a query takes only 12 ms.',
           rejectsSome,
         ),
       ],

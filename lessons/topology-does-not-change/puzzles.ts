@@ -28,6 +28,38 @@ export default definePuzzles({
     say('Oak St bakes a pizza', hasUsedOakStreet),
     say('The hairdresser gets an order', run.counts('misdirected', { atLeast: 1 })),
   ],
+  outcomes: [
+    {
+      when: [run.counts('misdirected', { atLeast: 1 }), hasUsedOakStreet],
+      text: 'Ben ordered at the hairdresser',
+      status: 'degraded',
+      reaction: { person: 'Ben', mood: 'upset', says: 'The last answer said Elm St!' },
+    },
+    {
+      when: [run.counts('misdirected', { atLeast: 1 })],
+      text: 'Ben never ordered at Oak St',
+      status: 'degraded',
+      reaction: { person: 'Ben', mood: 'upset', says: 'A hairdresser? Where did Sam go?' },
+    },
+    {
+      when: [run.counts('missing', 0), run.has({ type: 'persisted', node: 'old', key: 'ledger' })],
+      text: 'Every order found a kitchen',
+      status: 'ok',
+      reaction: { person: 'Ben', mood: 'pleased', says: 'Elm St stayed open long enough.' },
+    },
+    {
+      when: [run.counts('missing', 0)],
+      text: 'Every order went to Oak St',
+      status: 'ok',
+      reaction: { person: 'Ben', mood: 'pleased', says: 'I used the new address.' },
+    },
+    {
+      when: [run.counts('missing', { atLeast: 1 })],
+      text: 'No address, so Ben waits',
+      status: 'degraded',
+      reaction: { person: 'Ben', mood: 'waiting', says: 'Where is Sam’s kitchen?' },
+    },
+  ],
   explanations: [
     say(
       'Ben already knew Oak St, but your late answer replaced it with Elm St. His 5 s began only when that answer arrived, so his copy lasted longer than the old kitchen. Drain for one TTL plus the time that messages can be on their way.',

@@ -37,6 +37,31 @@ export default definePuzzles({
     ],
   },
   goals: [say('Nora’s order is overwritten', run.hasFacts({ lastOverwritten: 'Nora' }))],
+  outcomes: [
+    {
+      when: [run.hasFacts({ lastOverwritten: 'Nora' })],
+      text: 'Same ID: Nora’s order is gone',
+      status: 'violated',
+      reaction: { person: 'Nora', mood: 'upset', says: 'Ben’s order replaced mine!' },
+    },
+    {
+      when: [run.counts('overwritten', { atLeast: 1 })],
+      text: '{lastOverwritten}’s order is gone, not Nora’s',
+      status: 'violated',
+    },
+    {
+      when: [run.counts('refused', { atLeast: 1 })],
+      text: 'A refused to make an older ID',
+      status: 'degraded',
+      reaction: { person: 'On call', mood: 'calm', says: 'A remembered its last ID.' },
+    },
+    {
+      when: [run.counts('overwritten', 0)],
+      text: 'No order was overwritten',
+      status: 'ok',
+      reaction: { person: 'On call', mood: 'pleased', says: 'No ID reached the database twice.' },
+    },
+  ],
   explanations: [
     say(
       'A’s clock showed 400 ms twice, and the restart erased the last ID, so Nora got Ben’s ID. His late order then replaced hers. A generator must save how far it has got, or start with a new machine ID. A unique constraint would have kept her row.',

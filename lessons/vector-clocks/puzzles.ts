@@ -5,6 +5,7 @@ import scenario, { vectorClocks } from './scenario';
 const hasChosen = (node: string) => run.has({ type: 'completed', node });
 const hasReceivedPizza = (to: string) => run.has({ type: 'delivered', from: 'A', to });
 const versions = [{ value: 'pizza' }, { value: 'tacos' }];
+const hasPizzaAndTacos = now.node('B', { durable: { register: { cells: { '': { versions } } } } });
 
 export default definePuzzles({
   kind: 'break',
@@ -27,12 +28,38 @@ export default definePuzzles({
       { id: 'tacos', label: 'Cem: choose tacos', commands: [invoke('cem', 'choose', 'tacos')] },
     ],
   },
-  goals: [
-    say('Bob chose sushi', hasChosen('bob')),
-    say(
-      'Bob has just pizza and tacos',
-      now.node('B', { durable: { register: { cells: { '': { versions } } } } }),
-    ),
+  goals: [say('Bob chose sushi', hasChosen('bob')), say('Bob has just pizza and tacos', hasPizzaAndTacos)],
+  outcomes: [
+    {
+      when: [hasChosen('bob'), hasPizzaAndTacos],
+      text: 'Tacos replaced only sushi',
+      status: 'ok',
+      reaction: { person: 'Cem', mood: 'calm', says: 'I had seen sushi, but not pizza.' },
+    },
+    {
+      when: [run.counts('plans', 3)],
+      text: 'All three plans stay',
+      status: 'ok',
+      reaction: { person: 'Cem', mood: 'calm', says: 'We chose without seeing other plans.' },
+    },
+    {
+      when: [run.hasFacts({ agreedPlans: ['pizza', 'sushi'] })],
+      text: 'Sushi replaced tacos instead',
+      status: 'ok',
+      reaction: { person: 'Bob', mood: 'calm', says: 'I had seen tacos when I chose.' },
+    },
+    {
+      when: [run.counts('plans', { atLeast: 1 })],
+      text: 'Pizza was seen, so replaced',
+      status: 'ok',
+      reaction: { person: 'Ann', mood: 'calm', says: 'My plan arrived before a choice.' },
+    },
+    {
+      when: [run.counts('plans', 0)],
+      text: 'The phones still disagree',
+      status: 'degraded',
+      reaction: { person: 'Bob', mood: 'waiting', says: 'So what’s for dinner?' },
+    },
   ],
   explanations: [
     say(

@@ -26,9 +26,14 @@ import { formatOrderId, type LedgerEntry, SERVER_ROLE } from './types';
 
 function measurePizzas(run: RunSnapshot) {
   const { fulfilled, ...outcomes } = measureOrders(run);
+  const waitsUs = outcomes.histories.map(
+    ({ request }) => (request.endedAt ?? run.view.at) - request.startedAt,
+  );
   return {
     ...outcomes,
     pizzas: fulfilled,
+    /** The longest that an app has waited for the result of an order. */
+    slowestMs: Math.round(Math.max(0, ...waitsUs) / 1000),
     run,
     shortfall: run.shortfall,
     deduplicates: run.view.params.deduplication !== 'never',
