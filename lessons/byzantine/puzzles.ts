@@ -1,4 +1,4 @@
-import { definePuzzles, ms, not, now, run, say } from '#/course/author';
+import { definePuzzles, ms, now, run, say } from '#/course/author';
 import scenario from './scenario';
 
 const decides = (node: string, pays: boolean) => now.node(node, { durable: { pays } });
@@ -40,13 +40,11 @@ export default definePuzzles({
       when: [...allDecide(true)],
       text: 'The lie is outvoted: all pay',
       status: 'ok',
-      reaction: { person: 'On call', mood: 'pleased', says: 'The honest reports came in time.' },
     },
     {
       when: [...allDecide(false)],
       text: 'They still agree: none pays',
       status: 'ok',
-      reaction: { person: 'On call', mood: 'calm', says: 'No server heard “pay” twice.' },
     },
     {
       when: [run.counts('paying', 2), run.hasFacts({ hasRefuser: true })],
@@ -59,11 +57,6 @@ export default definePuzzles({
       text: 'A split, but C doesn’t pay',
       status: 'violated',
       reaction: { person: 'On call', mood: 'upset', says: 'The honest servers disagree!' },
-    },
-    {
-      when: [not(run.counts('paying', { atLeast: 1 }), run.hasFacts({ hasRefuser: true }))],
-      text: 'No split: a server still waits',
-      status: 'degraded',
     },
   ],
   explanations: [

@@ -87,7 +87,7 @@ export default definePuzzles({
       outcomes: [
         {
           when: [losesCalls],
-          text: 'No retries: {measure} failed',
+          text: '{measure} of all calls failed',
           status: 'degraded',
           unit: '#',
           reaction: { person: 'User', mood: 'upset', says: 'One lost request, and an error?' },

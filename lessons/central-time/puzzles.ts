@@ -21,13 +21,13 @@ export default definePuzzles({
   outcomes: [
     {
       when: [isCancellationLost],
-      text: 'The cancelled pizza gets baked',
+      text: 'Cancelled, but still baked',
       status: 'violated',
       reaction: { person: 'Sam', mood: 'upset', says: 'Both servers say “ordered”!' },
     },
     {
-      when: [isSlow],
-      text: 'Cancelled, but saves take {writeMs} ms',
+      when: [isSlow, now.params({ timestamps: 'oracle' })],
+      text: 'Asking T: a save takes {writeMs} ms',
       status: 'degraded',
       unit: '# ms',
       reaction: { person: 'Customer', mood: 'waiting', says: 'Why is saving so slow?' },
@@ -36,7 +36,6 @@ export default definePuzzles({
       when: [not(isCancellationLost)],
       text: 'Cancelled, and saved in {writeMs} ms',
       status: 'ok',
-      reaction: { person: 'Sam', mood: 'pleased', says: 'I won’t bake that pizza.' },
     },
   ],
   choices: [
@@ -71,7 +70,7 @@ export default definePuzzles({
           isCancellationLost,
         ),
         say(
-          'The order is cancelled, but a save took {writeMs} ms. The trip to T and back alone takes 60 ms.',
+          'T keeps the writes in order, but a save took {writeMs} ms. The trip to T and back alone takes 60 ms.',
           isSlow,
         ),
       ],

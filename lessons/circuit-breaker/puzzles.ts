@@ -57,7 +57,7 @@ export default definePuzzles({
           text: 'Only {share} % could pay',
           status: 'degraded',
           unit: '# %',
-          reaction: { person: 'Customer', mood: 'upset', says: 'The breaker didn’t let me try!' },
+          reaction: { person: 'Customer', mood: 'upset', says: 'Let me try!' },
         },
         {
           when: [not(tooFewPay)],
@@ -70,6 +70,7 @@ export default definePuzzles({
         say(
           'Only {share} % could pay. Payments was running, but the breaker opened and stopped {failed at once} calls. Most of them would have worked.',
           tooFewPay,
+          run.counts('failed at once', { atLeast: 1 }),
         ),
       ],
       success: '{share} % could pay. No call was stopped, so only the lost requests failed.',

@@ -35,16 +35,10 @@ export default definePuzzles({
       reaction: { person: 'Kim', mood: 'upset', says: 'I deleted that!' },
     },
     {
-      when: [run.hasFacts({ items: ['ham'] })],
-      text: 'The cheese stayed deleted',
+      when: [run.has({ type: 'completed', node: 'kim' })],
+      text: 'The cheese stayed off Kim’s list',
       status: 'ok',
       reaction: { person: 'Kim', mood: 'pleased', says: 'My tombstone lasted long enough.' },
-    },
-    {
-      when: [run.has({ type: 'completed', node: 'kim' })],
-      text: 'Kim’s cheese stayed deleted',
-      status: 'ok',
-      reaction: { person: 'Kim', mood: 'calm', says: 'No old copy got past my tombstone.' },
     },
   ],
   explanations: [

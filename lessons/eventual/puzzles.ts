@@ -70,7 +70,7 @@ export default definePuzzles(
         when: [...losesOnlyCheese],
         text: 'The lists agree: no cheese',
         status: 'violated',
-        reaction: { person: 'Kim', mood: 'upset', says: 'But I added cheese!' },
+        reaction: { person: 'Kim', mood: 'upset', says: 'My cheese!' },
       },
       ...otherOutcomes,
     ],
@@ -117,9 +117,9 @@ export default definePuzzles(
     outcomes: [
       {
         when: [...losesOnlyCheese],
-        text: 'Added last, and still lost',
+        text: 'Cheese added last, yet lost',
         status: 'violated',
-        reaction: { person: 'Sam', mood: 'upset', says: 'I just added that cheese!' },
+        reaction: { person: 'Sam', mood: 'upset', says: 'My cheese!' },
       },
       ...otherOutcomes,
     ],

@@ -27,7 +27,7 @@ const lostOrder = {
   when: [isLost],
   text: 'Ada’s confirmed order is gone',
   status: 'violated',
-  reaction: { person: 'Ada', mood: 'upset', says: 'But I have a receipt!' },
+  reaction: { person: 'Ada', mood: 'upset', says: 'My order!' },
 } as const;
 
 export default definePuzzles(
@@ -62,9 +62,9 @@ export default definePuzzles(
       },
       {
         when: [run.has({ type: 'delivered', kind: 'replicate', from: 'A' }, 0)],
-        text: 'No copy, so A never confirmed',
+        text: 'Unconfirmed, so sent again',
         status: 'ok',
-        reaction: { person: 'Ada', mood: 'calm', says: 'The shop sent my order again.' },
+        reaction: { person: 'Ada', mood: 'calm', says: 'The new primary has my order.' },
       },
       {
         when: [run.counts('failovers', { atLeast: 1 })],
@@ -171,7 +171,6 @@ export default definePuzzles(
             when: [run.counts('confirmed', 4)],
             text: '4 orders confirmed without C',
             status: 'ok',
-            reaction: { person: 'Ada', mood: 'pleased', says: 'I have my receipt!' },
           },
         ],
         failures: [

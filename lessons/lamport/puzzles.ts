@@ -26,10 +26,10 @@ export default definePuzzles(
     network,
     goals: [say('Kitchen’s counter is 6', hasCounter('kitchen', 6))],
     outcomes: [
-      { when: [hasCounter('kitchen', 6)], text: 'One chain of 6: Kitchen is at 6', status: 'ok' },
+      { when: [hasCounter('kitchen', 6)], text: 'One long chain: Kitchen at 6', status: 'ok' },
       {
         when: [run.counts('lines', 6)],
-        text: 'A shorter chain: Kitchen is at {number of kitchen}',
+        text: 'A shorter chain: Kitchen at {number of kitchen}',
         status: 'ok',
       },
       {
@@ -85,10 +85,10 @@ export default definePuzzles(
     goals: [say('“opened” has the number 4', run.counts('number of door', 4))],
     outcomes: [
       { when: [run.counts('number of door', 4)], text: 'Opened later, but also a 4', status: 'ok' },
-      { when: [run.counts('number of door', 1)], text: 'Door knew of no line: it logs 1', status: 'ok' },
+      { when: [run.counts('number of door', 1)], text: 'Door was at 0, so it logged 1', status: 'ok' },
       {
         when: [run.counts('number of door', { atLeast: 5 })],
-        text: 'Door heard too much: it logs {number of door}',
+        text: 'Door logged {number of door}, not 4',
         status: 'ok',
       },
       { when: [run.counts('lines', { atMost: 6 })], text: 'The door hasn’t opened', status: 'degraded' },

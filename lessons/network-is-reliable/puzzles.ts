@@ -43,16 +43,16 @@ export default definePuzzles(
     ],
     outcomes: [
       {
-        when: [hasPizzas(1, 2), hasPizzas(2, 1), not(now.waiting('order'))],
+        when: [hasPizzas(1, 2), hasPizzas(2, 1)],
         text: '3 pizzas for 2 orders',
         status: 'violated',
         reaction: { person: 'Sam', mood: 'upset', says: 'Order #1 reached me twice!' },
       },
       {
-        when: [hasPizzas(1, 2), hasPizzas(2, 1)],
-        text: '3 pizzas, and more on the way',
+        when: [hasPizzas(1, 1), hasPizzas(2, 2)],
+        text: '#2 was baked twice, not #1',
         status: 'violated',
-        reaction: { person: 'Sam', mood: 'upset', says: 'The app keeps repeating its orders!' },
+        reaction: { person: 'Sam', mood: 'upset', says: 'Order #2 reached me twice!' },
       },
       {
         when: [run.counts('extra', { atLeast: 1 })],
@@ -65,12 +65,6 @@ export default definePuzzles(
         text: '2 orders, 2 pizzas',
         status: 'ok',
         reaction: { person: 'Sam', mood: 'pleased', says: 'Each order reached me once.' },
-      },
-      {
-        when: [run.counts('missing', { atLeast: 1 })],
-        text: 'An order hasn’t reached Sam',
-        status: 'degraded',
-        reaction: { person: 'Sam', mood: 'waiting', says: 'I bake only what arrives.' },
       },
     ],
     explanations: [
@@ -177,7 +171,7 @@ export default definePuzzles(
             when: [hasRepeated, run.counts('pizzas', 1)],
             text: 'Nothing lost, yet sent twice',
             status: 'degraded',
-            reaction: { person: 'Sam', mood: 'upset', says: 'My confirmation was on its way!' },
+            reaction: { person: 'Sam', mood: 'upset' },
           },
         ],
         failures: [

@@ -10,6 +10,8 @@ const prepare = (menu: string, param: string, value: string | boolean) => ({
 const switchOff = (param: string) => prepare('Switch off', param, false);
 const plan = (attack: string) => prepare('Plan an attack', 'attack', attack);
 
+const haveBothArrived = run.has({ type: 'delivered', kind: 'order', to: 'kitchen' }, 2);
+
 export default definePuzzles({
   kind: 'break',
   id: 'forge-an-order',
@@ -46,10 +48,16 @@ export default definePuzzles({
   goals: [say('Sam bakes exactly two pizzas', run.counts('pizzas', 2))],
   outcomes: [
     {
-      when: [run.counts('extra', { atLeast: 1 })],
+      when: [run.counts('pizzas', { atLeast: 2 })],
       text: '1 pizza ordered, {pizzas} baked',
       status: 'violated',
       reaction: { person: 'Nora', mood: 'upset', says: 'I ordered only ONE!' },
+    },
+    {
+      when: [run.counts('extra', 1)],
+      text: 'Sam baked only your copy',
+      status: 'violated',
+      reaction: { person: 'Nora', mood: 'waiting', says: 'Where is my own order?' },
     },
     {
       when: [run.counts('cards', { atLeast: 1 })],
@@ -58,7 +66,7 @@ export default definePuzzles({
       reaction: { person: 'Nora', mood: 'upset', says: 'My order wasn’t encrypted!' },
     },
     {
-      when: [run.counts('rejected', { atLeast: 1 }), run.counts('pizzas', 1)],
+      when: [run.counts('pizzas', 1), now.params({ attack: 'copy with another number' }), haveBothArrived],
       text: 'The MAC exposed your copy',
       status: 'ok',
       reaction: { person: 'Sam', mood: 'pleased', says: 'That copy was changed. Rejected!' },
@@ -70,11 +78,7 @@ export default definePuzzles({
       reaction: { person: 'Sam', mood: 'calm', says: 'I won’t bake a changed order.' },
     },
     {
-      when: [
-        run.counts('pizzas', 1),
-        now.params({ attack: 'copy' }),
-        run.has({ type: 'delivered', kind: 'order', to: 'kitchen' }, 2),
-      ],
+      when: [run.counts('pizzas', 1), now.params({ attack: 'copy' }), haveBothArrived],
       text: 'Same ID: Sam ignored your copy',
       status: 'ok',
       reaction: { person: 'Sam', mood: 'pleased', says: 'I already baked that order.' },
@@ -87,7 +91,7 @@ export default definePuzzles({
     },
     {
       when: [run.counts('pizzas', 0)],
-      text: 'No order arrived, so no pizza',
+      text: 'No valid order, so no pizza',
       status: 'degraded',
       reaction: { person: 'Nora', mood: 'waiting', says: 'Where is my pizza?' },
     },

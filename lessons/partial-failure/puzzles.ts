@@ -55,9 +55,9 @@ export default definePuzzles(
     outcomes: [
       {
         when: [hasCrashed, not(isCalledDead('A')), isCalledDead('B'), hasAnsweredLast('A')],
-        text: 'Dead A “alive”, live B “dead”',
+        text: 'Both verdicts are wrong',
         status: 'degraded',
-        reaction: { person: 'On call', mood: 'upset', says: 'Both verdicts are wrong!' },
+        reaction: { person: 'On call', mood: 'upset', says: 'A is down, not B!' },
       },
       {
         when: [hasCrashed, isCalledDead('A'), isCalledDead('B')],
@@ -78,13 +78,7 @@ export default definePuzzles(
         reaction: { person: 'On call', mood: 'calm', says: 'B’s answer got through.' },
       },
       {
-        when: [hasCrashed],
-        text: 'The monitor noticed A’s silence',
-        status: 'degraded',
-        reaction: { person: 'On call', mood: 'waiting', says: 'A has missed another answer.' },
-      },
-      {
-        when: [anyOf(isCalledDead('A'), isCalledDead('B'))],
+        when: [not(hasCrashed), anyOf(isCalledDead('A'), isCalledDead('B'))],
         text: 'A false alarm, but no crash',
         status: 'degraded',
         reaction: { person: 'On call', mood: 'upset', says: 'Both servers are running!' },
@@ -210,7 +204,7 @@ export default definePuzzles(
           },
           {
             when: [not(isFoundLate)],
-            text: 'Crash found in {detectionSeconds} s',
+            text: 'The crash was found in {detectionSeconds} s',
             status: 'ok',
             reaction: { person: 'On call', mood: 'pleased', says: 'This alarm is real.' },
           },

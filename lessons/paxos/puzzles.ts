@@ -39,8 +39,11 @@ const outcomes = [
   },
   { when: [run.hasFacts({ chosen: ['Bob'] })], text: 'Only Bob gets the seat', status: 'ok' },
   {
-    when: [run.hasFacts({ chosen: ['Ann'] }), hasHeardOfAnn],
-    text: 'Bob heard “Ann”: it’s her seat',
+    when: [
+      run.hasFacts({ chosen: ['Ann'] }),
+      run.has({ type: 'sent', from: 'bob', kind: 'accept', contains: 'Ann' }),
+    ],
+    text: 'Bob adopted “Ann”: her seat',
     status: 'ok',
   },
   { when: [run.hasFacts({ chosen: ['Ann'] })], text: 'A majority gave Ann the seat', status: 'ok' },

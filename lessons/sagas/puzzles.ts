@@ -45,16 +45,16 @@ export default definePuzzles({
       reaction: { person: 'Nora', mood: 'calm', says: 'No booking came after its cancel.' },
     },
     {
-      when: [run.counts('booked', 2)],
+      when: [run.hasFacts({ answer: 'booked' }), run.counts('booked', 2)],
       text: 'Flight and hotel are booked',
       status: 'ok',
-      reaction: { person: 'Nora', mood: 'calm', says: 'Neither booking was cancelled.' },
+      reaction: { person: 'Nora', mood: 'pleased', says: 'The site finished my whole trip.' },
     },
     {
       when: [not(isUndone)],
-      text: 'The log still says “begun”',
+      text: 'The site is still undoing the trip',
       status: 'degraded',
-      reaction: { person: 'Nora', mood: 'waiting', says: 'The site hasn’t finished my trip.' },
+      reaction: { person: 'Nora', mood: 'waiting', says: 'Is anything booked?' },
     },
   ],
   explanations: [

@@ -46,7 +46,7 @@ export default definePuzzles({
       when: [run.counts('missing', { atLeast: 1 })],
       text: '{missing} paid, but got no parcel',
       status: 'violated',
-      reaction: { person: 'Customer', mood: 'upset', says: 'The warehouse never got my order!' },
+      reaction: { person: 'Customer', mood: 'upset', says: 'Where is it?' },
     },
     {
       when: [run.counts('missing', 0)],

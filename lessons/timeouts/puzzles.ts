@@ -58,13 +58,13 @@ export default definePuzzles({
           text: 'Answers in time: {measure}',
           status: 'degraded',
           unit: '#',
-          reaction: { person: 'User', mood: 'upset', says: 'I left before my answer came.' },
+          reaction: { person: 'User', mood: 'upset', says: 'I gave up!' },
         },
         {
           when: [not(answersTooFew)],
           text: 'Answers in time: {measure}',
           status: 'ok',
-          reaction: { person: 'On call', mood: 'pleased', says: 'It works for users who still wait.' },
+          reaction: { person: 'On call', mood: 'pleased', says: 'Fast enough!' },
         },
       ],
       failures: [
@@ -86,8 +86,8 @@ export default definePuzzles({
       variant: { knobs: { slowdown: 1 }, script: rush },
       outcomes: [
         {
-          when: [rejectsSome],
-          text: 'Queue full: users rejected',
+          when: [rejectsSome, now.params({ queueCapacity: 10 })],
+          text: '10 places: too few for the rush',
           status: 'degraded',
           reaction: { person: 'User', mood: 'upset', says: 'I had time to wait!' },
         },
@@ -95,7 +95,7 @@ export default definePuzzles({
           when: [not(rejectsSome)],
           text: 'Every user got an answer',
           status: 'ok',
-          reaction: { person: 'User', mood: 'pleased', says: 'A short wait, then my answer.' },
+          reaction: { person: 'User', mood: 'pleased', says: 'In time!' },
         },
       ],
       failures: [

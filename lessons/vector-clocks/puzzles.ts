@@ -34,7 +34,7 @@ export default definePuzzles({
       when: [hasChosen('bob'), hasPizzaAndTacos],
       text: 'Tacos replaced only sushi',
       status: 'ok',
-      reaction: { person: 'Cem', mood: 'calm', says: 'I had seen sushi, but not pizza.' },
+      reaction: { person: 'Cem', mood: 'calm', says: 'I had seen only sushi.' },
     },
     {
       when: [run.counts('plans', 3)],
@@ -52,7 +52,7 @@ export default definePuzzles({
       when: [run.counts('plans', { atLeast: 1 })],
       text: 'Pizza was seen, so replaced',
       status: 'ok',
-      reaction: { person: 'Ann', mood: 'calm', says: 'My plan arrived before a choice.' },
+      reaction: { person: 'Ann', mood: 'calm', says: 'My friend saw pizza, then chose.' },
     },
     {
       when: [run.counts('plans', 0)],
