@@ -14,6 +14,7 @@ const { slugs, game, finalBreaks } = readCourse(root);
 const puzzles = (await Promise.all(slugs.map((slug) => readPuzzles(root, slug)))).flat();
 
 const PHONE = { width: 390, height: 664 };
+const PHONE_ON_ITS_SIDE = { width: 667, height: 320 };
 const LAPTOP = { width: 1366, height: 650 };
 
 const heading = (page: Page) => page.getByRole('heading', { level: 1 });
@@ -55,7 +56,10 @@ async function solve(page: Page, id: string, input = pointerDriver(page)): Promi
   const { puzzle, moves } = getLevel(id);
   await expect(heading(page)).toHaveText(puzzle.title);
   const actions = puzzle.kind === 'break' ? (puzzle.network.actions ?? []) : [];
-  for (const move of moves) {
+  const isDilemma = puzzle.kind === 'defend' && puzzle.isDilemma;
+  if (isDilemma) await input.press(button(page, 'Neither'));
+  // A dilemma's first design leads on to the others.
+  for (const move of isDilemma ? moves.slice(0, 1) : moves) {
     await expectNoScrolling(page, `${id} before ${move}`);
     const action = actions.find((candidate) => `do ${candidate.id}` === move);
     if (puzzle.kind === 'defend') await tryDesign(page, move, input);
@@ -64,6 +68,7 @@ async function solve(page: Page, id: string, input = pointerDriver(page)): Promi
     else await input.press(moveButton(page, move));
   }
   await expect(getByPart(page, 'next')).toBeVisible();
+  await expect(getByPart(page, 'stamp')).toBeInViewport();
   await expectNoScrolling(page, `${id} when won`);
 }
 
@@ -100,7 +105,7 @@ test('leads from the home page’s first screen to a first win', { tag: '@slow' 
   await expect(getByPart(page, 'next')).toHaveText(getLevel('beat-the-key').puzzle.title);
 });
 
-for (const viewport of [PHONE, LAPTOP]) {
+for (const viewport of [PHONE, PHONE_ON_ITS_SIDE, LAPTOP]) {
   test(`plays the whole game without scrolling at ${viewport.width} × ${viewport.height}`, async ({
     page,
     baseURL,
@@ -114,14 +119,17 @@ for (const viewport of [PHONE, LAPTOP]) {
       await getByPart(page, 'next').click();
     }
     await playFinale(page);
-    await expect(page.getByText(`You solved ${game.length} of ${game.length} levels.`)).toContainText(
-      /took (\d+) moves.* is \1\./,
-    );
+    await expect(page.getByText(`${game.length} levels, ${game.length} without help.`)).toBeVisible();
     await expect(page.getByRole('list', { name: 'Your results' }).locator('b')).toHaveText(
       game.map((id) => getLevel(id).puzzle.concept),
     );
-    await button(page, 'Share your result').click();
+    await button(page, 'Share').click();
     await expect.poll(readClipboard).toContain(`${baseURL}play/`);
+    await expect(getByPart(page, 'suggestion')).toHaveCount(3);
+    await link(page, 'Play again').click();
+    await link(page, 'Skip').click();
+    await expect(button(page, '0 moves')).toBeVisible();
+    await open(page, 'play/end/');
     await link(page, `All ${puzzles.length} puzzles`).click();
     await expect(heading(page)).toHaveText('Puzzles');
     await expect(link(page, /^(Done unaided|To revisit):/)).toHaveCount(game.length);
@@ -148,6 +156,23 @@ test('finds a dead end in a worker, and leads back to a win', { tag: '@firefox' 
   await expect(getByPart(page, 'feedback')).toContainText('its key is saved before');
   await button(page, /^Go back/).click();
   await solve(page, 'beat-the-key');
+});
+
+test('lets a lost play go on, and marks a win after its hint as one to revisit', async ({ page }) => {
+  await open(page, 'play/free-pizza/');
+  for (const move of ['deliver order 1 phone>till', 'wait', 'deliver confirmation 1 till>phone']) {
+    await expect(getByPart(page, 'stamp')).toBeHidden();
+    await moveButton(page, move).click();
+  }
+  await pointerDriver(page).selectMenuItem(
+    button(page, 'Plan a crash…'),
+    'Plan a crash right after a request arrives',
+  );
+  await expect(getByPart(page, 'stamp')).toContainText('it survived you');
+  await button(page, 'Hint: which move lost?').click();
+  await button(page, /^Go back/).click();
+  await solve(page, 'free-pizza');
+  await expect(link(page, /free pizza, to revisit$/)).toBeVisible();
 });
 
 test('plays the opening and a level by keyboard', async ({ page }) => {

@@ -109,13 +109,30 @@ function renderTurn(state: BreakState): Content {
         >
           Drop
         </Button>
-        <Button variant="quiet" unavailable={state.isWon} onClick={isExam ? state.giveUp : state.showHint}>
+        <Button
+          variant="quiet"
+          unavailable={state.isWon}
+          onClick={isExam ? state.askToGiveUp : state.showHint}
+        >
           {isExam ? 'Give up' : 'Hint'}
         </Button>
       </>
     ),
   };
 }
+
+const renderGivingUp = (state: BreakState): Content => ({
+  rules: renderRules(state),
+  feedback: <p>If you give up, you’ll see our solution. You can try this puzzle again on another day.</p>,
+  controls: (
+    <>
+      <Button onClick={state.giveUp}>Show the solution</Button>
+      <Button variant="primary" onClick={() => state.send({ type: 'go back' })}>
+        Keep trying
+      </Button>
+    </>
+  ),
+});
 
 function renderLoss(state: BreakState, outcome: Outcome): Content {
   const { play, lastChance, isExam } = state;
@@ -132,7 +149,7 @@ function renderLoss(state: BreakState, outcome: Outcome): Content {
         <Button variant="primary" onClick={state.startOver}>
           Start over
         </Button>
-        <Button onClick={isExam ? state.giveUp : state.showHint}>
+        <Button onClick={isExam ? state.askToGiveUp : state.showHint}>
           {isExam ? 'Give up' : 'Hint: which move lost?'}
         </Button>
       </>
@@ -152,7 +169,7 @@ function renderWin(state: BreakState, outcome: Outcome, props: PuzzlePanelProps<
     tone: hasGivenUp ? undefined : 'success',
     stamp: {
       outcome,
-      tab: { text: hasGivenUp ? 'Our solution' : `You win ${score}`, isSuccess: !hasGivenUp },
+      tab: { text: hasGivenUp ? 'You gave up: our solution' : `You win ${score}`, isSuccess: !hasGivenUp },
     },
     feedback: (
       <p>
@@ -209,6 +226,7 @@ export function BreakPanel(props: PuzzlePanelProps<BreakPuzzle>) {
 
   function getContent(): Content {
     if (playback) return renderPlayback(state, playback);
+    if (flow.matches({ playing: 'givingUp' })) return renderGivingUp(state);
     if (!result) return renderTurn(state);
     return isWon ? renderWin(state, result.outcome, props) : renderLoss(state, result.outcome);
   }

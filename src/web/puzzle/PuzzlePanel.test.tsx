@@ -136,8 +136,10 @@ describe('a Break', () => {
   test('has no hints in a test, and shows the solution without credit when it is given up', () => {
     open(payTwice, {}, { isExam: true });
     expect(page.container.textContent).not.toContain('Hint');
-    press('Give up');
-    expect(readStamp()).toContain('Our solution');
+    press('Give up', 'Keep trying');
+    expect(saved.hasGivenUp).toBeUndefined();
+    press('Give up', 'Show the solution');
+    expect(readStamp()).toContain('our solution');
     expect(saved).toMatchObject({ hasGivenUp: true, best: null, moves: [] });
   });
 

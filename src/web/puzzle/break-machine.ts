@@ -15,7 +15,7 @@ interface BreakContext {
 type BreakEvent =
   | { readonly type: 'shown' | 'start over'; readonly play: Play }
   | { readonly type: 'move' | 'go back' | 'toggle drop' | 'refuse drop' | 'ask for hint' }
-  | { readonly type: 'replay' | 'try old trick' | 'stop watching' };
+  | { readonly type: 'replay' | 'try old trick' | 'stop watching' | 'ask to give up' };
 
 export const breakMachine = setup({
   types: { context: {} as BreakContext, events: {} as BreakEvent, input: {} as Play },
@@ -36,6 +36,7 @@ export const breakMachine = setup({
         'go back': '.delivering',
         'toggle drop': '.dropping',
         'ask for hint': '.hint',
+        'ask to give up': '.givingUp',
         replay: 'watching.replay',
         'try old trick': 'watching.oldTrick',
       },
@@ -43,6 +44,7 @@ export const breakMachine = setup({
         delivering: {},
         dropping: { on: { 'toggle drop': 'delivering', 'refuse drop': 'dropRefused' } },
         dropRefused: {},
+        givingUp: {},
         // A hint about a dead end is left by going back or starting over, and uses up none of the puzzle's own.
         hint: {
           on: {

@@ -3,7 +3,15 @@
 import { cross, range } from 'd3-array';
 import type { Outcome } from '#/course/puzzles/outcome';
 import type { Point } from '#/engine/contracts';
-import { clamp, getDirection, getDistance, getNormal, interpolate, move } from '#/web/drawing/geometry';
+import {
+  clamp,
+  getDirection,
+  getDistance,
+  getNormal,
+  interpolate,
+  move,
+  type Segment,
+} from '#/web/drawing/geometry';
 import { drawPerson } from '#/web/drawing/people';
 import { type Box, getOverlap } from '#/web/drawing/place-labels';
 import { boxPath, type Colour, drawGlyph, path, polylinePath, type Shape } from '#/web/drawing/shapes';
@@ -85,6 +93,9 @@ function findRoom(blocks: readonly TextBlock[], target: Point, bounds: Box, obst
 
 const grow = ({ at, size }: Box, margin: number): Box => ({ at, size: move(size, [margin, margin], 2) });
 
+const listLineBoxes = (line: Segment, width: number): readonly Box[] =>
+  range(11).map((i) => ({ at: interpolate(line, i / 10), size: [width, width] }));
+
 function drawBubble(block: TextBlock, box: Box, speaker: Box): readonly Shape[] {
   const base = getNearestPoint(grow(box, -10), speaker.at);
   const edge = getNearestPoint(box, speaker.at);
@@ -122,21 +133,34 @@ function drawSpotlight(spotlight: Spotlight, { bounds, obstacles, fontSize }: Su
   ];
 }
 
-/** Draws someone who isn't in the scene, such as the bank, with their words above and their name below. */
+/** Draws someone who isn't in the scene, such as the bank. Their words are above or beside them, as there is room. */
 function drawVisitor({ person, mood, says }: Reaction, { bounds, obstacles, fontSize }: Surroundings) {
   if (!says) return null;
-  const faceSize = 3.6 * fontSize;
-  const bodyHeight = GAP + faceSize + fontSize;
-  const blocks = listBlocks(says, fontSize, [18, 12 + bodyHeight]);
-  const { block, box, covered } = findRoom(blocks, move(bounds.at, bounds.size, 0.35), bounds, obstacles);
+  const corner = move(bounds.at, bounds.size, 0.4);
+  const bubbles = listBlocks(says, 0.9 * fontSize, [16, 10]);
+  function arrange(faceSize: number, isAbove: boolean) {
+    const bodyHeight = faceSize + fontSize;
+    const getSize = ([width, height]: Point): Point =>
+      isAbove
+        ? [Math.max(width, faceSize), height + TAIL_LENGTH + bodyHeight]
+        : [width + TAIL_LENGTH + faceSize, Math.max(height, bodyHeight)];
+    const blocks = bubbles.map((bubble) => ({ ...bubble, size: getSize(bubble.size) }));
+    const { block, box, covered, cost } = findRoom(blocks, corner, bounds, obstacles);
+    const { size } = bubbles[blocks.indexOf(block)] as TextBlock;
+    const bubbleOffset: Point = isAbove ? [0, size[1] - box.size[1]] : [size[0] - box.size[0], 0];
+    const faceOffset: Point = isAbove ? [0, box.size[1] - bodyHeight] : [box.size[0] - faceSize, 0];
+    const bubble: Box = { at: move(box.at, bubbleOffset, 0.5), size };
+    const at = move(move(box.at, faceOffset, 0.5), [0, -fontSize / 2]);
+    return { block, box, bubble, at, faceSize, covered, cost };
+  }
+  const [large, small] = [arrange(4 * fontSize, true), arrange(2.8 * fontSize, false)];
+  const { block, box, bubble, at, faceSize, covered } = large.cost < small.cost + 4 * GAP ? large : small;
   if (covered > MAX_COVERED_SHARE * box.size[0] * box.size[1]) return null;
-  const bubble: Box = { at: move(box.at, [0, -bodyHeight / 2]), size: move(box.size, [0, -bodyHeight]) };
-  const at = move(bubble.at, [0, bubble.size[1] / 2 + GAP + faceSize / 2]);
   const name = { lines: [person], fontSize: 0.85 * fontSize };
   const shapes = [
     drawPerson(person, mood, at, faceSize),
     ...drawBubble(block, bubble, { at, size: [faceSize, faceSize] }),
-    ...drawLines(name, move(at, [0, faceSize / 2 + 0.6 * fontSize]), '--ink'),
+    ...drawLines(name, move(at, [0, faceSize / 2 + 0.55 * fontSize]), '--ink'),
   ];
   return { shapes, box };
 }
@@ -148,10 +172,7 @@ function drawSpeech(model: StageModel, reaction: Reaction, surroundings: Surroun
   if (!reaction.says) return null;
   const speaker: Box = { at: person.at, size: [person.size, person.size] };
   const place = (text: string) =>
-    findRoom(listBlocks(text, fontSize, [20, 12]), person.at, bounds, [
-      ...obstacles.map((other) => grow(other, 3)),
-      grow(speaker, GAP),
-    ]);
+    findRoom(listBlocks(text, fontSize, [20, 12]), person.at, bounds, [...obstacles, grow(speaker, GAP)]);
   const plain = place(reaction.says);
   const isNear = getOverlap(plain.box, grow(speaker, 3 * GAP)) > 0;
   // From further away, the tail could point at someone else.
@@ -177,11 +198,11 @@ export function drawResult(
 ): { readonly label: readonly Shape[]; readonly speech: readonly Shape[] } {
   const bounds = grow({ at: move([0, 0], model.size, 0.5), size: room }, -3);
   const obstacles = [
-    ...listMarkBoxes(model.marks, 1).map((box) => grow(box, 2)),
+    ...listMarkBoxes(model.marks, 1).map((box) => grow(box, 3)),
     ...model.nodes.map(({ place, tag }) => grow(place, tag ? GAP : 3)),
-    ...model.cracks.flatMap(({ line }) =>
-      range(0, 1.01, 0.1).map((share): Box => ({ at: interpolate(line, share), size: [GAP, GAP] })),
-    ),
+    ...model.cracks.flatMap(({ line }) => listLineBoxes(line, GAP)),
+    ...model.marks.flatMap((mark) => (mark.type === 'arrow' ? listLineBoxes([mark.at, mark.to], GAP) : [])),
+    ...model.links.flatMap(({ segment, isQuiet }) => (isQuiet ? [] : listLineBoxes(segment, 3))),
     ...(spotlight ? [grow(spotlight, 7)] : []),
   ];
   const fontSize = clamp(13.5 / scale, 18, 21);

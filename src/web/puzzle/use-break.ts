@@ -105,7 +105,11 @@ export function useBreak({ loaded, saved, onChange, isGuided, isExam }: PuzzlePa
       send({ type: 'ask for hint' });
       onChange({ ...saved, hints: saved.hints + 1 });
     },
-    giveUp: () => onChange({ ...saved, hasGivenUp: true }),
+    askToGiveUp: () => send({ type: 'ask to give up' }),
+    giveUp(): void {
+      send({ type: 'move' });
+      onChange({ ...saved, hasGivenUp: true });
+    },
   };
 }
 
