@@ -67,6 +67,7 @@ test('the final test ends with Breaks that have no hints, and can be given up', 
     await expect(button(page, 'Give up')).toBeInViewport({ ratio: 1 });
     await expect(button(page, 'Hint')).toHaveCount(0);
     await button(page, 'Give up').press('Enter');
+    await button(page, 'Show the solution').press('Enter');
     await button(page, /^(Next: break a system|See your results)$/).press('Enter');
   }
   await expect(page.getByText(`You solved 0 of ${finalBreaks.length}`)).toBeVisible();

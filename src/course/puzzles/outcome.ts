@@ -2,9 +2,9 @@
 
 import type { ProtocolModule } from '#/engine/contracts';
 import { runToEnd } from '#/engine/scenario/finished-run';
-import { formatMeasure } from '#/engine/scenario/metrics/measures';
+import { formatMeasure, measures } from '#/engine/scenario/metrics/measures';
 import { SimulationError } from '#/engine/sim';
-import { formatNumber } from '#/engine/text';
+import { formatCount, formatNumber } from '#/engine/text';
 import type { BreakPuzzle, DefendPuzzle, OutcomeCase, Trial } from '../schema/puzzle';
 import { meetsGoals } from './break';
 import { type Design, getTrialVariant } from './defend';
@@ -38,7 +38,16 @@ function findMissedLimit({ when: [condition], unit, text }: OutcomeCase, judge: 
     'measure' in check
       ? formatMeasure(check.measure, amount)
       : unit.replace('#', () => formatNumber(Number(amount.toFixed(2))));
-  return { value, limit, limitText: format(limit), gapText: format(Math.abs(value - limit)) };
+  const gap = Math.abs(value - limit);
+  // Two percentages differ by points.
+  const isShare = 'measure' in check && measures[check.measure].unit === 'share';
+  const points = formatCount(Number((isShare ? 100 * gap : gap).toFixed(1)), 'point');
+  return {
+    value,
+    limit,
+    limitText: format(limit),
+    gapText: isShare || unit === '# %' ? points : format(gap),
+  };
 }
 
 /**
