@@ -1,12 +1,18 @@
 /** Finds the one act of the network to which a win is owed, by replaying the win without each act. */
 
+import type { Command } from '#/engine/sim';
 import type { PuzzleAction } from '../schema/puzzle';
 import type { Judge } from './judge';
 import { createMessageMove, type Move, type WaitingMessage } from './manual-network';
 import type { Play } from './play';
 
+/** A call or a setting is no sabotage. */
+const FAULT_VERBS = ['crash', 'pause', 'clock', 'cut'] as const;
+export type Fault = Command & { readonly verb: (typeof FAULT_VERBS)[number] };
+const isFault = (command: Command): command is Fault => FAULT_VERBS.some((verb) => verb === command.verb);
+
 export type DecisiveAct =
-  | { readonly type: 'action'; readonly action: PuzzleAction }
+  | { readonly type: 'action'; readonly action: PuzzleAction; readonly fault: Fault }
   /** A `held` message still waits, and a `delayed` one has arrived. */
   | { readonly type: 'dropped' | 'held' | 'delayed'; readonly message: WaitingMessage };
 
@@ -18,21 +24,16 @@ interface Candidate {
   readonly moves: readonly string[];
 }
 
-/** A call or a setting is no sabotage, and the last fault usually completes what earlier ones prepared. */
+/** Lists the last fault first, because it usually completes what earlier ones prepared. */
 const listFaults = ({ moves, moveIds, path }: Play): readonly Candidate[] =>
   moves
-    .flatMap((move, i): Candidate[] =>
-      move.type === 'action' &&
-      move.action.commands.some(({ verb }) => ['crash', 'pause', 'clock', 'cut'].includes(verb))
-        ? [
-            {
-              act: { type: 'action', action: move.action },
-              from: path[i] as Play,
-              moves: moveIds.slice(i + 1),
-            },
-          ]
-        : [],
-    )
+    .flatMap((move, i): Candidate[] => {
+      if (move.type !== 'action') return [];
+      const fault = move.action.commands.find(isFault);
+      if (!fault) return [];
+      const act = { type: 'action', action: move.action, fault } as const;
+      return [{ act, from: path[i] as Play, moves: moveIds.slice(i + 1) }];
+    })
     .toReversed();
 
 function getFate(move: Move | undefined) {

@@ -5,7 +5,7 @@ import { formatNode, getLabels } from '#/engine/scenario/labels';
 import { getScene } from '#/engine/scenario/scenes';
 import { canonicalJson, type Entry, type EntryOf, type View } from '#/engine/sim';
 import { capitalize, formatOrdinal } from '#/engine/text';
-import type { DecisiveAct } from './decisive-act';
+import type { DecisiveAct, Fault } from './decisive-act';
 import { matchesFilter } from './judge';
 import type { Move, WaitingMessage } from './manual-network';
 import type { Play } from './play';
@@ -98,14 +98,30 @@ export const describeMoves = (play: Play): readonly { readonly move: string; rea
     outcome: describeOutcome(step),
   }));
 
+function formatFault(play: Play, fault: Fault): string {
+  if (fault.verb === 'cut') return 'cut this link';
+  const name = formatNode(play.network.scenario, fault.node);
+  switch (fault.verb) {
+    case 'pause':
+      return `froze ${name}`;
+    case 'clock':
+      return `changed ${name}’s clock`;
+    case 'crash': {
+      if (fault.disk === 'lost') return `took ${name}’s disk`;
+      const isBack = play.view.nodes.some(({ id, status }) => id === fault.node && status === 'running');
+      return isBack ? `crashed and restarted ${name}` : `crashed ${name}`;
+    }
+  }
+}
+
 /** Who played the network: the learner, the lab, or chance. */
-export type Actor = 'You' | 'We' | 'The network';
+export type Actor = 'You' | 'The lab' | 'The network';
 
 /**
  * Labels the act to which a win is owed. The label stands beside its message or node.
  */
 export function formatAct(play: Play, act: DecisiveAct, actor: Actor): string {
-  if (act.type === 'action') return `${actor === 'You' ? 'Your' : 'Our'} move: ${act.action.label}`;
+  if (act.type === 'action') return `${actor} ${formatFault(play, act.fault)}`;
   const name = getToken(play, act.message.sent)?.text ? 'this' : formatMessage(play, act.message);
   return act.type === 'held' ? `${actor} held ${name} back` : `${actor} ${act.type} ${name}`;
 }

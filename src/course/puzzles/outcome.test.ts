@@ -19,7 +19,7 @@ test.each([
   ['You held the receipt back', payTwice, [first, 'wait', retry]],
   ['You dropped the receipt', payTwice, [first, dropReceipt, 'wait', retry]],
   ['You delayed this', payTwice, ['wait', first, retry]],
-  ['Your move: Plan a crash right after the key is saved', freePizza, freePizza.solution.moves],
+  ['You crashed and restarted Payments', freePizza, freePizza.solution.moves],
 ])('finds the decisive act “%s”', (label, { puzzle, module }, moves) => {
   const win = startBreak(puzzle, module).replay(moves);
   const act = findDecisiveAct(win, (judge) => meetsGoals(puzzle, judge));

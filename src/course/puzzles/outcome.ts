@@ -41,7 +41,7 @@ function findMissedLimit({ when: [condition], unit, text }: OutcomeCase, judge: 
   const gap = Math.abs(value - limit);
   // Two percentages differ by points.
   const isShare = 'measure' in check && measures[check.measure].unit === 'share';
-  const points = formatCount(Number((isShare ? 100 * gap : gap).toFixed(1)), 'point');
+  const points = formatCount(Number((isShare ? 100 * gap : gap).toFixed(1)), 'percentage point');
   return {
     value,
     limit,

@@ -136,7 +136,7 @@ const renderGivingUp = (state: BreakState): Content => ({
 
 function renderLoss(state: BreakState, outcome: Outcome): Content {
   const { play, lastChance, isExam } = state;
-  const text = outcome.status === 'ok' ? 'No win: it survived you' : 'No win: not your goal';
+  const text = outcome.status === 'ok' ? 'Try again: it survived you' : 'Try again: not your goal';
   return {
     tone: 'failure',
     stamp: { outcome, tab: { text, isSuccess: false } },

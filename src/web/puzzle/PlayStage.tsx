@@ -123,9 +123,7 @@ function placeSpotlight(play: Play, model: StageModel, scale: number, { act, act
   const label = formatAct(play, act, actor);
   if (act.type === 'action') {
     const place = findActionPlace(act.action, model);
-    const hasLostDisk = act.action.commands.some(
-      (command) => command.verb === 'crash' && command.disk === 'lost',
-    );
+    const hasLostDisk = act.fault.verb === 'crash' && act.fault.disk === 'lost';
     return place && { ...place, label, hasLostDisk, below: [path(getBodyPath(place, 10), GLOW)], above: [] };
   }
   const [pile] = placePiles(play, model, scale, [], [act.message]);

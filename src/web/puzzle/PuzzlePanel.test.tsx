@@ -104,7 +104,7 @@ describe('a Break', () => {
     open(payTwice);
     press('Deliver “charge', 'Deliver the receipt');
     expect(await readFeedback()).toContain('No win is left.');
-    expect(readStamp()).toBe('No win: it survived you Charged once: $10');
+    expect(readStamp()).toBe('Try again: it survived you Charged once: $10');
     expect(page.get('[data-part=stamp]').getAttribute('data-status')).toBe('ok');
     expect(page.container.textContent).not.toMatch(/Undo|Go back/);
     press('Hint: which move');

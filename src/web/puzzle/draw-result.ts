@@ -172,13 +172,16 @@ function drawSpeech(model: StageModel, reaction: Reaction, surroundings: Surroun
   if (!reaction.says) return null;
   const speaker: Box = { at: person.at, size: [person.size, person.size] };
   const place = (text: string) =>
-    findRoom(listBlocks(text, fontSize, [20, 12]), person.at, bounds, [...obstacles, grow(speaker, GAP)]);
+    findRoom(listBlocks(text, fontSize, [20 + TAIL_LENGTH, 12 + TAIL_LENGTH]), person.at, bounds, [
+      ...obstacles,
+      grow(speaker, GAP / 2),
+    ]);
   const plain = place(reaction.says);
   const isNear = getOverlap(plain.box, grow(speaker, 3 * GAP)) > 0;
   // From further away, the tail could point at someone else.
   const { block, box, covered } = isNear ? plain : place(`${reaction.person}: ${reaction.says}`);
   if (covered > MAX_COVERED_SHARE * box.size[0] * box.size[1]) return null;
-  return { shapes: drawBubble(block, box, speaker), box };
+  return { shapes: drawBubble(block, grow(box, -TAIL_LENGTH / 2), speaker), box };
 }
 
 /** Gives the affected person the mood of the result, which may be more than they knew during the run. */
