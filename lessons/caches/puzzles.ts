@@ -139,7 +139,7 @@ export default definePuzzles(
     goals: [say('Admin is done', isChanged), say('Then a new visitor gets $10', isReadStale)],
     explanations: [
       say(
-        'The second visitor came after the change, but shared a query from before it. A lease guards only the cache, which this $10 never entered. Keep coalescing for pages, but give a read that must be fresh, such as at checkout, its own query.',
+        'The second visitor came after the change, but shared a query from before it. A lease guards only the cache, which this $10 never entered. Keep coalescing for pages. A read that must be fresh, as at checkout, needs its own query to the database.',
       ),
     ],
     deadEnds: [

@@ -32,7 +32,7 @@ export default definePuzzles(
         when: [isOverpaid],
         text: '$120 paid out of $100',
         status: 'violated',
-        reaction: { person: 'Bank', mood: 'upset', says: 'We’re $20 short.' },
+        reaction: { person: 'Bank', mood: 'upset', says: 'We’re $20 short!' },
       },
       {
         when: [run.returns('alice-withdraws', true), run.returns('bob-withdraws', false)],
@@ -46,7 +46,7 @@ export default definePuzzles(
             when: [hasEnded(person.toLowerCase(), 'timeout')],
             text: `No overdraft: ${person} left without cash`,
             status: 'degraded',
-            reaction: { person, mood: 'upset', says: 'The machine never answered.' },
+            reaction: { person, mood: 'upset', says: 'The machine never answered!' },
           }) as const,
       ),
       {
@@ -97,13 +97,13 @@ export default definePuzzles(
         when: [hasEnded('alice', 'error'), ...isDebitedEverywhere],
         text: 'An error, no cash, and $60 gone',
         status: 'degraded',
-        reaction: { person: 'Alice', mood: 'upset', says: 'It failed, but took my $60.' },
+        reaction: { person: 'Alice', mood: 'upset', says: 'It failed, but took my $60!' },
       },
       {
         when: [run.counts('paid', 60)],
         text: 'Two copies agreed: Alice got her $60',
         status: 'ok',
-        reaction: { person: 'Alice', mood: 'pleased', says: 'That worked.' },
+        reaction: { person: 'Alice', mood: 'pleased', says: 'That worked!' },
       },
       {
         when: [hasEnded('alice', 'error'), isDebited('A')],
@@ -156,13 +156,13 @@ export default definePuzzles(
         when: [run.counts('paid', 120)],
         text: '$120 paid out of $100',
         status: 'violated',
-        reaction: { person: 'Bank', mood: 'upset', says: 'We’re $20 short.' },
+        reaction: { person: 'Bank', mood: 'upset', says: 'We’re $20 short!' },
       },
       {
         when: [run.counts('paid', 0)],
         text: '$100 is there, but Bob got $0',
         status: 'degraded',
-        reaction: { person: 'Bob', mood: 'upset', says: 'But that’s my money.' },
+        reaction: { person: 'Bob', mood: 'upset', says: 'But that’s my money!' },
       },
       {
         when: [run.counts('paid', 60), hasEnded('bob', 'error')],
@@ -174,7 +174,7 @@ export default definePuzzles(
         when: [run.counts('paid', 60)],
         text: 'Bob got $60 out of $100',
         status: 'ok',
-        reaction: { person: 'Bob', mood: 'pleased', says: 'Thank you.' },
+        reaction: { person: 'Bob', mood: 'pleased', says: 'Thank you!' },
       },
     ],
     scenario: { ...scenario, stop: { atUs: 450 * ms }, playbackUsPerSecond: 50 * ms },

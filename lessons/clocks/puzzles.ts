@@ -128,7 +128,7 @@ export default definePuzzles(
             now.params({ roundRobin: false }),
           ),
           say(
-            'The clocks were further apart than the {gapMs} ms between the writes. “Off” looked older, and was thrown away.',
+            'The clock skew exceeded the {gapMs} ms between the writes. Waiting does work if it outlasts the worst possible skew, here 240 ms (commit wait).',
             isOffDiscarded,
           ),
         ],
@@ -146,6 +146,6 @@ export default definePuzzles(
       },
     ],
     explanation:
-      'B sees every write, and numbers them as they arrive, so no clock takes part. The price: Ann can’t write while B is down. If both replicas must accept writes, Ann has to carry the number from one to the other, as with a Lamport clock.',
+      'B numbers every write as it arrives, so no clock takes part. But Ann can’t write while B is down. To use both replicas, Ann can carry the number between them (a Lamport clock). Waiting out the worst skew, 240 ms, also works (commit wait).',
   },
 );

@@ -1,8 +1,7 @@
 import { crash, definePuzzles, ms, not, now, restart, run, say, second, withoutNodes } from '#/course/author';
-import { formatCustomer } from '#/protocols/checkout/crowd';
 import scenario from './scenario';
 
-const [ANN, BEN] = [formatCustomer(0), formatCustomer(1)];
+const [ANN, BEN] = ['customer 0', 'customer 1'];
 const isSaved = (customer: string) => now.stores('shop', 'orders', customer);
 const hasParcel = (customer: string) => now.stores('warehouse', 'parcels', customer);
 const hasRestarted = run.has({ type: 'crashed' });
@@ -14,7 +13,7 @@ export default definePuzzles({
   replaces: ['raise-no-alarm'],
   title: 'Lose Ben’s lamp, and pass the check',
   rules:
-    'Ann and Ben have paid. A nightly check counts charges and parcels. On a receipt, the shop saves the order and sends “ship”. A restart forgets unsaved orders, and repeats any unconfirmed “ship”.',
+    'Ann and Ben have paid. On a receipt, the shop saves the order in its outbox, which sends “ship” until the warehouse confirms. A nightly check compares charges with parcels. You may restart the shop.',
   concept: 'Errors that cancel out',
   hints: [
     'The check wants two parcels. Does it ask who gets them?',

@@ -1,7 +1,17 @@
-import { anyOf, definePuzzles, ms, not, now, run, say } from '#/course/author';
-import scenario from '#/protocols/time/scenarios/clocks';
+import { adapt, anyOf, constantLatency, definePuzzles, link, ms, now, run, say } from '#/course/author';
+import clocks from '#/protocols/time/scenarios/clocks';
 
 const ERROR_US = 300 * ms;
+
+const scenario = adapt(clocks, {
+  scene: 'shared lamp',
+  nodes: [...clocks.nodes, { id: 'bob', role: 'client', label: 'Bob' }],
+  links: [
+    link('ann', 'A', constantLatency(20 * ms)),
+    link('bob', 'B', constantLatency(20 * ms)),
+    link('A', 'B', constantLatency(40 * ms)),
+  ],
+});
 
 const clockFaults = ['A', 'B'].flatMap((node) =>
   Object.entries({ fast: ERROR_US, slow: -ERROR_US }).map(([error, offsetUs]) => ({
@@ -21,42 +31,37 @@ export default definePuzzles({
   replaces: ['missed-pizza'],
   title: 'Make a hybrid clock lose a write',
   rules:
-    'Ann will send “on” to A, and 200 ms later “off” to B. The later hybrid timestamp wins. Every message, even Ann’s, carries the latest timestamp that its sender knows. You may set one clock wrong.',
+    'Ann has turned the lamp on at A, and heard “done”. She asks Bob to turn it off, which he’ll do at B, 200 ms later. The later hybrid timestamp wins. You may set one clock wrong.',
   concept: 'Only messages carry order',
   hints: [
     'A wrong clock isn’t enough: once B knows the timestamp of “on”, it picks a later one. How can B learn it?',
-    'That timestamp has two ways to B, and one leads through Ann. She sends “off” even without an answer.',
+    '“On” already has its timestamp. Which clock stamps “off”, and what must that replica not know yet?',
   ],
   scenario,
   variant: {
     knobs: { 'b-clock': 0 },
     workload: [
       { id: 'ann-turns-it-on', at: 400 * ms, node: 'ann', op: { f: 'write', value: 'on' } },
-      { id: 'ann-turns-it-off', at: 600 * ms, node: 'ann', op: { f: 'write', value: 'off' } },
+      { id: 'bob-turns-it-off', at: 600 * ms, node: 'bob', op: { f: 'write', value: 'off' } },
     ],
-    params: { timestamps: 'hybrid', timeoutUs: 150 * ms },
+    params: { timestamps: 'hybrid' },
   },
-  network: { holds: ['gossip', { kind: 'done', from: 'A' }], untilUs: 600 * ms, actions: clockFaults },
+  network: { holds: ['gossip'], untilUs: 600 * ms, opening: ['wait'], actions: clockFaults },
   goals: [say('Both lamps are on after “off”', isOffDiscarded, hasLamps('on', 'on'))],
   explanations: [
     say(
-      'Neither A’s update nor Ann brought the timestamp of “on” to B in time, so B had only its wall clock. A hybrid clock orders events that a chain of messages connects. Between all other events, clock skew still decides.',
+      '“On” was done before “off” began, but Ann’s words to Bob carried no timestamp, and A’s update came late. So B had only its slow wall clock. A hybrid clock orders events that the system’s own messages connect. For all others, clock skew decides.',
     ),
   ],
   deadEnds: [
-    say(
-      'A’s “done” told Ann the timestamp of “on”. She passes it to B, which picks a later one for “off”.',
-      run.has({ type: 'persisted', node: 'ann' }),
-      not(run.endsWith('ann-turns-it-off', 'ok')),
-    ),
     say('A’s update told B the timestamp of “on”, so B picks a later one for “off”.', hasLamps('on', 'on')),
     say(
-      'That clock error only helps “off” to get the later timestamp.',
-      anyOf(now.node('A', { offsetUs: -ERROR_US }), now.node('B', { offsetUs: ERROR_US })),
+      'A fast clock at B only helps “off” to get the later timestamp.',
+      now.node('B', { offsetUs: ERROR_US }),
     ),
     say(
-      'A had already stamped “on”, so its fast clock came too late.',
-      now.node('A', { offsetUs: ERROR_US }),
+      'A had already stamped “on”, so its clock no longer matters.',
+      anyOf(now.node('A', { offsetUs: ERROR_US }), now.node('A', { offsetUs: -ERROR_US })),
     ),
     say('Both clocks were right, so “off” got the later timestamp.'),
   ],
@@ -65,15 +70,14 @@ export default definePuzzles({
       when: [isOffDiscarded],
       text: '“Off” lost: B hadn’t heard of “on”',
       status: 'violated',
-      reaction: { person: 'Ann', mood: 'upset', says: 'I turned it off!' },
+      reaction: { person: 'Bob', mood: 'upset', says: 'I turned it off!' },
     },
     {
       when: [hasLamps('off', 'off')],
       text: 'Lamps off: “off” got the later timestamp',
       status: 'ok',
-      reaction: { person: 'Ann', mood: 'pleased', says: 'Off, as I wanted.' },
+      reaction: { person: 'Bob', mood: 'pleased', says: 'Off, as I wanted.' },
     },
     { when: [hasLamps('on', 'off')], text: 'B is off, but A hasn’t heard of it', status: 'degraded' },
   ],
-  fix: { variant: { knobs: { 'both-replicas': false } } },
 });

@@ -62,11 +62,11 @@ export default definePuzzles(
     replaces: ['count-each-sale'],
     title: 'Keep a cook in the kitchen',
     rules:
-      'Ann and Ben each count the cooks on duty. If there are two, they sign off in their own row. One must stay. This old PostgreSQL app can’t retry, so no transaction may be aborted.',
+      'Ann and Ben each count the cooks on duty. If there are two, they sign off in their own row. A cook must stay, and neither may see an error. This PostgreSQL app doesn’t retry yet.',
     concept: 'Write skew',
     hints: [
       'Ann’s decision relies on a row that she doesn’t write. What keeps that row from changing?',
-      'Ben waits for a lock, and the row changes meanwhile. Which level lets him read the new value?',
+      'The database can make Ben wait, or abort his transaction. What must the app do after an abort?',
     ],
     scenario: adapt(scenario, { playbackUsPerSecond: 120 * ms }),
     variant: { knobs: { job: 'sign off', retry: 'never' } },
@@ -84,18 +84,21 @@ export default definePuzzles(
         ],
       },
       {
-        label: 'Count the cooks',
+        label: 'Change the app',
         options: [
-          { id: 'atomic', label: 'Inside the UPDATE', variant: { knobs: { fix: 'atomic' } } },
-          { id: 'lock-own', label: 'Locking your row', variant: { knobs: { fix: 'lock own' } } },
-          { id: 'lock-all', label: 'Locking both rows', variant: { knobs: { fix: 'lock all' } } },
+          { id: 'atomic', label: 'Count in the UPDATE', variant: { knobs: { fix: 'atomic' } } },
+          { id: 'retry', label: 'Retry if aborted', variant: { knobs: { retry: 'if rolled back' } } },
+          { id: 'lock-all', label: 'Lock both rows', variant: { knobs: { fix: 'lock all' } } },
         ],
       },
     ],
     trials: [
       {
         title: 'The lab attacks',
-        variant: { workload: ['ann', 'ben'].map((node) => ({ at: 0, node, op: { f: 'run' } })) },
+        variant: {
+          params: { backoffUs: 0 },
+          workload: ['ann', 'ben'].map((node) => ({ at: 0, node, op: { f: 'run' } })),
+        },
         network: { holds: ['select', 'update', 'commit'], untilUs: ms },
         failures: [
           say(
@@ -109,7 +112,7 @@ export default definePuzzles(
             now.params({ fix: 'atomic' }),
           ),
           say(
-            'Ann and Ben locked different rows, so neither waited, and both counted two cooks.',
+            'Both counted two cooks, and wrote different rows. Read Committed aborted neither, so there was nothing to retry.',
             isKitchenEmpty,
           ),
         ],
@@ -125,12 +128,12 @@ export default definePuzzles(
             now.params({ fix: 'lock all' }),
           ),
           say(
-            'Serializable saved the kitchen by aborting Ben’s transaction. That is a good fix if you can retry, but this app can’t.',
+            'Serializable is a right fix: it saved the kitchen by aborting Ben’s transaction. Now the app must run that transaction again.',
             isAborted,
           ),
           say('Both counted two cooks, and both signed off.', isKitchenEmpty),
         ],
-        success: 'Ben waited for Ann’s locks, counted one cook, and stayed.',
+        success: 'In the end, Ben counted one cook, and stayed.',
       },
     ],
     outcomes: [
@@ -142,7 +145,7 @@ export default definePuzzles(
       },
       {
         when: [isAborted],
-        text: 'A cook stays, but Ben got an error',
+        text: 'Safe, but Ben’s transaction needs a retry',
         status: 'degraded',
         reaction: { person: 'Ben', mood: 'upset', says: 'May I go or not?' },
       },
@@ -155,6 +158,6 @@ export default definePuzzles(
       { when: [not(isKitchenEmpty)], text: 'The kitchen still has a cook', status: 'ok' },
     ],
     explanation:
-      'Lock every row that your decision relies on, in a fixed order. At Read Committed, the second cook waits, and then reads the new values. Stricter levels abort instead. If you can add a retry loop, Serializable works without these locks.',
+      'Two fixes work: Serializable with retries, or locking every row you read at Read Committed. But row locks don’t stop new rows. For a rule that an INSERT can break, such as “at most two cooks”, use Serializable.',
   },
 );

@@ -13,7 +13,7 @@ export default definePuzzles({
   replaces: ['fast-menu'],
   title: 'Make slow menus rare',
   rules:
-    'Nora’s phone asks for 12 dishes in parallel, which usually takes 175 ms. But the network delays 1 answer in 35 by a second. She opens the menu 10 times, and accepts one slow menu.',
+    'Nora’s phone asks for 12 dishes in parallel, which usually takes 175 ms. But a proxy delays 1 answer in 35 by a second. She opens the menu 10 times, and accepts one slow menu.',
   concept: 'Tail latency',
   hints: ['A menu is complete when its last answer is in. How many chances does it have to be unlucky?'],
   scenario: { ...scenario, stop: { atUs: VISITS * VISIT_INTERVAL_US }, playbackUsPerSecond: 1600 * ms },
@@ -30,8 +30,9 @@ export default definePuzzles({
       label: 'Make one change',
       options: [
         { id: 'cache', label: 'Cache on the server: usually 170 ms', variant: { knobs: { work: 0 } } },
-        { id: 'shorter', label: 'Load only 8 dishes: usually 175 ms', variant: { knobs: { dishes: 8 } } },
         { id: 'batched', label: 'Batch the requests: usually 230 ms', variant: oneRequest },
+        { id: 'shorter', label: 'Load only 8 dishes: usually 175 ms', variant: { knobs: { dishes: 8 } } },
+        { id: 'closer', label: 'Cut the distance: usually 65 ms', variant: { knobs: { distance: 6000 } } },
       ],
     },
   ],
@@ -45,12 +46,17 @@ export default definePuzzles({
       },
       failures: [
         say(
-          '{slowMenus} menus were slow. The delay is in the network, so a cache on the server can’t help. Each menu still waits for {all} answers.',
+          '{slowMenus} menus were slow. The delay is in the proxy, so a cache on the server can’t help. Each menu still waits for {all} answers.',
           not(isRarelySlow),
           now.params({ workUs: 0 }),
         ),
         say(
           '{slowMenus} menus were slow. Fewer requests help, but each menu still waits for the slowest of {all} answers.',
+          not(isRarelySlow),
+          now.params({ dishes: 8 }),
+        ),
+        say(
+          '{slowMenus} menus were slow. A shorter trip speeds up the usual menu, but all {all} answers still pass the proxy.',
           not(isRarelySlow),
         ),
       ],
@@ -58,11 +64,11 @@ export default definePuzzles({
     },
   ],
   explanation:
-    'The design that is usually slowest is least often slow. With 12 answers, a menu has 12 chances to be delayed, and with a batch it has one. That works because the delay hits messages. If one dish were slow to make, the batch would wait for it too.',
+    'The design that is usually slowest is least often slow: a menu has one chance to be delayed, instead of 12. Batching helps only against a delay per request, like this proxy’s. A slow dish or a lost packet would hold up the whole batch.',
   outcomes: [
     {
       when: [not(isRarelySlow)],
-      text: '{slowMenus} of 10 menus waited for one late dish',
+      text: '{slowMenus} of 10 menus waited for one late answer',
       status: 'degraded',
       unit: '#',
       reaction: { person: 'Nora', mood: 'upset', says: 'Why is it slow so often?' },

@@ -172,7 +172,7 @@ export default definePuzzles(
     title: 'Turn the lamp on after Bob’s “off”',
     rules:
       'Alice writes 1 (on), and can retry after a timeout. Server A skips her older request after a newer one. Bob can write 0 (off) once the lamp is on, and Alice has “done” or two timeouts.',
-    concept: 'A delayed write',
+    concept: 'A delayed retry',
     hints: ['A timeout ends Alice’s wait. Does it end her request?'],
     scenario,
     variant: {

@@ -128,7 +128,7 @@ export default definePuzzles(
     goals: [say('Bob gets $12', bobGets('$12')), say('Then Ann gets $10', isBackwards)],
     explanations: [
       say(
-        'Leo’s write wasn’t finished when Ann began. Bob’s read included Singapore, and hers didn’t. R + W > N only protects finished writes. To stop this, Bob’s read must store the $12 on two copies before it answers, which is called read repair.',
+        'R + W > N only protects finished writes, and Leo’s wasn’t finished. Bob’s read included Singapore, and Ann’s didn’t. His read must store $12 on two copies before it answers: a blocking read repair. A repair in the background leaves the gap open.',
       ),
     ],
     deadEnds: [

@@ -106,7 +106,12 @@ export default definePuzzles(
       text: 'Avoiding S1 still gets Bob the seat. But S2 and S3 have promised #2, so they reject Ann’s ballot #1.',
     },
     outcomes: [
-      { when: [hasAnnSeat, hasBobSeat], text: 'One seat, two owners', status: 'violated' },
+      {
+        when: [hasAnnSeat, hasBobSeat],
+        text: 'One seat, two owners',
+        status: 'violated',
+        reaction: { person: 'Bob', mood: 'upset' },
+      },
       ...outcomes,
     ],
     explanations: [

@@ -37,7 +37,7 @@ const outcomes = [
     when: [isSaved, isErased],
     text: 'A new leader erased a “saved” order',
     status: 'violated',
-    reaction: { person: 'Alice', mood: 'upset', says: 'You said “saved”.' },
+    reaction: { person: 'Alice', mood: 'upset', says: 'You said “saved”!' },
   },
   {
     when: [run.violates('leader completeness')],
@@ -49,7 +49,7 @@ const outcomes = [
     when: [isSaved],
     text: 'The saved order survived',
     status: 'ok',
-    reaction: { person: 'Alice', mood: 'pleased', says: 'My pizza is on its way.' },
+    reaction: { person: 'Alice', mood: 'pleased', says: 'My pizza is on its way!' },
   },
   {
     when: [not(isSaved)],
@@ -199,7 +199,7 @@ export default definePuzzles(
         when: [isAlicePaid, isReadStale],
         text: 'Bob saw $100, but only $40 is left',
         status: 'violated',
-        reaction: { person: 'Bob', mood: 'upset', says: 'That money was already gone.' },
+        reaction: { person: 'Bob', mood: 'upset', says: 'That money was already gone!' },
       },
       {
         when: [hasBobLooked, not(isReadStale)],

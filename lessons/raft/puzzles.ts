@@ -37,7 +37,7 @@ const paidOnly = (name: string, other: string) =>
     when: [isPaid(name.toLowerCase()), not(isPaid(other.toLowerCase()))],
     text: `Raft survived: only ${name} got $60`,
     status: 'ok',
-    reaction: { person: name, mood: 'pleased', says: 'I got my $60.' },
+    reaction: { person: name, mood: 'pleased', says: 'I got my $60!' },
   }) as const;
 
 const paidNobody = {
@@ -69,7 +69,7 @@ export default definePuzzles(
         when: [leads('S3'), isPaid('bob')],
         text: 'One leader: S3 won, and paid Bob',
         status: 'ok',
-        reaction: { person: 'Bob', mood: 'pleased', says: 'I got my $60.' },
+        reaction: { person: 'Bob', mood: 'pleased', says: 'I got my $60!' },
       },
       {
         when: [leads('S2'), isPaid('bob')],
@@ -204,13 +204,13 @@ export default definePuzzles(
         when: [hasTwoLeadersInOneTerm, isPaid('alice'), isPaid('bob')],
         text: 'Two leaders paid $120 out of $100',
         status: 'violated',
-        reaction: { person: 'Bank', mood: 'upset', says: 'Paid twice.' },
+        reaction: { person: 'Bank', mood: 'upset', says: 'Paid twice!' },
       },
       {
         when: [hasTwoLeadersInOneTerm],
         text: 'Two leaders in one term, but no overdraft',
         status: 'violated',
-        reaction: { person: 'Bank', mood: 'upset', says: 'That was only luck.' },
+        reaction: { person: 'Bank', mood: 'upset', says: 'That was only luck!' },
       },
       paidOnly('Alice', 'Bob'),
       paidOnly('Bob', 'Alice'),
@@ -218,7 +218,7 @@ export default definePuzzles(
     ],
     explanations: [
       say(
-        'The new S1 had the old name but an empty disk, so it voted again. With no later term to prefer, S1 confirmed both payouts. Raft is safe only if disks remember. With a new disk, a server must join as a new member.',
+        'The new S1 had the old name but an empty disk. It forgot its vote, and any payout it had copied. So S1 elected two leaders, and confirmed a payout for each. Raft is safe only if disks remember. With a new disk, a server must join as a new member.',
       ),
     ],
     deadEnds: [

@@ -35,7 +35,7 @@ export default definePuzzles({
   ],
   explanations: [
     say(
-      'Ann’s comment was sent before the move, but saved after the copy. Stopping the senders doesn’t stop what they have already sent. The old shard itself must refuse writes from the copy on, so that the app retries them on the new shard.',
+      'Ann’s comment was sent before the move, but saved after the copy. Stopping the senders isn’t enough. The old shard must refuse new writes, finish those it has accepted, and only then make the copy. The app retries refused writes on the new shard.',
     ),
   ],
   deadEnds: [

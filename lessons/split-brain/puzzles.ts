@@ -48,7 +48,7 @@ export default definePuzzles(
     goals: [say('Nora and Bob have the table', isBookedTwice)],
     explanations: [
       say(
-        'A woke between B’s read and B’s booking. The tokens arrived in order, 1 and then 2, so the storage refused nothing, but B’s “free” was out of date. A new leader must shut out the old leader before it reads, so reads need the token check too.',
+        'A woke between B’s read and B’s booking. The tokens arrived in order, 1 and then 2, so the storage refused nothing, but B’s “free” was out of date. B’s read must raise the stored token to 2, so that the storage refuses A from then on.',
       ),
     ],
     deadEnds: [
@@ -97,7 +97,7 @@ export default definePuzzles(
       {
         label: 'What do you change?',
         options: [
-          { id: 'fence', label: 'Check the tokens of reads too', variant: fencedReads },
+          { id: 'fence', label: 'Let reads raise the stored token too', variant: fencedReads },
           {
             id: 'check',
             label: 'Check the lease just before booking',
@@ -106,7 +106,7 @@ export default definePuzzles(
           { id: 'longer', label: 'Make the lease 10 s, instead of 3 s', variant: { knobs: { lease: 10 } } },
           {
             id: 'compare',
-            label: 'Replace tokens with compare-and-set',
+            label: 'Book with compare-and-set',
             variant: { knobs: { checks: 'free table' } },
           },
         ],
@@ -146,7 +146,7 @@ export default definePuzzles(
         },
         failures: [
           say(
-            'The new lock service gave out token 1 again, so the storage accepted both servers. Fencing needs a counter that is never lost.',
+            'The new lock service gave out token 1 again, so the storage accepted both servers. Fencing needs tokens that never go back.',
             isBookedTwice,
           ),
         ],
@@ -170,6 +170,6 @@ export default definePuzzles(
       },
     ],
     explanation:
-      'With compare-and-set, the storage checks “still free” and books in one step, whichever server has the lock. If your work takes several writes, fence reads and writes instead, with tokens from a store that keeps its counter, such as etcd.',
+      'With compare-and-set, the storage checks “still free” and books in one step, whichever server has the lock. Work that takes several writes still needs fencing. Its tokens must never go back, even after you restore the lock service from a backup.',
   },
 );

@@ -11,9 +11,10 @@ export default definePuzzles({
   replaces: ['cheap-live-map'],
   title: 'Leave the courier at the door',
   rules:
-    'The courier will report “on its way”, “nearby” and “at the door”. Each is pushed to Nora at once, and you can’t stop that. Her phone also polls (“news?”), and shows each status that it gets.',
+    'The courier will report “on its way”, “nearby” and “at the door”. Nora’s app has two ways to stay up to date: instant pushes, and a poll (“news?”) as a backup.',
   concept: 'A poll races with a push',
   hints: [
+    'The phone shows the status that arrived last.',
     'An answer says what the tracker knew when the poll arrived. Is that still true when the answer arrives?',
   ],
   scenario,

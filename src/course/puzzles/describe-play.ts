@@ -3,7 +3,7 @@
 import type { SceneEvent, Token } from '#/engine/contracts/scene';
 import { formatNode, getLabels } from '#/engine/scenario/labels';
 import { getScene } from '#/engine/scenario/scenes';
-import { canonicalJson, type Entry, type EntryOf, type View } from '#/engine/sim';
+import { canonicalJson, type Entry, type EntryOf, extractOperations, type View } from '#/engine/sim';
 import { capitalize, formatOrdinal } from '#/engine/text';
 import type { DecisiveAct, Fault } from './decisive-act';
 import { matchesFilter } from './judge';
@@ -20,6 +20,7 @@ export function getToken(play: Play, message: Message): Token | null {
   return getScene(scenario, module).drawMessage(message, {
     params: play.view.params,
     getName: createNamer(play),
+    history: { operations: extractOperations(play.trace) },
   });
 }
 

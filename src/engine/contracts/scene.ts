@@ -193,7 +193,10 @@ export interface Scene {
   /** Returns the marks from back to front. `node.state` is null while a node is down. */
   draw(run: SceneRun): readonly Mark[];
   /** Returns null to hide a message, such as an acknowledgement that no node waits for. */
-  drawMessage(message: SceneMessage, run: Pick<SceneRun, 'params' | 'getName'>): Token | null;
+  drawMessage(
+    message: SceneMessage,
+    run: Pick<SceneRun, 'params' | 'getName'> & { readonly history: Pick<SceneRun['history'], 'operations'> },
+  ): Token | null;
   /**
    * For puzzles: says what a node does in an event, and why, in the present tense: "S1 refuses: it has voted for S2."
    * Returns null for an event that isn't worth a sentence.

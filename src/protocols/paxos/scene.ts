@@ -1,6 +1,7 @@
 /** The scene of Paxos: two proposers, the acceptors' promises and values, and what is really chosen. */
 
 import type { SceneTone } from '#/engine/contracts/display';
+import { getMood } from '#/engine/contracts/mood';
 import type { Mark, NodePlace, Point, Scene, SceneEvent, SceneRun, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
@@ -74,14 +75,18 @@ function drawProposer(run: SceneRun, proposer: NodeView, index: number, isSeat: 
   const countLabel = state?.phase === 'prepare' ? 'promises' : 'accepted';
   const acceptors = getRoleNodes(view, 'acceptor');
   const step = Math.min(24, pick(96, 84) / acceptors.length);
+  const name = run.getName(node);
+  // Hearing that another value was chosen is no reason to cheer.
+  const mood = getMood(run, told === null || isOwn ? request : undefined, request && [request]);
   const marks: (Mark | false)[] = [
-    { type: 'text', node, at: at(node, 0, pick(-32, -28)), text: run.getName(node), size: pick(22, 19) },
+    { type: 'person', node, at: at(node, pick(-23, -19), pick(-27, -23)), name, mood, size: pick(54, 44) },
+    { type: 'text', node, at: at(node, pick(28, 24), pick(-14, -12)), text: name, size: pick(19, 16) },
     isCounting && {
       type: 'dots',
       node,
       size: step - 3,
       step: [step, 0],
-      at: at(node, (step * (1 - acceptors.length)) / 2, 0),
+      at: at(node, (step * (1 - acceptors.length)) / 2, pick(16, 13)),
       items: acceptors.map(({ id }) =>
         state.responders.includes(id) ? { tone: 'stored' } : { look: 'outline' },
       ),
@@ -89,11 +94,11 @@ function drawProposer(run: SceneRun, proposer: NodeView, index: number, isSeat: 
     },
     // The customer keeps the seat if the server crashes, so it doesn't fade.
     isSeat && isOwn
-      ? { type: 'glyph', at: at(node, 0, 16), glyph: 'seat', size: pick(64, 54) }
+      ? { type: 'glyph', at: at(node, 0, pick(31, 25)), glyph: 'seat', size: pick(56, 46) }
       : {
           type: 'text',
           node,
-          at: at(node, 0, isCounting ? 25 : 12),
+          at: at(node, 0, isCounting ? pick(39, 32) : 20),
           size: pick(16, 14),
           isLight: true,
           text: isCounting ? countLabel : 'proposer',

@@ -11,7 +11,7 @@ import { DEFAULT_DISCIPLINE_PARAMS, DISCIPLINE_CHOICES, POLL_TIMER } from './dis
 import { storeDisplay } from './display';
 import { storeLabels } from './labels';
 import { GOSSIP_TIMER, replica } from './replica';
-import { lampScene } from './scenes/lamp';
+import { lampScene, sharedLampScene } from './scenes/lamp';
 import { orderScene } from './scenes/order';
 import { lampSpec, orderSpec, storeSpec } from './spec';
 import { timeServer } from './time-server';
@@ -57,7 +57,7 @@ export const clockStore: ProtocolModule = {
   labels: storeLabels,
   clientRole: 'client',
   displays: { store: storeDisplay },
-  scenes: { lamp: lampScene, order: orderScene },
+  scenes: { lamp: lampScene, 'shared lamp': sharedLampScene, order: orderScene },
   limitations: [
     'Nothing is ever deleted, and the replicas are always the same ones.',
     'A replica that restarts no longer recognizes duplicates of earlier requests.',

@@ -94,17 +94,17 @@ function drawRows(run: SceneRun): Mark[] {
   const tone = mark(getCommits(run), undefined);
   return [
     ...CLIENTS.map((cook, i): Mark => {
-      const count = onDuty.includes(cook) ? 1 : 0;
       const place = at(node, (i - 0.5) * pick(68, 54), pick(18, 15));
-      return {
-        type: 'glyph',
-        node,
-        at: place,
-        glyph: 'user',
-        size: pick(58, 44),
-        count,
-        tone: tone ?? 'stored',
-      };
+      const row = { node, at: place, size: pick(58, 44) };
+      return onDuty.includes(cook)
+        ? {
+            ...row,
+            type: 'person',
+            name: run.getName(cook),
+            mood: 'calm',
+            alt: `${run.getName(cook)} is on duty`,
+          }
+        : { ...row, type: 'glyph', glyph: 'user', count: 0, tone: tone ?? 'stored' };
     }),
     { ...caption, text: `${onDuty.length} on duty`, tone },
   ];

@@ -120,7 +120,7 @@ export class RunPreview {
       ({ until }) => findMatch(until, lookahead.trace) ?? null,
     );
     const { scene } = this.session;
-    const context = { params: lookahead.view.params, getName: (id: string) => id };
+    const context = { params: lookahead.view.params, getName: (id: string) => id, history: lookahead };
     const activityTimes = findActivityTimes(
       scene.omitRepetition?.(lookahead.trace) ?? lookahead.trace,
       (message) => scene.drawMessage(message, context) !== null && !module.isRoutine?.(message),

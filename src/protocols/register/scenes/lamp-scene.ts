@@ -19,8 +19,6 @@ import {
 import { getCopyChange, getSentMessages } from './events';
 
 const MAX_BARS = 4;
-/** An answer doesn't name its operation, but Alice's first call is her write. */
-const WRITE_CALL = 'alice/1';
 
 const getLamp = (value: Json) => (value === 0 ? 'lamp-off' : 'lamp-on');
 
@@ -237,7 +235,9 @@ export const createLampScene = (initial: Json): Scene => ({
     const token = drawRegisterMessage(message, run);
     if (kind === 'replicate')
       return { ...token, glyph: getLamp(body.cell.versions[0]?.value ?? initial), look: 'outline' };
-    return kind === 'answer' && body.call === WRITE_CALL ? { text: 'done', tone: 'ok' } : token;
+    const answersWrite =
+      kind === 'answer' && run.history.operations.some(({ id, f }) => id === body.call && f === 'write');
+    return answersWrite ? { text: 'done', tone: 'ok' } : token;
   },
 
   describeEvent: (event) => describeEvent(event, initial),

@@ -56,10 +56,35 @@ function drawReplica(run: SceneRun, node: string): Mark[] {
   return marks;
 }
 
+/** @param captionDx Moves the caption sideways, away from a neighbour's. */
+function drawClient(run: SceneRun, node: string, captionDx: number): Mark[] {
+  const { at, pick } = run;
+  const name = run.getName(node);
+  const heard = describeWrite(run, node);
+  const requests = run.history.requests.filter((request) => request.node === node);
+  return [
+    {
+      type: 'person',
+      node,
+      at: at(node),
+      name,
+      mood: getMood(run, heard?.write, requests),
+      size: pick(68, 56),
+    },
+    {
+      type: 'text',
+      node,
+      at: at(node, heard ? captionDx : 0, pick(44, 38)),
+      size: pick(18, 15),
+      text: heard ? `${name}: “${formatValue(heard.write.value)}”, ${heard.text}` : name,
+    },
+  ];
+}
+
 /** Places the writes in the order of their timestamps. The distance between them grows with the difference. */
 function drawRuler(run: SceneRun): Mark[] {
   const { at, pick, history } = run;
-  const [centre, y] = [at('ann')[0], pick(340, 352)];
+  const [centre, y] = [pick(380, 180), pick(340, 352)];
   const reach = pick(340, 172);
   const stamps = getEffects<Stamp>(history, 'stamp');
   const first = stamps[0];
@@ -146,30 +171,11 @@ export const lampScene: Scene = {
     ann: placeCircle(pick([380, 212], [180, 218]), pick(60, 48), 'none'),
   }),
 
-  draw(run) {
-    const { at, pick } = run;
-    const node = 'ann';
-    const heard = describeWrite(run, node);
-    return [
-      ...REPLICAS.flatMap((replica) => drawReplica(run, replica)),
-      {
-        type: 'person',
-        node,
-        at: at(node),
-        name: 'Ann',
-        mood: getMood(run, heard?.write, run.history.requests),
-        size: pick(68, 56),
-      },
-      {
-        type: 'text',
-        node,
-        at: at(node, 0, pick(44, 38)),
-        size: pick(18, 15),
-        text: heard ? `Ann: “${formatValue(heard.write.value)}”, ${heard.text}` : 'Ann',
-      },
-      ...drawRuler(run),
-    ];
-  },
+  draw: (run) => [
+    ...REPLICAS.flatMap((replica) => drawReplica(run, replica)),
+    ...drawClient(run, 'ann', 0),
+    ...drawRuler(run),
+  ],
 
   drawMessage(message, run) {
     const { kind, body } = asMessage<TimeMessages>(message);
@@ -187,4 +193,20 @@ export const lampScene: Scene = {
     if (a === 'on') return 'lamp stays on';
     return 'lamp off';
   },
+};
+
+/** Ann writes at A, and Bob at B. */
+export const sharedLampScene: Scene = {
+  ...lampScene,
+  place: (pick, ...rest) => ({
+    ...lampScene.place(pick, ...rest),
+    ann: placeCircle(pick([342, 212], [136, 218]), pick(60, 48), 'none'),
+    bob: placeCircle(pick([418, 212], [224, 218]), pick(60, 48), 'none'),
+  }),
+  draw: (run) => [
+    ...REPLICAS.flatMap((replica) => drawReplica(run, replica)),
+    ...drawClient(run, 'ann', run.pick(-44, -22)),
+    ...drawClient(run, 'bob', run.pick(44, 22)),
+    ...drawRuler(run),
+  ],
 };
