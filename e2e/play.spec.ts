@@ -119,7 +119,7 @@ for (const viewport of [PHONE, PHONE_ON_ITS_SIDE, LAPTOP]) {
       await getByPart(page, 'next').click();
     }
     await playFinale(page);
-    await expect(page.getByText(`${game.length} levels, ${game.length} without help.`)).toBeVisible();
+    await expect(page.getByText(`${game.length} levels, ${game.length} with no hint`)).toBeVisible();
     await expect(page.getByRole('list', { name: 'Your results' }).locator('b')).toHaveText(
       game.map((id) => getLevel(id).puzzle.concept),
     );
@@ -168,7 +168,7 @@ test('lets a lost play go on, and marks a win after its hint as one to revisit',
     button(page, 'Plan a crash…'),
     'Plan a crash right after a request arrives',
   );
-  await expect(getByPart(page, 'stamp')).toContainText('it survived you');
+  await expect(getByPart(page, 'stamp')).toContainText('the system survived');
   await button(page, 'Hint: which move lost?').click();
   await button(page, /^Go back/).click();
   await solve(page, 'free-pizza');

@@ -19,8 +19,7 @@ export async function solveFirstLessonPuzzles(page: Page, input: InputDriver): P
     await input.press(panel.locator(`[data-move="${move}"]`));
   await input.press(button(panel, 'Next puzzle'));
   await expect(page.getByRole('region', { name: /^Step 2 of 5: / })).toBeFocused();
-  const otherWorld = 'See the other world';
-  for (const name of ['Neither', 'Ask again', otherWorld, 'Try the other choice', otherWorld, 'Continue']) {
+  for (const name of ['Neither', 'Ask again', 'See the other world', 'Compare the choices']) {
     await button(panel, name).waitFor();
     await input.press(button(panel, name));
   }

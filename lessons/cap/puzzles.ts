@@ -79,7 +79,7 @@ export default definePuzzles(
     id: 'majority',
     title: 'Make a failed withdrawal cost $60',
     rules:
-      'Alice wants $60. This bank needs its leader, A (the crown), and one more copy. A checks another copy, saves $40, and pays once a copy says “stored”. After a timeout, A sends an error.',
+      'Alice wants $60. Server A checks the balance with B or C, then sends them the new one. It pays only when B or C answers “stored”. If its timer ends first, Alice gets an error.',
     concept: 'A timeout is not a rollback',
     hints: [
       'Saving the balance and saying “stored” are two different things.',

@@ -122,7 +122,7 @@ export default definePuzzles(
     id: 'fix-the-key',
     title: 'Switch sides: fix the payments',
     rules:
-      'Now we attack you, with delays and one crash. Nora must never pay twice, or keep a receipt without paying. One database saves the charge, then the key. It can’t hold a key twice.',
+      'Now we attack you, with delays and one crash. Nora must never pay twice, or keep a receipt without paying. Charges and keys are in one database, which refuses a repeated key.',
     concept: 'Idempotency key',
     hints: [
       'Suppose Payments crashes when it has saved only the key, or only the charge. What does the retry find?',

@@ -52,9 +52,9 @@ export default definePuzzles(
     kind: 'break',
     id: 'pick-the-leader',
     replaces: ['elect'],
-    title: 'Get S3 elected, and Bob paid',
+    title: 'Elect server S3, then pay Bob',
     rules:
-      'Only this bank’s leader may pay. When a server’s timer (its ring) ends, it votes for itself and asks the others. Each has one vote per “term”, a numbered election. Two votes win. Bob won’t retry.',
+      'This bank uses Raft: its servers elect a leader, and only the leader pays. A server asks for votes when its timer ends. Each votes once per election, called a “term”. Two votes win.',
     concept: 'Leader election',
     hints: [
       'S2 asked first, but you decide whose request arrives first.',
@@ -111,9 +111,9 @@ export default definePuzzles(
     kind: 'break',
     id: 'old-leader',
     replaces: ['two-crowns'],
-    title: 'Crown two leaders. Can both pay?',
+    title: 'Crown a second leader, in secret',
     rules:
-      'Alice and Bob each want $60 of their $100, and won’t retry. Only a leader pays, once a second server copies the payout. S3 leads until it hears of a later term (a numbered election).',
+      'S3 leads until it hears of a later election, or “term”. A leader pays once a second server has copied the payout. That server then votes only for servers that have this payout too.',
     concept: 'Stale leader',
     hints: [
       'A server that hears nothing from S3 starts term 2. What must S3 never find out?',

@@ -40,7 +40,8 @@ function renderFeedback(state: BreakState): ReactNode {
       </p>
     );
   }
-  if (flow.matches({ playing: 'dropping' })) return <p>Tap a message to throw it away.</p>;
+  if (flow.matches({ playing: 'dropping' }))
+    return <p>Tap a message to throw it away. That isn’t counted in your score.</p>;
   if (flow.matches({ playing: 'dropRefused' }))
     return <p>You can’t drop that message, because a goal depends on it. Tapping delivers again.</p>;
   if (isDamaged)
@@ -136,7 +137,7 @@ const renderGivingUp = (state: BreakState): Content => ({
 
 function renderLoss(state: BreakState, outcome: Outcome): Content {
   const { play, lastChance, isExam } = state;
-  const text = outcome.status === 'ok' ? 'Try again: it survived you' : 'Try again: not your goal';
+  const text = outcome.status === 'ok' ? 'Try again: the system survived' : 'Try again: not your goal';
   return {
     tone: 'failure',
     stamp: { outcome, tab: { text, isSuccess: false } },

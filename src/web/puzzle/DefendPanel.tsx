@@ -78,7 +78,7 @@ function formatVerdict(trial: Trial, holds: boolean): string {
 }
 
 function renderTrial(state: DefendState, playback: NonNullable<DefendState['playback']>): Content {
-  const { puzzle, design, results, trialIndex, hasNextTrial, isSolved, falseFix, outcome, send } = state;
+  const { puzzle, design, results, trialIndex, hasNextTrial, isSolved, outcome, send } = state;
   const { holds, text } = results[trialIndex] as TrialResult;
   const tab = { text: formatVerdict(puzzle.trials[trialIndex] as Trial, holds), isSuccess: holds };
 
@@ -88,7 +88,7 @@ function renderTrial(state: DefendState, playback: NonNullable<DefendState['play
       const label = puzzle.viewpoint ? 'See the other world' : 'Next test';
       return [label, () => send({ type: 'switch trial', trialIndex: trialIndex + 1 })];
     }
-    if (puzzle.isDilemma && falseFix) return ['Try the other choice', () => state.commit(falseFix)];
+    if (puzzle.isDilemma) return ['Compare the choices', state.compareDesigns];
     return [isSolved ? 'Continue' : 'Try another design', () => send({ type: 'stop watching' })];
   }
 
@@ -155,7 +155,7 @@ function renderWin(state: DefendState, props: PuzzlePanelProps<DefendPuzzle>): C
     tools: (
       <>
         <Button variant="quiet" icon={<PlayIcon />} onClick={() => watch(falseFix ?? design)}>
-          {falseFix ? 'See another fail' : 'Replay'}
+          {falseFix || puzzle.isDilemma ? 'See another fail' : 'Replay'}
         </Button>
         <Button variant="quiet" onClick={() => onChange({ ...saved, moves: [] })}>
           Start over

@@ -107,7 +107,7 @@ function drawCrash({ nodes, size }: StageModel, { crash, progress }: AnimationFr
   const place = nodes.find(({ id }) => id === crash?.node)?.place;
   if (!place) return [];
   const opacity = clamp(4 * (1 - progress));
-  const blackout = path(getBodyPath(place, 1), { fill: DARKNESS, opacity: 0.9 * opacity });
+  const blackout = path(getBodyPath(place, 1), { fill: DARKNESS, opacity: 0.7 * opacity });
   if (crash?.disk !== 'lost') return [blackout];
   const side = place.at[0] < size[0] / 2 ? 1 : -1;
   const at = move(place.at, [150 * side * progress, 190 * progress * (progress - 0.7)]);

@@ -104,7 +104,7 @@ describe('a Break', () => {
     open(payTwice);
     press('Deliver “charge', 'Deliver the receipt');
     expect(await readFeedback()).toContain('No win is left.');
-    expect(readStamp()).toBe('Try again: it survived you Charged once: $10');
+    expect(readStamp()).toBe('Try again: the system survived Charged once: $10');
     expect(page.get('[data-part=stamp]').getAttribute('data-status')).toBe('ok');
     expect(page.container.textContent).not.toMatch(/Undo|Go back/);
     press('Hint: which move');
@@ -229,7 +229,7 @@ test('a dilemma hides the other side, and judges the prediction at its end', () 
   expect(page.get('[data-part=stage-text]').textContent).not.toContain('charged');
   press('Neither', 'Ask again');
   expect(page.get('[data-part=stage-text]').textContent).toContain('charged');
-  press('See the other world', 'Try the other choice', 'See the other world', 'Continue');
+  press('See the other world', 'Compare the choices');
   expect(readStamp()).toBe('As you predicted No choice is always right');
   expect(saved.prediction).toBe('impossible');
 });

@@ -77,6 +77,11 @@ export function useDefend({ loaded, saved, onChange, onPendingChange }: PuzzlePa
       onChange(asksPrediction ? { ...saved, moves, prediction: 'possible' } : { ...saved, moves });
       watch(chosen);
     },
+    /** Ends a dilemma with a table of all designs, so that the learner needn't watch each. */
+    compareDesigns(): void {
+      onChange({ ...saved, moves: [...new Set([...tried, ...designs])].map(({ id }) => id) });
+      send({ type: 'stop watching' });
+    },
     predictImpossible: () => onChange({ ...saved, prediction: 'impossible' }),
     showHint(): void {
       send({ type: 'ask for hint' });

@@ -31,10 +31,14 @@ export function EndingPage() {
   }));
   const solvedCount = results.filter(({ mark }) => mark !== 'open').length;
   const unaidedCount = results.filter(({ mark }) => mark === 'unaided').length;
-  const tally = `${solvedCount} of ${levels.length} levels, ${unaidedCount} without help`;
+  const tally = `${solvedCount} of ${levels.length} levels, ${unaidedCount} with no hint or wrong answer`;
   const suggestions = suggestPuzzles(progress)
     .filter((puzzle) => !levels.includes(puzzle))
     .slice(0, SUGGESTION_COUNT);
+  const advice =
+    unaidedCount < solvedCount
+      ? 'The others have a bookmark. Solve them on another day to earn their ticks.'
+      : 'Real networks make your moves by accident. The course shows how to survive them.';
   return (
     <GameFrame
       links={
@@ -48,11 +52,7 @@ export function EndingPage() {
         <div className={styles.summary}>
           <PageTitle>{solvedCount > 0 ? 'You were the network' : 'Nothing is broken yet'}</PageTitle>
           <p className={styles.score}>{`You solved ${tally}.`}</p>
-          <p>
-            {solvedCount > 0
-              ? 'Real networks make your moves by accident. The course shows how to survive them.'
-              : 'Pick any level. Each win reveals what engineers call it.'}
-          </p>
+          <p>{solvedCount > 0 ? advice : 'Pick any level. Each win reveals what engineers call it.'}</p>
         </div>
         <div className={styles.actions}>
           {suggestions.length > 0 && <h2>What will you break next?</h2>}

@@ -18,8 +18,8 @@ interface Props {
 }
 
 function formatNote({ par, difficulty }: ListedPuzzle, best: Props['best']): string {
-  if (par === null) return `Defend · ${difficulty}`;
-  if (!best) return `Break · ${difficulty}`;
+  if (!best) return `${par === null ? 'Defend' : 'Break'} · ${difficulty}`;
+  if (par === null) return 'Defend';
   const count = countMoves(best);
   return `${formatCount(count, 'move')}${count > par ? `, possible in ${par}` : ''}`;
 }
