@@ -216,9 +216,10 @@ test.describe('in a course platform’s frame', () => {
 });
 
 test('every lesson and puzzle has a preview image of its own', { tag: '@slow' }, async ({ request }) => {
-  const puzzleIds = readdirSync(`${dist}play`).filter(
-    (name) => !['finale', 'end', 'index.html'].includes(name),
-  );
+  // The list has no retired ids, whose pages share their successors' previews.
+  const links = readFileSync(`${dist}puzzles/index.html`, 'utf8').matchAll(/href="[./]*play\/([\w-]+)\/"/g);
+  const puzzleIds = [...new Set([...links].map(([, id]) => id))];
+  expect(puzzleIds).toContain('pay-twice');
   const paths = ['', ...lessonSlugs.map((slug) => `learn/${slug}/`), ...puzzleIds.map((id) => `play/${id}/`)];
   const images = new Set<string>();
   for (const path of paths) {

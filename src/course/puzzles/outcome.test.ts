@@ -1,4 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { runToEnd } from '#/engine/scenario/finished-run';
+import type { Scenario } from '#/engine/scenario/schema/scenario';
+import { countMatches } from '#/engine/sim';
+import partialFailure from '#/protocols/failure-detector/scenarios/partial-failure';
+import { loadProtocol } from '#/protocols/load-protocol';
 import type { BreakPuzzle, DefendPuzzle, Trial } from '../schema/puzzle';
 import { isOutOfMoves, meetsGoals, startBreak } from './break';
 import { loadCoursePuzzle } from './course-puzzles.fixture';
@@ -6,7 +11,7 @@ import { findDecisiveAct } from './decisive-act';
 import { type Design, listDesigns } from './defend';
 import { formatAct } from './describe-play';
 import { getBreakOutcome } from './outcome';
-import { getDayEnding } from './timed-ending';
+import { getDayEnding, getQuestionEnding } from './timed-ending';
 
 const payTwice = await loadCoursePuzzle<BreakPuzzle>('neither', 'pay-twice');
 const freePizza = await loadCoursePuzzle<BreakPuzzle>('idempotency-keys', 'free-pizza');
@@ -61,4 +66,14 @@ describe('a scripted day', () => {
     expect(stopUs).toBeLessThan(11.3e6);
     expect(end('jitter medium', 0).stopUs).toBeNull();
   });
+});
+
+test('stops a question’s run during a false alarm, before it is taken back', async () => {
+  const scenario = partialFailure as Scenario;
+  const module = await loadProtocol(scenario.protocol);
+  const verdict = { type: 'persisted', key: 'verdicts', contains: 'B' } as const;
+  const { stopUs } = getQuestionEnding({ scenario, module, variant: {} }, [{ count: verdict, atLeast: 1 }]);
+  const { trace } = runToEnd(scenario, module);
+  const seen = trace.filter(({ at }) => stopUs === null || at <= stopUs);
+  expect([countMatches(verdict, seen), countMatches(verdict, trace)]).toEqual([1, 2]);
 });

@@ -55,11 +55,14 @@ function findLastChange(
   if (checks.length === 0 || !end.hasTrace) return null;
   const readValues = (run: FinishedRun) => {
     const judge = new Judge(scenario, module, run, run === end);
-    return checks.map((check) => judge.getValue(check));
+    // That something has happened is decided by its first time.
+    return checks.map((check) =>
+      'count' in check && check.atLeast === 1 ? judge.meets([check]) : judge.getValue(check),
+    );
   };
   const finalValues = readValues(end);
   const run = new IncrementalRun(scenario, module, variant, [], end.trace.length);
-  const samples: { readonly atUs: Micros; readonly values: readonly (number | null)[] }[] = [];
+  const samples: { readonly atUs: Micros; readonly values: readonly (number | boolean | null)[] }[] = [];
   do {
     const sample = toFinishedRun(run.result());
     samples.push({ atUs: sample.view.at, values: readValues(sample) });

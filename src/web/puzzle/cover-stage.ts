@@ -49,7 +49,7 @@ export function coverStage(whole: StageModel, visibleNodes: readonly string[]) {
     {
       ...text,
       at: move(text.at, [0, 48]),
-      text: 'You can’t see this side',
+      text: 'Out of your sight',
       size: 19,
       fill: '--ink-2',
       isBold: false,

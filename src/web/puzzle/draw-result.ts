@@ -36,7 +36,7 @@ const DISK_SIZE = 40;
 const LINE_HEIGHT = 1.2;
 /** Covering one square unit costs as much as standing this much further away. */
 const COVER_COST = 0.4;
-const LINE_COST = 6;
+const LINE_COST = 18;
 /** A speech is left out if it would cover more than this share of its own area. */
 const MAX_COVERED_SHARE = 0.12;
 
