@@ -34,7 +34,7 @@ export default definePuzzles({
       outcomes: [
         {
           when: [not(run.counts('late', { atMost: 10 })), run.counts('burnt', 1)],
-          text: 'Seen {late} s late: pizza burnt',
+          text: 'Big buffer, video {late} s late: pizza burnt',
           status: 'violated',
           unit: '# s',
           reaction: { person: 'Sam', mood: 'upset', says: 'I was watching old pictures!' },

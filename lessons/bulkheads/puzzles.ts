@@ -38,10 +38,10 @@ export default definePuzzles({
       outcomes: [
         {
           when: [failsOften('readers')],
-          text: '{measure} of reviews failed',
+          text: 'Too few workers: {measure} of reviews failed',
           status: 'degraded',
           unit: '#',
-          reaction: { person: 'Visitor', mood: 'upset', says: 'Reviews have too few workers!' },
+          reaction: { person: 'Visitor', mood: 'upset', says: 'Where are the reviews?' },
         },
         { when: [not(failsOften('customers'))], text: 'Enough workers for both', status: 'ok' },
       ],
@@ -59,14 +59,14 @@ export default definePuzzles({
       outcomes: [
         {
           when: [failsOften('customers')],
-          text: '{measure} of orders failed',
+          text: 'No worker left: {measure} of orders failed',
           status: 'degraded',
           unit: '#',
-          reaction: { person: 'Customer', mood: 'upset', says: 'No pizza, because reviews are slow?' },
+          reaction: { person: 'Customer', mood: 'upset', says: 'Slow reviews took them all!' },
         },
         {
           when: [run.counts('failed orders', 0)],
-          text: 'Slow reviews, no failed order',
+          text: 'Orders kept their own workers: none failed',
           status: 'ok',
           reaction: { person: 'Customer', mood: 'pleased', says: 'I still get my pizza!' },
         },

@@ -32,7 +32,7 @@ export default definePuzzles({
   outcomes: [
     {
       when: [decides('C', true), decides('B', false), decides('D', false)],
-      text: 'C pays, but B and D don’t',
+      text: 'Silence counted as “don’t”: only C pays',
       status: 'violated',
       reaction: { person: 'On call', mood: 'upset', says: 'Three honest servers disagree!' },
     },
@@ -43,7 +43,7 @@ export default definePuzzles({
     },
     {
       when: [...allDecide(false)],
-      text: 'They still agree: none pays',
+      text: 'Too few “pay” votes: all agree not to pay',
       status: 'ok',
     },
     {

@@ -47,7 +47,7 @@ export default definePuzzles({
       outcomes: [
         {
           when: [staysDown, now.params({ budget: false }), not(now.params({ retries: 0 }))],
-          text: 'Retry storm: {measure} still fail',
+          text: 'Retries refill the queue: {measure} still fail',
           status: 'violated',
           unit: '#',
           reaction: { person: 'On call', mood: 'upset', says: 'But the database is fast again!' },
@@ -61,7 +61,7 @@ export default definePuzzles({
         },
         {
           when: [not(staysDown)],
-          text: 'The shop recovered by itself',
+          text: 'The queue emptied, and the shop recovered',
           status: 'ok',
           reaction: { person: 'On call', mood: 'pleased', says: 'I didn’t have to do anything.' },
         },
@@ -86,8 +86,8 @@ export default definePuzzles({
       variant: { knobs: { slowdown: 1 }, rules: [{ from: 'stock', to: 'database', rules: { loss: 0.05 } }] },
       outcomes: [
         {
-          when: [losesCalls],
-          text: '{measure} of all calls failed',
+          when: [losesCalls, now.params({ retries: 0 })],
+          text: 'No retries: {measure} of calls failed',
           status: 'degraded',
           unit: '#',
           reaction: { person: 'User', mood: 'upset', says: 'One lost request, and an error?' },

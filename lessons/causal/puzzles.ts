@@ -21,7 +21,7 @@ export default definePuzzles({
   outcomes: [
     {
       when: [holdsAnswer('Ann'), holdsAnswer('Cem')],
-      text: '“Yes.” is stuck on two phones',
+      text: 'Two phones hide “Yes.”: a question is late',
       status: 'degraded',
       reaction: { person: 'Ann', mood: 'waiting', says: 'Why doesn’t Bob answer me?' },
     },
@@ -39,9 +39,9 @@ export default definePuzzles({
     },
     {
       when: [now.stores('Ann', 'screen', ANSWER), now.stores('Cem', 'screen', ANSWER)],
-      text: 'Both see “Yes.” after its causes',
+      text: 'Both see the question first, then “Yes.”',
       status: 'ok',
-      reaction: { person: 'Cem', mood: 'pleased', says: 'My phone showed the question first.' },
+      reaction: { person: 'Cem', mood: 'pleased', says: 'Now I know what Bob means.' },
     },
     {
       when: [not(now.stores('Bob', 'screen', ANSWER))],

@@ -21,9 +21,9 @@ export default definePuzzles({
   outcomes: [
     {
       when: [isCancellationLost],
-      text: 'Cancelled, but still baked',
+      text: 'Still baked: “cancelled” looked older',
       status: 'violated',
-      reaction: { person: 'Sam', mood: 'upset', says: 'Both servers say “ordered”!' },
+      reaction: { person: 'Sam', mood: 'upset', says: 'The clocks got it backwards!' },
     },
     {
       when: [isSlow, now.params({ timestamps: 'oracle' })],
@@ -34,7 +34,7 @@ export default definePuzzles({
     },
     {
       when: [not(isCancellationLost)],
-      text: 'Cancelled, and saved in {writeMs} ms',
+      text: 'The later “cancelled” won, saved in {writeMs} ms',
       status: 'ok',
     },
   ],

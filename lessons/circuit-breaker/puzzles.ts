@@ -1,4 +1,4 @@
-import { definePuzzles, not, run, say, second } from '#/course/author';
+import { definePuzzles, not, now, run, say, second } from '#/course/author';
 import scenario from './scenario';
 
 const openAt = (breakerFailures: number) => ({ params: { breaker: true, breakerFailures } });
@@ -54,14 +54,14 @@ export default definePuzzles({
       outcomes: [
         {
           when: [tooFewPay],
-          text: 'Only {share} % could pay',
+          text: 'Calls blocked too soon: only {share} % could pay',
           status: 'degraded',
           unit: '# %',
           reaction: { person: 'Customer', mood: 'upset', says: 'Let me try!' },
         },
         {
-          when: [not(tooFewPay)],
-          text: '{share} % could still pay',
+          when: [not(tooFewPay), run.counts('failed at once', 0)],
+          text: 'No call blocked: {share} % could still pay',
           status: 'ok',
           reaction: { person: 'Customer', mood: 'pleased', says: 'My payment went through.' },
         },
@@ -79,21 +79,21 @@ export default definePuzzles({
       title: 'Dead for 5 s',
       outcomes: [
         {
-          when: [tooManyWait],
-          text: '{failed after a wait} waited for a dead service',
+          when: [tooManyWait, now.params({ breaker: false })],
+          text: 'No breaker: {failed after a wait} waited for a dead service',
           status: 'degraded',
           unit: '# customers',
           reaction: { person: 'Customer', mood: 'upset', says: 'All that waiting, for an error?' },
         },
         {
           when: [staysOpen],
-          text: 'Payments is back, but blocked',
+          text: 'Payments is back, but blocked for too long',
           status: 'degraded',
           reaction: { person: 'Customer', mood: 'upset', says: 'Why can’t I pay yet?' },
         },
         {
           when: [not(staysOpen)],
-          text: 'Only {failed after a wait} waited for a timeout',
+          text: 'Hopeless calls blocked: only {failed after a wait} had to wait',
           status: 'ok',
           reaction: { person: 'Customer', mood: 'pleased', says: 'And now I can pay again.' },
         },

@@ -30,15 +30,15 @@ export default definePuzzles({
   outcomes: [
     {
       when: [run.violates('nothing deleted comes back')],
-      text: 'The deleted cheese is back',
+      text: 'An old list brought deleted cheese back',
       status: 'violated',
-      reaction: { person: 'Kim', mood: 'upset', says: 'I deleted that!' },
+      reaction: { person: 'Kim', mood: 'upset', says: 'My phone forgot that I deleted it!' },
     },
     {
       when: [run.has({ type: 'completed', node: 'kim' })],
-      text: 'The cheese stayed off Kim’s list',
+      text: 'Kim’s deleted cheese stayed deleted',
       status: 'ok',
-      reaction: { person: 'Kim', mood: 'pleased', says: 'My tombstone lasted long enough.' },
+      reaction: { person: 'Kim', mood: 'pleased', says: 'No old list fooled my phone.' },
     },
   ],
   explanations: [

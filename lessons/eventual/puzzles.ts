@@ -29,7 +29,7 @@ const otherOutcomes = [
   },
   {
     when: [run.counts('lostCount', 0)],
-    text: 'Every item survived',
+    text: 'No item was overwritten',
     status: 'ok',
     reaction: { person: 'Kim', mood: 'pleased', says: 'We each added to the latest list.' },
   },
@@ -68,9 +68,9 @@ export default definePuzzles(
     outcomes: [
       {
         when: [...losesOnlyCheese],
-        text: 'The lists agree: no cheese',
+        text: 'Sam’s newer list erased Kim’s cheese',
         status: 'violated',
-        reaction: { person: 'Kim', mood: 'upset', says: 'My cheese!' },
+        reaction: { person: 'Kim', mood: 'upset', says: 'He hadn’t seen my cheese!' },
       },
       ...otherOutcomes,
     ],
@@ -117,9 +117,9 @@ export default definePuzzles(
     outcomes: [
       {
         when: [...losesOnlyCheese],
-        text: 'Cheese added last, yet lost',
+        text: 'Kim’s higher version erased the new cheese',
         status: 'violated',
-        reaction: { person: 'Sam', mood: 'upset', says: 'My cheese!' },
+        reaction: { person: 'Sam', mood: 'upset', says: 'But I added it last!' },
       },
       ...otherOutcomes,
     ],

@@ -25,7 +25,7 @@ const countReplicas = (count: number) => (count === 1 ? '1 replica' : `${count} 
 
 const lostOrder = {
   when: [isLost],
-  text: 'Ada’s confirmed order is gone',
+  text: '{promoted} took over without Ada’s confirmed order',
   status: 'violated',
   reaction: { person: 'Ada', mood: 'upset', says: 'My order!' },
 } as const;
@@ -68,7 +68,7 @@ export default definePuzzles(
       },
       {
         when: [run.counts('failovers', { atLeast: 1 })],
-        text: '{promoted} took over, no order lost',
+        text: '{promoted} took over, and has Ada’s order',
         status: 'ok',
         reaction: { person: 'Ada', mood: 'pleased', says: 'The new primary has my order.' },
       },

@@ -30,9 +30,9 @@ export default definePuzzles({
   outcomes: [
     {
       when: [run.counts('books', { atLeast: 2 }), hasNoOverlap],
-      text: '1 book ordered, {books} printed',
+      text: 'A finished job was given out again: {books} books',
       status: 'violated',
-      reaction: { person: 'Ann', mood: 'upset', says: 'I ordered only ONE!' },
+      reaction: { person: 'Ann', mood: 'upset', says: 'The queue didn’t know it was done!' },
     },
     {
       when: [run.counts('books', { atLeast: 2 })],
@@ -48,11 +48,15 @@ export default definePuzzles({
     },
     {
       when: [run.counts('books', 1), now.stores('queue', 'job', 'deleted')],
-      text: 'Job deleted, 1 book printed',
+      text: 'The queue knows the job is done: 1 book',
       status: 'ok',
       reaction: { person: 'Ann', mood: 'pleased', says: 'One book, as I ordered.' },
     },
-    { when: [run.counts('books', 1)], text: '1 book, and the job is still open', status: 'degraded' },
+    {
+      when: [run.counts('books', 1)],
+      text: '1 book, but the queue doesn’t know that yet',
+      status: 'degraded',
+    },
   ],
   explanations: [
     say(

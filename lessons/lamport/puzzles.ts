@@ -26,10 +26,10 @@ export default definePuzzles(
     network,
     goals: [say('Kitchen’s counter is 6', hasCounter('kitchen', 6))],
     outcomes: [
-      { when: [hasCounter('kitchen', 6)], text: 'One long chain: Kitchen at 6', status: 'ok' },
+      { when: [hasCounter('kitchen', 6)], text: 'Two overtakes made Kitchen count to 6', status: 'ok' },
       {
         when: [run.counts('lines', 6)],
-        text: 'A shorter chain: Kitchen at {number of kitchen}',
+        text: 'Longest chain: {number of kitchen} lines, not 6',
         status: 'ok',
       },
       {
@@ -84,11 +84,15 @@ export default definePuzzles(
     },
     goals: [say('“opened” has the number 4', run.counts('number of door', 4))],
     outcomes: [
-      { when: [run.counts('number of door', 4)], text: 'Opened later, but also a 4', status: 'ok' },
+      {
+        when: [run.counts('number of door', 4)],
+        text: 'Door last heard 3, so it also logged a 4',
+        status: 'ok',
+      },
       { when: [run.counts('number of door', 1)], text: 'Door was at 0, so it logged 1', status: 'ok' },
       {
         when: [run.counts('number of door', { atLeast: 5 })],
-        text: 'Door logged {number of door}, not 4',
+        text: 'Door heard a number above 3, and logged {number of door}',
         status: 'ok',
       },
       { when: [run.counts('lines', { atMost: 6 })], text: 'The door hasn’t opened', status: 'degraded' },

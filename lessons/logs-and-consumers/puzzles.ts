@@ -27,7 +27,7 @@ export default definePuzzles({
   outcomes: [
     {
       when: [isLastPaid(2), run.counts('repeated', 1)],
-      text: 'A and B both paid refund #2',
+      text: 'B took over while A was paying: #2 twice',
       status: 'violated',
       reaction: { person: 'Accountant', mood: 'upset', says: '{payments} payments for 3 refunds!' },
     },

@@ -52,7 +52,7 @@ export default definePuzzles({
       outcomes: [
         {
           when: [not(isCrashNoticedSoon)],
-          text: 'Crash noticed only after {detectionMs} ms',
+          text: 'Long timeout: crash noticed after {detectionMs} ms',
           status: 'degraded',
           unit: '# ms',
         },

@@ -46,13 +46,13 @@ export default definePuzzles(
         when: [hasPizzas(1, 2), hasPizzas(2, 1)],
         text: '3 pizzas for 2 orders',
         status: 'violated',
-        reaction: { person: 'Sam', mood: 'upset', says: 'Order #1 reached me twice!' },
+        reaction: { person: 'Sam', mood: 'upset', says: 'The app repeated #1. I baked both!' },
       },
       {
         when: [hasPizzas(1, 1), hasPizzas(2, 2)],
         text: '#2 was baked twice, not #1',
         status: 'violated',
-        reaction: { person: 'Sam', mood: 'upset', says: 'Order #2 reached me twice!' },
+        reaction: { person: 'Sam', mood: 'upset', says: 'The app repeated #2. I baked both!' },
       },
       {
         when: [run.counts('extra', { atLeast: 1 })],
@@ -169,7 +169,7 @@ export default definePuzzles(
         outcomes: [
           {
             when: [hasRepeated, run.counts('pizzas', 1)],
-            text: 'Nothing lost, yet sent twice',
+            text: 'Nothing lost, but the app repeated too soon',
             status: 'degraded',
             reaction: { person: 'Sam', mood: 'upset' },
           },

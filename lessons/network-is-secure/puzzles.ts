@@ -49,7 +49,7 @@ export default definePuzzles({
   outcomes: [
     {
       when: [run.counts('pizzas', { atLeast: 2 })],
-      text: '1 pizza ordered, {pizzas} baked',
+      text: 'Sam couldn’t spot the forgery: {pizzas} pizzas',
       status: 'violated',
       reaction: { person: 'Nora', mood: 'upset', says: 'I ordered only ONE!' },
     },
@@ -67,13 +67,13 @@ export default definePuzzles({
     },
     {
       when: [run.counts('pizzas', 1), now.params({ attack: 'copy with another number' }), haveBothArrived],
-      text: 'The MAC exposed your copy',
+      text: 'Sam’s check caught your forged copy',
       status: 'ok',
       reaction: { person: 'Sam', mood: 'pleased', says: 'That copy was changed. Rejected!' },
     },
     {
       when: [run.counts('rejected', { atLeast: 1 })],
-      text: 'The MAC exposed your change',
+      text: 'Sam’s check caught your change',
       status: 'degraded',
       reaction: { person: 'Sam', mood: 'calm', says: 'I won’t bake a changed order.' },
     },

@@ -48,9 +48,9 @@ export default definePuzzles({
     },
     {
       when: [hasLostAddress],
-      text: 'Sam dropped “address” too soon',
+      text: 'After a gap, Sam dropped “address” too soon',
       status: 'violated',
-      reaction: { person: 'Sam', mood: 'upset', says: 'But my count was zero!' },
+      reaction: { person: 'Sam', mood: 'upset', says: 'I thought no app still used it!' },
     },
     { when: [hasTimeout], text: 'An order timed out. No address is lost', status: 'degraded' },
     {

@@ -27,7 +27,7 @@ export default definePuzzles({
   outcomes: [
     {
       when: [run.counts('refused', 1), run.counts('shown', 1)],
-      text: '“Refused”, but friends see it',
+      text: '“Refused”, but the other try was posted',
       status: 'violated',
       reaction: { person: 'Friend', mood: 'pleased', says: 'Thanks for the birthday wishes!' },
     },

@@ -60,9 +60,9 @@ export default definePuzzles({
   outcomes: [
     {
       when: [run.counts('skipped', 1), ...isBenSkipped],
-      text: 'Ben’s order was mistaken for a repeat',
+      text: 'Ben’s order: lost in a crash, retry ignored',
       status: 'violated',
-      reaction: { person: 'Ben', mood: 'upset' },
+      reaction: { person: 'Ben', mood: 'upset', says: 'It looked like a duplicate!' },
     },
     { when: isBenSkipped, text: '{skipped} lamps lost, not only Ben’s', status: 'violated' },
     {

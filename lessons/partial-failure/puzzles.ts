@@ -55,9 +55,9 @@ export default definePuzzles(
     outcomes: [
       {
         when: [hasCrashed, not(isCalledDead('A')), isCalledDead('B'), hasAnsweredLast('A')],
-        text: 'Both verdicts are wrong',
+        text: 'A answered, then crashed. B went unheard',
         status: 'degraded',
-        reaction: { person: 'On call', mood: 'upset', says: 'A is down, not B!' },
+        reaction: { person: 'On call', mood: 'upset', says: 'Both verdicts are wrong!' },
       },
       {
         when: [hasCrashed, isCalledDead('A'), isCalledDead('B')],
@@ -200,7 +200,7 @@ export default definePuzzles(
             text: 'Crash found only after {detectionSeconds} s',
             status: 'degraded',
             unit: '# s',
-            reaction: { person: 'On call', mood: 'upset', says: 'A was down all that time!' },
+            reaction: { person: 'On call', mood: 'upset', says: 'We waited for too many misses!' },
           },
           {
             when: [not(isFoundLate)],

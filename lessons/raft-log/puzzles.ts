@@ -35,7 +35,7 @@ const replacedTooSoon = say(
 const outcomes = [
   {
     when: [isSaved, isErased],
-    text: 'A new leader erased a “saved” order',
+    text: 'A new leader lacked the pizza, and erased it',
     status: 'violated',
     reaction: { person: 'Alice', mood: 'upset', says: 'You said “saved”!' },
   },
@@ -47,7 +47,7 @@ const outcomes = [
   },
   {
     when: [isSaved],
-    text: 'The saved order survived',
+    text: 'Every leader kept the “saved” order',
     status: 'ok',
     reaction: { person: 'Alice', mood: 'pleased', says: 'My pizza is on its way!' },
   },
@@ -197,7 +197,7 @@ export default definePuzzles(
     outcomes: [
       {
         when: [isAlicePaid, isReadStale],
-        text: 'Bob saw $100, but only $40 is left',
+        text: 'The old leader showed $100, but $40 is left',
         status: 'violated',
         reaction: { person: 'Bob', mood: 'upset', says: 'That money was already gone!' },
       },

@@ -25,7 +25,12 @@ export default definePuzzles({
     playbackUsPerSecond: 2500 * ms,
   },
   outcomes: [
-    { when: [isUnfinished], text: 'Only {back} phones got back', status: 'degraded', unit: '# phones' },
+    {
+      when: [isUnfinished],
+      text: 'Waits too long: only {back} phones got back',
+      status: 'degraded',
+      unit: '# phones',
+    },
     {
       when: [run.counts('back', 100)],
       text: 'All back in {seconds} s, with {calls} calls',
@@ -56,8 +61,15 @@ export default definePuzzles({
       title: 'No outage',
       outcomes: [
         {
+          when: [isLate, not(isUnfinished), not(hasJitter)],
+          text: 'Phones retried together: it took {seconds} s',
+          status: 'degraded',
+          unit: '# s',
+          reaction: { person: 'On call', mood: 'upset', says: 'They all wait equally long!' },
+        },
+        {
           when: [isLate, not(isUnfinished)],
-          text: 'The last phone waited {seconds} s',
+          text: 'Waits too long: the last phone took {seconds} s',
           status: 'degraded',
           unit: '# s',
           reaction: { person: 'On call', mood: 'upset', says: 'Why is it taking so long?' },
@@ -85,8 +97,15 @@ export default definePuzzles({
       variant: { knobs: { down: 5 } },
       outcomes: [
         {
+          when: [hasTooManyCalls, not(hasJitter)],
+          text: 'Phones retried together: {calls} calls',
+          status: 'degraded',
+          unit: '# calls',
+          reaction: { person: 'On call', mood: 'upset', says: 'They all wait equally long!' },
+        },
+        {
           when: [hasTooManyCalls],
-          text: '100 phones made {calls} calls',
+          text: 'Waits too short: {calls} calls',
           status: 'degraded',
           unit: '# calls',
           reaction: { person: 'On call', mood: 'upset', says: 'The phones keep calling!' },

@@ -28,13 +28,13 @@ export default definePuzzles({
   outcomes: [
     {
       when: [isUndone, run.hasFacts({ bookedServices: ['hotel'] })],
-      text: 'A hotel, but no flight',
+      text: '“Cancel” overtook “book”: hotel still booked',
       status: 'violated',
-      reaction: { person: 'Nora', mood: 'upset', says: 'How do I get there?' },
+      reaction: { person: 'Nora', mood: 'upset', says: 'A hotel, but no flight!' },
     },
     {
       when: [isUndone, run.hasFacts({ bookedServices: ['flight'] })],
-      text: 'The flight stayed, not the hotel',
+      text: 'The flight stayed booked, not the hotel',
       status: 'violated',
       reaction: { person: 'Nora', mood: 'upset', says: 'Where will I sleep?' },
     },

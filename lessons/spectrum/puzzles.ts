@@ -69,7 +69,7 @@ export default definePuzzles(
     outcomes: [
       {
         when: [goesFor({ Ann: 'Sushi?', Bob: 'Pizza?' }), run.satisfies('linearizable')],
-        text: 'No anomaly, yet two restaurants',
+        text: '“Pizza?” slipped in between: two restaurants',
         status: 'degraded',
         reaction: { person: 'Ann', mood: 'upset', says: 'I said OK to SUSHI!' },
       },

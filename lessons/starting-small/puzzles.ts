@@ -32,19 +32,19 @@ export default definePuzzles({
   outcomes: [
     {
       when: [run.counts('chargedTwice', { atLeast: 1 })],
-      text: '{chargedTwice} customers paid again',
+      text: 'Retries charged {chargedTwice} customers again',
       status: 'violated',
-      reaction: { person: 'Customer', mood: 'upset', says: 'Your retry charged me again!' },
+      reaction: { person: 'Customer', mood: 'upset', says: 'I had already paid!' },
     },
     {
       when: [run.counts('doubleParcels', { atLeast: 1 })],
-      text: '{doubleParcels} customers got extra parcels',
+      text: 'Repeats were shipped: {doubleParcels} got extra parcels',
       status: 'violated',
       reaction: { person: 'Customer', mood: 'upset', says: 'I ordered only ONE!' },
     },
     {
       when: [run.counts('missing', { atLeast: 1 })],
-      text: '{missing} paid, but got no parcel',
+      text: 'Lost orders weren’t resent: {missing} got no parcel',
       status: 'violated',
       reaction: { person: 'Customer', mood: 'upset', says: 'Where is it?' },
     },

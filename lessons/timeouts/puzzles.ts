@@ -55,14 +55,14 @@ export default definePuzzles({
       outcomes: [
         {
           when: [answersTooFew],
-          text: 'Answers in time: {measure}',
+          text: 'Started too late: {measure} in time',
           status: 'degraded',
           unit: '#',
           reaction: { person: 'User', mood: 'upset', says: 'I gave up!' },
         },
         {
           when: [not(answersTooFew)],
-          text: 'Answers in time: {measure}',
+          text: 'Little waste: {measure} in time',
           status: 'ok',
           reaction: { person: 'On call', mood: 'pleased', says: 'Fast enough!' },
         },
@@ -93,7 +93,7 @@ export default definePuzzles({
         },
         {
           when: [not(rejectsSome)],
-          text: 'Every user got an answer',
+          text: 'The rush fit in the queue: all answered',
           status: 'ok',
           reaction: { person: 'User', mood: 'pleased', says: 'In time!' },
         },

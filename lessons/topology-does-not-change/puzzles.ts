@@ -31,9 +31,9 @@ export default definePuzzles({
   outcomes: [
     {
       when: [run.counts('misdirected', { atLeast: 1 }), hasUsedOakStreet],
-      text: 'Ben ordered at the hairdresser',
+      text: 'An old address sent Ben to the hairdresser',
       status: 'degraded',
-      reaction: { person: 'Ben', mood: 'upset', says: 'The last answer said Elm St!' },
+      reaction: { person: 'Ben', mood: 'upset', says: 'The old answer arrived last!' },
     },
     {
       when: [run.counts('misdirected', { atLeast: 1 })],

@@ -24,7 +24,7 @@ const areBothInDoubt = [hasStatus('hotel', 'prepared'), hasStatus('airline', 'pr
 const sharedOutcomes = [
   {
     when: [hasRoom, hasStatus('airline', 'committed')],
-    text: 'Both committed: Nora has her whole trip',
+    text: 'Both heard the decision: the trip is booked',
     status: 'ok',
     reaction: { person: 'Nora', mood: 'pleased', says: 'A room and a seat!' },
   },
@@ -82,13 +82,13 @@ export default definePuzzles(
     outcomes: [
       {
         when: [hasRoom, hasBenSeat],
-        text: 'Half a trip: Nora’s seat was sold to Ben',
+        text: 'The airline gave up, and sold Nora’s seat',
         status: 'violated',
         reaction: { person: 'Nora', mood: 'upset', says: 'A room, but no flight!' },
       },
       {
         when: [run.violates('atomic')],
-        text: 'The site committed, but a voter gave up',
+        text: 'Trip booked, but a service stopped waiting',
         status: 'violated',
         reaction: { person: 'Nora', mood: 'upset', says: 'But it said “booked”!' },
       },
@@ -144,7 +144,7 @@ export default definePuzzles(
     outcomes: [
       {
         when: [...areBothInDoubt, hasLogged('abort'), isBenWaiting],
-        text: 'Trip aborted, but room and seat stay locked',
+        text: 'Neither heard “abort”, so both stay locked',
         status: 'degraded',
         reaction: { person: 'Ben', mood: 'upset', says: 'Still locked?' },
       },

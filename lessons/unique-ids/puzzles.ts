@@ -40,7 +40,7 @@ export default definePuzzles({
   outcomes: [
     {
       when: [run.hasFacts({ lastOverwritten: 'Nora' })],
-      text: 'Same ID: Nora’s order is gone',
+      text: 'Clock set back, same ID: Nora’s order lost',
       status: 'violated',
       reaction: { person: 'Nora', mood: 'upset', says: 'Ben’s order replaced mine!' },
     },

@@ -80,7 +80,7 @@ function drawLine(run: SceneRun, name: string, index: number): Mark[] {
   const [x, y] = getPlace('customers');
   const isThanked = request?.outcome === 'ok';
   const unansweredText = request?.outcome === 'open' ? 'waiting' : 'no answer';
-  const answer = isThanked ? pick('thanked', 'done') : unansweredText;
+  const answer = isThanked ? 'told “OK”' : unansweredText;
   const answerTone = request ? mark(request, isThanked ? ('ok' as const) : ('waiting' as const)) : 'plain';
   const isOrderMissing = orderCount === 0 && saves.length + parcels.length > 0;
   const orderTone = mark(saves.length > 0 ? saves : parcels, 'waiting' as const);
