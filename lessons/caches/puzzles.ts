@@ -55,7 +55,7 @@ export default definePuzzles(
         outcomes: [
           {
             when: [isChanged, hasOldPrice],
-            text: 'A late set cached $10. The price is $12.',
+            text: 'The old $10 was cached after the delete',
             status: 'violated',
             reaction: { person: 'Owner', mood: 'upset', says: 'But I deleted that price!' },
           },
@@ -99,10 +99,10 @@ export default definePuzzles(
         outcomes: [
           {
             when: [hasTooManyQueries],
-            text: '{queries} queries. The limit is 3.',
+            text: 'The price expires too soon: {queries} queries',
             status: 'degraded',
             unit: '# queries',
-            reaction: { person: 'Owner', mood: 'upset', says: 'The entry keeps expiring!' },
+            reaction: { person: 'Owner', mood: 'upset', says: 'My poor database!' },
           },
           {
             when: [not(hasTooManyQueries)],
@@ -160,7 +160,7 @@ export default definePuzzles(
     outcomes: [
       {
         when: [isReadStale],
-        text: 'A shared query gave the old $10',
+        text: 'Visitor 2 got visitor 1’s old answer: $10',
         status: 'violated',
         reaction: { person: 'Owner', mood: 'upset', says: 'I had already changed it!' },
       },
@@ -172,7 +172,7 @@ export default definePuzzles(
       },
       {
         when: [run.hasFacts({ refusedPrice: 10 })],
-        text: 'The lease kept the late $10 out of the cache',
+        text: 'The cache refused the late, old $10',
         status: 'ok',
         reaction: { person: 'Owner', mood: 'pleased', says: 'New visitors will see $12.' },
       },

@@ -27,7 +27,7 @@ const oneReplica = { knobs: { 'both-replicas': false } };
 const counters = { params: { timestamps: 'counter' } };
 const lostWrite = {
   when: [isOffDiscarded],
-  text: 'The older “on” beat the newer “off”',
+  text: '“Off” came last, but its stamp lost to “on”',
   status: 'violated',
   reaction: { person: 'Ann', mood: 'upset', says: 'I turned it off!' },
 } as const;

@@ -57,15 +57,15 @@ export default definePuzzles({
   outcomes: [
     {
       when: [hasTwoParcels, not(hasParcel(BEN))],
-      text: 'Check passed: Ann got 2 parcels, Ben 0',
+      text: 'Totals match, but Ann got 2 parcels, Ben 0',
       status: 'violated',
-      reaction: { person: 'Ben', mood: 'upset', says: 'I paid, and got nothing!' },
+      reaction: { person: 'Ben', mood: 'upset', says: 'The restart lost my order!' },
     },
     {
       when: [hasTwoParcels, not(hasParcel(ANN))],
       text: 'Check passed, but Ann’s lamp is the lost one',
       status: 'violated',
-      reaction: { person: 'Ann', mood: 'upset', says: 'I paid, and got nothing!' },
+      reaction: { person: 'Ann', mood: 'upset', says: 'The restart lost my order!' },
     },
     {
       when: [hasTwoParcels],

@@ -36,7 +36,7 @@ export default definePuzzles({
     },
     {
       when: [run.has({ type: 'completed', node: 'kim' })],
-      text: 'Kim’s deleted cheese stayed deleted',
+      text: 'Kim deleted the cheese, and it stayed gone',
       status: 'ok',
       reaction: { person: 'Kim', mood: 'pleased', says: 'No old list fooled my phone.' },
     },

@@ -44,7 +44,7 @@ export default definePuzzles(
         when: [isUpdateLost],
         text: '{sold} pizzas sold, but only {counter} counted',
         status: 'violated',
-        reaction: { person: 'Ann', mood: 'upset', says: 'We sold more than that!' },
+        reaction: { person: 'Ann', mood: 'upset', says: 'One sale overwrote another!' },
       },
       {
         when: [run.counts('sold', 3), run.counts('counter', 3)],
@@ -147,7 +147,7 @@ export default definePuzzles(
         when: [isAborted],
         text: 'Safe, but Ben’s transaction needs a retry',
         status: 'degraded',
-        reaction: { person: 'Ben', mood: 'upset', says: 'May I go or not?' },
+        reaction: { person: 'Ben', mood: 'upset', says: 'We clashed, and I can’t retry!' },
       },
       {
         when: [run.counts('onDuty', 1), now.node('ben', { state: { attempt: { result: 'stays' } } })],

@@ -9,7 +9,7 @@ const isConfirmed = run.endsWith('alice-writes', 'ok');
 const isBroken = run.violates('linearizable');
 const staleRead = {
   when: [run.counts('stale', { atLeast: 1 })],
-  text: 'Bob read 0 after Alice’s 1 was “done”',
+  text: 'Bob read B’s old 0 after the 1 was “done”',
   status: 'violated',
   reaction: { person: 'Alice', mood: 'upset', says: 'But I turned it on!' },
 } as const;
@@ -61,7 +61,7 @@ export default definePuzzles(
       staleRead,
       {
         when: [isBroken],
-        text: 'Alice read 1, and then Bob read 0',
+        text: 'Alice read A’s new 1, then Bob B’s old 0',
         status: 'violated',
         reaction: { person: 'Bob', mood: 'upset', says: 'Off again?' },
       },
@@ -202,7 +202,7 @@ export default definePuzzles(
     outcomes: [
       {
         when: [isBobDone, isLampOn],
-        text: 'An old write put the lamp back on',
+        text: 'Alice’s late retry put the lamp back on',
         status: 'violated',
         reaction: { person: 'Bob', mood: 'upset', says: 'But I switched it off!' },
       },

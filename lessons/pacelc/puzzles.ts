@@ -49,7 +49,7 @@ export default definePuzzles(
         outcomes: [
           {
             when: [isStale],
-            text: 'Ann read $10 after $12 was saved',
+            text: 'Ann’s read missed the saved $12, and got $10',
             status: 'violated',
             reaction: { person: 'Leo', mood: 'upset', says: 'But it said “saved”!' },
           },
@@ -77,14 +77,14 @@ export default definePuzzles(
         outcomes: [
           {
             when: [isWriteSlow],
-            text: 'Saving took {writeMs} ms. The limit is 210.',
+            text: 'Saving waited for all 3 copies: {writeMs} ms',
             status: 'degraded',
             unit: '# ms',
             reaction: { person: 'Leo', mood: 'upset', says: 'I waited for New York.' },
           },
           {
             when: [isReadSlow],
-            text: 'Reading took {readMs} ms. The limit is 210.',
+            text: 'Reading waited for all 3 copies: {readMs} ms',
             status: 'degraded',
             unit: '# ms',
             reaction: { person: 'Ann', mood: 'upset', says: 'I waited for Singapore.' },
@@ -140,9 +140,9 @@ export default definePuzzles(
     outcomes: [
       {
         when: [isBackwards],
-        text: 'Price went back: $12, then $10',
+        text: 'Bob got Singapore’s $12, then Ann an old $10',
         status: 'violated',
-        reaction: { person: 'Bob', mood: 'upset', says: 'Unfair!' },
+        reaction: { person: 'Bob', mood: 'upset', says: 'I pay more?' },
       },
       {
         when: [bobGets('$12'), hasAnnRead],

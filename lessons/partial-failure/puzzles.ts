@@ -55,9 +55,9 @@ export default definePuzzles(
     outcomes: [
       {
         when: [hasCrashed, not(isCalledDead('A')), isCalledDead('B'), hasAnsweredLast('A')],
-        text: 'A answered, then crashed. B went unheard',
+        text: 'Fooled by A’s old answer and B’s silence',
         status: 'degraded',
-        reaction: { person: 'On call', mood: 'upset', says: 'Both verdicts are wrong!' },
+        reaction: { person: 'On call', mood: 'upset', says: 'A is down, not B!' },
       },
       {
         when: [hasCrashed, isCalledDead('A'), isCalledDead('B')],

@@ -37,13 +37,13 @@ const outcomes = [
     text: 'A promise stopped Ann: Bob’s seat',
     status: 'ok',
   },
-  { when: [run.hasFacts({ chosen: ['Bob'] })], text: 'Only Bob gets the seat', status: 'ok' },
+  { when: [run.hasFacts({ chosen: ['Bob'] })], text: 'A majority gave Bob the seat', status: 'ok' },
   {
     when: [
       run.hasFacts({ chosen: ['Ann'] }),
       run.has({ type: 'sent', from: 'bob', kind: 'accept', contains: 'Ann' }),
     ],
-    text: 'Bob adopted “Ann”: her seat',
+    text: 'Bob heard of Ann, and proposed her: her seat',
     status: 'ok',
   },
   { when: [run.hasFacts({ chosen: ['Ann'] })], text: 'A majority gave Ann the seat', status: 'ok' },
@@ -108,7 +108,7 @@ export default definePuzzles(
     outcomes: [
       {
         when: [hasAnnSeat, hasBobSeat],
-        text: 'One seat, two owners',
+        text: 'A restart erased a promise: 1 seat, 2 owners',
         status: 'violated',
         reaction: { person: 'Bob', mood: 'upset' },
       },

@@ -52,7 +52,7 @@ export default definePuzzles({
     },
     {
       when: isAnnLeftBehind,
-      text: 'Ann’s comment was left on the old shard',
+      text: 'Saved after the copy: Ann’s comment is lost',
       status: 'violated',
       reaction: { person: 'Ann', mood: 'upset', says: 'It said “saved”! Where is it?' },
     },

@@ -13,7 +13,7 @@ const isBookedOnce = run.counts('bookings', 1);
 const isNoraFirst = run.hasFacts({ guest: 'Nora' });
 const doubleBooking = {
   when: [isBookedTwice],
-  text: '1 table, booked for 2 guests',
+  text: 'Both read “free”: 1 table, booked twice',
   status: 'violated',
   reaction: { person: 'Bob', mood: 'upset', says: 'That’s my table!' },
 } as const;
@@ -63,7 +63,7 @@ export default definePuzzles(
       doubleBooking,
       {
         when: [isBookedOnce, run.hasFacts({ refusedServer: 'A' })],
-        text: 'Booked once: A’s old token was refused',
+        text: 'Booked once: A came too late and was refused',
         status: 'ok',
         reaction: { person: 'Bob', mood: 'pleased', says: 'The table is mine.' },
       },
@@ -154,7 +154,7 @@ export default definePuzzles(
           {
             ...doubleBooking,
             when: [isBookedTwice, run.hasFacts({ hasLockLostData: true })],
-            text: 'Booked twice, both with token 1',
+            text: 'New lock service reused token 1: 2 bookings',
           },
         ],
         success: 'The lab replaced the lock service at every step of two bookings.',
