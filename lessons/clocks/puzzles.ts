@@ -146,6 +146,6 @@ export default definePuzzles(
       },
     ],
     explanation:
-      'B numbers every write as it arrives, so no clock takes part. But Ann can’t write while B is down. To use both replicas, Ann can carry the number between them (a Lamport clock). Waiting out the worst skew, 240 ms, also works (commit wait).',
+      'B numbers every write as it arrives, so no clock takes part. But Ann can’t write while B is down. To use both replicas, Ann can carry the number between them (a Lamport clock). Outlasting the worst skew, 240 ms, also works (commit wait).',
   },
 );

@@ -50,7 +50,7 @@ export default definePuzzles({
   goals: [say('Both lamps are on after “off”', isOffDiscarded, hasLamps('on', 'on'))],
   explanations: [
     say(
-      '“On” was done before “off” began, but Ann’s words to Bob carried no timestamp, and A’s update came late. So B had only its slow wall clock. A hybrid clock orders events that the system’s own messages connect. For all others, clock skew decides.',
+      '“On” was done before “off” began, but Ann’s words to Bob carried no timestamp, and A’s update came late. So B had only its slow wall clock. A hybrid clock orders events that the system’s own messages connect. For all others, wall clocks decide.',
     ),
   ],
   deadEnds: [

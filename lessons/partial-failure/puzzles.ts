@@ -69,7 +69,7 @@ export default definePuzzles(
         when: [hasCrashed, isCalledDead('A')],
         text: 'The monitor found the crash',
         status: 'ok',
-        reaction: { person: 'On call', mood: 'pleased', says: 'A stayed silent, and B answered.' },
+        reaction: { person: 'On call', mood: 'pleased', says: 'Only B still answers in time.' },
       },
       {
         when: [hasCrashed, not(isCalledDead('B'))],

@@ -52,7 +52,7 @@ export default definePuzzles({
     },
     {
       when: [not(isUndone)],
-      text: 'The site is still undoing the trip',
+      text: 'The site still waits for an answer',
       status: 'degraded',
       reaction: { person: 'Nora', mood: 'waiting', says: 'Is anything booked?' },
     },

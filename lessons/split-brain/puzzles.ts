@@ -170,6 +170,6 @@ export default definePuzzles(
       },
     ],
     explanation:
-      'With compare-and-set, the storage checks “still free” and books in one step, whichever server has the lock. Work that takes several writes still needs fencing. Its tokens must never go back, even after you restore the lock service from a backup.',
+      'With compare-and-set, the storage checks “still free” and books in one step, whichever server has the lock. Work beyond one transaction still needs fencing. Its tokens must never go back, even after you restore the lock service from a backup.',
   },
 );

@@ -49,7 +49,7 @@ export default definePuzzles({
       reaction: { person: 'Bob', mood: 'calm', says: 'I had seen tacos when I chose.' },
     },
     {
-      when: [run.counts('plans', { atLeast: 1 })],
+      when: [run.counts('plans', { atLeast: 1 }), hasChosen('bob'), hasChosen('cem')],
       text: 'Pizza was seen, so replaced',
       status: 'ok',
       reaction: { person: 'Ann', mood: 'calm', says: 'My friend saw pizza, then chose.' },
