@@ -1,12 +1,15 @@
 // biome-ignore-all lint/nursery/noInlineStyles: a result is never prerendered.
 /** The outcome of a run, as the largest thing on the stage. */
 
+import { Fragment } from 'react';
 import type { MissedLimit, Outcome } from '#/course/puzzles/outcome';
 import { attachUnits, CheckIcon, CloseIcon, cx } from '#/web/ui';
 import styles from './Stamp.module.css';
 
 /** A longer text gets smaller type, so that it takes at most two lines on a phone. */
 const MAX_SHORT_LENGTH = 30;
+/** Where a line breaks best. */
+const CLAUSE_END = /(?<=:) /;
 
 export interface StampProps {
   /** Its status sets the colour. */
@@ -42,7 +45,12 @@ export function Stamp({ outcome: { text, status, missedLimit }, tab, isHollow }:
           </span>
         )}{' '}
         <strong className={cx(styles.text, text.length > MAX_SHORT_LENGTH && styles.long)}>
-          {attachUnits(text)}
+          {text.split(CLAUSE_END).map((clause, i) => (
+            <Fragment key={clause}>
+              {i > 0 && ' '}
+              <span>{attachUnits(clause)}</span>
+            </Fragment>
+          ))}
         </strong>
       </div>
       {missedLimit && <LimitBar {...missedLimit} />}
