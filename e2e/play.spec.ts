@@ -130,7 +130,7 @@ for (const viewport of [PHONE, PHONE_ON_ITS_SIDE, LAPTOP]) {
     await link(page, 'Skip').click();
     await expect(button(page, '0 moves')).toBeVisible();
     await open(page, 'play/end/');
-    await link(page, `All ${puzzles.length} puzzles`).click();
+    await link(page, `All ${puzzles.length - finalBreaks.length} puzzles`).click();
     await expect(heading(page)).toHaveText('Puzzles');
     await expect(link(page, /^(Done unaided|To revisit):/)).toHaveCount(game.length);
   });

@@ -44,7 +44,7 @@ const paidNobody = {
   when: [not(anyOf(isPaid('alice'), isPaid('bob')))],
   text: 'Raft survived, but nobody was paid',
   status: 'degraded',
-  reaction: { person: 'Bob', mood: 'waiting', says: 'I still have no cash.' },
+  reaction: { person: 'Bob', mood: 'upset', says: 'I still have no cash.' },
 } as const;
 
 export default definePuzzles(

@@ -71,14 +71,22 @@ function withReplies({ act, from, moves }: Candidate): Candidate {
   return { act, from: delivered, moves: [...replies, ...moves.slice(1)] };
 }
 
-/** Returns a fault or a withheld message without which the same moves don't win, or null if no single one matters. */
-export function findDecisiveAct(win: Play, isWon: (judge: Judge) => boolean): DecisiveAct | null {
+function findNeededAct(play: Play, isReached: (judge: Judge) => boolean): DecisiveAct | null {
   const isNeeded = ({ from, moves }: Candidate) =>
     !from
       .replayPossible(moves)
       .path.slice(from.moves.length)
-      .some((play) => isWon(play.createJudge()));
-  const withheld = listWithheld(win);
-  const found = [...listFaults(win), ...withheld].find(isNeeded) ?? withheld.map(withReplies).find(isNeeded);
+      .some((step) => isReached(step.createJudge()));
+  const withheld = listWithheld(play);
+  const found = [...listFaults(play), ...withheld].find(isNeeded) ?? withheld.map(withReplies).find(isNeeded);
   return found?.act ?? null;
+}
+
+/**
+ * Returns a fault or a withheld message without which the same moves don't win, or null if no single one matters.
+ * If the spec finds harm, it is the cause of that, because another act may only serve a side goal.
+ */
+export function findDecisiveAct(win: Play, isWon: (judge: Judge) => boolean): DecisiveAct | null {
+  const isHarmed = (judge: Judge) => judge.getResult().status === 'violated';
+  return findNeededAct(win, isHarmed(win.createJudge()) ? isHarmed : isWon);
 }
