@@ -19,7 +19,11 @@ export default definePuzzles({
     'Pizza survives only if neither Bob nor Cem has seen it when they choose.',
   ],
   scenario,
-  variant: { ...vectorClocks, workload: [{ id: 'ann-chooses', at: 0, node: 'ann', op: choose('pizza') }] },
+  variant: {
+    ...vectorClocks,
+    params: { resendUs: 0 },
+    workload: [{ id: 'ann-chooses', at: 0, node: 'ann', op: choose('pizza') }],
+  },
   network: {
     holds: ['B', 'C'].map((to) => ({ kind: 'replicate', to })),
     untilUs: 0,

@@ -22,6 +22,7 @@ const oracle: SceneOracle = (run) => {
     },
     'One number always picks a winner, so it can’t show a conflict.': params.merge !== 'siblings',
     'These phones send each update only once.': params.resendUs === 0,
+    'An update hasn’t arrived yet, so its phone keeps sending it.': params.resendUs !== 0 && !isAgreed,
     'Each version has a count that the others lack, so the phones keep them all.':
       isAgreed && Number(copies[0]?.plans.length) > 1,
     'The new version has every count of the old ones, so it dominates them.':

@@ -6,7 +6,13 @@
 import { defineSpec, type RunSnapshot } from '#/engine/contracts/spec';
 import { capitalize, formatList } from '#/engine/text';
 import { unionItems } from './edits';
-import { explainDivergence, explainLostItem, explainLostPlan, explainUnanswered } from './explain-edits';
+import {
+  explainDivergence,
+  explainLostItem,
+  explainLostPlan,
+  explainMissingUpdate,
+  explainUnanswered,
+} from './explain-edits';
 import {
   describeFailures,
   findFitting,
@@ -248,7 +254,7 @@ export function createPlanSpec(initial: string) {
     describeSuccess: describeAgreement,
     explain({ run, lost: [plan], plans }) {
       if (plan) return explainLostPlan(run, plan);
-      if (plans === 0) return explainDivergence(run) ?? 'These phones send each update only once.';
+      if (plans === 0) return explainDivergence(run) ?? explainMissingUpdate(run);
       if (run.shortfall.length > 0) return explainUnanswered(run);
       if (plans > 1) return 'Each version has a count that the others lack, so the phones keep them all.';
       return run.view.params.merge === 'siblings' && getConfirmedEdits(run).length > 1

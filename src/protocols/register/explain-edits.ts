@@ -20,6 +20,12 @@ export function explainDivergence(run: RunSnapshot, getName = run.getName): stri
   return cut ? `${getName(cut.from)} can’t reach ${getName(cut.to)}.` : explainLostDisk(run);
 }
 
+/** Says what becomes of an update that hasn't arrived, although every phone is running and connected. */
+export const explainMissingUpdate = ({ view }: RunSnapshot): string =>
+  view.params.resendUs === 0
+    ? 'These phones send each update only once.'
+    : 'An update hasn’t arrived yet, so its phone keeps sending it.';
+
 /** Explains an edit whose client got no answer. */
 export function explainUnanswered(run: RunSnapshot): string | null {
   const [request] = run.shortfall;

@@ -177,11 +177,7 @@ describe('dinner plan', async () => {
       vectors,
       invoke('cem', 'choose', 'tacos', 300),
     ],
-    [
-      'violated: The phones will never agree: an update never arrives. Cause: Cem’s phone crashed. These phones assume',
-      vectors,
-      fault('C', 'crash', 0),
-    ],
+    ['degraded: Ann and Bob have pizza and sushi. Cem has no plan.', vectors, fault('C', 'crash', 0)],
     // Bob had seen pizza, so it isn't lost, although he never got his answer.
     [
       'ok: The plan is sushi. Bob chose to replace pizza. Bob crashed',

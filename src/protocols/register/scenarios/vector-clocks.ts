@@ -20,6 +20,9 @@ import {
 export const choose = (value: string) => ({ f: 'choose', value });
 export const FIRST_CHOICE_US = 20_000;
 
+/** Longer than the slowest round trip that the slider allows, so that only a fault makes a phone resend. */
+const RESEND_US = 650 * ms;
+
 const clientLink = constantLatency(10 * ms);
 const replicaLink = constantLatency(100 * ms);
 const phoneLinks = [...bothWays('A', 'B'), ...bothWays('A', 'C'), ...bothWays('B', 'C')];
@@ -49,7 +52,7 @@ export default defineScenario({
     link('A', 'C', replicaLink),
     link('B', 'C', replicaLink),
   ],
-  params: { policy: 'available', versions: 'one per replica', resendUs: 0, timeoutUs: 0 },
+  params: { policy: 'available', versions: 'one per replica', resendUs: RESEND_US, timeoutUs: 0 },
   workload: [
     { id: 'ann-chooses', at: FIRST_CHOICE_US, node: 'ann', op: choose('pizza') },
     { id: 'bob-chooses', at: FIRST_CHOICE_US + 50_000, node: 'bob', op: choose('sushi') },

@@ -1,0 +1,60 @@
+/** What a teacher would show with a partition, a delay or a crash ends on the stage as the lesson's article says. */
+
+import { describe, expect, it } from 'vitest';
+import { getNodeLinks, type TimedCommand } from '#/engine/scenario/faults';
+import { simulateFullRun } from '#/engine/scenario/full-run';
+import type { Variant } from '#/engine/scenario/schema/scenario';
+import { formatStageReason, getStageResult } from '#/engine/scenario/stage-result';
+import { nodeId } from '#/engine/sim';
+import { loadProtocol } from '#/protocols/load-protocol';
+import { crashAt, restartAt } from '#/protocols/spec-results.fixture';
+import { expectTrueResults, getLessonScenario } from './lesson-results.fixture';
+
+function createExperiment(slug: string) {
+  const scenario = getLessonScenario(slug);
+  const getLinks = (node: string, peers: readonly string[]) =>
+    peers.flatMap((peer) => getNodeLinks(scenario, nodeId(node), nodeId(peer)));
+  return {
+    /** Cuts a node off from its peers, and repairs the links later. */
+    partition: (fromMs: number, toMs: number, node: string, ...peers: string[]): TimedCommand[] => [
+      { at: fromMs * 1000, command: { verb: 'cut', links: getLinks(node, peers) } },
+      { at: toMs * 1000, command: { verb: 'heal', links: getLinks(node, peers) } },
+    ],
+    delay: (delayMs: number, node: string, ...peers: string[]): TimedCommand[] => [
+      { at: 0, command: { verb: 'rule', links: getLinks(node, peers), rules: { delayUs: delayMs * 1000 } } },
+    ],
+    /** Checks a run with the oracles, and returns "status: headline reason". */
+    async play(knobs: NonNullable<Variant['knobs']>, commands: readonly TimedCommand[]): Promise<string> {
+      await expectTrueResults(scenario, () => [{ variant: { knobs }, commands }]);
+      const module = await loadProtocol(scenario.protocol);
+      const run = simulateFullRun(scenario, module, { knobs }, commands);
+      const result = getStageResult(scenario, module, run, commands);
+      return `${result.status}: ${result.text} ${formatStageReason(result)}`;
+    },
+  };
+}
+
+const outage = (fromMs: number, toMs: number, node: string) => [
+  ...crashAt(fromMs, node),
+  ...restartAt(toMs, node),
+];
+
+describe('vector-clocks', () => {
+  const { partition, delay, play } = createExperiment('vector-clocks');
+  const vectors = { version: 'siblings' };
+
+  it.each([
+    ['a short partition', partition(0, 300, 'A', 'B', 'C')],
+    ['a partition that is repaired at the end', partition(50, 2000, 'A', 'B', 'C')],
+    ['a crash', outage(50, 2000, 'C')],
+    ['a delay', delay(500, 'A', 'B', 'C')],
+  ])('syncs after %s, and keeps both plans only with version vectors', async (_, commands) => {
+    expect(await play(vectors, commands)).toContain('ok: All phones show 2 plans: pizza and sushi.');
+    expect(await play({}, commands)).toContain('violated: The plan is sushi. Pizza is gone');
+  });
+
+  it('suggests the repair while Ann is cut off', async () => {
+    const cut = partition(50, 2000, 'A', 'B', 'C').slice(0, 1);
+    expect(await play(vectors, cut)).toMatch(/^degraded: .*Repair the network and see/);
+  });
+});
