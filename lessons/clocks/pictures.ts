@@ -1,6 +1,6 @@
 import { ms, numbers, run, type Variant } from '#/course/author';
 import { control, type PictureRun, picture, type Token, type Wording } from '#/course/author/pictures';
-import { type Entry, getClockReadings, nodeId } from '#/engine/sim';
+import { type Entry, type EntryOf, getClockReadings, nodeId } from '#/engine/sim';
 import { formatNumber } from '#/engine/text';
 import type { Measurement } from '#/protocols/time/stopwatch';
 import * as variants from './scenario';
@@ -28,7 +28,8 @@ const twoWrites = {
       tone: (_: Entry, facts: PictureRun) => (isOffLost(facts) ? 'harm' : 'stored'),
     },
   },
-  messages: { gossip: 'copy' },
+  // Later messages only repeat the first.
+  messages: { gossip: ({ nth }: EntryOf<'sent'>) => (nth === 1 ? 'copy' : null) },
   isToScale: true,
   outcomes: {
     label: 'The lamp',

@@ -1,5 +1,8 @@
 import { definePuzzles, ms, not, now, run, say } from '#/course/author';
-import scenario from './scenario';
+import lamp from './scenario';
+
+/** Without resends, the player decides about each update once. */
+const scenario = { ...lamp, params: { ...lamp.params, gossipUs: 0 } };
 
 const ERROR_US = 120 * ms;
 

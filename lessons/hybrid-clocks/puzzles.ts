@@ -44,7 +44,7 @@ export default definePuzzles({
       { id: 'ann-turns-it-on', at: 400 * ms, node: 'ann', op: { f: 'write', value: 'on' } },
       { id: 'bob-turns-it-off', at: 600 * ms, node: 'bob', op: { f: 'write', value: 'off' } },
     ],
-    params: { timestamps: 'hybrid' },
+    params: { timestamps: 'hybrid', gossipUs: 0 },
   },
   network: { holds: ['gossip'], untilUs: 600 * ms, opening: ['wait'], actions: clockFaults },
   goals: [say('Both lamps are on after “off”', isOffDiscarded, hasLamps('on', 'on'))],

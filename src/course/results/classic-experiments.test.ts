@@ -58,3 +58,17 @@ describe('vector-clocks', () => {
     expect(await play(vectors, cut)).toMatch(/^degraded: .*Repair the network and see/);
   });
 });
+
+describe('clocks', () => {
+  const { partition, play } = createExperiment('clocks');
+
+  it.each([600, 5000])('keeps the later timestamp after a partition that ends at %i ms', async (toMs) => {
+    const commands = partition(0, toMs, 'A', 'B');
+    expect(await play({}, commands)).toContain('violated: The lamp is still on.');
+    expect(await play({ 'b-clock': 0 }, commands)).toContain('ok: The lamp is off');
+  });
+
+  it('brings a restarted replica up to date', async () => {
+    expect(await play({ 'b-clock': 0 }, outage(450, 600, 'A'))).toContain('ok: The lamp is off');
+  });
+});

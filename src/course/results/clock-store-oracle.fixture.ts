@@ -48,7 +48,8 @@ export function findStoreErrors(run: ShownRun): ReturnType<SceneOracle> {
       isAbout(skew, skewUs) && isAbout(wait, waitUs) && waitUs >= skewUs,
     'The clocks were * apart, more than the wait. It was luck that messages were slow.': (skew) =>
       isAbout(skew, skewUs) && waitUs < skewUs,
-    'A replication message never arrived, and none is sent twice.': a !== b,
+    'A replication message never arrived, and none is sent twice.': a !== b && params.gossipUs === 0,
+    'The servers resend their values, but an update hasn’t got through.': a !== b && params.gossipUs !== 0,
     'A server lost its disk.': hasLostDisk(),
     'No “done” came back in time.': lacksAnswer(),
     '(A|B) can’t save without a timestamp, and it got none.': params.timestamps === 'oracle' && lacksAnswer(),

@@ -9,7 +9,7 @@ it.each([
   ['ok: The lamp is off, as Ann wanted.', {}, []],
   ['violated: The lamp is still on. Ann was told it’s off.', { 'b-clock': -120 }, []],
   ['degraded: No server saved “on”, and Ann got no answer.', {}, [cut('ann', 'A')]],
-  ['violated: Out of sync forever: A has “on”, B has “off”.', { 'b-clock': -120 }, [cut('A', 'B')]],
+  ['degraded: The servers disagree: A has “on”, B has “off”.', {}, [cut('A', 'B')]],
   ['ok: Every server has “off”.', {}, [crash('ann', 430), restart('ann', 450)]],
   [
     'violated: “off” was confirmed, but no server has it any more.',
@@ -38,7 +38,12 @@ it.each([
   ['The clocks were 100 ms apart, but the writes only 60 ms apart.', replicatedLamp, {}, []],
   ['The two clocks agreed.', replicatedLamp, { 'a-clock': -100 }, []],
   ['Both timestamps came from one clock: A’s.', replicatedLamp, { 'both-replicas': false }, []],
-  ['A replication message never arrived, and none is sent twice.', replicatedLamp, {}, [cut('A', 'B')]],
+  [
+    'The servers resend their values, but an update hasn’t got through.',
+    replicatedLamp,
+    { 'b-clock': 0 },
+    [cut('A', 'B')],
+  ],
   ['The write never reached a running server.', replicatedLamp, {}, [cut('ann', 'B')]],
   [
     'B hadn’t heard of the first timestamp, so it used its own clock.',

@@ -132,8 +132,10 @@ function explainStore(facts: StoreFacts): string | null {
   const { run, discard, erased, unanswered, disagreement, previous, newest, params } = facts;
   if (discard) return explainOrder(run, discard.kept.op.id, discard.lost.op.id, true);
   if (erased || (disagreement && facts.hasLostDisk)) return 'A server lost its disk.';
-  if (disagreement && facts.isSettled && params.gossipUs === 0) return UPDATE_MISSED;
   if (unanswered) return explainSilence(run, unanswered, unanswered.wasSaved);
+  if (disagreement && params.gossipUs > 0)
+    return 'The servers resend their values, but an update hasn’t got through.';
+  if (disagreement && facts.isSettled) return UPDATE_MISSED;
   const [abandoned] = run.abandoned;
   if (abandoned)
     return `${capitalize(run.getName(abandoned.node))} crashed, so a request was left unfinished.`;

@@ -42,7 +42,7 @@ export default defineScenario({
     link('ann', 'B', constantLatency(20_000)),
     link('A', 'B', constantLatency(40_000)),
   ],
-  params: { gossipUs: 0, timeoutUs: 2_000_000 },
+  params: { gossipUs: second, timeoutUs: 2_000_000 },
   durable: { ann: { home: 'A' } },
   workload: [
     { id: 'ann-turns-it-on', at: TURN_ON_AT_US, node: 'ann', op: write('on') },
