@@ -16,7 +16,12 @@ export default definePuzzles({
     'One clock may be fast while the other is slow. How far apart are they then?',
     'A must not say “done” until B’s clock has reached A’s timestamp. Asking T takes two messages.',
   ],
-  scenario: { ...scenario, stop: { atUs: 310 * ms }, playbackUsPerSecond: 16 * ms },
+  scenario: {
+    ...scenario,
+    params: { ...scenario.params, gossipUs: 0 },
+    stop: { atUs: 310 * ms },
+    playbackUsPerSecond: 16 * ms,
+  },
   variant: { knobs: { error: 20, distance: 30 } },
   outcomes: [
     {

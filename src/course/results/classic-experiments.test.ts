@@ -72,3 +72,13 @@ describe('clocks', () => {
     expect(await play({ 'b-clock': 0 }, outage(450, 600, 'A'))).toContain('ok: The lamp is off');
   });
 });
+
+describe('central-time', () => {
+  const { partition, play } = createExperiment('central-time');
+
+  it('orders the writes by commit wait, although A and B can’t talk', async () => {
+    const commands = partition(0, 200, 'A', 'B');
+    expect(await play({}, commands)).toContain('violated: An unpaid pizza gets baked.');
+    expect(await play({ wait: 14 }, commands)).toContain('ok: The order is cancelled.');
+  });
+});

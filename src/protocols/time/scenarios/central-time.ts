@@ -44,7 +44,7 @@ export default defineScenario({
     link('A', 'time', constantLatency(20_000)),
     link('B', 'time', constantLatency(20_000)),
   ],
-  params: { gossipUs: 0, timeoutUs: 500_000 },
+  params: { gossipUs: 500 * ms, timeoutUs: 500_000 },
   durable: { shop: { home: 'A' }, bank: { home: 'B' } },
   workload: [{ id: 'shop-orders', at: 25 * ms, node: 'shop', op: write('ordered') }],
   script: [
