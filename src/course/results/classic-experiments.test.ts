@@ -82,3 +82,22 @@ describe('central-time', () => {
     expect(await play({ wait: 14 }, commands)).toContain('ok: The order is cancelled.');
   });
 });
+
+describe('byzantine', () => {
+  const { partition, delay, play } = createExperiment('byzantine');
+
+  it.each([
+    ['down', outage(0, 500, 'A')],
+    ['cut off', partition(0, 500, 'A', 'B', 'C')],
+    ['slow', delay(500, 'A', 'B', 'C')],
+  ])('reports silence, not a lie, if A was %s', async (_, commands) => {
+    const result = await play({}, commands);
+    expect(result).toContain('B and C don’t pay. No order came from A in time.');
+    expect(result).not.toContain('lied');
+  });
+
+  it('lets four servers disagree if a cut comes on top of a lie', async () => {
+    const result = await play({ 'fourth-server': true }, partition(0, 500, 'C', 'A', 'B', 'D'));
+    expect(result).toContain('violated: B and D pay, and C doesn’t pay.');
+  });
+});

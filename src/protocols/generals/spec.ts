@@ -2,6 +2,7 @@
 
 import { getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, type RunSnapshot } from '#/engine/contracts/spec';
+import type { NodeId } from '#/engine/sim';
 import { formatList } from '#/engine/text';
 import { isHonest } from './honesty';
 import { formatOrder, type GeneralsParams, getParticipants } from './roles';
@@ -38,15 +39,20 @@ function measure(run: RunSnapshot) {
   // Silence can only keep a server from paying, so it explains a disagreement only at one that doesn't pay.
   const listeners = refusers.length > 0 ? refusers : payers;
   const silence = getEffects<string>(run, 'missing message').find(({ node }) => listeners.includes(node));
+  const commanders = getRoleNodes(view, 'commander').map(({ id }) => id);
+  const hasMissedOrder = (id: string) =>
+    getEffects<NodeId>(run, 'missing message').some(
+      ({ node, value }) => node === id && commanders.includes(value),
+    );
   return {
+    /** True if the honest servers that have decided all refuse, and none of them got A's order in time. */
+    isOrderUnheard: payers.length === 0 && refusers.length > 0 && refusers.every(hasMissedOrder),
     /** The first message that didn't reach an honest server in time. */
     silence: silence && { listener: getName(silence.node), sender: getName(silence.value) },
     isAnyMessageMissing: getEffects(run, 'missing message').length > 0,
     hasRefuser: refusers.length > 0,
     liarCount: lieutenants.length - honest.length + Number(!isCommanderHonest),
-    crashed: [...getRoleNodes(view, 'commander').map(({ id }) => id), ...lieutenants]
-      .filter(hasCrashed)
-      .map(getName),
+    crashed: [...commanders, ...lieutenants].filter(hasCrashed).map(getName),
     paying: payers.length,
     requests: run.requests,
     honestDecisions: decisions.filter(({ node }) => honest.includes(node)),
@@ -78,7 +84,13 @@ function measure(run: RunSnapshot) {
   };
 }
 
-function describeAgreement({ groups: [group], decided, isCommanderHonest }: ReturnType<typeof measure>) {
+function describeAgreement({
+  groups: [group],
+  decided,
+  isCommanderHonest,
+  isOrderUnheard,
+}: ReturnType<typeof measure>) {
+  if (isOrderUnheard) return `${group}. No order came from A in time.`;
   if (isCommanderHonest) return `${group}, as A said.`;
   return decided.length > 1 ? `${group}. They agree, although A lied.` : `A lied, and ${group}.`;
 }
@@ -86,11 +98,13 @@ function describeAgreement({ groups: [group], decided, isCommanderHonest }: Retu
 const findDeviation = ({ deviation, deviatingDecisions }: ReturnType<typeof measure>) =>
   deviation === null ? null : { text: deviation, involved: deviatingDecisions };
 
+const COMMANDER_DOWN = 'A was down, and silence counts as “don’t pay”.';
+
 function explain(facts: ReturnType<typeof measure>): string | null {
   const { silence, liarCount, crashed, undecided, isSigned, isCommanderHonest, servers, order } = facts;
   const isWrong = facts.groups.length > 1 || facts.deviation !== null;
-  if (order === undefined)
-    return crashed.includes('A') ? 'A was down, and silence counts as “don’t pay”.' : null;
+  if (order === undefined) return crashed.includes('A') ? COMMANDER_DOWN : null;
+  if (facts.isOrderUnheard && facts.isOrderDisrupted && crashed.includes('A')) return COMMANDER_DOWN;
   if (silence) {
     const fact = `${silence.listener} didn’t hear from ${silence.sender} in time`;
     if (isWrong && facts.hasRefuser)
@@ -158,10 +172,11 @@ export const paymentSpec = defineSpec({
   describeSuccess(facts) {
     const { undecided, groups, isCommanderHonest } = facts;
     if (undecided.length === 0) return describeAgreement(facts);
+    if (facts.isOrderUnheard) return `${groups[0]}. ${formatList(undecided)} never decided.`;
     return `${isCommanderHonest ? describeAgreement(facts) : `A lied, and ${groups[0]}.`} ${formatList(undecided)} never decided.`;
   },
   explain,
-  findCaveat: (facts) => (facts.undecided.length > 0 ? explain(facts) : null),
+  findCaveat: (facts) => (facts.undecided.length > 0 || facts.isOrderUnheard ? explain(facts) : null),
   findBrokenAssumption({
     isMessageLate,
     hasSeveralFaults,
