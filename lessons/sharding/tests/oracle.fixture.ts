@@ -14,6 +14,7 @@ const oracle: SceneOracle = (run) => {
   const fenced = getEffects('fences')
     .map(({ value }) => value)
     .filter((video) => moves.every(({ key }) => key !== video));
+  const isHot = (shard: string) => params.hotPercent !== 0 && hasEffect('rejection', shard);
   const reasons: Reasons = {
     'A shard has no replica, so its disk held the only copy.': shards.some(hasLostDisk),
     'The viral video is fenced: its old shard refuses it, and no other has it yet.': fenced.some(
@@ -21,6 +22,10 @@ const oracle: SceneOracle = (run) => {
     ),
     'Video * is fenced: its old shard refuses it, and no other has it yet.': (video) =>
       fenced.includes(Number(video)),
+    'The viral video overloaded *. Also, * answers after the timeout of *.': (shard, slow) =>
+      isHot(shard) && isDelayed(slow) && unanswered > 0,
+    'The viral video overloaded *. Also, *.': (shard, fault) =>
+      isHot(shard) && isTrueFault(run, fault) && unanswered > 0,
     '* answers after the timeout of *. No other shard can stand in.': (name) =>
       isDelayed(name) && unanswered > 0,
     '*. No other shard can stand in.': (fault) => isTrueFault(run, fault) && unanswered > 0,

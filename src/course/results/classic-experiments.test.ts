@@ -101,3 +101,13 @@ describe('byzantine', () => {
     expect(result).toContain('violated: B and D pay, and C doesn’t pay.');
   });
 });
+
+describe('sharding', () => {
+  const { play } = createExperiment('sharding');
+
+  it('blames the hot key for the rejections, although another shard crashed', async () => {
+    const commands = outage(2500, 2800, 'shard2');
+    expect(await play({}, commands)).toContain('The viral video overloaded Shard B. Also, Shard C was down.');
+    expect(await play({ hot: 0 }, commands)).not.toContain('viral');
+  });
+});

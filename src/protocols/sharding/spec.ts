@@ -139,8 +139,12 @@ function explain(facts: Facts): string | null {
     const video = isViral(fence.value) ? 'The viral video' : `Video ${fence.value}`;
     return `${video} is fenced: its old shard refuses it, and no other has it yet.`;
   }
-  if (fault && unanswered > 0) return `${fault}. No other shard can stand in.`;
-  if (!isOverloaded || hotKeyCount === 0 || rejectingShards > 1) return null;
+  const hasHotShard = isOverloaded && hotKeyCount > 0 && rejectingShards === 1;
+  if (fault && unanswered > 0)
+    return hasHotShard
+      ? `The viral video overloaded ${facts.rejectingNames[0]}. Also, ${fault}.`
+      : `${fault}. No other shard can stand in.`;
+  if (!hasHotShard) return null;
   if (parts === 1) return 'The viral video is one key, so all of its comments go to one shard.';
   return `It got ${hotKeyCount} of the viral video’s ${parts} parts, which was too much.`;
 }
