@@ -111,3 +111,15 @@ describe('sharding', () => {
     expect(await play({ hot: 0 }, commands)).not.toContain('viral');
   });
 });
+
+describe('starting-small', () => {
+  const { delay, play } = createExperiment('starting-small');
+
+  it.each([1500, 3000])(
+    'counts those who paid and saw an error if payments is %i ms away',
+    async (delayMs) => {
+      const result = await play({ timeouts: true, retries: true }, delay(delayMs, 'shop', 'payments'));
+      expect(result).toMatch(/^\w+: \d\d (customers )?paid but saw an error/);
+    },
+  );
+});

@@ -24,6 +24,14 @@ const oracle: SceneOracle = (run) => {
   const shown = [summary, ...marks.flatMap((mark) => ('text' in mark ? (mark.text ?? []) : []))].join('\n');
   const { timeouts, deduplicates, outbox } = params;
   const unsaved = missing.filter((customer) => !orders.includes(customer));
+  const paidWithError = history.filter(
+    (item) =>
+      item.type === 'recorded' &&
+      item.record.kind === 'response' &&
+      item.record.outcome === 'failed' &&
+      charges.includes(`customer ${item.record.id}`),
+  ).length;
+  const [, claimedErrors] = /(\d+) (?:customers? )?paid but saw an error/.exec(run.result.text) ?? [];
   const reasons: Reasons = {
     'No timeout freed the workers, and no idempotency key caught the repeat.': !timeouts && !deduplicates,
     'Without idempotency keys, payments takes a repeated charge for a new one.':
@@ -35,6 +43,7 @@ const oracle: SceneOracle = (run) => {
     }>('charges').some(({ value }) => value.amount !== 10),
     'Its disk was wiped.': hasLostDisk(),
     'Each waits for an answer that isn’t coming, and no timeout ends the wait.': !timeouts,
+    'No receipt came in time, but a timeout doesn’t stop a charge.': timeouts === true && paidWithError > 0,
     'A card was charged, but the shop hasn’t saved the order that goes with it.': unsaved.length > 0,
     'Some paid orders aren’t saved, and others haven’t reached the warehouse.':
       unsaved.length > 0 && unsaved.length < missing.length,
@@ -51,6 +60,9 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
+    claimedErrors !== undefined &&
+      Number(claimedErrors) !== paidWithError &&
+      'miscounts those who paid and saw an error',
     ...Object.entries(counts).flatMap(([label, count]) =>
       [...shown.matchAll(new RegExp(`(\\d+) ${label}`, 'g'))].map(
         ([text, n]) => Number(n) !== count && `says “${text}”`,

@@ -113,6 +113,9 @@ export function createReport(run: RunSnapshot) {
     missing: countByCustomer(unshipped).size,
     doubleParcels: countRepeats(parcelCounts),
     errors: counts.failed,
+    paidWithError: requests.filter(
+      ({ id, outcome }) => outcome === 'failed' && chargeCounts.has(formatCustomer(Number(id))),
+    ).length,
     unanswered: counts.unanswered,
     /** Customers who waited so long that they submit the order again. */
     timeouts: timedOut.length,
@@ -203,12 +206,13 @@ const keepsRecords: Property = {
 const oneParcel: LivenessProperty<Report> = {
   harm: 'lost',
   findViolation(report, isPermanent) {
-    const { missing, isInOutbox, involved } = report;
+    const { missing, paidWithError, isInOutbox, involved } = report;
     if (missing === 0) return noSecondParcel.findViolation(report, isPermanent);
     const waiting = isInOutbox
       ? `${formatCount(missing, 'parcel waits', 'parcels wait')} in the outbox.`
       : `${formatCount(missing, 'parcel hasn’t', 'parcels haven’t')} shipped.`;
-    const text = isPermanent ? `${formatCount(missing, 'paid parcel')} will never ship.` : waiting;
+    const parcels = isPermanent ? `${formatCount(missing, 'paid parcel')} will never ship.` : waiting;
+    const text = paidWithError > missing ? `${paidWithError} paid but saw an error. ${parcels}` : parcels;
     return { text, involved: involved.unshipped };
   },
   mayRecover: ({ mayShip }) => mayShip,
@@ -225,8 +229,11 @@ const isNotStuck: LivenessProperty<Report> = {
 };
 
 /** The thresholds of this and the following properties are arbitrary. */
-function describeOutage({ outageSeconds, fastPagePercent }: Report): string | null {
-  if (outageSeconds > 13) return `For ${outageSeconds} s, most customers couldn’t buy.`;
+function describeOutage({ outageSeconds, fastPagePercent, paidWithError, customers }: Report): string | null {
+  if (outageSeconds > 13)
+    return 2 * paidWithError > customers
+      ? `${formatCustomers(paidWithError)} paid but saw an error.`
+      : `For ${outageSeconds} s, most customers couldn’t buy.`;
   if (fastPagePercent === 0) return 'Almost no page opened within 1 s.';
   return fastPagePercent < 90 ? `Only ${fastPagePercent} % of pages opened within 1 s.` : null;
 }
@@ -265,6 +272,8 @@ function explainHarm(report: Report): string | null {
   if (report.lostOrders + report.lostCharges > 0) return 'Its disk was wiped.';
   if (isShopStuck) return 'Each waits for an answer that isn’t coming, and no timeout ends the wait.';
   if (missing === 0) return null;
+  if (report.paidWithError > missing && unsaved === missing)
+    return 'No receipt came in time, but a timeout doesn’t stop a charge.';
   if (unsaved > 0)
     return unsaved === missing || params.outbox
       ? 'A card was charged, but the shop hasn’t saved the order that goes with it.'
