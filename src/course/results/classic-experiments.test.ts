@@ -123,3 +123,13 @@ describe('starting-small', () => {
     },
   );
 });
+
+describe('timeouts', () => {
+  const { delay, play } = createExperiment('timeouts');
+
+  it('saves users with a deadline only while the margin covers the network', async () => {
+    const knobs = { 'propagate-deadline': true };
+    expect(await play(knobs, delay(10, 'web', 'database'))).toContain('% of users got answers');
+    expect(await play(knobs, delay(200, 'web', 'database'))).toContain('no user got an answer');
+  });
+});
