@@ -13,6 +13,7 @@ import {
   waitForPage,
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
+import { getBox } from './support/stage';
 
 type FrameCounter = { frames: number; realFrame: typeof requestAnimationFrame };
 
@@ -126,20 +127,43 @@ for (const [slug, width, height] of [
   });
 }
 
-for (const slug of ['neither', 'outbox']) {
-  test(`${slug}: Details leaves the stage in place, and expands for the failure table`, async ({ page }) => {
-    await page.setViewportSize({ width: 1366, height: 650 });
-    const figure = await openLessonWithControls(page, slug);
-    const stage = figure.locator('[data-part=stage]');
-    const getHeight = () => stage.evaluate((element) => element.clientHeight);
-    const height = await getHeight();
-    await openPanel(figure, 'Events');
-    expect(Math.abs((await getHeight()) - height)).toBeLessThanOrEqual(1);
-    await expect(timeSlider(figure)).toBeInViewport();
+for (const [width, height] of [
+  [1366, 650],
+  [390, 664],
+  [844, 390],
+] as const) {
+  test(`Details covers neither the stage nor the result (${width} px)`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    const figure = await openLessonWithControls(page, 'neither');
+    await timeSlider(figure).press('End');
     const panel = await openPanel(figure, 'Failures');
-    const lastCell = panel.getByRole('button').nth(7);
-    await expect(lastCell).toBeInViewport({ ratio: 1 });
-    await lastCell.click();
-    await expect(stage).toBeVisible();
+    const drawer = await getBox(figure.locator('[data-part=drawer]'));
+    const stage = figure.locator('[data-part=stage]');
+    for (const part of [stage, resultLine(figure)]) {
+      const box = await getBox(part);
+      const gaps = [
+        drawer.x - box.x - box.width,
+        drawer.y - box.y - box.height,
+        box.y - drawer.y - drawer.height,
+      ];
+      expect(Math.max(...gaps), `the gap to ${part}`).toBeGreaterThan(-1);
+    }
+    await panel.getByRole('button').nth(7).click();
+    await expect(stage).toBeInViewport({ ratio: 0.9 });
   });
 }
+
+test('the Lab shows stage, settings and timeline together on a laptop', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  const figure = await openLabScenario(page, 'raft-log');
+  for (const part of ['stage', 'primary-controls', 'timeline'])
+    await expect(figure.locator(`[data-part=${part}]`)).toBeInViewport({ ratio: 0.99 });
+});
+
+test('a setting is disabled until the switch that it needs is on', async ({ page }) => {
+  const figure = await openLessonWithControls(page, 'circuit-breaker');
+  const threshold = figure.getByRole('slider', { name: 'Failures to open' });
+  await expect(threshold).toBeDisabled();
+  await figure.getByRole('switch', { name: 'Circuit breaker' }).click();
+  await expect(threshold).toBeEnabled();
+});

@@ -26,6 +26,7 @@ import { keyboardDriver, pointerDriver } from './support/input-driver';
 import { lessonSlugs } from './support/lesson-slugs';
 import {
   dropRequest,
+  getBox,
   linkTarget,
   markers,
   nodeTarget,
@@ -48,12 +49,6 @@ type Point = { readonly x: number; readonly y: number };
 
 const move = ({ x, y }: Point, dx: number, dy: number): Point => ({ x: x + dx, y: y + dy });
 const slider = (figure: Locator, name: string) => figure.getByRole('slider', { name });
-
-async function getBox(element: Locator) {
-  const box = await element.boundingBox();
-  if (!box) throw new Error(`${element} has no bounding box.`);
-  return box;
-}
 
 /** Returns the point in the middle of these elements. */
 async function getCentre(...elements: Locator[]): Promise<Point> {
@@ -257,14 +252,14 @@ test.describe('on a touch screen', () => {
     await expect(slider(figure, 'A’s clock')).not.toHaveValue('0');
   });
 
-  for (const [slug, node] of [
-    ['neither', 'payment'],
-    ['cascading', 'stock'],
+  for (const [slug, node, sliderCount] of [
+    ['neither', 'payment', 4],
+    ['cascading', 'stock', 3],
   ] as const) {
     test(`twenty swipes over ${slug} only scroll`, async ({ page }) => {
       const figure = await openLessonWithControls(page, slug);
       const sliders = await figure.getByRole('slider').all();
-      expect(sliders).toHaveLength(3);
+      expect(sliders).toHaveLength(sliderCount);
       const targets = [figure.locator('[data-part=stage]'), nodeTarget(figure, node), ...sliders];
       const readState = async () => [
         await figure.ariaSnapshot(),
@@ -464,9 +459,13 @@ for (const size of [LAPTOP, PHONE]) {
       });
     const before = await measureStage();
     await startButton(figure).click();
-    await expect(figure.getByRole('slider')).toHaveCount(3);
+    await expect(figure.getByRole('slider')).toHaveCount(2);
     for (const name of ['Undo', 'Reset', 'More', 'Step']) await expect(button(figure, name)).toBeVisible();
     await expect(startButton(figure)).toHaveCount(0);
+    expect(await measureStage()).toEqual(before);
+    // A seek ends the story, which brings the other settings.
+    await timeSlider(figure).press('Home');
+    await expect(figure.getByRole('slider')).toHaveCount(4);
     expect(await measureStage()).toEqual(before);
   });
 }

@@ -49,3 +49,9 @@ export async function dropRequest(figure: Locator, input: InputDriver): Promise<
   await input.press(button(figure, 'Drop'));
   await selectLinkFault(figure, 'Drop “charge.*', input);
 }
+
+export async function getBox(element: Locator) {
+  const box = await element.boundingBox();
+  if (!box) throw new Error(`${element} has no bounding box.`);
+  return box;
+}

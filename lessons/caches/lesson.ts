@@ -46,7 +46,7 @@ export const tasks = [
     commands: [{ verb: 'crash', nodes: ['cache'] }],
   },
   {
-    text: 'Nothing pauses now. Under **More settings**, raise **Crowd** to 20. What goes wrong?',
+    text: 'Nothing pauses now. Raise **Crowd** to 20. What goes wrong?',
     setup: { pause: 0 },
     knobs: { visitors: [20, 100] },
     numbers: { rejectedQueries: [1, 20] },

@@ -46,7 +46,7 @@ export default adapt(
     playbackUsPerSecond: 133 * ms,
     opening: { atUs: 150 * ms },
     faultDefaults: { atUs: 400 * ms, downtimeUs: 600 * ms, delayUs: 200 * ms },
-    primaryKnobs: ['lag', 'wait'],
+    primaryKnobs: ['lag', 'wait', 'promote'],
     knobs: [
       slider('lag', 'Replication lag', param('lagUs'), range(0, 600, 100, 'ms'), {
         help: 'How long an order stays on the primary before it is sent to B. For C, it is twice as long.',

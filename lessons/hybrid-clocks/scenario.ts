@@ -25,7 +25,7 @@ export default adapt(shop, {
   workload: [{ id: 'order', at: 1_100 * ms, node: 'shop', op: { f: 'order', value: 'pizza' } }],
   faultDefaults: { atUs: 1_120 * ms, downtimeUs: 300 * ms, delayUs: 200 * ms },
   params: { sort: 'timestamp' },
-  primaryKnobs: ['payment-clock', 'timestamps'],
+  primaryKnobs: ['payment-clock', 'backup', 'timestamps'],
   knobs: [
     slider('backup', 'Backup as of', param('backupUs'), range(800, 1500, 20, 'ms'), {
       help: 'The backup has every line with a timestamp up to this moment.',

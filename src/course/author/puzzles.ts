@@ -32,15 +32,18 @@ export const anyOf = (...conditions: AuthoredCondition[]) => ({ any: conditions 
 /** Removes nodes that play no part, with their links, disks, calls and knobs. */
 export function withoutNodes(scenario: Authored<Scenario>, ...ids: readonly string[]): Authored<Scenario> {
   const isKept = (id: string) => !ids.includes(id);
+  const knobs = scenario.knobs.filter(({ bind }) => {
+    if ('links' in bind) return bind.links.every(({ from, to }) => isKept(from) && isKept(to));
+    return !('node' in bind) || isKept(bind.node);
+  });
+  const primaryKnobs = scenario.primaryKnobs?.filter((id) => knobs.some((knob) => knob.id === id));
   return {
     ...scenario,
     nodes: scenario.nodes.filter(({ id }) => isKept(id)),
     links: scenario.links.filter(({ between }) => between.every(isKept)),
     durable: Object.fromEntries(Object.entries(scenario.durable ?? {}).filter(([id]) => isKept(id))),
     workload: (scenario.workload ?? []).filter(({ node }) => isKept(node)),
-    knobs: scenario.knobs.filter(({ bind }) => {
-      if ('links' in bind) return bind.links.every(({ from, to }) => isKept(from) && isKept(to));
-      return !('node' in bind) || isKept(bind.node);
-    }),
+    knobs,
+    primaryKnobs: primaryKnobs?.length ? primaryKnobs : undefined,
   };
 }

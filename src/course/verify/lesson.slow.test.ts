@@ -158,9 +158,18 @@ it('simulates nothing with an invalid scenario, and says so', () => {
   ]);
 });
 
-it('rejects a lesson without a failure slider in sight', () => {
-  const verdicts = verify(modifyLesson((l: Untyped) => (l.scenario.primaryKnobs = ['retries'])));
-  expectVerdict(verdicts, 'schema', 'lesson', 'failed', /slider with a healthy value/);
+it('rejects a lesson that opens with the switch for its fix', () => {
+  const lesson = modifyLesson(({ scenario }: Untyped) => {
+    scenario.knobs.push({
+      id: 'fix',
+      label: 'Fix',
+      bind: { param: 'retries' },
+      kind: 'switch',
+      default: false,
+    });
+    scenario.primaryKnobs = ['fix', 'retries'];
+  });
+  expectVerdict(verify(lesson), 'schema', 'lesson', 'failed', /Start primaryKnobs with the lesson’s failure/);
 });
 
 const contentCases: [string, (lesson: Untyped) => void, ItemVerdict['kind'], string, RegExp][] = [

@@ -78,14 +78,12 @@ function verifyNarration(runner: ScenarioRunner, { variant, steps }: LessonData[
   return failIfAny(errors, 'The prediction is asked once, before the run is decided.');
 }
 
-const hasFailureSlider = ({ knobs, primaryKnobs }: LessonData['scenario']): boolean =>
-  knobs.some(
-    ({ id, kind, healthy }) =>
-      healthy !== undefined &&
-      typeof kind === 'object' &&
-      'min' in kind &&
-      (primaryKnobs?.includes(id) ?? true),
-  );
+/** The first screen shows one knob. A switch or a choice of design there would give the fix away. */
+function opensWithFailureKnob({ knobs, primaryKnobs }: LessonData['scenario']): boolean {
+  const knob = knobs.find(({ id, advanced }) => (primaryKnobs ? id === primaryKnobs[0] : !advanced));
+  if (!knob) return false;
+  return knob.healthy !== undefined || (typeof knob.kind === 'object' && 'min' in knob.kind);
+}
 
 const MAX_RESULT_LENGTH = 60;
 
@@ -134,9 +132,9 @@ export function verifyLesson(
   ];
   const errors = [
     ...(data.scenario.name === lesson ? [] : [`Name the scenario ${lesson}, like its lesson.`]),
-    ...(hasFailureSlider(data.scenario)
+    ...(opensWithFailureKnob(data.scenario)
       ? []
-      : ['Add a slider with a healthy value to primaryKnobs, so that a failure is always in sight.']),
+      : ['Start primaryKnobs with the lesson’s failure: a slider, or a knob with a healthy value.']),
     ...validateLesson(data),
     ...scenarioErrors,
     ...(scenarioErrors.length > 0 ? ['Nothing is simulated until the scenario is valid.'] : []),

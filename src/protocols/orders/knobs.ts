@@ -96,7 +96,6 @@ export const attackKnob = {
   ],
   default: 'flip',
   healthy: 'none',
-  advanced: true,
 } as const;
 
 export const addressTtlKnob = {

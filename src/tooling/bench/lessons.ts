@@ -97,6 +97,7 @@ async function sampleIdleAndPlaying(page: Page, figure: Locator) {
 async function moveFirstSlider(_page: Page, figure: Locator): Promise<SliderMove[]> {
   const slider = figure.locator('[data-part=primary-controls]').getByRole('slider').first();
   const moves: SliderMove[] = [];
+  if ((await slider.count()) === 0) return moves;
   for (const position of SLIDER_POSITIONS) {
     const time = figure.getByRole('slider', { name: 'Time', exact: true });
     // The end of a steady run's scrubber is always further on.
@@ -138,6 +139,8 @@ export async function* run(): AsyncIterable<ReportRow> {
     const lessons: { slug: string; frames: number; longestTaskMs: number }[] = [];
     for (const slug of slugs) {
       const moves = await withLesson(browser, getUrl(slug), moveFirstSlider);
+      // Some lessons have only choices and switches.
+      if (moves.length === 0) continue;
       const redrawsMs = moves.flatMap(({ redrawMs }) => redrawMs ?? []);
       lessons.push({
         slug,

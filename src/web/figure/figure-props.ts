@@ -34,6 +34,8 @@ export interface FigureProps {
   hide?: readonly FigurePart[] | undefined;
   /** Disables faults and knobs. The run can still be played and scrubbed. */
   locked?: boolean | undefined;
+  /** Starts with Details open, if the run has a timeline or charts. */
+  opensTimeline?: boolean | undefined;
   /** The question that the narration asks, if the run has stops for one. */
   prediction?: Prediction | undefined;
   /** The virtual time at which a property is violated. The scrubber marks it. */

@@ -82,7 +82,7 @@ const knob = z.strictObject({
   /** Hides the knob under "More settings". */
   advanced: z.optional(z.boolean()),
   /**
-   * The knob only has an effect while another knob has this value. Until then it is hidden from the primary
+   * The knob only has an effect while another knob has this value. Until then it is disabled in the primary
    * controls.
    */
   only: z.optional(z.strictObject({ knob: name, is: scalar })),
@@ -283,7 +283,10 @@ export const scenario = z.strictObject({
    * records it.
    */
   groundTruth: z.optional(z.strictObject({ client: node, server: node, key: name, unit: shortText })),
-  /** Ids of the knobs that are always visible, in order. Defaults to the first four that are not `advanced`. */
+  /**
+   * Ids of the knobs by the stage, in order. A lesson opens with only the first, which sets how bad its failure is.
+   * Defaults to the first four that are not `advanced`.
+   */
   primaryKnobs: z.optional(z.array(name).check(z.minLength(1), z.maxLength(4))),
   /** Ids of the actions shown next to those knobs. Defaults to the primary action. */
   primaryActions: z.optional(z.array(name).check(z.maxLength(3))),

@@ -47,7 +47,7 @@ export default defineScenario({
   faultDefaults: { atUs: 625 * ms, downtimeUs: second, delayUs: 300 * ms },
   playbackUsPerSecond: 83 * ms,
   tryStartUs: 95 * ms,
-  primaryKnobs: ['design', 'pause'],
+  primaryKnobs: ['pause', 'design', 'visitors', 'coalesces'],
   primaryActions: [],
   knobs: [
     choice('design', 'Design', param('design'), {

@@ -97,7 +97,7 @@ export default defineScenario({
       advanced: true,
     }),
   ],
-  primaryKnobs: ['slowdown', 'retries'],
+  primaryKnobs: ['slowdown', 'retries', 'budget'],
   actions: [
     {
       // Sheds all load: the queues are so full of retries that shedding only some of it for 5 s would not

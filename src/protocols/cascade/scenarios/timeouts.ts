@@ -84,7 +84,7 @@ export default defineScenario({
       advanced: true,
     }),
   ],
-  primaryKnobs: ['slowdown', 'propagate-deadline'],
+  primaryKnobs: ['slowdown', 'user-timeout', 'propagate-deadline'],
   actions: [],
   moments: { slow: { label: 'database slow', when: { type: 'command', verb: 'set' } } },
   // The initial run plays for 10 s of real time.

@@ -54,7 +54,7 @@ export default defineScenario({
   // The third parcel has just been sent, and the shop doesn't know yet.
   faultDefaults: { atUs: 2600 * ms, downtimeUs: 3 * second, delayUs: 200 * ms },
   playbackUsPerSecond: 320_000,
-  primaryKnobs: ['notification', 'lost'],
+  primaryKnobs: ['down', 'lost', 'notification', 'deduplicates'],
   primaryActions: [],
   knobs: [
     choice('notification', 'Tell warehouse', param('notification'), {
@@ -65,7 +65,6 @@ export default defineScenario({
     slider('down', 'Shop is down for', durationOf('crash'), range(0, 4, 1, 's'), {
       help: 'How long the server is down after it has crashed during the second order. 0 s: it doesn’t crash.',
       default: 1,
-      advanced: true,
     }),
     slider('lost', 'Messages lost', loss(warehouseLinks), range(0, 60, 10, '%'), {
       help: 'Between the shop and the warehouse.',

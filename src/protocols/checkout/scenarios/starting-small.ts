@@ -97,7 +97,7 @@ export default defineScenario({
       default: 0,
     }),
   ],
-  primaryKnobs: ['down', 'timeouts', 'retries'],
+  primaryKnobs: ['incident', 'timeouts', 'retries', 'outbox'],
   primaryActions: [],
   actions: [],
   spec: 'incident',

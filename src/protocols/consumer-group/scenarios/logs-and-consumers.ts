@@ -62,7 +62,7 @@ export default defineScenario({
   faultDefaults: { atUs: getPaidUs(3, 'after'), downtimeUs: 3 * second, delayUs: second },
   playbackUsPerSecond: 500 * ms,
   tryStartUs: 450 * ms,
-  primaryKnobs: ['commit', 'down'],
+  primaryKnobs: ['down', 'batch', 'commit'],
   primaryActions: [],
   knobs: [
     choice('commit', 'Commit offset', param('commit'), {
@@ -86,7 +86,6 @@ export default defineScenario({
     slider('batch', 'Batch size', param('batchSize'), range(1, 10, 1), {
       help: 'The most messages that one poll returns.',
       default: 10,
-      advanced: true,
     }),
     slider('timeout', 'Poll timeout', param('pollTimeoutUs'), range(1, 8, 1, 's'), {
       help: 'If the log’s owner doesn’t poll for this long, the broker gives the log to the next consumer that polls.',

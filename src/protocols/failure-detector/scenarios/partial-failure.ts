@@ -70,7 +70,7 @@ export default defineScenario({
       advanced: true,
     }),
   ],
-  primaryKnobs: ['limit', 'frozen'],
+  primaryKnobs: ['frozen', 'lost', 'limit'],
   actions: [],
   spec: 'verdicts',
 });

@@ -47,7 +47,7 @@ export default defineScenario({
   params: { commanderLies: 'C' },
   workload: [{ id: 'order', at: 5 * ms, node: 'A', op: { f: 'order', value: 'pay' } }],
   stop: { atUs: second },
-  primaryKnobs: ['loss', 'fourth-server'],
+  primaryKnobs: ['a-lies', 'c-lies', 'fourth-server', 'signed'],
   primaryActions: [],
   knobs: [
     choice('a-lies', 'A lies to', param('commanderLies'), {

@@ -38,7 +38,7 @@ export default defineScenario({
   faultDefaults: { atUs: 2 * second, downtimeUs: 3 * second, delayUs: second },
   playbackUsPerSecond: 650 * ms,
   tryStartUs: 300 * ms,
-  primaryKnobs: ['timeout', 'lost'],
+  primaryKnobs: ['work', 'timeout', 'key'],
   primaryActions: ['heartbeats'],
   knobs: [
     slider('timeout', 'Visibility timeout', param('visibilityTimeoutUs'), range(2, 10, 1, 's'), {
@@ -60,7 +60,6 @@ export default defineScenario({
     slider('work', 'Work takes', param('workUs'), range(1, 6, 1, 's'), {
       help: 'How long a worker needs to render the book.',
       default: 4,
-      advanced: true,
     }),
     toggle('poison', 'Poison message', param('isPoison'), {
       help: 'One of Ann’s photos is corrupt, so the work always ends in an error.',

@@ -51,7 +51,7 @@ export default defineScenario({
   stop: { atUs: 7 * second },
   opening: { atUs: 500 * ms },
   faultDefaults: { atUs: 1500 * ms, downtimeUs: 2 * second, delayUs: second },
-  primaryKnobs: ['partition', 'majority'],
+  primaryKnobs: ['partition', 'takeover', 'majority'],
   knobs: [
     slider('partition', 'A is cut off for', durationOf('partition'), range(0, 5, 0.5, 's'), {
       default: 3.5,

@@ -43,7 +43,7 @@ export default defineScenario({
     }),
     slider('lost', 'Messages lost', loss(uplink), range(0, 100, 10, '%'), { default: 0 }),
   ],
-  primaryKnobs: ['picture', 'lost'],
+  primaryKnobs: ['picture', 'link', 'buffer'],
   actions: [{ id: 'short-buffer', label: 'Shrink the buffer to 2', setKnobs: { buffer: 2 } }],
   primaryActions: ['short-buffer'],
   spec: 'oven',

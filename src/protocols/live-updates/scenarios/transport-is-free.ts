@@ -65,7 +65,7 @@ export default defineScenario({
       default: 0,
     }),
   ],
-  primaryKnobs: ['delivery', 'lost'],
+  primaryKnobs: ['poll-interval', 'lost', 'delivery'],
   actions: [{ id: 'push', label: 'Push instead', setKnobs: { delivery: 'push' } }],
   primaryActions: [],
   spec: 'bill',

@@ -54,7 +54,7 @@ export default defineScenario({
   stop: { atUs: 5 * second },
   faultDefaults: { atUs: 500 * ms, downtimeUs: 300 * ms, delayUs: 600 * ms },
   opening: { atUs: 620 * ms },
-  primaryKnobs: ['payment-clock', 'sort'],
+  primaryKnobs: ['payment-clock', 'latency', 'sort'],
   primaryActions: [],
   knobs: [
     slider('payment-clock', 'Payment’s clock', clockOffsetOf('payment'), range(-500, 500, 10, 'ms'), {

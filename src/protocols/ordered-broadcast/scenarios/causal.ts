@@ -50,7 +50,7 @@ export default defineScenario({
   stop: { atUs: 18 * second },
   faultDefaults: { atUs: 3 * second, downtimeUs: 3 * second, delayUs: 4 * second },
   opening: { atUs: 480 * ms },
-  primaryKnobs: ['ann-to-cem', 'hold'],
+  primaryKnobs: ['ann-to-cem', 'reply', 'hold'],
   primaryActions: [],
   knobs: [
     slider('ann-to-cem', 'Ann to Cem takes', latency([{ from: 'Ann', to: 'Cem' }]), range(1, 6, 0.5, 's'), {

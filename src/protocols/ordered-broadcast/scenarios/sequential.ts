@@ -40,7 +40,7 @@ export default defineScenario({
   stop: { atUs: 2 * second },
   faultDefaults: { atUs: 15 * ms, downtimeUs: 20 * ms, delayUs: 40 * ms },
   opening: { atUs: 15 * ms },
-  primaryKnobs: ['lost', 'order'],
+  primaryKnobs: ['latency', 'gap', 'order'],
   primaryActions: [],
   knobs: [
     slider(

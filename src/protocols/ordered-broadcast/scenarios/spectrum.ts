@@ -80,7 +80,7 @@ export default defineScenario({
       default: 160,
     }),
   ],
-  primaryKnobs: ['consistency', 'bob-to-cem'],
+  primaryKnobs: ['bob-to-cem', 'consistency'],
   actions: [],
   opening: { atUs: 19 * ms },
   explore: {

@@ -53,7 +53,7 @@ export default defineScenario({
     },
   ],
   stop: { atUs: 6 * second },
-  primaryKnobs: ['saves-key', 'no-receipts'],
+  primaryKnobs: ['no-receipts', 'retries', 'saves-key'],
   primaryActions: [],
   knobs: [
     choice('saves-key', 'Key is saved', param('deduplication'), {
@@ -69,7 +69,6 @@ export default defineScenario({
     slider('retries', 'Retries', param('retries'), range(0, 3, 1), {
       help: 'How often the phone tries again if no receipt has come.',
       default: 2,
-      advanced: true,
     }),
     slider('no-receipts', 'No receipts for', durationOf('receipts-lost'), range(0, 1, 0.1, 's'), {
       help: 'How long all receipts get lost, from the start.',

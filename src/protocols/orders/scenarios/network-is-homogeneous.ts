@@ -67,7 +67,7 @@ export default defineScenario({
       default: 0,
     }),
   ],
-  primaryKnobs: ['lost', 'timeout-mode'],
+  primaryKnobs: ['ferry-delay', 'timeout', 'timeout-mode'],
   actions: [
     {
       id: 'crash',

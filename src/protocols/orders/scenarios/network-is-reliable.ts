@@ -47,7 +47,7 @@ export default defineScenario({
       ],
     },
   ],
-  primaryKnobs: ['lost', 'deduplication'],
+  primaryKnobs: ['lost', 'sends', 'deduplication'],
   actions: [
     {
       id: 'cut',

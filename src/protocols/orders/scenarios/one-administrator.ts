@@ -63,7 +63,7 @@ export default defineScenario({
       default: 0,
     }),
   ],
-  primaryKnobs: ['kitchen-deploys', 'dual-read'],
+  primaryKnobs: ['kitchen-deploys', 'phone-deploys', 'dual-read'],
   actions: [],
   primaryActions: [],
   opening: { atUs: 1600 * ms },

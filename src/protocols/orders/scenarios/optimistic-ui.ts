@@ -39,7 +39,7 @@ export default defineScenario({
   workload: [{ id: 'you-write', at: 100 * ms, node: 'phone', op: { f: 'comment' } }],
   script: [timedFault('tunnel', 300 * ms, 500 * ms, cut(bothDirections))],
   stop: { atUs: 40 * second },
-  primaryKnobs: ['after-timeout', 'no-signal'],
+  primaryKnobs: ['no-signal', 'after-timeout'],
   primaryActions: ['resend', 'safe'],
   knobs: [
     slider('no-signal', 'No signal', durationOf('tunnel'), range(0, 3, 0.5, 's'), {

@@ -55,7 +55,7 @@ export default defineScenario({
     }),
     repeatLookupKnob,
   ],
-  primaryKnobs: ['grace-period', 'book-down'],
+  primaryKnobs: ['address-ttl', 'grace-period', 'book-down'],
   actions: [],
   primaryActions: [],
   opening: { atUs: 6400 * ms },

@@ -47,7 +47,7 @@ export default defineScenario({
   ],
   script: [timedFault('crash', 260 * ms, 60 * second, crash('ann'))],
   stop: { atUs: 10 * second },
-  primaryKnobs: ['prepare', 'loss'],
+  primaryKnobs: ['loss', 'bob-starts', 'prepare'],
   primaryActions: [],
   knobs: [
     choice('prepare', 'Prepare phase', param('mutant'), {

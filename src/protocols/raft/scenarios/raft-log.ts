@@ -99,7 +99,7 @@ export default defineScenario({
       advanced: true,
     }),
   ],
-  primaryKnobs: ['voters', 'loss'],
+  primaryKnobs: ['down', 'loss', 'voters'],
   actions: [],
   opening: { atUs: 404 * ms },
   tryStartUs: 394 * ms,

@@ -58,12 +58,11 @@ export default defineScenario({
     slider('latency', 'Network delay', latency(allLinks), range(10, 1000, 10, 'ms'), {
       help: 'How long each message takes.',
       default: 150,
-      advanced: true,
     }),
     knobs.preVote,
     knobs.checkQuorum,
   ],
-  primaryKnobs: ['loss', 'election-max'],
+  primaryKnobs: ['loss', 'latency', 'election-max'],
   kinds: { AppendEntries: { label: 'heartbeat' }, Appended: { label: 'reply to a heartbeat' } },
   actions: [],
   opening: { atUs: 1290 * ms },

@@ -67,7 +67,7 @@ export default defineScenario({
       advanced: true,
     }),
   ],
-  primaryKnobs: ['offline', 'merge'],
+  primaryKnobs: ['offline', 'sam', 'merge'],
   actions: [
     { id: 'cut', label: 'Disconnect Kim', command: cut(phoneLinks), undo: 'heal' },
     { id: 'heal', label: 'Connect Kim', command: heal(phoneLinks) },

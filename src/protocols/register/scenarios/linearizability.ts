@@ -69,7 +69,7 @@ export default defineScenario({
       default: 0,
     }),
   ],
-  primaryKnobs: ['latency', 'reads'],
+  primaryKnobs: ['latency', 'bob-start', 'reads'],
   actions: [
     { id: 'read-b', label: 'Bob reads', command: invoke('bob', 'read') },
     { id: 'read-a', label: 'Alice reads', command: invoke('alice', 'read') },

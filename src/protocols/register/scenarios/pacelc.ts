@@ -76,7 +76,7 @@ export default defineScenario({
       healthy: 110,
     }),
   ],
-  primaryKnobs: ['write-quorum', 'link'],
+  primaryKnobs: ['link', 'write-quorum', 'read-quorum'],
   actions: [
     { id: 'ann', label: 'Ann looks again', command: invoke('ann', 'read') },
     {

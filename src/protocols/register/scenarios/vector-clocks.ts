@@ -69,7 +69,6 @@ export default defineScenario({
     slider('latency', 'Message delay', latency(phoneLinks), range(10, 300, 10, 'ms'), {
       help: 'How long a message from phone to phone takes.',
       default: 100,
-      advanced: true,
     }),
     choice('version', 'Version of a plan', param('merge'), {
       options: { 'last writer wins': 'One number', siblings: 'One per phone' },
@@ -78,7 +77,7 @@ export default defineScenario({
     }),
     slider('lost', 'Messages lost', loss(phoneLinks), range(0, 100, 10, '%'), { default: 0 }),
   ],
-  primaryKnobs: ['version', 'lost'],
+  primaryKnobs: ['latency', 'version'],
   actions: [
     {
       id: 'cem',

@@ -59,7 +59,7 @@ export default defineScenario({
     }),
     slider('lost', 'Messages lost', loss(links), range(0, 100, 10, '%'), { default: 0 }),
   ],
-  primaryKnobs: ['strategy', 'lost'],
+  primaryKnobs: ['distance', 'strategy'],
   actions: [
     { id: 'sydney', label: 'Move Nora to Sydney', setKnobs: { distance: 17_000 } },
     { id: 'faster', label: 'Make the server 10× faster', setKnobs: { work: 0.5 } },

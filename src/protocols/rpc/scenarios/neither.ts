@@ -75,7 +75,7 @@ export default defineScenario({
       advanced: true,
     }),
   ],
-  primaryKnobs: ['replies-lost', 'retries'],
+  primaryKnobs: ['replies-lost', 'timeout', 'retries'],
   actions: [
     { id: 'cut', label: 'Cut the link', command: cut([requestLink, replyLink]), undo: 'heal' },
     { id: 'heal', label: 'Repair the link', command: heal([requestLink, replyLink]) },

@@ -48,7 +48,7 @@ export default defineScenario({
   ],
   stop: { atUs: 8 * second },
   faultDefaults: { atUs: 100 * ms, downtimeUs: 500 * ms, delayUs: second },
-  primaryKnobs: ['late', 'remembers'],
+  primaryKnobs: ['late', 'compensates', 'remembers'],
   primaryActions: [],
   knobs: [
     slider('late', 'Request delayed', durationOf('late'), range(0, 3, 0.5, 's'), {
@@ -58,7 +58,6 @@ export default defineScenario({
     toggle('compensates', 'Compensate', param('compensates'), {
       help: 'If a step fails, the site cancels the steps before it.',
       default: true,
-      advanced: true,
     }),
     toggle('remembers', 'Remember cancels', param('remembersCompensations'), {
       help: 'The airline and the hotel write down which trips were cancelled, and ignore late requests for them.',

@@ -78,7 +78,7 @@ export default defineScenario({
       only: { knob: 'pools', is: 'split' },
     }),
   ],
-  primaryKnobs: ['slower', 'pools'],
+  primaryKnobs: ['slower', 'workers', 'pools', 'for-reviews'],
   actions: [],
   moments: { slow: { label: 'reviews slow', when: { type: 'command', verb: 'set' } } },
   // The initial run plays for 10 s of real time.

@@ -59,11 +59,12 @@ export default defineScenario({
     slider('failures', 'Failures to open', param('breakerFailures'), range(2, 10, 1), {
       help: 'How many of the last 10 calls must fail before the breaker opens.',
       default: 5,
+      only: { knob: 'breaker', is: true },
     }),
     slider('open', 'Stays open', param('breakerOpenUs'), range(0.5, 5, 0.5, 's'), {
       help: 'How long the breaker waits before it lets a call through again.',
       default: 1,
-      advanced: true,
+      only: { knob: 'breaker', is: true },
     }),
     slider('slowdown', 'Payments slower', param('slowdown'), range(1, 10, 1, '×'), {
       default: 1,
@@ -75,7 +76,7 @@ export default defineScenario({
       advanced: true,
     }),
   ],
-  primaryKnobs: ['down', 'breaker'],
+  primaryKnobs: ['down', 'breaker', 'failures', 'open'],
   actions: [],
   opening: { atUs: 2 * second },
   spec: 'payments',

@@ -67,7 +67,7 @@ const scenario = defineScenario({
       healthy: 0,
     }),
   ],
-  primaryKnobs: ['down', 'wait'],
+  primaryKnobs: ['phones', 'down', 'wait'],
   actions: [],
   playbackUsPerSecond: second,
   spec: 'reconnect',

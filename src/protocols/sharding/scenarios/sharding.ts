@@ -38,7 +38,7 @@ export default defineScenario({
       default: 1,
     }),
   ],
-  primaryKnobs: ['hot', 'placement'],
+  primaryKnobs: ['hot', 'parts', 'placement'],
   actions: [],
   playbackUsPerSecond: 400 * ms,
   faultDefaults: { atUs: 500 * ms, downtimeUs: 400 * ms, delayUs: 200 * ms },

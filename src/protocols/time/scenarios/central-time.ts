@@ -90,7 +90,7 @@ export default defineScenario({
       advanced: true,
     }),
   ],
-  primaryKnobs: ['error', 'wait'],
+  primaryKnobs: ['error', 'wait', 'timestamps'],
   actions: [],
   spec: 'order',
   opening: { atUs: 26_500 },

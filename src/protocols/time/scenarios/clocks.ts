@@ -80,7 +80,7 @@ export default defineScenario({
       advanced: true,
     }),
   ],
-  primaryKnobs: ['a-clock', 'b-clock'],
+  primaryKnobs: ['b-clock', 'a-clock', 'gap'],
   actions: [],
   spec: 'lamp',
   opening: { atUs: 410 * ms },

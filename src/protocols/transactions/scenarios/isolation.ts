@@ -41,7 +41,7 @@ export default defineScenario({
   stop: { atUs: 14 * second },
   // Ann holds the lock, and hasn't sent her COMMIT yet.
   faultDefaults: { atUs: 280 * ms, downtimeUs: second, delayUs: 300 * ms },
-  primaryKnobs: ['level', 'lost'],
+  primaryKnobs: ['ben-starts', 'level', 'fix'],
   primaryActions: [],
   knobs: [
     choice('level', 'Isolation level', param('level'), {
@@ -82,7 +82,6 @@ export default defineScenario({
     slider('ben-starts', 'Ben starts at', startOf('ben-runs'), range(110, 510, 50, 'ms'), {
       help: 'Ann starts at 100 ms, and her transaction commits at 350 ms.',
       default: 160,
-      advanced: true,
     }),
   ],
   actions: [],

@@ -47,7 +47,7 @@ export default defineScenario({
   stop: { atUs: 10 * second },
   opening: { atUs: 120 * ms },
   faultDefaults: { atUs: 500 * ms, downtimeUs: 3 * second, delayUs: second },
-  primaryKnobs: ['downtime', 'gives-up'],
+  primaryKnobs: ['downtime', 'gives-up', 'limit'],
   knobs: [
     slider('downtime', 'Site is down for', durationOf('outage'), range(0, 8, 0.5, 's'), {
       help: 'The time from the site’s crash to its restart. At 0 s, the site doesn’t crash.',

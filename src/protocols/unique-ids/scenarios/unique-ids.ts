@@ -93,7 +93,7 @@ export default adapt(
         advanced: true,
       }),
     ],
-    primaryKnobs: ['clock-step', 'scheme'],
+    primaryKnobs: ['orders', 'clock-step', 'scheme'],
     actions: [
       {
         id: 'reboot',

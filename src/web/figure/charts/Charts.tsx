@@ -94,7 +94,6 @@ function LoadedCharts({ data }: { data: ChartData }) {
   return (
     // biome-ignore lint/a11y/useSemanticElements: avoids duplicate landmarks across figures.
     <div role="group" aria-label="Load so far" className={styles.charts} data-part="charts">
-      <ChartPicker selected={selected} onChange={setSelected} />
       {/* biome-ignore lint/a11y: a shortcut for pointers; the time slider serves the keyboard. */}
       <div ref={stackRef} className={styles.stack} onClick={seekToClick}>
         <TriggerMarkers triggers={triggers} viewport={viewport} />
@@ -112,6 +111,7 @@ function LoadedCharts({ data }: { data: ChartData }) {
           />
         ))}
       </div>
+      <ChartPicker selected={selected} onChange={setSelected} />
     </div>
   );
 }

@@ -36,22 +36,19 @@ function ActionButton({ action }: { action: Action }) {
 export interface PrimaryControlsProps {
   /** Shows all of the scenario's actions. */
   isLab?: boolean | undefined;
-  /** Hides all but the story's failure slider, and keeps their places. */
+  /** Hides all but the first knob, which sets the story's failure, and keeps their places. */
   isCalm?: boolean;
 }
 
 export function PrimaryControls({ isLab = false, isCalm = false }: PrimaryControlsProps) {
   const run = useRun();
   const layout = useMemo(() => layOutSettings(run.scenario, isLab), [run, isLab]);
-  useRunState((s) => s.revision);
-  const visibleKnobs = layout.knobs.filter(({ only }) => !only || run.getKnob(only.knob) === only.is);
-  if (visibleKnobs.length === 0 && layout.actions.length === 0) return null;
-  const failureKnobs = visibleKnobs.filter(({ healthy }) => healthy !== undefined);
-  const failureKnob = failureKnobs.find((knob) => knob.default !== knob.healthy) ?? failureKnobs[0];
+  if (layout.knobs.length === 0 && layout.actions.length === 0) return null;
+  const [failureKnob] = layout.knobs;
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset would put its legend on the line above.
     <div role="group" aria-label="Settings" className={styles.row} data-part="primary-controls">
-      {visibleKnobs.map((knob) => (
+      {layout.knobs.map((knob) => (
         <div
           key={knob.id}
           className={cx(styles.control, isCalm && knob !== failureKnob && styles.deferred)}

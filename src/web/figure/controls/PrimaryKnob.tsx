@@ -2,7 +2,7 @@
 
 import { useId, useRef, useState } from 'react';
 import type { Knob } from '#/engine/scenario/schema/scenario';
-import { RadioGroup, Range, Select, Switch, useNativeChange } from '#/web/ui';
+import { cx, RadioGroup, Range, Select, Switch, useNativeChange } from '#/web/ui';
 import { useRun, useRunState } from '../run';
 import { applyKnob } from './apply-knob';
 import styles from './PrimaryControls.module.css';
@@ -22,14 +22,16 @@ const SPOKEN_UNITS: Readonly<Record<string, string>> = {
 
 export function PrimaryKnob({ knob, isSelect }: { knob: Knob; isSelect: boolean }) {
   const run = useRun();
-  const { id, kind, label } = knob;
+  const { id, kind, label, only } = knob;
   const value = useRunState(() => run.getKnob(id));
+  const isDisabled = useRunState(() => only !== undefined && run.getKnob(only.knob) !== only.is);
   if (kind === 'switch') {
     return (
       <Switch
         className={styles.switch}
         label={label}
         checked={value === true}
+        disabled={isDisabled}
         onChange={(isOn) => applyKnob(run, id, isOn)}
       />
     );
@@ -41,17 +43,18 @@ export function PrimaryKnob({ knob, isSelect }: { knob: Knob; isSelect: boolean 
         className={styles.radioGroup}
         variant="segmented"
         legend={label}
+        disabled={isDisabled}
         value={String(value)}
         options={kind}
         onChange={choose}
       />
     ) : (
       <div className={styles.select}>
-        <Select label={label} value={String(value)} options={kind} onChange={choose} />
+        <Select label={label} disabled={isDisabled} value={String(value)} options={kind} onChange={choose} />
       </div>
     );
   }
-  return <KnobSlider knob={knob} {...kind} value={Number(value)} />;
+  return <KnobSlider knob={knob} {...kind} value={Number(value)} isDisabled={isDisabled} />;
 }
 
 interface KnobSliderProps {
@@ -61,9 +64,10 @@ interface KnobSliderProps {
   readonly max: number;
   readonly step: number;
   readonly value: number;
+  readonly isDisabled: boolean;
 }
 
-function KnobSlider({ knob, unit, min, max, step, value: committedValue }: KnobSliderProps) {
+function KnobSlider({ knob, unit, min, max, step, value: committedValue, isDisabled }: KnobSliderProps) {
   const run = useRun();
   const inputId = useId();
   const inputRef = useRef<HTMLInputElement>(null);
@@ -78,7 +82,7 @@ function KnobSlider({ knob, unit, min, max, step, value: committedValue }: KnobS
   const spokenValue = unit === '' ? String(value) : `${value} ${SPOKEN_UNITS[unit] ?? unit}`;
   const defaultValue = typeof knob.default === 'number' ? knob.default : null;
   return (
-    <div className={styles.knob}>
+    <div className={cx(styles.knob, isDisabled && styles.disabled)}>
       <span className={styles.name}>
         <label htmlFor={inputId}>{knob.label}</label>
         <output htmlFor={inputId} data-widest={formatWithUnit(max, unit)}>
@@ -107,6 +111,7 @@ function KnobSlider({ knob, unit, min, max, step, value: committedValue }: KnobS
           max={max}
           step={step}
           value={value}
+          disabled={isDisabled}
           aria-valuetext={spokenValue}
           onChange={(event) => {
             const next = Number(event.target.value);

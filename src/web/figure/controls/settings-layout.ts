@@ -5,15 +5,17 @@ import { formatNumber } from '#/engine/text';
 import { textWidth } from '#/web/drawing/text-metrics';
 
 /** The row's width in a 1280 px window, in CSS pixels. In a narrower figure, the row wraps. */
-const ROW_WIDTH = 726;
-/** These must match `PrimaryControls.module.css`. */
-const GAP = 20;
+const ROW_WIDTH = 732;
+/** The Lab has no text beside it. This is its row in a 1080 px window. */
+const LAB_ROW_WIDTH = 960;
+/** These must match `StageFigure.module.css` and `PrimaryControls.module.css`. */
+const GAP = 36;
 const MIN_SLIDER_WIDTH = 104;
 
 const MAX_DEFAULT_KNOBS = 4;
 
 interface SettingsLayout {
-  /** The knobs in the row, sliders first. */
+  /** The knobs in the row, in order. */
   readonly knobs: readonly Knob[];
   /** The knobs in the row that use a select, because their options don't fit side by side. */
   readonly selects: ReadonlySet<Knob>;
@@ -24,13 +26,11 @@ interface SettingsLayout {
 
 const isSlider = ({ kind }: Knob) => typeof kind === 'object' && 'min' in kind;
 
-/** Returns the primary knobs, sliders first. If the scenario names none, takes its first four. */
-export function getPrimaryKnobs(scenario: Scenario): readonly Knob[] {
-  const ids = scenario.primaryKnobs;
-  const knobs = ids
-    ? ids.flatMap((id) => scenario.knobs.filter((knob) => knob.id === id))
-    : scenario.knobs.filter((knob) => !knob.advanced).slice(0, MAX_DEFAULT_KNOBS);
-  return [...knobs.filter(isSlider), ...knobs.filter((knob) => !isSlider(knob))];
+/** Returns the primary knobs, in order. If the scenario names none, takes its first four, sliders first. */
+export function getPrimaryKnobs({ knobs, primaryKnobs }: Scenario): readonly Knob[] {
+  if (primaryKnobs) return primaryKnobs.flatMap((id) => knobs.filter((knob) => knob.id === id));
+  const defaults = knobs.filter((knob) => !knob.advanced).slice(0, MAX_DEFAULT_KNOBS);
+  return [...defaults.filter(isSlider), ...defaults.filter((knob) => !isSlider(knob))];
 }
 
 /** Omits actions that only undo another, because they share that action's button. */
@@ -70,7 +70,8 @@ function estimateWidth({ kind, label }: Knob, isSelect: boolean): number {
 export function layOutSettings(scenario: Scenario, isLab = false): SettingsLayout {
   const actions = isLab ? getAllActions(scenario) : getPrimaryActions(scenario);
   const buttonWidths = isLab ? [] : actions.map(({ label }) => boldWidth(label) + 28);
-  const available = ROW_WIDTH - (buttonWidths.length > 0 ? sum(buttonWidths) - 6 : -GAP);
+  const available =
+    (isLab ? LAB_ROW_WIDTH : ROW_WIDTH) - (buttonWidths.length > 0 ? sum(buttonWidths) - 6 : -GAP);
   const knobs = [...getPrimaryKnobs(scenario)];
   const selects = new Set<Knob>();
   const getSaving = (knob: Knob) => estimateWidth(knob, selects.has(knob)) - estimateWidth(knob, true);

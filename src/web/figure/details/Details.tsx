@@ -1,7 +1,6 @@
 /** The Details drawer: a list of sections and the selected one. Loaded when it is first opened. */
 
 import { type KeyboardEvent, useEffect, useId, useRef } from 'react';
-import { CollapseIcon, ExpandIcon, IconButton } from '#/web/ui';
 import { PropertyBadges } from '../panels/PropertyBadges';
 import { useRun } from '../run';
 import styles from './Details.module.css';
@@ -30,12 +29,7 @@ export function Details(options: DetailsProps) {
   }, []);
   if (!current) return null;
 
-  // The failure table needs the height. Choosing one of its cells uncovers the stage again.
-  const select = (section: SectionId) =>
-    details.update({
-      section,
-      isExpanded: section === 'failures' || (details.isExpanded && current.id !== 'failures'),
-    });
+  const select = (section: SectionId) => details.update({ section });
   const onTabKeyDown = (event: KeyboardEvent) => {
     const offset = TAB_OFFSETS[event.key];
     const next = offset && sections.at((sections.indexOf(current) + offset) % sections.length);
@@ -47,9 +41,6 @@ export function Details(options: DetailsProps) {
 
   return (
     <div className={styles.details}>
-      <div className={styles.phoneBadges}>
-        <PropertyBadges />
-      </div>
       <div ref={tabsRef} role="tablist" aria-label="Details" className={styles.tabs} onKeyDown={onTabKeyDown}>
         {sections.map((section) => (
           <button
@@ -80,13 +71,9 @@ export function Details(options: DetailsProps) {
         {current.controls && <div className={styles.header}>{current.controls}</div>}
         <div className={styles.content}>{current.content}</div>
       </section>
-      <IconButton
-        className={styles.expand}
-        label={details.isExpanded ? 'Shrink the drawer' : 'Expand the drawer'}
-        title={details.isExpanded ? 'Shrink' : 'Expand'}
-        icon={details.isExpanded ? <CollapseIcon size={18} /> : <ExpandIcon size={18} />}
-        onClick={() => details.update({ isExpanded: !details.isExpanded })}
-      />
+      <div className={styles.phoneBadges}>
+        <PropertyBadges />
+      </div>
     </div>
   );
 }

@@ -54,6 +54,8 @@ export interface SectionOptions {
   locked: boolean;
   isLab: boolean;
   savedRuns: ReactNode;
+  /** Scrolls to the stage, for a section that plays a run on it. */
+  revealStage: () => void;
 }
 
 interface Section {
@@ -111,7 +113,7 @@ function getStateSection(
 
 /** Returns the sections that have something to show. */
 export function getSections(run: Run, options: SectionOptions): readonly Section[] {
-  const { details, isPartVisible, locked, isLab, savedRuns } = options;
+  const { details, isPartVisible, locked, isLab, savedRuns, revealStage } = options;
   const { overflow } = layOutSettings(run.scenario, isLab);
   // The table is about the scripted run, and a fault in a steady run ends its script.
   const hasFailures = isPartVisible('faults') && !locked && !run.isEndless;
@@ -142,7 +144,7 @@ export function getSections(run: Run, options: SectionOptions): readonly Section
         </>
       ),
     },
-    hasFailures && { id: 'failures', label: 'Failures', content: <LazyFailureTable /> },
+    hasFailures && { id: 'failures', label: 'Failures', content: <LazyFailureTable onPlay={revealStage} /> },
     Boolean(savedRuns) && { id: 'runs', label: 'Your runs', content: savedRuns },
     hasSettings && { id: 'settings', label: 'More settings', content: <KnobPanel knobs={overflow} /> },
   ];

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import type { NodeId } from '#/engine/sim';
 import type { Run } from '../run';
 
@@ -6,8 +6,6 @@ export type SectionId = 'timeline' | 'events' | 'state' | 'checks' | 'failures' 
 
 interface DetailsState {
   readonly isOpen: boolean;
-  /** True if the drawer also covers the stage. */
-  readonly isExpanded: boolean;
   readonly section: SectionId;
   /** The node whose state is shown, or null for the first. */
   readonly nodeId: NodeId | null;
@@ -20,32 +18,20 @@ export interface DetailsControls extends DetailsState {
 }
 
 /** Holds the state of a figure's Details drawer, which remembers its section while it is closed. */
-export function useDetails(run: Run): DetailsControls {
+export function useDetails(run: Run, startsOpen: boolean): DetailsControls {
   const [state, setState] = useState<DetailsState>({
-    isOpen: false,
-    isExpanded: false,
+    isOpen: startsOpen,
     section: 'timeline',
     nodeId: null,
     showsAllEvents: false,
   });
   const update = (changes: Partial<DetailsState>) => setState((previous) => ({ ...previous, ...changes }));
 
-  // Uncover the stage when playback starts, for example from a cell of the failure table.
-  useEffect(() => {
-    if (!state.isExpanded) return;
-    let { mode } = run.store.getState();
-    return run.store.subscribe(() => {
-      const wasPlaying = mode === 'playing';
-      ({ mode } = run.store.getState());
-      if (mode === 'playing' && !wasPlaying) setState((previous) => ({ ...previous, isExpanded: false }));
-    });
-  }, [run, state.isExpanded]);
-
   return {
     ...state,
     update,
     close() {
-      update({ isOpen: false, isExpanded: false });
+      update({ isOpen: false });
       run.select(null);
     },
   };

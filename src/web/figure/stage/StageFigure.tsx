@@ -23,7 +23,8 @@ import { FigureMenu } from '../controls/FigureMenu';
 import { PrimaryControls } from '../controls/PrimaryControls';
 import { layOutSettings } from '../controls/settings-layout';
 import { LazyDetails } from '../details/LazyDetails';
-import { useDetails } from '../details/use-details';
+import { type SectionId, useDetails } from '../details/use-details';
+import { useDrawerPlacement } from '../details/use-drawer-placement';
 import { DETAILS_PARTS, type FigurePart } from '../figure-parts';
 import { type FigureContentProps, focusMenu } from '../figure-props';
 import { useRun, useRunState } from '../run';
@@ -118,6 +119,7 @@ export function StageFigure({
   size = 'lesson',
   hide = [],
   locked = false,
+  opensTimeline = false,
   prediction,
   violationAt,
   share,
@@ -125,7 +127,11 @@ export function StageFigure({
   task,
 }: FigureContentProps) {
   const run = useRun();
-  const details = useDetails(run);
+  const details = useDetails(run, opensTimeline && (run.isMetered || !run.scene.sampleEvery));
+  const rowsRef = useRef<HTMLDivElement>(null);
+  const stageRef = useRef<HTMLDivElement>(null);
+  const drawerRef = useRef<HTMLDivElement>(null);
+  const drawerPlacement = useDrawerPlacement(rowsRef);
   const [tool, setTool] = useState<StageTool | null>(null);
   const [pickedAtRevision, setPickedAtRevision] = useState<number | null>(null);
   // A tool's hint covers the result on a phone, so it gives way to the first change.
@@ -133,6 +139,9 @@ export function StageFigure({
   const wasPlaying = useRef(false);
   const hasActed = useRef(false);
   const isReady = useRunState((s) => s.narration === 'ready');
+  const isNarrating = useRunState((s) => s.narration !== 'off');
+  const [isFirstStory, setIsFirstStory] = useState(isReady);
+  if (isFirstStory && !isNarrating) setIsFirstStory(false);
   // An opening starts with few controls. The others keep their places, so that nothing moves when they appear.
   const [isCalm, setIsCalm] = useState(isReady);
   if (isCalm && !isReady) setIsCalm(false);
@@ -147,6 +156,7 @@ export function StageFigure({
   const isLab = size === 'lab';
   const canBreak = !locked && isPartVisible('faults');
   const hasDetails = size !== 'small' && !isPresenting && DETAILS_PARTS.some(isPartVisible);
+  const showsDetails = hasDetails && details.isOpen;
   const hasSettings =
     !locked && isPartVisible('knobs') && layOutSettings(run.scenario, isLab).overflow.length > 0;
   const mainTools = canBreak ? (Object.keys(TOOL_LABELS) as (keyof typeof TOOL_LABELS)[]) : [];
@@ -173,6 +183,11 @@ export function StageFigure({
     flushSync(run.play);
     focusPlay(figureRef.current);
   }
+  function openDetails(section: SectionId): void {
+    flushSync(() => details.update({ isOpen: true, section }));
+    drawerRef.current?.scrollIntoView({ block: 'nearest' });
+    drawerRef.current?.querySelector<HTMLElement>('[role=tab][aria-selected=true]')?.focus();
+  }
   function closeDetails(): void {
     details.close();
     focusMenu(figureRef);
@@ -189,8 +204,10 @@ export function StageFigure({
     // A shortcut that moves the run removes the first screen's Play.
     if (isCalm) keepFocus();
     if (event.key !== 'Escape' || (event.target as Element).closest('[popover]')) return;
+    // Where the timeline is part of the page, one Escape too many shouldn't remove it.
+    const canClose = !opensTimeline || drawerRef.current?.contains(event.target as Node);
     if (tool) pick(null);
-    else if (details.isOpen) closeDetails();
+    else if (showsDetails && canClose) closeDetails();
   }
   /** A tool stays picked until it is pressed again. Only the list of other faults closes by itself. */
   function onAct(): void {
@@ -206,6 +223,7 @@ export function StageFigure({
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: handles Escape for the controls inside.
     <div
+      ref={rowsRef}
       className={cx(
         styles.rows,
         isPresenting && styles.presenting,
@@ -213,6 +231,7 @@ export function StageFigure({
         isCalm && styles.calm,
       )}
       onKeyDown={onKeyDown}
+      data-details={showsDetails ? drawerPlacement : undefined}
       data-mode={run.tries ? 'tries' : 'steady'}
     >
       <div className={styles.tools} data-part="tools">
@@ -237,12 +256,8 @@ export function StageFigure({
           <FigureMenu
             share={size === 'small' || isPresenting ? undefined : share}
             onOtherFaults={canBreak ? () => pick('menu') : undefined}
-            onDetails={hasDetails ? () => details.update({ isOpen: true }) : undefined}
-            onSettings={
-              hasDetails && hasSettings
-                ? () => details.update({ isOpen: true, section: 'settings' })
-                : undefined
-            }
+            onDetails={hasDetails ? () => openDetails(details.section) : undefined}
+            onSettings={hasDetails && hasSettings ? () => openDetails('settings') : undefined}
             onFullScreen={
               size === 'small' || isPresenting
                 ? undefined
@@ -263,21 +278,23 @@ export function StageFigure({
           Play
         </Button>
       )}
-      <div className={styles.stage} data-part="stage-row" inert={details.isOpen && details.isExpanded}>
+      <div ref={stageRef} className={styles.stage} data-part="stage-row">
         <FaultStage tool={tool} isToolNew={isToolNew} isReadOnly={!canBreak} onAct={onAct} />
       </div>
       <Story prediction={prediction} isPresenting={isPresenting} task={task} hasTiles={!locked} />
-      {hasDetails && details.isOpen && (
-        <div className={cx(styles.drawer, details.isExpanded && styles.expanded)} data-part="drawer">
-          <Button
-            variant="quiet"
+      {isPartVisible('playback') && (
+        <PlayControls isHidden={isCalm}>
+          <Scrubber hasMarkers={!locked} violationAt={violationAt} />
+        </PlayControls>
+      )}
+      {showsDetails && (
+        <div ref={drawerRef} className={styles.drawer} data-part="drawer">
+          <IconButton
             className={styles.close}
+            label="Close details"
             icon={<CloseIcon size={16} />}
-            aria-label="Close details"
             onClick={closeDetails}
-          >
-            Details
-          </Button>
+          />
           <TimestampsProvider>
             <LazyDetails
               details={details}
@@ -285,17 +302,13 @@ export function StageFigure({
               locked={locked}
               isLab={isLab}
               savedRuns={savedRuns}
+              revealStage={() => stageRef.current?.scrollIntoView({ block: 'nearest' })}
             />
           </TimestampsProvider>
         </div>
       )}
-      {isPartVisible('playback') && (
-        <PlayControls isHidden={isCalm}>
-          <Scrubber hasMarkers={!locked} violationAt={violationAt} />
-        </PlayControls>
-      )}
       <div className={styles.settings}>
-        {!locked && isPartVisible('controls') && <PrimaryControls isLab={isLab} isCalm={isCalm} />}
+        {!locked && isPartVisible('controls') && <PrimaryControls isLab={isLab} isCalm={isFirstStory} />}
       </div>
       {task && <div className={cx(styles.task, isCalm && styles.deferred)}>{task.text}</div>}
     </div>

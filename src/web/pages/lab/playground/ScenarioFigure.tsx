@@ -7,6 +7,7 @@ import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import type { Step } from '#/engine/sim';
 import { Figure, type FigurePart, KnobEffectProvider, type ShareSource } from '#/web/figure';
 import { animationTicker, nullTicker, Player, type PlayerOptions } from '#/web/player';
+import { useMediaQuery } from '#/web/ui';
 import { createKnobEffectSource } from './knob-analysis';
 
 export interface ScenarioFigureProps {
@@ -68,6 +69,7 @@ export function ScenarioFigure({
     [isPlayground, player],
   );
   const share = useMemo(() => createShare?.(player), [createShare, player]);
+  const isLaptop = useMediaQuery('(min-width: 1080px) and (min-height: 480px)');
   return (
     <KnobEffectProvider value={knobEffects}>
       <Figure
@@ -76,6 +78,7 @@ export function ScenarioFigure({
         share={share}
         hide={hide}
         locked={locked}
+        opensTimeline={isPlayground && isLaptop}
         violationAt={violationAt}
         label={scenario.title}
         caption={isPlayground ? undefined : scenario.summary}
