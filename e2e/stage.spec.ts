@@ -240,6 +240,28 @@ test.describe('on a touch screen', () => {
     await expect(markers(figure)).toHaveAccessibleName(/^Drop /);
   });
 
+  test('the last task shows only its tool, ends in its answer and leads to the article', async ({ page }) => {
+    const figure = await openLesson(page, 'idempotency-keys');
+    await taskButton(page, 3).tap();
+    await expect(button(figure, 'Delay')).toHaveAttribute('aria-pressed', 'true');
+    await expect(button(figure, 'Crash')).toBeHidden();
+    await expect(figure.getByRole('radio')).toHaveCount(0);
+
+    await touch(linkTarget(figure, 'phone', 'till'), 0.5, { x: -90, y: 0 });
+    await expectOutcome(figure, 'Nora paid $10');
+    await expect(getByPart(page, 'current-task')).toContainText('Only one: all tries carry the same key');
+    await expect(button(figure, 'Delay')).toHaveAttribute('aria-pressed', 'false');
+    await expect(button(figure, 'Crash')).toBeVisible();
+    expect((await getBox(figure.locator('[data-part=stage]'))).height).toBeGreaterThan(343);
+    await button(figure, 'Read why').tap();
+    await expect(page.locator('#the-article h2').first()).toBeFocused();
+    await expect(page.locator('#the-article h2').first()).toBeInViewport();
+
+    await openLesson(page, 'neither');
+    await openLesson(page, 'idempotency-keys');
+    await expect(taskButton(page, 3)).toHaveAccessibleName('Task 3, done');
+  });
+
   test('without a tool, a finger pulls a link sideways, and turns a hand by its tip', async ({ page }) => {
     let figure = await openHealthyTry(page);
     const stage = figure.locator('[data-part=stage]');

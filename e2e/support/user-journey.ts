@@ -13,9 +13,10 @@ import {
   seekToEnd,
   selectInMenu,
   startButton,
+  taskButton,
   waitForPage,
 } from './actions';
-import { type InputDriver, pointerDriver } from './input-driver';
+import type { InputDriver } from './input-driver';
 import { solveFirstLessonPuzzles } from './lesson-puzzles';
 import { completeQuiz } from './quiz';
 
@@ -51,7 +52,7 @@ export async function completeLesson(page: Page, input: InputDriver): Promise<vo
 export async function expectProgressRestored(page: Page): Promise<void> {
   await page.reload();
   await waitForPage(page);
-  await expectWrongPrediction(page, pointerDriver(page));
+  await expect(taskButton(page, 1)).toHaveAccessibleName('Task 1, done');
   await expect(button(getByPart(page, 'quiz'), /, (done unaided|to revisit)$/)).toHaveCount(5);
   await expectLessonDone(page);
 }

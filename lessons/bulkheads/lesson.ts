@@ -43,19 +43,24 @@ export const story = defineStory(variants.sharedPool, [
 
 export const tasks = [
   { text: 'Watch the story. The reviews get slow. What happens to the orders?' },
-  { text: 'Set **Worker pools** to *separate*. Who is served now?', knobs: { pools: 'split' } },
+  {
+    text: 'Set **Worker pools** to *separate*. Who is served now?',
+    answer: 'Every order is served, because the slow reviews can block only their own 3 workers.',
+    knobs: { pools: 'split' },
+  },
   {
     text: 'Reviews is fast again, and the pool is shared. Pull the link to Reviews. How little delay makes orders fail?',
+    answer:
+      'Orders fail as soon as the reviews hold the 6 shared workers long enough for a queue to build up.',
     setup: { slower: 1 },
     drags: 'link',
-    knobs: { pools: 'shared', slower: 1 },
     commands: [{ verb: 'rule', nodes: ['shop', 'reviews'] }],
     numbers: { 'failed orders': [1, 1000] },
   },
   {
     text: 'The pools are separate now. Crash Reviews. Does any order fail?',
+    answer: 'No: calls to the dead service block only the workers of its own pool.',
     setup: { pools: 'split', slower: 1 },
-    knobs: { pools: 'split' },
     commands: [{ verb: 'crash', nodes: ['reviews'] }],
     numbers: { 'failed orders': [0, 0], orders: [300, 1000] },
   },

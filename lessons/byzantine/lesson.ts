@@ -32,13 +32,18 @@ export const story = defineStory(variants.aLies, [
 
 export const tasks = [
   { text: 'Watch the story. Can two honest servers catch one liar?' },
-  { text: 'Turn on **Server D**. What do the honest servers do now?', knobs: { 'fourth-server': true } },
+  {
+    text: 'Turn on **Server D**. What do the honest servers do now?',
+    answer: 'They all pay, because they all vote on the same three versions of what A said.',
+    knobs: { 'fourth-server': true },
+  },
   {
     text: 'Draw a line across the link between B and C. Can four servers survive a liar and a broken link?',
+    answer: 'No: silence counts as “don’t pay”, so the honest servers count different votes and disagree.',
     setup: { 'fourth-server': true },
     drags: 'line',
-    knobs: { 'fourth-server': true },
     commands: [{ verb: 'cut', nodes: ['B', 'C'] }],
+    numbers: { paying: [1, 2] },
   },
 ];
 

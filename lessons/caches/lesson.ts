@@ -38,15 +38,19 @@ export const tasks = [
   { text: 'Watch the story. Which price do the later visitors see?' },
   {
     text: 'Set **Design** to *leases*: a miss now comes with a token, which a delete cancels. What happens to the late $10?',
-    knobs: { design: 'leases', pause: [250, 1500] },
+    answer: 'The cache refuses the late $10, because the delete has cancelled its lease.',
+    knobs: { design: 'leases' },
   },
   {
     text: 'Crash the cache. Do the visitors still get a price?',
+    answer: 'Yes, but every read is now a query to the database.',
     setup: { design: 'leases' },
     commands: [{ verb: 'crash', nodes: ['cache'] }],
+    numbers: { answeredReads: [6, 6], queries: [6, 6] },
   },
   {
     text: 'Nothing pauses now. Raise **Crowd** to 20. What goes wrong?',
+    answer: 'The whole crowd misses the cache at once, and the overloaded database rejects 12 queries.',
     setup: { pause: 0 },
     knobs: { visitors: [20, 100] },
     numbers: { rejectedQueries: [1, 20] },

@@ -43,19 +43,21 @@ export const tasks = [
   { text: 'Watch the story. How much does the bank pay out?' },
   {
     text: 'Set **Who approves?** to *A + one more*: the leader, A, and a second replica. Who gets money now?',
-    knobs: { policy: 'majority', cut: [0.1, 2] },
+    answer: 'Only Alice: Bob gets an error, because his replica can’t reach the leader.',
+    knobs: { policy: 'majority' },
   },
   {
     text: 'A and one more replica must approve. Drag **Partition lasts** to 0 s. What does Bob hear when the network works?',
+    answer: 'Bob hears “only $40 left”, which is the true balance.',
     setup: { policy: 'majority' },
     knobs: { cut: 0 },
     numbers: { declinedCount: [1, 1] },
   },
   {
     text: 'Any replica may approve, and nothing is cut. Pull the link between A and B. Can the bank still pay twice?',
+    answer: 'Yes: B approves before A’s update arrives, so a slow link does the same harm as a cut.',
     setup: { cut: 0 },
     drags: 'link',
-    knobs: { policy: 'available', cut: 0 },
     commands: [{ verb: 'rule', nodes: ['A', 'B'] }],
     numbers: { paid: [120, 120] },
   },

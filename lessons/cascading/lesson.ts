@@ -49,20 +49,23 @@ export const tasks = [
   { text: 'Watch the story. What happens when the database is fast again?' },
   {
     text: 'The database is fast again, but the shop is still down. Drag **Retries** to 0. Does that end the outage?',
+    answer: 'Yes: without retries, the load falls below what the database can handle.',
     atUs: 18_000 * ms,
     knobs: { retries: 0 },
     numbers: { 'per cent served now': [95, 100] },
   },
   {
     text: 'The shop is healthy, with 2 retries. Crash Stock for a few seconds, and then restart it. Does the shop come back?',
-    knobs: { retries: [1, 4] },
+    answer: 'No: Stock is running again, but the retries now keep the shop overloaded.',
     commands: [
       { verb: 'crash', nodes: ['stock'] },
       { verb: 'restart', nodes: ['stock'] },
     ],
+    numbers: { 'per cent served now': [0, 5] },
   },
   {
     text: 'The shop is healthy again. Pull a link. How much delay starts a new outage?',
+    answer: 'Enough for answers to miss their timeout: the callers then give up and retry, which adds load.',
     drags: 'link',
     commands: [{ verb: 'rule' }],
     numbers: { 'per cent served now': [0, 50] },

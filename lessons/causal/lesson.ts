@@ -45,19 +45,22 @@ export const tasks = [
   { text: 'Watch the story. What does Cem read?' },
   {
     text: 'Set **Show messages** to *causal order*. Where is “Yes.” while the question is on its way?',
+    answer: '“Yes.” waits unseen on Cem’s phone until the question has arrived.',
     knobs: { hold: 'causal' },
     numbers: { released: [1, 4] },
   },
   {
     text: 'Messages are shown in causal order. Draw a line across the bent link to cut it. Does Cem ever see “Yes.”?',
+    answer: 'No: the question can’t reach Cem, and his phone shows no answer before its question.',
     setup: { hold: 'causal' },
     drags: 'line',
-    knobs: { hold: 'causal' },
     commands: [{ verb: 'cut', nodes: ['Ann', 'Cem'] }],
+    numbers: { released: [0, 0] },
   },
   {
     text: 'Messages are shown on arrival again. Lower **Ann to Cem takes**. Can “Yes.” come first without costing the table?',
-    knobs: { hold: 'arrival', 'ann-to-cem': [3.5, 4] },
+    answer: 'Yes: the order is still wrong, but the question arrives just before Cem acts.',
+    knobs: { 'ann-to-cem': [3.5, 4] },
     numbers: { early: [1, 4], acted: [0, 0] },
   },
 ];

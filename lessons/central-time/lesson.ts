@@ -25,20 +25,22 @@ export const tasks = [
   { text: 'Watch the story. Keep an eye on the hand of B’s clock.' },
   {
     text: 'Raise **Commit wait** until the cancellation wins. Is that luck, or does the wait cover the clocks’ error?',
-    knobs: { wait: [7, 100], error: [1, 30] },
+    answer: 'Below 14 ms it is luck, because only a wait of 14 ms or more covers the gap between the clocks.',
+    knobs: { wait: [7, 100] },
     numbers: { discarded: [0, 0] },
   },
   {
     text: 'The wait is now 7 ms. Drag the hand of A’s clock further ahead. Is the wait still long enough?',
+    answer: 'No: the clocks are now much further apart than the 7 ms wait, so the cancellation loses again.',
     setup: { wait: 7 },
     drags: 'hand',
-    knobs: { wait: [7, 100], error: [9, 30] },
+    knobs: { error: [9, 30] },
     numbers: { discarded: [1, 1] },
   },
   {
     text: 'A and B now get every timestamp from T, the time server. What happens if you crash T?',
+    answer: 'Nothing is saved, because a server can’t write without a timestamp from T.',
     setup: { timestamps: 'oracle' },
-    knobs: { timestamps: 'oracle' },
     commands: [{ verb: 'crash', nodes: ['time'] }],
   },
 ];

@@ -39,14 +39,16 @@ export const tasks = [
   { text: 'Watch the story. How many customers wait for an error?' },
   {
     text: 'Switch **Circuit breaker** on. What happens to the waiting crowd? Can more customers pay?',
+    answer:
+      'Most of the crowd gets its error at once instead of waiting, but the breaker doesn’t help more customers to pay.',
     knobs: { breaker: true },
     numbers: { 'failed at once': [1, 1000] },
   },
   {
     text: 'The breaker is on, and Payments stays up. Pull the link. Can you trip the breaker anyway?',
+    answer: 'Yes: a reply that comes after the timeout counts as a failure, although Payments is up.',
     setup: { breaker: true, down: 0 },
     drags: 'link',
-    knobs: { breaker: true, down: 0 },
     commands: [{ verb: 'rule' }],
     numbers: { 'failed at once': [1, 1000] },
   },

@@ -39,14 +39,16 @@ export const tasks = [
   { text: 'Watch the story. Where does Ann’s “off” go?' },
   {
     text: 'Drag the hand of A’s clock until it is as slow as B’s. Are two wrong clocks worse than one?',
+    answer: 'No: Ann’s “off” wins now, because only the difference between the clocks matters.',
     drags: 'hand',
-    knobs: { 'a-clock': [-150, -50], 'b-clock': [-150, -50] },
+    knobs: { 'a-clock': [-150, -50] },
     numbers: { discarded: [0, 0] },
   },
   {
     text: 'Only B’s clock is slow again. Pull the link between Ann and B. Can a slower network save her write?',
+    answer:
+      'Yes, by luck: her write reaches B so late that even B’s slow clock gives it the newer timestamp.',
     drags: 'link',
-    knobs: { 'a-clock': [-20, 300], 'b-clock': [-300, -90] },
     commands: [{ verb: 'rule', nodes: ['ann', 'B'] }],
     numbers: { discarded: [0, 0] },
   },

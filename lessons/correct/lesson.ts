@@ -33,13 +33,15 @@ export const tasks = [
   { text: 'Watch the story. Does the dashboard notice?' },
   {
     text: 'Switch on **Outbox**, which repeats each order until the warehouse confirms it. What changes for the customers, and what changes on the dashboard?',
+    answer: 'Every customer who paid now gets a parcel, while the dashboard looks as healthy as before.',
     knobs: { outbox: true },
   },
   {
     text: 'The outbox is on. Crash Payments. Does the dashboard notice, and does any customer lose money?',
+    answer: 'The dashboard shows the errors, but no customer loses money: all who paid get their parcel.',
     setup: { outbox: true },
     commands: [{ verb: 'crash', nodes: ['payments'] }],
-    numbers: { errors: [1, 90] },
+    numbers: { errors: [1, 90], missing: [0, 0], chargedTwice: [0, 0] },
   },
 ];
 

@@ -27,14 +27,16 @@ export const tasks = [
   { text: 'Watch the story. What will they buy now?' },
   {
     text: 'Set **Merge rule** to *OR-set*. What does Kim’s phone keep when she deletes the cheese?',
+    answer: 'It keeps a tombstone, a record of the delete, so no merge brings the cheese back.',
     knobs: { merge: 'observed-remove set' },
   },
   {
     text: 'The phones use an OR-set, and are online again. Drop a message. Do the lists still end up right?',
+    answer: 'Yes: every message carries the whole list, so another message makes up for the lost one.',
     setup: { merge: 'observed-remove set' },
     atUs: 3120 * ms,
-    knobs: { merge: 'observed-remove set' },
     commands: [{ verb: 'drop' }],
+    numbers: { 'items lost': [0, 0], 'items resurrected': [0, 0] },
   },
 ];
 

@@ -36,15 +36,18 @@ export const tasks = [
   { text: 'Watch the story. What is on the list in the end?' },
   {
     text: 'Shorten **Kim offline** until the cheese survives. What has to happen before Sam adds the ham?',
-    knobs: { merge: 'last writer wins', offline: [0, 1.5] },
+    answer: 'Kim’s cheese must reach Sam’s phone first, so that his newer list includes it.',
+    knobs: { offline: [0, 1.5] },
     numbers: { lostCount: [0, 0], added: [2, 2] },
   },
   {
     text: 'Kim is offline for 4 s again. Set **Merge rule** to *Union*. Is anything missing now?',
-    knobs: { merge: 'siblings', offline: [2, 8] },
+    answer: 'No: a union keeps every item of both lists.',
+    knobs: { merge: 'siblings' },
   },
   {
     text: 'The rule is *Union*. Draw a line across the link, to cut it until you repair it. Do the lists become equal?',
+    answer: 'Not while the link is cut: the lists become equal only if messages get through again.',
     setup: { merge: 'siblings', offline: 0 },
     atUs: 500 * ms,
     drags: 'line',

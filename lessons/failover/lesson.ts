@@ -33,17 +33,22 @@ export const story = defineStory(variants.asynchronous, [
 
 export const tasks = [
   { text: 'Watch the story. What happens to the last orders that A confirmed?' },
-  { text: 'Drag **Replication lag** to 100 ms. Are the orders safe now?', knobs: { lag: 100 } },
+  {
+    text: 'Drag **Replication lag** to 100 ms. Are the orders safe now?',
+    answer: 'No: a shorter lag loses fewer orders, but 1 confirmed order is still lost.',
+    knobs: { lag: 100 },
+  },
   {
     text: 'Drag **Wait for replicas** to 1. How many confirmed orders are lost?',
+    answer: 'None: each order reached a replica before the primary confirmed it.',
     knobs: { wait: 1 },
     numbers: { failovers: [1, 1], lost: [0, 0] },
   },
   {
     text: 'The primary waits for one replica, and A will crash. Crash C as well. Can B still confirm orders?',
+    answer: 'No: B takes over, but it must wait for a replica, and none is left.',
     setup: { wait: 1 },
     atUs: 15 * ms,
-    knobs: { wait: 1 },
     commands: [{ verb: 'crash', nodes: ['C'] }],
   },
 ];

@@ -35,21 +35,24 @@ export const tasks = [
   { text: 'Watch the story. Could you restore the shop from this backup?' },
   {
     text: 'Set **Timestamps** to *Hybrid*. Where does the payment’s timestamp come from now?',
+    answer:
+      'From the shop’s message: Payment’s own clock is slow, so it takes the shop’s 1,100 and counts + 1.',
     knobs: { timestamps: 'hybrid' },
     numbers: { 'count of payment': [1, 1] },
   },
   {
     text: 'The timestamps are hybrid. Drag Payment’s hand until its clock is fast. Whose time does the kitchen use?',
+    answer: 'The kitchen uses Payment’s time and counts + 1, because that time is ahead of its own clock.',
     setup: { timestamps: 'hybrid' },
     drags: 'hand',
-    knobs: { timestamps: 'hybrid', 'payment-clock': [50, 500] },
+    knobs: { 'payment-clock': [50, 500] },
     numbers: { 'count of kitchen': [1, 1] },
   },
   {
     text: 'Payment’s clock is 100 ms fast. Pull the link between Payment and the kitchen. When does the kitchen trust its own clock again?',
+    answer: 'When the message takes so long that the kitchen’s clock has already passed its timestamp.',
     setup: { timestamps: 'hybrid', 'payment-clock': 100 },
     drags: 'link',
-    knobs: { timestamps: 'hybrid', 'payment-clock': [50, 500] },
     commands: [{ verb: 'rule', nodes: ['payment', 'kitchen'] }],
     numbers: { 'count of kitchen': [0, 0], lines: [3, 3] },
   },

@@ -25,16 +25,17 @@ export const tasks = [
   { text: 'Watch the story. Does the key protect Nora?' },
   {
     text: 'Set **Key is saved** to *with charge*. What does the same crash cost her now?',
+    answer: 'Nothing extra: the key was saved with the charge, so her retry isn’t charged again.',
     knobs: { 'saves-key': 'with the work' },
     numbers: { paid: [10, 10], receipts: [1, 1] },
   },
   {
     text: 'The key is saved with the charge. Pull the link until Nora’s phone sends three tries. How many are charged?',
+    answer: 'Only one: all tries carry the same key, so Nora pays $10.',
     setup: { 'saves-key': 'with the work' },
     drags: 'link',
-    knobs: { 'saves-key': 'with the work' },
     commands: [{ verb: 'rule' }],
-    numbers: { tries: [3, 4] },
+    numbers: { tries: [3, 4], paid: [10, 10] },
   },
 ];
 

@@ -33,19 +33,22 @@ export const tasks = [
   { text: 'Watch the story. Are both pizzas counted?' },
   {
     text: 'Set **Isolation level** to *Repeatable Read*. What happens to Ben’s first try?',
+    answer: 'The database aborts it, because the counter changed after Ben’s snapshot, and he tries again.',
     knobs: { level: 'repeatable read' },
     numbers: { aborts: [1, 9] },
   },
   {
     text: 'Ann holds the lock now. Crash her. Does Ben have to wait for ever?',
+    answer: 'No: the database rolls Ann’s transaction back and frees her lock.',
     setup: { level: 'repeatable read' },
     commands: [{ verb: 'crash', nodes: ['ann'] }],
     numbers: { waits: [1, 9], sold: [1, 1] },
   },
   {
     text: 'Now Ann and Ben both want to sign off, but one must stay. Set **Isolation level** to *Repeatable Read*. Does one stay?',
+    answer: 'No: each sees two cooks and changes a different row, so the database finds no conflict.',
     setup: { job: 'sign off' },
-    knobs: { job: 'sign off', level: 'repeatable read' },
+    knobs: { level: 'repeatable read' },
     numbers: { signOffs: [2, 2] },
   },
 ];

@@ -43,18 +43,20 @@ export const tasks = [
   { text: 'Watch the story. How many books are printed?' },
   {
     text: 'Raise **Visibility timeout** until Ann gets only one book. Is 5 s enough?',
+    answer: 'No: the printing alone takes about 5 s, so the job must stay hidden for longer, here 6 s.',
     knobs: { timeout: [6, 10] },
     numbers: { books: [1, 1] },
   },
   {
     text: 'The timeout is 6 s, and A is working. Crash A. How long does Ann wait now?',
+    answer: 'Ann waits 11.1 s, because the job stays hidden for the whole timeout before B gets it.',
     setup: { timeout: 6 },
-    knobs: { timeout: [6, 10] },
     commands: [{ verb: 'crash', nodes: ['A'] }],
     numbers: { deliveries: [2, 99] },
   },
   {
     text: 'The timeout is 3 s again. Press **Use heartbeats**. What does each heartbeat do to the queue’s ring?',
+    answer: 'Each heartbeat refills the ring, so the job stays hidden until its worker has finished.',
     knobs: { heartbeats: true },
     numbers: { books: [1, 1] },
   },

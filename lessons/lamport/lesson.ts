@@ -31,19 +31,22 @@ export const tasks = [
   { text: 'Watch the story. Which way do the arrows point?' },
   {
     text: 'Set **Sort by** to *Counter*. Where does the door go, which opened last?',
+    answer: 'The door moves up near the top: it has received no message, so its counter is only 1.',
     knobs: { sort: 'number' },
   },
   {
     text: 'Drag the hand of **Payment’s clock**, or its slider, until it is at least 100 ms fast. Does any counter change?',
+    answer: 'No: counters follow events and messages, and never read a clock.',
     setup: { sort: 'number' },
     drags: 'hand',
     knobs: { 'payment-clock': [100, 500] },
   },
   {
     text: 'Payment’s clock is 150 ms fast, and the log is sorted by clock. Which link must you pull to turn every arrow forwards?',
+    answer:
+      'The link from Payment to the kitchen: the message must take longer than Payment’s clock is ahead.',
     setup: { 'payment-clock': 150 },
     drags: 'link',
-    knobs: { sort: 'clock', 'payment-clock': [100, 500] },
     commands: [{ verb: 'rule', nodes: ['payment', 'kitchen'] }],
     numbers: { misplaced: [0, 0], effects: [4, 4] },
   },

@@ -23,18 +23,20 @@ export const tasks = [
   { text: 'Watch the story. Where does the time go?' },
   {
     text: 'Press **Make the server 10× faster**. How much does Nora gain?',
-    knobs: { work: [0, 0.5], strategy: 'sequential' },
+    answer: 'Almost nothing: her requests and their replies still travel for 2.04 s.',
+    knobs: { work: [0, 0.5] },
     numbers: { dishes: [12, 12] },
   },
   {
     text: 'Pull the link to add a delay. How many times does Nora pay for it?',
+    answer: 'She pays 24 times: each of her 12 round trips crosses the link twice.',
     drags: 'link',
-    knobs: { strategy: 'sequential' },
     commands: [{ verb: 'rule' }],
-    numbers: { dishes: [12, 12] },
+    numbers: { dishes: [12, 12], crossings: [24, 24] },
   },
   {
     text: 'Set **Requests** to *batched*. What happens to her wait?',
+    answer: 'It falls to 230 ms, because the whole menu now needs only 1 round trip.',
     knobs: { strategy: 'batched' },
     numbers: { dishes: [12, 12] },
   },

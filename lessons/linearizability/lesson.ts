@@ -37,12 +37,13 @@ export const tasks = [
   { text: 'Watch the story. What does Bob read?' },
   {
     text: 'Set **B answers from** to *A’s copy*. What does Bob read now, and how long does he wait?',
+    answer: 'Bob reads 1, the new value, but he waits 200 ms while B asks A.',
     knobs: { reads: 'leader' },
   },
   {
     text: 'B answers from its own copy again. Pull the link between Alice and A until her bar overlaps Bob’s. Is his 0 still wrong?',
+    answer: 'No: Alice’s write hadn’t ended when his read began, so the old value is allowed.',
     drags: 'link',
-    knobs: { reads: 'available' },
     commands: [{ verb: 'rule', nodes: ['alice', 'A'] }],
     numbers: { reads: [1, 1], stale: [0, 0] },
   },

@@ -45,17 +45,20 @@ export const tasks = [
   { text: 'Watch the story. Is every refund paid once?' },
   {
     text: 'Set **Commit offset** to *before the batch*. Which refunds are paid now?',
+    answer: 'Only 7 of the 10: the other 3 counted as done before A crashed, so B skips them.',
     knobs: { commit: 'before' },
     numbers: { skipped: [1, 10] },
   },
   {
     text: 'Set **Commit offset** to *with each payment*. Where does B start?',
-    knobs: { commit: 'transaction', down: [1, 6] },
+    answer: 'B starts at the first unpaid refund, because each payment saved the next offset.',
+    knobs: { commit: 'transaction' },
   },
   {
     text: 'The offset goes with each payment. Pick **Delay**, then the link from A to the database, and delay just one payment. Is it still paid only once?',
+    answer:
+      'No: a refund is paid twice, because the database doesn’t check whether the offset has moved meanwhile.',
     setup: { commit: 'transaction' },
-    knobs: { commit: 'transaction' },
     commands: [{ verb: 'delay', nodes: ['database'] }],
     numbers: { repeated: [1, 10] },
   },

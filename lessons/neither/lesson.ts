@@ -27,22 +27,25 @@ export const tasks = [
   { text: 'Watch the story. Where does the payment go wrong?' },
   {
     text: 'Drag **Retries** to 1. Does asking again help?',
+    answer: 'No: the browser still gets no receipt, and every retry charges the card again.',
     knobs: { retries: [1, 3] },
-    numbers: { charges: [2, 4] },
+    numbers: { charges: [2, 4], unanswered: [1, 1] },
   },
   {
     text: 'The request is on its way. Draw a line across the link to cut it. Can the browser tell this from a lost receipt?',
+    answer: 'No: this time nothing was charged, but the browser sees the same silence.',
     setup: { 'replies-lost': 0 },
     drags: 'line',
     commands: [{ verb: 'cut' }],
+    numbers: { charges: [0, 0] },
   },
   {
     text: 'Nothing is lost now. Pull the link to the side until the receipt comes too late. Was the card charged?',
+    answer: 'Yes: the card was charged, but the browser gave up before the receipt arrived.',
     setup: { 'replies-lost': 0 },
     drags: 'link',
-    knobs: { 'replies-lost': 0 },
     commands: [{ verb: 'rule' }],
-    numbers: { unanswered: [1, 1] },
+    numbers: { unanswered: [1, 1], charges: [1, 1] },
   },
 ];
 

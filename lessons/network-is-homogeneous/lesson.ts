@@ -34,20 +34,23 @@ export const tasks = [
   { text: 'Watch the story. Which apps report a failure, and when?' },
   {
     text: 'Pull the train’s link. How much delay does it take to fool its app too?',
+    answer: 'Just enough to make the round trip longer than the app’s timeout of 500 ms.',
     drags: 'link',
     commands: [{ verb: 'rule', nodes: ['train'] }],
     numbers: { alarms: [4, 12] },
   },
   {
     text: 'Set **Timeout is** to *adaptive*. How long does each app wait now?',
+    answer: 'Each app waits as long as its own link needs, which for the office is only 23 ms.',
     knobs: { 'timeout-mode': 'adaptive' },
   },
   {
     text: 'The timeouts are adaptive. Drop a confirmation. Can an app that measures tell that from a crash?',
+    answer: 'No: a lost message and a crash give the same silence, so the app raises a false alarm.',
     setup: { 'timeout-mode': 'adaptive' },
     atUs: 1110 * ms,
-    knobs: { 'timeout-mode': 'adaptive' },
     commands: [{ verb: 'drop' }],
+    numbers: { alarms: [1, 12] },
   },
 ];
 

@@ -40,21 +40,23 @@ export const tasks = [
   { text: 'Watch the story. How many pizzas does Sam bake?' },
   {
     text: 'The network loses nothing now. Drop a message yourself. Which kind costs Sam a pizza?',
+    answer: 'A lost confirmation: the app repeats an order that Sam has already received.',
     setup: { lost: 0 },
     atUs: 90 * ms,
-    knobs: { lost: 0 },
     commands: [{ verb: 'drop' }],
     numbers: { extra: [1, 100] },
   },
   {
     text: 'Nothing is lost. Pull the link to slow it down. Does it take a loss to get duplicates?',
+    answer: 'No: a late confirmation also makes the app repeat an order that did arrive.',
     setup: { lost: 0 },
     drags: 'link',
     commands: [{ verb: 'rule' }],
     numbers: { extra: [4, 100] },
   },
   {
-    text: 'Messages get lost again. Set **Sam remembers** to *IDs*. Can any fault still cause an extra pizza?',
+    text: 'Messages get lost again. Set **Sam remembers** to *IDs*. Does a loss still cause an extra pizza?',
+    answer: 'No: the app still repeats orders, but Sam bakes each ID only once.',
     knobs: { deduplication: 'with the work' },
   },
 ];

@@ -46,24 +46,28 @@ export const tasks = [
   { text: 'Watch the story. Your router flips one bit. What does Sam bake?' },
   {
     text: 'Turn on **MAC**, which lets Sam check the order. Does the trick still work?',
-    knobs: { mac: true, attack: 'flip' },
+    answer: 'No: you can’t compute a matching MAC without the key, so Sam rejects the changed order.',
+    knobs: { mac: true },
   },
   {
     text: 'The MAC is on. Press **Pose as Sam**. Does the MAC stop you?',
+    answer: 'No: Nora’s phone has trusted your key, so you can read her order and forge another.',
     setup: { mac: true },
-    knobs: { mac: true, attack: 'impersonate' },
+    knobs: { attack: 'impersonate' },
   },
   {
     text: 'You still pose as Sam. Turn on **Certificate**. What does the phone do now?',
+    answer: 'It rejects you, because your key isn’t the one in Sam’s certificate.',
     setup: { mac: true, attack: 'impersonate' },
-    knobs: { mac: true, certificate: true, attack: 'impersonate' },
+    knobs: { certificate: true },
   },
   {
     text: 'Both switches are on, and your router forges nothing. Drop the order. Does any protection help?',
+    answer: 'No: cryptography can’t make a message arrive, so Nora gets no pizza.',
     setup: { mac: true, certificate: true, attack: 'none' },
     atUs: 235 * ms,
-    knobs: { mac: true, certificate: true },
     commands: [{ verb: 'drop' }],
+    numbers: { pizzas: [0, 0] },
   },
 ];
 

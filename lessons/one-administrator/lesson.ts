@@ -30,19 +30,21 @@ export const tasks = [
   { text: 'Watch the story. What happens to the orders in between?' },
   {
     text: 'Drag **Sam deploys at** to 6 s, so that all deploy together. Is every pizza safe now?',
-    knobs: { 'kitchen-deploys': 6, 'dual-read': 0 },
+    answer: 'No: 2 orders with the old name were still on their way when Sam deployed.',
+    knobs: { 'kitchen-deploys': 6 },
   },
   {
     text: 'All deploy together. Raise **Reads both for**. How long must Sam understand both names?',
+    answer: 'Until the last old order has arrived, for which 1.5 s is enough here.',
     setup: { 'kitchen-deploys': 6 },
     knobs: { 'dual-read': [0.5, 8] },
     numbers: { lost: [0, 0] },
   },
   {
     text: 'Sam reads both names for 2 s. Pull the phone’s link to slow it down. Is that still long enough?',
+    answer: 'No: an old order now arrives after Sam has stopped reading the old name.',
     setup: { 'kitchen-deploys': 6, 'dual-read': 2 },
     drags: 'link',
-    knobs: { 'dual-read': [0.5, 8] },
     commands: [{ verb: 'rule', nodes: ['phone'] }],
     numbers: { lost: [1, 99] },
   },

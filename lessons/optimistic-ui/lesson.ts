@@ -20,23 +20,27 @@ export const tasks = [
   { text: 'Watch the story. Can you believe what your phone says?' },
   {
     text: 'Your phone has given up. Press **Resend**, as most people would. What do your friends see?',
+    answer: 'They see your comment again, because the server had already posted it.',
     atUs: 1200 * ms,
     commands: [{ verb: 'invoke' }],
     numbers: { shown: [2, 9] },
   },
   {
     text: 'Press **Retry safely**: your phone keeps trying, and the server ignores repeats. What does the label say meanwhile?',
+    answer: 'It says “sending” until the server answers, and only then “sent”.',
     knobs: { 'after-timeout': 'until confirmed', deduplication: 'with the work' },
     numbers: { sent: [1, 1] },
   },
   {
     text: 'Your phone retries safely. Crash the server, and restart it later. Is the label ever false?',
+    answer:
+      'No: it says “sending” as long as your phone doesn’t know, and “sent” only after the server’s answer.',
     setup: { 'after-timeout': 'until confirmed', deduplication: 'with the work' },
-    knobs: { 'after-timeout': 'until confirmed' },
     commands: [
       { verb: 'crash', nodes: ['server'] },
       { verb: 'restart', nodes: ['server'] },
     ],
+    numbers: { mislabelled: [0, 0] },
   },
 ];
 

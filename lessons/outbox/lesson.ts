@@ -38,19 +38,22 @@ export const tasks = [
   { text: 'Watch the story. Does every order get its lamp?' },
   {
     text: 'Swap the two steps: set **Tell warehouse** to *before saving*. Do orders and parcels match now?',
+    answer: 'No: the crash now leaves a parcel without an order.',
     knobs: { notification: 'before saving' },
   },
   {
     text: 'Set **Tell warehouse** to *with outbox*, which saves the message together with the order. Does Ben get his lamp?',
+    answer: 'Yes: the message survives the crash in the outbox, and the shop sends it after its restart.',
     knobs: { notification: 'outbox' },
   },
   {
     text: 'The shop uses the outbox. Drop the warehouse’s answer “got Ann’s”. How many lamps does Ann get?',
+    answer:
+      'A lost answer means extra lamps: the outbox repeats the order, and the warehouse ships every repeat.',
     setup: { notification: 'outbox' },
     atUs: 600 * ms,
-    knobs: { notification: 'outbox' },
     commands: [{ verb: 'drop', nodes: ['warehouse'] }],
-    numbers: { extra: [1, 99] },
+    numbers: { extra: [2, 99] },
   },
 ];
 

@@ -36,16 +36,21 @@ export const tasks = [
   { text: 'Watch the story. Which price do they see?' },
   {
     text: 'Leo now waits for two replicas (W = 2). Pull the link between Singapore and New York. Can Ann still get the old price?',
+    answer: 'Yes: two replicas have confirmed the write, but Ann reads from the third.',
     setup: { 'write-quorum': 2 },
     drags: 'link',
-    knobs: { 'write-quorum': 2, link: [120, 500] },
+    knobs: { link: [120, 500] },
     numbers: { stale: [1, 2] },
   },
-  { text: 'Set **Write quorum (W)** to 3. Who waits now, and for how long?', knobs: { 'write-quorum': 3 } },
+  {
+    text: 'Set **Write quorum (W)** to 3. Who waits now, and for how long?',
+    answer: 'Leo waits 240 ms for the furthest replica, while the customers still read within 20 ms.',
+    knobs: { 'write-quorum': 3 },
+  },
   {
     text: 'W is 3. Crash Dublin. Does Leo’s write ever finish?',
+    answer: 'Not while Dublin is down, because the write needs all 3 replicas.',
     setup: { 'write-quorum': 3 },
-    knobs: { 'write-quorum': 3 },
     commands: [{ verb: 'crash', nodes: ['dublin'] }],
   },
 ];

@@ -46,15 +46,17 @@ export const tasks = [
   { text: 'Watch the story. Whose name does Bob’s server send?' },
   {
     text: 'Set **Prepare phase** to *no*. Is a majority enough to sell the seat only once?',
+    answer: 'No: Ann and Bob both get the seat, because neither asks what is already accepted.',
     knobs: { prepare: 'skips-prepare' },
   },
   {
     text: 'The prepare phase is back. Crash S1. Can the other two still decide?',
-    knobs: { prepare: 'none' },
+    answer: 'Yes: two of three acceptors are a majority, and the seat goes to Ann.',
     commands: [{ verb: 'crash', nodes: ['S1'] }],
   },
   {
     text: 'S1 is down. Draw a line across the link from Bob to S2. What can Bob learn from one acceptor?',
+    answer: 'Not who has the seat: for that, he needs answers from 2 of the 3 acceptors.',
     faults: [{ at: 120 * ms, command: crash('S1') }],
     drags: 'line',
     commands: [{ verb: 'cut', nodes: ['bob', 'S2'] }],

@@ -52,17 +52,18 @@ export const tasks = [
   { text: 'Watch the story. Does Alice’s write survive the leader’s crash?' },
   {
     text: 'Set **Voters compare logs** to *no*. Who leads next, and what does Bob read?',
+    answer: 'S4 leads although it lacks the committed “pizza”, so Bob reads the old value.',
     knobs: { voters: 'votes-for-any-log' },
   },
   {
     text: 'Voters compare logs again, and S1 has just crashed. Crash S2 too. Does the write still survive?',
-    knobs: { voters: 'none' },
+    answer: 'Yes: S3 still has the write, and S4 can’t win without S3’s vote.',
     commands: [{ verb: 'crash', nodes: ['S2'] }],
   },
   {
     text: 'Draw lines to cut links, and try to make Bob read 0 after Alice sees “saved”. Why can’t you?',
+    answer: 'Every majority includes a voter that has the write, so Bob reads “pizza” or gets no answer.',
     drags: 'line',
-    knobs: { voters: 'none' },
     commands: [{ verb: 'cut' }],
   },
 ];

@@ -50,12 +50,14 @@ export const tasks = [
   { text: 'Watch the story. What happens when the leader crashes?' },
   {
     text: 'Crash the leader. Who takes over?',
+    answer: 'A follower whose timeout runs out asks for votes, and leads a new term once it has a majority.',
     atUs: 7000 * ms,
     commands: [{ verb: 'crash' }],
     numbers: { 'crashed leaders replaced': [1, 2] },
   },
   {
     text: 'Draw a line that cuts the leader off from both other servers. How many crowns do you get?',
+    answer: 'Two: the old leader hasn’t heard of the new term, but only the new leader has a majority.',
     atUs: 7000 * ms,
     drags: 'line',
     commands: [{ verb: 'cut' }],
@@ -63,9 +65,9 @@ export const tasks = [
   },
   {
     text: 'Every timeout is now exactly 1,000 ms. Crash the leader. Who wins?',
+    answer: 'No server so far: the two that are left time out together, and each votes for itself.',
     setup: { 'election-max': 1000 },
     atUs: 7000 * ms,
-    knobs: { 'election-max': 1000 },
     commands: [{ verb: 'crash' }],
     numbers: { 'terms since the last win': [2, 1000], 'servers that act as leader': [0, 0] },
   },

@@ -41,12 +41,15 @@ export const tasks = [
   { text: 'Watch the story. What does the service do between the waves?' },
   {
     text: 'Set **Backoff** to *jitter*, which picks each wait at random. What becomes of the waves?',
+    answer: 'The waves flatten out, because random waits spread the retries over time.',
     knobs: { wait: 'full jitter' },
   },
   {
-    text: 'Drag **Service down** to 2 s. A dead service rejects nothing, so what makes the phones call again?',
+    text: 'The phones use jitter. Drag **Service down** to 2 s, so that it rejects every call at first. Do they all get back?',
+    answer: 'Yes: it takes more calls, but the random waits spread them out, and all 100 phones reconnect.',
     setup: { wait: 'full jitter' },
     knobs: { down: [1, 5] },
+    numbers: { back: [100, 100] },
   },
 ];
 

@@ -34,18 +34,21 @@ export const tasks = [
   { text: 'Watch the story. Does cancelling work?' },
   {
     text: 'Switch on **Remember cancels**. What does the airline do with the late request?',
-    knobs: { remembers: true, late: [1.5, 3] },
+    answer: 'It refuses the late request, because it remembers that this booking was cancelled.',
+    knobs: { remembers: true },
   },
   {
     text: 'Drag **Request delayed** to 0 s. The hotel is full. What happens to the flight?',
+    answer: 'The site cancels the flight, so nothing stays booked.',
     knobs: { late: 0 },
   },
   {
     text: 'No request is delayed. Draw a line across the link to the hotel. Can the site still undo the flight?',
+    answer: 'Not during the cut: the site waits for a “cancel” to be confirmed, and the flight stays booked.',
     setup: { late: 0 },
     drags: 'line',
-    knobs: { late: 0 },
     commands: [{ verb: 'cut', nodes: ['site', 'hotel'] }],
+    numbers: { booked: [1, 1] },
   },
 ];
 

@@ -26,10 +26,12 @@ export const tasks = [
   { text: 'Watch the story. Who has won?' },
   {
     text: 'Set **Sequencer** to *Lisbon*, so that one server numbers the buzzes. Who wins now, and who waits?',
+    answer: 'Ben wins on both screens, and Ann waits 60 ms for her number from Lisbon.',
     knobs: { order: 'last is sequencer' },
   },
   {
     text: 'Lisbon numbers the buzzes. Drop the message “1. Ben” on its way to Oslo. What does Oslo do with number 2?',
+    answer: 'Oslo holds number 2 back until number 1 has been sent again and arrived.',
     setup: { order: 'last is sequencer' },
     atUs: 35 * ms,
     commands: [{ verb: 'drop' }],
@@ -37,10 +39,11 @@ export const tasks = [
   },
   {
     text: 'Lisbon numbers the buzzes. Draw a line across the link. Can the screens still disagree?',
+    answer: 'They can’t show different winners, but Oslo’s screen has to wait while the link is cut.',
     setup: { order: 'last is sequencer' },
     drags: 'line',
-    knobs: { order: 'last is sequencer' },
     commands: [{ verb: 'cut' }],
+    numbers: { winners: [0, 1] },
   },
 ];
 

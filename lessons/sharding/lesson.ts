@@ -24,16 +24,20 @@ export const tasks = [
   { text: 'Watch the story. What does the fourth shard change?' },
   {
     text: 'Set **Placement** to *ring*. How many videos move now? Does that help Shard B?',
+    answer:
+      'Only 3 videos move, but Shard B still rejects comments, because the viral video is a single key.',
     knobs: { placement: 'ring' },
   },
   {
     text: 'Lower **Viral share**. How popular may one video be before comments are rejected?',
+    answer: 'It may get about 20 % of the comments here, because a single shard must handle them all.',
     setup: { placement: 'ring' },
     knobs: { hot: [10, 100] },
     numbers: { rejected: [0, 0], confirmed: [400, 400] },
   },
   {
     text: 'No video is viral. Crash Shard D before the move ends. Which video pays for that, although its own shard is running?',
+    answer: 'Video 4: its old shard already refuses it, and Shard D hasn’t taken it over.',
     setup: { placement: 'ring', hot: 0 },
     commands: [{ verb: 'crash', nodes: ['shard3'] }],
     numbers: { stranded: [1, 20] },

@@ -23,18 +23,21 @@ export const tasks = [
   { text: 'Watch the story. Do they meet in the same restaurant?' },
   {
     text: 'Set **Model** to *Causal*. Which of the three anomalies is gone?',
+    answer:
+      '“Reply first” is gone, but reads can still be stale, and concurrent messages can still come in either order.',
     knobs: { consistency: 'causal' },
   },
   {
     text: 'Set **Model** to *Sequential*, and then to *Linearizable*. When do all three eat together, and who waits for that?',
+    answer: 'Only with Linearizable, and Cem waits 180 ms for it, because his read travels to the only copy.',
     setup: { consistency: 'causal' },
     knobs: { consistency: 'one copy' },
   },
   {
     text: 'The chat is linearizable. Draw a line across the link between Bob and Cem. Can Cem still read the chat?',
+    answer: 'No: his server can’t reach the only copy, so it gives no answer rather than an old one.',
     setup: { consistency: 'one copy' },
     drags: 'line',
-    knobs: { consistency: 'one copy' },
     commands: [{ verb: 'cut', nodes: ['Bob', 'Cem'] }],
   },
 ];

@@ -45,13 +45,15 @@ export const tasks = [
   { text: 'Watch the story. Who gets the table?' },
   {
     text: 'Turn on **Need a majority**. Which side of the partition may still book?',
+    answer: 'Only the side with two of the three servers: Bob gets the table, and Nora gets no answer.',
     knobs: { majority: true },
   },
   {
     text: 'A booking needs a majority. Crash C as well. Who gets the table?',
+    answer: 'Nobody: neither side has a majority now.',
     setup: { majority: true },
-    knobs: { majority: true },
     commands: [{ verb: 'crash', nodes: ['C'] }],
+    numbers: { bookings: [0, 0] },
   },
 ];
 

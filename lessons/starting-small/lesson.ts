@@ -29,19 +29,22 @@ export const tasks = [
   { text: 'Watch the story. What becomes of the shop?' },
   {
     text: 'Switch on **Timeout and retry**. Is the shop better off? Are its customers?',
-    knobs: { timeouts: true, retries: false },
+    answer: 'The shop keeps selling, but 4 customers pay twice, because a retry looks like a new charge.',
+    knobs: { timeouts: true },
   },
   {
     text: 'The shop retries. Switch on **Idempotency keys**. Is anything still wrong?',
+    answer: 'Nobody pays twice now, but 1 customer sees an error although the order went through.',
     setup: { timeouts: true },
-    knobs: { timeouts: true, retries: true },
+    knobs: { retries: true },
   },
   {
     text: 'Both patterns are on. Draw a line across the link to the warehouse. Do they help with that too?',
+    answer: 'No: customers pay, but their orders don’t reach the warehouse, and nothing sends them later.',
     setup: { timeouts: true, retries: true },
     drags: 'line',
-    knobs: { timeouts: true, retries: true },
     commands: [{ verb: 'cut', nodes: ['shop', 'warehouse'] }],
+    numbers: { missing: [2, 90] },
   },
 ];
 

@@ -38,13 +38,14 @@ export const tasks = [
   { text: 'Watch the story. For whom is the database working?' },
   {
     text: 'Switch **Send deadline** on, so that each request says how long its user will still wait. Who gets an answer now?',
-    knobs: { 'propagate-deadline': true, slowdown: [2, 10] },
+    answer: '56 % of the users do, because the database skips requests that have too little time left.',
+    knobs: { 'propagate-deadline': true },
   },
   {
     text: 'The database is fast now. Pull a link. Can a fast database work for nobody too?',
+    answer: 'Yes: the database does the work, but its answers arrive after the users have given up.',
     setup: { slowdown: 1 },
     drags: 'link',
-    knobs: { slowdown: 1 },
     commands: [{ verb: 'rule' }],
     numbers: { 'per cent served now': [0, 50] },
   },

@@ -32,11 +32,13 @@ export const tasks = [
   { text: 'Watch the story. Where do the orders go after the move?' },
   {
     text: 'Raise **Drain time**, so that Elm St stays open after the move. How long must it be, for no order to go wrong?',
+    answer: 'At least 9 s here: Elm St must stay open until no phone uses its copy of the old address.',
     knobs: { 'grace-period': [1, 15] },
     numbers: { misdirected: [0, 0] },
   },
   {
     text: 'Crash the address book. When does each phone notice?',
+    answer: 'Only when it has no valid copy of the address left, and must look it up.',
     commands: [{ verb: 'crash', nodes: ['book'] }],
   },
 ];

@@ -20,19 +20,21 @@ export const tasks = [
   { text: 'Watch the story. What does one minute cost?' },
   {
     text: 'Set **Updates** to *push*, so that the tracker sends only changes. What happens to the bill?',
+    answer: 'It falls to $5.40 per million customers, because the tracker sends only 3 messages.',
     knobs: { delivery: 'push' },
     numbers: { news: [3, 3] },
   },
   {
     text: 'The tracker pushes each change. Drop “at the door” on its way to Nora. Does she ever find out?',
+    answer: 'No: the tracker sends each change only once, and her phone never asks.',
     setup: { delivery: 'push' },
     atUs: 48_800 * ms,
-    knobs: { delivery: 'push' },
     commands: [{ verb: 'drop', nodes: ['phone'] }],
     numbers: { unseen: [1, 3] },
   },
   {
     text: 'That message is lost again. Set **Updates** to *both*. Does the loss still matter, and what does that cost?',
+    answer: 'A poll makes up for the loss, but the bill rises to $113.40 per million customers.',
     setup: { delivery: 'push' },
     faults: [{ at: 48_800 * ms, command: drop({ from: 'tracker', to: 'phone', kind: 'change', nth: 3 }) }],
     knobs: { delivery: 'both' },

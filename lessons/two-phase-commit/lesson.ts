@@ -31,11 +31,14 @@ export const tasks = [
   { text: 'Watch the story. Does Nora get her trip?' },
   {
     text: 'Switch off **Participants give up**. Who pays for the crash now?',
+    answer: 'Ben does: he waits 4.5 s, because the seat stays locked until the site is back.',
     knobs: { 'gives-up': false },
     numbers: { purchaseUs: [1_000_000, 60_000_000] },
   },
   {
     text: 'Press **Crash**, pick the site, and crash it right after it writes “commit” to its log. Is the trip booked, and does Nora know?',
+    answer:
+      'The trip is booked, because the restarted site finds “commit” in its log, but Nora is never told.',
     setup: { 'gives-up': false },
     atUs: 120 * ms,
     commands: [{ verb: 'crash', nodes: ['site'] }],
@@ -43,10 +46,10 @@ export const tasks = [
   },
   {
     text: 'The site stays up, and participants never give up. Draw a line across its link to the airline. Who may give up now?',
+    answer: 'The site may: it hasn’t decided yet, so it aborts when a vote doesn’t arrive in time.',
     setup: { 'gives-up': false, downtime: 0 },
     atUs: 120 * ms,
     drags: 'line',
-    knobs: { downtime: 0 },
     commands: [{ verb: 'cut', nodes: ['site', 'airline'] }],
   },
 ];

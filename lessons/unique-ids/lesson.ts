@@ -43,20 +43,24 @@ export const tasks = [
   { text: 'Watch the story. Is every confirmed order in the database?' },
   {
     text: 'Drag **A’s clock jumps back** to 300 ms. Why are more orders lost?',
-    knobs: { 'clock-step': [300, 500], scheme: 'timestamp' },
+    answer:
+      'A’s clock passes through the same milliseconds again, so A hands out IDs that are already in use.',
+    knobs: { 'clock-step': 300 },
     numbers: { overwritten: [2, 100] },
   },
   {
     text: 'A’s clock jumps back 300 ms. Set **Order ID** to *Snowflake*. What does checkout A do when its clock goes back?',
+    answer: 'A refuses orders until its clock has caught up, rather than use a millisecond again.',
     setup: { 'clock-step': 300 },
-    knobs: { 'clock-step': [50, 500], scheme: 'snowflake' },
+    knobs: { scheme: 'snowflake' },
   },
   {
     text: 'The IDs are random now. Drag the hand of A’s clock wherever you like. Does the clock still matter?',
+    answer: 'No: a random ID doesn’t depend on the time, so no order is overwritten.',
     setup: { scheme: 'random' },
     drags: 'hand',
-    knobs: { scheme: 'random' },
     commands: [{ verb: 'clock', nodes: ['A'] }],
+    numbers: { overwritten: [0, 0] },
   },
 ];
 

@@ -45,25 +45,26 @@ export const tasks = [
   { text: 'Watch the story. What happens to Ann’s pizza?' },
   {
     text: 'Set **Version of a plan** to *One per phone*. A1 is Ann’s first change. What is kept?',
+    answer: 'Both pizza and sushi are kept, because each version has a count that the other lacks.',
     knobs: { version: 'siblings' },
     numbers: { plans: [2, 2] },
   },
   {
     text: 'Cem’s phone has both plans. Press **Cem chooses tacos**. Why may his version replace both?',
+    answer: 'Cem had seen both plans, so his version includes every count of theirs.',
     setup: { version: 'siblings' },
     atUs: 200 * ms,
-    knobs: { version: 'siblings' },
     commands: [{ verb: 'invoke', nodes: ['cem'] }],
     numbers: { plans: [1, 1] },
   },
   {
     text: 'Pull the link between Ann’s and Cem’s phones, so that pizza reaches him after he chooses. What do his tacos replace now?',
+    answer: 'Only the sushi: Cem hadn’t seen the pizza, so it stays beside his tacos.',
     setup: { version: 'siblings' },
     faults: [{ at: 200 * ms, command: invoke('cem', 'choose', 'tacos') }],
     drags: 'link',
-    knobs: { version: 'siblings' },
     commands: [{ verb: 'rule', nodes: ['A', 'C'] }],
-    numbers: { plans: [2, 3] },
+    numbers: { plans: [2, 2] },
   },
 ];
 

@@ -104,9 +104,14 @@ export const story = defineStory(variants.byDefault, [
 /** What each task of the intro says, how it starts, and when it is done. The first is the story. */
 export const tasks = [
   { text: 'Watch the story. WRITE a question about what happens.' },
-  { text: 'Drag **Replies lost** to 0 %. WRITE a question about it.', knobs: { 'replies-lost': 0 } },
+  {
+    text: 'Drag **Replies lost** to 0 %. WRITE a question about it.',
+    answer: 'WRITE one sentence that answers it.',
+    knobs: { 'replies-lost': 0 },
+  },
   {
     text: 'Nothing is lost now. Draw a line across the link. WRITE a question about what the browser sees.',
+    answer: 'WRITE one sentence that answers it.',
     setup: { 'replies-lost': 0 },
     drags: 'line',
     commands: [{ verb: 'cut' }],

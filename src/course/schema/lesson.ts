@@ -32,6 +32,11 @@ const storyStep = z.strictObject({
 const task = z.strictObject({
   /** What to do, and a question. Write a control's name as `**Timeout**`, and an option's as `*adaptive*`. */
   text: shortText,
+  /**
+   * One sentence that answers the question, and appears with the tick. Every task but the first has one. It must be
+   * true of every run that meets the goal, so put the facts that it relies on in `numbers`.
+   */
+  answer: z.optional(shortText),
   /** The knobs that starting the task sets. All others get their defaults. */
   setup: z.optional(z.record(name, scalar)),
   /** The faults that it starts with. */
@@ -41,7 +46,7 @@ const task = z.strictObject({
    * moment. A steady run goes on from here, without the rest of its script.
    */
   atUs: z.optional(micros),
-  /** The knob values that tick it, by id. A pair is a range, with both ends. */
+  /** The knobs to change, with the values that tick it. A pair is a range, with both ends. Others must stay as set up. */
   knobs: z.optional(z.record(name, z.union([scalar, z.tuple([z.number(), z.number()])]))),
   /** Commands that the learner must give. `nodes` must all be the command's node, or the ends of one of its links. */
   commands: z.optional(z.array(z.strictObject({ verb: name, nodes: z.optional(z.array(name)) }))),
@@ -65,7 +70,13 @@ export const lessonData = z.strictObject({
   /** The default run (the variant `{}`), which the first Play of the intro's figure narrates in steps. */
   story: z.strictObject({ variant, steps: z.array(storyStep).check(z.minLength(1), z.maxLength(12)) }),
   /** The tasks of the intro, in order. The first is the story. */
-  tasks: z.array(task).check(z.minLength(1)),
+  tasks: z.array(task).check(
+    z.minLength(1),
+    z.refine(
+      (tasks) => tasks.slice(1).every(({ answer }) => answer !== undefined),
+      'every task but the first needs an answer',
+    ),
+  ),
   /** Other scenarios with the same protocol, which the lesson's pictures and claims use by name. */
   extraScenarios: z.optional(z.array(scenario).check(z.maxLength(3))),
 });

@@ -80,6 +80,8 @@ export function measureMenu(run: RunSnapshot) {
     dishes: progress?.value.dishes ?? 0,
     all: getRunParams<MenuParams>(view).dishes,
     trips: progress?.value.trips ?? 0,
+    /** Each round trip crosses the link twice. */
+    crossings: 2 * (progress?.value.trips ?? 0),
     requests: getEffects(run, 'work started').length,
     ms: toMs(endUs - startUs),
     workMs: toMs(measureWorkUs(run, startUs, endUs)),

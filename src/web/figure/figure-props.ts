@@ -8,9 +8,19 @@ import type { StageTool } from './stage/gestures';
 
 export interface Prediction {
   readonly options: readonly { readonly id: string; readonly text: string; readonly isCorrect: boolean }[];
-  /** The learner's answer, which may be from an earlier visit. */
+  /** The learner's answer in this visit. */
   readonly chosenId: string | null;
   readonly onChoose: (id: string) => void;
+}
+
+/** The controls that a task needs. */
+export interface TaskControls {
+  readonly tool: StageTool | null;
+  /** A finger scrolls the page unless a tool is picked, so a touch screen picks the tool for a drag. */
+  readonly isDrag: boolean;
+  /** By id, as are `actions`. */
+  readonly knobs: readonly string[];
+  readonly actions: readonly string[];
 }
 
 /** The task that the learner is at. */
@@ -19,12 +29,13 @@ export interface FigureTask {
   readonly key: number;
   /** A phone shows it with the stage. */
   readonly text: ReactNode;
-  /** The tool without which a finger can't do the task. It is picked on a touch screen. */
-  readonly touchTool: StageTool | null;
+  /** A phone shows no others until the task is answered. Null for the story. */
+  readonly controls: TaskControls | null;
+  readonly isAnswered: boolean;
   /** Returns to the task's set-up. */
   readonly reset: () => void;
-  /** Starts the next task. Null until this one is done, and for the last. */
-  readonly startNext: (() => void) | null;
+  /** Leads to the next task, or from the last to the article. Null until this one is answered. */
+  readonly next: { readonly label: string; readonly go: () => void } | null;
 }
 
 export interface FigureProps {

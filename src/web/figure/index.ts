@@ -9,7 +9,7 @@ export {
 } from './controls/knob-effects';
 export { Figure } from './Figure';
 export { FIGURE_PARTS, type FigurePart } from './figure-parts';
-export type { FigureProps, FigureTask, Prediction } from './figure-props';
+export type { FigureProps, FigureTask, Prediction, TaskControls } from './figure-props';
 export { formatEntry, formatEntryClause } from './format/entries';
 export { formatTime } from './format/time';
 export { LazyFailureTable } from './panels/LazyFailureTable';

@@ -17,6 +17,7 @@ const createLesson = (seed: number) => ({
   prediction: { option: `o${seed}` },
   isPredictionRevealed: true,
   storyStepsSeen: seed,
+  doneTasks: [1, 2],
   isStoryFinished: false,
   questions: { q3: { responses: ['a', 'b'], hints: 1, isFinished: true } },
   firstAnswers: { q1: { answer: { kind: 'responses', responses: ['b'] }, isCorrect: false, hints: 0 } },

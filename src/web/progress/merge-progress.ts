@@ -12,6 +12,7 @@ import { mergeCredits } from './credit';
 import { compareText, mergeExercises } from './exercise-progress';
 import { trimRun } from './limits';
 import {
+  addDoneTasks,
   type LessonProgress,
   type PracticeAnswer,
   type Progress,
@@ -124,6 +125,7 @@ export function mergeLessons(preferred: LessonProgress, other: LessonProgress): 
     isPredictionRevealed: first.isPredictionRevealed || second.isPredictionRevealed,
     storyStepsSeen: Math.max(first.storyStepsSeen, second.storyStepsSeen),
     isStoryFinished: first.isStoryFinished || second.isStoryFinished,
+    doneTasks: addDoneTasks(first, second.doneTasks).doneTasks,
     questions: mergeRecords(first.questions, second.questions, mergeQuestions),
     firstAnswers: { ...other.firstAnswers, ...preferred.firstAnswers },
     credits: mergeRecords(first.credits, second.credits, mergeCredits),

@@ -238,6 +238,7 @@ class FieldParser {
       isPredictionRevealed: parseLessonField('isPredictionRevealed', booleanSchema),
       storyStepsSeen: parseLessonField('storyStepsSeen', countSchema),
       isStoryFinished: parseLessonField('isStoryFinished', booleanSchema),
+      doneTasks: this.parseList(countSchema, value.doneTasks, `${path}.doneTasks`),
       questions: this.parseRecord(value.questions, `${path}.questions`, (question, entryPath) =>
         this.parseList(questionProgressSchema, [question], entryPath),
       ),

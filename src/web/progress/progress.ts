@@ -37,6 +37,8 @@ export interface LessonProgress {
   /** Number of story steps reached. */
   readonly storyStepsSeen: number;
   readonly isStoryFinished: boolean;
+  /** The indexes of the ticked tasks that follow the story, ascending. */
+  readonly doneTasks: readonly number[];
   /** Keyed by question id. Removed questions are retained. */
   readonly questions: Readonly<Record<string, QuestionProgress>>;
   /** The first attempts, by question id. A restart keeps them. */
@@ -108,6 +110,7 @@ export const emptyLessonProgress: LessonProgress = {
   isPredictionRevealed: false,
   storyStepsSeen: 0,
   isStoryFinished: false,
+  doneTasks: [],
   questions: {},
   firstAnswers: {},
   credits: {},
@@ -154,6 +157,12 @@ export function restartLesson(lesson: LessonProgress): LessonProgress {
 }
 
 export type LessonStatus = 'new' | 'started' | 'done';
+
+/** Returns `lesson` itself if these tasks are ticked already. */
+export function addDoneTasks(lesson: LessonProgress, indexes: readonly number[]): LessonProgress {
+  if (indexes.every((index) => lesson.doneTasks.includes(index))) return lesson;
+  return { ...lesson, doneTasks: [...new Set([...lesson.doneTasks, ...indexes])].sort((a, b) => a - b) };
+}
 
 /** Returns the status shown on the course map. */
 export function getLessonStatus(lesson: LessonProgress): LessonStatus {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { deliverAllEvents, FakeBrowser } from './fake-browser.fixture';
-import { getLessonStatus, restartLesson, restartQuiz } from './progress';
+import { addDoneTasks, getLessonStatus, restartLesson, restartQuiz } from './progress';
 import type { ProgressStore } from './progress-store';
 import { saveResponses } from './question-progress';
 
@@ -33,6 +33,18 @@ it('restarts one lesson in every tab, and leaves the others alone', async () => 
     expect(tab.getLesson('cap').finishedOn).toBe(raft.finishedOn);
     expect(tab.getLesson('raft')).toEqual(raft);
   }
+});
+
+it('keeps the tasks that two tabs have ticked, until the lesson is restarted', async () => {
+  const browser = new FakeBrowser();
+  const [a, b] = [await browser.open(), await browser.open()];
+  a.update('cap', (lesson) => addDoneTasks(lesson, [3]));
+  b.update('cap', (lesson) => addDoneTasks(lesson, [1]));
+  await deliverAllEvents([a, b]);
+  expect((await browser.open()).getLesson('cap').doneTasks).toEqual([1, 3]);
+  a.update('cap', restartLesson);
+  await deliverAllEvents([a, b]);
+  expect(b.getLesson('cap').doneTasks).toEqual([]);
 });
 
 it('restarts a quiz in every tab, and keeps the rest of the lesson', async () => {

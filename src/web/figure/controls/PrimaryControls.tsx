@@ -4,13 +4,14 @@ import { useMemo } from 'react';
 import type { Action } from '#/engine/scenario/schema/scenario';
 import { getPositionKey } from '#/web/player';
 import { Button, cx } from '#/web/ui';
+import type { TaskControls } from '../figure-props';
 import { useRun, useRunState } from '../run';
 import styles from './PrimaryControls.module.css';
 import { PrimaryKnob } from './PrimaryKnob';
 import { layOutSettings } from './settings-layout';
 
 /** Runs a scenario action. If the action has been applied and can be undone, offers that instead. */
-function ActionButton({ action }: { action: Action }) {
+function ActionButton({ action, className }: { action: Action; className: string | undefined }) {
   const run = useRun();
   useRunState(getPositionKey);
   const { command, undo } = action;
@@ -24,6 +25,7 @@ function ActionButton({ action }: { action: Action }) {
   const rejection = appliesHere ? run.validateAction(currentAction) : null;
   return (
     <Button
+      className={className}
       data-control={action.label}
       aria-disabled={rejection !== null || undefined}
       onClick={() => void run.runAction(currentAction)}
@@ -34,13 +36,15 @@ function ActionButton({ action }: { action: Action }) {
 }
 
 export interface PrimaryControlsProps {
+  /** A phone hides all other controls. */
+  needed?: TaskControls | null;
   /** Shows all of the scenario's actions. */
   isLab?: boolean | undefined;
   /** Hides all but the first knob, which sets the story's failure, and keeps their places. */
   isCalm?: boolean;
 }
 
-export function PrimaryControls({ isLab = false, isCalm = false }: PrimaryControlsProps) {
+export function PrimaryControls({ isLab = false, isCalm = false, needed }: PrimaryControlsProps) {
   const run = useRun();
   const layout = useMemo(() => layOutSettings(run.scenario, isLab), [run, isLab]);
   if (layout.knobs.length === 0 && layout.actions.length === 0) return null;
@@ -51,7 +55,11 @@ export function PrimaryControls({ isLab = false, isCalm = false }: PrimaryContro
       {layout.knobs.map((knob) => (
         <div
           key={knob.id}
-          className={cx(styles.control, isCalm && knob !== failureKnob && styles.deferred)}
+          className={cx(
+            styles.control,
+            isCalm && knob !== failureKnob && styles.deferred,
+            needed && !needed.knobs.includes(knob.id) && styles.unneeded,
+          )}
           data-control={knob.label}
         >
           <PrimaryKnob knob={knob} isSelect={layout.selects.has(knob)} />
@@ -60,7 +68,11 @@ export function PrimaryControls({ isLab = false, isCalm = false }: PrimaryContro
       {layout.actions.length > 0 && (
         <div className={cx(styles.actions, isLab && styles.allActions, isCalm && styles.deferred)}>
           {layout.actions.map((action) => (
-            <ActionButton key={action.id} action={action} />
+            <ActionButton
+              key={action.id}
+              action={action}
+              className={cx(needed && !needed.actions.includes(action.id) && styles.unneeded)}
+            />
           ))}
         </div>
       )}

@@ -145,10 +145,15 @@ export function StageFigure({
   // An opening starts with few controls. The others keep their places, so that nothing moves when they appear.
   const [isCalm, setIsCalm] = useState(isReady);
   if (isCalm && !isReady) setIsCalm(false);
+  const needed = task && !task.isAnswered && !isPresenting ? task.controls : null;
   // biome-ignore lint/correctness/useExhaustiveDependencies: each start of a task picks its tool.
   useEffect(() => {
-    setTool(matchMedia('(pointer: coarse)').matches ? (task?.touchTool ?? null) : null);
+    setTool(matchMedia('(pointer: coarse)').matches && needed?.isDrag ? needed.tool : null);
   }, [task?.key]);
+  // With a tool picked, a swipe over the stage wouldn't scroll on to the article.
+  useEffect(() => {
+    if (task?.isAnswered && matchMedia('(pointer: coarse)').matches) setTool(null);
+  }, [task?.isAnswered]);
   const prefersReducedMotion = useReducedMotion();
   useEffect(() => run.setPrefersStills(prefersReducedMotion), [run, prefersReducedMotion]);
 
@@ -228,6 +233,7 @@ export function StageFigure({
         styles.rows,
         isPresenting && styles.presenting,
         isLab && styles.lab,
+        task?.controls && !isPresenting && styles.inTask,
         isCalm && styles.calm,
       )}
       onKeyDown={onKeyDown}
@@ -239,7 +245,7 @@ export function StageFigure({
           <button
             key={name}
             type="button"
-            className={styles.tool}
+            className={cx(styles.tool, needed && needed.tool !== name && styles.unneeded)}
             aria-pressed={tool === name}
             data-control={TOOL_LABELS[name]}
             onClick={() => pick(tool === name ? null : name)}
@@ -308,7 +314,9 @@ export function StageFigure({
         </div>
       )}
       <div className={styles.settings}>
-        {!locked && isPartVisible('controls') && <PrimaryControls isLab={isLab} isCalm={isFirstStory} />}
+        {!locked && isPartVisible('controls') && (
+          <PrimaryControls needed={needed} isLab={isLab} isCalm={isFirstStory} />
+        )}
       </div>
       {task && <div className={cx(styles.task, isCalm && styles.deferred)}>{task.text}</div>}
     </div>

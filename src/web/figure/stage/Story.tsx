@@ -149,7 +149,7 @@ export function Story({ prediction, isPresenting, task, hasTiles }: StoryProps) 
   const step = run.narrationStops[stopIndex];
   const isAsking = isWaiting && step?.asks && (prediction?.chosenId === null || isPresenting);
   const isLast = stopIndex === run.narrationStops.length - 1;
-  const startNext = isPresenting ? null : task?.startNext;
+  const next = isPresenting ? null : task?.next;
 
   const isStarted = narration !== 'ready' && narration !== 'off';
   useEffect(() => {
@@ -184,14 +184,14 @@ export function Story({ prediction, isPresenting, task, hasTiles }: StoryProps) 
           <>
             {renderOutcomes()}
             {isWaiting && (
-              <Button className={styles.next} onClick={withFocusOnPlay((isLast && startNext) || run.play)}>
+              <Button className={styles.next} onClick={withFocusOnPlay((isLast && next?.go) || run.play)}>
                 {isLast ? 'Your turn' : 'Continue'}
                 <small>{` ${stopIndex + 1} of ${run.narrationStops.length}`}</small>
               </Button>
             )}
-            {narration === 'off' && startNext && (
-              <Button className={styles.next} onClick={withFocusOnPlay(startNext)}>
-                Next task <ArrowRightIcon size={16} />
+            {narration === 'off' && next && (
+              <Button className={styles.next} onClick={withFocusOnPlay(next.go)}>
+                {next.label} <ArrowRightIcon size={16} />
               </Button>
             )}
           </>

@@ -60,7 +60,7 @@ function Sections({ children }: { readonly children: MdxContent }) {
   return (
     <>
       {intro}
-      <div className={styles.article}>
+      <div className={styles.article} id="the-article">
         {splitIntoSections(nodes.filter((node) => node !== intro && node !== sources)).map((section, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: sections are never reordered.
           <section key={i} className={cx('prose', styles.section)}>

@@ -37,8 +37,8 @@ export function RestartLesson({ slug }: { slug: string }) {
         }
       >
         <p>
-          This clears the lesson’s prediction and quiz, and puts its puzzles back at their start. Your wins
-          and marks stay. Your first quiz answers stay on record, and your review schedule and the other
+          This clears the lesson’s prediction, tasks and quiz, and puts its puzzles back at their start. Your
+          wins and marks stay. Your first quiz answers stay on record, and your review schedule and the other
           lessons don’t change.
         </p>
       </Dialog>

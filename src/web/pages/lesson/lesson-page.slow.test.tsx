@@ -146,10 +146,12 @@ describe('the story on the stage', () => {
     getButton('Not at all');
   });
 
-  it('asks only once', async () => {
+  it('asks again in a later visit, judges the new answer, and keeps the first', async () => {
     getProgressStore().update('neither', (before) => ({ ...before, prediction: { option: 'none' } }));
     await startStory();
-    expect([...getPart('narration').querySelectorAll('button')]).toEqual([getButton('Continue 1 of 4')]);
+    press('Once');
+    expect(getPart('prediction-feedback').textContent).toMatch(/^Right/);
+    expect(getProgress().prediction).toEqual({ option: 'none' });
   });
 
   it('ends with a fault, even during the question', async () => {

@@ -1,36 +1,43 @@
 /** A lesson's opening: a short description, the live figure, and tasks to try in it, one at a time. */
 
-import { type PointerEvent, type ReactNode, useEffect } from 'react';
+import { type PointerEvent, type ReactNode, useEffect, useRef } from 'react';
+import type { Task } from '#/course/schema/lesson';
 import type { FigureTask } from '#/web/figure';
 import { toSavedRun } from '#/web/player';
 import { getProgressStore } from '#/web/progress/use-progress';
-import { CheckIcon, ChevronRightIcon, cx, IconButton } from '#/web/ui';
+import { attachUnits, CheckIcon, ChevronRightIcon, cx, IconButton } from '#/web/ui';
 import { useLesson } from '../LessonContext';
 import { RunFigure } from '../lesson-figure/RunFigure';
 import { useNarration } from '../lesson-figure/use-narration';
 import { useOpeningAnimation } from '../lesson-figure/use-opening-animation';
 import { TaskText } from '../tasks/TaskText';
+import { getTaskControls } from '../tasks/task-controls';
 import { useTasks } from '../tasks/use-tasks';
 import styles from './Intro.module.css';
 import { NarrationText } from './NarrationText';
 
-/** A finger scrolls the page unless a tool is picked, so these drags need one. */
-const TOUCH_TOOLS = { link: 'delay', hand: 'delay', line: 'partition' } as const;
+const STATUS_NOTES = {
+  open: '',
+  missed: 'This run doesn’t answer the question yet.',
+  diverged: 'This run has changes that the task didn’t ask for. Press Reset to return to the task.',
+};
 
 interface TaskListProps {
-  texts: readonly string[];
+  tasks: readonly Task[];
   active: number;
   done: readonly number[];
+  /** Stands under the active task. */
+  feedback: ReactNode;
   onStart: (index: number) => void;
 }
 
 /** A button for each task, and the text of the active one. The others stay hidden, because each needs its set-up. */
-function TaskList({ texts, active, done, onStart }: TaskListProps) {
+function TaskList({ tasks, active, done, feedback, onStart }: TaskListProps) {
   return (
     <div className={styles.tasks} data-part="tasks">
       <nav aria-label="Tasks" className={styles.taskButtons}>
         <span aria-hidden="true">Tasks</span>
-        {texts.map((_, i) => (
+        {tasks.map((_, i) => (
           <button
             // biome-ignore lint/suspicious/noArrayIndexKey: the tasks never change.
             key={i}
@@ -50,10 +57,14 @@ function TaskList({ texts, active, done, onStart }: TaskListProps) {
         onPointerOver={highlightControl}
         onPointerLeave={({ pointerType }) => pointerType === 'mouse' && clearHighlight()}
       >
-        {texts.map((text, i) => (
+        {tasks.map(({ text, answer }, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: the tasks never change.
           <p key={i} className={cx(i !== active && styles.inactive)} data-part="task-text">
             <TaskText text={text} />
+            {/* The hidden answer keeps its room, so that nothing moves when it appears. */}
+            {(i === active && feedback) || (
+              <span className={cx(styles.answer, styles.inactive)}>{answer}</span>
+            )}
           </p>
         ))}
       </div>
@@ -77,6 +88,20 @@ function highlightControl({ target }: PointerEvent): void {
   control?.setAttribute('data-highlighted', '');
 }
 
+/** A figure that is higher than the screen shows its end, where the task is. */
+function revealFigure(): void {
+  const figure = document.querySelector('#the-intro figure');
+  figure?.scrollIntoView({ block: figure.clientHeight > innerHeight ? 'end' : 'nearest' });
+}
+
+function goToArticle(): void {
+  const article = document.getElementById('the-article');
+  const heading = article?.querySelector('h2');
+  heading?.setAttribute('tabindex', '-1');
+  heading?.focus({ preventScroll: true });
+  article?.scrollIntoView();
+}
+
 export interface IntroProps {
   /** A description of the figure. */
   children: ReactNode;
@@ -84,43 +109,63 @@ export interface IntroProps {
 
 export function Intro({ children }: IntroProps) {
   const { introPlayer, data } = useLesson();
-  const { runner, active, done, startCount } = useTasks(introPlayer, data.tasks);
+  const { runner, active, done, status, startCount } = useTasks();
   const prediction = useNarration(introPlayer);
   useOpeningAnimation(introPlayer);
   useSaveIntroRun();
-  const texts = data.tasks.map(({ text }) => text);
 
   function start(index: number): void {
     runner.start(index);
     if (index === 0) introPlayer.play();
-    document.querySelector('#the-intro figure')?.scrollIntoView({ block: 'nearest' });
+    // The task's text and controls change the figure's height.
+    requestAnimationFrame(revealFigure);
   }
-  const isDone = done.includes(active);
+  const isAnswered = status === 'answered';
   const following = (active + 1) % runner.tasks.length;
-  const drags = runner.tasks[active]?.drags;
+  const next =
+    following === 0
+      ? { label: 'Read why', go: goToArticle }
+      : { label: 'Next task', go: () => start(following) };
+  const current = active > 0 ? data.tasks[active] : undefined;
+  const feedbackText = isAnswered ? current?.answer : STATUS_NOTES[status];
+  const feedback = feedbackText && (
+    <span key={status} className={isAnswered ? styles.answer : styles.note}>
+      {attachUnits(feedbackText)}
+    </span>
+  );
+  const textRef = useRef<HTMLParagraphElement>(null);
+  useEffect(() => {
+    const box = textRef.current?.getBoundingClientRect();
+    // Only a phone shows this copy. A learner who has scrolled away from it stays there.
+    if (!feedbackText || !box || box.top < innerHeight / 2 || box.top > innerHeight) return;
+    if (isAnswered) textRef.current?.scrollIntoView({ block: 'nearest' });
+    else revealFigure();
+  }, [feedbackText, isAnswered]);
   const task: FigureTask = {
     key: startCount,
     // It repeats the task list, so screen readers skip it.
     text: (
       <>
-        <p aria-hidden="true" data-part="current-task">
-          <b className={cx(styles.taskNumber, isDone && styles.done)}>
+        <p ref={textRef} aria-hidden="true" data-part="current-task">
+          <b className={cx(styles.taskNumber, isAnswered && styles.done)}>
             Task {active + 1}
-            {isDone ? ' ✓' : ':'}
+            {isAnswered ? ' ✓' : ':'}
           </b>{' '}
-          <TaskText text={texts[active] ?? ''} />
+          <TaskText text={data.tasks[active]?.text ?? ''} />
+          {feedback}
         </p>
         <IconButton
-          label={`Go to task ${following + 1}`}
+          label={following === 0 ? 'Go to the article' : `Go to task ${following + 1}`}
           className={styles.skip}
           icon={<ChevronRightIcon />}
-          onClick={() => start(following)}
+          onClick={next.go}
         />
       </>
     ),
-    touchTool: drags ? TOUCH_TOOLS[drags] : null,
+    controls: current ? getTaskControls(current, data.scenario) : null,
+    isAnswered,
     reset: () => runner.reset(),
-    startNext: isDone && active + 1 < texts.length ? () => start(active + 1) : null,
+    next: isAnswered ? next : null,
   };
   return (
     <div className={styles.intro} data-part="intro">
@@ -132,7 +177,7 @@ export function Intro({ children }: IntroProps) {
         <RunFigure player={introPlayer} prediction={prediction} task={task} />
       </div>
       <div className={styles.instructions}>
-        <TaskList texts={texts} active={active} done={done} onStart={start} />
+        <TaskList tasks={data.tasks} active={active} done={done} feedback={feedback} onStart={start} />
       </div>
       <NarrationText />
     </div>

@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { getChoices } from '#/course/grading/choices';
 import type { QuestionOf } from '#/course/schema/quiz';
 import type { Prediction } from '#/web/figure';
@@ -19,13 +19,15 @@ export function useNarration(player: Player): Prediction {
     ({ id }) => `${slug}/${question.id}/${id}`,
     choices.isScale ? null : seed,
   );
-  const chosenId = useLessonProgress(slug).prediction?.option ?? null;
+  // Each visit asks again, so that the feedback is never about an answer that the learner has forgotten.
+  const [chosenId, setChosenId] = useState<string | null>(null);
+  const hasPredicted = useLessonProgress(slug).prediction !== null;
   const stop = usePlayerState(player, ({ narrationStop }) => narrationStop);
   const { steps } = data.story;
 
   useEffect(() => {
     if (stop < 0) return;
-    if (steps[stop]?.answers && chosenId !== null)
+    if (steps[stop]?.answers && hasPredicted)
       updateProgress((progress) => ({ ...progress, isPredictionRevealed: true }));
     const isLast = stop === steps.length - 1;
     updateProgress((progress) => ({
@@ -33,13 +35,15 @@ export function useNarration(player: Player): Prediction {
       storyStepsSeen: Math.max(progress.storyStepsSeen, stop + 1),
       isStoryFinished: progress.isStoryFinished || isLast,
     }));
-  }, [stop, chosenId, steps, updateProgress]);
+  }, [stop, hasPredicted, steps, updateProgress]);
 
-  // The first answer counts, even if another tab has stored it.
-  const onChoose = (option: string) =>
+  function onChoose(option: string): void {
+    setChosenId(option);
+    // The first answer counts, even if another tab has stored it.
     updateProgress((progress) => ({
       ...progress,
       prediction: progress.prediction ?? { option },
     }));
+  }
   return { options, chosenId, onChoose };
 }

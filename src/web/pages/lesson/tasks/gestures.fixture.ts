@@ -116,14 +116,23 @@ function listSettings(run: Player, { knobs = {} }: Task): Gesture[] {
   return [...presses, ...moves];
 }
 
-/** Offers each message that is in sight where the task waits. Later, it is picked from its link's menu. */
-const listDrops = (run: Player): Gesture[] =>
-  createMotion(run, getModel(run))
+/** Offers the messages that are in sight where the task waits, and then all others, as their links' menus do. */
+function listDrops(run: Player): Gesture[] {
+  const inSight = createMotion(run, getModel(run))
     .placeMessages(run.now())
-    .map(({ message }) => ({
-      name: `drop ${message.kind} ${message.nth} to ${message.to}`,
-      make: () => act(run, () => ({ type: 'message', message }), /^Drop/),
-    }));
+    .map(({ message }) => message);
+  const sent = (run.lookahead()?.trace ?? []).filter((entry) => entry.type === 'sent');
+  const byName = new Map(
+    [...inSight, ...sent].map((message) => [
+      `drop ${message.kind} ${message.nth} from ${message.from} to ${message.to}`,
+      message,
+    ]),
+  );
+  return [...byName].map(([name, message]) => ({
+    name,
+    make: () => act(run, () => ({ type: 'message', message }), /^Drop/),
+  }));
+}
 
 const listMessageDelays = (run: Player, nodes: readonly string[]): Gesture[] =>
   (run.lookahead()?.trace ?? []).flatMap((sent) =>

@@ -1,6 +1,7 @@
 /**
- * Does every task of every lesson: at once, and then early, in mid-run and after the end. A lesson's `tests/tasks.txt`
- * has each task with what the stage answers. Renew it with `npm run lesson -- <slug> --update`, and read the diff.
+ * Does every task of every lesson with every gesture, and with the first that works also early, in mid-run and after
+ * the end. A lesson's `tests/tasks.txt` has each task's answer above the results of the runs that earn it. Renew it
+ * with `npm run lesson -- <slug> --update`, and read the diff.
  */
 
 import { expect, it } from 'vitest';
@@ -16,6 +17,7 @@ import { seek } from '#/web/figure/stage/check-scene.fixture';
 import { findIdleFault } from '#/web/figure/stage/find-idle-fault';
 import { nullTicker, Player } from '#/web/player';
 import { type Gesture, listGestures } from './gestures.fixture';
+import { getTaskControls } from './task-controls';
 import { TaskRunner } from './task-runner';
 
 const lessonModules = import.meta.glob<LessonData>('/lessons/*/lesson.ts');
@@ -25,6 +27,32 @@ const TIMINGS = { early: 0.02, 'in mid-run': 0.5, 'after the end': 1 };
 const STEADY_SECONDS = 12;
 /** How long a steady run may play until it shows the answer. */
 const MAX_WAIT_SECONDS = 20;
+
+const NUMBER_PATTERN = /\b\d+(?:[.,]\d+)*/g;
+
+const listNumbers = (text: string) =>
+  (text.match(NUMBER_PATTERN) ?? []).map((digits) => Number(digits.replaceAll(',', '')));
+
+/** A run that earns a task's tick. */
+interface EarningRun {
+  readonly gesture: Gesture;
+  readonly result: string;
+  readonly facts: readonly number[];
+  readonly isIdle: boolean;
+}
+
+/** Of the results that differ only in their numbers, gives the first and the last. */
+function formatRuns(runs: readonly EarningRun[]): string[] {
+  const getShape = ({ result }: EarningRun) => result.replace(NUMBER_PATTERN, '');
+  return [...new Set(runs.map(getShape))].flatMap((shape) => {
+    const [first, ...others] = runs.filter((run) => getShape(run) === shape) as [EarningRun, ...EarningRun[]];
+    const last = others.at(-1);
+    const line = `   ${first.gesture.name} → ${first.result}`;
+    if (!last) return line;
+    const result = last.result === first.result ? 'the same' : last.result;
+    return [line, `     and ${others.length} more, up to ${last.gesture.name} → ${result}`];
+  });
+}
 
 async function setUp(slug: string, scenario: Scenario) {
   const data = await (lessonModules[`/lessons/${slug}/lesson.ts`] as () => Promise<LessonData>)();
@@ -42,13 +70,12 @@ async function setUp(slug: string, scenario: Scenario) {
     seek(run, share === 1 ? end : Math.round(timeAt(share * lengthMs)));
   }
 
-  /** Starts a task on whatever the last attempt has left. Returns the answer, or null if the task isn't ticked. */
+  /** Starts a task on whatever the last attempt has left. Returns the result, or null if the task isn't ticked. */
   function attempt(index: number, gesture: Gesture | null, share?: number): string | null {
-    runner.resume({ active: index, done: [] });
     runner.start(index);
     if (share !== undefined) playTo(share);
     gesture?.make();
-    const isDone = () => runner.store.getState().done.includes(index);
+    const isDone = () => runner.store.getState().status === 'answered';
     if (!run.isEndless) playTo(1);
     else for (let second = 0; second < MAX_WAIT_SECONDS && !isDone(); second++) wait(1);
     if (!isDone()) return null;
@@ -65,9 +92,14 @@ it.each(lessons)('each task of %s gives its answer whenever it is done', async (
     const text = `${index + 1}. ${task.text}`;
     expect.soft(attempt(index, null), `“${text}” must need a gesture`).toBeNull();
     runner.start(index);
-    const gesture = listGestures(run, task, () => wait(4)).find(
-      (candidate) => attempt(index, candidate) && !findIdleFault(run),
-    );
+    const earning = listGestures(run, task, () => wait(4)).flatMap((gesture): EarningRun[] => {
+      const result = attempt(index, gesture);
+      if (result === null) return [];
+      return [
+        { gesture, result, facts: Object.values(run.result().numbers), isIdle: findIdleFault(run) !== null },
+      ];
+    });
+    const gesture = earning.find(({ isIdle }) => !isIdle)?.gesture;
     if (!gesture) {
       expect.soft(gesture, `A gesture must tick “${text}”`).toBeDefined();
       continue;
@@ -79,7 +111,21 @@ it.each(lessons)('each task of %s gives its answer whenever it is done', async (
       if (run.isEndless) expect.soft(other, `“${text}” ${timing}`).not.toBeNull();
       else expect.soft(other, `“${text}” ${timing}`).toBe(answer);
     }
-    lines.push(text, `   ${gesture.name} → ${answer}`);
+    const shown = earning.flatMap(({ gesture, result, facts }) => [
+      ...listNumbers(`${task.text} ${gesture.name} ${result}`),
+      ...facts,
+    ]);
+    const unbacked = listNumbers(task.answer ?? '').filter((number) => !shown.includes(number));
+    expect.soft(unbacked, `The runs must show the numbers in “${task.answer}”`).toEqual([]);
+
+    const { knobs, actions } = getTaskControls(task, scenario);
+    const hidden = [
+      ...scenario.knobs.filter(({ id }) => !knobs.includes(id)),
+      ...scenario.actions.filter(({ id }) => !actions.includes(id)),
+    ];
+    for (const { label } of hidden)
+      expect.soft(text, 'A phone hides this control').not.toContain(`**${label}**`);
+    lines.push(text, `   Answer: ${task.answer}`, ...formatRuns(earning));
   }
   await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(getGoldenPath('.', slug, 'tasks.txt'));
 });

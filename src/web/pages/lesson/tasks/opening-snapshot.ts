@@ -1,4 +1,4 @@
-/** What a reload keeps of a lesson's opening: the try, the tiles and the ticked tasks. */
+/** What a reload keeps of a lesson's opening: the try, the tiles and the active task. */
 
 import { isTooLongToSave, type Player } from '#/web/player';
 import type { OpeningSnapshot } from './restore-opening';
@@ -7,12 +7,12 @@ import type { TaskRunner } from './task-runner';
 /** Returns null for an opening that is untouched. */
 export function takeOpeningSnapshot(player: Player, runner: TaskRunner): OpeningSnapshot | null {
   const { narration, narrationStop, hasStarted, tries } = player.store.getState();
-  const { active, done } = runner.store.getState();
-  if (narration === 'ready' && done.length === 0 && tries.length === 0) return null;
+  const { active, status } = runner.store.getState();
+  if (narration === 'ready' && status === 'open' && tries.length === 0) return null;
   const run = player.tries?.current ?? { knobs: {}, commands: player.userCommands() };
   return {
     active,
-    done,
+    isAnswered: status === 'answered',
     tries,
     narrationStop: narration === 'off' ? null : narrationStop,
     run:

@@ -3,9 +3,12 @@
 import { command, longMicros } from '#/engine/scenario/schema/command';
 import { name, scalar, z } from '#/engine/scenario/schema/zod';
 import type { PlayedTry, Player, Try } from '#/web/player';
-import type { TaskProgress, TaskRunner } from './task-runner';
+import type { TaskRunner } from './task-runner';
 
-export interface OpeningSnapshot extends TaskProgress {
+export interface OpeningSnapshot {
+  readonly active: number;
+  /** Missing in what 1.0.0 stored. */
+  readonly isAnswered?: boolean;
   readonly tries: readonly PlayedTry[];
   /** The story's last stop, −1 before the first, or null if the story is over. */
   readonly narrationStop: number | null;
@@ -19,7 +22,7 @@ const step = z.looseObject({ type: z.enum(['sent', 'persisted']) });
 
 const snapshotSchema = z.object({
   active: z.int().check(z.minimum(0)),
-  done: z.array(z.int()),
+  isAnswered: z.optional(z.boolean()),
   narrationStop: z.nullable(z.int()),
   run: z.nullable(z.object({ knobs, commands, at: z.nullable(longMicros) })),
   tries: z.array(
@@ -56,7 +59,7 @@ export function restoreOpening(player: Player, runner: TaskRunner, stored: unkno
     else if (narrationStop === null) runner.start(snapshot.active);
     else if (narrationStop >= 0) player.goToNarrationStop(narrationStop);
     player.tries?.clearUndo();
-    runner.resume(snapshot);
+    runner.resume(snapshot.active, snapshot.isAnswered ?? false);
     return true;
   } catch {
     player.tries?.restorePlayed([]);

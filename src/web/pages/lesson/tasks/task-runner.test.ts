@@ -3,6 +3,7 @@ import { getLessonScenario } from '#/course/results/lesson-results.fixture';
 import type { Task } from '#/course/schema/lesson';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
+import { seek } from '#/web/figure/stage/check-scene.fixture';
 import { nullTicker, Player } from '#/web/player';
 import { takeOpeningSnapshot } from './opening-snapshot';
 import { restoreOpening } from './restore-opening';
@@ -31,21 +32,47 @@ async function setUp(slug = 'neither', tasks = TASKS, variant = {}) {
   return {
     player,
     runner,
-    getDone: () => runner.store.getState().done,
-    finish: () => player.seek(player.timeScale().end),
+    getStatus: () => runner.store.getState().status,
+    finish: () =>
+      seek(
+        player,
+        player.isEndless ? player.now() + 5 * scenario.playbackUsPerSecond : player.timeScale().end,
+      ),
   };
 }
 
-it('ticks a task only when the end of a try that meets its goal is shown', async () => {
-  const { player, runner, getDone, finish } = await setUp();
+it('ticks a task only when the end of a try that meets its goal is played, not during a drag', async () => {
+  const { player, runner, getStatus, finish } = await setUp();
   runner.start(1);
   player.previewKnobs({ retries: 1 });
   player.setKnobs({ retries: 1 });
   finish();
+  expect(getStatus()).toBe('missed');
+  player.previewKnobs({ retries: 2 });
   player.setKnobs({ retries: 2 });
-  expect(getDone()).toEqual([]);
+  expect(getStatus()).toBe('open');
   finish();
-  expect(getDone()).toEqual([1]);
+  expect(getStatus()).toBe('answered');
+});
+
+it.each<[string, (player: Player) => void]>([
+  ['another knob is changed', (player) => player.setKnobs({ retries: 1 })],
+  ['another fault is added', ({ tries }) => tries?.inject(crash('browser'))],
+  [
+    'its fault is moved',
+    ({ tries }) => tries?.play({ commands: [{ at: 90_000, command: crash('payment') }] }),
+  ],
+])('gives no answer if %s, until the task is reset', async (_, change) => {
+  const { player, runner, getStatus, finish } = await setUp();
+  runner.start(2);
+  player.tries?.inject(crash('payment'));
+  change(player);
+  finish();
+  expect(getStatus()).toBe('diverged');
+  runner.reset();
+  player.tries?.inject(crash('payment'));
+  finish();
+  expect(getStatus()).toBe('answered');
 });
 
 it('starts a task without the last one’s changes, and waits for its fault', async () => {
@@ -64,16 +91,18 @@ it('starts a task without the last one’s changes, and waits for its fault', as
   expect(player.userCommands().map(({ at }) => at)).toEqual([40_000, 90_000]);
 });
 
-it('counts only the commands that follow a steady task’s set-up', async () => {
-  const task = { text: 'Try it.', setup: { retries: 1 }, commands: [{ verb: 'set' }] };
-  const { player, runner, getDone } = await setUp('cascading', [{ text: 'Watch.' }, task], {
+it('answers a steady task only when the run has played on after the change', async () => {
+  const task = { text: 'Try it.', setup: { retries: 1 }, knobs: { retries: 0 }, commands: [{ verb: 'set' }] };
+  const { player, runner, getStatus, finish } = await setUp('cascading', [{ text: 'Watch.' }, task], {
     isSteady: true,
   });
   runner.start(1);
   player.seek(player.now() + 100_000);
-  expect([getDone(), player.getKnob('retries'), player.canUndo()]).toEqual([[], 1, false]);
+  expect([getStatus(), player.getKnob('retries'), player.canUndo()]).toEqual(['open', 1, false]);
   player.setKnobs({ retries: 0 });
-  expect(getDone()).toEqual([1]);
+  expect(getStatus()).toBe('open');
+  finish();
+  expect(getStatus()).toBe('answered');
 });
 
 it.each([
@@ -88,9 +117,9 @@ it.each([
   before.finish();
   const snapshot = JSON.parse(JSON.stringify(takeOpeningSnapshot(before.player, before.runner)));
 
-  const { player, runner, getDone } = await setUp(slug, tasks, variant);
+  const { player, runner, getStatus } = await setUp(slug, tasks, variant);
   expect(restoreOpening(player, runner, snapshot)).toBe(true);
-  expect([getDone(), player.result().nodesDown]).toEqual([[1], [node]]);
+  expect([getStatus(), player.result().nodesDown]).toEqual(['answered', [node]]);
   expect(player.view()).toEqual(before.player.view());
   expect(player.store.getState().tries).toEqual(before.player.store.getState().tries);
 });

@@ -3,16 +3,34 @@
 import { createStore } from 'zustand/vanilla';
 import type { Task } from '#/course/schema/lesson';
 import { getFaultDefaults } from '#/engine/scenario/faults';
-import type { Command } from '#/engine/sim';
-import type { Player, PlayerState } from '#/web/player';
+import { getInitialKnobValue } from '#/engine/scenario/knobs';
+import { type Command, canonicalJson } from '#/engine/sim';
+import { isArmedCrash, type Player, type PlayerState } from '#/web/player';
 
 type CommandGoal = NonNullable<Task['commands']>[number];
+type KnobGoal = NonNullable<Task['knobs']>[string];
 
-export interface TaskProgress {
+/**
+ * `answered`: a run has given the task's answer since the task was started.
+ * `missed`: the learner's try has ended without meeting the goal.
+ * `diverged`: the run has changes that the task didn't ask for, so the answer might not be true of it.
+ */
+export type TaskStatus = 'open' | 'answered' | 'missed' | 'diverged';
+
+interface TaskState {
   /** The index of the task that the learner is at. Task 0 is the story. */
   readonly active: number;
-  readonly done: readonly number[];
+  /** Of the active task. */
+  readonly status: TaskStatus;
+  /** Grows whenever a task is started. */
+  readonly startCount: number;
 }
+
+/** A steady run records knob changes and repairs as commands too. They are no faults. */
+const HARMLESS_VERBS = ['set', 'restart', 'heal'];
+
+/** How long a steady run plays after a change before it can answer, in seconds at normal speed. */
+const SETTLING_SECONDS = 4;
 
 /** The commands whose moment matters. A task that asks for one waits for it. */
 const TIMED_VERBS = ['crash', 'cut', 'drop', 'invoke'];
@@ -23,17 +41,19 @@ function listTargets(command: Command): readonly (readonly string[])[] {
   return 'node' in command ? [[command.node]] : [[]];
 }
 
-const matchesGoal = (command: Command, { verb, nodes = [] }: CommandGoal): boolean =>
+export const matchesGoal = (command: Command, { verb, nodes = [] }: CommandGoal): boolean =>
   command.verb === verb && listTargets(command).some((ends) => nodes.every((node) => ends.includes(node)));
 
 const isInRange = (value: unknown, [min, max]: readonly [number, number]) =>
   typeof value === 'number' && min <= value && value <= max;
 
+export const matchesKnobGoal = (value: unknown, wanted: KnobGoal | undefined): boolean =>
+  Array.isArray(wanted) ? isInRange(value, wanted) : value === wanted;
+
 export class TaskRunner {
-  /** `startCount` grows whenever a task is started. */
-  readonly store = createStore<TaskProgress & { readonly startCount: number }>(() => ({
+  readonly store = createStore<TaskState>(() => ({
     active: 0,
-    done: [],
+    status: 'open',
     startCount: 0,
   }));
   private lastCheck = '';
@@ -43,38 +63,38 @@ export class TaskRunner {
     readonly tasks: readonly Task[],
   ) {}
 
-  /** Ticks the active task when its goal is met. Returns a function that stops watching. */
+  /** Keeps the active task's status up to date. Returns a function that stops watching. */
   watch(): () => void {
-    return this.player.store.subscribe((state) => {
-      const { active, done } = this.store.getState();
-      if (!done.includes(active) && this.isMet(active, state))
-        this.store.setState({ done: [...done, active] });
-    });
+    return this.player.store.subscribe((state) => this.update(state));
   }
 
   /** Replaces whatever is on the stage with the task's set-up. Undo doesn't lead back into another task. */
   start(index: number): void {
-    const { active, done, startCount } = this.store.getState();
+    const { active, startCount } = this.store.getState();
     // The stage must not tick the task on its way to the set-up.
-    this.store.setState({ active: -1 });
+    this.store.setState({ active: -1, status: 'open' });
     this.setCue(index);
     if (index === 0) this.player.resetNarration();
     else this.setUp(this.tasks[index] as Task);
     if (index !== active) this.player.tries?.clearUndo();
-    this.store.setState({ active: index, done, startCount: startCount + 1 });
+    this.store.setState({ active: index, status: 'open', startCount: startCount + 1 });
   }
 
   /** Returns to the active task's set-up. A story that has been seen isn't narrated again. */
   reset(): void {
-    const { active, done } = this.store.getState();
-    if (active === 0 && done.includes(0)) this.player.restoreDefaults();
+    const { active, status } = this.store.getState();
+    if (active === 0 && status === 'answered') this.player.restoreDefaults();
     else this.start(active);
   }
 
   /** Goes on with a task whose run is already on the stage, after a reload. */
-  resume({ active, done }: TaskProgress): void {
+  resume(active: number, isAnswered: boolean): void {
     this.setCue(active);
-    this.store.setState(({ startCount }) => ({ active, done, startCount: startCount + 1 }));
+    this.store.setState(({ startCount }) => ({
+      active,
+      status: isAnswered ? 'answered' : 'open',
+      startCount: startCount + 1,
+    }));
   }
 
   private getCue(task: Task | undefined) {
@@ -101,24 +121,67 @@ export class TaskRunner {
     player.playAfterChange();
   }
 
-  /** A try counts when its end is on the stage, also during a drag, and a steady run at any time. */
-  private isMet(index: number, { hasEnded, mode, narrationStop, at }: PlayerState): boolean {
+  private update(state: PlayerState): void {
+    const { active, status: previous } = this.store.getState();
+    if (previous === 'answered') return;
+    const status = this.judge(active, state) ?? previous;
+    if (status !== previous) this.store.setState({ status });
+  }
+
+  /** Judges a try when it has been played to its end, and a steady run at any time. Returns null to skip an update. */
+  private judge(
+    index: number,
+    { hasEnded, isPreviewing, mode, narrationStop, at }: PlayerState,
+  ): TaskStatus | null {
     const { player } = this;
-    if (index === 0) return narrationStop === player.narrationStops.length - 1;
+    if (index === 0) return narrationStop === player.narrationStops.length - 1 ? 'answered' : 'open';
     const task = this.tasks[index];
-    if (!task || mode === 'seeking' || !(player.isEndless || hasEnded)) return false;
+    if (!task || mode === 'seeking' || isPreviewing) return null;
+    if (!player.isEndless && !hasEnded) return 'open';
     const steps = player.userCommands();
     // Judging heavy traffic at every update would cost frames.
     const check = `${Math.floor(at / player.scenario.playbackUsPerSecond)} ${steps.length}`;
-    if (player.isEndless && player.scene.sampleEvery && check === this.lastCheck) return false;
+    if (player.isEndless && player.scene.sampleEvery && check === this.lastCheck) return null;
     this.lastCheck = check;
-    const given = steps.slice(steps.findLastIndex(({ command }) => command.verb === 'repair') + 1);
-    const { knobs = {}, commands = [], numbers = {} } = task;
+    const given = steps
+      .slice(steps.findLastIndex(({ command }) => command.verb === 'repair') + 1)
+      .filter((step) => step.at <= at)
+      .map(({ command }) => command);
+    const { setup, knobs = {}, faults = [] } = task;
+    const changedKnobs = player.scenario.knobs.filter(
+      (knob) => player.getKnob(knob.id) !== getInitialKnobValue(knob, setup),
+    );
+    if (changedKnobs.some(({ id }) => !(id in knobs)) || this.hasOtherFaults(task, given)) return 'diverged';
+    if (player.isEndless) {
+      const settledAt = (steps.at(-1)?.at ?? 0) + SETTLING_SECONDS * player.scenario.playbackUsPerSecond;
+      return at >= settledAt && this.meetsGoal(task, given) ? 'answered' : 'open';
+    }
+    if (this.meetsGoal(task, given)) return 'answered';
+    return changedKnobs.length > 0 || given.length > faults.length ? 'missed' : 'open';
+  }
+
+  /** True if a fault was added that the task doesn't ask for, or one of the task's was moved or removed. */
+  private hasOtherFaults(task: Task, given: readonly Command[]): boolean {
+    const { commands: goals = [], faults = [] } = task;
+    const isAskedFor = (command: Command) => goals.some((goal) => matchesGoal(command, goal));
+    const { tries } = this.player;
+    if (!tries)
+      return given.some((command) => !isAskedFor(command) && !HARMLESS_VERBS.includes(command.verb));
+    const { commands } = tries.current;
+    const others = commands.filter(({ command }) => !isAskedFor(command));
+    if (canonicalJson(others) !== canonicalJson(faults)) return true;
+    const cue = this.getCue(task);
+    const cued = commands.find(({ command }) => cue?.matches(command));
+    // A drop and an armed crash happen at their message or step, whatever their time.
+    if (!cued || cued.command.verb === 'drop' || isArmedCrash(cued.command)) return false;
+    return cued.at !== cue?.at;
+  }
+
+  private meetsGoal({ knobs = {}, commands = [], numbers = {} }: Task, given: readonly Command[]): boolean {
+    const { player } = this;
     return (
-      Object.entries(knobs).every(([id, wanted]) =>
-        Array.isArray(wanted) ? isInRange(player.getKnob(id), wanted) : player.getKnob(id) === wanted,
-      ) &&
-      commands.every((goal) => given.some((step) => step.at <= at && matchesGoal(step.command, goal))) &&
+      Object.entries(knobs).every(([id, wanted]) => matchesKnobGoal(player.getKnob(id), wanted)) &&
+      commands.every((goal) => given.some((command) => matchesGoal(command, goal))) &&
       Object.entries(numbers).every(([name, range]) => isInRange(player.result().numbers[name], range))
     );
   }

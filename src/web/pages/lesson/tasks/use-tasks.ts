@@ -1,13 +1,15 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
-import type { Task } from '#/course/schema/lesson';
-import type { Player } from '#/web/player';
+import { addDoneTasks } from '#/web/progress/progress';
+import { useLessonProgress } from '#/web/progress/use-progress';
 import { useEntrySnapshot, useToast } from '#/web/ui';
+import { useLesson } from '../LessonContext';
 import { takeOpeningSnapshot } from './opening-snapshot';
 import { TaskRunner } from './task-runner';
 
-/** Runs the tasks of an opening, and keeps them and the stage across Back and reload. */
-export function useTasks(player: Player, tasks: readonly Task[]) {
-  const [runner] = useState(() => new TaskRunner(player, tasks));
+/** Runs the tasks of the lesson's opening. Saves their ticks, and keeps the active task and the stage across Back and reload. */
+export function useTasks() {
+  const { introPlayer: player, data, slug, updateProgress } = useLesson();
+  const [runner] = useState(() => new TaskRunner(player, data.tasks));
   useEffect(() => runner.watch(), [runner]);
 
   const toast = useToast();
@@ -26,5 +28,11 @@ export function useTasks(player: Player, tasks: readonly Task[]) {
   }, [player, runner, stored, toast]);
 
   const { subscribe, getState } = runner.store;
-  return { runner, ...useSyncExternalStore(subscribe, getState, getState) };
+  const state = useSyncExternalStore(subscribe, getState, getState);
+  const { active, status } = state;
+  useEffect(() => {
+    if (status === 'answered' && active > 0) updateProgress((lesson) => addDoneTasks(lesson, [active]));
+  }, [active, status, updateProgress]);
+  const { isStoryFinished, doneTasks } = useLessonProgress(slug);
+  return { ...state, runner, done: isStoryFinished ? [0, ...doneTasks] : doneTasks };
 }
