@@ -51,7 +51,7 @@ export const tasks = [
   {
     text: 'Reviews is fast again, and the pool is shared. Pull the link to Reviews. How little delay makes orders fail?',
     answer:
-      'Orders fail as soon as the reviews hold the 6 shared workers long enough for a queue to build up.',
+      'A small delay is enough: reviews hold their workers for longer, until the shared queue overflows.',
     setup: { slower: 1 },
     drags: 'link',
     commands: [{ verb: 'rule', nodes: ['shop', 'reviews'] }],

@@ -39,7 +39,7 @@ export const tasks = [
   },
   {
     text: 'Draw a line across the link between B and C. Can four servers survive a liar and a broken link?',
-    answer: 'No: silence counts as “don’t pay”, so the honest servers count different votes and disagree.',
+    answer: 'No: the cut is one fault too many, so the honest servers count different votes and disagree.',
     setup: { 'fourth-server': true },
     drags: 'line',
     commands: [{ verb: 'cut', nodes: ['B', 'C'] }],

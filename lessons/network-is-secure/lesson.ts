@@ -57,7 +57,7 @@ export const tasks = [
   },
   {
     text: 'You still pose as Sam. Turn on **Certificate**. What does the phone do now?',
-    answer: 'It rejects you, because your key isn’t the one in Sam’s certificate.',
+    answer: 'It rejects you, because no trusted certificate says that your key is Sam’s.',
     setup: { mac: true, attack: 'impersonate' },
     knobs: { certificate: true },
   },

@@ -49,7 +49,7 @@ export const tasks = [
   {
     text: 'The shop uses the outbox. Drop the warehouse’s answer “got Ann’s”. How many lamps does Ann get?',
     answer:
-      'A lost answer means extra lamps: the outbox repeats the order, and the warehouse ships every repeat.',
+      'Ann gets at least 2 extra lamps: the outbox repeats her order, and the warehouse ships every repeat.',
     setup: { notification: 'outbox' },
     atUs: 600 * ms,
     commands: [{ verb: 'drop', nodes: ['warehouse'] }],

@@ -62,7 +62,8 @@ export const tasks = [
   },
   {
     text: 'Draw lines to cut links, and try to make Bob read 0 after Alice sees “saved”. Why can’t you?',
-    answer: 'Every majority includes a voter that has the write, so Bob reads “pizza” or gets no answer.',
+    answer:
+      'Every majority has a voter that rejects candidates without the write, so Bob reads “pizza” or gets no answer.',
     drags: 'line',
     commands: [{ verb: 'cut' }],
   },

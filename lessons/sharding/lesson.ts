@@ -30,7 +30,8 @@ export const tasks = [
   },
   {
     text: 'Lower **Viral share**. How popular may one video be before comments are rejected?',
-    answer: 'It may get about 20 % of the comments here, because a single shard must handle them all.',
+    answer:
+      'It may get about 20 % of the comments here, because one shard handles that video and its others.',
     setup: { placement: 'ring' },
     knobs: { hot: [10, 100] },
     numbers: { rejected: [0, 0], confirmed: [400, 400] },

@@ -45,7 +45,7 @@ export const tasks = [
   { text: 'Watch the story. What happens to Ann’s pizza?' },
   {
     text: 'Set **Version of a plan** to *One per phone*. A1 is Ann’s first change. What is kept?',
-    answer: 'Both pizza and sushi are kept, because each version has a count that the other lacks.',
+    answer: 'Both pizza and sushi are kept, because each version has a change that the other hasn’t seen.',
     knobs: { version: 'siblings' },
     numbers: { plans: [2, 2] },
   },

@@ -267,15 +267,16 @@ describe('timeline', () => {
 });
 
 describe('errors', () => {
-  test('shows a simulation error in place of the result, and clears it on undo', () => {
+  test('explains a simulation error in place of the result, and clears it on undo', () => {
     const run = createPlayer();
     const { query } = mount(run);
     // Validation normally rejects a negative duration. Here it reaches the simulator, which throws.
     act(() => void run.dispatch({ verb: 'set', param: 'workUs', value: -1 }));
     act(() => seekToEnd(run));
-    expect(query('[data-part=result]').textContent).toContain('must be whole microseconds');
-    act(() => run.tries?.undo());
+    expect(query('[data-part=result]').textContent).toContain('can’t continue this run');
     expect(query('[data-part=result]').textContent).not.toContain('microseconds');
+    act(() => run.tries?.undo());
+    expect(query('[data-part=result]').textContent).not.toContain('can’t continue');
   });
 
   test('says why a command was rejected', () => {
