@@ -80,7 +80,7 @@ for (const [name, restorePage] of Object.entries({ Back: leaveAndGoBack, reload 
     await page.goto('chaos/');
     await waitForPage(page);
     await page.getByLabel('Protocol', { exact: true }).selectOption('two-phase-commit-tla');
-    await page.getByText('More settings').click();
+    await page.locator('summary').getByText('More settings').click();
     await page.getByLabel('Scenario', { exact: true }).selectOption('two-phase-commit-tla');
     await page.getByLabel('Bug', { exact: true }).selectOption('forgets');
     await button(page, 'Search for a run that breaks it').click();

@@ -12,7 +12,7 @@ test("finds a mutant's bug, marks the violation and shares the run by link", { t
   await page.goto('chaos/');
   await waitForPage(page);
   await page.getByLabel('Protocol', { exact: true }).selectOption('two-phase-commit-tla');
-  await page.getByText('More settings').click();
+  await page.locator('summary').getByText('More settings').click();
   await page.getByLabel('Scenario', { exact: true }).selectOption('two-phase-commit-tla');
   await page.getByLabel('Bug', { exact: true }).selectOption('forgets');
   await button(page, 'Search for a run that breaks it').click();
@@ -43,7 +43,7 @@ async function openFuzzLab(page: Page): Promise<void> {
   await page.goto('chaos/');
   await waitForPage(page);
   await expect(getByPart(page, 'counterexample')).toBeVisible();
-  await page.getByText('More settings').click();
+  await page.locator('summary').getByText('More settings').click();
 }
 
 test('opens on a counterexample, without moving the focus', async ({ page }) => {

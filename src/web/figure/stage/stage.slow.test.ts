@@ -20,9 +20,9 @@ import { createStageModel, findRoute, type StageLink } from './stage-model';
 const MS = 1_000;
 const SECOND = 1_000_000;
 const [BROWSER, PAYMENT, LINK] = [
-  [110, 156],
-  [650, 156],
-  [250, 156],
+  [183, 176],
+  [660, 176],
+  [300, 176],
 ] as const;
 
 async function setUp(slug: string, variant: Variant = {}) {
@@ -278,11 +278,11 @@ describe('tries', () => {
   it('applies a link that is pulled in mid-run to the whole try, and nothing if the pull is cancelled', async () => {
     const { run, drag, getModel, getCommands } = await setUp('neither', { knobs: { 'replies-lost': 0 } });
     run.seek(80 * MS);
-    previewSetting(run, findDrag(run, getModel(), [LINK, [250, 100]], null)?.setting ?? {});
+    previewSetting(run, findDrag(run, getModel(), [LINK, [300, 120]], null)?.setting ?? {});
     expect(run.result().numbers.unanswered).toBe(1);
     run.tries?.cancelPreview();
     expect([run.now(), getCommands()]).toEqual([80 * MS, []]);
-    drag(LINK, [250, 100]);
+    drag(LINK, [300, 120]);
     expect([run.now(), getCommands()]).toEqual([0, ['rule 0']]);
   });
 
@@ -291,9 +291,9 @@ describe('tries', () => {
       knobs: { 'replies-lost': 0, timeout: 1000 },
     });
     run.seek(85 * MS);
-    click([380, 145]);
+    click([415, 165]);
     play();
-    drag(LINK, [250, 120]);
+    drag(LINK, [300, 140]);
     play();
     const drop = run.trace().find((entry) => entry.type === 'dropped');
     expect(drop).toMatchObject({ kind: 'receipt', reason: 'dropped manually' });
@@ -304,7 +304,7 @@ describe('tries', () => {
   it('leaves a drop whose message was never sent off the tile, but keeps it for the next try', async () => {
     const { run, click, drag, play, getTiles } = await setUp('neither', { knobs: { 'replies-lost': 0 } });
     run.seek(85 * MS);
-    click([380, 145]);
+    click([415, 165]);
     play();
     drag([380, 40], [380, 300]);
     play();
