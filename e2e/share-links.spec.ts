@@ -38,7 +38,7 @@ function recordFrames(): void {
       [...document.querySelectorAll(`main :is(${selector})`)].filter(isVisible);
     const results = findVisible('[data-part=result] [role=status]').map(({ textContent }) => textContent);
     record(frameLog.results, results.join(' | '));
-    const controls = findVisible('[data-part=primary-controls] input, select').map(
+    const controls = findVisible('[data-part=primary-controls] :is(input, select)').map(
       (element) => (element as HTMLInputElement).value,
     );
     record(frameLog.settings, controls.join(' '));

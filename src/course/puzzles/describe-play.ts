@@ -116,7 +116,7 @@ function formatFault(play: Play, fault: Fault): string {
 }
 
 /** Who played the network: the learner, the lab, or chance. */
-export type Actor = 'You' | 'The lab' | 'The network';
+export type Actor = 'You' | 'The attacker' | 'The network';
 
 /**
  * Labels the act to which a win is owed. The label stands beside its message or node.

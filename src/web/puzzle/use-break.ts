@@ -46,7 +46,7 @@ export function useBreak({ loaded, saved, onChange, isGuided, isExam }: PuzzlePa
   const isHopeless = !isWon && (deadEnd !== null || play.listMoves().length === 0);
   const isLost = isHopeless && isOutOfMoves(play, solution.moves.length);
   const hasEnded = (playback ? playback.state === 'ended' : isWon || isLost) && shown === watched;
-  const actor = saved.hasGivenUp ? 'The lab' : 'You';
+  const actor = saved.hasGivenUp ? 'The attacker' : 'You';
   const result = useMemo(
     () => (hasEnded ? getResult(puzzle, watched, actor) : undefined),
     [hasEnded, puzzle, watched, actor],

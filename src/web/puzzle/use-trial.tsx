@@ -55,7 +55,7 @@ export function useTrial(
     const judge = attack.createJudge();
     const isBroken = (other: Judge) => failsTrial(trial, other);
     const act = isBroken(judge) ? findDecisiveAct(attack, isBroken) : null;
-    return { outcome: getTrialOutcome(puzzle, trial, judge), act, actor: 'The lab' };
+    return { outcome: getTrialOutcome(puzzle, trial, judge), act, actor: 'The attacker' };
   }, [hasEnded, attack, puzzle, trial]);
   const outcome = hasEnded ? (result ?? ending)?.outcome : undefined;
 

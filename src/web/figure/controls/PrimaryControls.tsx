@@ -38,13 +38,15 @@ function ActionButton({ action, className }: { action: Action; className: string
 export interface PrimaryControlsProps {
   /** A phone hides all other controls. */
   needed?: TaskControls | null;
+  /** The ids of a task's knobs. On a phone they stay first, so that no other slider takes their place at its end. */
+  taskKnobs?: readonly string[] | undefined;
   /** Shows all of the scenario's actions. */
   isLab?: boolean | undefined;
   /** Hides all but the first knob, which sets the story's failure, and keeps their places. */
   isCalm?: boolean;
 }
 
-export function PrimaryControls({ isLab = false, isCalm = false, needed }: PrimaryControlsProps) {
+export function PrimaryControls({ isLab = false, isCalm = false, needed, taskKnobs }: PrimaryControlsProps) {
   const run = useRun();
   const layout = useMemo(() => layOutSettings(run.scenario, isLab), [run, isLab]);
   if (layout.knobs.length === 0 && layout.actions.length === 0) return null;
@@ -57,6 +59,7 @@ export function PrimaryControls({ isLab = false, isCalm = false, needed }: Prima
           key={knob.id}
           className={cx(
             styles.control,
+            taskKnobs?.includes(knob.id) && styles.own,
             isCalm && knob !== failureKnob && styles.deferred,
             needed && !needed.knobs.includes(knob.id) && styles.unneeded,
           )}

@@ -315,7 +315,12 @@ export function StageFigure({
       )}
       <div className={styles.settings}>
         {!locked && isPartVisible('controls') && (
-          <PrimaryControls needed={needed} isLab={isLab} isCalm={isFirstStory} />
+          <PrimaryControls
+            needed={needed}
+            taskKnobs={task?.controls?.knobs}
+            isLab={isLab}
+            isCalm={isFirstStory}
+          />
         )}
       </div>
       {task && <div className={cx(styles.task, isCalm && styles.deferred)}>{task.text}</div>}
