@@ -19,7 +19,7 @@ import { NarrationText } from './NarrationText';
 const STATUS_NOTES = {
   open: '',
   missed: 'This run doesn’t answer the question yet.',
-  diverged: 'This run has changes that the task didn’t ask for. Press Reset to return to the task.',
+  diverged: 'You changed something else. Press Reset to return to the task.',
 };
 
 interface TaskListProps {
@@ -151,8 +151,15 @@ export function Intro({ children }: IntroProps) {
             Task {active + 1}
             {isAnswered ? ' ✓' : ':'}
           </b>{' '}
-          <TaskText text={data.tasks[active]?.text ?? ''} />
-          {feedback}
+          {/* A phone has no room for both, and the task can't be done until Reset anyway. */}
+          {status === 'diverged' ? (
+            <span key={status}>{feedbackText}</span>
+          ) : (
+            <span key={active}>
+              <TaskText text={data.tasks[active]?.text ?? ''} />
+              {feedback}
+            </span>
+          )}
         </p>
         <IconButton
           label={following === 0 ? 'Go to the article' : `Go to task ${following + 1}`}
