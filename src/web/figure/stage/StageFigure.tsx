@@ -234,6 +234,7 @@ export function StageFigure({
         isPresenting && styles.presenting,
         isLab && styles.lab,
         task?.controls && !isPresenting && styles.inTask,
+        needed && needed.knobs.length + needed.actions.length > 0 && styles.needsSetting,
         isCalm && styles.calm,
       )}
       onKeyDown={onKeyDown}
