@@ -183,6 +183,7 @@ function scanTruncatedLabels(root: Element): string[] {
   }
   const context = document.createElement('canvas').getContext('2d') as CanvasRenderingContext2D;
   for (const select of root.querySelectorAll('select')) {
+    if (!select.checkVisibility()) continue;
     const { fontWeight, fontSize, fontFamily, paddingLeft, paddingRight } = getComputedStyle(select);
     context.font = `${fontWeight} ${fontSize} ${fontFamily}`;
     const room = select.clientWidth - Number.parseFloat(paddingLeft) - Number.parseFloat(paddingRight);
