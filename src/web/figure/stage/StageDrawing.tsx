@@ -34,8 +34,9 @@ const listBodies = ({ nodes }: StageModel): readonly Box[] => nodes.map(({ place
 /** Returns the boxes of the texts, dials and faces, which a tag must not cover. */
 const listContent = ({ marks }: StageModel): readonly Box[] =>
   marks.flatMap((mark): Box[] => {
-    if (mark.type === 'dial' || mark.type === 'person')
-      return [{ at: mark.at, size: [0.7 * mark.size, 0.8 * mark.size] }];
+    // Only the face counts, so that a tag covers a person's shirt rather than their name.
+    if (mark.type === 'person') return [{ at: mark.at, size: [0.4 * mark.size, 0.2 * mark.size] }];
+    if (mark.type === 'dial') return [{ at: mark.at, size: [0.7 * mark.size, 0.8 * mark.size] }];
     if ((mark.type !== 'text' && mark.type !== 'token') || !mark.text) return [];
     const { centre, width, height } = getTextBox(mark);
     return [{ at: move(mark.at, centre), size: [width, height] }];
@@ -220,7 +221,7 @@ export function StageTags({ model, isRepairable = false }: { model: StageModel; 
           size: [, height],
         },
       }) => {
-        const offsets = [0, 9, -height, -height - 9].map((dy) => -height / 2 - dy);
+        const offsets = [0, 9, -height, -height - 9, -height + 9].map((dy) => -height / 2 - dy);
         return tag
           ? place(
               tag.text,
