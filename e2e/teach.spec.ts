@@ -39,7 +39,9 @@ test('a teacher assigns work, and grades three files of which one is damaged', a
   await page.evaluate(() => history.go(-3));
   await expect(page.getByLabel('Title')).toHaveValue('Week 1');
   const source = readFileSync(new URL('../lessons/outbox/exercise/solution.js', import.meta.url), 'utf8');
-  const exercises = [{ slug: 'outbox', source, hints: 0, hasViewedSolution: false }];
+  const exercises = [
+    { slug: 'outbox', source, hints: 0, hasViewedSolution: false, hasComparedSolution: false },
+  ];
   const texts = [
     ann.text,
     ann.text.slice(0, 60),
@@ -62,9 +64,9 @@ test('a teacher assigns work, and grades three files of which one is damaged', a
   expect(annRow).toContain(`"Week 1","0","${maximum}"`);
   expect(bobRow).toContain(`"Week 1","1","${maximum}"`);
   expect(csv.text.trimEnd().split('\r\n').slice(1)).toEqual([
-    expect.stringMatching(/^"Ann Lee","S1".*"No work on.*"not started","","0","yes","no"$/),
+    expect.stringMatching(/^"Ann Lee","S1".*"No work on.*"not started","","0","yes","no"(,"")+$/),
     expect.stringMatching(/^"","","1.json","The file is damaged/),
-    expect.stringMatching(/^"Bob".*"passed","","0","no","no"$/),
+    expect.stringMatching(/^"Bob".*"passed","","0","no","no"(,"")+$/),
   ]);
 });
 

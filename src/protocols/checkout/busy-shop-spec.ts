@@ -211,8 +211,13 @@ const oneParcel: LivenessProperty<Report> = {
     const waiting = isInOutbox
       ? `${formatCount(missing, 'parcel waits', 'parcels wait')} in the outbox.`
       : `${formatCount(missing, 'parcel hasn’t', 'parcels haven’t')} shipped.`;
-    const parcels = isPermanent ? `${formatCount(missing, 'paid parcel')} will never ship.` : waiting;
-    const text = paidWithError > missing ? `${paidWithError} paid but saw an error. ${parcels}` : parcels;
+    // A permanent loss is the greater harm, and may be found in a repaired copy, whose errors the run doesn't have.
+    if (isPermanent)
+      return {
+        text: `${formatCount(missing, 'paid parcel')} will never ship.`,
+        involved: involved.unshipped,
+      };
+    const text = paidWithError > missing ? `${paidWithError} paid but saw an error. ${waiting}` : waiting;
     return { text, involved: involved.unshipped };
   },
   mayRecover: ({ mayShip }) => mayShip,
