@@ -15,6 +15,7 @@ export default definePuzzles({
     'C needs “pay” from both B and D. Where would B and D get their second “pay”?',
     'Let B and D hear from A and report to C, but not to each other. Then wait.',
   ],
+  isOptional: true,
   scenario,
   variant: {
     knobs: { 'fourth-server': true },

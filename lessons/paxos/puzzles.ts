@@ -82,6 +82,7 @@ export default definePuzzles(
       'Bob proposes his own name only if two promises report no name. What stops Ann after that?',
       'Let S2 and S3 promise #2. Restart S2 just before Ann’s name reaches it.',
     ],
+    isOptional: true,
     scenario,
     variant: { workload, params: { ...params, mutant: 'forgets-its-promise' } },
     network: {

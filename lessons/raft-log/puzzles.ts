@@ -116,6 +116,7 @@ export default definePuzzles(
       'S3’s log ends in term 2. What may S2 store, and still vote for S3?',
       'Give S2 the pizza, but not the entry after it. S3 starts an election only after it has heard of term 3.',
     ],
+    isOptional: true,
     scenario: {
       ...scenario,
       knobs: lessonScenario.knobs.filter(({ id }) => id === 'election-min'),

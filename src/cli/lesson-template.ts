@@ -304,15 +304,15 @@ WRITE what follows from it.
 
 WRITE the explanation. This is called <Term>WRITE a word that this lesson introduces</Term>.
 
-## Quiz
-
-<Quiz />
-
 <Pitfalls title="WRITE whose system, what and when">
 
 WRITE what happened to a real system. Cite the source below.
 
 </Pitfalls>
+
+## Quiz
+
+<Quiz />
 
 <Limitations>
 

@@ -32,7 +32,8 @@ export interface LoadedPuzzle<Kind extends Puzzle = Puzzle> {
 }
 
 /** What is known of a puzzle without loading it. */
-export interface ListedPuzzle extends Pick<Puzzle, 'id' | 'replaces' | 'kind' | 'title' | 'concept'> {
+export interface ListedPuzzle
+  extends Pick<Puzzle, 'id' | 'replaces' | 'kind' | 'title' | 'concept' | 'isOptional'> {
   /** The lesson's slug. */
   readonly lesson: string;
   /** The fewest moves that win a Break. Null for a Defend. */

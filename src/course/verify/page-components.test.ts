@@ -34,3 +34,16 @@ it.each(['Reconcile', 'constructor'])('rejects <%s> and reports the line', (comp
   expect(verdict).toBe('failed');
   expect(detail).toContain(`Line 7: there is no <${component}>.`);
 });
+
+it('rejects a question whose section follows the quiz', () => {
+  const verify = (...sections: string[]) => verifyPage({ components: [], sections }, data);
+  expect(verify('Lost replies', 'Quiz', 'More').verdict).toBe('passed');
+  expect(verify('Quiz', 'Lost replies').detail).toContain('Question which needs "Lost replies"');
+});
+
+it('rejects an incident that follows the quiz', () => {
+  const components = ['Quiz', 'Pitfalls'].map((component, i) => ({ component, attributes: {}, line: i + 1 }));
+  expect(verifyPage({ components, sections: ['Lost replies'] }, data).detail).toContain(
+    'Line 2: move <Pitfalls> before <Quiz>.',
+  );
+});

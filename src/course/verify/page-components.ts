@@ -29,6 +29,9 @@ const componentNames = [
 ] as const;
 export type PageComponentName = (typeof componentNames)[number];
 
+const QUIZ_HEADING = 'Quiz';
+const PAGE_ORDER: readonly string[] = ['Intro', 'Pitfalls', 'Quiz', 'InProduction', 'Limitations', 'Sources'];
+
 export function verifyPage(
   { components: usages, sections }: PageOutline,
   data: LessonParts,
@@ -40,14 +43,32 @@ export function verifyPage(
       ({ component, line }) =>
         `Line ${line}: there is no <${component}>.${formatSuggestion(component, componentNames)}`,
     );
-  errors.push(...validatePictureUsages(usages, pictures), ...validateNarration(data));
+  errors.push(
+    ...validatePictureUsages(usages, pictures),
+    ...validateNarration(data),
+    ...validateOrder(usages),
+  );
+  const quizIndex = sections.indexOf(QUIZ_HEADING);
   for (const { id, section } of [data.prediction ?? [], data.quiz, data.reserve ?? []].flat()) {
     if (!sections.includes(section))
       errors.push(
         `Question ${id} links to "${section}", which is not a heading.${formatSuggestion(section, sections)}`,
       );
+    else if (quizIndex >= 0 && sections.indexOf(section) > quizIndex)
+      errors.push(
+        `Question ${id} needs "${section}", which is optional reading. Move what it needs before the quiz.`,
+      );
   }
   return failIfAny(errors, `The page uses ${usages.length} components, and all their references resolve.`);
+}
+
+/** Only a component's first use counts, so an advanced section may have an incident of its own. */
+function validateOrder(usages: readonly ComponentUsage[]): readonly string[] {
+  const parts = PAGE_ORDER.flatMap((name) => usages.find(({ component }) => component === name) ?? []);
+  return parts.flatMap(({ component, line }, i) => {
+    const next = parts[i + 1];
+    return next && next.line < line ? `Line ${line}: move <${component}> before <${next.component}>.` : [];
+  });
 }
 
 /** The intro's figure plays the default run, so the story and the prediction must be about that run. */

@@ -35,10 +35,10 @@ const scenarios = Object.values(content.scenarios).map(({ name, protocol, term }
 const puzzles: LabIndex['puzzles'] = [];
 for (const { slug, puzzles: own = [] } of raw.lessons)
   for (const { puzzle, solution } of own) {
-    const { id, replaces, kind, title, concept } = puzzle;
+    const { id, replaces, kind, title, concept, isOptional } = puzzle;
     const par = kind === 'break' && solution ? solution.moves.length : null;
     const difficulty = rateDifficulty(solution ?? { moves: [] });
-    puzzles.push({ id, replaces, lesson: slug, kind, title, concept, par, difficulty });
+    puzzles.push({ id, replaces, lesson: slug, kind, title, concept, isOptional, par, difficulty });
   }
 
 const BUCKET_US = 100_000;

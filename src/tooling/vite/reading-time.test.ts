@@ -8,7 +8,7 @@ it('estimates reading and practice separately, to the nearest five minutes and a
   expect(estimateMinutes({ ...empty, words: 2_200, pictures: 1 })).toEqual({ reading: 15, practice: 5 });
 });
 
-it('counts only visible words and questions', () => {
+it('counts only the visible words and questions of the main path', () => {
   const page = [
     '---\ntitle: Not these words\n---',
     '## Two words',
@@ -16,7 +16,11 @@ it('counts only visible words and questions', () => {
     'A [link to a paper](https://example.org/not-this) that isn’t long.',
     '</Intro>',
     '<Picture name="a" />',
-    '<InProduction>\n\nTwo more.\n\n</InProduction>',
+    '<Pitfalls title="A">\n\nTwo more.\n\n</Pitfalls>',
+    '<Quiz />',
+    '## Optional',
+    '<Picture name="b" />',
+    '<InProduction>\n\nNot these.\n\n</InProduction>',
     '<Sources>\n\n- Not these either.\n\n</Sources>',
   ].join('\n\n');
   const quiz = [

@@ -32,15 +32,16 @@ export function estimateMinutes({
   };
 }
 
-/** Measures a lesson from its MDX source and its data source. */
+/** Measures a lesson's main path, which ends at the quiz, from its MDX source and its data source. */
 export function measureLesson(mdxSource: string, dataSource: string): LessonLength {
   const count = (source: string, pattern: RegExp) => source.match(pattern)?.length ?? 0;
+  const mainPath = mdxSource.replace(/<Quiz\b[\s\S]*/, '');
   const tasksSource = /^export const tasks\b[\s\S]*?\];$/m.exec(dataSource)?.[0] ?? '';
   const taskTexts = tasksSource.match(/(?<=\btext: ')[^']*/g) ?? [];
   return {
-    words: countWords([mdxSource, ...taskTexts].join('\n')),
-    pictures: count(mdxSource, /<Picture\b/g),
-    snippets: count(mdxSource, /<Snippet\b/g),
+    words: countWords([mainPath, ...taskTexts].join('\n')),
+    pictures: count(mainPath, /<Picture\b/g),
+    snippets: count(mainPath, /<Snippet\b/g),
     storySteps: count(dataSource, /^\s*step\(/gm),
     questions: count(dataSource.replace(/^export const reserve\b[\s\S]*?\];$/m, ''), /\bask\.\w+\(/g),
   };

@@ -9,7 +9,7 @@ import { getRemainingActivities, type LessonProgress } from '#/web/progress/prog
 import { getProgressStore, useLessonProgress } from '#/web/progress/use-progress';
 import { ExclusivePlayback } from './players/exclusive-playback';
 import { createPlayer } from './players/use-player';
-import { useQuizSteps } from './quiz/use-quiz-steps';
+import { isLeftToDo, useQuizSteps } from './quiz/use-quiz-steps';
 
 /** A lesson with everything loaded that its first render needs. See `prepareLesson`. */
 export interface PreparedLesson {
@@ -46,7 +46,7 @@ export interface LessonProviderProps {
 export function LessonProvider({ lesson, slug, base = '../../', children }: LessonProviderProps) {
   const [context] = useState(() => createLesson(lesson, slug, base));
   const progress = useLessonProgress(slug);
-  const isQuizFinished = useQuizSteps(slug, lesson.data.quiz).every(({ mark }) => mark !== 'open');
+  const isQuizFinished = !useQuizSteps(slug, lesson.data.quiz).some(isLeftToDo);
   const hasJustFinished = !progress.isDone && getRemainingActivities(progress, isQuizFinished).length === 0;
 
   useEffect(() => {

@@ -73,14 +73,14 @@ const docs: ComponentDocs = {
     example: '<Checklist />',
   },
   Pitfalls: {
-    description: 'An incident in a real system. Cite it under Sources.',
+    description: 'An incident in a real system, as the last thing before the quiz. Cite it under Sources.',
     reads: [],
     props: { title: 'The system, the incident and its date.', children: 'What happened.' },
     example: '<Pitfalls title="Charged, and charged again: Twilio, 18 July 2013">\n\nProse.\n\n</Pitfalls>',
   },
   InProduction: {
     description:
-      'The bug and its fix as code, the setting in one or two real systems, and the symptom. It ends with the `errors` of the front matter. It follows Pitfalls, and counts towards neither the word limit nor the reading time.',
+      'The bug and its fix as code, the setting in one or two real systems, and the symptom. It ends with the `errors` of the front matter. It follows the quiz and any advanced sections.',
     reads: [],
     props: { children: 'A few sentences, Snippets, Settings and a Symptom.' },
     example: '<InProduction>\n\nLook for code that treats a timeout as a failure.\n\n</InProduction>',
@@ -126,7 +126,7 @@ const docs: ComponentDocs = {
   },
   Quiz: {
     description:
-      'The lesson’s practice, under the heading “Quiz”: its puzzles and then its questions, one at a time. The last step shows the takeaways and the next lesson.',
+      'The lesson’s practice, under the heading “Quiz”: its puzzles, its questions and then any puzzles with `isOptional`, one at a time. If the first puzzle is rated hard, the first question comes before it. The quiz ends the main path: later sections are optional, don’t count as reading time, and can’t be a question’s `section`. The recap links to them, after the takeaways and the next lesson.',
     reads: ['quiz'],
     props: {},
     example: '<Quiz />',

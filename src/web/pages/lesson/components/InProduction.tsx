@@ -7,12 +7,17 @@ import styles from './InProduction.module.css';
 
 export const ErrorMessagesContext = createContext<readonly ErrorMessage[]>([]);
 
+export const PRODUCTION_ID = 'in-production';
+
 export function InProduction({ children }: { children: ReactNode }) {
-  const id = 'in-production';
   const errors = useContext(ErrorMessagesContext);
   return (
-    <section className={cx('prose', styles.section)} aria-labelledby={id} data-part="in-production">
-      <h2 id={id}>In production</h2>
+    <section
+      className={cx('prose', styles.section)}
+      aria-labelledby={PRODUCTION_ID}
+      data-part="in-production"
+    >
+      <h2 id={PRODUCTION_ID}>In production</h2>
       {children}
       {errors.length > 0 && <ErrorMessages errors={errors} />}
     </section>

@@ -51,7 +51,7 @@ export function PrintedPuzzles({ puzzles }: { puzzles: readonly LoadedPuzzle[] }
       {puzzles.map(({ puzzle, ...rest }, i) => (
         <div key={puzzle.id} className={styles.puzzle}>
           <div className="prose">
-            <h3>{`Puzzle ${i + 1}: ${puzzle.title}`}</h3>
+            <h3>{`Puzzle ${i + 1}${puzzle.isOptional ? ' (optional)' : ''}: ${puzzle.title}`}</h3>
             <p>{puzzle.rules}</p>
             {listDetails(puzzle).map(([label, items]) => (
               <p key={label}>

@@ -55,7 +55,9 @@ export function Quiz() {
   const [index, setIndex] = useState<number | null>(null);
   const [isResultPending, setIsResultPending] = useState(false);
   const recapIndex = steps.length;
-  const firstOpenIndex = steps.findIndex(({ mark, isPlayed }) => mark === 'open' || !isPlayed);
+  const firstOpenIndex = steps.findIndex(
+    ({ mark, isPlayed, isOptional }) => !isOptional && (mark === 'open' || !isPlayed),
+  );
   // Chosen once, so that a finished step stays on screen.
   if (index === null && isProgressLoaded) setIndex(firstOpenIndex < 0 ? recapIndex : firstOpenIndex);
   const activeIndex = index ?? 0;
@@ -77,9 +79,15 @@ export function Quiz() {
   }, [recapIndex]);
 
   const puzzleTitles = steps.flatMap(({ kind, title }) => (kind === 'puzzle' ? title : []));
+  // The recap offers the optional steps.
+  const nextStep = steps.slice(activeIndex + 1).find(({ isOptional }) => !isOptional);
   const next = (
-    <Button variant="primary" data-part="next-step" onClick={() => goTo(activeIndex + 1)}>
-      {activeIndex + 1 < recapIndex ? `Next ${steps[activeIndex + 1]?.kind}` : 'See the recap'}
+    <Button
+      variant="primary"
+      data-part="next-step"
+      onClick={() => goTo(nextStep ? activeIndex + 1 : recapIndex)}
+    >
+      {nextStep ? `Next ${nextStep.kind}` : 'See the recap'}
     </Button>
   );
   return (
@@ -113,7 +121,7 @@ export function Quiz() {
             )}
             {isNear && isProgressLoaded && content && (
               <content.StepPanel
-                index={activeIndex}
+                step={step}
                 puzzles={content.puzzles}
                 next={next}
                 onPendingChange={setIsResultPending}

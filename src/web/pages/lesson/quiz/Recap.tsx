@@ -1,4 +1,4 @@
-/** The quiz's last step: the takeaways, what to revisit, what is left to do, and the next lesson. */
+/** The quiz's last step: the takeaways, what to revisit, what is left to do, the next lesson, and optional extras. */
 
 import { createContext, type ReactNode, useContext } from 'react';
 import { getHeadingId } from '#/course/heading-id';
@@ -9,12 +9,20 @@ import { useLessonProgress } from '#/web/progress/use-progress';
 import { Button, CheckIcon, ResetIcon } from '#/web/ui';
 import { useLesson } from '../LessonContext';
 import styles from './Quiz.module.css';
-import type { QuizStep } from './use-quiz-steps';
+import { isLeftToDo, type QuizStep } from './use-quiz-steps';
 
 export const RecapContext = createContext<{ takeaways: readonly string[]; nextLesson: ReactNode }>({
   takeaways: [],
   nextLesson: null,
 });
+
+export interface SectionLink {
+  readonly id: string;
+  readonly heading: ReactNode;
+}
+
+/** The sections after the quiz. */
+export const OptionalSectionsContext = createContext<readonly SectionLink[]>([]);
 
 interface RecapProps {
   steps: readonly QuizStep[];
@@ -23,7 +31,7 @@ interface RecapProps {
 
 function LessonStatus({ steps, onSelect }: RecapProps) {
   const progress = useLessonProgress(useLesson().slug);
-  const leftCount = steps.filter(({ mark }) => mark === 'open').length;
+  const leftCount = steps.filter(isLeftToDo).length;
   if (progress.isDone) {
     return (
       <p className={styles.finished}>
@@ -38,7 +46,7 @@ function LessonStatus({ steps, onSelect }: RecapProps) {
     story: 'Play the story',
     quiz: `Finish ${formatCount(leftCount, 'quiz step')}`,
   };
-  const showStepLeft = () => onSelect(steps.findIndex(({ mark }) => mark === 'open'));
+  const showStepLeft = () => onSelect(steps.findIndex(isLeftToDo));
   return (
     <nav aria-labelledby="left-to-do" className={styles.remaining}>
       <b id="left-to-do">Left to do</b>
@@ -85,6 +93,29 @@ function StepsToRevisit({ steps, onSelect }: RecapProps) {
   );
 }
 
+function OptionalExtras({ steps, onSelect }: RecapProps) {
+  const sections = useContext(OptionalSectionsContext);
+  if (sections.length === 0 && !steps.some(({ isOptional }) => isOptional)) return null;
+  return (
+    <nav aria-labelledby="optional-extras" className={styles.extras}>
+      <b id="optional-extras">Optional, if you want more</b>
+      {steps.map(
+        ({ id, title, isOptional }, i) =>
+          isOptional && (
+            <Button key={id} onClick={() => onSelect(i)}>
+              {title}
+            </Button>
+          ),
+      )}
+      {sections.map(({ id, heading }) => (
+        <a key={id} href={`#${id}`}>
+          {heading}
+        </a>
+      ))}
+    </nav>
+  );
+}
+
 export function Recap({ steps, onSelect }: RecapProps) {
   const { takeaways, nextLesson } = useContext(RecapContext);
   const { updateProgress } = useLesson();
@@ -111,6 +142,7 @@ export function Recap({ steps, onSelect }: RecapProps) {
             Answer the questions again
           </Button>
         )}
+        <OptionalExtras steps={steps} onSelect={onSelect} />
       </div>
     </>
   );

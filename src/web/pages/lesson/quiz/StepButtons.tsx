@@ -18,7 +18,8 @@ export function StepButtons({ steps, activeIndex, isResultPending, onSelect }: S
   return (
     <nav aria-label="Quiz steps" className={styles.steps}>
       {steps.map((step, i) => {
-        const { kind, id, title } = step;
+        const { kind, id, isOptional } = step;
+        const title = isOptional ? `${step.title} (optional)` : step.title;
         const mark = marks[i] ?? 'open';
         return (
           <button
@@ -26,6 +27,7 @@ export function StepButtons({ steps, activeIndex, isResultPending, onSelect }: S
             type="button"
             aria-label={formatMarkedName(`Step ${i + 1}: ${title}`, mark)}
             title={title}
+            data-optional={isOptional || undefined}
             {...getProps(i)}
           >
             <span>{mark === 'open' ? i + 1 : <MarkIcon mark={mark} />}</span>

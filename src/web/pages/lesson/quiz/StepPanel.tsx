@@ -11,21 +11,21 @@ import { formatLocalDate } from '#/web/progress/timestamps';
 import { useLessonProgress } from '#/web/progress/use-progress';
 import { QuestionPanel } from '#/web/question';
 import { useLesson } from '../LessonContext';
+import type { QuizStep } from './use-quiz-steps';
 
 interface StepPanelProps {
-  /** Counts the puzzles, and then the questions. */
-  index: number;
+  step: QuizStep;
   puzzles: readonly LoadedPuzzle[];
   next: ReactNode;
   onPendingChange: (isResultPending: boolean) => void;
 }
 
-export function StepPanel({ index, puzzles, next, onPendingChange }: StepPanelProps) {
+export function StepPanel({ step, puzzles, next, onPendingChange }: StepPanelProps) {
   const { slug, data, module, updateProgress } = useLesson();
   const progress = useLessonProgress(slug);
-  const loaded = puzzles[index];
+  const loaded = step.kind === 'puzzle' && puzzles.find(({ puzzle }) => puzzle.id === step.id);
   if (loaded) return <SavedPuzzle loaded={loaded} next={next} onPendingChange={onPendingChange} />;
-  const question = data.quiz[index - puzzles.length] as Question;
+  const question = data.quiz.find(({ id }) => id === step.id) as Question;
   return (
     <QuestionPanel
       question={question}

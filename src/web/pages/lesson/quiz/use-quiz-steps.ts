@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import type { ListedPuzzle } from '#/course/puzzles/solution';
 import type { Question } from '#/course/schema/quiz';
 import type { Mark } from '#/web/progress/credit';
 import {
@@ -7,6 +8,7 @@ import {
   getPuzzleMark,
   getPuzzleProgress,
   getQuestionMark,
+  type Progress,
 } from '#/web/progress/progress';
 import { getQuestionProgress } from '#/web/progress/question-progress';
 import { useAllProgress } from '#/web/progress/use-progress';
@@ -19,33 +21,56 @@ export interface QuizStep {
   readonly mark: Mark;
   /** False if it was started again, or only has the credit of one that it replaces. */
   readonly isPlayed: boolean;
+  /** The lesson can be finished without it. */
+  readonly isOptional: boolean;
   /** For a question, the heading of the section that explains it. */
   readonly section?: string;
 }
 
-/** Lists a lesson's puzzles, and then its questions. All are open until the progress has loaded. */
+export const isLeftToDo = ({ mark, isOptional }: QuizStep): boolean => mark === 'open' && !isOptional;
+
+/**
+ * Lists a lesson's puzzles, its questions, and then its optional puzzles. If the first puzzle is rated hard, the first
+ * question comes before it.
+ */
+export function listQuizSteps(
+  slug: string,
+  quiz: readonly Question[],
+  progress: Progress,
+): readonly QuizStep[] {
+  const lesson = getLessonProgress(progress, slug);
+  const toStep = (puzzle: ListedPuzzle): QuizStep => ({
+    kind: 'puzzle',
+    id: puzzle.id,
+    title: puzzle.title,
+    mark: getPuzzleMark(progress, puzzle),
+    isPlayed: getPuzzleProgress(progress, puzzle.id).moves.length > 0,
+    isOptional: puzzle.isOptional ?? false,
+  });
+  const questions = quiz.map(
+    (question): QuizStep => ({
+      kind: 'question',
+      id: question.id,
+      title: question.name,
+      mark: getQuestionMark(lesson, question),
+      isPlayed: getQuestionProgress(lesson, question.id).isFinished,
+      isOptional: false,
+      section: question.section,
+    }),
+  );
+  const puzzles = listLessonPuzzles(slug);
+  const required = puzzles.filter(({ isOptional }) => !isOptional);
+  const warmUpCount = required[0]?.difficulty === 'Hard' ? 1 : 0;
+  return [
+    ...questions.slice(0, warmUpCount),
+    ...required.map(toStep),
+    ...questions.slice(warmUpCount),
+    ...puzzles.filter(({ isOptional }) => isOptional).map(toStep),
+  ];
+}
+
+/** All steps are open until the progress has loaded. */
 export function useQuizSteps(slug: string, quiz: readonly Question[]): readonly QuizStep[] {
   const progress = useAllProgress() ?? emptyProgress;
-  return useMemo(() => {
-    const lesson = getLessonProgress(progress, slug);
-    return [
-      ...listLessonPuzzles(slug).map((puzzle): QuizStep => {
-        const { id, title } = puzzle;
-        const isPlayed = getPuzzleProgress(progress, id).moves.length > 0;
-        return { kind: 'puzzle', id, title, mark: getPuzzleMark(progress, puzzle), isPlayed };
-      }),
-      ...quiz.map((question): QuizStep => {
-        const { id, name, section } = question;
-        const isPlayed = getQuestionProgress(lesson, id).isFinished;
-        return {
-          kind: 'question',
-          id,
-          title: name,
-          mark: getQuestionMark(lesson, question),
-          isPlayed,
-          section,
-        };
-      }),
-    ];
-  }, [progress, slug, quiz]);
+  return useMemo(() => listQuizSteps(slug, quiz, progress), [progress, slug, quiz]);
 }

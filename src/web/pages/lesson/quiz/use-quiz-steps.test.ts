@@ -1,0 +1,21 @@
+import { puzzles } from 'virtual:lesson-puzzle-index';
+import { lessons } from 'virtual:lessons';
+import { expect, it } from 'vitest';
+import { neitherLesson } from '#/course/neither-lesson.fixture';
+import { emptyProgress } from '#/web/progress/progress';
+import { isLeftToDo, listQuizSteps } from './use-quiz-steps';
+
+const listSteps = (slug: string) => listQuizSteps(slug, neitherLesson.quiz, emptyProgress);
+
+it('starts no quiz with a hard or optional puzzle', () => {
+  const firstIds = lessons.map(({ slug }) => listSteps(slug)[0]?.id);
+  const openers = puzzles.filter(({ id }) => firstIds.includes(id));
+  expect(openers.map(({ id }) => id)).toContain('pay-twice');
+  expect(openers.filter(({ difficulty, isOptional }) => difficulty === 'Hard' || isOptional)).toEqual([]);
+});
+
+it('puts an optional puzzle last, and does not require it', () => {
+  const steps = listSteps('raft-log');
+  expect(steps.at(-1)?.id).toBe('figure-8');
+  expect(steps.filter(isLeftToDo)).toEqual(steps.slice(0, -1));
+});
