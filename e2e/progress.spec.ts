@@ -49,7 +49,7 @@ test('starts a quiz and then its lesson again, and keeps the first answer', asyn
   const lessons = {
     neither: {
       isDone: true,
-      questions: { 'slow-request': { responses: ['zero', 'two'], hints: 0, isFinished: true } },
+      questions: { 'slow-request': { responses: ['zero', 'three'], hints: 0, isFinished: true } },
       firstAnswers: { 'slow-request': attempt },
     },
     cap: { isDone: true },

@@ -25,7 +25,7 @@ export async function answerIncorrectly(page: Page, input: InputDriver): Promise
 /** Answers the twin that follows `answerIncorrectly`. */
 export async function answerCorrectly(page: Page, input: InputDriver): Promise<void> {
   await input.press(button(page, 'Try a similar case'));
-  await answer(page, input, 'two', 'success');
+  await answer(page, input, 'three', 'success');
 }
 
 export async function goToNextStep(page: Page, input: InputDriver): Promise<void> {

@@ -112,6 +112,12 @@ export const quiz = [
       variant: variants.zoomWithoutHeadroom,
       question:
         'The link carries 100 kB/s. The camera sends a 100 kB picture each second, but 300 kB from 20 s to 30 s. None is dropped. How late does the picture taken at 80 s arrive?',
+      isScale: true,
+      options: [
+        option('caught-up', 'About 1 s', numbers({ late: { atMost: 2 } })),
+        option('stays', 'About 6 s', numbers({ late: { atLeast: 5, atMost: 8 } })),
+        option('long', 'About 20 s', numbers({ late: { atLeast: 18, atMost: 23 } })),
+      ],
       key: 'long',
       because:
         'The burst left 2,000 kB waiting, which is 20 s of sending. With no bandwidth to spare, the link never caught up.',

@@ -129,6 +129,12 @@ export const quiz = [
       variant: variants.withSlowdown(2),
       question:
         'Six shared workers get 30 orders and 30 review requests per second. Each takes 50 ms, and up to 20 can queue. Now reviews slow down to 100 ms. How many orders fail?',
+      isScale: true,
+      options: [
+        option('none', 'None of them', numbers({ 'failed orders': 0 })),
+        option('some', 'Some of them', numbers({ 'failed orders': { atLeast: 1, atMost: 100 } })),
+        option('most', 'Almost all', numbers({ 'failed orders': { atLeast: 200 } })),
+      ],
       key: 'none',
       because: 'Reviews need 3 workers, and orders 1.5. Six are enough for both.',
     },

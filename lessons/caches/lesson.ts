@@ -125,6 +125,12 @@ export const quiz = [
       variant: variants.cacheDownSmallCrowd,
       question:
         'The cache, which uses leases, is down, so reads fall back to the database. It runs 8 queries at once, and rejects more. 12 visitors arrive together, and share no queries. How many get an error?',
+      isScale: true,
+      options: [
+        option('none', 'None', numbers({ rejectedQueries: 0 })),
+        option('few', 'Some, but fewer than half', numbers({ rejectedQueries: 4 })),
+        option('most', 'More than half', numbers({ rejectedQueries: 12 })),
+      ],
       key: 'few',
       because: 'No cache hands out a lease, so all 12 readers send a query. The database rejects 4.',
     },

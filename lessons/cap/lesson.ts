@@ -131,6 +131,15 @@ export const quiz = [
       variant: variants.readAfterReconnect,
       question:
         'A read needs any 2 of the 3 replicas. B was cut off while Alice took $60, so its copy says $100. Just as Bob asks B for the balance, B can reach A again, but not C. What does he get?',
+      options: [
+        option('old', 'The old balance, $100', run.returns('bob-reads', 100)),
+        option('new', 'The new balance, $40', run.returns('bob-reads', 40)),
+        option(
+          'error',
+          'An error, and no balance',
+          run.has({ type: 'completed', op: 'bob-reads', observation: 'error' }),
+        ),
+      ],
       key: 'new',
       because: 'B never answers from its copy alone. A and B are a majority, and A knows of the withdrawal.',
     },

@@ -146,6 +146,13 @@ export const quiz = [
       variant: variants.allTryTwice,
       question:
         'All of the database’s answers get lost. Web, orders and stock each try twice for every request that they get. A user tries one call twice. How many requests reach the database?',
+      isScale: true,
+      options: [
+        option('sum', '8', expectDatabaseRequests(8)),
+        option('sixteen', '16', expectDatabaseRequests(16)),
+        option('services', '27', expectDatabaseRequests(27)),
+        option('product', '54', expectDatabaseRequests(54)),
+      ],
       key: 'sixteen',
       because: 'Four layers each double the requests: 2 × 2 × 2 × 2.',
     },

@@ -142,6 +142,19 @@ export const quiz = [
       variant: variants.greeting,
       question:
         'The phones keep causal order. Ann has asked “Still used?”. Just after Bob sees that, he writes “Hi, all.”, and later “Yes.” Both reach Cem before her question. When does Cem see the greeting?',
+      isScale: true,
+      options: [
+        option('at-once', 'As soon as it arrives', run.inOrder(greetingShown, questionShown)),
+        option('after-question', 'Right after Ann’s question', [
+          run.inOrder(questionShown, greetingShown),
+          run.inOrder(greetingShown, variants.screenUpdate(variants.ANSWER)),
+        ]),
+        option(
+          'after-answer',
+          'Right after Bob’s “Yes.”',
+          run.inOrder(variants.screenUpdate(variants.ANSWER), greetingShown),
+        ),
+      ],
       key: 'after-question',
       because: 'Bob had seen the question, and the app can’t tell that the greeting isn’t a reply.',
     },

@@ -113,6 +113,16 @@ export const quiz = [
       variant: variants.withError(9, variants.commitWait),
       question:
         'Commit wait is 14 ms, but today A’s clock is 9 ms fast, and B’s is 9 ms slow. A saves “ordered”, and B saves “cancelled” 21 ms later. The later timestamp wins. What happens?',
+      options: [
+        option('right', 'Both servers keep “cancelled”.', bothCancelled),
+        option('error', 'The billing service gets an error.', [
+          run.has({ type: 'completed', node: 'bank', outcome: 'failed' }),
+        ]),
+        option('wrong', 'Both servers keep “ordered”.', [
+          bothOrdered,
+          run.has({ type: 'completed', node: 'bank', outcome: 'ok' }, 1),
+        ]),
+      ],
       key: 'right',
       because:
         'The writes are 21 ms apart, and the clocks only 18 ms. That was luck: the wait alone guarantees only 14 ms.',

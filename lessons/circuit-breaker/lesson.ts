@@ -115,6 +115,12 @@ export const quiz = [
       variant: variants.slowOpenLong,
       question:
         'Payments can handle 16 calls per second, and gets 20. Its queue grows until all calls fail: 13 % of customers can pay. You add a breaker that opens for 5 s if 5 of 10 calls fail. How many can pay now?',
+      isScale: true,
+      options: [
+        option('hardly', 'Under 20 %', numbers({ share: { atMost: 19 } })),
+        option('some', '20 % to 80 %', numbers({ share: { atLeast: 20, atMost: 80 } })),
+        option('most', 'Over 80 %', numbers({ share: { atLeast: 81 } })),
+      ],
       key: 'hardly',
       because:
         'The queue soon empties, but the breaker stays open. For most of the time, it rejects calls that Payments could handle.',
@@ -210,6 +216,12 @@ export const reserve = [
       variant: variants.flakyTolerant,
       question:
         'Payments works, but 40 % of requests get lost, so about 60 % of customers can pay. You add a breaker that opens for 1 s if 9 of the last 10 calls fail. How many can pay now?',
+      isScale: true,
+      options: [
+        option('more', 'More than 70 %', numbers({ share: { atLeast: 70 } })),
+        option('same', 'About 60 %', numbers({ share: { atLeast: 60, atMost: 69 } })),
+        option('fewer', 'Fewer than 40 %', numbers({ share: { atMost: 40 } })),
+      ],
       key: 'same',
       because: '9 failures in 10 are rare, so the breaker stays closed. Only the lost requests fail.',
     },

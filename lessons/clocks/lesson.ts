@@ -134,6 +134,14 @@ export const quiz = [
       variant: variants.aFast,
       question:
         'A’s clock is 100 ms fast, but B’s has been corrected. Ann turns the lamp on at A, and 60 ms later off at B. The later timestamp wins. What happens to her “off”?',
+      options: [
+        option('kept', 'It is kept, and she hears “done”', expectLamps('off')),
+        option('lost', 'It is lost, but she hears “done”', [
+          ...expectLamps('on'),
+          run.endsWith('ann-turns-it-off', 'ok'),
+        ]),
+        option('refused', 'It is refused, and she gets an error', run.endsWith('ann-turns-it-off', 'failed')),
+      ],
       key: 'lost',
       because:
         'A is 100 ms ahead of B, more than the 60 ms between the writes. “On” gets 520, and “off” only 480.',

@@ -110,6 +110,11 @@ export const quiz = [
       variant: variants.outbox,
       question:
         'Each paid order must ship in the end, and never twice. For a while, the warehouse’s link loses and delays messages both ways. The outbox resends orders, with idempotency keys. What is violated?',
+      options: [
+        option('safety', 'Only safety', numbers({ missing: 0, doubleParcels: { atLeast: 1 } })),
+        option('liveness', 'Only liveness', numbers({ missing: { atLeast: 1 }, doubleParcels: 0 })),
+        option('neither', 'Neither', numbers({ missing: 0, doubleParcels: 0 })),
+      ],
       key: 'neither',
       because:
         'The keys stop a second parcel, so safety holds. Some parcels are late, but liveness only asks that they ship in the end.',

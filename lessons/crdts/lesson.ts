@@ -97,6 +97,11 @@ export const quiz = [
       variant: variants.twoPhaseSet,
       question:
         'These phones have no tags: they hide every item whose name has ever been deleted. Kim deletes the cheese, and then adds cheese again. Sam adds ham. What do both lists say?',
+      options: [
+        option('ham', 'Only ham', expectBothLists('ham')),
+        option('cheese', 'Only cheese', expectBothLists('cheese')),
+        option('both', 'Cheese and ham', expectBothLists('cheese', 'ham')),
+      ],
       key: 'ham',
       because: 'Without tags, the old deletion also hits the new cheese. A deleted item can never return.',
     },

@@ -113,6 +113,11 @@ export const quiz = [
       variant: variants.hamFirst,
       question:
         'Sam adds ham at 0.5 s, just after Kim goes offline. Kim adds cheese at 1 s, and is online at 2.5 s. The list that was changed last wins. What do both lists say in the end?',
+      options: [
+        option('all', 'Flour, cheese, ham', run.hasFacts({ items: ['cheese', 'flour', 'ham'] })),
+        option('cheese', 'Flour, cheese', run.hasFacts({ items: ['cheese', 'flour'] })),
+        option('ham', 'Flour, ham', run.hasFacts({ items: ['flour', 'ham'] })),
+      ],
       key: 'cheese',
       because:
         'Kim made the last change, and hadn’t seen the ham. Her whole list won, although she wrote it offline.',

@@ -138,6 +138,12 @@ export const quiz = [
         variant: { knobs: { ...busyShop, lag: 600 } },
         question:
           'The shop takes 50 orders per second, and A waits for no replica. B lags by 600 ms, and C by 1.2 s. A crashes, and the most up-to-date replica takes over. How many confirmed orders are lost?',
+        isScale: true,
+        options: [
+          option('ten', '10 orders', numbers({ lost: 10 })),
+          option('twenty', '20 orders', numbers({ lost: 20 })),
+          option('thirty', '30 orders', numbers({ lost: 30 })),
+        ],
         key: 'thirty',
         because: 'B takes over, so only its lag counts. At 50 orders per second, 0.6 s is 30 orders.',
       },
@@ -209,6 +215,17 @@ export const reserve = [
       variant: { knobs: { wait: 1, lag: 100 } },
       question:
         'There are three databases, and the primary waits for one replica. A crashes and stays down. B has the most orders and takes over, and C is running. What do the customers notice?',
+      options: [
+        option('stuck', 'New orders get no confirmation.', [
+          run.counts('lost', 0),
+          run.has(confirmationsFromB, 0),
+        ]),
+        option('pause', 'Orders pause, and then continue.', [
+          run.counts('lost', 0),
+          run.has(confirmationsFromB),
+        ]),
+        option('lost', 'Some confirmed orders are gone.', numbers({ lost: { atLeast: 1 } })),
+      ],
       key: 'pause',
       because:
         'Every confirmed order was on a replica, and B had the most. B still has C to wait for, so it can confirm new orders.',

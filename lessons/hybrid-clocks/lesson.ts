@@ -184,6 +184,11 @@ export const quiz = [
         question:
           'A pizza is ordered at 1,100 ms, paid at 1,140 ms and baked at 1,180 ms. Only Payment’s clock is wrong: 200 ms fast. With hybrid timestamps, what is in a backup as of 1,200 ms?',
         variant: variants.withBackupAt(1200, variants.withClock(200)),
+        options: [
+          option('all', 'All three steps', expectBackupLines(1, 1, 1)),
+          option('ordered', 'Only the order', expectBackupLines(1, 0, 0)),
+          option('unpaid', 'Order and baking', expectBackupLines(1, 0, 1)),
+        ],
         key: 'ordered',
         because:
           'Payment’s message carries 1,340 ms, so the kitchen stamps 1,340 + 1. The backup has neither line, and is consistent.',

@@ -112,6 +112,13 @@ export const quiz = [
       variant: variants.paysThreeTimes,
       question:
         'Payments saves key and charge together, but all receipts get lost. Each press of Pay makes a new key, and sends it twice. Nora presses Pay three times for one pizza. How many charges are there?',
+      isScale: true,
+      options: [
+        option('one', '1', expectPaid(10)),
+        option('two', '2', expectPaid(20)),
+        option('three', '3', expectPaid(30)),
+        option('more', '4 or more', numbers({ paid: { atLeast: 40 } })),
+      ],
       key: 'three',
       because: 'Six requests carried three different keys, and each key was charged once.',
     },

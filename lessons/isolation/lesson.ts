@@ -125,6 +125,11 @@ export const quiz = [
       variant: variants.lockedCooks,
       question:
         'A cook counts who is on duty, and signs off if both are. The count reads both cooks’ rows with FOR UPDATE. Ann and Ben overlap, at Read Committed. What happens?',
+      options: [
+        option('retries', 'A cook must start again, and stays', numbers({ onDuty: 1, aborts: 1 })),
+        option('waits', 'A cook waits for a lock, and stays', numbers({ onDuty: 1, aborts: 0 })),
+        option('none', 'Both cooks sign off, with no error', numbers({ onDuty: 0 })),
+      ],
       key: 'waits',
       because: 'Ben’s read waits until Ann commits. It then finds only one cook on duty, so Ben stays.',
     },

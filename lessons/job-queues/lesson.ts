@@ -130,6 +130,12 @@ export const quiz = [
       variant: variants.cutOffWithKey,
       question:
         'Workers send heartbeats, and the printer checks an idempotency key. Just after A gets the job, its link to the queue is cut. A keeps working, and B is idle. What happens?',
+      isScale: true,
+      options: [
+        option('one-run', 'One worker renders, one book', numbers({ deliveries: 1, books: 1 })),
+        option('one-book', 'Both workers render, one book', numbers({ overlaps: 1, books: 1 })),
+        option('two-books', 'Both workers render, two books', numbers({ overlaps: 1, books: 2 })),
+      ],
       key: 'one-book',
       because:
         'The queue still gives the job to B. Both workers send the order’s key, and the printer ignores the second request.',

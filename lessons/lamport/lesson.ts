@@ -126,6 +126,13 @@ export const quiz = [
       variant: variants.pizzaLate,
       // By now the taco has visibly overtaken the pizza.
       pauseBefore: { type: 'delivered', to: 'kitchen' },
+      isScale: true,
+      options: [
+        option('one', '1', paymentEndsAt(1)),
+        option('two', '2', paymentEndsAt(2)),
+        option('three', '3', paymentEndsAt(3)),
+        option('four', '4', paymentEndsAt(4)),
+      ],
       key: 'four',
       because:
         'The taco takes Payment to 3. The pizza brings only a 1, so Payment keeps its own 3, and adds 1.',

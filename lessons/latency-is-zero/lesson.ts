@@ -118,6 +118,13 @@ export const quiz = [
       variant: variants.fastServerAt1000Km,
       question:
         'Nora loads 12 dishes, one after another, in 180 ms. Each takes 10 ms of travel, there and back, and 5 ms of work. You make the server 10× faster. How long does the menu take?',
+      isScale: true,
+      options: [
+        option('seven', 'About 7 ms', expectMs(7)),
+        option('eighteen', 'About 18 ms', expectMs(18)),
+        option('sixty', 'About 60 ms', expectMs(61)),
+        option('more', 'About 125 ms', expectMs(126)),
+      ],
       key: 'more',
       because: 'The 12 round trips still take 120 ms. Only the work shrinks, from 60 ms to 6 ms.',
     },

@@ -130,6 +130,11 @@ export const quiz = [
       question:
         'Bob starts a read at 0 ms, and B passes it on to A. Alice starts to write 1 at 90 ms. A message takes 80 ms between A and B, and 20 ms elsewhere. What does Bob get?',
       variant: variants.lateWrite,
+      options: [
+        option('old', '0', run.returns('bob-reads', 0)),
+        option('new', '1', run.returns('bob-reads', 1)),
+        option('error', 'An error', run.endsWith('bob-reads', 'failed')),
+      ],
       key: 'old',
       because:
         'The read reaches A at 100 ms, and the write at 110 ms. Bob gets his 0 after Alice’s “done”, which is allowed because their bars overlap.',

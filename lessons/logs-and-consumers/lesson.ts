@@ -140,6 +140,12 @@ export const quiz = [
       variant: variants.smallBatchesCommitFirst,
       question:
         'A reads ten refunds in batches of 4, and commits each batch before it pays any of it. It crashes when it has paid 7 refunds, and B takes over. What happens to the refunds?',
+      options: [
+        option('seven-twice', '7 are paid twice', numbers({ repeated: 7 })),
+        option('three-twice', '3 are paid twice', numbers({ repeated: 3 })),
+        option('one-skipped', '1 is never paid', numbers({ skipped: 1 })),
+        option('three-skipped', '3 are never paid', numbers({ skipped: 3 })),
+      ],
       key: 'one-skipped',
       because: 'A had committed offset 8, and paid refunds 0 to 6. B starts at 8, so refund 7 is skipped.',
     },

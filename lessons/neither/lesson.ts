@@ -112,12 +112,20 @@ export const quiz = [
         .rightIf('the browser retries once', variants.slowRequestRetried),
     ],
     twin: {
-      difference: 'the browser retries once',
-      variant: variants.slowRequestRetried,
+      difference: 'the browser retries twice',
+      variant: variants.slowRequestRetriedTwice,
       question:
-        'A request needs 300 ms to reach the service. The browser times out after 200 ms, retries once, and then gives up. How many times is the card charged?',
-      key: 'two',
-      because: 'A timeout cancels nothing. Both requests arrived late, and the service charged for each.',
+        'A request needs 300 ms to reach the service. The browser gives up on each request after 200 ms, and retries twice. How many times is the card charged?',
+      isScale: true,
+      options: [
+        option('zero', 'Not at all', expectCharges(0)),
+        option('one', 'Once', expectCharges(1)),
+        option('three', 'Three times', expectCharges(3)),
+        option('four', 'Four times', expectCharges(4)),
+      ],
+      key: 'three',
+      because:
+        'A timeout cancels nothing. All three requests arrived late, and the service charged once for each.',
     },
   }),
   ask.transfer('refund-handler', 'Reviewing a refund handler', {
@@ -210,14 +218,21 @@ export const reserve = [
       ),
     ],
     twin: {
-      difference: 'the first request is lost instead',
-      variant: variants.retryAfterLostRequest,
+      difference: 'a request and then a reply are lost, and the browser retries twice',
+      variant: variants.requestAndReceiptLost,
+      changes: ['retries', 'script'],
       question:
-        'The service charges for every request. The first request is lost, and the browser asks once more after its timeout. How many times is the card charged?',
+        'The service charges for every request. The first request is lost. The second arrives, but its reply is lost. The third gets a receipt. How many times is the card charged?',
       pauseBefore: { type: 'dropped' },
-      key: 'one',
+      isScale: true,
+      options: [
+        option('one', 'Once', expectCharges(1)),
+        option('two', 'Twice', expectCharges(2)),
+        option('three', 'Three times', expectCharges(3)),
+      ],
+      key: 'two',
       because:
-        'Only the retry reached the service. To the browser, this looks exactly like a lost reply and two charges.',
+        'Two requests reached the service. The two timeouts looked the same to the browser, but the second hid a charge.',
     },
   }),
   ask.possibilities('after-silence', 'What silence can mean', {

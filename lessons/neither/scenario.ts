@@ -47,6 +47,7 @@ export const slowReceiptLost = withReplies({ latency: 150 }, lose(receipt(), 75 
 
 export const retryAfterLostRequest = withReplies({ retries: 1 }, loseRequest());
 export const retryAfterLostReceipt = withReplies({ retries: 1 }, loseReceipt());
+export const requestAndReceiptLost = withReplies({ retries: 2 }, loseRequest(), loseReceipt());
 export const bothRequestsLost = withReplies({ retries: 1 }, loseRequest(1), loseRequest(2));
 
 /** The request takes longer than the browser's timeout. */
@@ -54,6 +55,7 @@ const withSlowRequest = (retries: number, ...script: ScriptItem[]) =>
   withReplies({ latency: 300, retries }, ...script);
 export const slowRequest = withSlowRequest(0);
 export const slowRequestRetried = withSlowRequest(1);
+export const slowRequestRetriedTwice = withSlowRequest(2);
 export const slowRequestLost = withSlowRequest(0, lose(request(), 250 * ms));
 
 /** Three payments: the first gets a receipt, the second is declined, and the third gets no reply. */

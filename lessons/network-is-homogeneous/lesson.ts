@@ -130,6 +130,11 @@ export const quiz = [
       changes: ['timeout-mode', 'timeout'],
       question:
         'Answers take about 10 ms in the office, 400 ms on the train and 600 ms on the ferry. Each app has a fixed timeout of 700 ms. Now all answers take 200 ms more. Which apps time out?',
+      options: [
+        option('none', 'None of them', expectTimeouts()),
+        option('office', 'Only the office', expectTimeouts('office')),
+        option('slow', 'Only the ferry', expectTimeouts('ferry')),
+      ],
       key: 'slow',
       because:
         'Answers took about 210, 600 and 800 ms. With one timeout for all, the slowest link has the least to spare.',

@@ -127,6 +127,11 @@ export const quiz = [
       variant: variants.onlyConfirmationsLost,
       question:
         'Every order arrives, but the link loses 3 confirmations in 10. The app repeats until it has one, and Sam remembers no IDs. How many pizzas does Sam bake for six orders?',
+      options: [
+        option('exactly', 'Exactly 6', run.counts('pizzas', 6)),
+        option('above', 'More than 6', run.counts('pizzas', { atLeast: 7 })),
+        option('below', 'Fewer than 6', run.counts('pizzas', { atMost: 5 })),
+      ],
       key: 'above',
       because:
         'Sam has already baked the pizza when its confirmation gets lost. The repeat arrives too, so he bakes it again.',

@@ -138,6 +138,12 @@ export const quiz = [
       changes: ['encrypt', 'mac'],
       question:
         'Nora’s order is encrypted with a keystream, and has no MAC. Your router has no key. It flips the bit in which the digits “1” and “9” differ. What does Sam bake?',
+      isScale: true,
+      options: [
+        option('nothing', 'No pizza', expectPizzas(0)),
+        option('one', 'One pizza', expectPizzas(1)),
+        option('nine', 'Nine pizzas', expectPizzas(9)),
+      ],
       key: 'nine',
       because: 'The bit stayed flipped when Sam decrypted the order. Without a MAC, he had nothing to check.',
     },

@@ -114,6 +114,12 @@ export const quiz = [
       variant: variants.withDeployTimes(6, 5, 5),
       question:
         'Both apps order often, and switch to “deliverTo” at 5 s. Sam reads only “address” until 6 s, then only “deliverTo”. Web orders travel 0.7 s, phone orders 1.7 s. Which app loses an address?',
+      isScale: true,
+      options: [
+        option('neither', 'Neither app', run.counts('lost', 0)),
+        option('web', 'Only the web shop', run.counts('lost', 1)),
+        option('both', 'Both apps', run.counts('lost', 2)),
+      ],
       key: 'both',
       because:
         'A new web order arrived before 6 s, and an old phone order after 6 s. Sam could read neither address.',

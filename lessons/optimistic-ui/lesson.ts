@@ -96,6 +96,15 @@ export const quiz = [
       variant: variants.everyRejectionLost,
       question:
         'Nora has closed the comments, so the server refuses yours. All its answers are lost. Your phone retries after every timeout. What does its label say after 30 s?',
+      options: [
+        option('refused', '“Refused”', run.hasFacts({ refused: 1, shown: 0 })),
+        option(
+          'sending',
+          '“Sending”',
+          run.hasFacts({ comments: 1, sent: 0, unsent: 0, refused: 0, shown: 0 }),
+        ),
+        option('sent', '“Sent”', run.hasFacts({ sent: 1, shown: 1 })),
+      ],
       key: 'sending',
       because:
         'The server refused every try, but your phone never heard that. For all it knows, the comment may be posted.',

@@ -123,6 +123,12 @@ export const quiz = [
       variant: variants.answerLostOutbox,
       question:
         'The shop’s outbox repeats “ship” until confirmed. The warehouse doesn’t recognise repeats. Its first confirmation of Ann’s order gets lost, and nothing else fails. How many parcels does Ann get?',
+      isScale: true,
+      options: [
+        option('none', 'None', expectTotals(4, 3)),
+        option('one', 'One', expectTotals(4, 4)),
+        option('two', 'Two', expectTotals(4, 5)),
+      ],
       key: 'two',
       because:
         'The shop sees the same silence as after a lost “ship”, and sends it again. But here both copies arrive.',

@@ -130,6 +130,23 @@ export const quiz = [
       variant: variants.withQuorumsAndSlowLink(2, 1),
       question:
         'Leo’s write waits for two of the three replicas. From Singapore, Dublin is 90 ms away and New York 400 ms. Just after “saved”, Ann in New York reads only her nearest replica. What happens?',
+      options: [
+        option(
+          'old',
+          'Leo waits 0.2 s; Ann gets the old price',
+          numbers({ writeMs: { atMost: 200 }, stale: { atLeast: 1 } }),
+        ),
+        option(
+          'leo',
+          'Leo waits 0.8 s; Ann gets the new price',
+          numbers({ writeMs: { atLeast: 800 }, stale: 0 }),
+        ),
+        option(
+          'nothing',
+          'Leo waits 0.2 s; Ann gets the new price',
+          numbers({ writeMs: { atMost: 200 }, stale: 0 }),
+        ),
+      ],
       key: 'old',
       because:
         'Singapore and Dublin completed the quorum. Ann read the third replica before the update arrived: 2 + 1 isn’t more than 3.',

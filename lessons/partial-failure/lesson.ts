@@ -125,6 +125,12 @@ export const quiz = [
       variant: variants.slowRestart,
       question:
         'The monitor asks every 0.5 s, and declares a server dead after 4 missed answers in a row. A crashes, and restarts after 4 s. B pauses for 4 s. C is cut off for 1 s. Which are declared dead?',
+      options: [
+        option('only-a', 'Only A', expectDeclaredDead('A')),
+        option('only-b', 'Only B', expectDeclaredDead('B')),
+        option('a-and-b', 'A and B', expectDeclaredDead('A', 'B')),
+        option('all', 'All three', expectDeclaredDead('A', 'B', 'C')),
+      ],
       key: 'a-and-b',
       because:
         'A and B are each silent for more than 2 s, and C isn’t. Only the length of a silence counts, never its cause.',

@@ -187,6 +187,11 @@ export const reserve = [
       variant: variants.faultFree,
       question:
         'The acceptors have accepted “Ann” in ballot #1. Bob’s server runs both phases, prepare and accept, in ballot #2. What will Bob be told?',
+      options: [
+        option('taken', 'The seat is taken.', run.returns('bob-books', 'Ann')),
+        option('his', 'The seat is his.', run.returns('bob-books', 'Bob')),
+        option('nothing', 'Nothing. He has to wait.', [run.endsWith('bob-books', 'open')]),
+      ],
       key: 'taken',
       because:
         'The promises report “Ann”, so Bob’s server proposes “Ann” too. Its higher ballot doesn’t let it choose the value.',

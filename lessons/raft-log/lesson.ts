@@ -139,6 +139,11 @@ export const quiz = [
       variant: variants.twoDown,
       question:
         'S1, S2 and S3 have committed “pizza”. S4 and S5 missed it, and still have the value 0. Now S1 and S2 crash, and stay down. What does Bob get when he reads?',
+      options: [
+        option('old', 'The initial value, 0', run.returns('bob-reads', 0)),
+        option('none', 'No value at all', run.endsWith('bob-reads', 'unknown')),
+        option('kept', 'The value “pizza”', run.returns('bob-reads', 'pizza')),
+      ],
       key: 'kept',
       because:
         'A winner needs all three remaining votes, and S3 refuses any log without “pizza”. So S3 leads: one copy is enough.',

@@ -143,6 +143,14 @@ export const quiz = [
       difference: 'only S2 crashes',
       variant: variants.followerDown,
       question: 'S1 leads. Now S2 crashes, and stays down. What does S3 do?',
+      options: [
+        option('leads', 'It becomes the leader', run.has({ ...elected, node: 'S3' })),
+        option('asks', 'It keeps starting elections', [
+          run.has({ ...elected, node: 'S3' }, 0),
+          run.has({ type: 'sent', from: 'S3', to: 'S1', kind: 'RequestVote', message: 3 }),
+        ]),
+        option('waits', 'It stays a follower', run.has({ type: 'sent', from: 'S3', kind: 'RequestVote' }, 0)),
+      ],
       key: 'waits',
       because:
         'S1’s heartbeats still arrive, so S3’s timeout never ends. S1 and S3 are a majority, and carry on.',

@@ -127,6 +127,13 @@ export const quiz = [
       variant: variants.roomFor50,
       question:
         '100 phones call at once. The service takes 50 at a time, for 1 s, and rejects the rest. Rejected phones retry after a fixed wait of 2 s. How many calls do the phones make in all?',
+      isScale: true,
+      options: [
+        option('half', '125', numbers({ calls: 125 })),
+        option('fewer', '150', numbers({ calls: 150 })),
+        option('same', '250', numbers({ calls: 250 })),
+        option('more', '350', numbers({ calls: 350 })),
+      ],
       key: 'fewer',
       because: 'The first wave has 100 calls. The 50 rejected phones return together, and all find room.',
     },

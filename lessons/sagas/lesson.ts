@@ -112,13 +112,20 @@ export const quiz = [
         .rightIf('the site crashes just after asking the hotel', variants.crashAfterHotelRequest),
     ],
     twin: {
-      difference: 'the site crashes just after asking the hotel',
-      variant: variants.crashAfterHotelRequest,
+      difference: 'the hotel is full, and the site crashes just before it hears that',
+      variant: variants.crashBeforeRefusal,
+      changes: ['hotel-full', 'script'],
       question:
-        'The site books a flight, then a hotel. Both have room. The site keeps no log, and crashes while its request is on the way to the hotel. It restarts. What is booked in the end?',
-      key: 'both',
+        'The site has booked Nora’s flight, but the hotel is full. The site keeps no log, and crashes just before the hotel’s refusal reaches it. It restarts. What does Nora have in the end?',
+      options: [
+        option('rolled-back', 'No flight, and no answer', expectTrip(null)),
+        option('resumed', 'No flight, and the answer “cancelled”', expectTrip('cancelled')),
+        option('forgotten', 'A flight, and no answer', expectTrip(null, 'flight')),
+        option('told', 'A flight, and the answer “cancelled”', expectTrip('cancelled', 'flight')),
+      ],
+      key: 'forgotten',
       because:
-        'The request survives its sender’s crash, and nothing cancels either booking. Nora is never told that she has a trip.',
+        'The crash doesn’t undo the flight. The restarted site has forgotten the trip, so it neither cancels the flight nor answers Nora.',
     },
   }),
   ask.transfer('release-handler', 'Reviewing a compensation', {

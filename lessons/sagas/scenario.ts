@@ -19,3 +19,4 @@ const crashSite = (at: number, log = false): Variant => ({
 export const crashAfterFlight = crashSite(85 * ms);
 export const crashWithLog = crashSite(85 * ms, true);
 export const crashAfterHotelRequest = crashSite(135 * ms);
+export const crashBeforeRefusal: Variant = { ...crashSite(185 * ms), knobs: { late: 0, log: false } };

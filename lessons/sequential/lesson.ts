@@ -106,6 +106,14 @@ export const quiz = [
       variant: variants.lisbonSequencerReconnected,
       question:
         'Lisbon is the sequencer. The link is down until both have pressed. Ann presses in Oslo, and then Ben in Lisbon. Lost messages are sent again. What does Oslo’s screen show in the end?',
+      options: [
+        option('ann', 'Ann first', [
+          run.has({ type: 'persisted', node: 'Oslo', key: 'screen', contains: 'Ann' }),
+          run.has({ type: 'persisted', node: 'Oslo', key: 'screen' }, 1),
+        ]),
+        option('ben', 'Ben first', variants.expectShownFirst('Oslo', 'Ben')),
+        option('nothing', 'Nothing', run.has({ type: 'persisted', node: 'Oslo', key: 'screen' }, 0)),
+      ],
       key: 'ben',
       because:
         'Ben got number 1 during the cut. Ann pressed first, but her buzz reached the sequencer second.',

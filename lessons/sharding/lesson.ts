@@ -112,6 +112,19 @@ export const quiz = [
       changes: ['placement', 'shardKey', 'workload'],
       question:
         'Comments are sharded by time: three shards take turns, one second each. There are 100 comments per second, 60 of them on a viral video. A shard can write 50. Which comments are rejected?',
+      options: [
+        option(
+          'viral',
+          'Only some on the viral video',
+          numbers({ rejected: { atLeast: 1 }, rejectedOthers: 0 }),
+        ),
+        option(
+          'shard',
+          'Some on one shard, on any of its videos',
+          numbers({ rejectedOthers: { atLeast: 1 }, rejectingShards: 1 }),
+        ),
+        option('all', 'Some on every shard', numbers({ rejectingShards: { atLeast: 2 } })),
+      ],
       key: 'all',
       because:
         'Each shard gets all 100 comments in its second, and its full queue rejects comments on any video.',

@@ -102,6 +102,15 @@ export const quiz = [
       variant: variants.linearizableCutOff,
       question:
         'The chat is linearizable, and Bob’s server decides the order. Cem’s server is cut off. Ann and Bob write, and later Cem reads. What does he get?',
+      options: [
+        option('fresh', 'The chat with the new messages', run.returns('cem-looks', 'Sushi?Pizza?OK.')),
+        option('stale', 'An empty chat, which is out of date', run.returns('cem-looks', null)),
+        option(
+          'nothing',
+          'No answer during the cut',
+          run.has({ type: 'completed', op: 'cem-looks', outcome: 'ok' }, 0),
+        ),
+      ],
       key: 'nothing',
       because:
         'A linearizable read must include every finished write. Cem’s server can’t learn of those writes, so it can’t answer.',

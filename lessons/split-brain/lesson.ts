@@ -129,6 +129,12 @@ export const quiz = [
       variant: variants.followerCutOffAndCrash,
       question:
         'A leads. Takeovers and bookings need a majority. B is cut off, and C has crashed. Nora asks A for the last table, and then Bob asks B. Who gets a confirmation?',
+      options: [
+        option('nora', 'Only Nora', onlyNora),
+        option('bob', 'Only Bob', onlyBob),
+        option('both', 'Both of them', both),
+        option('neither', 'Neither', run.counts('bookings', 0)),
+      ],
       key: 'neither',
       because: 'A and B are each one of three. Even the rightful leader can’t confirm a booking alone.',
     },

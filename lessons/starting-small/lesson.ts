@@ -121,6 +121,20 @@ export const quiz = [
       variant: variants.slowPhonesRetries,
       question:
         'On a train, each message takes 2.5 s, so customers tap “Buy” again after 4 s. Nothing is lost. Every service checks the purchase’s idempotency key. What do these customers get?',
+      isScale: true,
+      options: [
+        option('once', 'One charge, one parcel', expectSurvived),
+        option(
+          'charged',
+          'Two charges, one parcel',
+          numbers({ chargedTwice: { atLeast: 1 }, doubleParcels: 0 }),
+        ),
+        option(
+          'twice',
+          'Two charges, two parcels',
+          numbers({ chargedTwice: { atLeast: 1 }, doubleParcels: { atLeast: 1 } }),
+        ),
+      ],
       key: 'once',
       because: 'Both taps carry the same key, so the second tap charges and ships nothing.',
     },

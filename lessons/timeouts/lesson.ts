@@ -121,6 +121,14 @@ export const quiz = [
       variant: variants.slow,
       question:
         '50 users come per second, and each waits 1 s. The database slows to 28 requests per second. It queues up to 100, and takes the oldest first. How many users get an answer?',
+      options: [
+        option('never', 'Most, for as long as it lasts', run.measures('goodput', [11, 13], { atLeast: 35 })),
+        option('later', 'Most for several seconds, then few', [
+          run.measures('goodput', [5, 7], { atLeast: 30 }),
+          run.measures('goodput', [11, 13], { atMost: 15 }),
+        ]),
+        option('at-once', 'Few, after only two seconds', run.measures('goodput', [5, 7], { atMost: 15 })),
+      ],
       key: 'at-once',
       because: 'The queue grows by 22 requests per second, so it holds 1 s of work in less than two seconds.',
     },

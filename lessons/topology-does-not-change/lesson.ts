@@ -108,6 +108,12 @@ export const quiz = [
       variant: variants.lookupAfterErrorWithDrain,
       question:
         'Three phones order every 2 s, and keep Sam’s address for 10 s or until an error. Messages take 0.8 s. His old kitchen closes 12 s after he moves. How many orders find it closed?',
+      isScale: true,
+      options: [
+        option('none', '0 orders', run.counts('misdirected', 0)),
+        option('few', '3 or 4 orders', run.counts('misdirected', { atLeast: 3, atMost: 4 })),
+        option('eleven', '11 orders', run.counts('misdirected', 11)),
+      ],
       key: 'none',
       because:
         'Every copy expired while the old kitchen was still baking, so no phone needed an error to find the new one.',

@@ -106,6 +106,12 @@ export const quiz = [
       variant: variants.changeLost,
       question:
         'The tracker pushes each status once: “on its way”, “nearby”, “at the door”. Nora’s phone shows what it last got, and never polls. The third push is lost. What does it show in the end?',
+      isScale: true,
+      options: [
+        option('on-its-way', '“On its way”', [pushIsLost(2), pushIsLost(3)]),
+        option('nearby', '“Nearby”', [pushArrives(2), pushIsLost(3)]),
+        option('door', '“At the door”', pushArrives(3)),
+      ],
       key: 'nearby',
       because: 'No later push repaired the loss. To the phone, this silence looks like a slow courier.',
     },

@@ -109,6 +109,11 @@ export const quiz = [
       variant: variants.voteLostAndCrash,
       question:
         'Participants never give up. Both vote yes, but the hotel’s vote is lost. The site crashes before its timeout for votes, and stays down. How does the transaction end?',
+      options: [
+        option('abort', 'Both participants abort', expectStatuses('aborted', 'aborted')),
+        option('commit', 'Both participants commit', expectStatuses('committed', 'committed')),
+        option('blocked', 'Both keep waiting (“in doubt”)', expectStatuses('prepared', 'prepared')),
+      ],
       key: 'blocked',
       because:
         'Only the site may abort after a timeout. A participant that has voted yes can’t know the decision, so it keeps its lock.',
@@ -195,6 +200,11 @@ export const reserve = [
       changes: ['downtime', 'script'],
       question:
         'The site decided to commit, and crashed before it told the airline. The airline voted yes, and never gives up. Its database restarts, and later the site does. What is the seat’s state then?',
+      options: [
+        option('locked', 'It is still locked', expectStatuses('committed', 'prepared')),
+        option('free', 'It is free', expectStatuses('committed', 'gave up')),
+        option('booked', 'It is booked for Nora', expectStatuses('committed', 'committed')),
+      ],
       key: 'booked',
       because:
         'The vote survives on the airline’s disk, and the decision on the site’s. The site sends “commit” again.',

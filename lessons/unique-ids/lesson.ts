@@ -127,6 +127,11 @@ export const quiz = [
       variant: variants.constrainedRushWithBFast,
       question:
         'B’s clock is 200 ms fast. The two checkouts take 100 orders in one second, with milliseconds as IDs, and never retry. The database has a unique constraint. What most likely happens?',
+      options: [
+        option('none', 'All orders are stored.', [run.hasStatus('ok')]),
+        option('overwritten', 'Some orders are lost.', [expectCollision]),
+        option('rejected', 'Some orders get errors.', numbers({ rejected: { atLeast: 1 } })),
+      ],
       key: 'rejected',
       because:
         'The checkouts still use the same IDs, 200 ms apart. The constraint turns a silent overwrite into an error.',

@@ -148,6 +148,11 @@ export const quiz = [
       question:
         'The phones use version vectors. Ann chooses pizza, and Bob chooses sushi 300 ms later. Messages take 100 ms, but Ann’s update to Cem takes 600 ms. What does Ann’s phone keep?',
       variant: variants.withPizzaDelayedTo('C'),
+      options: [
+        option('sushi', 'Only sushi', [run.counts('plans', 1), run.has(annStores, { atLeast: 2 })]),
+        option('pizza', 'Only pizza', run.has(annStores, { atMost: 1 })),
+        option('both', 'Both plans', run.counts('plans', 2)),
+      ],
       key: 'sushi',
       because:
         'Bob had seen pizza, so sushi gets A1 B1, which dominates A1. What Cem has seen plays no part.',

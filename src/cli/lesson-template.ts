@@ -154,12 +154,18 @@ export const quiz = [
         .because('WRITE why this is wrong.')
         .rightIf('WRITE the one change', { params: { retries: 2 } }),
     ],
+    // A new case in which the same mistakes give wrong answers again. Remove it if there is no good one.
     twin: {
       difference: 'WRITE the one change',
-      variant: { ...variants.retried, ...variants.requestLost },
+      variant: { params: { retries: 3 } },
       question: 'WRITE the whole question again, with that change.',
-      key: 'once',
-      because: 'WRITE why this run ends differently.',
+      options: [
+        option('once', 'WRITE what the common mistake predicts', charges(1)),
+        option('four-times', 'WRITE the right answer', charges(4)),
+        option('five-times', 'WRITE what the other mistake predicts', charges(5)),
+      ],
+      key: 'four-times',
+      because: 'WRITE why this run ends as it does.',
     },
   }),
   ask.possibilities('which-cause', 'WRITE a short name', {

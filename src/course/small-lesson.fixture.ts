@@ -146,11 +146,17 @@ export const smallLesson = {
         },
       ],
       twin: {
-        variant: retried,
-        difference: 'the browser retries',
-        question: 'The receipt is lost, and the browser retries. How many charges?',
-        key: 'twice',
-        because: 'Both requests arrived.',
+        variant: { script: [...requestLost.script, ...receiptLost.script], knobs: { retries: 1 } },
+        difference: 'the first request is lost, and the browser retries',
+        changes: ['retries', 'script'],
+        question: 'The first request is lost, and so is the receipt for its retry. How many charges?',
+        options: [
+          { id: 'zero', text: 'None.', checks: createChargeChecks(0) },
+          { id: 'one', text: 'One.', checks: createChargeChecks(1) },
+          { id: 'two', text: 'Two.', checks: createChargeChecks(2) },
+        ],
+        key: 'one',
+        because: 'Only the retry arrived.',
       },
     },
     {

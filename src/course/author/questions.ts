@@ -2,7 +2,7 @@
 
 import type { Authored, Variant } from '#/engine/scenario/builders/authored';
 import type { Check } from '../schema/claim';
-import type { Exhibit, Option, Question } from '../schema/quiz';
+import type { Exhibit, Option, Outcome, Question } from '../schema/quiz';
 
 type Kind = Question['kind'];
 type AuthoredQuestion<K extends Kind> = Authored<Extract<Question, { kind: K }>>;
@@ -16,24 +16,27 @@ interface BuiltOption {
   readonly option: Authored<Option>;
 }
 
+type TwinFields = Omit<NonNullable<QuestionFields<'predict'>['twin']>, 'options'> & {
+  readonly options: readonly { readonly outcome: Authored<Outcome> }[];
+};
+
+type PredictionFields = Omit<QuestionFields<'predict'>, 'variant' | 'options' | 'twin'> & {
+  readonly options: readonly BuiltOption[];
+  readonly twin?: TwinFields;
+};
+
 /**
  * One builder per kind of question. Saved progress refers to the id, so change it only when the meaning,
  * options or kind change. The name has at most eight words.
  * @example ask.predict('retry', 'A retry', variants.retried, { question, … })
  */
 export const ask = {
-  predict: (
-    id: string,
-    name: string,
-    variant: Variant,
-    fields: Omit<QuestionFields<'predict'>, 'variant' | 'options'> & {
-      readonly options: readonly BuiltOption[];
-    },
-  ) =>
+  predict: (id: string, name: string, variant: Variant, { options, twin, ...fields }: PredictionFields) =>
     createQuestionBuilder('predict')(id, name, {
       variant,
       ...fields,
-      options: fields.options.map((entry) => entry.option),
+      options: options.map((entry) => entry.option),
+      ...(twin && { twin: { ...twin, options: twin.options.map((entry) => entry.outcome) } }),
     }),
   transfer: createQuestionBuilder('transfer'),
   possibilities: createQuestionBuilder('possibilities'),
@@ -43,12 +46,13 @@ export const ask = {
 
 /**
  * Builds an option of a prediction, which is correct if its checks hold. A wrong option names a
- * variant in which it would be correct.
+ * variant in which it would be correct. A twin's options need neither that nor `because`.
  * @example option('none', 'Not at all', paid(0)).because('…').rightIf('…', variants.lost)
  */
 export const option = (id: string, text: string, checks: Authored<Check> | readonly Authored<Check>[]) => ({
+  outcome: { id, text, checks: [checks].flat() },
   because(explanation: string) {
-    const base = { id, text, checks: [checks].flat(), because: explanation };
+    const base = { ...this.outcome, because: explanation };
     return {
       option: base,
       rightIf: (difference: string, variant: Variant, changes?: readonly string[]): BuiltOption => ({

@@ -1,6 +1,5 @@
 /** The graders of the question kinds that are answered by choosing an option. */
 
-import { canonicalJson } from '#/engine/sim';
 import type { QuestionOf } from '../schema/quiz';
 import type { Prompt, QuestionGrader } from './question-grader';
 
@@ -33,7 +32,7 @@ export const getChoices = (question: ChoiceQuestion): Choices => ({
 /** Returns a prediction's twin as a question of its own, with the id `<id>-twin`, or null if it has none. */
 export function getTwinQuestion({ twin, ...original }: Prediction): Prediction | null {
   if (!twin) return null;
-  const { question, variant, pauseBefore = original.pauseBefore, key, because } = twin;
+  const { question, variant, pauseBefore = original.pauseBefore, options, isScale, key, because } = twin;
   return {
     ...original,
     id: `${original.id}-twin`,
@@ -42,7 +41,8 @@ export function getTwinQuestion({ twin, ...original }: Prediction): Prediction |
     pauseBefore,
     // The later hints work through the original's run.
     hints: original.hints.slice(0, 1),
-    options: original.options.map((option) => ({
+    isScale,
+    options: options.map((option) => ({
       ...option,
       because,
       counterfactual: option.id === key ? undefined : { none: because },
@@ -64,7 +64,7 @@ const createPrompt = (question: ChoiceQuestion, struckIds: readonly string[] = [
 const describeChoiceKey = (question: ChoiceQuestion) =>
   getChoices(question).options.flatMap(({ isCorrect, text }) => (isCorrect ? text : []));
 
-/** One attempt, and after a miss one attempt at the twin. */
+/** One attempt, and after a miss one attempt at the twin, if there is one. */
 export const predictGrader: QuestionGrader<Prediction> = {
   getPrompt(question, [first, second]) {
     if (!first) return createPrompt(question);
@@ -78,13 +78,11 @@ export const predictGrader: QuestionGrader<Prediction> = {
     if (!current || !option) return null;
     const { counterfactual, because } = option;
     const rightIf = counterfactual && 'variant' in counterfactual ? counterfactual : undefined;
-    const revealsTwin =
-      rightIf && current.twin && canonicalJson(rightIf.variant) === canonicalJson(current.twin.variant);
     return {
       isCorrect: !counterfactual,
       feedback: because,
       variant: current.variant,
-      rightIf: revealsTwin ? undefined : rightIf,
+      rightIf,
     };
   },
   describeKey: describeChoiceKey,

@@ -16,14 +16,28 @@ const changedRun = z.strictObject({
 });
 export type ChangedRun = z.infer<typeof changedRun>;
 
-/** Asked after a miss, with the same options. */
+/** Set it if the options are amounts in ascending or descending order. Otherwise they are shuffled for each learner. */
+const isScale = z.optional(z.boolean());
+
+/** A way in which a run could end. */
+const outcome = z.strictObject({
+  id: name,
+  text: shortText,
+  /** What the option asserts about the run. The option whose checks all hold is correct. */
+  checks: z.array(check).check(z.minLength(1)),
+});
+export type Outcome = z.infer<typeof outcome>;
+
+/** Asked after a miss: a new case, in which the same wrong belief again gives a wrong answer. */
 const twin = z.strictObject({
   ...changedRun.shape,
   /** Complete in itself, because Review asks it without the original. */
   question: shortText,
   /** By default the original's. */
   pauseBefore: z.optional(pattern),
-  /** The id of the option that is right in the twin's run. It differs from the original's. */
+  options: z.array(outcome).check(z.minLength(2)),
+  isScale,
+  /** The id of the twin's option that is right in its run. */
   key: name,
   /** Explains the twin's run, after any answer. */
   because: shortText,
@@ -33,10 +47,7 @@ const twin = z.strictObject({
 const counterfactual = z.union([changedRun, z.strictObject({ none: shortText })]);
 
 const option = z.strictObject({
-  id: name,
-  text: shortText,
-  /** What the option asserts about the run. The option whose checks all hold is correct. */
-  checks: z.array(check).check(z.minLength(1)),
+  ...outcome.shape,
   /** Feedback that explains why the run behaves as it does. */
   because: shortText,
   /** Required for every wrong option, and not allowed for the correct one. */
@@ -63,9 +74,6 @@ const questionFields = {
 /** Feedback for a specific wrong answer. */
 const feedbackFields = { because: shortText };
 
-/** Set it if the options are amounts in ascending or descending order. Otherwise they are shuffled for each learner. */
-const isScale = z.optional(z.boolean());
-
 /** The material that a question is about. */
 const exhibit = z.strictObject({
   /** A proposal is prose. The others keep their line breaks and are never translated. Code and config get line numbers. */
@@ -87,7 +95,7 @@ export const question = z.discriminatedUnion('kind', [
     variant,
     /** The deciding event, before which the run waits for the answer. Required, except in a story's prediction. */
     pauseBefore: z.optional(pattern),
-    /** Required, except in a story's prediction. */
+    /** Leave it out if no good one exists. Changing it needs no new id, because it never counts for a score. */
     twin: z.optional(twin),
     options: z.array(option).check(z.minLength(2)),
     isScale,

@@ -3,7 +3,7 @@
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { canonicalJson, type Pattern } from '#/engine/sim';
 import { findLocalDivergence } from '../observations';
-import type { ChangedRun, Exhibit, QuestionOf } from '../schema/quiz';
+import type { ChangedRun, Exhibit, Outcome, QuestionOf } from '../schema/quiz';
 import { findFirstMatches } from './find-first-matches';
 import type { ScenarioRunner } from './scenario-runner';
 import { failIfAny, type Verdict } from './verdict';
@@ -74,7 +74,11 @@ function validateChange(
   ];
 }
 
-const findCorrectIds = (runner: ScenarioRunner, { options }: Prediction, variant: Variant): string[] =>
+const findCorrectIds = (
+  runner: ScenarioRunner,
+  { options }: { options: readonly Outcome[] },
+  variant: Variant,
+): string[] =>
   options.filter(({ checks }) => runner.getFailures(checks, variant).length === 0).map(({ id }) => id);
 
 const formatIds = (ids: readonly string[]): string => ids.join(' and ') || 'none';
@@ -117,23 +121,48 @@ function validateOptions(
   return errors;
 }
 
+function validateOptionForm(label: string, options: readonly Outcome[]): string[] {
+  const errors = options.flatMap(({ id, text }) =>
+    validateLength(`option ${id} of ${label}`, text, MAX_LENGTH.option),
+  );
+  if (options.length < 3 || options.length > 4)
+    errors.push(`Offer three or four options in ${label}, not ${options.length}.`);
+  return errors;
+}
+
+/** Compares what happens, because different settings can give the same run. */
+function isSameRun(runner: ScenarioRunner, left: Variant, right: Variant): boolean {
+  return canonicalJson(runner.run(left).trace) === canonicalJson(runner.run(right).trace);
+}
+
 function validateTwin(runner: ScenarioRunner, question: Prediction): string[] {
   const { twin, variant } = question;
-  if (!twin) return ['Add a twin: the same options, with one change that makes another of them right.'];
+  if (!twin) return [];
   const errors = [
     ...validateChange(runner.scenario, 'The twin', variant, twin),
     ...validatePause(runner, 'the twin', twin.variant, twin.pauseBefore ?? question.pauseBefore),
+    ...validateOptionForm('the twin', twin.options),
     ...validateLength("the twin's question", twin.question, MAX_LENGTH.question),
     ...validateLength("the twin's difference", twin.difference, MAX_LENGTH.difference),
     ...validateLength("the twin's feedback", twin.because, MAX_LENGTH.feedback),
   ];
-  const correctIds = findCorrectIds(runner, question, twin.variant);
+  const correctIds = findCorrectIds(runner, twin, twin.variant);
   if (correctIds.join() !== twin.key)
     errors.push(
       `The twin's key is ${twin.key}, but the correct options in its run are: ${formatIds(correctIds)}.`,
     );
-  if (findCorrectIds(runner, question, variant).includes(twin.key))
-    errors.push("The twin has the question's own key. Choose a change that makes another option right.");
+  if (new Set(twin.options.map(({ id }) => id)).size < twin.options.length)
+    errors.push("Give each of the twin's options its own id.");
+  for (const { id, counterfactual } of question.options) {
+    if (
+      counterfactual &&
+      'variant' in counterfactual &&
+      isSameRun(runner, counterfactual.variant, twin.variant)
+    )
+      errors.push(
+        `The twin asks the run that the rightIf of ${id} shows. Choose a case in which that belief fails again, or remove the twin.`,
+      );
+  }
   return errors;
 }
 
@@ -162,24 +191,20 @@ export function verifyPredict(
   const errors = [
     ...validateOptions(runner, question, variants),
     ...validatePause(runner, 'the question', variant, question.pauseBefore),
+    ...validateOptionForm('the question', options),
     ...validateTwin(runner, question),
     ...validateLength('the question', question.question, MAX_LENGTH.question),
     ...validateLength('the reason', question.reason, MAX_LENGTH.feedback),
     ...question.hints.flatMap((hint, i) => validateLength(`hint ${i + 1}`, hint, MAX_LENGTH.feedback)),
-    ...options.flatMap(({ id, text, because, counterfactual }) => [
-      ...validateLength(`option ${id}`, text, MAX_LENGTH.option),
+    ...options.flatMap(({ id, because, counterfactual }) => [
       ...validateLength(`the feedback of ${id}`, because, MAX_LENGTH.feedback),
       ...(counterfactual && 'difference' in counterfactual
         ? validateLength(`the rightIf of ${id}`, counterfactual.difference, MAX_LENGTH.difference)
         : []),
     ]),
   ];
-  if (options.length < 3 || options.length > 4)
-    errors.push(`Offer three or four options, not ${options.length}.`);
-  return failIfAny(
-    errors,
-    `${formatIds(findCorrectIds(runner, question, variant))} is right, and ${twin?.key} if ${twin?.difference}.`,
-  );
+  const twinKey = twin ? `, and ${twin.key} if ${twin.difference}` : '';
+  return failIfAny(errors, `${formatIds(findCorrectIds(runner, question, variant))} is right${twinKey}.`);
 }
 
 /** Checks only the form of a transfer question, because its key is the author's. */

@@ -67,7 +67,7 @@ function renderPrompt(state: ChoiceState, props: ChoicePanelProps): Content {
         {item}
         {prompt.change && (
           <>
-            <Line label="One change:" text={`${prompt.change}.`} />
+            <Line label="This time:" text={`${prompt.change}.`} />
             <VisuallyHidden>{prompt.text}</VisuallyHidden>
           </>
         )}

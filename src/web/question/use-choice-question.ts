@@ -18,7 +18,10 @@ type Phase = 'restored' | 'asking' | 'answered' | 'right-if';
 
 /** Returns what a prompt's answers assert about its run. */
 function listChecks(question: ChoicePanelProps['question'], promptId: string): readonly Check[] {
-  if (question.kind === 'predict') return question.options.flatMap(({ checks }) => checks);
+  if (question.kind === 'predict') {
+    const asked = promptId === question.id ? question : question.twin;
+    return asked?.options.flatMap(({ checks }) => checks) ?? [];
+  }
   if (question.kind === 'transfer') return [];
   return question.items.find(({ id }) => id === promptId)?.checks ?? [];
 }
