@@ -37,7 +37,8 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
-    summary !== `${failed + unanswered} failed, ${moves.length} moved` && `the tile says “${summary}”`,
+    summary !== `${failed + unanswered + result.unstarted} failed, ${moves.length} moved` &&
+      `the tile says “${summary}”`,
     ...Array.from(
       { length: 12 },
       (_, i) => findShards(i + 1).length !== 1 && `video ${i + 1} isn’t on exactly one shard`,

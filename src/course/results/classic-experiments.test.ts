@@ -28,7 +28,7 @@ function createExperiment(slug: string) {
       await expectTrueResults(scenario, () => [{ variant: { knobs }, commands }]);
       const module = await loadProtocol(scenario.protocol);
       const run = simulateFullRun(scenario, module, { knobs }, commands);
-      const result = getStageResult(scenario, module, run, commands);
+      const result = getStageResult(scenario, module, run);
       return `${result.status}: ${result.text} ${formatStageReason(result)}`;
     },
   };

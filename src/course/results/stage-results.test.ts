@@ -22,12 +22,7 @@ async function play(slug: string, command: Command, knobs = {}, at?: number) {
   const module = await loadProtocol(scenario.protocol);
   const commands = [{ at: at ?? getFaultDefaults(scenario).atUs, command }];
   const trial = { variant: { knobs }, commands };
-  const result = getStageResult(
-    scenario,
-    module,
-    simulateFullRun(scenario, module, { knobs }, commands),
-    commands,
-  );
+  const result = getStageResult(scenario, module, simulateFullRun(scenario, module, { knobs }, commands));
   expect(new StageOracle(scenario, module).check(trial)).toEqual([]);
   return {
     said: `${result.status}: ${result.text} ${formatStageReason(result)}`,

@@ -44,6 +44,8 @@ export interface RunSnapshot extends RunHistory {
   readonly shortfall: readonly RequestRecord[];
   /** The requests that `counts` has as abandoned. */
   readonly abandoned: readonly RequestRecord[];
+  /** Scheduled requests that are in no count, because their node was down. See `Spec.requests.countUnstarted`. */
+  readonly unstarted: number;
   /**
    * When every fault was ended, as in the repaired copy of a run, or null. Steady traffic goes on, so an obligation
    * covers only the work that was acknowledged up to this time.
@@ -142,6 +144,12 @@ export interface Spec<Facts = unknown> {
      * still in progress at the end, rather than unanswered.
      */
     getDeadlineUs?(params: Params): Micros;
+    /**
+     * Only if a node generates its users' requests: how many were due while it was down. Those users weren't served,
+     * so the run is degraded, and every total in a sentence or on the stage must include them.
+     * @param untilUs The current time, or the time limit once the run has ended.
+     */
+    countUnstarted?(history: RunHistory, view: View, untilUs: Micros): number;
   };
   /** The name of the effect that requests are meant to have, such as the disk key of a ledger. */
   readonly effect?: string;
@@ -162,9 +170,11 @@ export interface Spec<Facts = unknown> {
   describeSuccess?(facts: Facts): string | null;
   /**
    * Says why a run has ended as it has, in the lesson's terms and at most 80 characters: "B’s copy still said $100."
-   * The stage shows it after the result. Return null unless the facts prove it.
+   * The stage shows it after the headline, so it must explain that, and not another harm of the same run. Return null
+   * unless the facts prove it.
+   * @param property The property that the headline is about. Null for a success, or a count of failed requests.
    */
-  explain?(facts: Facts): string | null;
+  explain?(facts: Facts, property: string | null): string | null;
   /** Set if `explain` is true at any moment of a run, so that it is shown before the end too, as in a steady run. */
   readonly explainsProgress?: boolean;
   /** Says what is still wrong at the end of a run that has kept every promise. The result is then neutral. */

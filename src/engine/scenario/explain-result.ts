@@ -39,21 +39,17 @@ const MAX_NAMED_CAUSES = 3;
 /** From this many requests on, any change to a run shifts their number a little. */
 const BULK_SIZE = 20;
 
-/** Whether two results are the same kind of failure, and their sentences differ at most in numbers. */
+/** Whether two results are the same kind of failure, whatever its size. */
 function isSameKind(a: Result, b: Result): boolean {
   if (a.status !== b.status || a.harm !== b.harm || a.property !== b.property) return false;
-  // "Nothing was charged" and "The card was charged" are different results, although both are about one request.
-  const toPattern = ({ bareText }: Result) => bareText.replace(/\d[\d,.]*/g, '#').replace(/s\b/g, '');
-  return toPattern(a) === toPattern(b);
+  // An unanswered payment that charged nothing is another result than one that charged the card.
+  return Boolean(a.effects) === Boolean(b.effects);
 }
 
-/** Whether two results say the same, or differ only in totals while they are about the same requests. */
+/** Whether two results are the same failure, of the same requests. */
 function isSameResult(a: Result, b: Result): boolean {
   if (!isSameKind(a, b)) return false;
-  // The same outcome can have different reasons, such as a lie or a late message.
-  if (a.bareText === b.bareText) return a.why === b.why;
   const [size, otherSize] = [a.involved.length, b.involved.length];
-  if (size === 0) return false;
   if (size >= BULK_SIZE) return Math.abs(size - otherSize) <= size / 10;
   // Times and positions shift with every fault, so they are left out.
   const describe = (subject: Subject) => `${subject.node} ${'index' in subject ? subject.name : subject.id}`;

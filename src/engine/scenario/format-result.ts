@@ -32,11 +32,13 @@ export function formatSuccess({ answered, abandoned, inProgress }: RequestCounts
 
 /** Says how many requests failed or got no answer. Returns null if none did. */
 export function formatShortfall(
-  { counts, operations, shortfall }: RunSnapshot,
+  { counts, operations, shortfall, unstarted }: RunSnapshot,
   [one, many]: Noun,
   describe?: Spec['requests']['describe'],
 ): string | null {
   const { total, failed, unanswered } = counts;
+  if (unstarted > 0)
+    return `${formatNumber(failed + unanswered + unstarted)} of ${formatCount(total + unstarted, one, many)} failed.`;
   if (failed + unanswered === 0) return null;
   const hasLateReply = operations.some(({ outcome, late }) => outcome !== 'ok' && late.length > 0);
   const silence = hasLateReply ? 'got no answer in time' : 'got no answer';
@@ -75,4 +77,12 @@ export function formatUnfinished(
   if (getDeadlineUs) return '';
   if (messages.length > 0) return `${stopped}, with ${formatCount(messages.length, 'message')} undelivered.`;
   return `${stopped}, while a node was still waiting or retrying.`;
+}
+
+/** Says how many messages are late rather than lost. Returns null for none, and for traffic that never stops. */
+export function formatInFlight({ view }: RunSnapshot, { messages }: PendingWork, spec: Spec): string | null {
+  const count = messages.filter(({ status }) => status === 'in flight').length;
+  const isDelayed = view.links.some(({ rules }) => rules.delayUs > 0);
+  if (count === 0 || !isDelayed || spec.requests.getDeadlineUs) return null;
+  return `The run stops here, with ${formatCount(count, 'message')} still on the way.`;
 }

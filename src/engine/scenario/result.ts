@@ -27,6 +27,7 @@ import { capitalize, formatDuration, formatList } from '#/engine/text';
 import { assertKnown } from './build-config';
 import {
   formatAbandoned,
+  formatInFlight,
   formatProgress,
   formatShortfall,
   formatSuccess,
@@ -83,19 +84,16 @@ export interface Result {
   readonly why: string | null;
   /** What to try if work is waiting during a crash, pause or cut: "Restart Queue and see." Otherwise null. */
   readonly suggestion: string | null;
+  /** What is still on its way at the time limit, if that could change the result. Otherwise null. */
+  readonly waiting: string | null;
   /** True if the status is `ok` although something bad happened: an allowed anomaly, a client's crash or a caveat. */
   readonly isNeutral: boolean;
   /** Precedes `detail` if `explainResult` finds the same result without the faults that were added to the scenario. */
   readonly noChangeNote?: string;
-  /** What `getStageResult` learns from the run without the user's faults. */
-  readonly comparison?: {
-    /** Follows `why`, or stands in for it. May be empty. */
-    readonly text: string;
-    /** How many requests are missing from `requests`, because the node at which they start had crashed. */
-    readonly unstarted: number;
-  };
   readonly properties: readonly PropertyVerdict[];
   readonly requests: RequestCounts;
+  /** See `RunSnapshot.unstarted`. */
+  readonly unstarted: number;
   /** How often the spec's `effect` happened, or null if it names none. */
   readonly effects: number | null;
   readonly nodesDown: readonly NodeId[];
@@ -232,8 +230,8 @@ function judgeRecovery(
 }
 
 /**
- * Finds the harm that the end of a run shows: an obligation that is unmet, and stays so, although no server is
- * down and no link is cut. It is described as it is now, not as the copy ends.
+ * Finds the harm that the end of a run shows: an obligation that is unmet, and stays so. It is described as it
+ * is now, not as the copy ends. While a repair would still bring a part of what is owed, that is no harm yet.
  */
 const judgeVisibleHarm: typeof judgeRecovery = (scenario, module, run, snapshot, unmet) => {
   const spec = getSpec(scenario, module);
@@ -244,11 +242,13 @@ const judgeVisibleHarm: typeof judgeRecovery = (scenario, module, run, snapshot,
   const awaitsRepair =
     getRecoveryPeriod(scenario) > 0 &&
     (links.some(({ cut }) => cut) || nodes.some((node) => node.status !== 'running' && !isClient(node)));
-  if (unmet.length === 0 || awaitsRepair) return { harms: [], undecided: [] };
+  if (unmet.length === 0) return { harms: [], undecided: [] };
   const lasting = judgeRecovery(scenario, module, run, snapshot, unmet, false).harms;
   const harms = findViolations(spec.liveness, spec.measure(snapshot), true).flatMap((violation) => {
-    const harm = lasting.find(({ property }) => property === violation.property)?.harm;
-    return harm ? { ...violation, harm } : [];
+    const later = lasting.find(({ property }) => property === violation.property);
+    if (!later?.harm) return [];
+    const isFinal = !awaitsRepair || violation.involved.every(createSubjectMatcher(later.involved));
+    return isFinal ? { ...violation, harm: later.harm } : [];
   });
   return { harms, undecided: [] };
 };
@@ -282,8 +282,8 @@ export const getResult = (
 ): Result => buildResult(scenario, module, run, snapshot, judgeRecovery);
 
 /**
- * Like `getResult`, but says only what the stage shows. What is owed during a crash, pause or cut makes the run
- * `degraded`, whatever a repair would bring, because the user can make that repair and watch.
+ * Like `getResult`, but says only what the stage shows. Work that waits for a repair makes the run `degraded`,
+ * even if it would then go wrong, because the user can make that repair and watch.
  */
 export const getVisibleResult = (
   scenario: Scenario,
@@ -372,8 +372,10 @@ function buildResult(
           Math.max(scenario.stop.atUs, view.graceEndsAt),
         ),
   ];
+  const subject = finding ?? (status === 'degraded' ? undefined : allowed[0]);
   const caveat = status === 'ok' ? (spec.findCaveat?.(facts) ?? null) : null;
-  const isWaiting = owed.length > 0 || snapshot.shortfall.some(({ outcome }) => outcome === 'open');
+  const isWaiting =
+    owed.length > 0 || snapshot.unstarted > 0 || snapshot.shortfall.some(({ outcome }) => outcome === 'open');
   return {
     status,
     harm,
@@ -386,12 +388,17 @@ function buildResult(
     detail: hasEnded ? details.filter(Boolean).join(' ') : '',
     why:
       (hasEnded || spec.explainsProgress) && !isAfterRepair
-        ? (caveat ?? spec.explain?.(facts) ?? null)
+        ? (caveat ?? spec.explain?.(facts, subject?.property ?? null) ?? null)
         : null,
     suggestion: status === 'degraded' && isWaiting ? suggestRepair(scenario, snapshot) : null,
+    waiting:
+      status === 'degraded' && isWaiting
+        ? formatInFlight(snapshot, findPendingWork(view, module), spec)
+        : null,
     isNeutral: status === 'ok' && (allowed.length > 0 || counts.abandoned > 0 || caveat !== null),
     properties,
     requests: counts,
+    unstarted: snapshot.unstarted,
     effects: spec.effect ? snapshot.effects.filter(({ name }) => name === spec.effect).length : null,
     nodesDown: view.nodes.filter((node) => node.status === 'crashed').map(({ id }) => id),
     numbers: Object.fromEntries(
@@ -442,6 +449,7 @@ export function createSnapshot(
     counts,
     shortfall,
     abandoned,
+    unstarted: spec.requests.countUnstarted?.({ ...history, requests }, view, limitUs ?? view.at) ?? 0,
     ...history,
     requests,
     repairedAt:

@@ -33,7 +33,7 @@ export function findPendingWork({ nodes, links, messages }: View, module: Protoc
  * result of the whole run.
  */
 export function findPlaybackEnd(
-  { trace, history, view }: RunEnding,
+  { trace, history, view }: Pick<RunEnding, 'trace' | 'history' | 'view'>,
   module: ProtocolModule,
   isSettled: boolean,
 ): Micros {

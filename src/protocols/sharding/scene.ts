@@ -226,5 +226,5 @@ export const shardsScene: Scene = {
   },
 
   summarize: ({ view, history }) =>
-    `${history.shortfall.length} failed, ${readApp(view).moves?.length ?? 0} moved`,
+    `${history.shortfall.length + history.unstarted} failed, ${readApp(view).moves?.length ?? 0} moved`,
 };

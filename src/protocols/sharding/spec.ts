@@ -6,7 +6,7 @@ import type { Effect, Micros, NodeId, RequestRecord } from '#/engine/sim';
 import { formatCount, formatDuration } from '#/engine/text';
 import { TIMEOUT_US } from './app';
 import { REJECTION_EFFECT, WRITES_PER_SECOND } from './shard';
-import { isViral, VIRAL_FROM_ID } from './traffic';
+import { COMMENTS_PER_SECOND, isViral, VIRAL_FROM_ID } from './traffic';
 import type { Comment, KeyOwner, ShardingParams } from './types';
 
 /** Holds a whole number of rounds over all videos, so that steady traffic has a steady rate. */
@@ -93,7 +93,7 @@ function measure(run: RunSnapshot) {
     /** Comments that were rejected after the last key had moved. */
     rejectedAfterMoves: rejections.filter(({ at }) => at > (moves.at(-1)?.at ?? Number.POSITIVE_INFINITY))
       .length,
-    unanswered: run.counts.unanswered,
+    unanswered: run.counts.unanswered + run.unstarted,
     lost: lostRequests.length,
     moved: moves.length,
     /** Keys that their old shard refuses, and that no other has yet. */
@@ -112,7 +112,7 @@ function measure(run: RunSnapshot) {
       Number(getRates(requests, rejection.at + RATE_WINDOW_US / 2).get(rejection.node)) > WRITES_PER_SECOND,
     rejectingNames: rejecting.map(run.getName),
     fault: describeFault(run),
-    isAppDown: run.outages.some(({ node }) => node === 'app'),
+    unstarted: run.unstarted,
     hasLostDisk: hasLostDisk(run, 'shard'),
     rejectedRequests,
     lostRequests,
@@ -131,14 +131,16 @@ function describeRejections({ rejected, rejectingNames }: Facts): string {
 const describeMoves = ({ moved, parts }: Facts): string =>
   moved > 0 ? ` ${formatCount(moved, parts > 1 ? 'key' : 'video')} moved.` : '';
 
-function explain(facts: Facts): string | null {
-  const { lost, fault, openFences, unanswered, isOverloaded, hotKeyCount, parts, rejectingShards } = facts;
-  if (lost > 0) return facts.hasLostDisk ? 'A shard has no replica, so its disk held the only copy.' : null;
+function explain(facts: Facts, property: string | null): string | null {
+  const { fault, openFences, unanswered, isOverloaded, hotKeyCount, parts, rejectingShards } = facts;
+  if (property === 'confirmed comments are kept')
+    return facts.hasLostDisk ? 'A shard has no replica, so its disk held the only copy.' : null;
   const [fence] = openFences;
   if (fence) {
     const video = isViral(fence.value) ? 'The viral video' : `Video ${fence.value}`;
     return `${video} is fenced: its old shard refuses it, and no other has it yet.`;
   }
+  if (facts.unstarted > facts.rejected) return 'While the app was down, it took no comments.';
   const hasHotShard = isOverloaded && hotKeyCount > 0 && rejectingShards === 1;
   if (fault && unanswered > 0)
     return hasHotShard
@@ -154,6 +156,12 @@ export const commentsSpec = defineSpec({
     noun: ['comment', 'comments'],
     ignoredOps: ['add-shard', 'look-up', 'write', 'copy', 'switch'],
     serverRoles: ['app'],
+    countUnstarted({ requests, outages }, view, untilUs) {
+      if (!outages.some(({ node }) => node === 'app')) return 0;
+      const { comments } = getRunParams<ShardingParams>(view);
+      const due = Math.min(comments, Math.floor((untilUs * COMMENTS_PER_SECOND) / 1_000_000));
+      return Math.max(0, due - requests.length);
+    },
   },
   effect: 'comments',
   measure,
@@ -202,5 +210,4 @@ export const commentsSpec = defineSpec({
   describeSuccess: (facts) =>
     `${formatCount(facts.confirmed, 'comment')} saved, and none rejected.${describeMoves(facts)}`,
   explain,
-  findCaveat: ({ isAppDown }) => (isAppDown ? 'While the app was down, it took no comments.' : null),
 });

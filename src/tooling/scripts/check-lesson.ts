@@ -22,6 +22,7 @@ import { expandTerms, findDuplicateTerms } from '../vite/term-definitions';
 const LESSON_TESTS = [
   'src/course/results/stage-golden.test.ts',
   'src/course/results/puzzle-golden.test.ts',
+  'src/course/results/result-golden.slow.test.ts',
   'src/course/results/lesson-results.slow.test.ts',
   'src/web/pages/lesson/tasks/lesson-tasks.slow.test.ts',
 ];

@@ -24,7 +24,7 @@ it.each(sampledLessons)('%s: each cell of the failure table plays to its own res
     await player.loadMetrics();
     seekToEnd(player);
     expect(player.result(), JSON.stringify(commands)).toEqual(
-      getStageResult(scenario, module, simulateFullRun(scenario, module, {}, commands), commands),
+      getStageResult(scenario, module, simulateFullRun(scenario, module, {}, commands)),
     );
   }
 });

@@ -145,14 +145,13 @@ function computeLookahead(session: Session): Lookahead | null {
   const run = { ...ending, metrics: null };
   const snapshot = createSnapshot(scenario, module, getSpec(scenario, module), run, true);
   const end = Math.min(session.timeLimit(), findPlaybackEnd(ending, module, snapshot.isSettled));
-  const steps = recording.plannedSteps();
   let result: Result | undefined;
   return {
     ...ending,
     operations: extractOperations(ending.trace),
     end,
     get result() {
-      result ??= getStageResult(scenario, module, run, steps, snapshot);
+      result ??= getStageResult(scenario, module, run, snapshot);
       return result;
     },
   };

@@ -122,7 +122,7 @@ export class RunReader {
     if (!snapshot.result) {
       const { metrics, value } = snapshot;
       const run = { view: this.view(), history: this.history(), metrics, checkpoint: this.checkpoint() };
-      snapshot.result = getStageResult(scenario, module, run, this.session.recording.steps, value);
+      snapshot.result = getStageResult(scenario, module, run, value);
     }
     const { result } = snapshot;
     return this.session.isEndless ? this.session.recording.keepViolation(index, result) : result;

@@ -33,7 +33,7 @@ describe('a command at the time limit', () => {
     ]) {
       const run = simulateFullRun(base, module, {}, steps);
       expect(run.view.digest).toBe(player.view().digest);
-      expect(getStageResult(base, module, run, steps)).toEqual(player.result());
+      expect(getStageResult(base, module, run)).toEqual(player.result());
     }
   });
 

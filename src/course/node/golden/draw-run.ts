@@ -4,11 +4,12 @@ import type { ProtocolModule } from '#/engine/contracts';
 import type { Token } from '#/engine/contracts/scene';
 import { buildConfig } from '#/engine/scenario/build-config';
 import { createMarker } from '#/engine/scenario/displays';
+import type { TimedCommand } from '#/engine/scenario/faults';
 import { createSnapshot, getDisplayStatus, getSpec } from '#/engine/scenario/result';
 import { createSceneRun, getScene, type Layout } from '#/engine/scenario/scenes';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { formatStageReason, formatTile, getStageResult } from '#/engine/scenario/stage-result';
-import { type Command, type Entry, type HistoryEvent, type Micros, Simulation } from '#/engine/sim';
+import { type Entry, type HistoryEvent, type Micros, Simulation } from '#/engine/sim';
 import { formatMark, formatToken, hash } from './format-marks';
 
 /** Enough for what a scene reads of the trace. */
@@ -18,24 +19,19 @@ interface Moment {
   readonly run: Parameters<typeof getStageResult>[2];
   /** The trace so far, or its last part. */
   readonly entries: readonly Entry[];
-  /** The learner's faults. */
-  readonly commands: readonly { readonly at: Micros; readonly command: Command }[];
   readonly hasEnded: boolean;
 }
 
 /**
  * Draws one moment of a run.
- * @returns `frame` has the wide layout's marks as text, and a hash of everything in both layouts.
+ * @returns `frame` has the wide layout's marks as text, and a hash of everything in both layouts. `shown` is the
+ * frame as a scene oracle reads it.
  */
-export function drawMoment(
-  scenario: Scenario,
-  module: ProtocolModule,
-  { run, entries, commands, hasEnded }: Moment,
-) {
+export function drawMoment(scenario: Scenario, module: ProtocolModule, { run, entries, hasEnded }: Moment) {
   const scene = getScene(scenario, module);
   const { view } = run;
   const snapshot = createSnapshot(scenario, module, getSpec(scenario, module), run, hasEnded);
-  const result = getStageResult(scenario, module, run, commands, snapshot);
+  const result = getStageResult(scenario, module, run, snapshot);
   const displayRun = {
     view,
     history: snapshot,
@@ -60,7 +56,8 @@ export function drawMoment(
     why: formatStageReason(result) || null,
     hash: hash([layouts, scene.drawStrip?.(wide)]),
   };
-  return { frame, wide, result, summary };
+  const shown = { history: run.history, view, result, summary, marks: scene.draw(wide) };
+  return { frame, wide, shown };
 }
 
 /**
@@ -71,7 +68,7 @@ export function drawMoment(
 export function drawRun(
   scenario: Scenario,
   module: ProtocolModule,
-  { variant, commands }: { readonly variant: Variant; readonly commands: Moment['commands'] },
+  { variant, commands }: { readonly variant: Variant; readonly commands: readonly TimedCommand[] },
   growth: number,
 ) {
   const scene = getScene(scenario, module);
@@ -89,7 +86,7 @@ export function drawRun(
     const view = simulation.view();
     const checkpoint = hasEnded ? { config, state: simulation.checkpoint() } : null;
     const run = { view, history, metrics: null, checkpoint };
-    const moment = drawMoment(scenario, module, { run, entries, commands, hasEnded });
+    const moment = drawMoment(scenario, module, { run, entries, hasEnded });
     for (const entry of entries) {
       if (entry.type !== 'sent' || entry.id <= lastDrawnId) continue;
       lastDrawnId = entry.id;
@@ -114,8 +111,7 @@ export function drawRun(
     simulation.apply(command, at);
   }
   runUntil(scenario.stop.atUs);
-  const { frame: end, wide, result, summary } = draw(true);
+  const { frame: end, shown } = draw(true);
   const runHash = hash([frames, end, [...tokensByKind.values()].map((tokens) => [...tokens])]);
-  const shown = { history, view: wide.view, result, summary, marks: scene.draw(wide) };
   return { frames, end, tokensByKind, runHash, shown };
 }

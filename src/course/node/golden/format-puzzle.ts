@@ -36,8 +36,7 @@ function createNewItemFilter(): NewItemFilter {
 
 function drawPosition({ network, view, position, trace }: Play) {
   const run = { view, history: position.history, metrics: null, checkpoint: null };
-  return drawMoment(network.scenario, network.module, { run, entries: trace, commands: [], hasEnded: false })
-    .frame;
+  return drawMoment(network.scenario, network.module, { run, entries: trace, hasEnded: false }).frame;
 }
 
 function hashPlay(play: Play): string {

@@ -1,0 +1,44 @@
+/**
+ * Pins each different result of a lesson's single faults, with the first run that has it. If a new one appears, play
+ * that run and read it: is it true, does it name the real cause, and does it tell the learner something? Then run
+ * `npm run lesson -- <slug> --update`.
+ */
+
+import { expect, it } from 'vitest';
+import { loadProtocol } from '#/protocols/load-protocol';
+import { drawMoment } from '../node/golden/draw-run';
+import { getGoldenPath } from '../node/golden/golden-path';
+import {
+  formatStageResult,
+  getWording,
+  listTaskSettings,
+  runSingleFaults,
+  type TaskSettings,
+} from '../node/golden/single-faults';
+import { sampledLessons } from './lesson-results.fixture';
+import { findSceneErrors } from './scene-oracle.fixture';
+
+const lessonFiles = import.meta.glob<{ tasks?: readonly TaskSettings[] }>('/lessons/*/lesson.ts');
+
+it.each(sampledLessons)(
+  'the single faults of %s have only results that were read',
+  async (slug, scenario) => {
+    const module = await loadProtocol(scenario.protocol);
+    const lesson = await lessonFiles[`/lessons/${slug}/lesson.ts`]?.();
+    const examples = new Map<string, string>();
+    for (const knobs of listTaskSettings(lesson?.tasks ?? [])) {
+      for (const { name, run, result, suggestedBy } of runSingleFaults(scenario, module, knobs)) {
+        if (suggestedBy)
+          expect.soft(result.text, `${name}: “${suggestedBy.suggestion}”`).not.toBe(suggestedBy.text);
+        const wording = getWording(scenario, result);
+        if (examples.has(wording)) continue;
+        examples.set(wording, `${formatStageResult(result)}\n    ${name}\n`);
+        const { shown } = drawMoment(scenario, module, { run, entries: run.trace ?? [], hasEnded: true });
+        expect.soft(findSceneErrors(scenario, shown), name).toEqual([]);
+      }
+    }
+    await expect([...examples.values()].join('')).toMatchFileSnapshot(
+      getGoldenPath('.', slug, 'results.txt'),
+    );
+  },
+);
