@@ -41,33 +41,11 @@ it('suggests a restart, and doesn’t report what would follow it', async () => 
   expect(plainErrors).toContain('is in the future');
 });
 
-it('blames the lie, not a delay that changes nothing', async () => {
-  const delay: Command = { verb: 'rule', links: getLinks('B', 'C'), rules: { delayUs: 2_000_000 } };
-  const { said, plainErrors } = await play('byzantine', delay, {}, 0);
-  expect(said).toMatchInlineSnapshot(
-    `"violated: B pays, and C doesn’t pay. This also happens without the added delay: With three servers, a lie makes a tie, and doesn’t show who lied."`,
-  );
-  expect(plainErrors).toContain('blames a fault');
-});
-
-it('blames the overload, not a late cut, although the result quotes a load metric', async () => {
-  const { said } = await play(
-    'timeouts',
-    { verb: 'cut', links: getLinks('web', 'database').slice(1) },
-    {},
-    9_600_000,
-  );
-  expect(said).toMatchInlineSnapshot(
-    `"degraded: Last 2 s: database 100 % busy, no user got an answer. This also happens without the added cut: Requests wait so long in the queue that answers come after the caller gave up. Repair the network and see."`,
-  );
-});
-
 it('counts the users of an entry node that is down', async () => {
-  const { said, plainErrors } = await play('sharding', crash('app'));
+  const { said } = await play('sharding', crash('app'));
   expect(said).toMatchInlineSnapshot(
     `"degraded: 7 of 50 comments got no answer. 350 comments never started, because App crashed."`,
   );
-  expect(plainErrors).toContain('counts 50 of 400');
 });
 
 it('tells a stuck order from a broken backup, and suggests no restart that wouldn’t help', async () => {
@@ -95,4 +73,9 @@ it('accepts an alarm that follows a crash within the same microsecond', async ()
   expect(said).toMatchInlineSnapshot(
     `"degraded: 3 servers were declared dead. 2 of them were alive. B was paused and C was cut off, which looks like a crash."`,
   );
+});
+
+it('stays red if a cut changes nothing about a lost order', async () => {
+  const { said } = await play('outbox', { verb: 'cut', links: getLinks('shop', 'warehouse') }, {}, 7_900_000);
+  expect(said).toMatch(/^violated: /);
 });

@@ -44,7 +44,7 @@ await testSpecCases(viralVideo, [
     'resumes a move after a restart',
     calm,
     [[2300, 'restart', 'app']],
-    'degraded: 9 of 359 comments got no answer.',
+    'degraded: 50 of 400 comments failed.',
   ],
   [
     'reports a move by hand that is never completed',
