@@ -44,14 +44,14 @@ it('suggests a restart, and doesn’t report what would follow it', async () => 
 it('counts the users of an entry node that is down', async () => {
   const { said } = await play('sharding', crash('app'));
   expect(said).toMatchInlineSnapshot(
-    `"degraded: 7 of 50 comments got no answer. 350 comments never started, because App crashed."`,
+    `"degraded: 357 of 400 comments failed. While the app was down, it took no comments. Restart App and see."`,
   );
 });
 
 it('tells a stuck order from a broken backup, and suggests no restart that wouldn’t help', async () => {
   const { said } = await play('hybrid-clocks', crash('payment'), { timestamps: 'hybrid' });
   expect(said).toMatchInlineSnapshot(
-    `"degraded: The backup is consistent, but the order is stuck. These servers never send a lost message again."`,
+    `"violated: The backup is consistent, but the order is stuck forever. These servers never send a lost message again."`,
   );
 });
 
