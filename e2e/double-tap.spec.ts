@@ -58,7 +58,7 @@ test('a double tap in a quiz doesn’t answer the next question, but a later tap
   await answerIncorrectly(page, pointerDriver(page));
   const tap = await aimAt(button(page, 'Try a similar case'));
   await tap(0);
-  await expect(quizPanel(page).locator('[data-option=two]')).toBeVisible();
+  await expect(quizPanel(page).locator('[data-option=three]')).toBeVisible();
   const unanswered = await quizPanel(page).innerText();
   await tap(200);
   expect(await quizPanel(page).innerText()).toBe(unanswered);

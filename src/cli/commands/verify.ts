@@ -1,13 +1,13 @@
 /** `lab verify`: verifies lessons against the simulator. Exits with 1 on a failure, and with 3 if a budget ran out. */
 
 import process from 'node:process';
-import { type BlindResult, scoreBlindStrategies, summarizeStrategy } from '#/course/grading/blind-strategies';
+import type { BlindScore } from '#/course/grading/blind-strategies';
 import type { RawLesson } from '#/course/parse-content';
 import { lessonData } from '#/course/schema/lesson';
 import { verifyPuzzleIds } from '#/course/verify/lesson-puzzles';
-import { ScenarioRunner } from '#/course/verify/scenario-runner';
+import { scoreLessons } from '#/course/verify/score-lessons';
 import type { ItemVerdict } from '#/course/verify/verdict';
-import { pickWorstOutcome } from '#/course/verify/worst-outcome';
+import { SimulationError } from '#/engine/sim';
 import { formatPercent } from '#/engine/text';
 import {
   type ConfigureCommand,
@@ -18,21 +18,24 @@ import {
   selectShard,
 } from '../command';
 import { projectRoot } from '../load-content';
-import { createNotFoundError, getProtocol } from '../scenario-options';
+import { createNotFoundError } from '../scenario-options';
 import { createVerificationCache, disabledCache, type VerificationCache } from '../verification-cache';
 import { verifyRawLesson } from '../verify-lesson';
 
 export const configure: ConfigureCommand = (command, context) => {
   command
-    .argument('[lesson]', 'a lesson’s slug (default: all lessons)')
+    .argument('[lessons...]', 'the lessons’ slugs (default: all lessons)')
     .option('--questions', 'verify only the questions, and score the ways of answering them blindly')
     .addOption(createShardOption())
-    .action(async (slug: string | undefined, { shard, questions }: { shard?: Shard; questions?: true }) => {
+    .action(async (requested: string[], { shard, questions }: { shard?: Shard; questions?: true }) => {
       // The lessons are not validated here, so that an invalid lesson gets a failed verdict instead of a warning.
-      const { lessons } = await context.loadContent(questions && slug);
+      const { lessons } = await context.loadContent(
+        questions && requested.length === 1 ? requested[0] : undefined,
+      );
       const slugs = lessons.map((lesson) => lesson.slug);
-      if (slug !== undefined && !slugs.includes(slug)) throw createNotFoundError('lesson', slug, slugs);
-      const selected = lessons.filter((lesson) => slug === undefined || lesson.slug === slug);
+      const unknown = requested.find((slug) => !slugs.includes(slug));
+      if (unknown !== undefined) throw createNotFoundError('lesson', unknown, slugs);
+      const selected = lessons.filter(({ slug }) => requested.length === 0 || requested.includes(slug));
 
       const cache = context.useVerificationCache ? createVerificationCache(projectRoot) : disabledCache;
       const verdicts: ItemVerdict[] = [];
@@ -54,7 +57,7 @@ export const configure: ConfigureCommand = (command, context) => {
         json: verdicts,
         lines: [
           ...formatTable(rows),
-          ...(questions ? await formatBlindScores(selected, verdicts) : []),
+          ...(questions ? await formatBlindScores(selected, requested.length > 0) : []),
           `${count('passed')} passed, ${count('failed')} failed, ${count('unknown')} unknown.`,
         ],
         exitCode: getExitCode(count('failed') > 0, count('unknown') > 0),
@@ -62,36 +65,26 @@ export const configure: ConfigureCommand = (command, context) => {
     });
 };
 
-/** Scores the blind strategies over all valid lessons. For a single lesson, also names the questions that they solve. */
+/** Scores the blind strategies over all valid lessons, and names or counts the questions that they solve. */
 async function formatBlindScores(
   lessons: readonly RawLesson[],
-  verdicts: readonly ItemVerdict[],
+  namesQuestions: boolean,
 ): Promise<readonly string[]> {
   const valid = lessons.flatMap((lesson) => lessonData.safeParse(lesson.data).data ?? []);
-  const questions = valid.flatMap(({ prediction, quiz, reserve = [] }) => [prediction, ...quiz, ...reserve]);
-  const worstPicks: BlindResult[] = [];
-  for (const { scenario, prediction } of valid) {
-    // The runs of a prediction that failed verification may throw.
-    const verdict = verdicts.find(
-      ({ lesson, kind }) => lesson === scenario.name && kind === 'prediction',
-    )?.verdict;
-    if (prediction.kind !== 'predict' || verdict !== 'passed') continue;
-    const pick = pickWorstOutcome(
-      new ScenarioRunner(scenario, await getProtocol(scenario.protocol)),
-      prediction,
-    );
-    if (pick) worstPicks.push(pick);
+  let scores: readonly BlindScore[];
+  try {
+    scores = await scoreLessons(valid);
+  } catch (error) {
+    // The verdicts must still be printed, because they say which variant is invalid.
+    if (!(error instanceof SimulationError)) throw error;
+    return ['', `The blind strategies can’t be scored: ${error.message}`, ''];
   }
-  const scores = [
-    ...scoreBlindStrategies(questions),
-    ...summarizeStrategy('worst outcome of a story', worstPicks),
-  ];
   const rows = scores.map(({ strategy, questionCount, score, chance, solvedIds }) => [
     strategy,
     String(questionCount),
     formatPercent(score),
     formatPercent(chance),
-    lessons.length === 1 ? solvedIds.join(', ') : String(solvedIds.length),
+    namesQuestions ? solvedIds.join(', ') : String(solvedIds.length),
   ]);
   return [
     '',

@@ -51,5 +51,8 @@ it('scores possibilities item by item', () => {
   expect(getScores(mixed, question.parse({ ...mixed, items }))).toEqual({
     'always yes': [0.75, 0.5],
     'always no': [0.25, 0.5],
+    'same as the last answer': [0.5, 0.5],
+    'opposite of the last answer': [0.5, 0.5],
   });
+  expect(getScores(mixed)['opposite of the last answer']).toEqual([1, 0.5]);
 });

@@ -25,7 +25,7 @@ interface Key {
 /** Returns the probability of a correct answer, or null if the strategy doesn't apply to the question. */
 type Strategy = (key: Key) => number | null;
 
-const getMean = (values: readonly number[]): number =>
+export const getMean = (values: readonly number[]): number =>
   values.reduce((sum, value) => sum + value, 0) / values.length;
 
 const getCorrectShare = (options: Key['options']): number =>
@@ -47,11 +47,17 @@ const forYesOrNo =
 const forScale = (getPicks: (options: Key['options']) => Key['options']): Strategy =>
   forSingle(({ isScale, options }) => (isScale ? getCorrectShare(getPicks(options)) : null));
 
+/** Returns the share of the items after the first whose answer is that of the item before. */
+const getRepeatShare = ({ options }: Key): number =>
+  getMean(options.slice(1).map(({ isCorrect }, i) => Number(isCorrect === options[i]?.isCorrect)));
+
 const strategies: Readonly<Record<string, Strategy>> = {
   shortest: forSingle((key) => getCorrectShare(filterByLength(key, Math.min))),
   longest: forSingle((key) => getCorrectShare(filterByLength(key, Math.max))),
   'always yes': forYesOrNo(({ options }) => getCorrectShare(options)),
   'always no': forYesOrNo(({ options }) => 1 - getCorrectShare(options)),
+  'same as the last answer': forYesOrNo(getRepeatShare),
+  'opposite of the last answer': forYesOrNo((key) => 1 - getRepeatShare(key)),
   'first on a scale': forScale((options) => options.slice(0, 1)),
   'middle of a scale': forScale((options) =>
     options.slice(Math.floor((options.length - 1) / 2), Math.floor(options.length / 2) + 1),

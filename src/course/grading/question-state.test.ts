@@ -26,7 +26,7 @@ describe('a prediction', () => {
     expect(getQuestionState(predict, ['none'])).toMatchObject({
       prompt: {
         text: predict.twin?.question,
-        change: 'the browser retries',
+        change: predict.twin?.difference,
         run: { variant: predict.twin?.variant },
       },
       isFinished: false,
@@ -34,14 +34,21 @@ describe('a prediction', () => {
     });
   });
 
-  it('offers the run in which a miss is right, unless it is the twin’s', () => {
+  it('offers the run in which a miss is right, whichever miss it was', () => {
     expect(getQuestionState(predict, ['none']).attempts[0]?.rightIf?.variant).toEqual(requestLost);
-    expect(getQuestionState(predict, ['twice']).attempts).toMatchObject([{ rightIf: undefined }]);
+    expect(getQuestionState(predict, ['twice']).attempts[0]?.rightIf?.difference).toBe('the browser retries');
+  });
+
+  it('ends with a miss if it has no twin', () => {
+    expect(getQuestionState({ ...predict, twin: undefined }, ['none'])).toMatchObject({
+      isFinished: true,
+      isFirstAttemptCorrect: false,
+    });
   });
 
   it.each([
-    ['twice', true],
-    ['once', false],
+    ['one', true],
+    ['two', false],
   ])('grades %s by the twin’s key, after a miss and alone', (response, isCorrect) => {
     const attempt = { isCorrect, feedback: predict.twin?.because, variant: predict.twin?.variant };
     expect(getQuestionState(predict, ['none', response])).toMatchObject({

@@ -13,7 +13,8 @@ export interface LabeledVariant {
   readonly variant: Variant;
 }
 
-function getQuestionVariants(question: Question): readonly LabeledVariant[] {
+/** Returns the runs of a question, of its options or items, and of its twin. */
+export function getQuestionVariants(question: Question): readonly LabeledVariant[] {
   const withLabel = (suffix: string, variant: Variant | undefined): LabeledVariant[] =>
     variant ? [{ label: `${question.id}${suffix}`, variant }] : [];
   switch (question.kind) {

@@ -325,7 +325,6 @@ describe('incorrect lesson content', () => {
 });
 
 it.each<[string, 'count' | 'which' | 'review', (question: Untyped) => void, RegExp]>([
-  ['no twin', 'count', (q) => delete q.twin, /Add a twin/],
   ['no pause', 'count', (q) => delete q.pauseBefore, /Give the question a pauseBefore/],
   [
     'a pause that never comes',
@@ -333,11 +332,23 @@ it.each<[string, 'count' | 'which' | 'review', (question: Untyped) => void, RegE
     (q) => (q.twin.pauseBefore = { type: 'crashed' }),
     /twin a pauseBefore/,
   ],
-  ['a wrong twin key', 'count', (q) => (q.twin.key = 'none'), /in its run are: twice/],
-  ['an unchanged key', 'count', (q) => (q.twin.key = 'once'), /question's own key/],
-  ['an unchanged run', 'count', (q) => (q.twin.variant.knobs.retries = 0), /question's own run/],
-  ['a silent change', 'count', (q) => (q.twin.variant.knobs.work = 10), /twin changes retries and work/],
-  ['a false list of changes', 'count', (q) => (q.twin.changes = ['work']), /twin changes retries\./],
+  ['a wrong twin key', 'count', (q) => (q.twin.key = 'none'), /in its run are: one/],
+  [
+    'a twin that asks a rightIf',
+    'count',
+    (q) => (q.twin.variant = q.options[2].counterfactual.variant),
+    /rightIf of twice shows/,
+  ],
+  [
+    'a twin that disguises a rightIf',
+    'count',
+    (q) => (q.twin.variant = { ...q.variant, knobs: { retries: 3 } }),
+    /rightIf of twice shows/,
+  ],
+  ['a repeated id in its twin', 'count', (q) => (q.twin.options[0].id = 'one'), /its own id/],
+  ['an unchanged run', 'count', (q) => (q.twin.variant = q.variant), /question's own run/],
+  ['a silent change', 'count', (q) => delete q.twin.changes, /twin changes retries and script/],
+  ['a false list of changes', 'count', (q) => (q.twin.changes = ['work']), /twin changes retries and script/],
   [
     'a silent change in a rightIf',
     'count',
@@ -345,7 +356,12 @@ it.each<[string, 'count' | 'which' | 'review', (question: Untyped) => void, RegE
     /none changes script and seed/,
   ],
   ['two options', 'count', (q) => q.options.shift(), /three or four options/],
-  ['a long option', 'count', (q) => (q.options[0].text = 'x'.repeat(41)), /option none from 41 to 40/],
+  [
+    'a long option',
+    'count',
+    (q) => (q.options[0].text = 'x'.repeat(41)),
+    /option none of the question from 41 to 40/,
+  ],
   ['a false no', 'which', (q) => (q.items[0].isYes = false), /request-lost is marked no/],
   ['a false yes', 'which', (q) => (q.items[1].isYes = true), /calm is marked yes/],
   ['failing checks', 'which', (q) => (q.items[0].checks = [{ facts: { charges: 1 } }]), /checks fail/],
@@ -358,13 +374,12 @@ it.each<[string, 'count' | 'which' | 'review', (question: Untyped) => void, RegE
   expectVerdict(verify(lesson), 'quiz', id, 'failed', detail);
 });
 
-it('verifies the reserve, and accepts a twin that declares two changes', () => {
+it('verifies the reserve, and accepts a question without a twin', () => {
   const lesson = modifyLesson((l: Untyped) => {
     l.reserve = [l.quiz.shift()];
-    l.reserve[0].twin.variant.knobs.work = 10;
-    l.reserve[0].twin.changes = ['work', 'retries'];
+    delete l.reserve[0].twin;
   });
-  expectVerdict(verify(lesson), 'quiz', 'count', 'passed', /twice if the browser retries/);
+  expectVerdict(verify(lesson), 'quiz', 'count', 'passed', /^once is right\.$/);
 });
 
 describe('exhausted exploration budget', () => {

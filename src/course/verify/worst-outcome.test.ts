@@ -4,6 +4,7 @@ import { getTwinQuestion } from '../grading/choices';
 import { lessonData } from '../schema/lesson';
 import type { QuestionOf } from '../schema/quiz';
 import { smallLesson } from '../small-lesson.fixture';
+import { getQuestionVariants } from './labeled-variants';
 import { ScenarioRunner } from './scenario-runner';
 import { pickWorstOutcome } from './worst-outcome';
 
@@ -21,4 +22,10 @@ it('splits a tie between two timeouts, and leaves out an option without a run', 
 
 it('skips a question in which only the key has a run', () => {
   expect(pickWorstOutcome(runner, getTwinQuestion(question) ?? question)).toBeNull();
+});
+
+it('ranks a twin’s options by the other runs in which they are right', () => {
+  const twin = getTwinQuestion(question);
+  const variants = getQuestionVariants(question).map(({ variant }) => variant);
+  expect(twin && pickWorstOutcome(runner, twin, variants)).toMatchObject({ score: 0, chance: 1 / 3 });
 });

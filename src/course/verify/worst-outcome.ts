@@ -1,6 +1,7 @@
 /** Scores the blind strategy "pick the worst outcome", which needs the options' runs. */
 
 import { getDisplayStatus, getResult } from '#/engine/scenario/result';
+import type { Variant } from '#/engine/scenario/schema/scenario';
 import type { BlindResult } from '../grading/blind-strategies';
 import type { QuestionOf } from '../schema/quiz';
 import type { ScenarioRunner } from './scenario-runner';
@@ -10,19 +11,22 @@ const SEVERITY = { running: 0, untested: 0, ok: 0, neutral: 1, degraded: 2, viol
 /**
  * Ranks each option by the status of the run in which it is right, and breaks ties at random. This only estimates
  * how bad an option sounds: it can't compare amounts of one harm, and leaves out options that are never right.
+ * @param variants Searched in order for the run of an option that names none, as in a twin.
  * @returns Null if fewer than two options have a run.
  */
 export function pickWorstOutcome(
   runner: ScenarioRunner,
   question: QuestionOf<'predict'>,
+  variants: readonly Variant[] = [],
 ): BlindResult | null {
-  const ranked = question.options.flatMap(({ counterfactual }) => {
-    if (counterfactual && 'none' in counterfactual) return [];
-    const result = getResult(
-      runner.scenario,
-      runner.module,
-      runner.run((counterfactual ?? question).variant),
-    );
+  const ranked = question.options.flatMap(({ checks, counterfactual }) => {
+    const source = counterfactual ?? question;
+    const variant =
+      'variant' in source
+        ? source.variant
+        : variants.find((other) => runner.getFailures(checks, other).length === 0);
+    if (!variant) return [];
+    const result = getResult(runner.scenario, runner.module, runner.run(variant));
     return { isCorrect: !counterfactual, severity: SEVERITY[getDisplayStatus(result)] };
   });
   if (ranked.length < 2) return null;

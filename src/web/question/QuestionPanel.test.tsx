@@ -74,9 +74,9 @@ describe('a prediction', () => {
     expect(getText('feedback')).toContain('right if the network loses the request.');
     expect(getText('stage')).toContain('$0 charged');
     click(getPart('go-on'));
-    expect(getText('feedback')).toContain('One change: the browser retries once.');
-    choose('two');
-    expect(getText('stage')).toContain('$20 charged');
+    expect(getText('feedback')).toContain('This time: the browser retries twice.');
+    choose('three');
+    expect(getText('stage')).toContain('$30 charged');
     expect(getTone()).toBe('success');
   });
 

@@ -20,7 +20,7 @@ const createQuestion = (id: string) =>
     kind: id === 'run' ? 'predict' : 'transfer',
     options: [],
     hints: [],
-    twin: {},
+    twin: { options: [] },
   }) as unknown as Question;
 
 const createPools = (quiz: string[], reserve: string[] = []) => [
