@@ -1,5 +1,6 @@
 /** The reasons, and parts of reasons, that several lessons give. */
 
+import type { Command } from '#/engine/sim';
 import { checkReason, type Reasons } from './check-reason.fixture';
 import { findOrders } from './order-history.fixture';
 import { getCalls } from './register-history.fixture';
@@ -8,7 +9,26 @@ import type { ShownRun } from './scene-oracle.fixture';
 
 /** Checks a clause such as "Payments is down". */
 export function isTrueFault(run: ShownRun, clause: string): boolean {
+  const hadCommand = (matches: (command: Command) => boolean) => (a: string, b: string) =>
+    run.history.some(
+      (item) =>
+        item.type === 'command' &&
+        matches(item.command) &&
+        'links' in item.command &&
+        item.command.links.some(({ from, to }) => from === run.getId(a) && to === run.getId(b)),
+    );
   const faults: Reasons = {
+    '(T|t)he link *–* is cut': run.isCut,
+    '(T|t)he link *–* is slow': run.isDelayed,
+    '(T|t)he link *–* loses messages': run.isLossy,
+    '(T|t)he link *–* was cut': hadCommand(({ verb }) => verb === 'cut'),
+    '(T|t)he link *–* was slow': hadCommand(
+      (command) => command.verb === 'rule' && Boolean(command.rules.delayUs),
+    ),
+    '(T|t)he link *–* lost messages': hadCommand(
+      (command) => command.verb === 'rule' && Boolean(command.rules.loss),
+    ),
+    '* was paused': (name) => run.hasCommand('pause', name),
     '* is down': run.isDown,
     '* was down': run.hasCrashed,
     '* is (paused|frozen)': run.isPaused,

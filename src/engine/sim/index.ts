@@ -43,6 +43,7 @@ export {
   type Observation,
   type Outcome,
 } from './trace/entry';
+export type { FaultPeriod } from './trace/fault-periods';
 export { extractOperations, type OperationRecord } from './trace/operations';
 export { countMatches, findMatch, matchesPattern, type Pattern } from './trace/pattern';
 export {

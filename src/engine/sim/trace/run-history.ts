@@ -6,6 +6,7 @@
 import type { Command } from '../faults/command';
 import type { Json, Micros, NodeId } from '../values';
 import type { Entry, EntryType, Observation, Outcome } from './entry';
+import { extractFaultPeriods, type FaultPeriod } from './fault-periods';
 import { extractOperations, type OperationRecord } from './operations';
 
 /** A fact that a handler reports with `ctx.record`, because no operation or disk write shows it. */
@@ -93,6 +94,7 @@ export interface RunHistory {
   readonly requests: readonly RequestRecord[];
   readonly effects: readonly Effect[];
   readonly outages: readonly Outage[];
+  readonly faults: readonly FaultPeriod[];
   /** The faults and other commands that were applied. */
   readonly commands: readonly Command[];
 }
@@ -198,6 +200,7 @@ export function extractHistory(events: readonly HistoryEvent[]): RunHistory {
       }
     }
   }
-  const operations = extractOperations(events.filter((item) => item.type !== 'recorded'));
-  return { operations, requests, effects, outages, commands };
+  const entries = events.filter((item) => item.type !== 'recorded');
+  const operations = extractOperations(entries);
+  return { operations, requests, effects, outages, faults: extractFaultPeriods(entries), commands };
 }
