@@ -64,7 +64,7 @@ for (const [name, restorePage] of Object.entries({ Back: leaveAndGoBack, reload 
     await timeSlider(figure).press('End');
     await button(figure, 'Crash payment').click();
     await timeSlider(figure).press('End');
-    await expect(tiles(figure)).toHaveCount(3);
+    await expect(tiles(figure)).toHaveCount(2);
     const state = await readFigureState(figure);
     const tileTexts = await tiles(figure).allTextContents();
 

@@ -117,7 +117,7 @@ test('a mouse crashes, partitions, delays and drops', { tag: ['@slow', '@firefox
   await page.mouse.click(link.x, link.y);
   await expectOutcome(figure, NOT_CHARGED);
   await expect(markers(figure)).toHaveAccessibleName(/^Drop /);
-  await expect(tiles(figure)).toHaveCount(5);
+  await expect(tiles(figure)).toHaveCount(2);
 });
 
 test('the keyboard alone crashes, partitions, delays and drops', { tag: '@firefox' }, async ({ page }) => {
@@ -172,25 +172,26 @@ test('shows the result while a slider or a link is held, and plays on release', 
   const box = await getBox(slider(figure, 'Replies lost'));
   const min = { x: box.x + 2, y: box.y + box.height / 2 };
   const max = move(min, box.width - 12, 0);
-  const releaseAndPlay = async (tileCount: number) => {
+  const releaseAndPlay = async (name: string) => {
+    const tile = tiles(figure).filter({ hasText: name });
     // Only a try that has been played leaves a tile.
-    await expect(tiles(figure)).toHaveCount(tileCount - 1);
+    await expect(tile).toHaveCount(0);
     await page.mouse.up();
-    await expect(tiles(figure)).toHaveCount(tileCount);
+    await expect(tile).toHaveCount(1);
   };
   await dragAndHold(page, max, min);
   await expect(resultLine(figure)).toHaveText(RECEIPT);
   // A slider that is let go where it was picked up fires no `change` event.
   await page.mouse.move(max.x, max.y, { steps: 4 });
   await expect(resultLine(figure)).toContainText(CHARGED);
-  await releaseAndPlay(1);
+  await releaseAndPlay('As in the story');
 
   await dragAndHold(page, max, min);
-  await releaseAndPlay(2);
+  await releaseAndPlay('Replies lost');
   const link = await getLinkCentre(figure);
   await dragAndHold(page, link, move(link, 0, 90));
   await expect(resultLine(figure)).toContainText(TOO_LATE);
-  await releaseAndPlay(3);
+  await releaseAndPlay('Delay the link');
 });
 
 test('in a steady run, a fault and its repair act now', { tag: '@firefox' }, async ({ page }) => {
@@ -343,17 +344,16 @@ test('a tile describes its try, and plays it again', async ({ page }) => {
   await markers(figure).press('Delete');
   await expectOutcome(figure, 'The card was charged.');
   await expect(tiles(figure)).toHaveText([
-    /^Replies lost: 0\s% \$10 charged, receipt$/,
-    /^Crash payment at 30\sms · Replies lost: 0\s% \$0 charged, no answer$/,
+    /^Crash payment, \+1\smore \$0 charged, no answer$/,
     'As in the story $10 charged, no answer',
   ]);
-  await tiles(figure).nth(1).click();
+  await tiles(figure).first().click();
   await expect(slider(figure, 'Replies lost')).toHaveValue('0');
   await expect(stageText(figure)).toContainText('payment: crashed');
   await expectEnded(figure);
   await expect(resultLine(figure)).toContainText(NOT_CHARGED);
   await expect(tiles(figure).nth(1)).toHaveAttribute('aria-current', 'true');
-  await expect(tiles(figure)).toHaveCount(3);
+  await expect(tiles(figure)).toHaveCount(2);
 });
 
 test('a cell of the failure table plays as a try', async ({ page }) => {

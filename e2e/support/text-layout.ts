@@ -135,8 +135,6 @@ function scanClippedText(root: Element): string[] {
   const problems: string[] = [];
   for (const container of [root, ...root.querySelectorAll('*')]) {
     if (!(container instanceof HTMLElement) || container.clientWidth < 2) continue;
-    // The tiles scroll, and shorten their labels, by design.
-    if (container.closest('[aria-label="Your tries"]')) continue;
     const { overflow } = getComputedStyle(container);
     if (overflow === 'visible') continue;
     const overflowPx = Math.max(
@@ -150,7 +148,7 @@ function scanClippedText(root: Element): string[] {
     while (walker.nextNode()) {
       const { parentElement: parent, data } = walker.currentNode as Text;
       if (!data.trim() || !parent?.checkVisibility({ visibilityProperty: true })) continue;
-      if (parent.closest('svg, .visually-hidden, [data-part=tile]') || parent.offsetWidth < 2) continue;
+      if (parent.closest('svg, .visually-hidden') || parent.offsetWidth < 2) continue;
       const range = document.createRange();
       range.selectNodeContents(walker.currentNode);
       const textRect = range.getBoundingClientRect();

@@ -39,7 +39,7 @@ export const tasks = [
     answer: 'Yes: two replicas have confirmed the write, but Ann reads from the third.',
     setup: { 'write-quorum': 2 },
     drags: 'link',
-    knobs: { link: [120, 500] },
+    commands: [{ verb: 'rule', nodes: ['singapore', 'york'] }],
     numbers: { stale: [1, 2] },
   },
   {

@@ -289,8 +289,14 @@ export function formatBriefCommand(command: Command, context: FormatContext): st
   }
   if (!('links' in command)) return formatCommand(command, context);
   const links = hasOneLink ? 'the link' : formatLinks(scenario, command.links);
-  if (command.verb === 'rule' && command.rules.delayUs)
-    return `delay ${links} by ${formatTime(command.rules.delayUs)}`;
+  if (command.verb === 'rule' && command.rules.delayUs !== undefined) {
+    const { delayUs } = command.rules;
+    const hub = scenario.nodes.find(({ id }) =>
+      command.links.every(({ from, to }) => from === id || to === id),
+    );
+    const target = hub && command.links.length > 2 ? getName(hub.id) : links;
+    return delayUs > 0 ? `delay ${target} by ${formatTime(delayUs)}` : `repair ${target}`;
+  }
   return hasOneLink && command.verb !== 'rule'
     ? `${command.verb === 'cut' ? 'cut' : 'repair'} ${links}`
     : formatCommand(command, context);

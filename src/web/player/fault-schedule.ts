@@ -38,12 +38,16 @@ function getSettingKeys(command: Command): readonly string[] {
   }
 }
 
-/** True for a command that holds for a whole try, like a knob: a link's rules, or a node's clock or speed. */
-export const isSetting = ({ verb }: Command): boolean =>
-  verb === 'rule' || verb === 'clock' || verb === 'slow';
+/** Returns the extra delay that a command gives its links, which is 0 for a repair. Null for any other command. */
+export const getLinkDelay = (command: Command): Micros | null =>
+  command.verb === 'rule' ? (command.rules.delayUs ?? null) : null;
 
-export const isRepair = ({ verb }: Command): boolean =>
-  verb === 'restart' || verb === 'resume' || verb === 'heal';
+/** True for a command that holds for a whole try, like a knob: a link's loss rate, or a node's clock or speed. */
+export const isSetting = (command: Command): boolean =>
+  ['rule', 'clock', 'slow'].includes(command.verb) && getLinkDelay(command) === null;
+
+export const isRepair = (command: Command): boolean =>
+  ['restart', 'resume', 'heal'].includes(command.verb) || getLinkDelay(command) === 0;
 
 export function changesSameSetting(a: Command, b: Command): boolean {
   const keys = getSettingKeys(a);
@@ -68,4 +72,16 @@ export function clearSettingsFrom(
 ): readonly TimedCommand[] {
   const keys = getSettingKeys(command);
   return schedule.flatMap((timed) => (timed.at < at ? [timed] : omitSettings(timed, keys)));
+}
+
+/**
+ * Adds a fault in place of the later changes to the same thing, which would end it without being asked to. A delay of
+ * 0 is added only if it ends an earlier delay.
+ * @returns The commands in time order.
+ */
+export function addFault(schedule: readonly TimedCommand[], fault: TimedCommand): readonly TimedCommand[] {
+  const kept = clearSettingsFrom(schedule, fault.at, fault.command);
+  const previous = kept.findLast(({ command }) => changesSameSetting(command, fault.command));
+  if (isRepair(fault.command) && (!previous || isRepair(previous.command))) return kept;
+  return [...kept, fault].sort((a, b) => a.at - b.at);
 }

@@ -2,7 +2,7 @@
 
 export { coalesceSteps } from './coalesce-steps';
 export { findStepBeforeCrash, isArmedCrash, isNodeStep, type NodeStep } from './crash-steps';
-export { changesSameSetting, clearSettingsFrom, isSetting } from './fault-schedule';
+export { changesSameSetting, clearSettingsFrom, getLinkDelay, isRepair, isSetting } from './fault-schedule';
 export { animationTicker, nullTicker, type Ticker } from './frame-loop';
 export { isAtStop } from './narrator';
 export { Player } from './player';

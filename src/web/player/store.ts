@@ -87,7 +87,7 @@ export interface PlayerState {
   readonly simulationError: string | null;
   /** The error thrown by a painter, or null. */
   readonly paintError: unknown;
-  /** The latest tries on the stage that were played to their end, oldest first. */
+  /** The last two tries on the stage that were played to their end, oldest first. */
   readonly tries: readonly PlayedTry[];
 }
 

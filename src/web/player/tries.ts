@@ -13,7 +13,7 @@ import { formatTile } from '#/engine/scenario/stage-result';
 import { type Command, canonicalJson, type Micros, type Pattern } from '#/engine/sim';
 import { findStepBeforeCrash } from './crash-steps';
 import type { Cursor } from './cursor';
-import { clearSettingsFrom, isRepair } from './fault-schedule';
+import { addFault, getLinkDelay, isRepair } from './fault-schedule';
 import type { Playback } from './playback';
 import type { RunEditor } from './run-editor';
 import type { RunNavigator } from './run-navigator';
@@ -22,7 +22,8 @@ import type { RunReader } from './run-reader';
 import type { KnobValues, Session } from './session';
 import type { PlayedTry, PlayerStore, Try } from './store';
 
-const MAX_PLAYED_TRIES = 12;
+/** This try, and the one before. */
+const MAX_PLAYED_TRIES = 2;
 const MAX_SEARCH_EVENTS = 20_000;
 
 /** Equal for tries that give the same run. */
@@ -40,6 +41,7 @@ interface UndoPoint {
   /** Null before the first play. */
   readonly at: Micros | null;
   readonly wasPlaying: boolean;
+  readonly hadEnded: boolean;
 }
 
 export class Tries {
@@ -171,22 +173,29 @@ export class Tries {
     return rejection;
   }
 
-  /**
-   * Injects a crash, cut or similar fault, and plays on from there. It happens now, or at the cue that waits for it.
-   * After the end, it happens at the scenario's suggested moment, in a new try. A try in which the user has repaired
-   * something goes on instead, because a new one would take that repair back.
-   */
+  /** Injects a crash, cut, delay or similar fault, and plays on from its moment. */
   inject(command: Command): void {
-    const now = this.cursor.getPosition().at;
-    const { commands } = this.current;
-    const isNewTry = this.store.state.hasEnded && !commands.some((timed) => isRepair(timed.command));
-    const at = this.getCueTime(command) ?? (isNewTry ? getFaultDefaults(this.session.scenario).atUs : now);
-    // A later crash or repair of the same thing would end the new fault without being asked to.
-    const kept = clearSettingsFrom(commands, at, command);
+    const before = this.getPointBeforePreview();
+    const at = this.getFaultTime(command, before);
+    const commands = addFault(before.shown.commands, { at, command });
+    const key = canonicalJson(commands);
+    if (isRepair(command) && key === canonicalJson(before.shown.commands)) return this.cancelPreview();
+    // Playing from the start skips the time in which the scenario sets itself up.
+    if (at === 0 && getLinkDelay(command) !== null) return this.play({ commands });
     // Recording a heavy run again would delay the next frame.
-    const isAppended = at === now && canonicalJson(kept) === canonicalJson(commands);
-    if (!isAppended) this.continueWith({ commands: [...kept, { at, command }] }, at);
+    const isAppended =
+      !this.store.state.isPreviewing &&
+      at === this.cursor.getPosition().at &&
+      key === canonicalJson([...before.shown.commands, { at, command }]);
+    if (!isAppended) this.continueWith({ commands }, at);
     else if (this.add(command) === null) this.playback.playAfterChange();
+  }
+
+  /** Shows the end of the try with a fault that is being dragged. Follow it with `inject` or `cancelPreview`. */
+  previewFault(command: Command): void {
+    const before = this.getPointBeforePreview();
+    const at = this.getFaultTime(command, before);
+    this.preview({ commands: addFault(before.shown.commands, { at, command }) });
   }
 
   setKnobs(values: KnobValues): string | null {
@@ -224,7 +233,28 @@ export class Tries {
 
   /** Replaces the records of the tries that were played, for example after a reload. */
   restorePlayed(tries: readonly PlayedTry[]): void {
-    this.store.update({ tries });
+    this.store.update({ tries: tries.slice(-MAX_PLAYED_TRIES) });
+  }
+
+  /** A preview stands at the end of its try, but its drag belongs to the moment at which it began. */
+  private getPointBeforePreview(): UndoPoint {
+    return this.store.state.isPreviewing ? (this.undoStack.at(-1) as UndoPoint) : this.createUndoPoint();
+  }
+
+  /**
+   * A fault happens now, or at the cue that waits for it. After the end, it happens at its suggested moment, in a new
+   * try: the start for a delay, and otherwise the scenario's.
+   */
+  private getFaultTime(command: Command, { shown, at, hadEnded }: UndoPoint): Micros {
+    if (getLinkDelay(command) !== null) {
+      // Finding the right delay takes several pulls, so each of them lands at the cue.
+      if (this.cue?.matches(command)) return this.cue.at;
+      return hadEnded || at === null ? 0 : at;
+    }
+    // A try in which the user has repaired something goes on, because a new one would take that repair back.
+    const isNewTry = hadEnded && !shown.commands.some((timed) => isRepair(timed.command));
+    const now = this.cursor.getPosition().at;
+    return this.getCueTime(command) ?? (isNewTry ? getFaultDefaults(this.session.scenario).atUs : now);
   }
 
   private getOpenCue(): Cue | null {
@@ -244,9 +274,9 @@ export class Tries {
   }
 
   private createUndoPoint(): UndoPoint {
-    const { hasStarted, mode } = this.store.state;
+    const { hasStarted, hasEnded, mode } = this.store.state;
     const at = hasStarted ? this.cursor.getPosition().at : null;
-    return { shown: this.current, at, wasPlaying: mode === 'playing' };
+    return { shown: this.current, at, wasPlaying: mode === 'playing', hadEnded: hasEnded };
   }
 
   private edit(changes: Partial<Try>, moveCursor: () => void): void {
@@ -296,8 +326,7 @@ export class Tries {
       outcome: formatTile(this.session.scene.summarize(this.reader.sceneRun('wide')), result),
       crashSteps: applied.map((timed) => findStepBeforeCrash(this.reader.trace(), timed)),
     };
-    const { tries } = this.store.state;
-    if (tries.some((other) => getTryKey(other) === getTryKey(played))) return;
-    this.store.update({ tries: [...tries, played].slice(-MAX_PLAYED_TRIES) });
+    const others = this.store.state.tries.filter((other) => getTryKey(other) !== getTryKey(played));
+    this.store.update({ tries: [...others, played].slice(-MAX_PLAYED_TRIES) });
   }
 }

@@ -9,7 +9,6 @@ import { circlePath, path } from '#/web/drawing/shapes';
 import { attachUnits, cx, Menu, type MenuEntry, type MenuHandle } from '#/web/ui';
 import { type Run, useRun, useRunState } from '../run';
 import { createMotion, placeHands } from './draw-motion';
-import { previewSetting } from './edit-faults';
 import {
   type Drag,
   drawHighlight,
@@ -237,7 +236,7 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
     onDrag(line) {
       dragStart.current ??= { model, now: run.now() };
       const next = findDrag(run, dragStart.current.model, line, tool, dragStart.current.now);
-      if (next?.setting) previewSetting(run, next.setting);
+      next?.showResult?.();
       // A steady run stands still while a hand is held, or the clock would jump when it is let go.
       if (next?.turned && isPlaying) run.pause();
       setDrag(next);

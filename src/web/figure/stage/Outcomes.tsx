@@ -1,76 +1,42 @@
-/** What has come out so far: a tile for each try, or the strip of a steady run. */
+/** What has come out so far: tiles for the last two tries, or the strip of a steady run. */
 
-import { memo, useEffect, useRef } from 'react';
+import { memo } from 'react';
 import type { Strip } from '#/engine/contracts';
-import { formatBriefCommand } from '#/engine/scenario/format-command';
-import { capitalize, formatDuration } from '#/engine/text';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { boxPath, group, path, type Shape } from '#/web/drawing/shapes';
-import { getTryKey, type PlayedTry } from '#/web/player';
-import { formatWithUnit } from '../controls/settings-layout';
+import { getTryKey } from '#/web/player';
+import { attachUnits } from '#/web/ui';
 import { StatusIcon } from '../panels/StatusIcon';
-import { type Run, useRun, useRunState } from '../run';
+import { useRun, useRunState } from '../run';
 import { drawToken, measureToken } from './draw-marks';
-import { formatCrashPoint } from './find-crash-points';
+import { listChanges, nameTry } from './name-try';
 import styles from './StageFigure.module.css';
 import { usePosition } from './use-position';
-
-/** Lists how a try differs from the default, with values. */
-export function listChanges({ knobs, applied, crashSteps }: PlayedTry, run: Run): readonly string[] {
-  const settings = run.scenario.knobs.flatMap(({ id, label, kind }) => {
-    const value = knobs[id];
-    if (value === undefined) return [];
-    if (kind === 'switch') return `${label}: ${value ? 'on' : 'off'}`;
-    if (!Array.isArray(kind)) return `${label}: ${formatWithUnit(Number(value), kind.unit)}`;
-    const option = kind.find((candidate) => candidate.value === value)?.label;
-    return label.endsWith('?') ? `${option}` : `${label}: ${option}`;
-  });
-  const faults = applied.map(({ at, command }, i) => {
-    const hasTime = at > 0 && !('message' in command);
-    return (
-      formatCrashPoint(run, command, crashSteps[i] ?? null) ??
-      capitalize(formatBriefCommand(command, run)) +
-        (hasTime ? ` at ${formatDuration(Math.round(at / 1000) * 1000)}` : '')
-    );
-  });
-  return [...faults, ...settings];
-}
 
 export function Tiles() {
   const run = useRun();
   const tries = useRunState((s) => s.tries);
   const currentKey = useRunState((s) => (run.tries && s.hasStarted ? getTryKey(run.tries.current) : null));
-  const ref = useRef<HTMLOListElement>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new tile may become the current one.
-  useEffect(() => {
-    const tile = ref.current?.querySelector<HTMLElement>('[aria-current=true]');
-    if (tile && ref.current)
-      ref.current.scrollLeft = tile.offsetLeft + tile.offsetWidth - ref.current.clientWidth + 4;
-  }, [tries, currentKey]);
   return (
-    <ol ref={ref} className={styles.tiles} aria-label="Your tries" hidden={tries.length === 0}>
-      {tries.map((played, i) => {
+    <ol className={styles.tiles} aria-label="Your tries" hidden={tries.length === 0}>
+      {tries.map((played) => {
         const key = getTryKey(played);
-        const previous = tries[i - 1];
-        const earlier = previous ? listChanges(previous, run) : [];
-        // What is new comes first, because a long label is cut off.
-        const changes = listChanges(played, run).toSorted(
-          (a, b) => Number(earlier.includes(a)) - Number(earlier.includes(b)),
-        );
-        const label =
-          changes.join(' · ') || (run.narrationStops.length > 0 ? 'As in the story' : 'No changes');
+        const other = tries.find((candidate) => candidate !== played);
         return (
           <li key={key}>
             <button
               type="button"
               aria-current={key === currentKey}
-              title={label}
+              title={listChanges(played, run).join(' · ')}
               data-part="tile"
               data-status={played.status}
               onClick={() => run.tries?.play({ knobs: played.knobs, commands: played.commands })}
             >
-              <StatusIcon status={played.status} />
-              <span>{label}</span> <b>{played.outcome}</b>
+              <span>{attachUnits(nameTry(played, other, run))}</span>{' '}
+              <b>
+                <StatusIcon status={played.status} />
+                {played.outcome}
+              </b>
             </button>
           </li>
         );

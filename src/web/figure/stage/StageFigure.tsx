@@ -48,7 +48,7 @@ const TOOL_ICONS = {
 const TOOL_HINTS: Readonly<Record<StageTool, string>> = {
   crash: 'Pick a node to crash or restart.',
   partition: 'Draw a line across links, or pick a node to cut off.',
-  delay: 'Drag a link to the side to delay it. Further is slower.',
+  delay: 'Drag a link aside to delay it. Pick it again to repair it.',
   drop: 'Pick a message, or a link to choose from its messages.',
   menu: 'Pick a node, link or message to see all its faults.',
 };
@@ -235,6 +235,7 @@ export function StageFigure({
         isLab && styles.lab,
         task?.controls && !isPresenting && styles.inTask,
         needed && needed.knobs.length + needed.actions.length > 0 && styles.needsSetting,
+        task && !task.controls && !isNarrating && styles.freePlay,
         isCalm && styles.calm,
       )}
       onKeyDown={onKeyDown}

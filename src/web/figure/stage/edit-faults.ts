@@ -16,7 +16,7 @@ export function applyNow(run: Run, command: Command): void {
   run.playAfterChange();
 }
 
-/** Injects a crash, cut or pause. `Tries.inject` chooses the moment. */
+/** Injects a crash, cut, delay or pause. `Tries.inject` chooses the moment. */
 export function inject(run: Run, command: Command): void {
   if (run.tries) run.tries.inject(command);
   else applyNow(run, command);
@@ -38,12 +38,10 @@ function isCausedBy(run: Run, { id, bind, healthy }: Knob, command: Command): bo
   if (healthy === undefined || run.getKnob(id) === healthy) return false;
   if ('rule' in bind)
     return changesSameSetting({ verb: 'rule', links: bind.links, rules: { [bind.rule]: 0 } }, command);
-  if ('latency' in bind)
-    return changesSameSetting({ verb: 'rule', links: bind.links, rules: { delayUs: 0 } }, command);
   return 'clock' in bind && changesSameSetting({ verb: 'clock', node: bind.node }, command);
 }
 
-/** Returns the setting that takes a delay, loss or offset away. It moves the slider that causes it, if any. */
+/** Returns the setting that takes a loss or offset away. It moves the slider that causes it, if any. */
 export function clearSetting(run: Run, command: Command): Setting {
   const knobs = run.scenario.knobs.filter((knob) => isCausedBy(run, knob, command));
   return { command, knobs: Object.fromEntries(knobs.map(({ id, healthy }) => [id, healthy as Scalar])) };

@@ -7,7 +7,7 @@ import bookingData from '#/protocols/two-phase-commit/scenarios/two-phase-commit
 import { createShareLink, nullTicker, type PlayedTry, Player } from '#/web/player';
 import { seek } from './check-scene.fixture';
 import { findCrashPoints } from './find-crash-points';
-import { listChanges } from './Outcomes';
+import { listChanges } from './name-try';
 import { listActions, listCrashPointActions } from './stage-actions';
 import { createStageModel, type StageNode } from './stage-model';
 

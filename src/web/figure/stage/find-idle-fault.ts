@@ -1,10 +1,10 @@
-/** Finds a crash or cut of the learner's that touched nothing, and an earlier moment at which it would. */
+/** Finds a crash, cut or delay of the learner's that touched nothing, and an earlier moment at which it would. */
 
 import { getFaultDefaults, type TimedCommand } from '#/engine/scenario/faults';
 import { formatNode } from '#/engine/scenario/labels';
 import { retimeCommands } from '#/engine/scenario/retime-commands';
-import type { Entry } from '#/engine/sim';
-import { isArmedCrash, PlayerRecording } from '#/web/player';
+import type { Command, Entry } from '#/engine/sim';
+import { getLinkDelay, isArmedCrash, PlayerRecording } from '#/web/player';
 import type { Run } from '../run';
 
 /** A longer run has traffic all the time, and would make the page wait. */
@@ -32,14 +32,21 @@ function describeWork(run: Run, commands: readonly TimedCommand[]): string | nul
     .join();
 }
 
-/** Simulates the try up to four times for each crash and cut, so call it only at the end. */
+function formatIdleFault({ scenario }: Run, command: Command): string {
+  if (command.verb === 'crash')
+    return `The crash of ${formatNode(scenario, command.node)} interrupted nothing.`;
+  return command.verb === 'cut' ? 'The cut stopped no message.' : 'The delay made no message arrive later.';
+}
+
+/** Simulates the try up to four times for each fault, so call it only at the end. */
 export function findIdleFault(run: Run): IdleFault | null {
   const { tries, scenario } = run;
   // A learner's code can't be run again here.
   if (!tries || !run.lookahead() || scenario.runLength === 'fixed') return null;
   const { commands } = tries.current;
   const faults = commands.filter(
-    ({ command }) => command.verb === 'cut' || (command.verb === 'crash' && !isArmedCrash(command)),
+    ({ command }) =>
+      command.verb === 'cut' || getLinkDelay(command) || (command.verb === 'crash' && !isArmedCrash(command)),
   );
   const work = faults.length > 0 ? describeWork(run, commands) : null;
   if (work === null) return null;
@@ -47,15 +54,12 @@ export function findIdleFault(run: Run): IdleFault | null {
     const others = commands.filter((other) => other !== fault);
     if (describeWork(run, others) !== work) continue;
     const { command } = fault;
-    const earlier = [getFaultDefaults(scenario).atUs, scenario.tryStartUs ?? 0]
+    const moments = getLinkDelay(command) ? [0] : [getFaultDefaults(scenario).atUs, scenario.tryStartUs ?? 0];
+    const earlier = moments
       .filter((at) => at < fault.at)
       .map((at) => [...others, { at, command }])
       .find((moved) => describeWork(run, moved) !== work);
-    const text =
-      command.verb === 'crash'
-        ? `The crash of ${formatNode(scenario, command.node)} interrupted nothing.`
-        : 'The cut stopped no message.';
-    return { text, earlier: earlier ?? null };
+    return { text: formatIdleFault(run, command), earlier: earlier ?? null };
   }
   return null;
 }

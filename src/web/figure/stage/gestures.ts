@@ -19,18 +19,18 @@ import { curvePath, path, type Shape, zigzagPath } from '#/web/drawing/shapes';
 import type { Run } from '../run';
 import { drawTag, getBodyPath } from './draw-marks';
 import type { PlacedMessage } from './draw-motion';
-import { applySetting, type Setting } from './edit-faults';
+import { applySetting, inject, previewSetting } from './edit-faults';
 import { getGap } from './find-cracks';
 import { getCrackHandle } from './StageDrawing';
 import {
+  createDelay,
   cutLinks,
   getClockSetting,
-  getDelaySetting,
   roundDelay,
   roundOffset,
   type Target,
 } from './stage-actions';
-import { formatOffset, type StageLink, type StageModel, setPulledSide } from './stage-model';
+import { formatOffset, type StageLink, type StageModel } from './stage-model';
 
 /** `menu` opens the target's list of actions. */
 export type StageTool = 'crash' | 'partition' | 'delay' | 'drop' | 'menu';
@@ -122,8 +122,8 @@ export interface Drag {
   readonly pulled?: { readonly link: StageLink; readonly bend: number };
   /** The clock that is drawn with another offset meanwhile. */
   readonly turned?: StageModel['turned'];
-  /** What letting go would set. Its result is shown meanwhile. */
-  readonly setting?: Setting;
+  /** Shows the end of the try that letting go would give. */
+  showResult?(): void;
   finish(): void;
 }
 
@@ -149,24 +149,22 @@ function pullLink(run: Run, link: StageLink, to: Point): Drag {
     link.maxBend,
   );
   const bend = Math.abs(distance) < MIN_BEND ? 0 : distance;
-  const delayUs = roundDelay(link, link.maxDelayUs * (bend / link.maxBend) ** 2);
+  const sliderDelayUs = link.delayUs - link.extraDelayUs;
+  const delayUs = roundDelay(Math.max(0, link.maxDelayUs * (bend / link.maxBend) ** 2 - sliderDelayUs));
   const middle = getCurvePoint(link.segment, bend, 0.5);
-  const setting = getDelaySetting(run, link, delayUs, Math.sign(bend) || 1);
+  const command = createDelay(link, delayUs, Math.sign(bend) || 1);
   return {
     pulled: { link, bend },
     preview: [
       path(curvePath(link.segment, bend), { stroke: '--plum', width: 4 }),
       drawTag(
-        delayUs > 0 ? `+${formatDuration(delayUs)}` : 'no delay',
+        delayUs > 0 ? `+${formatDuration(delayUs)}` : 'no extra delay',
         move(middle, [0, middle[1] < 50 ? 30 : -30]),
         'plum',
       ),
     ],
-    setting,
-    finish() {
-      if (link.delayKnob) setPulledSide(run, link.delayKnob, Math.sign(bend) || link.outward);
-      applySetting(run, setting);
-    },
+    showResult: () => run.tries?.previewFault(command),
+    finish: () => inject(run, command),
   };
 }
 
@@ -192,7 +190,7 @@ function turnHand(run: Run, node: NodeId, { at, periodUs }: Dial, to: Point, now
   return {
     preview: [],
     turned: { node, offsetUs, at: now },
-    setting,
+    showResult: () => previewSetting(run, setting),
     finish: () => applySetting(run, setting),
   };
 }

@@ -15,6 +15,7 @@ import {
   formatLink,
   isDirectionCut,
   joins,
+  MAX_DELAY_FACTOR,
   type StageLink,
   type StageModel,
   type StageNode,
@@ -22,6 +23,8 @@ import {
 
 const MAX_LISTED_MESSAGES = 8;
 const SLOW_FACTOR = 4;
+/** Multiples of the scenario's suggested delay, so that the keyboard reaches as far as a pull. */
+const DELAY_FACTORS = [1, 2, MAX_DELAY_FACTOR];
 
 /** The kinds of fault. The first four have a button. */
 type Tool =
@@ -55,33 +58,16 @@ const getDirections = ({ a, b }: Pick<StageLink, 'a' | 'b'>, side = 1): readonly
         { from: a, to: b },
       ];
 
-/** Rounds a pulled delay to the step of the link's slider, or else to two digits. */
-export function roundDelay({ delayKnob }: StageLink, delayUs: Micros): Micros {
-  if (
-    !delayKnob ||
-    !('latency' in delayKnob.bind) ||
-    typeof delayKnob.kind !== 'object' ||
-    !('step' in delayKnob.kind)
-  )
-    return Math.round(Number(delayUs.toPrecision(2)) / 1000) * 1000;
-  const stepUs = delayKnob.kind.step * delayKnob.bind.scale;
-  return Math.round(delayUs / stepUs) * stepUs;
-}
+/** Rounds a delay to two digits, and to whole milliseconds. */
+export const roundDelay = (delayUs: Micros): Micros =>
+  Math.round(Number(delayUs.toPrecision(2)) / 1000) * 1000;
 
-/** Returns the setting for a link's extra delay, which is its slider if it has one. */
-export function getDelaySetting(
-  run: Run,
-  link: StageLink,
-  delayUs: Micros,
-  side: number = link.outward,
-): Setting {
-  const { delayKnob } = link;
-  const command: Command = { verb: 'rule', links: getDirections(link, side), rules: { delayUs } };
-  if (delayUs === 0) return clearSetting(run, command);
-  if (!delayKnob || !('latency' in delayKnob.bind)) return { command };
-  const value = Number(delayKnob.healthy) + delayUs / delayKnob.bind.scale;
-  return { knobs: { [delayKnob.id]: Number(value.toFixed(6)) } };
-}
+/** @param side Where the link bends: 1 for the right of its `segment`, or −1. */
+export const createDelay = (link: StageLink, delayUs: Micros, side: number = link.outward): Command => ({
+  verb: 'rule',
+  links: getDirections(link, side),
+  rules: { delayUs },
+});
 
 /** Returns the slider that sets a node's clock offset, with its range in microseconds. */
 function findClockSlider(run: Run, node: NodeId) {
@@ -155,7 +141,7 @@ function listNodeActions(run: Run, model: StageModel, { id: node, status }: Stag
     links.every(({ isCut }) => isCut)
       ? fix('partition', `Reconnect ${name}`, { verb: 'heal', links: refs })
       : { tool: 'partition', label: `Cut off ${name}`, apply: () => cutLinks(run, links) },
-    links.every((link) => link.delayUs > 0)
+    links.every((link) => link.extraDelayUs > 0)
       ? fix('delay', `Remove the delay of ${name}`, { verb: 'rule', links: refs, rules: { delayUs: 0 } })
       : fault('delay', `Delay the links of ${name} by ${formatDuration(delayUs)}`, {
           verb: 'rule',
@@ -240,21 +226,18 @@ function listLinkActions(run: Run, model: StageModel, link: StageLink): StageAct
   const { fault, fix } = createActions(run);
   const name = formatLink(run, link);
   const links = getDirections(link);
-  const delayUs = roundDelay(
-    link,
-    link.delayKnob ? link.maxDelayUs / 2 : getFaultDefaults(run.scenario).delayUs,
-  );
   const partition: StageAction = link.isCut
     ? fix('partition', `Repair ${name}`, { verb: 'heal', links })
     : { tool: 'partition', label: `Cut ${name}`, apply: () => cutLinks(run, [link]) };
-  const delay: StageAction = {
-    tool: 'delay',
-    label: link.delayUs > 0 ? `Remove the delay of ${name}` : `Delay ${name} by ${formatDuration(delayUs)}`,
-    apply: () => applySetting(run, getDelaySetting(run, link, link.delayUs > 0 ? 0 : delayUs)),
-  };
+  const delays = DELAY_FACTORS.map((factor) => roundDelay(factor * getFaultDefaults(run.scenario).delayUs))
+    .filter((delayUs) => delayUs !== link.extraDelayUs)
+    .map((delayUs) =>
+      fault('delay', `Delay ${name} by ${formatDuration(delayUs)}`, createDelay(link, delayUs)),
+    );
   return [
     partition,
-    delay,
+    ...(link.extraDelayUs > 0 ? [fix('delay', `Remove the delay of ${name}`, createDelay(link, 0))] : []),
+    ...delays,
     ...listOpenDirections(run, link).map((direction) => {
       const way = `from ${formatNode(run.scenario, direction.from)} to ${formatNode(run.scenario, direction.to)}`;
       return fault('partition', link.isCut ? `Also cut ${way}` : `Cut only ${way}`, {

@@ -12,7 +12,6 @@ import { getFaultDefaults } from '#/engine/scenario/faults';
 import { readKnobValue } from '#/engine/scenario/knobs';
 import { formatNode } from '#/engine/scenario/labels';
 import { getPlaces, type Layout } from '#/engine/scenario/scenes';
-import type { Knob } from '#/engine/scenario/schema/scenario';
 import type { Command, EntryOf, LinkRef, LinkView, Micros, NodeId, NodeView, View } from '#/engine/sim';
 import { formatDuration, formatPercent } from '#/engine/text';
 import {
@@ -31,7 +30,7 @@ import type { Run } from '../run';
 import { findCracks } from './find-cracks';
 
 /** A link that is pulled all the way has this many times the scenario's suggested delay. */
-const MAX_DELAY_FACTOR = 3;
+export const MAX_DELAY_FACTOR = 3;
 /** If more links lose the same share of their messages, one note says so for all. */
 const MAX_LOSS_TAGS = 2;
 
@@ -51,11 +50,12 @@ export interface StageLink {
   readonly isQuiet: boolean;
   /** True if either direction is cut. */
   readonly isCut: boolean;
-  /** The extra delay of its slower direction. */
+  /** How much longer than on a healthy link its slower direction takes, including what a slider adds. */
   readonly delayUs: Micros;
+  /** The part of `delayUs` that the Delay tool sets. */
+  readonly extraDelayUs: Micros;
+  /** The `delayUs` at `maxBend`. */
   readonly maxDelayUs: Micros;
-  /** The failure slider that sets this link's latency. Pulling the link moves it. */
-  readonly delayKnob: Knob | undefined;
   /** How far its middle lies to the right of `segment`. */
   readonly bend: number;
   readonly maxBend: number;
@@ -126,18 +126,18 @@ function describeRule(
 
 const formatLoss = (loss: number) => `${formatPercent(loss)} lost`;
 
-/** Returns a knob's value, which `scale` turns into microseconds, above its healthy one. */
-function getKnobDelay(knob: Knob | undefined, value: number): Micros {
-  if (!knob || !('latency' in knob.bind)) return 0;
-  return Math.max(0, (value - Number(knob.healthy)) * knob.bind.scale);
-}
-
-/** The side to which each knob's link was last pulled. A knob's value can't record that. */
-const pulledSides = new WeakMap<Run, Map<Knob, number>>();
-
-/** @param side 1 for the right of the link's `segment`, or −1. */
-export function setPulledSide(run: Run, knob: Knob, side: number): void {
-  pulledSides.set(run, (pulledSides.get(run) ?? new Map()).set(knob, side));
+/** Returns the latency of a direction, and its excess over the healthy one, if a slider slows only this link. */
+function findSliderLatency(run: Run, { from, to }: LinkRef) {
+  for (const knob of run.scenario.knobs) {
+    const { bind, healthy } = knob;
+    if (healthy === undefined || !('latency' in bind)) continue;
+    const isOnlyLink = bind.links.every((link) => joins({ a: from, b: to }, link));
+    if (!isOnlyLink || !bind.links.some((link) => link.from === from)) continue;
+    const latencyUs = Number(readKnobValue(knob, run.view())) * bind.scale;
+    const excessUs = latencyUs - Number(healthy) * bind.scale;
+    if (excessUs > 0) return { latencyUs, excessUs };
+  }
+  return null;
 }
 
 function createLinks(run: Run, scene: Scene, places: ReadonlyMap<string, NodePlace>, sharedLoss: number) {
@@ -163,19 +163,12 @@ function createLinks(run: Run, scene: Scene, places: ReadonlyMap<string, NodePla
     const directions = [a, b].map(
       (id) => view.links.find((link) => link.from === id && isOwn(link)) as LinkView,
     );
-    const delayKnob = scenario.knobs.find(
-      ({ bind, healthy }) => healthy !== undefined && 'latency' in bind && bind.links.every(isOwn),
-    );
-    const knobDelayUs = delayKnob ? getKnobDelay(delayKnob, Number(readKnobValue(delayKnob, view))) : 0;
-    const knobLinks = delayKnob && 'links' in delayKnob.bind ? delayKnob.bind.links : [];
-    const delays = directions.map(
-      (link) => link.rules.delayUs + (knobLinks.some((other) => other.from === link.from) ? knobDelayUs : 0),
-    );
-    const delayUs = Math.max(...delays);
-    const maxDelayUs =
-      delayKnob && typeof delayKnob.kind === 'object' && 'max' in delayKnob.kind
-        ? getKnobDelay(delayKnob, delayKnob.kind.max)
-        : MAX_DELAY_FACTOR * getFaultDefaults(scenario).delayUs;
+    const sliders = directions.map((link) => findSliderLatency(run, link));
+    const sliderDelayUs = Math.max(...sliders.map((slider) => slider?.excessUs ?? 0));
+    const extraDelays = directions.map(({ rules }) => rules.delayUs);
+    const extraDelayUs = Math.max(...extraDelays);
+    const delayUs = sliderDelayUs + extraDelayUs;
+    const maxDelayUs = sliderDelayUs + MAX_DELAY_FACTOR * getFaultDefaults(scenario).delayUs;
     const side = dot(subtract(interpolate(segment, 0.5), centroid), getNormal(segment));
     const outward = side > 1 ? 1 : -1;
     // A pull lists first the direction to whose right it went, so that a share link bends the same way.
@@ -183,15 +176,10 @@ function createLinks(run: Run, scene: Scene, places: ReadonlyMap<string, NodePla
     const maxBend = Math.min(64, 0.45 * getDistance(...segment));
     const isCut = directions.some(({ cut }) => cut);
     const losses = directions.map(({ rules }) => rules.loss);
-    // With a slider, the tag has the slider's value.
-    const baseUs =
-      knobDelayUs > 0 && delayKnob && 'scale' in delayKnob.bind
-        ? Number(delayKnob.healthy) * Number(delayKnob.bind.scale)
-        : 0;
+    const latencies = sliders.map((slider) => slider?.latencyUs ?? 0);
     const tag = [
-      ...describeRule(segment, delays, (us) =>
-        baseUs > 0 ? formatDuration(us + baseUs) : `+${formatDuration(us)}`,
-      ),
+      ...describeRule(segment, latencies, formatDuration),
+      ...describeRule(segment, extraDelays, (us) => `+${formatDuration(us)}`),
       ...describeRule(
         segment,
         losses.map((loss) => (loss === sharedLoss ? 0 : loss)),
@@ -202,7 +190,7 @@ function createLinks(run: Run, scene: Scene, places: ReadonlyMap<string, NodePla
     const cuts = directions.map(({ cut }) => Number(cut));
     const cutTag = cuts.includes(0) ? describeRule(segment, cuts, () => 'cut').join() : '';
     const pulledSide = pulled && (pulled.from === a ? 1 : -1);
-    const bendSide = pulledSide ?? (delayKnob && pulledSides.get(run)?.get(delayKnob)) ?? outward;
+    const bendSide = pulledSide ?? outward;
     const bend = bendSide * maxBend * Math.sqrt(clamp(delayUs / maxDelayUs));
     return [
       {
@@ -212,7 +200,7 @@ function createLinks(run: Run, scene: Scene, places: ReadonlyMap<string, NodePla
         isCut,
         delayUs,
         maxDelayUs,
-        delayKnob,
+        extraDelayUs,
         maxBend,
         outward,
         isQuiet: scene.isQuietLink?.(a, b) ?? false,

@@ -4,16 +4,15 @@ import { openLink } from '#/engine/scenario/link/open';
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
-import { getCurvePoint, interpolate } from '#/web/drawing/geometry';
+import { getCurvePoint } from '#/web/drawing/geometry';
 import type { Shape } from '#/web/drawing/shapes';
 import { createShareLink, Player } from '#/web/player';
 import { ManualTicker } from '#/web/player/manual-ticker.fixture';
 import { seek } from './check-scene.fixture';
 import { createMotion, createQueueDrawer } from './draw-motion';
-import { previewSetting } from './edit-faults';
 import { findIdleFault } from './find-idle-fault';
 import { findDrag, findTarget } from './gestures';
-import { listChanges } from './Outcomes';
+import { listChanges, nameTry } from './name-try';
 import { listActions } from './stage-actions';
 import { createStageModel, findRoute, type StageLink } from './stage-model';
 
@@ -224,18 +223,6 @@ describe('tries', () => {
     expect(run.now()).toBe(end);
   });
 
-  it.each([-40, 40])(
-    'keeps a link that moves a slider on the side to which it was pulled: %d',
-    async (dy) => {
-      const { run, drag, getModel } = await setUp('linearizability');
-      const getLink = () => getModel().links.find(({ delayKnob }) => delayKnob) as StageLink;
-      const [x, y] = interpolate(getLink().segment, 0.5);
-      drag([x, y], [x, y + dy]);
-      expect(Object.keys(run.knobOverrides())).toEqual(['latency']);
-      expect(Math.sign(getCurvePoint(getLink().segment, getLink().bend, 0.5)[1] - y)).toBe(Math.sign(dy));
-    },
-  );
-
   it('plays the run when the button in the browser is pressed', async () => {
     const { run, click, getCommands } = await setUp('neither');
     click([BROWSER[0], BROWSER[1] + 8]);
@@ -273,17 +260,6 @@ describe('tries', () => {
     expect(getTiles()).toHaveLength(1);
     run.undo();
     expect([run.getKnob('retries'), run.canUndo()]).toEqual([0, false]);
-  });
-
-  it('applies a link that is pulled in mid-run to the whole try, and nothing if the pull is cancelled', async () => {
-    const { run, drag, getModel, getCommands } = await setUp('neither', { knobs: { 'replies-lost': 0 } });
-    run.seek(80 * MS);
-    previewSetting(run, findDrag(run, getModel(), [LINK, [300, 120]], null)?.setting ?? {});
-    expect(run.result().numbers.unanswered).toBe(1);
-    run.tries?.cancelPreview();
-    expect([run.now(), getCommands()]).toEqual([80 * MS, []]);
-    drag(LINK, [300, 120]);
-    expect([run.now(), getCommands()]).toEqual([0, ['rule 0']]);
   });
 
   it('keeps a drop with its message when a delay moves that message', async () => {
@@ -366,6 +342,132 @@ describe('tries', () => {
     run.setPrefersStills(true);
     run.setKnobs({ retries: 1 });
     expect(run.store.getState()).toMatchObject({ mode: 'paused', hasEnded: true });
+  });
+});
+
+describe('the Delay tool', () => {
+  async function setUpLink(slug: string, ends: readonly string[] = []) {
+    const stage = await setUp(slug);
+    const { run, getModel } = stage;
+    const getLink = () =>
+      getModel().links.find(({ a, b }) => ends.every((end) => end === a || end === b)) as StageLink;
+    return {
+      ...stage,
+      getLink,
+      /** Pulls the link through these shares of its greatest bend, and returns the drag without letting go. */
+      hold(...shares: number[]) {
+        const [model, { segment, bend, maxBend }] = [getModel(), getLink()];
+        const drags = shares.map((share) =>
+          findDrag(
+            run,
+            model,
+            [getCurvePoint(segment, bend, 0.5), getCurvePoint(segment, share * maxBend, 0.5)],
+            null,
+          ),
+        );
+        for (const drag of drags) drag?.showResult?.();
+        return drags.at(-1);
+      },
+      pick: () =>
+        listActions(run, getModel(), { type: 'link', link: getLink() })
+          .find(({ tool }) => tool === 'delay')
+          ?.apply(),
+    };
+  }
+
+  it('acts now and keeps the past, as one command and one undo step', async () => {
+    const { run, hold, getCommands } = await setUpLink('circuit-breaker');
+    seek(run, 4_900 * MS);
+    const { requests } = run.result();
+    hold(0.3, 0, 0.6, 1)?.finish();
+    expect([run.now(), getCommands(), run.result().requests]).toEqual([4_900 * MS, ['rule 4900'], requests]);
+    expect(run.store.getState().mode).toBe('playing');
+    run.undo();
+    expect([run.now(), getCommands(), run.canUndo()]).toEqual([4_900 * MS, [], false]);
+  });
+
+  it('shows the result during a pull, and changes nothing if that is cancelled or taken back', async () => {
+    const { run, hold, getCommands } = await setUpLink('neither');
+    run.load([], { 'replies-lost': 0 });
+    run.seek(80 * MS);
+    hold(1);
+    expect(run.result()).toMatchObject({ hasEnded: true, numbers: { unanswered: 1 } });
+    run.tries?.cancelPreview();
+    hold(1, 0)?.finish();
+    expect([run.now(), getCommands(), run.canUndo()]).toEqual([80 * MS, [], false]);
+  });
+
+  it('goes to the start before the first play and after the end, in place of the last delay', async () => {
+    const { run, hold, play, getCommands } = await setUpLink('neither');
+    for (const share of [0.5, 1]) {
+      hold(share)?.finish();
+      expect([run.now(), getCommands()]).toEqual([0, ['rule 0']]);
+      play();
+    }
+    hold(0)?.finish();
+    expect(getCommands()).toEqual([]);
+  });
+
+  it.each([-1, 1])(
+    'adds to a slider’s latency on side %d, and is repaired, without moving it',
+    async (side) => {
+      const { run, hold, pick, getLink, getCommands } = await setUpLink('causal', ['Ann', 'Cem']);
+      const { tag } = getLink();
+      run.seek(SECOND);
+      hold(side)?.finish();
+      expect([getLink().tag, Math.sign(getLink().bend)]).toEqual([`${tag}, +12 s`, side]);
+      run.seek(2 * SECOND);
+      pick();
+      expect([getLink().tag, run.knobOverrides(), getCommands()]).toEqual([
+        tag,
+        {},
+        ['rule 1000', 'rule 2000'],
+      ]);
+    },
+  );
+
+  it('offers to move a delay that came after the last message to the start', async () => {
+    const { run, pick, play } = await setUpLink('neither');
+    run.seek(run.timeScale().end - MS);
+    pick();
+    play();
+    expect(findIdleFault(run)?.earlier).toMatchObject([{ at: 0 }]);
+  });
+
+  it('keeps the moments of a delay and its repair in a share link', async () => {
+    const { run, pick } = await setUpLink('neither');
+    for (const at of [30 * MS, 90 * MS]) {
+      run.seek(at);
+      pick();
+    }
+    const scenarios = { neither: run.options.scenario };
+    const link = await openLink(String(createShareLink(run)), { scenarios }, loadProtocol);
+    if (!link.ok) throw new Error(link.reason);
+    expect(link.payload.steps).toMatchObject([
+      { at: 30 * MS, command: { rules: { delayUs: 200 * MS } } },
+      { at: 90 * MS, command: { rules: { delayUs: 0 } } },
+    ]);
+  });
+});
+
+describe('tiles', () => {
+  it('shows this try and the one before, named by how they differ', async () => {
+    const { run, click, play } = await setUp('neither');
+    const playAndGetNames = () => {
+      play();
+      const { tries } = run.store.getState();
+      return tries.map((played, i) => nameTry(played, tries[1 - i], run));
+    };
+    run.setKnobs({ retries: 1, timeout: 300 });
+    expect(playAndGetNames()).toEqual([expect.stringMatching(/, \+1 more$/)]);
+    run.setKnobs({ retries: 0 });
+    expect(playAndGetNames()).toEqual(['Retries: 1', 'Retries: 0']);
+    click(PAYMENT);
+    expect(playAndGetNames()).toEqual(['Without your crash', 'Crash payment']);
+    run.tries?.play({ commands: run.userCommands().map(({ command }) => ({ at: 90 * MS, command })) });
+    expect(playAndGetNames()).toEqual(['Crash payment at 30 ms', 'Crash payment at 90 ms']);
+    run.undo();
+    expect(playAndGetNames()).toEqual(['Crash payment at 90 ms', 'Crash payment at 30 ms']);
   });
 });
 

@@ -172,7 +172,8 @@ export function Intro({ children }: IntroProps) {
     controls: current ? getTaskControls(current, data.scenario) : null,
     isAnswered,
     reset: () => runner.reset(),
-    next: isAnswered ? next : null,
+    // A learner who has left the story may go on too.
+    next: isAnswered || active === 0 ? next : null,
   };
   return (
     <div className={styles.intro} data-part="intro">

@@ -8,7 +8,6 @@ import { getCurvePoint, getNormal, interpolate, move } from '#/web/drawing/geome
 import { getCirclePoint } from '#/web/drawing/shapes';
 import { applyKnob } from '#/web/figure/controls/apply-knob';
 import { createMotion } from '#/web/figure/stage/draw-motion';
-import { previewSetting } from '#/web/figure/stage/edit-faults';
 import { findDrag } from '#/web/figure/stage/gestures';
 import { listActions, listCrashPointActions, type Target } from '#/web/figure/stage/stage-actions';
 import {
@@ -29,7 +28,7 @@ const getModel = (run: Player) => createStageModel(run, 'wide');
 function drag(run: Player, getLine: (model: StageModel) => readonly [Point, Point]): void {
   const model = getModel(run);
   const found = findDrag(run, model, getLine(model), null);
-  if (found?.setting) previewSetting(run, found.setting);
+  found?.showResult?.();
   found?.finish();
 }
 

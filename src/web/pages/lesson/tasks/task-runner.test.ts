@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { getLessonScenario } from '#/course/results/lesson-results.fixture';
 import type { Task } from '#/course/schema/lesson';
+import { getNodeLinks } from '#/engine/scenario/faults';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { seek } from '#/web/figure/stage/check-scene.fixture';
@@ -53,6 +54,27 @@ it('ticks a task only when the end of a try that meets its goal is played, not d
   expect(getStatus()).toBe('open');
   finish();
   expect(getStatus()).toBe('answered');
+});
+
+it('puts each delay at the start until the task is answered, and accepts none that is repaired', async () => {
+  const pull: Task = { text: 'Pull.', drags: 'link', commands: [{ verb: 'rule' }] };
+  const { player, runner, getStatus, finish } = await setUp('neither', [{ text: 'Watch.' }, pull]);
+  const links = getNodeLinks(player.scenario, nodeId('payment'));
+  const delayInMidRun = (delayUs: number) => {
+    player.seek(40_000);
+    player.tries?.inject({ verb: 'rule', links, rules: { delayUs } });
+    return player.userCommands().map(({ at }) => at);
+  };
+  runner.start(1);
+  expect(delayInMidRun(10_000)).toEqual([0]);
+  player.seek(20_000);
+  player.dispatch({ verb: 'rule', links, rules: { delayUs: 0 } });
+  finish();
+  expect(getStatus()).toBe('diverged');
+  expect(delayInMidRun(20_000)).toEqual([0]);
+  finish();
+  expect(getStatus()).toBe('answered');
+  expect(delayInMidRun(30_000)).toEqual([0, 40_000]);
 });
 
 it.each<[string, (player: Player) => void]>([

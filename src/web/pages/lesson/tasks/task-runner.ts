@@ -5,7 +5,7 @@ import type { Task } from '#/course/schema/lesson';
 import { getFaultDefaults } from '#/engine/scenario/faults';
 import { getInitialKnobValue } from '#/engine/scenario/knobs';
 import { type Command, canonicalJson } from '#/engine/sim';
-import { isArmedCrash, type Player, type PlayerState } from '#/web/player';
+import { getLinkDelay, isArmedCrash, type Player, type PlayerState } from '#/web/player';
 
 type CommandGoal = NonNullable<Task['commands']>[number];
 type KnobGoal = NonNullable<Task['knobs']>[string];
@@ -89,7 +89,7 @@ export class TaskRunner {
 
   /** Goes on with a task whose run is already on the stage, after a reload. */
   resume(active: number, isAnswered: boolean): void {
-    this.setCue(active);
+    if (!isAnswered) this.setCue(active);
     this.store.setState(({ startCount }) => ({
       active,
       status: isAnswered ? 'answered' : 'open',
@@ -98,8 +98,9 @@ export class TaskRunner {
   }
 
   private getCue(task: Task | undefined) {
-    const goal = task?.commands?.find(({ verb }) => TIMED_VERBS.includes(verb));
-    const at = task?.atUs ?? getFaultDefaults(this.player.scenario).atUs;
+    const isPull = task?.drags === 'link';
+    const goal = task?.commands?.find(({ verb }) => isPull || TIMED_VERBS.includes(verb));
+    const at = isPull ? 0 : (task?.atUs ?? getFaultDefaults(this.player.scenario).atUs);
     return goal ? { at, matches: (command: Command) => matchesGoal(command, goal) } : null;
   }
 
@@ -110,8 +111,9 @@ export class TaskRunner {
   private setUp(task: Task): void {
     const { player } = this;
     const { setup: knobs = {}, faults: commands = [] } = task;
-    // A task that asks for a setting starts at the end, which its result then replaces.
-    if (player.tries) return player.tries.show({ knobs, commands }, this.getCue(task)?.at);
+    // A task that asks for a setting or a pull starts at the end, which its result then replaces.
+    const waitsAt = task.drags === 'link' ? undefined : this.getCue(task)?.at;
+    if (player.tries) return player.tries.show({ knobs, commands }, waitsAt);
     player.restoreDefaults();
     const atUs = task.atUs ?? player.now();
     player.recording.advance(atUs);
@@ -125,6 +127,8 @@ export class TaskRunner {
     const { active, status: previous } = this.store.getState();
     if (previous === 'answered') return;
     const status = this.judge(active, state) ?? previous;
+    // From here on the learner plays freely, so each fault acts when it is made.
+    if (status === 'answered') this.player.tries?.setCue(null);
     if (status !== previous) this.store.setState({ status });
   }
 
@@ -171,6 +175,11 @@ export class TaskRunner {
     const others = commands.filter(({ command }) => !isAskedFor(command));
     if (canonicalJson(others) !== canonicalJson(faults)) return true;
     const cue = this.getCue(task);
+    // The answer is about a delay that lasts for the whole try.
+    if (task.drags === 'link')
+      return commands.some(
+        ({ at, command }) => isAskedFor(command) && (at !== cue?.at || !getLinkDelay(command)),
+      );
     const cued = commands.find(({ command }) => cue?.matches(command));
     // A drop and an armed crash happen at their message or step, whatever their time.
     if (!cued || cued.command.verb === 'drop' || isArmedCrash(cued.command)) return false;
