@@ -4,6 +4,7 @@
  */
 
 import type { Command, Step } from '#/engine/sim';
+import { getLinkDelay } from './fault-schedule';
 
 const isEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 const hasAllKeys = (next: object, previous: object): boolean =>
@@ -49,7 +50,10 @@ export function replaces(next: Command, previous: Command, isSimultaneous: boole
 }
 
 const supersedes = (next: Step, previous: Step): boolean =>
-  next.index === previous.index + 1 && replaces(next.command, previous.command, next.at === previous.at);
+  next.index === previous.index + 1 &&
+  // A delay also holds up the messages in flight, which the next command doesn't take back.
+  getLinkDelay(previous.command) === null &&
+  replaces(next.command, previous.command, next.at === previous.at);
 
 /**
  * Drops each step that the next one supersedes, and renumbers the rest. Returns the same array if nothing is
