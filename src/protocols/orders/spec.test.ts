@@ -45,7 +45,7 @@ const CASES = {
     ['remembers a stolen card number', plainText, [reboot('router', 1000)], 'violated: Nora gets her pizza. You have her card number.'],
     ['promises no pizza from a crashed kitchen', plainText, [fault('crash', 'kitchen', 240)], 'violated: You have Nora’s card number.'],
     ['credits the MAC', { encrypt: true, mac: true, attack: 'flip' }, [], 'degraded: Sam rejected the changed order. Nora gets no pizza.'],
-    ['doesn’t mistake a lost session key for an attack', { encrypt: true, mac: true, attack: 'none' }, [reboot('kitchen', 240)], 'degraded: You learned nothing, but Nora gets no pizza.'],
+    ['doesn’t mistake a lost session key for an attack', { encrypt: true, mac: true, attack: 'none' }, [reboot('kitchen', 240)], 'degraded: The card number stayed secret, but Nora gets no pizza.'],
   ],
   'topology-does-not-change': [
     ['counts orders to a crashed old kitchen', { 'grace-period': 12 }, [fault('crash', 'old', 8000)], 'degraded: 11 of 31 orders got no answer.'],

@@ -187,7 +187,7 @@ export const attackSpec = defineSpec<ReturnType<typeof measureAttack>>({
         const involved = getRequests(unfulfilled);
         const shortfall = orders === 1 ? 'gets no pizza' : `is ${formatCount(missing, 'pizza')} short`;
         if (rejected < unfulfilled.length)
-          return { text: `You learned nothing, but Nora ${shortfall}.`, involved };
+          return { text: `The card number stayed secret, but Nora ${shortfall}.`, involved };
         if (rejected > 1) return { text: `${rejected} attacks were detected. Nora ${shortfall}.`, involved };
         const rejection = isCertificateRejected
           ? 'Your certificate was rejected'
@@ -210,10 +210,10 @@ export const attackSpec = defineSpec<ReturnType<typeof measureAttack>>({
       return isCertificateRejected ? 'Your certificate was rejected.' : 'Sam rejected the changed order.';
     return pizzas === 0
       ? 'Nora wants a pizza. Sam has baked nothing yet.'
-      : `Sam has baked ${formatCount(pizzas, 'pizza')}. You have learned nothing.`;
+      : `Sam has baked ${formatCount(pizzas, 'pizza')}. The card number is still secret.`;
   },
   describeSuccess: ({ pizzas, ordered }) =>
-    `Sam baked ${formatCount(pizzas, 'pizza')}${pizzas === ordered ? ', as ordered' : ''}. You learned nothing.`,
+    `Sam baked ${formatCount(pizzas, 'pizza')}${pizzas === ordered ? ', as ordered' : ''}. The card number stayed secret.`,
   explain: ({ run }) => explainAttack(run),
 });
 
