@@ -36,6 +36,7 @@ export function getTwinQuestion({ twin, ...original }: Prediction): Prediction |
   return {
     ...original,
     id: `${original.id}-twin`,
+    replaces: undefined,
     question,
     variant,
     pauseBefore,

@@ -13,6 +13,8 @@ export const getQuestionProgress = ({ questions }: LessonProgress, id: string): 
  * Saves a question's responses and hints. Records them as the first attempt, once they decide it.
  * @param state What `getQuestionState` makes of the responses.
  * @param today The local date.
+ * @param askedId The id of the question's twin, if that was asked in its place. It gets the responses, and a copy of
+ * the credit, which records across restarts that it was seen.
  */
 export function saveResponses(
   lesson: LessonProgress,
@@ -20,15 +22,14 @@ export function saveResponses(
   { responses, hints }: Omit<QuestionProgress, 'isFinished'>,
   state: Pick<QuestionState, 'isFinished' | 'isFirstAttemptCorrect'>,
   today: string,
+  askedId = id,
 ): LessonProgress {
-  const isFinished = state.isFinished || getQuestionProgress(lesson, id).isFinished;
-  const questions = { ...lesson.questions, [id]: { responses, hints, isFinished } };
+  const isFinished = state.isFinished || getQuestionProgress(lesson, askedId).isFinished;
+  const questions = { ...lesson.questions, [askedId]: { responses, hints, isFinished } };
   const isCorrect = state.isFirstAttemptCorrect;
   const attempt = { isFinished: state.isFinished, isUnaided: hints === 0 && isCorrect !== false };
-  const credits = {
-    ...lesson.credits,
-    [id]: creditAttempt(getOwn(lesson.credits, id) ?? emptyCredit, attempt, today),
-  };
+  const credit = creditAttempt(getOwn(lesson.credits, id) ?? emptyCredit, attempt, today);
+  const credits = { ...lesson.credits, [id]: credit, [askedId]: credit };
   if (isCorrect === null || getOwn(lesson.firstAnswers, id)) return { ...lesson, questions, credits };
   const first = { answer: { kind: 'responses', responses }, isCorrect, hints } as const;
   return { ...lesson, questions, credits, firstAnswers: { ...lesson.firstAnswers, [id]: first } };

@@ -11,7 +11,8 @@ import { expect, it } from 'vitest';
 import { parseGradingLink } from '#/course/assignments/assignment';
 import { gradeSubmissions } from '#/course/assignments/grade-submissions';
 import { decodeSharedCode } from '#/course/exercises/link';
-import { findCurrent } from '#/course/grading/successors';
+import { findCurrent, listIds } from '#/course/grading/successors';
+import type { Question } from '#/course/schema/quiz';
 import { decodeLink } from '#/engine/scenario/link/codec';
 import { openLink } from '#/engine/scenario/link/open';
 import { loadProtocol } from '#/protocols/load-protocol';
@@ -70,7 +71,7 @@ async function expectPictureToOpen(hash: string): Promise<void> {
 }
 
 /** Grades a release's hand-in, and a new one made from its progress file, against its assignment. */
-async function gradeRelease(folder: string) {
+async function gradeRelease(folder: string, edit = (question: Question) => question) {
   const link = links.find(
     ([file, link]) => file.startsWith(`./${folder}/`) && link.startsWith('assignment/'),
   );
@@ -80,7 +81,8 @@ async function gradeRelease(folder: string) {
   const oldSubmission = submissionFiles[`./${folder}/submission.json`] ?? '';
   const newSubmission = JSON.stringify(createSubmission(assignment, { student: 'Bob' }, saved.progress));
   const files = [oldSubmission, newSubmission].map((text) => ({ name: 'work.json', read: () => text }));
-  const grader = createGrader(new AbortController().signal);
+  const course = createGrader(new AbortController().signal);
+  const grader = { ...course, loadQuiz: async (slug: string) => (await course.loadQuiz(slug)).map(edit) };
   const rows = [];
   for await (const { cells } of gradeSubmissions(files, grader, assignment)) rows.push(cells);
   return rows;
@@ -146,4 +148,29 @@ it('keeps the credit for puzzles and guided questions, from a hand-in and from p
     'puzzle majority: hints': 1,
   };
   expect(await gradeRelease('v1-0-0')).toMatchObject([expected, expected]);
+});
+
+const removeTwin = (question: Question): Question =>
+  question.kind === 'predict' ? { ...question, twin: undefined } : question;
+
+function rewriteTwin(question: Question): Question {
+  if (question.kind !== 'predict' || !question.twin) return question;
+  const options = question.twin.options.map((option) => ({ ...option, id: `new-${option.id}` }));
+  return { ...question, twin: { ...question.twin, options, key: `new-${question.twin.key}` } };
+}
+
+function replaceQuestion(question: Question): Question {
+  const successor = { ...question, id: `new-${question.id}`, replaces: listIds(question) };
+  if (successor.kind !== 'possibilities') return successor;
+  return { ...successor, items: successor.items.map((item) => ({ ...item, isYes: !item.isYes })) };
+}
+
+it.each([
+  ['twin is removed', removeTwin],
+  ['twin is rewritten', rewriteTwin],
+  ['question is replaced', replaceQuestion],
+])('keeps the scores of right and wrong first answers if every %s', async (_, edit) => {
+  const getScores = (rows: Awaited<ReturnType<typeof gradeRelease>>) =>
+    rows.map((cells) => [cells.score, cells['maximum score'], cells.unaided]);
+  expect(getScores(await gradeRelease('v1-0-0', edit))).toEqual(getScores(await gradeRelease('v1-0-0')));
 });

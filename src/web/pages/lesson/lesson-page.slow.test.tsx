@@ -336,14 +336,42 @@ describe('Quiz', () => {
     expect(getStepId()).toBe('pay-twice');
   });
 
-  it('asks the questions again, and keeps the first answers', async () => {
+  it('asks an unseen twin in a second pass, and keeps the first answers', async () => {
     await openQuiz();
     press(/^Step 3/);
     choose('one');
     press('Recap');
     press('Answer the questions again');
+    expect(getPart('rules').textContent).toContain('retries twice');
+    choose('three');
+    expect(getPart('panel').dataset.tone).toBe('success');
+    press('Recap');
+    press('Answer the questions again');
     choose('zero');
     expect(getProgress().questions['slow-request']?.responses).toEqual(['zero']);
-    expect(getProgress().firstAnswers['slow-request']?.isCorrect).toBe(true);
+    expect(Object.entries(getProgress().firstAnswers)).toMatchObject([['slow-request', { isCorrect: true }]]);
+  });
+
+  it('finishes a saved miss whose twin has been removed', async () => {
+    await openQuiz();
+    press(/^Step 3/);
+    choose('zero');
+    expect(getProgress().credits['slow-request']?.mark).toBe('open');
+    const quiz = neitherLesson.quiz.map((question) =>
+      question.kind === 'predict' ? { ...question, twin: undefined } : question,
+    );
+    const edited = await prepareLesson({ ...neitherLesson, quiz });
+    await act(async () =>
+      root.render(
+        <LessonProvider lesson={edited} slug="neither">
+          <Quiz />
+        </LessonProvider>,
+      ),
+    );
+    scrollThroughPage();
+    await act(() => vi.dynamicImportSettled());
+    press(/^Step 3/);
+    expect(getProgress().credits['slow-request']?.mark).toBe('revisit');
+    press('Next question');
   });
 });

@@ -1,6 +1,7 @@
 /** The questions that Review and the final test can ask about a lesson, and which of them a learner has seen. */
 
 import { getTwinQuestion } from '#/course/grading/choices';
+import { listIds } from '#/course/grading/successors';
 import type { LessonData } from '#/course/schema/lesson';
 import type { Question } from '#/course/schema/quiz';
 import { getLessonProgress, type Progress } from '#/web/progress';
@@ -36,15 +37,16 @@ export const NEVER_SEEN = -1;
 
 /** Returns when a question was last asked, in epoch milliseconds: 0 if only in its lesson, or `NEVER_SEEN`. */
 export function getLastSeenMs(slug: string, { question, originalId }: Candidate, progress: Progress): number {
-  // A twin is also asked after a miss of its original.
+  // A twin is also asked after a miss of its original. A successor is often much like the question it replaces.
   const hasShown = (id: string, isCorrect: boolean) =>
-    id === question.id || (id === originalId && !isCorrect);
+    listIds(question).includes(id) || (id === originalId && !isCorrect);
   const latest = listPracticeAnswers(progress, slug).findLast(({ questionId, isCorrect }) =>
     hasShown(questionId, isCorrect),
   );
   if (latest) return latest.answeredAtMs;
   const lesson = getLessonProgress(progress, slug);
   const isSeenInLesson =
+    Object.hasOwn(lesson.credits, question.id) ||
     Object.entries(lesson.firstAnswers).some(([id, { isCorrect }]) => hasShown(id, isCorrect)) ||
     Object.entries(lesson.questions).some(([id, { responses }]) => hasShown(id, responses.length < 2));
   return isSeenInLesson ? 0 : NEVER_SEEN;

@@ -159,11 +159,17 @@ describe('selectReview', () => {
     expect(asked).toEqual(['run-twin', 'spare', 'run']);
   });
 
-  it('stays with a missed question', () => {
-    const pools = createPools(['q'], ['spare', 'other']);
+  it('follows a miss with an unseen question, and repeats the missed one only if none is left', () => {
+    const pools = createPools(['q'], ['spare']);
     const miss = answerOn(3, { questionId: 'spare', isCorrect: false });
-    expect(getIds(pools, createProgress({ q: false }))).toEqual(['q']);
+    expect(getIds(pools, createProgress({ q: false }))).toEqual(['spare']);
     expect(getIds(pools, createProgress({ q: true }, { 'cap/q': [miss] }))).toEqual(['spare']);
+  });
+
+  it('asks the twin of a replaced question’s successor', () => {
+    const quiz = [{ ...createQuestion('run'), replaces: ['old'] }];
+    const pools = [createPool('cap', { quiz, reserve: [createQuestion('spare')] })];
+    expect(getIds(pools, createProgress({ old: true }))).toEqual(['run-twin']);
   });
 
   it('leaves an unseen question of a core lesson for the final test', () => {

@@ -1,5 +1,6 @@
 /** Chooses the questions of the final test and of a review. */
 
+import { findCurrent } from '#/course/grading/successors';
 import { getLessonProgress, type Progress } from '#/web/progress';
 import { shuffle } from '#/web/question/shuffle';
 import { type Card, getCardKey, listPracticeAnswers, listTestAnswers } from './practice-answers';
@@ -70,20 +71,23 @@ function rankCandidates(
   isCore: boolean,
 ): Candidate[] {
   const sorted = sortByLastSeen(pool, progress);
-  const cardIds = listCardIds(pool, progress);
+  const questions = pool.candidates.map(({ question }) => question);
+  const toCurrentId = (id: string) => findCurrent(questions, id)?.id ?? id;
+  const cardIds = listCardIds(pool, progress).map(toCurrentId);
   const keptForTest = isCore && listTestAnswers(progress, slug).length === 0 ? sorted[0] : undefined;
-  // After a miss, stay with the question that was missed, even if it stood in for the card's own.
+  // After a miss, the question that was missed counts as the card's own, even if it only stood in.
   const lastId = listPracticeAnswers(progress, slug).findLast(
     (answer) => answer.cardId === cardId,
   )?.questionId;
-  const ownId = (isMissed && sorted.find(({ question }) => question.id === lastId)?.originalId) || cardId;
+  const ownId =
+    (isMissed && sorted.find(({ question }) => question.id === lastId)?.originalId) || toCurrentId(cardId);
 
   function getRank(candidate: Candidate): number {
     const isUnseen = getLastSeenMs(slug, candidate, progress) === NEVER_SEEN;
     if (isUnseen && candidate === keptForTest) return 5;
     if (candidate.originalId === ownId) return isUnseen ? 0 : 2;
     if (cardIds.includes(candidate.originalId) || !REVIEWED_KINDS.has(candidate.question.kind)) return 4;
-    return isUnseen && !isMissed ? 1 : 3;
+    return isUnseen ? 1 : 3;
   }
   return sortBy(sorted, getRank);
 }

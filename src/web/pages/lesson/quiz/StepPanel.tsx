@@ -1,6 +1,6 @@
 /** The panel of a puzzle or question, connected to the learner's progress. Loaded lazily. */
 
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect, useMemo } from 'react';
 import { getQuestionState } from '#/course/grading/question-state';
 import { getHeadingId } from '#/course/heading-id';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
@@ -9,8 +9,9 @@ import { SavedPuzzle } from '#/web/pages/puzzles/SavedPuzzle';
 import { getQuestionProgress, saveResponses } from '#/web/progress/question-progress';
 import { formatLocalDate } from '#/web/progress/timestamps';
 import { useLessonProgress } from '#/web/progress/use-progress';
-import { QuestionPanel } from '#/web/question';
+import { QuestionPanel, type SavedResponses } from '#/web/question';
 import { useLesson } from '../LessonContext';
+import { getAskedQuestion } from './get-asked-question';
 import type { QuizStep } from './use-quiz-steps';
 
 interface StepPanelProps {
@@ -20,31 +21,44 @@ interface StepPanelProps {
   onPendingChange: (isResultPending: boolean) => void;
 }
 
-export function StepPanel({ step, puzzles, next, onPendingChange }: StepPanelProps) {
+interface QuestionStepProps extends Pick<StepPanelProps, 'next' | 'onPendingChange'> {
+  question: Question;
+}
+
+function QuestionStep({ question, next, onPendingChange }: QuestionStepProps) {
   const { slug, data, module, updateProgress } = useLesson();
   const progress = useLessonProgress(slug);
-  const loaded = step.kind === 'puzzle' && puzzles.find(({ puzzle }) => puzzle.id === step.id);
-  if (loaded) return <SavedPuzzle loaded={loaded} next={next} onPendingChange={onPendingChange} />;
-  const question = data.quiz.find(({ id }) => id === step.id) as Question;
+  const asked = useMemo(() => getAskedQuestion(progress, question), [progress, question]);
+  const saved = getQuestionProgress(progress, asked.id);
+
+  function save(changed: SavedResponses): void {
+    const state = getQuestionState(asked, changed.responses);
+    const today = formatLocalDate(Date.now());
+    updateProgress((lesson) => saveResponses(lesson, question.id, changed, state, today, asked.id));
+  }
+
+  // A saved miss may be waiting for a twin that has since been removed, so that nothing is left to answer.
+  useEffect(() => {
+    if (!saved.isFinished && getQuestionState(asked, saved.responses).isFinished) save(saved);
+  });
+
   return (
     <QuestionPanel
-      question={question}
+      question={asked}
       lesson={{ slug, scenario: data.scenario, module }}
-      saved={getQuestionProgress(progress, question.id)}
-      onChange={(saved) =>
-        updateProgress((lesson) =>
-          saveResponses(
-            lesson,
-            question.id,
-            saved,
-            getQuestionState(question, saved.responses),
-            formatLocalDate(Date.now()),
-          ),
-        )
-      }
+      saved={saved}
+      onChange={save}
       onPendingChange={onPendingChange}
       sectionUrl={`#${getHeadingId(question.section)}`}
       next={next}
     />
   );
+}
+
+export function StepPanel({ step, puzzles, next, onPendingChange }: StepPanelProps) {
+  const { quiz } = useLesson().data;
+  const loaded = step.kind === 'puzzle' && puzzles.find(({ puzzle }) => puzzle.id === step.id);
+  if (loaded) return <SavedPuzzle loaded={loaded} next={next} onPendingChange={onPendingChange} />;
+  const question = quiz.find(({ id }) => id === step.id) as Question;
+  return <QuestionStep question={question} next={next} onPendingChange={onPendingChange} />;
 }

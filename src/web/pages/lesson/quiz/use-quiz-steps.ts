@@ -12,6 +12,7 @@ import {
 } from '#/web/progress/progress';
 import { getQuestionProgress } from '#/web/progress/question-progress';
 import { useAllProgress } from '#/web/progress/use-progress';
+import { getAskedQuestion } from './get-asked-question';
 import { listLessonPuzzles } from './list-lesson-puzzles';
 
 export interface QuizStep {
@@ -53,7 +54,7 @@ export function listQuizSteps(
       id: question.id,
       title: question.name,
       mark: getQuestionMark(lesson, question),
-      isPlayed: getQuestionProgress(lesson, question.id).isFinished,
+      isPlayed: getQuestionProgress(lesson, getAskedQuestion(lesson, question).id).isFinished,
       isOptional: false,
       section: question.section,
     }),
