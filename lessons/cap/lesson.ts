@@ -15,7 +15,7 @@ import * as variants from './scenario';
 /** Any replica may approve a withdrawal, so both sides of the partition do. */
 export const story = defineStory(variants.anyReplica, [
   step('B is cut off', { type: 'invoked', op: 'alice-withdraws' }, { afterUs: 17 * ms }).caption(
-    'Three replicas each keep a copy of one account. A partition has cut B off. Alice asks A for $60.',
+    'Three replicas each keep a copy of one account. The network has cut B off. Alice asks A for $60.',
   ),
   step('A pays Alice', { type: 'sent', kind: 'answer' }, { afterUs: 18 * ms }).caption(
     'A pays Alice, and sends the new balance, $40, to B and C.',
@@ -24,7 +24,7 @@ export const story = defineStory(variants.anyReplica, [
     'The update doesn’t reach B',
     { type: 'dropped', kind: 'replicate' },
     { afterUs: 20 * ms, pointsAt: ['A', 'B'] },
-  ).caption('The message to B is lost at the partition. Nothing tells B that its copy is out of date.'),
+  ).caption('The update to B is lost at the cut. Nothing tells B that its copy is out of date.'),
   step(
     'Bob asks B',
     { type: 'invoked', op: 'bob-withdraws' },
@@ -35,7 +35,7 @@ export const story = defineStory(variants.anyReplica, [
     { type: 'completed', op: 'bob-withdraws' },
     { afterUs: 33 * ms, answers: true },
   ).caption(
-    'B’s copy still said $100, so B paid too. Every copy now says $40, but the bank has paid out $120.',
+    'B’s copy still said $100, so B paid too. The copies now agree, but a single copy would never pay twice.',
   ),
 ]);
 
@@ -43,7 +43,7 @@ export const tasks = [
   { text: 'Watch the story. How much does the bank pay out?' },
   {
     text: 'Set **Who approves?** to *A + one more*: the leader, A, and a second replica. Who gets money now?',
-    answer: 'Only Alice: Bob gets an error, because his replica can’t reach the leader.',
+    answer: 'Only Alice: B can’t reach A, so Bob gets an error instead of an answer from B’s old copy.',
     knobs: { policy: 'majority' },
   },
   {
@@ -87,9 +87,7 @@ export const prediction = ask.predict('bet', 'A withdrawal while B is cut off', 
       .because('B can’t know that only $40 is left. The message about Alice’s withdrawal never reached it.')
       .rightIf('there is no partition', variants.noPartition),
     option('silence', 'An error', run.endsWith('bob-withdraws', 'unknown'))
-      .because(
-        'B has no reason for an error: nothing tells it about the partition, and it may approve alone.',
-      )
+      .because('B may approve alone, so it asks no other replica, and has no reason for an error.')
       .rightIf('A and one more replica must approve', variants.byMajority),
     option(
       'nothing',
@@ -106,7 +104,7 @@ export const quiz = [
     question:
       'A withdrawal needs A and one more replica. A read needs any 2 of the 3. B is cut off from A and C. Alice has taken $60 of $100. Bob only asks B for the balance. What does he get?',
     section: 'A majority keeps one side working',
-    hints: ['Count the replicas on B’s side of the partition.'],
+    hints: ['Can the replica that is asked reach a second replica?'],
     reason: 'A read needs a majority too, so the smaller side can’t even show the balance.',
     pauseBefore: { type: 'invoked', op: 'bob-reads' },
     options: [
@@ -127,21 +125,32 @@ export const quiz = [
       ).because('B can’t reach a second replica, so it can’t know whether its copy is current.'),
     ],
     twin: {
-      difference: 'B can reach A again',
-      variant: variants.readAfterReconnect,
+      difference: 'the partition moves, and both ask for the balance',
+      variant: variants.readsAfterCutMoves,
+      changes: ['script', 'workload'],
       question:
-        'A read needs any 2 of the 3 replicas. B was cut off while Alice took $60, so its copy says $100. Just as Bob asks B for the balance, B can reach A again, but not C. What does he get?',
+        'A read needs any 2 of the 3 replicas. B missed Alice’s withdrawal, so it says $100, while A and C say $40. Now only A is cut off. Alice asks A for the balance, and Bob asks B. What do they get?',
       options: [
-        option('old', 'The old balance, $100', run.returns('bob-reads', 100)),
-        option('new', 'The new balance, $40', run.returns('bob-reads', 40)),
-        option(
-          'error',
-          'An error, and no balance',
-          run.has({ type: 'completed', op: 'bob-reads', observation: 'error' }),
-        ),
+        option('own-copies', 'Alice gets $40, and Bob $100', [
+          run.returns('alice-reads', 40),
+          run.returns('bob-reads', 100),
+        ]),
+        option('both-current', 'Both get $40', [
+          run.returns('alice-reads', 40),
+          run.returns('bob-reads', 40),
+        ]),
+        option('only-bob', 'Alice gets an error, and Bob $40', [
+          run.endsWith('alice-reads', 'failed'),
+          run.returns('bob-reads', 40),
+        ]),
+        option('only-alice', 'Alice gets $40, and Bob an error', [
+          run.returns('alice-reads', 40),
+          run.endsWith('bob-reads', 'failed'),
+        ]),
       ],
-      key: 'new',
-      because: 'B never answers from its copy alone. A and B are a majority, and A knows of the withdrawal.',
+      key: 'only-bob',
+      because:
+        'Replica A is alone, so it may not answer. B and C are a majority, and C has the newer balance.',
     },
   }),
   ask.possibilities('zone-requests', 'Five replicas in two zones', {

@@ -21,9 +21,10 @@ const messages = {
   },
   rejection: 'error',
   replicate: ({ from, nth }: { from: string; nth: number }) => (from === 'A' && nth === 1 ? 'update' : null),
+  store: 'update',
 };
 
-/** Shows a replica's balance from the start of the partition. A's changes at once, if at all. */
+/** Shows a replica's balance from the start of the partition. If A's changes, only the new one. */
 function getBalance(facts: PictureRun, row: 'A' | 'B') {
   const write = { type: 'persisted', node: row, contains: 40 } as const;
   const before = { row, tone: 'stored', text: 'balance $100', from: partitionStarts } as const;
@@ -35,7 +36,9 @@ function getBalance(facts: PictureRun, row: 'A' | 'B') {
 const [WITHDRAWN, UNTOUCHED] = ['Alice has taken $60', 'Alice has taken nothing'];
 
 export const guessOrRefuse = picture.twoWorlds({
-  controls: { policy: control.choice('Replica B', { available: 'Answers', leader: 'Refuses' }, 'available') },
+  controls: {
+    policy: control.choice('Replica B', { available: 'Pays', majority: 'Refuses' }, 'available'),
+  },
   viewer: 'B',
   runs: ({ policy }) => ({
     [WITHDRAWN]: variants.withPartition(policy, true),
@@ -61,16 +64,15 @@ export const guessOrRefuse = picture.twoWorlds({
   },
   verdict: (_, { policy }) =>
     policy === 'available'
-      ? ['If B answers, it is wrong in run 1.', 'It pays out money that Alice already has.']
+      ? ['If B pays, it is wrong in run 1.', 'It pays out money that Alice already has.']
       : ['If B refuses, it fails Bob in run 2.', 'He is denied money that is in the account.'],
-  caption:
-    'B sees the same in both runs, so it must do the same in both. Either choice fails in one of them.',
+  caption: 'B sees the same in both runs, so it must do the same in both.',
   checks: [
     { at: { policy: 'available' }, of: WITHDRAWN, expect: numbers({ paid: 120 }) },
     { at: { policy: 'available' }, of: UNTOUCHED, expect: [run.hasStatus('ok'), ...numbers({ paid: 60 })] },
-    { at: { policy: 'leader' }, expect: [run.violates('available')] },
-    { at: { policy: 'leader' }, of: WITHDRAWN, expect: numbers({ paid: 60 }) },
-    { at: { policy: 'leader' }, of: UNTOUCHED, expect: numbers({ paid: 0 }) },
+    { at: { policy: 'majority' }, expect: [run.violates('available')] },
+    { at: { policy: 'majority' }, of: WITHDRAWN, expect: numbers({ paid: 60 }) },
+    { at: { policy: 'majority' }, of: UNTOUCHED, expect: numbers({ paid: 0 }) },
   ],
 });
 
@@ -79,27 +81,27 @@ const VERDICTS = {
     available: ['Available.', 'B answers from its own copy, so it never has to wait for A.'],
     consistent: ['Not consistent.', 'A single copy would never pay $60 twice from $100.'],
   },
-  leader: {
+  majority: {
     available: ['Not available.', 'B is working, but it can’t reach A, so Bob gets an error.'],
     consistent: ['Consistent.', 'B gives no answer, and therefore no wrong answer.'],
   },
   readReplica: {
-    available: ['Not available.', 'A withdrawal still needs A, so Bob gets an error.'],
+    available: ['Not available.', 'Every withdrawal needs A, so Bob gets an error.'],
     consistent: ['Not consistent.', 'Bob reads $100 after Alice has left $40.'],
   },
 } satisfies Record<string, Record<string, Wording>>;
 
 export const policies = picture.grid({
   rows: {
-    available: 'Any replica answers (AP)',
-    leader: 'Only A answers (CP)',
-    readReplica: 'Only A pays, but B shows its balance',
+    available: 'Any replica (AP)',
+    majority: 'A + one more (CP)',
+    readReplica: 'Read replicas',
   },
   columns: {
     available: { label: 'Available', property: 'available' },
     consistent: { label: 'Consistent', property: 'linearizable' },
   },
-  start: ['available', 'consistent'],
+  start: ['readReplica', 'consistent'],
   variant: ({ row, column }) =>
     row === 'readReplica'
       ? variants.readReplica(column === 'consistent' ? variants.readBalance : withdrawal)
@@ -116,10 +118,10 @@ export const policies = picture.grid({
   bands: (facts) => [...getBalance(facts, 'A'), ...getBalance(facts, 'B')],
   verdict: (_, { row, column }) => VERDICTS[row][column],
   caption:
-    'B is cut off. Pick a cell to see a run. A tick means that the property holds in every order of events. No design has two ticks, and one has none.',
+    'B is cut off. Pick a cell to see a run. A tick means that the property holds in every order of events.',
   checks: [
     { at: { row: 'available', column: 'available' }, expect: [run.hasStatus('ok')] },
-    { at: { row: 'leader', column: 'consistent' }, expect: [run.hasStatus('ok')] },
+    { at: { row: 'majority', column: 'consistent' }, expect: [run.hasStatus('ok')] },
     { expect: [run.hasStatus('violated')], count: 4 },
   ],
 });
@@ -143,7 +145,7 @@ export const majority = picture.scene({
     { at: bobIsAnswered, icon: 'wrong', tone: 'waiting' },
   ],
   steps: [
-    { at: bobAsks, title: 'Both ask for $60.', text: 'Each withdrawal now needs A and one more replica.' },
+    { at: bobAsks, title: 'Both ask for $60.', text: 'Neither A nor B may pay alone.' },
     { at: cReplies, title: 'C stores the new balance.', text: 'A and C are two of three: a majority.' },
     {
       at: { type: 'completed', node: 'alice' },
@@ -151,9 +153,8 @@ export const majority = picture.scene({
       text: 'B is still waiting for A.',
     },
   ],
-  verdict: () => ['Alice gets $60, and Bob gets an error.', 'B can reach neither A nor a majority.'],
-  caption:
-    'The side with the leader and a majority keeps working, and the account stays consistent. Only Bob’s side is unavailable.',
+  verdict: () => ['Alice gets $60, and Bob gets an error.', 'Consistent, but not available on Bob’s side.'],
+  caption: 'The story’s two withdrawals, with the rule “A + one more”. Time runs downwards.',
   checks: [
     {
       expect: [
@@ -189,6 +190,6 @@ export const sides = picture.quorums({
     ];
   },
   caption:
-    'Move replicas across the partition. The two sides never both have a majority. To pay, a side needs a majority that includes the leader, A.',
+    'Press + to move a replica to the other side. To pay, a side needs a majority that includes the leader, A.',
   checks: [{ expect: [run.counts('quorums', { atMost: 1 })] }],
 });

@@ -55,10 +55,19 @@ const readDuringCut = (links: typeof partitionLinks): Variant => ({
 });
 export const readWithoutB = readDuringCut(partitionLinks);
 export const readWithoutC = readDuringCut(bothWays('C', 'A', 'B'));
-/** B has missed the withdrawal. Its link to A returns just as Bob asks. */
-export const readAfterReconnect: Variant = {
-  ...readWithoutB,
-  script: [cutLinks(partitionLinks), { at: 300 * ms, command: heal(bothWays('A', 'B')) }],
+/** B has missed the withdrawal. Then A is cut off instead, and both customers read the balance. */
+export const readsAfterCutMoves: Variant = {
+  knobs: majority,
+  script: [
+    cutLinks(partitionLinks),
+    { at: 280 * ms, command: heal(partitionLinks) },
+    { at: 280 * ms, command: cut(bothWays('A', 'B', 'C')) },
+  ],
+  workload: [
+    { id: 'alice-withdraws', at: 10 * ms, node: 'alice', op: withdrawal },
+    { id: 'bob-reads', at: 300 * ms, node: 'bob', op: readBalance },
+    { id: 'alice-reads', at: 300 * ms, node: 'alice', op: readBalance },
+  ],
 };
 /** B and C are a majority without the leader. Bob reads the balance, and then tries to withdraw. */
 export const withoutLeader: Variant = {

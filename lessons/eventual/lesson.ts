@@ -12,6 +12,8 @@ import {
 } from '#/course/author';
 import * as variants from './scenario';
 
+export const extraScenarios = [variants.website];
+
 /** Both lists converge, but the cheese is lost. */
 export const story = defineStory(variants.offline, [
   step('Kim adds cheese', { type: 'completed', op: 'kim-adds' }, { afterUs: 170 * ms }).caption(
@@ -24,7 +26,9 @@ export const story = defineStory(variants.offline, [
     'Kim comes back',
     { type: 'command', verb: 'heal' },
     { afterUs: 630 * ms, asks: 'What will the lists say?' },
-  ).caption('Kim is online again, and the phones swap lists. Each keeps the list that was changed last.'),
+  ).caption(
+    'Kim is online again, and the phones send their lists. Each keeps the list that was changed last.',
+  ),
   step(
     'The last writer wins',
     { type: 'persisted', node: 'K', nth: 2 },
@@ -88,67 +92,49 @@ export const prediction = ask.predict('bet', 'Two lists, one winner', variants.o
 });
 
 export const quiz = [
-  ask.predict('back-online', 'Back online', variants.backBeforeHam, {
+  ask.predict('both-online', 'Both phones are online', variants.listsCross, {
+    replaces: ['back-online'],
     question:
-      'Kim adds cheese at 1 s, offline. She is online at 2.5 s, and the phones first sync at 3.4 s. Sam adds ham at 3 s. The list that was changed last wins. What do both lists say in the end?',
+      'Both phones are online, and a list takes 0.4 s to reach the other phone. Sam adds ham at 1 s, and Kim adds tea at 1.2 s. The list that was changed last wins. What do the lists say in the end?',
     section: 'Last writer wins loses concurrent changes',
     hints: ['Who makes the last change, and what is on that person’s list at that moment?'],
-    reason: 'With last writer wins, a change survives only if the last writer has seen it.',
-    pauseBefore: { type: 'command', verb: 'heal' },
+    reason:
+      'Last writer wins needs no outage to lose data. A change survives only if the last writer has seen it.',
+    pauseBefore: { type: 'invoked', op: 'tea' },
     options: [
-      option('all', 'Flour, cheese, ham', run.hasFacts({ items: ['cheese', 'flour', 'ham'] }))
+      option('all', 'Flour, ham, tea', run.hasFacts({ items: ['flour', 'ham', 'tea'] }))
         .because(
-          'Being online isn’t enough. Sam made the last change before the cheese reached him, and his whole list won.',
+          'Being online isn’t enough. Kim made the last change before the ham reached her, and her whole list won.',
         )
-        .rightIf('Sam adds ham at 4 s, after the sync', variants.hamAfterSync),
-      option('cheese', 'Flour, cheese', run.hasFacts({ items: ['cheese', 'flour'] }))
-        .because('What counts is when a list was changed, not when it arrives. Sam changed his list last.')
-        .rightIf('Sam adds ham at 0.5 s', variants.hamFirst),
-      option('ham', 'Flour, ham', run.hasFacts({ items: ['flour', 'ham'] })).because(
-        'Both phones were online, but Sam hadn’t received the cheese yet. His later list replaced Kim’s.',
+        .rightIf('Kim adds tea at 2 s', variants.teaAfterSync),
+      option('ham', 'Flour, ham', run.hasFacts({ items: ['flour', 'ham'] }))
+        .because(
+          'Sam’s list reached Kim after her change, but it was changed before hers, so her phone ignored it.',
+        )
+        .rightIf('Kim adds tea at 0.8 s', variants.teaFirst),
+      option('tea', 'Flour, tea', run.hasFacts({ items: ['flour', 'tea'] })).because(
+        'The ham was still on its way when Kim added tea. Her later list replaced Sam’s.',
       ),
+      option('apart', 'They differ', run.violates('the lists agree'))
+        .because(
+          'The lists cross on the way, but both phones compare the same two times, and keep Kim’s list.',
+        )
+        .rightIf('the link is cut before either list is sent', variants.neverSynced),
     ],
     twin: {
-      difference: 'Sam adds ham at 0.5 s',
-      variant: variants.hamFirst,
+      difference: 'Kim adds two items, and then Sam adds one',
+      variant: variants.secondListsCross,
       question:
-        'Sam adds ham at 0.5 s, just after Kim goes offline. Kim adds cheese at 1 s, and is online at 2.5 s. The list that was changed last wins. What do both lists say in the end?',
+        'Both phones are online, and a list takes 0.4 s to arrive. Kim adds tea at 1 s and oil at 2 s. Sam adds ham at 2.2 s. The list that was changed last wins. What do the lists say in the end?',
       options: [
-        option('all', 'Flour, cheese, ham', run.hasFacts({ items: ['cheese', 'flour', 'ham'] })),
-        option('cheese', 'Flour, cheese', run.hasFacts({ items: ['cheese', 'flour'] })),
-        option('ham', 'Flour, ham', run.hasFacts({ items: ['flour', 'ham'] })),
+        option('all', 'Flour, tea, oil, ham', run.hasFacts({ items: ['flour', 'ham', 'oil', 'tea'] })),
+        option('no-ham', 'Flour, tea, oil', run.hasFacts({ items: ['flour', 'oil', 'tea'] })),
+        option('no-oil', 'Flour, tea, ham', run.hasFacts({ items: ['flour', 'ham', 'tea'] })),
+        option('apart', 'They differ', run.violates('the lists agree')),
       ],
-      key: 'cheese',
-      because:
-        'Kim made the last change, and hadn’t seen the ham. Her whole list won, although she wrote it offline.',
+      key: 'no-oil',
+      because: 'Sam made the last change. By then the tea had reached him, but the oil was still on its way.',
     },
-  }),
-  ask.possibilities('merge-rules', 'Merge rules that converge', {
-    question:
-      'Two copies hold different values. Each sends its value to the other, at the same time, and merges once.',
-    section: 'The replicas agree in the end',
-    hints: ['One copy computes `rule(x, y)`, and the other `rule(y, x)`. Can two values have the same time?'],
-    reason:
-      'A merge rule must give the same result on every copy, in any order. Last writer wins needs a tie-breaker for that.',
-    exhibit: exhibit.code('merge.ts', [
-      '// a: my value, b: the value that arrived',
-      'const incoming = (a, b) => b;',
-      'const larger = (a, b) => Math.max(a, b);',
-      '// time is in whole seconds',
-      'const newer = (a, b) =>',
-      '  b.time > a.time ? b : a;',
-    ]),
-    items: [
-      possibility('incoming', 'With `incoming`, are the copies sure to end up equal?').no(
-        'The copies swap their values, and still differ.',
-      ),
-      possibility('larger', 'With `larger`, are the copies sure to end up equal?').yes(
-        'Both copies pick the same number, whichever they had before.',
-      ),
-      possibility('newer', 'With `newer`, are the copies sure to end up equal?').no(
-        'If both values were written in the same second, each copy keeps its own.',
-      ),
-    ],
   }),
   ask.transfer('sleep-then-read', 'Waiting for the replicas', {
     question:
@@ -174,6 +160,34 @@ export const quiz = [
       ),
       answer('stale', 'Return Oslo, or return Rome with no warning.').right(
         'A replica that is cut off answers from its old copy, for as long as the outage lasts.',
+      ),
+    ],
+  }),
+  ask.possibilities('converging-rules', 'Merge rules that converge', {
+    replaces: ['merge-rules'],
+    question:
+      'Two copies hold different values. Each sends its value to the other, at the same time, and merges once.',
+    section: 'The replicas agree in the end',
+    hints: ['One copy computes `rule(x, y)`, and the other `rule(y, x)`. Can two values have the same time?'],
+    reason:
+      'A merge rule must give the same result on every copy, in any order. Last writer wins needs a tie-breaker for that.',
+    exhibit: exhibit.code('merge.ts', [
+      '// a: my value, b: the value that arrived',
+      'const larger = (a, b) => Math.max(a, b);',
+      'const incoming = (a, b) => b;',
+      '// time is in whole seconds',
+      'const newer = (a, b) =>',
+      '  b.time > a.time ? b : a;',
+    ]),
+    items: [
+      possibility('larger', 'With `larger`, are the copies sure to end up equal?').yes(
+        'Both copies pick the same number, whichever they had before.',
+      ),
+      possibility('incoming', 'With `incoming`, are the copies sure to end up equal?').no(
+        'The copies swap their values, and still differ.',
+      ),
+      possibility('newer', 'With `newer`, are the copies sure to end up equal?').no(
+        'If both values were written in the same second, each copy keeps its own.',
       ),
     ],
   }),

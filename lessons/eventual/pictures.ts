@@ -1,56 +1,45 @@
 import { constantLatency, delay, inFlight, message, ms, numbers, run } from '#/course/author';
-import { picture } from '#/course/author/pictures';
-import type { View } from '#/engine/sim';
+import { control, picture } from '#/course/author/pictures';
+import type { Json, View } from '#/engine/sim';
 import { createCell } from '#/protocols/register/cell';
 import { unionItems } from '#/protocols/register/edits';
 import { add, phoneLinks } from '#/protocols/register/scenarios/eventual';
 import { getCells } from '#/protocols/register/stored-cells';
-import * as variants from './scenario';
 
 const PHONES = { K: 'Kim', S: 'Sam' } as const;
 
-const saves = (node: string, item: string) => ({ type: 'persisted', node, contains: item }) as const;
-const kimAdds = { type: 'persisted', node: 'K' } as const;
-const samAdds = { type: 'persisted', node: 'S' } as const;
-const kimMerges = { ...kimAdds, nth: 2 } as const;
+const updateArrives = { type: 'delivered', kind: 'replicate' } as const;
+const readArrives = { type: 'delivered', kind: 'read' } as const;
 
-export const converge = picture.scene({
-  variant: variants.offline,
-  lanes: Object.entries(PHONES).map(([node, label]) => ({ node, label })),
-  // Kim's first try, and Sam's first try after she is back.
+export const ownWrite = picture.scene({
+  extraScenario: 'list-website',
+  controls: { update: control.choice('The update takes', { fast: '50 ms', slow: '3 s' }, 'slow') },
+  variant: ({ update }) => ({ knobs: { lag: update === 'fast' ? 50 : 3000 } }),
+  lanes: [
+    { node: 'phone', icon: 'phone' },
+    { node: 'A', icon: 'database' },
+    { node: 'B', icon: 'database' },
+    { node: 'laptop', icon: 'browser' },
+  ],
   messages: {
-    replicate({ from, nth }) {
-      if (from === 'K') return nth === 1 ? 'Kim’s list' : null;
-      return nth === 3 ? 'Sam’s list' : null;
-    },
+    add: 'add tea',
+    read: 'list?',
+    replicate: 'update',
+    answer: ({ to, body }) =>
+      to === 'phone' ? 'saved' : unionItems([(body as { value: Json }).value]).join(', '),
   },
-  bands: [
-    { text: 'flour, cheese', tone: 'stored', from: kimAdds, until: kimMerges },
-    { text: 'flour, ham', tone: 'stored', from: samAdds, isSolid: true },
-    { text: 'flour, ham', tone: 'stored', from: kimMerges, isSolid: true },
-  ],
-  notes: [
-    {
-      at: { type: 'command', verb: 'heal' },
-      row: 'K',
-      title: 'Kim is back online.',
-      text: 'The next try gets through.',
-    },
-  ],
-  verdict: () => [
-    'The lists are equal again, without the cheese.',
-    'Both phones keep Sam’s list, which was changed last.',
-  ],
-  caption:
-    'The bars show each phone’s list. Both phones try every second, and only two of the tries are drawn.',
+  verdict: (_, { update }) =>
+    update === 'slow'
+      ? ['Kim’s tea is missing, and that is allowed.', 'B gets it in the end, so the promise is kept.']
+      : ['Kim sees her tea, by luck.', 'Nothing made her read wait for the update.'],
+  caption: 'Kim’s two devices reach different replicas. Time runs downwards.',
   checks: [
+    { expect: [run.satisfies('the lists agree'), run.hasFacts({ items: ['flour', 'tea'] })] },
     {
-      expect: [
-        run.satisfies('the lists agree'),
-        run.hasFacts({ items: ['flour', 'ham'] }),
-        run.has(saves('S', 'cheese'), 0),
-      ],
+      at: { update: 'slow' },
+      expect: [run.inOrder(readArrives, updateArrives), run.returns('kim-reads', 'flour')],
     },
+    { at: { update: 'fast' }, expect: [run.inOrder(updateArrives, readArrives)] },
   ],
 });
 
@@ -131,12 +120,8 @@ const createSync = (merge: string, caption: string, lossCount: number) =>
 
 export const lastWriterWins = createSync(
   'last writer wins',
-  'Reorder the steps. The lists always end up equal, but Sam makes the last change here, so the cheese must reach him before he adds the ham.',
+  'Reorder the steps, and find the order that keeps both items.',
   2,
 );
 
-export const union = createSync(
-  'siblings',
-  'With a union, every order ends with both items on both phones.',
-  0,
-);
+export const union = createSync('siblings', 'Reorder the steps, and try to lose an item.', 0);

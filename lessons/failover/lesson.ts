@@ -108,6 +108,7 @@ export const prediction = ask.predict(
 
 const busyShop = { rate: 50, lag: 200 };
 const confirmationsFromB = { type: 'sent', from: 'B', kind: 'saved' } as const;
+const restartOfA = { type: 'restarted', node: 'A' } as const;
 
 export const quiz = [
   ask.predict(
@@ -134,18 +135,15 @@ export const quiz = [
           .rightIf('B lags by 600 ms', { knobs: { ...busyShop, lag: 600 } }),
       ],
       twin: {
-        difference: 'both replicas lag three times as much',
-        variant: { knobs: { ...busyShop, lag: 600 } },
+        difference: 'fewer orders, and longer lags',
+        variant: { knobs: { rate: 20, lag: 400 } },
+        changes: ['lag', 'rate'],
         question:
-          'The shop takes 50 orders per second, and A waits for no replica. B lags by 600 ms, and C by 1.2 s. A crashes, and the most up-to-date replica takes over. How many confirmed orders are lost?',
+          'The shop takes 20 orders per second, and A waits for no replica. B lags by 400 ms, and C by 800 ms. A crashes, and the most up-to-date replica takes over. How many confirmed orders are lost?',
         isScale: true,
-        options: [
-          option('ten', '10 orders', numbers({ lost: 10 })),
-          option('twenty', '20 orders', numbers({ lost: 20 })),
-          option('thirty', '30 orders', numbers({ lost: 30 })),
-        ],
-        key: 'thirty',
-        because: 'B takes over, so only its lag counts. At 50 orders per second, 0.6 s is 30 orders.',
+        options: [4, 8, 16, 24].map((lost) => option(`lost-${lost}`, `${lost} orders`, numbers({ lost }))),
+        key: 'lost-8',
+        because: 'B takes over, so only its lag counts. At 20 orders per second, 0.4 s is 8 orders.',
       },
     },
   ),
@@ -177,7 +175,7 @@ export const quiz = [
         'The timeout limits how long a client waits. It doesn’t limit how much the replicas miss.',
       ),
       answer('lag', 'Those within the usual replication lag').wrong(
-        'The lag at the moment of the failure counts. With the link broken, it has grown to a minute.',
+        'The lag at the moment of the failure counts, and a broken link makes it grow.',
       ),
     ],
   }),
@@ -211,24 +209,25 @@ export const reserve = [
         .rightIf('the primary waits for no replica', { knobs: { wait: 0, lag: 100 } }),
     ],
     twin: {
-      difference: 'the primary waits for one replica',
-      variant: { knobs: { wait: 1, lag: 100 } },
+      difference: 'database A comes back as a replica after 2 s',
+      variant: variants.waitsForBothUntilRestart,
       question:
-        'There are three databases, and the primary waits for one replica. A crashes and stays down. B has the most orders and takes over, and C is running. What do the customers notice?',
+        'There are three databases, and the primary always waits for two replicas. A crashes, and B soon takes over. After 2 s, A comes back as a replica. What do the customers notice?',
       options: [
-        option('stuck', 'New orders get no confirmation.', [
+        option('after-failover', 'Receipts resume once B takes over.', [
           run.counts('lost', 0),
-          run.has(confirmationsFromB, 0),
+          run.inOrder(confirmationsFromB, restartOfA),
         ]),
-        option('pause', 'Orders pause, and then continue.', [
+        option('after-restart', 'Receipts resume once A is back.', [
           run.counts('lost', 0),
-          run.has(confirmationsFromB),
+          run.inOrder(restartOfA, confirmationsFromB),
         ]),
+        option('stuck', 'Receipts never resume.', [run.counts('lost', 0), run.has(confirmationsFromB, 0)]),
         option('lost', 'Some confirmed orders are gone.', numbers({ lost: { atLeast: 1 } })),
       ],
-      key: 'pause',
+      key: 'after-restart',
       because:
-        'Every confirmed order was on a replica, and B had the most. B still has C to wait for, so it can confirm new orders.',
+        'B has every confirmed order, but it needs two replicas to confirm more. Until A is back, it has only C.',
     },
   }),
   ask.transfer('failover-log', 'Choosing a replica at night', {

@@ -23,14 +23,14 @@ const promotion = { type: 'sent', kind: 'promote' } as const;
 const getNode = ({ nodes }: View, name: string) => nodes.find(({ id }) => id === name);
 
 /** Returns a database's log. An order counts as lost once a replica without it has been promoted. */
-function readLog(view: View, facts: PictureRun, name: string, hasNames = false): LogRow {
+function readLog(view: View, facts: PictureRun, name: string): LogRow {
   const node = getNode(view, name);
   const { log = [], membership } = getNodeDisk<FailoverDisk>(node);
   const { receipts = [], primary } = getNodeDisk<FailoverDisk>(getNode(view, 'shop'));
   const lost = primary ? getLostOrders(facts.history) : [];
-  const entries = log.map(({ id }, i): LogEntry => {
+  const entries = log.map(({ id }): LogEntry => {
     const has = (orders: readonly { id: number }[]) => orders.some((order) => order.id === id);
-    const text = hasNames ? getCustomer(id) : String(i + 1);
+    const text = getCustomer(id);
     if (has(lost)) return { ...LOST, text };
     return { ...(has(receipts) ? CONFIRMED : UNCONFIRMED), text };
   });
@@ -58,7 +58,7 @@ const describeLoss = (facts: PictureRun): Wording => {
 };
 
 const lag = control.slider('B’s lag', [0, 100, 200, 300], { start: 300, unit: 'ms' });
-const atPromotion = { at: promotion, rows: readLogs, columns: [1, 7] } as const;
+const atPromotion = { at: promotion, rows: readLogs, columns: [1, 7], indexLabel: 'order number' } as const;
 
 export const lostTail = picture.logs({
   ...atPromotion,
@@ -66,31 +66,22 @@ export const lostTail = picture.logs({
   variant: (knobs) => ({ knobs }),
   legend: [CONFIRMED, LOST],
   verdict: describeLoss,
-  caption:
-    'The end of each log when B takes over. Every 100\u00a0ms of lag leaves one more confirmed order on A alone.',
+  caption: 'The logs when B takes over. C lags twice as much as B.',
   checks: lag.values.map((value) => ({ at: { lag: value }, expect: numbers({ lost: value / 100 }) })),
 });
 
 export const rejoin = picture.logs({
   variant: variants.returnsAfterFailover,
-  rows: (view, facts) => ['A', 'B'].map((name) => readLog(view, facts, name, true)),
+  rows: (view, facts) => ['A', 'B'].map((name) => readLog(view, facts, name)),
   columns: [1, 7],
   indexLabel: 'order number',
   legend: [CONFIRMED, LOST],
-  steps: [
-    {
-      at: { type: 'crashed', node: 'A' },
-      title: 'A crashes.',
-      text: 'Orders 5 to 7 haven’t been sent to B.',
-    },
-    { at: promotion, title: 'B takes over.', text: 'For B, the next free number is 5.' },
-  ],
   at: { type: 'restarted', node: 'A' },
   verdict: (facts) => [
     `${facts.number('reused')} numbers now mean two different orders.`,
     'To follow B, A must delete its own three.',
   ],
-  caption: 'A restarts with its disk intact, but too late. Zoe and Ben both hold a receipt for order 7.',
+  caption: 'The two logs when A restarts, with its disk intact.',
   checks: [{ expect: numbers({ lost: 3, reused: 3, erased: 3 }) }],
 });
 
@@ -103,8 +94,7 @@ export const waiting = picture.logs({
     describeLoss(facts)[0],
     `But each confirmation takes at least ${facts.number('fastestMs')} ms.`,
   ],
-  caption:
-    'The same crash, but A waits for one replica. At every lag, B has all the orders that have a tick.',
+  caption: 'The same crash, but A waits for one replica. Compare the ticks with those above.',
   checks: [
     { expect: [run.hasStatus('ok'), ...numbers({ lost: 0, failovers: 1 })] },
     { at: { lag: 0 }, expect: numbers({ fastestMs: 320 }) },
@@ -127,8 +117,7 @@ export const candidates = picture.quorums({
       ? [`${shared[0]} takes over, and has the order.`, 'It is in both groups.']
       : ['The confirmed order is lost.', `${first.members[1]} has it, but ${members[0]} takes over.`];
   },
-  caption:
-    'Press + to change the groups. Either replica may have stored the order, so both must be candidates.',
+  caption: 'Press + to change which replica stored the order, and which replicas may be promoted.',
   checks: [
     { where: (groups) => groups.second.members.length === 2, expect: [run.hasStatus('ok')] },
     { where: (groups) => groups.second.members.length === 1, expect: [run.hasStatus('violated')], count: 2 },
@@ -161,7 +150,7 @@ export const waitingForAll = picture.scene({
     facts.count(confirmationsFromB) > 0
       ? ['Orders pause, and then continue.', 'B takes over, and C is the replica that it waits for.']
       : ['No order is confirmed after the crash.', 'B waits for two replicas, and only C is left.'],
-  caption: 'Neither setting loses a confirmed order, but only one keeps the shop open.',
+  caption: 'Neither setting loses a confirmed order.',
   checks: [
     { expect: numbers({ lost: 0, failovers: 1 }) },
     { at: { wait: 'both' }, expect: [run.has(confirmationsFromB, 0)] },

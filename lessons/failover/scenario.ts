@@ -85,6 +85,7 @@ export const returnsBeforeFailover: Variant = { knobs: { downtime: 0.2 } };
 
 export const waitsForOne: Variant = { knobs: { wait: 1 } };
 export const waitsForBoth: Variant = { knobs: { wait: 2, lag: 100 } };
+export const waitsForBothUntilRestart: Variant = { knobs: { ...waitsForBoth.knobs, downtime: 2 } };
 export const promotesC: Variant = { knobs: { wait: 1, promote: 'last listed' } };
 
 const withSecondCrash = (node: string, atMs: number): Variant => ({

@@ -84,6 +84,8 @@ export const prediction = ask.predict('bet', 'A read from B’s own copy', varia
   ],
 });
 
+const bothWritesSucceed = [run.endsWith('alice-writes', 'ok'), run.endsWith('bob-writes', 'ok')];
+
 export const quiz = [
   ask.linearizationPoints('place-points', 'A moment for each operation', {
     question:
@@ -99,7 +101,7 @@ export const quiz = [
     reason:
       'A bar shows when an operation can take effect. An operation that starts first can still come last.',
   }),
-  ask.predict('early-read', 'A read that starts first', variants.earlyRead, {
+  ask.predict('early-read', 'An operation that starts first', variants.earlyRead, {
     question:
       'Bob starts a read at 0 ms, and B passes it on to A. Alice starts to write 1 at 10 ms. A message takes 80 ms between A and B, and 20 ms elsewhere. What does Bob get?',
     section: 'Asking A makes reads linearizable',
@@ -126,18 +128,29 @@ export const quiz = [
         .rightIf('the link between A and B is cut', { ...variants.partitioned, ...variants.earlyRead }),
     ],
     twin: {
-      difference: 'Alice starts at 90 ms',
+      difference: 'Bob writes too',
+      variant: variants.earlyWrite,
       question:
-        'Bob starts a read at 0 ms, and B passes it on to A. Alice starts to write 1 at 90 ms. A message takes 80 ms between A and B, and 20 ms elsewhere. What does Bob get?',
-      variant: variants.lateWrite,
+        'Bob starts to write 2 at 0 ms, and B passes it on to A. Alice starts to write 1 at 10 ms. A message takes 80 ms between A and B, and 20 ms elsewhere. Later, Alice reads. What happens?',
+      pauseBefore: { type: 'delivered', kind: 'write' },
       options: [
-        option('old', '0', run.returns('bob-reads', 0)),
-        option('new', '1', run.returns('bob-reads', 1)),
-        option('error', 'An error', run.endsWith('bob-reads', 'failed')),
+        option('alice-last', 'Both writes succeed, and she reads 1', [
+          ...bothWritesSucceed,
+          run.returns('alice-reads', 1),
+        ]),
+        option('bob-last', 'Both writes succeed, and she reads 2', [
+          ...bothWritesSucceed,
+          run.returns('alice-reads', 2),
+        ]),
+        option(
+          'conflict',
+          'One of the two writes gets an error',
+          run.has({ type: 'completed', observation: 'error' }),
+        ),
       ],
-      key: 'old',
+      key: 'bob-last',
       because:
-        'The read reaches A at 100 ms, and the write at 110 ms. Bob gets his 0 after Alice’s “done”, which is allowed because their bars overlap.',
+        'Alice’s write reaches A at 30 ms, and Bob’s at 100 ms. His started first, but takes effect last.',
     },
   }),
   ask.linearizationPoints('two-writers', 'Two writers, two readers', {
@@ -225,7 +238,8 @@ export const reserve = [
       ),
     ],
   }),
-  ask.possibilities('stale-reads', 'Finding stale reads', {
+  ask.possibilities('which-are-stale', 'Finding stale reads', {
+    replaces: ['stale-reads'],
     question: 'Three clients share one value. All times in this log come from one clock.',
     exhibit: exhibit.log('history.log', [
       'start  end  operation',
@@ -248,11 +262,11 @@ export const reserve = [
       possibility('carol-first', 'Is Carol’s read of 1 stale?').no(
         'It started at 34, while the write of 2 was still running. So it may return 1.',
       ),
-      possibility('bob-second', 'Is Bob’s last read stale?').yes(
-        'It started at 70, after the writes of 2 and 3 had ended, and still returned 1.',
-      ),
       possibility('carol-second', 'Is Carol’s read of 2 stale?').no(
         'It started at 60, before the write of 3 ended at 64. So it may return 2.',
+      ),
+      possibility('bob-second', 'Is Bob’s last read stale?').yes(
+        'It started at 70, after the writes of 2 and 3 had ended, and still returned 1.',
       ),
     ],
   }),

@@ -13,39 +13,6 @@ const writing = {
 } as const;
 const reading = { from: { type: 'invoked', op: 'bob-reads' }, until: bobIsDone } as const;
 
-export const staleRead = picture.scene({
-  variant: variants.localReads,
-  lanes,
-  messages: {
-    write: 'write 1',
-    read: 'read',
-    answer: ({ to }) => (to === 'alice' ? 'done' : '0'),
-    replicate: 'update: 1',
-  },
-  bands: [writing, { ...reading, text: 'reads 0', tone: 'harm' }],
-  notes: [
-    { at: aliceIsDone, title: 'Alice hears “done”.', text: 'Only A has the 1.', tone: 'stored' },
-    {
-      at: { type: 'delivered', kind: 'replicate' },
-      title: 'B gets the 1.',
-      text: 'That is too late for Bob.',
-    },
-  ],
-  verdict: () => ['Bob reads the old value.', 'His read reached B before the update did.'],
-  caption: 'Bob starts after Alice has finished, and he reads 0. No message is lost, and no server crashes.',
-  checks: [
-    {
-      expect: [
-        run.inOrder(aliceIsDone, reading.from),
-        run.inOrder(bobIsDone, { type: 'delivered', kind: 'replicate' }),
-        run.returns('bob-reads', 0),
-        run.violates('linearizable'),
-        run.has({ type: 'dropped' }, 0),
-      ],
-    },
-  ],
-});
-
 export const explained = picture.history({
   history: registerHistory(0, [
     ['Alice', 'write', 1, 6, 80],
@@ -74,8 +41,7 @@ export const oneMoment = picture.history({
           'Not linearizable.',
           'Wherever you put the points, Bob’s comes after Alice’s, where one copy holds 1.',
         ],
-  caption:
-    'While Bob starts after Alice has finished, no placement of the points explains his 0. Drag Bob’s bar to the left, by its label. As soon as it overlaps Alice’s bar, his point can come first.',
+  caption: 'Drag the points. Then drag Bob’s bar to the left, by its label, until it overlaps Alice’s bar.',
   checks: [
     { expect: [run.returns('bob-reads', 0)] },
     { at: { start: OVERLAPPING }, expect: [run.hasStatus('ok')] },
@@ -101,8 +67,7 @@ export const noWayBack = picture.history({
     isAllowed
       ? ['Linearizable.', explanation]
       : ['Not linearizable.', 'Alice’s point would have to be before Carol’s and after Bob’s.'],
-  caption:
-    'Move Alice’s point. While Bob starts after Carol has finished, you can explain either read, but never both. Bob may read 0 only if his bar starts before Carol’s bar ends.',
+  caption: 'Move Alice’s point, and try to explain both reads. Then drag Bob’s bar to the left.',
   checks: [
     { at: { start: BEFORE_CAROL_ENDS }, expect: [run.hasStatus('ok')] },
     { at: { start: AFTER_CAROL_ENDS }, expect: [run.hasStatus('violated')] },
@@ -121,8 +86,7 @@ export const unanswered = picture.history({
     isAllowed
       ? ['Linearizable.', 'The write takes effect late, between Bob’s two reads.']
       : ['Not linearizable.', 'The write has ended before Bob reads 0.'],
-  caption:
-    'Without an answer, the write may take effect long after Alice sent it. With a quick answer, the same two reads are not allowed.',
+  caption: 'The same two reads, with and without an answer to Alice.',
   checks: [
     { at: { isAnswered: false }, expect: [run.hasStatus('ok')] },
     { at: { isAnswered: true }, expect: [run.hasStatus('violated')] },
@@ -155,7 +119,7 @@ export const askingA = picture.scene({
     facts.status === 'ok'
       ? ['Linearizable, but slower.', `Bob reads 1, and waits ${getWaitMs(facts)} ms for it.`]
       : ['Fast, but not linearizable.', `Bob reads 0, and waits ${getWaitMs(facts)} ms for it.`],
-  caption: 'If B asks A, Bob reads 1. The price is a round trip between the replicas, on every read.',
+  caption: 'Time runs downwards. A’s update to B isn’t drawn.',
   checks: [
     { at: { asksA: true }, expect: [run.hasStatus('ok'), run.returns('bob-reads', 1)] },
     { at: { asksA: false }, expect: [run.violates('linearizable'), run.returns('bob-reads', 0)] },

@@ -22,59 +22,6 @@ const hasAliceTimedOut = run.has({ type: 'completed', node: 'alice', outcome: 'u
 
 export default definePuzzles(
   {
-    kind: 'break',
-    id: 'back-to-zero',
-    title: 'Make the value go from 1 back to 0',
-    rules:
-      'Alice is writing 1, but must not get “done” in time. When she stops waiting, she can read once from A. Bob can read once from B. Make one read return 1, and a later read 0.',
-    concept: 'Linearizability',
-    hints: [
-      'A timeout doesn’t undo a write. Can A have the 1 although Alice never gets “done”?',
-      'Keep the 1 on A and the 0 on B, and let Alice time out. Who must read first?',
-    ],
-    scenario,
-    variant: { workload: [write], params: { timeoutUs: 100 * ms, resendUs: 0 } },
-    network: {
-      holds: ['write', 'replicate', { kind: 'answer', to: 'alice' }],
-      untilUs: 150 * ms,
-      actions: [aliceReads, { id: 'bob-reads', label: 'Let Bob read', commands: [invoke('bob', 'read')] }],
-    },
-    goals: [say('Read 1, then 0, without “done”', isBroken, run.counts('stale', 0))],
-    explanations: [
-      say(
-        'Alice’s write timed out, so each read alone is allowed. But her 1 proved that the write had happened, and Bob then read 0. A single copy can’t do that. To find this bug, you must check the order of all operations together.',
-      ),
-    ],
-    deadEnds: [
-      say(
-        'Alice got “done”, so a later 0 is an ordinary stale read. Can you do it with a write that never ends?',
-        isConfirmed,
-      ),
-      say(
-        'Bob read too early. His read must start after Alice has received a 1.',
-        run.has({ type: 'invoked', node: 'bob' }),
-      ),
-      say('Both copies say 1, so no later read can return 0.', run.has({ type: 'persisted', node: 'B' })),
-      say('Alice read too early: her write hasn’t reached A, so her only read returns 0.'),
-    ],
-    outcomes: [
-      staleRead,
-      {
-        when: [isBroken],
-        text: 'Alice read A’s new 1, then Bob B’s old 0',
-        status: 'violated',
-        reaction: { person: 'Bob', mood: 'upset', says: 'Off again?' },
-      },
-      {
-        when: [not(isBroken)],
-        text: 'No read went back from 1 to 0',
-        status: 'ok',
-        reaction: { person: 'Bob', mood: 'calm', says: 'It looks like one lamp.' },
-      },
-    ],
-    fix: { variant: { knobs: { reads: 'leader' } } },
-  },
-  {
     kind: 'defend',
     id: 'act-as-one-copy',
     title: 'Make two copies act as one',
@@ -165,6 +112,59 @@ export default definePuzzles(
     ],
     explanation:
       'Every operation now takes effect at one moment, when it reaches A. The price: Bob waits longer, and gets no value if B can’t reach A. And if another replica can take over, A must first make sure that it is still the leader.',
+  },
+  {
+    kind: 'break',
+    id: 'back-to-zero',
+    title: 'Make the value go from 1 back to 0',
+    rules:
+      'Alice is writing 1, but must not get “done” in time. When she stops waiting, she can read once from A. Bob can read once from B. Make one read return 1, and a later read 0.',
+    concept: 'Linearizability',
+    hints: [
+      'A timeout doesn’t undo a write. Can A have the 1 although Alice never gets “done”?',
+      'Keep the 1 on A and the 0 on B, and let Alice time out. Who must read first?',
+    ],
+    scenario,
+    variant: { workload: [write], params: { timeoutUs: 100 * ms, resendUs: 0 } },
+    network: {
+      holds: ['write', 'replicate', { kind: 'answer', to: 'alice' }],
+      untilUs: 150 * ms,
+      actions: [aliceReads, { id: 'bob-reads', label: 'Let Bob read', commands: [invoke('bob', 'read')] }],
+    },
+    goals: [say('Read 1, then 0, without “done”', isBroken, run.counts('stale', 0))],
+    explanations: [
+      say(
+        'Alice’s write timed out, so each read alone is allowed. But her 1 proved that the write had happened, and Bob then read 0. A single copy can’t do that. To find this bug, you must check the order of all operations together.',
+      ),
+    ],
+    deadEnds: [
+      say(
+        'Alice got “done”, so a later 0 is an ordinary stale read. Can you do it with a write that never ends?',
+        isConfirmed,
+      ),
+      say(
+        'Bob read too early. His read must start after Alice has received a 1.',
+        run.has({ type: 'invoked', node: 'bob' }),
+      ),
+      say('Both copies say 1, so no later read can return 0.', run.has({ type: 'persisted', node: 'B' })),
+      say('Alice read too early: her write hasn’t reached A, so her only read returns 0.'),
+    ],
+    outcomes: [
+      staleRead,
+      {
+        when: [isBroken],
+        text: 'Alice read A’s new 1, then Bob B’s old 0',
+        status: 'violated',
+        reaction: { person: 'Bob', mood: 'upset', says: 'Off again?' },
+      },
+      {
+        when: [not(isBroken)],
+        text: 'No read went back from 1 to 0',
+        status: 'ok',
+        reaction: { person: 'Bob', mood: 'calm', says: 'It looks like one lamp.' },
+      },
+    ],
+    fix: { variant: { knobs: { reads: 'leader' } } },
   },
   {
     kind: 'break',

@@ -13,11 +13,13 @@ export const partitioned: Variant = {
 
 export const earlyRead: Variant = { knobs: { reads: 'leader', 'bob-start': 0 } };
 export const earlyLocalRead: Variant = { knobs: { 'bob-start': 0 } };
-export const lateWrite: Variant = {
+/** Bob's write starts first, but reaches A last. Alice reads after both writes have ended. */
+export const earlyWrite: Variant = {
   ...earlyRead,
   workload: [
-    { id: 'bob-reads', at: 0, node: 'bob', op: { f: 'read' } },
-    { id: 'alice-writes', at: 90 * ms, node: 'alice', op: { f: 'write', value: 1 } },
+    { id: 'bob-writes', at: 0, node: 'bob', op: { f: 'write', value: 2 } },
+    { id: 'alice-writes', at: 10 * ms, node: 'alice', op: { f: 'write', value: 1 } },
+    { id: 'alice-reads', at: 220 * ms, node: 'alice', op: { f: 'read' } },
   ],
 };
 

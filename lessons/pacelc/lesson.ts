@@ -86,13 +86,13 @@ export const prediction = ask.predict(
 );
 
 export const quiz = [
-  ask.predict('slow-copy', 'A write and a slow replica', variants.withQuorumsAndSlowLink(3, 1), {
+  ask.predict('slow-copy', 'A slow replica', variants.withQuorumsAndSlowLink(3, 1), {
     question:
       'Leo’s write waits for all three replicas. From Singapore, Dublin is 90 ms away and New York 400 ms. Just after “saved”, Ann in New York reads only her nearest replica. What happens?',
     section: 'You choose who waits',
-    hints: ['Whose answer completes Leo’s quorum? Has the update reached New York by then?'],
+    hints: ['Which replica’s answer completes the quorum, and how long is the way there and back?'],
     reason:
-      'A write takes as long as the slowest replica that it waits for. The replicas that it doesn’t wait for may be stale.',
+      'A request takes as long as the slowest replica that it waits for. That wait is the price of a fresh read.',
     pauseBefore: { type: 'delivered', kind: 'store' },
     options: [
       option(
@@ -126,30 +126,29 @@ export const quiz = [
         ),
     ],
     twin: {
-      difference: 'the write waits for two replicas',
-      variant: variants.withQuorumsAndSlowLink(2, 1),
+      difference: 'the write waits for one replica, and the read for all three',
+      variant: variants.withQuorumsAndSlowLink(1, 3),
+      changes: ['read-quorum', 'write-quorum'],
       question:
-        'Leo’s write waits for two of the three replicas. From Singapore, Dublin is 90 ms away and New York 400 ms. Just after “saved”, Ann in New York reads only her nearest replica. What happens?',
+        'Leo’s write waits only for Singapore. Just after “saved”, Ann reads, and waits for all three replicas. From her replica, New York, Dublin is 40 ms away and Singapore 400 ms. What does she get?',
+      pauseBefore: { type: 'invoked', node: 'ann' },
       options: [
         option(
-          'old',
-          'Leo waits 0.2 s; Ann gets the old price',
-          numbers({ writeMs: { atMost: 200 }, stale: { atLeast: 1 } }),
+          'fast-old',
+          'The old price, after 0.1 s',
+          numbers({ readMs: { atMost: 200 }, stale: { atLeast: 1 } }),
         ),
+        option('fast-new', 'The new price, after 0.1 s', numbers({ readMs: { atMost: 200 }, stale: 0 })),
         option(
-          'leo',
-          'Leo waits 0.8 s; Ann gets the new price',
-          numbers({ writeMs: { atLeast: 800 }, stale: 0 }),
+          'slow-old',
+          'The old price, after 0.8 s',
+          numbers({ readMs: { atLeast: 800 }, stale: { atLeast: 1 } }),
         ),
-        option(
-          'nothing',
-          'Leo waits 0.2 s; Ann gets the new price',
-          numbers({ writeMs: { atMost: 200 }, stale: 0 }),
-        ),
+        option('slow-new', 'The new price, after 0.8 s', numbers({ readMs: { atLeast: 800 }, stale: 0 })),
       ],
-      key: 'old',
+      key: 'slow-new',
       because:
-        'Singapore and Dublin completed the quorum. Ann read the third replica before the update arrived: 2 + 1 isn’t more than 3.',
+        'Ann waits for Singapore, there and back. Only that answer has the new price, but a read returns the newest value that it finds.',
     },
   }),
   ask.possibilities('five-replicas', 'Quorums with five replicas', {

@@ -5,34 +5,6 @@ import * as variants from './scenario';
 const leoIsDone = { type: 'completed', node: 'leo' } as const;
 const annIsDone = { type: 'completed', node: 'ann' } as const;
 const annStarts = { type: 'invoked', node: 'ann' } as const;
-const updateArrives = { type: 'delivered', kind: 'store', to: 'york' } as const;
-
-export const goodDay = picture.scene({
-  variant: variants.writeOneReadOne,
-  lanes: ['leo', 'singapore', 'york', 'ann'],
-  messages: {
-    write: '$12',
-    read: 'price?',
-    answer: ({ to }) => (to === 'leo' ? 'saved' : '$10'),
-    store: 'update: $12',
-  },
-  notes: [
-    { at: leoIsDone, title: 'Leo hears “saved”.', text: 'Only Singapore has $12.', tone: 'stored' },
-    { at: annIsDone, title: 'Ann sees $10.', text: 'The update is still on its way.', tone: 'harm' },
-  ],
-  verdict: () => ['Ann sees the old price.', 'Her read reached New York before the update did.'],
-  caption: 'Ann asks after Leo has heard “saved”. No message is lost, and no server crashes.',
-  checks: [
-    {
-      expect: [
-        run.inOrder(leoIsDone, annStarts),
-        run.inOrder(annIsDone, updateArrives),
-        run.violates('no read is stale'),
-        run.has({ type: 'dropped' }, 0),
-      ],
-    },
-  ],
-});
 
 export const overlap = picture.quorums({
   servers: ['Singapore', 'Dublin', 'New York'],
@@ -56,8 +28,7 @@ export const overlap = picture.quorums({
         ]
       : ['Ann sees $12, by luck.', `R + W is only ${sum}, so other groups of these sizes miss each other.`];
   },
-  caption:
-    'Add replicas to each group, or remove them. Once the two sizes add up to more than 3, the read always includes a replica with the new price.',
+  caption: 'Press + to add a replica to a group, or press a member to remove it.',
   checks: [
     {
       where: ({ first, second }) => first.members.length + second.members.length > 3,
@@ -106,7 +77,7 @@ export const whoWaits = picture.callTree({
     },
   },
   verdict: () => ['A fresh price needs a long round trip.', 'Leo waits for it, or Ann does, or both do.'],
-  caption: 'Only the top row is fast for both, and it is the only row in which Ann sees the old price.',
+  caption: 'Each row shows how long Leo’s write takes, and then Ann’s read.',
   checks: [
     { of: 'W = 1, R = 1', expect: numbers({ writeMs: 20, readMs: 20, stale: 2 }) },
     { of: 'W = 1, R = 3', expect: numbers({ writeMs: 20, readMs: 240, stale: 0 }) },

@@ -70,6 +70,9 @@ export const prediction = ask.predict('bet', 'What Cem reads', variants.noModel,
   ],
 });
 
+const annIsAnswered = { type: 'completed', op: 'ann-writes', outcome: 'ok' } as const;
+const cemIsAnswered = { type: 'completed', op: 'cem-looks', outcome: 'ok' } as const;
+
 export const quiz = [
   ask.predict('read-during-cut', 'A read during a partition', variants.sequentialCutOff, {
     question:
@@ -87,33 +90,27 @@ export const quiz = [
       option('stale', 'An empty chat, which is out of date', run.returns('cem-looks', null)).because(
         'Cem’s server answers from its own copy. It is late, but it shows no other order.',
       ),
-      option(
-        'nothing',
-        'No answer during the cut',
-        run.has({ type: 'completed', op: 'cem-looks', outcome: 'ok' }, 0),
-      )
+      option('nothing', 'No answer during the cut', run.has(cemIsAnswered, 0))
         .because(
           'Only writes need a number. A read must wait only if the model forbids stale reads, and this model allows them.',
         )
         .rightIf('the chat is linearizable', variants.linearizableCutOff),
     ],
     twin: {
-      difference: 'the chat is linearizable',
-      variant: variants.linearizableCutOff,
+      difference: 'Bob’s server is cut off instead',
+      variant: variants.sequencerCutOff,
       question:
-        'The chat is linearizable, and Bob’s server decides the order. Cem’s server is cut off. Ann and Bob write, and later Cem reads. What does he get?',
+        'The chat is sequentially consistent, and Bob’s server numbers the messages. That server is cut off from the others. Ann writes “Pizza?”, and later Cem reads. Who gets an answer during the cut?',
+      pauseBefore: { type: 'invoked', op: 'ann-writes' },
       options: [
-        option('fresh', 'The chat with the new messages', run.returns('cem-looks', 'Sushi?Pizza?OK.')),
-        option('stale', 'An empty chat, which is out of date', run.returns('cem-looks', null)),
-        option(
-          'nothing',
-          'No answer during the cut',
-          run.has({ type: 'completed', op: 'cem-looks', outcome: 'ok' }, 0),
-        ),
+        option('both', 'Both Ann and Cem', [run.has(annIsAnswered), run.has(cemIsAnswered)]),
+        option('writer', 'Only Ann, who writes', [run.has(annIsAnswered), run.has(cemIsAnswered, 0)]),
+        option('reader', 'Only Cem, who reads', [run.has(annIsAnswered, 0), run.has(cemIsAnswered)]),
+        option('neither', 'Neither of them', [run.has(annIsAnswered, 0), run.has(cemIsAnswered, 0)]),
       ],
-      key: 'nothing',
+      key: 'reader',
       because:
-        'A linearizable read must include every finished write. Cem’s server can’t learn of those writes, so it can’t answer.',
+        'Ann’s write needs a number from Bob’s server, so it waits. Cem’s server answers from its own copy, which is still empty.',
     },
   }),
   ask.transfer('crossed-notes', 'Two writers read the note', {

@@ -43,8 +43,7 @@ export const anomalies = picture.causality({
     'No promise is broken, because none was made.',
     'Without a consistency model, three people may read three different chats.',
   ],
-  caption:
-    'Ann goes for sushi, and Bob and Cem go for pizza. Every message arrives, but “Sushi?” reaches Cem only after he has read the chat.',
+  caption: 'Every message arrives, but “Sushi?” reaches Cem only after he has read the chat.',
   checks: [
     {
       expect: [
@@ -70,9 +69,9 @@ const PREVENTIONS = {
 export const staircase = picture.grid({
   rows: MODELS,
   columns: {
-    fresh: { label: 'No stale reads', property: 'linearizable' },
-    order: { label: 'Same order for all', property: 'sequential' },
     cause: { label: 'Question before reply', property: 'causal' },
+    order: { label: 'Same order for all', property: 'sequential' },
+    fresh: { label: 'No stale reads', property: 'linearizable' },
   },
   start: ['causal', 'order'],
   variant: ({ row }) => variants.withModel(row),
@@ -99,8 +98,7 @@ export const staircase = picture.grid({
         return ['A reply can come first.', `Cem reads ${quoteRead(facts, 'Cem')} without “Sushi?”`];
     }
   },
-  caption:
-    'Pick a cell to see an example. A tick means that it holds in every order of events, and each row has one tick fewer.',
+  caption: 'Pick a cell to see an example. A tick means that the promise holds in every order of events.',
   checks: [
     { at: { row: 'one copy' }, expect: [run.hasStatus('ok')] },
     { at: { row: 'first is sequencer' }, expect: [run.hasStatus('ok')], count: 2 },
@@ -157,8 +155,7 @@ export const waiting = picture.callTree({
     'Causal is as fast as no model at all.',
     'Only the two stronger models wait for another server.',
   ],
-  caption:
-    'A round trip takes 60 ms. The linearizable chat needs it for reads and writes, and the sequential chat only for writes.',
+  caption: 'Ann reads and Cem writes under each model. A round trip to Bob’s server takes 60 ms.',
   checks: [
     { of: 'Linearizable', expect: numbers({ waited: 60, wrote: 60 }) },
     { of: 'Sequential', expect: numbers({ waited: 0, wrote: 60 }) },

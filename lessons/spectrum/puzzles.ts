@@ -23,71 +23,6 @@ const isReplyFirst = run.violates('causal');
 
 export default definePuzzles(
   {
-    kind: 'break',
-    id: 'split-the-dinner',
-    replaces: ['fresh-but-backwards'],
-    title: 'Split them up, with no anomaly',
-    rules:
-      'This chat is linearizable: Bob’s server has the only copy. Ann reads it, writes “OK.”, and goes for the last idea that she saw. Bob reads once, and goes for the idea just above “OK.”',
-    concept: 'Read-then-write race',
-    hints: ['Ann’s read is up to date, and so is her write. What can happen between the two?'],
-    scenario: chat,
-    variant: {
-      ...withModel('one copy'),
-      workload: [
-        question,
-        { at: 0, node: 'Cem', op: { f: 'append', value: 'Pizza?' } },
-        { id: 'ann-reads', at: 0, node: 'Ann', op: { f: 'get' } },
-      ],
-      script: [{ when: { type: 'completed', op: 'ann-reads' }, command: invoke('Ann', 'append', 'OK.') }],
-    },
-    network: {
-      holds: ['request', 'read'],
-      untilUs: 0,
-      actions: [{ id: 'bob-reads', label: 'Let Bob read', commands: [invoke('Bob', 'get')] }],
-    },
-    goals: [
-      say('Ann goes for sushi', goesFor({ Ann: 'Sushi?' })),
-      say('Bob goes for pizza', goesFor({ Bob: 'Pizza?' })),
-    ],
-    explanations: [
-      say(
-        '“Pizza?” came between Ann’s read and her “OK.” Linearizability makes each operation atomic, but not two together. Ann’s reply must name what it answers, or be saved only if the chat is unchanged since her read (compare-and-set).',
-      ),
-    ],
-    deadEnds: [
-      say(
-        'Bob read before “OK.” was in the chat, so he goes nowhere.',
-        run.has({ type: 'invoked', node: 'Bob' }, 2),
-      ),
-      say(
-        '“OK.” is right below “Sushi?”, and nothing can come between them now.',
-        now.stores('Bob', 'screen', 'OK.'),
-      ),
-      say('“Pizza?” is saved, and no read is ever stale here. Ann will see it, and go for pizza.'),
-    ],
-    outcomes: [
-      {
-        when: [goesFor({ Ann: 'Sushi?', Bob: 'Pizza?' }), run.satisfies('linearizable')],
-        text: '“Pizza?” slipped in between: two restaurants',
-        status: 'degraded',
-        reaction: { person: 'Ann', mood: 'upset', says: 'I said OK to SUSHI!' },
-      },
-      {
-        when: [anyOf(goesFor({ Ann: 'Sushi?', Bob: 'Sushi?' }), goesFor({ Ann: 'Pizza?', Bob: 'Pizza?' }))],
-        text: 'Ann and Bob eat together',
-        status: 'ok',
-        reaction: { person: 'Ann', mood: 'pleased', says: 'Just what I said OK to.' },
-      },
-      {
-        when: [goesFor({ Bob: null })],
-        text: 'Bob hasn’t seen an “OK.”, so he waits',
-        status: 'ok',
-        reaction: { person: 'Bob', mood: 'waiting', says: 'No answer yet.' },
-      },
-    ],
-  },
-  {
     kind: 'defend',
     id: 'just-strong-enough',
     title: 'Choose a model for the chat',
@@ -172,5 +107,70 @@ export default definePuzzles(
     ],
     explanation:
       'It keeps a reply after its question, and a server can accept a message without asking another. It still allows stale reads and different orders. The stronger models prevent more, but some servers must wait during a cut.',
+  },
+  {
+    kind: 'break',
+    id: 'split-the-dinner',
+    replaces: ['fresh-but-backwards'],
+    title: 'Split them up, with no anomaly',
+    rules:
+      'This chat is linearizable: Bob’s server has the only copy. Ann reads it, writes “OK.”, and goes for the last idea that she saw. Bob reads once, and goes for the idea just above “OK.”',
+    concept: 'Read-then-write race',
+    hints: ['Ann’s read is up to date, and so is her write. What can happen between the two?'],
+    scenario: chat,
+    variant: {
+      ...withModel('one copy'),
+      workload: [
+        question,
+        { at: 0, node: 'Cem', op: { f: 'append', value: 'Pizza?' } },
+        { id: 'ann-reads', at: 0, node: 'Ann', op: { f: 'get' } },
+      ],
+      script: [{ when: { type: 'completed', op: 'ann-reads' }, command: invoke('Ann', 'append', 'OK.') }],
+    },
+    network: {
+      holds: ['request', 'read'],
+      untilUs: 0,
+      actions: [{ id: 'bob-reads', label: 'Let Bob read', commands: [invoke('Bob', 'get')] }],
+    },
+    goals: [
+      say('Ann goes for sushi', goesFor({ Ann: 'Sushi?' })),
+      say('Bob goes for pizza', goesFor({ Bob: 'Pizza?' })),
+    ],
+    explanations: [
+      say(
+        '“Pizza?” came between Ann’s read and her “OK.” Linearizability makes each operation atomic, but not two together. Ann’s reply must name what it answers, or be saved only if the chat is unchanged since her read (compare-and-set).',
+      ),
+    ],
+    deadEnds: [
+      say(
+        'Bob read before “OK.” was in the chat, so he goes nowhere.',
+        run.has({ type: 'invoked', node: 'Bob' }, 2),
+      ),
+      say(
+        '“OK.” is right below “Sushi?”, and nothing can come between them now.',
+        now.stores('Bob', 'screen', 'OK.'),
+      ),
+      say('“Pizza?” is saved, and no read is ever stale here. Ann will see it, and go for pizza.'),
+    ],
+    outcomes: [
+      {
+        when: [goesFor({ Ann: 'Sushi?', Bob: 'Pizza?' }), run.satisfies('linearizable')],
+        text: '“Pizza?” slipped in between: two restaurants',
+        status: 'degraded',
+        reaction: { person: 'Ann', mood: 'upset', says: 'I said OK to SUSHI!' },
+      },
+      {
+        when: [anyOf(goesFor({ Ann: 'Sushi?', Bob: 'Sushi?' }), goesFor({ Ann: 'Pizza?', Bob: 'Pizza?' }))],
+        text: 'Ann and Bob eat together',
+        status: 'ok',
+        reaction: { person: 'Ann', mood: 'pleased', says: 'Just what I said OK to.' },
+      },
+      {
+        when: [goesFor({ Bob: null })],
+        text: 'Bob hasn’t seen an “OK.”, so he waits',
+        status: 'ok',
+        reaction: { person: 'Bob', mood: 'waiting', says: 'No answer yet.' },
+      },
+    ],
   },
 );

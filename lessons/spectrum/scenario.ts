@@ -20,3 +20,8 @@ export const linearizableCutOff: Variant = {
   knobs: { ...fastLink, consistency: 'one copy' },
   script: isolateCem,
 };
+/** Ann writes and Cem reads while the server that numbers the messages is cut off. */
+export const sequencerCutOff: Variant = {
+  ...sequentialFast,
+  script: [{ at: 0, command: cut(bothWays('Bob', 'Ann', 'Cem')) }],
+};

@@ -62,7 +62,7 @@ interface QuorumsOptions<C extends Controls> extends Omit<PictureOptions<unknown
   readonly groups: Pair<GroupOptions>;
   /** Puts each server that can join a group in exactly one, as with votes or the sides of a partition. */
   readonly isExclusive?: boolean;
-  /** Draws a partition between neighbours that are in different groups. */
+  /** Draws the first group on the left and the second on the right, with a partition between them. */
   readonly hasPartition?: boolean;
   /** The members that each group needs in order to act. Defaults to a majority. */
   readonly quorums?: (values: Values<C>) => Pair<number>;

@@ -13,8 +13,13 @@ import { isMember, type Slot, toggleMember } from './toggle-member';
 export function Quorums({ picture }: { readonly picture: QuorumsPicture }) {
   const state = usePicture(picture);
   const { groups, memberships, hasPartition } = picture.shared;
-  const { servers, sizes } = state.frame.drawing;
+  const { drawing } = state.frame;
   const control = state.getControl('groups');
+  // Each side stays together, so that a partition is always one line.
+  const getSide = (server: string) => Number(isMember(memberships[control.index], { group: 1, server }));
+  const servers = hasPartition
+    ? drawing.servers.toSorted((a, b) => getSide(a.name) - getSide(b.name))
+    : drawing.servers;
   const has = (group: number, i: number) =>
     isMember(memberships[control.index], { group, server: servers[i]?.name ?? '' });
 
@@ -58,7 +63,7 @@ export function Quorums({ picture }: { readonly picture: QuorumsPicture }) {
       <div className={styles.layout}>
         {groups.map(({ label, tone }, group) => (
           <p key={label} className={cx(styles.label, toneClass(tone))} data-group={group}>
-            <b>{label}</b> {sizes[group]}
+            <b>{label}</b> {drawing.sizes[group]}
           </p>
         ))}
         <div className={styles.servers}>
