@@ -6,7 +6,6 @@ import * as variants from './scenario';
 const A = { node: 'A', label: 'Replica A' };
 const B = { node: 'B', label: 'Replica B' };
 
-const bobAsks = { type: 'delivered', from: 'bob' } as const;
 const bobIsAnswered = { type: 'completed', node: 'bob' } as const;
 const partitionStarts = { type: 'command', verb: 'cut' } as const;
 
@@ -144,14 +143,8 @@ export const majority = picture.scene({
     { at: { type: 'completed', node: 'alice' }, icon: 'banknote' },
     { at: bobIsAnswered, icon: 'wrong', tone: 'waiting' },
   ],
-  steps: [
-    { at: bobAsks, title: 'Both ask for $60.', text: 'Neither A nor B may pay alone.' },
-    { at: cReplies, title: 'C stores the new balance.', text: 'A and C are two of three: a majority.' },
-    {
-      at: { type: 'completed', node: 'alice' },
-      title: 'Alice gets her $60.',
-      text: 'B is still waiting for A.',
-    },
+  notes: [
+    { at: cReplies, title: 'C has stored the new balance.', text: 'That makes A + one more, so A pays.' },
   ],
   verdict: () => ['Alice gets $60, and Bob gets an error.', 'Consistent, but not available on Bob’s side.'],
   caption: 'The story’s two withdrawals, with the rule “A + one more”. Time runs downwards.',
@@ -183,7 +176,7 @@ export const sides = picture.quorums({
       return ['Both sides must refuse.', 'Exactly half is not a majority.'];
     const [name, { members }] = first.isQuorum ? ['Alice', first] : ['Bob', second];
     if (!members.includes('A'))
-      return ['Neither side can pay out.', `${name}’s side has a majority, but not the leader, A.`];
+      return ['Safe, but neither side can pay out.', `${name}’s side has a majority, but not the leader, A.`];
     return [
       `Only ${name}’s side may pay out.`,
       `It has the leader, A, and ${members.length} of the ${servers.length} replicas.`,

@@ -94,7 +94,8 @@ export const waiting = picture.logs({
     describeLoss(facts)[0],
     `But each confirmation takes at least ${facts.number('fastestMs')} ms.`,
   ],
-  caption: 'The same crash, but A waits for one replica. Compare the ticks with those above.',
+  caption:
+    'The same crash, but A waits for one replica. An order gets its tick only after that replica’s answer has reached A.',
   checks: [
     { expect: [run.hasStatus('ok'), ...numbers({ lost: 0, failovers: 1 })] },
     { at: { lag: 0 }, expect: numbers({ fastestMs: 320 }) },
@@ -149,7 +150,7 @@ export const waitingForAll = picture.scene({
   verdict: (facts) =>
     facts.count(confirmationsFromB) > 0
       ? ['Orders pause, and then continue.', 'B takes over, and C is the replica that it waits for.']
-      : ['No order is confirmed after the crash.', 'B waits for two replicas, and only C is left.'],
+      : ['The new primary confirms no order.', 'B waits for two replicas, and only C is left.'],
   caption: 'Neither setting loses a confirmed order.',
   checks: [
     { expect: numbers({ lost: 0, failovers: 1 }) },
