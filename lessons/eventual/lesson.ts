@@ -125,11 +125,11 @@ export const quiz = [
       difference: 'Kim adds two items, and then Sam adds one',
       variant: variants.secondListsCross,
       question:
-        'Both phones are online, and a list takes 0.4 s to arrive. Kim adds tea at 1 s and oil at 2 s. Sam adds ham at 2.2 s. The list that was changed last wins. What do the lists say in the end?',
+        'Both phones are online, and a list takes 0.4 s to arrive. Kim adds tea at 1 s and oil at 2 s. Sam adds pizza at 2.2 s. The list that was changed last wins. What do the lists say in the end?',
       options: [
-        option('all', 'Flour, tea, oil, ham', run.hasFacts({ items: ['flour', 'ham', 'oil', 'tea'] })),
-        option('no-ham', 'Flour, tea, oil', run.hasFacts({ items: ['flour', 'oil', 'tea'] })),
-        option('no-oil', 'Flour, tea, ham', run.hasFacts({ items: ['flour', 'ham', 'tea'] })),
+        option('all', 'Flour, tea, oil, pizza', run.hasFacts({ items: ['flour', 'oil', 'pizza', 'tea'] })),
+        option('no-pizza', 'Flour, tea, oil', run.hasFacts({ items: ['flour', 'oil', 'tea'] })),
+        option('no-oil', 'Flour, tea, pizza', run.hasFacts({ items: ['flour', 'pizza', 'tea'] })),
         option('apart', 'They differ', run.violates('the lists agree')),
       ],
       key: 'no-oil',

@@ -31,7 +31,7 @@ export const listsCross = addOnline(['sam', 'ham', 1000], ['kim', 'tea', 1200]);
 export const neverSynced: Variant = { ...listsCross, script: [{ at: 500 * ms, command: cut(phoneLinks) }] };
 export const teaAfterSync = addOnline(['sam', 'ham', 1000], ['kim', 'tea', 2000]);
 export const teaFirst = addOnline(['kim', 'tea', 800], ['sam', 'ham', 1000]);
-export const secondListsCross = addOnline(['kim', 'tea', 1000], ['kim', 'oil', 2000], ['sam', 'ham', 2200]);
+export const secondListsCross = addOnline(['kim', 'tea', 1000], ['kim', 'oil', 2000], ['sam', 'pizza', 2200]);
 
 const deviceLink = constantLatency(20 * ms);
 
