@@ -547,6 +547,15 @@ for (const slug of lessonSlugs) {
     }
   });
 
+  test(`lesson ${slug}: all settings fit a phone in free play`, { tag }, async ({ page }) => {
+    await page.setViewportSize(PHONE);
+    const figure = await openLesson(page, slug);
+    await startButton(figure).click();
+    await timeSlider(figure).press('Home');
+    await expect(button(figure, 'Next task')).toBeVisible();
+    expect((await getBox(figure)).height).toBeLessThanOrEqual(PHONE.height + 2);
+  });
+
   test(`lesson ${slug}: the stage is readable with a 24 px default font`, async ({ page }) => {
     const cdp = await page.context().newCDPSession(page);
     await cdp.send('Page.setFontSizes', { fontSizes: { standard: 24 } });
