@@ -41,7 +41,7 @@ export const story = defineStory(variants.storedOnThree, [
     { type: 'sent', from: 'S3', to: 'S4', kind: 'AppendEntries', message: 2 },
     { afterUs: 5 * ms },
   ).caption(
-    'S3 has the pizza, and wins term 3. It adds an empty entry, the “3”, and sends S4 and S5 what they missed.',
+    'S3 wins term 3. Like every new leader, it adds an empty entry. It sends S4 and S5 what they missed.',
   ),
   step('Bob reads “pizza”', { type: 'completed', op: 'bob-reads' }, { answers: true }).caption(
     'Bob reads pizza. No server could win without a vote from a server that had it.',
@@ -114,7 +114,7 @@ export const quiz = [
   ask.predict('three-down', 'Several servers crash', variants.threeDown, {
     question:
       'S1, S2 and S3 have committed “pizza”. S4 and S5 missed it, and still have the value 0. Now S1, S2 and S3 crash, and stay down. What does Bob get when he reads?',
-    section: 'Safer, not faster',
+    section: 'Even a read needs a majority',
     hints: ['Only a leader answers. Can any running server get three of the five votes?'],
     reason:
       'With a majority, Raft elects a leader that has every committed entry. Without a majority, it gives no answer.',
@@ -125,7 +125,7 @@ export const quiz = [
           'Only a leader answers, and it needs three of the five votes. S4 and S5 have two, and no server with “pizza” would vote for them.',
         )
         .rightIf('only S1 crashes, and S2 never got “pizza”', variants.storedOnTwo),
-      option('none', 'No value at all', run.endsWith('bob-reads', 'unknown')).because(
+      option('none', 'No answer, only a timeout', run.endsWith('bob-reads', 'unknown')).because(
         'S4 and S5 have two votes of five, so they can’t elect a leader to answer Bob.',
       ),
       option('kept', 'The value “pizza”', run.returns('bob-reads', 'pizza'))
@@ -141,7 +141,7 @@ export const quiz = [
         'S1, S2 and S3 have committed “pizza”. S4 and S5 missed it, and still have the value 0. Now S1 and S2 crash, and stay down. What does Bob get when he reads?',
       options: [
         option('old', 'The initial value, 0', run.returns('bob-reads', 0)),
-        option('none', 'No value at all', run.endsWith('bob-reads', 'unknown')),
+        option('none', 'No answer, only a timeout', run.endsWith('bob-reads', 'unknown')),
         option('kept', 'The value “pizza”', run.returns('bob-reads', 'pizza')),
       ],
       key: 'kept',
@@ -149,30 +149,30 @@ export const quiz = [
         'A winner needs all three remaining votes, and S3 refuses any log without “pizza”. So S3 leads: one copy is enough.',
     },
   }),
-  ask.possibilities('matching-logs', 'Logs after an election', {
+  ask.possibilities('second-write', 'Pizza, and then sushi', {
+    replaces: ['matching-logs'],
     question:
-      'Three of a cluster’s five logs are shown. The new leader of term 6 sends its entry 4 to S2 and S3. This first message carries no other entry.',
-    section: 'Followers make their logs match',
-    hints: [
-      'The message names the index and the term of the entry before the new one. Which follower has that entry?',
-    ],
+      'S1 led term 1, and was copying a second write, “sushi”, when it crashed. It stays down, and the other four hold an election.',
+    section: 'An uncommitted entry can go either way',
+    hints: ['A winner needs three votes, including its own. Which servers would refuse each candidate?'],
     reason:
-      'A follower stores an entry only if the entry before it matches the leader’s. It then deletes whatever conflicts.',
-    exhibit: exhibit.log('The term of each entry', [
-      'index   1  2  3  4  5',
-      'leader  1  1  4  6',
-      'S2      1  1  4  4  4',
-      'S3      1  1  2',
+      'Every possible winner has the committed entries. Whether the other entries survive depends on who wins.',
+    exhibit: exhibit.log('The writes in each log, all from term 1', [
+      'S1  [pizza] [sushi]  crashed',
+      'S2  [pizza]',
+      'S3  no writes',
+      'S4  [pizza]',
+      'S5  [pizza] [sushi]',
     ]),
     items: [
-      possibility('short', 'Does S3 store the new entry now?').no(
-        'S3’s entry 3 is of term 2, not 4, so S3 refuses. The leader will try again from an earlier entry.',
+      possibility('kept', 'Can “sushi” still become committed?').yes(
+        'S5 can win. It then copies its whole log to the others, including “sushi”.',
       ),
-      possibility('long', 'Does S2 store the new entry now?').yes(
-        'Entry 3 matches, so the leader’s entry 4 replaces S2’s. The length of S2’s log doesn’t matter.',
+      possibility('shorter', 'Can S2 win the election?').yes(
+        'S5 refuses, but S2, S3 and S4 are a majority. S2 then erases “sushi”, which was never committed.',
       ),
-      possibility('tail', 'Does S2 keep its entry 5?').no(
-        'A follower deletes a conflicting entry and all entries after it. They weren’t committed, or the leader would have them.',
+      possibility('lost', 'Can “pizza” be lost if S3 asks for votes first?').no(
+        'S2, S4 and S5 all refuse S3’s older log. Every server that can win has “pizza”.',
       ),
     ],
   }),
@@ -211,19 +211,18 @@ export const quiz = [
 export const reserve = [
   ask.transfer('next-leader', 'Who can lead next', {
     question:
-      'S1 led this Raft cluster of five servers in term 2, and has crashed for good. Which servers could win the next election?',
+      'S1 led this Raft cluster of five servers in term 2, and has crashed. It stays down. Which servers could win the next election?',
     section: 'Voters protect what is committed',
     hints: [
-      'A server refuses a candidate whose log is less up to date than its own. Count each candidate’s possible votes.',
+      'A server refuses a candidate whose log is older than its own. Count each candidate’s possible votes.',
     ],
     reason: 'A winner has every committed entry, but it needn’t have the longest log.',
-    exhibit: exhibit.log('The term of each entry', [
-      'index  1  2  3  4',
-      'S1     1  2  2  2  (crashed)',
-      'S2     1  2  2  2',
-      'S3     1  2  2',
-      'S4     1  2',
-      'S5     1  2',
+    exhibit: exhibit.log('The logs. All these entries are from term 2.', [
+      'S1  [no-op] [pizza] [sushi]',
+      'S2  [no-op] [pizza] [sushi]',
+      'S3  [no-op] [pizza]',
+      'S4  [no-op]',
+      'S5  [no-op]',
     ]),
     isScale: true,
     options: [
@@ -232,39 +231,40 @@ export const reserve = [
         'A winner doesn’t need every vote. Its log must satisfy three voters, including itself.',
       ),
       answer('committed', 'S2 or S3').right(
-        'Both can get the votes of S4 and S5, and both have the committed entry 3. Entry 4 wasn’t committed, and may be lost.',
+        'Both can get the votes of S4 and S5, and both have the committed “pizza”. “sushi” wasn’t committed, and may be lost.',
       ),
       answer('any', 'Any of the four').wrong(
         'Asking first isn’t enough. Voters compare the candidate’s log with their own.',
       ),
     ],
   }),
-  ask.transfer('commit-rule', 'Reviewing a commit rule', {
+  ask.transfer('early-answer', 'Reviewing a commit rule', {
+    replaces: ['commit-rule'],
     question:
-      'A Raft leader runs this code after each reply from a follower. Which of Raft’s conditions for a commit is missing?',
-    exhibit: exhibit.code('commit.ts', [
-      'for (const entry of uncommitted()) {',
-      '  if (countCopies(entry) >= majority) {',
-      '    commitIndex = entry.index;',
-      '  }',
-      '}',
+      'To answer sooner, the leader of five Raft servers runs this code. Elections follow the usual rules. Can a “saved” write be lost if only the leader crashes?',
+    exhibit: exhibit.code('write.ts', [
+      'await log.appendToDisk(entry);',
+      'const copies = followers.map(',
+      '  (server) => server.store(entry));',
+      '// waits for the first follower',
+      'await Promise.any(copies);',
+      "reply('saved');",
     ]),
-    section: 'A leader counts copies only in its own term',
-    hints: ['Voters compare the term of the last entry first. Which entries can lose that comparison?'],
-    reason:
-      'A leader commits by counting only entries of its own term. Older entries are committed along with them.',
+    section: 'Voters protect what is committed',
+    hints: ['How many servers may lack the entry when the leader replies? How many votes win?'],
+    reason: 'Voters can protect a write only if every majority includes a server that has it.',
     options: [
-      answer('own-term', 'The entry must be from the leader’s term.').right(
-        'An older entry can be on a majority, and still be replaced by a server whose last entry has a higher term.',
+      answer('outvoted', 'Yes: a server without it can still win.').right(
+        'Three servers may lack the write. They can elect one of themselves, which then erases it.',
       ),
-      answer('all', 'Every follower must have stored the entry.').wrong(
-        'That would be safe, but a single crashed follower would stop all writes.',
+      answer('all', 'Yes: it is safe only on all five disks.').wrong(
+        'Raft never needs all five. If it did, one crashed follower would stop all writes.',
       ),
-      answer('applied', 'The followers must have applied the entry.').wrong(
-        'Followers apply an entry only after it is committed, so the leader would wait for ever.',
+      answer('longest', 'No: the longest log wins the election.').wrong(
+        'No server sees all the logs. Each voter compares only the candidate’s log with its own.',
       ),
-      answer('nothing', 'Nothing: the entry is on a majority.').wrong(
-        'Some entries can be on a majority, and still be overwritten after the next election.',
+      answer('merged', 'No: the new leader fetches the copy.').wrong(
+        'Entries travel only from a leader to its followers, never the other way.',
       ),
     ],
   }),

@@ -1,63 +1,49 @@
-import { bothWays, cut, heal, lose, message, ms, run, type Variant } from '#/course/author';
+import { bothWays, crash, cut, heal, lose, message, ms, restart, run, type Variant } from '#/course/author';
 import { control, type LogRow, type PictureRun, picture } from '#/course/author/pictures';
+import { getNodeState } from '#/engine/contracts/selectors';
 import type { View } from '#/engine/sim';
+import { getLog } from '#/protocols/raft/cluster-state';
+import { getEntryId } from '#/protocols/raft/commit';
+import type { Commit } from '#/protocols/raft/safety';
+import type { ServerState } from '#/protocols/raft/state';
 import * as variants from './scenario';
 
 const SERVERS = ['S1', 'S2', 'S3', 'S4', 'S5'];
-const COMMITTED = { text: 'known to be committed', tone: 'ok', look: 'solid' } as const;
-const STORED = { text: 'stored', tone: 'stored' } as const;
+const COMMITTED = { text: 'committed', tone: 'ok', look: 'solid' } as const;
+const STORED = { text: 'not yet', tone: 'stored' } as const;
 const legend = [COMMITTED, STORED];
 
 /** Whether a client of a crashed leader gets an answer is beside the point. */
 const properties = ['an acknowledged write is kept', 'leader completeness'];
 
-const elected = (node: string) => ({ type: 'persisted', node, key: 'leaderships' }) as const;
-const logWrite = (node: string, nth: number) => ({ type: 'persisted', node, key: 'log', nth }) as const;
+const elected = (node: string, nth = 1) => ({ type: 'persisted', node, key: 'leaderships', nth }) as const;
+const storesPizza = (node: string) => ({ type: 'persisted', node, key: 'log', contains: 'pizza' }) as const;
 
-/** Returns a reader of these servers' logs. An entry shows either its command or only its term. */
+/** Returns a reader of these servers' logs. As on the stage, all copies of an entry turn green at its commit. */
 const readLogs =
-  (names: readonly string[], shows: 'command' | 'term') =>
-  ({ nodes }: View): LogRow[] =>
-    nodes
+  (names: readonly string[]) =>
+  (view: View, facts: PictureRun): LogRow[] => {
+    const committedIds = facts
+      .effects<Commit['value']>('applied')
+      .filter(({ at }) => at <= view.at)
+      .map(({ value }) => getEntryId(value.entry));
+    return view.nodes
       .filter(({ id }) => names.includes(id))
-      .map(({ id, log, status, facts }) => {
-        const role =
-          status === 'crashed' ? 'crashed' : (facts.find(({ name }) => name === 'role')?.value ?? '');
+      .map((server) => {
+        const role = server.status === 'crashed' ? 'crashed' : getNodeState<ServerState>(server)?.role;
+        const isMarked = role === 'crashed' || role === 'leader';
         return {
-          label: id,
-          icon: role === 'crashed' || role === 'leader' ? role : 'server',
-          note: role === id ? '' : role,
-          entries: (log?.cells ?? []).map(({ term, label, committed }) => ({
-            ...(committed ? COMMITTED : STORED),
-            term,
-            ...(shows === 'term' ? { text: String(term) } : { text: label, detail: `term ${term}` }),
-          })),
+          label: server.id,
+          icon: isMarked ? role : 'server',
+          note: isMarked ? role : '',
+          entries: getLog(server).map((entry) => {
+            const look = committedIds.includes(getEntryId(entry)) ? COMMITTED : STORED;
+            const term = `term ${entry.term}`;
+            return entry.f === 'write' ? { ...look, text: 'pizza', detail: term } : { ...look, text: term };
+          }),
         };
       });
-
-export const replication = picture.logs({
-  variant: { knobs: { down: 0 } },
-  rows: readLogs(SERVERS, 'command'),
-  legend,
-  steps: [
-    { at: logWrite('S1', 2), title: 'S1 appends “pizza”.', text: 'One copy isn’t enough, so Alice waits.' },
-    { at: logWrite('S3', 2), title: 'S2 and S3 store it.', text: 'The messages to S4 and S5 were lost.' },
-  ],
-  at: { type: 'completed', op: 'alice-writes' },
-  verdict: () => [
-    'Three of five have it, so S1 answers Alice.',
-    'S2 and S3 will learn from the next heartbeat that it is committed.',
-  ],
-  caption: 'Each row is one server’s log. The leader waits for a majority, not for every server.',
-  checks: [
-    {
-      expect: [
-        run.inOrder({ type: 'completed', op: 'alice-writes' }, logWrite('S4', 2)),
-        run.hasStatus('ok'),
-      ],
-    },
-  ],
-});
+  };
 
 const hasWon = (facts: PictureRun | null, node: string) => facts?.find(elected(node)) != null;
 const getOthers = (members: readonly string[]) => SERVERS.filter((name) => !members.includes(name));
@@ -74,8 +60,9 @@ export const overlap = picture.quorums({
       never: ['S4'],
     },
     {
-      label: 'S4’s voters',
-      chip: 'voter',
+      label: 'Asked to vote for S4',
+      chip: 'vote?',
+      tone: 'plain',
       start: ['S3', 'S4', 'S5'],
       always: ['S4'],
       never: ['S1'],
@@ -98,18 +85,14 @@ export const overlap = picture.quorums({
   verdict({ first, shared }, facts) {
     if (!hasWon(facts, 'S4'))
       return [
-        '“pizza” is safe: S4 can’t win.',
+        first.isQuorum ? 'S4 can’t win.' : 'S4 can’t win with these voters.',
         `${shared[0]} has “pizza”, and refuses a candidate without it.`,
       ];
     return first.isQuorum
-      ? ['S4 wins, and erases a confirmed write.', `${shared[0]} had “pizza”, but voted without comparing.`]
-      : [
-          'No confirmed write is lost.',
-          'S4 wins and erases “pizza”, but with two copies, Alice had no answer yet.',
-        ];
+      ? ['S4 wins, and erases a committed write.', `${shared[0]} had “pizza”, but voted without comparing.`]
+      : ['S4 wins, but breaks no promise.', 'Two copies are no majority, so Alice was never told “saved”.'];
   },
-  caption:
-    'Press + to change the groups, and try to get S4 elected. Once three servers have “pizza”, every majority of voters includes one of them.',
+  caption: 'Try to get S4 elected. Press + to change who has “pizza”, or who is asked.',
   checks: [
     {
       where: ({ first, compares }) => compares && first.isQuorum,
@@ -134,19 +117,20 @@ const s3Wins: Variant = {
 };
 
 export const eitherWay = picture.logs({
-  controls: {
-    winner: control.choice('Next leader', { S4: 'S4, without “pizza”', S3: 'S3, with “pizza”' }, 'S4'),
-  },
-  variant: ({ winner }) => (winner === 'S4' ? variants.storedOnTwo : s3Wins),
+  controls: { winner: control.choice('Next leader', { none: 'none yet', S3: 'S3', S4: 'S4' }, 'none') },
+  variant: ({ winner }) => (winner === 'S3' ? s3Wins : variants.storedOnTwo),
   properties,
-  rows: readLogs(SERVERS, 'command'),
+  rows: (view, facts, { winner }) =>
+    readLogs(SERVERS)(winner === 'none' ? facts.viewAt({ type: 'crashed' }) : view, facts),
   legend,
   at: { type: 'completed', op: 'bob-reads' },
-  verdict: (facts) =>
-    hasWon(facts, 'S4')
-      ? ['No confirmed write is lost.', 'Alice got no answer, so S4 may replace her “pizza”, also on S3.']
-      : ['Alice’s write takes effect.', 'Alice got no answer, but S3 has copied “pizza” to the others.'],
-  caption: 'Only S1 and S3 had “pizza” when S1 crashed. Alice sees the same timeout in both runs.',
+  verdict(facts, { winner }) {
+    if (winner === 'none') return ['Nothing is promised yet.', 'Choose who wins the next election.'];
+    return hasWon(facts, 'S4')
+      ? ['Bob reads 0.', 'S2 and S5 elected S4, whose no-op replaced “pizza” on S3.']
+      : ['Bob reads “pizza”.', 'S3 copied it to the others, and committed it along with its no-op.'];
+  },
+  caption: 'Each row is a log. A box with only a term is a no-op.',
   checks: [
     { expect: [run.endsWith('alice-writes', 'unknown'), run.hasStatus('ok')] },
     { at: { winner: 'S4' }, expect: [run.returns('bob-reads', 0)] },
@@ -154,159 +138,117 @@ export const eitherWay = picture.logs({
   ],
 });
 
-const readRepair = readLogs(['leader', 'e'], 'term');
-const replyFromE = (nth: number) => ({ type: 'sent', from: 'e', kind: 'Appended', message: nth }) as const;
+export const staleRead = picture.logs({
+  controls: { asks: control.toggle('S1 checks with a majority', false) },
+  variant: ({ asks }) => ({
+    ...variants.faultFree,
+    params: { mutant: asks ? 'none' : 'reads-without-quorum', retriesWrites: true },
+    script: [{ at: 395 * ms, command: cut(bothWays('S1', ...getOthers(['S1']), 'alice')) }],
+    workload: [
+      // From this read, Bob learns to ask S1.
+      { id: 'bob-finds-leader', at: 250 * ms, node: 'bob', op: { f: 'read' } },
+      { id: 'alice-writes', at: 700 * ms, node: 'alice', op: { f: 'write', value: 'pizza' } },
+      { id: 'bob-reads', at: 1200 * ms, node: 'bob', op: { f: 'read' } },
+    ],
+  }),
+  rows: (view, facts) =>
+    readLogs(SERVERS.filter((name) => hasWon(facts, name)))(view, facts).map((row) => ({
+      ...row,
+      note: row.label === 'S1' ? 'old leader, cut off' : 'new leader',
+    })),
+  at: { type: 'completed', op: 'bob-reads' },
+  verdict: (facts) =>
+    facts.status === 'violated'
+      ? ['Bob reads the stale 0.', 'S1 answers from a log without “pizza”.']
+      : ['Bob reads “pizza”.', 'S1 gets no majority and stays silent, so Bob tries other servers.'],
+  caption: 'The new leader has told Alice “saved”. Then Bob asks S1.',
+  checks: [
+    {
+      expect: [
+        run.inOrder(
+          { type: 'completed', op: 'alice-writes', outcome: 'ok' },
+          { type: 'invoked', op: 'bob-reads' },
+        ),
+      ],
+    },
+    { at: { asks: false }, expect: [run.returns('bob-reads', 0), run.hasStatus('violated')] },
+    { at: { asks: true }, expect: [run.returns('bob-reads', 'pizza'), run.hasStatus('ok')] },
+  ],
+});
+
+/** Only S1 and S3 have “pizza”. S4 wins term 2, and is the only server to store its no-op. Then S3 wins term 3. */
+const rivalEntries = [
+  ...(variants.storedOnTwo.script ?? []),
+  ...['S2', 'S3', 'S5'].map((to) => lose(message('S4', to, 'AppendEntries'))),
+  { when: elected('S4'), afterUs: ms, command: crash('S4') },
+];
+const refusal = { type: 'sent', from: 'S4', to: 'S3', kind: 'Appended' } as const;
 
 export const repair = picture.logs({
-  extraScenario: 'raft-figure-7',
-  variant: {},
-  rows(view, facts) {
-    const [leader, now] = readRepair(view) as [LogRow, LogRow];
-    const [, before] = readRepair(facts.viewAt(elected('leader'))) as [LogRow, LogRow];
-    const from = 1 + leader.entries.findIndex((entry, i) => entry?.text !== before.entries[i]?.text);
-    const isRepaired = now.entries[from - 1]?.text === leader.entries[from - 1]?.text;
-    return [
-      { ...leader, label: 'Leader' },
-      {
-        ...before,
-        label: 'Follower',
-        note: 'before',
-        span: { from, until: before.entries.length, text: 'differ', tone: 'waiting' },
-      },
-      {
-        ...now,
-        label: 'Follower',
-        note: 'now',
-        span: isRepaired
-          ? { from, until: now.entries.length, text: 'copied from the leader', tone: 'ok' }
-          : null,
-      },
-    ];
-  },
+  variant: { script: [...rivalEntries, { when: elected('S3'), command: restart('S4') }] },
+  properties,
+  rows: readLogs(['S3', 'S4']),
   legend,
   indexLabel: 'index',
   steps: [
+    { at: elected('S3'), title: 'S3 sends entry 3.', text: 'It adds: “My entry 2 is from term 1.”' },
     {
-      at: elected('leader'),
-      title: 'A new leader sends entry 11.',
-      text: 'It says: the entry before it has index 10 and term 6.',
-    },
-    {
-      at: replyFromE(1),
-      title: 'The follower refuses.',
-      text: 'Its log ends at index 7. The leader tries again from there.',
-    },
-    {
-      at: replyFromE(2),
-      title: 'The follower refuses again.',
-      text: 'Its entry 7 has term 4, and the leader’s has term 5.',
+      at: refusal,
+      title: 'S4 refuses: its entry 2 is from term 2.',
+      text: 'S3 goes back, and sends everything after entry 1.',
     },
   ],
-  at: { type: 'persisted', node: 'e', key: 'log', append: false },
-  verdict: () => [
-    'The logs match at index 5.',
-    'The follower deletes its entries after that, and takes the leader’s.',
-  ],
-  caption:
-    'Each box shows the term of its entry. The follower’s entries 6 and 7 were never committed, so they may go.',
-  checks: [{ expect: [{ node: 'e', list: 'log', length: 11 }, run.satisfies('leader completeness')] }],
+  at: storesPizza('S4'),
+  verdict: () => ['Entry 1 matches.', 'S4 deletes what follows it, and stores the leader’s entries.'],
+  caption: 'Two of the five logs, just after S4 has restarted.',
+  checks: [{ expect: [run.inOrder(refusal, storesPizza('S4')), run.returns('bob-reads', 'pizza')] }],
 });
 
-const readTerms = readLogs(SERVERS, 'term');
+const crashOfS3 = { type: 'crashed', node: 'S3' } as const;
 
 export const olderTerm = picture.logs({
-  extraScenario: 'raft-figure-8',
-  controls: {
-    mutant: control.choice(
-      'S1 commits',
-      { 'counts-old-terms': 'any majority', none: 'own term (Raft)' },
-      'counts-old-terms',
-    ),
-  },
-  variant: ({ mutant }) => ({ knobs: { mutant } }),
-  properties: ['leader completeness'],
-  rows(view, facts) {
-    const before = readTerms(facts.viewAt(logWrite('S4', 1)));
-    return readTerms(view).map((row, i) => ({
-      ...row,
-      entries: row.entries.map((entry, k) => {
-        const old = before[i]?.entries[k];
-        const isReplaced = old && entry && old.text !== entry.text;
-        const tone = facts.status === 'violated' ? 'harm' : 'waiting';
-        return (
-          entry && {
-            ...entry,
-            text: `term ${entry.text}`,
-            ...(isReplaced && { tone, detail: `was term ${old.text}` }),
-          }
-        );
-      }),
-    }));
-  },
-  legend: [
-    ...legend,
-    { text: 'replaced', tone: 'waiting' },
-    { text: 'confirmed, yet replaced', tone: 'harm' },
-  ],
+  controls: { countsOld: control.toggle('Bug: count copies of old entries', true) },
+  // With one entry per message, “pizza” can arrive without the no-op that follows it.
+  variant: ({ countsOld }) => ({
+    params: { mutant: countsOld ? 'counts-old-terms' : 'none', maxEntries: 1 },
+    script: [
+      ...rivalEntries,
+      { when: storesPizza('S5'), command: cut(['S2', 'S4', 'S5'].map((to) => ({ from: 'S3', to }))) },
+      { when: storesPizza('S5'), afterUs: 25 * ms, command: crash('S3') },
+      { when: storesPizza('S5'), afterUs: 25 * ms, command: restart('S4') },
+    ],
+  }),
+  properties,
+  rows: readLogs(SERVERS),
+  legend,
   steps: [
     {
-      at: elected('S1'),
-      title: 'S1 leads term 4.',
-      text: 'Its entry of term 2 is on two servers. S5 has one of term 3 in that place.',
+      at: elected('S3'),
+      title: 'S3 leads term 3.',
+      text: 'It has “pizza” from term 1, where S4 has a no-op from term 2.',
     },
     {
-      at: 265 * ms,
-      title: 'S1 copies the old entry to S3 and S4.',
-      text: 'Four of five servers have it. May S1 confirm it?',
+      at: crashOfS3,
+      title: 'S3 copies “pizza”, and crashes.',
+      text: 'Four servers have it. With the bug, S3 has told Alice “saved”.',
     },
     {
-      at: elected('S5'),
-      title: 'S1 crashes, and S5 wins.',
-      text: 'Its log ends in term 3, and its voters’ logs end in term 2.',
+      at: elected('S4', 2),
+      title: 'S2 and S5 elect S4.',
+      text: 'Their logs end in term 1, and S4’s ended in term 2.',
     },
   ],
-  at: 480 * ms,
   verdict: (facts) =>
     facts.status === 'violated'
-      ? ['A confirmed entry is erased.', 'Four servers had the entry of term 2, and S5 has replaced it.']
-      : ['No confirmed entry is lost.', 'The old entry is erased, but S1 was still waiting to confirm it.'],
-  caption: 'S5 overwrites the old entry under both rules. They differ in whether S1 has promised to keep it.',
+      ? ['A “saved” write is lost.', 'S4 has replaced “pizza” on every running server.']
+      : ['No promise is broken.', 'S4 has replaced “pizza”, but Alice was never told “saved”.'],
+  caption: 'Step to the end, and then switch the bug off.',
   checks: [
     {
-      at: { mutant: 'counts-old-terms' },
-      expect: [run.violates('leader completeness'), run.inOrder({ type: 'completed' }, elected('S5'))],
+      at: { countsOld: true },
+      expect: [run.endsWith('alice-writes', 'ok'), run.violates('leader completeness')],
     },
-    {
-      at: { mutant: 'none' },
-      expect: [run.hasStatus('ok'), run.inOrder(elected('S5'), { type: 'completed' })],
-    },
-    { expect: [run.has({ type: 'persisted', node: 'S3', key: 'log', append: false })] },
-  ],
-});
-
-export const staleRead = picture.history({
-  controls: {
-    check: control.choice('Before a read, S1', { skips: 'asks nobody', asks: 'asks a majority' }, 'skips'),
-  },
-  history: ({ check }) => ({
-    run: {
-      ...variants.faultFree,
-      params: { mutant: check === 'skips' ? 'reads-without-quorum' : 'none', retriesWrites: true },
-      script: [{ at: 300 * ms, command: cut(bothWays('S1', 'S2', 'S3', 'S4', 'S5')) }],
-      workload: [
-        { id: 'bob-writes', at: 800 * ms, node: 'bob', op: { f: 'write', value: 1 } },
-        { id: 'alice-reads', at: 900 * ms, node: 'alice', op: { f: 'read' } },
-      ],
-    },
-  }),
-  verdict: ({ isAllowed }) =>
-    isAllowed
-      ? ['Alice reads the new value.', 'S1 gets no majority and stays silent, so she tries other servers.']
-      : ['Alice reads a stale value.', 'S1 doesn’t know that a new leader has committed Bob’s write.'],
-  caption:
-    'S1 is cut off from the other servers, but Alice can still reach it. She asks after Bob’s write was confirmed.',
-  checks: [
-    { at: { check: 'skips' }, expect: [run.returns('alice-reads', 0), run.hasStatus('violated')] },
-    { at: { check: 'asks' }, expect: [run.returns('alice-reads', 1), run.hasStatus('ok')] },
+    { at: { countsOld: false }, expect: [run.endsWith('alice-writes', 'unknown'), run.hasStatus('ok')] },
+    { expect: [run.inOrder(storesPizza('S2'), crashOfS3), run.returns('bob-reads', 0)] },
   ],
 });

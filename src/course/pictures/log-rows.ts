@@ -10,8 +10,6 @@ export const MAX_COLUMNS = 14;
 export interface LogEntry extends Token {
   /** A second line. It is hidden where the entries are narrow. */
   readonly detail?: string;
-  /** The election term. Entries of neighbouring terms get different shapes. */
-  readonly term?: number;
 }
 
 /** A labelled bracket under the entries from `from` to `until`, both included. */
@@ -69,7 +67,6 @@ export const readLogRows = (nodes: readonly NodeView[], getName: (node: string) 
       from: log.from,
       entries: log.cells.map(({ term, label, committed }) => ({
         ...getLook(committed),
-        term,
         text: String(term),
         detail: label,
       })),

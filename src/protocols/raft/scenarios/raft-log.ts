@@ -62,7 +62,7 @@ export default defineScenario({
   knobs: [
     choice('voters', 'Voters compare logs', param('mutant'), {
       options: { none: 'yes', 'votes-for-any-log': 'no' },
-      help: 'In Raft, a server refuses a candidate whose log is less up to date than its own.',
+      help: 'In Raft, a server refuses a candidate whose log is older than its own.',
       default: 'none',
     }),
     slider('down', 'S1 is down for', durationOf('crash'), range(0, 3000, 100, 'ms'), {

@@ -5,7 +5,9 @@ import { asMessage, getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView, View } from '#/engine/sim';
 import { getLog } from '../cluster-state';
+import { getEntryId } from '../commit';
 import { LOG } from '../disk';
+import { getCommits } from '../safety';
 import type { LogEntry, RaftMessages } from '../types';
 import { describeElection, type ServerEvent, toServerEvent } from './describe-election';
 import {
@@ -49,19 +51,23 @@ const hasErasedPizza = ({ history }: SceneRun, server: NodeView) =>
 function drawLog(run: SceneRun, server: NodeView): Mark[] {
   const node = server.id;
   const [left, y] = placeLog(run, server);
+  const committedIds = new Set(getCommits(run.history).map(({ value }) => getEntryId(value.entry)));
   let x = left;
   const entries = getLog(server).map((entry): Mark => {
     const width = getEntryWidth(entry);
     const centre: Point = [x + width / 2, y];
     x += width + ENTRY_GAP;
+    const isCommitted = committedIds.has(getEntryId(entry));
     return {
       type: 'token',
       node,
       ...drawEntry(entry),
+      tone: isCommitted ? 'ok' : 'stored',
+      look: isCommitted ? 'solid' : 'tint',
       width,
       height: 28,
       at: centre,
-      alt: `stores ${formatEntry(entry)}`,
+      alt: `stores ${formatEntry(entry)}${isCommitted ? ', committed' : ''}`,
     };
   });
   if (!hasErasedPizza(run, server)) return entries;
@@ -111,7 +117,14 @@ export const entryScene: Scene = {
       ...drawLog(run, server),
     ]),
     ...drawAlice(run),
-    { type: 'text', at: run.at('S1', 38, -84), text: 'Log entries', size: 14, align: 'start', isLight: true },
+    {
+      type: 'text',
+      at: run.at('S1', 38, -84),
+      text: 'Log (green: committed)',
+      size: 14,
+      align: 'start',
+      isLight: true,
+    },
   ],
 
   drawMessage(message) {

@@ -16,7 +16,7 @@ import { drawSmallServer, drawVote, findElectionTimer } from './server-marks';
 
 const CLIENTS = ['alice', 'bob'];
 /** Longer logs show their last entries. */
-const MAX_COLUMNS = 4;
+const MAX_COLUMNS = 3;
 
 const isWrite = ({ f }: LogEntry) => f === 'write';
 
@@ -100,9 +100,9 @@ const SPEECH_OFFSETS: Readonly<Record<string, Point>> = {
 
 function drawLogs(run: SceneRun, servers: readonly NodeView[]): Mark[] {
   const { pick } = run;
-  const { left, top, width, height, gap } = pick(
-    { left: 526, top: 92, width: 55, height: 44, gap: 4 },
-    { left: 36, top: 292, width: 42, height: 22, gap: 2 },
+  const { left, top, noOpWidth, writeWidth, height, gap } = pick(
+    { left: 526, top: 92, noOpWidth: 66, writeWidth: 92, height: 44, gap: 4 },
+    { left: 32, top: 292, noOpWidth: 52, writeWidth: 76, height: 22, gap: 2 },
   );
   const rowGap = pick(8, 2);
   const commits = new Map<string, Commit[]>();
@@ -114,25 +114,36 @@ function drawLogs(run: SceneRun, servers: readonly NodeView[]): Mark[] {
   }
   const logs = servers.map(getLog);
   const skipped = Math.max(0, ...logs.map(({ length }) => length - MAX_COLUMNS));
-  const getX = (index: number) => left + (index - skipped - 0.5) * (width + gap);
+  const writeIndex = (committedWrite ?? logs.flat().find(isWrite))?.index;
+  const getWidth = (index: number) => (index === writeIndex ? writeWidth : noOpWidth);
+  const getLeft = (index: number): number =>
+    index <= skipped + 1 ? left : getLeft(index - 1) + getWidth(index - 1) + gap;
   const verdicts = findLogVerdicts(run, servers);
 
   const rows = servers.flatMap((server, row): Mark[] => {
     const node = server.id;
     const log = logs[row] ?? [];
     const y = top + row * (height + rowGap);
-    const box = { type: 'token', node, width, height, size: pick(18, 14) } as const;
+    const getBox = ({ index }: LogEntry) => {
+      const width = getWidth(index);
+      return {
+        type: 'token',
+        node,
+        at: [getLeft(index) + width / 2, y],
+        width,
+        height,
+        size: pick(16, 14),
+      } as const;
+    };
     const cells = log.slice(skipped).map((entry): Mark => {
       const applied = commits.get(getEntryId(entry));
       const tone: SceneTone = run.mark(applied, applied ? 'ok' : 'stored');
-      const appliedLook = isWrite(entry) ? 'solid' : 'tint';
       return {
-        ...box,
+        ...getBox(entry),
         tone,
-        at: [getX(entry.index), y],
-        text: String(entry.term),
+        text: `term ${entry.term}`,
         glyph: isWrite(entry) ? 'pizza' : undefined,
-        look: applied ? appliedLook : 'outline',
+        look: applied ? 'solid' : 'tint',
         alt: `${isWrite(entry) ? 'pizza' : 'no-op'} of term ${entry.term}, ${applied ? '' : 'not '}committed`,
       };
     });
@@ -140,7 +151,7 @@ function drawLogs(run: SceneRun, servers: readonly NodeView[]): Mark[] {
       committedWrite && committedWrite.index > Math.max(skipped, log.length) ? committedWrite : null;
     const verdict = verdicts.get(node);
     const speech = pick({ at: run.at(node, ...(SPEECH_OFFSETS[node] as Point)), tail: run.at(node) }, {
-      at: [getX(Math.max(log.length, skipped) + 0.5) + 10, y],
+      at: [getLeft(log.length + 1) + 6, y],
       align: 'start',
       tail: [0, y],
       height,
@@ -148,9 +159,7 @@ function drawLogs(run: SceneRun, servers: readonly NodeView[]): Mark[] {
     return [
       { type: 'text', node, at: [left - 18, y], text: run.getName(node), size: pick(17, 14), alt: 'log:' },
       ...cells,
-      ...(missing
-        ? [{ ...box, at: [getX(missing.index), y], look: 'ghost', alt: 'lacks pizza' } as const]
-        : []),
+      ...(missing ? [{ ...getBox(missing), look: 'ghost', alt: 'lacks pizza' } as const] : []),
       ...(verdict && pick(true, !missing)
         ? [{ type: 'token', node, size: 14, ...verdict, ...speech } as const]
         : []),
@@ -160,7 +169,7 @@ function drawLogs(run: SceneRun, servers: readonly NodeView[]): Mark[] {
   const legend = (
     [
       ['committed', 'ok', 'solid'],
-      ['not yet', 'stored', 'outline'],
+      ['not yet', 'stored', 'tint'],
     ] as const
   ).flatMap(([text, tone, look], i): Mark[] => {
     const [x, y] = pick<Point>([left - 20 + 130 * i, 352], [250, top + (3 + i) * (height + rowGap)]);
@@ -176,7 +185,7 @@ function drawLogs(run: SceneRun, servers: readonly NodeView[]): Mark[] {
       {
         type: 'text',
         at: [left - 29, 46],
-        text: 'Each entry shows its term',
+        text: 'Each box is one entry',
         size: 15,
         align: 'start',
         isLight: true,
@@ -193,7 +202,7 @@ function drawLogs(run: SceneRun, servers: readonly NodeView[]): Mark[] {
       {
         type: 'text',
         at: [242, top + height + rowGap],
-        text: 'number = term',
+        text: '1 box = 1 entry',
         size: 14,
         align: 'start',
         isLight: true,
@@ -288,7 +297,7 @@ export const logScene: Scene = {
         if (!last) return { glyph: 'heart', tone: 'stored', size: 18 };
         return body.entries.some(isWrite)
           ? pizza
-          : { text: String(last.term), tone: 'stored', width: 26, height: 24, size: 14 };
+          : { text: `term ${last.term}`, tone: 'stored', width: 52, height: 24, size: 14 };
       }
       case 'Appended':
         return body.success ? { tone: 'ok', size: 10 } : { tone: 'waiting', look: 'outline', size: 11 };

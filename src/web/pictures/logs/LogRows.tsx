@@ -16,9 +16,6 @@ import styles from './LogRows.module.css';
 /** With more columns, a phone has no room for an entry's detail. */
 const MAX_DETAILED_COLUMNS = 7;
 
-/** Colour already says whether an entry is committed. */
-const TERM_SHAPES = ['square', 'plain', 'striped', 'round'] as const;
-
 interface Props {
   readonly rows: readonly LogRow[];
   readonly columns: LogColumns;
@@ -89,14 +86,10 @@ export function LogRows({ rows, columns, legend, indexLabel }: Props) {
 }
 
 function Entry({ entry, legend, name }: { entry: LogEntry; legend: LogLegend; name: string }) {
-  const { text, detail, icon, tone, look, term } = entry;
+  const { text, detail, icon, tone, look } = entry;
   const meaning = legend.find((key) => key.tone === tone && key.look === look && key.icon === icon);
   return (
-    <li
-      className={cx(styles.entry, toneClass(tone))}
-      data-shape={term && TERM_SHAPES[term % TERM_SHAPES.length]}
-      data-look={look}
-    >
+    <li className={cx(styles.entry, toneClass(tone))} data-look={look}>
       {name && <span className="visually-hidden">{name}</span>}
       {text}
       {icon && <Icon name={icon} size={14} />}
