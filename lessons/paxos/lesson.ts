@@ -131,44 +131,46 @@ export const quiz = [
   }),
   ask.transfer('choose-value', 'Choosing the value to propose', {
     question:
-      'There are five acceptors. This proposer wants to write `node-c`, and has received these three promises. `n` is the ballot number. Which value should it send in its accept request now?',
-    exhibit: exhibit.log('proposer.log', [
-      'send prepare n=9',
-      'A1 promise n=9 accepted=(n=4, node-a)',
-      'A2 promise n=9 accepted=(n=7, node-b)',
-      'A3 promise n=9 accepted=(n=4, node-a)',
-      'A4 no reply',
-      'A5 no reply',
+      'There are five acceptors. Carol’s server wants the seat for her, and has these three promises for ballot #9. Which value should it send in its accept now?',
+    exhibit: exhibit.log('Replies to prepare #9', [
+      'S1  promise, has accepted Ann #7',
+      'S2  promise, has accepted Bob #8',
+      'S3  promise, has accepted Ann #7',
+      'S4  no reply',
+      'S5  no reply',
     ]),
     section: 'Of several values, adopt the highest ballot’s',
-    hints: ['What might A4 and A5 have accepted in ballot 7?'],
+    hints: ['What might S4 and S5 have accepted in ballot #8?'],
     reason:
       'With promises from a majority, propose the value that was accepted with the highest ballot. Use your own value only if there is none.',
     options: [
-      answer('most', '`node-a`, the most frequent value').wrong(
-        'Copies don’t count as votes. A2, A4 and A5 may have chosen `node-b` in ballot 7.',
+      answer('most', '“Ann”, the most frequent value').wrong(
+        'Two of five are no majority. If “Ann” had been chosen in #7, no later ballot could have another value.',
       ),
-      answer('highest', '`node-b`, the value of ballot 7').right(
+      answer('highest', '“Bob”, the value from S2').right(
         'It has the highest ballot, and a majority may already have accepted it.',
       ),
-      answer('own', '`node-c`, its own value').wrong(
+      answer('own', '“Carol”, its own value').wrong(
         'Having the highest ballot doesn’t let a proposer use its own value in place of one that may have been chosen.',
       ),
-      answer('wait', 'None, until A4 or A5 replies').wrong(
-        'There is no need to wait for A4 or A5: three of five are a majority.',
+      answer('wait', 'None, until S4 or S5 replies').wrong(
+        'There is no need to wait for S4 or S5: three of five are a majority.',
       ),
     ],
   }),
 ];
+
+const s1AcceptsBob = { type: 'persisted', node: 'S1', key: 'accepted', contains: 'Bob' } as const;
 
 export const reserve = [
   ask.predict('second-booking', 'A second booking', variants.withoutPrepare, {
     question:
       'The acceptors have accepted “Ann” in ballot #1. Without a prepare phase, Bob’s server sends “Bob” in ballot #2. What will Bob be told?',
     pauseBefore: { type: 'invoked', node: 'bob' },
-    section: 'Acceptors must be able to change their value',
+    section: 'A proposer adopts the value that it finds',
     hints: ['Which ballots does an acceptor reject?'],
-    reason: 'A majority alone doesn’t protect a value. A proposer must first ask what has been accepted.',
+    reason:
+      'Acceptors let a higher ballot replace their value. A value survives only if the next proposer finds it.',
     options: [
       option('taken', 'The seat is taken.', run.returns('bob-books', 'Ann'))
         .because(
@@ -183,18 +185,24 @@ export const reserve = [
         .rightIf('two acceptors crash', variants.withoutMajority),
     ],
     twin: {
-      difference: 'his server prepares first',
-      variant: variants.faultFree,
+      difference: 'Bob prepares, but misses the only acceptor that has “Ann”',
+      variant: variants.unseenValue,
+      changes: ['prepare', 'crashes', 'script'],
       question:
-        'The acceptors have accepted “Ann” in ballot #1. Bob’s server runs both phases, prepare and accept, in ballot #2. What will Bob be told?',
+        'Only S1 has accepted “Ann” in ballot #1, and her server has crashed. Bob’s prepare #2 reaches only S2 and S3. No other message is lost. What happens next?',
       options: [
-        option('taken', 'The seat is taken.', run.returns('bob-books', 'Ann')),
-        option('his', 'The seat is his.', run.returns('bob-books', 'Bob')),
-        option('nothing', 'Nothing. He has to wait.', [run.endsWith('bob-books', 'open')]),
+        option(
+          'keeps',
+          'S1 rejects Bob’s accept',
+          run.has({ type: 'sent', from: 'S1', to: 'bob', kind: 'rejection' }),
+        ),
+        option('blocked', 'Bob has to wait for Ann’s server', run.endsWith('bob-books', 'open')),
+        option('adopted', 'Bob proposes “Ann”', run.returns('bob-books', 'Ann')),
+        option('replaced', 'S1 replaces “Ann” with “Bob”', run.has(s1AcceptsBob)),
       ],
-      key: 'taken',
+      key: 'replaced',
       because:
-        'The promises report “Ann”, so Bob’s server proposes “Ann” too. Its higher ballot doesn’t let it choose the value.',
+        'Bob finds no value and proposes his own. S1 accepts the higher ballot, which is safe because “Ann” was never chosen.',
     },
   }),
   ask.transfer('promise-in-memory', 'Reviewing an acceptor', {
@@ -214,11 +222,11 @@ export const reserve = [
       '}',
     ]),
     section: 'A promise shuts out older ballots',
-    hints: ['The acceptor promises ballot 2 and restarts. Then a late accept request of ballot 1 arrives.'],
+    hints: ['The acceptor promises ballot #2 and restarts. Then a late accept request of ballot #1 arrives.'],
     reason: 'An acceptor must save its promise to disk before it answers.',
     options: [
       answer('two-values', 'Two different values can both be chosen.').right(
-        'It accepts ballot 1 after telling ballot 2 that it had nothing. Each ballot can then reach a majority with its own value.',
+        'It accepts ballot #1 after telling ballot #2 that it had nothing. Each ballot can then reach a majority with its own value.',
       ),
       answer('delay', 'The decision can be delayed, but stays safe.').wrong(
         'Safety depends on promises too. The newer proposer has already picked its value, and relies on older ballots being rejected.',

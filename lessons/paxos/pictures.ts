@@ -11,7 +11,7 @@ const ONE_VALUE = 'one value is chosen';
 const properties = [ONE_VALUE];
 
 const getOthers = (members: readonly string[]) => ACCEPTORS.filter((name) => !members.includes(name));
-const formatProposal = ({ n, value }: Proposal) => `#${n} “${value}”`;
+const formatProposal = ({ n, value }: Proposal) => `${value} #${n}`;
 const getDisk = ({ nodes }: View, name: string) =>
   getNodeDisk<PaxosDisk>(nodes.find(({ id }) => id === name));
 
@@ -42,8 +42,7 @@ export const firstValueStays = picture.quorums({
           'Nobody gets the seat.',
           'Neither acceptor may change its value, so both wait for S3, perhaps for ever.',
         ],
-  caption:
-    'Press + to change which request arrives first. If the two acceptors differ, no value has a majority.',
+  caption: 'Press + to change which request arrives first.',
   checks: [
     { where: ({ first }) => first.members.length === 1, expect: [run.counts('quorums', 0)] },
     { where: ({ first }) => first.members.length !== 1, expect: [run.counts('quorums', 1)] },
@@ -80,54 +79,6 @@ export const twoPhases = picture.scene({
   checks: [{ expect: [run.returns('ann-books', 'Ann'), run.has({ type: 'sent', kind: 'prepare' }, 3)] }],
 });
 
-export const adoption = picture.scene({
-  variant: variants.overlappingQuorums,
-  properties,
-  lanes: ['ann', 'S2', 'bob'],
-  from: { type: 'sent', from: 'ann', kind: 'accept' },
-  steps: [
-    {
-      at: { type: 'persisted', node: 'S2', key: 'accepted' },
-      title: '“Ann” is chosen.',
-      text: 'S1 and S2 have accepted it, but no server knows that yet.',
-    },
-    {
-      at: { type: 'dropped', from: 'S2', kind: 'accepted' },
-      title: 'Ann’s server has crashed.',
-      text: 'The replies arrive too late.',
-    },
-    {
-      at: { type: 'delivered', from: 'S2', to: 'bob', kind: 'promise' },
-      title: 'Bob prepares ballot #2.',
-      text: 'S3 has nothing to report, but S2 reports “Ann”.',
-    },
-  ],
-  notes: [
-    {
-      at: { type: 'persisted', node: 'S2', key: 'accepted' },
-      title: '“Ann” is chosen.',
-      text: 'S1 has accepted it too.',
-      tone: 'ok',
-    },
-    {
-      at: { type: 'delivered', from: 'S2', to: 'bob', kind: 'promise' },
-      title: 'Bob adopts “Ann”.',
-      text: 'He gives up his own value.',
-      tone: 'stored',
-    },
-  ],
-  verdict: () => ['The seat stays Ann’s.', 'Bob’s server finishes her booking.'],
-  caption: 'Ann reaches S1 and S2, and Bob reaches S2 and S3. Only S2 is drawn.',
-  checks: [
-    {
-      expect: [
-        run.returns('bob-books', 'Ann'),
-        run.has({ type: 'persisted', node: 'S1', key: 'accepted', contains: 'Ann' }),
-      ],
-    },
-  ],
-});
-
 export const overlap = picture.quorums({
   servers: ACCEPTORS,
   icon: 'database',
@@ -151,7 +102,7 @@ export const overlap = picture.quorums({
       ? ['“Ann” is chosen, and Bob finds it.', 'Any two majorities share an acceptor.']
       : ['“Ann” wasn’t chosen, but Bob adopts it.', 'From his side, it might have been.'];
   },
-  caption: 'Try to hide “Ann” from Bob. You can do it only while fewer than two acceptors have accepted it.',
+  caption: 'Press + to change the groups, and try to hide a chosen value from Bob.',
   checks: [
     { where: ({ first }) => first.isQuorum, expect: [run.returns('bob-books', 'Ann')] },
     { where: ({ shared }) => shared.length === 0, expect: [run.returns('bob-books', 'Bob')] },
@@ -204,10 +155,10 @@ const drawRace = (
       { label: 'Bob', icon: 'server' },
     ],
     steps: {
-      P1: { actor: 0, label: 'Is it free?', word: 'prepare' },
-      A1: { actor: 0, label: 'Book it', word: 'accept' },
-      P2: { actor: 1, label: 'Is it free?', word: 'prepare' },
-      A2: { actor: 1, label: 'Book it', word: 'accept' },
+      P1: { actor: 0, label: 'prepare #1', word: 'prepare' },
+      A1: { actor: 0, label: 'accept #1', word: 'accept' },
+      P2: { actor: 1, label: 'prepare #2', word: 'prepare' },
+      A2: { actor: 1, label: 'accept #2', word: 'accept' },
     },
     start: 'P1 P2 A1 A2',
     stepUs: 300 * ms,
@@ -218,14 +169,14 @@ const drawRace = (
       const [found, accepted] = [before, after].map((view) => getDisk(view, 'S1').accepted?.at(-1));
       const isPrepared = getProposedValue(facts, ballot) !== undefined;
       if (tag === 'P1' || tag === 'P2') {
-        if (!isPrepared) return { text: 'Rejected: Bob prepared first', tone: 'waiting' };
-        if (found) return { text: `No, it’s ${found.value}’s. He adopts that.` };
-        return { text: keepsPromises && ballot === 2 ? 'Yes, and we’ll reject Ann.' : 'Yes.' };
+        if (!isPrepared) return { text: 'Rejected: promised #2', tone: 'waiting' };
+        if (found) return { text: `Finds “${found.value}”, and adopts it` };
+        return { text: 'Finds no value' };
       }
       if (!isPrepared) return { text: 'Never sent' };
       if (accepted?.n !== ballot)
         return {
-          text: `Rejected: ${keepsPromises ? 'promised to Bob' : 'Bob’s is accepted'}`,
+          text: `Rejected: ${keepsPromises ? 'promised #2' : '#2 is accepted'}`,
           tone: 'waiting',
         };
       return found && found.value !== accepted.value
@@ -233,14 +184,14 @@ const drawRace = (
         : { text: `${accepted.value} ${found ? 'keeps' : 'gets'} the seat`, tone: 'ok' };
     },
     state: {
-      label: 'the seat',
+      label: 'acceptors',
       read({ after }) {
         const { promised, accepted = [] } = getDisk(after, 'S1');
         const last = accepted.at(-1);
         const value: Token = last
-          ? { text: `${last.value}’s`, tone: last.value === accepted[0]?.value ? 'stored' : 'harm' }
-          : { text: 'free', look: 'hole' };
-        return keepsPromises ? [{ text: promised === 1 ? 'promise: Ann' : 'promise: Bob' }, value] : [value];
+          ? { text: formatProposal(last), tone: last.value === accepted[0]?.value ? 'stored' : 'harm' }
+          : { text: 'no value', look: 'hole' };
+        return keepsPromises ? [{ text: `promised #${promised}` }, value] : [value];
       },
     },
     harm: 'Seat sold twice',
@@ -249,8 +200,7 @@ const drawRace = (
   });
 
 export const withoutPromises = drawRace(false, {
-  caption:
-    'Prepare asks whether the seat is free, and accept books it. Drag a step, or pick an order. Without promises, the seat is sold twice whenever Ann’s accept comes between Bob’s two steps.',
+  caption: 'Each step reaches all three acceptors. Drag a step, or pick an order.',
   checks: [
     { at: { order: ['P1 P2 A1 A2', 'P2 P1 A1 A2'] }, expect: [run.violates(ONE_VALUE)] },
     { expect: [run.hasStatus('ok')], count: 4 },
@@ -258,8 +208,7 @@ export const withoutPromises = drawRace(false, {
 });
 
 export const withPromises = drawRace(true, {
-  caption:
-    'The same six orders, with promises. If Ann’s accept comes before Bob’s prepare, he adopts her value. In every other order, her ballot is rejected.',
+  caption: 'The same six orders, with promises.',
   checks: [
     { expect: [run.hasStatus('ok')] },
     { at: { order: 'P1 A1 P2 A2' }, expect: [run.returns('bob-books', 'Ann')] },
@@ -311,8 +260,7 @@ export const highestBallot = picture.quorums({
       ? ['Ballot #3 proposes “Bob”.', 'It hears of both values, and #2 is higher than #1.']
       : ['Ballot #3 proposes “Bob”.', 'Both acceptors report that value.'];
   },
-  caption:
-    'With the highest ballot, every majority leads to “Bob”. If Ann takes the last reply instead, S1’s leftover can replace the chosen value.',
+  caption: 'Press + to change who answers. Then let Ann adopt the last reply instead.',
   checks: [
     {
       where: ({ mutant }) => mutant === 'none',

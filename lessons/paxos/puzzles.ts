@@ -26,7 +26,7 @@ const adoptionDeadEnds = [
     hasHeardOfAnn,
   ),
   say(
-    'Two servers have “Ann” now. Bob can’t get two promises without hearing that name and adopting it.',
+    'Two acceptors have “Ann” now. Bob can’t get two promises without hearing that name and adopting it.',
     run.hasFacts({ owner: 'Ann' }),
   ),
 ];
@@ -56,9 +56,9 @@ export default definePuzzles(
     id: 'seat-for-bob',
     title: 'Get the seat for Bob',
     rules:
-      'A proposal wins once two servers accept it. S1 has accepted “Ann”. Bob’s “prepare” asks for a promise. After two promises he proposes “Bob”, unless one of them reports a name: then he adopts it.',
+      'A name is chosen once two acceptors accept it. S1 has accepted “Ann”. Bob’s “prepare” asks for a promise. After two promises he proposes “Bob”, unless one of them reports a name: then he adopts it.',
     concept: 'Accepted is not chosen',
-    hints: ['Bob needs only two of the three promises. Which server would tell him about Ann?'],
+    hints: ['Bob needs only two of the three promises. Which acceptor would tell him about Ann?'],
     scenario,
     variant: { workload, params },
     network,
@@ -66,7 +66,7 @@ export default definePuzzles(
     outcomes,
     explanations: [
       say(
-        'Only S1 had accepted “Ann”, so that name wasn’t chosen. S2 and S3 reported no name, and promised to reject Ann’s older ballot. So Bob could safely propose his own. If two servers had accepted “Ann”, he would have heard from at least one.',
+        'Only S1 had accepted “Ann”, so that name wasn’t chosen. S2 and S3 reported no name, and promised to reject Ann’s older ballot. So Bob could safely propose his own. If two acceptors had accepted “Ann”, he would have heard from at least one.',
       ),
     ],
     deadEnds: adoptionDeadEnds,
@@ -76,7 +76,7 @@ export default definePuzzles(
     id: 'forgotten-promise',
     title: 'Give the seat to both Ann and Bob',
     rules:
-      'For experts. Ann (ballot #1) and Bob (#2) each need two servers to accept, and stop if rejected. The bug: servers keep names on disk, but promises only in memory. You may restart one server.',
+      'For experts. Ann (ballot #1) and Bob (#2) each need two acceptors to accept, and stop if rejected. The bug: acceptors keep names on disk, but promises only in memory. You may restart one.',
     concept: 'Durable promises',
     hints: [
       'Bob proposes his own name only if two promises report no name. What stops Ann after that?',

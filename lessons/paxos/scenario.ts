@@ -6,6 +6,7 @@ import {
   crash,
   cut,
   drop,
+  lose,
   message,
   ms,
   type ScriptItem,
@@ -35,8 +36,8 @@ export const withoutMajority: Variant = { ...withoutPrepare, script: [crashNode(
 export const bobEarly: Variant = { knobs: { 'bob-starts': 100 } };
 export const twoDown = withCrash(crashNode('S1'), crashNode('S2'));
 
-/** Each proposer reaches only two of the three acceptors, and only S2 is reached by both. */
-export const overlappingQuorums = withCrash(disconnect('ann', 'S3'), disconnect('bob', 'S1'));
+/** Only S1 accepts “Ann”, and it misses Bob's prepare but gets his accept. */
+export const unseenValue = withCrash(...dropAccepts('S2', 'S3'), lose(message('bob', 'S1', 'prepare')));
 
 /** Bob's server reaches only S1 and S2, so it can't know what S3 has accepted. */
 const withS3Unreachable = (...serversMissingAccept: string[]): Variant =>

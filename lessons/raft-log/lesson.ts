@@ -110,12 +110,15 @@ export const prediction = ask.predict('bet', 'The leader answers and crashes', v
   ],
 });
 
+const bobIsAnswered = { type: 'completed', op: 'bob-reads' } as const;
+const s4Restarts = { type: 'restarted', node: 'S4' } as const;
+
 export const quiz = [
   ask.predict('three-down', 'Several servers crash', variants.threeDown, {
     question:
       'S1, S2 and S3 have committed “pizza”. S4 and S5 missed it, and still have the value 0. Now S1, S2 and S3 crash, and stay down. What does Bob get when he reads?',
     section: 'Even a read needs a majority',
-    hints: ['Only a leader answers. Can any running server get three of the five votes?'],
+    hints: ['Only a leader answers. How many running servers does it take to elect one?'],
     reason:
       'With a majority, Raft elects a leader that has every committed entry. Without a majority, it gives no answer.',
     pauseBefore: { type: 'crashed' },
@@ -135,18 +138,25 @@ export const quiz = [
         .rightIf('S2 and S3 stay up', variants.storedOnThree),
     ],
     twin: {
-      difference: 'S3 stays up',
-      variant: variants.twoDown,
+      difference: 'S1, S2 and S4 crash, and S4 comes back',
+      variant: variants.majorityReturns,
       question:
-        'S1, S2 and S3 have committed “pizza”. S4 and S5 missed it, and still have the value 0. Now S1 and S2 crash, and stay down. What does Bob get when he reads?',
+        'S1, S2 and S3 have committed “pizza”. S4 and S5 still have 0. Now S1, S2 and S4 crash. Bob asks S3, and keeps trying. Soon after, S4 restarts. What does Bob get?',
       options: [
-        option('old', 'The initial value, 0', run.returns('bob-reads', 0)),
+        option('at-once', '“pizza”, before S4 is back', [
+          run.returns('bob-reads', 'pizza'),
+          run.inOrder(bobIsAnswered, s4Restarts),
+        ]),
+        option('later', '“pizza”, after S4 is back', [
+          run.returns('bob-reads', 'pizza'),
+          run.inOrder(s4Restarts, bobIsAnswered),
+        ]),
+        option('old', '0, which S4 and S5 both have', run.returns('bob-reads', 0)),
         option('none', 'No answer, only a timeout', run.endsWith('bob-reads', 'unknown')),
-        option('kept', 'The value “pizza”', run.returns('bob-reads', 'pizza')),
       ],
-      key: 'kept',
+      key: 'later',
       because:
-        'A winner needs all three remaining votes, and S3 refuses any log without “pizza”. So S3 leads: one copy is enough.',
+        'Two servers can’t elect a leader, so Bob waits. With S4 there are three, and only S3 can win, because it refuses the older logs.',
     },
   }),
   ask.possibilities('second-write', 'Pizza, and then sushi', {

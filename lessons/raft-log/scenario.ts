@@ -1,4 +1,4 @@
-import { crash, cut, ms, type Variant } from '#/course/author';
+import { crash, cut, ms, restart, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/raft/scenarios/raft-log';
 
@@ -13,4 +13,10 @@ export const threeDown: Variant = {
 /** S2 also misses the write, so it is never committed. */
 export const storedOnTwo: Variant = { script: [{ at: 395 * ms, command: cut([{ from: 'S1', to: 'S2' }]) }] };
 
-export const twoDown: Variant = { script: [{ at: 445 * ms, command: crash('S2') }] };
+/** Only S3 and S5 are running when Bob asks. S4 returns while he waits. */
+export const majorityReturns: Variant = {
+  script: [
+    ...['S2', 'S4'].map((id) => ({ at: 445 * ms, command: crash(id) })),
+    { at: 1150 * ms, command: restart('S4') },
+  ],
+};

@@ -17,7 +17,7 @@ const elected = { type: 'persisted', key: 'leaderships' } as const;
 /** An election, a crash, a split vote, and the election that ends it. */
 export const story = defineStory(variants.splitVote, [
   step('S1’s timeout runs out first', { type: 'sent', kind: 'RequestVote' }, { afterUs: 80 * ms }).caption(
-    'Each ring is a random timeout. S1’s timeout ended first, so S1 starts term 1 and asks for votes.',
+    'Each ring is a random timeout. S1’s ran out first, so it starts election number 1, or “term 1”, and asks for votes.',
   ),
   step(
     'Two of three votes win',
@@ -33,9 +33,11 @@ export const story = defineStory(variants.splitVote, [
     'Two candidates at once',
     { type: 'sent', from: 'S3', kind: 'RequestVote' },
     { afterUs: 22 * ms, asks: 'Who will lead term 2?', pointsAt: ['S2', 'S3'] },
-  ).caption('S2’s ring ran out, and a moment later S3’s. Both ask for votes.'),
+  ).caption(
+    'S2’s ring ran out, and a moment later S3’s. Both start the next election, term 2, and ask for votes.',
+  ),
   step(
-    'Nobody wins term 2',
+    'Term 2 has no winner',
     { type: 'sent', from: 'S2', to: 'S3', kind: 'Vote' },
     { afterUs: 75 * ms, answers: true, pointsAt: ['S2', 'S3'] },
   ).caption(
@@ -116,22 +118,25 @@ export const prediction = ask.predict('two-candidates', 'Two candidates in one t
   ],
 });
 
+const s3Wins = { ...elected, node: 'S3' } as const;
+const s3Asks = { type: 'sent', from: 'S3', to: 'S1', kind: 'RequestVote' } as const;
+
 export const quiz = [
   ask.predict('survivor', 'What a surviving follower does', variants.twoDown, {
     question: 'S1 leads. Now S1 and S2 both crash, and stay down. What does S3 do?',
-    section: 'Run three or five servers',
+    section: 'One vote each allows one winner',
     hints: ['Does S3 still get heartbeats? If not, how many votes can it collect?'],
     reason: 'Only missing heartbeats start an election, and only a majority of all servers can decide it.',
     pauseBefore: { type: 'crashed' },
     options: [
-      option('leads', 'It becomes the leader', run.has({ ...elected, node: 'S3' }))
+      option('leads', 'It becomes the leader', run.has(s3Wins))
         .because(
           'The heartbeats stop, so S3 asks for votes. But crashed servers still count, and one vote of three is no majority.',
         )
         .rightIf('S2 stays up, and S3 times out well before it', variants.s3TimesOutFirst),
       option('asks', 'It keeps starting elections', [
-        run.has({ ...elected, node: 'S3' }, 0),
-        run.has({ type: 'sent', from: 'S3', to: 'S1', kind: 'RequestVote', message: 3 }),
+        run.has(s3Wins, 0),
+        run.has({ ...s3Asks, message: 3 }),
       ]).because('Each timeout starts a new term, and in each term S3 gets only its own vote.'),
       option('waits', 'It stays a follower', run.has({ type: 'sent', from: 'S3', kind: 'RequestVote' }, 0))
         .because(
@@ -140,20 +145,23 @@ export const quiz = [
         .rightIf('only S2 crashes', variants.followerDown),
     ],
     twin: {
-      difference: 'only S2 crashes',
-      variant: variants.followerDown,
-      question: 'S1 leads. Now S2 crashes, and stays down. What does S3 do?',
+      difference: 'no server crashes, but S3 is cut off',
+      variant: variants.followerCutOff,
+      pauseBefore: { type: 'command', verb: 'cut' },
+      question:
+        'S1 leads term 1. Now the network cuts S3 off from both other servers. Several timeouts later, S3 is still cut off. Which term is it in?',
       options: [
-        option('leads', 'It becomes the leader', run.has({ ...elected, node: 'S3' })),
-        option('asks', 'It keeps starting elections', [
-          run.has({ ...elected, node: 'S3' }, 0),
-          run.has({ type: 'sent', from: 'S3', to: 'S1', kind: 'RequestVote', message: 3 }),
+        option('first', 'Term 1, as a follower', run.has(s3Asks, 0)),
+        option('second-won', 'Term 2, as its leader', run.has(s3Wins)),
+        option('second-open', 'Term 2, still waiting for votes', [run.has(s3Wins, 0), run.has(s3Asks, 1)]),
+        option('higher', 'A term above 2, as a candidate', [
+          run.has(s3Wins, 0),
+          run.has({ ...s3Asks, message: 2 }),
         ]),
-        option('waits', 'It stays a follower', run.has({ type: 'sent', from: 'S3', kind: 'RequestVote' }, 0)),
       ],
-      key: 'waits',
+      key: 'higher',
       because:
-        'S1’s heartbeats still arrive, so S3’s timeout never ends. S1 and S3 are a majority, and carry on.',
+        'S3 hears no heartbeats, so each timeout starts a new term. Its own vote is never a majority of three. S1 and S2 carry on in term 1.',
     },
   }),
   ask.transfer('two-sites', 'Placing Raft servers', {
@@ -167,7 +175,7 @@ export const quiz = [
       '  - { name: n3, site: west }',
       'available_sites: [east, west, north]',
     ]),
-    section: 'Run three or five servers',
+    section: 'One vote each allows one winner',
     hints: ['For each layout, remove the largest site. Is more than half of the cluster left?'],
     reason:
       'A cluster survives the loss of a site only if the other sites hold a majority. With two sites, that can’t be true for both.',
@@ -203,7 +211,7 @@ export const quiz = [
         'A server has one vote in each election, not one vote for ever.',
       ),
       answer('check-quorum', 'No, if cut-off leaders step down.').wrong(
-        'That check (CheckQuorum) takes a timeout, and a server can be paused just after `isLeader` has returned.',
+        'A leader needs time to notice that it is cut off, and a server can be paused just after `isLeader` has returned.',
       ),
     ],
   }),

@@ -29,39 +29,6 @@ const getLeaderBands = (facts: PictureRun) =>
     };
   });
 
-const lastHeartbeat = { type: 'delivered', from: 'S1', to: 'S2', kind: 'AppendEntries', message: 3 } as const;
-const candidacy = { type: 'sent', from: 'S2', to: 'S3', kind: 'RequestVote' } as const;
-
-export const election = picture.scene({
-  variant: { ...clearWinner, knobs: { latency, down: 8 } },
-  lanes: ['S1', 'S2', 'S3'],
-  from: 2100 * ms,
-  until: 3900 * ms,
-  messages: {
-    AppendEntries: ({ from, to }) => (to === (from === 'S1' ? 'S2' : 'S3') ? 'heartbeat' : null),
-    RequestVote: ({ to }) => (to === 'S3' ? 'vote for me?' : null),
-    Vote: true,
-  },
-  bands: [{ text: 'election timeout', row: 'S2', from: lastHeartbeat, until: candidacy }],
-  steps: [
-    { at: lastHeartbeat, title: 'S2 is a follower.', text: 'Each heartbeat restarts its election timeout.' },
-    { at: { type: 'crashed' }, title: 'S1 crashes.', text: 'No more heartbeats come.' },
-    {
-      at: candidacy,
-      title: 'S2 is a candidate.',
-      text: 'It starts term 2, votes for itself, and asks the others.',
-    },
-  ],
-  notes: [
-    { at: candidacy, row: 'S2', title: 'Candidate for term 2.', text: 'S2 votes for itself.' },
-    { at: { ...elected, node: 'S2' }, title: 'Leader of term 2.', text: 'Two of three votes.', tone: 'ok' },
-  ],
-  verdict: () => ['S2 is the new leader.', 'Its own vote and S3’s are a majority, so it doesn’t need S1.'],
-  caption:
-    'One silence, one question and one answer replace a leader. Messages between other pairs aren’t drawn.',
-  checks: [{ expect: [run.hasFacts({ 'winner of term 2': 'S2' }), run.hasStatus('ok')] }],
-});
-
 export const votes = picture.quorums({
   controls: { size: control.slider('Servers', [3, 4, 5], { start: 5 }) },
   servers: ['S1', 'S2', 'S3', 'S4', 'S5'],
@@ -74,7 +41,10 @@ export const votes = picture.quorums({
   describe: (server) => (server === 'S1' || server === 'S2' ? { text: 'candidate' } : null),
   verdict({ first, second: other, servers }) {
     if (!first.isQuorum && !other.isQuorum)
-      return ['Nobody leads this term.', 'Half of the votes is no majority, so the servers must try again.'];
+      return [
+        'No server leads this term.',
+        'Half of the votes is no majority, so the servers must try again.',
+      ];
     const [winner, loser, { members }] = first.isQuorum
       ? (['S1', 'S2', other] as const)
       : (['S2', 'S1', first] as const);
@@ -83,8 +53,7 @@ export const votes = picture.quorums({
       `That leaves ${loser} with ${members.length} of ${servers.length} votes.`,
     ];
   },
-  caption:
-    'Press + to move a vote, and try to make both candidates win. There are never enough votes for two majorities.',
+  caption: 'Press + to move a vote, and try to make both candidates win.',
   checks: [
     { expect: [run.counts('quorums', 2)], count: 0 },
     { where: ({ size }) => size !== 4, expect: [run.counts('quorums', 1)] },
@@ -145,9 +114,9 @@ export const savedVote = picture.crashPoint({
     if (hasS2Won) return ['Only S2 leads.', 'S1 finds its vote on disk, and refuses S3.'];
     return hasS3Won
       ? ['Only S3 leads.', 'S2 never got the vote, so S1 can safely give it to S3.']
-      : ['Nobody leads term 2.', 'The vote is saved but never sent. That only costs another election.'];
+      : ['No server leads term 2.', 'The vote is saved but never sent. That only costs another election.'];
   },
-  caption: 'Drag the crash. With the vote on disk before the reply leaves, no position gives two leaders.',
+  caption: 'This is S1’s code. Put the vote on disk, and drag the crash.',
   checks: [
     { at: { place: 'memory', gap: 2 }, expect: [run.violates('election safety')] },
     { at: { place: 'disk', gap: 2 }, expect: [run.hasFacts({ 'winner of term 2': 'S2' })] },
@@ -174,7 +143,7 @@ export const oldLeader = picture.scene({
     AppendEntries: (sent) =>
       sent.from === 'S1' && sent.to === 'S3' && sent.nth !== 7 ? `term ${getTerm(sent)}` : null,
     Appended: (sent) => (isBetween(sent, 'S1', 'S3') ? `no, term ${getTerm(sent)}` : null),
-    RequestVote: ({ to }) => (to === 'S3' ? 'vote for me?' : null),
+    RequestVote: ({ to }) => (to === 'S3' ? 'vote?' : null),
     Vote: true,
   },
   bands: (facts) => getLeaderBands(facts),
@@ -185,10 +154,9 @@ export const oldLeader = picture.scene({
       text: 'S1 doesn’t know about term 2.',
       tone: 'waiting',
     },
-    { at: stepDown, title: 'S1 steps down.', text: 'It has seen a higher term.', tone: 'ok' },
   ],
-  verdict: () => ['The higher term wins.', 'When the network is back, one reply turns S1 into a follower.'],
-  caption: 'S1’s heartbeats carry term 1. They are lost during the partition, and refused after it.',
+  verdict: () => ['S1 steps down.', 'S3’s reply has told it about term 2.'],
+  caption: 'S1’s arrows are heartbeats. The dashed line is the partition.',
   checks: [
     {
       expect: [
@@ -266,7 +234,7 @@ export const clusterSize = picture.curve({
     `With ${formatCount(x, 'server')}, ${spare === 0 ? 'none' : spare} may be down.`,
     `A majority is ${majority}${x % 2 === 0 ? `, so this is no better than ${formatCount(x - 1, 'server')}` : ''}.`,
   ],
-  caption: 'From the formula for a majority, more than half of all servers. Only every second server helps.',
+  caption: 'From the formula for a majority, more than half of all servers.',
   checks: [
     { at: { x: [3, 4] }, expect: [run.counts('spare', 1)] },
     { at: { x: [5, 6] }, expect: [run.counts('spare', 2)] },
@@ -303,11 +271,10 @@ export const preVote = picture.scene({
     { text: 'receives nothing', row: 'S3', from: DEAF_FROM_US },
   ],
   verdict: (facts, _, plain) => [
-    facts.number('interruptions') === 0 ? 'With Pre-Vote, S1 keeps leading.' : 'S1 is deposed in both runs.',
-    `Without it, S3 deposes S1, and drives the term up to ${plain.number('highest term')} within 9 s.`,
+    facts.number('interruptions') === 0 ? 'With Pre-Vote, S1 keeps leading.' : 'S1 steps down in both runs.',
+    `Without it, S3 makes S1 step down, and drives the term up to ${plain.number('highest term')} within 9 s.`,
   ],
-  caption:
-    'S3 can send, but not receive. It can’t win an election, yet in plain Raft its higher term makes the leader step down.',
+  caption: 'S3 never hears a reply, so it can’t win in either run. S2 isn’t drawn.',
   checks: [
     {
       of: 'Plain Raft',

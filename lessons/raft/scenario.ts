@@ -1,4 +1,4 @@
-import { crash, lose, message, ms, type Variant } from '#/course/author';
+import { bothWays, crash, cut, lose, message, ms, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/raft/scenarios/raft';
 
@@ -22,4 +22,8 @@ export const followerDown: Variant = { ...noCrash, script: [crashForGood('S2')] 
 export const s3TimesOutFirst: Variant = {
   ...noCrash,
   script: [...(s3MissesLastHeartbeat.script ?? []), crashForGood('S1')],
+};
+export const followerCutOff: Variant = {
+  ...noCrash,
+  script: [{ at: 2500 * ms, command: cut(bothWays('S3', 'S1', 'S2')) }],
 };

@@ -23,7 +23,7 @@ export const story = defineStory(variants.splitBrain, [
     'Only the leader, A, may book the last table. Each of its heartbeats refills the rings of B and C.',
   ),
   step('The network splits', { type: 'dropped', from: 'A', to: 'B', nth: 2 }, { afterUs: 60 * ms }).caption(
-    'A partition cuts A off. A is still running, but its heartbeats are lost, and B’s ring is running out.',
+    'The network splits. Server A is still running, but its heartbeats are lost, and B’s ring is running out.',
   ),
   step(
     'B takes over',
@@ -49,7 +49,7 @@ export const tasks = [
     knobs: { majority: true },
   },
   {
-    text: 'A booking needs a majority. Crash C as well. Who gets the table?',
+    text: 'Bookings still need a majority. Crash C as well. Who gets the table?',
     answer: 'Nobody: neither side has a majority now.',
     setup: { majority: true },
     commands: [{ verb: 'crash', nodes: ['C'] }],
@@ -67,13 +67,14 @@ export const claims = [
   }),
 ];
 
+const takeover = { type: 'persisted', node: 'B', key: 'leads' } as const;
 const onlyNora = [run.counts('bookings', 1), run.endsWith('nora-books', 'ok')];
 const onlyBob = [run.counts('bookings', 1), run.endsWith('bob-books', 'ok')];
 const both = run.counts('bookings', 2);
 
 export const prediction = ask.predict('two-sides', 'A guest on each side', variants.splitBrain, {
   question:
-    'A partition has cut off the leader, A, and B has taken over. Nora asks A for the last table, and then Bob asks B. Who gets it?',
+    'The leader, A, is cut off, and B has taken over. Nora asks A for the last table, and then Bob asks B. Who gets it?',
   section: 'A partition can give you two leaders',
   hints: ['What does A know about B’s takeover?', 'What does B know about Nora’s booking?'],
   reason: 'A takeover doesn’t stop the old leader. Unless a rule prevents it, each side goes on alone.',
@@ -97,22 +98,23 @@ export const prediction = ask.predict('two-sides', 'A guest on each side', varia
 });
 
 export const quiz = [
-  ask.predict('isolated-follower', 'A follower is cut off', variants.followerCutOffWithMajority, {
+  ask.predict('follower-asked-first', 'Who may still book', variants.followerCutOffWithMajority, {
+    replaces: ['isolated-follower'],
     question:
-      'A leads. Takeovers and bookings need a majority. B is cut off from A and C. Nora asks A for the last table, and then Bob asks B. Who gets a confirmation?',
+      'A leads. Takeovers and bookings need a majority. B is cut off from A and C. Bob asks B for the last table, and then Nora asks A. Who gets a confirmation?',
     section: 'Only one side can have a majority',
     hints: ['Count the running servers on each side. A majority is more than half of all three.'],
     reason: 'At most one side has a majority of all servers, and only that side can book.',
-    pauseBefore: { type: 'invoked', op: 'nora-books' },
+    pauseBefore: { type: 'invoked' },
     options: [
       option('nora', 'Only Nora', onlyNora).because(
         'A and C are two of three. B gets no vote but its own, so it never leads.',
       ),
       option('bob', 'Only Bob', onlyBob)
         .because(
-          'B tries to take over, but it is alone. A takeover, like each booking, needs two of the three servers.',
+          'Bob asks first, but B is alone. Each takeover and each booking needs two of the three servers.',
         )
-        .rightIf('A is cut off instead of B', variants.majority, ['partition', 'script']),
+        .rightIf('A is cut off instead of B', variants.leaderCutOffWithMajority, ['partition', 'script']),
       option('both', 'Both of them', both)
         .because(
           'A majority is counted among all three servers, not among those that answer. A has C, but B is alone.',
@@ -125,23 +127,29 @@ export const quiz = [
         .rightIf('C has also crashed', variants.followerCutOffAndCrash),
     ],
     twin: {
-      difference: 'C has also crashed',
-      variant: variants.followerCutOffAndCrash,
+      difference: 'A is cut off, and C crashes after it has voted',
+      variant: variants.voterCrashes,
+      changes: ['partition', 'script', 'workload'],
       question:
-        'A leads. Takeovers and bookings need a majority. B is cut off, and C has crashed. Nora asks A for the last table, and then Bob asks B. Who gets a confirmation?',
+        'Takeovers and bookings need a majority. The leader, A, is cut off. B asks C for its vote, and C crashes just after it replies. Then Bob asks B for the table. How far does B get?',
+      pauseBefore: { type: 'sent', kind: 'elect' },
+      isScale: true,
       options: [
-        option('nora', 'Only Nora', onlyNora),
-        option('bob', 'Only Bob', onlyBob),
-        option('both', 'Both of them', both),
-        option('neither', 'Neither', run.counts('bookings', 0)),
+        option('follows', 'It never becomes the leader', run.has(takeover, 0)),
+        option('only-leads', 'It leads, but can’t confirm', [
+          run.has(takeover),
+          run.endsWith('bob-books', 'unknown'),
+        ]),
+        option('confirms', 'It leads, and confirms the booking', run.endsWith('bob-books', 'ok')),
       ],
-      key: 'neither',
-      because: 'A and B are each one of three. Even the rightful leader can’t confirm a booking alone.',
+      key: 'only-leads',
+      because:
+        'B and C were two of three, enough for a takeover. But each booking needs a majority again, and now B is alone.',
     },
   }),
   ask.transfer('lease-check', 'Reviewing a job with a lease', {
     question:
-      'Several servers run this job. Each lease has a fencing token: a number that grows with every new lease. The file store accepts every write. Now and then, an old report overwrites a newer one. Which change rules that out?',
+      'Several servers run this job, and each lease has a fencing token. Now and then, an old report overwrites a newer one. Which change rules that out?',
     exhibit: exhibit.code('report-job.ts', [
       "const lease = await lock('report', {",
       '  seconds: 30,',

@@ -17,37 +17,9 @@ const leaderBands = [
   { text: 'leads', tone: 'stored', row: 'A', from: 0 },
   { text: 'leads too', tone: 'stored', row: 'B', from: takeover },
 ] as const;
-const firstLostHeartbeat = ({ from, to, nth }: { from: string; to: string; nth: number }) =>
-  from === 'A' && to === 'B' && nth === 4 ? 'alive' : null;
-
-export const twoLeaders = picture.scene({
-  variant: variants.splitBrain,
-  lanes: ['nora', 'A', 'B', 'bob'],
-  from: second,
-  until: 4000 * ms,
-  messages: { heartbeat: firstLostHeartbeat, book: 'a table?', answer: 'yes' },
-  bands: leaderBands,
-  notes: [
-    { at: takeover, title: 'B takes over.', text: 'It has heard nothing for 1 s.', tone: 'waiting' },
-    {
-      at: { type: 'completed', op: 'nora-books' },
-      title: 'Nora has the table.',
-      text: 'B can’t hear of it.',
-    },
-    {
-      at: { type: 'completed', op: 'bob-books' },
-      title: 'So has Bob.',
-      text: 'B’s copy was still free.',
-      tone: 'harm',
-    },
-  ],
-  verdict: () => ['The table is booked twice.', 'Each side of the partition has its own leader.'],
-  caption: 'No message crosses the partition, the dashed red line. C is on B’s side, and isn’t drawn.',
-  checks: [{ expect: [run.violates(BOOKED_ONCE), run.has({ type: 'crashed' }, 0)] }],
-});
 
 export const sides = picture.quorums({
-  controls: { size: control.slider('Servers', [2, 3, 4, 5], { start: 5 }) },
+  controls: { size: control.slider('Servers', [2, 3, 4, 5], { start: 3 }) },
   servers: ['A', 'B', 'C', 'D', 'E'],
   serverCount: ({ size }) => size,
   groups: [
@@ -64,11 +36,11 @@ export const sides = picture.quorums({
       ];
     return [
       `Only ${first.isQuorum ? 'Nora' : 'Bob'}’s side may book.`,
-      'The other side can count too, and knows that it must wait.',
+      'That leaves less than half of the servers for the other side.',
     ];
   },
   caption:
-    'Press + to move a server across the partition. However you split them, two sides never both have a majority.',
+    'Press + to move a server across the partition. Then try two servers: a pair can’t fail over safely by itself.',
   checks: [
     { expect: [run.counts('quorums', 2)], count: 0 },
     { where: ({ size }) => size === 2, expect: [run.counts('quorums', 0)] },
@@ -84,7 +56,7 @@ export const majority = picture.scene({
   messages: {
     elect: ({ to }) => (to === 'C' ? 'may I lead?' : null),
     vote: true,
-    book: 'a table?',
+    book: 'table?',
     store: ({ to }) => (to === 'C' ? 'store' : null),
     stored: 'ok',
     answer: 'yes',
@@ -105,8 +77,11 @@ export const majority = picture.scene({
       tone: 'ok',
     },
   ],
-  verdict: () => ['Only Bob gets the table.', 'Both servers act as leader, but only B reaches a majority.'],
-  caption: 'A is cut off from B and C, as before. Nora waits, and in the end gets no answer.',
+  verdict: () => [
+    'Only Bob gets the table.',
+    'Both servers believe that they lead, but only B reaches a majority.',
+  ],
+  caption: 'The dashed line is the partition. Nora waits, and in the end gets no answer.',
   checks: [
     {
       expect: [
@@ -197,8 +172,7 @@ const drawFreeze = (
 };
 
 export const pause = drawFreeze('nothing', {
-  caption:
-    'This is A’s code. Drag the freeze: it does harm in only one place, between the check and the booking.',
+  caption: 'This is A’s code. Drag the freeze to another line.',
   checks: [
     { at: { gap: 3 }, expect: [run.violates(BOOKED_ONCE)] },
     { at: { gap: [0, 1, 2, 4] }, expect: [run.hasStatus('ok')] },
@@ -206,8 +180,7 @@ export const pause = drawFreeze('nothing', {
 });
 
 export const fenced = drawFreeze('all tokens', {
-  caption:
-    'The same code with fencing tokens. Server A still doesn’t know that it was replaced, but no freeze books the table twice.',
+  caption: 'The same code with fencing tokens. Can any freeze still do harm?',
   checks: [
     { expect: [run.hasStatus('ok'), run.counts('bookings', 1)] },
     { at: { gap: 3 }, expect: [run.has({ type: 'sent', to: 'A', kind: 'rejected' })] },
@@ -234,7 +207,7 @@ export const reads = picture.scene({
           'The table is booked twice.',
           'Token 1 arrives before token 2, so the storage accepts both bookings.',
         ],
-  caption: 'A’s pause ends just after B has read that the table is free.',
+  caption: 'A wakes up just after B has read that the table is free.',
   checks: [
     { at: { checks: 'write tokens' }, expect: [run.violates(BOOKED_ONCE)] },
     { at: { checks: 'all tokens' }, expect: [run.hasStatus('ok'), run.endsWith('bob-books', 'ok')] },

@@ -25,7 +25,7 @@ export default definePuzzles(
     replaces: ['book-it-twice'],
     title: 'Book one table twice, past a fence',
     rules:
-      'The server with the 3 s lease reads the table, and books it if free. A has just read “free”, and B is next. The storage refuses a booking with a lower token than an earlier booking’s.',
+      'The server with the 3 s lease reads the table, and books it if free. A has just read “free”, and B is next. This storage checks tokens only on bookings, and refuses one lower than the last.',
     concept: 'Fence the reads too',
     hints: [
       'When does the storage learn that token 2 exists?',
@@ -91,6 +91,7 @@ export default definePuzzles(
       'A server takes a lease, reads the table, and books it if free. The storage checks the fencing tokens of bookings. The lab can delay requests, and replace the lock service with an empty one.',
     concept: 'Compare-and-set',
     hints: ['Which token does an empty lock service give out first? Which designs rely on that service?'],
+    isOptional: true,
     scenario,
     variant: fencedWrites,
     choices: [

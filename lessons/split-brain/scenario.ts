@@ -10,14 +10,26 @@ export const majority: Variant = { knobs: { majority: true } };
 export const slowTakeover: Variant = { knobs: { takeover: 5 } };
 
 const aroundB = { at: second, command: cut(bothWays('B', 'A', 'C')) };
-export const followerCutOff: Variant = { knobs: { partition: 0 }, script: [aroundB] };
+const booksAt = (noraUs: number, bobUs: number) => [
+  { id: 'nora-books', at: noraUs, node: 'nora', op: { f: 'book', value: 'Nora' } },
+  { id: 'bob-books', at: bobUs, node: 'bob', op: { f: 'book', value: 'Bob' } },
+];
+const bobFirst = booksAt(3200 * ms, 2500 * ms);
+export const followerCutOff: Variant = { knobs: { partition: 0 }, script: [aroundB], workload: bobFirst };
 export const followerCutOffWithMajority: Variant = {
+  ...followerCutOff,
   knobs: { partition: 0, majority: true },
-  script: [aroundB],
 };
+export const leaderCutOffWithMajority: Variant = { ...majority, workload: bobFirst };
 export const majorityAndCrash: Variant = { ...majority, script: [{ at: 500 * ms, command: crash('C') }] };
 
 export const followerCutOffAndCrash: Variant = {
   ...followerCutOffWithMajority,
   script: [aroundB, { at: second, command: crash('C') }],
+};
+
+/** B takes over with C's vote, and then C crashes. */
+export const voterCrashes: Variant = {
+  knobs: { partition: 5, majority: true },
+  script: [{ at: 2450 * ms, command: crash('C') }],
 };

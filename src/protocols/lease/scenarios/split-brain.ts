@@ -30,7 +30,7 @@ export default defineScenario({
   name: 'split-brain',
   title: 'The last table, and a partition',
   summary:
-    'Three servers each keep a copy of a restaurant’s last table, and A leads. A partition cuts A off for 3.5 s, so B takes over. Nora asks A for the table, and Bob asks B. Messages take 300 ms.',
+    'Three servers each keep a copy of a restaurant’s last table, and A leads. The network cuts server A off for 3.5 s, so B takes over. Nora asks A for the table, and Bob asks B. Messages take 300 ms.',
   seed: 1,
   scene: 'replicas',
   playbackUsPerSecond: 500 * ms,
