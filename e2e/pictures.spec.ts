@@ -138,16 +138,16 @@ test('after client-side navigation, a crash can be dragged and its run opened in
 });
 
 test('a picture opens on its first step, but is prerendered and printed on its last', async ({ page }) => {
-  const release = await openAsleep(page, 'raft');
-  const picture = page.locator('[data-picture=election]');
-  await expect(getVerdict(picture)).toContainText('S2 is the new leader.');
+  const release = await openAsleep(page, 'raft-log');
+  const picture = page.locator('[data-picture=repair]');
+  await expect(getVerdict(picture)).toContainText('Entry 1 matches.');
   release();
   await wake(picture);
-  await expect(getVerdict(picture)).toContainText('S2 is a follower.');
+  await expect(getVerdict(picture)).toContainText('S3 sends entry 3.');
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
-  await expect(getVerdict(picture)).toContainText('S2 is the new leader.');
+  await expect(getVerdict(picture)).toContainText('Entry 1 matches.');
   await page.evaluate(() => dispatchEvent(new Event('afterprint')));
-  await expect(getVerdict(picture)).toContainText('S2 is a follower.');
+  await expect(getVerdict(picture)).toContainText('S3 sends entry 3.');
 });
 
 test('a scene shows a partition between the lanes that it separates', async ({ page }) => {

@@ -99,7 +99,7 @@ export const overlap = picture.quorums({
     if (facts && getProposedValue(facts, 2) === 'Bob')
       return ['Bob hears of no value, and gets the seat.', 'That is safe, because “Ann” was never chosen.'];
     return first.isQuorum
-      ? ['“Ann” is chosen, and Bob finds it.', 'Any two majorities share an acceptor.']
+      ? ['“Ann” is chosen, and Bob finds it.', 'At least one acceptor is in both groups.']
       : ['“Ann” wasn’t chosen, but Bob adopts it.', 'From his side, it might have been.'];
   },
   caption: 'Press + to change the groups, and try to hide a chosen value from Bob.',
@@ -155,10 +155,10 @@ const drawRace = (
       { label: 'Bob', icon: 'server' },
     ],
     steps: {
-      P1: { actor: 0, label: 'prepare #1', word: 'prepare' },
-      A1: { actor: 0, label: 'accept #1', word: 'accept' },
-      P2: { actor: 1, label: 'prepare #2', word: 'prepare' },
-      A2: { actor: 1, label: 'accept #2', word: 'accept' },
+      P1: { actor: 0, label: 'Ann’s #1', word: 'prepare' },
+      A1: { actor: 0, label: 'Ann’s #1', word: 'accept' },
+      P2: { actor: 1, label: 'Bob’s #2', word: 'prepare' },
+      A2: { actor: 1, label: 'Bob’s #2', word: 'accept' },
     },
     start: 'P1 P2 A1 A2',
     stepUs: 300 * ms,

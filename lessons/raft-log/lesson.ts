@@ -20,7 +20,7 @@ export const story = defineStory(variants.storedOnThree, [
     'Alice writes “pizza”',
     { type: 'persisted', node: 'S1', key: 'log', nth: 2 },
     { afterUs: 4 * ms },
-  ).caption('S1 adds Alice’s pizza to its log and sends out copies. But it can’t reach S4 and S5.'),
+  ).caption('S1 adds the pizza to its log, after an empty first entry. Its copies can’t reach S4 and S5.'),
   step('Three of five have stored it', { type: 'sent', kind: 'answer' }, { afterUs: 5 * ms }).caption(
     'Three of five logs have the pizza. That is a majority, so it is committed, and S1 tells Alice.',
   ),
@@ -35,7 +35,7 @@ export const story = defineStory(variants.storedOnThree, [
     'Two servers say no',
     { type: 'sent', kind: 'Vote', from: 'S5', to: 'S4' },
     { afterUs: 4 * ms, pointsAt: ['S2', 'S3', 'S4', 'S5'] },
-  ).caption('Each voter compares S4’s log with its own. S2 and S3 say no, so S4 can’t get three votes.'),
+  ).caption('Each voter compares S4’s log with its own. S2 and S3 say no, so S4 can’t win term 2.'),
   step(
     'S3 leads term 3',
     { type: 'sent', from: 'S3', to: 'S4', kind: 'AppendEntries', message: 2 },
@@ -128,7 +128,7 @@ export const quiz = [
           'Only a leader answers, and it needs three of the five votes. S4 and S5 have two, and no server with “pizza” would vote for them.',
         )
         .rightIf('only S1 crashes, and S2 never got “pizza”', variants.storedOnTwo),
-      option('none', 'No answer, only a timeout', run.endsWith('bob-reads', 'unknown')).because(
+      option('none', 'Only a timeout', run.endsWith('bob-reads', 'unknown')).because(
         'S4 and S5 have two votes of five, so they can’t elect a leader to answer Bob.',
       ),
       option('kept', 'The value “pizza”', run.returns('bob-reads', 'pizza'))
@@ -152,7 +152,7 @@ export const quiz = [
           run.inOrder(s4Restarts, bobIsAnswered),
         ]),
         option('old', '0, which S4 and S5 both have', run.returns('bob-reads', 0)),
-        option('none', 'No answer, only a timeout', run.endsWith('bob-reads', 'unknown')),
+        option('none', 'Only a timeout', run.endsWith('bob-reads', 'unknown')),
       ],
       key: 'later',
       because:
@@ -264,7 +264,7 @@ export const reserve = [
     hints: ['How many servers may lack the entry when the leader replies? How many votes win?'],
     reason: 'Voters can protect a write only if every majority includes a server that has it.',
     options: [
-      answer('outvoted', 'Yes: a server without it can still win.').right(
+      answer('outvoted', 'Yes: a server without it can win.').right(
         'Three servers may lack the write. They can elect one of themselves, which then erases it.',
       ),
       answer('all', 'Yes: it is safe only on all five disks.').wrong(

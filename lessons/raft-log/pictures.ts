@@ -48,6 +48,30 @@ const readLogs =
 const hasWon = (facts: PictureRun | null, node: string) => facts?.find(elected(node)) != null;
 const getOthers = (members: readonly string[]) => SERVERS.filter((name) => !members.includes(name));
 
+const AFTER_REPLIES_US = 445 * ms;
+const aliceIsAnswered = { type: 'sent', from: 'S1', to: 'alice', kind: 'answer' } as const;
+
+export const replication = picture.logs({
+  controls: { reached: control.slider('Followers that S1 reaches', [0, 1, 2, 3, 4], { start: 1 }) },
+  variant: ({ reached }) => ({
+    ...variants.faultFree,
+    script: SERVERS.slice(reached + 1).map((to) => ({ at: 395 * ms, command: cut([{ from: 'S1', to }]) })),
+  }),
+  properties,
+  rows: readLogs(SERVERS),
+  legend,
+  at: AFTER_REPLIES_US,
+  verdict: (facts, { reached }) =>
+    facts.find(aliceIsAnswered)
+      ? ['S1 tells Alice “saved”.', `${reached + 1} of 5 is a majority.`]
+      : ['S1 makes Alice wait.', `${reached + 1} of 5 is no majority.`],
+  caption: 'Each row is one server’s log: S1’s no-op, and then Alice’s write.',
+  checks: [
+    { at: { reached: [0, 1] }, expect: [run.has(aliceIsAnswered, 0)] },
+    { at: { reached: [2, 3, 4] }, expect: [run.has(aliceIsAnswered)] },
+  ],
+});
+
 export const overlap = picture.quorums({
   controls: { compares: control.toggle('Voters compare logs', true) },
   servers: SERVERS,
@@ -128,9 +152,9 @@ export const eitherWay = picture.logs({
     if (winner === 'none') return ['Nothing is promised yet.', 'Choose who wins the next election.'];
     return hasWon(facts, 'S4')
       ? ['Bob reads 0.', 'S2 and S5 elected S4, whose no-op replaced “pizza” on S3.']
-      : ['Bob reads “pizza”.', 'S3 copied it to the others, and committed it along with its no-op.'];
+      : ['Bob reads “pizza”.', 'S3 won term 3, copied its log to the others, and committed it.'];
   },
-  caption: 'Each row is a log. A box with only a term is a no-op.',
+  caption: 'A box with only a term is a new leader’s no-op.',
   checks: [
     { expect: [run.endsWith('alice-writes', 'unknown'), run.hasStatus('ok')] },
     { at: { winner: 'S4' }, expect: [run.returns('bob-reads', 0)] },
@@ -219,7 +243,17 @@ export const olderTerm = picture.logs({
     ],
   }),
   properties,
-  rows: readLogs(SERVERS),
+  rows(view, facts) {
+    const rows = readLogs(SERVERS)(view, facts);
+    return rows.map((row) => {
+      const stored = facts.find(storesPizza(row.label));
+      const server = view.nodes.find(({ id }) => id === row.label);
+      const hasPizza = server && getLog(server).some(({ f }) => f === 'write');
+      return stored && stored.at <= view.at && !hasPizza
+        ? { ...row, icon: 'wrong', note: '“pizza” erased' }
+        : row;
+    });
+  },
   legend,
   steps: [
     {
@@ -230,12 +264,12 @@ export const olderTerm = picture.logs({
     {
       at: crashOfS3,
       title: 'S3 copies “pizza”, and crashes.',
-      text: 'Four servers have it. With the bug, S3 has told Alice “saved”.',
+      text: 'Four servers have it. Only with the bug does S3 tell Alice “saved”.',
     },
     {
       at: elected('S4', 2),
-      title: 'S2 and S5 elect S4.',
-      text: 'Their logs end in term 1, and S4’s ended in term 2.',
+      title: 'S4 is back, and wins term 5.',
+      text: 'Its log ended in term 2, which beats the term 1 of S2 and S5.',
     },
   ],
   verdict: (facts) =>

@@ -138,7 +138,11 @@ export const quiz = [
         run.has(s3Wins, 0),
         run.has({ ...s3Asks, message: 3 }),
       ]).because('Each timeout starts a new term, and in each term S3 gets only its own vote.'),
-      option('waits', 'It stays a follower', run.has({ type: 'sent', from: 'S3', kind: 'RequestVote' }, 0))
+      option(
+        'waits',
+        'It stays a follower, and waits',
+        run.has({ type: 'sent', from: 'S3', kind: 'RequestVote' }, 0),
+      )
         .because(
           'Only the leader’s heartbeats keep a follower quiet, and they have stopped. S3 can’t know that it has no chance.',
         )
@@ -175,7 +179,7 @@ export const quiz = [
       '  - { name: n3, site: west }',
       'available_sites: [east, west, north]',
     ]),
-    section: 'One vote each allows one winner',
+    section: 'Run three or five servers',
     hints: ['For each layout, remove the largest site. Is more than half of the cluster left?'],
     reason:
       'A cluster survives the loss of a site only if the other sites hold a majority. With two sites, that can’t be true for both.',
@@ -206,7 +210,9 @@ export const quiz = [
       answer('old-term', 'Yes, if they lead different terms.').right(
         'A leader that is cut off or paused keeps its role while the others elect a new one. The mailer asks no majority.',
       ),
-      answer('split', 'Yes, if they split the vote.').wrong('After a split vote, neither candidate leads.'),
+      answer('split', 'Yes, if they split the vote in one term.').wrong(
+        'After a split vote, neither candidate leads.',
+      ),
       answer('one-vote', 'No, each server has only one vote.').wrong(
         'A server has one vote in each election, not one vote for ever.',
       ),

@@ -133,7 +133,6 @@ export const quiz = [
       question:
         'Takeovers and bookings need a majority. The leader, A, is cut off. B asks C for its vote, and C crashes just after it replies. Then Bob asks B for the table. How far does B get?',
       pauseBefore: { type: 'sent', kind: 'elect' },
-      isScale: true,
       options: [
         option('follows', 'It never becomes the leader', run.has(takeover, 0)),
         option('only-leads', 'It leads, but can’t confirm', [

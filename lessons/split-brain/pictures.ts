@@ -34,10 +34,7 @@ export const sides = picture.quorums({
         'Neither side may book.',
         'Exactly half isn’t enough, because the other half could say the same.',
       ];
-    return [
-      `Only ${first.isQuorum ? 'Nora' : 'Bob'}’s side may book.`,
-      'That leaves less than half of the servers for the other side.',
-    ];
+    return [`Only ${first.isQuorum ? 'Nora' : 'Bob'}’s side may book.`, 'The other side has less than half.'];
   },
   caption:
     'Press + to move a server across the partition. Then try two servers: a pair can’t fail over safely by itself.',
@@ -81,7 +78,7 @@ export const majority = picture.scene({
     'Only Bob gets the table.',
     'Both servers believe that they lead, but only B reaches a majority.',
   ],
-  caption: 'The dashed line is the partition. Nora waits, and in the end gets no answer.',
+  caption: 'The dashed line is the partition.',
   checks: [
     {
       expect: [

@@ -17,12 +17,12 @@ const oracle: SceneOracle = (run) => {
   const [saved, read] = [findAnswer('alice'), findAnswer('bob')];
   const readValue = read?.observation.as === 'value' ? read.observation.value : null;
   const getLog = ({ durable }: (typeof view.nodes)[number]) => (durable.log ?? []) as readonly Entry[];
-  const skipped = Math.max(0, ...view.nodes.map((node) => getLog(node).length - 4));
+  const skipped = Math.max(0, ...view.nodes.map((node) => getLog(node).length - 3));
 
   const logErrors = view.nodes.map((node) => {
     const shown = marks.flatMap((mark) =>
       mark.type === 'token' && mark.node === node.id && mark.width && mark.text
-        ? `${mark.text} ${mark.glyph === 'pizza'} ${mark.look !== 'outline'}`
+        ? `${mark.text} ${mark.glyph === 'pizza'} ${mark.look === 'solid'}`
         : [],
     );
     const expected = getLog(node)
@@ -31,7 +31,7 @@ const oracle: SceneOracle = (run) => {
         const isCommitted = applied.some(
           (entry) => entry.index === index && entry.term === term && entry.f === f,
         );
-        return `${term} ${f === 'write'} ${isCommitted}`;
+        return `term ${term} ${f === 'write'} ${isCommitted}`;
       });
     return shown.join() !== expected.join() && `the log of ${node.id} shows ${shown}, but is ${expected}`;
   });
