@@ -133,6 +133,20 @@ export function styleMarks({ marks, nodes }: StageModel, focus: readonly string[
     });
 }
 
+/**
+ * Returns a React key for each mark. One without a key of its own is known by its place. By its index, a new mark would
+ * rewrite the elements of all that follow it.
+ */
+function listMarkKeys(marks: readonly PlacedMark[]): readonly string[] {
+  const counts = new Map<string, number>();
+  return marks.map(({ key, type, at }) => {
+    const name = key ?? `${type} ${at}`;
+    const count = counts.get(name) ?? 0;
+    counts.set(name, count + 1);
+    return `${name} ${count}`;
+  });
+}
+
 interface StageDrawingProps {
   model: StageModel;
   /** The nodes that a caption is about. The others are faded. */
@@ -162,6 +176,8 @@ export function StageDrawing({
   const linkShapes = links
     .filter((link) => !link.isQuiet || showsAllLinks || link.delayUs > 0 || isBusy(link))
     .map((link) => drawLink(link, (scene.isIdleLink?.(link.a, link.b, sceneRun) ?? false) && !isBusy(link)));
+  const styledMarks = styleMarks(model, focus);
+  const markKeys = listMarkKeys(styledMarks.map(({ mark }) => mark));
   return (
     <svg className={cx(styles.drawing, className)} viewBox={`0 0 ${size.join(' ')}`} aria-hidden="true">
       <Layer shapes={[...linkShapes, ...cracks.flatMap(drawCrack)]} />
@@ -173,9 +189,9 @@ export function StageDrawing({
           <Layer key={id} shapes={shapes} opacity={isOutOfFocus(id, focus) ? FADED_OPACITY : undefined} />
         );
       })}
-      {styleMarks(model, focus).map(({ mark, opacity }, i) => (
+      {styledMarks.map(({ mark, opacity }, i) => (
         <SvgMark
-          key={mark.key ?? i}
+          key={markKeys[i]}
           mark={mark}
           opacity={mark.key !== undefined && glides?.has(mark.key) ? 0 : opacity}
         />
