@@ -32,15 +32,19 @@ export const useIsomorphicLayoutEffect: typeof useLayoutEffect =
 
 /**
  * Calls `paint` with the cursor's time on each frame of playback, after each seek and after each render.
- * @param isAnimating Calls it on each animation frame, for what moves while the cursor stands still.
+ * @param options.isAnimating Calls it on each animation frame, for what moves while the cursor stands still.
+ * @param options.waitsForFrame During playback, skips the call after a render, which the next frame would paint over.
  */
-export function usePainter(paint: (at: Micros) => void, isAnimating = false): void {
+export function usePainter(
+  paint: (at: Micros) => void,
+  { isAnimating = false, waitsForFrame = false } = {},
+): void {
   const run = useRun();
   const getCursorTime = useDisplayCursor();
   const paintRef = useRef(paint);
   useIsomorphicLayoutEffect(() => {
     paintRef.current = paint;
-    paint(getCursorTime());
+    if (!waitsForFrame || run.store.getState().mode !== 'playing') paint(getCursorTime());
   });
   useIsomorphicLayoutEffect(() => run.onPaint(() => paintRef.current(getCursorTime())), [run, getCursorTime]);
   useIsomorphicLayoutEffect(() => {

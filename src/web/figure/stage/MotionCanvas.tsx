@@ -50,7 +50,7 @@ export function MotionCanvas({ draw, size, scale, isAnimating = false }: MotionC
   const pixels = scale * Math.min(MAX_PIXEL_RATIO, devicePixelRatio);
   const [width, height] = size.map((length) => Math.round(length * pixels));
   const painted = useRef<readonly unknown[]>([]);
-  usePainter((at) => {
+  function paint(at: Micros): void {
     const context = ref.current?.getContext('2d');
     const shapes = draw(at);
     const inputs = [shapes, resolve, width, height];
@@ -61,6 +61,7 @@ export function MotionCanvas({ draw, size, scale, isAnimating = false }: MotionC
     context.lineCap = 'round';
     context.lineJoin = 'round';
     paintShapes(context, shapes, resolve);
-  }, isAnimating);
+  }
+  usePainter(paint, { isAnimating, waitsForFrame: true });
   return <canvas ref={ref} className={styles.canvas} width={width} height={height} />;
 }

@@ -1,0 +1,81 @@
+// @vitest-environment happy-dom
+import { act } from 'react';
+import { createRoot } from 'react-dom/client';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { nodeId } from '#/engine/sim';
+import { loadProtocol } from '#/protocols/load-protocol';
+import { Player } from '#/web/player';
+import { ManualTicker } from '#/web/player/manual-ticker.fixture';
+import { RunProvider } from '../run';
+import { sampleScenario } from '../sample-scenario.fixture';
+import { inject } from './edit-faults';
+import { usePosition } from './use-position';
+
+(globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
+
+const module = await loadProtocol('rpc');
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+/** Plays up to the frame that passes an event. `renders` gets the run's index at each render from the start of play. */
+function playToNextEvent() {
+  const ticker = new ManualTicker();
+  const run = new Player({ scenario: sampleScenario, module, ticker });
+  const getIndex = () => run.store.getState().index;
+  const renders: number[] = [];
+  function Probe() {
+    usePosition();
+    renders.push(getIndex());
+    return null;
+  }
+  const root = createRoot(document.createElement('div'));
+  onTestFinished(() => act(() => root.unmount()));
+  act(() =>
+    root.render(
+      <RunProvider value={run}>
+        <Probe />
+      </RunProvider>,
+    ),
+  );
+  act(() => run.play());
+  renders.length = 0;
+  function passEvent(): void {
+    const startIndex = getIndex();
+    while (ticker.isPending && getIndex() === startIndex) act(() => ticker.next());
+  }
+  passEvent();
+  return { run, ticker, renders, getIndex, passEvent };
+}
+
+test('renders an event of playback after its frame, not within it', () => {
+  const { renders, getIndex } = playToNextEvent();
+  expect(renders).toEqual([]);
+  act(() => void vi.advanceTimersByTime(0));
+  expect(renders).toEqual([getIndex()]);
+});
+
+test('catches up at once when the run is paused', () => {
+  const { run, renders, getIndex } = playToNextEvent();
+  act(() => run.pause());
+  expect(renders).toEqual([getIndex()]);
+});
+
+test('renders a fault at once while the run plays', () => {
+  const { run, renders, getIndex } = playToNextEvent();
+  act(() => inject(run, { verb: 'crash', node: nodeId('payment'), disk: 'kept' }));
+  expect(run.store.getState().mode).toBe('playing');
+  expect(renders).toEqual([getIndex()]);
+});
+
+test('holds back an event that closely follows another, and renders it after a later frame', () => {
+  const { ticker, renders, getIndex, passEvent } = playToNextEvent();
+  const firstIndex = getIndex();
+  act(() => void vi.advanceTimersByTime(0));
+  passEvent();
+  act(() => void vi.advanceTimersByTime(100));
+  expect(renders).toEqual([firstIndex]);
+  act(() => ticker.next(0));
+  act(() => void vi.advanceTimersByTime(0));
+  expect(renders).toEqual([firstIndex, getIndex()]);
+});
