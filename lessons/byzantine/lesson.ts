@@ -21,9 +21,11 @@ export const story = defineStory(variants.aLies, [
     'B and C compare',
     { type: 'delivered', kind: 'order', to: 'C' },
     { afterUs: 2 * ms, asks: 'What will B and C do?', pointsAt: ['C', 'B'] },
-  ).caption('B and C are honest, and tell each other what A said. If the two versions differ, they obey A.'),
+  ).caption(
+    'B and C tell each other what A said. If the two versions differ, that is a tie, and they obey A.',
+  ),
   step('C can’t tell who lies', { type: 'persisted', node: 'C', key: 'pays' }, { pointsAt: ['C'] }).caption(
-    'C hears “don’t” from A, and “pay” via B. Either could be the liar. C obeys A, and doesn’t pay.',
+    'C hears “don’t” from A, and “pay” via B. For all C knows, B is the liar. So C obeys A, and doesn’t pay.',
   ),
   step('B does the opposite', { type: 'persisted', node: 'B', key: 'pays' }, { answers: true }).caption(
     'B has a tie too. It follows the same rule, and pays. One liar has divided two honest servers.',
@@ -34,12 +36,12 @@ export const tasks = [
   { text: 'Watch the story. Can two honest servers catch one liar?' },
   {
     text: 'Turn on **Server D**. What do the honest servers do now?',
-    answer: 'They all pay, because they all vote on the same three versions of what A said.',
+    answer: 'They all pay: each now has three versions of the order, and two of them say “pay”.',
     knobs: { 'fourth-server': true },
   },
   {
     text: 'Draw a line across the link between B and C. Can four servers survive a liar and a broken link?',
-    answer: 'No: the cut is one fault too many, so the honest servers count different votes and disagree.',
+    answer: 'No: C counts B’s silence as a second “don’t”, so the honest servers disagree.',
     setup: { 'fourth-server': true },
     drags: 'line',
     commands: [{ verb: 'cut', nodes: ['B', 'C'] }],
@@ -58,7 +60,7 @@ const expectPaying = (expected: number) => run.counts('paying', expected);
 
 export const prediction = ask.predict('bet', 'A server gives two different orders', variants.aLies, {
   question:
-    'Server A tells B to pay, and C not to pay. Then B and C tell each other what A said. If the order and the report differ, a server does what A told it. What happens?',
+    'Server A tells B to pay, and C not to pay. Then B and C tell each other what A said. If the two versions differ, a server does what A told it. What happens?',
   section: 'B can’t know who lied',
   hints: [
     'What does B know after C’s report?',
@@ -68,9 +70,7 @@ export const prediction = ask.predict('bet', 'A server gives two different order
   reason: 'B and C know that a server is lying. But each of them has to suspect the other as well as A.',
   options: [
     option('caught', 'Neither pays', expectPaying(0))
-      .because(
-        'B can’t convict A and refuse, because the liar may also be C. Only a proof that A said both things would help.',
-      )
+      .because('You can see that A lies, but for all B knows, C is the liar. So B obeys A, and pays.')
       .rightIf('A signs its messages', variants.signedALies),
     option('ordered', 'Both pay', expectPaying(2))
       .because('B and C both obey A, but A told only B to pay.')
@@ -81,51 +81,81 @@ export const prediction = ask.predict('bet', 'A server gives two different order
   ],
 });
 
+/** Checks that this is the only honest server that pays. */
+const expectOnlyPayer = (node: string) => [
+  expectPaying(1),
+  run.has({ type: 'persisted', node, key: 'pays', contains: true }),
+];
+
 export const quiz = [
-  ask.possibilities('who-lied', 'What server B can know', {
-    variant: variants.aLies,
-    pauseBefore: { type: 'invoked' },
+  ask.possibilities('three-versions', 'What server B can know', {
+    replaces: ['who-lied'],
     question:
-      'You are server B. A tells you to pay. Then C reports that A told it not to pay. Messages aren’t signed.',
-    section: 'B can’t know who lied',
-    hints: ['You see only two messages, one from A and one from C. Either may be a lie.'],
-    reason: 'Two messages that differ prove that a server lies. They don’t say which.',
-    node: 'B',
+      'You run server B, which is honest. Exactly one of A, C and D is a liar, and every message arrives in time. This log is all that you can see.',
+    exhibit: exhibit.log('Server B’s log', [
+      'from A  pay',
+      'via C   pay',
+      'via D   don’t',
+      '2 of 3 say pay, so B pays',
+    ]),
+    section: 'A fourth server outvotes the liar',
+    hints: ['Suppose one server is the liar, and the others are honest. What did A tell each server then?'],
+    reason: 'With four servers, the honest servers agree even if they can’t tell who the liar is.',
     items: [
-      possibility('c-lied', 'Could A have told C to pay?', variants.cLies).yes(
-        'If A is honest and C lies, you hear exactly the same.',
+      possibility('a-lied', 'Could A be the liar?').yes(
+        'A may have told D “don’t”, and D passed that on honestly. The odd version needn’t come via the liar.',
       ),
-      possibility(
-        'both-lied',
-        'Could A have told C not to pay, and C have lied about it?',
-        variants.bothLie,
-      ).no('If A and C both lied, C would say that A told it to pay, and you would notice nothing.'),
+      possibility('c-lied', 'Could C be the liar?').no(
+        'Then A and D would both be honest, and the version via D would match the version from A.',
+      ),
+      possibility('c-pays', 'Can you be sure that C pays too?').yes(
+        'C is honest, so it really has “pay” from A. It also has “pay” via you, which makes 2 of 3, whatever D says.',
+      ),
     ],
   }),
-  ask.transfer('shared-key', 'A ledger for three companies', {
+  ask.predict('two-liars', 'Four servers and two liars', variants.twoLiars, {
+    replaces: ['shared-key'],
     question:
-      'One of the three companies may cheat. Messages always arrive on time. What is wrong with this design?',
-    exhibit: exhibit.proposal('Proposal: a shared ledger', [
-      'Each company runs one server. The sender of an order sends it to both other servers, which forward it to each other.',
-      'Every order carries an authentication code, made with one secret key that all three companies have. Two conflicting orders with valid codes prove that the sender cheated.',
-    ]),
-    section: 'Signatures prove who lied',
-    hints: ['Who is able to make a valid code for an order in the sender’s name?'],
-    reason: 'A signature proves who said something only if no other server can make it.',
+      'Two of four servers lie. A says “pay” to B and C, but “don’t” to D. C passes on “pay” to D, but “don’t” to B. B and D are honest, and follow the majority. Which of them pays?',
+    pauseBefore: { type: 'delivered', kind: 'order' },
+    section: 'A fourth server outvotes the liar',
+    hints: ['List the three versions of each honest server. An honest server passes on what A told it.'],
+    reason: 'Four servers outvote one liar. Two liars can give the honest servers different majorities.',
     options: [
-      answer('forge', 'A forwarder can forge an order.').right(
-        'Every company has the key. A conflicting order may come from the sender or from the forwarder, so it proves nothing about the sender.',
+      option('both', 'Both', expectPaying(2))
+        .because(
+          'That holds with one liar. Here B hears C’s lie, and A’s lie via D, so 2 of its 3 versions say “don’t”.',
+        )
+        .rightIf('only C lies', variants.fourCLies),
+      option('only-b', 'Only B', expectOnlyPayer('B'))
+        .because(
+          'A’s own word is only one version of three. B hears “don’t” via C and D, and D hears “pay” via B and C.',
+        )
+        .rightIf('C lies to D instead', variants.bothLieToD),
+      option('only-d', 'Only D', expectOnlyPayer('D')).because(
+        'B hears “don’t” via C and D, and D hears “pay” via B and C. Each does the opposite of what A told it.',
       ),
-      answer('four', 'Even signed orders would need four servers.').wrong(
-        'If messages are on time and each company signs with its own private key, three servers are enough for one liar.',
-      ),
-      answer('vote', 'A majority vote would be safer than codes.').wrong(
-        'A vote doesn’t help: with three servers, a receiver hears two conflicting orders. There is no majority to follow.',
-      ),
-      answer('encrypt', 'The orders must be encrypted too.').wrong(
-        'Encryption hides orders from outsiders. The cheating company is an insider.',
-      ),
+      option('neither', 'Neither', expectPaying(0))
+        .because('A conflict doesn’t stop a server. D hears “pay” via B and C, which is a majority.')
+        .rightIf('A signs its orders, which proves its lie', {
+          knobs: { ...variants.twoLiars.knobs, signed: true },
+        }),
     ],
+    twin: {
+      difference: 'A and B are the liars, and A tells only D to pay',
+      variant: variants.twoLiarsSayPay,
+      changes: ['c-lies', 'workload', 'script'],
+      question:
+        'Two of four servers lie. A says “don’t” to B and C, but “pay” to D. B passes on “pay” to C, but “don’t” to D. C and D are honest, and follow the majority. Which of them pays?',
+      options: [
+        option('both', 'Both', expectPaying(2)),
+        option('only-c', 'Only C', expectOnlyPayer('C')),
+        option('only-d', 'Only D', expectOnlyPayer('D')),
+        option('neither', 'Neither', expectPaying(0)),
+      ],
+      key: 'only-c',
+      because: 'C hears “pay” via B and D, so it pays. D hears “don’t” via B and C, so it doesn’t.',
+    },
   }),
   ask.possibilities('checksum-faults', 'What a checksum catches', {
     question: 'The receiver recomputes the checksum, and drops the message if it differs.',
@@ -148,6 +178,27 @@ export const quiz = [
       ),
       possibility('attacker', 'Does it catch a message that the queue’s operator has forged?').no(
         'The operator can compute a matching checksum too. Detecting that takes a secret key.',
+      ),
+    ],
+  }),
+];
+
+export const reserve = [
+  ask.transfer('nine-companies', 'A ledger for nine companies', {
+    question:
+      'A cheating server may tell different servers different things, and messages aren’t signed. With the best possible protocol, how many cheating companies can this ledger survive?',
+    exhibit: exhibit.proposal('Proposal: a shared ledger', [
+      'Nine companies each run one server. The servers compare what they have heard, and vote on every payment.',
+    ]),
+    section: 'A fourth server outvotes the liar',
+    hints: ['Three servers can’t survive one liar, but four can. What share must be honest?'],
+    reason: 'Surviving f liars takes 3f + 1 servers, so more than two thirds must be honest.',
+    isScale: true,
+    options: [
+      answer('two', '2').right('Two liars take 7 servers, and three would take 10.'),
+      answer('three', '3').wrong('Three of nine is the same share as one of three, where no rule works.'),
+      answer('four', '4').wrong(
+        'A majority is enough against crashes. But a liar can vote differently for each listener.',
       ),
     ],
   }),

@@ -18,18 +18,15 @@ const decides = (node: string) => ({ type: 'persisted', node, key: 'pays' }) as 
 const getDecision = (facts: PictureRun, node: string) =>
   facts.effects<boolean>('pays').find((write) => write.node === node)?.value ? 'pays' : 'doesn’t pay';
 
-/** Draws A's orders, and only the report that the viewer gets. */
-const seenBy = (viewer: string) => ({
-  viewer,
-  visible: [viewer],
-  hidden: ['A', viewer === 'B' ? 'C' : 'B'],
+/** Draws A's orders, and only the report that B gets. */
+const seenByB = {
   messages: {
     order: (sent: Entry) => `to ${'to' in sent ? sent.to : ''}: ${formatOrder(sent)}`,
-    report: (sent: Entry) => ('to' in sent && sent.to === viewer ? `A said ${formatOrder(sent)}` : null),
+    report: (sent: Entry) => ('to' in sent && sent.to === 'B' ? `A said ${formatOrder(sent)}` : null),
   },
   bands: (facts: PictureRun) => [
-    { text: getDecision(facts, viewer), tone: 'stored' as const, from: decides(viewer), isSolid: true },
-    // A run has one lie. The liar's lane marks it, because the message must look the same to the viewer.
+    { text: getDecision(facts, 'B'), tone: 'stored' as const, from: decides('B'), isSolid: true },
+    // A run has one lie. The liar's lane marks it, because the message must look the same to B.
     ...facts
       .effects<string>('lies to')
       .slice(0, 1)
@@ -41,18 +38,19 @@ const seenBy = (viewer: string) => ({
         isSolid: true,
       })),
   ],
-});
+};
 
-const [A_LIES, B_LIES, C_LIES] = ['A lies', 'B lies', 'C lies'];
+const [A_LIES, C_LIES] = ['A lies', 'C lies'];
 
 export const viewOfB = picture.twoWorlds({
-  ...seenBy('B'),
+  ...seenByB,
+  viewer: 'B',
+  visible: ['B'],
+  hidden: ['A', 'C'],
   runs: { [A_LIES]: variants.aLies, [C_LIES]: variants.cLies },
-  outcome: (facts) =>
-    facts.status === 'ok' ? 'A is honest, so B must pay.' : 'B pays, but honest C doesn’t.',
-  verdict: () => ['B hears the same in both runs.', 'It has to pay in run 2, so it also pays in run 1.'],
-  caption:
-    'Switch to what B sees: “pay” from A, and “A said don’t” from C. Either of them could be the liar.',
+  outcome: (facts) => (facts.status === 'ok' ? 'B pays, as honest A said.' : 'B pays, but honest C doesn’t.'),
+  verdict: () => ['B hears the same in both runs.', 'So it does the same in both.'],
+  caption: 'Switch to what B sees, and try to find the liar.',
   checks: [
     { expect: numbers({ paying: 1 }) },
     { of: A_LIES, expect: [run.violates('honest servers agree')] },
@@ -60,27 +58,11 @@ export const viewOfB = picture.twoWorlds({
   ],
 });
 
-export const viewOfC = picture.twoWorlds({
-  ...seenBy('C'),
-  runs: { [A_LIES]: variants.aLies, [B_LIES]: variants.bLies },
-  outcome: (facts) =>
-    facts.status === 'ok' ? 'A is honest, so C must not pay.' : 'C doesn’t pay, but honest B does.',
-  verdict: () => ['C hears the same in both runs.', 'It must not pay in run 2, so it doesn’t pay in run 1.'],
-  caption:
-    'Run 1 is the same run as above, now from C’s side. In run 2, an honest A says “don’t pay” to both.',
-  checks: [
-    { of: A_LIES, expect: [run.violates('honest servers agree')] },
-    { of: B_LIES, expect: [run.satisfies('an honest order is followed'), ...numbers({ paying: 0 })] },
-  ],
-});
-
 function toEntry(order: Order | null | undefined, source: string): LogEntry | null {
   if (!order) return null;
   const detail = order.signature === 'real' ? `signed by A, ${source}` : source;
   if (order.signature === 'forged') return { text: 'forged', detail, tone: 'plain', look: 'hole' };
-  return order.pays
-    ? { text: 'pay', detail, tone: 'stored' }
-    : { text: 'don’t pay', detail, tone: 'waiting' };
+  return order.pays ? { text: 'pay', detail, tone: 'stored' } : { text: 'don’t', detail, tone: 'plain' };
 }
 
 /** One row for each server, and one column for what A is said to have told each of them. */
@@ -117,10 +99,9 @@ export const fourServers = picture.logs({
   rows: (view, facts, values) => getRows(['B', 'C', 'D'], values.liar, view, facts),
   verdict: (_, values) =>
     values.liar === 'A'
-      ? ['B, C and D all pay.', 'Their rows are the same, so they find the same majority.']
+      ? ['B, C and D all pay.', 'Even C pays, although A told it not to.']
       : ['B and D pay, as A said.', 'B hears the truth from A and via D, which outvotes C.'],
-  caption:
-    'Each row is what one server hears. Change the liar: no server has to find out who lied, because the majority is enough.',
+  caption: 'Each row is what one server hears. Change the liar: B’s row stays the same.',
   checks: [
     { expect: [run.hasStatus('ok')] },
     { at: { liar: 'A' }, expect: numbers({ paying: 3 }) },
@@ -153,13 +134,13 @@ const RULES = {
     follow: ['B pays, as A said.', 'It ignores C’s false report.'],
   },
   refuse: {
-    agree: ['B and C agree.', 'Both see a conflict, so neither pays.'],
+    agree: ['B and C agree.', 'Both have a tie, so neither pays.'],
     follow: ['B disobeys an honest A.', 'One false report from C can stop any payment.'],
   },
 } satisfies Record<string, Record<string, Wording>>;
 
 export const rules = picture.grid({
-  rows: { obey: 'In doubt, obey A', refuse: 'In doubt, don’t pay' },
+  rows: { obey: 'In a tie, obey A', refuse: 'In a tie, don’t pay' },
   columns: {
     agree: { label: 'Agree if A lies', property: 'honest servers agree' },
     follow: { label: 'Obey A if C lies', property: 'an honest order is followed' },
@@ -171,10 +152,9 @@ export const rules = picture.grid({
       refuse: { agree: variants.refuseOnConflictALies, follow: variants.refuseOnConflictCLies },
     })[row][column],
   lanes: ['B', 'A', 'C'],
-  messages: seenBy('B').messages,
-  bands: seenBy('B').bands,
+  ...seenByB,
   verdict: (_, { row, column }) => RULES[row][column],
-  caption: 'Pick a cell to see its run. Each rule meets one requirement by breaking the other.',
+  caption: 'Pick a cell to see its run.',
   checks: [
     { at: { row: 'obey', column: 'agree' }, expect: [run.hasStatus('violated')] },
     { at: { row: 'refuse', column: 'follow' }, expect: [run.hasStatus('violated')] },

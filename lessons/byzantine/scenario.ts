@@ -14,22 +14,19 @@ export const aLies: Variant = {};
 export const honest = withLieTo('nobody');
 /** A tells both to pay, and C relays the opposite to B. */
 export const cLies = withLieTo('nobody', { 'c-lies': 'C to B' });
-const noPaymentWorkload: Variant['workload'] = [
-  { id: 'order', at: 5 * ms, node: 'A', op: { f: 'order', value: 'don’t pay' } },
-];
-/** A tells both not to pay, and B relays the opposite to C. */
-export const bLies: Variant = {
-  ...honest,
-  workload: noPaymentWorkload,
-  script: [{ at: 0, command: set('lieutenantLies', 'B to C') }],
-};
-/** A lies to C, and C's own lie turns it back into the truth. */
-export const bothLie = withLieTo('C', { 'c-lies': 'C to B' });
 
 const fourServers = { 'fourth-server': true };
 export const fourALiesToC = withLieTo('C', fourServers);
 export const fourALiesToD = withLieTo('D', fourServers);
 export const fourCLies = withLieTo('nobody', { ...fourServers, 'c-lies': 'C to B' });
+export const twoLiars = withLieTo('D', { ...fourServers, 'c-lies': 'C to B' });
+export const bothLieToD = withLieTo('D', { ...fourServers, 'c-lies': 'C to D' });
+/** A tells only D to pay, and B tells C that it was told to pay too. */
+export const twoLiarsSayPay: Variant = {
+  ...fourALiesToD,
+  workload: [{ id: 'order', at: 5 * ms, node: 'A', op: { f: 'order', value: 'don’t pay' } }],
+  script: [{ at: 0, command: set('lieutenantLies', 'B to C') }],
+};
 
 const signedMessages = { signed: true };
 export const signedALies = withLieTo('C', signedMessages);

@@ -34,14 +34,16 @@ export const story = defineStory(variants.collapse, [
   step(
     'The database is fast again',
     { type: 'command', verb: 'set', nth: 2 },
-    { asks: 'What state is the shop in after 10 s?' },
-  ).caption('The database is fast again, and users still make only 50 calls per second.'),
+    { asks: 'How is the shop doing 10 s from now?' },
+  ).caption(
+    'The database can handle 83 requests per second again, and users still make only 50 calls per second.',
+  ),
   step(
     'Ten seconds later',
     { type: 'sent', kind: 'request', from: 'users', message: 1340 },
     { answers: true },
   ).caption(
-    'Ten seconds later, nothing is broken, and no user gets an answer. The retries alone keep the database overloaded.',
+    'Nothing is broken any more, yet no user gets an answer. The retries alone keep the database overloaded.',
   ),
 ]);
 
@@ -64,8 +66,8 @@ export const tasks = [
     numbers: { 'per cent served now': [0, 5] },
   },
   {
-    text: 'The shop is healthy again. Pull a link. How much delay starts a new outage?',
-    answer: 'Enough for answers to miss their timeout: the callers then give up and retry, which adds load.',
+    text: 'The shop is healthy again. Pull a link. Can a slow network start an outage too?',
+    answer: 'Yes: once answers miss their timeout, the callers give up and retry, which adds load.',
     drags: 'link',
     commands: [{ verb: 'rule' }],
     numbers: { 'per cent served now': [0, 50] },
@@ -89,7 +91,7 @@ export const prediction = ask.predict('recovery', 'After ten slow seconds', vari
   section: 'The outage outlasts its cause',
   hints: [
     'At 16 s, the database’s queue is full. Does a new request get through it within 400 ms?',
-    'What does stock do when a request times out? How many requests does that make per second?',
+    'What does Stock do when a request times out? How many requests does that make per second?',
   ],
   reason: 'A full queue causes timeouts, timeouts cause retries, and retries keep the queue full.',
   options: [
@@ -103,7 +105,7 @@ export const prediction = ask.predict('recovery', 'After ten slow seconds', vari
       .because(
         'The services aren’t stuck. They keep retrying, which gives the database more work than it can handle.',
       )
-      .rightIf('stock crashes', variants.stockCrashes),
+      .rightIf('Stock crashes', variants.stockCrashes),
     option('never', 'Down, database busy', [
       run.measures('goodput', afterSlowdown, { atMost: 0 }),
       run.measures('saturation', afterSlowdown, { node: 'database', atLeast: 0.9 }),
@@ -114,9 +116,9 @@ export const prediction = ask.predict('recovery', 'After ten slow seconds', vari
 export const quiz = [
   ask.predict('tries-per-layer', 'Retries in every service', variants.userTriesTwice, {
     question:
-      'All of the database’s answers get lost. Web, orders and stock each try 3 times for every request that they get. A user tries one call twice. How many requests reach the database?',
+      'All of the database’s answers get lost. Web, Orders and Stock each try 3 times for every request that they get. A user tries one call twice. How many requests reach the database?',
     section: 'Retries multiply',
-    hints: ['Orders calls stock a second time. What does stock do with that request?'],
+    hints: ['Orders calls Stock a second time. What does Stock do with that request?'],
     reason: 'Tries multiply at every layer, and all of them reach the last service.',
     pauseBefore: { type: 'delivered', kind: 'request', to: 'database' },
     isScale: true,
@@ -142,26 +144,24 @@ export const quiz = [
       ),
     ],
     twin: {
-      difference: 'each service tries only twice',
-      variant: variants.allTryTwice,
+      difference: 'each service tries twice, and the user 3 times',
+      variant: variants.withSingleCall({ 'user-retries': 2, retries: 1 }),
+      changes: ['retries', 'user-retries'],
       question:
-        'All of the database’s answers get lost. Web, orders and stock each try twice for every request that they get. A user tries one call twice. How many requests reach the database?',
+        'All of the database’s answers get lost. Web, Orders and Stock each try twice for every request that they get. A user tries one call 3 times. How many requests reach the database?',
       isScale: true,
-      options: [
-        option('sum', '8', expectDatabaseRequests(8)),
-        option('sixteen', '16', expectDatabaseRequests(16)),
-        option('services', '27', expectDatabaseRequests(27)),
-        option('product', '54', expectDatabaseRequests(54)),
-      ],
-      key: 'sixteen',
-      because: 'Four layers each double the requests: 2 × 2 × 2 × 2.',
+      options: [6, 8, 24, 48].map((count) =>
+        option(`requests-${count}`, String(count), expectDatabaseRequests(count)),
+      ),
+      key: 'requests-24',
+      because: 'Each of the user’s 3 tries is doubled by Web, by Orders and by Stock: 3 × 2 × 2 × 2.',
     },
   }),
   ask.transfer('stuck-overload', 'Ending an overload', {
     question:
       'The database is back to its normal capacity of 1,000 queries per second, but the site is still down. Callers time out after 1 s and retry three times. Which action ends the outage?',
     exhibit: exhibit.log('Database metrics, per second', [
-      'time   users  queries  in time',
+      'time   calls  queries  in time',
       '14:00    700      700      700',
       '14:02  slow disk',
       '14:03    700     2800        0',
@@ -191,7 +191,7 @@ export const quiz = [
   ask.possibilities('spare-replicas', 'Losing replicas under load', {
     question:
       'The running replicas share all traffic equally. A replica crashes if it gets more than its capacity. No client retries.',
-    section: 'A dead replica’s load kills the next one',
+    section: 'Repairing the cause isn’t enough',
     hints: ['Divide the traffic by the number of running replicas.'],
     reason:
       'A dead replica’s load moves to the others. Keep spare capacity, and reject excess requests instead of crashing.',

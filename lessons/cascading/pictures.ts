@@ -14,16 +14,13 @@ const TIMEOUT_US = 400 * ms;
 const WORK_US = 150 * ms;
 const BURST_SIZE = 5;
 
-const retries = (values: readonly number[], label = 'Retries') => control.slider(label, values, { start: 2 });
-
-const BEFORE = [1, 6] as const;
 const AFTER = [18, 38] as const;
 const SLOWDOWN = { text: 'database slow', from: 6 * second, until: 16 * second };
 
 /** In requests per second. The fast database works 12 ms on each. */
 const CAPACITY = Math.round(1000 / 12);
 
-/** The three pictures of the whole run share these charts. */
+/** The pictures of the whole run share these charts. */
 const overload = {
   stepUs: second,
   charts: [
@@ -48,39 +45,12 @@ function describeEnd(facts: PictureRun): Wording {
 const isDown = (period: readonly [number, number]) => run.measures('goodput', period, { atMost: 0 });
 const isUp = (period: readonly [number, number]) => run.measures('goodput', period, { atLeast: 45 });
 
-export const staysDown = picture.scene({
-  ...overload,
-  controls: { retries: retries([0, 1, 2]) },
-  variant: ({ retries }) => variants.withRetries(retries),
-  bands: [SLOWDOWN],
-  notes: (facts) => [
-    {
-      at: 18 * second,
-      row: 1,
-      edge: 'above',
-      title: 'The database is fast again',
-      ...(facts.measure('goodput', AFTER) === 0
-        ? { text: 'but retries keep its queue full', tone: 'harm' }
-        : { text: 'and its queue empties', tone: 'ok' }),
-    },
-  ],
-  verdict: describeEnd,
-  caption:
-    'With one or two retries, not one call is answered from 18 s on. Drag to 0: the same slowdown, and the shop is back by 18 s.',
-  checks: [
-    { expect: [isUp(BEFORE)] },
-    { at: { retries: 0 }, expect: [isUp(AFTER)] },
-    { at: { retries: [1, 2] }, expect: [isDown(AFTER)] },
-  ],
-});
-
 export const shedding = picture.scene({
   ...overload,
   variant: variants.loadShedding,
   bands: [SLOWDOWN, { text: 'reject all', tone: 'stored', from: 25 * second, until: 30 * second }],
   verdict: describeEnd,
-  caption:
-    'Web rejects every call from 25 s to 30 s. Afterwards the same users, with the same retries, get at least 45 answers per second.',
+  caption: 'Web rejects every call from 25 s to 30 s. Nothing else changes.',
   checks: [{ expect: [isDown([18, 25]), isUp([31, 38])] }],
 });
 
@@ -135,7 +105,7 @@ export const wastedWork = picture.callTree({
     },
     fromUs: 0,
     moments: (facts) => [
-      { atUs: Number(facts.find(TO_DATABASE)?.at) + TIMEOUT_US, text: 'stock’s first timeout' },
+      { atUs: Number(facts.find(TO_DATABASE)?.at) + TIMEOUT_US, text: 'Stock’s first timeout' },
     ],
     rows: (facts) => [
       {
@@ -172,7 +142,7 @@ export const wastedWork = picture.callTree({
 });
 
 export const multiply = picture.callTree({
-  controls: { retries: retries([0, 1, 2, 3], 'Retries per service') },
+  controls: { retries: control.slider('Retries per service', [0, 1, 2, 3], { start: 2 }) },
   variant: ({ retries }) => variants.withSingleCall({ retries }),
   tree: {
     requests: { type: 'sent', kind: 'request' },
@@ -185,8 +155,7 @@ export const multiply = picture.callTree({
       .join(' × ')} = ${formatCount(facts.count(TO_DATABASE), 'request')}`,
     'for one call from one user.',
   ],
-  caption:
-    'With one retry per service, the database gets 8 requests. With two it gets 27, and with three 64.',
+  caption: 'Each box is one request. See what a single extra retry per service does.',
   checks: [1, 8, 27, 64].map((count, retries) => ({
     at: { retries },
     expect: [run.has(TO_DATABASE, count)],

@@ -4,8 +4,7 @@ export { default } from '#/protocols/cascade/scenarios/cascading';
 
 /** The default: the database is three times slower from 6 s to 16 s, and each service retries twice. */
 export const collapse: Variant = {};
-export const withRetries = (retries: number): Variant => (retries === 2 ? collapse : { knobs: { retries } });
-export const noRetries = withRetries(0);
+export const noRetries: Variant = { knobs: { retries: 0 } };
 export const withBudget: Variant = { knobs: { budget: true } };
 
 /** Long after the slowdown has ended, all load is shed for five seconds. */

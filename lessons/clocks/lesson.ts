@@ -28,10 +28,10 @@ export const story = defineStory(variants.bSlow, [
     { type: 'delivered', kind: 'write', to: 'B' },
     { afterUs: 15 * ms, answers: true },
   ).caption(
-    'B’s slow clock stamps “off” with 380. That is before 420, so B throws it away, and still says “done”.',
+    'B’s slow clock stamps “off” with 380. That is before 420, so B keeps “on”, and still says “done”.',
   ),
   step('The lamp stays on', { type: 'delivered', kind: 'gossip', to: 'A' }).caption(
-    'A follows the same rule. No message was lost and nothing crashed: a slow clock deleted the newest write.',
+    'A gets a copy of “off”, and ignores it too. Nothing crashed: a slow clock deleted the newest write.',
   ),
 ]);
 
@@ -103,48 +103,53 @@ export const prediction = ask.predict('bet', 'B’s clock is slow', variants.bSl
   ],
 });
 
+const expectLost = (count: number) => run.counts('discarded', count);
+const twoRounds = (a: number, b: number) => variants.withRounds(variants.withClocks(a, b), [150, 60]);
+
 export const quiz = [
-  ask.predict('fast-clocks', 'Clocks that are fast', variants.bothFast, {
+  ask.predict('two-wrong-clocks', 'Two wrong clocks', twoRounds(300, 200), {
+    replaces: ['fast-clocks'],
     question:
-      'A’s and B’s clocks are both 100 ms fast. Ann turns the lamp on at A, and 60 ms later off at B. The later timestamp wins. What happens to her “off”?',
+      'A’s clock is 300 ms fast, and B’s 200 ms fast. Twice, Ann writes “on” at A and then “off” at B: first 150 ms apart, then 60 ms apart. The later timestamp wins. Which “off” is lost?',
     section: 'Only the difference between the clocks counts',
-    hints: ['Add each clock’s error to the time of its write. Which timestamp is larger?'],
-    reason: 'A write is lost if the earlier write’s clock is ahead by more than the time between the writes.',
-    pauseBefore: { type: 'delivered', kind: 'write', to: 'B' },
+    hints: ['How far apart are the two clocks? Compare that with the time between “on” and “off”.'],
+    reason: 'A write at the slower clock is lost if the skew is larger than the time between the writes.',
+    pauseBefore: { type: 'delivered', kind: 'write', to: 'A' },
     options: [
-      option('kept', 'It is kept, and she hears “done”', expectLamps('off')).because(
-        'Both clocks are wrong by the same amount, so the order stays: “off” gets 580, and “on” 520.',
+      option('neither', 'Neither of them', expectLost(0))
+        .because(
+          'Both clocks are fast, but B’s is 100 ms slower than A’s. A wait of 60 ms doesn’t make up for that.',
+        )
+        .rightIf('both clocks are 300 ms fast', twoRounds(300, 300)),
+      option('first', 'Only the first', [expectLost(1), ...expectLamps('off')])
+        .because(
+          'The longer wait is the safer one: 150 ms makes up for the skew of 100 ms, and 60 ms doesn’t.',
+        )
+        .neverRight('A skew that is larger than 150 ms is also larger than 60 ms.'),
+      option('second', 'Only the second', [expectLost(1), ...expectLamps('on')]).because(
+        'The skew is 100 ms. That is less than the first wait of 150 ms, but more than the second of 60 ms.',
       ),
-      option('lost', 'It is lost, but she hears “done”', [
-        ...expectLamps('on'),
-        run.endsWith('ann-turns-it-off', 'ok'),
-      ])
+      option('both', 'Both of them', expectLost(2))
         .because(
-          'A wrong clock alone loses nothing. The timestamps are compared only with each other, and B’s 580 beats A’s 520.',
+          'Both clocks are far from the right time, but only 100 ms from each other. A wait of 150 ms makes up for that.',
         )
-        .rightIf('B’s clock is right', variants.aFast),
-      option('refused', 'It is refused, and she gets an error', run.endsWith('ann-turns-it-off', 'failed'))
-        .because(
-          'B can’t know that its clock is wrong. It keeps the larger timestamp, 580 against 520, and always says “done”.',
-        )
-        .neverRight('These replicas say “done” even for a write that they throw away.'),
+        .rightIf('B’s clock is right', twoRounds(300, 0)),
     ],
     twin: {
-      difference: 'B’s clock is right',
-      variant: variants.aFast,
+      difference: 'both clocks are slow, and Ann tries three times',
+      variant: variants.withRounds(variants.withClocks(-200, -300), [180, 80, 60]),
+      changes: ['a-clock', 'b-clock', 'workload'],
       question:
-        'A’s clock is 100 ms fast, but B’s has been corrected. Ann turns the lamp on at A, and 60 ms later off at B. The later timestamp wins. What happens to her “off”?',
+        'A’s clock is 200 ms slow, and B’s 300 ms slow. Three times, Ann writes “on” at A and then “off” at B: 180, 80 and 60 ms apart. The later timestamp wins. How often is “off” lost?',
+      isScale: true,
       options: [
-        option('kept', 'It is kept, and she hears “done”', expectLamps('off')),
-        option('lost', 'It is lost, but she hears “done”', [
-          ...expectLamps('on'),
-          run.endsWith('ann-turns-it-off', 'ok'),
-        ]),
-        option('refused', 'It is refused, and she gets an error', run.endsWith('ann-turns-it-off', 'failed')),
+        option('never', 'Never', expectLost(0)),
+        option('once', 'Once', expectLost(1)),
+        option('twice', 'Twice', expectLost(2)),
+        option('always', 'Three times', expectLost(3)),
       ],
-      key: 'lost',
-      because:
-        'A is 100 ms ahead of B, more than the 60 ms between the writes. “On” gets 520, and “off” only 480.',
+      key: 'twice',
+      because: 'B’s clock is 100 ms slower than A’s. Only the wait of 180 ms makes up for that.',
     },
   }),
   ask.transfer('fast-node', 'Writes after a fast clock', {
@@ -176,7 +181,8 @@ export const quiz = [
       ),
     ],
   }),
-  ask.possibilities('trusted-durations', 'Choosing the right clock', {
+  ask.possibilities('negative-durations', 'Choosing the right clock', {
+    replaces: ['trusted-durations'],
     question:
       '`wall()` reads the local wall clock, which NTP can set forwards or back. `mono()` reads the local monotonic clock, which counts the time since the machine started.',
     section: 'Measure durations with a monotonic clock',
@@ -184,18 +190,18 @@ export const quiz = [
     reason: 'A duration is reliable only if both readings come from the same monotonic clock.',
     exhibit: exhibit.code('timing.ts', [
       '// start and end in the same process',
-      'queryTime = wall() - wallAtStart;',
       'renderTime = mono() - monoAtStart;',
+      'queryTime = wall() - wallAtStart;',
       '',
       '// the job was stamped on another machine',
       'travelTime = mono() - job.monoAtSend;',
     ]),
     items: [
+      possibility('render', 'Can `renderTime` be negative?').no(
+        'Both readings come from a clock that only counts up.',
+      ),
       possibility('query', 'Can `queryTime` be negative?').yes(
         'If the wall clock is set back during the query, the result includes that jump.',
-      ),
-      possibility('render', 'Can `renderTime` be negative?').no(
-        'This monotonic clock only counts up, even when NTP sets the time.',
       ),
       possibility('travel', 'Can `travelTime` be negative?').yes(
         'Each machine’s monotonic clock began to count at another moment, so the difference means nothing.',

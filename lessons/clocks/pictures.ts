@@ -1,5 +1,5 @@
 import { ms, numbers, run, type Variant } from '#/course/author';
-import { control, type PictureRun, picture, type Token, type Wording } from '#/course/author/pictures';
+import { control, type PictureRun, picture, type Token } from '#/course/author/pictures';
 import { type Entry, type EntryOf, getClockReadings, nodeId } from '#/engine/sim';
 import { formatNumber } from '#/engine/text';
 import type { Measurement } from '#/protocols/time/stopwatch';
@@ -17,7 +17,15 @@ function formatOffset(offsetMs: number): string {
   return `${Math.abs(offsetMs)} ms ${offsetMs < 0 ? 'slow' : 'fast'}`;
 }
 
-const twoWrites = {
+const expectLost = [
+  run.violates('no write loses to an older one'),
+  run.hasFacts({ storedValues: ['on', 'on'] }),
+];
+const expectKept = [run.hasStatus('ok'), run.hasFacts({ storedValues: ['off', 'off'] })];
+
+const OFFSETS = [-100, -50, 0, 50, 100];
+
+export const skew = picture.causality({
   lanes: [A, B],
   events: {
     on: { at: receivesWrite('A'), label: '“on”, stamped', stamp: getStamp },
@@ -36,85 +44,21 @@ const twoWrites = {
     get: (_: string, facts: PictureRun): Token =>
       isOffLost(facts) ? { text: 'still on', tone: 'harm' } : { text: 'off', tone: 'ok' },
   },
-} as const;
-
-const expectLost = [
-  run.violates('no write loses to an older one'),
-  run.hasFacts({ storedValues: ['on', 'on'] }),
-];
-const expectKept = [run.hasStatus('ok'), run.hasFacts({ storedValues: ['off', 'off'] })];
-
-const TOO_SLOW = [-100, -90, -80, -70];
-const GOOD_ENOUGH = [-50, -40, -30, -20, -10, 0];
-
-export const slowClock = picture.causality({
-  ...twoWrites,
   controls: {
-    b: control.slider('B’s clock', [...TOO_SLOW, ...GOOD_ENOUGH], { start: -100, format: formatOffset }),
-  },
-  variant: ({ b }) => variants.withClocks(0, b),
-  verdict: ({ run: facts, get }): Wording =>
-    isOffLost(facts)
-      ? [
-          'The lamp stays on.',
-          `“Off” came later, but its timestamp of ${get('off').stamp} loses to ${get('on').stamp}.`,
-        ]
-      : [
-          'The lamp goes off.',
-          `“Off” has the timestamp ${get('off').stamp}, which beats ${get('on').stamp}.`,
-        ],
-  caption:
-    'Drag B’s clock. The writes are 60 ms apart, so “off” is lost as soon as B’s clock is more than 60 ms slow.',
-  checks: [
-    { at: { b: TOO_SLOW }, expect: expectLost },
-    { at: { b: GOOD_ENOUGH }, expect: expectKept },
-  ],
-});
-
-const OFFSETS = [-100, -50, 0, 50, 100];
-
-export const skew = picture.causality({
-  ...twoWrites,
-  controls: {
-    a: control.slider('A’s clock', OFFSETS, { start: -100, format: formatOffset }),
-    b: control.slider('B’s clock', OFFSETS, { start: -100, format: formatOffset }),
+    a: control.slider('A’s clock', OFFSETS, { start: 100, format: formatOffset }),
+    b: control.slider('B’s clock', OFFSETS, { start: 0, format: formatOffset }),
   },
   variant: ({ a, b }) => variants.withClocks(a, b),
   verdict: ({ run: facts }, { a, b }) => [
     isOffLost(facts) ? 'The lamp stays on.' : 'The lamp goes off.',
     a === b
       ? 'The two clocks agree, so the timestamps are in the right order.'
-      : `Compared with A’s clock, B’s is ${formatOffset(b - a)}.`,
+      : `Compared with A’s clock, B’s is ${formatOffset(b - a)}, and the writes are 60 ms apart.`,
   ],
-  caption:
-    'Two equally slow clocks lose nothing. Now make B’s clock right and A’s 100 ms fast: “off” is lost again, at the replica whose clock is right.',
+  caption: 'Can you save “off” without touching A’s clock?',
   checks: [
     { where: ({ a, b }) => a - b > 60, expect: expectLost },
     { where: ({ a, b }) => a - b < 60, expect: expectKept },
-  ],
-});
-
-const [RIGHT, SLOW] = ['B’s clock is right', 'B’s clock is slow'];
-
-export const noError = picture.twoWorlds({
-  viewer: 'Ann',
-  runs: { [RIGHT]: variants.accurateClocks, [SLOW]: variants.bSlow },
-  visible: ['ann'],
-  hidden: ['A', 'B'],
-  messages: { write: ({ to }) => (to === 'A' ? 'on' : 'off'), done: 'done' },
-  bands: (facts) => [
-    isOffLost(facts)
-      ? { text: 'keeps “on”', tone: 'harm', from: receivesWrite('B'), isSolid: true }
-      : { text: 'stores “off”', tone: 'stored', from: receivesWrite('B'), isSolid: true },
-  ],
-  outcome: (facts) => (isOffLost(facts) ? 'The lamp is still on.' : 'The lamp is off.'),
-  verdict: () => ['Ann hears “done” in both runs.', 'In run 2, B has thrown her “off” away.'],
-  caption:
-    'Switch to what Ann sees. She gets the same answers at the same moments, whether her write is kept or not.',
-  checks: [
-    { expect: [run.endsWith('ann-turns-it-off', 'ok'), run.satisfies('replicas agree')] },
-    { of: RIGHT, expect: expectKept },
-    { of: SLOW, expect: expectLost },
   ],
 });
 
@@ -197,7 +141,7 @@ export const stopwatch = picture.scene({
       `By the wall clock, the query took ${String(wallUs / ms).replace('-', '−')} ms.`,
     ];
   },
-  caption: 'The wall clock is corrected during a query of 100 ms. The whole jump ends up in its measurement.',
+  caption: 'The wall clock is corrected halfway through a query of 100 ms.',
   checks: CORRECTIONS.map((back) => ({
     at: { back },
     expect: [run.returns('query', { wallUs: (100 - back) * ms, monotonicUs: 100 * ms })],

@@ -89,7 +89,7 @@ export default definePuzzles(
     replaces: ['keep-the-last-write'],
     title: 'Make Ann’s last write win',
     rules:
-      'Ann writes “on”, hears “done”, and writes “off” 60 ms later. Replicas stamp her writes. The higher stamp wins, and B wins ties. The lab can delay updates, and move each clock by 120 ms.',
+      'Ann writes “on”, hears “done”, and writes “off” 60 ms later. Replicas stamp her writes. The later stamp wins, and B wins ties. The lab can delay updates, and move each clock by 120 ms.',
     concept: 'One replica numbers the writes',
     hints: [
       'A clock can also jump between the two writes.',
@@ -131,7 +131,7 @@ export default definePuzzles(
             now.params({ roundRobin: false }),
           ),
           say(
-            'The clock skew exceeded the {gapMs} ms between the writes. Waiting does work if it outlasts the worst possible skew, here 240 ms (commit wait).',
+            'The clock skew exceeded the {gapMs} ms between the writes. Waiting does work if it outlasts the worst possible skew, here 240 ms.',
             isOffDiscarded,
           ),
         ],
@@ -149,6 +149,6 @@ export default definePuzzles(
       },
     ],
     explanation:
-      'B numbers every write as it arrives, so no clock takes part. But Ann can’t write while B is down. To use both replicas, Ann can carry the number between them (a Lamport clock). Outlasting the worst skew, 240 ms, also works (commit wait).',
+      'B numbers every write as it arrives, so no clock takes part. But Ann can’t write while B is down. To use both replicas, Ann can carry the number between them (a Lamport clock). Waiting longer than the worst skew, 240 ms, also works.',
   },
 );

@@ -18,4 +18,15 @@ export const partitionAccurateClocks: Variant = {
   script: [{ at: 300 * ms, command: cut(bothWays('A', 'B')) }],
 };
 
-export const bothFast = withClocks(100, 100);
+/** Once per gap, half a second apart, Ann turns the lamp on at A, and that many milliseconds later off at B. */
+export const withRounds = (clocks: Variant, gapsMs: readonly number[]): Variant => ({
+  ...clocks,
+  workload: gapsMs.flatMap((gapMs, round) =>
+    ['on', 'off'].map((value, i) => ({
+      id: round === 0 ? `ann-turns-it-${value}` : `ann-turns-it-${value}-${round + 1}`,
+      at: (400 + 500 * round + i * gapMs) * ms,
+      node: 'ann',
+      op: { f: 'write', value },
+    })),
+  ),
+});

@@ -20,7 +20,7 @@ export const story = defineStory(variants.byClock, [
     { type: 'persisted', node: 'payment', nth: 2 },
     { afterUs: 20 * ms },
   ).caption(
-    'The taco too. But each order also carries a blue counter. Payment received 2, so it logged 3 and passes that on.',
+    'The same happens to a taco. But each order also carries a blue counter: Payment received 2, so it logged 3.',
   ),
   step('The counters got it right', { type: 'persisted', node: 'door' }).caption(
     'Follow any arrow, even a red one: the counter always goes up. What if you sort by counter?',
@@ -43,8 +43,7 @@ export const tasks = [
   },
   {
     text: 'Payment’s clock is 150 ms fast, and the log is sorted by clock. Which link must you pull to turn every arrow forwards?',
-    answer:
-      'The link from Payment to the kitchen: the message must take longer than Payment’s clock is ahead.',
+    answer: 'The link from Payment to Kitchen: the message must take longer than Payment’s clock is ahead.',
     setup: { 'payment-clock': 150 },
     drags: 'link',
     commands: [{ verb: 'rule', nodes: ['payment', 'kitchen'] }],
@@ -62,6 +61,7 @@ export const claims = [
 ];
 
 const paymentEndsAt = (counter: number) => run.counts('number of payment', counter);
+const kitchenEndsAt = (counter: number) => run.counts('number of kitchen', counter);
 
 export const prediction = ask.predict('bet', 'A log line from a slow clock', variants.byClock, {
   question:
@@ -93,11 +93,10 @@ export const quiz = [
     section: 'Let the messages carry the order',
     pauseBefore: { type: 'delivered', to: 'payment' },
     hints: [
-      'A new line must sort after the line that caused it, and after Payment’s own lines.',
+      'A new line must sort after the line that caused it, and after its server’s earlier lines.',
       'Payment is at 0, and the taco order brings a 2.',
     ],
-    reason:
-      'A Lamport clock doesn’t count a server’s own lines. It stays ahead of every timestamp that the server has seen.',
+    reason: 'A new line gets the largest timestamp that its server has seen, plus 1.',
     isScale: true,
     options: [
       option('one', '1', paymentEndsAt(1))
@@ -120,22 +119,20 @@ export const quiz = [
         .rightIf('the pizza order arrives late instead', variants.pizzaLate),
     ],
     twin: {
-      difference: 'the pizza order is late, not lost',
+      difference: 'the pizza is late, and the taco is lost after Payment',
       question:
-        'Shop sends a pizza order with timestamp 1, then a taco order with 2. The pizza order arrives last. Payment starts at 0, and logs one line per order. Where does its counter end?',
-      variant: variants.pizzaLate,
-      // By now the taco has visibly overtaken the pizza.
-      pauseBefore: { type: 'delivered', to: 'kitchen' },
+        'Payment gets a taco with timestamp 2, then a pizza with 1. It logs each and passes it on, but only the pizza reaches Kitchen. Both servers start at 0. Which timestamp does Kitchen log?',
+      variant: variants.pizzaLateTacoLost,
       isScale: true,
       options: [
-        option('one', '1', paymentEndsAt(1)),
-        option('two', '2', paymentEndsAt(2)),
-        option('three', '3', paymentEndsAt(3)),
-        option('four', '4', paymentEndsAt(4)),
+        option('one', '1', kitchenEndsAt(1)),
+        option('two', '2', kitchenEndsAt(2)),
+        option('five', '5', kitchenEndsAt(5)),
+        option('six', '6', kitchenEndsAt(6)),
       ],
-      key: 'four',
+      key: 'five',
       because:
-        'The taco takes Payment to 3. The pizza brings only a 1, so Payment keeps its own 3, and adds 1.',
+        'Payment logs the taco with 3, and the pizza with 4. Kitchen jumps from 0 to that 4, and adds 1.',
     },
   }),
   ask.transfer('receive-rule', 'Reviewing a Lamport clock', {
@@ -154,7 +151,7 @@ export const quiz = [
       '  log("received " + m.body);',
       '}',
     ]),
-    section: 'A cause always has the smaller timestamp',
+    section: 'Let the messages carry the order',
     hints: [
       'The next line must come after the sender’s lines, and after this server’s own lines. Try counters of 3 and 9, both ways round.',
     ],
@@ -168,7 +165,7 @@ export const quiz = [
         'A message with a small timestamp would set the counter back. New lines would sort above this server’s older lines.',
       ),
       answer('increment', '`counter = counter + 1`').wrong(
-        'That ignores the sender’s timestamp. A quiet server still stays below a busy one.',
+        'That ignores the sender’s timestamp. A quiet server still has a smaller counter than a busy one.',
       ),
       answer('clock', '`counter = max(counter, Date.now())`').wrong(
         'The order would depend on wall clocks again. A receiver with a slow clock still sorts above the sender.',
@@ -178,7 +175,7 @@ export const quiz = [
   ask.transfer('incident-log', 'What an incident log proves', {
     question:
       'The numbers are Lamport timestamps, and servers affect each other only through messages that carry them. You see only these lines. What do the timestamps prove?',
-    exhibit: exhibit.log('incident.log', ['17  config  new limits loaded', '42  api     out of memory']),
+    exhibit: exhibit.log('incident.log', ['17  config  limits reloaded', '42  api     out of memory']),
     section: 'A smaller timestamp doesn’t prove a cause',
     hints: ['A cause has the smaller timestamp. Does that also work the other way round?'],
     reason:

@@ -69,11 +69,10 @@ export const byCounter = picture.causality({
   messages: { job: (sent) => (getBody(sent).job === 'pizza' ? `carries ${getBody(sent).number}` : null) },
   verdict: ({ run: facts }, { offset }) => [
     `The log says: ${readLog(facts)}.`,
-    `Payment’s clock is ${formatOffset(offset)}, but each server only counts on from the timestamp that it receives.`,
+    `It makes no difference that Payment’s clock is ${formatOffset(offset)}.`,
   ],
   numbers: ({ run: facts }) => ({ paid: getLine(facts.find(logs('payment')) as Entry).number }),
-  caption:
-    'The same three lines, with Lamport timestamps. Drag Payment’s clock as far as you like: no timestamp changes.',
+  caption: 'The same three lines, with Lamport timestamps. Every counter starts at 0.',
   checks: [{ expect: [run.hasStatus('ok'), ...numbers({ misplaced: 0, paid: 2 })] }],
 });
 

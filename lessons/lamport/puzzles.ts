@@ -15,10 +15,10 @@ export default definePuzzles(
     id: 'count-to-six',
     title: 'Make Kitchen count to 6',
     rules:
-      'Two orders go from Shop to Payment to Kitchen. Each message carries its sender’s counter. The receiver takes the larger of that number and its own counter, adds 1, and logs a line.',
+      'Two orders go from Shop to Payment to Kitchen. Each carries its sender’s counter. The receiver logs one line per order, with a Lamport timestamp. You choose which order arrives first.',
     concept: 'Lamport timestamp',
     hints: [
-      'A counter never goes back. What happens if a small number arrives after a large number?',
+      'The receiver takes the larger counter, and adds 1. What happens if a small counter arrives after a large one?',
       'One order can overtake the other, and there are two links on which that can happen.',
     ],
     scenario: withoutDoor,
@@ -57,9 +57,9 @@ export default definePuzzles(
   {
     kind: 'break',
     id: 'door-four',
-    title: 'Give the door’s line the number 4',
+    title: 'Give Door’s line the timestamp 4',
     rules:
-      'Each log line gets the largest number that its server has seen, plus 1. After both orders are cooked, a guest opens Door, which logs a line. Kitchen can send Door its counter once.',
+      'Each log line gets the largest timestamp that its server has seen, plus 1. After both orders are cooked, a guest arrives, and Door logs “opened”. Kitchen can send Door its counter once.',
     concept: 'Concurrent events',
     hints: [
       'Door knows only what a message tells it. Which number must Door receive, to log a 4?',
@@ -82,7 +82,7 @@ export default definePuzzles(
         { id: 'send', label: 'Send Kitchen’s counter', commands: [invoke('kitchen', 'notify', 'door')] },
       ],
     },
-    goals: [say('“opened” has the number 4', run.counts('number of door', 4))],
+    goals: [say('“opened” has the timestamp 4', run.counts('number of door', 4))],
     outcomes: [
       {
         when: [run.counts('number of door', 4)],

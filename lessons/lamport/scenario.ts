@@ -10,6 +10,7 @@ export const byLamportTimestamp: Variant = { knobs: { sort: 'number' } };
 
 const pizzaOrder = message('shop', 'payment', 'job');
 const tacoOrder = { ...pizzaOrder, nth: 2 };
+const delayPizza = inFlight(delay(pizzaOrder, 600 * ms), 20 * ms);
 
 export const pizzaLostByClock: Variant = { script: [lose(pizzaOrder, 20 * ms)] };
 export const pizzaLost: Variant = { ...byLamportTimestamp, ...pizzaLostByClock };
@@ -17,7 +18,12 @@ export const tacoLost: Variant = { ...byLamportTimestamp, script: [lose(tacoOrde
 /** The taco overtakes the pizza. */
 export const pizzaLate: Variant = {
   ...byLamportTimestamp,
-  script: [inFlight(delay(pizzaOrder, 600 * ms), 20 * ms)],
+  script: [delayPizza],
+};
+/** The taco overtakes the pizza, and is then lost on its way to Kitchen. */
+export const pizzaLateTacoLost: Variant = {
+  ...byLamportTimestamp,
+  script: [delayPizza, lose(message('payment', 'kitchen', 'job'), 20 * ms)],
 };
 
 export const accurateClocks: Variant = { knobs: { 'payment-clock': 0 } };

@@ -7,7 +7,7 @@ const monitorVerdict = (peer: string, status: 'dead' | 'back') =>
 /** Three different faults look the same, and two servers that were declared dead come back. */
 export const story = defineStory(variants.threeFaults, [
   step('All three answer', { type: 'sent', kind: 'answer', from: 'C', nth: 2 }, { afterUs: 95 * ms }).caption(
-    'Every half second, the monitor asks: are you there? These heartbeats are all that it knows about the servers.',
+    'Every half second, the monitor asks: are you there? The answers, called heartbeats, are all that it knows.',
   ),
   step(
     'Three faults at once',
@@ -91,9 +91,9 @@ export const claims = [
 ];
 
 export const quiz = [
-  ask.predict('bet', 'A short crash and a long pause', variants.quickRestart, {
+  ask.predict('bet', 'A crash that doesn’t last', variants.quickRestart, {
     question:
-      'The monitor asks every 0.5 s, and declares a server dead after 4 missed answers in a row. A crashes, and restarts after 1 s. B pauses for 4 s. C is cut off for 1 s. Which are declared dead?',
+      'The monitor asks every 0.5 s, and declares a server dead after 4 missed answers in a row. A crashes, and restarts after 1 s. B pauses for 4 s. C is cut off for 1 s. Which are ever declared dead?',
     pauseBefore: { type: 'crashed' },
     section: 'You can only choose how long to wait',
     hints: [
@@ -121,24 +121,25 @@ export const quiz = [
         .rightIf('each fault lasts at least 4 s', variants.threeFaults, ['down', 'unplugged']),
     ],
     twin: {
-      difference: 'A needs 4 s to restart',
-      variant: variants.slowRestart,
+      difference: 'A needs 3 s to restart, and the limit is 10 missed answers',
+      variant: { knobs: { down: 3, unplugged: 1, limit: 10 } },
+      changes: ['down', 'limit'],
       question:
-        'The monitor asks every 0.5 s, and declares a server dead after 4 missed answers in a row. A crashes, and restarts after 4 s. B pauses for 4 s. C is cut off for 1 s. Which are declared dead?',
+        'The monitor asks every 0.5 s, and declares a server dead after 10 missed answers in a row. A crashes, and restarts after 3 s. B pauses for 4 s. C is cut off for 1 s. Which are ever declared dead?',
       options: [
+        option('none', 'None of them', expectDeclaredDead()),
         option('only-a', 'Only A', expectDeclaredDead('A')),
-        option('only-b', 'Only B', expectDeclaredDead('B')),
         option('a-and-b', 'A and B', expectDeclaredDead('A', 'B')),
         option('all', 'All three', expectDeclaredDead('A', 'B', 'C')),
       ],
-      key: 'a-and-b',
+      key: 'none',
       because:
-        'A and B are each silent for more than 2 s, and C isn’t. Only the length of a silence counts, never its cause.',
+        'Ten missed answers take about 5 s, and every server is back before that, even the one that crashed.',
     },
   }),
   ask.transfer('shared-health-check', 'Reviewing a health check', {
     question:
-      'Twenty servers share one database. A supervisor calls this handler every 5 s, and restarts a server after three errors in a row. Queries fail for 30 s during a database failover. What happens?',
+      'Twenty servers share one database. A monitor calls this handler every 5 s, and restarts a server after three errors in a row. Queries fail for 30 s during a database failover. What happens?',
     exhibit: exhibit.code('health.ts', [
       "app.get('/health', async (req, res) => {",
       '  try {',
@@ -158,13 +159,13 @@ export const quiz = [
         'Every server fails about six checks in a row. The restarts don’t repair the database, and they also stop requests that didn’t need it.',
       ),
       answer('none', 'It restarts none, as they still reply.').wrong(
-        'The servers do reply, but with an error, and the supervisor counts errors. It can’t see that the fault is elsewhere.',
+        'The servers do reply, but with an error, and the monitor counts errors. It can’t see that the fault is elsewhere.',
       ),
       answer('busy', 'It restarts the servers with open queries.').wrong(
-        'The check runs its own query on every server, so idle servers fail it too.',
+        'The monitor doesn’t see the customers’ queries. It sees only what this handler returns.',
       ),
       answer('one', 'It restarts one server, then waits.').wrong(
-        'Nothing here limits the number of restarts. Such a limit would be a useful protection.',
+        'That would be a useful protection, but this monitor judges each server separately.',
       ),
     ],
   }),

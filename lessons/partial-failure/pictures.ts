@@ -29,8 +29,7 @@ export const silence = picture.twoWorlds({
   outcome: (facts) => (facts.number('falseAlarms') > 0 ? 'B is alive: a false alarm.' : 'B is really dead.'),
   properties: ['only crashed servers are declared dead'],
   verdict: () => ['The same silence, and the same verdict.', 'It is right in only one of the two runs.'],
-  caption:
-    'Each “?” asks: are you there? In both runs, the monitor misses four answers and declares B dead. Switch to what it sees, and try to tell the runs apart.',
+  caption: 'Each “?” asks: are you there? Switch to what the monitor sees, and try to tell the runs apart.',
   checks: [
     { of: CRASHED, expect: numbers({ dead: 1, falseAlarms: 0 }) },
     { at: { cause: 'pause' }, of: PAUSED, expect: numbers({ dead: 0, falseAlarms: 1 }) },
@@ -81,8 +80,7 @@ export const patience = picture.callTree({
       ? 'B and C are declared dead in the same moment, although they are alive.'
       : 'B and C are back before the limit, so there is no false alarm.',
   ],
-  caption:
-    'Drag the limit: all three verdicts move together. At 10 missed answers, the false alarms are gone, but the real crash takes 4.9 s to notice.',
+  caption: 'B and C recover after 4 s. Drag the limit: all three verdicts move together.',
   checks: [
     { at: { limit: [1, 4, 7] }, expect: numbers({ falseAlarms: 2 }) },
     { at: { limit: 10 }, expect: numbers({ falseAlarms: 0, detectionSeconds: 4.9 }) },
@@ -151,6 +149,6 @@ export const comesBack = picture.scene({
     },
   ],
   verdict: () => ['B answers as if nothing had happened.', 'Declaring a server dead doesn’t stop it.'],
-  caption: 'B is paused for 4 s, is declared dead, and comes back. The questions in between aren’t drawn.',
+  caption: 'The questions during B’s pause of 4 s aren’t drawn.',
   checks: [{ expect: [...numbers({ falseAlarms: 1 }), run.has(BACK)] }],
 });

@@ -24,6 +24,109 @@ const isFoundLate = not(run.counts('detectionSeconds', { atMost: 4 }), run.count
 
 export default definePuzzles(
   {
+    kind: 'defend',
+    id: 'slow-or-dead',
+    replaces: ['tune-the-monitor'],
+    title: 'Find the crash, with no false alarm',
+    rules:
+      'A healthy server may pause for 2 s, or the network may lose 3 of its answers in a row. The monitor must not declare that server dead. But it must find a real crash within 4 s.',
+    concept: 'Detection time or accuracy',
+    hints: [
+      'Multiply your two choices. That is about how long a server can be silent before it is declared dead.',
+      'Lost answers are counted, not timed. Asking less often doesn’t help against them.',
+    ],
+    scenario: { ...scenario, stop: { atUs: 7 * second }, playbackUsPerSecond: second },
+    variant: { knobs: { down: 0, frozen: 0, unplugged: 0 } },
+    choices: [
+      {
+        label: 'The monitor asks every',
+        options: [1000, 500].map((intervalMs) => ({
+          id: `every-${intervalMs}`,
+          label: `${intervalMs / 1000} s`,
+          variant: { params: { intervalUs: intervalMs * ms } },
+        })),
+      },
+      {
+        label: 'Missed answers until “dead”',
+        options: [2, 3, 6].map((limit) => ({
+          id: `limit-${limit}`,
+          label: `${limit}`,
+          variant: { knobs: { limit } },
+        })),
+      },
+    ],
+    trials: [
+      {
+        title: 'B pauses',
+        variant: { knobs: { frozen: 2 } },
+        outcomes: [
+          {
+            when: [hasFalseAlarm],
+            text: 'B only paused, but is “dead”',
+            status: 'degraded',
+            reaction: { person: 'On call', mood: 'upset', says: 'You woke me for a pause?' },
+          },
+          { when: [not(hasFalseAlarm)], text: 'B paused: no false alarm', status: 'ok' },
+        ],
+        failures: [
+          say(
+            'False alarm: B only paused, but 2 s was long enough to miss {limit} answers in a row.',
+            hasFalseAlarm,
+          ),
+        ],
+        success: 'B answered again before the monitor reached its limit.',
+      },
+      {
+        title: 'Answers lost',
+        variant: { script: [2, 3, 4].map((nth) => lose(message('C', 'monitor', 'answer', nth), 95 * ms)) },
+        outcomes: [
+          {
+            when: [hasFalseAlarm],
+            text: 'C is running, but “dead”',
+            status: 'degraded',
+            reaction: { person: 'On call', mood: 'upset', says: 'Only its answers were lost!' },
+          },
+          { when: [not(hasFalseAlarm)], text: '3 answers lost: no false alarm', status: 'ok' },
+        ],
+        failures: [
+          say(
+            'False alarm: C answered every question. But 3 answers got lost, and your limit is {limit}.',
+            hasFalseAlarm,
+          ),
+        ],
+        success: 'Three lost answers stayed below the limit.',
+      },
+      {
+        title: 'A crashes',
+        variant: { knobs: { down: 60 } },
+        outcomes: [
+          {
+            when: [isFoundLate],
+            text: 'Crash found only after {detectionSeconds} s',
+            status: 'degraded',
+            unit: '# s',
+            reaction: { person: 'On call', mood: 'upset', says: 'We waited for too many misses!' },
+          },
+          {
+            when: [not(isFoundLate)],
+            text: 'The crash was found in {detectionSeconds} s',
+            status: 'ok',
+            reaction: { person: 'On call', mood: 'pleased', says: 'This alarm is real.' },
+          },
+        ],
+        failures: [
+          say(
+            'Too slow: the monitor needed {detectionSeconds} s to count {limit} missed answers.',
+            isFoundLate,
+          ),
+        ],
+        success: 'The monitor found the crash within 4 s.',
+      },
+    ],
+    explanation:
+      'Six missed answers take about 3 s: longer than the pause, and more than 3 losses. But a pause of 4 s would still cause a false alarm. No setting tells slow from dead, so plan for a “dead” server to come back.',
+  },
+  {
     kind: 'break',
     id: 'wrong-verdicts',
     title: 'Make both verdicts wrong',
@@ -117,108 +220,5 @@ export default definePuzzles(
         hasAnsweredLast('A'),
       ),
     ],
-  },
-  {
-    kind: 'defend',
-    id: 'slow-or-dead',
-    replaces: ['tune-the-monitor'],
-    title: 'Find the crash, with no false alarm',
-    rules:
-      'A healthy server may pause for 2 s, or the network may lose 3 of its answers in a row. The monitor must not call that server dead. But it must find a real crash within 4 s.',
-    concept: 'Detection time or accuracy',
-    hints: [
-      'Multiply your two choices. That is about how long a server can be silent before it is called dead.',
-      'Lost answers are counted, not timed. Asking less often doesn’t help against them.',
-    ],
-    scenario: { ...scenario, stop: { atUs: 7 * second }, playbackUsPerSecond: second },
-    variant: { knobs: { down: 0, frozen: 0, unplugged: 0 } },
-    choices: [
-      {
-        label: 'The monitor asks every',
-        options: [1000, 500].map((intervalMs) => ({
-          id: `every-${intervalMs}`,
-          label: `${intervalMs / 1000} s`,
-          variant: { params: { intervalUs: intervalMs * ms } },
-        })),
-      },
-      {
-        label: 'Missed answers until “dead”',
-        options: [2, 3, 6].map((limit) => ({
-          id: `limit-${limit}`,
-          label: `${limit}`,
-          variant: { knobs: { limit } },
-        })),
-      },
-    ],
-    trials: [
-      {
-        title: 'B pauses',
-        variant: { knobs: { frozen: 2 } },
-        outcomes: [
-          {
-            when: [hasFalseAlarm],
-            text: 'B only paused, but is “dead”',
-            status: 'degraded',
-            reaction: { person: 'On call', mood: 'upset', says: 'You woke me for a pause?' },
-          },
-          { when: [not(hasFalseAlarm)], text: 'B paused: no false alarm', status: 'ok' },
-        ],
-        failures: [
-          say(
-            'False alarm: B only paused, but 2 s was long enough to miss {limit} answers in a row.',
-            hasFalseAlarm,
-          ),
-        ],
-        success: 'B answered again before the monitor reached its limit.',
-      },
-      {
-        title: 'Answers lost',
-        variant: { script: [2, 3, 4].map((nth) => lose(message('C', 'monitor', 'answer', nth), 95 * ms)) },
-        outcomes: [
-          {
-            when: [hasFalseAlarm],
-            text: 'C is running, but “dead”',
-            status: 'degraded',
-            reaction: { person: 'On call', mood: 'upset', says: 'Only its answers were lost!' },
-          },
-          { when: [not(hasFalseAlarm)], text: '3 answers lost: no false alarm', status: 'ok' },
-        ],
-        failures: [
-          say(
-            'False alarm: C answered every question. But 3 answers got lost, and your limit is {limit}.',
-            hasFalseAlarm,
-          ),
-        ],
-        success: 'Three lost answers stayed below the limit.',
-      },
-      {
-        title: 'A crashes',
-        variant: { knobs: { down: 60 } },
-        outcomes: [
-          {
-            when: [isFoundLate],
-            text: 'Crash found only after {detectionSeconds} s',
-            status: 'degraded',
-            unit: '# s',
-            reaction: { person: 'On call', mood: 'upset', says: 'We waited for too many misses!' },
-          },
-          {
-            when: [not(isFoundLate)],
-            text: 'The crash was found in {detectionSeconds} s',
-            status: 'ok',
-            reaction: { person: 'On call', mood: 'pleased', says: 'This alarm is real.' },
-          },
-        ],
-        failures: [
-          say(
-            'Too slow: the monitor needed {detectionSeconds} s to count {limit} missed answers.',
-            isFoundLate,
-          ),
-        ],
-        success: 'The monitor found the crash within 4 s.',
-      },
-    ],
-    explanation:
-      'Six missed answers take about 3 s: longer than the pause, and more than 3 losses. But a pause of 4 s would still cause a false alarm. No setting tells slow from dead, so plan for a “dead” server to come back.',
   },
 );

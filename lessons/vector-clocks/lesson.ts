@@ -24,14 +24,14 @@ export const story = defineStory(variants.singleCounter, [
     'Bob chooses sushi',
     { type: 'persisted', node: 'B' },
     { afterUs: 8 * ms, asks: 'What will the phones show in the end?' },
-  ).caption('Bob hasn’t seen pizza yet, so his sushi gets v1 too.'),
+  ).caption(
+    'Bob hasn’t seen pizza yet, so his sushi gets v1 too. Phones break a tie by name: Bob beats Ann.',
+  ),
   step(
     'Two plans are v1',
     { type: 'delivered', kind: 'replicate', to: 'B' },
     { afterUs: 12 * ms, pointsAt: ['B'] },
-  ).caption(
-    'Pizza has reached Bob’s phone, and it is a tie. In a tie, the name that is later in the alphabet wins.',
-  ),
+  ).caption('Pizza has reached Bob’s phone. It is a tie, so the phone keeps sushi, and tells Bob nothing.'),
   step(
     'Pizza disappears',
     { type: 'persisted', node: 'A', nth: 2 },
@@ -88,7 +88,7 @@ export const claims = [
 
 export const prediction = ask.predict('bet', 'Two plans, 50 ms apart', variants.singleCounter, {
   question:
-    'Ann chooses pizza, and Bob chooses sushi before he sees it. Each plan has one version number, and the highest wins. What will the phones show in the end?',
+    'Ann chooses pizza, and Bob chooses sushi before he sees it. The highest version number wins, and in a tie, Bob beats Ann. What will the phones show in the end?',
   section: 'One number can’t say what Bob had seen',
   hints: [
     'Which version does each plan get?',
@@ -97,13 +97,13 @@ export const prediction = ask.predict('bet', 'Two plans, 50 ms apart', variants.
   ],
   reason: 'One number always picks a winner, so it can’t show a conflict.',
   options: [
-    option('one', 'One plan', numbers({ plans: 1 })).because(
+    option('one', 'Only sushi', numbers({ plans: 1 })).because(
       'Every phone breaks the tie in the same way. Pizza is lost, and nobody is told.',
     ),
     option('both', 'Both plans', numbers({ plans: 2 }))
       .because('With one number, a phone always picks a winner and drops the other plan.')
       .rightIf('each phone has a counter of its own', variants.vectorClocks),
-    option('apart', 'Different plans', run.violates('the phones agree'))
+    option('apart', 'Each its own plan', run.violates('the phones agree'))
       .because(
         'The phones don’t end up with different plans: they exchange every change, and all pick the same winner.',
       )
@@ -113,15 +113,16 @@ export const prediction = ask.predict('bet', 'Two plans, 50 ms apart', variants.
 
 /** The first thing that Ann's phone stores is her own pizza. */
 const annStores = { type: 'persisted', node: 'A' } as const;
+const expectPlans = (...agreedPlans: string[]) => run.hasFacts({ agreedPlans });
 
 export const quiz = [
-  ask.predict('slow-update', 'A much later choice', variants.withPizzaDelayedTo('B'), {
+  ask.predict('slow-update', 'A slow update', variants.withPizzaDelayedTo('B'), {
     question:
       'The phones use version vectors. Ann chooses pizza, and Bob chooses sushi 300 ms later. Messages take 100 ms, but Ann’s update to Bob takes 600 ms. What does Ann’s phone keep?',
     section: 'A version says what its author had seen',
     pauseBefore: { type: 'invoked', node: 'bob' },
     hints: [
-      'Which counters has Bob’s phone seen when he chooses?',
+      'Which plans has each person seen when they choose?',
       'Pizza is A1. Does the version of sushi include A1?',
     ],
     reason: 'A change replaces what its author had seen. How much later it was made doesn’t matter.',
@@ -144,50 +145,31 @@ export const quiz = [
       ),
     ],
     twin: {
-      difference: 'the update to Cem is the slow one',
+      difference: 'Cem also chooses, after he has seen only pizza',
       question:
-        'The phones use version vectors. Ann chooses pizza, and Bob chooses sushi 300 ms later. Messages take 100 ms, but Ann’s update to Cem takes 600 ms. What does Ann’s phone keep?',
-      variant: variants.withPizzaDelayedTo('C'),
+        'The phones use version vectors. Ann chooses pizza. Later Bob, who has seen nothing, chooses sushi. Last, Cem, who has seen only pizza, chooses tacos. What does Ann’s phone keep in the end?',
+      variant: variants.cemSeesOnlyPizza,
       options: [
-        option('sushi', 'Only sushi', [run.counts('plans', 1), run.has(annStores, { atLeast: 2 })]),
-        option('pizza', 'Only pizza', run.has(annStores, { atMost: 1 })),
-        option('both', 'Both plans', run.counts('plans', 2)),
+        option('tacos', 'Only tacos', expectPlans('tacos')),
+        option('pizza', 'Only pizza', expectPlans('pizza')),
+        option('sushi-and-tacos', 'Sushi and tacos', expectPlans('sushi', 'tacos')),
+        option('all', 'Pizza, sushi and tacos', run.counts('plans', 3)),
       ],
-      key: 'sushi',
+      key: 'sushi-and-tacos',
       because:
-        'Bob had seen pizza, so sushi gets A1 B1, which dominates A1. What Cem has seen plays no part.',
+        'Tacos get A1 C1, which dominates pizza’s A1. No other version has sushi’s B1, so sushi stays.',
     },
   }),
-  ask.fillClocks('stamp-events', 'Stamp each event', {
-    question: 'Give each event its vector clock. Sends and receives count too. A missing counter is 0.',
-    section: 'The same counters work for every event',
-    hints: [
-      'Follow the lines and arrows backwards. How many events of each person can you reach? Count this event too.',
-      'A receiver takes the larger value of each counter. Every event adds 1 to its owner’s counter.',
-    ],
-    reason:
-      'A vector clock counts the events that led to an event. Nothing leads from r to Bob or Cem, so their clocks still say A1.',
-    clock: 'vector',
-    nodes: ['Ann', 'Bob', 'Cem'],
-    events: [
-      { id: 'p', node: 'Ann', kind: 'send', message: 'm' },
-      { id: 'q', node: 'Bob', kind: 'receive', message: 'm' },
-      { id: 'r', node: 'Ann', kind: 'local' },
-      { id: 's', node: 'Cem', kind: 'local' },
-      { id: 't', node: 'Bob', kind: 'send', message: 'n' },
-      { id: 'u', node: 'Cem', kind: 'receive', message: 'n' },
-    ],
-    prefilled: ['p', 's'],
-  }),
-  ask.possibilities('siblings-to-keep', 'Versions that a store must keep', {
+  ask.possibilities('versions-to-keep', 'Versions that a store must keep', {
+    replaces: ['siblings-to-keep'],
     question:
-      'After a partition, a store collects four versions of one document from its regions. Each has a version vector. The store keeps conflicting versions side by side, as siblings.',
+      'After a partition, a store collects four versions of one document, which servers A, B and C have changed. The store keeps conflicting versions side by side, as siblings.',
     exhibit: exhibit.log('Versions of one document', [
-      'region   vector    saved at',
-      'north    A2 B1     10:04',
-      'east     A3 B1     10:05',
-      'south    A1 B2     10:02',
-      'west     A1 B1 C1  10:03',
+      'title    vector    saved at',
+      'Lunch    A2 B1     10:04',
+      'Menu     A3 B1     10:05',
+      'Party    A1 B2     10:02',
+      'Food     A1 B1 C1  10:03',
     ]),
     section: 'A version that dominates another replaces it',
     hints: [
@@ -196,14 +178,14 @@ export const quiz = [
     reason:
       'Drop a version only if another one dominates it. Neither the time nor the sum of the counters decides.',
     items: [
-      possibility('south', 'Must the store keep `south` as a sibling?').yes(
+      possibility('party', 'Must the store keep `Party` as a sibling?').yes(
         'It was saved first, but no other version has B2. The other authors hadn’t seen this change.',
       ),
-      possibility('north', 'Must the store keep `north` as a sibling?').no(
-        'A3 B1 dominates A2 B1, so `east` replaces `north`.',
-      ),
-      possibility('west', 'Must the store keep `west` as a sibling?').yes(
+      possibility('food', 'Must the store keep `Food` as a sibling?').yes(
         'No other version has C1, so no other author had seen this change.',
+      ),
+      possibility('lunch', 'Must the store keep `Lunch` as a sibling?').no(
+        'A3 B1 dominates A2 B1, so `Menu` replaces `Lunch`.',
       ),
     ],
   }),
@@ -228,5 +210,26 @@ export const quiz = [
         'B may raise only its own counter. A5 and C2 would claim changes that B hasn’t seen.',
       ),
     ],
+  }),
+  ask.fillClocks('stamp-events', 'Stamp each event', {
+    question: 'Give each event its vector clock. Sends and receives count too. A missing counter is 0.',
+    section: 'The same counters work for every event',
+    hints: [
+      'Follow the lines and arrows backwards. How many events of each person can you reach? Count this event too.',
+      'A receiver takes the larger value of each counter. Every event adds 1 to its owner’s counter.',
+    ],
+    reason:
+      'A vector clock counts the events that led to an event. Nothing leads from r to Bob or Cem, so their clocks still say A1.',
+    clock: 'vector',
+    nodes: ['Ann', 'Bob', 'Cem'],
+    events: [
+      { id: 'p', node: 'Ann', kind: 'send', message: 'm' },
+      { id: 'q', node: 'Bob', kind: 'receive', message: 'm' },
+      { id: 'r', node: 'Ann', kind: 'local' },
+      { id: 's', node: 'Cem', kind: 'local' },
+      { id: 't', node: 'Bob', kind: 'send', message: 'n' },
+      { id: 'u', node: 'Cem', kind: 'receive', message: 'n' },
+    ],
+    prefilled: ['p', 's'],
   }),
 ];

@@ -125,8 +125,7 @@ export const seen = picture.causality({
         ]
       : ['Sushi replaces pizza.', `Sushi is ${get('sushi').stamp}, and the A1 says that Bob had seen pizza.`],
   numbers: ({ get }) => ({ hasA1: Number(get('sushi').stamp.includes('A1')) }),
-  caption:
-    'Drag Bob’s choice past the arrival of Ann’s update. His version changes from B1 to A1 B1, and the conflict disappears.',
+  caption: 'Drag Bob’s choice past the arrival of Ann’s update, and watch his version.',
   checks: [
     { expect: [run.hasStatus('ok')] },
     { at: { gap: TOO_EARLY }, expect: numbers({ hasA1: 0, plans: 2 }) },
@@ -241,6 +240,6 @@ export const everyEvent = picture.causality({
     return { exceptions: exceptions.length };
   },
   caption:
-    'Pick any event. Its clock dominates exactly the events in its past: those from which a path of lines and arrows leads to it.',
+    'Dots are events, and arrows are messages. Pick any event: its clock dominates exactly the clocks in its past.',
   checks: [{ expect: numbers({ exceptions: 0 }) }],
 });

@@ -31,3 +31,9 @@ export const withPizzaDelayedTo = (phone: string): Variant => ({
   knobs: { ...versionVectors, gap: 300 },
   script: [inFlight(delay(message('A', phone, 'replicate'), 500 * ms), 50 * ms)],
 });
+
+/** Cem chooses just before Bob's sushi reaches him. */
+export const cemSeesOnlyPizza: Variant = {
+  ...withPizzaDelayedTo('B'),
+  workload: createWorkload([0, 'ann', 'pizza'], [300, 'bob', 'sushi'], [350, 'cem', 'tacos']),
+};
