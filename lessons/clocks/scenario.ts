@@ -23,7 +23,7 @@ export const withRounds = (clocks: Variant, gapsMs: readonly number[]): Variant 
   ...clocks,
   workload: gapsMs.flatMap((gapMs, round) =>
     ['on', 'off'].map((value, i) => ({
-      id: round === 0 ? `ann-turns-it-${value}` : `ann-turns-it-${value}-${round + 1}`,
+      id: `${value}-${round + 1}`,
       at: (400 + 500 * round + i * gapMs) * ms,
       node: 'ann',
       op: { f: 'write', value },
