@@ -116,7 +116,7 @@ export const quiz = [
   ask.predict('two-liars', 'Four servers and two liars', variants.twoLiars, {
     replaces: ['shared-key'],
     question:
-      'Two of four servers lie. A says “pay” to B and C, but “don’t” to D. C passes on “pay” to D, but “don’t” to B. B and D are honest, and follow the majority. Which of them pays?',
+      'Two of four servers lie. A says “pay” to B and C, but “don’t” to D. C passes on “pay” to D, but “don’t” to B. Which of the honest servers, B and D, will pay?',
     pauseBefore: { type: 'delivered', kind: 'order' },
     section: 'A fourth server outvotes the liar',
     hints: ['List the three versions of each honest server. An honest server passes on what A told it.'],
@@ -127,12 +127,12 @@ export const quiz = [
           'That holds with one liar. Here B hears C’s lie, and A’s lie via D, so 2 of its 3 versions say “don’t”.',
         )
         .rightIf('only C lies', variants.fourCLies),
-      option('only-b', 'Only B', expectOnlyPayer('B'))
+      option('only-b', 'B, but not D', expectOnlyPayer('B'))
         .because(
           'A’s own word is only one version of three. B hears “don’t” via C and D, and D hears “pay” via B and C.',
         )
         .rightIf('C lies to D instead', variants.bothLieToD),
-      option('only-d', 'Only D', expectOnlyPayer('D')).because(
+      option('only-d', 'D, but not B', expectOnlyPayer('D')).because(
         'B hears “don’t” via C and D, and D hears “pay” via B and C. Each does the opposite of what A told it.',
       ),
       option('neither', 'Neither', expectPaying(0))
@@ -146,11 +146,11 @@ export const quiz = [
       variant: variants.twoLiarsSayPay,
       changes: ['c-lies', 'workload', 'script'],
       question:
-        'Two of four servers lie. A says “don’t” to B and C, but “pay” to D. B passes on “pay” to C, but “don’t” to D. C and D are honest, and follow the majority. Which of them pays?',
+        'Two of four servers lie. A says “don’t” to B and C, but “pay” to D. B passes on “pay” to C, but “don’t” to D. Which of the honest servers, C and D, will pay?',
       options: [
         option('both', 'Both', expectPaying(2)),
-        option('only-c', 'Only C', expectOnlyPayer('C')),
-        option('only-d', 'Only D', expectOnlyPayer('D')),
+        option('only-c', 'C, but not D', expectOnlyPayer('C')),
+        option('only-d', 'D, but not C', expectOnlyPayer('D')),
         option('neither', 'Neither', expectPaying(0)),
       ],
       key: 'only-c',
