@@ -81,14 +81,15 @@ function drawClient(run: SceneRun, node: string, captionDx: number): Mark[] {
   ];
 }
 
-/** Places the writes in the order of their timestamps. The distance between them grows with the difference. */
+/** Places the last two writes in the order of their timestamps. Their distance grows with the difference. */
 function drawRuler(run: SceneRun): Mark[] {
   const { at, pick, history } = run;
   const [centre, y] = [pick(380, 180), pick(340, 352)];
   const reach = pick(340, 172);
   const stamps = getEffects<Stamp>(history, 'stamp');
-  const first = stamps[0];
-  const second = stamps.findLast(({ value }) => value.call !== first?.value.call);
+  const [firstCall, secondCall] = [...new Set(stamps.map(({ value }) => value.call))].slice(-2);
+  const first = stamps.find(({ value }) => value.call === firstCall);
+  const second = stamps.findLast(({ value }) => value.call === secondCall);
   const differenceMs = first && second ? (second.value.timestamp.l - first.value.timestamp.l) / 1000 : 0;
   const countDifference = first && second ? second.value.timestamp.c - first.value.timestamp.c : 0;
   // In a tie, B's write wins.
