@@ -13,11 +13,31 @@ type Files = Readonly<Record<string, string>>;
 
 const formatList = (items: Iterable<string>) => new Intl.ListFormat('en-GB').format(new Set(items));
 
+/** The npm packages through which code talks to a server. */
+const PRODUCTS_BY_CLIENT: Readonly<Record<string, string>> = {
+  pg: 'PostgreSQL',
+  ioredis: 'Redis',
+  bullmq: 'Redis',
+  etcd3: 'etcd',
+};
+
+const listPackages = (source: string) =>
+  [...source.matchAll(/ from '(?!\.|node:)([^']+)';/g)].map(([, name]) => String(name));
+
+/** An experiment also starts servers that a snippet never talks to, such as the database of an HTTP service. */
+function talksTo(product: string, file: string, source: string): boolean {
+  if (/\.(sql|ini)$/.test(file)) return product === 'PostgreSQL';
+  return listPackages(source).some((name) => PRODUCTS_BY_CLIENT[name] === product);
+}
+
 function describeTests(file: string, files: Files, recordings: readonly Recording[]): string {
-  const products = recordings
-    .filter(({ snippets }) => file in snippets)
-    .flatMap((recording) => Object.entries(recording.products).map((entry) => entry.join(' ')));
+  const experiments = recordings.filter(({ snippets }) => file in snippets);
+  const products = experiments
+    .flatMap((recording) => Object.entries(recording.products))
+    .filter(([product]) => talksTo(product, file, files[file] ?? ''))
+    .map((entry) => entry.join(' '));
   if (products.length > 0) return `Run on ${formatList(products)}.`;
+  if (experiments.length > 0) return 'Run in a test with real servers.';
   const test = files['snippets.test.ts'] ?? files['snippets.slow.test.ts'] ?? '';
   const isTested = test.includes(`'./${file.replace(/\.ts$/, '')}'`) || test.includes(`URL('${file}'`);
   return isTested ? 'Unit-tested, without a real server.' : 'Sketch: we haven’t run it.';
@@ -25,7 +45,7 @@ function describeTests(file: string, files: Files, recordings: readonly Recordin
 
 /** The page hides a snippet's imports, so the label names them. */
 function describeClients(source: string): string {
-  const packages = [...source.matchAll(/ from '(?!\.|node:)([^']+)';/g)].map(([, name]) => String(name));
+  const packages = listPackages(source);
   if (packages.length === 0) return '';
   return ` Uses the npm ${new Set(packages).size > 1 ? 'packages' : 'package'} ${formatList(packages)}.`;
 }
