@@ -162,7 +162,6 @@ const createLaneLabels = ({ outputs }: Exercise): LaneLabels => ({
 /** The learner chooses the names of messages and disk keys, so they are shown as they are. */
 export const createLabels = (exercise: Exercise): Labels => ({
   title: exercise.title,
-  topic: null,
   messageKinds: [],
   operationNames: [
     ...new Set([...exercise.calls.map(([, , name]) => name), ...exercise.extraCalls.map(([, name]) => name)]),

@@ -396,7 +396,6 @@ describe('a protocol with incomplete wording', () => {
   const { labels } = rpc;
   const emptyLabels = defineLabels({
     title: 'RPC',
-    topic: 'failures',
     messages: {},
     operations: {},
     writes: {},

@@ -1,7 +1,7 @@
 /** What a protocol gives the engine and the figure: its module, specs, displays, labels and meter. */
 
 export type { Display, DisplayRun, GlyphName, SceneTone, Tone } from './display';
-export type { Labels, LaneLabels, Topic } from './labels';
+export type { Labels, LaneLabels } from './labels';
 export type { LoadListener, Meter } from './meter';
 export type { ProtocolModule } from './module';
 export type { Mark, Mood, NodePlace, Point, Scene, SceneRun, Strip, Token } from './scene';

@@ -12,7 +12,6 @@ interface Disk {
 
 const tables = {
   title: 'Test',
-  topic: 'clocks',
   messages: { ask: 'question', answer: reply('answer') },
   operations: READ_WRITE_OPERATIONS,
   writes: { log: { append: (line: string) => `logs ${line}` }, count: 'counts' },

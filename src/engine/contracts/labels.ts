@@ -6,16 +6,6 @@
 
 import { type Json, type Observation, SimulationError } from '#/engine/sim';
 
-/** The groups on the lab's start page. */
-export type Topic =
-  | 'consensus'
-  | 'replication'
-  | 'clocks'
-  | 'failures'
-  | 'overload'
-  | 'transactions'
-  | 'networks';
-
 interface MessageLabel {
   /** Its name in sentences: "charge request". */
   readonly label: string;
@@ -55,8 +45,6 @@ export interface LaneLabels {
 export interface Labels {
   /** The protocol's name in lists: "Two-phase commit". */
   readonly title: string;
-  /** Null for a module that is not in the protocol registry, such as an exercise. */
-  readonly topic: Topic | null;
   /** The message kinds that are known before a run. */
   readonly messageKinds: readonly string[];
   /** The operations that can be invoked. */
@@ -81,7 +69,6 @@ type WriteLabel<Value> =
 
 export interface LabelTables<Messages, Disk> {
   readonly title: string;
-  readonly topic: Topic;
   /** A noun for each message kind. Wrap those of replies in `reply`. */
   readonly messages: { readonly [Kind in keyof Messages]-?: string | MessageLabel };
   /** A noun phrase for each operation. The argument may come from a share link, so it can be any value. */
@@ -102,7 +89,7 @@ const applyPhrase = (phrase: Phrase<Json>, value: Json): string =>
 export function defineLabels<Messages, Disk = Record<never, never>>(
   tables: LabelTables<Messages, Disk>,
 ): Labels {
-  const { title, topic, operations, timers, lanes = {} } = tables;
+  const { title, operations, timers, lanes = {} } = tables;
   const messages = tables.messages as Readonly<Record<string, string | MessageLabel>>;
   const writes = tables.writes as
     | Labels['formatWrite']
@@ -117,7 +104,6 @@ export function defineLabels<Messages, Disk = Record<never, never>>(
 
   return {
     title,
-    topic,
     lanes,
     messageKinds: Object.keys(messages),
     operationNames: Object.keys(operations),

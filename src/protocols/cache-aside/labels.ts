@@ -3,7 +3,6 @@ import { type CacheDisk, type CacheMessages, formatPrice } from './types';
 
 export const cacheLabels = defineLabels<CacheMessages, CacheDisk>({
   title: 'Cache-aside',
-  topic: 'overload',
   messages: {
     get: 'get',
     hit: reply('hit'),

@@ -7,7 +7,6 @@ import type { CascadeMessages } from './types';
 
 export const cascadeLabels = defineLabels<CascadeMessages>({
   title: 'Chain of services',
-  topic: 'overload',
   messages: { request: 'request', answer: reply('answer'), rejection: 'rejection', failure: 'failure' },
   operations: { call: 'call' },
   writes: {},

@@ -5,7 +5,6 @@ import type { CheckoutDisk, CheckoutMessages } from './types';
 
 export const checkoutLabels = defineLabels<CheckoutMessages, CheckoutDisk>({
   title: 'Checkout',
-  topic: 'transactions',
   messages: {
     order: 'order',
     page: 'page',

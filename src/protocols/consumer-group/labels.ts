@@ -8,7 +8,6 @@ import type { GroupDisk, GroupMessages } from './types';
 
 export const groupLabels = defineLabels<GroupMessages, GroupDisk>({
   title: 'Consumer groups',
-  topic: 'transactions',
   messages: {
     poll: 'poll',
     batch: reply('batch'),

@@ -5,7 +5,6 @@ import type { FailoverDisk, FailoverMessages } from './types';
 
 export const failoverLabels = defineLabels<FailoverMessages, FailoverDisk>({
   title: 'Failover',
-  topic: 'replication',
   messages: {
     order: 'order',
     saved: reply('confirmation'),

@@ -5,7 +5,6 @@ import type { DetectorDisk, DetectorMessages } from './types';
 
 export const detectorLabels = defineLabels<DetectorMessages, DetectorDisk>({
   title: 'Failure detector',
-  topic: 'failures',
   messages: { question: 'question', answer: reply('answer') },
   operations: {},
   writes: {

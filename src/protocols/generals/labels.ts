@@ -5,7 +5,6 @@ import type { GeneralsDisk, GeneralsMessages } from './roles';
 
 export const generalsLabels = defineLabels<GeneralsMessages, GeneralsDisk>({
   title: 'Byzantine generals',
-  topic: 'consensus',
   messages: { order: 'order', report: reply('report') },
   operations: { order: (value) => `order to ${String(value)}` },
   writes: {

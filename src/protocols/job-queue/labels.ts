@@ -14,7 +14,6 @@ const JOB_WRITES: Record<Job['status'], string> = {
 
 export const jobLabels = defineLabels<JobMessages, JobDisk>({
   title: 'Job queues',
-  topic: 'transactions',
   messages: {
     poll: 'poll',
     job: reply('job'),

@@ -6,7 +6,6 @@ import type { Booking, LeaseDisk, LeaseMessages } from './types';
 
 export const leaseLabels = defineLabels<LeaseMessages, LeaseDisk>({
   title: 'Leases',
-  topic: 'failures',
   messages: {
     acquire: 'lock request',
     lock: reply('lock'),

@@ -5,7 +5,6 @@ import type { UpdateDisk, UpdateMessages } from './types';
 
 export const updateLabels = defineLabels<UpdateMessages, UpdateDisk>({
   title: 'Live updates',
-  topic: 'networks',
   messages: {
     picture: 'picture',
     'take out': reply('take it out'),

@@ -5,7 +5,6 @@ import type { ClockDisk, ClockMessages, LogLine } from './types';
 
 export const clockLabels = defineLabels<ClockMessages, ClockDisk>({
   title: 'Logical clocks',
-  topic: 'clocks',
   messages: { job: 'order', notify: reply('unlock message') },
   operations: {
     order: (job) => `order of ${String(job)}`,

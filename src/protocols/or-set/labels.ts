@@ -7,7 +7,6 @@ import type { ListDisk, ListMessages } from './replica';
 
 export const listLabels = defineLabels<ListMessages, ListDisk>({
   title: 'OR-set',
-  topic: 'replication',
   messages: { list: 'list', merged: reply('merged list') },
   operations: { add: withOperand('addition'), remove: withOperand('deletion') },
   writes: {

@@ -27,7 +27,6 @@ const formatPost = (text: Json): string => `post ${formatOperand(text)}`;
 
 export const broadcastLabels = defineLabels<BroadcastMessages, BroadcastDisk>({
   title: 'Ordered broadcast',
-  topic: 'replication',
   ...shared,
   messages: { ...shared.messages, request: 'request to the sequencer' },
   operations: { post: formatPost, buzz: (player) => `buzz by ${String(player)}` },
@@ -40,7 +39,6 @@ export const broadcastLabels = defineLabels<BroadcastMessages, BroadcastDisk>({
 
 export const chatLabels = defineLabels<BroadcastMessages, BroadcastDisk>({
   title: 'Chat',
-  topic: 'replication',
   ...shared,
   operations: { append: formatPost, get: 'read' },
   lanes: {

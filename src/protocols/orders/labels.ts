@@ -13,7 +13,6 @@ import type { OrdersDisk, OrdersMessages } from './types';
 
 const orderTables: LabelTables<OrdersMessages, OrdersDisk> = {
   title: 'Orders',
-  topic: 'networks',
   messages: {
     order: 'order',
     confirmation: reply('confirmation'),
@@ -55,7 +54,6 @@ export const orderLabels = defineLabels(orderTables);
 export const commentLabels = defineLabels<OrdersMessages, OrdersDisk>({
   ...orderTables,
   title: 'Comments',
-  topic: 'transactions',
   messages: {
     ...orderTables.messages,
     order: 'comment',
@@ -69,7 +67,6 @@ export const commentLabels = defineLabels<OrdersMessages, OrdersDisk>({
 export const paymentLabels = defineLabels<OrdersMessages, OrdersDisk>({
   ...orderTables,
   title: 'Payments',
-  topic: 'failures',
   messages: { ...orderTables.messages, order: 'payment request', confirmation: reply('receipt') },
   operations: { pay: (amount) => `payment of ${formatOperand(amount)} dollars` },
   writes: { ...orderTables.writes, ledger: { append: ({ amount }) => `charges ${amount} dollars` } },

@@ -5,7 +5,6 @@ import type { PaxosDisk, PaxosMessages } from './types';
 
 export const paxosLabels = defineLabels<PaxosMessages, PaxosDisk>({
   title: 'Paxos',
-  topic: 'consensus',
   messages: {
     prepare: 'prepare request',
     promise: reply('promise'),

@@ -26,7 +26,6 @@ function formatLogEntry({ f, value }: LogEntry): string {
 
 export const raftLabels = defineLabels<RaftMessages, RaftDisk>({
   title: 'Raft',
-  topic: 'consensus',
   messages: {
     RequestVote: 'vote request',
     Vote: reply('vote reply'),

@@ -95,7 +95,6 @@ export const createRegisterLabels = (spec: RegisterSpec) =>
   defineLabels<RegisterMessages, RegisterDisk>({
     ...shared,
     title: 'Register',
-    topic: 'replication',
     operations: READ_WRITE_OPERATIONS,
     lanes: { change: createChangeLabeler(spec) },
   });
@@ -104,7 +103,6 @@ export const createBankLabels = (spec: RegisterSpec) =>
   defineLabels<RegisterMessages, RegisterDisk>({
     ...shared,
     title: 'Bank',
-    topic: 'replication',
     messages: {
       ...shared.messages,
       read: 'balance request',
@@ -124,7 +122,6 @@ export const createPriceLabels = (spec: RegisterSpec) =>
   defineLabels<RegisterMessages, RegisterDisk>({
     ...shared,
     title: 'Price',
-    topic: 'replication',
     messages: {
       ...shared.messages,
       write: 'new price',
@@ -141,7 +138,6 @@ export const createListLabels = (spec: RegisterSpec) =>
   defineLabels<RegisterMessages, RegisterDisk>({
     ...shared,
     title: 'Shopping list',
-    topic: 'replication',
     messages: { ...shared.messages, replicate: 'list' },
     operations: { read, add: withOperand('addition') },
     lanes: { change: createChangeLabeler(spec), call: formatEditCall },
@@ -151,7 +147,6 @@ export const createPlanLabels = (spec: RegisterSpec) =>
   defineLabels<RegisterMessages, RegisterDisk>({
     ...shared,
     title: 'Dinner plan',
-    topic: 'clocks',
     operations: { read, choose: withOperand('choice') },
     lanes: { change: createChangeLabeler(spec), call: formatEditCall },
   });

@@ -5,7 +5,6 @@ import type { MenuMessages } from './roles';
 
 export const menuLabels = defineLabels<MenuMessages>({
   title: 'Round trips',
-  topic: 'networks',
   messages: { request: 'request', answer: reply('answer') },
   operations: { 'open the menu': 'request for the menu' },
   writes: {},

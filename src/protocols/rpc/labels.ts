@@ -5,7 +5,6 @@ import type { RpcDisk, RpcMessages } from './types';
 
 export const rpcLabels = defineLabels<RpcMessages, RpcDisk>({
   title: 'RPC',
-  topic: 'failures',
   messages: { charge: 'charge', receipt: reply('receipt'), error: reply('error reply') },
   operations: { charge: withOperand('charge') },
   writes: {

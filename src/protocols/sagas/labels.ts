@@ -15,7 +15,6 @@ const STEP_PHRASES: Readonly<Record<TransactionState, string>> = {
 
 export const sagaLabels = defineLabels<SagaMessages, CoordinatorDisk & ServiceDisk>({
   title: 'Sagas',
-  topic: 'transactions',
   messages: {
     transaction: 'booking request',
     compensation: 'cancellation',

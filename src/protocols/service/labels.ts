@@ -12,7 +12,6 @@ export const WORKLOAD_TIMERS = {
 
 export const serviceLabels = defineLabels<ServiceMessages, ServiceDisk>({
   title: 'Service under load',
-  topic: 'overload',
   messages: {
     request: 'request',
     answer: reply('answer'),

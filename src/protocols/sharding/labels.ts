@@ -5,7 +5,6 @@ import type { ShardingDisk, ShardingMessages } from './types';
 
 export const shardingLabels = defineLabels<ShardingMessages, ShardingDisk>({
   title: 'Sharding',
-  topic: 'overload',
   messages: {
     comment: 'comment',
     saved: reply('confirmation'),

@@ -18,8 +18,7 @@ const formatCell = ({ value, timestamp }: Cell): string => `${formatValue(value)
 
 const measure = (durationMs: Json): string => `measurement of ${formatOperand(durationMs)} ms`;
 
-const shared: Pick<LabelTables<TimeMessages, TimeDisk>, 'topic' | 'messages' | 'writes' | 'timers'> = {
-  topic: 'clocks',
+const shared: Pick<LabelTables<TimeMessages, TimeDisk>, 'messages' | 'writes' | 'timers'> = {
   messages: {
     read: 'read',
     write: 'write',

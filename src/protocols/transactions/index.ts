@@ -21,7 +21,6 @@ import {
 
 const labels = defineLabels<TransactionMessages, TransactionDisk>({
   title: 'Transaction isolation',
-  topic: 'transactions',
   messages: {
     select: 'SELECT',
     update: 'UPDATE',

@@ -5,7 +5,6 @@ import type { CommitDisk, CommitMessages } from './types';
 
 export const commitLabels = defineLabels<CommitMessages, CommitDisk>({
   title: 'Two-phase commit (TLA+ model)',
-  topic: 'transactions',
   messages: { prepared: 'Prepared message', commit: reply('commit order'), abort: 'abort order' },
   operations: {},
   writes: { state: (state) => `writes “${state}” to its disk` },

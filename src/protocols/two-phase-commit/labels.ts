@@ -5,7 +5,6 @@ import type { BookingDisk, BookingMessages } from './types';
 
 export const bookingLabels = defineLabels<BookingMessages, BookingDisk>({
   title: 'Two-phase commit',
-  topic: 'transactions',
   messages: {
     prepare: 'prepare request',
     vote: reply('vote'),

@@ -5,7 +5,6 @@ import type { IdDisk, IdMessages } from './types';
 
 export const idLabels = defineLabels<IdMessages, IdDisk>({
   title: 'Unique IDs',
-  topic: 'clocks',
   messages: { order: 'order', saved: reply('confirmation'), rejected: reply('rejection') },
   operations: {},
   writes: {

@@ -14,9 +14,7 @@ import type { LabIndex } from '../vite/lab-index';
 const protocols: LabIndex['protocols'] = {};
 for (const name of protocolNames) {
   const { labels, mutants = {} } = await loadProtocol(name);
-  const { title, topic } = labels;
-  if (topic === null) throw new Error(`Protocol ${name} has no topic.`);
-  protocols[name] = { title, topic, bugCount: Object.keys(mutants).length };
+  protocols[name] = { title: labels.title, bugCount: Object.keys(mutants).length };
 }
 
 // Only scenarios are parsed, so that the lab also opens while a lesson is being written.

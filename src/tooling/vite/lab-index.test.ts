@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { listSystems } from './lab-index';
 
-const protocols = { notes: { title: 'Notes', topic: 'failures' } };
+const protocols = { notes: { title: 'Notes' } };
 const lessons = [{ slug: 'saving', term: 'Durability' }];
 
 it('lists a lesson under its term, and another scenario only if it has one', () => {
@@ -11,8 +11,8 @@ it('lists a lesson under its term, and another scenario only if it has one', () 
     { name: 'many-notes', protocol: 'notes', term: 'Batching' },
   ];
   expect(listSystems({ protocols, scenarios }, lessons)).toEqual([
-    { scenario: 'saving', term: 'Durability', topic: 'failures' },
-    { scenario: 'many-notes', term: 'Batching', topic: 'failures' },
+    { scenario: 'saving', term: 'Durability', protocol: 'notes' },
+    { scenario: 'many-notes', term: 'Batching', protocol: 'notes' },
   ]);
 });
 

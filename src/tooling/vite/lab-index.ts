@@ -7,10 +7,7 @@ import type { LessonFolder } from './read-lessons';
 
 /** The output of `scripts/print-lab-index.ts`. */
 export interface LabIndex {
-  readonly protocols: Record<
-    string,
-    { readonly title: string; readonly topic: string; readonly bugCount: number }
-  >;
+  readonly protocols: Record<string, { readonly title: string; readonly bugCount: number }>;
   /** In course order. */
   readonly puzzles: ListedPuzzle[];
   readonly retryRuns: Record<'fixed' | 'jitter', number[]>;
@@ -27,7 +24,7 @@ export function listSystems(
     protocols,
     scenarios,
   }: {
-    protocols: Record<string, { readonly title: string; readonly topic: string }>;
+    protocols: Record<string, { readonly title: string }>;
     scenarios: LabIndex['scenarios'];
   },
   lessons: readonly Pick<LessonFolder, 'slug' | 'term'>[],
@@ -35,9 +32,9 @@ export function listSystems(
   return scenarios.flatMap(({ name, protocol, term: ownTerm }) => {
     const term = lessons.find(({ slug }) => slug === name)?.term ?? ownTerm;
     if (term === undefined) return [];
-    const topic = protocols[protocol]?.topic;
-    if (!topic) throw new Error(`The protocol ${protocol} of ${name} is not in src/protocols/index.ts.`);
-    return [{ scenario: name, term, topic }];
+    if (!protocols[protocol])
+      throw new Error(`The protocol ${protocol} of ${name} is not in src/protocols/index.ts.`);
+    return [{ scenario: name, term, protocol }];
   });
 }
 

@@ -12,7 +12,7 @@ export const createMinimalModule = (
   labels: Pick<Tables, 'messages' | 'operations' | 'timers'>,
 ): ProtocolModule => ({
   protocol,
-  labels: defineLabels<JsonRecord>({ title: protocol.name, topic: 'networks', writes: {}, ...labels }),
+  labels: defineLabels<JsonRecord>({ title: protocol.name, writes: {}, ...labels }),
   specs: {
     answered: defineSpec({
       requests: { noun: ['request', 'requests'] },

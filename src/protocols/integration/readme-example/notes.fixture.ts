@@ -77,7 +77,6 @@ const notesSpec = defineSpec({
 const labels = defineLabels<Messages, Disk>({
   title: 'Notes',
   // Where its lessons appear in the lab.
-  topic: 'failures',
   messages: { save: 'note', saved: reply('answer') },
   operations: { save: (note) => `note ${formatOperand(note)}` },
   writes: { notes: { append: (note) => `stores ${formatOperand(note)}` } },

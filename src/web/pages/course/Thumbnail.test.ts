@@ -1,7 +1,7 @@
-import { systems } from 'virtual:lesson-lab-index';
+import { lessons } from 'virtual:lessons';
 import { expect, it } from 'vitest';
 import { getLessonDrawing } from './Thumbnail';
 
-it('has a drawing for every lesson and system, at least that of its topic', () => {
-  expect(systems.filter(({ scenario }) => getLessonDrawing(scenario).length === 0)).toEqual([]);
+it('has a drawing for every lesson, at least that of its topic', () => {
+  expect(lessons.filter(({ slug }) => getLessonDrawing(slug).length === 0)).toEqual([]);
 });

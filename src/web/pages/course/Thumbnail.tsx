@@ -1,22 +1,18 @@
 /** The decorative drawings of lessons and topics. */
-import { systems } from 'virtual:lesson-lab-index';
+import { parts } from 'virtual:lessons';
 import type { ReactNode } from 'react';
 import type { Drawing } from '#/course/author/thumbnail';
-import type { Topic } from '#/engine/contracts';
 import { cx } from '#/web/ui';
 import styles from './Thumbnail.module.css';
 
 const drawings = import.meta.glob<Drawing>('/lessons/*/thumbnail.ts', { import: 'default', eager: true });
 const findDrawing = (slug: string): Drawing | undefined => drawings[`/lessons/${slug}/thumbnail.ts`];
 
-/** Returns the drawing of a topic's first illustrated lesson. It is empty if the course has no such lesson. */
-export const getTopicDrawing = (topic: Topic | undefined): Drawing =>
-  systems.flatMap((system) => (system.topic === topic ? [findDrawing(system.scenario)] : [])).find(Boolean) ??
-  [];
-
-/** Returns a lesson's own drawing. A lesson without one shares that of its protocol's topic. */
-export const getLessonDrawing = (slug: string): Drawing =>
-  findDrawing(slug) ?? getTopicDrawing(systems.find(({ scenario }) => scenario === slug)?.topic);
+/** Returns a lesson's own drawing, or else the first one in its part. It is empty if there is none. */
+export function getLessonDrawing(slug: string): Drawing {
+  const part = parts.find(({ lessons }) => lessons.some((lesson) => lesson.slug === slug));
+  return findDrawing(slug) ?? part?.lessons.map((lesson) => findDrawing(lesson.slug)).find(Boolean) ?? [];
+}
 
 function renderShape(shape: Drawing[number], key: number): ReactNode {
   if ('path' in shape) return <path key={key} d={shape.path} data-tone={shape.tone} data-look={shape.look} />;

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { listScenarios, type ScenarioListing } from '#/course/list-scenarios';
 import { clientLazy } from '#/web/figure';
-import { getLessonDrawing, getTopicDrawing, Thumbnail } from '#/web/pages/course/Thumbnail';
+import { getLessonDrawing, Thumbnail } from '#/web/pages/course/Thumbnail';
 import { Link } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
 import { ArrowRightIcon, Button, cx, Disclosure, TextField } from '#/web/ui';
@@ -53,9 +53,11 @@ export function LabStart({ hasCluster }: { hasCluster: boolean }) {
         ))}
       </ul>
       <div className={styles.topics}>
-        {labTopics.map(({ id, title, systems }) => (
-          <section key={id} className={styles.card}>
-            <Thumbnail drawing={getTopicDrawing(id)} className={styles.thumbnail} />
+        {labTopics.map(({ title, systems }) => (
+          <section key={title} className={styles.card}>
+            {systems[0] && (
+              <Thumbnail drawing={getLessonDrawing(systems[0].scenario)} className={styles.thumbnail} />
+            )}
             <h2>{title}</h2>
             <ul className={styles.links}>
               {systems.map(({ scenario, term }) => (

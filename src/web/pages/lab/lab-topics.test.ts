@@ -1,4 +1,4 @@
-import { lessons } from 'virtual:lessons';
+import { lessons, parts } from 'virtual:lessons';
 import { expect, it } from 'vitest';
 import { findSystemName, labTopics } from './lab-topics';
 
@@ -6,6 +6,13 @@ it('lists every lesson under its term, and no name twice', () => {
   const listed = labTopics.flatMap(({ systems }) => systems.map(({ term }) => term));
   expect(listed).toEqual(expect.arrayContaining(lessons.map(({ term }) => term)));
   expect(new Set(listed).size).toBe(listed.length);
+});
+
+it('groups the systems as the course groups its lessons', () => {
+  const findTitle = (name: string) =>
+    labTopics.find(({ systems }) => systems.some(({ scenario }) => scenario === name))?.title;
+  expect(labTopics.map(({ title }) => title)).toEqual(parts.map(({ title }) => title));
+  expect(['byzantine', 'ntp', 'raft-5'].map(findTitle)).toEqual(['Failure modes', 'Clocks', 'Consensus']);
 });
 
 it('gives every size of a playground its name, and no other scenario', () => {

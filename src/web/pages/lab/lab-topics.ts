@@ -1,24 +1,27 @@
-/** The systems on the lab's start page, grouped by the topic of their protocol. */
+/** The systems on the lab's start page, grouped by part of the course. */
 
 import { systems } from 'virtual:lesson-lab-index';
-import type { Topic } from '#/engine/contracts';
+import { parts } from 'virtual:lessons';
 
-/** In the order of the page. */
-const TOPIC_TITLES: Readonly<Record<Topic, string>> = {
-  consensus: 'Consensus',
-  replication: 'Replication',
-  clocks: 'Clocks and ordering',
-  failures: 'Partial failure',
-  overload: 'Overload',
-  transactions: 'Transactions',
-  networks: 'Networks',
-};
+const findLessonPart = (name: string) =>
+  parts.find(({ lessons }) => lessons.some(({ slug }) => slug === name));
 
-export const labTopics = (Object.keys(TOPIC_TITLES) as Topic[]).map((id) => ({
-  id,
-  title: TOPIC_TITLES[id],
-  systems: systems.filter(({ topic }) => topic === id),
-}));
+/** A system without a lesson joins the part that has the most lessons on its protocol, or the first such part. */
+function findPart({ scenario, protocol }: (typeof systems)[number]) {
+  const candidates = systems
+    .filter((system) => system.protocol === protocol)
+    .flatMap((system) => findLessonPart(system.scenario) ?? []);
+  const count = (part: (typeof parts)[number]) => candidates.filter((other) => other === part).length;
+  return findLessonPart(scenario) ?? candidates.toSorted((a, b) => count(b) - count(a))[0];
+}
+
+export const labTopics = [
+  ...parts.map((part) => ({
+    title: part.title,
+    systems: systems.filter((system) => findPart(system) === part),
+  })),
+  { title: 'Other systems', systems: systems.filter((system) => !findPart(system)) },
+].filter((topic) => topic.systems.length > 0);
 
 /** Returns a scenario's textbook name, if it has one. All sizes of a playground share theirs. */
 export function findSystemName(scenarioName: string): string | undefined {
