@@ -1,5 +1,5 @@
 // Course navigation: the outline and search in the header, and Previous and Next at the end of a lesson.
-import { button, openLesson, waitForShell } from './support/actions';
+import { button, openLesson, waitForPage, waitForShell } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { openHistoryLab } from './support/history-lab';
 import { startIsolatedSite } from './support/isolated-site';
@@ -7,14 +7,35 @@ import { coreSlugs, lessonSlugs } from './support/lesson-slugs';
 import { selectTheme, themes } from './support/themes';
 
 const navLink = (page: Page, name: string) =>
-  page.getByRole('link', { name: new RegExp(`^${name}(:| in the core)`) });
+  page.getByRole('link', { name: new RegExp(`^${name}(:| in )`) });
 const outline = (page: Page) => page.getByRole('dialog', { name: 'Lessons' });
 const lessonLinks = (page: Page) => outline(page).getByRole('listitem').getByRole('link');
 const searchField = (page: Page) => outline(page).getByRole('searchbox');
 
+async function followCore(page: Page): Promise<void> {
+  await page.goto('course/');
+  await waitForPage(page);
+  await page.getByRole('link', { name: 'Follow this path' }).click();
+  await expect(page).toHaveURL(/learn\//);
+}
+
+test('a topic from the home page lasts through core lessons and a reload', async ({ page }) => {
+  await page.goto('');
+  await waitForPage(page);
+  await page.getByRole('link', { name: /^The eight fallacies/ }).click();
+  await page.getByRole('link', { name: /^Follow this topic: .*fallacies/ }).click();
+  await expect(navLink(page, 'Lessons')).toContainText('1 of 9');
+  await page.reload();
+  await waitForPage(page);
+  for (const position of [2, 3, 4])
+    await page.getByRole('link', { name: `Next in this topic, ${position} of 9` }).click();
+  await expect(page).toHaveURL(/learn\/bandwidth-is-infinite\/$/);
+});
+
 test('the topic is the heading, and Previous and Next lead to the adjacent lessons', async ({ page }) => {
   const number = coreSlugs.indexOf('cap') + 1;
   const heading = page.getByRole('heading', { level: 1, name: 'The CAP theorem' });
+  await followCore(page);
   await openLesson(page, 'cap');
   await expect(page).toHaveTitle('The CAP theorem · Faultline');
   await expect(page.locator('main header')).toContainText('One account, two cash machines');
@@ -32,6 +53,7 @@ test('the topic is the heading, and Previous and Next lead to the adjacent lesso
 });
 
 test('a core lesson offers deeper ones, which lead back to the core', async ({ page }) => {
+  await followCore(page);
   await openLesson(page, 'cap');
   await page.locator('[data-part=deeper]').getByRole('link', { name: 'PACELC' }).click();
   await expect(navLink(page, 'Lessons')).toContainText('Deeper');
@@ -43,7 +65,7 @@ test('the core course ends with what the learner has done, and what to do next',
   await page.addInitScript(() =>
     localStorage.setItem(
       'faultline.progress.6',
-      JSON.stringify({ version: 5, lessons: { cap: { isDone: true } } }),
+      JSON.stringify({ version: 5, lessons: { neither: { isDone: true } } }),
     ),
   );
   await openLesson(page, String(coreSlugs.at(-1)));
@@ -66,7 +88,7 @@ test('the outline shows progress and the current lesson, and Escape closes it', 
     await selectTheme(page, theme);
     await navLink(page, 'Lessons').press('Enter');
     await expect(lessonLinks(page)).toHaveCount(lessonSlugs.length);
-    await expect(outline(page)).toContainText(`1 of ${coreSlugs.length} core lessons done`);
+    await expect(outline(page)).toContainText(`The core course: 1 of ${coreSlugs.length} done`);
     await expect(lessonLinks(page).nth(lessonSlugs.indexOf('neither'))).toHaveAccessibleName(
       /Unknown outcomes.* done$/,
     );

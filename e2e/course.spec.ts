@@ -24,6 +24,7 @@ test('the selected learning path determines the next lesson', async ({ page }) =
   await page.getByRole('link', { name: 'Start week 1' }).click();
   await expect(page).toHaveURL(/learn\/neither\/$/);
   await page.goto('learn/cap/');
+  await expect(nextLessonLink).toContainText('Next in the course');
   // The core course would skip this lesson.
   await expect(nextLessonLink).toHaveAttribute('href', /learn\/pacelc\/$/);
 });

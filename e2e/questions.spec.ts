@@ -61,9 +61,8 @@ for (const slug of lessonSlugs) {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openLesson(page, slug);
     const steps = page.getByRole('navigation', { name: 'Quiz steps' });
-    const dots = button(steps, /^Step /);
-    await dots.nth((await dots.count()) - quiz.length).click();
     for (const question of quiz) {
+      await steps.getByTitle(question.name, { exact: true }).click();
       await finishQuestion(page, question);
       await goToNextStep(page, pointerDriver(page));
       await expect(steps).toBeInViewport();

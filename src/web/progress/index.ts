@@ -7,7 +7,6 @@ export { downloadProgress, ProgressWarning } from './ProgressWarning';
 export {
   emptyLessonProgress,
   emptyProgress,
-  findLessonToResume,
   getExerciseProgress,
   getLessonProgress,
   getLessonStatus,
@@ -26,6 +25,5 @@ export {
   useHasUnsavedDrafts,
   useIsDraftSaved,
   useLessonStatus,
-  useRoute,
   useSavedRuns,
 } from './use-progress';

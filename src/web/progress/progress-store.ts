@@ -197,7 +197,7 @@ export function createProgressStore(
     chooseRoute: (name) =>
       updateProgress((progress, nowMs) => {
         const updatedAtMs = nextLogicalTime(progress.route.updatedAtMs, nowMs);
-        return progress.route.name === name ? progress : { ...progress, route: { name, updatedAtMs } };
+        return { ...progress, route: { name, updatedAtMs } };
       }),
     updateChecklist: (update) =>
       updateProgress((progress, nowMs) => {

@@ -3,7 +3,6 @@ import { expect, it } from 'vitest';
 import {
   emptyLessonProgress,
   emptyProgress,
-  findLessonToResume,
   getRemainingActivities,
   hasStartedCourse,
   type LessonProgress,
@@ -27,19 +26,6 @@ it('names the first unfinished activity, and none once the lesson is done', () =
     'quiz',
     null,
   ]);
-});
-
-it('resumes the most recent unfinished lesson', () => {
-  const withUpdatedAt = (lesson: LessonProgress, updatedAtMs: number) => ({ ...lesson, updatedAtMs });
-  const lessons = {
-    neither: withUpdatedAt(finishedLesson, 9),
-    cap: withUpdatedAt(startedLesson, 3),
-    raft: withUpdatedAt(startedLesson, 2),
-  };
-  expect(findLessonToResume(createProgress(lessons))).toBe('cap');
-  expect(
-    findLessonToResume(createProgress({ neither: finishedLesson, cap: emptyLessonProgress })),
-  ).toBeNull();
 });
 
 it('agrees with boot.js on whether the course was started', () => {

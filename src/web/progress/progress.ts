@@ -209,13 +209,5 @@ export function getRemainingActivities(
   return activities.flatMap(([activity, isFinished]) => (isFinished ? [] : activity));
 }
 
-/** Returns the slug of the most recently modified unfinished lesson, or null. */
-export function findLessonToResume(progress: Progress): string | null {
-  const unfinished = Object.entries(progress.lessons).filter(
-    ([, lesson]) => getLessonStatus(lesson) === 'started',
-  );
-  return findLastVisited({ ...progress, lessons: Object.fromEntries(unfinished) });
-}
-
 export const hasStartedCourse = ({ lessons }: Progress): boolean =>
   Object.values(lessons).some((lesson) => getLessonStatus(lesson) !== 'new');

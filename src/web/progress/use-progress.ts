@@ -79,11 +79,6 @@ export function useStorageStatus(): StorageStatus {
   return useProgress((state) => state.storageStatus);
 }
 
-/** Returns the name of the chosen route through the course, or null. */
-export function useRoute(): string | null {
-  return useProgress((state) => state.progress.route.name);
-}
-
 /** Returns the learner's runs by scenario name, oldest first. */
 export function useSavedRuns(): Progress['runs'] {
   return useProgress((state) => state.progress.runs);

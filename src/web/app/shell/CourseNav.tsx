@@ -1,13 +1,20 @@
 /** The header's two ways into the course outline: a lesson's position, and search. */
-import { lessons } from 'virtual:lessons';
+import { type ListedLesson, lessons } from 'virtual:lessons';
 import { type MouseEvent, type ReactNode, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { coreLessons } from '#/web/pages/course/learning-paths';
+import { getActivePath, getPosition } from '#/web/pages/course/learning-paths';
 import { OutlineDialog } from '#/web/pages/course/OutlineDialog';
 import { useSearchShortcut } from '#/web/pages/course/use-search-shortcut';
+import { emptyProgress, useAllProgress } from '#/web/progress';
 import { isPlainClick, Link, useRouteContext } from '#/web/router';
 import { ListIcon, SearchIcon, VisuallyHidden } from '#/web/ui';
 import styles from './CourseNav.module.css';
+
+function PathPosition({ lesson }: { lesson: ListedLesson }) {
+  const path = getActivePath(lesson, useAllProgress() ?? emptyProgress);
+  const position = getPosition(path, lesson.slug);
+  return <span title={path.title}>{position > 0 ? `${position} of ${path.lessons.length}` : 'Deeper'}</span>;
+}
 
 /** Renders the outline button on a lesson page, then `children`, then the search button. */
 export function CourseNav({ children }: { children: ReactNode }) {
@@ -35,8 +42,7 @@ export function CourseNav({ children }: { children: ReactNode }) {
       {lesson && (
         <Link to="/course/" className={styles.outline} aria-haspopup="dialog" onClick={handleOutlineClick}>
           <ListIcon size={18} />
-          <VisuallyHidden>Lessons:</VisuallyHidden>{' '}
-          <span>{lesson.number ? `${lesson.number} of ${coreLessons.length}` : 'Deeper'}</span>
+          <VisuallyHidden>Lessons:</VisuallyHidden> <PathPosition lesson={lesson} />
         </Link>
       )}
       {children}

@@ -1,24 +1,45 @@
 /** Lists all lessons, grouped by part of the course. */
-import { type ListedLesson, parts } from 'virtual:lessons';
+import type { ListedLesson } from 'virtual:lessons';
 import { emptyProgress, getLessonProgress, getLessonStatus, useAllProgress } from '#/web/progress';
+import {
+  findCoursePath,
+  findLessonToContinue,
+  formatDone,
+  type LearningPath,
+  topicPaths,
+} from './learning-paths';
 import { formatLessonTime } from './lesson-time';
+import { PathLink } from './PathLink';
 import { Tile, TileGroup } from './Tiles';
 
 export function CourseMap() {
   const progress = useAllProgress() ?? emptyProgress;
   const getStatus = ({ slug }: ListedLesson) => getLessonStatus(getLessonProgress(progress, slug));
-  return parts.map(({ title, lessons }, index) => (
+  const isOnCourse = findCoursePath(progress) !== undefined;
+  function renderAction(topic: LearningPath) {
+    const lesson = findLessonToContinue(topic, progress);
+    return (
+      lesson && (
+        <PathLink path={topic} to={`/learn/${lesson.slug}/`} aria-label={`Follow this topic: ${topic.title}`}>
+          Follow this topic
+        </PathLink>
+      )
+    );
+  }
+  return topicPaths.map((topic, index) => (
     <TileGroup
-      key={title}
+      key={topic.id}
       id={`part-${index + 1}`}
-      title={title}
-      kicker={`Part ${index + 1}`}
-      statuses={lessons.map(getStatus)}
+      title={topic.title}
+      kicker={`Part ${index + 1} · ${formatDone(topic, progress)}`}
+      action={renderAction(topic)}
+      statuses={topic.lessons.map(getStatus)}
     >
-      {lessons.map((lesson) => (
+      {topic.lessons.map((lesson) => (
         <Tile
           key={lesson.slug}
           to={`/learn/${lesson.slug}/`}
+          path={isOnCourse ? undefined : topic}
           slug={lesson.slug}
           title={lesson.term}
           description={lesson.title}

@@ -13,8 +13,16 @@ import {
 import { hrefTo, Link, useHash, useRouteContext } from '#/web/router';
 import { ArrowRightIcon, ButtonLink, VisuallyHidden } from '#/web/ui';
 import styles from './LearningPaths.module.css';
-import { formatWeeks, listPathLessons, symptoms } from './learning-paths';
+import {
+  coreLessons,
+  corePath,
+  findLessonToContinue,
+  formatDone,
+  formatWeeks,
+  symptoms,
+} from './learning-paths';
 import { formatLessonTime } from './lesson-time';
+import { PathLink } from './PathLink';
 import { pathSummaries } from './path-summaries';
 import { StatusBadge } from './Tiles';
 
@@ -25,7 +33,7 @@ function listSteps(
 ): readonly { to: string; text: string; note: string | undefined; slug?: string }[] {
   switch (pathId) {
     case 'core':
-      return listPathLessons(pathId).map(({ slug, term, title }, i) => ({
+      return coreLessons.map(({ slug, term, title }, i) => ({
         slug,
         to: `/learn/${slug}/`,
         text: `${i + 1}. ${term}`,
@@ -60,10 +68,7 @@ export function LearningPaths() {
   const openId = pressedId ?? pathSummaries.find(({ id }) => `#${id}` === hash)?.id ?? 'core';
   const progress = useAllProgress() ?? emptyProgress;
   const getStatus = (slug: string) => getLessonStatus(getLessonProgress(progress, slug));
-  const findStart = (id: PathId) => {
-    const onPath = listPathLessons(id);
-    return (id === 'core' && onPath.find(({ slug }) => getStatus(slug) !== 'done')) || onPath[0];
-  };
+  const starts = { core: findLessonToContinue(corePath, progress) ?? coreLessons[0], semester: lessons[0] };
   return (
     <div className={styles.paths}>
       <p className={styles.lead}>Choose a path</p>
@@ -93,7 +98,8 @@ export function LearningPaths() {
           <div className={styles.introduction}>
             <h2>{title}</h2>
             <p>{description}</p>
-            {id === 'core' && <p>{formatLessonTime(listPathLessons(id))}</p>}
+            {id === 'core' && <p>{formatLessonTime(coreLessons)}</p>}
+            {id === 'core' && <b>{formatDone(corePath, progress)}</b>}
             {id === 'core' && <Link to="/course/summary/">The final test and your results</Link>}
             {id === 'semester' && <Link to="/teach/">More for teachers</Link>}
             {id === 'game' && <Link to="/puzzles/">All puzzles</Link>}
@@ -105,7 +111,7 @@ export function LearningPaths() {
             {(id === 'core' || id === 'semester') && (
               <ButtonLink
                 variant="primary"
-                href={hrefTo(path, `/learn/${findStart(id)?.slug}/`)}
+                href={hrefTo(path, `/learn/${starts[id]?.slug}/`)}
                 onClick={() => getProgressStore().chooseRoute(id)}
               >
                 {id === 'semester' ? 'Start week 1' : 'Follow this path'} <ArrowRightIcon size={16} />
@@ -115,12 +121,12 @@ export function LearningPaths() {
           <ol className={styles.steps}>
             {listSteps(id).map(({ to, text, note, slug }) => (
               <li key={to}>
-                <Link to={to}>
+                <PathLink to={to} path={id === 'core' ? corePath : undefined}>
                   <b>{text}</b> <span>{note}</span>
                   {slug && getStatus(slug) !== 'new' && (
                     <VisuallyHidden>{`, ${getStatus(slug)}`}</VisuallyHidden>
                   )}
-                </Link>
+                </PathLink>
                 {slug && <StatusBadge status={getStatus(slug)} />}
               </li>
             ))}

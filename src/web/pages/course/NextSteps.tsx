@@ -1,11 +1,12 @@
 /** Two cards: the lesson to continue with, and the review. Loading progress doesn't change their size. */
-import { type ListedLesson, lessons } from 'virtual:lessons';
+import { lessons } from 'virtual:lessons';
 import { formatCount } from '#/engine/text';
 import { type ReviewPlan, useReviewPlan } from '#/web/pages/review/use-review-plan';
 import {
   emptyProgress,
-  findLessonToResume,
   getLessonProgress,
+  getLessonStatus,
+  getProgressStore,
   hasStartedCourse,
   type Progress,
   useAllProgress,
@@ -13,23 +14,19 @@ import {
 import { hrefTo, useRouteContext } from '#/web/router';
 import { ArrowRightIcon, ButtonLink, cx } from '#/web/ui';
 import { listCoreResults } from './core-results';
-import { coreLessons, listPathLessons } from './learning-paths';
+import { corePath, findStepToContinue, getPosition, topicPaths } from './learning-paths';
 import styles from './NextSteps.module.css';
 import { getLessonDrawing, Thumbnail } from './Thumbnail';
 
-function findNextLesson(progress: Progress): {
-  lesson: ListedLesson | undefined;
-  reason: string;
-  action: string;
-} {
-  const resumeSlug = findLessonToResume(progress);
-  const resumed = lessons.find(({ slug }) => slug === resumeSlug);
-  if (resumed) return { lesson: resumed, reason: 'started', action: 'Continue' };
-  const lesson = [...listPathLessons(progress.route.name), ...coreLessons, ...lessons].find(
-    ({ slug }) => !getLessonProgress(progress, slug).isDone,
-  );
-  if (!lesson) return { lesson: lessons[0], reason: 'all done', action: 'Read again' };
-  return { lesson, reason: hasStartedCourse(progress) ? 'up next' : 'start here', action: 'Open lesson' };
+function describeStart(slug: string, progress: Progress): { reason: string; action: string } {
+  switch (getLessonStatus(getLessonProgress(progress, slug))) {
+    case 'new':
+      return { reason: hasStartedCourse(progress) ? 'up next' : 'start here', action: 'Open lesson' };
+    case 'started':
+      return { reason: 'started', action: 'Continue' };
+    case 'done':
+      return { reason: 'all done', action: 'Read again' };
+  }
 }
 
 /** Returns the first card's content: the final test once only that is left of the core, or else a lesson. */
@@ -38,17 +35,21 @@ function describeNextStep(progress: Progress) {
   if (results.every(({ isFinished }) => isFinished) && !results.some(({ test }) => test))
     return {
       to: '/course/summary/',
+      path: corePath,
       slug: 'correct',
       kicker: 'Core lessons finished',
       title: 'The final test',
       detail: 'See what you can now do',
       action: 'Open the test',
     };
-  const { lesson, reason, action } = findNextLesson(progress);
+  const { path, lesson = lessons[0] } = findStepToContinue(progress);
   if (!lesson) return null;
-  const { slug, number, term, title } = lesson;
-  const kicker = `${number ? `Lesson ${number} of ${coreLessons.length}` : 'Go deeper'}, ${reason}`;
-  return { to: `/learn/${slug}/`, slug, kicker, title: term, detail: title, action };
+  const { slug, term, title } = lesson;
+  const { reason, action } = describeStart(slug, progress);
+  const position = getPosition(path, slug);
+  const kicker = `${position > 0 ? `Lesson ${position} of ${path.lessons.length}` : 'Go deeper'}, ${reason}`;
+  const detail = topicPaths.includes(path) ? path.title : title;
+  return { to: `/learn/${slug}/`, path, slug, kicker, title: term, detail, action };
 }
 
 function describeReview(plan: ReviewPlan | null): string {
@@ -73,7 +74,12 @@ export function NextSteps() {
           <p className={styles.title}>{step.title}</p>
           <p>{step.detail}</p>
         </div>
-        <ButtonLink isLarge href={hrefTo(path, step.to)} className={styles.action}>
+        <ButtonLink
+          isLarge
+          href={hrefTo(path, step.to)}
+          className={styles.action}
+          onClick={() => progress && getProgressStore().chooseRoute(step.path.id)}
+        >
           {step.action} <ArrowRightIcon size={18} />
         </ButtonLink>
       </div>

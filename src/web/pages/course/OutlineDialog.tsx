@@ -12,11 +12,19 @@ import {
 } from 'react';
 import { formatCount } from '#/engine/text';
 import type { GlossaryEntry } from '#/web/pages/glossary/glossary-entries';
-import { getLessonProgress, getLessonStatus, useAllProgress, useLessonStatus } from '#/web/progress';
+import { emptyProgress, useAllProgress, useLessonStatus } from '#/web/progress';
 import { isPlainClick, Link, useRouteContext } from '#/web/router';
 import { cx, Dialog, SearchIcon, VisuallyHidden } from '#/web/ui';
 import { LessonStatusIcon } from './LessonStatusIcon';
-import { coreLessons } from './learning-paths';
+import {
+  countDone,
+  findStepToContinue,
+  formatDone,
+  getActivePath,
+  getPosition,
+  type LearningPath,
+  semesterPath,
+} from './learning-paths';
 import styles from './OutlineDialog.module.css';
 import type { SearchMatch, SearchResults } from './search-lessons';
 import { useSearchShortcut } from './use-search-shortcut';
@@ -172,15 +180,24 @@ function formatMatchCount({ matches, terms, isExact }: SearchResults): string {
   return `${pagesText} and ${formatCount(terms.length, 'term')} match.`;
 }
 
+/** Returns the path of the open lesson, or else the one that the learner would continue. */
+function useActivePath(): LearningPath {
+  const { path } = useRouteContext();
+  const progress = useAllProgress() ?? emptyProgress;
+  const lesson = lessons.find(({ slug }) => `/${path}` === getLessonPath(slug));
+  return lesson ? getActivePath(lesson, progress) : findStepToContinue(progress).path;
+}
+
 function CourseProgress() {
-  const progress = useAllProgress();
-  const doneCount = coreLessons.filter(
-    ({ slug }) => progress && getLessonStatus(getLessonProgress(progress, slug)) === 'done',
-  ).length;
+  const progress = useAllProgress() ?? emptyProgress;
+  const path = useActivePath();
+  const doneCount = countDone(path, progress);
+  const otherCount = countDone(semesterPath, progress) - doneCount;
+  const others = otherCount > 0 ? `, plus ${formatCount(otherCount, 'other lesson')}` : '';
   return (
     <p className={styles.progress}>
-      {`${doneCount} of ${coreLessons.length} core lessons done`}
-      <progress value={doneCount} max={coreLessons.length} aria-hidden="true" />
+      {`${path.title}: ${formatDone(path, progress)}${others}`}
+      <progress value={doneCount} max={path.lessons.length} aria-hidden="true" />
     </p>
   );
 }
@@ -279,6 +296,7 @@ function LessonRow({
 }: RowHandlers & { lesson: ListedLesson; match?: SearchMatch }) {
   const { path } = useRouteContext();
   const status = useLessonStatus(lesson.slug);
+  const position = getPosition(useActivePath(), lesson.slug);
   const to = getLessonPath(lesson.slug);
   return (
     <li>
@@ -288,7 +306,7 @@ function LessonRow({
         aria-current={`/${path}` === to ? 'page' : undefined}
         {...handlers}
       >
-        <span className={styles.number}>{lesson.number}</span>
+        <span className={styles.number}>{position > 0 && position}</span>
         <span className={styles.name}>
           <b>{lesson.term}</b> <span>{lesson.title}</span>
         </span>

@@ -1,8 +1,10 @@
 /** The grid of the course, exercise and lab pages: a heading on the left, and illustrated links beside it. */
 import type { ReactNode } from 'react';
 import type { LessonStatus } from '#/web/progress';
-import { Link } from '#/web/router';
 import { LessonStatusIcon } from './LessonStatusIcon';
+import type { LearningPath } from './learning-paths';
+import { PathLink } from './PathLink';
+import { StatusBar } from './StatusBar';
 import { getLessonDrawing, Thumbnail } from './Thumbnail';
 import styles from './Tiles.module.css';
 
@@ -17,10 +19,21 @@ interface TileGroupProps {
   description?: string;
   /** Draws a progress bar, with a segment for each status. */
   statuses?: readonly LessonStatus[];
+  /** Under the progress bar. */
+  action?: ReactNode;
   children: ReactNode;
 }
 
-export function TileGroup({ id, title, kicker, icon, description, statuses = [], children }: TileGroupProps) {
+export function TileGroup({
+  id,
+  title,
+  kicker,
+  icon,
+  description,
+  statuses = [],
+  action,
+  children,
+}: TileGroupProps) {
   return (
     <section className={styles.group} aria-labelledby={id}>
       <div>
@@ -30,12 +43,8 @@ export function TileGroup({ id, title, kicker, icon, description, statuses = [],
           {title}
         </h2>
         {description && <p className={styles.description}>{description}</p>}
-        <div className={styles.bar} aria-hidden="true">
-          {statuses.map((status, i) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: segments are never reordered.
-            <span key={i} data-mark={status} />
-          ))}
-        </div>
+        <StatusBar statuses={statuses} />
+        {action && <p className={styles.action}>{action}</p>}
       </div>
       <ul className={styles.tiles}>{children}</ul>
     </section>
@@ -55,6 +64,8 @@ export function StatusBadge({ status }: { status: LessonStatus }) {
 
 interface TileProps {
   to: string;
+  /** The path that the link chooses. */
+  path?: LearningPath | undefined;
   /** The lesson whose thumbnail is shown. */
   slug: string;
   title: string;
@@ -64,13 +75,15 @@ interface TileProps {
   status?: LessonStatus;
 }
 
-export function Tile({ to, slug, title, description, note, status = 'new' }: TileProps) {
+export function Tile({ to, path, slug, title, description, note, status = 'new' }: TileProps) {
   return (
     <li className={styles.tile} data-mark={status}>
       <Thumbnail drawing={getLessonDrawing(slug)} className={styles.thumbnail} />
       <StatusBadge status={status} />
       <div>
-        <Link to={to}>{title}</Link>
+        <PathLink to={to} path={path}>
+          {title}
+        </PathLink>
         {description && <p>{description}</p>}
         {note && <p className={styles.note}>{note}</p>}
       </div>

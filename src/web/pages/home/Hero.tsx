@@ -1,7 +1,8 @@
 /** The top of the home page: a question, the fault demo, and the ways into the game and the course. */
 import type { ProtocolModule } from '#/engine/contracts';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
-import { coreLessons } from '#/web/pages/course/learning-paths';
+import { coreLessons, corePath } from '#/web/pages/course/learning-paths';
+import { getProgressStore } from '#/web/progress';
 import { hrefTo, useRouteContext } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { ButtonLink, PlayIcon } from '#/web/ui';
@@ -37,7 +38,11 @@ export function Hero({ scenario, module }: Props) {
           <p>15 minutes, no account</p>
         </div>
         <div className={styles.course}>
-          <ButtonLink isLarge href={hrefTo(path, `/learn/${coreLessons[0]?.slug}/`)}>
+          <ButtonLink
+            isLarge
+            href={hrefTo(path, `/learn/${coreLessons[0]?.slug}/`)}
+            onClick={() => getProgressStore().chooseRoute(corePath.id)}
+          >
             Start the first lesson
           </ButtonLink>
           <p>{`${coreLessons.length} core lessons, free`}</p>

@@ -2,10 +2,12 @@
 import { lessons } from 'virtual:lessons';
 import { type ReactNode, useEffect } from 'react';
 import { formatCount } from '#/engine/text';
+import { countDone, formatDone } from '#/web/pages/course/learning-paths';
 import { NextSteps } from '#/web/pages/course/NextSteps';
+import { PathLink } from '#/web/pages/course/PathLink';
 import { pathSummaries } from '#/web/pages/course/path-summaries';
 import { getLessonDrawing, Thumbnail } from '#/web/pages/course/Thumbnail';
-import { useHasStartedCourse } from '#/web/progress';
+import { emptyProgress, useAllProgress, useHasStartedCourse } from '#/web/progress';
 import { Link } from '#/web/router';
 import { ArrowRightIcon } from '#/web/ui';
 import styles from './HomePage.module.css';
@@ -14,6 +16,7 @@ import { TOPIC_VIEW_BOX, topics } from './topics';
 
 export function HomePage({ hero }: { hero: ReactNode }) {
   const hasStarted = useHasStartedCourse();
+  const progress = useAllProgress() ?? emptyProgress;
   useEffect(() => {
     // Keep the boot script's choice until progress has loaded.
     if (hasStarted === null) return;
@@ -32,15 +35,19 @@ export function HomePage({ hero }: { hero: ReactNode }) {
           <MoreLink to="/course/">{`All ${lessons.length} lessons`}</MoreLink>
         </div>
         <ul className={styles.topics}>
-          {topics.map(({ title, description, slug, drawing, partNumber, lessonCount }) => (
+          {topics.map(({ title, description, slug, drawing, topic }) => (
             <li key={title}>
-              <Link to={`/course/#part-${partNumber}`}>
+              <PathLink path={topic} to={topic.url}>
                 <Thumbnail drawing={drawing} viewBox={TOPIC_VIEW_BOX} className={styles.wideDrawing} />
                 <Thumbnail drawing={getLessonDrawing(slug)} className={styles.narrowDrawing} />
                 <h3>{title}</h3>
-                <small>{formatCount(lessonCount, 'lesson')}</small>
+                <small>
+                  {countDone(topic, progress) > 0
+                    ? formatDone(topic, progress)
+                    : formatCount(topic.lessons.length, 'lesson')}
+                </small>
                 <p>{description}</p>
-              </Link>
+              </PathLink>
             </li>
           ))}
         </ul>

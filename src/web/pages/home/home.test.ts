@@ -6,7 +6,7 @@ import { SAMPLE_CODE } from './Samples';
 import { topics } from './topics';
 
 it('features six different parts of the course', () => {
-  expect(new Set(topics.map(({ partNumber }) => partNumber)).size).toBe(6);
+  expect(new Set(topics.map(({ topic }) => topic)).size).toBe(6);
 });
 
 it('shows code that the exercise catches charging twice', async () => {

@@ -1,6 +1,7 @@
 /** The parts of the course that the home page features. */
-import { parts } from 'virtual:lessons';
+
 import { box, type Drawing, dot, label, path, tag } from '#/course/author/thumbnail';
+import { getPosition, topicPaths } from '#/web/pages/course/learning-paths';
 
 export const TOPIC_VIEW_BOX = '0 0 380 170';
 
@@ -116,9 +117,5 @@ const features: readonly { slug: string; title: string; description: string; dra
 
 /** Each topic leads to the part that has its lesson. A course without that lesson doesn't feature the topic. */
 export const topics = features.flatMap((feature) =>
-  parts.flatMap(({ lessons }, i) =>
-    lessons.some(({ slug }) => slug === feature.slug)
-      ? { ...feature, partNumber: i + 1, lessonCount: lessons.length }
-      : [],
-  ),
+  topicPaths.filter((topic) => getPosition(topic, feature.slug) > 0).map((topic) => ({ ...feature, topic })),
 );

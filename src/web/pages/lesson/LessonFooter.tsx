@@ -2,9 +2,27 @@
 
 import type { ListedLesson } from 'virtual:lessons';
 import { lessons } from 'virtual:lessons';
-import { coreLessons, findNeighbours } from '#/web/pages/course/learning-paths';
+import {
+  corePath,
+  findNeighbours,
+  findNextSteps,
+  formatDone,
+  getActivePath,
+  getPosition,
+  type LearningPath,
+  type PathStep,
+  semesterPath,
+} from '#/web/pages/course/learning-paths';
+import { PathLink } from '#/web/pages/course/PathLink';
+import { StatusBar } from '#/web/pages/course/StatusBar';
 import { AssignmentLink } from '#/web/pages/teach/AssignmentLink';
-import { useLessonStatus, useRoute } from '#/web/progress';
+import {
+  emptyProgress,
+  getLessonProgress,
+  getLessonStatus,
+  useAllProgress,
+  useLessonStatus,
+} from '#/web/progress';
 import { Link } from '#/web/router';
 import { repository } from '#/web/router/repository';
 import { ChevronRightIcon } from '#/web/ui';
@@ -13,24 +31,53 @@ import { PrintButtons } from './PrintButtons';
 import { ReportLink } from './ReportLink';
 import { RestartLesson } from './RestartLesson';
 
+const getStepUrl = ({ lesson }: PathStep) => (lesson ? `/learn/${lesson.slug}/` : '/course/summary/');
+
+function formatNextLabel({ path, lesson }: PathStep, current: LearningPath): string {
+  if (!lesson) return 'The end of the course';
+  const position = `${getPosition(path, lesson.slug)} of ${path.lessons.length}`;
+  if (path === corePath) return `Next in the core course, ${position}`;
+  if (path === semesterPath) return `Next in the course, ${position}`;
+  return path === current ? `Next in this topic, ${position}` : `Next topic: ${path.title}`;
+}
+
+/** The next lesson, the progress on the learner's path, and the way onto another path. */
 export function NextLessonLink({ frontMatter }: { frontMatter: ListedLesson }) {
-  const { path, next } = findNeighbours(frontMatter, useRoute());
-  const label = path === coreLessons ? 'Next in the core course' : 'Next on your path';
+  const loaded = useAllProgress();
+  const progress = loaded ?? emptyProgress;
+  const path = getActivePath(frontMatter, progress);
+  const { next, alternative } = findNextSteps(frontMatter, progress);
   return (
-    <Link
-      to={next ? `/learn/${next.slug}/` : '/course/summary/'}
-      rel={next && 'next'}
-      className={styles.next}
-    >
-      <span>
-        <small>
-          {next ? `${label}, ${path.indexOf(next) + 1} of ${path.length}` : 'The end of the course'}
-        </small>{' '}
-        <b>{next?.term ?? 'Take the final test'}</b>{' '}
-        {next && <span className={styles.teaser}>{next.teaser}</span>}
-      </span>
-      <ChevronRightIcon size={26} />
-    </Link>
+    <>
+      {/* Until the progress has loaded, the path is a guess, which must not replace a saved one. */}
+      <PathLink
+        path={loaded ? next.path : undefined}
+        to={getStepUrl(next)}
+        rel={next.lesson && 'next'}
+        className={styles.next}
+      >
+        <span>
+          <small>{formatNextLabel(next, path)}</small> <b>{next.lesson?.term ?? 'Take the final test'}</b>{' '}
+          {next.lesson && <span className={styles.teaser}>{next.lesson.teaser}</span>}
+        </span>
+        <ChevronRightIcon size={26} />
+      </PathLink>
+      <div className={styles.path} data-part="path">
+        <Link to={path.url} className={styles.progress}>
+          {`${path.title}: ${formatDone(path, progress)}`}
+          <StatusBar
+            statuses={path.lessons.map(({ slug }) => getLessonStatus(getLessonProgress(progress, slug)))}
+          />
+        </Link>
+        {alternative && (
+          <PathLink path={alternative.path} to={getStepUrl(alternative)}>
+            {alternative.path === corePath
+              ? 'Switch to the core course'
+              : `Switch to the topic “${alternative.path.title}”`}
+          </PathLink>
+        )}
+      </div>
+    </>
   );
 }
 
@@ -40,12 +87,16 @@ interface Props {
 }
 
 export function LessonFooter({ frontMatter, hasExercise }: Props) {
-  const route = useRoute();
+  const progress = useAllProgress();
+  const path = getActivePath(frontMatter, progress ?? emptyProgress);
+  const pathToKeep = progress ? path : undefined;
   const status = useLessonStatus(frontMatter.slug);
-  const { path, previous } = findNeighbours(frontMatter, route);
-  const isDetour = path === coreLessons && frontMatter.deepens !== null;
+  const { isDetour, previous } = findNeighbours(frontMatter, path);
   const deeperLessons = lessons.filter(
-    ({ slug, deepens }) => deepens === (frontMatter.deepens ?? frontMatter.slug) && slug !== frontMatter.slug,
+    ({ slug, deepens }) =>
+      deepens === (frontMatter.deepens ?? frontMatter.slug) &&
+      slug !== frontMatter.slug &&
+      getPosition(path, slug) === 0,
   );
   return (
     <div className="prose">
@@ -55,9 +106,9 @@ export function LessonFooter({ frontMatter, hasExercise }: Props) {
           <p className={styles.links} data-part="deeper">
             <b>Go deeper</b>
             {deeperLessons.map(({ slug, term }) => (
-              <Link key={slug} to={`/learn/${slug}/`}>
+              <PathLink path={pathToKeep} key={slug} to={`/learn/${slug}/`}>
                 {term}
-              </Link>
+              </PathLink>
             ))}
           </p>
         )}
@@ -67,10 +118,11 @@ export function LessonFooter({ frontMatter, hasExercise }: Props) {
             <Link to={`/exercises/${frontMatter.slug}/`}>Exercise: write the fix yourself</Link>
           )}
           {previous && (
-            <Link
+            <PathLink
+              path={pathToKeep}
               to={`/learn/${previous.slug}/`}
               rel="prev"
-            >{`${isDetour ? 'Builds on' : 'Previous'}: ${previous.term}`}</Link>
+            >{`${isDetour ? 'Builds on' : 'Previous'}: ${previous.term}`}</PathLink>
           )}
           <Link to="/course/">All lessons</Link>
           {repository && <ReportLink repository={repository} term={frontMatter.term} />}

@@ -1,6 +1,6 @@
 /** The end of the game: what the learner broke, what it is called, and where to go on. */
 import { levels, puzzles } from 'virtual:lesson-puzzle-index';
-import { coreLessons } from '#/web/pages/course/learning-paths';
+import { coreLessons, corePath } from '#/web/pages/course/learning-paths';
 import {
   emptyProgress,
   getProgressStore,
@@ -59,7 +59,12 @@ export function EndingPage() {
           {suggestions.map((puzzle) => (
             <PuzzleCard key={puzzle.id} puzzle={puzzle} />
           ))}
-          <ButtonLink isLarge variant="primary" href={hrefTo(path, `/learn/${coreLessons[0]?.slug}/`)}>
+          <ButtonLink
+            isLarge
+            variant="primary"
+            href={hrefTo(path, `/learn/${coreLessons[0]?.slug}/`)}
+            onClick={() => getProgressStore().chooseRoute(corePath.id)}
+          >
             Start the core course <ArrowRightIcon size={18} />
           </ButtonLink>
           <div className={styles.more}>
