@@ -3,6 +3,7 @@
  * in a process of its own, because Vite's configuration can't import the project's modules.
  */
 
+import { basename, dirname } from 'node:path';
 import { loadRawContent } from '#/cli/load-content';
 import { parseContent } from '#/course/parse-content';
 import { rateDifficulty } from '#/course/puzzles/solution';
@@ -24,10 +25,12 @@ const lessonScenarios = raw.lessons.map(({ slug, data }) => ({
   data: (data as { scenario: unknown }).scenario,
 }));
 const { content } = parseContent({ lessons: [], scenarios: [...lessonScenarios, ...raw.scenarios] });
+const folders = new Map(raw.scenarios.map(({ source }) => [basename(source, '.ts'), dirname(source)]));
 const scenarios = Object.values(content.scenarios).map(({ name, protocol, term }) => ({
   name,
   protocol,
   term,
+  folder: folders.get(name),
 }));
 
 const puzzles: LabIndex['puzzles'] = [];

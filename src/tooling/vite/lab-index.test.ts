@@ -8,11 +8,11 @@ it('lists a lesson under its term, and another scenario only if it has one', () 
   const scenarios = [
     { name: 'saving', protocol: 'notes' },
     { name: 'one-note', protocol: 'notes' },
-    { name: 'many-notes', protocol: 'notes', term: 'Batching' },
+    { name: 'many-notes', protocol: 'notes', term: 'Batching', folder: 'notes' },
   ];
   expect(listSystems({ protocols, scenarios }, lessons)).toEqual([
-    { scenario: 'saving', term: 'Durability', protocol: 'notes' },
-    { scenario: 'many-notes', term: 'Batching', protocol: 'notes' },
+    { scenario: 'saving', term: 'Durability' },
+    { scenario: 'many-notes', term: 'Batching', folder: 'notes' },
   ]);
 });
 

@@ -12,7 +12,12 @@ export interface LabIndex {
   readonly puzzles: ListedPuzzle[];
   readonly retryRuns: Record<'fixed' | 'jitter', number[]>;
   /** Those of the lessons come first, in course order. */
-  readonly scenarios: readonly { name: string; protocol: string; term?: string | undefined }[];
+  readonly scenarios: readonly {
+    name: string;
+    protocol: string;
+    term?: string | undefined;
+    folder?: string | undefined;
+  }[];
 }
 
 /**
@@ -29,12 +34,12 @@ export function listSystems(
   },
   lessons: readonly Pick<LessonFolder, 'slug' | 'term'>[],
 ) {
-  return scenarios.flatMap(({ name, protocol, term: ownTerm }) => {
+  return scenarios.flatMap(({ name, protocol, term: ownTerm, folder }) => {
     const term = lessons.find(({ slug }) => slug === name)?.term ?? ownTerm;
     if (term === undefined) return [];
     if (!protocols[protocol])
       throw new Error(`The protocol ${protocol} of ${name} is not in src/protocols/index.ts.`);
-    return [{ scenario: name, term, protocol }];
+    return [{ scenario: name, term, folder }];
   });
 }
 

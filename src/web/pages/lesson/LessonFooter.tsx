@@ -64,7 +64,8 @@ export function NextLessonLink({ frontMatter }: { frontMatter: ListedLesson }) {
       </PathLink>
       <div className={styles.path} data-part="path">
         <Link to={path.url} className={styles.progress}>
-          {`${path.title}: ${formatDone(path, progress)}`}
+          {`${path.title}: `}
+          <b>{formatDone(path, progress)}</b>
           <StatusBar
             statuses={path.lessons.map(({ slug }) => getLessonStatus(getLessonProgress(progress, slug)))}
           />
