@@ -11,8 +11,8 @@ it('lists a lesson under its term, and another scenario only if it has one', () 
     { name: 'many-notes', protocol: 'notes', term: 'Batching', folder: 'notes' },
   ];
   expect(listSystems({ protocols, scenarios }, lessons)).toEqual([
-    { scenario: 'saving', term: 'Durability' },
-    { scenario: 'many-notes', term: 'Batching', folder: 'notes' },
+    { scenario: 'saving', term: 'Durability', protocol: 'notes' },
+    { scenario: 'many-notes', term: 'Batching', protocol: 'notes', folder: 'notes' },
   ]);
 });
 

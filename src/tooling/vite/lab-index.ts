@@ -39,7 +39,7 @@ export function listSystems(
     if (term === undefined) return [];
     if (!protocols[protocol])
       throw new Error(`The protocol ${protocol} of ${name} is not in src/protocols/index.ts.`);
-    return [{ scenario: name, term, folder }];
+    return [{ scenario: name, term, protocol, folder }];
   });
 }
 

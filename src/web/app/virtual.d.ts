@@ -61,6 +61,7 @@ declare module 'virtual:lesson-lab-index' {
   export const systems: {
     scenario: string;
     term: string;
+    protocol: string;
     /** Its folder under `src/protocols`, unless its lesson defines it. */
     folder?: string;
   }[];

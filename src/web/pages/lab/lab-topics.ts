@@ -6,10 +6,10 @@ import { parts } from 'virtual:lessons';
 const findLessonPart = (name: string) =>
   parts.find(({ lessons }) => lessons.some(({ slug }) => slug === name));
 
-/** A system without a lesson joins the part that has the most lessons from its folder, or the first such part. */
-function findPart({ scenario, folder }: (typeof systems)[number]) {
+/** A system without a lesson joins the part that has the most lessons with its protocol or folder. */
+function findPart({ scenario, protocol, folder }: (typeof systems)[number]) {
   const candidates = systems
-    .filter((system) => system.folder === folder)
+    .filter((system) => system.protocol === protocol || system.folder === folder)
     .flatMap((system) => findLessonPart(system.scenario) ?? []);
   const count = (part: (typeof parts)[number]) => candidates.filter((other) => other === part).length;
   return findLessonPart(scenario) ?? candidates.toSorted((a, b) => count(b) - count(a))[0];
