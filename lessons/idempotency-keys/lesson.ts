@@ -9,7 +9,7 @@ export const story = defineStory(variants.crashBetween, [
   step(
     'Charged, then crashed',
     { type: 'crashed', node: 'till' },
-    { afterUs: 20 * ms, asks: 'Nora will retry with key 1. How often does she pay?' },
+    { afterUs: 20 * ms, asks: 'Nora will retry with key 1. How many times does she pay?' },
   ).caption('Payments charges $10, and crashes before it saves the key.'),
   step('The retry looks new', { type: 'delivered', kind: 'order', nth: 2 }, { afterUs: 20 * ms }).caption(
     'No receipt came, so the phone has sent key 1 again. Payments looks for the key, and finds nothing.',
@@ -45,34 +45,34 @@ const expectPaid = (expected: number) => numbers({ paid: expected });
 
 export const prediction = ask.predict('bet', 'A crash between charge and key', variants.crashBetween, {
   question:
-    'The service charges the card, and then saves the key. This time it crashes between the two, and restarts. The phone tries again with the same key. How often is the card charged?',
+    'Payments charges the card, and then saves the key. This time it crashes between the two, and restarts. The phone tries again with the same key. How many times is the card charged?',
   section: 'A crash can separate the charge from its key',
   isScale: true,
   hints: [
-    'What is on the service’s disk after the crash?',
+    'What is on the disk after the crash?',
     'The charge is there, but the key isn’t.',
-    'The service looks for the key of the second request. It doesn’t find it.',
+    'Payments looks for the key of the second request. It doesn’t find it.',
   ],
   reason: 'The charge was saved, but the key wasn’t. So the retry looks like a new purchase.',
   options: [
     option('none', 'Not at all', expectPaid(0))
       .because('The first charge was saved before the crash. A crash doesn’t undo it.')
       .rightIf(
-        'the service saves the key first, and crashes before it charges the card',
+        'Payments saves the key first, and crashes before it charges the card',
         variants.keyFirstCrash,
         ['saves-key', 'crashes', 'script'],
       ),
     option('once', 'Once', expectPaid(10))
       .because(
-        'One charge would need a saved key. The phone sends the same key, but the service crashed before saving it.',
+        'One charge would need a saved key. The phone sends the same key, but Payments crashed before saving it.',
       )
-      .rightIf('the service saves the key and the charge in one write', variants.atomicWrite),
+      .rightIf('Payments saves the key and the charge in one write', variants.atomicWrite),
     option('twice', 'Twice', expectPaid(20)).because(
-      'The service doesn’t know the key, so it charges the card again.',
+      'Payments doesn’t know the key, so it charges the card again.',
     ),
     option('thrice', 'Three times', expectPaid(30))
       .because('The first retry gets a receipt, so the phone sends no third try.')
-      .rightIf('the service saves no keys, and all receipts get lost', variants.noKeysNoReceipts, [
+      .rightIf('Payments saves no keys, and all receipts get lost', variants.noKeysNoReceipts, [
         'saves-key',
         'no-receipts',
       ]),
@@ -86,7 +86,7 @@ export const quiz = [
     section: 'One key per purchase, not one per try',
     hints: ['How many different keys reach Payments?'],
     reason:
-      'The service charges once per key. Keep the same key until the purchase has an answer, even if the user presses again.',
+      'Payments charges once per key. Keep the same key until the purchase has an answer, even if the user presses again.',
     pauseBefore: { type: 'delivered', kind: 'order' },
     isScale: true,
     options: [
@@ -125,7 +125,7 @@ export const quiz = [
   }),
   ask.transfer('key-in-loop', 'Reviewing a retry loop', {
     question:
-      'The provider saves each key atomically with its transfer. A job queue runs `payOut` again if the worker crashes. An invoice must be paid once, and a seller can have many invoices. Which key is right?',
+      'The provider makes one transfer per key. A job queue runs `payOut` again if the worker crashes. An invoice must be paid once, and a seller can have many invoices. Which key is right?',
     exhibit: exhibit.code('payout.ts', [
       'async function payOut(invoice) {',
       '  const key = /* ? */;',
@@ -160,7 +160,7 @@ export const quiz = [
   ask.possibilities('stuck-purchases', 'Purchases with no result', {
     question:
       'Your payment provider charges once per key, and remembers each key for 24 hours. These purchases still have no result. No customer may pay twice.',
-    section: 'If another company charges the card, pass the key on',
+    section: 'One key per purchase, not one per try',
     hints: ['Suppose the first try charges the card. Will the provider recognise the next try?'],
     reason: 'A retry is safe only with the same key, and only while the provider remembers that key.',
     exhibit: exhibit.log('Unfinished purchases', [
@@ -187,7 +187,7 @@ export const reserve = [
   ask.transfer('keys-in-cache', 'Keeping keys in a cache', {
     question:
       'Assume that the cache never loses a key, and that clients retry until they get a success. What can still go wrong?',
-    exhibit: exhibit.proposal('Proposal: deduplicate wallet top-ups', [
+    exhibit: exhibit.proposal('Proposal: deduplicate deposits', [
       'First, the handler adds the request’s key to a cache, with an atomic “set if absent”. If the key was already there, it replies with success at once.',
       'Otherwise, it adds the money to the wallet in the SQL database, once, and then replies with success.',
     ]),
@@ -196,7 +196,7 @@ export const reserve = [
     reason:
       'Save the key and its effect in one transaction. With two writes, a crash can come between them in either order.',
     options: [
-      answer('lost', 'A top-up is confirmed, but never added.').right(
+      answer('lost', 'A deposit is confirmed, but never added.').right(
         'After a crash between the writes, the key exists without the money. The retry finds the key and reports success.',
       ),
       answer('race', 'Two simultaneous tries both add the money.').wrong(

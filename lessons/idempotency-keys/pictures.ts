@@ -1,4 +1,15 @@
-import { delay, inFlight, invoke, message, ms, numbers, run, second, set } from '#/course/author';
+import {
+  delay,
+  inFlight,
+  invoke,
+  message,
+  ms,
+  numbers,
+  run,
+  second,
+  set,
+  type Variant,
+} from '#/course/author';
 import {
   control,
   type PictureCard,
@@ -12,16 +23,14 @@ import * as variants from './scenario';
 const properties = ['charged at most once', 'a receipt means a charge'];
 const charged = { type: 'persisted', key: 'ledger' } as const;
 
-const [SAME_KEY, NEW_KEY] = ['The retry has the same key', 'The retry has a new key'];
+const retryWithNewKey: Variant = {
+  knobs: { ...variants.receiptLost.knobs, retries: 0 },
+  script: [...(variants.receiptLost.script ?? []), { at: 311 * ms, command: invoke('phone', 'pay', 10) }],
+};
 
 export const sameKey = picture.scene({
-  runs: {
-    [SAME_KEY]: variants.receiptLost,
-    [NEW_KEY]: {
-      knobs: { ...variants.receiptLost.knobs, retries: 0 },
-      script: [...(variants.receiptLost.script ?? []), { at: 311 * ms, command: invoke('phone', 'pay', 10) }],
-    },
-  },
+  controls: { key: control.choice('Retry with', { same: 'Same key', new: 'New key' }, 'same') },
+  variant: ({ key }) => (key === 'same' ? variants.receiptLost : retryWithNewKey),
   lanes: ['phone', 'till'],
   messages: {
     order: ({ body }) => `pay, key ${(body as { orderNumber: number }).orderNumber}`,
@@ -33,15 +42,14 @@ export const sameKey = picture.scene({
       ? [{ text: '$10 again', isSolid: true, from: { ...charged, nth: 2 } }]
       : []),
   ],
-  verdict: (changed, _, same) => [
-    `Nora pays $${same.number('paid')} with the same key, and $${changed.number('paid')} with a new one.`,
-    'To the service, a new key is a new purchase.',
+  verdict: (facts, { key }) => [
+    `Nora pays $${facts.number('paid')}.`,
+    key === 'same' ? 'Payments recognises key 1.' : 'To Payments, a new key is a new purchase.',
   ],
-  caption:
-    'The receipt is lost in both runs. A key that the service knows gets the receipt again, and no second charge.',
+  caption: 'The first receipt is lost. Give the retry a new key, and Nora pays twice.',
   checks: [
-    { of: SAME_KEY, expect: numbers({ paid: 10, receipts: 1 }) },
-    { of: NEW_KEY, expect: numbers({ paid: 20, receipts: 1 }) },
+    { at: { key: 'same' }, expect: numbers({ paid: 10, receipts: 1 }) },
+    { at: { key: 'new' }, expect: numbers({ paid: 20, receipts: 1 }) },
   ],
 });
 
@@ -53,9 +61,7 @@ const NONE: Token = { text: 'none', look: 'hole' };
 function getCards(facts: PictureRun, keyTable = 'keys'): PictureCard[] {
   const crashUs = Number(facts.find({ type: 'crashed' })?.at);
   const wasSaved = (table: string) => facts.effects(table).some(({ at }) => at <= crashUs);
-  const charges = facts
-    .effects('ledger')
-    .map((_, i): Token => (i === 0 ? CHARGE : { ...CHARGE, text: '$10 again', tone: 'harm' }));
+  const charges = facts.effects('ledger').map(() => CHARGE);
   return [
     {
       icon: 'crashed',
@@ -75,7 +81,6 @@ function getCards(facts: PictureRun, keyTable = 'keys'): PictureCard[] {
 
 function describePayment(facts: PictureRun): Wording {
   const paid = facts.number('paid');
-  if (paid > 10) return [`Nora pays $${paid}.`, 'Her retry finds no key, so it looks like a new purchase.'];
   if (paid === 0)
     return ['Nora eats for free.', 'Her retry finds the key, and gets a receipt without a charge.'];
   if (facts.count({ type: 'sent', kind: 'order' }) === 1)
@@ -88,29 +93,11 @@ function describePayment(facts: PictureRun): Wording {
   ];
 }
 
-const crashing = { properties, after: 'The service’s database', verdict: describePayment };
-const [CHARGE_LINE, KEY_LINE, REPLY_LINE] = [
-  'await charge(nora, 10);',
-  'await saveKey(key);',
-  'reply(receipt);',
-] as const;
-
-export const chargeFirst = picture.crashPoint({
-  ...crashing,
-  code: [CHARGE_LINE, KEY_LINE, REPLY_LINE],
-  start: 1,
-  variant: ({ gap }) => variants.withScript('after the work', variants.crashAndRestart(gap)),
-  cards: (facts) => getCards(facts),
-  caption: 'Drag the crash. Nora pays $10 everywhere, except between the two writes, where she pays $20.',
-  checks: [
-    { at: { gap: 1 }, expect: [run.hasStatus('violated'), run.counts('paid', 20)] },
-    { at: { gap: [0, 2, 3] }, expect: [run.hasStatus('ok'), run.counts('paid', 10)] },
-  ],
-});
+const crashing = { properties, after: 'The database of Payments', verdict: describePayment };
 
 export const keyFirst = picture.crashPoint({
   ...crashing,
-  code: [KEY_LINE, CHARGE_LINE, REPLY_LINE],
+  code: ['await saveKey(key);', 'await charge(nora, 10);', 'reply(receipt);'],
   start: 1,
   // The model saves the key when the request arrives, and charges in a later handler.
   variant: ({ gap }) =>
@@ -119,7 +106,7 @@ export const keyFirst = picture.crashPoint({
       gap === 0 ? variants.crashAndRestart(0, 'order') : variants.crashAndRestart(gap - 1),
     ),
   cards: (facts) => getCards(facts),
-  caption: 'With the lines swapped, the same crash leaves a key without a charge.',
+  caption: 'Drag the crash. It does harm only between the two writes.',
   checks: [
     { at: { gap: 1 }, expect: [run.hasStatus('violated'), ...numbers({ paid: 0, receipts: 1 })] },
     { at: { gap: [0, 2, 3] }, expect: [run.hasStatus('ok'), run.counts('paid', 10)] },
@@ -133,7 +120,7 @@ export const oneTransaction = picture.crashPoint({
   // The model's transaction is one atomic write, which happens at the commit.
   variant: ({ gap }) => variants.withScript('with the work', variants.crashAndRestart(gap === 4 ? 1 : 0)),
   cards: (facts) => getCards(facts, 'ledger'),
-  caption: 'Wherever you put the crash, the database keeps both rows or neither, and Nora pays $10.',
+  caption: 'Wherever you put the crash, Nora pays $10.',
   checks: [{ expect: [run.hasStatus('ok'), ...numbers({ paid: 10, receipts: 1 })] }],
 });
 
@@ -141,16 +128,16 @@ const countCharges = ({ nodes }: ReturnType<PictureRun['viewAt']>) =>
   (nodes.find(({ id }) => id === 'till')?.durable.ledger as readonly unknown[] | undefined)?.length ?? 0;
 
 function explainRace(paid: number, isUnique: boolean): string {
-  if (paid > 10) return 'Both copies look before either has saved the key.';
+  if (paid > 10) return 'Both tries look before either has saved the key.';
   if (isUnique) return 'The database accepts the key only once.';
-  return 'One copy happens to finish before the other looks.';
+  return 'One try happens to finish before the other looks.';
 }
 
 export const race = picture.interleaving({
   controls: { isUnique: control.toggle('Unique index on the key') },
   actors: [
-    { label: 'Copy 1', icon: 'mail' },
-    { label: 'Copy 2', icon: 'mail' },
+    { label: 'Try 1', icon: 'mail' },
+    { label: 'Try 2', icon: 'mail' },
   ],
   steps: {
     L1: { actor: 0, label: 'Look up the key' },
@@ -160,7 +147,7 @@ export const race = picture.interleaving({
   },
   start: 'L1 L2 C1 C2',
   stepUs: second,
-  // The copies would arrive at 60 ms and 70 ms. Each is delayed until its look-up, and works until its charge.
+  // The tries would arrive at 60 ms and 70 ms. Each is delayed until its look-up, and works until its charge.
   variant: (at, { isUnique }) => ({
     ...variants.withScript(isUnique ? 'with the work' : 'after the work', [
       { at: 15 * ms, command: set('timeoutUs', 5 * second) },
@@ -193,7 +180,7 @@ export const race = picture.interleaving({
     `Nora pays $${facts.number('paid')}.`,
     explainRace(facts.number('paid'), isUnique),
   ],
-  caption: 'Reorder the steps: 4 of the 6 orderings charge twice. With a unique index, none does.',
+  caption: 'Reorder the steps, and then switch on the unique index: no ordering charges twice.',
   checks: [
     { at: { isUnique: false }, expect: [run.counts('paid', 20)], count: 4 },
     { at: { isUnique: true }, expect: [run.hasStatus('ok'), run.counts('paid', 10)] },

@@ -23,7 +23,7 @@ export const tasks = [
   { text: 'Watch the story. Where does the time go?' },
   {
     text: 'Press **Make the server 10× faster**. How much does Nora gain?',
-    answer: 'Almost nothing: her requests and their replies still travel for 2.04 s.',
+    answer: 'Almost nothing: her requests and their answers still travel for 2.04 s.',
     knobs: { work: [0, 0.5] },
     numbers: { dishes: [12, 12] },
   },
@@ -45,14 +45,6 @@ export const tasks = [
 const expectMs = (expected: number) => run.counts('ms', expected);
 
 export const claims = [
-  claim.run(
-    'long-menu-next-door',
-    { knobs: { ...variants.nearby.knobs, dishes: 24 } },
-    {
-      text: 'Next door, a menu of 24 dishes takes 122 ms.',
-      checks: [expectMs(122)],
-    },
-  ),
   claim.run('next-door', variants.nearby, {
     text: 'Next door to the server, 12 requests take 61 ms.',
     checks: [expectMs(61), run.counts('trips', 12)],
@@ -71,11 +63,13 @@ export const prediction = ask.predict('bet', 'The menu in Sydney', variants.sydn
   ],
   reason: 'Requests that wait for each other add up their round trips.',
   options: [
-    option('same', '0.06 s', expectMs(61))
-      .because('0.06 s is only the server’s work. Each request and each answer also travels for 85 ms.')
+    option('same', '61 ms', expectMs(61))
+      .because(
+        '61 ms is little more than the server’s work. Each request and each answer also travels for 85 ms.',
+      )
       .rightIf('Nora is 10 km from the server', variants.nearby),
-    option('once', '0.23 s', expectMs(230))
-      .because('0.23 s would pay for one round trip. The phone makes a round trip for each of the 12 dishes.')
+    option('once', '230 ms', expectMs(230))
+      .because('230 ms would pay for one round trip. The phone makes a round trip for each of the 12 dishes.')
       .rightIf('the phone asks for everything in one request', variants.oneRequest),
     option('each', '2.1 s', expectMs(2100)).because(
       'Each of the 12 dishes takes 175 ms, and each waits for the one before.',
@@ -162,15 +156,15 @@ export const quiz = [
   }),
   ask.transfer('slow-tiles', 'A page of parallel calls', {
     question:
-      'One call in 100 takes a second, independently of the others. All other calls take 20 ms. About how many page loads take a second?',
+      'One call in 20 takes a second, independently of the others. All other calls take 10 ms. About how many page loads take a second?',
     section: 'Parallel requests wait for the slowest',
     hints: [
-      'The page is fast only if all 100 calls are fast.',
+      'The page is fast only if all 20 calls are fast.',
       'On average, a page load has one slow call. Some have several, and some have none.',
     ],
     reason: 'Parallel calls wait for the slowest. What is rare for the server can be normal for the user.',
     exhibit: exhibit.code('dashboard.ts', [
-      '// 100 calls, all sent at once',
+      '// 20 calls, all sent at once',
       'const tiles = await Promise.all(',
       '  ids.map((id) => getTile(id)),',
       ');',
@@ -179,16 +173,16 @@ export const quiz = [
     isScale: true,
     options: [
       answer('none', 'None').wrong(
-        'The average call takes 30 ms, but `Promise.all` waits for the last answer.',
+        'The average call takes about 60 ms, but `Promise.all` waits for the last answer.',
       ),
-      answer('one', '1 %').wrong(
-        'That is the chance for one call. Each page load takes that chance 100 times.',
+      answer('one', '5 %').wrong(
+        'That is the chance for one call. Each page load takes that chance 20 times.',
       ),
       answer('most', '60 %').right(
-        'All 100 calls are fast with a chance of 0.99 to the power of 100, or 37 %. The other 63 % of page loads wait.',
+        'All 20 calls are fast with a chance of 0.95 to the power of 20, or 36 %. The other 64 % of page loads wait.',
       ),
       answer('all', '100 %').wrong(
-        'Slow calls come at random, not as every 100th call. A page load can be lucky.',
+        'Slow calls come at random, not as every 20th call. A page load can be lucky.',
       ),
     ],
   }),

@@ -7,7 +7,6 @@ import {
   picture,
   type Span,
 } from '#/course/author/pictures';
-import { formatNumber } from '#/engine/text';
 import * as variants from './scenario';
 
 const parts = {
@@ -15,7 +14,7 @@ const parts = {
   work: { label: 'the server works', tone: 'stored' },
 } as const;
 
-const formatMs = (ms: number) => `${formatNumber(ms)} ms`;
+const formatMs = (ms: number) => (ms < 1000 ? `${ms} ms` : `${Math.round(ms / 10) / 100} s`);
 
 const getSpans = (facts: PictureRun) =>
   findCalls(facts, { type: 'sent', kind: 'request' }, ['from']).map(
@@ -53,7 +52,7 @@ export const staircase = picture.callTree({
       `The server works for ${formatMs(workMs)}, and all the rest is travel.`,
     ];
   },
-  caption: 'Drag the work to zero. Even a server that needs no time only turns 2,100 ms into 2,040 ms.',
+  caption: 'Drag the work to zero. Even a server that needs no time only turns 2.1 s into 2.04 s.',
   checks: [
     { at: { work: 5 }, expect: numbers({ ms: 2100 }) },
     { at: { work: 0 }, expect: numbers({ ms: 2040 }) },
@@ -68,7 +67,7 @@ export const strategies = picture.callTree({
     rows: (facts) => [{ label: facts.label, detail: formatMs(facts.number('ms')), spans: getSpans(facts) }],
   },
   verdict: () => [
-    'One round trip instead of twelve.',
+    'Both ways, Nora waits for one round trip instead of twelve.',
     'The server and the distance are the same in all three runs.',
   ],
   caption:
@@ -84,7 +83,7 @@ export const tail = picture.curve({
   x: {
     label: 'Parallel requests per menu',
     values: [1, 12, 25, 50, 75, 100, 125],
-    start: 100,
+    start: 12,
     format: (n) => formatCount(n, 'request'),
   },
   formula: ({ x }) => {
@@ -92,11 +91,11 @@ export const tail = picture.curve({
     return { slow, status: slow > 1 ? 'degraded' : 'ok' };
   },
   plots: [
-    { title: 'Menus that wait for a slow answer', unit: '%', value: ({ slow }) => slow, references: [12] },
+    { title: 'Menus that wait for a slow answer', unit: '%', value: ({ slow }) => slow, references: [100] },
   ],
   verdict: ({ slow }) => [`${slow} % of menus are slow.`, 'Yet 99 % of the server’s answers are fast.'],
   caption:
-    'Drag along the curve. With 12 requests, 11 % of menus are slow, and with 100 requests, 63 %. This is a formula, for answers that are slow independently of each other.',
+    'Drag to 100 requests, and 63 % of menus are slow. This is a formula, for answers that are slow independently of each other.',
   checks: [
     { at: { x: 12 }, expect: numbers({ slow: 11 }) },
     { at: { x: 100 }, expect: numbers({ slow: 63 }) },

@@ -13,7 +13,7 @@ export default definePuzzles({
   replaces: ['fast-menu'],
   title: 'Make slow menus rare',
   rules:
-    'Nora’s phone asks for 12 dishes in parallel, which usually takes 175 ms. But a proxy delays 1 answer in 35 by a second. She opens the menu 10 times, and accepts one slow menu.',
+    'Nora’s phone asks for 12 dishes in parallel, which usually takes 175 ms. But a proxy on the way delays 1 answer in 35 by a second. Of her 10 menus, at most one may be slow.',
   concept: 'Tail latency',
   hints: ['A menu is complete when its last answer is in. How many chances does it have to be unlucky?'],
   scenario: { ...scenario, stop: { atUs: VISITS * VISIT_INTERVAL_US }, playbackUsPerSecond: 1600 * ms },

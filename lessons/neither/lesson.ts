@@ -7,7 +7,7 @@ export const story = defineStory(variants.receiptLost, [
     'The browser asks',
     { type: 'sent', kind: 'charge' },
     { afterUs: 28 * ms, asks: 'No reply will come. How many times is the card charged?' },
-  ).caption('The browser waits until its ring runs out.'),
+  ).caption('The browser waits until its ring runs out, and won’t retry.'),
   step(
     'The service charges the card',
     { type: 'persisted', key: 'ledger' },
@@ -62,7 +62,8 @@ export const claims = [
 const expectCharges = (length: number) => [{ node: 'payment', list: 'ledger', length }];
 
 export const prediction = ask.predict('bet', 'A lost reply', variants.receiptLost, {
-  question: 'The request arrives, but the reply is lost. How many times is the card charged?',
+  question:
+    'The request arrives, but the reply is lost, and the browser doesn’t retry. How many times is the card charged?',
   section: 'Silence isn’t an error message',
   isScale: true,
   hints: [
@@ -172,7 +173,7 @@ export const quiz = [
       '09:00:04 #43 request sent',
       '09:00:09 #43 504 gateway timeout',
     ]),
-    section: 'A retry can charge the card twice',
+    section: 'Silence isn’t an error message',
     hints: ['For each invoice, ask whether the request could have run before the error occurred.'],
     reason:
       'A call has certainly failed only if the request never left, or if the service itself says that it did nothing. Every other error is an unknown outcome.',

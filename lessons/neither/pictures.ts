@@ -90,10 +90,10 @@ export const silence = picture.twoWorlds({
       : { [BEFORE]: variants.crashBeforeWrite, [AFTER]: variants.crashAfterWrite },
   marks: (_, { fault }) => (fault === 'crash' ? [{ at: charged, icon: 'card', tone: 'stored' }] : []),
   verdict: (_, { fault }) => [
-    'The same timeout, but only one card is charged.',
+    'The same timeout, with and without a charge.',
     `The browser can’t see ${fault === 'loss' ? 'which message was lost' : 'when the service crashed'}.`,
   ],
-  caption: 'The browser sees the same in both runs, so any conclusion that it draws is wrong in one of them.',
+  caption: 'In both runs, the browser sends the same request, waits equally long, and hears nothing.',
   checks: [
     { expect: [run.hasFacts({ response: 'timeout' })] },
     { at: { fault: 'loss' }, of: REQUEST_LOST, expect: numbers({ charges: 0 }) },

@@ -1,16 +1,4 @@
-import {
-  answer,
-  ask,
-  claim,
-  defineStory,
-  exhibit,
-  ms,
-  numbers,
-  option,
-  possibility,
-  run,
-  step,
-} from '#/course/author';
+import { answer, ask, defineStory, exhibit, ms, option, possibility, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 const baked = (nth: number) => ({ type: 'persisted', key: 'ledger', nth }) as const;
@@ -18,18 +6,18 @@ const baked = (nth: number) => ({ type: 'persisted', key: 'ledger', nth }) as co
 /** Repeating repairs a lost order, and doubles an order whose confirmation was lost. */
 export const story = defineStory(variants.noDeduplication, [
   step('A confirmation gets lost', { type: 'dropped', kind: 'confirmation' }, { afterUs: 30 * ms }).caption(
-    'Sam has baked order 1, but its confirmation gets lost. The app is still waiting for it.',
+    'Sam has baked order #1, but its confirmation gets lost. The app is still waiting for it.',
   ),
   step(
     'An order gets lost',
     { type: 'dropped', kind: 'order' },
     { afterUs: 15 * ms, asks: 'How many pizzas will six orders make?' },
-  ).caption('Order 3 gets lost too. The app repeats every order until it is confirmed.'),
-  step('Repeating doubles order 1', baked(3), { afterUs: 8 * ms }).caption(
-    'Order 1 arrives again. Sam takes it for a new order, and bakes a second pizza.',
+  ).caption('Order #3 gets lost too. The app repeats every order until it is confirmed.'),
+  step('Repeating doubles order #1', baked(3), { afterUs: 8 * ms }).caption(
+    'Order #1 arrives again. Sam takes it for a new order, and bakes a second pizza.',
   ),
-  step('Repeating saves order 3', baked(6), { afterUs: 12 * ms }).caption(
-    'Order 3 needed its repeat. But to the app, a lost order and a lost confirmation are the same silence.',
+  step('Repeating saves order #3', baked(6), { afterUs: 12 * ms }).caption(
+    'Order #3 needed its repeat. But to the app, a lost order and a lost confirmation are the same silence.',
   ),
   step('6 orders, 8 pizzas', { type: 'delivered', kind: 'confirmation', nth: 6 }, { answers: true }).caption(
     'The app has six confirmations and no error. Sam has baked eight pizzas: one extra for each lost confirmation.',
@@ -61,12 +49,7 @@ export const tasks = [
   },
 ];
 
-export const claims = [
-  claim.run('per-order', variants.twoThousandOrders, {
-    text: 'With 2,000 orders, Sam bakes about 1.4 pizzas per order.',
-    checks: numbers({ pizzas: { atLeast: 2700, atMost: 2900 } }),
-  }),
-];
+export const claims = [];
 
 export const prediction = ask.predict('bet', 'Six orders on a bad link', variants.noDeduplication, {
   question:
@@ -137,16 +120,17 @@ export const quiz = [
         'Sam has already baked the pizza when its confirmation gets lost. The repeat arrives too, so he bakes it again.',
     },
   }),
-  ask.possibilities('repeated-handlers', 'Messages that are safe to repeat', {
+  ask.possibilities('handled-twice', 'Messages that are safe to repeat', {
+    replaces: ['repeated-handlers'],
     question:
       'A queue delivers a message twice in a row. The consumer keeps no message IDs, and runs the matching handler both times.',
     exhibit: exhibit.config('handlers.yaml', [
       'points_earned:',
       '  add msg.points to user.points',
-      'tag_added:',
-      '  add msg.tag to the set user.tags',
       'comment_posted:',
       '  append msg.text to the list post.comments',
+      'tag_added:',
+      '  add msg.tag to the set user.tags',
     ]),
     section: 'The receiver has to remember',
     hints: ['Run each handler twice with the same message. Is the result the same as after one run?'],
@@ -156,11 +140,11 @@ export const quiz = [
       possibility('points', 'Does `points_earned` leave wrong data?').yes(
         'The user gets the points twice. This handler needs to remember message IDs.',
       ),
-      possibility('tag', 'Does `tag_added` leave wrong data?').no(
-        '`tag_added` is safe: a set holds each tag once, so adding it again changes nothing.',
-      ),
       possibility('comment', 'Does `comment_posted` leave wrong data?').yes(
         'A list can hold the same text twice, so the comment appears twice.',
+      ),
+      possibility('tag', 'Does `tag_added` leave wrong data?').no(
+        '`tag_added` is safe: a set holds each tag once, so adding it again changes nothing.',
       ),
     ],
   }),
@@ -169,13 +153,13 @@ export const quiz = [
 export const reserve = [
   ask.transfer('retry-key', 'Reviewing a retry loop', {
     question:
-      'The server remembers each `key` that it has handled, and ignores a repeat. Customers are still charged twice now and then. Two purchases of the same amount must both count. Which change fixes it?',
+      'The server remembers each `id` that it has handled, and ignores a repeat. Customers are still charged twice now and then. Two purchases of the same amount must both count. Which change fixes it?',
     exhibit: exhibit.code('pay.ts', [
       'async function pay(card, amount) {',
       '  for (let i = 0; i < 3; i++) {',
-      '    const key = randomId();',
+      '    const id = randomId();',
       '    const reply =',
-      '      await charge(card, amount, key);',
+      '      await charge(card, amount, id);',
       '    if (reply !== TIMED_OUT) return reply;',
       '  }',
       '  return UNKNOWN;',
@@ -186,17 +170,17 @@ export const reserve = [
     reason:
       'The receiver can recognise a repeat only if every attempt carries the same ID, and every new request carries a new ID.',
     options: [
-      answer('once', 'Create the key once, before the loop.').right(
-        'All attempts of a purchase then share a key, and the next purchase gets its own.',
+      answer('once', 'Create the ID once, before the loop.').right(
+        'All attempts of a purchase then share an ID, and the next purchase gets its own.',
       ),
-      answer('content', 'Compute the key from card and amount.').wrong(
-        'With a key made of card and amount, retries would be recognised. But a real second purchase of the same amount would be ignored too.',
+      answer('content', 'Compute the ID from card and amount.').wrong(
+        'With an ID made of card and amount, retries would be recognised. But a real second purchase of the same amount would be ignored too.',
       ),
-      answer('server', 'Let the server create the key.').wrong(
-        'The server would create a new key for each attempt that arrives, so it couldn’t recognise a repeat.',
+      answer('server', 'Let the server create the ID.').wrong(
+        'The server would create a new ID for each attempt that arrives, so it couldn’t recognise a repeat.',
       ),
       answer('longer', 'Wait longer before each new attempt.').wrong(
-        'Waiting longer doesn’t bring a lost reply back. The next attempt still has a new key.',
+        'Waiting longer doesn’t bring a lost reply back. The next attempt still has a new ID.',
       ),
     ],
   }),

@@ -19,9 +19,8 @@ const countRepeats = (facts: PictureRun) =>
 function describePizzas(facts: PictureRun): Wording {
   const [extra, missing] = [facts.number('extra'), facts.number('missing')];
   const headline = `20 orders, ${facts.number('pizzas')} pizzas.`;
-  if (extra > 0)
-    return [headline, `The app repeated ${formatCount(extra, 'order')} that Sam had already baked.`];
-  if (missing > 0) return [headline, `${formatCount(missing, 'order')} never reached the kitchen.`];
+  if (extra > 0) return [headline, `Sam also baked ${formatCount(extra, 'duplicate')}.`];
+  if (missing > 0) return [headline, `${formatCount(missing, 'order')} never reached Sam.`];
   return countRepeats(facts) > 0
     ? [headline, `Sam recognised ${formatCount(countRepeats(facts), 'duplicate')} by the message ID.`]
     : [headline, 'Every order arrived once.'];
@@ -94,7 +93,7 @@ const withLostConfirmation = (remembers: boolean): Variant => ({
 
 const oneOrder = {
   lanes: ['app', 'kitchen'],
-  messages: { order: 'order, ID 1', confirmation: 'confirm' },
+  messages: { order: 'order #1', confirmation: 'confirm #1' },
   marks: [
     { at: baked, icon: 'pizza' },
     { at: bakedAgain, icon: 'pizza', tone: 'harm' },
@@ -109,7 +108,7 @@ const getRepeatNote = (facts: PictureRun) =>
         text: 'It looks like a new order.',
         tone: 'harm',
       } as const)
-    : ({ at: repeatArrives, title: 'No second pizza.', text: 'Sam knows ID 1.', tone: 'ok' } as const);
+    : ({ at: repeatArrives, title: 'No second pizza.', text: 'Sam remembers #1.', tone: 'ok' } as const);
 
 const [FORGETS, REMEMBERS] = ['Sam remembers nothing', 'Sam remembers IDs'];
 
@@ -117,11 +116,8 @@ export const memory = picture.scene({
   ...oneOrder,
   runs: { [FORGETS]: withLostConfirmation(false), [REMEMBERS]: withLostConfirmation(true) },
   notes: (facts) => [getRepeatNote(facts)],
-  verdict: () => [
-    'With IDs, the same messages make only one pizza.',
-    'The repeat gets a confirmation, and nothing else.',
-  ],
-  caption: 'The app does the same in both runs. What Sam remembers decides between two pizzas and one.',
+  verdict: () => ['The same messages make two pizzas, or one.', 'Only the receiver has changed.'],
+  caption: 'In both runs, the first confirmation gets lost, and order #1 arrives twice.',
   checks: [
     { expect: [run.has({ type: 'delivered', kind: 'order' }, 2)] },
     { of: FORGETS, expect: numbers({ pizzas: 2 }) },
@@ -146,7 +142,7 @@ export const reconnect = picture.scene({
   ],
   verdict: (facts) => [
     `One order, ${facts.number('pizzas') > 1 ? 'two pizzas' : 'one pizza'}.`,
-    'To TCP, the repeat on the second connection is new data. Only the message ID can expose it.',
+    'To TCP, the repeat on the second connection is new data.',
   ],
   caption:
     'Each connection delivers the order once, as TCP promises. The simulation stands in for the broken connection by losing the confirmation.',

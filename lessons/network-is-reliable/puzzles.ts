@@ -136,7 +136,7 @@ export default definePuzzles(
         when: [isConfirmed, run.has({ type: 'delivered', kind: 'order' }, { atLeast: 2 })],
         text: 'A repeat, but only 1 pizza',
         status: 'ok',
-        reaction: { person: 'Sam', mood: 'pleased', says: 'I know that order number.' },
+        reaction: { person: 'Sam', mood: 'pleased', says: 'I remember that ID.' },
       },
       {
         when: [isConfirmed],
@@ -156,10 +156,10 @@ export default definePuzzles(
         ],
       },
       {
-        label: 'Sam bakes once per',
+        label: 'Sam remembers',
         options: [
-          { id: 'message', label: 'Message', variant: { knobs: { deduplication: 'never' } } },
-          { id: 'number', label: 'Order number', variant: { knobs: { deduplication: 'with the work' } } },
+          { id: 'message', label: 'Nothing', variant: { knobs: { deduplication: 'never' } } },
+          { id: 'number', label: 'Message IDs', variant: { knobs: { deduplication: 'with the work' } } },
         ],
       },
     ],
@@ -214,10 +214,10 @@ export default definePuzzles(
           ),
           tooLate,
         ],
-        success: 'One pizza: Sam knew the order number, and only sent the confirmation again.',
+        success: 'One pizza: Sam remembered the ID, and only sent the confirmation again.',
       },
     ],
     explanation:
-      'It takes both sides. The app’s repeat replaces a lost message, and the order number, a message ID, lets Sam ignore a duplicate. Repeats still load the network, so wait a little longer than a normal round trip: here, 240 ms.',
+      'It takes both sides. The app’s repeat replaces a lost message, and the message ID lets Sam ignore a duplicate. Repeats still load the network, so wait a little longer than a normal round trip: here, 240 ms.',
   },
 );

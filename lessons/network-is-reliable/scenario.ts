@@ -18,8 +18,6 @@ export const onlyConfirmationsLost = withOneWayLoss('kitchen', 'app');
 
 /** For the pictures, which need more orders to show a trend. */
 export const twentyOrders: Variant = { seed: 28, params: { orders: 20 } };
-/** Enough orders for the random losses to average out. */
-export const twoThousandOrders: Variant = { seed: 28, params: { orders: 2000, intervalUs: 8_000 } };
 
 /** One order and no loss. */
 export const oneOrder: Variant = { knobs: { lost: 0 }, params: { orders: 1 } };

@@ -15,25 +15,21 @@ import * as variants from './scenario';
 /** Phones that are rejected together retry together. */
 export const story = defineStory(variants.exponentialBackoff, [
   step('100 phones call at once', { type: 'sent', kind: 'request', nth: 100 }, { afterUs: 350_000 }).caption(
-    'The phones lost their connection in the same moment, so all 100 call in the same moment.',
+    'All 100 phones call in the same moment. A call takes 0.6 s to arrive, and so does its answer.',
   ),
   step(
     '75 phones are rejected',
     { type: 'sent', kind: 'rejection', nth: 75 },
     { afterUs: 210_000, asks: 'When will the last phone be back?' },
   ).caption('25 calls find room. The other 75 phones will wait 1 s, and double that after each rejection.'),
-  step(
-    'All 75 come back together',
-    { type: 'sent', kind: 'request', nth: 175 },
-    { afterUs: 350_000 },
-  ).caption(
-    'The 75 phones have waited equally long, so they return as one wave. Again, only 25 will find room.',
+  step('All 75 retry together', { type: 'sent', kind: 'request', nth: 175 }, { afterUs: 350_000 }).caption(
+    'The 75 phones have waited equally long, so they retry as one wave. Again, only 25 will find room.',
   ),
   step('The service is idle', { type: 'delivered', kind: 'answer', nth: 75 }, { afterUs: 1_500_000 }).caption(
     'After three waves, the wait is 4 s. The service has nothing to do, while 25 phones are waiting.',
   ),
   step('The last phone is back', { type: 'completed', op: 'reconnect' }, { answers: true }).caption(
-    'Two seconds of work have taken 12 s. The service was either flooded or idle.',
+    'Two seconds of work have taken over 12 s, although no message was lost.',
   ),
 ]);
 
@@ -76,7 +72,7 @@ export const prediction = ask.predict('bet', 'When the last phone is back', vari
       )
       .rightIf('the queue has room for all phones', variants.longQueue),
     option('spread', 'In 6 s', expectSeconds(5.5, 7))
-      .because('The phones don’t spread out. They return together, so only 25 get in each time.')
+      .because('The phones don’t spread out. They retry together, so only 25 get in each time.')
       .rightIf('each phone waits for a random time', variants.fullJitter),
     option('waves', 'In 12 s', expectSeconds(11.5, 12.5)).because(
       'The phones need four waves, with waits of 1 s, 2 s and 4 s between them.',
@@ -97,22 +93,22 @@ export const claims = [
 export const quiz = [
   ask.predict('calls-in-waves', 'Counting the calls', variants.longFixedBackoff, {
     question:
-      '100 phones call at once. The service takes 25 at a time (24 in its queue), for 0.5 s, and rejects the rest. With a fixed wait of 1 s, they make 250 calls in all. How many with a fixed wait of 2 s?',
+      '100 phones call at once. The service takes 25 at a time, finishes them in 0.5 s, and rejects the rest. With a fixed wait of 1 s, they make 250 calls in all. How many with a fixed wait of 2 s?',
     section: 'Longer waits don’t break up a crowd',
     hints: ['How many phones get in with each wave? Add up the waves.'],
     reason:
-      'Phones that wait equally long return as one wave. A longer wait moves the waves apart, but doesn’t make them smaller.',
+      'Phones that wait equally long retry as one wave. A longer wait moves the waves apart, but doesn’t make them smaller.',
     pauseBefore: { type: 'delivered', kind: 'request' },
     isScale: true,
     options: [
       option('half', '125', numbers({ calls: 125 }))
         .because(
-          'Twice the wait doesn’t halve the calls. The phones return together, and 25 get in each time: 100 + 75 + 50 + 25.',
+          'Twice the wait doesn’t halve the calls. The phones retry together, and 25 get in each time: 100 + 75 + 50 + 25.',
         )
         .rightIf('the service takes 75 at a time', variants.roomFor75),
       option('fewer', '150', numbers({ calls: 150 }))
         .because(
-          'After 2 s, the phones still return together, and only 25 get in each time: 100 + 75 + 50 + 25.',
+          'After 2 s, the phones still retry together, and only 25 get in each time: 100 + 75 + 50 + 25.',
         )
         .rightIf('the service takes 50 at a time', variants.roomFor50),
       option('same', '250', numbers({ calls: 250 })).because(
@@ -135,7 +131,7 @@ export const quiz = [
         option('more', '350', numbers({ calls: 350 })),
       ],
       key: 'fewer',
-      because: 'The first wave has 100 calls. The 50 rejected phones return together, and all find room.',
+      because: 'The first wave has 100 calls. The 50 rejected phones retry together, and all find room.',
     },
   }),
   ask.transfer('hourly-refresh', 'Spreading an hourly refresh', {
@@ -168,26 +164,27 @@ export const quiz = [
       ),
     ],
   }),
-  ask.possibilities('worth-retrying', 'Which calls to retry', {
+  ask.possibilities('calls-to-retry', 'Which calls to retry', {
+    replaces: ['worth-retrying'],
     question:
       'Your client can repeat a failed call unchanged, with backoff and jitter. The server doesn’t recognise repeated requests.',
     section: 'Decide when not to retry',
-    hints: ['Can the error pass by itself? Is it harmless if the call runs twice?'],
-    reason: 'Retry only if the error may pass, and the call is safe to repeat.',
+    hints: ['Can the error go away by itself? Is it harmless if the call runs twice?'],
+    reason: 'Retry only if the error may go away, and the call is safe to repeat.',
     exhibit: exhibit.log('Failed calls', [
-      'POST /login    401 wrong password',
       'GET  /menu     503 overloaded',
+      'POST /login    401 wrong password',
       'POST /payment  timeout after 5 s',
     ]),
     items: [
+      possibility('menu', 'Should the client retry loading the menu?').yes(
+        'An overload may go away, and reading twice is harmless. Limit the number of retries.',
+      ),
       possibility('login', 'Should the client retry the login?').no(
         'A wrong password stays wrong, so each retry only adds load.',
       ),
-      possibility('menu', 'Should the client retry loading the menu?').yes(
-        'An overload may pass, and reading twice is harmless. Limit the number of retries.',
-      ),
       possibility('payment', 'Should the client retry the payment?').no(
-        'The first try may have worked, and no wait makes a second charge safe. This call needs an idempotency key first.',
+        'The first try may have worked, and no wait makes a second charge safe. The server would first have to recognise repeats.',
       ),
     ],
   }),

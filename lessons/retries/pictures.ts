@@ -58,14 +58,14 @@ export const together = picture.callTree({
   variant: variants.exponentialBackoff,
   timeline: fivePhones,
   verdict: (facts) => [
-    'The phones always call in the same moment.',
-    `The service rejects most calls, and yet works only ${getBusyPercent(facts)} % of the time.`,
+    'The service is either flooded or idle.',
+    `It rejects most calls, and yet works only ${getBusyPercent(facts)} % of the time.`,
   ],
-  caption: 'The service has 2 s of work in all, but the last phone is back after 12 s.',
+  caption: 'These five phones get in with the last wave, after 12.3 s.',
   checks: [{ expect: numbers({ back: 100, seconds: 12.3 }) }],
 });
 
-const spikes = {
+const waves = {
   stepUs: 250 * ms,
   charts: [
     { title: 'Calls', unit: 'per 250 ms', series: [{ count: CALL, tone: 'waiting' }] },
@@ -73,49 +73,31 @@ const spikes = {
   ],
 } as const;
 
-const [FIXED, DOUBLING, JITTER] = ['Always 1 s', 'Doubling waits', 'Doubling, with jitter'];
+const [FIXED, DOUBLING] = ['Fixed waits', 'Doubling waits'];
 
 export const longerWaits = picture.scene({
-  ...spikes,
+  ...waves,
   runs: { [FIXED]: variants.fixedBackoff, [DOUBLING]: variants.exponentialBackoff },
   verdict: (doubling, _, fixed) => [
     `${fixed.number('calls')} calls with fixed waits, and ${doubling.number('calls')} with doubling.`,
-    `The last phone is back after ${doubling.number('seconds')} s instead of ${fixed.number('seconds')} s.`,
+    `With doubling, the last phone is back after ${doubling.number('seconds')} s instead of ${fixed.number('seconds')} s.`,
   ],
-  caption:
-    'Each spike is a crowd of phones that call together. Both runs have the same spikes, with 250 calls in all.',
+  caption: 'Both runs have waves of 100, 75, 50 and 25 calls.',
   checks: [{ expect: numbers({ calls: 250, back: 100 }) }],
 });
 
-export const apart = picture.callTree({
+export const jitter = picture.scene({
+  ...waves,
   controls: { hasJitter: control.toggle('Jitter', true) },
   variant: ({ hasJitter }) => (hasJitter ? variants.fullJitter : variants.exponentialBackoff),
-  timeline: fivePhones,
   verdict: (facts, { hasJitter }) => [
-    hasJitter
-      ? 'After the first call, the phones drift apart.'
-      : 'The phones always call in the same moment.',
-    `Until the last phone is back, the service works ${getBusyPercent(facts)} % of the time.`,
+    hasJitter ? 'After the first wave, the phones retry a few at a time.' : 'The phones call in four waves.',
+    `The last phone is back after ${facts.number('seconds')} s.`,
   ],
-  caption: 'The same five phones. With jitter, the last of all 100 is back after 6.4 s instead of 12.3 s.',
+  caption: 'With jitter, only one retry is rejected, so the phones make 176 calls instead of 250.',
   checks: [
-    { at: { hasJitter: true }, expect: numbers({ back: 100, seconds: 6.4 }) },
-    { at: { hasJitter: false }, expect: numbers({ back: 100, seconds: 12.3 }) },
-  ],
-});
-
-export const jitter = picture.scene({
-  ...spikes,
-  runs: { [DOUBLING]: variants.exponentialBackoff, [JITTER]: variants.fullJitter },
-  verdict: (random, _, doubling) => [
-    `With jitter, ${random.number('calls')} calls instead of ${doubling.number('calls')}.`,
-    `The last phone is back after ${random.number('seconds')} s.`,
-  ],
-  caption:
-    'The first spike is the same. After it, the phones return a few at a time, and only one is rejected again.',
-  checks: [
-    { of: JITTER, expect: numbers({ calls: 176 }) },
-    { of: DOUBLING, expect: numbers({ calls: 250 }) },
+    { at: { hasJitter: true }, expect: numbers({ back: 100, calls: 176 }) },
+    { at: { hasJitter: false }, expect: numbers({ back: 100, calls: 250 }) },
   ],
 });
 
@@ -123,7 +105,7 @@ export const outage = picture.curve({
   extraScenario: 'long-outage',
   x: { label: 'Service down', values: [0, 10, 20, 30, 40], start: 40, unit: 's' },
   controls: {
-    wait: control.choice('Backoff', { fixed: 'always 1 s', 'full jitter': 'doubling, with jitter' }, 'fixed'),
+    wait: control.choice('Backoff', { fixed: 'fixed', 'full jitter': 'doubling, with jitter' }, 'fixed'),
   },
   variant: ({ x, wait }) => ({ knobs: { wait, down: x } }),
   plots: [{ title: 'Calls until all 100 phones are back', value: (facts) => facts.number('calls') }],
@@ -133,13 +115,9 @@ export const outage = picture.curve({
       ? 'With a fixed wait, the phones never slow down.'
       : 'The longer an outage lasts, the less often the phones call.',
   ],
-  caption:
-    'With a fixed wait, each second of the outage adds about 45 calls. In an outage of 40 s, phones that double their waits make less than half as many.',
+  caption: 'In an outage of 40 s, doubling saves more than half of the calls.',
   checks: [
-    ...[0, 10, 20, 30, 40].map((x) => ({
-      at: { x, wait: 'fixed' as const },
-      expect: numbers({ calls: { atLeast: 150 + 45 * x, atMost: 350 + 45 * x } }),
-    })),
+    { at: { x: 40, wait: 'fixed' }, expect: numbers({ calls: { atLeast: 2001 } }) },
     { at: { x: 40, wait: 'full jitter' }, expect: numbers({ calls: { atMost: 1000 } }) },
     { expect: numbers({ back: 100 }) },
   ],

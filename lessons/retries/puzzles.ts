@@ -11,10 +11,10 @@ export default definePuzzles({
   id: 'reconnect',
   title: 'Reconnect 100 phones',
   rules:
-    'The service has room for 25 calls, and finishes 50 per second. Random waits double too. Normally, get all phones back in 8 s. If it’s down for 5 s, you have 20 s and 400 calls.',
+    'The service has room for 25 calls, and finishes 50 per second. Get all phones back in 8 s. In a second test, it is down for 5 s: get them back in 20 s, with at most 400 calls.',
   concept: 'Backoff with jitter',
   hints: [
-    'Phones that wait equally long return together, and only 25 of them get in.',
+    'Phones that wait equally long retry together, and only 25 of them get in.',
     'The 75 rejected phones are 1.5 s of work. Spread their retries over about that time.',
   ],
   scenario: {
@@ -44,7 +44,7 @@ export default definePuzzles({
       options: [
         { id: 'fixed', label: 'Fixed', variant: { knobs: { wait: 'fixed' } } },
         { id: 'doubling', label: 'Doubling', variant: { knobs: { wait: 'exponential' } } },
-        { id: 'jitter', label: 'Random', variant: { knobs: { wait: 'full jitter' } } },
+        { id: 'jitter', label: 'Doubling + jitter', variant: { knobs: { wait: 'full jitter' } } },
       ],
     },
     {
@@ -77,7 +77,7 @@ export default definePuzzles({
       ],
       failures: [
         say(
-          'After 20 s, only {back} phones were back. The phones returned together, so only 25 got in each time.',
+          'After 20 s, only {back} phones were back. The phones retried together, so only 25 got in each time.',
           isUnfinished,
         ),
         say(
@@ -86,7 +86,7 @@ export default definePuzzles({
           hasJitter,
         ),
         say(
-          'The last phone needed {seconds} s, more than 8 s. The phones returned together, so only 25 got in each time.',
+          'The last phone needed {seconds} s, more than 8 s. The phones retried together, so only 25 got in each time.',
           isLate,
         ),
       ],

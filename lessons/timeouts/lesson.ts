@@ -58,7 +58,7 @@ export const prediction = ask.predict('bet', 'Users leave after one second', var
   hints: [
     'Requests that can’t be handled yet wait in a queue. How long does that queue get?',
     'The database always takes the request that has waited longest.',
-    'After 3 s, over 60 requests are waiting. The last of them has to wait for 2 s.',
+    'After 3 s of overload, over 60 requests are waiting. The last of them has to wait for 2 s.',
   ],
   reason: 'A timeout ends your waiting, not the work. The database works for users who have left.',
   options: [

@@ -22,18 +22,16 @@ const fewCalls = (count: number, rate: number, workUs: number, { knobs, params }
   script: [{ when: { type: 'sent', from: 'users', nth: count }, command: set('callsPerSecond', 0) }],
 });
 
-/** Returns each user's request, with the times at which its callers stopped waiting and the database replied. */
+/** Returns each user's request, with the times at which the user stopped waiting and the database replied. */
 function getRequests(facts: PictureRun) {
-  const findRequests = (to: string) => findCalls(facts, { type: 'sent', kind: 'request', to }, ['call']);
-  const atWeb = findRequests('web');
-  return findRequests('database').map(({ sentUs, reply }, i) => {
-    const [webReply, call] = [atWeb[i]?.reply, facts.history.requests[i]];
-    if (!reply || !webReply || !call?.endedAt) throw new Error('Every request must get a reply.');
+  const requests = findCalls(facts, { type: 'sent', kind: 'request', to: 'database' }, ['call']);
+  return requests.map(({ sentUs, reply }, i) => {
+    const call = facts.history.requests[i];
+    if (!reply || !call?.endedAt) throw new Error('Every request must get a reply.');
     const answerOutcome = call.outcome === 'ok' ? 'useful' : 'wasted';
     return {
       askedUs: call.startedAt,
       leftUs: call.endedAt,
-      webEndUs: webReply.sentUs,
       queuedUs: sentUs,
       doneUs: reply.sentUs,
       outcome: reply.kind === 'answer' ? answerOutcome : 'rejected',
@@ -56,19 +54,18 @@ function getLastRequest(facts: PictureRun) {
 }
 
 export const oneRequest = picture.callTree({
-  controls: { timeout: control.slider('Web waits', [0.3, 0.5, 0.8, 2, 5], { start: 0.8, unit: 's' }) },
-  variant: ({ timeout }) => fewCalls(6, 2000, SINGLE_WORK_US, { knobs: { 'web-timeout': timeout } }),
+  controls: { timeout: control.slider('User waits', [0.5, 1, 1.5], { start: 1, unit: 's' }) },
+  variant: ({ timeout }) => fewCalls(6, 2000, SINGLE_WORK_US, { knobs: { 'user-timeout': timeout } }),
   timeline: {
     parts: { ...parts, waits: { tone: 'plain', look: 'tint' } },
     fromUs: 0,
     untilUs: 2 * second,
     moments: (facts) => [{ atUs: getLastRequest(facts).leftUs, text: 'the user leaves' }],
     rows(facts) {
-      const { askedUs, leftUs, webEndUs, queuedUs, doneUs } = getLastRequest(facts);
+      const { askedUs, leftUs, queuedUs, doneUs } = getLastRequest(facts);
       const startUs = doneUs - SINGLE_WORK_US;
       return [
         { label: 'User', spans: [{ fromUs: askedUs, parts: [['waits', leftUs]], text: 'waits' }] },
-        { label: 'Web', spans: [{ fromUs: queuedUs, parts: [['waits', webEndUs]], text: 'waits' }] },
         {
           label: 'Database',
           spans: [
@@ -90,11 +87,10 @@ export const oneRequest = picture.callTree({
     const lateUs = Math.round((doneUs - leftUs) / (100 * ms)) * 100 * ms;
     return [
       `The database finishes ${formatDuration(lateUs)} after the user has left.`,
-      'It was never told that the answer isn’t needed any more.',
+      'The request has kept its place in the queue.',
     ];
   },
-  caption:
-    'Drag the web server’s timeout. The user leaves after an error from web, or after 1 s at the latest. At every setting, the database does the same work.',
+  caption: 'However soon the user leaves, the database does the same work.',
   checks: [{ expect: [run.has(DATABASE_ANSWERS, 6), run.hasStatus('degraded')] }],
 });
 
@@ -128,8 +124,7 @@ export const busy = picture.scene({
     slowdown: control.slider('Database slower', [1.5, 2, 3], { start: 3, format: (n) => `${n}×` }),
   },
   variant: ({ slowdown }) => ({ knobs: { slowdown } }),
-  caption:
-    'At 3×, the database never rests from 6 s on, and no answer arrives in time. Drag to 1.5×, where it can still handle all 50 calls per second.',
+  caption: 'Drag to 1.5×, where the database can still handle all 50 requests per second.',
   checks: [
     { at: { slowdown: 3 }, expect: [isAlwaysBusy, run.measures('goodput', OVERLOADED, { atMost: 0 })] },
     { at: { slowdown: 1.5 }, expect: [run.measures('goodput', OVERLOADED, { atLeast: 45 })] },
@@ -200,22 +195,9 @@ export const oldestFirst = picture.callTree({
 
 export const deadline = picture.callTree({
   ...queue,
-  controls: { isSent: control.toggle('Send deadline', true) },
-  variant: ({ isSent }) => twelveCalls(isSent ? 400 * ms : null),
-  caption:
-    'The same twelve requests. With deadlines, the database skips 5 that it can’t finish in time, and so 7 users get an answer instead of 3.',
-  checks: [
-    { at: { isSent: false }, expect: answers(3, 12) },
-    { at: { isSent: true }, expect: answers(7, 7) },
-  ],
-});
-
-export const margin = picture.callTree({
-  ...queue,
-  controls: { left: control.slider('Margin', [0, 200, 400], { start: 0, unit: 'ms' }) },
+  controls: { left: control.slider('Margin', [0, 200, 400], { start: 400, unit: 'ms' }) },
   variant: ({ left }) => twelveCalls(left * ms),
-  caption:
-    'Here, skipping only expired requests helps no more users than having no deadline. Drag to 400 ms, which is enough for the work: 7 users get an answer instead of 3.',
+  caption: 'The same twelve requests, with deadlines. A margin of 400 ms is enough for the work.',
   checks: [
     { at: { left: 0 }, expect: [answersInTime(3)] },
     { at: { left: 400 }, expect: answers(7, 7) },
@@ -226,8 +208,7 @@ export const rescued = picture.scene({
   ...load,
   controls: { isSent: control.toggle('Send deadline', true) },
   variant: ({ isSent }) => (isSent ? variants.deadlinePropagation : variants.slow),
-  caption:
-    'With deadlines, the database is as busy as before, but from 6 s on, its goodput is at least 24 answers per second instead of 0.',
+  caption: 'Switch the deadline off: the database is just as busy, but its goodput falls to 0.',
   checks: [
     { expect: [isAlwaysBusy] },
     { at: { isSent: true }, expect: [run.measures('goodput', OVERLOADED, { atLeast: 24, atMost: 30 })] },

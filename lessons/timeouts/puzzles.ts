@@ -18,7 +18,7 @@ export default definePuzzles({
   replaces: ['still-waiting'],
   title: 'Work for users who still wait',
   rules:
-    '50 users come per second, and each waits 1 s. On a slow day, a query takes 36 ms: answer 25 per second. Normally it takes 12 ms: answer all, even if about 60 come in a rush.',
+    '50 users come per second, and each waits 1 s. On a slow day, a request takes 36 ms: serve 25 users per second. On a normal day, it takes 12 ms: serve all, even a rush of about 60.',
   concept: 'Deadlines with a margin',
   hints: [
     'The database takes the oldest request. How much time must be left, so that the answer arrives before the user leaves?',
@@ -36,9 +36,9 @@ export default definePuzzles({
       label: 'Skip if time left is under',
       options: [
         { id: 'never', label: 'Never', variant: {} },
-        { id: 'expired', label: '0 s', variant: skipBelow(0) },
-        { id: 'small', label: '0.02 s', variant: skipBelow(20 * ms) },
-        { id: 'large', label: '0.1 s', variant: skipBelow(100 * ms) },
+        { id: 'expired', label: '0 ms', variant: skipBelow(0) },
+        { id: 'small', label: '20 ms', variant: skipBelow(20 * ms) },
+        { id: 'large', label: '100 ms', variant: skipBelow(100 * ms) },
       ],
     },
     {
@@ -108,5 +108,5 @@ export default definePuzzles({
     },
   ],
   explanation:
-    'Start a request only if it can finish in time: 0.1 s is enough even for a slow query. A short queue also prevents wasted work, but it counts requests, not time. So it rejects a crowd that the fast database could serve.',
+    'Start a request only if it can finish in time: 100 ms is enough even for a slow day. A short queue also prevents wasted work, but it counts requests, not time. So it rejects a crowd that the fast database could serve.',
 });

@@ -53,7 +53,7 @@ export default defineScenario({
     },
   ],
   stop: { atUs: 6 * second },
-  primaryKnobs: ['no-receipts', 'retries', 'saves-key'],
+  primaryKnobs: ['crashes', 'retries', 'saves-key'],
   primaryActions: [],
   knobs: [
     choice('saves-key', 'Key is saved', param('deduplication'), {
@@ -70,18 +70,18 @@ export default defineScenario({
       help: 'How often the phone tries again if no receipt has come.',
       default: 2,
     }),
-    slider('no-receipts', 'No receipts for', durationOf('receipts-lost'), range(0, 1, 0.1, 's'), {
+    slider('no-receipts', 'Lose receipts for', durationOf('receipts-lost'), range(0, 1, 0.1, 's'), {
       help: 'How long all receipts get lost, from the start.',
       default: 0,
     }),
     toggle(
       'crashes',
-      'Crash after the first charge',
+      'Payments crashes',
       { ...durationOf('crash'), scale: BEYOND_THE_END_US },
       {
         default: true,
         healthy: false,
-        advanced: true,
+        help: 'Payments crashes once, right after its first charge, and restarts.',
       },
     ),
   ],
