@@ -86,7 +86,7 @@ export const quiz = [
     section: 'One key per purchase, not one per try',
     hints: ['How many different keys reach Payments?'],
     reason:
-      'Payments charges once per key. Keep the same key until the purchase has an answer, even if the user presses again.',
+      'Payments charges once per key. So keep a key for all tries of one purchase, and never use it for another.',
     pauseBefore: { type: 'delivered', kind: 'order' },
     isScale: true,
     options: [
@@ -108,19 +108,20 @@ export const quiz = [
         .rightIf('Payments saves no keys', variants.paysTwiceWithoutKeys),
     ],
     twin: {
-      difference: 'Nora presses Pay three times',
-      variant: variants.paysThreeTimes,
+      difference: 'Nora wants two pizzas, and her phone reuses a key',
+      variant: variants.reusesKey,
       question:
-        'Payments saves key and charge together, but all receipts get lost. Each press of Pay makes a new key, and sends it twice. Nora presses Pay three times for one pizza. How many charges are there?',
+        'Payments saves key and charge together, but all receipts get lost. Nora’s phone sends key 1 twice for a pizza. After a reset, it sends key 1 twice for a second pizza. How many charges are there?',
       isScale: true,
       options: [
         option('one', '1', expectPaid(10)),
         option('two', '2', expectPaid(20)),
         option('three', '3', expectPaid(30)),
-        option('more', '4 or more', numbers({ paid: { atLeast: 40 } })),
+        option('four', '4', expectPaid(40)),
       ],
-      key: 'three',
-      because: 'Six requests carried three different keys, and each key was charged once.',
+      key: 'one',
+      because:
+        'All four requests carried key 1, so Payments took the second purchase for a retry. A random key would have been new.',
     },
   }),
   ask.transfer('key-in-loop', 'Reviewing a retry loop', {

@@ -1,6 +1,6 @@
 /** Nora pays for a pizza. The service crashes between the charge and its key, and charges her retry too. */
 
-import { crash, cut, lose, message, ms, type ScriptItem, type Variant } from '#/course/author';
+import { crash, cut, lose, message, ms, restart, type ScriptItem, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/orders/scenarios/idempotency-keys';
 
@@ -43,3 +43,12 @@ export const paysOnce = pressPay(1);
 export const paysTwice = pressPay(2);
 export const paysThreeTimes = pressPay(3);
 export const paysTwiceWithoutKeys = pressPay(2, 'never');
+/** The phone loses its counter between two purchases, so both get key 1. */
+export const reusesKey: Variant = {
+  ...paysTwice,
+  script: [
+    ...(paysTwice.script ?? []),
+    { at: 650 * ms, command: crash('phone', { disk: 'lost' }) },
+    { at: 680 * ms, command: restart('phone') },
+  ],
+};

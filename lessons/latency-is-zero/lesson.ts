@@ -81,46 +81,43 @@ export const prediction = ask.predict('bet', 'The menu in Sydney', variants.sydn
 });
 
 export const quiz = [
-  ask.predict('faster-server', 'Where a faster server helps', variants.fastServerNearby, {
+  ask.predict('work-and-travel', 'What a faster server saves', variants.fastServerAt1000Km, {
+    replaces: ['faster-server'],
     question:
-      'Nora loads 12 dishes, one after another, in 61 ms. Each takes 0.1 ms of travel, there and back, and 5 ms of work. You make the server 10× faster. How long does the menu take?',
+      'Nora loads 12 dishes, one after another, in 180 ms. Each takes 10 ms of travel, there and back, and 5 ms of work. You make the server 10× faster. How long does the menu take?',
     section: 'A faster server hardly helps',
     hints: ['Work out the new time for one dish: travel plus work.'],
     reason: 'A faster server shortens only the work. Find out first whether work or travel takes the time.',
     pauseBefore: { type: 'delivered', kind: 'request' },
     isScale: true,
     options: [
-      option('seven', 'About 7 ms', expectMs(7)).because(
-        'Next door, almost all of the time is work. The menu now takes 12 × (0.1 + 0.5) ms.',
+      option('tenth', 'About 18 ms', expectMs(18))
+        .because('Only the work gets 10× shorter. Each of the 12 dishes still travels for 10 ms.')
+        .rightIf('Nora is also 10× closer', variants.fastServerAt100Km),
+      option('less', 'About 125 ms', expectMs(126)).because(
+        'The travel still takes 120 ms. Only the work shrinks, from 60 ms to 6 ms.',
       ),
-      option('eighteen', 'About 18 ms', expectMs(18))
+      option('same', 'About 180 ms', expectMs(180))
         .because(
-          'Each dish pays for its travel, which stays, and its work, which shrinks: 12 × (0.1 + 0.5) ms.',
+          'This close to the server, a third of the time was work. That part shrinks from 60 ms to 6 ms.',
         )
-        .rightIf('travel takes 1 ms per dish', variants.fastServerAt100Km),
-      option('sixty', 'About 60 ms', expectMs(61))
-        .because(
-          'Here the work took the time, not the travel. Each dish pays for both, so the menu now takes 12 × (0.1 + 0.5) ms.',
-        )
-        .rightIf('the server stays as it is', variants.nearby),
-      option('more', 'About 125 ms', expectMs(126))
-        .because('Each dish pays for its travel and its work, and both are short here: 12 × (0.1 + 0.5) ms.')
-        .rightIf('travel takes 10 ms per dish', variants.fastServerAt1000Km),
+        .rightIf('the server stays as it is', variants.at1000Km),
     ],
     twin: {
-      difference: 'travel takes 10 ms per dish',
-      variant: variants.fastServerAt1000Km,
+      difference: 'the work takes longer than the travel',
+      variant: variants.shortMenuAt2000Km,
+      changes: ['work', 'distance', 'dishes'],
       question:
-        'Nora loads 12 dishes, one after another, in 180 ms. Each takes 10 ms of travel, there and back, and 5 ms of work. You make the server 10× faster. How long does the menu take?',
+        'Nora loads 10 dishes, one after another, in 1 s. Each takes 20 ms of travel, there and back, and 80 ms of work. You make the server 2× faster. How long does the menu take?',
       isScale: true,
       options: [
-        option('seven', 'About 7 ms', expectMs(7)),
-        option('eighteen', 'About 18 ms', expectMs(18)),
-        option('sixty', 'About 60 ms', expectMs(61)),
-        option('more', 'About 125 ms', expectMs(126)),
+        option('one-trip', '420 ms', expectMs(420)),
+        option('half', '500 ms', expectMs(500)),
+        option('work-halved', '600 ms', expectMs(600)),
+        option('unchanged', '1 s', expectMs(1000)),
       ],
-      key: 'more',
-      because: 'The 12 round trips still take 120 ms. Only the work shrinks, from 60 ms to 6 ms.',
+      key: 'work-halved',
+      because: 'The work shrinks from 800 ms to 400 ms, and the travel still takes 200 ms.',
     },
   }),
   ask.transfer('checkout-trips', 'Round trips in a checkout page', {

@@ -78,46 +78,49 @@ export const prediction = ask.predict('bet', 'Six orders on a bad link', variant
 });
 
 export const quiz = [
-  ask.predict('only-orders', 'Only orders get lost', variants.onlyOrdersLost, {
+  ask.predict('three-losses', 'Three lost messages', variants.mostlyOrdersLost, {
+    replaces: ['only-orders'],
     question:
-      'The link loses 3 orders in 10, but every confirmation arrives in time. The app repeats until it has one, and Sam remembers no IDs. How many pizzas does Sam bake for six orders?',
+      'The app repeats each of 6 orders until it is confirmed, and Sam remembers no IDs. The link loses 2 orders and 1 confirmation, and nothing is late. How many pizzas does Sam bake?',
     pauseBefore: { type: 'delivered' },
     section: 'The sender chooses between too few and too many',
-    hints: [
-      'Which lost message leads to a second pizza?',
-      'If an order gets lost, Sam has never seen it.',
-      'Once Sam has baked a pizza, its confirmation arrives, and the app stops repeating.',
-    ],
-    reason: 'Repeating a lost order is harmless. Extra pizzas come only from lost or late confirmations.',
+    isScale: true,
+    hints: ['Each loss causes one repeat. Has Sam already baked that order when the repeat arrives?'],
+    reason: 'Repeating a lost order is harmless. Repeating an order that did arrive makes an extra pizza.',
     options: [
-      option('exactly', 'Exactly 6', run.counts('pizzas', 6)).because(
-        'Sam never saw the lost orders. Each repeated order is the first that arrives.',
-      ),
-      option('above', 'More than 6', run.counts('pizzas', { atLeast: 7 }))
+      option('six', '6', run.counts('pizzas', 6))
         .because(
-          'A second pizza needs an order that arrives twice. Here the first copy that arrives is always confirmed.',
+          'One order had arrived, and only its confirmation was lost. The app repeated that order too, and Sam baked it again.',
         )
-        .rightIf('only confirmations get lost', variants.onlyConfirmationsLost),
-      option('below', 'Fewer than 6', run.counts('pizzas', { atMost: 5 }))
-        .because('The app repeats each order until it arrives.')
-        .rightIf('the app sends each order only once', {
-          ...variants.onlyOrdersLost,
-          knobs: { lost: 0, sends: 'once' },
-        }),
+        .rightIf('all three lost messages are orders', variants.onlyOrdersLost),
+      option('seven', '7', run.counts('pizzas', 7)).because(
+        'Two repeats replaced the lost orders. Only the order whose confirmation was lost reached Sam twice.',
+      ),
+      option('eight', '8', run.counts('pizzas', 8))
+        .because(
+          'Sam never saw the 2 lost orders, so he baked each of them once. Only the lost confirmation cost an extra pizza.',
+        )
+        .rightIf('the link loses 1 order and 2 confirmations', variants.mostlyConfirmationsLost),
+      option('nine', '9', run.counts('pizzas', 9))
+        .because('The app sent 9 order messages, but 2 of them never reached Sam.')
+        .rightIf('all three lost messages are confirmations', variants.onlyConfirmationsLost),
     ],
     twin: {
-      difference: 'only confirmations get lost',
-      variant: variants.onlyConfirmationsLost,
+      difference: 'all three losses hit a single order',
+      variant: variants.sentFourTimes,
+      changes: ['orders', 'script'],
       question:
-        'Every order arrives, but the link loses 3 confirmations in 10. The app repeats until it has one, and Sam remembers no IDs. How many pizzas does Sam bake for six orders?',
+        'The app repeats one order until it is confirmed, and Sam remembers no IDs. The link loses the order once, and then 2 confirmations. Nothing is late. How many pizzas does Sam bake?',
+      pauseBefore: { type: 'dropped' },
+      isScale: true,
       options: [
-        option('exactly', 'Exactly 6', run.counts('pizzas', 6)),
-        option('above', 'More than 6', run.counts('pizzas', { atLeast: 7 })),
-        option('below', 'Fewer than 6', run.counts('pizzas', { atMost: 5 })),
+        option('one', '1', run.counts('pizzas', 1)),
+        option('two', '2', run.counts('pizzas', 2)),
+        option('three', '3', run.counts('pizzas', 3)),
+        option('four', '4', run.counts('pizzas', 4)),
       ],
-      key: 'above',
-      because:
-        'Sam has already baked the pizza when its confirmation gets lost. The repeat arrives too, so he bakes it again.',
+      key: 'three',
+      because: 'The app sent the order 4 times. Sam never saw the first copy, and baked the other 3.',
     },
   }),
   ask.possibilities('handled-twice', 'Messages that are safe to repeat', {

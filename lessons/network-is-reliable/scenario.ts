@@ -1,6 +1,6 @@
 /** Six orders cross a link with 30% loss. The app retries, and Sam bakes duplicates. */
 
-import { lose, message, ms, rule, type ScriptItem, type Variant } from '#/course/author';
+import { lose, message, ms, type ScriptItem, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/orders/scenarios/network-is-reliable';
 
@@ -9,18 +9,21 @@ export const noDeduplication: Variant = {};
 export const deduplicated: Variant = { knobs: { deduplication: 'with the work' } };
 export const sentOnce: Variant = { knobs: { sends: 'once' } };
 
-const withOneWayLoss = (from: string, to: string): Variant => ({
-  knobs: { lost: 0 },
-  script: [{ at: 0, command: rule([{ from, to }], { loss: 0.3 }) }],
-});
-export const onlyOrdersLost = withOneWayLoss('app', 'kitchen');
-export const onlyConfirmationsLost = withOneWayLoss('kitchen', 'app');
-
 /** For the pictures, which need more orders to show a trend. */
 export const twentyOrders: Variant = { seed: 28, params: { orders: 20 } };
 
-/** One order and no loss. */
-export const oneOrder: Variant = { knobs: { lost: 0 }, params: { orders: 1 } };
-const loseConfirmation = (nth: number): ScriptItem =>
-  lose(message('kitchen', 'app', 'confirmation', nth), 25 * ms);
-export const oneConfirmationLost: Variant = { ...oneOrder, script: [loseConfirmation(1)] };
+const loseOrder = (nth: number) => lose(message('app', 'kitchen', 'order', nth), 25 * ms);
+const loseConfirmation = (nth: number) => lose(message('kitchen', 'app', 'confirmation', nth), 25 * ms);
+/** Replaces the random losses with these. */
+const withLosses = (orders: number, ...script: ScriptItem[]): Variant => ({
+  knobs: { lost: 0 },
+  params: { orders },
+  script,
+});
+
+export const oneConfirmationLost = withLosses(1, loseConfirmation(1));
+export const mostlyOrdersLost = withLosses(6, loseOrder(2), loseOrder(3), loseConfirmation(1));
+export const mostlyConfirmationsLost = withLosses(6, loseOrder(2), loseConfirmation(1), loseConfirmation(2));
+export const onlyOrdersLost = withLosses(6, ...[2, 3, 4].map(loseOrder));
+export const onlyConfirmationsLost = withLosses(6, ...[1, 2, 3].map(loseConfirmation));
+export const sentFourTimes = withLosses(1, loseOrder(1), loseConfirmation(1), loseConfirmation(2));

@@ -7,6 +7,7 @@ import {
   numbers,
   option,
   possibility,
+  run,
   step,
 } from '#/course/author';
 import { longOutage } from '#/protocols/service/scenarios/retries';
@@ -90,12 +91,16 @@ export const claims = [
   }),
 ];
 
+/** Checks how many phones connect from 4 s to 9 s, when only first retries are answered. */
+const expectFirstRetries = (count: number) =>
+  run.measures('goodput', [4, 9], { atLeast: (count - 0.5) / 5, atMost: (count + 0.5) / 5 });
+
 export const quiz = [
   ask.predict('calls-in-waves', 'Counting the calls', variants.longFixedBackoff, {
     question:
       '100 phones call at once. The service takes 25 at a time, finishes them in 0.5 s, and rejects the rest. With a fixed wait of 1 s, they make 250 calls in all. How many with a fixed wait of 2 s?',
     section: 'Longer waits don’t break up a crowd',
-    hints: ['How many phones get in with each wave? Add up the waves.'],
+    hints: ['Does a longer wait change how many phones call in the same moment?'],
     reason:
       'Phones that wait equally long retry as one wave. A longer wait moves the waves apart, but doesn’t make them smaller.',
     pauseBefore: { type: 'delivered', kind: 'request' },
@@ -119,19 +124,20 @@ export const quiz = [
         .rightIf('there are 120 phones', variants.morePhones),
     ],
     twin: {
-      difference: 'the service takes 50 at a time',
-      variant: variants.roomFor50,
+      difference: 'fewer phones, less room, and a wait of 4 s',
+      variant: variants.smallerCrowd,
+      changes: ['first-wait', 'phones', 'queueCapacity'],
       question:
-        '100 phones call at once. The service takes 50 at a time, for 1 s, and rejects the rest. Rejected phones retry after a fixed wait of 2 s. How many calls do the phones make in all?',
+        '60 phones call at once. The service takes 20 at a time, finishes them in 0.4 s, and rejects the rest. The 40 rejected phones each wait a full 4 s. How many of them get in on that retry?',
       isScale: true,
       options: [
-        option('half', '125', numbers({ calls: 125 })),
-        option('fewer', '150', numbers({ calls: 150 })),
-        option('same', '250', numbers({ calls: 250 })),
-        option('more', '350', numbers({ calls: 350 })),
+        option('twenty', '20', expectFirstRetries(20)),
+        option('thirty', '30', expectFirstRetries(30)),
+        option('forty', 'All 40', expectFirstRetries(40)),
       ],
-      key: 'fewer',
-      because: 'The first wave has 100 calls. The 50 rejected phones retry together, and all find room.',
+      key: 'twenty',
+      because:
+        'The service was idle for most of the wait, but all 40 retries arrive together, and it still has room for only 20.',
     },
   }),
   ask.transfer('hourly-refresh', 'Spreading an hourly refresh', {

@@ -11,7 +11,7 @@ export default definePuzzles({
   id: 'reconnect',
   title: 'Reconnect 100 phones',
   rules:
-    'The service has room for 25 calls, and finishes 50 per second. Get all phones back in 8 s. In a second test, it is down for 5 s: get them back in 20 s, with at most 400 calls.',
+    'The service holds 25 calls, and finishes 50 per second. Reconnect all phones within 8 s. If it’s down for 5 s first, you may take 20 s, but only 400 calls.',
   concept: 'Backoff with jitter',
   hints: [
     'Phones that wait equally long retry together, and only 25 of them get in.',

@@ -15,3 +15,7 @@ export const roomFor50: Variant = { ...longFixedBackoff, params: { queueCapacity
 export const roomFor75: Variant = { ...longFixedBackoff, params: { queueCapacity: 74 } };
 /** The last wave would come after 30 s, long after the run has ended. */
 export const longFirstWait: Variant = { knobs: { 'first-wait': 4 } };
+export const smallerCrowd: Variant = {
+  knobs: { wait: 'fixed', 'first-wait': 4, phones: 60 },
+  params: { queueCapacity: 19 },
+};

@@ -89,14 +89,16 @@ export const claims = [
   ),
 ];
 
+const userLeaves = { type: 'completed', outcome: 'unknown' } as const;
+
 export const quiz = [
-  ask.predict('a-little-too-slow', 'A database that slows down a little', variants.twiceAsSlow, {
+  ask.predict('a-little-too-slow', 'How an overload builds up', variants.twiceAsSlow, {
     question:
-      '50 users come per second, and each waits 1 s. The database slows to 42 requests per second. It queues up to 100, and takes the oldest first. How many users get an answer?',
+      '50 users come per second, and each waits 1 s. The database slows to 42 requests per second. It queues up to 100, and takes the oldest first. How many users get an answer in time?',
     section: 'A server can be busy and help nobody',
     hints: ['Does the queue grow? If so, when does it hold more than 1 s of work?'],
     reason:
-      'Below capacity, the queue stays short. Above it, a small overload does the same harm as a large one, only later.',
+      'An overload makes the queue grow. Users get their answers until the wait in it exceeds their timeout, and then hardly any do.',
     pauseBefore: { type: 'command', verb: 'set' },
     options: [
       option('never', 'Most, for as long as it lasts', run.measures('goodput', [11, 13], { atLeast: 35 }))
@@ -117,20 +119,20 @@ export const quiz = [
         .rightIf('the database can handle 28 requests per second', variants.slow),
     ],
     twin: {
-      difference: 'the database can handle 28 requests per second',
-      variant: variants.slow,
+      difference: 'the overload is heavier, but lasts only 1 s',
+      variant: variants.brieflySlow,
+      changes: ['slowdown', 'script'],
       question:
-        '50 users come per second, and each waits 1 s. The database slows to 28 requests per second. It queues up to 100, and takes the oldest first. How many users get an answer?',
+        '50 users come per second, and each waits 1 s. For one second, the database handles 28 requests instead of 83. It queues up to 100. How many of that second’s users get an answer in time?',
+      isScale: true,
       options: [
-        option('never', 'Most, for as long as it lasts', run.measures('goodput', [11, 13], { atLeast: 35 })),
-        option('later', 'Most for several seconds, then few', [
-          run.measures('goodput', [5, 7], { atLeast: 30 }),
-          run.measures('goodput', [11, 13], { atMost: 15 }),
-        ]),
-        option('at-once', 'Few, after only two seconds', run.measures('goodput', [5, 7], { atMost: 15 })),
+        option('few', 'Hardly any', run.has(userLeaves, { atLeast: 36 })),
+        option('half', 'About half', run.has(userLeaves, { atLeast: 10, atMost: 35 })),
+        option('all', 'All of them', [run.has(userLeaves, 0), run.measures('errors', [3, 6], { atMost: 0 })]),
       ],
-      key: 'at-once',
-      because: 'The queue grows by 22 requests per second, so it holds 1 s of work in less than two seconds.',
+      key: 'all',
+      because:
+        'The requests that the database can’t handle yet wait in its queue. It is fast again before any of them has waited 1 s.',
     },
   }),
   ask.transfer('remaining-time', 'Passing on a deadline', {

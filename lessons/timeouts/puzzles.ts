@@ -18,7 +18,7 @@ export default definePuzzles({
   replaces: ['still-waiting'],
   title: 'Work for users who still wait',
   rules:
-    '50 users come per second, and each waits 1 s. On a slow day, a request takes 36 ms: serve 25 users per second. On a normal day, it takes 12 ms: serve all, even a rush of about 60.',
+    '50 users come per second, and each waits 1 s. When requests take 36 ms, serve 25 users per second. When they take 12 ms, serve all, even a sudden rush of 60.',
   concept: 'Deadlines with a margin',
   hints: [
     'The database takes the oldest request. How much time must be left, so that the answer arrives before the user leaves?',

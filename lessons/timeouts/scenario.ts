@@ -1,4 +1,4 @@
-import type { Variant } from '#/course/author';
+import { second, set, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/cascade/scenarios/timeouts';
 
@@ -6,6 +6,7 @@ export { default } from '#/protocols/cascade/scenarios/timeouts';
 export const slow: Variant = {};
 export const slightlySlow: Variant = { knobs: { slowdown: 1.5 } };
 export const twiceAsSlow: Variant = { knobs: { slowdown: 2 } };
+export const brieflySlow: Variant = { script: [{ at: 4 * second, command: set('slowdown', 1) }] };
 
 export const deadlinePropagation: Variant = { knobs: { 'propagate-deadline': true } };
 
