@@ -98,7 +98,7 @@ const expectFirstRetries = (count: number) =>
 export const quiz = [
   ask.predict('calls-in-waves', 'Counting the calls', variants.longFixedBackoff, {
     question:
-      '100 phones call at once. The service takes 25 at a time, finishes them in 0.5 s, and rejects the rest. With a fixed wait of 1 s, they make 250 calls in all. How many with a fixed wait of 2 s?',
+      '100 phones call at once. The service takes 25 at a time (24 in its queue), for 0.5 s, and rejects the rest. With a fixed wait of 1 s, they make 250 calls in all. How many with a fixed wait of 2 s?',
     section: 'Longer waits don’t break up a crowd',
     hints: ['Does a longer wait change how many phones call in the same moment?'],
     reason:
@@ -128,7 +128,7 @@ export const quiz = [
       variant: variants.smallerCrowd,
       changes: ['first-wait', 'phones', 'queueCapacity'],
       question:
-        '60 phones call at once. The service takes 20 at a time, finishes them in 0.4 s, and rejects the rest. The 40 rejected phones each wait a full 4 s. How many of them get in on that retry?',
+        '60 phones call at once. The service takes 20 at a time (19 in its queue), for 0.4 s, and rejects the rest. The 40 rejected phones each wait a full 4 s. How many of them get in on that retry?',
       isScale: true,
       options: [
         option('twenty', '20', expectFirstRetries(20)),

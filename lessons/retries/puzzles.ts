@@ -15,7 +15,7 @@ export default definePuzzles({
   concept: 'Backoff with jitter',
   hints: [
     'Phones that wait equally long retry together, and only 25 of them get in.',
-    'The 75 rejected phones are 1.5 s of work. Spread their retries over about that time.',
+    'The 75 rejected phones are 1.5 s of work. Spread their retries over about that time. Jitter doubles its range after each failure.',
   ],
   scenario: {
     ...scenario,
@@ -44,7 +44,7 @@ export default definePuzzles({
       options: [
         { id: 'fixed', label: 'Fixed', variant: { knobs: { wait: 'fixed' } } },
         { id: 'doubling', label: 'Doubling', variant: { knobs: { wait: 'exponential' } } },
-        { id: 'jitter', label: 'Doubling + jitter', variant: { knobs: { wait: 'full jitter' } } },
+        { id: 'jitter', label: 'Jitter', variant: { knobs: { wait: 'full jitter' } } },
       ],
     },
     {

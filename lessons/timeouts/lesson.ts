@@ -92,6 +92,30 @@ export const claims = [
 const userLeaves = { type: 'completed', outcome: 'unknown' } as const;
 
 export const quiz = [
+  ask.transfer('remaining-time', 'Passing on a deadline', {
+    question:
+      'A caller will wait for 2,000 ms. Authentication takes 700 ms today. The search service skips work that it can’t finish within `timeoutMs`. Ignoring network time, what should line 5 send?',
+    exhibit: exhibit.code('handler.ts', [
+      'async function handle(request) {',
+      '  // request.timeoutMs is 2000',
+      '  await authenticate(request);',
+      '  return search(request.query, {',
+      '    timeoutMs: request.timeoutMs,',
+      '  });',
+      '}',
+    ]),
+    section: 'Send the deadline with the request',
+    hints: ['How much longer will the caller wait when the search begins?'],
+    reason: 'Pass on the time that is left, not the time that you were given.',
+    isScale: true,
+    options: [
+      answer('left', '1,300 ms').right(
+        'The caller has already waited for 700 ms. Any answer after another 1,300 ms is too late.',
+      ),
+      answer('same', '2,000 ms').wrong('The caller’s timer didn’t start again when the search began.'),
+      answer('sum', '2,700 ms').wrong('The caller doesn’t wait longer because authentication was slow.'),
+    ],
+  }),
   ask.predict('a-little-too-slow', 'How an overload builds up', variants.twiceAsSlow, {
     question:
       '50 users come per second, and each waits 1 s. The database slows to 42 requests per second. It queues up to 100, and takes the oldest first. How many users get an answer in time?',
@@ -134,30 +158,6 @@ export const quiz = [
       because:
         'The requests that the database can’t handle yet wait in its queue. It is fast again before any of them has waited 1 s.',
     },
-  }),
-  ask.transfer('remaining-time', 'Passing on a deadline', {
-    question:
-      'A caller will wait for 2,000 ms. Authentication takes 700 ms today. The search service skips work that it can’t finish within `timeoutMs`. Ignoring network time, what should line 5 send?',
-    exhibit: exhibit.code('handler.ts', [
-      'async function handle(request) {',
-      '  // request.timeoutMs is 2000',
-      '  await authenticate(request);',
-      '  return search(request.query, {',
-      '    timeoutMs: request.timeoutMs,',
-      '  });',
-      '}',
-    ]),
-    section: 'Send the deadline with the request',
-    hints: ['How much longer will the caller wait when the search begins?'],
-    reason: 'Pass on the time that is left, not the time that you were given.',
-    isScale: true,
-    options: [
-      answer('left', '1,300 ms').right(
-        'The caller has already waited for 700 ms. Any answer after another 1,300 ms is too late.',
-      ),
-      answer('same', '2,000 ms').wrong('The caller’s timer didn’t start again when the search began.'),
-      answer('sum', '2,700 ms').wrong('The caller doesn’t wait longer because authentication was slow.'),
-    ],
   }),
   ask.possibilities('late-thumbnails', 'A busy service with no answers', {
     question:
