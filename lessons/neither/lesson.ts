@@ -6,7 +6,7 @@ export const story = defineStory(variants.receiptLost, [
   step(
     'The browser asks',
     { type: 'sent', kind: 'charge' },
-    { afterUs: 28 * ms, asks: 'No reply will come. How many times is the card charged?' },
+    { afterUs: 28 * ms, asks: 'The reply will be lost. How many times is the card charged?' },
   ).caption('The browser waits until its ring runs out, and won’t retry.'),
   step(
     'The service charges the card',
