@@ -5,7 +5,7 @@ import { type FinishedRun, runToEnd } from '#/engine/scenario/finished-run';
 import { formatCheck } from '#/engine/scenario/format-check';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import type { Exploration } from '#/engine/search';
-import { canonicalJson } from '#/engine/sim';
+import { canonicalJson, SimulationError } from '#/engine/sim';
 import type { Check } from '../schema/claim';
 
 /** Runs and explores the variants of one scenario, and caches the results. */
@@ -33,6 +33,16 @@ export class ScenarioRunner {
     return getOrCompute(this.explorations, canonicalJson([options, spec ?? null]), () =>
       exploreScenario({ ...this.scenario, spec }, this.module, options),
     );
+  }
+
+  /** Tries checks on a run that they weren't written for. False too if they need a trace that was too long to keep. */
+  isKnownToPass(checks: readonly Check[], variant: Variant): boolean {
+    try {
+      return this.getFailures(checks, variant).length === 0;
+    } catch (error) {
+      if (error instanceof SimulationError && !this.run(variant).hasTrace) return false;
+      throw error;
+    }
   }
 
   /** Returns a message for each check that fails in the variant's run. */

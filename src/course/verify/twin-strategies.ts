@@ -34,7 +34,7 @@ function isSameAnswer(
   right: Outcome,
 ): boolean {
   if (left.text === right.text || canonicalJson(left.checks) === canonicalJson(right.checks)) return true;
-  const isRight = ({ checks }: Outcome, variant: Variant) => runner.getFailures(checks, variant).length === 0;
+  const isRight = ({ checks }: Outcome, variant: Variant) => runner.isKnownToPass(checks, variant);
   return (
     variants.some((variant) => isRight(left, variant)) &&
     variants.every((variant) => isRight(left, variant) === isRight(right, variant))

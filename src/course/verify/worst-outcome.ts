@@ -22,9 +22,7 @@ export function pickWorstOutcome(
   const ranked = question.options.flatMap(({ checks, counterfactual }) => {
     const source = counterfactual ?? question;
     const variant =
-      'variant' in source
-        ? source.variant
-        : variants.find((other) => runner.getFailures(checks, other).length === 0);
+      'variant' in source ? source.variant : variants.find((other) => runner.isKnownToPass(checks, other));
     if (!variant) return [];
     const result = getResult(runner.scenario, runner.module, runner.run(variant));
     return { isCorrect: !counterfactual, severity: SEVERITY[getDisplayStatus(result)] };
