@@ -102,7 +102,7 @@ export const prediction = ask.predict('bet', 'A withdrawal while B is cut off', 
 export const quiz = [
   ask.predict('balance', 'Asking for the balance', variants.readWithoutB, {
     question:
-      'A withdrawal needs A and one more replica. A read needs any 2 of the 3. B is cut off from A and C. Alice has taken $60 of $100. Bob only asks B for the balance. What does he get?',
+      'Withdrawals need A + one more, and reads need any 2 of the 3 replicas. B is cut off from A and C. Alice has taken $60 of $100. Bob only asks B for the balance. What does he get?',
     section: 'A majority keeps one side working',
     hints: ['Can the replica that is asked reach a second replica?'],
     reason: 'A read needs a majority too, so the smaller side can’t even show the balance.',
@@ -129,21 +129,21 @@ export const quiz = [
       variant: variants.readsAfterCutMoves,
       changes: ['script', 'workload'],
       question:
-        'A read needs any 2 of the 3 replicas. B missed Alice’s withdrawal, so it says $100, while A and C say $40. Now only A is cut off. Alice asks A for the balance, and Bob asks B. What do they get?',
+        'Reads need any 2 of the 3 replicas. B missed Alice’s withdrawal, so it says $100, while A and C say $40. Now only A is cut off. Alice asks A for the balance, and Bob asks B. What do they see?',
       options: [
-        option('own-copies', 'Alice gets $40, and Bob $100', [
+        option('own-copies', 'Alice sees $40, and Bob $100', [
           run.returns('alice-reads', 40),
           run.returns('bob-reads', 100),
         ]),
-        option('both-current', 'Both get $40', [
+        option('both-current', 'Both see $40', [
           run.returns('alice-reads', 40),
           run.returns('bob-reads', 40),
         ]),
-        option('only-bob', 'Alice gets an error, and Bob $40', [
+        option('only-bob', 'Alice sees an error, and Bob $40', [
           run.endsWith('alice-reads', 'failed'),
           run.returns('bob-reads', 40),
         ]),
-        option('only-alice', 'Alice gets $40, and Bob an error', [
+        option('only-alice', 'Alice sees $40, and Bob an error', [
           run.returns('alice-reads', 40),
           run.endsWith('bob-reads', 'failed'),
         ]),

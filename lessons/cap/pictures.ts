@@ -52,14 +52,14 @@ export const guessOrRefuse = picture.twoWorlds({
       { text: 'copy says $100', row: 'B', tone: 'stored', from: partitionStarts, until: decision },
       policy === 'available'
         ? { text: 'pays Bob $60', row: 'B', tone: 'ok', from: decision, isSolid: true }
-        : { text: 'refuses Bob', row: 'B', from: decision, isSolid: true },
+        : { text: 'refuses', row: 'B', from: decision, isSolid: true },
       ...getBalance(facts, 'A'),
     ];
   },
   outcome(facts, { policy }) {
     const paid = facts.number('paid');
     if (policy === 'available') return `$${paid} of $100 is paid out.`;
-    return paid > 0 ? 'Bob gets an error. The money is gone.' : 'Bob gets an error. The money is there.';
+    return paid > 0 ? 'Bob gets an error. Only $40 is left.' : 'Bob gets an error. All $100 is there.';
   },
   verdict: (_, { policy }) =>
     policy === 'available'
@@ -143,9 +143,7 @@ export const majority = picture.scene({
     { at: { type: 'completed', node: 'alice' }, icon: 'banknote' },
     { at: bobIsAnswered, icon: 'wrong', tone: 'waiting' },
   ],
-  notes: [
-    { at: cReplies, title: 'C has stored the new balance.', text: 'That makes A + one more, so A pays.' },
-  ],
+  notes: [{ at: cReplies, title: 'C has stored the new balance.', text: 'That is two of three, so A pays.' }],
   verdict: () => ['Alice gets $60, and Bob gets an error.', 'Consistent, but not available on Bob’s side.'],
   caption: 'The story’s two withdrawals, with the rule “A + one more”. Time runs downwards.',
   checks: [

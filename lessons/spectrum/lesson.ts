@@ -100,7 +100,7 @@ export const quiz = [
       difference: 'Bob’s server is cut off instead',
       variant: variants.sequencerCutOff,
       question:
-        'The chat is sequentially consistent, and Bob’s server numbers the messages. That server is cut off from the others. Ann writes “Pizza?”, and later Cem reads. Who gets an answer during the cut?',
+        'The chat is sequentially consistent, and Bob’s server numbers the messages. That server is cut off from the others. Ann and Bob write, and later Cem reads. Do Ann and Cem get an answer?',
       pauseBefore: { type: 'invoked', op: 'ann-writes' },
       options: [
         option('both', 'Both Ann and Cem', [run.has(annIsAnswered), run.has(cemIsAnswered)]),

@@ -42,8 +42,10 @@ function drawClient(run: SceneRun, { id: node }: NodeView): Mark[] {
   const payouts = requests.filter(isPayout);
   const cash = sumDebits(payouts);
   const request = requests.at(-1);
-  const [text, ownTone]: Phrase = request && cash === 0 ? describeRequest(request) : ['', 'ok'];
-  const mood = cash > 0 ? 'pleased' : getMoodWithoutCash(request);
+  // Cash says how a withdrawal went, but nothing about a later read.
+  const isToldByCash = cash > 0 && request?.f !== 'read';
+  const [text, ownTone]: Phrase = request && !isToldByCash ? describeRequest(request) : ['', 'ok'];
+  const mood = isToldByCash ? 'pleased' : getMoodWithoutCash(request);
   // The first payout was right, so only a later one is red.
   const first = run.history.requests
     .filter(isPayout)
