@@ -1,21 +1,22 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
-import { isTrueFault } from '#/course/results/common-reasons.fixture';
+import { createCauseCheck } from '#/course/results/common-reasons.fixture';
 import { listResponses } from '#/course/results/recorded-calls.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, getTexts, isDelayed } = run;
+  const { history, params, summary, getTexts } = run;
   const responses = listResponses(history);
   const paid = responses.filter(({ outcome }) => outcome === 'ok').length;
   const timedOut = responses.filter(({ observation }) => observation.as === 'timeout').length;
   const waited = Number(/(\d+) waited/.exec(summary)?.[1]);
   const showsBreaker = getTexts('shop').some((text) => text.startsWith('breaker'));
-  const causes: Record<string, boolean> = {
-    'Replies came after the timeout': timedOut > 0 || isDelayed(),
-    'Too many calls failed': responses.length > paid,
-  };
-  const isCause = (text: string) => causes[text] ?? isTrueFault(run, text);
+  const isCause = createCauseCheck(run, {
+    'replies came after the timeout': timedOut > 0,
+    'too many calls failed': responses.length > paid,
+  });
   const reasons: Reasons = {
+    '*. Also, *.': isCause,
+    'Shop *, and every payment goes through it.': (state) => isCause(`Shop ${state}`),
     '*, so the breaker stopped * call(|s).': (cause, count) =>
       isCause(cause) && params.breaker === true && Number(count) <= responses.length - paid - timedOut,
     '*, and the breaker stopped no call.': (cause) => isCause(cause) && params.breaker === true,

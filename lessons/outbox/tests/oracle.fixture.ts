@@ -1,7 +1,9 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
+import { isTrueFault } from '#/course/results/common-reasons.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
-const oracle: SceneOracle = ({ history, params, summary, marks, hasLostDisk }) => {
+const oracle: SceneOracle = (run) => {
+  const { history, params, summary, marks, hasLostDisk } = run;
   const getWrites = (key: string) =>
     history.flatMap((item) =>
       item.type === 'persisted' && item.key === key
@@ -25,12 +27,16 @@ const oracle: SceneOracle = ({ history, params, summary, marks, hasLostDisk }) =
     'A message arrived twice, and the warehouse shipped both copies.': hasRepeat,
     'The shop told the warehouse, and crashed before it saved the order.':
       crashes.length > 0 && parcels.some((parcel) => orders.every(({ number }) => number !== parcel.number)),
+    'The shop crashed before saving an order, and it never resends a lost message.':
+      params.notification === 'before saving' && crashes.length > 0 && unshipped.length > 0,
+    'The crash cut off one answer. Also, *.': (fault) => orders.some(endsInCrash) && isTrueFault(run, fault),
+    '*, and customers don’t try again.': (fault) => run.isIncomplete && isTrueFault(run, fault),
     'The shop’s disk was wiped.': hasLostDisk('shop'),
     'The outbox was wiped with the shop’s disk.': hasOutbox && hasLostDisk('shop'),
     'A message stays on the shop’s disk until the warehouse confirms it.': hasOutbox && unshipped.length > 0,
     'The shop saved the order, and crashed before it told the warehouse.':
       unshipped.length > 0 && unshipped.every(endsInCrash),
-    'The crash kept one message from leaving, and the others haven’t got through.':
+    'The crash kept one message from leaving, and the shop never resends a lost one.':
       unshipped.length > 1 && unshipped.some(endsInCrash),
     'The shop sends each message only once, even if it doesn’t get through.':
       !hasOutbox && unshipped.length > 0,

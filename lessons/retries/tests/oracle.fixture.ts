@@ -5,14 +5,23 @@ import { isAbout } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, getTexts, isDelayed } = run;
+  const { history, params, summary, getTexts } = run;
   const calls = history.filter((item) => item.type === 'recorded' && item.record.kind === 'effect');
   const connected = listResponses(history).filter(({ outcome }) => outcome === 'ok').length;
   const waveCount = new Set(calls.map(({ at }) => at)).size;
+  const wasSlow = history.some(
+    (item) => item.type === 'command' && item.command.verb === 'rule' && item.command.rules.delayUs,
+  );
   const reasons: Reasons = {
     '*. Unanswered calls time out after *.': (fault, timeout) =>
       isTrueFault(run, fault) && isAbout(timeout, Number(params.timeoutUs)),
-    'On the slow link, every call and every reply takes longer.': isDelayed(),
+    '*, and each failed call made the waits longer.': (fault) =>
+      isTrueFault(run, fault) && params.backoff !== 'fixed',
+    'The phones are offline, so they send nothing.': run.isDown('phones'),
+    'The phones were offline, and then those that were left all called at once.': run.hasCrashed('phones'),
+    'On the slow link, calls and replies took longer.': wasSlow,
+    'Equal waits kept them in * waves, and the slow link added to the wait.': (waves) =>
+      wasSlow && Number(waves) === waveCount,
     'Random waits spread the retries over time.': params.backoff === 'full jitter',
     'No call of the first wave got in, and equal waits kept them in * waves.': (waves) =>
       Number(waves) === waveCount,

@@ -1,10 +1,10 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
-import { isTrueFault } from '#/course/results/common-reasons.fixture';
+import { createCauseCheck } from '#/course/results/common-reasons.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
   const { history, view, params, summary, result } = run;
-  const { getTexts, getEffects, hasEffect, isDelayed, hasCrashed, hasLostDisk } = run;
+  const { getTexts, getEffects, hasEffect, hasCrashed, hasLostDisk } = run;
   const moves = history.flatMap((item) =>
     item.type === 'persisted' && item.key === 'moves' ? [item.value as { key: number; shard: string }] : [],
   );
@@ -15,6 +15,15 @@ const oracle: SceneOracle = (run) => {
     .map(({ value }) => value)
     .filter((video) => moves.every(({ key }) => key !== video));
   const isHot = (shard: string) => params.hotPercent !== 0 && hasEffect('rejection', shard);
+  const isCause = createCauseCheck(run, {
+    'the viral video overloaded * shards': (count) => shards.filter(isHot).length >= Number(count),
+    'the viral video overloaded *': isHot,
+    'the viral video is still fenced': fenced.some((key) => Number(key) > 12),
+    'video * is still fenced': (video) => fenced.includes(Number(video)),
+    'a moving video was fenced too long': hasEffect('fences') && unanswered > 0,
+    'too many comments arrived at once': hasEffect('rejection'),
+    'the app couldn’t reach any shard': shards.every((shard) => run.hasCommand('cut', shard)),
+  });
   const reasons: Reasons = {
     'A shard has no replica, so its disk held the only copy.': shards.some(hasLostDisk),
     'The viral video is fenced: its old shard refuses it, and no other has it yet.': fenced.some(
@@ -22,18 +31,14 @@ const oracle: SceneOracle = (run) => {
     ),
     'Video * is fenced: its old shard refuses it, and no other has it yet.': (video) =>
       fenced.includes(Number(video)),
-    'The viral video overloaded *. Also, * answers after the timeout of *.': (shard, slow) =>
-      isHot(shard) && isDelayed(slow) && unanswered > 0,
-    'The viral video overloaded *. Also, *.': (shard, fault) =>
-      isHot(shard) && isTrueFault(run, fault) && unanswered > 0,
-    '* answers after the timeout of *. No other shard can stand in.': (name) =>
-      isDelayed(name) && unanswered > 0,
-    '*. No other shard can stand in.': (fault) => isTrueFault(run, fault) && unanswered > 0,
+    '*. Also, *.': isCause,
+    '*, and comments can’t go anywhere else.': (cause) => isCause(cause) && unanswered > 0,
     'The viral video is one key, so all of its comments go to one shard.':
       params.parts === 1 && params.hotPercent !== 0,
     'It got * of the viral video’s * parts, which was too much.': (own, all) =>
       Number(own) <= Number(all) && Number(all) === params.parts && hasEffect('rejection'),
     'While the app was down, it took no comments.': hasCrashed('app'),
+    '*.': isCause,
   };
   return [
     reasons,

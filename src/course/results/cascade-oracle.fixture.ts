@@ -1,6 +1,6 @@
 import type { Json } from '#/engine/sim';
 import type { Reasons } from './check-reason.fixture';
-import { isTrueFault } from './common-reasons.fixture';
+import { getAbsenceReasons, isTrueFault } from './common-reasons.fixture';
 import type { SceneOracle } from './scene-oracle.fixture';
 
 const WINDOW_US = 2_000_000;
@@ -16,6 +16,11 @@ const oracle: SceneOracle = (run) => {
     pool: { queue: readonly Json[]; rejectedFull: number };
   } | null;
   const reasons: Reasons = {
+    ...getAbsenceReasons(run),
+    '*, so calls ran out of time.': (fault) => isTrueFault(run, fault) && isIncomplete,
+    'The services are still working through their queues.': view.nodes
+      .slice(1)
+      .some(({ state }) => (state as typeof database)?.pool.queue.length),
     '* call(|s) failed earlier.': (count) =>
       Number(count.replace(',', '')) === result.requests.failed + result.requests.unanswered,
     '*, and every call needs it.': (fault) => isTrueFault(run, fault),

@@ -124,12 +124,42 @@ describe('starting-small', () => {
   );
 });
 
+describe('circuit-breaker', () => {
+  const { play } = createExperiment('circuit-breaker');
+
+  it('counts the customers who came while the shop was down', async () => {
+    expect(await play({}, outage(1000, 8000, 'shop'))).toMatch(/^degraded: 5\d % could pay.* Shop was down/);
+  });
+
+  it('names a service that crashed twice only once', async () => {
+    expect(await play({}, crashAt(11_000, 'payments'))).toContain(
+      'Payments is down, and the shop kept calling.',
+    );
+  });
+});
+
+describe('retries', () => {
+  const { partition, play } = createExperiment('retries');
+
+  it('goes on until every phone is back after a short cut', async () => {
+    expect(await play({}, partition(500, 1500, 'phones', 'service'))).toMatch(/The last was back .* was cut/);
+  });
+});
+
 describe('timeouts', () => {
-  const { delay, play } = createExperiment('timeouts');
+  const { delay, partition, play } = createExperiment('timeouts');
 
   it('saves users with a deadline only while the margin covers the network', async () => {
     const knobs = { 'propagate-deadline': true };
-    expect(await play(knobs, delay(10, 'web', 'database'))).toContain('% of users got answers');
-    expect(await play(knobs, delay(200, 'web', 'database'))).toContain('no user got an answer');
+    expect(await play(knobs, delay(10, 'web', 'database'))).toMatch(/ [1-9]\d % served/);
+    expect(await play(knobs, delay(200, 'web', 'database'))).toContain(
+      ' 0 % served. The link Web–Database is slow.',
+    );
+  });
+
+  it('blames the overload for the calls that failed before a late cut', async () => {
+    expect(await play({}, partition(12_000, 13_000, 'web', 'database'))).toContain(
+      ' 0 % served. The slow database couldn’t keep up. Also, the link Web–Database was cut.',
+    );
   });
 });

@@ -38,6 +38,18 @@ export function isTrueFault(run: ShownRun, clause: string): boolean {
   return !checkReason(clause, [faults]);
 }
 
+/** Returns a check for the clauses of a reason. Each is a fault, or one of a lesson's own causes, in lower case. */
+export const createCauseCheck =
+  (run: ShownRun, causes: Reasons = {}) =>
+  (...clauses: string[]): boolean =>
+    clauses.every((clause) => !checkReason(clause.toLowerCase(), [causes]) || isTrueFault(run, clause));
+
+/** For the lessons whose users are a node that can crash. */
+export const getAbsenceReasons = ({ isStopped, hasCrashed, hasCommand }: ShownRun): Reasons => ({
+  'The * are offline, so they send nothing.': isStopped,
+  'The * sent nothing while they were offline.': (name) => hasCrashed(name) || hasCommand('pause', name),
+});
+
 /** Checks a clause such as "Shop’s clock was 40 ms fast" against the servers' log lines. */
 export function isTrueSkew({ getEffects }: ShownRun, clause: string): boolean {
   const getOffsets = (name?: string) =>

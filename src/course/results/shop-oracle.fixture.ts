@@ -1,9 +1,10 @@
 import type { Reasons } from './check-reason.fixture';
+import { createCauseCheck } from './common-reasons.fixture';
 import type { SceneOracle } from './scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
   const { history, params, summary, marks, isIncomplete } = run;
-  const { getTexts, getEffects, hasCrashed, hasLostDisk, hasCommand } = run;
+  const { getTexts, getEffects, hasCrashed, hasLostDisk } = run;
   const getCustomers = (key: string) =>
     history.flatMap((item) =>
       item.type === 'persisted' && item.key === key ? (item.value as { from: string }).from : [],
@@ -32,6 +33,18 @@ const oracle: SceneOracle = (run) => {
       charges.includes(`customer ${item.record.id}`),
   ).length;
   const [, claimedErrors] = /(\d+) (?:customers? )?paid but saw an error/.exec(run.result.text) ?? [];
+  const { total, failed, unanswered } = run.result.requests;
+  const hasRetries = getEffects('call billed').length > total;
+  const hasSlowPages =
+    new Set(getEffects('page loaded fast').map(({ value }) => value)).size <
+    getEffects('page requested').length;
+  const isCause = createCauseCheck(run, {
+    'without keys, a retry pays again': !deduplicates && countRepeats(charges) > 0,
+    'not every paid order was saved': unsaved.length > 0,
+    'orders wait in the outbox': outbox === true && missing.length > unsaved.length,
+    'no outbox resends lost orders': !outbox && missing.length > unsaved.length,
+    'every retry is billed': hasRetries,
+  });
   const reasons: Reasons = {
     'No timeout freed the workers, and no idempotency key caught the repeat.': !timeouts && !deduplicates,
     'Without idempotency keys, payments takes a repeated charge for a new one.':
@@ -51,8 +64,19 @@ const oracle: SceneOracle = (run) => {
     'The outbox sent each late order again until the warehouse confirmed it.': outbox === true,
     'Those orders haven’t reached the warehouse, and no outbox sends them again.':
       !outbox && missing.length > 0,
-    'The shop answers nothing while it is down.': hasCrashed('shop'),
-    'Customers are cut off from the shop.': hasCommand('cut', 'shop'),
+    '*. Also, *.': isCause,
+    '*, and customers try only twice.': (fault) => isCause(fault) && unanswered > 0,
+    '*, so the shop got no receipt in time.': (fault) => isCause(fault) && failed > 0,
+    '*, so orders had to wait.': isCause,
+    '*, so pages came late or not at all.': (fault) => isCause(fault) && hasSlowPages,
+    'Pages queued behind orders that kept every worker waiting.': hasSlowPages,
+    'The shop crashed between charging a card and saving the order.':
+      hasCrashed('shop') && unsaved.length > 0,
+    'No receipt came in time. The shop showed an error, but kept retrying the charge.':
+      deduplicates === true && paidWithError > 0,
+    '* customer( was|s were) offline, and never ordered.': (count) =>
+      Number(count) === Number(params.purchases) - total,
+    'Charges were sent again, and every retry is billed.': hasRetries,
     'Charges were sent again, and no circuit breaker held them back.': !params.breaker,
     'The shop showed an error whenever it couldn’t get a receipt from payments.': isIncomplete,
     'Some charges were sent again, but each key counts only once.':

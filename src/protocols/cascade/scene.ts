@@ -19,9 +19,12 @@ const BAR_US = 500_000;
 const BAR_COUNT = 44;
 const FACE_COUNT = 9;
 
-/** Counts the calls that ended in a period. */
+/** Counts the calls that ended in a period, other than by a crash of the users. */
 function countCalls({ history }: SceneRun, from: Micros, to: Micros) {
-  const calls = history.requests.filter(({ endedAt }) => endedAt !== null && endedAt > from && endedAt <= to);
+  const calls = history.requests.filter(
+    ({ endedAt, observation }) =>
+      endedAt !== null && endedAt > from && endedAt <= to && observation?.as !== 'crash',
+  );
   return { calls, served: calls.filter(({ outcome }) => outcome === 'ok').length };
 }
 

@@ -1,14 +1,17 @@
 /**
- * The specs of the cascade scenarios. The status covers the whole run, but the sentence describes its last
+ * The specs of the cascade scenarios. The status covers the whole run, and the sentence also describes its last
  * seconds, to show whether the system has recovered.
  */
 
+import { findFault } from '#/engine/contracts/find-fault';
+import { describeFault, formatCauses, rankCauses } from '#/engine/contracts/rank-causes';
 import { getNodeState, getRoleNodes, getRoleStates, getRunParams } from '#/engine/contracts/selectors';
 import type { RunSnapshot, Spec } from '#/engine/contracts/spec';
-import type { View } from '#/engine/sim';
+import type { RequestRecord, View } from '#/engine/sim';
 import { capitalize, formatCount, formatDuration } from '#/engine/text';
 import {
   defineTrafficSpec,
+  describeAbsence,
   findOverload,
   GOODPUT_WINDOW_US,
   getAddedDelayUs,
@@ -125,16 +128,42 @@ function explainFailures(run: RunSnapshot): string | null {
   const { view, counts } = run;
   const params = getRunParams<CascadeParams>(view);
   const database = getRoleNodes(view, 'tier').at(-1);
-  if (!database || getRoleNodes(view, 'client').some(({ status }) => status !== 'running')) return null;
+  if (!database) return null;
+  if (getRoleNodes(view, 'client').some(({ status }) => status !== 'running')) return describeAbsence(run);
+  const [fault, slowLink] = [describeBreak(run), findSlowLink(run)];
+  if (fault) return `${fault}, and every call needs it.`;
   if (countRecentCalls(run).failed === 0) {
     const earlier = counts.failed + counts.unanswered;
     return run.hasEnded && earlier > 0 ? `${formatCount(earlier, 'call')} failed earlier.` : null;
   }
-  const [fault, slowLink] = [describeBreak(run), findSlowLink(run)];
-  if (fault) return `${fault}, and every call needs it.`;
   if (params.rejectsAll) return 'The first service rejects every call.';
   if (slowLink) return `On the slow link, answers from ${slowLink} come after the caller gave up.`;
+  return explainQueue(view) ?? explainLatestFailure(run);
+}
 
+/** Blames a fault that has ended, or a delay that only some calls can't afford, or else a queue further up. */
+function explainLatestFailure(run: RunSnapshot): string | null {
+  const call = run.shortfall.at(-1);
+  const fault = call && findChainFault(run, call);
+  if (fault) return `${capitalize(describeFault(run, fault))}, so calls ran out of time.`;
+  return getRoleStates<TierState>(run.view, 'tier').some(({ pool }) => pool.queue.length > 0)
+    ? 'The services are still working through their queues.'
+    : null;
+}
+
+const findChainFault = (run: RunSnapshot, call: RequestRecord, minDelayUs = 0) =>
+  findFault(
+    run,
+    run.view.nodes.map(({ id }) => id),
+    call,
+    minDelayUs,
+  );
+
+/** Says how the database's queue makes calls fail now, or returns null if it doesn't. */
+function explainQueue(view: View): string | null {
+  const params = getRunParams<CascadeParams>(view);
+  const database = getRoleNodes(view, 'tier').at(-1);
+  if (!database) return null;
   const {
     queue = [],
     running = {},
@@ -155,6 +184,30 @@ function explainFailures(run: RunSnapshot): string | null {
   if (isOverloaded && rejectedFull > 0)
     return 'The database gets more than it can do, and rejects what its queue can’t hold.';
   return null;
+}
+
+/** Says why calls have failed over a whole run without retries, in which the database stays slow. */
+function explainAllFailures(run: RunSnapshot): string | null {
+  const { view, shortfall, effects } = run;
+  const params = getRunParams<CascadeParams>(view);
+  const isOverloaded =
+    params.callsPerSecond * params.databaseWorkUs * params.slowdown > params.databaseWorkers * SECOND_US;
+  const slowFrom = effects.find(({ name }) => name === SLOWDOWN_EFFECT)?.at ?? Number.POSITIVE_INFINITY;
+  const faults = shortfall.map((call) => {
+    const isQueued = isOverloaded && call.startedAt >= slowFrom;
+    // A deadline keeps the queue just short enough, so that any delay can make an answer late.
+    const isDelayFatal = !isQueued || (params.propagatesDeadline && call.outcome !== 'failed');
+    return findChainFault(run, call, isDelayFatal ? 0 : params.userTimeoutUs / 2);
+  });
+  const backlog = params.slowdown > 1 ? 'the slow database couldn’t keep up' : null;
+  const [first, second] = rankCauses(faults.map((fault) => (fault ? describeFault(run, fault) : backlog)));
+  if (!first) return null;
+  if (second) return formatCauses(first, second);
+  const isFlowing = view.nodes.every(({ status }) => status === 'running');
+  if (2 * faults.filter(Boolean).length < faults.length)
+    return (isFlowing ? explainQueue(view) : null) ?? formatCauses(first);
+  if (backlog && isOverloaded && slowFrom < view.at) return formatCauses(first, backlog);
+  return `${capitalize(first)}, so calls ran out of time.`;
 }
 
 /** While there is another fault, the database's speed would be a misleading explanation. */
@@ -195,7 +248,7 @@ export const goodputSpec = defineTrafficSpec({
 });
 
 function describeUtilization(
-  { load, view }: RunSnapshot,
+  { load, view, shortfall, hasEnded }: RunSnapshot,
   { answered, failed, stalled }: RecentCalls,
 ): string {
   if (answered > 0 && failed === 0 && stalled > 0)
@@ -206,6 +259,8 @@ function describeUtilization(
       ? load.measure('saturation', Math.max(0, load.untilUs - GOODPUT_WINDOW_US), load.untilUs, database.id)
       : null;
   const utilization = busy === null ? '' : `database ${Math.min(100, Math.round(100 * busy))} % busy, `;
+  if (hasEnded && shortfall.length > 0)
+    return `${formatCount(shortfall.length, 'call')} failed. Now: ${utilization}${toPercent(answered, answered + failed)} % served.`;
   const users =
     answered > 0 && failed > 0
       ? `${toPercent(answered, answered + failed)} % of users got answers`
@@ -220,7 +275,7 @@ export const utilizationSpec = defineTrafficSpec({
     'seconds that users wait': getRunParams<CascadeParams>(run.view).userTimeoutUs / SECOND_US,
     serviceFailure: findTierOverload(run),
     'per cent served now': getServedPercent(countRecentCalls(run)),
-    why: run.hasEnded ? explainFailures(run) : null,
+    why: run.hasEnded ? explainAllFailures(run) : null,
     ...describeTraffic(run, describeUtilization),
   }),
 });

@@ -199,8 +199,9 @@ function summarize({ history }: SceneRun): string {
     wrongAmount > 0 && `${wrongAmount} overpaid`,
     doubleParcels > 0 && `${doubleParcels} sent again`,
     missing > 0 && `${missing} unshipped`,
-    unanswered > 0 && `${unanswered} no answer`,
+    unanswered > errors && `${unanswered} no answer`,
     formatCount(errors, 'error'),
+    unanswered > 0 && `${unanswered} no answer`,
   ].filter(Boolean);
   return second ? `${first}, ${second}` : `${paid} paid, ${first}`;
 }

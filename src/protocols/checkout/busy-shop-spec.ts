@@ -1,5 +1,6 @@
 /** The specs of the `store` role: four properties that matter to its customers, and the two checks on its dashboard. */
 
+import { formatCauses } from '#/engine/contracts/rank-causes';
 import {
   asMessage,
   getNodeDisk,
@@ -19,8 +20,9 @@ import {
   type Violation,
 } from '#/engine/contracts/spec';
 import type { Effect, RequestRecord, View } from '#/engine/sim';
-import { formatCount, formatDuration } from '#/engine/text';
+import { capitalize, formatCount, formatDuration } from '#/engine/text';
 import type { BusyShopState } from './busy-shop';
+import { findCauses } from './busy-shop-causes';
 import { formatCustomer } from './crowd';
 import { getUnsentOrders } from './outbox';
 import type { CheckoutParams } from './params';
@@ -148,10 +150,17 @@ export function createReport(run: RunSnapshot) {
     hasLateParcel: saves.some(({ value, at }) =>
       parcels.some((parcel) => parcel.value.from === value.from && parcel.at - at > params.timeoutUs),
     ),
-    wasShopDown: run.outages.some(({ node }) => node === 'shop'),
-    isCrowdCutOff: view.links.some(
-      ({ from, cut }) => cut && getRoleNodes(view, 'crowd').some(({ id }) => id === from),
+    /** Whether a crash of the shop has interrupted every paid order that isn't saved. */
+    hasCrashedBeforeSaving: unshipped.every(
+      ({ value, at }) =>
+        saved.has(value.from) ||
+        run.outages.some(({ node, from }) => node === 'shop' && Math.abs(from - at) < params.timeoutUs),
     ),
+    /** Customers who never ordered, because their node was down. */
+    absent: run.outages.some(({ node }) => getRoleNodes(view, 'crowd').some(({ id }) => id === node))
+      ? params.purchases - counts.total
+      : 0,
+    causes: run.hasEnded ? findCauses(run, unshipped) : null,
     isInOutbox: unshipped.every(({ value }) => outbox.has(value.from)),
     mayShip: unshipped.every(({ value }) => pending.has(value.from)),
     hasAnswers: answered.length > 0,
@@ -168,13 +177,41 @@ type Property = SpecProperty<Report>;
 const formatCustomers = (count: number): string => formatCount(count, 'customer');
 const hasPayments = ({ paid }: Report): boolean => paid > 0;
 
+const haveMostPaidWithError = ({ paidWithError, customers }: Report): boolean =>
+  2 * paidWithError > customers;
+
 const toViolation = (text: string | null, involved: readonly Subject[]): Violation | null =>
   text === null ? null : { text, involved };
 
-function describeCharges({ chargedTwice, mostCharges, wrongAmount, isShopStuck }: Report): string | null {
+/** An incident alone makes a few orders fail, which would distract from its main harm. */
+const FEW_CUSTOMERS = 4;
+
+/** Returns the harm that has hit the most customers by the end, if they are more than a few and more than `count`. */
+function findWiderHarm({ missing, errors, unanswered, causes }: Report, count = 0) {
+  if (!causes) return undefined;
+  return [
+    { size: missing, text: `${missing} got no parcel.`, cause: causes.missing },
+    { size: errors, text: `${errors} saw an error.`, cause: causes.errors },
+    { size: unanswered, text: `${unanswered} got no answer.`, cause: causes.unanswered },
+  ]
+    .filter(({ size }) => size > Math.max(count, FEW_CUSTOMERS))
+    .sort((a, b) => b.size - a.size)[0];
+}
+
+/** @param count How many customers `text` is about. */
+function addWiderHarm(text: string, report: Report, count = 0): string {
+  const harm = findWiderHarm(report, count);
+  return harm ? `${text} ${harm.text}` : text;
+}
+
+function describeCharges(report: Report): string | null {
+  const { chargedTwice, mostCharges, wrongAmount, isShopStuck } = report;
   const repeats = `${formatCustomers(chargedTwice)} paid ${mostCharges > 2 ? 'more than once' : 'twice'}.`;
-  if (chargedTwice > 0) return isShopStuck ? `The shop stopped, and ${repeats}` : repeats;
-  return wrongAmount > 0 ? `${formatCustomers(wrongAmount)} paid a wrong amount.` : null;
+  if (chargedTwice > 0)
+    return isShopStuck ? `The shop stopped, and ${repeats}` : addWiderHarm(repeats, report, chargedTwice);
+  return wrongAmount > 0
+    ? addWiderHarm(`${formatCustomers(wrongAmount)} paid a wrong amount.`, report, wrongAmount)
+    : null;
 }
 
 const paysOnce: Property = {
@@ -183,10 +220,11 @@ const paysOnce: Property = {
 };
 
 const noSecondParcel: Property = {
-  findViolation({ doubleParcels, mostParcels, involved }) {
+  findViolation(report) {
+    const { doubleParcels, mostParcels, involved } = report;
     if (doubleParcels === 0) return null;
     const text = `${formatCustomers(doubleParcels)} got ${mostParcels > 2 ? 'more than one parcel' : 'two parcels'}.`;
-    return { text, involved: involved.repeatedParcels };
+    return { text: addWiderHarm(text, report, doubleParcels), involved: involved.repeatedParcels };
   },
   isExercised: ({ shipped }) => shipped > 0,
 };
@@ -211,13 +249,11 @@ const oneParcel: LivenessProperty<Report> = {
     const waiting = isInOutbox
       ? `${formatCount(missing, 'parcel waits', 'parcels wait')} in the outbox.`
       : `${formatCount(missing, 'parcel hasn’t', 'parcels haven’t')} shipped.`;
-    // A permanent loss is the greater harm, and may be found in a repaired copy, whose errors the run doesn't have.
-    if (isPermanent)
-      return {
-        text: `${formatCount(missing, 'paid parcel')} will never ship.`,
-        involved: involved.unshipped,
-      };
-    const text = paidWithError > missing ? `${paidWithError} paid but saw an error. ${waiting}` : waiting;
+    const state = isPermanent ? `${formatCount(missing, 'paid parcel')} will never ship.` : waiting;
+    const text =
+      !isPermanent && haveMostPaidWithError(report)
+        ? `${paidWithError} paid but saw an error. ${state}`
+        : addWiderHarm(state, report, missing);
     return { text, involved: involved.unshipped };
   },
   mayRecover: ({ mayShip }) => mayShip,
@@ -234,13 +270,18 @@ const isNotStuck: LivenessProperty<Report> = {
 };
 
 /** The thresholds of this and the following properties are arbitrary. */
-function describeOutage({ outageSeconds, fastPagePercent, paidWithError, customers }: Report): string | null {
+function describeOutage(report: Report): string | null {
+  const { outageSeconds, fastPagePercent, paidWithError } = report;
   if (outageSeconds > 13)
-    return 2 * paidWithError > customers
-      ? `${formatCustomers(paidWithError)} paid but saw an error.`
-      : `For ${outageSeconds} s, most customers couldn’t buy.`;
-  if (fastPagePercent === 0) return 'Almost no page opened within 1 s.';
-  return fastPagePercent < 90 ? `Only ${fastPagePercent} % of pages opened within 1 s.` : null;
+    return haveMostPaidWithError(report)
+      ? addWiderHarm(`${formatCustomers(paidWithError)} paid but saw an error.`, report, report.errors)
+      : addWiderHarm(`For ${outageSeconds} s, most customers couldn’t buy.`, report);
+  if (fastPagePercent >= 90) return null;
+  const harm = findWiderHarm(report);
+  if (harm) return `Of ${formatCustomers(report.customers)}, ${harm.text}`;
+  return fastPagePercent === 0
+    ? 'Almost no page opened within 1 s.'
+    : `Only ${fastPagePercent} % of pages opened within 1 s.`;
 }
 
 const isOpen: Property = {
@@ -249,57 +290,107 @@ const isOpen: Property = {
 };
 
 const noNeedlessCalls: Property = {
-  findViolation: ({ calls, customers }) =>
-    calls > 1.1 * customers
-      ? { text: `Payments bills ${calls} calls for ${formatCount(customers, 'purchase')}.`, involved: [] }
-      : null,
+  findViolation(report) {
+    const { calls, customers } = report;
+    const text = `Payments bills ${calls} calls for ${formatCount(customers, 'order')}.`;
+    return calls > customers + 0.1 * report.params.purchases
+      ? { text: addWiderHarm(text, report), involved: [] }
+      : null;
+  },
   isExercised: ({ calls }) => calls > 0,
 };
 
 /** The shop survives an incident if these properties hold, even if some customers see an error. */
 const VITAL_PROPERTIES = [paysOnce, oneParcel, isOpen, noNeedlessCalls];
 
-/** Says why money or parcels went wrong. The cases are in the order of the properties. */
-function explainHarm(report: Report): string | null {
-  const { params, missing, unsaved, isShopStuck } = report;
-  if (report.chargedTwice > 0) {
-    if (params.deduplicates) return null;
-    return isShopStuck
-      ? 'No timeout freed the workers, and no idempotency key caught the repeat.'
-      : 'Without idempotency keys, payments takes a repeated charge for a new one.';
-  }
-  if (report.wrongAmount > 0)
-    return 'An attacker changed the amounts, and none of these patterns notices that.';
-  if (report.doubleParcels > 0)
-    return params.deduplicates
-      ? null
-      : 'Without idempotency keys, the warehouse ships every copy of an order.';
-  if (report.lostOrders + report.lostCharges > 0) return 'Its disk was wiped.';
-  if (isShopStuck) return 'Each waits for an answer that isn’t coming, and no timeout ends the wait.';
-  if (missing === 0) return null;
-  if (report.paidWithError > missing && unsaved === missing)
+function explainCharges(report: Report): string | null {
+  const { chargedTwice, params, isShopStuck } = report;
+  if (chargedTwice === 0) return 'An attacker changed the amounts, and none of these patterns notices that.';
+  if (params.deduplicates) return null;
+  if (isShopStuck) return 'No timeout freed the workers, and no idempotency key caught the repeat.';
+  const cause = findWiderHarm(report, chargedTwice)?.cause;
+  return cause
+    ? formatCauses('without keys, a retry pays again', cause)
+    : 'Without idempotency keys, payments takes a repeated charge for a new one.';
+}
+
+function explainMissingParcels(report: Report): string {
+  const { params, missing, unsaved } = report;
+  if (unsaved === missing && report.hasCrashedBeforeSaving)
+    return 'The shop crashed between charging a card and saving the order.';
+  const cause = findWiderHarm(report, missing)?.cause;
+  if (unsaved === missing && (haveMostPaidWithError(report) || (!cause && report.paidWithError >= missing)))
     return 'No receipt came in time, but a timeout doesn’t stop a charge.';
-  if (unsaved > 0)
-    return unsaved === missing || params.outbox
-      ? 'A card was charged, but the shop hasn’t saved the order that goes with it.'
-      : 'Some paid orders aren’t saved, and others haven’t reached the warehouse.';
+  if (2 * unsaved > missing)
+    return cause
+      ? formatCauses('not every paid order was saved', cause)
+      : 'A card was charged, but the shop hasn’t saved the order that goes with it.';
+  if (cause)
+    return formatCauses(params.outbox ? 'orders wait in the outbox' : 'no outbox resends lost orders', cause);
+  if (unsaved > 0 && params.outbox)
+    return 'Some paid orders aren’t saved, and others haven’t reached the warehouse.';
   return params.outbox
     ? 'The outbox keeps each order until the warehouse confirms it.'
     : 'Those orders haven’t reached the warehouse, and no outbox sends them again.';
 }
 
-function explain(report: Report): string | null {
-  const { params, unanswered, calls } = report;
-  const hasHarm = [paysOnce, oneParcel, keepsRecords, isNotStuck].some((property) =>
-    property.findViolation(report, false),
-  );
-  if (hasHarm) return explainHarm(report);
-  if (unanswered > 0 && report.wasShopDown) return 'The shop answers nothing while it is down.';
-  if (unanswered > 0 && report.isCrowdCutOff) return 'Customers are cut off from the shop.';
-  if (!isOpen.findViolation(report, false) && noNeedlessCalls.findViolation(report, false))
-    return params.breaker ? null : 'Charges were sent again, and no circuit breaker held them back.';
-  if (report.errors > 0) return 'The shop showed an error whenever it couldn’t get a receipt from payments.';
-  if (unanswered > 0 || isOpen.findViolation(report, false)) return null;
+function explainFailedOrders(report: Report): string | null {
+  const { errors, unanswered, causes } = report;
+  if (unanswered > errors)
+    return causes?.unanswered ? `${capitalize(causes.unanswered)}, and customers try only twice.` : null;
+  if (haveMostPaidWithError(report) && report.params.deduplicates)
+    return 'No receipt came in time. The shop showed an error, but kept retrying the charge.';
+  return causes?.errors
+    ? `${capitalize(causes.errors)}, so the shop got no receipt in time.`
+    : 'The shop showed an error whenever it couldn’t get a receipt from payments.';
+}
+
+function explainExtraCalls(report: Report): string {
+  const cause = findWiderHarm(report)?.cause;
+  if (cause) return formatCauses('every retry is billed', cause);
+  return report.params.breaker
+    ? 'Charges were sent again, and every retry is billed.'
+    : 'Charges were sent again, and no circuit breaker held them back.';
+}
+
+const explainWait = (cause: string | undefined): string | null =>
+  cause ? `${capitalize(cause)}, so orders had to wait.` : null;
+
+function explain(report: Report, property: string | null): string | null {
+  const { params, causes } = report;
+  switch (property) {
+    case 'everybody pays once':
+      return explainCharges(report);
+    case 'nobody gets two parcels':
+      return params.deduplicates
+        ? null
+        : 'Without idempotency keys, the warehouse ships every copy of an order.';
+    case 'no record is lost':
+      return 'Its disk was wiped.';
+    case 'the workers don’t wait forever':
+      return 'Each waits for an answer that isn’t coming, and no timeout ends the wait.';
+    case 'one parcel per payment':
+      return explainMissingParcels(report);
+    case 'the shop is open':
+      if (findWiderHarm(report)) return explainFailedOrders(report);
+      return causes?.slowPages
+        ? `${capitalize(causes.slowPages)}, so pages came late or not at all.`
+        : 'Pages queued behind orders that kept every worker waiting.';
+    case 'no needless calls':
+      return explainExtraCalls(report);
+    case 'every order is confirmed':
+      return explainFailedOrders(report);
+    case 'nobody sees an error':
+      return explainWait(causes?.timeouts);
+    case 'answers are fast':
+      return explainWait(causes?.slowAnswers);
+    default:
+      return explainSuccess(report);
+  }
+}
+
+function explainSuccess(report: Report): string | null {
+  const { params, calls } = report;
   if (params.outbox && params.timeouts && report.hasLateParcel)
     return 'The outbox sent each late order again until the warehouse confirmed it.';
   return params.deduplicates && calls > report.paid
@@ -345,6 +436,10 @@ const incidentRules = {
     customers > 0 ? `${paid} paid, ${formatCount(shipped, 'parcel')} sent so far.` : null,
   describeSuccess: ({ paid }: Report) => `${formatCustomers(paid)} paid once, and got one parcel each.`,
   explain,
+  findCaveat: ({ absent }: Report) =>
+    absent > 0
+      ? `${formatCount(absent, 'customer was', 'customers were')} offline, and never ordered.`
+      : null,
   findBrokenAssumption: ({ hasLostDisk }: Report) =>
     hasLostDisk ? 'Idempotency keys and an outbox both need disks that survive.' : null,
 } as const;

@@ -20,7 +20,7 @@ interface CrowdState {
 
 const FIRST_PURCHASE_US = 100_000;
 const FIRST_PAGE_US = 50_000;
-const FAST_PAGE_US = 1_000_000;
+export const FAST_PAGE_US = 1_000_000;
 /**
  * If the scenario has a second crowd node, which models phones on a slow connection, it gets every fourth
  * customer.

@@ -1,9 +1,11 @@
 /** The spec of the `shop` role: the orders that were saved, compared with the parcels that were sent. */
 
+import { findFault } from '#/engine/contracts/find-fault';
+import { describeFault, formatCauses, rankCauses } from '#/engine/contracts/rank-causes';
 import { getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, hasLostDisk, isErased, type RunSnapshot } from '#/engine/contracts/spec';
 import type { Effect } from '#/engine/sim';
-import { formatCount } from '#/engine/text';
+import { capitalize, formatCount } from '#/engine/text';
 import { getOrderNumber } from './customer';
 import type { CheckoutParams } from './params';
 import { type CheckoutDisk, formatOrder, isSameOrder, type Order } from './types';
@@ -23,6 +25,29 @@ function findInterrupted({ outages, commands }: RunSnapshot, saves: readonly Eff
     outages.some(({ node, from }) => node === save.node && from === save.at),
   );
   return atCrash.length <= crashes.filter(({ afterEffect }) => afterEffect === 1).length ? atCrash : [];
+}
+
+/** Names the main fault that left customers without an answer, apart from those whose order a crash interrupted. */
+function findSilenceCause(run: RunSnapshot, interrupted: readonly Effect<Order>[]): string | undefined {
+  const { customerTimeoutUs } = getRunParams<CheckoutParams>(run.view);
+  const linkFaults = { faults: run.faults.filter(({ nodes }) => nodes.length > 1) };
+  const causes = run.shortfall
+    .filter(({ id }) => interrupted.every(({ value }) => value.orderNumber !== getOrderNumber(String(id))))
+    .map((request) => {
+      const path = [request.node, 'shop'];
+      // The scripted crash overlaps the wait of customers whom it doesn't affect.
+      const fault =
+        findFault(
+          run,
+          path,
+          { startedAt: request.startedAt, endedAt: request.startedAt },
+          customerTimeoutUs / 4,
+        ) ??
+        findFault(linkFaults, path, request, customerTimeoutUs / 4) ??
+        findFault(run, path, request);
+      return fault && describeFault(run, fault);
+    });
+  return rankCauses(causes)[0];
 }
 
 export const parcelsSpec = defineSpec({
@@ -73,11 +98,13 @@ export const parcelsSpec = defineSpec({
       /** Orders without a parcel whose message the shop never sent. */
       untold: unshipped.filter((save) => interrupted.includes(save)).length,
       wasInterrupted: interrupted.length > 0,
+      silenceCause: run.hasEnded ? findSilenceCause(run, interrupted) : undefined,
       isInOutbox:
         skipped.length === 0 &&
         unshipped.every((save) => save.value.message === true && !isErased(run, save)),
       hasLateAnswer: run.operations.some(({ outcome, late }) => outcome !== 'ok' && late.length > 0),
       totals: `${formatCount(saves.length, 'order')} saved, ${formatCount(parcels.length, 'parcel')} sent`,
+      hasEnded: run.hasEnded,
       isRequested: run.counts.total > 0,
       hasLostDisk: hasLostDisk(run, 'shop') || hasLostDisk(run, 'warehouse'),
     };
@@ -104,10 +131,13 @@ export const parcelsSpec = defineSpec({
       isExercised: ({ parcels }) => parcels > 0,
     },
     'every parcel has an order': {
-      findViolation: ({ parcelsWithoutOrder, totals, involved }) =>
+      findViolation: ({ parcelsWithoutOrder, missing, hasEnded, totals, involved }) =>
         parcelsWithoutOrder > 0
           ? {
-              text: `${totals}. ${formatCount(parcelsWithoutOrder, 'parcel')} had no order.`,
+              text:
+                hasEnded && missing > 0
+                  ? `${formatCount(parcelsWithoutOrder, 'parcel')} had no order, and ${formatCount(missing, 'order has', 'orders have')} no parcel.`
+                  : `${totals}. ${formatCount(parcelsWithoutOrder, 'parcel')} had no order.`,
               involved: involved.unordered,
             }
           : null,
@@ -126,13 +156,14 @@ export const parcelsSpec = defineSpec({
   liveness: {
     'every order has a parcel': {
       harm: 'lost',
-      findViolation({ missing, isInOutbox, involved }, isPermanent) {
+      findViolation({ missing, unanswered, isInOutbox, involved }, isPermanent) {
         if (missing === 0) return null;
         const waiting = isInOutbox
           ? `${formatCount(missing, 'parcel waits', 'parcels wait')} in the outbox`
           : `${formatCount(missing, 'parcel hasn’t', 'parcels haven’t')} shipped`;
         const state = isPermanent ? `${formatCount(missing, 'parcel')} will never ship` : waiting;
-        return { text: `${state}.`, involved: involved.unshipped };
+        const silence = unanswered > missing ? ` ${unanswered} customers got no answer.` : '';
+        return { text: `${state}.${silence}`, involved: involved.unshipped };
       },
       isExercised: ({ paid }) => paid > 0,
     },
@@ -160,7 +191,9 @@ export const parcelsSpec = defineSpec({
         : 'A message arrived twice, and the warehouse shipped both copies.';
     }
     if (facts.parcelsWithoutOrder > 0)
-      return 'The shop told the warehouse, and crashed before it saved the order.';
+      return missing > 0
+        ? 'The shop crashed before saving an order, and it never resends a lost message.'
+        : 'The shop told the warehouse, and crashed before it saved the order.';
     if (facts.lostOrders > 0) return 'The shop’s disk was wiped.';
     if (facts.skipped > 0) return 'The warehouse mistook a late order for a repeat.';
     if (missing > 0 && notification === 'outbox')
@@ -171,8 +204,11 @@ export const parcelsSpec = defineSpec({
       return 'The shop saved the order, and crashed before it told the warehouse.';
     if (missing > 0)
       return untold > 0
-        ? 'The crash kept one message from leaving, and the others haven’t got through.'
+        ? 'The crash kept one message from leaving, and the shop never resends a lost one.'
         : 'The shop sends each message only once, even if it doesn’t get through.';
+    if (facts.silenceCause && facts.wasInterrupted)
+      return formatCauses('the crash cut off one answer', facts.silenceCause);
+    if (facts.silenceCause) return `${capitalize(facts.silenceCause)}, and customers don’t try again.`;
     return notification === 'outbox' && facts.wasInterrupted
       ? 'The crash cut off an answer, but the outbox kept the message to the warehouse.'
       : null;

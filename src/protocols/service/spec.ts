@@ -1,18 +1,20 @@
 /** The specs of the service scenarios. Counts and shares leave out the calls that are still waiting. */
 
+import { findFault } from '#/engine/contracts/find-fault';
+import { describeFault, formatCauses, rankCauses } from '#/engine/contracts/rank-causes';
 import { getNodeState, getRoleNodes, getRoleStates, getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, type RunSnapshot, type Spec } from '#/engine/contracts/spec';
 import { selectCompartment } from '#/engine/policies/bulkhead';
 import type { RequestRecord, View } from '#/engine/sim';
-import { formatCount, formatDuration, formatNumber } from '#/engine/text';
+import { capitalize, formatCount, formatDuration, formatNumber } from '#/engine/text';
 import { BURST_ATTEMPT_EFFECT, type ClientState } from './client';
 import type { ServiceParams } from './params';
 import { getJobs, getPoolPolicy, type ServerState } from './server';
 import {
+  countMissedCalls,
   defineTrafficSpec,
-  describeDisruption,
+  describeAbsence,
   findOverload,
-  getAddedDelayUs,
   getLatestFailures,
   getMaxCallDurationUs,
   type ServiceFailure,
@@ -58,16 +60,26 @@ export function countErrors(requests: readonly RequestRecord[]): { atOnce: numbe
   return { atOnce, afterWait: errors.length - atOnce };
 }
 
+/** Counts the customers who came while the shop was down, or whose payment its crash interrupted. */
+export function countUnserved({ shortfall, unstarted }: RunSnapshot): number {
+  const { atOnce, afterWait } = countErrors(shortfall);
+  return unstarted + shortfall.length - atOnce - afterWait;
+}
+
 function describePayments(answered: number, ended: number, atOnce: number, afterWait: number): string {
   if (ended === 0) return 'Nobody has paid yet.';
   if (answered === ended)
     return `${ended === 1 ? '1 customer' : `All ${formatNumber(ended)} customers`} could pay.`;
   const share = answered === 0 ? 'Nobody could pay.' : `${toPercent(answered, ended)} % could pay.`;
+  const errors = atOnce + afterWait;
+  const unserved = ended - answered - errors;
+  if (errors > 0 && unserved > 0)
+    return `${share} ${formatNumber(errors)} saw an error, ${formatNumber(unserved)} got no answer.`;
   if (atOnce > 0 && afterWait > 0)
     return `${share} ${formatCount(atOnce, 'error')} at once, ${formatNumber(afterWait)} after a wait.`;
   if (atOnce > 0) return `${share} ${formatCount(atOnce, 'customer')} saw an error at once.`;
   if (afterWait > 0) return `${share} ${formatCount(afterWait, 'customer')} waited for an error.`;
-  return `${share} ${formatCount(ended - answered, 'customer')} got no answer.`;
+  return `${share} ${formatCount(unserved, 'customer')} got no answer.`;
 }
 
 const BREAKER_TEXTS = {
@@ -82,6 +94,8 @@ const RECENT_CALLS = 10;
 /** Says what is happening now. It has no counts, so that it stays long enough to be read. */
 function describeCurrentPayments({ view, requests }: RunSnapshot): string | null {
   const [shop] = getRoleStates<ClientState>(view, 'client');
+  if (getRoleNodes(view, 'client').some(({ status }) => status !== 'running'))
+    return 'The shop isn’t running, so nobody can pay.';
   if (shop && getRunParams<ServiceParams>(view).breaker) return BREAKER_TEXTS[shop.breaker.mode];
   const recent = requests
     .filter(({ endedAt }) => endedAt !== null)
@@ -94,39 +108,55 @@ function describeCurrentPayments({ view, requests }: RunSnapshot): string | null
     : 'Some of the latest payments have failed.';
 }
 
-function explainPayments(run: RunSnapshot, atOnce: number, afterWait: number): string | null {
-  const { view, requests } = run;
-  const { breaker, timeoutUs } = getRunParams<ServiceParams>(view);
-  if (atOnce + afterWait === 0) return null;
-  const [shop] = getRoleStates<ClientState>(view, 'client');
-  const isLate =
-    getAddedDelayUs(view, 'shop', 'payments') >= timeoutUs || Number(shop?.lateReplies) > afterWait / 2;
-  const cause = isLate ? 'Replies came after the timeout' : describeDisruption(run, 'shop', 'payments');
+function findTimeoutCause(run: RunSnapshot, call: RequestRecord): string {
+  const fault = findFault(run, ['shop', 'payments'], call);
+  if (fault && fault.kind !== 'delay') return describeFault(run, fault);
+  const isTooSlow = fault && 2 * fault.delayUs >= getRunParams<ServiceParams>(run.view).timeoutUs;
+  return !isTooSlow && run.view.links.some(({ rules }) => rules.loss > 0)
+    ? 'the link Shop–Payments loses messages'
+    : 'replies came after the timeout';
+}
+
+function explainPayments(run: RunSnapshot): string | null {
+  const { view, shortfall } = run;
+  const timeouts = shortfall.filter(({ observation }) => observation?.as === 'timeout');
+  const [cause, otherCause] = rankCauses(timeouts.map((call) => findTimeoutCause(run, call)));
+  const shopFault = findFault(run, ['shop']);
+  if (shopFault && countUnserved(run) > 0) {
+    const outage = describeFault(run, shopFault);
+    return cause ? formatCauses(cause, outage) : `${outage}, and every payment goes through it.`;
+  }
+  if (cause && otherCause) return formatCauses(cause, otherCause);
   // A call that the breaker stops ends when it starts.
-  const stopped = requests.filter(
+  const stopped = shortfall.filter(
     ({ outcome, startedAt, endedAt }) => outcome === 'failed' && endedAt === startedAt,
   );
   if (stopped.length > 0)
-    return `${cause ?? 'Too many calls failed'}, so the breaker stopped ${formatCount(stopped.length, 'call')}.`;
-  if (!cause || afterWait === 0) return null;
-  return `${cause}, and ${breaker ? 'the breaker stopped no call' : 'the shop kept calling'}.`;
+    return `${capitalize(cause ?? 'too many calls failed')}, so the breaker stopped ${formatCount(stopped.length, 'call')}.`;
+  if (!cause) return null;
+  const { breaker } = getRunParams<ServiceParams>(view);
+  return `${capitalize(cause)}, and ${breaker ? 'the breaker stopped no call' : 'the shop kept calling'}.`;
 }
 
 /** Reports how many customers could pay, and whether the others had to wait for their error. */
 export const paymentsSpec = defineTrafficSpec({
   // The caller is the shop, whose crash keeps customers from paying.
-  requests: { ...defineRequests(['payment', 'payments']), serverRoles: ['client'] },
+  requests: {
+    ...defineRequests(['payment', 'payments']),
+    serverRoles: ['client'],
+    countUnstarted: countMissedCalls,
+  },
   coversRequests: true,
   measure(run) {
     const { total, answered, inProgress } = run.counts;
     const { atOnce, afterWait } = countErrors(run.requests);
-    const ended = total - inProgress;
+    const ended = total - inProgress + run.unstarted;
     const current = run.hasEnded ? null : describeCurrentPayments(run);
     return {
       'failed at once': atOnce,
       'failed after a wait': afterWait,
       share: toPercent(answered, ended),
-      why: run.hasEnded ? explainPayments(run, atOnce, afterWait) : null,
+      why: run.hasEnded ? explainPayments(run) : null,
       text: current ?? describePayments(answered, ended, atOnce, afterWait),
       serviceFailure: findServiceOverload(run),
     };
@@ -136,23 +166,53 @@ export const paymentsSpec = defineTrafficSpec({
 /** Three round trips and their waits. A crowd that comes in waves needs more. */
 const RECONNECT_TARGET_US = 6_500_000;
 
-/** @param attemptTimes When each call of the burst was sent. */
-function explainReconnect(run: RunSnapshot, attemptTimes: readonly number[]): string | null {
-  const { view, outages } = run;
+/** Counts the calls that got no reply, and are neither in the network nor at the service. */
+function countLostCalls(view: View, { attempts, rejections, answered, lateReplies }: ClientState): number {
+  const { queued, running } = getJobs(getRoleStates<ServerState>(view, 'service')[0] ?? null);
+  return (
+    attempts - rejections - answered - lateReplies - view.messages.length - queued.length - running.length
+  );
+}
+
+/**
+ * @param attemptTimes When each call of the burst was sent.
+ * @param endedAt When the last phone was back, or null if some aren't.
+ */
+function explainReconnect(
+  run: RunSnapshot,
+  attemptTimes: readonly number[],
+  endedAt: number | null,
+): string | null {
+  const { view } = run;
   const { backoff, queueCapacity, workers, timeoutUs } = getRunParams<ServiceParams>(view);
-  if (attemptTimes.length === 0 || outages.some(({ node }) => node === 'phones')) return null;
-  const disruption = describeDisruption(run, 'phones', 'service');
+  const burst = { startedAt: attemptTimes[0] ?? 0, endedAt };
   const [phones] = getRoleStates<ClientState>(view, 'client');
-  const replies = phones ? phones.rejections + phones.answered + phones.lateReplies : 0;
-  if (disruption && replies < attemptTimes.length)
-    return `${disruption}. Unanswered calls time out after ${formatDuration(timeoutUs)}.`;
-  if (getAddedDelayUs(view, 'phones', 'service') > 0)
-    return 'On the slow link, every call and every reply takes longer.';
+  if (!phones && endedAt === null) return 'The phones are offline, so they send nothing.';
+  const faults = run.faults.filter(({ nodes }) => nodes.some((node) => node === 'service'));
+  const path = ['phones', 'service'];
+  const standing =
+    endedAt === null &&
+    findFault({ faults }, path, { startedAt: view.at, endedAt }, Number.POSITIVE_INFINITY);
+  const fault = standing || findFault({ faults }, path, burst, Number.POSITIVE_INFINITY);
+  // A later crash has reset the phones' counters.
+  const hasForgotten = run.outages.some(({ node, from }) => node === 'phones' && from > (endedAt ?? view.at));
+  const hasLostCalls = !phones || hasForgotten || countLostCalls(view, phones) > 0;
+  if (fault && hasLostCalls && !standing && endedAt === null && backoff !== 'fixed')
+    return `${capitalize(describeFault(run, fault))}, and each failed call made the waits longer.`;
+  if (fault && hasLostCalls)
+    return `${capitalize(describeFault(run, fault))}. Unanswered calls time out after ${formatDuration(timeoutUs)}.`;
+  if (findFault(run, ['phones'], { startedAt: burst.startedAt + 1, endedAt })?.kind === 'crash')
+    return 'The phones were offline, and then those that were left all called at once.';
   const sizes = new Map<number, number>();
   for (const at of attemptTimes) sizes.set(at, (sizes.get(at) ?? 0) + 1);
-  if (!phones?.rejections || sizes.size < 2) return null;
-  if (backoff === 'full jitter') return 'Random waits spread the retries over time.';
-  if ([...sizes.values()].some((size) => size === 1)) return null;
+  const hasWaves = sizes.size > 1 && [...sizes.values()].every((size) => size > 1);
+  const isLate = endedAt === null || endedAt - burst.startedAt > RECONNECT_TARGET_US;
+  if (isLate && findFault({ faults: faults.filter(({ kind }) => kind === 'delay') }, path, burst))
+    return hasWaves
+      ? `Equal waits kept them in ${sizes.size} waves, and the slow link added to the wait.`
+      : 'On the slow link, calls and replies took longer.';
+  if (sizes.size > 1 && backoff === 'full jitter') return 'Random waits spread the retries over time.';
+  if (!hasWaves) return null;
   const firstEndAt = Math.min(...run.requests.map(({ endedAt }) => endedAt ?? Number.POSITIVE_INFINITY));
   return firstEndAt > Number([...sizes.keys()][1])
     ? `No call of the first wave got in, and equal waits kept them in ${sizes.size} waves.`
@@ -169,33 +229,42 @@ export const reconnectSpec = defineSpec({
     const back = counts.answered;
     const attemptTimes = getEffects(run, BURST_ATTEMPT_EFFECT).map(({ at }) => at);
     const calls = attemptTimes.length;
-    const abandoned = new Set(run.abandoned);
+    const arePhonesRunning = getRoleNodes(view, 'client').every(({ status }) => status === 'running');
+    // A restart resumes the calls that the crash interrupted.
+    const abandoned = new Set(arePhonesRunning ? [] : run.abandoned);
     const remaining = requests.filter((request) => !abandoned.has(request));
     const waiting = remaining.filter(({ outcome }) => outcome !== 'ok');
     const startAt = requests[0]?.startedAt ?? view.at;
     const getEndAt = ({ outcome, endedAt }: RequestRecord) => (outcome === 'ok' ? Number(endedAt) : view.at);
     const durationUs = Math.max(startAt, ...remaining.map(getEndAt)) - startAt;
     const [phoneCount, callCount] = [formatCount(phones, 'phone'), formatCount(calls, 'call')];
+    const rest =
+      run.hasEnded && arePhonesRunning && hasStarted
+        ? `. ${formatCount(phones - back, 'is', 'are')} still retrying`
+        : `, after ${callCount}`;
     return {
       phones,
       back,
       calls,
       seconds: Math.round(durationUs / 100_000) / 10,
       hasStarted,
-      why: run.hasEnded ? explainReconnect(run, attemptTimes) : null,
+      why: run.hasEnded
+        ? explainReconnect(run, attemptTimes, back < phones ? null : startAt + durationUs)
+        : null,
       waiting,
       late: remaining.filter((request) => getEndAt(request) - startAt > RECONNECT_TARGET_US),
       text:
         back < phones
-          ? `${back} of ${phoneCount} reconnected, after ${callCount}.`
+          ? `${back} of ${phoneCount} reconnected${rest}.`
           : `${phoneCount} made ${callCount}. The last was back after ${formatDuration(durationUs)}.`,
-      arePhonesRunning: getRoleNodes(view, 'client').every(({ status }) => status === 'running'),
+      arePhonesRunning,
     };
   },
   safety: {},
   liveness: {
     'every phone reconnects': {
       coversRequests: true,
+      isExercised: ({ calls }) => calls > 0,
       findViolation: ({ waiting, text }) => (waiting.length > 0 ? { text, involved: waiting } : null),
     },
     'the phones reconnect within 6.5 s': {
@@ -256,42 +325,81 @@ function countEnded({ requests, shortfall }: RunSnapshot, isIncluded: (request: 
   return { ended: answered + failed, failed };
 }
 
-function describeOrders({ ended, failed }: ReturnType<typeof countEnded>): string {
+function describeOrders({ ended, failed }: ReturnType<typeof countEnded>, wasOffline: boolean): string {
   if (ended === 0) return 'No order went through.';
+  if (failed === 0 && wasOffline) return `Only ${formatCount(ended, 'order')} came in.`;
   return failed > 0
     ? `${formatNumber(failed)} of ${formatCount(ended, 'order')} failed.`
     : 'No order failed.';
 }
 
-function describeReviews({ ended, failed }: ReturnType<typeof countEnded>): string {
+function describeReviews({ ended, failed }: ReturnType<typeof countEnded>, wasOffline: boolean): string {
   if (ended === 0) return 'No visitor saw reviews.';
+  if (failed === 0 && wasOffline) return `Only ${formatCount(ended, 'visitor')} came.`;
   return failed > 0 ? `${formatCount(failed, 'visitor')} saw no reviews.` : 'All visitors saw reviews.';
 }
 
-function explainBulkhead(run: RunSnapshot, blocked: number, failedOrders: number): string | null {
-  const { view } = run;
+const describeLeak = (blocked: number): string =>
+  `Without a timeout, ${formatCount(blocked, 'worker waits', 'workers wait')} forever for a lost review.`;
+
+/** Says what slow or lost reviews have done to the workers. */
+function explainHeldWorkers({ view }: RunSnapshot, blocked: number, failedOrders: number): string {
   const params = getRunParams<ServiceParams>(view);
-  const isSplit = params.layout === 'split';
-  const cutOff = view.links.find(({ cut, from }) => cut && from !== 'shop' && from !== 'reviews');
-  if (cutOff) return `${run.getName(cutOff.from)} can’t reach the shop.`;
-  if (getAddedDelayUs(view, 'customers', 'shop') >= params.timeoutUs)
-    return 'On the slow link, answers reach customers after they have left.';
   const { workers } = getPoolPolicy(params, selectCompartment(params, true));
-  const held = getRunningReviews(view).length;
-  const reviewUs = params.workUs * params.heavyFactor + getAddedDelayUs(view, 'shop', 'reviews');
-  const countNeeded = (durationUs: number) => (params.callsPerSecond * durationUs) / 1_000_000;
-  if (isSplit && failedOrders > 0)
-    return countNeeded(params.workUs) > params.workers - workers
-      ? 'Orders have too few workers, and can’t use the others.'
-      : null;
-  const isStarved = held >= workers && countNeeded(reviewUs) > workers;
-  if (isSplit && blocked > 0) return 'Orders go on, because lost reviews block only their own workers.';
-  if (isSplit)
-    return isStarved ? `Reviews could take only their own ${formatCount(workers, 'worker')}.` : null;
-  if (blocked > 0)
-    return `Without a timeout, ${formatCount(blocked, 'worker waits', 'workers wait')} forever for a lost review.`;
-  if (failedOrders === 0 || held === 0 || countNeeded(reviewUs + params.workUs) <= workers) return null;
-  return `Reviews hold ${held < workers ? `${held} of the` : 'all'} ${workers} workers, and orders wait in the same queue.`;
+  if (2 * blocked >= workers) return describeLeak(blocked);
+  if (params.layout === 'split')
+    return `Reviews could take only their own ${formatCount(workers, 'worker')}.`;
+  if (failedOrders === 0) return 'Reviews took so long that visitors were rejected or gave up.';
+  return getRunningReviews(view).length >= workers
+    ? `Reviews hold all ${workers} workers, and orders wait in the same queue.`
+    : 'Slow reviews tied up the workers, and orders waited in the same queue.';
+}
+
+/** A delay makes a request fail by itself from this share of the timeout, because it applies both ways. */
+const FATAL_DELAY_SHARE = 0.4;
+
+function explainBulkhead(
+  run: RunSnapshot,
+  blocked: number,
+  failedOrders: number,
+  isStuck: boolean,
+): string | null {
+  const { layout, heavyClient, heavyFactor, timeoutUs } = getRunParams<ServiceParams>(run.view);
+  const isSplit = layout === 'split';
+  if (isSplit && failedOrders > 0 && run.faults.length === 0)
+    return 'Orders have too few workers, and can’t use the others.';
+  const reviewFaults = run.faults.filter(({ nodes }) => nodes.some((node) => node === 'reviews'));
+  const failures = run.shortfall.map((request) => {
+    const isReview = request.node === heavyClient;
+    const areReviewsSlow =
+      heavyFactor > 1 || reviewFaults.some(({ from }) => from <= request.startedAt + timeoutUs);
+    const isHeldUp = areReviewsSlow && (isReview || !isSplit);
+    const minDelayUs = isHeldUp ? FATAL_DELAY_SHARE * timeoutUs : 0;
+    // A rejection has come through.
+    const fault = request.outcome !== 'failed' && findFault(run, [request.node, 'shop'], request, minDelayUs);
+    if (fault) return { isReview, isHeldUp: false, cause: describeFault(run, fault) };
+    if (isHeldUp)
+      return { isReview, isHeldUp, cause: `reviews tied up ${isSplit ? 'their own' : 'the'} workers` };
+    return {
+      isReview,
+      isHeldUp,
+      cause: request.outcome === 'failed' ? 'too many requests came at once' : null,
+    };
+  });
+  const rank = (areReviews: boolean) =>
+    rankCauses(failures.filter(({ isReview }) => isReview === areReviews).map(({ cause }) => cause));
+  const [orderCauses, reviewCauses] = [rank(false), rank(true)];
+  if (isStuck && !isSplit) return describeLeak(blocked);
+  if (isStuck && orderCauses[0]) return formatCauses('lost reviews never time out', orderCauses[0]);
+  if (isStuck)
+    return describeAbsence(run)
+      ? describeLeak(blocked)
+      : 'Orders go on, because lost reviews block only their own workers.';
+  const [first, second] = new Set([...orderCauses.slice(0, 1), ...reviewCauses, ...orderCauses]);
+  if (!first) return blocked > 0 ? describeLeak(blocked) : null;
+  if (!second && 2 * failures.filter(({ isHeldUp }) => isHeldUp).length > failures.length)
+    return explainHeldWorkers(run, blocked, failedOrders);
+  return formatCauses(first, second);
 }
 
 /** Reports failures separately for orders, which are quick, and for reviews, which need the slow dependency. */
@@ -301,7 +409,7 @@ export const bulkheadSpec = defineTrafficSpec({
   measure(run) {
     const { view } = run;
     const blocked = countLostLookups(view);
-    const disruption = describeDisruption(run, 'customers', 'shop');
+    const leak = findWorkerLeak(run, blocked);
     const { heavyClient, workers } = getRunParams<ServiceParams>(view);
     const orders = countEnded(run, ({ node }) => node !== heavyClient);
     const reviews = countEnded(run, ({ node }) => node === heavyClient);
@@ -310,12 +418,12 @@ export const bulkheadSpec = defineTrafficSpec({
       'failed orders': orders.failed,
       'visitors without reviews': reviews.failed,
       workers,
-      text: orders.ended + reviews.ended > 0 ? `${describeOrders(orders)} ${describeReviews(reviews)}` : null,
-      why:
-        run.hasEnded && orders.failed + reviews.failed > 0
-          ? (explainBulkhead(run, blocked, orders.failed) ?? (disruption && `${disruption}.`))
+      text:
+        orders.ended + reviews.ended > 0
+          ? `${describeOrders(orders, findFault(run, ['customers']) !== null)} ${describeReviews(reviews, findFault(run, ['readers']) !== null)}`
           : null,
-      serviceFailure: findWorkerLeak(run, blocked),
+      why: run.hasEnded ? explainBulkhead(run, blocked, orders.failed, leak !== null) : null,
+      serviceFailure: leak,
       brokenAssumption: blocked > 0 ? 'Without a timeout, a lost review blocks its worker forever.' : null,
     };
   },

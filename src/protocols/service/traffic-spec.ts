@@ -1,9 +1,9 @@
 /** What the specs of endless generated traffic have in common, here and in `../cascade`. */
 
+import { findFault } from '#/engine/contracts/find-fault';
 import { getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, type RunSnapshot, type Spec } from '#/engine/contracts/spec';
-import type { Micros, NodeView, RequestRecord, View } from '#/engine/sim';
-import { capitalize, formatDuration } from '#/engine/text';
+import type { Micros, NodeView, RequestRecord, RunHistory, View } from '#/engine/sim';
 import { type ArrivalParams, isGenerating, PAUSE_EFFECT } from './workload';
 
 /** Long enough to smooth out random variation. */
@@ -28,46 +28,34 @@ export function toPercent(part: number, total: number): number {
   return part === total ? 100 : Math.min(99, Math.max(1, Math.round((100 * part) / total)));
 }
 
-/** Describes calls that never started: because a client is stopped now, or because one was stopped earlier. */
-function findMissedCalls(run: RunSnapshot): { stop: string | null; interruption: string | null } {
-  const { view, outages } = run;
-  const clients = isGenerating(getRunParams<ArrivalParams>(view)) ? getRoleNodes(view, 'client') : [];
-  const getName = (id: string) => capitalize(run.getName(id));
-  const describeStop = (id: string) => {
-    const outage = outages.find(({ node, to }) => node === id && to === null);
-    if (!outage) return `${getName(id)} stopped making calls.`;
-    return `${getName(id)} made no calls${outage.from > 0 ? ` after ${formatDuration(outage.from)}` : ''}.`;
-  };
-  const describeGap = (id: string, durationUs: Micros) =>
-    clients.some((client) => client.id === id && client.slowdown > 1)
-      ? `${getName(id)} made fewer calls than usual.`
-      : `${getName(id)} made no calls for ${formatDuration(durationUs)}.`;
-  const stopped = clients.find(({ status }) => status !== 'running');
-  const gap = [
-    ...outages.map(({ node, from, to }) => ({ node, value: (to ?? from) - from })),
-    ...getEffects<Micros>(run, PAUSE_EFFECT),
-  ].find(({ node, value }) => value >= 1_000 && clients.some(({ id }) => id === node));
-  return {
-    stop: stopped ? describeStop(stopped.id) : null,
-    interruption: gap ? describeGap(gap.node, gap.value) : null,
-  };
+/** Estimates how many calls of an open workload were due while their client was down, paused or slowed. */
+export function countMissedCalls(history: RunHistory, view: View, untilUs: Micros): number {
+  const { arrivals, callsPerSecond } = getRunParams<ArrivalParams>(view);
+  if (arrivals !== 'open') return 0;
+  const clients = getRoleNodes(view, 'client');
+  // A client records a pause itself, once it runs again.
+  const stops = history.faults.filter(
+    ({ kind, nodes, to }) =>
+      (kind === 'crash' || (kind === 'pause' && to === null)) && clients.some(({ id }) => nodes.includes(id)),
+  );
+  const gapsUs = [
+    ...stops.map(({ from, to }) => Math.max(0, (to ?? untilUs) - from)),
+    ...getEffects<Micros>(history, PAUSE_EFFECT).map(({ value }) => value),
+  ];
+  return Math.round((callsPerSecond * gapsUs.reduce((sum, gapUs) => sum + gapUs, 0)) / 1_000_000);
 }
 
-/** Names what keeps a caller from reaching a node, or else an earlier crash, as a clause: "Payments was down". */
-export function describeDisruption(
-  { view, outages, getName }: RunSnapshot,
-  caller: string,
-  node: string,
-): string | null {
-  const links = view.links.filter(({ from, to }) =>
-    [from, to].every((end) => end === caller || end === node),
+/** Says that a group of users has made fewer calls than were due, or returns null. */
+export function describeAbsence(run: RunSnapshot): string | null {
+  const fault = findFault(
+    run,
+    getRoleNodes(run.view, 'client').map(({ id }) => id),
   );
-  const name = capitalize(getName(node));
-  const status = view.nodes.find(({ id }) => id === node)?.status;
-  if (status !== 'running') return `${name} is ${status === 'crashed' ? 'down' : 'paused'}`;
-  if (links.some(({ cut }) => cut)) return `${name} is cut off`;
-  if (links.some(({ rules }) => rules.loss > 0)) return `The link to ${name} loses messages`;
-  return outages.some((outage) => outage.node === node) ? `${name} was down` : null;
+  if (!fault) return null;
+  const name = fault.nodes.map(run.getName).join().toLowerCase();
+  return fault.to === null
+    ? `The ${name} are offline, so they send nothing.`
+    : `The ${name} sent nothing while they were offline.`;
 }
 
 /** Returns the delay that faults add to a round trip between two nodes. */
@@ -136,8 +124,9 @@ interface TrafficFacts {
   readonly why?: string | null;
 }
 
-interface CallFacts extends ReturnType<typeof findMissedCalls> {
-  readonly calls: Pick<RunSnapshot, 'shortfall' | 'abandoned'>;
+interface CallFacts {
+  readonly calls: Pick<RunSnapshot, 'shortfall' | 'abandoned' | 'unstarted'>;
+  readonly absence: string | null;
 }
 
 interface TrafficSpec<Facts> extends Pick<Spec<Facts>, 'requests' | 'measure' | 'explainsProgress'> {
@@ -145,10 +134,7 @@ interface TrafficSpec<Facts> extends Pick<Spec<Facts>, 'requests' | 'measure' | 
   readonly coversRequests?: boolean;
 }
 
-/**
- * Defines a spec in which every call should be answered, and service must resume after a failure. A client that is
- * one of the `serverRoles` should also keep making calls.
- */
+/** Defines a spec in which every call should be answered, and service must resume after a failure. */
 export const defineTrafficSpec = <Facts extends TrafficFacts>({
   requests,
   measure,
@@ -158,9 +144,9 @@ export const defineTrafficSpec = <Facts extends TrafficFacts>({
   defineSpec<Facts & CallFacts>({
     requests,
     measure(run) {
-      const { shortfall, abandoned } = run;
-      const missed = requests.serverRoles ? findMissedCalls(run) : { stop: null, interruption: null };
-      return { ...measure(run), ...missed, calls: { shortfall, abandoned } };
+      const { shortfall, abandoned, unstarted } = run;
+      const absence = requests.countUnstarted ? null : describeAbsence(run);
+      return { ...measure(run), absence, calls: { shortfall, abandoned, unstarted } };
     },
     safety: {},
     liveness: {
@@ -177,25 +163,16 @@ export const defineTrafficSpec = <Facts extends TrafficFacts>({
           },
         mayRecover: ({ serviceFailure }) => serviceFailure?.mayRecover ?? true,
       },
-      ...(requests.serverRoles && {
-        'the caller is running': {
-          findViolation: ({ stop }) => (stop ? { text: stop, involved: [] } : null),
-        },
-      }),
       'every call is answered': {
         coversRequests,
-        findViolation: ({ text, isStalled, calls: { shortfall } }) =>
-          text && (shortfall.length > 0 || isStalled) ? { text, involved: shortfall } : null,
+        findViolation: ({ text, isStalled, calls: { shortfall, unstarted } }) =>
+          text && (shortfall.length + unstarted > 0 || isStalled) ? { text, involved: shortfall } : null,
       },
-      ...(requests.serverRoles && {
-        'the caller was never interrupted': {
-          findViolation: ({ interruption }) => (interruption ? { text: interruption, involved: [] } : null),
-        },
-      }),
     },
     explain: ({ why = null }) => why,
     explainsProgress,
-    describeProgress: ({ stop, text }) => stop ?? text,
+    describeProgress: ({ text }) => text,
+    findCaveat: ({ absence }) => absence,
     describeSuccess: ({ text, calls }) => (calls.abandoned.length > 0 ? null : text),
     findBrokenAssumption: ({ brokenAssumption = null }) => brokenAssumption,
   });

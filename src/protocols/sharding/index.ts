@@ -32,6 +32,8 @@ export const sharding: ProtocolModule = {
   labels: shardingLabels,
   displays: { comments: commentsDisplay },
   scenes: { shards: shardsScene, move: moveScene },
+  // A move that can't finish repeats its export forever.
+  playbackTailUs: 1_000_000,
   limitations: [
     'A shard is one server, without replicas.',
     'The app doesn’t retry a comment that is rejected or times out, and gets no comments while it is down.',

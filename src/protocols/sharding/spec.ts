@@ -1,9 +1,11 @@
 /** No confirmed comment is lost, a move ends, and no shard has to reject a comment. */
 
-import { getRunParams } from '#/engine/contracts/selectors';
+import { findFault } from '#/engine/contracts/find-fault';
+import { describeFault, formatCauses, rankCauses } from '#/engine/contracts/rank-causes';
+import { getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, hasLostDisk, isErased, type RunSnapshot } from '#/engine/contracts/spec';
 import type { Effect, Micros, NodeId, RequestRecord } from '#/engine/sim';
-import { formatCount, formatDuration } from '#/engine/text';
+import { capitalize, formatCount } from '#/engine/text';
 import { TIMEOUT_US } from './app';
 import { REJECTION_EFFECT, WRITES_PER_SECOND } from './shard';
 import { COMMENTS_PER_SECOND, isViral, VIRAL_FROM_ID } from './traffic';
@@ -52,18 +54,51 @@ function findLost(run: RunSnapshot, confirmed: readonly RequestRecord[], moves: 
   });
 }
 
-/** Names the first shard that the app can't reach, or couldn't for a while. */
-function describeFault({ view, outages, getName }: RunSnapshot): string | null {
-  const down = view.nodes.find(({ role, status }) => role === 'shard' && status !== 'running');
-  const cut = view.links.find((link) => link.cut);
-  const slow = view.links.find(({ rules }) => 2 * rules.delayUs >= TIMEOUT_US);
-  const getShard = ({ from, to }: { from: string; to: string }) => getName(from === 'app' ? to : from);
-  if (down) return `${getName(down.id)} is ${down.status === 'crashed' ? 'down' : 'paused'}`;
-  if (cut) return `${getShard(cut)} is cut off`;
-  if (slow) return `${getShard(slow)} answers after the timeout of ${formatDuration(TIMEOUT_US)}`;
-  const outage = outages.find(({ node }) => node !== 'app');
-  return outage ? `${getName(outage.node)} was down` : null;
+/** With the link's own latency, a round trip with this delay each way misses the timeout. */
+const FATAL_DELAY_US = 0.45 * TIMEOUT_US;
+
+/** Says why a comment got no answer, as a clause. */
+function findSilenceCause(run: RunSnapshot, request: RequestRecord): string | null {
+  const { key, shard } = getTarget(request);
+  const shards = getRoleNodes(run.view, 'shard').map(({ id }) => id);
+  const findOnPath = (node: string) => findFault(run, ['app', node], request, FATAL_DELAY_US);
+  const fault = findOnPath(shard);
+  if (fault?.kind === 'cut' && shards.every((node) => findOnPath(node)?.kind === 'cut'))
+    return 'the app couldn’t reach any shard';
+  if (fault) return describeFault(run, fault);
+  const fence = getEffects<number>(run, 'fences').find(({ value }) => value === key);
+  const move = getEffects<KeyOwner>(run, 'moves').find(({ value }) => value.key === key);
+  if (fence && fence.at <= (request.endedAt ?? run.view.at) && (!move || move.at >= request.startedAt))
+    return 'a moving video was fenced too long';
+  const delay = findFault(run, ['app', shard], request);
+  return delay && describeFault(run, delay);
 }
+
+/** Finds the main causes of the comments that were rejected, and of those that got no answer. */
+function findCauses(run: RunSnapshot, rejections: readonly Effect<Comment>[]) {
+  // A burst after a fault fills a queue too, but the app hasn't sent more than the shard can write.
+  const overloads = rejections.filter(({ at, node }) =>
+    [at - RATE_WINDOW_US, at].some(
+      (time) => Number(getRates(run.requests, time).get(node)) > WRITES_PER_SECOND,
+    ),
+  );
+  const hotShards = [...new Set(overloads.map(({ node }) => run.getName(node)))];
+  const isHot = 2 * overloads.length > rejections.length && run.requests.some(isAboutViral);
+  const burst = rejections.length > 0 ? 'too many comments arrived at once' : null;
+  const appFault = findFault(run, ['app']);
+  return {
+    isHot,
+    rejection: isHot ? `the viral video overloaded ${formatShards(hotShards)}` : burst,
+    silence: rankCauses([
+      ...run.shortfall
+        .filter(({ outcome }) => outcome !== 'failed')
+        .map((request) => findSilenceCause(run, request)),
+      ...Array.from({ length: run.unstarted }, () => appFault && describeFault(run, appFault)),
+    ]),
+  };
+}
+
+const formatShards = (names: readonly string[]) => (names.length === 1 ? names[0] : `${names.length} shards`);
 
 function measure(run: RunSnapshot) {
   const { parts } = getRunParams<ShardingParams>(run.view);
@@ -82,7 +117,6 @@ function measure(run: RunSnapshot) {
   const openFences = fences.filter((fence) => !moves.some(({ value }) => value.key === fence.value));
   const viralRequests = requests.filter(isAboutViral);
   const hotKeys = viralRequests.map(getTarget).filter(({ shard }) => shard === rejecting[0]);
-  const [rejection] = rejections;
   return {
     parts,
     confirmed: confirmed.length,
@@ -106,12 +140,13 @@ function measure(run: RunSnapshot) {
     viralShards: countByShard(viralRequests).size,
     /** How many of the viral video's keys were sent to the first shard that rejected a comment. */
     hotKeyCount: new Set(hotKeys.map(({ key }) => key)).size,
-    /** True if that shard was sent more than it can write, which a burst after a fault doesn't show. */
-    isOverloaded:
-      rejection !== undefined &&
-      Number(getRates(requests, rejection.at + RATE_WINDOW_US / 2).get(rejection.node)) > WRITES_PER_SECOND,
     rejectingNames: rejecting.map(run.getName),
-    fault: describeFault(run),
+    causes: run.hasEnded ? findCauses(run, rejections) : null,
+    /** Comments without an answer whose video is still fenced. */
+    fencedOut: run.shortfall.filter(
+      (request) =>
+        request.outcome !== 'failed' && openFences.some(({ value }) => value === getTarget(request).key),
+    ).length,
     unstarted: run.unstarted,
     hasLostDisk: hasLostDisk(run, 'shard'),
     rejectedRequests,
@@ -124,29 +159,34 @@ function measure(run: RunSnapshot) {
 type Facts = ReturnType<typeof measure>;
 
 function describeRejections({ rejected, rejectingNames }: Facts): string {
-  const shards = rejectingNames.length === 1 ? rejectingNames[0] : `${rejectingNames.length} shards`;
-  return `${shards} rejected ${formatCount(rejected, 'comment')}.`;
+  return `${formatShards(rejectingNames)} rejected ${formatCount(rejected, 'comment')}.`;
 }
 
 const describeMoves = ({ moved, parts }: Facts): string =>
   moved > 0 ? ` ${formatCount(moved, parts > 1 ? 'key' : 'video')} moved.` : '';
 
 function explain(facts: Facts, property: string | null): string | null {
-  const { fault, openFences, unanswered, isOverloaded, hotKeyCount, parts, rejectingShards } = facts;
+  const { causes, openFences, rejected, unanswered, hotKeyCount, parts, rejectingShards } = facts;
   if (property === 'confirmed comments are kept')
     return facts.hasLostDisk ? 'A shard has no replica, so its disk held the only copy.' : null;
+  if (!causes) return null;
+  const { isHot, rejection, silence } = causes;
   const [fence] = openFences;
   if (fence) {
     const video = isViral(fence.value) ? 'The viral video' : `Video ${fence.value}`;
+    const cause = rejected > unanswered - facts.fencedOut ? rejection : silence[0];
+    if (cause && 2 * facts.fencedOut < rejected + unanswered)
+      return formatCauses(`${video} is still fenced`, cause);
     return `${video} is fenced: its old shard refuses it, and no other has it yet.`;
   }
-  if (facts.unstarted > facts.rejected) return 'While the app was down, it took no comments.';
-  const hasHotShard = isOverloaded && hotKeyCount > 0 && rejectingShards === 1;
-  if (fault && unanswered > 0)
-    return hasHotShard
-      ? `The viral video overloaded ${facts.rejectingNames[0]}. Also, ${fault}.`
-      : `${fault}. No other shard can stand in.`;
-  if (!hasHotShard) return null;
+  const [first, second] = rejection ? [rejection, ...silence] : silence;
+  if (!first) return null;
+  if (second) return formatCauses(first, second);
+  if (!rejection)
+    return 2 * facts.unstarted > unanswered
+      ? 'While the app was down, it took no comments.'
+      : `${capitalize(first)}, and comments can’t go anywhere else.`;
+  if (!isHot || rejectingShards > 1) return formatCauses(first);
   if (parts === 1) return 'The viral video is one key, so all of its comments go to one shard.';
   return `It got ${hotKeyCount} of the viral video’s ${parts} parts, which was too much.`;
 }
@@ -179,15 +219,15 @@ export const commentsSpec = defineSpec({
   liveness: {
     'a move ends': {
       harm: 'stuck',
-      findViolation: ({ openFences }, isPermanent) =>
-        openFences.length > 0
-          ? {
-              text: isPermanent
-                ? 'The move stopped halfway. No shard takes the video’s writes.'
-                : 'The move has stopped halfway.',
-              involved: openFences,
-            }
-          : null,
+      findViolation({ openFences, rejected, unanswered }, isPermanent) {
+        if (openFences.length === 0) return null;
+        const failed = rejected + unanswered;
+        const failures = failed > 0 ? ` ${formatCount(failed, 'comment')} failed in all.` : '';
+        const text = isPermanent
+          ? 'The move stopped halfway. No shard takes the video’s writes.'
+          : `The move is unfinished.${failures}`;
+        return { text, involved: openFences };
+      },
       isExercised: ({ fences }) => fences.length > 0,
     },
     'no comment is rejected': {

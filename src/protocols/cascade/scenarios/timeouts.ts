@@ -42,13 +42,13 @@ export default defineScenario({
     minRemainingUs: 100_000,
   },
   stop: { atUs: 13 * second },
-  // The slowdown outlasts the run.
+  // The slowdown outlasts the run, also if late faults extend it.
   script: [
     {
       id: 'slow-database',
       label: 'the database slowed down',
       at: 3 * second,
-      durationUs: 11 * second,
+      durationUs: 600 * second,
       command: set('slowdown', 3),
       endCommand: set('slowdown', 1),
     },

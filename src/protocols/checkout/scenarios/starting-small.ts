@@ -50,6 +50,8 @@ export default defineScenario({
   script: [...incidentScript, timedFault('warehouse-down', 12 * second, 0, crash('warehouse'))],
   opening: { atUs: 3_700_000 },
   stop: { atUs: 60 * second },
+  // Long enough to empty the queue if every order comes twice, and each of its charges times out.
+  gracePeriodUs: 100 * second,
   // Before the first strike, whose double charge would otherwise decide every cell of the failure table.
   faultDefaults: { atUs: 3 * second, downtimeUs: 3 * second, delayUs: second },
   playbackUsPerSecond: 3_000_000,

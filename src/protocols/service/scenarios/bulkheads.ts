@@ -46,13 +46,13 @@ export default defineScenario({
     queueCapacity: 20,
   },
   stop: { atUs: 12 * second },
-  // The slowdown outlasts the run.
+  // The slowdown outlasts the run, also if late faults extend it.
   script: [
     {
       id: 'slow-reviews',
       label: 'the review service slowed down',
       at: 3 * second,
-      durationUs: 10 * second,
+      durationUs: 600 * second,
       command: set('heavyFactor', 40),
       endCommand: set('heavyFactor', 1),
     },

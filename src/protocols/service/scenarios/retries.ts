@@ -40,6 +40,8 @@ const scenario = defineScenario({
   },
   workload: [{ id: 'reconnect', at: 200 * ms, node: 'phones', op: { f: 'reconnect' } }],
   stop: { atUs: 14 * second },
+  // Long enough for a fifth wave, if a fault has cost the phones their first.
+  gracePeriodUs: 24 * second,
   script: [
     {
       id: 'service-down',

@@ -8,7 +8,7 @@ import type { ClientState } from '../client';
 import { ANSWER, drawLegend, drawNote, drawText, ERROR, REQUEST } from '../load-marks';
 import type { ServiceParams } from '../params';
 import { getJobs, type ServerState } from '../server';
-import { countErrors } from '../spec';
+import { countErrors, countUnserved } from '../spec';
 import type { ServiceMessages } from '../types';
 
 const MAX_CUSTOMERS = 12;
@@ -43,13 +43,16 @@ function drawBreaker({ view, at }: SceneRun): Mark[] {
 
 function drawTotals({ history, pick, mark }: SceneRun): Mark[] {
   const { atOnce, afterWait } = countErrors(history.requests);
+  const unserved = countUnserved(history);
   const totals = [
     [history.counts.answered, 'paid', 'ok'],
     [afterWait, 'waited for error', mark(history.shortfall, 'waiting' as const)],
     [atOnce, 'error at once', 'stored'],
+    ...(unserved > 0 ? [[unserved, 'no answer', 'waiting'] as const] : []),
   ] as const;
+  const narrowXs = unserved > 0 ? [28, 114, 222, 316] : [56, 178, 300];
   return totals.flatMap(([count, label, tone], i) => {
-    const [x, y] = pick([220 + 160 * i, 318], [56 + 122 * i, 366]) as [number, number];
+    const [x, y] = pick([220 + 160 * i, 318], [narrowXs[i], 366]) as [number, number];
     return [
       drawText(undefined, [x, y], formatNumber(count), {
         size: pick(38, 26),
@@ -129,6 +132,8 @@ export const paymentsScene: Scene = {
     return kind === 'rejection' ? ERROR : { ...(kind === 'request' ? REQUEST : ANSWER), size: 12 };
   },
 
-  summarize: ({ history }) =>
-    `${history.counts.answered} paid, ${countErrors(history.requests).afterWait} waited`,
+  summarize({ history }) {
+    const [unserved, { afterWait }] = [countUnserved(history), countErrors(history.requests)];
+    return `${history.counts.answered} paid, ${unserved > afterWait ? `${unserved} no answer` : `${afterWait} waited`}`;
+  },
 };

@@ -23,7 +23,7 @@ import { ID_BLOCK_SIZE } from '../workload';
 
 const REJECTION = { ...ERROR, size: 7 };
 const BAR_US = 250_000;
-/** The time that the chart spans. */
+/** The time that the chart spans. In a longer run, it and each bar span a multiple. */
 const CHART_US = 14_000_000;
 
 const readJobs = (view: View) => getJobs(getNodeState<ServerState>(view.nodes[1]));
@@ -63,7 +63,8 @@ function drawChart({ history, pick, view }: SceneRun): Mark[] {
   );
   const calls = getEffects(history, BURST_ATTEMPT_EFFECT);
   const counts = new Map<number, number>();
-  for (const bar of calls.filter(({ at }) => at < CHART_US).map(({ at }) => Math.floor(at / BAR_US)))
+  const scale = 1 + Math.floor((calls.at(-1)?.at ?? 0) / CHART_US);
+  for (const bar of calls.map(({ at }) => Math.floor(at / (scale * BAR_US))))
     counts.set(bar, (counts.get(bar) ?? 0) + 1);
   const pitch = (width * BAR_US) / CHART_US;
   const max = Math.max(getRunParams<ServiceParams>(view).users, ...counts.values());

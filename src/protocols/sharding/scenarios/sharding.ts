@@ -22,6 +22,8 @@ export default defineScenario({
   ),
   workload: [{ id: 'add-shard', at: 2 * second, node: 'app', op: { f: 'add-shard' } }],
   stop: { atUs: 5_200 * ms },
+  // Long enough to move every video over a slow link.
+  gracePeriodUs: 12 * second,
   knobs: [
     slider('hot', 'Viral share', param('hotPercent'), range(0, 100, 10, '%'), {
       help: 'The share of all comments that one video gets, from 1 s on. The total stays at 100 per second.',
