@@ -81,6 +81,7 @@ const oracle: SceneOracle = (run) => {
     'The shop showed an error whenever it couldn’t get a receipt from payments.': isIncomplete,
     'Some charges were sent again, but each key counts only once.':
       deduplicates === true && countRepeats(charges) === 0,
+    '*.': isCause,
   };
   return [
     reasons,

@@ -7,6 +7,7 @@ import type { RunSnapshot } from './spec';
 
 /** A rarer cause may only have coincided with its requests. */
 const MIN_SHARE = 0.05;
+const MAX_REASON_LENGTH = 80;
 
 /** Like `formatFault`, but a fault that has come back is one cause, in the present tense. Names are capitalized. */
 export function describeFault(
@@ -33,6 +34,9 @@ export function rankCauses(causes: readonly (string | null)[]): string[] {
     .map(([cause]) => cause);
 }
 
-/** Formats "B was down. Also, the link A–C is cut." */
-export const formatCauses = (first: string, second?: string): string =>
-  second ? `${capitalize(first)}. Also, ${second}.` : `${capitalize(first)}.`;
+/** Formats "B was down. Also, the link A–C is cut." Leaves out a second cause that doesn't fit in a reason. */
+export function formatCauses(first: string, second?: string): string {
+  const sentence = `${capitalize(first)}.`;
+  const both = second && `${sentence} Also, ${second}.`;
+  return both && both.length <= MAX_REASON_LENGTH ? both : sentence;
+}

@@ -144,8 +144,8 @@ describe('utilization', () => {
 
   it.each<[Variant['knobs'], RegExp]>([
     [{ slowdown: 1 }, /^ok: Last 2 s: database [4-7]\d % busy, every user got an answer\./],
-    [{}, /^degraded: Last 2 s: database 100 % busy, no user got an answer\./],
-    [{ 'propagate-deadline': true }, /^degraded: .* busy, [45]\d % of users got answers\./],
+    [{}, /^degraded: \d+ calls failed\. Now: database 100 % busy, 0 % served\./],
+    [{ 'propagate-deadline': true }, /^degraded: .* busy, [45]\d % served\./],
   ])('reports how busy the database is with %j', (knobs = {}, expected) => {
     expect(describeRun(scenario, { knobs })).toMatch(expected);
   });

@@ -45,7 +45,12 @@ export function findCauses(run: RunSnapshot, unshipped: readonly Effect<unknown>
   const fastPages = new Set(getEffects<number>(run, 'page loaded fast').map(({ value }) => value));
   const slowPages = getEffects(run, 'page requested').filter(({ at }) => !fastPages.has(at));
   return {
-    errors: blame(failed.map((order) => find(['payments'], order))),
+    // An error is about the last charge, whatever delayed the order before it.
+    errors: blame(
+      failed.map((order) =>
+        find(['payments'], { startedAt: Number(order.endedAt) - timeoutUs, endedAt: order.endedAt }),
+      ),
+    ),
     unanswered: blame(
       unanswered.map(
         (order) =>

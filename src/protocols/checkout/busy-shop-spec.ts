@@ -272,9 +272,11 @@ const isNotStuck: LivenessProperty<Report> = {
 /** The thresholds of this and the following properties are arbitrary. */
 function describeOutage(report: Report): string | null {
   const { outageSeconds, fastPagePercent, paidWithError } = report;
+  const otherCount = report.errors + report.unanswered - paidWithError;
+  const others = otherCount > 1 ? ` ${otherCount} more orders failed.` : '';
   if (outageSeconds > 13)
     return haveMostPaidWithError(report)
-      ? addWiderHarm(`${formatCustomers(paidWithError)} paid but saw an error.`, report, report.errors)
+      ? `${formatCustomers(paidWithError)} paid but saw an error.${others}`
       : addWiderHarm(`For ${outageSeconds} s, most customers couldn’t buy.`, report);
   if (fastPagePercent >= 90) return null;
   const harm = findWiderHarm(report);

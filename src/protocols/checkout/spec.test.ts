@@ -100,7 +100,7 @@ describe('the busy shop', () => {
       'a payments crash',
       outbox,
       fault('payments', 'crash'),
-      'degraded: For 21 s, most customers couldn’t buy.',
+      'degraded: For 21 s, most customers couldn’t buy. 52 saw an error.',
     ],
     [
       'a warehouse that stays down',
@@ -112,7 +112,7 @@ describe('the busy shop', () => {
       'a crash between charging and saving',
       outbox,
       fault('shop', 'crash'),
-      'violated: lost: 1 paid parcel will never ship.',
+      'violated: lost: 1 paid parcel will never ship. 53 got no answer.',
     ],
     [
       'workers without timeouts',

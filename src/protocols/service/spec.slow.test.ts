@@ -39,8 +39,8 @@ describe('payments', () => {
     [{}, [], 'degraded: 63 % could pay. 100 customers waited for an error.'],
     [{ breaker: true }, [], 'degraded: 55 % could pay. 107 errors at once, 15 after a wait.'],
     [{}, [['payments', 'crash', 0]], 'degraded: Nobody could pay.'],
-    [{ down: 0 }, [['shop', 'crash', 0]], 'degraded: Shop made no calls.'],
-    [{ down: 0 }, [['shop', 'restart', 0]], 'degraded: Shop made no calls for 100 ms.'],
+    [{ down: 0 }, [['shop', 'crash', 0]], 'degraded: Nobody could pay. 280 customers got no answer.'],
+    [{ down: 0 }, [['shop', 'restart', 0]], 'degraded: 99 % could pay. 2 customers got no answer.'],
   ]);
 
   it.each<[Knobs, number, string]>([
@@ -78,7 +78,7 @@ describe('reconnecting phones', () => {
     [
       { phones: 120 },
       [],
-      'degraded: 100 of 120 phones reconnected, after 330 calls. The simulation stopped at 14 s',
+      'degraded: 100 of 120 phones reconnected. 20 are still retrying. The simulation stopped at 14 s',
     ],
     [{}, [['phones', 'crash', 0]], 'untested: No work was done'],
     [{}, [['phones', 'crash', 2000]], 'ok: 25 of 100 phones reconnected, after 100 calls.'],
@@ -111,7 +111,7 @@ describe('a bulkhead', () => {
     [{ slower: 1 }, [], 'ok: No order failed. All visitors saw reviews.'],
     [{}, [], 'degraded: 254 of 347 orders failed. 261 visitors saw no reviews. The simulation stopped at'],
     [split, [], 'degraded: No order failed. 266 visitors saw no reviews.'],
-    [split, [['customers', 'crash', 2000]], 'degraded: No order failed. 266 visitors saw no reviews.'],
+    [split, [['customers', 'crash', 2000]], 'degraded: Only 58 orders came in. 266 visitors saw no reviews.'],
     [split, [['reviews', 'restart', 4000]], 'violated: stuck: Reviews won’t recover: 3 workers are blocked.'],
     [
       {},

@@ -37,7 +37,7 @@ await testSpecCases(viralVideo, [
     'doesn’t switch to a shard without the copy',
     calm,
     [[0, 'crash', 'shard3']],
-    'degraded: The move has stopped halfway.',
+    'degraded: The move is unfinished.',
   ],
   // A move that had stopped would be reported before the comments that the crash interrupted.
   [
