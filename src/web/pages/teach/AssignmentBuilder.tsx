@@ -19,11 +19,16 @@ import styles from './Teach.module.css';
 
 const emptyAssignment: Assignment = { title: '', lessons: [], puzzles: [], exercises: [] };
 
-/** Adds or removes an item, keeping the course's order. A lesson takes its puzzles with it. */
+/** Adds or removes an item, keeping the course's order. A lesson takes its required puzzles with it. */
 function choose(assignment: Assignment, kind: ItemKind, slug: string, isChosen: boolean): Assignment {
   const update = (list: ItemKind, changed: readonly string[]) =>
     courseItems[list].filter((item) => (changed.includes(item) ? isChosen : assignment[list].includes(item)));
-  const puzzleIds = kind === 'lessons' ? listLessonPuzzles(slug).map(({ id }) => id) : [];
+  const puzzleIds =
+    kind === 'lessons'
+      ? listLessonPuzzles(slug)
+          .filter(({ isOptional }) => !isOptional)
+          .map(({ id }) => id)
+      : [];
   return { ...assignment, puzzles: update('puzzles', puzzleIds), [kind]: update(kind, [slug]) };
 }
 
