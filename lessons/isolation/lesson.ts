@@ -45,7 +45,7 @@ export const tasks = [
     numbers: { waits: [1, 9], sold: [1, 1] },
   },
   {
-    text: 'Now Ann and Ben both want to sign off, but one must stay. Set **Isolation level** to *Repeatable Read*. Does one stay?',
+    text: 'Now Ann and Ben are cooks. Both want to sign off, but one must stay. Set **Isolation level** to *Repeatable Read*. Does one stay?',
     answer: 'No: each sees two cooks and changes a different row, so the database finds no conflict.',
     setup: { job: 'sign off' },
     knobs: { level: 'repeatable read' },
@@ -98,6 +98,32 @@ export const prediction = ask.predict('bet', 'Two transactions, one counter', va
 });
 
 export const quiz = [
+  ask.possibilities('gift-card-race', 'Spending a gift card', {
+    replaces: ['gift-card-fixes'],
+    question:
+      'This runs on PostgreSQL at Read Committed. Customers spend one gift card twice by sending two requests at once. You want to stop that with one change.',
+    exhibit: exhibit.code('spend.ts', [
+      'await db.transaction(async (tx) => {',
+      '  const funds = await tx.getBalance(id);',
+      '  if (funds < price) throw new NoFunds();',
+      '  await tx.setBalance(id, funds - price);',
+      '});',
+    ]),
+    section: 'Three fixes in your code',
+    hints: ['Both requests run line 2 before either runs line 4. Which changes prevent that, or notice it?'],
+    reason: 'Either lock the row before you check it, or make the check part of the write.',
+    items: [
+      possibility('constraint', 'Is it enough to add `CHECK (balance >= 0)` to the table?').no(
+        'Both requests write the same balance, which isn’t negative. The constraint never notices the second purchase.',
+      ),
+      possibility('reread', 'Is it enough to check the balance again just before line 4?').no(
+        'A second read makes the gap shorter, but both requests can still read before either writes.',
+      ),
+      possibility('lock', 'Is it enough to lock the card with `FOR UPDATE` in line 2?').yes(
+        'The second request waits in line 2, and then reads the reduced balance.',
+      ),
+    ],
+  }),
   ask.predict('guarded-cooks', 'Two cooks sign off', variants.versionedCooks, {
     question:
       'A cook counts who is on duty, and signs off if both are. Each cook’s row has a version column, which its UPDATE checks. Ann and Ben overlap, at Read Committed. What happens?',
@@ -121,43 +147,20 @@ export const quiz = [
       ),
     ],
     twin: {
-      difference: 'they count with FOR UPDATE instead',
-      variant: variants.lockedCooks,
+      difference: 'each cook locks their own row, at Repeatable Read',
+      variant: variants.cooksLockOwnRows,
+      changes: ['fix', 'level'],
       question:
-        'A cook counts who is on duty, and signs off if both are. The count reads both cooks’ rows with FOR UPDATE. Ann and Ben overlap, at Read Committed. What happens?',
+        'A cook counts who is on duty, and signs off if both are. Each reads their own row FOR UPDATE, and the other row plainly. Ann and Ben overlap, at Repeatable Read. What happens to Ben, who is second?',
       options: [
-        option('retries', 'A cook must start again, and stays', numbers({ onDuty: 1, aborts: 1 })),
-        option('waits', 'A cook waits for a lock, and stays', numbers({ onDuty: 1, aborts: 0 })),
-        option('none', 'Both cooks sign off, with no error', numbers({ onDuty: 0 })),
+        option('retries', 'He gets error 40001, and stays', numbers({ onDuty: 1, aborts: 1 })),
+        option('waits', 'He waits for Ann, and stays', numbers({ onDuty: 1, aborts: 0 })),
+        option('none', 'He signs off, and so does Ann', numbers({ onDuty: 0 })),
       ],
-      key: 'waits',
-      because: 'Ben’s read waits until Ann commits. It then finds only one cook on duty, so Ben stays.',
+      key: 'none',
+      because:
+        'They lock and write different rows, so neither waits and neither is aborted. Nothing guards the row that each only read.',
     },
-  }),
-  ask.possibilities('gift-card-fixes', 'Spending a gift card', {
-    question:
-      'This runs on PostgreSQL at Read Committed. Customers spend one gift card twice by sending two requests at once. You want to stop that with one change.',
-    exhibit: exhibit.code('spend.ts', [
-      'await db.transaction(async (tx) => {',
-      '  const funds = await tx.getBalance(id);',
-      '  if (funds < price) throw new NoFunds();',
-      '  await tx.setBalance(id, funds - price);',
-      '});',
-    ]),
-    section: 'Three fixes in your code',
-    hints: ['Both requests run line 2 before either runs line 4. Which changes prevent that, or notice it?'],
-    reason: 'Either lock the row before you check it, or make the check part of the write.',
-    items: [
-      possibility('constraint', 'Is it enough to add `CHECK (balance >= 0)` to the table?').no(
-        'Both requests write the same balance, which isn’t negative. The constraint never notices the second purchase.',
-      ),
-      possibility('lock', 'Is it enough to lock the card with `FOR UPDATE` in line 2?').yes(
-        'The second request waits in line 2, and then reads the reduced balance.',
-      ),
-      possibility('reread', 'Is it enough to check the balance again just before line 4?').no(
-        'A second read makes the gap shorter, but both requests can still read before either writes.',
-      ),
-    ],
   }),
   ask.transfer('room', 'Booking a meeting room', {
     question:

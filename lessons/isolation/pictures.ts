@@ -145,7 +145,7 @@ export const lostUpdate = picture.interleaving({
   ...sales,
   ...runDesign<unknown>(() => SELL),
   harm: 'An update is lost',
-  caption: 'Reorder the steps. In 4 of the 6 orderings, both read before either commits, and a sale is lost.',
+  caption: 'Reorder the steps. Only taking turns is safe.',
   checks: [
     { expect: [...isViolated, ...numbers({ sold: 2, counter: 1 })], count: 4 },
     { at: { order: ['AR AW BR BW', 'BR BW AR AW'] }, expect: numbers({ counter: 2 }) },
@@ -159,7 +159,7 @@ export const fixes = picture.interleaving({
   ...sales,
   ...runDesign<Pick<Design, 'fix'>>(({ fix }) => ({ ...SELL, fix, retry: 'if rolled back' })),
   harm: 'An update is lost',
-  caption: 'With any of the three fixes, every ordering counts both sales.',
+  caption: 'Switch the fix, and compare Ben’s steps.',
   checks: [{ expect: [run.hasStatus('ok'), ...numbers({ sold: 2, counter: 2 })] }],
 });
 
@@ -229,8 +229,7 @@ export const writeSkew = picture.interleaving({
   ...runDesign<Pick<Design, 'level'>>(({ level }) => ({ ...SIGN_OFF, level })),
   properties,
   harm: 'The kitchen is empty',
-  caption:
-    'At Repeatable Read, despite the snapshots, 4 of the 6 orderings empty the kitchen. Serializable aborts one cook in those four.',
+  caption: 'Try the same ordering at both levels.',
   checks: [
     { at: { level: 'repeatable read' }, expect: [...isViolated, ...numbers({ onDuty: 0 })], count: 4 },
     { at: { level: 'serializable' }, expect: numbers({ onDuty: 1 }) },

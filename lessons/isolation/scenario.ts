@@ -9,6 +9,9 @@ export const atomic: Variant = { knobs: { fix: 'atomic' } };
 export const abortsWithoutRetry: Variant = { knobs: { level: 'repeatable read', retry: 'never' } };
 
 export const versionedCooks: Variant = { knobs: { job: 'sign off', fix: 'version' } };
+export const cooksLockOwnRows: Variant = {
+  knobs: { job: 'sign off', fix: 'lock own', level: 'repeatable read' },
+};
 export const lockedCooks: Variant = { knobs: { job: 'sign off', fix: 'lock all' } };
 
 export const serializable: Variant = { knobs: { level: 'serializable' } };

@@ -8,6 +8,7 @@ import {
   numbers,
   option,
   possibility,
+  run,
   step,
 } from '#/course/author';
 import enqueueBeforeCommit from '#/protocols/job-queue/scenarios/enqueue-before-commit';
@@ -16,7 +17,7 @@ import * as variants from './scenario';
 export const extraScenarios = [enqueueBeforeCommit];
 
 export const story = defineStory(variants.slowJob, [
-  step('A takes the job', { type: 'delivered', kind: 'job' }, { afterUs: 300 * ms }).caption(
+  step('Worker A takes the job', { type: 'delivered', kind: 'job' }, { afterUs: 300 * ms }).caption(
     'Worker A renders Ann’s book, which takes 4 s. The queue keeps the job, but hides it for 3 s.',
   ),
   step(
@@ -43,7 +44,7 @@ export const tasks = [
   { text: 'Watch the story. How many books are printed?' },
   {
     text: 'Raise **Visibility timeout** until Ann gets only one book. Is 5 s enough?',
-    answer: 'No: the printing alone takes about 5 s, so the job must stay hidden for longer, here 6 s.',
+    answer: 'No: the timeout must cover the rendering and every message up to “delete”, so you need 6 s.',
     knobs: { timeout: [6, 10] },
     numbers: { books: [1, 1] },
   },
@@ -100,6 +101,8 @@ export const prediction = ask.predict('bet', 'A job outlasts its timeout', varia
   ],
 });
 
+const printRequest = (from: string) => ({ type: 'delivered', kind: 'print', from }) as const;
+
 export const quiz = [
   ask.predict('heartbeats-cut-off', 'Heartbeats and a partition', variants.cutOff, {
     question:
@@ -126,20 +129,54 @@ export const quiz = [
       ),
     ],
     twin: {
-      difference: 'the printer checks an idempotency key',
-      variant: variants.cutOffWithKey,
+      difference: 'the network is fine, but A’s process is paused for 10 s',
+      variant: variants.pausedWorker,
+      pauseBefore: { type: 'command', verb: 'pause' },
       question:
-        'Workers send heartbeats, and the printer checks an idempotency key. Just after A gets the job, its link to the queue is cut. A keeps working, and B is idle. What happens?',
-      isScale: true,
+        'Workers send heartbeats, the visibility timeout is 3 s, and the printer prints every request. While A renders, its process is paused for 10 s, and then goes on. B is idle. Whose book is printed?',
       options: [
-        option('one-run', 'One worker renders, one book', numbers({ deliveries: 1, books: 1 })),
-        option('one-book', 'Both workers render, one book', numbers({ overlaps: 1, books: 1 })),
-        option('two-books', 'Both workers render, two books', numbers({ overlaps: 1, books: 2 })),
+        option('only-a', 'Only A’s, after the pause', [
+          run.has(printRequest('A')),
+          run.has(printRequest('B'), 0),
+        ]),
+        option('only-b', 'Only B’s, during the pause', [
+          run.has(printRequest('B')),
+          ...numbers({ books: 1 }),
+        ]),
+        option('both', 'First B’s, and later A’s too', [
+          run.inOrder(printRequest('B'), printRequest('A')),
+          ...numbers({ books: 2 }),
+        ]),
       ],
-      key: 'one-book',
+      key: 'both',
       because:
-        'The queue still gives the job to B. Both workers send the order’s key, and the printer ignores the second request.',
+        'The pause stops the heartbeats, so B gets the job and finishes it. Nothing tells A, which wakes up and prints too.',
     },
+  }),
+  ask.possibilities('check-then-print', 'Reviewing a duplicate check', {
+    replaces: ['check-before-work'],
+    question: 'A queue can deliver this job more than once. Line 1 is meant to prevent a second book.',
+    exhibit: exhibit.code('print-book.ts', [
+      'if (await orders.isPrinted(id)) return;',
+      'const pdf = await render(id); // slow',
+      'await printer.print(pdf);',
+      'await orders.markPrinted(id);',
+    ]),
+    section: 'Heartbeats make repeats rare, and a key makes them harmless',
+    hints: ['At which line is the first worker when the second one runs line 1?'],
+    reason:
+      'A check before the work misses a run that hasn’t finished. The printer itself must reject the repeat.',
+    items: [
+      possibility('overlap', 'Can it print twice if a second worker starts during line 2?').yes(
+        'The order isn’t marked yet, so both workers pass the check.',
+      ),
+      possibility('crash', 'Can it print twice if the worker crashes just after line 3?').yes(
+        'The book is printed but not marked, so the next delivery prints it again.',
+      ),
+      possibility('delete', 'Can it print twice if a run finishes in time, but its delete is lost?').no(
+        'After a lost delete, the next worker finds the mark and returns.',
+      ),
+    ],
   }),
   ask.transfer('old-address', 'A job reads the old value', {
     question:
@@ -167,30 +204,6 @@ export const quiz = [
       ),
       answer('serializable', 'Make the transaction serializable.').wrong(
         'A serializable transaction hides its update until the commit too, and Redis isn’t part of it.',
-      ),
-    ],
-  }),
-  ask.possibilities('check-before-work', 'Reviewing a duplicate check', {
-    question: 'A queue can deliver this job more than once. Line 1 is meant to prevent a second book.',
-    exhibit: exhibit.code('print-book.ts', [
-      'if (await orders.isPrinted(id)) return;',
-      'const pdf = await render(id); // slow',
-      'await printer.print(pdf);',
-      'await orders.markPrinted(id);',
-    ]),
-    section: 'Heartbeats make repeats rare, and a key makes them harmless',
-    hints: ['At which line is the first worker when the second one runs line 1?'],
-    reason:
-      'A check before the work misses a run that hasn’t finished. The printer itself must reject the repeat.',
-    items: [
-      possibility('overlap', 'Can it print twice if a second worker starts during line 2?').yes(
-        'The order isn’t marked yet, so both workers pass the check.',
-      ),
-      possibility('delete', 'Can it print twice if a run finishes in time, but its delete is lost?').no(
-        'After a lost delete, the next worker finds the mark and returns.',
-      ),
-      possibility('crash', 'Can it print twice if the worker crashes just after line 3?').yes(
-        'The book is printed but not marked, so the next delivery prints it again.',
       ),
     ],
   }),

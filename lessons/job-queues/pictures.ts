@@ -54,11 +54,10 @@ export const timeout = picture.scene({
       `One book, after ${formatDuration(facts.number('waitMs') * ms)}.`,
       crashes
         ? 'B is idle, but can’t get the job until the timeout runs out.'
-        : 'A deletes the job while it is still hidden.',
+        : 'Worker A deletes the job while it is still hidden.',
     ];
   },
-  caption:
-    'A short timeout repeats a healthy job. A long timeout delays the job of a worker that has crashed.',
+  caption: 'Find a timeout that prints one book. Then crash A, and see how long Ann waits.',
   checks: [
     { at: { crashes: false, seconds: [3, 4, 5] }, expect: numbers({ books: 2 }) },
     { at: { crashes: false, seconds: [6, 8, 10] }, expect: numbers({ books: 1, waitMs: 5000 }) },
@@ -101,7 +100,7 @@ export const designs = picture.grid({
       `One order, ${facts.number('books')} books.`,
       column === 'slow'
         ? 'The timeout runs out while A is working.'
-        : 'A prints the book, but the queue never learns that.',
+        : 'Worker A prints the book, but the queue never learns that.',
     ];
   },
   caption:

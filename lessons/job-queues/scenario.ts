@@ -7,6 +7,8 @@ import {
   lose,
   message,
   ms,
+  pause,
+  resume,
   type ScriptItem,
   second,
   type Variant,
@@ -24,6 +26,10 @@ const withHeartbeats = (...script: ScriptItem[]): Variant => ({ knobs: { heartbe
 
 export const heartbeats = withHeartbeats();
 export const crashDuringWork = withHeartbeats({ at: 2 * second, command: crash('A') });
+export const pausedWorker = withHeartbeats(
+  { at: second, command: pause('A') },
+  { at: 11 * second, command: resume('A') },
+);
 export const cutOff = withHeartbeats({ at: second, command: cut(bothWays('queue', 'A')) });
 export const cutOffWithKey: Variant = { ...cutOff, knobs: { heartbeats: true, key: true } };
 export const deleteLost = withHeartbeats(lose(message('A', 'queue', 'delete'), 100 * ms));

@@ -14,23 +14,27 @@ import * as variants from './scenario';
 
 /** B starts at the committed offset, and repeats what A had done. */
 export const story = defineStory(variants.commitsLast, [
-  step('A fetches ten refunds', { type: 'sent', kind: 'write', nth: 2 }, { afterUs: 150 * ms }).caption(
+  step(
+    'Consumer A fetches ten refunds',
+    { type: 'sent', kind: 'write', nth: 2 },
+    { afterUs: 150 * ms },
+  ).caption(
     'A has fetched all ten refunds, and pays them one by one. It will commit its offset at the end of the batch.',
   ),
   step(
     'Seven paid, then a crash',
     { type: 'crashed', node: 'A' },
     { afterUs: 200 * ms, asks: 'What will happen to the ten refunds?' },
-  ).caption('A has paid refunds 0 to 6, and crashes. The broker will give the log to B.'),
+  ).caption('Consumer A has paid refunds #0 to #6, and crashes. The broker will give the log to B.'),
   step('B starts at offset 0', { type: 'sent', kind: 'batch', nth: 2 }, { afterUs: 150 * ms }).caption(
     'A’s progress was only in its memory. The committed offset is still 0, so B gets all ten refunds.',
   ),
   step(
-    'Refund 0 is paid again',
+    'Refund #0 is paid again',
     { type: 'persisted', key: 'payments', nth: 8 },
     { afterUs: 180 * ms, answers: true },
   ).caption(
-    'Refund 0 is paid again, and six more will follow. To B and to the database, they look like any other refund.',
+    'Refund #0 is paid again, and six more will follow. To B and to the database, they look like any other refund.',
   ),
   step(
     'Ten refunds, seventeen payments',
@@ -75,38 +79,52 @@ export const claims = [
   }),
 ];
 
-export const prediction = ask.predict('bet', 'A crash in the middle of a batch', variants.commitsLast, {
-  question:
-    'Consumer A commits its offset after each batch. It pays seven of ten refunds and crashes, and B takes over. What happens to the refunds?',
-  section: 'The offset and the work are two writes',
-  hints: [
-    'Where does B learn where to start?',
-    'B starts at the committed offset. When does A commit?',
-    'A never reached the end of its batch, so the committed offset is still 0.',
-  ],
-  reason:
-    'A new consumer starts at the committed offset, and repeats all work that was done after that commit.',
-  options: [
-    option('once', 'All paid once', numbers({ paid: 10, payments: 10 }))
-      .because(
-        'To pay each once, B would have to know how far A got. The broker knows only the committed offset.',
-      )
-      .rightIf('the offset is saved in each payment’s transaction', variants.oneTransaction),
-    option('skipped', '3 never paid', numbers({ skipped: 3 }))
-      .because(
-        'No refund is skipped: reading doesn’t remove a message, and A committed nothing, so B gets all ten.',
-      )
-      .rightIf('A commits before it starts the batch', variants.commitsFirst),
-    option('repeated', '7 paid twice', numbers({ repeated: 7 })).because(
-      'When B took over, the committed offset was 0, so B paid all ten.',
-    ),
-  ],
-});
+export const prediction = ask.predict(
+  'crash-mid-batch',
+  'A crash in the middle of a batch',
+  variants.commitsLast,
+  {
+    replaces: ['bet'],
+    question:
+      'Consumer A commits its offset after each batch. It pays seven of ten refunds and crashes, and B takes over. What happens to the refunds?',
+    section: 'The offset and the work are two writes',
+    hints: [
+      'Where does B learn where to start?',
+      'B starts at the committed offset. When does A commit?',
+      'A never reached the end of its batch, so the committed offset is still 0.',
+    ],
+    reason:
+      'A new consumer starts at the committed offset, and repeats all work that was done after that commit.',
+    options: [
+      option('once', 'All paid once', numbers({ paid: 10, payments: 10 }))
+        .because(
+          'To pay each once, B would have to know how far A got. The broker knows only the committed offset.',
+        )
+        .rightIf('the offset is saved in each payment’s transaction', variants.oneTransaction),
+      option('skipped', '3 never paid', numbers({ skipped: 3 }))
+        .because(
+          'No refund is skipped: reading doesn’t remove a message, and A committed nothing, so B gets all ten.',
+        )
+        .rightIf('A commits before it starts the batch', variants.commitsFirst),
+      option('repeated', '7 paid twice', numbers({ repeated: 7 })).because(
+        'When B took over, the committed offset was 0, so B paid all ten.',
+      ),
+      option('all-repeated', 'All paid twice', numbers({ repeated: 10 }))
+        .because(
+          'B pays all ten, but A never pays its last three: the crash erased the batch from its memory.',
+        )
+        .rightIf('A only pauses, and finishes its batch later', variants.pausedAfterSeven, [
+          'down',
+          'script',
+        ]),
+    ],
+  },
+);
 
 export const quiz = [
   ask.predict('small-batches', 'A crash with smaller batches', variants.smallBatches, {
     question:
-      'A reads ten refunds in batches of 4, and commits its offset after each batch. It crashes when it has paid 7 refunds, and B takes over. What happens to the refunds?',
+      'Consumer A reads ten refunds in batches of 4, and commits its offset after each batch. It crashes when it has paid 7 refunds, and B takes over. What happens to the refunds?',
     pauseBefore: { type: 'crashed' },
     section: 'The offset and the work are two writes',
     hints: ['Which offset did A commit last? B starts there.'],
@@ -115,47 +133,47 @@ export const quiz = [
     options: [
       option('seven-twice', '7 are paid twice', numbers({ repeated: 7 }))
         .because(
-          'B starts at the committed offset. Consumer A committed 4 after its first batch, so only refunds 4 to 6 are repeated.',
+          'B starts at the committed offset. Consumer A committed 4 after its first batch, so only #4 to #6 are repeated.',
         )
         .rightIf('a batch holds all ten refunds', variants.oneBatch),
       option('three-twice', '3 are paid twice', numbers({ repeated: 3 })).because(
-        'Consumer A committed offset 4 after its first batch, so B repeats refunds 4 to 6.',
+        'Consumer A committed offset 4 after its first batch, so B repeats #4 to #6.',
       ),
       option('one-skipped', '1 is never paid', numbers({ skipped: 1 }))
         .because(
-          'Fetching a batch commits nothing. B starts at the committed offset, 4, and repeats refunds 4 to 6.',
+          'Fetching a batch commits nothing. B starts at the committed offset, 4, and repeats #4 to #6.',
         )
         .rightIf('A commits before each batch', variants.smallBatchesCommitFirst),
       option('three-skipped', '3 are never paid', numbers({ skipped: 3 }))
-        .because(
-          'B pays everything from the committed offset on. That offset is 4, so B repeats refunds 4 to 6.',
-        )
+        .because('B pays everything from the committed offset on. That offset is 4, so B repeats #4 to #6.')
         .rightIf('A commits first, and a batch holds all ten refunds', variants.oneBatchCommitFirst, [
           'batch',
           'commit',
         ]),
     ],
     twin: {
-      difference: 'A commits before each batch',
-      variant: variants.smallBatchesCommitFirst,
+      difference: 'a batch holds 3 refunds, and A crashes after paying 4',
+      variant: variants.earlyCrash,
+      changes: ['batch', 'script'],
       question:
-        'A reads ten refunds in batches of 4, and commits each batch before it pays any of it. It crashes when it has paid 7 refunds, and B takes over. What happens to the refunds?',
+        'Consumer A reads ten refunds in batches of 3, and commits its offset after each batch. It crashes when it has paid 4 refunds, and B takes over. What happens to the refunds?',
       options: [
-        option('seven-twice', '7 are paid twice', numbers({ repeated: 7 })),
-        option('three-twice', '3 are paid twice', numbers({ repeated: 3 })),
-        option('one-skipped', '1 is never paid', numbers({ skipped: 1 })),
-        option('three-skipped', '3 are never paid', numbers({ skipped: 3 })),
+        option('four-twice', '4 are paid twice', numbers({ repeated: 4 })),
+        option('one-twice', '1 is paid twice', numbers({ repeated: 1 })),
+        option('two-skipped', '2 are never paid', numbers({ skipped: 2 })),
+        option('six-skipped', '6 are never paid', numbers({ skipped: 6 })),
       ],
-      key: 'one-skipped',
-      because: 'A had committed offset 8, and paid refunds 0 to 6. B starts at 8, so refund 7 is skipped.',
+      key: 'one-twice',
+      because:
+        'Consumer A committed offset 3 after its first batch, and then paid #3. B starts at offset 3, and pays #3 again.',
     },
   }),
   ask.transfer('email', 'An email in a Kafka transaction', {
     question:
       'The consumer crashes after it has sent an email, and before the transaction commits. It restarts and catches up. What is the total for this order?',
     exhibit: exhibit.proposal('Proposal: exactly-once emails', [
-      'For each order, the consumer opens a Kafka transaction, sends the email through our mail provider, and writes an “email sent” event to another topic.',
-      'It commits its offset in the same transaction. Readers of that topic see only committed events.',
+      'For each order, the consumer opens a Kafka transaction, sends the email through our mail provider, and writes an “email sent” event back to Kafka.',
+      'It commits its offset in the same transaction. Readers see only committed events.',
     ]),
     section: 'Save the offset with the work',
     hints: ['Which of the three effects can Kafka take back?'],
@@ -203,31 +221,32 @@ export const quiz = [
       ),
     ],
   }),
-  ask.transfer('one-partition', 'Lag on a single partition', {
+  ask.transfer('published-twice', 'A repeat without a crash', {
+    replaces: ['one-partition'],
     question:
-      'All three partitions get similar traffic. Partition 1 has shown the same offset for an hour, and its consumer logs the same parse error every second. What gets it moving again?',
-    exhibit: exhibit.log('Consumer group “refunds”', [
-      'PARTITION  COMMITTED  LOG-END    LAG',
-      '0              91204    91207      3',
-      '1              55310    90988  35678',
-      '2              90771    90771      0',
+      'This consumer saves its offset in each payment’s transaction, and only if the offset hasn’t moved. Still, refund R-17 was paid twice. Which change prevents that?',
+    exhibit: exhibit.log('Consumer A’s payments', [
+      'OFFSET  REFUND  RESULT',
+      '40      R-17    paid',
+      '41      R-18    paid',
+      '42      R-17    paid',
     ]),
-    section: 'One bad message blocks the rest',
-    hints: ['Where would any other consumer start to read partition 1?'],
+    section: 'A replaced consumer can come back',
+    hints: ['Did the consumer read any offset twice?'],
     reason:
-      'A lag that grows while the offset stands still means a blocked consumer, and more capacity doesn’t help it.',
+      'An offset recognises a message that was read twice. Only an ID recognises a message that was published twice.',
     options: [
-      answer('dead-letter', 'Set message 55310 aside, and go on.').right(
-        'The committed offset names the next message to read, and that is the one that fails.',
+      answer('unique-id', 'Make the refund’s ID unique in payments.').right(
+        'The producer published R-17 twice. The copies have different offsets, but the same ID.',
       ),
-      answer('scale', 'Add three more consumers to the group.').wrong(
-        'Only one consumer of the group reads partition 1, and it starts at the same message.',
+      answer('commit-first', 'Commit the offset before each payment.').wrong(
+        'That pays each offset at most once, but R-17 is in the log at two offsets.',
       ),
-      answer('restart', 'Restart the consumer of partition 1.').wrong(
-        'A restarted consumer starts at the committed offset, and fails on the same message.',
+      answer('timeout', 'Wait longer before replacing a slow consumer.').wrong(
+        'No consumer was replaced. Consumer A made both payments, and read each offset once.',
       ),
-      answer('partitions', 'Double the number of partitions.').wrong(
-        'Existing messages stay in their partition, so these still wait.',
+      answer('batch', 'Read only one message in each batch.').wrong(
+        'Smaller batches repeat less after a crash. Offsets 40 and 42 would still both be paid.',
       ),
     ],
   }),

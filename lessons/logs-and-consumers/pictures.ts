@@ -101,8 +101,7 @@ export const skipOrRepeat = picture.logs({
   columns: [0, 9],
   legend: [PAID, PAID_AGAIN, SKIPPED],
   verdict: (facts, { paid }) => describeCrash(facts, paid),
-  caption:
-    'Move the crash. Committing last repeats what A had done, and committing first skips what A hadn’t.',
+  caption: 'Move the crash, and try both times to commit. Neither pays every refund once.',
   checks: paid.values.flatMap((count) => [
     { at: { paid: count, commit: 'after' as const }, expect: numbers({ repeated: count, skipped: 0 }) },
     { at: { paid: count, commit: 'before' as const }, expect: numbers({ repeated: 0, skipped: 10 - count }) },
@@ -185,8 +184,7 @@ export const zombie = picture.interleaving({
         : 'The second consumer reads the offset after the payment.',
     ];
   },
-  caption:
-    'Both consumers hold the same refund. Without the condition, 4 of 6 orderings pay it twice. With it, none does.',
+  caption: 'Both consumers hold refund #0. Reorder their steps, with and without the condition.',
   checks: [
     { at: { isConditional: false }, expect: numbers({ payments: 2 }), count: 4 },
     { at: { isConditional: true }, expect: [run.hasStatus('ok'), ...numbers({ payments: 1 })] },
@@ -248,7 +246,7 @@ export const poison = picture.logs({
         ]
       : [
           `${facts.number('paid')} refunds are paid.`,
-          'Refund 3 is set aside after three tries, and waits for a person.',
+          'Refund #3 is set aside after three tries, and waits for a person.',
         ],
   caption: 'One malformed message holds up the six good ones after it, until a consumer sets it aside.',
   checks: [

@@ -9,15 +9,24 @@ export const commitsLast: Variant = {};
 export const commitsFirst: Variant = { knobs: { commit: 'before' } };
 export const oneTransaction: Variant = { knobs: { commit: 'transaction' } };
 
-/** Counts payments, because the time of the seventh depends on the batch size. */
-const crashAfterSeven = (batch: number, commit: string): Variant => ({
+/** Counts payments, because their times depend on the batch size. */
+const crashAfter = (paid: number, batch: number, commit: string): Variant => ({
   knobs: { batch, commit, down: 0 },
-  script: [{ when: { type: 'delivered', kind: 'written', nth: 7 }, afterUs: 5 * ms, command: crash('A') }],
+  script: [{ when: { type: 'delivered', kind: 'written', nth: paid }, afterUs: 5 * ms, command: crash('A') }],
 });
-export const smallBatches = crashAfterSeven(4, 'after');
-export const smallBatchesCommitFirst = crashAfterSeven(4, 'before');
-export const oneBatch = crashAfterSeven(10, 'after');
-export const oneBatchCommitFirst = crashAfterSeven(10, 'before');
+export const smallBatches = crashAfter(7, 4, 'after');
+export const smallBatchesCommitFirst = crashAfter(7, 4, 'before');
+export const oneBatch = crashAfter(7, 10, 'after');
+export const oneBatchCommitFirst = crashAfter(7, 10, 'before');
+export const earlyCrash = crashAfter(4, 3, 'after');
+
+export const pausedAfterSeven: Variant = {
+  knobs: { down: 0 },
+  script: [
+    { when: { type: 'delivered', kind: 'written', nth: 7 }, afterUs: 5 * ms, command: pause('A') },
+    { at: 8000 * ms, command: resume('A') },
+  ],
+};
 
 /** A freezes after three refunds, and wakes up when B has paid the rest. */
 export const pausedChecked: Variant = {

@@ -9,7 +9,7 @@ export const story = defineStory(variants.lostInTunnel, [
   step(
     'The train enters a tunnel',
     { type: 'dropped', kind: 'confirmation' },
-    { afterUs: 40 * ms, asks: 'What will your phone say?' },
+    { afterUs: 40 * ms, asks: 'Your phone will give up. What will your friends see then?' },
   ).caption('The server has posted the comment. But the train enters a tunnel, and the answer is lost.'),
   step('“Not sent” is false', { type: 'completed', observation: 'timeout' }, { answers: true }).caption(
     'Your phone only knows that no answer came. It says “not sent”, while your friends read the comment.',
@@ -46,27 +46,35 @@ export const tasks = [
 
 export const claims = [];
 
-export const prediction = ask.predict('bet', 'An answer lost in a tunnel', variants.lostInTunnel, {
-  question:
-    'Your comment reaches the server, but the answer is lost. Your phone tries once, and waits 1 s. What does it say then?',
-  section: '“Not sent” is only a guess',
-  hints: ['What does the server do before it answers?', 'What does your phone learn about that?'],
-  reason: 'Your friends see what the server has stored. Your phone only knows whether an answer came.',
-  options: [
-    option('sent', '“Sent”', numbers({ sent: 1, shown: 1 }))
-      .because('“Sent” needs an answer. The comment is posted, but your phone never hears that.')
-      .rightIf('the answer arrives', variants.faultFree),
-    option('refused', '“Refused”', numbers({ refused: 1 }))
-      .because('“Refused” needs an answer too, and this server has accepted the comment.')
-      .rightIf('the server refuses the comment, and its answer arrives', variants.rejected, [
-        'no-signal',
-        'script',
-      ]),
-    option('shown', '“Not sent”', numbers({ unsent: 1, shown: 1 })).because(
-      'The server has posted the comment, and your phone takes the silence for a failure.',
-    ),
-  ],
-});
+export const prediction = ask.predict(
+  'after-giving-up',
+  'An answer lost in a tunnel',
+  variants.lostInTunnel,
+  {
+    replaces: ['bet'],
+    question:
+      'Your comment reaches the server, but the answer is lost. Your phone gives up after 1 s, and says “not sent”. What do your friends see then?',
+    section: '“Not sent” is only a guess',
+    hints: [
+      'What does the server do before it answers?',
+      'Does the server learn that your phone has given up?',
+    ],
+    reason: 'Your friends see what the server has stored. Your phone only knows whether an answer came.',
+    options: [
+      option('none', 'No comment', numbers({ shown: 0 }))
+        .because('Giving up changes only your screen. The server never hears of it, and keeps the comment.')
+        .rightIf('the comment is lost, and not the answer', variants.commentDropped, ['no-signal', 'script']),
+      option('once', 'Your comment', numbers({ unsent: 1, shown: 1 })).because(
+        'The server has posted the comment, and your phone takes the silence for a failure.',
+      ),
+      option('twice', 'Two copies of it', numbers({ shown: 2 }))
+        .because('A second copy needs a second try, and this phone doesn’t try again after the tunnel.')
+        .rightIf('your phone tries again', variants.retriedWithoutKey),
+    ],
+  },
+);
+
+const expectTries = (count: number) => run.has({ type: 'sent', kind: 'order' }, count);
 
 export const quiz = [
   ask.predict('lost-refusal', 'A refusal gets lost', variants.firstRejectionLost, {
@@ -92,22 +100,19 @@ export const quiz = [
         .rightIf('Nora hasn’t closed the comments', variants.firstConfirmationLost),
     ],
     twin: {
-      difference: 'every answer is lost',
-      variant: variants.everyRejectionLost,
+      difference: 'your first try is lost, and so is the refusal of the second',
+      variant: variants.commentAndRejectionLost,
       question:
-        'Nora has closed the comments, so the server refuses yours. All its answers are lost. Your phone retries after every timeout. What does its label say after 30 s?',
+        'The server refuses new comments. Your first try is lost, and so is the answer to your second. Nothing else is lost. Your phone retries after every timeout. When does it stop saying “sending”?',
       options: [
-        option('refused', '“Refused”', run.hasFacts({ refused: 1, shown: 0 })),
-        option(
-          'sending',
-          '“Sending”',
-          run.hasFacts({ comments: 1, sent: 0, unsent: 0, refused: 0, shown: 0 }),
-        ),
-        option('sent', '“Sent”', run.hasFacts({ sent: 1, shown: 1 })),
+        option('first', 'At the first timeout', expectTries(1)),
+        option('second', 'When the second try reaches the server', expectTries(2)),
+        option('third', 'When the third try is answered', [expectTries(3), run.hasFacts({ refused: 1 })]),
+        option('never', 'Never: it keeps trying', run.hasFacts({ sent: 0, unsent: 0, refused: 0 })),
       ],
-      key: 'sending',
+      key: 'third',
       because:
-        'The server refused every try, but your phone never heard that. For all it knows, the comment may be posted.',
+        'Your phone hears nothing of the first two tries. The answer to the third arrives, and turns “sending” into “refused”.',
     },
   }),
   ask.transfer('optimistic-rollback', 'Reviewing an optimistic update', {

@@ -56,8 +56,7 @@ export const label = picture.twoWorlds({
     answerLost.status === 'violated'
       ? ['“Not sent” is a guess.', 'Your phone sees the same in both runs, and is wrong in one.']
       : ['“Sending” is true in both runs.', 'It only says that no answer has come yet.'],
-  caption:
-    'After a timeout, “not sent” is false in the run that lost the answer. Choose “sending”, and it fits both.',
+  caption: 'Try both labels, and compare each with what your friends see.',
   checks: [
     { of: COMMENT_LOST, expect: numbers({ shown: 0, sent: 0 }) },
     { of: ANSWER_LOST, at: { says: 'once' }, expect: numbers({ mislabelled: 1 }) },
@@ -73,7 +72,7 @@ export const answers = picture.scene({
   messages: { ...MESSAGES, 'wrong address': 'I refuse it' },
   bands: getBands,
   verdict: () => ['Both labels are true.', 'Each repeats what the server has said.'],
-  caption: '“Sent” and “refused” come from an answer, so they match what your friends see.',
+  caption: 'Until the answer arrives, both runs say “sending”.',
   checks: [
     { of: ACCEPTED, expect: numbers({ sent: 1, shown: 1 }) },
     { of: REFUSED, expect: numbers({ refused: 1, shown: 0 }) },

@@ -9,6 +9,7 @@ const deduplication = { deduplication: 'with the work' };
 const goodSignal = { 'no-signal': 0 };
 
 export const lostInTunnel: Variant = {};
+export const retriedWithoutKey: Variant = { knobs: autoRetry };
 export const deduplicated: Variant = { knobs: { ...autoRetry, ...deduplication } };
 
 const loseMessage = (kind: string, from: string, to: string) => [lose(message(from, to, kind), 75 * ms)];
@@ -32,6 +33,14 @@ const retrying = { ...goodSignal, ...autoRetry, ...deduplication };
 export const firstRejectionLost: Variant = {
   knobs: retrying,
   script: [...rejectComments, ...loseMessage('wrong address', 'server', 'phone')],
+};
+export const commentAndRejectionLost: Variant = {
+  knobs: retrying,
+  script: [
+    ...rejectComments,
+    ...loseMessage('order', 'phone', 'server'),
+    ...loseMessage('wrong address', 'server', 'phone'),
+  ],
 };
 export const firstConfirmationLost: Variant = { ...answerDropped, knobs: retrying };
 export const everyRejectionLost: Variant = {

@@ -47,13 +47,12 @@ export const tasks = [
     knobs: { notification: 'outbox' },
   },
   {
-    text: 'The shop uses the outbox. Drop the warehouse’s answer “got Ann’s”. How many lamps does Ann get?',
-    answer:
-      'Ann gets at least 2 extra lamps: the outbox repeats her order, and the warehouse ships every repeat.',
-    setup: { notification: 'outbox' },
+    text: 'The shop uses the outbox, and stays up. Drop the warehouse’s answer “got Ann’s”. How many lamps does Ann get?',
+    answer: 'Ann gets 2 lamps: the shop repeats the message, and the warehouse ships again.',
+    setup: { notification: 'outbox', down: 0 },
     atUs: 600 * ms,
     commands: [{ verb: 'drop', nodes: ['warehouse'] }],
-    numbers: { extra: [2, 99] },
+    numbers: { extra: [1, 1] },
   },
 ];
 
@@ -119,19 +118,21 @@ export const quiz = [
         .rightIf('the warehouse’s answer is lost instead', variants.answerLostOutbox),
     ],
     twin: {
-      difference: 'the warehouse’s answer is lost instead',
-      variant: variants.answerLostOutbox,
+      difference: 'two confirmations get lost as well',
+      variant: variants.messageAndAnswersLost,
+      changes: ['script', 'workload'],
       question:
-        'The shop’s outbox repeats “ship” until confirmed. The warehouse doesn’t recognise repeats. Its first confirmation of Ann’s order gets lost, and nothing else fails. How many parcels does Ann get?',
+        'The shop’s outbox repeats “ship” until confirmed. The warehouse doesn’t recognise repeats. Ann’s first “ship” gets lost, and so do the first two confirmations. How many parcels does she get?',
       isScale: true,
       options: [
-        option('none', 'None', expectTotals(4, 3)),
-        option('one', 'One', expectTotals(4, 4)),
-        option('two', 'Two', expectTotals(4, 5)),
+        option('none', 'None', expectTotals(1, 0)),
+        option('one', 'One', expectTotals(1, 1)),
+        option('three', 'Three', expectTotals(1, 3)),
+        option('four', 'Four', expectTotals(1, 4)),
       ],
-      key: 'two',
+      key: 'three',
       because:
-        'The shop sees the same silence as after a lost “ship”, and sends it again. But here both copies arrive.',
+        'The shop sends four copies before it hears a confirmation. The first never arrives, and each of the others ships a parcel.',
     },
   }),
   ask.transfer('relay-order', 'Reviewing an outbox relay', {

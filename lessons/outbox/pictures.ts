@@ -92,7 +92,7 @@ export const tellFirst = picture.crashPoint({
   properties,
   cards: (facts) => getCards(facts),
   verdict: describeDualWrite,
-  caption: 'With the lines swapped, there is still a moment when one side knows and the other doesn’t.',
+  caption: 'The same crash, with the lines swapped.',
   checks: [
     { at: { gap: 1 }, expect: [run.violates('every parcel has an order'), run.hasStatus('violated')] },
     { at: { gap: [0, 2] }, expect: [run.hasStatus('ok')] },
@@ -151,7 +151,7 @@ export const relay = picture.scene({
   }),
   properties,
   lanes: ['shop', 'warehouse'],
-  messages: { ship: 'ship to Ann', shipped: 'got it' },
+  messages: { ship: 'ship to Ann', shipped: 'got Ann’s' },
   bands: [
     { text: 'in the outbox', from: { type: 'persisted', key: 'orders' }, until: { type: 'crashed' } },
     { text: 'still in the outbox', from: { type: 'restarted' }, until: { type: 'persisted', key: 'sent' } },
@@ -188,7 +188,7 @@ export const relay = picture.scene({
     facts.number('extra') > 0
       ? ['One order, two lamps.', 'Nothing is forgotten, but something is repeated.']
       : ['One order, one lamp.', 'The warehouse remembers the order number.'],
-  caption: 'After this crash, the message arrives twice. Only the receiver can make it count exactly once.',
+  caption: 'The message arrives twice, whether or not the warehouse ignores repeats.',
   checks: [
     { expect: [run.has({ type: 'delivered', kind: 'ship' }, 2)] },
     {
@@ -270,7 +270,7 @@ export const designs = picture.grid({
     ];
   },
   caption:
-    'Pick a cell to see a run. A tick means that the property holds wherever one crash of the shop strikes. Only the last design keeps all three.',
+    'Pick a cell to see a run. A tick means that the promise holds wherever one crash of the shop strikes. Only the last design keeps all three.',
   checks: [
     { at: { row: 'ignoring' }, expect: [run.hasStatus('ok')] },
     ...(['saveFirst', 'tellFirst', 'outbox'] as const).map((row) => ({

@@ -30,3 +30,9 @@ export const messageLostNoOutbox = withoutDefaultCrash('after saving', messageLo
 
 const loseReply = (nth: number) => lose(message('warehouse', 'shop', 'shipped', nth), 100 * ms);
 export const answerLostOutbox = withoutDefaultCrash('outbox', [loseReply(1)]);
+
+/** Only Ann orders, so that every lost message is hers. */
+export const messageAndAnswersLost: Variant = {
+  ...withoutDefaultCrash('outbox', [lose(shipMessage(1), 100 * ms), loseReply(1), loseReply(2)]),
+  workload: [{ at: 100 * ms, node: 'customers', op: { f: 'buy', value: 'lamp' } }],
+};

@@ -172,7 +172,7 @@ export const quiz = [
       '  - do: charge_card',
       '    undo: refund_card',
     ]),
-    section: 'A saga has no isolation',
+    section: 'Commit each step, and undo it if you must',
     hints: ['What does the customer have if the card is declined?'],
     reason: 'Do last what you can’t undo.',
     options: [

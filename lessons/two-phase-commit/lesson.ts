@@ -105,18 +105,22 @@ export const quiz = [
         .rightIf('the site crashes before its timeout', variants.voteLostAndCrash),
     ],
     twin: {
-      difference: 'the site crashes before its timeout',
-      variant: variants.voteLostAndCrash,
+      difference: 'the airline’s vote is late, and Ben wants the seat',
+      variant: variants.voteLate,
+      pauseBefore: { type: 'delivered', kind: 'purchase' },
       question:
-        'Participants never give up. Both vote yes, but the hotel’s vote is lost. The site crashes before its timeout for votes, and stays down. How does the transaction end?',
+        'Both participants vote yes for Nora’s trip, and never give up. The airline’s vote is 2 s late, and the site’s timeout for votes is 1 s. Ben is waiting for the same seat. Who gets it?',
       options: [
-        option('abort', 'Both participants abort', expectStatuses('aborted', 'aborted')),
-        option('commit', 'Both participants commit', expectStatuses('committed', 'committed')),
-        option('blocked', 'Both keep waiting (“in doubt”)', expectStatuses('prepared', 'prepared')),
+        option('nora', 'Nora, when the vote arrives', expectStatuses('committed', 'committed')),
+        option('ben', 'Ben, after the site’s timeout', [
+          ...expectStatuses('aborted', 'aborted'),
+          run.endsWith('ben-buys', 'ok'),
+        ]),
+        option('blocked', 'Nobody, because it stays locked', expectStatuses('prepared', 'prepared')),
       ],
-      key: 'blocked',
+      key: 'ben',
       because:
-        'Only the site may abort after a timeout. A participant that has voted yes can’t know the decision, so it keeps its lock.',
+        'After 1 s, the site has only one vote, so it aborts. That frees the seat for Ben, and the late yes can’t change the decision.',
     },
   }),
   ask.transfer('coordinator-review', 'Reviewing a coordinator', {
@@ -131,7 +135,7 @@ export const quiz = [
       "  await log.write(id, 'commit');",
       '}',
     ]),
-    section: 'All vote, then one decides',
+    section: 'One write decides for both databases',
     hints: ['Suppose that the process crashes after the first pass through line 4.'],
     reason: 'The coordinator must store its decision before any participant acts on it.',
     options: [
@@ -149,14 +153,15 @@ export const quiz = [
       ),
     ],
   }),
-  ask.possibilities('finish-by-hand', 'Resolving transactions by hand', {
+  ask.possibilities('resolve-by-hand', 'Resolving transactions by hand', {
+    replaces: ['finish-by-hand'],
     question:
       'The coordinator is unreachable, but will come back. It may have aborted after a timeout. A “prepared” database has voted yes, and never gives up alone.',
-    exhibit: exhibit.log('State of each transaction, by database', [
+    exhibit: exhibit.log('What each database tells you', [
       'tx  orders    stock      billing',
       '51  prepared  committed  prepared',
-      '52  prepared  prepared   prepared',
-      '53  prepared  voted no   prepared',
+      '52  prepared  voted no   prepared',
+      '53  prepared  prepared   prepared',
     ]),
     section: 'After a yes vote, you can’t decide alone',
     hints: ['For each row, ask whether both “commit” and “abort” could be in the coordinator’s log.'],
@@ -165,15 +170,18 @@ export const quiz = [
       possibility('committed', 'Can you safely finish transaction 51 by hand?').yes(
         'One database has committed, so the decision was to commit. Commit the other two.',
       ),
-      possibility('all-prepared', 'Can you safely finish transaction 52 by hand?').no(
-        'The coordinator may have logged a commit and told its client. Or it missed a vote, and logged an abort.',
-      ),
-      possibility('voted-no', 'Can you safely finish transaction 53 by hand?').yes(
+      possibility('voted-no', 'Can you safely finish transaction 52 by hand?').yes(
         'After a no vote, the coordinator can never commit. Roll back the other two.',
+      ),
+      possibility('all-prepared', 'Can you safely finish transaction 53 by hand?').no(
+        'The coordinator may have logged a commit and told its client. Or it missed a vote, and logged an abort.',
       ),
     ],
   }),
 ];
+
+const seatUnlocked = { type: 'persisted', node: 'airline', key: 'status', nth: 2 } as const;
+const siteRestarted = { type: 'restarted', node: 'site' } as const;
 
 export const reserve = [
   ask.predict('participant-restarts', 'Restarting a blocked participant', variants.airlineRestarts, {
@@ -195,19 +203,22 @@ export const reserve = [
         .rightIf('the site restarts too', variants.bothRestart, ['downtime', 'script']),
     ],
     twin: {
-      difference: 'the site restarts too',
-      variant: variants.bothRestart,
-      changes: ['downtime', 'script'],
+      difference: 'the decision was to abort, and the site comes back later',
+      variant: variants.bothRestartAfterAbort,
+      changes: ['downtime', 'hotel-full', 'script'],
       question:
-        'The site decided to commit, and crashed before it told the airline. The airline voted yes, and never gives up. Its database restarts, and later the site does. What is the seat’s state then?',
+        'The site decided to abort, and crashed before it told the airline. The airline voted yes, and never gives up. Its database restarts, and later the site does. When is the seat free again?',
       options: [
-        option('locked', 'It is still locked', expectStatuses('committed', 'prepared')),
-        option('free', 'It is free', expectStatuses('committed', 'gave up')),
-        option('booked', 'It is booked for Nora', expectStatuses('committed', 'committed')),
+        option('at-restart', 'As soon as the airline is back', run.inOrder(seatUnlocked, siteRestarted)),
+        option('at-decision', 'Only when the site is back', [
+          ...expectStatuses('voted no', 'aborted'),
+          run.inOrder(siteRestarted, seatUnlocked),
+        ]),
+        option('booked', 'Never: it is booked for Nora', expectStatuses('voted no', 'committed')),
       ],
-      key: 'booked',
+      key: 'at-decision',
       because:
-        'The vote survives on the airline’s disk, and the decision on the site’s. The site sends “commit” again.',
+        'The restarted airline finds its yes vote on disk, but no decision. It keeps the lock until the site tells it to abort.',
     },
   }),
 ];

@@ -22,7 +22,12 @@ function getBands(facts: PictureRun, node: 'hotel' | 'airline') {
     { ...lock, until: last },
     end === 'committed'
       ? ({ text: 'booked', tone: 'ok', isSolid: true, from: last } as const)
-      : ({ text: 'aborted', tone: 'plain', isSolid: true, from: last } as const),
+      : ({
+          text: end === 'gave up' ? 'gave up' : 'aborted',
+          tone: 'plain',
+          isSolid: true,
+          from: last,
+        } as const),
   ];
 }
 
@@ -56,7 +61,7 @@ export const protocol = picture.scene({
     read(facts, 'site', 'log') === 'commit'
       ? ['Nora has a room and a seat.', 'Both voted yes, so both commit.']
       : ['Nothing is half booked.', 'One no vote aborts the whole trip.'],
-  caption: 'Two yes votes book both. Make the hotel full, and the airline releases its seat too.',
+  caption: 'Make the hotel full, and watch the airline’s seat.',
   checks: [
     { at: { isFull: false }, expect: [ends('committed', 'committed')] },
     { at: { isFull: true }, expect: [ends('voted no', 'aborted')] },
@@ -125,8 +130,7 @@ export const recovery = picture.crashPoint({
         : 'The site finds no decision, so it aborts.',
     ];
   },
-  caption:
-    'Drag the crash. Before the log write, both abort, and after it, both commit. In the three middle places, a lock lasts for the whole outage.',
+  caption: 'Drag the crash. Before the log write, both abort. After it, both commit.',
   checks: [
     { at: { gap: [0, 1] }, expect: [ends('aborted', 'aborted')] },
     { at: { gap: [2, 3, 4] }, expect: [ends('committed', 'committed')] },
@@ -167,7 +171,7 @@ export const inDoubt = picture.twoWorlds({
           'The airline can’t tell which run it is in.',
         ]
       : ['Waiting is never wrong.', 'But the seat stays locked in both runs.'],
-  caption: 'The airline votes yes and then hears nothing, in both runs. Only waiting fits both decisions.',
+  caption: 'The airline votes yes and then hears nothing, in both runs.',
   checks: [
     { at: { policy: 'givesUp' }, of: COMMITTED, expect: [ends('committed', 'gave up')] },
     { at: { policy: 'givesUp' }, of: ABORTED, expect: [ends('voted no', 'gave up')] },
@@ -234,8 +238,7 @@ export const blocking = picture.scene({
     `The seat is locked for ${getLockedSeconds(facts)} s, and Ben waits with it.`,
     'Until the decision arrives, the airline can say neither “yours” nor “sold out”.',
   ],
-  caption:
-    'The site is down for 4 s. Nora’s trip stays whole, and Ben gets no answer until the site is back.',
+  caption: 'The site is down for 4 s, but Nora’s trip stays whole.',
   checks: [
     {
       expect: [

@@ -100,6 +100,7 @@ export default definePuzzles(
     kind: 'break',
     id: 'both-in-doubt',
     replaces: ['block-ben'],
+    isOptional: true,
     title: 'Get two yes votes, and an abort',
     rules:
       'The hotel and airline vote, and stay locked until they hear the site’s decision. Could two yes voters just commit together? Show why not. Before the site decides, you may crash it or cut its links.',

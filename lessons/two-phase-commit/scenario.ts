@@ -1,6 +1,17 @@
 /** Nora's trip needs a room and the last seat. The site decides at 420 ms, and tells the airline at 620 ms. */
 
-import { crash, lose, message, ms, restart, type ScriptItem, second, type Variant } from '#/course/author';
+import {
+  crash,
+  delay,
+  inFlight,
+  lose,
+  message,
+  ms,
+  restart,
+  type ScriptItem,
+  second,
+  type Variant,
+} from '#/course/author';
 
 export { default } from '#/protocols/two-phase-commit/scenarios/two-phase-commit';
 
@@ -21,6 +32,9 @@ export const crashSite = (at: number) => ({ at, command: crash('site') });
 
 const loseVote = lose(message('hotel', 'site', 'vote'), 90 * ms);
 export const voteLost = withScript([loseVote]);
+export const voteLate = withScript([
+  inFlight(delay(message('airline', 'site', 'vote'), 2 * second), 90 * ms),
+]);
 export const voteLostAndCrash = withScript([loseVote, crashSite(700 * ms)]);
 
 const restartAirline = [
@@ -32,3 +46,7 @@ export const airlineRestartsAndGivesUp = withScript([crashSite(500 * ms), ...res
   'gives-up': true,
 });
 export const bothRestart: Variant = { ...airlineWaits, script: restartAirline };
+export const bothRestartAfterAbort: Variant = {
+  knobs: { 'gives-up': false, 'hotel-full': true },
+  script: restartAirline,
+};
