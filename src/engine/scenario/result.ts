@@ -242,7 +242,8 @@ const judgeVisibleHarm: typeof judgeRecovery = (scenario, module, run, snapshot,
   const awaitsRepair =
     getRecoveryPeriod(scenario) > 0 &&
     (links.some(({ cut }) => cut) || nodes.some((node) => node.status !== 'running' && !isClient(node)));
-  if (unmet.length === 0) return { harms: [], undecided: [] };
+  // Whether an overload outlasts a fault can only be seen after the repair.
+  if (unmet.length === 0 || (awaitsRepair && module.meter)) return { harms: [], undecided: [] };
   const lasting = judgeRecovery(scenario, module, run, snapshot, unmet, false).harms;
   const harms = findViolations(spec.liveness, spec.measure(snapshot), true).flatMap((violation) => {
     const later = lasting.find(({ property }) => property === violation.property);
