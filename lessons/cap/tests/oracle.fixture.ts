@@ -1,4 +1,5 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
+import { getClientLinkReasons } from '#/course/results/common-reasons.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const CLIENTS = { Alice: 'alice', Bob: 'bob' };
@@ -35,6 +36,7 @@ const oracle: SceneOracle = (run) => {
   const [, count, noun] = /, (\d+) (error|declined)/.exec(summary) ?? [];
   const hasPaidAgain = (replica: string) => paid > 100 && hasDecided(replica, true, 100);
   const reasons: Reasons = {
+    ...getClientLinkReasons(run),
     '*’s copy still said $100.': hasPaidAgain,
     '* lost its disk, so its copy said $100 again.': (replica) =>
       hasLostDisk(replica) && hasPaidAgain(replica),
@@ -54,6 +56,9 @@ const oracle: SceneOracle = (run) => {
       hasDecided(replica, false) && lacksAnswer(client),
     '* can only ask *, which was down. CAP asks only working replicas to answer.': (client, replica) =>
       lacksAnswer(client) && hasCrashed(replica),
+    'Two withdrawals were approved, but * crashed before the cash came.': (client) =>
+      hasCrashed(client) && (hasLostDisk() || (hasDecided('A', true) && hasDecided('B', true))),
+    '* crashed before asking.': run.isDown,
     '* crashed, and never got an answer.': hasCrashed,
   };
   return [

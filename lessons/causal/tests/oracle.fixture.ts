@@ -55,8 +55,9 @@ const oracle: SceneOracle = (run) => {
     'Phones don’t pass messages on, so nothing gets around the cut.': isCut(),
     'His phone had lost the question with its disk.': hasLostDisk('Cem') && questionShown >= 0,
     '“Yes.” overtook the question.': questionShown > findShown('Cem', 'Yes.'),
-    'He never got the question.': questionShown < 0,
+    'The question hasn’t reached him.': questionShown < 0,
     'The phones show messages on arrival.': isArrivalOrder,
+    'Each phone showed a message only after its causes.': !isArrivalOrder && !isMisordered,
     'The question happened to arrive first.': !isMisordered,
     '“*” waited at *’s phone.': (post, name) =>
       !isArrivalOrder &&

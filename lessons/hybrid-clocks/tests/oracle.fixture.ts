@@ -1,5 +1,5 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
-import { isTrueSkew } from '#/course/results/common-reasons.fixture';
+import { getMissingLineReasons, isTrueSkew } from '#/course/results/common-reasons.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 import { formatNumber } from '#/engine/text';
 
@@ -27,7 +27,7 @@ const oracle: SceneOracle = (run) => {
   );
   const reasons: Reasons = {
     'A server that loses its disk also loses its logical clock.': hasLostDisk(),
-    'These servers never send a lost message again.': !hasEffect('log', 'kitchen'),
+    ...getMissingLineReasons(run, !hasEffect('log', 'kitchen')),
     '*, so the effect got the earlier timestamp.': (skew) => hasOrphan && isTrueSkew(run, skew),
     'By luck: an effect has an earlier timestamp than its cause.': hasEarlyLine && !hasOrphan,
     'At each step, the clock was already past the timestamp of the step before.': lines.every(

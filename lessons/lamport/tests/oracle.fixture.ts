@@ -1,5 +1,5 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
-import { isTrueSkew } from '#/course/results/common-reasons.fixture';
+import { getMissingLineReasons, isTrueSkew } from '#/course/results/common-reasons.fixture';
 import { isAbout } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
@@ -55,7 +55,7 @@ const oracle: SceneOracle = (run) => {
     lines.some((line) => lines.some((cause) => isJobCause(cause, line) && isAbout(gap, line.at - cause.at)));
   const reasons: Reasons = {
     'A server that loses its disk also loses its logical clock.': hasLostDisk(),
-    'These servers never send a lost message again.': hasLostMessage,
+    ...getMissingLineReasons(run, hasLostMessage),
     '*’s clock was set back.': (name) => hasCommand('clock', name) && early.length > 0,
     '*, and the events were really * apart.': (skew, gap) =>
       isTrueSkew(run, skew) && isGap(gap) && early.length > 0,

@@ -21,6 +21,8 @@ const oracle: SceneOracle = (run) => {
       return !plans.slice(0, plans.indexOf(winner)).includes(unseen);
     },
     'One number always picks a winner, so it can’t show a conflict.': params.merge !== 'siblings',
+    'The old plan had already arrived, so the new plan got a higher number.':
+      params.merge !== 'siblings' && isAgreed && !getTexts('A').includes('v1'),
     'These phones send each update only once.': params.resendUs === 0,
     'An update hasn’t arrived yet, so its phone keeps sending it.': params.resendUs !== 0 && !isAgreed,
     'Each version has a count that the others lack, so the phones keep them all.':

@@ -39,6 +39,40 @@ const outage = (fromMs: number, toMs: number, node: string) => [
   ...restartAt(toMs, node),
 ];
 
+describe('cap', () => {
+  const { partition, play } = createExperiment('cap');
+  const cutOffLeader = partition(0, 0, 'A', 'B', 'C').slice(0, 1);
+
+  it('says that a majority lacks its leader only if there is a majority', async () => {
+    expect(await play({ policy: 'majority', cut: 0 }, cutOffLeader)).toContain('needs its leader');
+    expect(await play({ policy: 'majority' }, cutOffLeader)).toContain('didn’t hear from a majority');
+  });
+});
+
+describe('pacelc', () => {
+  const { partition, play } = createExperiment('pacelc');
+
+  it.each([
+    ['write-quorum', outage(25, 4000, 'dublin')],
+    ['read-quorum', partition(0, 4000, 'york', 'dublin', 'singapore')],
+  ])('reaches a %s of 3 after a repair', async (knob, commands) => {
+    expect(await play({ [knob]: 3 }, commands)).toMatch(/^ok: All customers saw \$12/);
+  });
+});
+
+describe('causal', () => {
+  const { delay, play } = createExperiment('causal');
+
+  it('goes on until a very late message has arrived', async () => {
+    expect(await play({}, delay(12_000, 'Ann', 'Bob'))).toMatch(/^ok: Everybody saw the question first/);
+  });
+
+  it('blames the crash of the phone that lacks the messages', async () => {
+    const crashes = [...crashAt(3000, 'Cem'), ...crashAt(5600, 'Bob')];
+    expect(await play({}, crashes)).toContain('missing on Cem’s phone. Cem’s phone is down.');
+  });
+});
+
 describe('vector-clocks', () => {
   const { partition, delay, play } = createExperiment('vector-clocks');
   const vectors = { version: 'siblings' };

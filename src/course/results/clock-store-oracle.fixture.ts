@@ -1,4 +1,5 @@
 import type { Reasons } from './check-reason.fixture';
+import { isTrueFault } from './common-reasons.fixture';
 import { isAbout } from './run-queries.fixture';
 import type { SceneOracle, ShownRun } from './scene-oracle.fixture';
 
@@ -46,10 +47,14 @@ export function findStoreErrors(run: ShownRun): ReturnType<SceneOracle> {
       isAbout(skew, skewUs) && isAbout(wait, waitUs) && waitUs <= skewUs,
     'The clocks were * apart, and the wait of * covered that.': (skew, wait) =>
       isAbout(skew, skewUs) && isAbout(wait, waitUs) && waitUs >= skewUs,
-    'The clocks were * apart, more than the wait. It was luck that messages were slow.': (skew) =>
+    'The clocks were * apart, more than the wait, so the right order was luck.': (skew) =>
       isAbout(skew, skewUs) && waitUs < skewUs,
     'A replication message never arrived, and none is sent twice.': a !== b && params.gossipUs === 0,
     'The servers resend their values, but an update hasn’t got through.': a !== b && params.gossipUs !== 0,
+    'The timestamps were equal. It was luck that the newer write won the tie.': skewUs === gapUs,
+    'The servers haven’t synced, because *.': (fault) => a !== b && isTrueFault(run, fault),
+    '(The “done” didn’t arrive:|The write is sent only once, and) *.': (fault) =>
+      lacksAnswer() && isTrueFault(run, fault),
     'A server lost its disk.': hasLostDisk(),
     'No “done” came back in time.': lacksAnswer(),
     '(A|B) can’t save without a timestamp, and it got none.': params.timestamps === 'oracle' && lacksAnswer(),

@@ -63,6 +63,13 @@ export function isTrueSkew({ getEffects }: ShownRun, clause: string): boolean {
   return !checkReason(clause, [skews]);
 }
 
+/** Why a server's log lacks a line. */
+export const getMissingLineReasons = (run: ShownRun, hasLostMessage: boolean): Reasons => ({
+  'These servers never send a lost message again.': hasLostMessage,
+  '*, and a lost message is never sent again.': (fault) => hasLostMessage && isTrueFault(run, fault),
+  '*, so its work hasn’t started.': (fault) => isTrueFault(run, fault),
+});
+
 export const getOrderReasons = (run: ShownRun): Reasons => ({
   '* is paused, and places no more orders.': run.isPaused,
   '* is down. It has forgotten its orders, and places no more.': run.isDown,
@@ -75,10 +82,16 @@ export const getOrderReasons = (run: ShownRun): Reasons => ({
     findOrders(run.history, 'status changed').some(({ status }) => status === 'timed-out'),
 });
 
+export const getClientLinkReasons = (run: ShownRun): Reasons => ({
+  'The link *, and * (doesn’t retry|got no answer in time).': (fault, client) =>
+    isTrueFault(run, `The link ${fault}`) && run.lacksAnswer(client),
+});
+
 export function getRegisterReasons(run: ShownRun): Reasons {
   const { hasCrashed, hasError, lacksAnswer, isIncomplete } = run;
   const reads = getCalls(run.history).filter(({ f, result }) => f === 'read' && result !== null);
   return {
+    ...getClientLinkReasons(run),
     '* lost its disk, and all that it had stored.': run.hasLostDisk,
     '* is down, so it can’t sync.': run.isDown,
     '* is paused, so it can’t sync.': run.isPaused,
@@ -100,6 +113,7 @@ export function getRegisterReasons(run: ShownRun): Reasons {
 export function getOutageReasons({
   view,
   params,
+  hasCommand,
   hasCrashed,
   hasLostDisk,
   isCut,
@@ -114,6 +128,8 @@ export function getOutageReasons({
     '*’s server, the *, is down.': (name, text) => isDown(name) && hasRole(text),
     '*’s server, the *, was down.': (name, text) => hasCrashed(name) && hasRole(text),
     '*’s server is cut off from the *.': (name, text) => isCut(name) && hasRole(text),
+    '*’s server was cut off from the *, and doesn’t retry.': (_name, text) =>
+      hasCommand('cut') && hasRole(text),
     '*’s server is cut off from *’s.': isCut,
     'Messages between the servers were lost.': view.ledger.dropped > 0,
   };

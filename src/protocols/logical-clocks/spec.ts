@@ -1,5 +1,6 @@
 /** The specs of the merged log and of the backup: causes come first, and every step of a job is logged. */
 
+import { findFault, formatFault } from '#/engine/contracts/find-fault';
 import { getNodeDisk, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import {
   defineSpec,
@@ -10,7 +11,7 @@ import {
   type Violation,
 } from '#/engine/contracts/spec';
 import type { Effect, Micros } from '#/engine/sim';
-import { formatCount, formatNumber } from '#/engine/text';
+import { capitalize, formatCount, formatNumber } from '#/engine/text';
 import { formatStamp } from '../time/timestamp';
 import { findLaterCause, type MergedLine, sortLines } from './merged-log';
 import { isBefore, ZERO_TIME } from './timestamps';
@@ -143,6 +144,29 @@ const findBrokenAssumption = ({ run, erased, missingLines }: LogFacts): string |
     : null;
 };
 
+/** Names the fault that stopped the first unfinished job. */
+function explainMissingLine(facts: LogFacts): string | null {
+  const { run, missingLines } = facts;
+  const request = missingLines[0]?.request;
+  if (!request) return findBrokenAssumption(facts);
+  const last = getEffects<LogLine>(run, 'log').findLast(({ value }) => value.call === request.id);
+  if (!last) {
+    const outage = findFault(run, [request.node], { startedAt: run.view.at, endedAt: null });
+    return outage && `${capitalize(formatFault(run, outage))}, so its work hasn’t started.`;
+  }
+  const next = getNodeDisk<ClockDisk>(run.view.nodes.find(({ id }) => id === last.node)).task?.next;
+  // The earliest fault on the hop lost the message, even if a more severe one followed.
+  const fault = run.faults.find(
+    ({ kind, nodes, to }) =>
+      (kind === 'crash' || (['cut', 'loss'].includes(kind) && nodes[0] === last.node)) &&
+      nodes.at(-1) === next &&
+      (to ?? Infinity) > last.at,
+  );
+  return fault && run.isSettled
+    ? `${capitalize(formatFault(run, fault))}, and a lost message is never sent again.`
+    : findBrokenAssumption(facts);
+}
+
 /** Returns the apparent duration of the first job, from the wall clock times on its first and last lines. */
 function getFirstJobDurationMs(lines: readonly MergedLine[]): number {
   const [first] = lines.filter(({ step }) => step === 0).sort((a, b) => a.clock - b.clock);
@@ -214,7 +238,7 @@ function explainMergedLog(facts: MergedLogFacts): string | null {
     const { text, gap } = compareClocks(run, first.cause, first.line);
     return `${text}, and the events were really ${gap} apart.`;
   }
-  if (facts.missingLines.length > 0 || facts.lostNotification) return findBrokenAssumption(facts);
+  if (facts.missingLines.length > 0 || facts.lostNotification) return explainMissingLine(facts);
   if (causalPairs.length === 0) return null;
   if (facts.numbered) return 'Each server counted on from the number that it received.';
   const [worst] = causalPairs
@@ -288,7 +312,7 @@ function explainBackup(facts: BackupFacts): string | null {
   const [orphan] = withoutCause;
   if (orphan?.misplacedCause)
     return `${compareClocks(run, orphan.misplacedCause, orphan).text}, so the effect got the earlier timestamp.`;
-  if (facts.missingLines.length > 0) return findBrokenAssumption(facts);
+  if (facts.missingLines.length > 0) return explainMissingLine(facts);
   const counted = merged.findLast(({ time }) => time?.c);
   if (hybrid === 0 || !counted?.time)
     return 'At each step, the clock was already past the timestamp of the step before.';

@@ -8,7 +8,7 @@ import {
   type RunSnapshot,
   type Violation,
 } from '#/engine/contracts/spec';
-import type { Effect, NodeView, OperationRecord, RequestRecord } from '#/engine/sim';
+import type { Effect, FaultPeriod, NodeView, OperationRecord, RequestRecord } from '#/engine/sim';
 import { formatList } from '#/engine/text';
 import { findMissingCause, findOrderConflict, findStaleRead } from './anomalies';
 import { getPlan } from './dinner-plans';
@@ -96,27 +96,47 @@ function findBrokenAssumption(run: RunSnapshot, hasAnomaly: boolean, device: Dev
     : null;
 }
 
+/** Returns the screen that lacks the most posts, which the headline names, with the authors of those posts. */
+function findLargestGap(run: RunSnapshot) {
+  return getRoleNodes(run.view, 'screen')
+    .map((screen) => ({ node: screen.id, authors: findMissingPosts(run, screen).map(({ node }) => node) }))
+    .sort((a, b) => b.authors.length - a.authors.length)
+    .find(({ authors }) => authors.length > 0);
+}
+
+/** Returns a node's own crash, or else the earliest crash or cut that separates it from one of the senders. */
+const findObstacle = (faults: readonly FaultPeriod[], node: string, senders: readonly string[]) =>
+  faults.find(({ kind, nodes }) => kind === 'crash' && nodes[0] === node) ??
+  faults.find(
+    ({ kind, nodes }) =>
+      ['crash', 'cut'].includes(kind) &&
+      senders.some((sender) => nodes.every((id) => id === node || id === sender)),
+  );
+
 /** Says why a request has no answer or a server lacks a post. Returns undefined if neither is the case. */
 function explainOutage(run: RunSnapshot): string | null | undefined {
-  const { view, shortfall, outages, getName } = run;
-  const routes = view.nodes.flatMap((node) =>
-    findMissingPosts(run, node).map((post) => ({ author: post.node, node: node.id })),
-  );
-  const { author, node } = routes[0] ?? { author: shortfall[0]?.node, node: shortfall[0]?.node };
+  const { view, shortfall, getName } = run;
+  const gap = findLargestGap(run);
+  const request = gap ? undefined : shortfall[0];
+  const node = gap?.node ?? request?.node;
   if (node === undefined) return undefined;
   const coordinator = getCoordinator(view)?.id;
-  const role = view.params.order === 'one copy' ? 'the only copy' : 'the sequencer';
-  const sender = coordinator ?? author;
-  const outage = outages.findLast(
-    (other) => (other.node === node || other.node === sender) && (other.to === null || routes.length === 0),
+  const isOneCopy = view.params.order === 'one copy';
+  const role = isOneCopy ? 'the only copy' : 'the sequencer';
+  // Whatever is sent again can only be waiting for a fault that is still there.
+  const isLost = request && (isOneCopy || request.endedAt !== null);
+  const faults = run.faults.filter(({ from, to }) =>
+    isLost ? from <= (request.endedAt ?? from) && (to ?? Infinity) >= request.startedAt : to === null,
   );
-  if (outage) {
-    const subject = `${getName(outage.node)}’s server${outage.node === coordinator ? `, ${role},` : ''}`;
-    return `${subject} ${outage.to === null ? 'is' : 'was'} down.`;
+  const fault = findObstacle(faults, node, coordinator ? [coordinator] : (gap?.authors ?? []));
+  const culprit = fault?.nodes.find((id) => id !== node) ?? node;
+  if (fault?.kind === 'crash') {
+    const subject = `${getName(culprit)}’s server${culprit === coordinator ? `, ${role},` : ''}`;
+    return `${subject} ${fault.to === null ? 'is' : 'was'} down.`;
   }
-  const links = view.links.filter(({ from, to }) => [from, to].every((id) => id === node || id === sender));
-  if (links.some(({ cut }) => cut))
-    return `${getName(node)}’s server is cut off from ${coordinator ? role : `${getName(author ?? '')}’s`}.`;
+  if (fault?.to === null)
+    return `${getName(node)}’s server is cut off from ${coordinator ? role : `${getName(culprit)}’s`}.`;
+  if (fault) return `${getName(node)}’s server was cut off from ${role}, and doesn’t retry.`;
   return view.ledger.dropped > 0 ? 'Messages between the servers were lost.' : null;
 }
 
@@ -256,24 +276,17 @@ const findHolds = (run: RunSnapshot) =>
 
 /** Says why some phone lacks a message or doesn't answer, or returns null. */
 function explainStall(run: RunSnapshot, silentNode: string | undefined): string | null {
-  const { nodes, links } = run.view;
+  const gap = findLargestGap(run);
+  const standing = run.faults.filter(({ to }) => to === null);
+  const fault = findObstacle(standing, gap?.node ?? silentNode ?? '', gap?.authors ?? []);
   const holds = findHolds(run);
   const owners = [...new Set(holds.map(({ node }) => `${run.getName(node)}’s`))];
   if (owners.length > 1) return `${formatList(owners)} phones hold messages back until their causes arrive.`;
   const [hold] = holds;
-  if (hold)
+  if (hold && hold.node === gap?.node)
     return `${run.getName(hold.node)}’s phone holds “${hold.post}” back until “${hold.cause}” arrives.`;
-  const gaps = nodes.flatMap((phone) =>
-    findMissingPosts(run, phone).map(({ node }) => ({ from: node, to: phone.id })),
-  );
-  const down = nodes.find(
-    ({ id, status }) =>
-      status === 'crashed' && (id === silentNode || gaps.some(({ from, to }) => from === id || to === id)),
-  );
-  if (down) return `${run.getName(down.id)}’s phone is down.`;
-  return gaps.some(({ from, to }) => links.some((link) => link.cut && link.from === from && link.to === to))
-    ? 'Phones don’t pass messages on, so nothing gets around the cut.'
-    : null;
+  if (fault?.kind === 'crash') return `${run.getName(fault.nodes[0] ?? '')}’s phone is down.`;
+  return fault ? 'Phones don’t pass messages on, so nothing gets around the cut.' : null;
 }
 
 /** One person answers a question, and another acts on the answer unless they have seen the question. */
@@ -387,12 +400,15 @@ export const conversationSpec = defineSpec({
     if (wasWarned) return 'His phone had lost the question with its disk.';
     if ((acted > 0 || misordered) && (!isArrivalOrder || hasLostDisk(run))) return null;
     if (acted > 0)
-      return hasSeenWarning ? `“${trigger}” overtook the question.` : `He never got the question.`;
+      return hasSeenWarning ? `“${trigger}” overtook the question.` : 'The question hasn’t reached him.';
     if (misordered) return 'The phones show messages on arrival.';
     if (unanswered || run.view.nodes.some((node) => findMissingPosts(run, node).length > 0))
       return explainStall(run, unanswered ? unanswered.node : undefined);
     if (release) return `“${release.post}” waited at ${run.getName(release.node)}’s phone.`;
-    return isArrivalOrder && hasSeenAnswer ? 'The question happened to arrive first.' : null;
+    if (!hasSeenAnswer) return null;
+    return isArrivalOrder
+      ? 'The question happened to arrive first.'
+      : 'Each phone showed a message only after its causes.';
   },
   findBrokenAssumption: ({ assumption }) => assumption,
 });

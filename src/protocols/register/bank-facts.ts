@@ -1,8 +1,10 @@
 /** What the replicas of an account decided, and the sentence that explains a run from those decisions. */
 
+import { findFault, formatFault } from '#/engine/contracts/find-fault';
 import { getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects, isErased, type RunSnapshot } from '#/engine/contracts/spec';
 import type { Micros, NodeId, RequestRecord } from '#/engine/sim';
+import { capitalize } from '#/engine/text';
 import { createCell, getLatestVersion } from './cell';
 import { formatClients, isAnswered } from './spec-facts';
 import type { ReplicaRecord } from './types';
@@ -57,6 +59,17 @@ export const wasDownDuring = (
       other === node && from <= (endedAt ?? from) && startedAt <= (to ?? startedAt),
   );
 
+/** Explains a call that went unanswered because of the link between its client and its replica. */
+export function explainClientLink(run: RunSnapshot, request: RequestRecord): string | null {
+  const faults = run.faults.filter(({ nodes }) => nodes.length > 1);
+  const fault = findFault({ faults }, [request.node, getHomeReplica(run, request.node) ?? ''], request);
+  if (!fault) return null;
+  const [cause, client] = [capitalize(formatFault(run, fault)), formatClients(run, [request])];
+  return fault.kind === 'delay'
+    ? `${cause}, and ${client} got no answer in time.`
+    : `${cause}, and ${client} doesn’t retry.`;
+}
+
 function explainSecondPayout(run: RunSnapshot, { replica, at, balance }: Decision): string | null {
   if (run.view.params.policy !== 'available') return null;
   const name = run.getName(replica);
@@ -69,12 +82,24 @@ function explainSecondPayout(run: RunSnapshot, { replica, at, balance }: Decisio
     : `${name}’s copy still said $${balance}.`;
 }
 
-/** Whether withdrawals need a majority, and no other replica can reach the leader. */
-const isCutOffFromMajority = ({ view }: RunSnapshot, leader: string): boolean =>
-  view.params.policy === 'majority' &&
-  getRoleNodes(view, 'replica').every(
-    ({ id }) => id === leader || view.links.some(({ from, to, cut }) => cut && from === id && to === leader),
+/** Explains a run in which no withdrawal was answered, because the leader was down or cut off from a majority. */
+function explainLostLeader(run: RunSnapshot): string | null {
+  const { view, requests, shortfall, getName } = run;
+  const [leader, ...followers] = getRoleNodes(view, 'replica');
+  const rejected = shortfall.find(({ observation }) => observation?.value === 'the leader does not answer');
+  if (!leader || !rejected || requests.some((call) => getDebit(call) > 0 && isAnswered(call))) return null;
+  const isCut = (a: NodeId, b: NodeId) =>
+    view.links.some(({ from, to, cut }) => cut && from === a && to === b);
+  const isMajorityLeaderless = followers.every(
+    ({ id, status }) =>
+      status === 'running' && isCut(id, leader.id) && !followers.some((other) => isCut(id, other.id)),
   );
+  if (view.params.policy === 'majority' && isMajorityLeaderless)
+    return `Even a majority needs its leader: ${getName(leader.id)} is cut off, and this bank has no failover.`;
+  return shortfall.every((call) => wasDownDuring(run, leader.id, call))
+    ? `Every withdrawal goes through ${getName(leader.id)}, which was down.`
+    : null;
+}
 
 function explainFailure(run: RunSnapshot, request: RequestRecord, decision?: Decision): string | null {
   const { view, getName } = run;
@@ -82,21 +107,17 @@ function explainFailure(run: RunSnapshot, request: RequestRecord, decision?: Dec
   const [home, leader] = [getHomeReplica(run, request.node), getRoleNodes(view, 'replica')[0]?.id];
   if (request.id === null || !home || !leader) return null;
   const reason = request.observation?.value;
-  if (
-    ['unavailable', 'the leader does not answer'].includes(String(reason)) &&
-    isCutOffFromMajority(run, leader)
-  )
-    return `Even a majority needs its leader: ${getName(leader)} is cut off, and this bank has no failover.`;
   if (reason === 'unavailable') return `${getName(leader)} didn’t hear from a majority in time.`;
   if (reason === 'the leader does not answer')
-    return wasDownDuring(run, leader, request)
+    // The timeout is long, so a crash in the middle of it may come after the request was lost.
+    return wasDownDuring(run, leader, { ...request, endedAt: request.startedAt })
       ? `Every withdrawal goes through ${getName(leader)}, which was down.`
       : `Only the leader can decide, and ${getName(home)} got no reply from ${getName(leader)} in time.`;
   if (decision)
     return `${getName(decision.replica)} ${decision.isApproved ? 'approved' : 'declined'}, but no answer reached ${client} in time.`;
   return wasDownDuring(run, home, request)
     ? `${client} can only ask ${getName(home)}, which was down. CAP asks only working replicas to answer.`
-    : null;
+    : explainClientLink(run, request);
 }
 
 /** Explains a second payout, or else the first failed withdrawal, or else a declined one. */
@@ -108,12 +129,19 @@ export function explainWithdrawals(run: RunSnapshot, initial: number): string | 
   if (secondPayout) return explainSecondPayout(run, secondPayout);
   const failed = run.shortfall.find((request) => getDebit(request) > 0);
   if (failed)
-    return explainFailure(
-      run,
-      failed,
-      decisions.find(({ request }) => request === failed),
+    return (
+      explainLostLeader(run) ??
+      explainFailure(
+        run,
+        failed,
+        decisions.find(({ request }) => request === failed),
+      )
     );
   const [abandoned] = run.abandoned;
+  const [, secondApproval] = decisions.filter(({ isApproved }) => isApproved);
+  if (abandoned && secondApproval)
+    return `Two withdrawals were approved, but ${formatClients(run, [abandoned])} crashed before the cash came.`;
+  if (abandoned?.id === null) return `${formatClients(run, [abandoned])} crashed before asking.`;
   if (abandoned) return `${formatClients(run, [abandoned])} crashed, and never got an answer.`;
   const refusal = decisions.findLast(({ request, isApproved }) => !isApproved && isAnswered(request));
   if (!refusal || run.outages.some(({ isDiskLost }) => isDiskLost)) return null;

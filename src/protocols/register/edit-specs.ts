@@ -7,6 +7,7 @@ import { defineSpec, type RunSnapshot } from '#/engine/contracts/spec';
 import { capitalize, formatList } from '#/engine/text';
 import { unionItems } from './edits';
 import {
+  explainBlockedUpdate,
   explainDivergence,
   explainLostItem,
   explainLostPlan,
@@ -108,8 +109,12 @@ export const createListSpec = (initial: string) =>
     },
     describeProgress: ({ contents, missing, subject }) =>
       contents ? findFitting(missing && `${contents} Missing: ${missing}.`, contents) : `${subject} differ.`,
-    describeSuccess: ({ contents, subject }) =>
-      findFitting(`${contents} Nothing is missing.`, `${subject} agree. Nothing is missing.`),
+    describeSuccess: ({ run, contents, subject }) =>
+      findFitting(
+        run.abandoned.length > 0 && contents,
+        `${contents} Nothing is missing.`,
+        `${subject} agree. Nothing is missing.`,
+      ),
     explain({ run, lost: [item], items, added }) {
       if (item) return explainLostItem(run, item);
       if (!items) return explainDivergence(run);
@@ -252,14 +257,16 @@ export function createPlanSpec(initial: string) {
       return describeLoss(facts) ?? describeAgreement(facts);
     },
     describeSuccess: describeAgreement,
-    explain({ run, lost: [plan], plans }) {
+    explain({ run, lost: [plan], plans, lastChoice }) {
       if (plan) return explainLostPlan(run, plan);
-      if (plans === 0) return explainDivergence(run) ?? explainMissingUpdate(run);
-      if (run.shortfall.length > 0) return explainUnanswered(run);
+      if (plans === 0)
+        return explainBlockedUpdate(run, initial) ?? explainDivergence(run) ?? explainMissingUpdate(run);
+      if (run.counts.answered < run.counts.total) return explainUnanswered(run);
       if (plans > 1) return 'Each version has a count that the others lack, so the phones keep them all.';
-      return run.view.params.merge === 'siblings' && getConfirmedEdits(run).length > 1
+      if (!lastChoice?.replaced.some((old) => old !== initial)) return null;
+      return run.view.params.merge === 'siblings'
         ? 'The new version has every count of the old ones, so it dominates them.'
-        : null;
+        : 'The old plan had already arrived, so the new plan got a higher number.';
     },
     findBrokenAssumption: (facts) =>
       findLostDisk(facts) ??

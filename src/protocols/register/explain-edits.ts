@@ -1,12 +1,14 @@
 /** The sentences that say why the phones' lists or plans ended as they did. */
 
-import { getRoleNodes } from '#/engine/contracts/selectors';
+import { getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import type { RunSnapshot } from '#/engine/contracts/spec';
+import { explainClientLink, getHomeReplica, wasDownDuring } from './bank-facts';
 import { type Cell, getLatestVersion } from './cell';
 import { formatStamp } from './describe';
 import { unionItems } from './edits';
-import { explainLostDisk, formatClients, getOwnerName } from './spec-facts';
+import { explainAbandoned, explainLostDisk, formatClients, getCopies, getOwnerName } from './spec-facts';
 import { findPreviousWrite, getCellWrites } from './stored-cells';
+import type { ReplicaState } from './types';
 
 /** Says why some copies differ at the end of a run. */
 export function explainDivergence(run: RunSnapshot, getName = run.getName): string | null {
@@ -20,6 +22,22 @@ export function explainDivergence(run: RunSnapshot, getName = run.getName): stri
   return cut ? `${getName(cut.from)} can’t reach ${getName(cut.to)}.` : explainLostDisk(run);
 }
 
+/** Names a cut that keeps a running phone's own plan from another running phone. Phones don't relay plans. */
+export function explainBlockedUpdate(run: RunSnapshot, initial: string): string | null {
+  const { view, getName } = run;
+  const phones = getRoleNodes(view, 'replica').filter(({ status }) => status === 'running');
+  const getPlans = (phone: string) =>
+    getCopies(run, initial)
+      .find(({ id }) => id === phone)
+      ?.values.join();
+  const blocked = view.links.find(({ from, to, cut }) => {
+    const [sender, receiver] = [from, to].map((end) => phones.find(({ id }) => id === end));
+    if (!cut || !sender || !receiver || getPlans(from) === getPlans(to)) return false;
+    return Object.keys(getNodeState<ReplicaState>(sender)?.unacked[to] ?? {}).length > 0;
+  });
+  return blocked ? `${getName(blocked.from)} can’t reach ${getName(blocked.to)}.` : null;
+}
+
 /** Says what becomes of an update that hasn't arrived, although every phone is running and connected. */
 export const explainMissingUpdate = ({ view }: RunSnapshot): string =>
   view.params.resendUs === 0
@@ -29,12 +47,19 @@ export const explainMissingUpdate = ({ view }: RunSnapshot): string =>
 /** Explains an edit whose client got no answer. */
 export function explainUnanswered(run: RunSnapshot): string | null {
   const [request] = run.shortfall;
-  const replica = getRoleNodes(run.view, 'replica').find(({ id }) =>
-    run.view.links.some(({ from, to }) => from === request?.node && to === id),
+  if (!request) return explainAbandoned(run);
+  const replica = getHomeReplica(run, request.node);
+  // A call stays open forever, so a crash after it was lost on its link isn't the cause.
+  const wasCut = run.faults.some(
+    ({ kind, nodes, from, to }) =>
+      kind === 'cut' &&
+      nodes.includes(request.node) &&
+      from <= request.startedAt &&
+      (to ?? Infinity) > request.startedAt,
   );
-  return request && replica && run.outages.some(({ node }) => node === replica.id)
-    ? `${run.getName(replica.id)} crashed, and didn’t confirm the change to ${formatClients(run, [request])}.`
-    : null;
+  return replica && !wasCut && wasDownDuring(run, replica, request)
+    ? `${run.getName(replica)} crashed, and didn’t confirm the change to ${formatClients(run, [request])}.`
+    : explainClientLink(run, request);
 }
 
 const hasValue = ({ versions }: Cell, value: string) =>

@@ -4,9 +4,9 @@ import { getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import type { RunSnapshot } from '#/engine/contracts/spec';
 import type { Json, OperationRecord } from '#/engine/sim';
 import { formatDuration, formatList } from '#/engine/text';
-import { getHomeReplica, wasDownDuring } from './bank-facts';
+import { explainClientLink, getHomeReplica, wasDownDuring } from './bank-facts';
 import { isEqual } from './cell';
-import { explainLostDisk, formatClients } from './spec-facts';
+import { explainAbandoned, explainLostDisk, formatClients } from './spec-facts';
 import type { ReplicaState } from './types';
 
 interface Reads {
@@ -24,10 +24,7 @@ const getHomeName = (run: RunSnapshot, { node }: Pick<OperationRecord, 'node'>) 
 /** Explains the first request that got no value. */
 function explainFailure(run: RunSnapshot): string | null {
   const [request] = run.shortfall;
-  if (!request)
-    return run.abandoned.length > 0
-      ? `${formatClients(run, run.abandoned)} crashed, and got no answer.`
-      : null;
+  if (!request) return explainAbandoned(run);
   const replicas = getRoleNodes(run.view, 'replica');
   const home = replicas.find(({ id }) => id === getHomeReplica(run, request.node));
   if (request.id === null || !home) return null;
@@ -38,7 +35,11 @@ function explainFailure(run: RunSnapshot): string | null {
   if (reason === 'unavailable') return `${name} didn’t hear from enough replicas in time.`;
   if (wasDownDuring(run, home.id, request)) return `${client} can only ask ${name}, which was down.`;
   const round = getNodeState<ReplicaState>(home)?.rounds[request.id];
-  if (!round) return `No answer from ${name} reached ${client}${request.endedAt === null ? '' : ' in time'}.`;
+  if (!round)
+    return (
+      explainClientLink(run, request) ??
+      `No answer from ${name} reached ${client}${request.endedAt === null ? '' : ' in time'}.`
+    );
   const silent = replicas.filter(({ id }) => !round.responders.includes(id)).map(({ id }) => run.getName(id));
   return `${name} lacks a quorum: it has no reply from ${formatList(silent, 'or')}.`;
 }

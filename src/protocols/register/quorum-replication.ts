@@ -111,10 +111,34 @@ export function onStored(
     completeRound(ctx, state, round);
 }
 
+const RETRY_TIMER = 'retry of';
+
+export const isRetryTimer = (name: string): boolean => name.startsWith(RETRY_TIMER);
+
+const hasRetries = ({ params }: RegisterContext): boolean =>
+  params.policy === 'quorum' && params.resendUs > 0;
+
+function scheduleRetry(ctx: RegisterContext, call: string): void {
+  if (hasRetries(ctx)) ctx.after(`${RETRY_TIMER} ${call}`, ctx.params.resendUs, call);
+}
+
+/** Repeats the current phase's message to the peers that haven't replied. */
+export function retryRound(ctx: RegisterContext, state: ReplicaState, call: string): void {
+  const round = state.rounds[call];
+  if (!round) return;
+  const { key } = round.request;
+  for (const peer of getPeers(ctx).filter((id) => !round.responders.includes(id))) {
+    if (round.phase === 'querying') ctx.send(peer, 'query', { call, key });
+    else ctx.send(peer, 'store', { call, key, cell: round.latest });
+  }
+  scheduleRetry(ctx, call);
+}
+
 function completeRound(ctx: RegisterContext, state: ReplicaState, round: QuorumRound): void {
   const { call } = round.request;
   delete state.rounds[call];
   cancelPeerTimeout(ctx, call);
+  if (hasRetries(ctx)) ctx.cancel(`${RETRY_TIMER} ${call}`);
   sendReply(ctx, round.from, call, round.answer);
 }
 
@@ -157,8 +181,8 @@ export function serveViaQuorum(
     persistChange(ctx, { key, cell: latest, call, answer: result });
     for (const peer of getPeers(ctx)) ctx.send(peer, 'store', { call, key, cell: latest });
   } else if (!isLocalOnly) for (const peer of getPeers(ctx)) ctx.send(peer, 'query', { call, key });
-  if (!isLocalOnly) return startPeerTimeout(ctx, call);
-  if (!isRead || !ctx.params.writeBack) return completeRound(ctx, state, round);
+  if (isLocalOnly && !(isRead && ctx.params.writeBack)) return completeRound(ctx, state, round);
   startPeerTimeout(ctx, call);
-  startStorePhase(ctx, state, round);
+  scheduleRetry(ctx, call);
+  if (isLocalOnly) startStorePhase(ctx, state, round);
 }

@@ -13,10 +13,12 @@ import {
 import { describe } from './describe';
 import {
   abortRound,
+  isRetryTimer,
   onQuery,
   onStore,
   onStored,
   onValue,
+  retryRound,
   serveViaMajority,
   serveViaQuorum,
 } from './quorum-replication';
@@ -156,6 +158,7 @@ export const createReplica = (spec: RegisterSpec): RegisterRole<ReplicaState> =>
       refreshLeadership(ctx, state);
       if (isResendTimer(timer.name)) return resendUpdates(ctx, state);
       const call = timer.data as string;
+      if (isRetryTimer(timer.name)) return retryRound(ctx, state, call);
       if (Object.hasOwn(state.forwarded, call)) onLeaderTimeout(ctx, state, call);
       else abortRound(ctx, state, call);
     },

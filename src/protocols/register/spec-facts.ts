@@ -26,6 +26,9 @@ export const isAnswered = ({ outcome }: Pick<RequestRecord, 'outcome'>): boolean
 export const formatClients = (run: RunSnapshot, requests: readonly Pick<RequestRecord, 'node'>[]): string =>
   formatList([...new Set(requests.map(({ node }) => capitalize(run.getName(node))))]);
 
+export const explainAbandoned = (run: RunSnapshot): string | null =>
+  run.abandoned.length > 0 ? `${formatClients(run, run.abandoned)} crashed, and got no answer.` : null;
+
 function describeFailure({ id, observation }: RequestRecord): string {
   if (id === null) return 'never sent a request';
   if (observation?.as === 'error') return 'got an error';

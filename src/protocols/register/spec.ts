@@ -177,6 +177,9 @@ export const createPayoutSpec = (initial: number) =>
               failedCount === 1 &&
               bookedUnpaid.every((call) => run.shortfall.includes(call)) &&
               `${clause}, but the $${sumDebits(bookedUnpaid)} was deducted.`,
+            bookedUnpaid.length > 0 &&
+              bookedUnpaid.every((call) => run.abandoned.includes(call)) &&
+              `$${sumDebits(bookedUnpaid)} was deducted for ${formatClients(run, bookedUnpaid)}, but not paid. ${failures}`,
             timedOut.length === failedCount && `${paidText} ${clause}: outcome unknown.`,
             `${paidText} ${failures}`,
             failures,
@@ -332,7 +335,9 @@ export const createReadSpec = (initial: Json) =>
     },
     describeSuccess({ run, answeredReads }) {
       const read = answeredReads.at(-1);
-      return read ? `${describeRead(run, read)}. A single copy could say that too.` : null;
+      return read
+        ? `${describeRead(run, read)}. A single copy could say that too.`
+        : 'No read has returned a value.';
     },
     explain: (facts) => explainReads(facts, initial),
     findBrokenAssumption: findLostDisk,
@@ -408,8 +413,13 @@ export const createPriceSpec = (initial: Json) =>
       if (writes.length === 0) return `A pizza costs ${formatValue(initial)} everywhere.`;
       return isSaved ? `${writer} waited for ${writeMs} ms. The new price is saved.` : null;
     },
-    describeSuccess({ run, reads, early, price, readMs, waitText, isSaved }) {
-      if (reads === 0 || !isSaved || run.abandoned.length > 0) return null;
+    describeSuccess({ run, reads, answeredReads, writer, early, price, readMs, waitText, isSaved }) {
+      if (reads === 0 || !writer) return null;
+      if (!isSaved || run.abandoned.length > 0) {
+        const prices = [...new Set(answeredReads.map((read) => formatValue(getResult(read))))].join(' and ');
+        const write = isSaved ? waitText : `${writer} never heard “saved”.`;
+        return findFitting(`${formatClients(run, answeredReads)} saw ${prices}. ${write}`);
+      }
       return early > 0
         ? `${formatCount(early, 'read')} saw the old price, but began before “saved”.`
         : findFitting(`All customers saw ${price} within ${readMs} ms. ${waitText}`);

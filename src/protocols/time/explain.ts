@@ -1,5 +1,6 @@
 /** Says why the store kept the write that it did, from the timestamps and the clocks that gave them. */
 
+import { findFault, formatFault } from '#/engine/contracts/find-fault';
 import { getNodeState, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects, type RunSnapshot } from '#/engine/contracts/spec';
 import type { Effect, RequestRecord } from '#/engine/sim';
@@ -44,20 +45,39 @@ export function explainOrder(
   if (skewUs === 0) return 'The two clocks agreed.';
   if (skewUs < 0) return 'The newer write got its timestamp from the clock that was ahead.';
   if (commitWaitUs >= skewUs) return `${clocks}, and the wait of ${wait} covered that.`;
+  if (commitWaitUs === 0 && newer.value.wall === older.value.wall)
+    return 'The timestamps were equal. It was luck that the newer write won the tie.';
   return commitWaitUs > 0
-    ? `${clocks}, more than the wait. It was luck that messages were slow.`
+    ? `${clocks}, more than the wait, so the right order was luck.`
     : `${clocks}, but the writes were ${gap} apart.`;
 }
 
 /** Explains why a client has heard no “done”. */
-export function explainSilence(run: RunSnapshot, { id }: RequestRecord, wasSaved: boolean): string | null {
+export function explainSilence(run: RunSnapshot, request: RequestRecord, wasSaved: boolean): string | null {
+  const { id, node: client } = request;
   if (id === null) return null;
-  if (wasSaved) return 'No “done” came back in time.';
+  const stamp = getEffects<Stamp>(run, 'stamp').find(({ value }) => value.call === id);
+  const servers = stamp
+    ? [stamp.node]
+    : run.view.links.flatMap(({ from, to }) => (from === client ? to : []));
+  // The earliest fault lost the message, even if a more severe one followed.
+  const faults = servers.flatMap(
+    (server) =>
+      run.faults.find(
+        (fault) =>
+          fault.kind !== 'delay' &&
+          fault.nodes.includes(server) &&
+          findFault({ faults: [fault] }, [client, server], request),
+      ) ?? [],
+  );
+  // With faults on the way to several servers, the history doesn't say which server was asked.
+  const cause = faults[0] && faults.length === 1 ? formatFault(run, faults[0]) : null;
+  if (wasSaved) return cause ? `The “done” didn’t arrive: ${cause}.` : 'No “done” came back in time.';
   const asking = getRoleNodes(run.view, 'replica').find(
     (node) => getNodeState<ReplicaState>(node)?.awaitingTimestamp?.[id],
   );
   if (asking) return `${run.getName(asking.id)} can’t save without a timestamp, and it got none.`;
-  const stamp = getEffects<Stamp>(run, 'stamp').find(({ value }) => value.call === id);
+  if (!stamp && cause) return `The write is sent only once, and ${cause}.`;
   if (!stamp)
     return run.view.params.timestamps === 'oracle' ? null : 'The write never reached a running server.';
   const hasCrashed = run.outages.some(({ node, from }) => node === stamp.node && from >= stamp.at);

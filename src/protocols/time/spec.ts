@@ -1,5 +1,6 @@
 /** The specs of the last-writer-wins store and of clock synchronization. */
 
+import { findFault, formatFault } from '#/engine/contracts/find-fault';
 import { getNodeDisk, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, hasLostDisk, type RunSnapshot } from '#/engine/contracts/spec';
 import type { Json, OperationRecord } from '#/engine/sim';
@@ -70,7 +71,9 @@ function measureStore(run: RunSnapshot) {
     /** The latency of the slowest acknowledged write. */
     writeMs: Math.max(
       0,
-      ...acknowledged.map(({ op }) => Math.round(((op.completedAt ?? 0) - op.invokedAt) / 1000)),
+      ...run.requests
+        .filter(({ f, outcome }) => f === 'write' && outcome === 'ok')
+        .map(({ startedAt, endedAt }) => Math.round((Number(endedAt) - startedAt) / 1000)),
     ),
     gapMs: newest && previous ? (newest.op.invokedAt - previous.op.invokedAt) / 1000 : 0,
     newest,
@@ -133,6 +136,10 @@ function explainStore(facts: StoreFacts): string | null {
   if (discard) return explainOrder(run, discard.kept.op.id, discard.lost.op.id, true);
   if (erased || (disagreement && facts.hasLostDisk)) return 'A server lost its disk.';
   if (unanswered) return explainSilence(run, unanswered, unanswered.wasSaved);
+  const replicas = getRoleNodes(run.view, 'replica').map(({ id }) => id);
+  const fault = findFault(run, replicas, { startedAt: run.view.at, endedAt: null });
+  if (disagreement && params.gossipUs > 0 && fault)
+    return `The servers haven’t synced, because ${formatFault(run, fault)}.`;
   if (disagreement && params.gossipUs > 0)
     return 'The servers resend their values, but an update hasn’t got through.';
   if (disagreement && facts.isSettled) return UPDATE_MISSED;
@@ -195,6 +202,7 @@ const createStoreSpec = (wording: StoreWording) =>
       },
       'replicas agree': {
         harm: 'lost',
+        isExercised: ({ run, newestStored }) => run.counts.answered > 0 || newestStored !== undefined,
         findViolation: ({ disagreement, newestStored }, isPermanent) =>
           disagreement && newestStored
             ? {

@@ -48,6 +48,8 @@ export default defineScenario({
     createPost('ann-asks', 1500 * ms, 'Ann', 'Still used?'),
   ],
   stop: { atUs: 18 * second },
+  // Enough for a resend, and then the question and its answer on a much slower link.
+  gracePeriodUs: 45 * second,
   faultDefaults: { atUs: 3 * second, downtimeUs: 3 * second, delayUs: 4 * second },
   opening: { atUs: 480 * ms },
   primaryKnobs: ['ann-to-cem', 'reply', 'hold'],

@@ -18,6 +18,9 @@ import {
 
 const WRITE_AT_US = 10_000;
 
+/** Longer than the slowest round trip that the slider allows, so that only a fault makes a replica resend. */
+const RESEND_US = 1100 * ms;
+
 const clientLink = constantLatency(10 * ms);
 
 /** Reads the price shortly after the write completes. */
@@ -57,10 +60,11 @@ export default defineScenario({
     link('dublin', 'singapore', constantLatency(90 * ms)),
     link('york', 'singapore', constantLatency(110 * ms)),
   ],
-  params: { peerTimeoutUs: 0, timeoutUs: 0, resendUs: 0 },
+  params: { peerTimeoutUs: 0, timeoutUs: 0, resendUs: RESEND_US },
   workload: [{ id: 'leo-saves', at: WRITE_AT_US, node: 'leo', op: { f: 'write', value: '$12' } }],
   script: [readAfterWrite('bob'), readAfterWrite('ann')],
   stop: { atUs: 4 * second },
+  gracePeriodUs: 4 * second,
   knobs: [
     slider('write-quorum', 'Write quorum (W)', param('writeQuorum'), range(1, 3, 1), {
       help: 'How many replicas must have the new price before Leo hears “saved”.',
