@@ -51,7 +51,7 @@ it('counts the users of an entry node that is down', async () => {
 it('tells a stuck order from a broken backup, and suggests no restart that wouldn’t help', async () => {
   const { said } = await play('hybrid-clocks', crash('payment'), { timestamps: 'hybrid' });
   expect(said).toMatchInlineSnapshot(
-    `"violated: The backup is consistent, but the order is stuck forever. These servers never send a lost message again."`,
+    `"violated: The backup is consistent, but the order is stuck forever. Payment is down, and a lost message is never sent again."`,
   );
 });
 
@@ -59,7 +59,7 @@ it('says why a majority without its leader can’t pay', async () => {
   const { said } = await play(
     'cap',
     { verb: 'cut', links: getLinks('A', 'B', 'C') },
-    { policy: 'majority' },
+    { policy: 'majority', cut: 0 },
     0,
   );
   expect(said).toMatchInlineSnapshot(

@@ -37,7 +37,7 @@ it.each([
   ['Payment’s clock was 30 ms slow, but the lines were 40 ms apart.', { 'payment-clock': -30 }, []],
   ['All clocks agreed.', { 'payment-clock': 0 }, []],
   ['Each server counted on from the number that it received.', { sort: 'number' }, []],
-  ['These servers never send a lost message again.', {}, [cut('shop', 'payment')]],
+  ['The link Shop–Payment is cut, and a lost message is never sent again.', {}, [cut('shop', 'payment')]],
 ] as const)('explains: %s', async (why, knobs, faults) => {
   expect((await runWithFaults(pizzaLogs, knobs, faults)).why).toBe(why);
 });

@@ -53,11 +53,11 @@ it.each([
 
 it.each([
   ['“Yes.” overtook the question.', {}, []],
-  ['He never got the question.', {}, [cut('Ann', 'Cem')]],
+  ['The question hasn’t reached him.', {}, [cut('Ann', 'Cem')]],
   ['The phones show messages on arrival.', { 'ann-to-cem': 4 }, []],
   ['The question happened to arrive first.', { 'ann-to-cem': 1 }, []],
   ['“Yes.” waited at Cem’s phone.', { hold: 'causal' }, []],
-  [null, { hold: 'causal', 'ann-to-cem': 1 }, []],
+  ['Each phone showed a message only after its causes.', { hold: 'causal', 'ann-to-cem': 1 }, []],
   [
     'Cem’s phone holds “Yes.” back until “Still used?” arrives.',
     { hold: 'causal' },

@@ -56,8 +56,8 @@ describe('account', async () => {
     ['Replica A checked the balance with a majority.', majority, []],
     ['A didn’t hear from a majority in time.', { ...majority, cut: 2 }, fault('C', 'crash', 0)],
     ['A approved, but no answer reached Alice in time.', {}, cut('alice', 'A', 45)],
-    ['Bob crashed, and never got an answer.', {}, fault('bob', 'crash', 0)],
-    [null, {}, cut('bob', 'B', 0)],
+    ['Bob crashed before asking.', {}, fault('bob', 'crash', 0)],
+    ['The link B–Bob is cut, and Bob doesn’t retry.', {}, cut('bob', 'B', 0)],
   ])('explains: %s', (why, knobs, commands) => expect(judge(knobs, commands).why).toBe(why));
 
   it('says only what happened if B crashes during the partition', () => {

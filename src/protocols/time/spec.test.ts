@@ -39,12 +39,12 @@ it.each([
   ['The two clocks agreed.', replicatedLamp, { 'a-clock': -100 }, []],
   ['Both timestamps came from one clock: A’s.', replicatedLamp, { 'both-replicas': false }, []],
   [
-    'The servers resend their values, but an update hasn’t got through.',
+    'The servers haven’t synced, because the link A–B is cut.',
     replicatedLamp,
     { 'b-clock': 0 },
     [cut('A', 'B')],
   ],
-  ['The write never reached a running server.', replicatedLamp, {}, [cut('ann', 'B')]],
+  ['The write is sent only once, and the link Ann–B is cut.', replicatedLamp, {}, [cut('ann', 'B')]],
   [
     'B hadn’t heard of the first timestamp, so it used its own clock.',
     cancelledOrder,
@@ -53,7 +53,7 @@ it.each([
   ],
   ['The clocks were 14 ms apart, and the wait was only 4 ms.', cancelledOrder, { wait: 4 }, []],
   [
-    'The clocks were 14 ms apart, more than the wait. It was luck that messages were slow.',
+    'The clocks were 14 ms apart, more than the wait, so the right order was luck.',
     cancelledOrder,
     { wait: 8 },
     [],
