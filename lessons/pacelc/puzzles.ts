@@ -1,5 +1,8 @@
 import { definePuzzles, invoke, ms, not, run, say } from '#/course/author';
-import scenario, { withQuorums } from './scenario';
+import lessonScenario, { withQuorums } from './scenario';
+
+/** Without resends, whose timers would only add moves. */
+const scenario = { ...lessonScenario, params: { ...lessonScenario.params, resendUs: 0 } };
 
 const write = { id: 'leo-saves', at: 0, node: 'leo', op: { f: 'write', value: '$12' } };
 const annReads = { id: 'ann-reads', label: 'Let Ann read', commands: [invoke('ann', 'read')] };

@@ -64,7 +64,6 @@ export default defineScenario({
   workload: [{ id: 'leo-saves', at: WRITE_AT_US, node: 'leo', op: { f: 'write', value: '$12' } }],
   script: [readAfterWrite('bob'), readAfterWrite('ann')],
   stop: { atUs: 4 * second },
-  gracePeriodUs: 4 * second,
   knobs: [
     slider('write-quorum', 'Write quorum (W)', param('writeQuorum'), range(1, 3, 1), {
       help: 'How many replicas must have the new price before Leo hears “saved”.',
