@@ -19,6 +19,8 @@ const oracle: SceneOracle = (run) => {
   ).size;
   const isMasked = Boolean(hasFourthServer) && result.status === 'ok';
   const reasons: Reasons = {
+    'A gave them different orders, and each obeyed the one that it got.':
+      hasEffect('lies to', 'A') && !hasFourthServer && getDecision('B') !== getDecision('C'),
     'A was down, and silence counts as “don’t pay”.': hasCrashed('A'),
     '* didn’t hear from * in time.': (name) => Boolean(signed) && getDecision(name) !== undefined,
     '* didn’t hear from * in time, and silence counts as “don’t pay”.': (name) => getDecision(name) === false,

@@ -1,4 +1,5 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
+import { isTrueFault } from '#/course/results/common-reasons.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 type Order = { id: number; number: number };
@@ -16,12 +17,15 @@ const oracle: SceneOracle = (run) => {
     lost === 0 && getEffects<{ node: string }>('primary').some(({ value }) => value.node === name);
   const isUnreachable = ({ id }: { id: string }) => isStopped(id) || isCut(id) || isLossy(id);
   const reasons: Reasons = {
+    'The shop keeps trying, but *.': (fault) => isTrueFault(run, fault),
+    'Now * is down. The shop fails over only when an order gets no answer.': (name) =>
+      isDown(name) && name === (getEffects<{ node: string }>('primary').at(-1)?.value.node ?? 'A'),
     'The primary said “saved” without waiting for a replica.': replicasToWaitFor === 0,
     'The primary had waited for a replica, but not for *.': (name) =>
       replicasToWaitFor !== 0 && hasEffect('promotion', name),
     'A database lost its disk, and its copy with it.': databases.some(({ id }) => hasLostDisk(id)),
-    'Every database that has them is down.': databases.some(({ id }) => isDown(id)),
-    'The shop crashed.': hasCrashed('shop'),
+    'Every database with a copy is down.': databases.some(({ id }) => isDown(id)),
+    'The shop crashed(|, and forgot which orders were waiting).': hasCrashed('shop'),
     'A failover needs an answer from both replicas.': params.needsAllReplicas === true,
     'The shop can’t reach a running database.': databases.every(isUnreachable),
     '(A|B|C) waits for * replica(|s), and can reach too few.': (count) =>
@@ -43,6 +47,8 @@ const oracle: SceneOracle = (run) => {
         `${id}’s log is drawn as ${drawn}`
       );
     }),
+    marks.some((mark) => 'glyph' in mark && mark.glyph === 'crown' && mark.node && isDown(mark.node)) &&
+      'a crashed database has the crown',
     confirmed !== receiptCount && `the tile “${summary}” miscounts the receipts`,
     Number(lost) > 0 &&
       result.status !== 'violated' &&

@@ -1,4 +1,6 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
+import { isTrueFault } from '#/course/results/common-reasons.fixture';
+import { splitList } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
@@ -33,7 +35,10 @@ const oracle: SceneOracle = (run) => {
       getCommits(name).length > 0 && lacksAnswer(client),
     '* crashed. The database rolled that transaction back, and freed its lock.': isRolledBack,
     '* crashed, and that transaction didn’t commit.': isRolledBack,
-    '* gave up, because the database’s answer didn’t come in time.': hasTimedOut,
+    '* gave up, because the database’s answer didn’t come in time.': (names) =>
+      splitList(names).every(hasTimedOut),
+    '* gave up, because *.': (names, fault) => splitList(names).every(hasTimedOut) && isTrueFault(run, fault),
+    '* crashed before starting a transaction.': isRolledBack,
     'The data changed after *’s snapshot, so the database aborted that try.': (name) =>
       getEffects<{ client: string; result: unknown }>('statement').some(
         ({ value }) => value.client === getId(name) && value.result === '40001',

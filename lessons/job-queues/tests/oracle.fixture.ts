@@ -32,7 +32,10 @@ const oracle: SceneOracle = (run) => {
     'The worker looked for the order before it was committed.': ['A', 'B'].some((worker) =>
       hasEnded(worker, 'no order'),
     ),
-    'The visibility timeout ran out, but only one delivery led to a book.': hasExpired && books === 1,
+    'Workers started the job * times, but only one of those reached the printer.': (count) =>
+      getEffects('started').length === Number(count) && books === 1,
+    'That was luck: the timeout ran out, but no other worker got the job.':
+      hasExpired && getEffects('started').length === 1,
     'No worker is running.': workers.length === 0,
     'The * is down.': isDown,
     'No running worker can reach the *.': (name) => workers.every((id) => isCut(id, name)),

@@ -11,12 +11,14 @@ const oracle: SceneOracle = (run) => {
   const consumers = ['A', 'B'].filter((id) => !isDown(id));
   const hasRepeat = new Set(payments.map(({ offset }) => offset)).size < payments.length;
   const reasons: Reasons = {
+    'No consumer left a batch half paid, so nothing was repeated or skipped.':
+      !hasRepeat && payments.length + getWrites('dead letters').length >= getWrites('log').length,
     'A disk was wiped. The log and the payments need disks that survive.': hasLostDisk(),
     'The same payment reached the database twice.': hasRepeat,
     '(A|B) got no confirmation in time, and sent the same payment again.': hasRepeat,
     'The stored offset moved after it was read, and the database doesn’t check that.':
       hasRepeat && params.commit === 'transaction',
-    '* crashed before it committed its offset, and (A|B) read the same refunds.': (name) =>
+    '* crashed before it committed its offset, and (A|B|later) read the same refunds.': (name) =>
       hasRepeat && hasCrashed(name),
     'The poll timeout ran out before the commit, so the batch was handed out again.':
       hasRepeat && getEffects('assignment').length > 1,

@@ -22,13 +22,16 @@ const oracle: SceneOracle = (run) => {
   const verdicts = getTexts('monitor').filter((text) => /^(dead|alive|silent|–)$/.test(text));
   const missed = params.limit === 1 ? 'an answer' : `${params.limit} answers in a row`;
   const causes: Reasons = {
-    '* was paused': (name) => hasCommand('pause', name),
-    '* was cut off': (name) => hasCommand('cut', name),
-    '*’s (answers came too late|link lost messages)': (name) => hasCommand('rule', name),
+    '* (was|were) paused': (names) => splitList(names).every((name) => hasCommand('pause', name)),
+    '* (was|were) cut off': (names) => splitList(names).every((name) => hasCommand('cut', name)),
+    '* had only just restarted': (names) => splitList(names).every(hasCrashed),
+    '* answered too late': (names) => splitList(names).every((name) => hasCommand('rule', name)),
+    '* lost messages': (names) =>
+      splitList(names).every((name) => hasCommand('rule', name) || run.isLossy(name)),
   };
   const reasons: Reasons = {
     '*, which looks like a crash.': (list) =>
-      falseAlarms.length > 0 && splitList(list).every((cause) => !checkReason(cause, [causes])),
+      falseAlarms.length > 0 && list.split(/(?<=[a-z]) and /).every((cause) => !checkReason(cause, [causes])),
     'The monitor missed *, and can’t see why.': (limit) => limit === missed && falseAlarms.length > 0,
     'A monitor notices nothing while it isn’t asking.':
       hasCrashed('monitor') || hasCommand('pause', 'monitor') || hasCommand('slow', 'monitor'),

@@ -1,5 +1,6 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
 import { getBallotReasons } from '#/course/results/common-reasons.fixture';
+import { splitList } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
@@ -23,6 +24,9 @@ const oracle: SceneOracle = (run) => {
   const shownChoice = marks.find(({ alt }) => alt?.startsWith('chosen so far'))?.alt ?? '';
   const acceptors = ['S1', 'S2', 'S3'];
   const reasons: Reasons = {
+    'A majority accepted “*”, so it is chosen, even though the proposers crashed.': (name) =>
+      chosen.has(name) && ['ann', 'bob'].every(run.hasCrashed),
+    '* crashed before learning the result.': (names) => splitList(names).every(run.hasCrashed),
     'Without the prepare phase, a proposer never asks what is already accepted.':
       params.mutant === 'skips-prepare',
     'An acceptor lost its disk, which Paxos doesn’t allow for.': acceptors.some(hasLostDisk),

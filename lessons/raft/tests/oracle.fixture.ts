@@ -1,4 +1,5 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
+import { isTrueFault } from '#/course/results/common-reasons.fixture';
 import { splitList } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
@@ -41,6 +42,20 @@ const oracle: SceneOracle = (run) => {
       ({ value }) => value.currentTerm === term && value.votedFor === name,
     );
   const reasons: Reasons = {
+    '* timed out, and a leader steps down for any higher term.': (names) =>
+      wins.length > crowned.length &&
+      splitList(names).every((name) =>
+        getEffects<{ currentTerm: number; votedFor: string }>('term and vote', name).some(
+          ({ value }) => value.votedFor === name && wins.every((win) => getTerm(win) !== value.currentTerm),
+        ),
+      ),
+    'A majority voted for *, and each server has one vote per term.': (name) =>
+      running.some(({ node }) => node === name),
+    'It hasn’t heard of a higher term, so it still thinks that it leads.': crowned.length > 0,
+    'No server can reach a majority, so none can win.':
+      2 * view.nodes.filter(({ id }) => isStopped(id) || isCut(id) || isLossy(id)).length > view.nodes.length,
+    'No candidate got its votes in time: *.': (fault) => running.length === 0 && isTrueFault(run, fault),
+    'The run ended before the next election was won.': running.length === 0,
     '* split the vote in term *.': (names, term) =>
       splitList(names).every((name) => wasCandidate(name, Number(term))) &&
       wins.every((win) => getTerm(win) !== Number(term)),

@@ -17,6 +17,13 @@ const oracle: SceneOracle = (run) => {
   const booked = ['flight', 'hotel'].filter((node) => read(node) === 'done');
   const has = booked.length === 2 ? 'both' : (booked[0] ?? 'nothing');
   const reasons: Reasons = {
+    '“book” arrived after “cancel”. By luck, a repeated “cancel” came even later.':
+      answer === 'cancelled' &&
+      booked.length === 0 &&
+      history.some(
+        (item) => item.type === 'persisted' && item.node !== 'site' && item.event > Number(completion?.event),
+      ),
+    'The site is down.': isDown('site'),
     'A disk was wiped. A saga needs its log and its bookings to survive a crash.': hasLostDisk(),
     'The * kept no record of “cancel”, and “book” arrived after it.': (name) => booked.includes(getId(name)),
     'This site doesn’t compensate, so nothing undoes a step.': !params.compensates,

@@ -1,16 +1,23 @@
-import type { Reasons } from '#/course/results/check-reason.fixture';
+import { checkReason, type Reasons } from '#/course/results/check-reason.fixture';
+import { isTrueFault } from '#/course/results/common-reasons.fixture';
 import { splitList } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
   const { history, view, params, summary, result, isIncomplete } = run;
-  const { getTexts, getId, getEffects, isCut, hasCrashed, hasLostDisk, lacksAnswer } = run;
+  const { getTexts, getId, getEffects, hasCrashed, hasLostDisk, lacksAnswer } = run;
   const told = history.flatMap((item) =>
     item.type === 'completed' && item.outcome === 'ok' ? [item.node as string] : [],
   );
   const hasLed = (server: string) =>
     history.some((item) => item.type === 'persisted' && item.node === server && item.key === 'leads');
   const [, booked] = /^(\w+) booked/.exec(summary) ?? [];
+  const causes: Reasons = {
+    '* reached no majority': (server) => params.needsMajority === true && hasLed(server),
+    '*’s answer didn’t come in time': hasLed,
+    '(A|B|C) got no leader’s answer in time': isIncomplete,
+  };
+  const isCause = (clause: string) => !checkReason(clause, [causes]) || isTrueFault(run, clause);
   const reasons: Reasons = {
     '* each acted as leader, with a copy that said “free”.': (servers) => splitList(servers).every(hasLed),
     'A server lost its disk, and its copy of the table with it.': hasLostDisk(),
@@ -19,9 +26,11 @@ const oracle: SceneOracle = (run) => {
     '* can only ask *, which was down.': (guest, server) => lacksAnswer(guest) && hasCrashed(server),
     '(A|B|C) couldn’t get *’s booking stored by a majority.': (guest) =>
       params.needsMajority === true && lacksAnswer(guest),
-    '* is cut off from *.': isCut,
-    'No answer from (A|B|C) reached * in time.': (guest) => !told.includes(getId(guest)),
+    '* can only ask (A|B|C), and *.': (guest, fault) => lacksAnswer(guest) && isTrueFault(run, fault),
+    '* crashed before getting an answer.': (guests) => splitList(guests).every(hasCrashed),
     '(A|B|C) wasn’t the leader, and no leader’s answer came through in time.': isIncomplete,
+    '*, and *.': (...clauses) => told.length === 0 && clauses.every(isCause),
+    '(A|B|C)’s answer didn’t come in time.': isIncomplete,
   };
   return [
     reasons,

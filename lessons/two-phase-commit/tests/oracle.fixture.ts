@@ -1,8 +1,10 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
+import { isTrueFault } from '#/course/results/common-reasons.fixture';
 import { splitList } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
-const oracle: SceneOracle = ({ history, summary, marks, getTexts, hasEffect }) => {
+const oracle: SceneOracle = (run) => {
+  const { history, summary, marks, getTexts, hasEffect, lacksAnswer } = run;
   const getWrites = (node: string, key: string) =>
     history.flatMap((item) =>
       item.type === 'persisted' && item.node === node && item.key === key ? item : [],
@@ -28,15 +30,18 @@ const oracle: SceneOracle = ({ history, summary, marks, getTexts, hasEffect }) =
     ['airline', 'Airline', 'seat'],
   ] as const;
   const reasons: Reasons = {
+    'Ben asks only once, and *.': (fault) => lacksAnswer('ben') && isTrueFault(run, fault),
+    'Only the coordinator can answer Nora, and *.': (fault) => lacksAnswer('site') && isTrueFault(run, fault),
+    'Both voted yes, and kept their locks until “commit” arrived.': bookedCount === 2,
     '* gave up before “commit” arrived.': (names) =>
       isCommitLogged &&
       parts.every(([node, name]) => splitList(names).includes(name) === (read(node, 'status') === 'gave up')),
     'After a yes vote, only the decision may release the lock.': statuses.includes('prepared'),
-    'Giving up was right by luck: Site hadn’t logged “commit”.':
+    'Site never got two yes votes, so giving up was right by luck.':
       statuses.includes('gave up') && !isCommitLogged,
     'The restarted site found no decision in its log, so it aborted.': hasRestarted && !isCommitLogged,
-    'Site hadn’t decided yet, so it could abort after its timeout.': !isCommitLogged,
-    'The restarted site found “commit” in its log.': hasRestarted && isCommitLogged,
+    'Site’s timeout ran out before it had both votes, so it aborted.': !isCommitLogged,
+    'The lock stayed until the restarted site’s “commit” arrived.': hasRestarted && isCommitLogged,
     'A yes vote keeps its lock until the decision arrives.':
       hasEffect('status') && !statuses.includes('gave up'),
   };

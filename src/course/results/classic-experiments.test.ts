@@ -197,3 +197,40 @@ describe('timeouts', () => {
     );
   });
 });
+
+describe('failover', () => {
+  const { play } = createExperiment('failover');
+
+  it('says that the running primary waits, and not the replica that crashed', async () => {
+    expect(await play({ wait: 2 }, crashAt(400, 'B'))).toContain('C waits for 2 replicas');
+  });
+
+  it('says why nothing replaces a primary that crashes after the last order', async () => {
+    expect(await play({ wait: 1 }, [...restartAt(2000, 'A'), ...crashAt(3900, 'B')])).toContain(
+      'Now B is down. The shop fails over only when',
+    );
+  });
+
+  it('fails over again if the new primary crashes while orders wait', async () => {
+    expect(await play({ wait: 1 }, [...restartAt(1400, 'A'), ...crashAt(1500, 'B')])).toMatch(
+      /^ok: [AC] took over/,
+    );
+  });
+});
+
+describe('sagas', () => {
+  const { delay, play } = createExperiment('sagas');
+
+  it('is degraded by a timeout, even if the late answer is a rejection', async () => {
+    expect(await play({ late: 0 }, delay(1000, 'site', 'hotel'))).toMatch(/^degraded: The site gave up/);
+  });
+});
+
+describe('byzantine with a slow link', () => {
+  const { delay, play } = createExperiment('byzantine');
+
+  it('blames silence only if the missing message could have changed a decision', async () => {
+    expect(await play({}, delay(150, 'B', 'C'))).toContain('A gave them different orders');
+    expect(await play({ 'fourth-server': true }, delay(150, 'B', 'C'))).toContain('C didn’t hear from B');
+  });
+});

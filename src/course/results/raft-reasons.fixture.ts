@@ -1,6 +1,7 @@
 /** The reasons that Raft gives for the outcome of the write of “pizza”, in a cluster of any size. */
 
 import type { Reasons } from './check-reason.fixture';
+import { isTrueFault } from './common-reasons.fixture';
 import type { ShownRun } from './scene-oracle.fixture';
 
 type Entry = { readonly f: string };
@@ -39,6 +40,10 @@ export function getWriteReasons(run: ShownRun): Reasons {
         isImpaired(id) ||
         !isMajority(countFollowers(id)),
     ),
+    'No leader’s answer reached * in time.': run.lacksAnswer,
+    'No leader’s answer reached * in time: *.': (name, fault) =>
+      run.lacksAnswer(name) && isTrueFault(run, fault),
+    'No leader stored “pizza”: *.': (fault) => holders.length === 0 && isTrueFault(run, fault),
     'No leader stored “pizza”.': holders.length === 0,
     '“pizza” was stored, but never committed.': holders.length > 0 && !isPizzaCommitted,
     '“pizza” was never committed, so a new leader could replace it.': holders.length > 0 && !isPizzaCommitted,

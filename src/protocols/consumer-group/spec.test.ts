@@ -53,7 +53,7 @@ await testSpecCases(refunds, [
     'reports paid refunds whose offset is not committed',
     withoutCrash('conditional'),
     [[1700, 'crash', 'broker']],
-    'degraded: The committed offset is still 10 refunds behind the end of the log.',
+    'degraded: The committed offset is still 10 refunds behind.',
   ],
   ['rejects a paused consumer by the offset', withoutCrash('conditional'), longPause, ALL_PAID],
   [

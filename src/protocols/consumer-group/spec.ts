@@ -63,13 +63,22 @@ function explainRepeat(run: RunSnapshot, [first, second]: readonly Effect<Paymen
   if (run.view.params.commit === 'transaction')
     return 'The stored offset moved after it was read, and the database doesn’t check that.';
   if (run.outages.some(({ node, from }) => node === a && from <= second.at && from >= first.at))
-    return `${a} crashed before it committed its offset, and ${b} read the same refunds.`;
+    return `${a} crashed before it committed its offset, and ${a === b ? 'later' : b} read the same refunds.`;
   const hasTimedOut = getEffects<Assignment>(run, 'assignment').some(
     ({ at, value }) => !value.consumer && at < second.at,
   );
   return hasTimedOut
     ? 'The poll timeout ran out before the commit, so the batch was handed out again.'
     : null;
+}
+
+/** Returns the reason for most of the repeats, given the payments of each refund. */
+function explainRepeats(run: RunSnapshot, refunds: readonly (readonly Effect<Payment>[])[]): string | null {
+  const reasons = refunds.flatMap((payments) =>
+    payments.flatMap((_, i) => explainRepeat(run, payments.slice(i)) ?? []),
+  );
+  const count = (reason: string) => reasons.filter((other) => other === reason).length;
+  return [...new Set(reasons)].sort((a, b) => count(b) - count(a))[0] ?? null;
 }
 
 /** Names what keeps every consumer from working. */
@@ -100,7 +109,10 @@ export const refundsSpec = defineSpec({
     const { hasDeadLetters, commit } = getRunParams<GroupParams>(run.view);
     return {
       commit,
-      repeatReason: explainRepeat(run, repeated[0]?.payments ?? []),
+      repeatReason: explainRepeats(
+        run,
+        repeated.map(({ payments }) => payments),
+      ),
       outage: findOutage(run),
       published: refunds.length,
       paid: refunds.filter(({ isPaid }) => isPaid).length,
@@ -154,7 +166,7 @@ export const refundsSpec = defineSpec({
         const { uncommitted } = involved;
         if (uncommitted.length === 0) return null;
         if (waiting === 0) {
-          const text = `The committed offset is still ${countRefunds(uncommitted.length)} behind the end of the log.`;
+          const text = `The committed offset is still ${countRefunds(uncommitted.length)} behind.`;
           return { text, involved: uncommitted };
         }
         const text =
@@ -172,7 +184,7 @@ export const refundsSpec = defineSpec({
     deadLetters > 0
       ? `${countRefunds(paid)} paid once, ${deadLetters} in the dead-letter queue.`
       : `${countRefunds(paid)} paid, each exactly once.`,
-  explain({ hasLostDisk, repeated, repeatReason, skipped, isBlocked, outage, commit, involved }) {
+  explain({ hasLostDisk, repeated, repeatReason, skipped, isBlocked, outage, commit, involved, paid }) {
     if (hasLostDisk) return 'A disk was wiped. The log and the payments need disks that survive.';
     if (repeated > 0) return repeatReason;
     if (skipped > 0) return 'The offset was committed first, so the broker counts those refunds as done.';
@@ -181,9 +193,10 @@ export const refundsSpec = defineSpec({
         outage ??
         (isBlocked ? 'No consumer can read the malformed refund, or move the offset past it.' : null)
       );
+    if (paid === 0) return outage;
     return storesOffsetInDatabase({ commit })
       ? 'Each payment saved the next offset in the same transaction.'
-      : null;
+      : 'No consumer left a batch half paid, so nothing was repeated or skipped.';
   },
   findBrokenAssumption: ({ hasLostDisk }) =>
     hasLostDisk ? 'The log and the payments need disks that survive.' : null,

@@ -126,11 +126,9 @@ function drawDatabase({ at, pick, view }: SceneRun, database: NodeView): Mark[] 
     [0, node === 'A' ? -54 : 54],
     node === 'B' ? [-10, -44] : [82, node === 'A' ? -12 : 10],
   );
-  return [
-    { type: 'body', node, tone: 'stored' },
-    name,
-    { type: 'token', node, at: at(node, dx, dy), glyph: 'crown', text: 'primary', size: 14, height: 24 },
-  ];
+  const label = { type: 'token', node, at: at(node, dx, dy), size: 14, height: 24 } as const;
+  if (database.status === 'crashed') return [name, { ...label, text: 'was primary', tone: 'waiting' }];
+  return [{ type: 'body', node, tone: 'stored' }, name, { ...label, glyph: 'crown', text: 'primary' }];
 }
 
 function drawShop({ at, pick, view, hasEnded }: SceneRun, shop: NodeView): Mark[] {

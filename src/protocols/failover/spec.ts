@@ -1,5 +1,6 @@
 /** The spec of a failover: an order that has been confirmed stays in the database. */
 
+import { findFault, formatFault } from '#/engine/contracts/find-fault';
 import { getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, hasLostDisk } from '#/engine/contracts/spec';
 import { formatShortfall } from '#/engine/scenario/format-result';
@@ -35,6 +36,10 @@ export const failoverSpec = defineSpec({
     const isCut = (a: string | undefined, b: string) =>
       run.view.links.some(({ from, to, cut }) => cut && [from, to].every((id) => id === a || id === b));
     const reachable = running.filter((node) => node !== primary && !isCut(primary?.id, node.id));
+    const primaryFault = findFault(
+      { faults: run.faults.filter(({ nodes, to }) => to === null && nodes.some((id) => id === primary?.id)) },
+      run.view.nodes.filter(({ status }) => status !== 'crashed').map(({ id }) => id),
+    );
     const waitsUs = run.requests.flatMap(({ outcome, startedAt, endedAt }) =>
       outcome === 'ok' && endedAt !== null ? [endedAt - startedAt] : [],
     );
@@ -65,6 +70,8 @@ export const failoverSpec = defineSpec({
         primary && running.includes(primary) && reachable.length < params.replicasToWaitFor
           ? run.getName(primary.id)
           : null,
+      deadPrimary: primary?.status === 'crashed' ? run.getName(primary.id) : null,
+      primaryFault: primaryFault && formatFault(run, primaryFault),
       wasShopDown: run.outages.some(({ node }) => !databases.some(({ id }) => id === node)),
       isShopAlone: !running.some(({ id }) => !isCut(getRoleNodes(run.view, 'shop')[0]?.id, id)),
       hasLostDisk: hasLostDisk(run, 'database'),
@@ -100,10 +107,14 @@ export const failoverSpec = defineSpec({
       },
     },
     'customers can order': {
-      findViolation: ({ unplaced }) =>
-        unplaced > 0
-          ? { text: `${formatCount(unplaced, 'customer')} couldn’t place an order.`, involved: [] }
-          : null,
+      findViolation({ unplaced, unanswered }) {
+        if (unplaced === 0) return null;
+        const others = unanswered > 0 ? `, and ${unanswered} got no answer` : '';
+        return {
+          text: `${formatCount(unplaced, 'customer')} couldn’t place an order${others}.`,
+          involved: [],
+        };
+      },
     },
     // The shop sends an order again until it is confirmed.
     'waiting orders are confirmed': {
@@ -126,27 +137,31 @@ export const failoverSpec = defineSpec({
     promoted
       ? `${promoted} took over. All ${confirmed} orders confirmed, and none lost.`
       : `All ${confirmed} orders confirmed, the fastest in ${Math.round(fastestMs)} ms.`,
-  explain(facts) {
+  explain(facts, property) {
     const { incomplete, erased, unavailableOrders, unanswered, promoted, replicasToWaitFor } = facts;
     if (incomplete || erased > 0) {
       if (replicasToWaitFor === 0) return 'The primary said “saved” without waiting for a replica.';
       if (facts.hasLostDisk) return 'A database lost its disk, and its copy with it.';
       return incomplete ? `The primary had waited for a replica, but not for ${incomplete.name}.` : null;
     }
-    if (unavailableOrders.length > 0) return 'Every database that has them is down.';
-    if (facts.wasShopDown && unanswered + facts.unplaced > 0) return 'The shop crashed.';
+    if (unavailableOrders.length > 0) return 'Every database with a copy is down.';
+    if (facts.wasShopDown && property === 'customers can order') return 'The shop crashed.';
+    if (facts.wasShopDown && property === null && unanswered > 0)
+      return 'The shop crashed, and forgot which orders were waiting.';
     if (unanswered > 0) {
       if (facts.isFailoverBlocked) return 'A failover needs an answer from both replicas.';
       if (facts.isShopAlone) return 'The shop can’t reach a running database.';
-      return facts.waitingPrimary
-        ? `${facts.waitingPrimary} waits for ${formatCount(replicasToWaitFor, 'replica')}, and can reach too few.`
-        : null;
+      if (facts.waitingPrimary)
+        return `${facts.waitingPrimary} waits for ${formatCount(replicasToWaitFor, 'replica')}, and can reach too few.`;
+      return facts.primaryFault && `The shop keeps trying, but ${facts.primaryFault}.`;
     }
     if (!promoted || facts.confirmed === 0) return null;
     return replicasToWaitFor === 0
       ? `That was luck: ${promoted} happened to have every confirmed order.`
       : `${promoted} had every confirmed order, and the shop sent the others again.`;
   },
+  findCaveat: ({ deadPrimary }) =>
+    deadPrimary && `Now ${deadPrimary} is down. The shop fails over only when an order gets no answer.`,
   findBrokenAssumption(facts) {
     const { lost, erased, unanswered, failovers, replicasToWaitFor } = facts;
     if (lost + erased > 0 && replicasToWaitFor === 0) return 'The primary didn’t wait for a replica.';

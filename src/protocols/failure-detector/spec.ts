@@ -1,5 +1,6 @@
 /** The specs of the failure detector. They compare what the monitor concluded with what really happened. */
 
+import { findFault } from '#/engine/contracts/find-fault';
 import { getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import {
   defineSpec,
@@ -8,20 +9,23 @@ import {
   type Subject,
   type Violation,
 } from '#/engine/contracts/spec';
-import type { LinkRef } from '#/engine/sim';
+import type { Effect, FaultPeriod } from '#/engine/sim';
 import { formatCount, formatDuration, formatList } from '#/engine/text';
 import type { DetectorParams, Verdict } from './types';
 
-/** What silenced a server, by the verb or the link rule of the fault. */
-const SILENCE_CAUSES: Readonly<Record<string, string>> = {
-  pause: ' was paused',
-  cut: ' was cut off',
-  delayUs: '’s answers came too late',
-  loss: '’s link lost messages',
-};
+const MAX_REASON_LENGTH = 80;
 
 const formatSubject = (names: readonly string[]): string =>
   `${formatList(names)} ${names.length === 1 ? 'was' : 'were'}`;
+
+/** Says what silenced some servers, by the kind of fault. */
+const SILENCE_CAUSES: Readonly<Record<FaultPeriod['kind'], (names: readonly string[]) => string>> = {
+  crash: (names) => `${formatList(names)} had only just restarted`,
+  pause: (names) => `${formatSubject(names)} paused`,
+  cut: (names) => `${formatSubject(names)} cut off`,
+  delay: (names) => `${formatList(names)} answered too late`,
+  loss: (names) => `${formatList(names)} lost messages`,
+};
 
 const toViolation = (text: string | null, involved: readonly Subject[] = []): Violation | null =>
   text === null ? null : { text, involved };
@@ -92,22 +96,27 @@ export const answerSpec = defineSpec({
   describeSuccess: describeAnswers,
 });
 
-/** Returns the one kind of fault that can have silenced a running server, or null if there were several. */
-function findOnlyFault({ commands, view }: RunSnapshot, server: string): string | null {
-  const isOwn = ({ from, to }: LinkRef) => from === server || to === server;
-  const faults = new Set(
-    commands.flatMap((command) => {
-      if (['resume', 'heal', 'release', 'clock'].includes(command.verb)) return [];
-      if ('message' in command) return isOwn(command.message) ? 'other' : [];
-      if ('links' in command && !command.links.some(isOwn)) return [];
-      if ('node' in command && command.node === 'monitor') return 'other';
-      if ('node' in command && command.node !== server) return [];
-      if (command.verb === 'rule') return Object.keys(command.rules);
-      return command.verb;
-    }),
-  );
-  if (view.links.some((link) => isOwn(link) && link.rules.loss > 0)) faults.add('loss');
-  return faults.size === 1 ? (SILENCE_CAUSES[String([...faults][0])] ?? null) : null;
+/** Returns the kind of fault that silenced a server before a false alarm, or null if that isn't certain. */
+function findSilencingFault(run: RunSnapshot, { node, at, value: { peer } }: Effect<Verdict>) {
+  const { intervalUs, limit } = getRunParams<DetectorParams>(run.view);
+  const silence = { startedAt: at - limit * intervalUs, endedAt: at };
+  if (findFault(run, [node], silence)) return null;
+  const path: readonly string[] = [node, peer];
+  // A fault that outlasts the verdict explains more than one that has ended by then.
+  const fault = findFault(run, path, { startedAt: at + 1, endedAt: at }) ?? findFault(run, path, silence);
+  if (fault) return fault.kind;
+  return run.view.links.some(({ from, rules }) => from === peer && rules.loss > 0) ? 'loss' : null;
+}
+
+/** Returns a clause for each kind of fault that caused false alarms, and null for an unknown one. */
+function listCauses(run: RunSnapshot, falseVerdicts: readonly Effect<Verdict>[]) {
+  const kinds = falseVerdicts.map((verdict) => findSilencingFault(run, verdict));
+  return [...new Set(kinds)].map((kind) => {
+    const names = falseVerdicts
+      .filter((_, i) => kinds[i] === kind)
+      .map(({ value }) => run.getName(value.peer));
+    return kind && SILENCE_CAUSES[kind]([...new Set(names)].sort());
+  });
 }
 
 export function measureVerdicts(run: RunSnapshot) {
@@ -136,6 +145,7 @@ export function measureVerdicts(run: RunSnapshot) {
       };
     });
   const correctAlarms = alarms.filter(({ isCorrect }) => isCorrect);
+  const falseVerdicts = alarms.flatMap(({ verdict, isCorrect }) => (isCorrect ? [] : verdict));
   const names = [...new Set(alarms.map(({ name }) => name))].sort();
   const isDeclaredDead = (id: string) =>
     verdicts.findLast(({ value }) => value.peer === id)?.value.status === 'dead';
@@ -154,13 +164,7 @@ export function measureVerdicts(run: RunSnapshot) {
     names,
     alarms,
     limit,
-    /** For each server with a false alarm: what silenced it, or null if that isn't certain. */
-    causes: [
-      ...new Set(alarms.flatMap(({ verdict, isCorrect }) => (isCorrect ? [] : verdict.value.peer))),
-    ].map((id) => {
-      const fault = findOnlyFault(run, id);
-      return fault && getName(id) + fault;
-    }),
+    causes: listCauses(run, falseVerdicts),
     /** The servers that crashed and restarted without ever being declared dead. */
     briefCrashes: getRoleNodes(view, 'responder')
       .filter(
@@ -169,7 +173,7 @@ export function measureVerdicts(run: RunSnapshot) {
       )
       .map(({ id }) => getName(id)),
     hasMonitorCrashed: outages.some(({ node }) => node === 'monitor'),
-    falseVerdicts: alarms.flatMap(({ verdict, isCorrect }) => (isCorrect ? [] : verdict)),
+    falseVerdicts,
     unnoticed: getRoleNodes(view, 'responder')
       .filter(({ id, status }) => status === 'crashed' && !isDeclaredDead(id))
       .map(({ id }) => getName(id)),
@@ -199,14 +203,15 @@ function describeCorrectVerdicts({ declared, names, detectionSeconds }: VerdictF
     : `Right: ${formatSubject(names)} declared dead, and had crashed.`;
 }
 
-function explainVerdicts(facts: VerdictFacts): string | null {
+function explainVerdicts(facts: VerdictFacts, property: string | null): string | null {
   const { causes, limit, unnoticed, declared, isMonitorRunning, hasMonitorCrashed, gap } = facts;
   const missed = limit === 1 ? 'an answer' : `${limit} answers in a row`;
+  const reason = `${causes.join(' and ')}, which looks like a crash.`;
   if (causes.length > 0)
-    return causes.length <= 2 && causes.every((cause) => cause !== null)
-      ? `${causes.join(' and ')}, which looks like a crash.`
+    return reason.length <= MAX_REASON_LENGTH && !causes.includes(null)
+      ? reason
       : `The monitor missed ${missed}, and can’t see why.`;
-  if (!isMonitorRunning || hasMonitorCrashed || gap)
+  if (property !== null && (!isMonitorRunning || hasMonitorCrashed || gap))
     return 'A monitor notices nothing while it isn’t asking.';
   if (unnoticed.length > 0) return `The run ended before the monitor had missed ${missed}.`;
   return `No ${declared > 0 ? 'other ' : ''}server missed ${missed}.`;

@@ -18,7 +18,7 @@ it.each<[string, NonNullable<Variant['knobs']>, readonly TimedCommand[], string]
     'a restart that misses the order',
     four,
     [...crashAt(0, 'D'), ...restartAt(20, 'D')],
-    'degraded: B and C pay, but D never decided.',
+    'ok: B and C pay, as A said. D never decided.',
   ],
   ['a restart before the order', four, [...crashAt(0, 'D'), ...restartAt(1, 'D')], 'ok: B, C and D pay'],
   ['a commander that crashes after its order', four, crashAt(6, 'A'), 'ok: B, C and D pay, as A said.'],

@@ -20,7 +20,6 @@ function measure(run: RunSnapshot) {
   const lieutenants = getParticipants(getRoleNodes(view, 'lieutenant'), params).map(({ id }) => id);
   const honest = lieutenants.filter((id) => isHonest(run, id));
   const hasCrashed = (id: string) => outages.some(({ node }) => node === id);
-  const isDown = (id: string) => outages.some(({ node, to }) => node === id && to === null);
   const decisions = getEffects<boolean>(run, 'pays');
   const getGroup = (pays: boolean | undefined) =>
     honest.filter((id) => decisions.find(({ node }) => node === id)?.value === pays);
@@ -40,16 +39,21 @@ function measure(run: RunSnapshot) {
   const listeners = refusers.length > 0 ? refusers : payers;
   const silence = getEffects<string>(run, 'missing message').find(({ node }) => listeners.includes(node));
   const commanders = getRoleNodes(view, 'commander').map(({ id }) => id);
-  const hasMissedOrder = (id: string) =>
-    getEffects<NodeId>(run, 'missing message').some(
-      ({ node, value }) => node === id && commanders.includes(value),
-    );
+  const missedOrders = getEffects<NodeId>(run, 'missing message').filter(
+    ({ node, value }) => refusers.includes(node) && commanders.includes(value),
+  );
+  const hasMissedOrder = (id: string) => missedOrders.some(({ node }) => node === id);
   return {
     /** True if the honest servers that have decided all refuse, and none of them got A's order in time. */
     isOrderUnheard: payers.length === 0 && refusers.length > 0 && refusers.every(hasMissedOrder),
     /** The first message that didn't reach an honest server in time. */
     silence: silence && { listener: getName(silence.node), sender: getName(silence.value) },
     isAnyMessageMissing: getEffects(run, 'missing message').length > 0,
+    /** The orders that didn't reach a server which then didn't pay. They tell a split by silence from one by a lie. */
+    missedOrders,
+    /** With two lieutenants, a report can only make a tie. If A's order breaks ties, no report matters. */
+    areReportsIgnored:
+      lieutenants.length === 2 && !params.signed && params.tieBreak === 'follow the commander',
     hasRefuser: refusers.length > 0,
     liarCount: lieutenants.length - honest.length + Number(!isCommanderHonest),
     crashed: [...commanders, ...lieutenants].filter(hasCrashed).map(getName),
@@ -69,10 +73,10 @@ function measure(run: RunSnapshot) {
       getEffects<string>(run, 'missing message').some(({ value }) => !hasCrashed(value)),
     decided: [...payers, ...refusers],
     undecided: undecided.map(getName),
-    // The protocol masks a crash, provided that most lieutenants are left. A running server must decide.
+    // The protocol masks a crash, provided that most lieutenants are left. Every other server must decide.
     isUndecidedTolerated:
       undecided.length === 0 ||
-      (undecided.every(isDown) && 2 * (payers.length + refusers.length) > lieutenants.length),
+      (undecided.every(hasCrashed) && 2 * (payers.length + refusers.length) > lieutenants.length),
     groups: [
       ...(payers.length > 0 ? [formatGroup(payers.map(getName), true)] : []),
       ...(refusers.length > 0 ? [formatGroup(refusers.map(getName), false)] : []),
@@ -106,8 +110,10 @@ function explain(facts: ReturnType<typeof measure>): string | null {
   if (order === undefined) return crashed.includes('A') ? COMMANDER_DOWN : null;
   if (facts.isOrderUnheard && facts.isOrderDisrupted && crashed.includes('A')) return COMMANDER_DOWN;
   if (silence) {
+    if (facts.groups.length > 1 && facts.areReportsIgnored && facts.missedOrders.length === 0)
+      return 'A gave them different orders, and each obeyed the one that it got.';
     const fact = `${silence.listener} didn’t hear from ${silence.sender} in time`;
-    if (isWrong && facts.hasRefuser)
+    if (facts.hasRefuser && (isWrong || undecided.length === 0))
       return isSigned ? `${fact}.` : `${fact}, and silence counts as “don’t pay”.`;
     if (!isWrong && undecided.length === 0) return `${fact}, and decided without it.`;
   }
@@ -133,8 +139,10 @@ export const paymentSpec = defineSpec({
   measure,
   safety: {
     'honest servers agree': {
-      findViolation: ({ groups, honestDecisions }) =>
-        groups.length > 1 ? { text: `${groups.join(', and ')}.`, involved: honestDecisions } : null,
+      findViolation: ({ groups, honestDecisions, missedOrders }) =>
+        groups.length > 1
+          ? { text: `${groups.join(', and ')}.`, involved: [...honestDecisions, ...missedOrders] }
+          : null,
       isExercised: ({ decided }) => decided.length > 1,
     },
     'an honest order is followed': {
@@ -176,7 +184,11 @@ export const paymentSpec = defineSpec({
     return `${isCommanderHonest ? describeAgreement(facts) : `A lied, and ${groups[0]}.`} ${formatList(undecided)} never decided.`;
   },
   explain,
-  findCaveat: (facts) => (facts.undecided.length > 0 || facts.isOrderUnheard ? explain(facts) : null),
+  findCaveat(facts) {
+    // Three servers can't outvote a lie. They agree only because a lost order happened to match it.
+    const isLuck = facts.areReportsIgnored && facts.missedOrders.length > 0;
+    return facts.undecided.length > 0 || facts.isOrderUnheard || isLuck ? explain(facts) : null;
+  },
   findBrokenAssumption({
     isMessageLate,
     hasSeveralFaults,

@@ -67,6 +67,7 @@ export const bookSpec = defineSpec({
   measure(run) {
     const [writes, books] = [getEffects<Job>(run, 'job'), getEffects<Attempt>(run, 'books')];
     const attempts = listAttempts(run);
+    const expiries = listExpiries(run);
     const [first, second] = books.map(({ value }) => value.delivery);
     const { isPoison, hasDeadLetters } = getRunParams<JobParams>(run.view);
     return {
@@ -90,6 +91,13 @@ export const bookSpec = defineSpec({
           ? 'The network duplicated a message of one delivery.'
           : explainExpiry(run, Math.min(first ?? 0, second ?? 0)),
       couldHavePrintedTwice: listAttempts(run).filter(({ outcome }) => outcome !== 'crashed').length > 1,
+      /** Whether a worker still had the first delivery when its timeout ran out. */
+      isFirstOverdue: attempts.some(
+        ({ delivery, from, until }) =>
+          delivery === 1 && expiries[0] && from <= expiries[0].at && until > expiries[0].at,
+      ),
+      attempts: attempts.length,
+      lastExpiry: explainExpiry(run, expiries.at(-1)?.value.delivery ?? 0),
       firstExpiry: explainExpiry(run, 1),
       involved: { job: writes.slice(0, 1), books },
     };
@@ -146,10 +154,12 @@ export const bookSpec = defineSpec({
     if (facts.isQueued && facts.outage) return facts.outage;
     if (facts.isDeadLetter) return 'Three deliveries timed out, so the queue set the job aside.';
     if (facts.isPoison) return 'The work always ends in an error, so no worker deletes the job.';
-    if (facts.isQueued || facts.books === 0) return null;
+    if (facts.isQueued) return facts.lastExpiry;
+    if (facts.books === 0) return facts.outage;
     if (facts.ignored > 0) return 'The printer knew the idempotency key, and ignored the repeat.';
-    if (facts.firstExpiry && facts.couldHavePrintedTwice)
-      return 'The visibility timeout ran out, but only one delivery led to a book.';
+    if (facts.attempts > 1 && (facts.couldHavePrintedTwice || facts.isFirstOverdue))
+      return `Workers started the job ${facts.attempts} times, but only one of those reached the printer.`;
+    if (facts.isFirstOverdue) return 'That was luck: the timeout ran out, but no other worker got the job.';
     return facts.firstExpiry ?? 'The job stayed hidden until its worker deleted it.';
   },
   findBrokenAssumption: ({ hasLostDisk }) =>

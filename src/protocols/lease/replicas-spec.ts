@@ -1,36 +1,53 @@
 /** The spec of the last table on replicas: at most one guest gets it, whichever servers lead. */
 
+import { findFault, formatFault } from '#/engine/contracts/find-fault';
 import { getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, type RunSnapshot } from '#/engine/contracts/spec';
 import type { RequestRecord } from '#/engine/sim';
-import { formatList } from '#/engine/text';
+import { capitalize, formatList } from '#/engine/text';
 import type { ReplicaState } from './replica';
 import type { LeaseDisk } from './types';
 
-/** Says why a guest got no answer, from the state of the guest's server. */
-function explainSilence(run: RunSnapshot, request: RequestRecord): string | null {
-  const { view, outages, getName } = run;
+/** Says why a guest got no answer: as a short clause, and as a sentence if there is more to say. */
+function explainSilence(
+  run: RunSnapshot,
+  request: RequestRecord,
+): { clause: string; sentence?: string } | null {
+  const { view, getName } = run;
   const { home } = getNodeDisk<LeaseDisk>(view.nodes.find(({ id }) => id === request.node));
   // A guest whose disk was wiped no longer knows a server.
   if (home === undefined) return null;
   const name = getName(home);
-  const wasDown = (id: string | undefined) =>
-    outages.some(
-      ({ node, from, to }) =>
-        node === id && from <= (request.endedAt ?? from) && (to ?? Infinity) > request.startedAt,
-    );
-  if (wasDown(home)) return `${request.value} can only ask ${name}, which was down.`;
+  if (findFault(run, [home], request)?.kind === 'crash')
+    return { clause: `${name} was down`, sentence: `${request.value} can only ask ${name}, which was down.` };
   const server = view.nodes.find(({ id }) => id === home);
   if (getNodeState<ReplicaState>(server)?.copies[String(request.id)]?.length === 0)
-    return `${name} couldn’t get ${request.value}’s booking stored by a majority.`;
-  if (view.links.some(({ from, to, cut }) => cut && from === request.node && to === home))
-    return `${request.value} is cut off from ${name}.`;
+    return {
+      clause: `${name} reached no majority`,
+      sentence: `${name} couldn’t get ${request.value}’s booking stored by a majority.`,
+    };
+  const waitUs = (request.endedAt ?? view.at) - request.startedAt;
+  const fault = findFault(run, [request.node, home], request, waitUs / 4);
+  if (fault) {
+    const clause = formatFault(run, fault);
+    return { clause, sentence: `${request.value} can only ask ${name}, and ${clause}.` };
+  }
   const wasLeader = getEffects<boolean>(run, 'leads').some(
     ({ node, value, at }) => node === home && value && at <= (request.endedAt ?? at),
   );
-  return wasLeader
-    ? `No answer from ${name} reached ${request.value} in time.`
-    : `${name} wasn’t the leader, and no leader’s answer came through in time.`;
+  if (wasLeader) return { clause: `${name}’s answer didn’t come in time` };
+  return {
+    clause: `${name} got no leader’s answer in time`,
+    sentence: `${name} wasn’t the leader, and no leader’s answer came through in time.`,
+  };
+}
+
+function explainShortfall(run: RunSnapshot): string | null {
+  const [first, second] = run.shortfall.flatMap((request) => explainSilence(run, request) ?? []);
+  if (!first) return null;
+  return second
+    ? `${capitalize(first.clause)}, and ${second.clause}.`
+    : (first.sentence ?? `${first.clause}.`);
 }
 
 export const replicasSpec = defineSpec({
@@ -42,12 +59,10 @@ export const replicasSpec = defineSpec({
     const confirmations = getEffects<string>(run, 'confirmed');
     const guests = [...new Set(confirmations.map(({ value }) => value))];
     const replicas = getRoleNodes(run.view, 'replica');
-    const [silent] = run.shortfall;
     const refused = run.requests.find(({ outcome }) => outcome === 'failed');
     return {
       run,
       confirmations,
-      silent,
       refused: refused?.value,
       bookings: guests.length,
       guests,
@@ -88,14 +103,16 @@ export const replicasSpec = defineSpec({
     return `${leaders[0] ?? 'No server'} leads. ${table}`;
   },
   describeSuccess: ({ guests: [guest] }) => (guest ? `The table is booked once, for ${guest}.` : null),
-  explain({ run, guests, confirmations, silent, refused, hasLostDisk }) {
+  explain({ run, guests, confirmations, refused, hasLostDisk }) {
     if (guests.length > 1) {
       if (hasLostDisk) return 'A server lost its disk, and its copy of the table with it.';
       const servers = [...new Set(confirmations.map(({ node }) => run.getName(node)))];
       return `${formatList(servers)} each acted as leader, with a copy that said “free”.`;
     }
-    if (!silent) return refused ? `It was already taken when ${refused}’s request reached the leader.` : null;
-    return explainSilence(run, silent);
+    if (run.shortfall.length > 0) return explainShortfall(run);
+    if (refused) return `It was already taken when ${refused}’s request reached the leader.`;
+    const crashed = run.abandoned.map(({ node }) => run.getName(node));
+    return crashed.length > 0 ? `${formatList(crashed)} crashed before getting an answer.` : null;
   },
   findBrokenAssumption: ({ hasLostDisk }) =>
     hasLostDisk ? 'A majority only helps if servers keep what they have stored.' : null,

@@ -116,6 +116,7 @@ export function measureConsensus(run: RunSnapshot) {
     secondOwner,
     answers,
     informed,
+    crashedCallers: run.abandoned.map(({ node }) => getName(node)),
     uninformed: callers.filter((name) => !informed.includes(name)),
     uninformedCallers: callers.filter(
       (name) => !informed.includes(name) && waiting.some(({ node }) => getName(node) === name),
@@ -225,8 +226,13 @@ function explainSeat(facts: ConsensusFacts): string | null {
   if (facts.waiting.length > 0) return waitReason;
   const adopter = answers.find((answer) => answer.caller !== answer.owner);
   if (adopter) return `${adopter.caller}’s server found “${adopter.owner}” in a promise, and adopted it.`;
+  if (owner !== undefined && answers.length === 0)
+    return `A majority accepted “${owner}”, so it is chosen, even though the proposers crashed.`;
   const loser = wanted.find((name) => name !== owner);
-  return loser ? `No majority accepted “${loser}” in one ballot.` : null;
+  if (loser) return `No majority accepted “${loser}” in one ballot.`;
+  return facts.crashedCallers.length > 0
+    ? `${formatList(facts.crashedCallers)} crashed before learning the result.`
+    : null;
 }
 
 export const seatSpec = defineSpec<ConsensusFacts>({

@@ -1,5 +1,6 @@
 /** The spec of elections alone, for a cluster without clients: one leader per term, and a leader that can work. */
 
+import { findFault, formatFault } from '#/engine/contracts/find-fault';
 import { getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, type RunSnapshot } from '#/engine/contracts/spec';
 import { formatCount } from '#/engine/text';
@@ -123,26 +124,41 @@ function describeProgress(facts: Facts): string {
     : 'No server leads. Each waits for its ring to run out.';
 }
 
-function explain({ run, servers, leaders, terms, current, 'terms since the last win': failedTerms }: Facts) {
+function explain(facts: Facts, property: string | null) {
+  const { run, servers, leaders, terms, current, 'terms since the last win': failedTerms } = facts;
   if (findTwoLeaders(leaders) || run.outages.some(({ isDiskLost }) => isDiskLost)) return null;
   const getCandidates = (term: number) =>
     terms.flatMap(({ node, value }) => (value.currentTerm === term && value.votedFor === node ? node : []));
+  if (property === 'a working leader stays') {
+    const disruptors = facts.interruptingWrites.flatMap(
+      ({ value }) => getCandidates(value.currentTerm)[0] ?? [],
+    );
+    return `${joinNames(run, [...new Set(disruptors)])} timed out, and a leader steps down for any higher term.`;
+  }
   if (current?.hasMajority) {
     const previous = current.term - 1;
     const rivals = getCandidates(previous);
     return rivals.length > 1 && !leaders.some(({ value }) => value.term === previous)
       ? `${joinNames(run, rivals)} split the vote in term ${previous}.`
-      : null;
+      : `A majority voted for ${run.getName(current.id)}, and each server has one vote per term.`;
   }
-  if (current) return null;
+  if (current) return 'It hasn’t heard of a higher term, so it still thinks that it leads.';
   if (describeMinority(run.view))
     return 'A winner needs a majority of all servers, also counting those that are down.';
   const { electionMinUs, electionMaxUs } = getRunParams<RaftParams>(run.view);
   const lastFullTerm = getHighestTerm(run.view, leaders) - 1;
-  const isTied = failedTerms > 1 && getCandidates(lastFullTerm).length >= servers.length;
-  return isTied && electionMinUs === electionMaxUs
-    ? 'All timeouts are equal, and each server votes for itself.'
-    : null;
+  const connected = servers
+    .filter((server) => reachesMajority(run.view, server, servers))
+    .map(({ id }) => id);
+  if (connected.length === 0) return 'No server can reach a majority, so none can win.';
+  const rivals: readonly string[] = getCandidates(lastFullTerm);
+  const isTied = failedTerms > 1 && connected.every((id) => rivals.includes(id));
+  if (isTied && electionMinUs === electionMaxUs)
+    return 'All timeouts are equal, and each server votes for itself.';
+  const fault = findFault(run, connected, { startedAt: run.view.at, endedAt: null }, electionMinUs / 4);
+  return fault
+    ? `No candidate got its votes in time: ${formatFault(run, fault)}.`
+    : 'The run ended before the next election was won.';
 }
 
 export const electionSpec = defineSpec<Facts>({
@@ -151,13 +167,6 @@ export const electionSpec = defineSpec<Facts>({
   measure,
   safety: figure3Safety,
   liveness: {
-    'a working leader stays': {
-      findViolation: ({ interruptingWrites: involved }) =>
-        involved.length > 0
-          ? { text: `${formatCount(involved.length, 'failed election')} deposed a running leader.`, involved }
-          : null,
-      isExercised: ({ leaders }) => leaders.length > 0,
-    },
     'a leader has a majority': {
       findViolation({ run, leaders, terms, current, 'highest term': highestTerm }) {
         if (current?.hasMajority) return null;
@@ -173,6 +182,13 @@ export const electionSpec = defineSpec<Facts>({
           involved: terms.filter(({ event }) => event > (last?.event ?? -1)),
         };
       },
+      isExercised: ({ leaders }) => leaders.length > 0,
+    },
+    'a working leader stays': {
+      findViolation: ({ interruptingWrites: involved }) =>
+        involved.length > 0
+          ? { text: `${formatCount(involved.length, 'failed election')} deposed a running leader.`, involved }
+          : null,
       isExercised: ({ leaders }) => leaders.length > 0,
     },
   },

@@ -1,7 +1,9 @@
 /** Says why a run with one write has ended as it has, in the terms of the lesson on the log. */
 
+import { findFault, formatFault } from '#/engine/contracts/find-fault';
 import { getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects, type RunSnapshot } from '#/engine/contracts/spec';
+import type { RequestRecord } from '#/engine/sim';
 import { getLog } from './cluster-state';
 import { LOG, TERM_AND_VOTE } from './disk';
 import { getServers, reachesMajority } from './election-state';
@@ -28,6 +30,14 @@ function explainSilence({ view, outages, shortfall }: RunSnapshot): string | nul
     : null;
 }
 
+/** Formats “: the link Bob–S3 is cut” for a fault between a request's client and its leader, or else nothing. */
+function formatClientFault(run: RunSnapshot, leaders: readonly Leader[], request: RequestRecord): string {
+  const leader = leaders.findLast(({ at }) => at <= request.startedAt);
+  const faults = run.faults.filter(({ nodes }) => nodes.length === 2);
+  const fault = leader && findFault({ faults }, [request.node, leader.node], request);
+  return fault ? `: ${formatFault(run, fault)}` : '';
+}
+
 export function explain(
   run: RunSnapshot,
   leaders: readonly Leader[],
@@ -51,12 +61,14 @@ export function explain(
   );
   const commit = commits.find(({ value }) => value.entry.call === write.id);
   if (!commit) {
-    if (copies.length === 0) return `No leader stored ${name}.`;
+    if (copies.length === 0) return `No leader stored ${name}${formatClientFault(run, leaders, write)}.`;
     return servers.some((server) => getLog(server).some(({ call }) => call === write.id))
       ? `${name} was stored, but never committed.`
       : `${name} was never committed, so a new leader could replace it.`;
   }
-  if (run.shortfall.length > 0) return null;
+  const [unanswered] = run.shortfall;
+  if (unanswered)
+    return `No leader’s answer reached ${getName(unanswered.node)} in time${formatClientFault(run, leaders, unanswered)}.`;
 
   const successor = leaders.find(({ value }) => value.term > commit.value.entry.term);
   if (!successor) return `A majority stored it before ${getName(commit.node)} answered.`;

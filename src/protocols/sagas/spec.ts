@@ -85,9 +85,8 @@ function measureTrip(run: RunSnapshot, request: RequestRecord | undefined) {
     isRequested: request !== undefined,
     isStarted: (request?.id ?? null) !== null,
     isInterrupted: request?.observation?.as === 'crash',
-    isRejected: getEffects<Write>(run, sagaId).some(
-      ({ value, at }) => value === 'rejected' && at <= answeredAt,
-    ),
+    /** A rejection that reaches the site after its timeout isn't why the trip failed. */
+    isRejected: findService('rejected') !== undefined,
     isSiteIdle,
     isForgotten: isSiteIdle && !saga,
     hasLostDisk: hasLostDisk(run),
@@ -127,10 +126,13 @@ function explainOutcome(trip: Trip): string | null {
   if (companies.bookedAfterCancelling)
     return `The ${companies.bookedAfterCancelling} kept no record of “cancel”, and “book” arrived after it.`;
   if (answer === 'failed') return 'This site doesn’t compensate, so nothing undoes a step.';
+  if (answer === 'cancelled' && trip.booked === 0 && trip.bookedAfterAnswer.length > 0)
+    return '“book” arrived after “cancel”. By luck, a repeated “cancel” came even later.';
+  if (!trip.isStarted && trip.isSiteDown) return 'The site is down.';
   if (companies.awaited)
     return `The site needs the ${companies.awaited} to confirm “cancel” before it goes on.`;
   if (trip.isInterrupted) {
-    if (trip.isSiteDown && loggedStatus === 'begun')
+    if (trip.isSiteDown && loggedStatus === 'begun' && trip.booked > 0)
       return 'The site is down, and only the site can undo the steps of its saga.';
     if (!trip.keepsLog) return 'The site keeps no log, so the crash erased the trip from its memory.';
     return trip.hasRecovered && loggedStatus === 'compensated'

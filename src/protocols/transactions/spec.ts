@@ -1,9 +1,10 @@
 /** The spec: the commits must leave the rows as the same transactions would, had they run one after another. */
 
-import { getRoleStates } from '#/engine/contracts/selectors';
+import { findFault, formatFault } from '#/engine/contracts/find-fault';
+import { getRoleNodes, getRoleStates } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, hasLostDisk, isErased, type RunSnapshot } from '#/engine/contracts/spec';
 import type { Effect } from '#/engine/sim';
-import { formatCount } from '#/engine/text';
+import { formatCount, formatList } from '#/engine/text';
 import type { DatabaseState } from './database';
 import { COUNTER, type Commit, readRow, type StatementResult } from './types';
 
@@ -23,6 +24,18 @@ function findOverwritten(run: RunSnapshot): readonly Effect<Commit>[] {
   });
 }
 
+/** Names the clients that gave up, and the fault if it was the same for all. */
+function explainTimeouts(run: RunSnapshot): string {
+  const databases = getRoleNodes(run.view, 'database').map(({ id }) => id);
+  const requests = run.shortfall.filter(({ observation }) => observation?.as === 'timeout');
+  const [fault, ...others] = new Set(
+    requests.map((request) => findFault(run, [request.node, ...databases], request)),
+  );
+  const cause =
+    fault && others.length === 0 ? formatFault(run, fault) : 'the database’s answer didn’t come in time';
+  return `${formatList(requests.map(({ node }) => run.getName(node)))} gave up, because ${cause}.`;
+}
+
 /** Says why a client's transaction didn't commit, or why the database made it start again. */
 function explainClients(
   run: RunSnapshot,
@@ -31,7 +44,7 @@ function explainClients(
 ): string | null {
   const { getName, requests } = run;
   const hasCommit = (id: unknown) => commits.some(({ value }) => value.call === id);
-  const unfinished = requests.find(({ outcome }) => outcome !== 'ok');
+  const unfinished = run.shortfall[0] ?? requests.find(({ outcome }) => outcome !== 'ok');
   const name = unfinished && getName(unfinished.node);
   if (unfinished && hasCommit(unfinished.id))
     return `${name}’s COMMIT worked, but ${name} never learned that.`;
@@ -42,8 +55,9 @@ function explainClients(
       ? `${name} crashed. The database rolled that transaction back, and freed its lock.`
       : `${name} crashed, and that transaction didn’t commit.`;
   }
-  if (unfinished?.observation?.as === 'timeout')
-    return `${name} gave up, because the database’s answer didn’t come in time.`;
+  if (unfinished?.observation?.as === 'timeout') return explainTimeouts(run);
+  if (unfinished && run.abandoned.includes(unfinished))
+    return `${name} crashed before starting a transaction.`;
   const abort = statements.find(({ result }) => result === '40001');
   return abort
     ? `The data changed after ${getName(abort.client)}’s snapshot, so the database aborted that try.`

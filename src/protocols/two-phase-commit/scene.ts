@@ -165,7 +165,8 @@ function drawBen(run: SceneRun): Mark[] {
   const { at, pick, mark, history } = run;
   const node = 'ben';
   const purchase = findRequest(run, node);
-  const answer = purchase && describeAnswer(purchase);
+  const isDown = run.view.nodes.some(({ id, status }) => id === node && status === 'crashed');
+  const answer = purchase && !(isDown && purchase.outcome === 'open') ? describeAnswer(purchase) : undefined;
   const marks: (Mark | false)[] = [
     {
       type: 'person',

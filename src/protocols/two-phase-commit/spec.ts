@@ -1,5 +1,6 @@
 /** The spec of Nora's trip: it commits everywhere or nowhere, and its locks are short. */
 
+import { findFault, formatFault } from '#/engine/contracts/find-fault';
 import { getNodeDisk, getRoleNodes } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, hasLostDisk, isErased, type RunSnapshot } from '#/engine/contracts/spec';
 import type { Micros, NodeId, RunHistory } from '#/engine/sim';
@@ -50,6 +51,11 @@ function measureBooking(run: RunSnapshot) {
   const decision = log.find(({ value }) => value !== 'started');
   const restartedAt = run.outages.find(({ node }) => node === log[0]?.node)?.to ?? null;
   const isPurchaseAnswered = purchase?.outcome === 'ok' || purchase?.outcome === 'failed';
+  const tripFault = trip && run.shortfall.includes(trip) && findFault(run, [trip.node], trip);
+  // A request that waited for Ben's own restart was late, but not lost for that reason.
+  const faults = run.faults.filter(({ nodes }) => isPurchaseAnswered || nodes.some((id) => id === 'airline'));
+  const purchaseFault = purchase && findFault({ faults }, [purchase.node, 'airline'], purchase);
+  const isPurchaseLost = purchase !== undefined && !isPurchaseAnswered && !run.abandoned.includes(purchase);
   const getLockedMs = (item: string) =>
     Math.round((participants.find((other) => other.item === item)?.lockedUs ?? 0) / 1000);
   return {
@@ -77,10 +83,14 @@ function measureBooking(run: RunSnapshot) {
       run.outages.length === 1,
     hasVoteTimedOut: trip?.observation?.value === 'aborted',
     purchaseUs: isPurchaseAnswered ? (purchase.endedAt ?? 0) - purchase.startedAt : 0,
+    isPurchaseLost,
+    /** What was in the way of Ben's request, apart from the lock. */
+    purchaseFault: purchaseFault ? formatFault(run, purchaseFault) : null,
+    tripFault: tripFault ? formatFault(run, tripFault) : null,
     lostSales: getEffects(run, 'buyer').filter((write) => isErased(run, write)),
     unanswered: [
       ...(trip && trip.outcome !== 'ok' && trip.outcome !== 'failed' ? ['Nora'] : []),
-      ...(purchase && !isPurchaseAnswered && !run.abandoned.includes(purchase) ? ['Ben'] : []),
+      ...(isPurchaseLost ? ['Ben'] : []),
     ],
     hasGivenUp: writes.some(({ value }) => value === 'gave up'),
     hasLostDisk: hasLostDisk(run),
@@ -123,12 +133,19 @@ function explainOutcome(booking: Booking): string | null {
   if (quitters.length > 0 && isCommitLogged)
     return `${formatNames(quitters)} gave up before “commit” arrived.`;
   if (inDoubt.length > 0) return 'After a yes vote, only the decision may release the lock.';
-  if (quitters.length > 0) return 'Giving up was right by luck: Site hadn’t logged “commit”.';
+  if (quitters.length > 0) return 'Site never got two yes votes, so giving up was right by luck.';
   if (booking.isAbortedAtRestart) return 'The restarted site found no decision in its log, so it aborted.';
-  if (booking.hasVoteTimedOut) return 'Site hadn’t decided yet, so it could abort after its timeout.';
-  if (participants.every(({ lockedUs }) => lockedUs < LONG_LOCK_US)) return null;
+  if (booking.hasVoteTimedOut) return 'Site’s timeout ran out before it had both votes, so it aborted.';
+  if (booking.isPurchaseLost && booking.purchaseFault)
+    return `Ben asks only once, and ${booking.purchaseFault}.`;
+  if (participants.every(({ lockedUs }) => lockedUs < LONG_LOCK_US)) {
+    if (booking.tripFault) return `Only the coordinator can answer Nora, and ${booking.tripFault}.`;
+    return booking.isTripBooked && !booking.isPurchaseLost
+      ? 'Both voted yes, and kept their locks until “commit” arrived.'
+      : null;
+  }
   return booking.isCommittedAfterRestart
-    ? 'The restarted site found “commit” in its log.'
+    ? 'The lock stayed until the restarted site’s “commit” arrived.'
     : 'A yes vote keeps its lock until the decision arrives.';
 }
 
@@ -191,7 +208,12 @@ export const bookingSpec = defineSpec({
             text: `Nora has no trip, because ${formatNames(silent)} never voted.`,
             involved: slow.writes,
           };
-        const hasBenWaited = slow.item === 'seat' && purchaseUs >= LONG_LOCK_US;
+        if (booking.isPurchaseLost)
+          return {
+            text: `${describeTrip(booking)} Ben got no answer.`,
+            involved: [...slow.writes, ...booking.shortfall],
+          };
+        const hasBenWaited = slow.item === 'seat' && purchaseUs >= LONG_LOCK_US && !booking.purchaseFault;
         const lock = hasBenWaited
           ? `Ben waited ${formatDuration(purchaseUs)} for the locked seat.`
           : `The ${slow.item} was locked for ${formatDuration(slow.lockedUs)}.`;

@@ -101,10 +101,10 @@ await testSpecCases(lastSeat, [
 
 it.each([
   [{ downtime: 4, 'crash-at': 500, ...givesUp }, 'Airline gave up before “commit” arrived.'],
-  [{ downtime: 4, ...givesUp }, 'Giving up was right by luck: Site hadn’t logged “commit”.'],
-  [{ downtime: 4, 'crash-at': 500 }, 'The restarted site found “commit” in its log.'],
+  [{ downtime: 4, ...givesUp }, 'Site never got two yes votes, so giving up was right by luck.'],
+  [{ downtime: 4, 'crash-at': 500 }, 'The lock stayed until the restarted site’s “commit” arrived.'],
   [{ downtime: 4 }, 'The restarted site found no decision in its log, so it aborted.'],
-  [{ downtime: 4, 'crash-at': 700 }, null],
+  [{ downtime: 4, 'crash-at': 700 }, 'Both voted yes, and kept their locks until “commit” arrived.'],
 ])('explains the outage %j', (knobs, why) => {
   const run = simulateFullRun(scenario, twoPhaseCommit, { knobs }, []);
   expect(getResult(scenario, twoPhaseCommit, run).why).toBe(why);

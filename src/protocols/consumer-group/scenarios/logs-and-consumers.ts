@@ -57,8 +57,8 @@ export default defineScenario({
     only: { param: 'commit', is },
   })),
   stop: { atUs: 14 * second },
-  // A poll timeout, a poll and a whole batch.
-  gracePeriodUs: 14 * second,
+  // A poll timeout, a poll and a whole batch, also over a slow link.
+  gracePeriodUs: 20 * second,
   faultDefaults: { atUs: getPaidUs(3, 'after'), downtimeUs: 3 * second, delayUs: second },
   playbackUsPerSecond: 500 * ms,
   tryStartUs: 450 * ms,

@@ -50,6 +50,8 @@ export default defineScenario({
     timedFault('cable', second, 4 * second, cut(linksToC)),
   ],
   stop: { atUs: 7_050 * ms },
+  // Long enough for the highest number of missed answers.
+  gracePeriodUs: 6_500 * ms,
   faultDefaults: { atUs: second, downtimeUs: 3 * second, delayUs: 150 * ms },
   playbackUsPerSecond: 500 * ms,
   // Don't skip idle time, because the scenario is about how long detection takes.

@@ -47,6 +47,8 @@ export default defineScenario({
     },
   ],
   stop: { atUs: 8 * second },
+  // A timeout, and a compensation over a slow link.
+  gracePeriodUs: 8 * second,
   faultDefaults: { atUs: 100 * ms, downtimeUs: 500 * ms, delayUs: second },
   primaryKnobs: ['late', 'compensates', 'remembers'],
   primaryActions: [],
