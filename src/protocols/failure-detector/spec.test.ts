@@ -99,7 +99,7 @@ const slowLink = apply(0, {
 it.each([
   ['B was paused and C was cut off, which looks like a crash.', {}, []],
   ['B answered too late, which looks like a crash.', noFaults, [slowLink]],
-  ['The monitor missed 4 answers in a row, and can’t see why.', { lost: 60, down: 0 }, []],
+  ['The monitor missed an answer, and can’t see why.', { lost: 60, down: 0, limit: 1 }, []],
   ['No other server missed 10 answers in a row.', { limit: 10 }, []],
   ['A crashed and restarted, and the monitor never reported it.', { ...noFaults, down: 1 }, []],
 ] as const)('explains: %s', async (why, knobs, faults) => {
