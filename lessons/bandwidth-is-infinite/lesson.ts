@@ -84,11 +84,11 @@ export const prediction = ask.predict('bet', 'What the tablet shows after 80 s',
 });
 
 export const quiz = [
-  ask.predict('zoom', 'Ten large pictures', variants.earlyZoom, {
+  ask.predict('zoom', 'A burst of large pictures', variants.earlyZoom, {
     question:
       'The link carries 200 kB/s. The camera sends a 100 kB picture each second, but 300 kB from 20 s to 30 s. None is dropped. How late does the picture taken at 80 s arrive?',
     section: 'A buffer is for bursts',
-    hints: ['How much data is waiting at 30 s? How much spare bandwidth is there to clear it?'],
+    hints: ['How much data is waiting when the burst ends? How much spare bandwidth is there to clear it?'],
     reason: 'A queue shrinks only while the link can carry more than it gets.',
     pauseBefore: { type: 'command', verb: 'set' },
     isScale: true,
@@ -108,19 +108,20 @@ export const quiz = [
         .rightIf('the link carries 100 kB per second', variants.zoomWithoutHeadroom),
     ],
     twin: {
-      difference: 'the link carries 100 kB per second',
-      variant: variants.zoomWithoutHeadroom,
+      difference: 'the burst lasts from 10 s to 40 s',
+      variant: variants.longZoom,
       question:
-        'The link carries 100 kB/s. The camera sends a 100 kB picture each second, but 300 kB from 20 s to 30 s. None is dropped. How late does the picture taken at 80 s arrive?',
+        'The link carries 200 kB/s. The camera sends a 100 kB picture each second, but 300 kB from 10 s to 40 s. None is dropped. How late does the picture taken at 80 s arrive?',
       isScale: true,
       options: [
         option('caught-up', 'About 1 s', numbers({ late: { atMost: 2 } })),
-        option('stays', 'About 6 s', numbers({ late: { atLeast: 5, atMost: 8 } })),
-        option('long', 'About 20 s', numbers({ late: { atLeast: 18, atMost: 23 } })),
+        option('triple', 'About 3 s', numbers({ late: { atLeast: 3, atMost: 4 } })),
+        option('peak', 'About 15 s', numbers({ late: { atLeast: 13, atMost: 18 } })),
+        option('grows', '30 s or more', numbers({ late: { atLeast: 30 } })),
       ],
-      key: 'long',
+      key: 'caught-up',
       because:
-        'The burst left 2,000 kB waiting, which is 20 s of sending. With no bandwidth to spare, the link never caught up.',
+        'At 40 s, 3,000 kB were waiting, which is 15 s of sending. The spare 100 kB per second cleared them by 70 s.',
     },
   }),
   ask.transfer('audit-buffer', 'A bigger buffer for audit logs', {

@@ -168,8 +168,7 @@ export const buffer = picture.callTree({
     'The short buffer saves the pizza.',
     `Sam misses some pictures, but he sees the finished pizza only ${facts.number('late')} s late.`,
   ],
-  caption:
-    'The same six pictures in both runs. With room for 100, nothing is lost and Sam is 17 s late. With room for 2, the link drops 19 pictures in two minutes, and he is 3 s late.',
+  caption: 'The same six pictures in both runs. The drops are counted over two minutes.',
   checks: [
     { of: 'Room for 100', expect: numbers({ late: 17, missing: 0 }) },
     { of: 'Room for 2', expect: [...numbers({ late: 3, missing: 19 }), run.hasStatus('ok')] },

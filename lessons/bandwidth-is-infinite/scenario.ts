@@ -11,14 +11,15 @@ export const smallPictures = withPictures(120);
 export const withBuffer = (buffer: number): Variant => ({ knobs: { buffer } });
 export const shortBuffer = withBuffer(2);
 
-/** The pictures grow from 100 kB to 300 kB for ten seconds. */
-const withZoom = (kBPerSecond: number, startSeconds: number): Variant => ({
+/** The pictures grow from 100 kB to 300 kB for a while. */
+const withZoom = (kBPerSecond: number, startSeconds: number, seconds = 10): Variant => ({
   knobs: { link: kBPerSecond, picture: 100 },
   script: [
     { at: startSeconds * second, command: set('pictureBytes', 300_000) },
-    { at: (startSeconds + 10) * second, command: set('pictureBytes', 100_000) },
+    { at: (startSeconds + seconds) * second, command: set('pictureBytes', 100_000) },
   ],
 });
 export const earlyZoom = withZoom(200, 20);
 export const lateZoom = withZoom(200, 70);
 export const zoomWithoutHeadroom = withZoom(100, 20);
+export const longZoom = withZoom(200, 10, 30);

@@ -7,13 +7,15 @@ export const story = defineStory(variants.fixedTimeout, [
     'The office has its answer',
     { type: 'delivered', kind: 'confirmation', to: 'office' },
     { afterUs: 90 * ms, asks: 'Nothing is broken. Which apps will report a failure?' },
-  ).caption('The office has its answer already. A ring shows what is left of the timeout.'),
+  ).caption(
+    'Each way takes about 200 ms for the train, 300 ms for the ferry. Rings show the 500 ms timeout.',
+  ),
   step(
     'The ferry reports a failure',
     { type: 'timer fired', node: 'ferry', name: 'wait for order 1' },
     { afterUs: 20 * ms, answers: true },
   ).caption(
-    'The ferry’s app gives up just before its confirmation arrives. The pizza is baked, so this is a false alarm.',
+    'The ferry’s app gives up just before its answer arrives. The pizza is baked, so this is a false alarm.',
   ),
   step('Too late every time', { type: 'delivered', kind: 'confirmation', to: 'ferry', nth: 3 }).caption(
     'A normal answer takes 600 ms on this link, so every order from the ferry “fails”.',
@@ -45,7 +47,7 @@ export const tasks = [
     knobs: { 'timeout-mode': 'adaptive' },
   },
   {
-    text: 'The timeouts are adaptive. Drop a confirmation. Can an app that measures tell that from a crash?',
+    text: 'The timeouts are adaptive. Drop one of Sam’s answers. Can an app that measures tell that from a crash?',
     answer: 'No: a lost message and a crash give the same silence, so the app raises a false alarm.',
     setup: { 'timeout-mode': 'adaptive' },
     atUs: 1110 * ms,
@@ -95,54 +97,9 @@ const expectTimeouts = (...apps: readonly string[]) =>
   );
 
 export const quiz = [
-  ask.predict('same-hiccup', 'Slower answers for all', variants.slowerWithAdaptiveTimeout, {
-    question:
-      'Answers take about 10 ms in the office, 400 ms on the train and 600 ms on the ferry. Each app has learned to wait 2 to 3 times that long. Now all answers take 200 ms more. Which apps time out?',
-    section: 'A measured timeout is still a guess',
-    hints: ['For each app, compare its timeout with the time that an answer takes now.'],
-    reason:
-      'What counts is the margin between a link’s usual time and its timeout. A fast link isn’t always the safest.',
-    pauseBefore: { type: 'sent', kind: 'order', nth: 7 },
-    options: [
-      option('none', 'None of them', expectTimeouts())
-        .because(
-          'An app adapts only after an answer has come. The office’s timeout was still about 25 ms, and its answer took 210 ms.',
-        )
-        .rightIf('all apps have a fixed timeout of 1 s', variants.slowerWithFixedTimeout(1000), [
-          'timeout-mode',
-          'timeout',
-        ]),
-      option('office', 'Only the office', expectTimeouts('office')).because(
-        'The office had about 15 ms to spare, and the others over 500 ms. A measured timeout needs a minimum margin.',
-      ),
-      option('slow', 'Only the ferry', expectTimeouts('ferry'))
-        .because(
-          'The ferry’s answer took 800 ms, well within its own timeout. The office allowed about 25 ms, and needed 210 ms.',
-        )
-        .rightIf('all apps have a fixed timeout of 700 ms', variants.slowerWithFixedTimeout(700), [
-          'timeout-mode',
-          'timeout',
-        ]),
-    ],
-    twin: {
-      difference: 'all apps have a fixed timeout of 700 ms',
-      variant: variants.slowerWithFixedTimeout(700),
-      changes: ['timeout-mode', 'timeout'],
-      question:
-        'Answers take about 10 ms in the office, 400 ms on the train and 600 ms on the ferry. Each app has a fixed timeout of 700 ms. Now all answers take 200 ms more. Which apps time out?',
-      options: [
-        option('none', 'None of them', expectTimeouts()),
-        option('office', 'Only the office', expectTimeouts('office')),
-        option('slow', 'Only the ferry', expectTimeouts('ferry')),
-      ],
-      key: 'slow',
-      because:
-        'Answers took about 210, 600 and 800 ms. With one timeout for all, the slowest link has the least to spare.',
-    },
-  }),
   ask.transfer('regional-timeout', 'One timeout for three regions', {
     question:
-      'These times are for healthy calls to one service: 99.9 % of them finish within the p99.9. All callers have a timeout of 200 ms. You want false alarms on at most about 1 call in 1,000 in each region, and to notice real failures soon. Which timeout do you choose?',
+      'Of 1,000 healthy calls, 999 finish within the time called p99.9. In each region, you want at most 1 false alarm per 1,000 calls, and to notice real failures soon. Which timeout do you choose?',
     exhibit: exhibit.log('Response times by caller', [
       'caller   share  average    p99.9',
       'local     90 %    10 ms    40 ms',
@@ -164,9 +121,54 @@ export const quiz = [
         'With Asia’s timeout for all, false alarms are rare, but 90 % of the callers wait over 17 times as long as they need to.',
       ),
       answer('overall', 'For all regions, ten times the overall average').wrong(
-        'The overall average is about 20 ms, because most calls are local. Most calls from Asia would still time out.',
+        'The overall average is about 20 ms, because most calls are local. Most calls from Asia would time out.',
       ),
     ],
+  }),
+  ask.predict('same-hiccup', 'Answers suddenly get slower', variants.slowerWithAdaptiveTimeout, {
+    question:
+      'Answers take about 10 ms in the office, 400 ms on the train and 600 ms on the ferry. So far, each app’s adaptive timeout is 2 to 3 times that. Now all answers take 200 ms more. Which apps time out?',
+    section: 'A measured timeout is still a guess',
+    hints: ['For each app, compare its timeout with the time that an answer takes now.'],
+    reason:
+      'What counts is the margin between a link’s usual time and its timeout. A fast link isn’t always the safest.',
+    pauseBefore: { type: 'sent', kind: 'order', nth: 7 },
+    options: [
+      option('none', 'None of them', expectTimeouts())
+        .because(
+          'An app adapts only after an answer has come. The office’s timeout was still about 25 ms, and its answer took 210 ms.',
+        )
+        .rightIf('all apps have a fixed timeout of 1 s', variants.slowerWithFixedTimeout(1000), [
+          'timeout-mode',
+          'timeout',
+        ]),
+      option('office', 'Only the office', expectTimeouts('office')).because(
+        'The office had about 15 ms to spare, and the others over 500 ms. The same delay hurts the smallest margin first.',
+      ),
+      option('slow', 'Only the ferry', expectTimeouts('ferry'))
+        .because(
+          'The ferry’s answer took 800 ms, well within its own timeout. The office allowed about 25 ms, and needed 210 ms.',
+        )
+        .rightIf('all apps have a fixed timeout of 700 ms', variants.slowerWithFixedTimeout(700), [
+          'timeout-mode',
+          'timeout',
+        ]),
+    ],
+    twin: {
+      difference: 'only the train and the ferry get slower, by 750 ms',
+      variant: variants.slowerTrainAndFerry,
+      question:
+        'Answers take about 400 ms on the train and 600 ms on the ferry. So far, each app’s adaptive timeout is 2.5 times that. Now both answers take 750 ms more. Which apps time out?',
+      options: [
+        option('none', 'Neither of them', expectTimeouts()),
+        option('train', 'Only the train', expectTimeouts('train')),
+        option('slow', 'Only the ferry', expectTimeouts('ferry')),
+        option('both', 'Both of them', expectTimeouts('train', 'ferry')),
+      ],
+      key: 'train',
+      because:
+        'The train had about 600 ms to spare, and the ferry 900 ms. A timeout adapts only after the slow answer has come.',
+    },
   }),
   ask.transfer('never-learns', 'From Wi-Fi to a satellite link', {
     question:
@@ -209,20 +211,20 @@ export const reserve = [
     exhibit: exhibit.code('timeout.ts', [
       'function onAnswer(ms) {',
       '  const error = Math.abs(ms - average);',
-      '  spread = 0.75 * spread + 0.25 * error;',
+      '  deviation = 0.75 * deviation + 0.25 * error;',
       '  average = 0.875 * average + 0.125 * ms;',
-      '  timeout = average + 4 * spread;',
+      '  timeout = average + 4 * deviation;',
       '}',
     ]),
     section: 'A measured timeout is still a guess',
-    hints: ['What are `average` and `spread` after an hour of equal answers?'],
+    hints: ['What are `average` and `deviation` after an hour of equal answers?'],
     reason: 'A measured timeout knows only the past. Give it a margin that covers harmless pauses.',
     options: [
       answer('false-alarm', 'It reports a failure after about 2 ms.').right(
-        'The spread has shrunk to almost 0, so the timeout is barely above the average. The code needs a minimum margin.',
+        'The deviation has shrunk to almost 0, so the timeout is barely above the average. The code should add a fixed margin.',
       ),
       answer('four-times', 'It reports a failure after about 8 ms.').wrong(
-        'The code multiplies the spread by 4, not the average.',
+        'The code multiplies the deviation by 4, not the average.',
       ),
       answer('adapts', 'It raises the timeout in time, and waits.').wrong(
         'The timeout changes only when an answer arrives.',

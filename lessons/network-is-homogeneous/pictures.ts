@@ -21,8 +21,8 @@ const PATIENCE_MS = 50;
 const properties = ['no false alarm'];
 
 const parts = {
-  answer: { label: 'waiting for the confirmation', tone: 'stored' },
-  margin: { label: 'time to spare until the timeout', tone: 'stored', look: 'hole' },
+  answer: { label: 'waiting for the answer', tone: 'stored' },
+  margin: { label: 'margin: time to spare', tone: 'stored', look: 'hole' },
   late: { label: 'too late: false alarm', tone: 'waiting' },
 } as const;
 
@@ -77,11 +77,10 @@ export const threeLinks = picture.callTree({
         ]
       : [
           `False alarm ${formatList(late.map((app) => `on the ${app}`))}.`,
-          'The confirmation is on its way, and the pizza is in the oven.',
+          'The answer is on its way, and the pizza is in the oven.',
         ];
   },
-  caption:
-    'Nothing is broken here. With a timeout of 500 ms, all 3 orders from the ferry are reported as failed.',
+  caption: 'One order from each place, while Sam is still up.',
   checks: [{ at: { timeout: 500 }, expect: numbers({ alarms: 3 }) }],
 });
 
@@ -118,13 +117,17 @@ export const measured = picture.callTree({
   properties,
   controls: { isAdaptive: control.toggle('Adaptive timeout', true) },
   variant: ({ isAdaptive }) => (isAdaptive ? variants.adaptiveTimeout : variants.fixedTimeout),
-  timeline: { ...axis, rows: (facts) => getRows(facts, ({ timeoutUs }) => `timeout ${formatMs(timeoutUs)}`) },
+  timeline: {
+    ...axis,
+    untilUs: 1600 * ms,
+    rows: (facts) => getRows(facts, ({ timeoutUs }) => `timeout ${formatMs(timeoutUs)}`),
+  },
   verdict: (facts, { isAdaptive }) => [
     isAdaptive ? 'Each app has found its own timeout.' : 'All apps use the same timeout.',
-    `There are ${facts.number('alarms') || 'no'} false alarms, and the office notices the crash after ${facts.number('detectionMs')} ms.`,
+    `There are ${facts.number('alarms') || 'no'} false alarms, and the office would notice a crash after ${formatMs(getOrder(facts, 'office', LAST_ORDER).timeoutUs)}.`,
   ],
   caption:
-    'The same three orders. With the adaptive timeout, each app has measured just two confirmations. The code is the same in all three apps.',
+    'The same three orders. Each app has measured only two answers so far, so the adaptive margins are still wide.',
   checks: [
     { at: { isAdaptive: true }, expect: numbers({ alarms: 0, detectionMs: 23 }) },
     { at: { isAdaptive: false }, expect: numbers({ alarms: 3, detectionMs: 500 }) },
@@ -157,11 +160,10 @@ export const linkChanges = picture.callTree({
     const { tookUs, timeoutUs } = getOrder(facts, 'office', FIRST_SLOW_ORDER);
     return [
       `Order ${FIRST_SLOW_ORDER} is a false alarm.`,
-      `The app had learned to wait ${formatDuration(timeoutUs)}, and the confirmation took ${formatDuration(tookUs)}.`,
+      `The app had learned to wait ${formatDuration(timeoutUs)}, and the answer took ${formatDuration(tookUs)}.`,
     ];
   },
-  caption:
-    'Six orders from the office. The timeout follows the link, but only after the first slow answer has caused a false alarm.',
+  caption: 'Six orders from the office. The margin shrinks until the link changes.',
   checks: [
     {
       expect: [

@@ -9,18 +9,27 @@ export const adaptiveTimeout: Variant = { knobs: { 'timeout-mode': 'adaptive' } 
 export const shortTimeout: Variant = { knobs: { timeout: 200 } };
 export const ferryInPort: Variant = { knobs: { 'ferry-delay': 5 } };
 
-/** The third and last confirmations take 200 ms longer than usual, on every link. */
-const slowerAnswers: Variant = {
+/** Sets how long the third and last confirmation travels to each of these apps. */
+const withLastAnswers = (delaysMs: Record<string, number>): Variant => ({
   params: { orders: 3 },
   script: [
-    ...Object.entries({ office: 205, train: 400, ferry: 500 }).map(([to, delayMs]) => ({
+    ...Object.entries(delaysMs).map(([to, delayMs]) => ({
       at: 1500 * ms,
       command: rule([{ from: 'kitchen', to }], { latency: { profile: 'constant', us: delayMs * ms } }),
     })),
     // Undoes the scenario's crash, which plays no part here.
     { at: 2201 * ms, command: restart('kitchen') },
   ],
+});
+
+/** 750 ms longer than usual. */
+export const slowerTrainAndFerry: Variant = {
+  ...withLastAnswers({ train: 950, ferry: 1050 }),
+  ...adaptiveTimeout,
 };
+
+/** 200 ms longer than usual, on every link. */
+const slowerAnswers = withLastAnswers({ office: 205, train: 400, ferry: 500 });
 export const slowerWithAdaptiveTimeout: Variant = { ...slowerAnswers, ...adaptiveTimeout };
 export const slowerWithFixedTimeout = (timeout: number): Variant => ({
   ...slowerAnswers,

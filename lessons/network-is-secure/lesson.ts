@@ -16,7 +16,7 @@ import * as variants from './scenario';
 /** The order is encrypted, yet one flipped bit turns it into nine pizzas. */
 export const story = defineStory(variants.bitFlipped, [
   step(
-    'Phone and shop agree on a key',
+    'Nora and Sam agree on a key',
     { type: 'sent', kind: 'certificate', from: 'router' },
     { afterUs: 25 * ms },
   ).caption(
@@ -45,7 +45,7 @@ export const story = defineStory(variants.bitFlipped, [
 export const tasks = [
   { text: 'Watch the story. Your router flips one bit. What does Sam bake?' },
   {
-    text: 'Turn on **MAC**, which lets Sam check the order. Does the trick still work?',
+    text: 'Turn on **MAC**, a code with which Sam checks the order. Does the trick still work?',
     answer: 'No: you can’t compute a matching MAC without the key, so Sam rejects the changed order.',
     knobs: { mac: true },
   },
@@ -86,18 +86,18 @@ export const prediction = ask.predict('bet', 'A flipped bit in an encrypted orde
   section: 'Encryption doesn’t reveal changes',
   hints: [
     'Does flipping one bit change the rest of the message?',
-    'This cipher hides each letter on its own. The kitchen decrypts each letter on its own, too.',
+    'This cipher hides each byte on its own. Sam decrypts each byte on its own, too.',
     'In binary, “1” is 00110001 and “9” is 00111001.',
   ],
   reason: 'Encryption hides a message. It doesn’t stop an attacker from changing it.',
   options: [
     option('nothing', 'No pizza', expectPizzas(0))
       .because(
-        'The kitchen notices nothing. Only one letter of the order has changed, and the result still reads like an order.',
+        'Sam notices nothing. Only one digit of the order has changed, and the result still reads like an order.',
       )
       .rightIf('the order also has a MAC', variants.bitFlippedWithMac),
     option('nine', 'Nine pizzas', expectPizzas(9)).because(
-      'The letters “1” and “9” differ in one bit. You flipped that bit, without reading it.',
+      'The digits “1” and “9” differ in one bit. You flipped that bit, without reading it.',
     ),
     option('hundreds', 'Hundreds', numbers({ pizzas: { atLeast: 100 } }))
       .because(
@@ -133,22 +133,24 @@ export const quiz = [
         .rightIf('the order has no MAC', variants.withAttack('flip')),
     ],
     twin: {
-      difference: 'encryption replaces the MAC',
-      variant: variants.bitFlipped,
-      changes: ['encrypt', 'mac'],
+      difference: 'Nora orders twice, and you change the second order',
+      variant: variants.extraPizzaFlipped,
+      changes: ['attack', 'workload'],
       question:
-        'Nora’s order is encrypted with a keystream, and has no MAC. Your router has no key. It flips the bit in which the digits “1” and “9” differ. What does Sam bake?',
+        'Nora orders 3 pizzas, and then 1 more. Both orders are readable and have a MAC. You have no key, and turn the second order’s “1” into “9”. Nora doesn’t retry. What does Sam bake in all?',
       isScale: true,
       options: [
-        option('nothing', 'No pizza', expectPizzas(0)),
-        option('one', 'One pizza', expectPizzas(1)),
-        option('nine', 'Nine pizzas', expectPizzas(9)),
+        option('three', '3 pizzas', expectPizzas(3)),
+        option('four', '4 pizzas', expectPizzas(4)),
+        option('twelve', '12 pizzas', expectPizzas(12)),
       ],
-      key: 'nine',
-      because: 'The bit stayed flipped when Sam decrypted the order. Without a MAC, he had nothing to check.',
+      key: 'three',
+      because:
+        'Reading both orders didn’t give you the key, so the second MAC didn’t match. Sam couldn’t restore that order, and rejected it.',
     },
   }),
-  ask.possibilities('no-certificate-check', 'TLS without the certificate check', {
+  ask.possibilities('unchecked-certificate', 'TLS without the certificate check', {
+    replaces: ['no-certificate-check'],
     question:
       'A service calls its billing server with these settings. An attacker controls a router between the two, and has stolen no keys.',
     section: 'Use TLS, and leave its checks on',
@@ -164,14 +166,14 @@ export const quiz = [
       '  authorization: Bearer <secret token>',
     ]),
     items: [
+      possibility('private-key', 'Can the attacker get the server’s private key from its certificate?').no(
+        'A certificate contains only the public key. The private key never leaves the server.',
+      ),
       possibility('passive', 'Can the attacker learn the token by only recording the traffic?').no(
         'The connection is still encrypted, and a recording doesn’t reveal its key.',
       ),
       possibility('change', 'Can the attacker change an amount without causing an error?').yes(
         'The client accepts the attacker’s key. As a man in the middle, the attacker opens the request, changes it, and encrypts it again for the server.',
-      ),
-      possibility('private-key', 'Can the attacker get the server’s private key from its certificate?').no(
-        'A certificate contains only the public key. The private key never leaves the server.',
       ),
     ],
   }),

@@ -64,7 +64,7 @@ export const flip = picture.logs({
           'Decrypting undoes the keystream’s flips, but not yours.',
         ]
       : ['Sam bakes 1 pizza.', 'Decrypting flips the same bits back.'],
-  caption: 'The digits “1” and “9” differ in one bit. Flip it on the way, and 1 pizza becomes 9.',
+  caption: 'One byte of the order. The digits “1” and “9” differ in a single bit.',
   checks: [
     { at: { flips: true }, expect: numbers({ pizzas: 9, cards: 0 }) },
     { at: { flips: false }, expect: numbers({ pizzas: 1, cards: 0 }) },
@@ -92,8 +92,7 @@ export const mac = picture.logs({
           'The MACs differ, so Sam bakes nothing.',
           'Without the key, you can’t compute the MAC that fits your change.',
         ],
-  caption:
-    'The same attack, on an order with a MAC. You can still spoil the order, but you can’t change it unnoticed.',
+  caption: 'The same byte, in an order that has a MAC.',
   checks: [
     { at: { flips: true }, expect: numbers({ pizzas: 0, rejected: 1 }) },
     { at: { flips: false }, expect: numbers({ pizzas: 1 }) },
@@ -133,9 +132,8 @@ export const impostor = picture.scene({
   verdict: (facts) =>
     facts.number('cards') > 0
       ? ['You have Nora’s card number, and Sam bakes 9 pizzas.', 'Each of them shares a secret key with you.']
-      : ['You learn nothing.', 'Nora gets an error, and her order never leaves the phone.'],
-  caption:
-    'Without the certificate check, encryption and MAC work perfectly: with the wrong partner. With the check, the phone sends you no order.',
+      : ['Nora’s card number is safe.', 'She gets an error, and her order never leaves the phone.'],
+  caption: 'Encryption and the MAC are on in both cases. Only the certificate check differs.',
   checks: [
     { at: { checks: false }, expect: numbers({ protections: 2, cards: 1, pizzas: 9 }) },
     { at: { checks: true }, expect: [run.counts('cards', 0), run.has({ type: 'sent', kind: 'order' }, 0)] },
@@ -177,8 +175,7 @@ export const protections = picture.grid({
       ? variants.secondOrderFlipped(...DESIGNS[row])
       : variants.withAttack(column, ...DESIGNS[row]),
   verdict: (_, { column, isKept }) => OUTCOMES[column][isKept ? 'kept' : 'broken'],
-  caption:
-    'Each row adds one protection, and each cell is a run of that attack. Only all three together stop all three attacks.',
+  caption: 'Each row adds one protection to the row above, and stops one more attack.',
   checks: [
     { at: { row: 'tls' }, expect: [run.hasStatus('ok')] },
     { at: { row: 'mac' }, expect: [run.hasStatus('ok')], count: 2 },

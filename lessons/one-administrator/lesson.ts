@@ -3,7 +3,7 @@ import * as variants from './scenario';
 
 const lostPizza = (nth: number) => ({ type: 'persisted', key: 'ledger', contains: null, nth }) as const;
 
-/** The kitchen deploys first, and bakes pizzas without an address until the apps follow. */
+/** Sam deploys first, and bakes pizzas without an address until the apps follow. */
 export const story = defineStory(variants.kitchenFirst, [
   step(
     'Both sides say “address”',
@@ -11,7 +11,7 @@ export const story = defineStory(variants.kitchenFirst, [
     { afterUs: 150 * ms },
   ).caption('The apps write the street in a field called “address”, and that is where Sam reads it.'),
   step(
-    'The kitchen deploys',
+    'Sam deploys',
     { type: 'invoked', node: 'kitchen' },
     { afterUs: 150 * ms, asks: 'What happens to these orders?' },
   ).caption('Sam’s team deploys first. He now reads “deliverTo”, but the apps still write “address”.'),
@@ -22,7 +22,7 @@ export const story = defineStory(variants.kitchenFirst, [
     'Now the apps have deployed, and all agree again. But an order with the old name is still on its way.',
   ),
   step('8 pizzas have no address', { type: 'delivered', kind: 'confirmation', nth: 16 }).caption(
-    'Every order is confirmed, and half of the pizzas have no address. Neither team’s code has a bug.',
+    'Every order is confirmed, and half of the pizzas have no address. Neither team sees an error.',
   ),
 ]);
 
@@ -59,14 +59,14 @@ export const claims = [
   }),
 ];
 
-export const prediction = ask.predict('bet', 'The kitchen deploys first', variants.kitchenFirst, {
+export const prediction = ask.predict('bet', 'Sam deploys first', variants.kitchenFirst, {
   question:
-    'The kitchen now looks for an order’s street under “deliverTo”. For another 3 s, the apps write it under “address”. What happens to their orders?',
-  section: 'It doesn’t matter who goes first',
+    'Sam now looks for an order’s street under “deliverTo”. For another 3 s, the apps write it under “address”. What happens to their orders?',
+  section: 'A plain rename fails both ways',
   hints: [
     'What does your code get when it reads a field that isn’t there?',
     'It gets an empty value, not an error.',
-    'The kitchen never checks whether the street is empty.',
+    'Sam never checks whether the street is empty.',
   ],
   reason: 'Unless the receiver checks, a renamed field causes no error. Its value is just missing.',
   options: [
@@ -74,7 +74,7 @@ export const prediction = ask.predict('bet', 'The kitchen deploys first', varian
       .because('A missing field is an error only if the code checks for it.')
       .neverRight('This kitchen never checks an order.'),
     option('silent', 'Baked, no address', run.counts('lost', 8)).because(
-      'The kitchen reads an empty street, bakes the pizza, and confirms the order.',
+      'Sam reads an empty street, bakes the pizza, and confirms the order.',
     ),
     option('crash', 'Kitchen crashes', run.has({ type: 'crashed', node: 'kitchen' }))
       .because('Reading a missing field gives an empty value, and the code carries on with it.')
@@ -82,8 +82,44 @@ export const prediction = ask.predict('bet', 'The kitchen deploys first', varian
   ],
 });
 
+const orderArrives = (from: string, message: number) =>
+  ({ type: 'delivered', kind: 'order', from, message }) as const;
+
+/** Only `order` loses its address, before the `next` order arrives. */
+const expectOnlyLost = (order: ReturnType<typeof orderArrives>, next: typeof order) => [
+  run.counts('lost', 1),
+  run.inOrder(order, lostPizza(1)),
+  run.inOrder(lostPizza(1), next),
+];
+
 export const quiz = [
-  ask.predict('apps-first', 'The apps deploy first', variants.withDeployTimes(6, 5, 5, 5), {
+  ask.transfer('cents', 'Changing the unit of a field', {
+    question:
+      'Your API replies with `price` in dollars, and you want to use cents. Old phone apps will stay in use for years. They ignore fields that they don’t know. Which reply can you start to send today?',
+    exhibit: exhibit.code('Today’s reply, and the old app', [
+      '// server',
+      'reply({ price: 12 });',
+      '',
+      '// old app',
+      'show("$" + (response.price ?? 0));',
+    ]),
+    section: 'The other side may not be yours',
+    hints: ['Run the old app’s line with each reply. What does the customer see?'],
+    reason: 'In a reply, add the new field and keep the old one. Never give an old name a new meaning.',
+    options: [
+      answer('both', '`{ price: 12, priceCents: 1200 }`').right(
+        'Old apps show $12, and new apps read the new field.',
+      ),
+      answer('unit', '`{ price: 1200, unit: "cents" }`').wrong('Old apps ignore `unit`, and show $1200.'),
+      answer('version', '`{ priceCents: 1200, version: 2 }`').wrong(
+        'Old apps don’t check the version. They find no `price`, and show $0 without an error.',
+      ),
+      answer('moved', '`{ price: 1200, priceDollars: 12 }`').wrong(
+        'Old apps don’t know `priceDollars`. They read `price`, and show $1200.',
+      ),
+    ],
+  }),
+  ask.predict('apps-first', 'Orders on their way during a rename', variants.withDeployTimes(6, 5, 5, 5), {
     question:
       'Both apps order often, and switch to “deliverTo” at 5 s. Sam reads only “address” until 6 s, then both names. Web orders travel 0.7 s, phone orders 1.7 s. Which app loses an address?',
     section: 'First read both names, then drop the old one',
@@ -110,19 +146,20 @@ export const quiz = [
         .rightIf('Sam drops “address” at 6 s', variants.withDeployTimes(6, 5, 5)),
     ],
     twin: {
-      difference: 'Sam drops “address” at 6 s',
-      variant: variants.withDeployTimes(6, 5, 5),
+      difference: 'Sam reads both names from 3 s to 6 s',
+      variant: variants.withDeployTimes(3, 5, 5, 3),
+      changes: ['kitchen-deploys', 'dual-read'],
       question:
-        'Both apps order often, and switch to “deliverTo” at 5 s. Sam reads only “address” until 6 s, then only “deliverTo”. Web orders travel 0.7 s, phone orders 1.7 s. Which app loses an address?',
-      isScale: true,
+        'Both apps order often, and switch to “deliverTo” at 5 s. Sam reads both names from 3 s to 6 s, then only “deliverTo”. Web orders travel 0.7 s, phone orders 1.7 s. Which app loses an address?',
       options: [
         option('neither', 'Neither app', run.counts('lost', 0)),
-        option('web', 'Only the web shop', run.counts('lost', 1)),
+        option('web', 'Only the web shop', expectOnlyLost(orderArrives('web', 4), orderArrives('phone', 4))),
+        option('phone', 'Only the phone', expectOnlyLost(orderArrives('phone', 5), orderArrives('web', 6))),
         option('both', 'Both apps', run.counts('lost', 2)),
       ],
-      key: 'both',
+      key: 'phone',
       because:
-        'A new web order arrived before 6 s, and an old phone order after 6 s. Sam could read neither address.',
+        'The phone’s last old order left before 5 s, but arrived after Sam had dropped “address”. The web shop’s old orders all came in time.',
     },
   }),
   ask.transfer('rename-column', 'Renaming a database column', {
@@ -149,32 +186,6 @@ export const quiz = [
       ),
       answer('together', 'Steps 3 and 4 must be one deploy.').wrong(
         'In one deploy for steps 3 and 4, new servers would read `mobile` while old servers write only `phone`.',
-      ),
-    ],
-  }),
-  ask.transfer('cents', 'Changing the unit of a field', {
-    question:
-      'Your API replies with `price` in dollars, and you want to use cents. Old phone apps will stay in use for years. They ignore fields that they don’t know. Which reply can you start to send today?',
-    exhibit: exhibit.code('Today’s reply, and the old app', [
-      '// server',
-      'reply({ price: 12 });',
-      '',
-      '// old app',
-      'show("$" + (response.price ?? 0));',
-    ]),
-    section: 'The other side may not be yours',
-    hints: ['Run the old app’s line with each reply. What does the customer see?'],
-    reason: 'In a reply, add the new field and keep the old one. Never give an old name a new meaning.',
-    options: [
-      answer('both', '`{ price: 12, priceCents: 1200 }`').right(
-        'Old apps show $12, and new apps read the new field.',
-      ),
-      answer('unit', '`{ price: 1200, unit: "cents" }`').wrong('Old apps ignore `unit`, and show $1200.'),
-      answer('version', '`{ priceCents: 1200, version: 2 }`').wrong(
-        'Old apps don’t check the version. They find no `price`, and show $0 without an error.',
-      ),
-      answer('moved', '`{ price: 1200, priceDollars: 12 }`').wrong(
-        'Old apps don’t know `priceDollars`. They read `price`, and show $1200.',
       ),
     ],
   }),

@@ -42,7 +42,7 @@ const deployments = {
     return [
       { label: 'Phone writes', spans: getWrites('phone') },
       { label: 'Web writes', spans: getWrites('web') },
-      { label: 'Kitchen reads', spans: getNames(facts.effects('reads')) },
+      { label: 'Sam reads', spans: getNames(facts.effects('reads')) },
       { label: 'Pizzas', spans: pizzas },
     ];
   },
@@ -60,11 +60,10 @@ export const mismatch = picture.callTree({
   verdict: (facts, { kitchen }) => [
     describeLost(facts),
     kitchen < 6
-      ? 'The kitchen reads the new name while the apps still write the old one.'
-      : 'The new name arrives while the kitchen still reads the old one.',
+      ? 'Sam reads the new name while the apps still write the old one.'
+      : 'The new name arrives while Sam still reads the old one.',
   ],
-  caption:
-    'Drag until the kitchen deploys after the apps. Whichever side is first, pizzas lose their address until the other side follows.',
+  caption: 'The apps deploy at 6 s. Drag until Sam deploys after them: pizzas still lose their address.',
   checks: [
     { expect: [...numbers({ lost: { atLeast: 1 } }), run.satisfies('every order is confirmed in time')] },
   ],
@@ -74,18 +73,18 @@ const DEPLOY_US = 6 * second;
 const baked = { type: 'persisted', key: 'ledger' } as const;
 const orderArrives = (message: number) =>
   ({ type: 'delivered', kind: 'order', from: 'phone', message }) as const;
-/** The phone's orders that leave at 3.75 s, 5.75 s and 6.75 s. */
-const [BEFORE, ACROSS, AFTER] = [4, 6, 7];
+/** The phone's orders that leave each second from 3.75 s to 6.75 s. */
+const [BEFORE, FIRST_ACROSS, LAST_ACROSS, AFTER] = [4, 5, 6, 7];
 
 export const inFlight = picture.scene({
   variant: withDeployTimes(6, 6, 6),
-  lanes: ['phone', { node: 'kitchen', label: 'Kitchen' }],
+  lanes: ['phone', 'kitchen'],
   from: 3500 * ms,
   until: 8800 * ms,
   isToScale: true,
   messages: {
     order({ nth, body }) {
-      if (![BEFORE, ACROSS, AFTER].includes(nth)) return null;
+      if (nth < BEFORE || nth > AFTER) return null;
       return 'address' in Object(body) ? NAMES.old : NAMES.new;
     },
   },
@@ -95,15 +94,20 @@ export const inFlight = picture.scene({
   ]),
   notes: [
     {
-      at: orderArrives(ACROSS),
-      title: 'No address.',
-      text: 'Old code sent it, new code reads it.',
+      at: orderArrives(FIRST_ACROSS),
+      title: 'Too late.',
+      text: 'Sam now reads only “deliverTo”.',
+      tone: 'harm',
+    },
+    {
+      at: orderArrives(LAST_ACROSS),
+      title: 'So is this order.',
+      text: 'It left just before 6 s.',
       tone: 'harm',
     },
   ],
-  verdict: (facts) => [describeLost(facts), 'Their orders left before the deployment, and arrived after it.'],
-  caption:
-    'Three of the phone’s orders. Even with perfect timing, the middle one is caught between the old code and the new.',
+  verdict: (facts) => [describeLost(facts), 'Old code sent their orders, and new code read them.'],
+  caption: 'Four of the phone’s orders. Both sides deploy at exactly 6 s.',
   checks: [
     { expect: [run.counts('lost', 2), run.inOrder(orderArrives(BEFORE), { ...baked, contains: null })] },
   ],
@@ -116,11 +120,10 @@ export const threeSteps = picture.callTree({
   verdict: (facts) => [
     describeLost(facts),
     facts.number('lost') > 0
-      ? 'The kitchen drops the old name while orders still use it.'
-      : 'Both apps switch while the kitchen reads both names.',
+      ? 'Sam drops the old name while orders still use it.'
+      : 'Both apps switch while Sam reads both names.',
   ],
-  caption:
-    'With enough overlap, the three deployments can be seconds apart. Shorten the overlap to see what contracting too early costs.',
+  caption: 'The three deploys are seconds apart. Drag below 5 s to see what contracting too early costs.',
   checks: [
     { at: { overlap: [5, 6] }, expect: numbers({ lost: 0 }) },
     { where: ({ overlap }) => overlap < 5, expect: numbers({ lost: { atLeast: 1 } }) },
@@ -129,13 +132,13 @@ export const threeSteps = picture.callTree({
 
 export const overlap = picture.curve({
   x: {
-    label: 'Kitchen deploys at',
+    label: 'Sam deploys at',
     values: Array.from({ length: 13 }, (_, i) => 2 + i / 2),
     start: 5,
     unit: 's',
     mark: { value: 6, text: 'the apps deploy' },
   },
-  controls: { reads: control.choice('Kitchen reads', { one: 'One name', both: 'Both for 3 s' }, 'both') },
+  controls: { reads: control.choice('Sam reads', { one: 'One name', both: 'Both for 3 s' }, 'both') },
   variant: ({ reads, x }) => withDeployTimes(x, 6, 6, reads === 'both' ? 3 : 0),
   plots: [
     {

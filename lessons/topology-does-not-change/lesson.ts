@@ -6,7 +6,7 @@ const secondLookupReply = (to: string) => ({ type: 'delivered', kind: 'address',
 /** The address book updates immediately, but the phones learn the new address one by one. */
 export const story = defineStory(variants.moved, [
   step('Ivy looks Sam up', { type: 'delivered', kind: 'address', to: 'ivy' }, { afterUs: 250 * ms }).caption(
-    'Each phone keeps a copy of Sam’s address for 10 s, until its ring runs out. Ivy’s phone has just looked it up.',
+    'Each phone keeps a copy of Sam’s address for 10 s, its time to live (TTL). Ivy’s phone has just looked it up.',
   ),
   step(
     'Sam moves',
@@ -32,7 +32,8 @@ export const tasks = [
   { text: 'Watch the story. Where do the orders go after the move?' },
   {
     text: 'Raise **Drain time**, so that Elm St stays open after the move. How long must it be, for no order to go wrong?',
-    answer: 'At least 9 s here: Elm St must stay open until no phone uses its copy of the old address.',
+    answer:
+      'About one TTL (9 s in this run), because Elm St must stay open until no phone uses its old copy.',
     knobs: { 'grace-period': [1, 15] },
     numbers: { misdirected: [0, 0] },
   },
@@ -81,7 +82,7 @@ export const prediction = ask.predict('bet', 'When phones find the new kitchen',
 export const quiz = [
   ask.predict('looks-again', 'A new lookup after an error', variants.lookupAfterError, {
     question:
-      'Three phones order every 2 s. Each keeps Sam’s address for 10 s, or until it hears “no pizza here”. Sam moves, and a hairdresser takes over at once. How many orders go there?',
+      'Three phones order every 2 s. Each keeps Sam’s address for 10 s, or until it hears “not here”. Sam moves, and a hairdresser takes over at once. How many orders go there?',
     section: 'A cached address outlives the move',
     hints: ['When does a phone stop using the old address? Who answers there until then?'],
     reason:
@@ -95,7 +96,7 @@ export const quiz = [
         )
         .rightIf('the old kitchen stays open for 12 s', variants.lookupAfterErrorWithDrain),
       option('few', '3 or 4 orders', run.counts('misdirected', { atLeast: 3, atMost: 4 })).because(
-        'Each phone had to hear “no pizza here” before it asked the address book. Ivy’s phone had sent a second order by then.',
+        'Each phone had to hear “not here” before it asked the address book. Ivy’s phone had sent a second order by then.',
       ),
       option('eleven', '11 orders', run.counts('misdirected', 11))
         .because(
@@ -104,44 +105,21 @@ export const quiz = [
         .rightIf('phones ignore the refusal', variants.moved),
     ],
     twin: {
-      difference: 'the old kitchen stays open for 12 s',
-      variant: variants.lookupAfterErrorWithDrain,
+      difference: 'the TTL is twice as long',
+      variant: variants.lookupAfterErrorWithLongTtl,
       question:
-        'Three phones order every 2 s, and keep Sam’s address for 10 s or until an error. Messages take 0.8 s. His old kitchen closes 12 s after he moves. How many orders find it closed?',
+        'Three phones order every 2 s. Each keeps Sam’s address for 20 s, or until it hears “not here”. Sam moves at 8 s, and a hairdresser takes over at once. How many orders go there?',
       isScale: true,
       options: [
         option('none', '0 orders', run.counts('misdirected', 0)),
         option('few', '3 or 4 orders', run.counts('misdirected', { atLeast: 3, atMost: 4 })),
-        option('eleven', '11 orders', run.counts('misdirected', 11)),
+        option('double', '7 or 8 orders', run.counts('misdirected', { atLeast: 7, atMost: 8 })),
+        option('until-expiry', 'About 20 orders', run.counts('misdirected', { atLeast: 18 })),
       ],
-      key: 'none',
+      key: 'few',
       because:
-        'Every copy expired while the old kitchen was still baking, so no phone needed an error to find the new one.',
+        'Each phone needed a failed order to learn of the move. Then it dropped its copy, however much of the TTL was left.',
     },
-  }),
-  ask.transfer('ttl-plan', 'Lowering a TTL before a move', {
-    question:
-      'Every client keeps an address for the TTL (time to live) that came with it. Until when can a client still use the old address?',
-    exhibit: exhibit.proposal('Plan: move the API to a new server', [
-      'The DNS record has a TTL of 60 minutes.',
-      'At 11:50, we lower the TTL to 1 minute. At 12:00, we change the record to the new address.',
-    ]),
-    section: 'Keep the old place open for a while',
-    hints: ['A client looks up the address just before 11:50. Which TTL does it get?'],
-    reason: 'A shorter TTL applies only to later lookups. Lower it at least one old TTL before you move.',
-    isScale: true,
-    options: [
-      answer('noon', '12:00').wrong(
-        'Changing the record doesn’t change the copies that clients already have.',
-      ),
-      answer('new-ttl', '12:01').wrong(
-        '12:01 holds for clients that looked up the address after 11:50. Not every client did.',
-      ),
-      answer('old-ttl', '12:50').right(
-        'A client that asked just before 11:50 may keep its copy for 60 minutes.',
-      ),
-      answer('hour', '13:00').wrong('A client that asks just before 12:00 gets a TTL of only 1 minute.'),
-    ],
   }),
   ask.transfer('resolve-once', 'A worker that misses a move', {
     question:
@@ -174,6 +152,30 @@ export const quiz = [
       answer('drain', 'Keep the old address open for 30 s.').wrong(
         'Draining for 30 s is enough for clients that follow the TTL. This worker keeps the address until it restarts.',
       ),
+    ],
+  }),
+  ask.transfer('ttl-plan', 'Lowering a TTL before a move', {
+    question:
+      'Every client keeps an address for the TTL (time to live) that came with it. Until when can a client still use the old address?',
+    exhibit: exhibit.proposal('Plan: move the API to a new server', [
+      'The DNS record has a TTL of 60 minutes.',
+      'At 11:50, we lower the TTL to 1 minute. At 12:00, we change the record to the new address.',
+    ]),
+    section: 'Keep the old place open for a while',
+    hints: ['A client looks up the address just before 11:50. Which TTL does it get?'],
+    reason: 'A shorter TTL applies only to later lookups. Lower it at least one old TTL before you move.',
+    isScale: true,
+    options: [
+      answer('noon', '12:00').wrong(
+        'Changing the record doesn’t change the copies that clients already have.',
+      ),
+      answer('new-ttl', '12:01').wrong(
+        '12:01 holds for clients that looked up the address after 11:50. Not every client did.',
+      ),
+      answer('old-ttl', '12:50').right(
+        'A client that asked just before 11:50 may keep its copy for 60 minutes.',
+      ),
+      answer('hour', '13:00').wrong('A client that asks just before 12:00 gets a TTL of only 1 minute.'),
     ],
   }),
 ];

@@ -1,4 +1,4 @@
-import { numbers, second } from '#/course/author';
+import { numbers, run, second } from '#/course/author';
 import {
   control,
   findCalls,
@@ -12,9 +12,9 @@ const PHONES = { nora: 'Nora', ben: 'Ben', ivy: 'Ivy' };
 const MOVE_US = 8 * second;
 
 const parts = {
-  old: { label: 'old address: Sam', tone: 'stored', look: 'tint' },
-  stale: { label: 'old address: hairdresser', tone: 'waiting' },
-  new: { label: 'new address', tone: 'ok', look: 'tint' },
+  old: { label: 'Elm St: Sam', tone: 'stored', look: 'tint' },
+  stale: { label: 'Elm St: hairdresser', tone: 'waiting' },
+  new: { label: 'Oak St: Sam', tone: 'ok', look: 'tint' },
 } as const;
 
 /** Returns a row for each phone, with a span for each address that it has cached. */
@@ -58,13 +58,17 @@ export const copies = picture.callTree({
     describeMisdirected(facts),
     'Each phone uses the old address until its own copy expires.',
   ],
-  caption:
-    'With a TTL of 10 s, 11 orders are misdirected. In that run, Ivy’s phone asked just before the move, so it orders from the hairdresser the longest.',
-  checks: [{ at: { ttl: 10 }, expect: numbers({ misdirected: 11 }) }],
+  caption: 'With a TTL of 10 s, Ivy’s phone gets its copy just before the move, so it is wrong the longest.',
+  checks: [
+    {
+      at: { ttl: 10 },
+      expect: [run.counts('misdirected', 11), run.has({ type: 'sent', kind: 'wrong address', to: 'ivy' }, 6)],
+    },
+  ],
 });
 
 export const tradeOff = picture.curve({
-  x: { label: 'Cache TTL', values: [0, 2, 6, 8, 10, 12], start: 6, unit: 's' },
+  x: { label: 'Cache TTL', values: [0, 2, 6, 8, 10, 12], start: 10, unit: 's' },
   variant: ({ x }) => ({ knobs: { 'address-ttl': x } }),
   plots: [
     { title: 'Misdirected orders', value: (facts) => facts.number('misdirected') },
@@ -92,11 +96,11 @@ export const drain = picture.callTree({
   verdict: (facts) => [
     describeMisdirected(facts),
     facts.number('misdirected') > 0
-      ? 'The old kitchen closes while copies of its address are still in use.'
-      : 'The old kitchen outlives the last copy of its address.',
+      ? 'The kitchen in Elm St closes while copies of its address are still in use.'
+      : 'The kitchen in Elm St outlives the last copy of its address.',
   ],
   caption:
-    'The same copies, with a TTL of 10 s and only 6 lookups. Close the old kitchen sooner, and the mistakes come back.',
+    'The same copies, with a TTL of 10 s and only 6 lookups. Shorten the drain time, and orders go wrong again.',
   checks: [
     { at: { drain: 10 }, expect: numbers({ misdirected: 0, lookups: 6 }) },
     { where: ({ drain }) => drain < 10, expect: numbers({ misdirected: { atLeast: 1 } }) },

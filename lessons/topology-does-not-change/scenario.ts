@@ -22,3 +22,7 @@ export const randomStart: Variant = {
 export const lookupAfterErrorWithDrain: Variant = {
   knobs: { ...lookupAfterError.knobs, 'grace-period': 12 },
 };
+
+export const lookupAfterErrorWithLongTtl: Variant = {
+  knobs: { ...lookupAfterError.knobs, 'address-ttl': 20 },
+};

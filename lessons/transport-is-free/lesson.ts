@@ -7,7 +7,7 @@ export const story = defineStory(variants.pollEverySecond, [
     'The phone asks every second',
     { type: 'sent', kind: 'answer' },
     { afterUs: 200 * ms, asks: 'Three updates alone cost $5.40. What will the minute cost?' },
-  ).caption('The phone asks every second. The tracker answers “not yet”.'),
+  ).caption('Every second, the tracker sends its whole page, which says “not yet”.'),
   step('Answer 12 brings news', { type: 'sent', kind: 'answer', nth: 12 }, { afterUs: 200 * ms }).caption(
     'The twelfth answer brings news. It is no bigger than a “not yet”: each answer is the whole page of 20 kB.',
   ),
@@ -34,7 +34,7 @@ export const tasks = [
   },
   {
     text: 'That message is lost again. Set **Updates** to *both*. Does the loss still matter, and what does that cost?',
-    answer: 'A poll makes up for the loss, but the bill rises to $113.40 per million customers.',
+    answer: 'A poll makes up for the loss, but polling every second raises the bill to $113.40.',
     setup: { delivery: 'push' },
     faults: [{ at: 48_800 * ms, command: drop({ from: 'tracker', to: 'phone', kind: 'change', nth: 3 }) }],
     knobs: { delivery: 'both' },
@@ -58,7 +58,7 @@ export const prediction = ask.predict('bet', 'Sixty answers in a minute', varian
     'It sends the whole page again, with all of its 20 kB.',
     'Sixty answers cost 20 times as much as three.',
   ],
-  reason: 'With polling, you pay for every question, whether or not there is news.',
+  reason: 'With polling, you pay for every answer, whether or not there is news.',
   options: [
     option('news', '$5.40', run.counts('dollars', 5.4))
       .because('$5.40 covers only the three answers with news. The shop also pays for the other 57.')
@@ -102,47 +102,20 @@ export const quiz = [
       ),
     ],
     twin: {
-      difference: 'the third push is lost instead',
-      variant: variants.changeLost,
+      difference: 'the first push is lost instead',
+      variant: variants.firstChangeLost,
       question:
-        'The tracker pushes each status once: “on its way”, “nearby”, “at the door”. Nora’s phone shows what it last got, and never polls. The third push is lost. What does it show in the end?',
-      isScale: true,
+        'The tracker pushes three statuses, each once. Nora’s phone shows what it last got, and never polls. The first push is lost. Which statuses does Nora get to see?',
       options: [
-        option('on-its-way', '“On its way”', [pushIsLost(2), pushIsLost(3)]),
-        option('nearby', '“Nearby”', [pushArrives(2), pushIsLost(3)]),
-        option('door', '“At the door”', pushArrives(3)),
+        option('none', 'None of them', run.counts('news', 0)),
+        option('first-two', 'The first two', [run.counts('news', 2), pushArrives(1), pushArrives(2)]),
+        option('last-two', 'The last two', [run.counts('news', 2), pushArrives(2), pushArrives(3)]),
+        option('all', 'All three', run.counts('news', 3)),
       ],
-      key: 'nearby',
-      because: 'No later push repaired the loss. To the phone, this silence looks like a slow courier.',
+      key: 'last-two',
+      because:
+        'The tracker never sent the lost status again, and the phone didn’t wait for it. Each later push arrived as usual.',
     },
-  }),
-  ask.transfer('flag-polling', 'The bill for feature flags', {
-    question:
-      'You pay for each byte that the flag server sends. The file changes about twice per day. Servers must have a change within 15 s, even if a single message gets lost. Which change saves the most and still meets that goal?',
-    exhibit: exhibit.config('flags-client.yaml', [
-      'servers: 2000',
-      'poll_every: 5s',
-      'reply: the whole file  # 500 kB',
-      'compress: false        # would be 100 kB',
-    ]),
-    section: 'Asking less often makes you late',
-    hints: ['How many of the replies contain something new?'],
-    reason:
-      'Make “nothing has changed” cheap to say. Then you can still ask often enough to repair a lost message.',
-    options: [
-      answer('not-modified', 'Reply “not modified” if the file is unchanged.').right(
-        'Almost every reply shrinks to a few headers, and the next poll still repairs a lost reply.',
-      ),
-      answer('compress', 'Compress the file in each reply.').wrong(
-        'Compression saves 80 %, but you still send 40 MB per second. You can save much more.',
-      ),
-      answer('slower', 'Poll every 10 minutes instead.').wrong(
-        'Polling so rarely is cheap, but a change can take 10 minutes to arrive.',
-      ),
-      answer('push', 'Push each change once, and stop polling.').wrong(
-        'Push alone is cheap, but a server that misses the message keeps the old flags until the next change.',
-      ),
-    ],
   }),
   ask.transfer('missed-webhook', 'An order that stays unpaid', {
     question:
@@ -171,6 +144,34 @@ export const quiz = [
       ),
       answer('cancel', 'Cancel orders that get no push within an hour.').wrong(
         'Silence doesn’t mean unpaid. This customer has paid, and would lose the order.',
+      ),
+    ],
+  }),
+  ask.transfer('flag-polling', 'The bill for feature flags', {
+    question:
+      'You pay for each byte that the flag server sends. The file changes about twice per day. Servers must have a change within 15 s, even if a single message gets lost. Which change saves the most and still meets that goal?',
+    exhibit: exhibit.config('flags-client.yaml', [
+      'servers: 2000',
+      'poll_every: 5s',
+      'reply: the whole file  # 500 kB',
+      'compress: false        # would be 100 kB',
+    ]),
+    section: 'Asking less often makes you late',
+    hints: ['How many of the replies contain something new?'],
+    reason:
+      'Make “nothing has changed” cheap to say. Then you can still ask often enough to repair a lost message.',
+    options: [
+      answer('not-modified', 'Reply “not modified” if the file is unchanged.').right(
+        'Almost every reply shrinks to a few headers, and the next poll still repairs a lost reply.',
+      ),
+      answer('compress', 'Compress the file in each reply.').wrong(
+        'Compression saves 80 %, but you still send 40 MB per second. You can save much more.',
+      ),
+      answer('slower', 'Poll every 10 minutes instead.').wrong(
+        'Polling so rarely is cheap, but a change can take 10 minutes to arrive.',
+      ),
+      answer('push', 'Push each change once, and stop polling.').wrong(
+        'Push alone is cheap, but a server that misses the message keeps the old flags until the next change.',
       ),
     ],
   }),

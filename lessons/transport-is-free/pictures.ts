@@ -38,8 +38,7 @@ export const blocks = picture.callTree({
     `The same three updates for ${formatBill(facts)}.`,
     'Push leaves out every “not yet”.',
   ],
-  caption:
-    'Of 60 answers, 57 bring nothing new. For a million customers, this minute costs $108 with polling and $5.40 with push.',
+  caption: 'One minute, billed for a million customers. Of the 60 answers, 57 bring nothing new.',
   checks: [
     { of: 'Poll', expect: numbers({ messages: 60, news: 3, dollars: 108 }) },
     { of: 'Push', expect: numbers({ messages: 3, news: 3, dollars: 5.4 }) },
@@ -84,7 +83,7 @@ export const silence = picture.twoWorlds({
   outcome: (facts) =>
     facts.status === 'ok' ? 'The pizza is still nearby.' : 'The pizza gets cold at the door.',
   verdict: () => ['The phone shows “nearby” in both runs.', 'It expects no message, so it doesn’t miss one.'],
-  caption: 'The phone hears the same in both runs. In the second, Nora never learns that her pizza has come.',
+  caption: 'Only the tracker knows whether there was a third push.',
   checks: [
     { of: SLOW, expect: [run.counts('news', 2), run.hasStatus('ok')] },
     { of: LOST, expect: [run.counts('news', 2), run.hasStatus('violated')] },
@@ -102,11 +101,10 @@ export const repair = picture.callTree({
     ],
   },
   verdict: (facts) => [
-    `Nora is only ${facts.number('late')} s late.`,
+    `With both, Nora knows after ${facts.number('late')} s.`,
     'The next poll brings the update that the push lost.',
   ],
-  caption:
-    'The phone also polls every 5 s, and these answers have only 2 kB. That raises the bill from $5.40 to $7.56.',
+  caption: 'In the second run, the phone also polls every 5 s, and each answer has only 2 kB.',
   checks: [
     { of: PUSH, expect: numbers({ news: 2, dollars: 5.4 }) },
     { of: BOTH, expect: [...numbers({ news: 3, dollars: 7.56 }), run.hasStatus('ok')] },

@@ -11,10 +11,10 @@ export default definePuzzles({
   replaces: ['cheap-live-map'],
   title: 'Leave the courier at the door',
   rules:
-    'The courier will report “on its way”, “nearby” and “at the door”. Nora’s app has two ways to stay up to date: instant pushes, and a poll (“news?”) as a backup.',
+    'The courier will report “on its way”, “nearby” and “at the door”. Nora’s phone gets instant pushes, and polls (“news?”) as a backup. It shows what arrived last.',
   concept: 'A poll races with a push',
   hints: [
-    'The phone shows the status that arrived last.',
+    'Pushes arrive at once, but you decide when the poll and its answer arrive.',
     'An answer says what the tracker knew when the poll arrived. Is that still true when the answer arrives?',
   ],
   scenario,

@@ -1,13 +1,13 @@
 export class Timeout {
   ms = 3000;
   #mean = 1000;
-  #spread = 250;
+  #deviation = 250;
   onReply(tookMs: number) {
     const error = tookMs - this.#mean;
     this.#mean += error / 8;
-    this.#spread *= 0.75;
-    this.#spread += Math.abs(error) / 4;
-    const margin = 4 * this.#spread + 1000;
+    this.#deviation *= 0.75;
+    this.#deviation += Math.abs(error) / 4;
+    const margin = 4 * this.#deviation + 1000;
     const ms = this.#mean + margin;
     this.ms = Math.min(ms, 30_000);
   }

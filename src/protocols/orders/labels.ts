@@ -20,7 +20,7 @@ const orderTables: LabelTables<OrdersMessages, OrdersDisk> = {
     certificate: reply('certificate'),
     lookup: 'lookup',
     address: reply('address'),
-    'wrong address': reply('“no pizza here”'),
+    'wrong address': reply('“not here”'),
   },
   operations: {
     order: withOperand('order'),
