@@ -163,7 +163,7 @@ export const linkChanges = picture.callTree({
       `The app had learned to wait ${formatDuration(timeoutUs)}, and the answer took ${formatDuration(tookUs)}.`,
     ];
   },
-  caption: 'Six orders from the office. The margin shrinks until the link changes.',
+  caption: 'Six orders from the office. The timeout shrinks until the link changes.',
   checks: [
     {
       expect: [

@@ -101,7 +101,7 @@ export const inFlight = picture.scene({
     },
     {
       at: orderArrives(LAST_ACROSS),
-      title: 'So is this order.',
+      title: 'Also too late.',
       text: 'It left just before 6 s.',
       tone: 'harm',
     },

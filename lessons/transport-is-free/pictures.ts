@@ -83,7 +83,7 @@ export const silence = picture.twoWorlds({
   outcome: (facts) =>
     facts.status === 'ok' ? 'The pizza is still nearby.' : 'The pizza gets cold at the door.',
   verdict: () => ['The phone shows “nearby” in both runs.', 'It expects no message, so it doesn’t miss one.'],
-  caption: 'Only the tracker knows whether there was a third push.',
+  caption: 'Only the tracker knows whether it has sent “at the door”.',
   checks: [
     { of: SLOW, expect: [run.counts('news', 2), run.hasStatus('ok')] },
     { of: LOST, expect: [run.counts('news', 2), run.hasStatus('violated')] },
