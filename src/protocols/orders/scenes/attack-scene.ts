@@ -145,8 +145,8 @@ function drawKitchen(run: SceneRun, order: OrderHistory | undefined, pizzas: num
         }
       : undefined;
   let words: Words | undefined;
-  if (pizzas > 0) words = [`${formatCount(pizzas, 'pizza')}, coming up`, tone];
-  else if (isRejected) words = ['Wrong MAC. Rejected.', 'waiting'];
+  if (isRejected && amount === undefined) words = ['Wrong MAC. Rejected.', 'waiting'];
+  else if (pizzas > 0) words = [`${formatCount(pizzas, 'pizza')}, coming up`, tone];
   const count = Math.min(MAX_PIZZAS, pizzas || pick(1, 0));
   const columns = pick(5, MAX_PIZZAS);
   return [
