@@ -101,64 +101,60 @@ export const prediction = ask.predict('bet', 'A fast answer to a slow question',
   ],
 });
 
-const greetingShown = variants.screenUpdate(variants.GREETING);
-const questionShown = variants.screenUpdate(variants.QUESTION);
+const { GREETING, LUNCH, QUESTION, WARNING, screenUpdate, withBobsPosts } = variants;
+
+const expectShown = (text: string) => run.inOrder(screenUpdate(text), screenUpdate(QUESTION));
+const expectHeld = (text: string) => run.inOrder(screenUpdate(QUESTION), screenUpdate(text));
 
 export const quiz = [
-  ask.predict('unrelated-greeting', 'A message about something else', variants.concurrentGreeting, {
-    question:
-      'The phones keep causal order. Ann has asked “Still used?”. Just before Bob sees that, he writes “Hi, all.”, and later “Yes.” Both reach Cem before her question. When does Cem see the greeting?',
-    pauseBefore: { type: 'invoked', node: 'Bob' },
-    section: 'A cause is anything that the author had seen',
-    isScale: true,
-    hints: ['What was on Bob’s screen when he wrote the greeting?'],
-    reason: 'Causal order follows what the author had seen, not the clock or what the message is about.',
-    options: [
-      option('at-once', 'As soon as it arrives', run.inOrder(greetingShown, questionShown)).because(
-        'Ann asked earlier, but Bob hadn’t seen her question. The two messages are concurrent.',
-      ),
-      option('after-question', 'Right after Ann’s question', [
-        run.inOrder(questionShown, greetingShown),
-        run.inOrder(greetingShown, variants.screenUpdate(variants.ANSWER)),
-      ])
-        .because(
-          'A message waits for everything that its author had seen. Ann asked earlier by the clock, but Bob hadn’t seen that.',
-        )
-        .rightIf('Bob sees the question before he writes the greeting', variants.greeting),
-      option(
-        'after-answer',
-        'Right after Bob’s “Yes.”',
-        run.inOrder(variants.screenUpdate(variants.ANSWER), greetingShown),
-      )
-        .because(
-          'A message waits only for what its author had seen or written. Bob hadn’t seen the question, or written “Yes.”',
-        )
-        .neverRight(
-          'Causal order always keeps one author’s messages in the order in which they were written.',
-        ),
-    ],
-    twin: {
-      difference: 'Bob sees the question before he writes the greeting',
-      variant: variants.greeting,
+  ask.predict(
+    'two-remarks',
+    'Two more messages from Bob',
+    withBobsPosts({ [GREETING]: 2000, [LUNCH]: 3000 }),
+    {
+      replaces: ['unrelated-greeting'],
       question:
-        'The phones keep causal order. Ann has asked “Still used?”. Just after Bob sees that, he writes “Hi, all.”, and later “Yes.” Both reach Cem before her question. When does Cem see the greeting?',
-      isScale: true,
+        'The phones keep causal order. Ann has asked “Still used?”. Bob writes “Hi, all.”, then sees her question, then writes “Lunch?”. Both reach Cem before her question. Which does Cem see at once?',
+      pauseBefore: { type: 'invoked', node: 'Bob' },
+      section: 'A cause is anything that the author had seen',
+      hints: ['What was on Bob’s screen when he wrote each message?'],
+      reason: 'Causal order follows what the author had seen, not the clock or what the message is about.',
       options: [
-        option('at-once', 'As soon as it arrives', run.inOrder(greetingShown, questionShown)),
-        option('after-question', 'Right after Ann’s question', [
-          run.inOrder(questionShown, greetingShown),
-          run.inOrder(greetingShown, variants.screenUpdate(variants.ANSWER)),
-        ]),
-        option(
-          'after-answer',
-          'Right after Bob’s “Yes.”',
-          run.inOrder(variants.screenUpdate(variants.ANSWER), greetingShown),
+        option('both', 'Both of Bob’s messages', [expectShown(GREETING), expectShown(LUNCH)])
+          .because(
+            'The app can’t tell that “Lunch?” isn’t a reply. Bob had seen the question, so “Lunch?” waits for it.',
+          )
+          .rightIf(
+            'Bob writes both before he sees the question',
+            withBobsPosts({ [GREETING]: 2000, [LUNCH]: 2300 }),
+          ),
+        option('greeting', 'Only “Hi, all.”', [expectShown(GREETING), expectHeld(LUNCH)]).because(
+          'The greeting and the question are concurrent. Bob wrote “Lunch?” after seeing the question, so it waits.',
         ),
+        option('neither', 'Neither', [expectHeld(GREETING), expectHeld(LUNCH)])
+          .because('Ann asked earlier by the clock, but Bob hadn’t seen that when he wrote the greeting.')
+          .rightIf(
+            'Bob writes both after he sees the question',
+            withBobsPosts({ [GREETING]: 2700, [LUNCH]: 3000 }),
+          ),
       ],
-      key: 'after-question',
-      because: 'Bob had seen the question, and the app can’t tell that the greeting isn’t a reply.',
+      twin: {
+        difference: 'Bob writes about the table first, and greets later',
+        variant: withBobsPosts({ [WARNING]: 2000, [GREETING]: 3000 }),
+        question:
+          'The phones keep causal order. Ann has asked “Still used?”. Bob writes “We use it.”, then sees her question, then writes “Hi, all.” Both reach Cem before her question. Which does Cem see at once?',
+        options: [
+          option('both', 'Both of Bob’s messages', [expectShown(WARNING), expectShown(GREETING)]),
+          option('greeting', 'Only “Hi, all.”', [expectHeld(WARNING), expectShown(GREETING)]),
+          option('warning', 'Only “We use it.”', [expectShown(WARNING), expectHeld(GREETING)]),
+          option('neither', 'Neither', [expectHeld(WARNING), expectHeld(GREETING)]),
+        ],
+        key: 'warning',
+        because:
+          '“We use it.” sounds like a reply, but Bob hadn’t seen the question yet. Only the greeting depends on it.',
+      },
     },
-  }),
+  ),
   ask.transfer('two-topics', 'A refund before its payment', {
     question:
       'Each topic delivers its own messages in order, but either topic can be delayed for any time. Refunds is a service that reads `payments`. Which change makes sure that Ledger applies a payment before its refund?',
@@ -205,7 +201,7 @@ export const quiz = [
     reason: 'A post waits for what its author had seen or written, not for every earlier post.',
     items: [
       possibility('five', 'Can your server show post 5 now?').yes(
-        'Check both: what Tom had seen, and his own earlier posts. He had seen post 3, which is there, and had written nothing.',
+        'Tom had seen only post 3, which is there and depends on nothing.',
       ),
       possibility('four', 'Can your server show post 4 now?').no(
         'Post 3 is there, but Mia had written post 1 before. Her own earlier post is a cause too.',

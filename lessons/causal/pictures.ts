@@ -63,8 +63,7 @@ export const happenedBefore = picture.causality({
       ? `No path connects it with ${quote(concurrent)}`
       : 'Every other message depends on it.',
   ],
-  caption:
-    'Pick a message to shade its past. “Yes.” has two causes, and “Lunch?” isn’t one of them. Not every arrow is drawn.',
+  caption: 'Pick a message to shade its past. Not every arrow is drawn.',
   checks: [
     { at: { event: ANSWER }, expect: numbers({ past: 2, concurrent: 1 }) },
     {
@@ -124,8 +123,7 @@ export const held = picture.causality({
         : 'It arrives first, so nothing has to wait.',
     ];
   },
-  caption:
-    'Drag the arrival of the question. In causal order the table is safe wherever you put it. Without causal order, Cem deletes it if the question is late.',
+  caption: 'Drag the arrival of the question, with and without causal order.',
   checks: [
     { at: { isCausal: true }, expect: [variants.questionFirst, run.counts('acted', 0)] },
     { at: { isCausal: false, seconds: BEFORE_ANSWER }, expect: [run.hasStatus('ok')] },

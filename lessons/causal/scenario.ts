@@ -1,6 +1,6 @@
 /** Ann asks a question and Bob answers it, but Cem sees only the answer. */
 
-import { invoke, lose, message, ms, run, second, type Variant } from '#/course/author';
+import { invoke, lose, message, ms, run, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/ordered-broadcast/scenarios/causal';
 
@@ -14,16 +14,17 @@ export const immediateDelivery: Variant = {};
 export const causalOrder: Variant = { knobs: causalDelivery };
 
 export const GREETING = 'Hi, all.';
+export const LUNCH = 'Lunch?';
+export const WARNING = 'We use it.';
 
-/** Bob has read Ann's question, and writes about something else before he answers it. */
-export const greeting: Variant = {
+/** Bob writes each text at its time in ms. He sees Ann's question at 2,500 ms, and answers it at 3,500 ms. */
+export const withBobsPosts = (times: Readonly<Record<string, number>>): Variant => ({
   knobs: causalDelivery,
-  script: [{ at: 3 * second, command: invoke('Bob', 'post', GREETING) }],
-};
-export const concurrentGreeting: Variant = {
-  knobs: causalDelivery,
-  script: [{ at: 2 * second, command: invoke('Bob', 'post', GREETING) }],
-};
+  script: Object.entries(times).map(([text, atMs]) => ({
+    at: atMs * ms,
+    command: invoke('Bob', 'post', text),
+  })),
+});
 
 const loseQuestion = lose(message('Ann', 'Cem', 'post'), 500 * ms);
 const lostImmediate: Variant = { params: { resendUs: 0 }, script: [loseQuestion] };

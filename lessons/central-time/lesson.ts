@@ -3,17 +3,23 @@ import * as variants from './scenario';
 
 /** The cancellation is caused by the order, and still gets the earlier timestamp. */
 export const story = defineStory(variants.byClock, [
-  step('A stamps “ordered”', { type: 'delivered', kind: 'write', to: 'A' }, { afterUs: 1_500 }).caption(
-    'A’s fast clock stamps “ordered” with 35, and A says “done”. A pin marks 35 on B’s clock. B’s hand isn’t there yet.',
+  step(
+    'Server A stamps “ordered”',
+    { type: 'delivered', kind: 'write', to: 'A' },
+    { afterUs: 1_500 },
+  ).caption(
+    'Server A stamps “ordered” with 35, and says “done”. B’s slow clock hasn’t reached 35, which a pin marks.',
   ),
   step(
     'The bank declines',
     { type: 'invoked', node: 'bank' },
     { afterUs: 1_500, asks: 'Which value will the servers keep?' },
   ).caption('After “done”, the shop charges the card. The bank declines, so Billing cancels at B.'),
-  step('B stamps “cancelled”', { type: 'delivered', kind: 'write', to: 'B' }, { afterUs: 1_500 }).caption(
-    'Nobody has told B about 35, and its clock said 28. So the later write gets the earlier timestamp.',
-  ),
+  step(
+    'Server B stamps “cancelled”',
+    { type: 'delivered', kind: 'write', to: 'B' },
+    { afterUs: 1_500 },
+  ).caption('B hasn’t heard of 35, and its clock said 28. So the later write gets the earlier timestamp.'),
   step(
     'Both servers keep “ordered”',
     { type: 'delivered', kind: 'gossip', nth: 2 },
@@ -38,7 +44,7 @@ export const tasks = [
     numbers: { discarded: [1, 1] },
   },
   {
-    text: 'A and B now get every timestamp from T, the time server. What happens if you crash T?',
+    text: 'A and B now get every timestamp from T, the timestamp server. What happens if you crash T?',
     answer: 'Nothing is saved, because a server can’t write without a timestamp from T.',
     setup: { timestamps: 'oracle' },
     commands: [{ verb: 'crash', nodes: ['time'] }],
@@ -71,7 +77,7 @@ export const prediction = ask.predict('bet', 'A cancellation after “done”', 
       .rightIf('A waits 14 ms before it says “done”', variants.commitWait),
     option('differ', 'One each', run.hasFacts({ storedValues: ['ordered', 'cancelled'] }))
       .because('The servers exchange updates, and compare the same two timestamps.')
-      .neverRight('Once the updates have arrived, both servers keep the value with the later timestamp.'),
+      .rightIf('the link between the servers is down', variants.serversPartitioned),
     option('ordered', '“Ordered”', bothOrdered).because(
       'The clocks are 14 ms apart, and the writes only 7 ms, so “ordered” has the later timestamp.',
     ),
@@ -79,68 +85,19 @@ export const prediction = ask.predict('bet', 'A cancellation after “done”', 
 });
 
 export const quiz = [
-  ask.predict('worse-than-promised', 'Clocks that are worse than promised', variants.commitWaitLargeError, {
-    question:
-      'Commit wait is 14 ms, but today A’s clock is 20 ms fast, and B’s is 20 ms slow. A saves “ordered”, and B saves “cancelled” 21 ms later. The later timestamp wins. What happens?',
-    pauseBefore: { type: 'persisted' },
-    section: 'The wait is only as good as your error bound',
-    hints: [
-      'How far apart are the two clocks today?',
-      'They are 40 ms apart. “Cancelled” arrives only 21 ms after “ordered”.',
-      'So “cancelled” gets the earlier timestamp.',
-    ],
-    reason: 'The wait is only as good as your knowledge of the clocks. If that is wrong, you get no error.',
-    options: [
-      option('right', 'Both servers keep “cancelled”.', bothCancelled)
-        .because(
-          'The writes are 21 ms apart, but the clocks 40 ms. So “cancelled” gets the earlier timestamp.',
-        )
-        .rightIf('the clocks are off by 7 ms', variants.commitWait),
-      option('error', 'The billing service gets an error.', [
-        run.has({ type: 'completed', node: 'bank', outcome: 'failed' }),
-      ])
-        .because(
-          'B doesn’t know that its clock is wrong, so it says “done”. But the clocks are 40 ms apart, and the writes only 21 ms.',
-        )
-        .neverRight('A server can’t see the error of its own clock.'),
-      option('wrong', 'Both servers keep “ordered”.', [
-        bothOrdered,
-        run.has({ type: 'completed', node: 'bank', outcome: 'ok' }, 1),
-      ]).because('Both saves are done. The later one is gone.'),
-    ],
-    twin: {
-      difference: 'each clock is off by 9 ms',
-      variant: variants.withError(9, variants.commitWait),
-      question:
-        'Commit wait is 14 ms, but today A’s clock is 9 ms fast, and B’s is 9 ms slow. A saves “ordered”, and B saves “cancelled” 21 ms later. The later timestamp wins. What happens?',
-      options: [
-        option('right', 'Both servers keep “cancelled”.', bothCancelled),
-        option('error', 'The billing service gets an error.', [
-          run.has({ type: 'completed', node: 'bank', outcome: 'failed' }),
-        ]),
-        option('wrong', 'Both servers keep “ordered”.', [
-          bothOrdered,
-          run.has({ type: 'completed', node: 'bank', outcome: 'ok' }, 1),
-        ]),
-      ],
-      key: 'right',
-      because:
-        'The writes are 21 ms apart, and the clocks only 18 ms. That was luck: the wait alone guarantees only 14 ms.',
-    },
-  }),
   ask.transfer('commit-wait-setting', 'Choosing a commit wait', {
     question:
-      'Each node stamps writes with its own clock, then waits before it replies. A write that starts after that reply, on any node, must get a later timestamp. Clients may be arbitrarily close. Which is the shortest of these waits that guarantees it?',
+      'Each server stamps a write with its own clock, and waits before it says “done”. Any write that starts after that, however soon, must get a later timestamp. What is the shortest wait that guarantees it?',
     exhibit: exhibit.config('cluster.yaml', [
       'clock:',
       '  # from true time, fast or slow',
       '  typical_error: 1ms',
       '  max_error: 4ms',
-      'round_trip_between_nodes: 30ms',
+      'round_trip_between_servers: 30ms',
       'commit_wait: ?',
     ]),
     section: 'Wait as long as two clocks can be apart',
-    hints: ['One node’s clock can be fast while another node’s clock is slow.'],
+    hints: ['One server’s clock can be fast while another server’s clock is slow.'],
     reason:
       'Commit wait must cover the largest difference between two clocks. That is twice the error bound of one clock.',
     isScale: true,
@@ -158,6 +115,58 @@ export const quiz = [
         'A wait of 30 ms is safe, but longer than needed. Commit wait sends no message, so the round trip doesn’t matter.',
       ),
     ],
+  }),
+  ask.predict('worse-than-promised', 'Clocks that are worse than promised', variants.commitWaitLargeError, {
+    question:
+      'Commit wait is 14 ms, but today A’s clock is 13 ms fast, and B’s is 13 ms slow. A saves “ordered”, and B saves “cancelled” 21 ms later. The later timestamp wins. What happens?',
+    pauseBefore: { type: 'persisted' },
+    section: 'The wait is only as good as your error bound',
+    hints: [
+      'How far apart are the two clocks today?',
+      'They are 26 ms apart. “Cancelled” arrives only 21 ms after “ordered”.',
+      'So “cancelled” gets the earlier timestamp.',
+    ],
+    reason: 'The wait is only as good as your knowledge of the clocks. If that is wrong, you get no error.',
+    options: [
+      option('right', 'Both servers keep “cancelled”.', bothCancelled)
+        .because(
+          'The writes are 21 ms apart, but the clocks 26 ms. So “cancelled” gets the earlier timestamp.',
+        )
+        .rightIf('the clocks are off by 7 ms', variants.commitWait),
+      option('error', 'Billing gets an error.', [
+        run.has({ type: 'completed', node: 'bank', outcome: 'failed' }),
+      ])
+        .because(
+          'B doesn’t know that its clock is wrong, so it says “done”. But the clocks are 26 ms apart, and the writes only 21 ms.',
+        )
+        .neverRight('A server can’t see the error of its own clock.'),
+      option('wrong', 'Both servers keep “ordered”.', [
+        bothOrdered,
+        run.has({ type: 'completed', node: 'bank', outcome: 'ok' }, 1),
+      ]).because(
+        'The clocks are 26 ms apart, and the writes only 21 ms. Billing hears “done”, but its write has the earlier timestamp.',
+      ),
+    ],
+    twin: {
+      difference: 'the wait is 30 ms, and each clock is off by 25 ms',
+      variant: variants.longerWaitLargerError,
+      changes: ['wait', 'error'],
+      question:
+        'Commit wait is 30 ms. A’s clock is 25 ms fast, and B’s is 25 ms slow. Billing’s “cancelled” reaches B 37 ms after A has stamped “ordered”. The later timestamp wins. What does Billing hear?',
+      options: [
+        option('right', '“Done”, and its write wins', bothCancelled),
+        option('error', 'An error about the timestamp', [
+          run.has({ type: 'completed', node: 'bank', outcome: 'failed' }),
+        ]),
+        option('wrong', '“Done”, but its write loses', [
+          bothOrdered,
+          run.has({ type: 'completed', node: 'bank', outcome: 'ok' }, 1),
+        ]),
+      ],
+      key: 'wrong',
+      because:
+        'The wait covers one clock’s error, but the two clocks are 50 ms apart. B can’t see that, so it says “done”.',
+    },
   }),
   ask.transfer('timestamp-batches', 'Fetching timestamps in batches', {
     question:

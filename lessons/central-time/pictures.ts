@@ -93,8 +93,7 @@ export const worseClocks = picture.causality({
   variant: ({ error }) => variants.withError(error, variants.commitWait),
   isToScale: true,
   verdict: ({ run: facts }, { error }) => describeWait(facts, 14, 2 * error),
-  caption:
-    'Server A still waits 14 ms. Once the clocks are worse than it assumes, the bug can return, with no error.',
+  caption: 'Drag the error of each clock. Server A still waits 14 ms, and both servers still say “done”.',
   checks: [
     { at: { error: [3, 5, 7, 9] }, expect: bothCancelled },
     { at: { error: [12, 15] }, expect: bothOrdered },
@@ -110,7 +109,7 @@ export const oneClock = picture.causality({
   messages: { 'time request': 'asks', time: '' },
   outcomes,
   verdict: (_, { error }) => [
-    `“Cancelled” wins with an error of ${error} ms.`,
+    `“Cancelled” wins, with clocks ${2 * error} ms apart.`,
     'B asks later than A did, and both timestamps come from T’s clock.',
   ],
   caption:
@@ -160,8 +159,7 @@ export const price = picture.callTree({
     describeQuicker(distance),
     `The round trip takes ${2 * distance} ms, and the wait 14 ms.`,
   ],
-  caption:
-    'Move the timestamp server closer. Asking wins when the round trip is shorter than the clocks can be apart.',
+  caption: 'Move the timestamp server closer. The clock uncertainty stays at 7 ms.',
   checks: [
     { of: 'Commit wait', expect: numbers({ writeMs: 20 }) },
     ...[1, 3, 7, 12, 20].map((distance) => ({

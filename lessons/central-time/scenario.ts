@@ -1,4 +1,4 @@
-import { cut, ms, type Variant } from '#/course/author';
+import { bothWays, cut, ms, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/time/scenarios/central-time';
 
@@ -25,4 +25,8 @@ export const timestampServerUnreachable: Variant = {
   ],
 };
 
-export const commitWaitLargeError: Variant = withError(20, commitWait);
+export const serversPartitioned: Variant = { script: [{ at: 0, command: cut(bothWays('A', 'B')) }] };
+
+/** The wait covers the error of one clock, but not of both. */
+export const commitWaitLargeError: Variant = withError(13, commitWait);
+export const longerWaitLargerError: Variant = { knobs: { wait: 30, error: 25 } };

@@ -27,12 +27,12 @@ export const tasks = [
   { text: 'Watch the story. What will they buy now?' },
   {
     text: 'Set **Merge rule** to *OR-set*. What does Kim’s phone keep when she deletes the cheese?',
-    answer: 'It keeps a tombstone, a record of the delete, so no merge brings the cheese back.',
+    answer: 'It keeps a tombstone, a record of the deletion, so no merge brings the cheese back.',
     knobs: { merge: 'observed-remove set' },
   },
   {
     text: 'The phones use an OR-set, and are online again. Drop a message. Do the lists still end up right?',
-    answer: 'Yes: every message carries the whole list, so another message makes up for the lost one.',
+    answer: 'Yes: every message carries all known changes, so another message makes up for the lost one.',
     setup: { merge: 'observed-remove set' },
     atUs: 3120 * ms,
     commands: [{ verb: 'drop' }],
@@ -68,42 +68,43 @@ export const prediction = ask.predict('bet', 'Two offline edits', variants.growO
 });
 
 export const quiz = [
-  ask.predict('cheese-added-again', 'Deleted, then added again', variants.cheeseAgain, {
+  ask.predict('add-meets-delete', 'One adds, the other deletes', variants.unseenCheese, {
+    replaces: ['cheese-added-again'],
     question:
-      'The phones are online, and use an OR-set: a delete removes only the adds that it has seen. Kim deletes the cheese, and 0.5 s later adds it again. What do both lists say after Sam has added ham?',
+      'The phones use an OR-set, and both lists say cheese and ham. Offline, Sam adds cheese once more. Later, still offline, Kim deletes cheese and ham. What do the lists say after they sync?',
     pauseBefore: { type: 'invoked', node: 'kim' },
     section: 'Remember the changes',
     hints: [
-      'What exactly do the phones remember as deleted?',
-      'Each addition has a tag of its own.',
-      'Kim’s deletion names the first cheese. The new cheese has another tag.',
+      'Which tags does the deleting phone know?',
+      'Each addition has a tag of its own, even if the item is already on the list.',
     ],
-    reason: 'Give each addition its own tag. Then a deletion can’t hit a later addition.',
+    reason: 'In an OR-set, a deletion removes only the additions that it has seen, whichever came later.',
     options: [
-      option('ham', 'Only ham', expectBothLists('ham'))
-        .because('Only the first cheese is deleted. The second one is another addition.')
-        .rightIf('the phones remember only the names of deleted items', variants.twoPhaseSet),
-      option('cheese', 'Only cheese', expectBothLists('cheese'))
+      option('nothing', 'Nothing', expectBothLists())
         .because(
-          'One phone’s list never replaces the other’s. A merge keeps every addition that no deletion names.',
+          'Kim deletes last, but a tombstone names tags, and she hasn’t seen the tag of Sam’s new cheese.',
         )
-        .neverRight('Neither phone deletes the ham.'),
-      option('both', 'Cheese and ham', expectBothLists('cheese', 'ham')).because(
-        'The new cheese has a new tag, and nobody has deleted that one.',
+        .rightIf('the phones stay online', variants.seenCheese),
+      option('cheese', 'Only cheese', expectBothLists('cheese')).because(
+        'Kim’s tombstones name the ham and the old cheese. Sam’s new cheese has another tag.',
       ),
+      option('both', 'Cheese and ham', expectBothLists('cheese', 'ham'))
+        .because('Sam’s list still has the ham, but Kim’s tombstone names its tag, and removes it there too.')
+        .rightIf('the phones take the union of the lists', variants.unseenCheeseByUnion),
     ],
     twin: {
-      difference: 'the phones remember only the names of deleted items',
-      variant: variants.twoPhaseSet,
+      difference: 'both add ham, and Sam deletes everything',
+      variant: variants.unseenHam,
       question:
-        'These phones have no tags: they hide every item whose name has ever been deleted. Kim deletes the cheese, and then adds cheese again. Sam adds ham. What do both lists say?',
+        'The phones use an OR-set, and both lists say cheese. Offline, Kim adds ham. Later, still offline, Sam adds ham too, and then deletes ham and cheese. What do the lists say after they sync?',
       options: [
-        option('ham', 'Only ham', expectBothLists('ham')),
+        option('nothing', 'Nothing', expectBothLists()),
         option('cheese', 'Only cheese', expectBothLists('cheese')),
+        option('ham', 'Only ham', expectBothLists('ham')),
         option('both', 'Cheese and ham', expectBothLists('cheese', 'ham')),
       ],
       key: 'ham',
-      because: 'Without tags, the old deletion also hits the new cheese. A deleted item can never return.',
+      because: 'Sam’s tombstones name the cheese and his own ham. He has never seen the tag of Kim’s ham.',
     },
   }),
   ask.transfer('merge-likes', 'Reviewing a merge function', {
@@ -136,7 +137,8 @@ export const quiz = [
       ),
     ],
   }),
-  ask.possibilities('offline-guarantees', 'Which rules survive offline edits?', {
+  ask.possibilities('offline-planner', 'Which rules survive offline edits?', {
+    replaces: ['offline-guarantees'],
     question: 'Your team reviews which rules this design can guarantee.',
     exhibit: exhibit.proposal('Proposal: offline event planner', [
       'Each device accepts every valid edit at once, even offline. It checks the edit only against its own copy.',
@@ -147,8 +149,8 @@ export const quiz = [
     reason:
       'A CRDT merges changes without asking first. A limit or a uniqueness rule needs agreement before the change.',
     items: [
-      possibility('capacity', 'Can it guarantee at most 100 guests?').no(
-        'Two devices that each see 99 guests can each add one. The merge has 101.',
+      possibility('comments', 'Can it guarantee that two comments written at once both survive?').yes(
+        'Each comment is an addition with its own tag, and no tombstone names it.',
       ),
       possibility('converge', 'Can it guarantee that devices with the same edits show the same guests?').yes(
         'That is strong eventual consistency. The order of the edits doesn’t matter.',

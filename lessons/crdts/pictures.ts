@@ -12,7 +12,7 @@ const merges = (node: string) => ({ type: 'persisted', node, nth: 2 }) as const;
 const endsWith = (...items: string[]) => run.hasFacts({ items });
 
 /** Sam's phone is the first to try again after the outage, and Kim's phone replies. */
-const samFirst = (merge: string) => ({ knobs: { merge, sam: 1.6 } });
+const samFirst = { knobs: { merge: 'observed-remove set', sam: 1.6 } };
 const labelUpdate =
   (text: string) =>
   ({ from, nth }: { from: string; nth: number }) =>
@@ -22,30 +22,8 @@ const labelReply =
   ({ from }: { from: string }) =>
     from === 'kim' ? text : null;
 
-export const union = picture.scene({
-  variant: samFirst('grow-only set'),
-  lanes,
-  messages: { list: labelUpdate('Sam’s list') },
-  bands: [
-    { text: 'empty', tone: 'stored', from: edits('kim'), until: merges('kim') },
-    { text: 'cheese, ham', tone: 'stored', from: edits('sam') },
-    { text: 'cheese, ham', tone: 'harm', from: merges('kim') },
-  ],
-  notes: [
-    { at: edits('kim'), title: 'Kim has no cheese.', text: 'She has deleted it.' },
-    { at: edits('sam'), title: 'Kim has no ham either.', text: 'She hasn’t heard that Sam added it.' },
-  ],
-  verdict: () => [
-    'The cheese is back.',
-    'Her phone can’t tell the item that she deleted from the item that is new.',
-  ],
-  caption:
-    'The bars show each phone’s list. The union keeps the ham, and for the same reason it keeps the cheese.',
-  checks: [{ expect: [endsWith('cheese', 'ham'), run.violates('nothing deleted comes back')] }],
-});
-
 export const tombstones = picture.scene({
-  variant: samFirst('observed-remove set'),
+  variant: samFirst,
   lanes,
   messages: { list: labelUpdate('+ ham'), merged: labelReply('− cheese') },
   bands: [
@@ -59,7 +37,7 @@ export const tombstones = picture.scene({
   ],
   verdict: () => ['Both lists say ham.', 'The cheese has a tombstone, and the ham has none.'],
   caption:
-    'The same run with an OR-set. The phones send all the changes that they know, and the labels show the new ones.',
+    'The bars show each list. The phones send all the changes that they know, and the labels show the new ones.',
   checks: [{ expect: [endsWith('ham'), run.hasStatus('ok')] }],
 });
 
@@ -121,8 +99,7 @@ export const anyOrder = picture.interleaving({
     status === 'ok'
       ? ['Both lists say ham.', 'Both phones know the same changes, so they show the same list.']
       : ['Both lists say cheese and ham.', 'They agree, but Kim’s deletion is undone.'],
-  caption:
-    'Reorder the steps. Merging the changes gives just ham in all 6 orders. Merging the lists brings the cheese back in all 6.',
+  caption: 'Reorder the steps. The result depends on what you merge, and never on the order.',
   checks: [
     { at: { merge: 'observed-remove set' }, expect: [run.hasStatus('ok'), endsWith('ham')], count: 6 },
     { at: { merge: 'grow-only set' }, expect: [endsWith('cheese', 'ham')], count: 6 },
@@ -187,8 +164,7 @@ export const rules = picture.grid({
       ? ['The ham can be lost.', 'A later list that has never had the ham replaces Sam’s list.']
       : ['The cheese can come back.', 'Sam’s list still has it, and the merge keeps it.'];
   },
-  caption:
-    'Pick a cell to see both lists over time. A tick means that it holds in every order of events. Being a CRDT guarantees only the first column.',
+  caption: 'Pick a cell to see both lists over time. A tick means that it holds in every order of events.',
   checks: [
     { at: { column: 'agree' }, expect: [run.hasStatus('ok')] },
     { at: { row: 'observed-remove set' }, expect: [run.hasStatus('ok')] },
@@ -214,11 +190,10 @@ export const bothBuy = picture.scene({
     { at: edits('sam'), title: 'Sam buys it too.', text: 'It was still on his list.', tone: 'waiting' },
   ],
   verdict: () => [
-    'The lists merge correctly.',
-    'They still have two cheeses: merging repairs the data, not what people did.',
+    'Both lists end up empty, as they should.',
+    'But the fridge has two cheeses: a merge can’t undo what people did.',
   ],
-  caption:
-    'Each offline phone accepts the deletion, because each still has the cheese. Both lists end up empty.',
+  caption: 'Both delete the cheese after buying it, and the phones sync later.',
   checks: [
     { expect: [endsWith(), run.returns('kim-buys', ['cheese 0']), run.returns('sam-buys', ['cheese 0'])] },
   ],

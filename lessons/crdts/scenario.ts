@@ -4,27 +4,40 @@ import { ms, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/or-set/scenarios/crdts';
 
-type Operation = NonNullable<Variant['workload']>[number]['op'];
-
 const orSet = { merge: 'observed-remove set' };
 const latestList = { merge: 'last writer wins' };
 
 export const observedRemove: Variant = { knobs: orSet };
 export const growOnly: Variant = {};
-const observedRemoveOnline: Variant = { knobs: { ...orSet, offline: 0 } };
 
 /** Kim's deletion is the latest change. */
 export const kimLast: Variant = { knobs: { ...latestList, sam: 0.6 } };
 
-const addCheese = { f: 'add', value: 'cheese' } satisfies Operation;
+const createEdit = (atMs: number, node: string, f: 'add' | 'remove', value: string) => ({
+  at: atMs * ms,
+  node,
+  op: { f, value },
+});
 
-/** Kim adds cheese again, with both phones online. */
-export const cheeseAgain: Variant = {
-  ...observedRemoveOnline,
-  script: [{ at: 1500 * ms, command: { verb: 'invoke', node: 'kim', op: addCheese } }],
+/** The ham reaches Kim before the phones go offline, but Sam's second cheese doesn't. */
+export const unseenCheese: Variant = {
+  knobs: orSet,
+  workload: [
+    createEdit(0, 'sam', 'add', 'ham'),
+    createEdit(800, 'sam', 'add', 'cheese'),
+    createEdit(1400, 'kim', 'remove', 'cheese'),
+    createEdit(1800, 'kim', 'remove', 'ham'),
+  ],
 };
-export const twoPhaseSet: Variant = {
-  ...cheeseAgain,
-  params: { merge: 'two-phase set' },
-  knobs: { offline: 0 },
+export const unseenCheeseByUnion: Variant = { ...unseenCheese, knobs: {} };
+export const seenCheese: Variant = { ...unseenCheese, knobs: { ...orSet, offline: 0 } };
+
+export const unseenHam: Variant = {
+  knobs: orSet,
+  workload: [
+    createEdit(800, 'kim', 'add', 'ham'),
+    createEdit(1200, 'sam', 'add', 'ham'),
+    createEdit(1600, 'sam', 'remove', 'ham'),
+    createEdit(2000, 'sam', 'remove', 'cheese'),
+  ],
 };

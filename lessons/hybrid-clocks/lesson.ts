@@ -41,7 +41,7 @@ export const tasks = [
     numbers: { 'count of payment': [1, 1] },
   },
   {
-    text: 'The timestamps are hybrid. Drag Payment’s hand until its clock is fast. Whose time does the kitchen use?',
+    text: 'The timestamps are hybrid. Drag the hand of Payment’s clock until it is fast. Whose time does the kitchen use?',
     answer: 'The kitchen uses Payment’s time and counts + 1, because that time is ahead of its own clock.',
     setup: { timestamps: 'hybrid' },
     drags: 'hand',
@@ -102,53 +102,11 @@ export const prediction = ask.predict('bet', 'A backup with a slow clock', varia
       .because(
         'Payment’s slow clock doesn’t spread. The kitchen stamps the baking with its own clock, at 1,180 ms.',
       )
-      .neverRight('Shop and the kitchen both have accurate clocks.'),
+      .rightIf('the kitchen’s clock is 200 ms slow too', variants.slowKitchen),
   ],
 });
 
 export const quiz = [
-  ask.fillClocks('stamp-events', 'Stamp each event', {
-    question:
-      'Give each event its hybrid timestamp, written as time + counter. Sending and receiving count as events. “Wall” is the server’s wall clock.',
-    section: 'Take the largest time that you know',
-    hints: [
-      'Take the largest time: on the server’s own clock, in its last timestamp, or in the message.',
-      'If that time is new to the server and not from the message, the counter is 0. Otherwise, count on.',
-    ],
-    reason: 'The counter only bridges the gap until the wall clock passes the largest known time.',
-    clock: 'hlc',
-    nodes: ['A', 'B'],
-    events: [
-      { id: 'p', node: 'A', kind: 'send', message: 'm', wallMs: 100 },
-      { id: 'q', node: 'B', kind: 'receive', message: 'm', wallMs: 80 },
-      { id: 'r', node: 'B', kind: 'local', wallMs: 90 },
-      { id: 's', node: 'B', kind: 'send', message: 'n', wallMs: 120 },
-      { id: 't', node: 'A', kind: 'receive', message: 'n', wallMs: 145 },
-    ],
-    prefilled: ['p'],
-  }),
-  ask.possibilities('snapshot-guarantees', 'What a hybrid snapshot promises', {
-    question: 'All servers use hybrid clocks, and their wall clocks may differ by 200 ms.',
-    exhibit: exhibit.proposal('Proposal: a nightly snapshot', [
-      'At 01:00, when all earlier writes have arrived, we export every record with a hybrid timestamp up to midnight.',
-      'Orders tells Shipping about each order in a message that carries the timestamp. Support keeps its notes on a third server, which exchanges no messages with the others.',
-    ]),
-    section: 'Now every snapshot is consistent',
-    hints: ['Along which ways does a timestamp travel? Is a hybrid timestamp the real time?'],
-    reason:
-      'Hybrid timestamps order causes and effects along messages that carry them. They are only close to the real time.',
-    items: [
-      possibility('note', 'If the export has a note, must it have every order placed before that note?').no(
-        'No message connects the note with the other servers. With a slow clock, it can get an earlier timestamp than an order placed just before it.',
-      ),
-      possibility('shipment', 'If the export has a shipment, must it have that shipment’s order?').yes(
-        'The message carried the order’s timestamp, so the shipment’s timestamp is later.',
-      ),
-      possibility('real-time', 'Must the export have every record written before midnight in real time?').no(
-        'A server with a fast clock stamps a record from just before midnight with a time after midnight.',
-      ),
-    ],
-  }),
   ask.predict(
     'fast-clock',
     'A backup with a fast clock',
@@ -159,11 +117,11 @@ export const quiz = [
       pauseBefore: { type: 'delivered', to: 'payment' },
       section: 'Wall clocks can back up a state that never existed',
       hints: [
-        'Which timestamp does Payment give its line? Which does the kitchen give?',
+        'What does each server’s own clock show when it stamps its line?',
         'Payment’s clock shows 1,340 ms. That is too late for the backup.',
       ],
       reason:
-        'A fast wall clock leaves a cause out of the backup. A hybrid clock then leaves its effects out too.',
+        'A fast wall clock leaves a cause out of the backup. A hybrid clock would leave its effects out too.',
       options: [
         option('all', 'All three steps', expectBackupLines(1, 1, 1))
           .because(
@@ -180,48 +138,94 @@ export const quiz = [
         ),
       ],
       twin: {
-        difference: 'timestamps are hybrid',
+        difference: 'Shop has the fast clock, and Payment’s is right',
         question:
-          'A pizza is ordered at 1,100 ms, paid at 1,140 ms and baked at 1,180 ms. Only Payment’s clock is wrong: 200 ms fast. With hybrid timestamps, what is in a backup as of 1,200 ms?',
-        variant: variants.withBackupAt(1200, variants.withClock(200)),
+          'A pizza is ordered at 1,100 ms, paid at 1,140 ms and baked at 1,180 ms. Only Shop’s clock is wrong: 200 ms fast. With wall-clock timestamps, what is in a backup as of 1,200 ms?',
+        variant: variants.fastShop,
+        changes: ['payment-clock', 'script'],
+        pauseBefore: { type: 'invoked' },
         options: [
           option('all', 'All three steps', expectBackupLines(1, 1, 1)),
-          option('ordered', 'Only the order', expectBackupLines(1, 0, 0)),
+          option('nothing', 'None of the three steps', expectBackupLines(0, 0, 0)),
+          option('unordered', 'Payment and baking', expectBackupLines(0, 1, 1)),
           option('unpaid', 'Order and baking', expectBackupLines(1, 0, 1)),
         ],
-        key: 'ordered',
+        key: 'unordered',
         because:
-          'Payment’s message carries 1,340 ms, so the kitchen stamps 1,340 + 1. The backup has neither line, and is consistent.',
+          'Shop stamps the order with 1,300 ms, too late for the backup. The other two servers use only their own clocks.',
       },
     },
   ),
+  ask.fillClocks('stamp-events', 'Stamp each event', {
+    question:
+      'Give each event its hybrid timestamp, written as time + counter. Sending and receiving count as events. “Wall” is the server’s wall clock.',
+    section: 'Take the largest time that you know',
+    hints: [
+      'Compare the wall clock with the latest timestamp that the server has given out or received.',
+      'If the wall clock is later, use it with a counter of 0. Otherwise, add 1 to that timestamp’s counter.',
+    ],
+    reason: 'The counter only bridges the gap until the wall clock passes the largest known time.',
+    clock: 'hlc',
+    nodes: ['A', 'B'],
+    events: [
+      { id: 'p', node: 'A', kind: 'send', message: 'm', wallMs: 100 },
+      { id: 'q', node: 'B', kind: 'receive', message: 'm', wallMs: 80 },
+      { id: 'r', node: 'B', kind: 'local', wallMs: 90 },
+      { id: 's', node: 'B', kind: 'send', message: 'n', wallMs: 120 },
+      { id: 't', node: 'A', kind: 'receive', message: 'n', wallMs: 145 },
+    ],
+    prefilled: ['p'],
+  }),
+  ask.possibilities('nightly-snapshot', 'What a hybrid snapshot promises', {
+    replaces: ['snapshot-guarantees'],
+    question: 'All servers use hybrid clocks, and their wall clocks may differ by 200 ms.',
+    exhibit: exhibit.proposal('Proposal: a nightly snapshot', [
+      'At 01:00, when all earlier writes have arrived, we export every record with a hybrid timestamp up to midnight.',
+      'Orders tells Shipping about each order in a message that carries the timestamp. Support keeps its notes on a third server, which exchanges no messages with the others.',
+    ]),
+    section: 'Now every snapshot is consistent',
+    hints: ['Along which ways does a timestamp travel? Is a hybrid timestamp the real time?'],
+    reason:
+      'Hybrid timestamps order causes and effects along messages that carry them. They are only close to the real time.',
+    items: [
+      possibility('shipment', 'If the export has a shipment, must it have that shipment’s order?').yes(
+        'The message carried the order’s timestamp, so the shipment’s timestamp is later.',
+      ),
+      possibility('note', 'If the export has a note, must it have every order placed before that note?').no(
+        'No message connects the note with the other servers. With a slow clock, it can get an earlier timestamp than an order placed just before it.',
+      ),
+      possibility('real-time', 'Must the export have every record written before midnight in real time?').no(
+        'A server with a fast clock stamps a record from just before midnight with a time after midnight.',
+      ),
+    ],
+  }),
 ];
 
 export const reserve = [
   ask.transfer('future-timestamps', 'Timestamps from the future', {
     question:
-      'The servers use hybrid clocks, and accept any timestamp. B’s wall clock is right. After the log ends, A’s clock is corrected. Which timestamp does B give to its next write, at 12:05:00?',
+      'The servers use hybrid clocks (time + counter), and accept any timestamp. B’s wall clock is right. After the log ends, A’s clock is corrected. Which timestamp does B give to its next write, at 12:05:00?',
     exhibit: exhibit.log('Server B, with its wall clock', [
-      '12:00:00 write      (12:00:00, counter 0)',
-      '12:00:01 A sends    (13:00:01, counter 0)',
-      '12:00:01 received   (13:00:01, counter 1)',
-      '12:00:02 write      (13:00:01, counter 2)',
+      '12:00:00 write      12:00:00 + 0',
+      '12:00:01 A sends    13:00:01 + 0',
+      '12:00:01 received   13:00:01 + 1',
+      '12:00:02 write      13:00:01 + 2',
     ]),
     section: 'One fast clock pulls the others ahead',
     hints: ['Which is larger at 12:05:00: B’s wall clock, or the latest timestamp that B knows?'],
     reason:
       'A hybrid clock never goes back. One fast clock pulls the others ahead, and they only count until their own clocks catch up.',
     options: [
-      answer('counts', '13:00:01, counter 3').right(
+      answer('counts', '13:00:01 + 3').right(
         'B’s clock is still before its latest timestamp. So B keeps that time and counts, for almost an hour more.',
       ),
-      answer('wall', '12:05:00, counter 0').wrong(
+      answer('wall', '12:05:00 + 0').wrong(
         'With 12:05:00, this write would sort before B’s earlier write. Correcting A’s clock doesn’t take back its timestamps.',
       ),
-      answer('offset', '13:05:00, counter 0').wrong(
+      answer('offset', '13:05:00 + 0').wrong(
         'B doesn’t adopt A’s offset. It remembers only the largest time that it has seen.',
       ),
-      answer('wall-counts', '12:05:00, counter 3').wrong(
+      answer('wall-counts', '12:05:00 + 3').wrong(
         'The time is compared first. A larger counter wouldn’t put this write after the one at 13:00:01.',
       ),
     ],

@@ -5,13 +5,13 @@ import { formatList, formatNumber } from '#/engine/text';
 import { mergeLines } from '#/protocols/logical-clocks/merged-log';
 import { ZERO_TIME } from '#/protocols/logical-clocks/timestamps';
 import type { LogLine } from '#/protocols/logical-clocks/types';
-import { formatRoundedClock } from '#/protocols/time/timestamp';
+import { formatStamp } from '#/protocols/time/timestamp';
 import * as variants from './scenario';
 
 const lanes = ['shop', 'payment', 'kitchen'];
 
 const getLine = (entry: Entry) => ('value' in entry ? entry.value : null) as unknown as LogLine;
-const getStamp = (entry: Entry) => formatRoundedClock(getLine(entry).time ?? ZERO_TIME);
+const getStamp = (entry: Entry) => formatStamp(getLine(entry).time ?? ZERO_TIME);
 
 const logs = (node: string) => ({ type: 'persisted', node, key: 'log' }) as const;
 const getLines = (facts: PictureRun) => mergeLines(facts.finished.view);
@@ -66,8 +66,7 @@ export const wallClockCut = picture.causality({
   controls: { asOf: control.slider('Backup as of', BACKUPS, { start: 1000, unit: 'ms' }) },
   variant: ({ asOf }) => variants.withBackupAt(asOf),
   verdict: ({ run: facts }, { asOf }) => describeBackup(facts, asOf),
-  caption:
-    'Drag the dashed line. From 940 to 1,080 ms, Payment’s slow clock bends it, so that the backup has the payment without its order.',
+  caption: 'Drag the dashed line. Payment’s slow clock bends it.',
   checks: [
     {
       where: ({ asOf }) => asOf >= 940 && asOf <= 1080,
@@ -85,8 +84,7 @@ export const hybridCut = picture.causality({
   },
   variant: ({ asOf, offset }) => variants.withBackupAt(asOf, variants.withClock(offset)),
   verdict: ({ run: facts }, { asOf }) => describeBackup(facts, asOf),
-  caption:
-    'Drag the line, and change Payment’s clock. The line may still bend, but no arrow ever enters the backup from outside.',
+  caption: 'Drag the line, and change Payment’s clock. No arrow ever enters the backup from outside.',
   checks: [{ expect: [run.hasStatus('ok'), ...numbers({ broken: 0 })] }],
 });
 
@@ -122,8 +120,7 @@ export const largestTime = picture.causality({
       ? 'Payment’s clock reads less than the order’s timestamp, so Payment keeps that time and counts.'
       : 'Payment’s clock has passed the order’s timestamp, so Payment uses its clock.',
   ],
-  caption:
-    'Each dot shows its server’s wall clock, and below it the hybrid timestamp. The counter appears only while a clock is too slow.',
+  caption: 'Under each wall clock is the hybrid timestamp, in ms. A counter of 0 isn’t shown.',
   checks: [
     {
       at: { offset: [-200, -100, -50] },
@@ -146,8 +143,7 @@ export const pulledAhead = picture.causality({
           'Its own clock is right, but it must stay after the payment.',
         ]
       : ['The kitchen uses its own clock.', 'That has already passed the payment’s timestamp.'],
-  caption:
-    'Drag Payment’s clock. The kitchen’s timestamp can run ahead of its clock, but never by more than the skew.',
+  caption: 'Drag Payment’s clock, and watch the kitchen’s timestamp.',
   checks: [0, 20, 50, 100, 200].map((offset) => ({
     at: { offset },
     expect: numbers({ ahead: Math.max(0, offset - 40), broken: 0 }),

@@ -54,3 +54,11 @@ export const withClock = (offsetMs: number, timestamps: 'clock' | 'hybrid' = 'hy
 export const withBackupAt = (backupMs: number, { knobs }: Variant = byClock): Variant => ({
   knobs: { ...knobs, backup: backupMs },
 });
+
+export const slowKitchen: Variant = {
+  script: [{ at: 0, command: { verb: 'clock', node: 'kitchen', offsetUs: -200 * ms } }],
+};
+export const fastShop: Variant = {
+  knobs: { 'payment-clock': 0, backup: 1200 },
+  script: [{ at: 0, command: { verb: 'clock', node: 'shop', offsetUs: 200 * ms } }],
+};

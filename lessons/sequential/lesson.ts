@@ -91,7 +91,7 @@ export const quiz = [
         run.has({ type: 'persisted', node: 'Oslo', key: 'screen' }, 1),
       ])
         .because(
-          'Even Ann’s own buzz needs a number, and Lisbon numbers the buzzes in the order in which they reach it.',
+          'Even Ann’s own buzz needs a number before Oslo may show it, and it can’t reach the sequencer.',
         )
         .rightIf('Oslo is the sequencer', variants.osloSequencerCutOff),
       option('ben', 'Ben first', variants.expectShownFirst('Oslo', 'Ben'))
@@ -102,21 +102,23 @@ export const quiz = [
       ),
     ],
     twin: {
-      difference: 'the link comes back after both have pressed',
-      variant: variants.lisbonSequencerReconnected,
+      difference: 'Oslo is the sequencer, and the link fails later',
+      variant: variants.secondNumberLost,
+      changes: ['order', 'script'],
       question:
-        'Lisbon is the sequencer. The link is down until both have pressed. Ann presses in Oslo, and then Ben in Lisbon. Lost messages are sent again. What does Oslo’s screen show in the end?',
+        'Ben presses in Lisbon while its screen is empty. Oslo, the sequencer, gives Ann number 1 and Ben number 2. After number 1, no message reaches Lisbon. What does Lisbon’s screen show in the end?',
       options: [
-        option('ann', 'Ann first', [
-          run.has({ type: 'persisted', node: 'Oslo', key: 'screen', contains: 'Ann' }),
-          run.has({ type: 'persisted', node: 'Oslo', key: 'screen' }, 1),
+        option('ben-ann', 'Ben, then Ann', variants.expectShownFirst('Lisbon', 'Ben')),
+        option('ann-ben', 'Ann, then Ben', variants.expectShownFirst('Lisbon', 'Ann')),
+        option('only-ann', 'Only Ann', [
+          run.has({ type: 'persisted', node: 'Lisbon', key: 'screen', contains: 'Ann' }),
+          run.has({ type: 'persisted', node: 'Lisbon', key: 'screen' }, 1),
         ]),
-        option('ben', 'Ben first', variants.expectShownFirst('Oslo', 'Ben')),
-        option('nothing', 'Nothing', run.has({ type: 'persisted', node: 'Oslo', key: 'screen' }, 0)),
+        option('nothing', 'Nothing', run.has({ type: 'persisted', node: 'Lisbon', key: 'screen' }, 0)),
       ],
-      key: 'ben',
+      key: 'only-ann',
       because:
-        'Ben got number 1 during the cut. Ann pressed first, but her buzz reached the sequencer second.',
+        'Lisbon shows the order as far as it knows it. Ben pressed there, but his number never arrives.',
     },
   }),
   ask.possibilities('late-reads', 'Which reads are allowed', {
@@ -143,30 +145,29 @@ export const quiz = [
       ),
     ],
   }),
-  ask.possibilities('random-replica', 'Reading from several replicas', {
+  ask.possibilities('one-replica-each', 'One replica for each user', {
+    replaces: ['random-replica'],
     question:
       'Each replica applies the primary’s changes in the primary’s order, with its own lag. Comments are only added, and each page load is one read.',
     exhibit: exhibit.config('database.yaml', [
       'writes: primary',
       'reads:',
       '  from: [replica1, replica2]',
-      '  choose: at random, for each read',
+      '  choose: always the same per user',
       'replication: asynchronous',
     ]),
     section: 'Each user must move forward in the order',
-    hints: [
-      'Each replica holds an earlier state of the primary. What happens if two reads go to different replicas?',
-    ],
-    reason: 'One order of changes isn’t enough. Each user also needs read your writes and monotonic reads.',
+    hints: ['Each replica holds an earlier state of the primary. Can that state be too old? Can it go back?'],
+    reason: 'Staying on one replica gives you monotonic reads, but it doesn’t let you read your writes.',
     items: [
-      possibility('vanishes', 'Can a comment be there, and be gone after a reload?').yes(
-        'The second read can go to a replica that lags more than the first.',
+      possibility('own-missing', 'Can a user’s own saved comment be missing?').yes(
+        'The comment went to the primary, and the user’s replica may not have it yet.',
+      ),
+      possibility('vanishes', 'Can a page show a comment, and lack it after a reload?').no(
+        'Both reads go to the same replica, which never returns to an older state.',
       ),
       possibility('gap', 'Can a page show a comment, but lack one that was saved before it?').no(
         'A gap can’t occur, because a replica applies changes in order. If it has the later comment, it has the earlier one.',
-      ),
-      possibility('own-missing', 'Can a user’s own saved comment be missing?').yes(
-        'The read can go to a replica that doesn’t have the comment yet.',
       ),
     ],
   }),
@@ -175,7 +176,7 @@ export const quiz = [
 export const reserve = [
   ask.transfer('sequence-gap', 'A gap in the sequence numbers', {
     question:
-      'A leader gives all changes sequence numbers. This replica has applied changes 1 to 40, and 41 is delayed. What should it do with 42, so that all replicas go through the same states?',
+      'A sequencer gives all changes sequence numbers. This replica has applied changes 1 to 40, and 41 is delayed. What should it do with 42, so that all replicas go through the same states?',
     exhibit: exhibit.log('replica.log', [
       'applied  39: set limit = 100',
       'applied  40: set owner = "kim"',
@@ -196,7 +197,7 @@ export const reserve = [
         'Ignoring 41 is unsafe: it may set another field, and this replica would miss that change forever.',
       ),
       answer('redo', 'Apply it now, and again after 41.').wrong(
-        'Applying 42 twice gives the right final state. But until then, readers can see 42 without 41, a state that the leader never had.',
+        'Applying 42 twice gives the right final state. But until then, readers can see 42 without 41, a state that the sequencer never had.',
       ),
     ],
   }),

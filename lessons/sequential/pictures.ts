@@ -33,8 +33,8 @@ export const twoWinners = picture.causality({
   },
   messages: { post: '' },
   outcomes,
-  verdict: () => ['Two winners.', 'The buzzes cross, so each city gets its own player’s buzz first.'],
-  caption: 'Both screens get both buzzes, in opposite orders.',
+  verdict: () => ['Two winners.', 'Each city gets its own player’s buzz first.'],
+  caption: 'A buzz needs 30 ms to reach the other city.',
   checks: [
     { expect: [variants.expectShownFirst('Oslo', 'Ann'), variants.expectShownFirst('Lisbon', 'Ben')] },
   ],
@@ -54,7 +54,7 @@ export const late = picture.history({
     isAllowed
       ? ['Sequentially consistent.', explanation]
       : ['Not linearizable.', 'Inside its bar, Oslo’s read always comes after the write.'],
-  caption: 'Drag the points. One order explains the late screen, but only if a point may leave its bar.',
+  caption: 'Each bar is a write or a read of the winner. Drag its point to choose its place in the order.',
   checks: [
     { at: { model: 'sequential' }, expect: [run.hasStatus('ok')] },
     { at: { model: 'linearizable' }, expect: [run.hasStatus('violated')] },
@@ -94,10 +94,7 @@ export const sequencer = picture.scene({
   },
   lanes,
   messages: { request: true, post: true },
-  verdict: (lisbon, _, oslo) => [
-    'The player next to the sequencer wins.',
-    `${getWinner(oslo, 'Oslo')} gets number 1 in Oslo, and ${getWinner(lisbon, 'Lisbon')} gets it in Lisbon.`,
-  ],
+  verdict: () => ['One winner in each run.', 'The buzz that reaches the sequencer first gets number 1.'],
   bands(facts) {
     const [row, name] = getWinner(facts, 'Oslo') === 'Ann' ? ['Lisbon', 'Ben'] : ['Oslo', 'Ann'];
     return [
@@ -108,7 +105,7 @@ export const sequencer = picture.scene({
       },
     ];
   },
-  caption: 'Both screens agree in both runs. The distant player loses, and waits 60 ms for the result.',
+  caption: 'A screen shows a buzz only once it has a number, even its own player’s buzz.',
   checks: [
     { expect: [run.hasStatus('ok'), ...numbers({ winners: 1, waited: 60 })] },
     { of: 'Oslo is the sequencer', expect: [variants.expectShownFirst('Lisbon', 'Ann')] },

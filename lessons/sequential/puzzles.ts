@@ -12,6 +12,7 @@ export default definePuzzles({
   kind: 'break',
   id: 'move-the-sequencer',
   replaces: ['hold-own-buzz'],
+  isOptional: true,
   title: 'Make both players see a defeat',
   rules:
     'One city, the sequencer, numbers all buzzes. Number 1 wins. You may move that job from Lisbon to Oslo, which continues after the last number on its screen. Ann has pressed, and Ben will soon.',

@@ -1,6 +1,6 @@
 /** A quiz show in two cities: two players press their buzzers, and each city has its own screen. */
 
-import { bothWays, cut, heal, ms, run, type Variant } from '#/course/author';
+import { bothWays, cut, ms, run, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/ordered-broadcast/scenarios/sequential';
 
@@ -20,10 +20,9 @@ export const expectShownFirst = (node: string, name: 'Ann' | 'Ben') =>
   run.inOrder(screenUpdate(node, name), screenUpdate(node, name === 'Ann' ? 'Ben' : 'Ann'));
 
 export const osloSequencerCutOff: Variant = { ...lisbonSequencerCutOff, ...osloSequencer };
-export const lisbonSequencerReconnected: Variant = {
-  ...lisbonSequencer,
-  script: [
-    { at: 0, command: cut(bothWays('Oslo', 'Lisbon')) },
-    { at: 60 * ms, command: heal(bothWays('Oslo', 'Lisbon')) },
-  ],
+
+/** Number 1 reaches Lisbon at 40 ms, and Oslo sends number 2 at 50 ms. */
+export const secondNumberLost: Variant = {
+  ...osloSequencer,
+  script: [{ at: 45 * ms, command: cut([{ from: 'Oslo', to: 'Lisbon' }]) }],
 };

@@ -80,7 +80,7 @@ export const claims = [
 export const prediction = ask.predict('bet', 'Two orders with the same ID', variants.timestamps, {
   question:
     'Nora’s order and Ben’s order both get the ID 408. The database stores whatever it is sent under its ID. What happens to the two orders?',
-  section: 'Two orders can get the same timestamp',
+  section: 'Let the database reject duplicates',
   hints: [
     'The database finds an order by its ID alone.',
     'How would a change to Nora’s order look to the database?',
@@ -113,7 +113,7 @@ export const quiz = [
       option('none', 'All orders are stored.', [run.hasStatus('ok')])
         .because('A’s clock shows each of B’s readings 200 ms later, so both checkouts use the same IDs.')
         .rightIf('the checkouts use Snowflake IDs', variants.snowflakeWithBFast),
-      option('overwritten', 'Some orders are lost.', [expectCollision]).because(
+      option('overwritten', 'Some orders vanish silently.', [expectCollision]).because(
         'An order at A can get the ID that an order at B got 200 ms earlier, and then overwrites it.',
       ),
       option('rejected', 'Some orders get errors.', numbers({ rejected: { atLeast: 1 } }))
@@ -123,18 +123,26 @@ export const quiz = [
         .rightIf('the database has a unique constraint', variants.constrainedRushWithBFast),
     ],
     twin: {
-      difference: 'the database has a unique constraint',
-      variant: variants.constrainedRushWithBFast,
+      difference: 'fewer orders, and B’s clock is 300 ms fast',
+      variant: variants.emilWithBFast,
+      changes: ['orders', 'b-clock'],
       question:
-        'B’s clock is 200 ms fast. The two checkouts take 100 orders in one second, with milliseconds as IDs, and never retry. The database has a unique constraint. What most likely happens?',
+        'IDs are milliseconds, without a unique constraint. B’s clock is 300 ms fast. Nora orders at A just as Ben does at B. Emil orders at B exactly 300 ms before a customer at A. Whose order is overwritten?',
       options: [
-        option('none', 'All orders are stored.', [run.hasStatus('ok')]),
-        option('overwritten', 'Some orders are lost.', [expectCollision]),
-        option('rejected', 'Some orders get errors.', numbers({ rejected: { atLeast: 1 } })),
+        option('nora', 'Only Nora’s', [
+          run.counts('overwritten', 1),
+          run.hasFacts({ lastOverwritten: 'Nora' }),
+        ]),
+        option('emil', 'Only Emil’s', [
+          run.counts('overwritten', 1),
+          run.hasFacts({ lastOverwritten: 'Emil' }),
+        ]),
+        option('two', 'Nora’s and Emil’s', numbers({ overwritten: 2 })),
+        option('rejected', 'None: a duplicate gets an error', numbers({ rejected: { atLeast: 1 } })),
       ],
-      key: 'rejected',
+      key: 'emil',
       because:
-        'The checkouts still use the same IDs, 200 ms apart. The constraint turns a silent overwrite into an error.',
+        'Nora and Ben get different clock readings. But A’s clock reaches Emil’s ID 300 ms after B’s did, and that write replaces his order.',
     },
   }),
   ask.transfer('machine-ids', 'Machine IDs for sixty instances', {
@@ -166,32 +174,30 @@ export const quiz = [
       ),
     ],
   }),
-  ask.possibilities('export-by-id', 'Exporting new orders by ID', {
+  ask.possibilities('short-ids', 'Shorter IDs for photos', {
+    replaces: ['export-by-id'],
     question:
-      'Several servers insert orders, each with a unique UUIDv7, an ID that starts with the time on the server’s clock. This job runs every second, to export each order once.',
-    exhibit: exhibit.code('export.ts', [
-      'const orders = await query(',
-      "  'SELECT * FROM orders WHERE id > $1' +",
-      "    ' ORDER BY id',",
-      '  [lastId],',
-      ');',
-      'for (const order of orders) {',
-      '  await exportOrder(order);',
-      '  lastId = order.id;',
-      '}',
+      'To get short links, a photo service keeps only the start of a random UUID. It expects a million photos, and `id` is the primary key.',
+    exhibit: exhibit.code('upload.ts', [
+      '// 32 bits: 4.3 billion values',
+      'const id = randomUUID().slice(0, 8);',
+      'await photos.upsert({ id, image });',
     ]),
-    section: 'A larger ID didn’t always come later',
-    hints: ['Can a row appear in the table after a row with a larger ID?'],
-    reason: 'IDs from several machines are only roughly in order. Don’t use them to find out what is new.',
+    section: 'Or use enough random bits',
+    hints: [
+      'What does the ID depend on? How many pairs do the photos form? What does an upsert do with a known key?',
+    ],
+    reason:
+      'Expect random IDs to collide near the square root of the number of values. Only a plain insert reports it.',
     items: [
-      possibility('slow-clock', 'Can it skip an order from a server with a slow clock?').yes(
-        'That order can get an ID below `lastId`, and then the query never returns it.',
+      possibility('clock', 'Does a clock that is set back make a collision more likely?').no(
+        'A random UUID doesn’t contain the time.',
       ),
-      possibility('set-back', 'Can it export old orders again if a clock is set back?').no(
-        '`lastId` only grows, and stored IDs don’t change. A clock that is set back makes the job skip new orders instead.',
+      possibility('collision', 'Is it likely that two of the photos get the same ID?').yes(
+        'With 32 bits, a collision is likely after 77,000 IDs. Among a million, it is almost certain.',
       ),
-      possibility('slow-insert', 'Can it skip an order if all clocks are exact?').yes(
-        'Even with perfect clocks, an order can reach the table after the job has exported a larger ID.',
+      possibility('overwrite', 'Can one photo replace another, despite the primary key?').yes(
+        'An upsert turns the conflict into an update. A plain insert would fail instead.',
       ),
     ],
   }),

@@ -29,25 +29,13 @@ const noraAndBen = {
   notes: (facts: PictureRun) => [{ ...describeTable(facts), at: arrives('Ben'), row: 'database' }],
 };
 
-export const sameId = picture.scene({
-  ...noraAndBen,
-  variant: variants.timestamps,
-  verdict: () => [
-    'Both hear “saved”, and Nora’s order is gone.',
-    'A second write to row 408 looks like an update.',
-  ],
-  caption:
-    'Nora and Ben order in the same millisecond, at different checkouts. Both clocks are exactly right.',
-  checks: [{ expect: numbers({ confirmed: 40, overwritten: 1 }) }],
-});
-
 const countPairs = (count: number) => (count * (count - 1)) / 2;
 
 export const birthday = picture.curve({
   x: {
     label: 'Orders in one second',
     values: Array.from({ length: 51 }, (_, i) => 2 * i),
-    start: 38,
+    start: 40,
   },
   formula({ x }) {
     const allDiffer = Array.from({ length: x }, (_, taken) => 1 - taken / 1000).reduce((a, b) => a * b, 1);
@@ -65,12 +53,11 @@ export const birthday = picture.curve({
     },
   ],
   verdict: ({ percent, pairs }, { x }) => [
-    `${x} orders collide with a chance of ${percent || x === 0 ? percent : 'less than 1'} %.`,
+    `Among ${x} orders, the chance of a collision is ${percent || x === 0 ? percent : 'less than 1'} %.`,
     `They need only ${x} of the 1,000 IDs, but they form ${formatNumber(pairs)} pair${pairs === 1 ? '' : 's'}.`,
   ],
-  caption:
-    'Drag along the curve. At 38 orders per second, every other second has a collision. This is a formula for orders that come at random moments.',
-  checks: [{ at: { x: 38 }, expect: numbers({ percent: 51, pairs: 703 }) }],
+  caption: 'Drag along the curve. This is a formula for orders that come at random moments.',
+  checks: [{ at: { x: 40 }, expect: numbers({ percent: 55, pairs: 780 }) }],
 });
 
 export const snowflake = picture.scene({
@@ -170,7 +157,7 @@ export const constraint = picture.scene({
     facts.number('rejected') > 0
       ? ['No order is overwritten.', 'Ben gets an error, and his checkout can try again with a new ID.']
       : ['Nora’s order is gone.', 'Both checkouts hear “saved”.'],
-  caption: 'The IDs collide either way. The constraint only decides whether you hear about it.',
+  caption: 'Flip the switch. The IDs collide either way, so you still need better IDs.',
   checks: [
     { at: { isUnique: true }, expect: numbers({ rejected: 1, overwritten: 0 }) },
     { at: { isUnique: false }, expect: numbers({ rejected: 0, overwritten: 1 }) },

@@ -13,6 +13,7 @@ const isClockSetBack = run.has({ type: 'clock changed' });
 export default definePuzzles({
   kind: 'break',
   id: 'overwrite-nora',
+  isOptional: true,
   title: 'Get Nora’s order overwritten',
   rules:
     'Ada, Ben, Cleo and Nora order 100 ms apart. IDs start with the time. A keeps its last ID in memory, and makes only larger IDs. Of two orders with one ID, the last to arrive stays.',

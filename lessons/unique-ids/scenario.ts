@@ -10,6 +10,9 @@ export const rushWithBFast: Variant = { knobs: { orders: 100, 'b-clock': 200 } }
 export const constrainedRushWithBFast: Variant = { knobs: { ...rushWithBFast.knobs, unique: true } };
 export const snowflakeWithBFast: Variant = { knobs: { ...rushWithBFast.knobs, scheme: 'snowflake' } };
 
+/** Emil's order at B gets the ID 615, and so does an order at A, 300 ms later. */
+export const emilWithBFast: Variant = { knobs: { 'b-clock': 300 } };
+
 export const snowflake: Variant = { knobs: { scheme: 'snowflake' } };
 export const sameMachineId: Variant = { knobs: { scheme: 'snowflake', 'same-machine': true } };
 
