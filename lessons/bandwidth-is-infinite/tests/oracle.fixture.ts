@@ -1,4 +1,5 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
+import { isTrueFault } from '#/course/results/common-reasons.fixture';
 import { isAbout } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
@@ -23,6 +24,11 @@ const oracle: SceneOracle = (run) => {
         ),
     );
   const reasons: Reasons = {
+    'Sam missed the moment when it was done: *.': (fault) =>
+      Number(seenAt) > DONE_AT_US && isTrueFault(run, fault),
+    'The picture needed *: it queued, and *.': (age, fault) =>
+      isOverloaded && isPictureAge(age) && isTrueFault(run, fault),
+    'The picture needed *: *.': (age, fault) => isPictureAge(age) && isTrueFault(run, fault),
     'The camera stopped before the pizza was done.': getEffects('picture taken').every(
       ({ at }) => at < DONE_AT_US,
     ),

@@ -1,4 +1,5 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
+import { isTrueFault } from '#/course/results/common-reasons.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
@@ -28,7 +29,17 @@ const oracle: SceneOracle = (run) => {
     'The admin server has no confirmation of its (write from the database|delete from the cache).':
       lacksAnswer('admin'),
     'The web server got no price in time from the cache or the database.': isIncomplete,
-    'The web server crashed.': hasCrashed('web'),
+    'The web server serves no visitors while it isn’t running.':
+      isIncomplete && (hasCrashed('web') || run.isStopped('web')),
+    'The admin server isn’t running, so the price hasn’t changed.':
+      run.isStopped('admin') && stored === '$10',
+    'Slow queries outlasted their leases, so the cache refused their sets.':
+      hasEffect('refused') && run.hasCommand('rule'),
+    'The cache gave no price, and *.': (fault) => isIncomplete && isTrueFault(run, fault),
+    'No set with the old price reached the cache.': getEffects('filled').every(({ value }) => value !== 10),
+    'The cache crashed, and lost the old price with its memory.':
+      hasCrashed('cache') && hasEffect('filled') && !isStale,
+    'They came after the write, but before the admin server had finished.': stored === '$12' && oldPrices > 0,
     'The admin server crashed before both of its steps were confirmed.': hasCrashed('admin') && isIncomplete,
     'The cache refused “set $(10|12)”, because its lease was no longer valid.': params.design === 'leases',
     'The set came before the delete, so the delete removed it.': getEffects('filled').some(({ event }) =>

@@ -1,7 +1,9 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
+import { isTrueFault } from '#/course/results/common-reasons.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
-const oracle: SceneOracle = ({ history, params, summary, marks, hasCrashed, hasLostDisk }) => {
+const oracle: SceneOracle = (run) => {
+  const { history, params, summary, marks, hasCrashed, hasLostDisk } = run;
   const getWrites = (key: string) => history.filter((item) => item.type === 'persisted' && item.key === key);
   const [charges, keys] = [getWrites('ledger'), getWrites('keys')];
   const charged = `$${10 * charges.length} charged`;
@@ -21,7 +23,11 @@ const oracle: SceneOracle = ({ history, params, summary, marks, hasCrashed, hasL
     'The second request arrived before the first had saved its key.': charges.length > 1,
     'Payments crashed after the charge, before it saved the key.': next?.type === 'crashed',
     'Her phone crashed, and forgot the purchase.': hasCrashed('phone'),
-    'Payments crashed, and no try got as far as a charge.': hasCrashed('till') && charges.length === 0,
+    'Nora’s phone crashed before she could pay.': hasCrashed('phone') && !run.hasEffect('order placed'),
+    'Her phone gave up, but the receipt was only late, not lost.': history.some(
+      ({ type }) => type === 'late',
+    ),
+    'No try got as far as a charge: *.': (fault) => charges.length === 0 && isTrueFault(run, fault),
     'No try got as far as a charge.': charges.length === 0,
     'The card was charged, but no receipt reached her phone.': charges.length > 0 && !hasReceipt,
     'Payments saved the key but no charge, and took the key as proof.':

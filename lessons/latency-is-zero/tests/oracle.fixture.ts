@@ -18,7 +18,7 @@ const oracle: SceneOracle = ({ history, view, params, summary, marks, hasCrashed
     'Nora’s phone crashed before it had the menu.': hasCrashed('phone') && !end,
     'The server crashed, and the phone never repeats a request.': hasCrashed('server') && !end,
     'A message was lost, and the phone never repeats a request.': view.ledger.dropped > 0 && !end,
-    'Without the (delay|faults), she would have waited *.': (wait) =>
+    'The (delay|faults) added * to her wait.': (wait) =>
       history.some(({ type }) => type === 'command') && (parseMs(wait) < waitMs || isWait(parseMs(wait))),
     'Travel took *, and the server worked for *.': (travel, work) => isWait(parseMs(travel) + parseMs(work)),
   };

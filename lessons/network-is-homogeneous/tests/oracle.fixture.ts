@@ -22,6 +22,8 @@ const oracle: SceneOracle = (run) => {
       getEffects('status changed', app).some(({ at }) => isAbout(wait, at - order.at)),
     );
   const reasons: Reasons = {
+    'The *’s app restarted, and forgot what it had measured.': (app) =>
+      params.timeoutMode === 'adaptive' && run.hasCrashed(app),
     ...getOrderReasons(run),
     'Sam baked a pizza for the *, but its confirmation never arrived.': (app) => countAlarms(app) > 0,
     'An answer to the * took *, but its app gave up after *.': (app, answer, wait) =>

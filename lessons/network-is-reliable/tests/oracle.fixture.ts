@@ -4,7 +4,7 @@ import { findOrders, getOrderKey } from '#/course/results/order-history.fixture'
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, getTexts, hasCrashed, hasLostDisk } = run;
+  const { history, params, summary, getTexts, hasLostDisk } = run;
   const [orders, pizzas] = [findOrders(history, 'order placed'), findOrders(history, 'ledger')];
   const confirmed = findOrders(history, 'status changed').filter(({ status }) =>
     status?.startsWith('confirmed'),
@@ -27,7 +27,6 @@ const oracle: SceneOracle = (run) => {
       hasLostDisk('app') && remembersIds,
     'The app sends each order only once, so a lost order stays lost.':
       params.sends === 'once' && pizzas.length < orders.length,
-    'The app crashed, and forgot the orders that it was waiting for.': hasCrashed('app'),
     'The app sent * repeat(|s), but Sam bakes each ID only once.': isRetryHarmless && remembersIds,
     'The app sent * repeat(|s), but only one copy of each order reached Sam.':
       isRetryHarmless && !remembersIds,

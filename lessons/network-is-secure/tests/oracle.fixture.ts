@@ -9,6 +9,7 @@ const oracle: SceneOracle = (run) => {
   const isStolen = findOrders(history, 'card read').length > 0;
   const isDiscarded = findOrders(history, 'order discarded').length > 0;
   const reasons: Reasons = {
+    'Nora’s phone crashed before it had a confirmation.': run.hasCrashed('phone'),
     ...getOrderReasons(run),
     'Nora’s phone didn’t check the certificate, so it trusted your key.':
       isStolen && !params.checksCertificate,

@@ -17,6 +17,8 @@ const oracle: SceneOracle = (run) => {
   const drawn = getTexts('server').filter((text) => /^(Happy|Comment)/.test(text)).length;
   const firstPost = history.findIndex(isPost);
   const reasons: Reasons = {
+    'Your phone crashed before you could post.':
+      hasCrashed('phone') && !history.some((item) => item.type === 'invoked' && item.node === 'phone'),
     'The server got the comment again, and doesn’t check for repeats.': history.filter(isPost).length > 1,
     'The server lost its disk.': hasLostDisk('server'),
     'The server refused a repeat of a comment that it had posted.':

@@ -10,6 +10,7 @@ const oracle: SceneOracle = (run) => {
   const listed = view.nodes.find(({ id }) => id === 'book')?.durable.address === 'new' ? 'Oak St' : 'Elm St';
   const isClosed = getTexts('old').includes('Hairdresser');
   const reasons: Reasons = {
+    'Phones kept using the old address.': misdirected > 0,
     ...getOrderReasons(run),
     'The address book lost its disk, and lists the old address.': hasLostDisk('book') && listed === 'Elm St',
     'The address book was down, and a phone without a copy can’t order.': hasCrashed('book'),

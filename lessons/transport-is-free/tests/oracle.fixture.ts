@@ -1,4 +1,5 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
+import { isTrueFault } from '#/course/results/common-reasons.fixture';
 import { isAbout } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
@@ -21,6 +22,7 @@ const oracle: SceneOracle = (run) => {
       ({ value }) => value.text.toLowerCase() === text.toLowerCase(),
     );
   const reasons: Reasons = {
+    '“*” was held up: *.': (text, fault) => findStored(text).length > 0 && isTrueFault(run, fault),
     '* messages told Nora nothing new, and each is on the bill.': (count) => Number(count) === repeats,
     'The tracker hasn’t got the report, and the courier doesn’t repeat it.':
       storedCount !== getValues('reported').length,

@@ -20,8 +20,8 @@ const oracle: SceneOracle = (run) => {
       takenAt.set(id, [...(takenAt.get(id) ?? []), item.at]);
     }
   }
-  const isRepeatedLater = [...takenAt.values()].some(
-    (times) => Math.max(...times) - Math.min(...times) >= 1000,
+  const gapsUs = [...takenAt.values()].flatMap((times) =>
+    times.slice(1).map((at, i) => at - Number(times[i])),
   );
   const texts = marks.map((mark) => mark.alt ?? ('text' in mark ? mark.text : '') ?? '');
   const sum = (pattern: RegExp) =>
@@ -34,6 +34,9 @@ const oracle: SceneOracle = (run) => {
   const hasCollision = [...takenAt.values()].some((times) => times.length > 1);
   const hasBits = (bits: string) => params.scheme === 'random' && Number(bits) === params.randomBits;
   const reasons: Reasons = {
+    'Messages were lost on a cut link, and checkouts don’t retry.': hasCommand('cut') && isIncomplete,
+    'A checkout forgot its orders in a crash, and checkouts don’t retry.':
+      ['A', 'B'].some(hasCrashed) && isIncomplete,
     'Its disk held the only copy.': hasLostDisk('database'),
     'Snowflake IDs need a different machine ID on each checkout.':
       isSnowflake && params.sharesMachineId === true,
@@ -42,14 +45,14 @@ const oracle: SceneOracle = (run) => {
     '* random bits give only * different IDs.': (bits, count) =>
       hasBits(bits) && BigInt(count.replace(/\D/g, '')) === 1n << BigInt(bits),
     'With * random bits, a repeat is extremely unlikely.': (bits) => hasBits(bits) && !hasCollision,
-    '* order(|s) got a clock reading that had already been used earlier.': isRepeatedLater,
-    '(Each time, two|Two) customers ordered in the same millisecond.': hasCollision && !isRepeatedLater,
+    '* order(|s) got a clock reading that had already been used earlier.': gapsUs.some((us) => us >= 1000),
+    '(Each time, two|Two) customers ordered in the same millisecond.': gapsUs.some((us) => us < 1000),
     'Snowflake refuses orders rather than use a millisecond again.': isSnowflake && isIncomplete,
     'A checkout takes no orders while it isn’t running.': ['A', 'B'].some(
       (id) => hasCrashed(id) || hasCommand('pause', id),
     ),
-    'The database crashed, and a checkout doesn’t retry.': hasCrashed('database') && isIncomplete,
-    'No confirmation arrived, and a checkout doesn’t retry.': isIncomplete,
+    'The database crashed, and checkouts don’t retry.': hasCrashed('database') && isIncomplete,
+    'No confirmation arrived, and checkouts don’t retry.': isIncomplete,
     'Each ID also has a machine ID and a counter.': isSnowflake && overwritten === 0,
     'Nothing prevents a collision, but none happened this time.': overwritten === 0,
   };

@@ -33,6 +33,8 @@ export function isTrueFault(run: ShownRun, clause: string): boolean {
     '* was down': run.hasCrashed,
     '* is (paused|frozen)': run.isPaused,
     '* is cut off': run.isCut,
+    '* was cut off': (name) =>
+      run.view.nodes.some(({ id }) => hadCommand(({ verb }) => verb === 'cut')(name, id)),
     'The link to * loses messages': run.isLossy,
   };
   return !checkReason(clause, [faults]);
@@ -73,10 +75,12 @@ export const getMissingLineReasons = (run: ShownRun, hasLostMessage: boolean): R
 export const getOrderReasons = (run: ShownRun): Reasons => ({
   '* is paused, and places no more orders.': run.isPaused,
   '* is down. It has forgotten its orders, and places no more.': run.isDown,
-  'No answer came in time: * was down.': run.hasCrashed,
-  'No answer came in time: the link *–* is cut.': run.isCut,
-  'No answer came in time: the link *–* loses messages.': run.isLossy,
-  'No answer came in time: the link *–* is slow.': run.isDelayed,
+  '* crashed, and forgot the orders that it was waiting for.': run.hasCrashed,
+  'No answer came in time: *.': createCauseCheck(run),
+  '*. Also, *.': createCauseCheck(run, {
+    'phones kept using the old address': run.hasEffect('order misdirected'),
+  }),
+  'The link *.': (rest) => isTrueFault(run, `the link ${rest}`),
   'No answer came in time, and the app can’t tell why.':
     run.isIncomplete ||
     findOrders(run.history, 'status changed').some(({ status }) => status === 'timed-out'),

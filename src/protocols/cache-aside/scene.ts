@@ -7,22 +7,20 @@ import type { RequestRecord } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import type { CacheState } from './cache';
 import type { DatabaseState } from './database';
-import { findStaleReads, getCachedPrice, getReads, getStoredPrice } from './spec';
+import { findOutdatedReads, getCachedPrice, getReads, getStoredPrice } from './spec';
 import { type CacheMessages, EFFECTS, formatPrice } from './types';
 import type { WriterState } from './writer';
 
 const getState = <State>({ view }: SceneRun, role: string) =>
   getNodeState<State>(getRoleNodes(view, role)[0]);
 
-function drawAnswer({ mark, hasEnded, history, view }: SceneRun, read: RequestRecord): Token {
-  const { outcome, observation, startedAt } = read;
+function drawAnswer({ mark, hasEnded, history }: SceneRun, read: RequestRecord): Token {
+  const { outcome, observation } = read;
   if (outcome === 'open' && !hasEnded) return { text: '…' };
   if (outcome !== 'ok')
     return { text: outcome === 'failed' ? 'error' : 'none', tone: 'waiting', look: 'ghost' };
   const text = formatPrice(Number(observation?.value));
-  const isOld =
-    observation?.value !== getStoredPrice(view) &&
-    getEffects(history, 'changes').some(({ at }) => at < startedAt);
+  const isOld = findOutdatedReads(history).includes(read);
   const tone = mark(read, isOld ? 'waiting' : 'stored');
   if (tone === 'wrong') return { text, tone, look: 'solid' };
   return { text, tone, look: isOld ? 'tint' : 'outline' };
@@ -31,7 +29,12 @@ function drawAnswer({ mark, hasEnded, history, view }: SceneRun, read: RequestRe
 /** Draws what each visitor saw. A small crowd has room for faces. */
 function drawVisitors(run: SceneRun): Mark[] {
   const { pick, history } = run;
-  const reads = getReads(history);
+  // A crowd that the web server hasn't started is still one request.
+  const reads = getReads(history).flatMap((read) =>
+    read.f === 'crowd' && read.id === null
+      ? Array.from({ length: Number(run.params.crowdSize) }, () => read)
+      : read,
+  );
   const isSmall = reads.length <= 6;
   const columns = isSmall ? pick(1, 3) : pick(3, 7);
   const [width, height] = isSmall ? pick([96, 38], [84, 29]) : [46, pick(30, 21)];
@@ -216,12 +219,12 @@ export const priceScene: Scene = {
   describeEvent,
 
   summarize({ history, view }) {
-    const unserved = getReads(history).filter(({ outcome }) => outcome !== 'ok').length;
+    const unserved = getReads(history).filter(({ outcome }) => outcome !== 'ok').length + history.unstarted;
     const cached = getCachedPrice(view);
     const queries = formatCount(getEffects(history, EFFECTS.queried).length, 'query', 'queries');
     const isCacheStale = cached !== null && cached !== getStoredPrice(view);
     if (isCacheStale) return `${formatPrice(cached)} cached, price ${formatPrice(getStoredPrice(view))}`;
-    const staleReads = formatCount(findStaleReads(history).length, 'stale read');
+    const staleReads = formatCount(findOutdatedReads(history).length, 'stale read');
     return `${staleReads}, ${unserved > 0 ? `${unserved} failed` : queries}`;
   },
 };

@@ -72,6 +72,21 @@ await testSpecCases(caches, [
     [[0, rule([...bothWays('web', 'cache', 'database'), ...deleteLinks], { duplicate: 1 })]],
     'ok: No stale reads.',
   ],
+  [
+    'counts the whole crowd of a crashed web server',
+    {},
+    [[625, crash('web')]],
+    'degraded: 6 of 7 requests failed.',
+  ],
+  [
+    'reports old prices before a late delete',
+    {},
+    [
+      [0, cut(deleteLinks)],
+      [3000, heal(deleteLinks)],
+    ],
+    'ok: 5 visitors saw the old price during the change.',
+  ],
   ['reports a lost disk', leases, [[5000, 'wipe', 'database']], 'violated: wrong: The database lost'],
 ]);
 

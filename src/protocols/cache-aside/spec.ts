@@ -1,7 +1,9 @@
 /** Judges whether the cache catches up with the database, and whether it protects the database. */
 
+import { findFault } from '#/engine/contracts/find-fault';
+import { describeFault, rankCauses } from '#/engine/contracts/rank-causes';
 import { getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
-import { defineSpec, getEffects, hasLostDisk, isErased } from '#/engine/contracts/spec';
+import { defineSpec, getEffects, hasLostDisk, isErased, type RunSnapshot } from '#/engine/contracts/spec';
 import type { RequestRecord, RunHistory, View } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import type { CacheState } from './cache';
@@ -35,6 +37,51 @@ export function findStaleReads(history: RunHistory): readonly RequestRecord[] {
   });
 }
 
+/** Returns the reads that started after the database had changed the price, and got another price. */
+export function findOutdatedReads(run: RunSnapshot): readonly RequestRecord[] {
+  const changedAt = getEffects(run, 'changes').at(-1)?.at ?? Infinity;
+  const price = getStoredPrice(run.view);
+  return getReads(run).filter(
+    ({ outcome, observation, startedAt }) =>
+      outcome === 'ok' && startedAt > changedAt && observation?.value !== price,
+  );
+}
+
+/** Says why a visitor got no price. */
+function explainUnservedRead(run: RunSnapshot, read: RequestRecord): string {
+  if (read.id === null || read.observation?.as === 'crash')
+    return 'The web server serves no visitors while it isn’t running.';
+  const path = [read.node, ...getRoleNodes(run.view, 'database').map(({ id }) => id)];
+  // The web server's own pause only holds a read up.
+  const faults = run.faults.filter(({ nodes }) => nodes.some((node) => node !== read.node));
+  const fault = findFault({ faults }, path, read);
+  const hasLeaseExpired = getEffects<number>(run, EFFECTS.refused).some(
+    ({ value }) => value === getStoredPrice(run.view),
+  );
+  if (fault?.kind === 'delay' && hasLeaseExpired)
+    return 'Slow queries outlasted their leases, so the cache refused their sets.';
+  return fault
+    ? `The cache gave no price, and ${describeFault(run, fault)}.`
+    : 'The web server got no price in time from the cache or the database.';
+}
+
+/** Says why a run without harm has left no old price in the cache. */
+function explainFreshCache(run: RunSnapshot): string | null {
+  const price = getStoredPrice(run.view);
+  const findOld = (name: string) => getEffects<number>(run, name).findLast(({ value }) => value !== price);
+  const [refusal, fill] = [findOld(EFFECTS.refused), findOld(EFFECTS.filled)];
+  if (refusal)
+    return `The cache refused “set ${formatPrice(refusal.value)}”, because its lease was no longer valid.`;
+  if (!fill) return getChanges(run).length > 0 ? 'No set with the old price reached the cache.' : null;
+  const emptiedAt = getEffects(run, EFFECTS.emptied).find(({ index }) => index > fill.index)?.at ?? null;
+  const nextFillAt = getEffects(run, EFFECTS.filled).find(({ index }) => index > fill.index)?.at ?? null;
+  if (findFault(run, [fill.node], { startedAt: fill.at, endedAt: emptiedAt ?? nextFillAt })?.kind === 'crash')
+    return 'The cache crashed, and lost the old price with its memory.';
+  return getEffects(run, EFFECTS.deleted).some(({ at }) => at === emptiedAt)
+    ? 'The set came before the delete, so the delete removed it.'
+    : null;
+}
+
 const formatQueries = (count: number): string => formatCount(count, 'query', 'queries');
 
 function describeRequests(requests: readonly RequestRecord[]): string {
@@ -45,7 +92,14 @@ function describeRequests(requests: readonly RequestRecord[]): string {
 }
 
 export const priceSpec = defineSpec({
-  requests: { noun: ['request', 'requests'], serverRoles: ['reader', 'writer'], describe: describeRequests },
+  requests: {
+    noun: ['request', 'requests'],
+    serverRoles: ['reader', 'writer'],
+    describe: describeRequests,
+    // A crowd is a single request until the web server starts it.
+    countUnstarted: ({ requests }, { params }) =>
+      requests.filter(({ f, id }) => f === 'crowd' && id === null).length * (Number(params.crowdSize) - 1),
+  },
   measure(run) {
     const [cachedPrice, price] = [getCachedPrice(run.view), getStoredPrice(run.view)];
     const stale = findStaleReads(run);
@@ -57,15 +111,13 @@ export const priceSpec = defineSpec({
     return {
       /** A price other than the database's that the cache stored after a delete. */
       latePrice: lateFill ? formatPrice(lateFill.value) : null,
-      refusedPrice: getEffects<number>(run, EFFECTS.refused).find(({ value }) => value !== price)?.value,
+      run,
+      outdatedReads: findOutdatedReads(run).length,
       /** What the first delete removed, if one has arrived. */
       removed: deletes[0]?.value,
       hasWriterCrashed: change?.observation?.as === 'crash',
       awaitedStep: getNodeState<WriterState>(getRoleNodes(run.view, 'writer')[0])?.steps[0],
-      hasReaderCrashed: run.outages.some(({ node }) =>
-        getReads(run).some((read) => read.node === node && read.outcome !== 'ok'),
-      ),
-      hasTimedOutRead: getReads(run).some(({ observation }) => observation?.as === 'timeout'),
+      isChangeUnsent: change?.id === null,
       hasLostDisk: hasLostDisk(run, 'database'),
       connections: Number(run.view.params.connections),
       price,
@@ -113,18 +165,19 @@ export const priceSpec = defineSpec({
           : null,
     },
     'the database keeps up': {
-      findViolation: ({ rejectedReads, rejectedQueries }) =>
-        rejectedReads.length > 0 && rejectedQueries > 0
-          ? {
-              text: `The database was overloaded, and rejected ${formatQueries(rejectedQueries)}.`,
-              involved: rejectedReads,
-            }
-          : null,
+      coversRequests: true,
+      findViolation({ rejectedReads, rejectedQueries, run: { counts } }) {
+        if (rejectedReads.length === 0 || rejectedQueries === 0) return null;
+        const text =
+          counts.unanswered > 0
+            ? `${formatCount(rejectedQueries, 'query was', 'queries were')} rejected, and ${formatCount(counts.unanswered, 'request')} got no answer.`
+            : `The database was overloaded, and rejected ${formatQueries(rejectedQueries)}.`;
+        return { text, involved: rejectedReads };
+      },
     },
   },
-  explain(facts) {
-    const { isCacheStale, staleReads, latePrice, refusedPrice, removed, hasWriterCrashed, awaitedStep } =
-      facts;
+  explain(facts, property) {
+    const { isCacheStale, staleReads, latePrice, run, removed, hasWriterCrashed, awaitedStep } = facts;
     if (facts.hasLostDisk) return 'The database’s disk was wiped.';
     if (isCacheStale || staleReads > 0) {
       if (latePrice) return `The web server’s “set ${latePrice}” reached the cache after the delete.`;
@@ -134,21 +187,27 @@ export const priceSpec = defineSpec({
           : 'No delete has reached the cache.';
       return null;
     }
-    if (facts.rejectedQueries > 0)
+    if (property === 'the database keeps up')
       return `The cache had no price to give, so more than ${facts.connections} reads queried at once.`;
+    const [readCause] = rankCauses(
+      run.shortfall.filter(({ f }) => f !== 'change').map((read) => explainUnservedRead(run, read)),
+    );
+    if (readCause) return readCause;
+    if (facts.isChangeUnsent) return 'The admin server isn’t running, so the price hasn’t changed.';
     if (awaitedStep)
       return `The admin server has no confirmation of its ${awaitedStep} from the ${awaitedStep === 'write' ? 'database' : 'cache'}.`;
-    if (facts.hasTimedOutRead) return 'The web server got no price in time from the cache or the database.';
-    if (facts.hasReaderCrashed) return 'The web server crashed.';
     if (hasWriterCrashed) return 'The admin server crashed before both of its steps were confirmed.';
-    if (refusedPrice !== undefined)
-      return `The cache refused “set ${formatPrice(refusedPrice)}”, because its lease was no longer valid.`;
-    return removed === 'entry' ? 'The set came before the delete, so the delete removed it.' : null;
+    return explainFreshCache(run);
   },
+  findCaveat: ({ outdatedReads }) =>
+    outdatedReads > 0 ? 'They came after the write, but before the admin server had finished.' : null,
   describeProgress: ({ price, cachedPrice }) =>
     `The database has ${formatPrice(price)}, and the cache ${cachedPrice === null ? 'is empty' : `has ${formatPrice(cachedPrice)}`}.`,
-  describeSuccess: ({ answeredReads, queries }) =>
-    answeredReads > 0
+  describeSuccess({ answeredReads, outdatedReads, queries }) {
+    if (outdatedReads > 0)
+      return `${formatCount(outdatedReads, 'visitor')} saw the old price during the change.`;
+    return answeredReads > 0
       ? `No stale reads. ${formatCount(answeredReads, 'visitor')} caused ${formatQueries(queries)}.`
-      : null,
+      : null;
+  },
 });

@@ -1,5 +1,6 @@
 /** The specs of the oven camera and the delivery tracker. In both, updates must reach the screen in time. */
 
+import { findFault, formatFault } from '#/engine/contracts/find-fault';
 import {
   asMessage,
   getNodeDisk,
@@ -40,11 +41,27 @@ function explainOven(run: RunSnapshot, isBurnt: boolean): string | null {
   const taken = getEffects<number>(run, 'picture taken').find(({ value }) => value === shown?.value);
   if (!taken) return null;
   const [gapUs, ageUs] = [taken.at - doneAtUs, seen.at - taken.at];
-  if (gapUs > ageUs)
-    return `The first picture of it that Sam saw was taken ${formatDuration(gapUs)} after it was done.`;
+  const nodes = [taken.node, seen.node];
+  if (gapUs > ageUs) {
+    const outage = findFault(run, nodes, { startedAt: doneAtUs, endedAt: seen.at }, Infinity);
+    return outage
+      ? `Sam missed the moment when it was done: ${formatFault(run, outage)}.`
+      : `The first picture of it that Sam saw was taken ${formatDuration(gapUs)} after it was done.`;
+  }
   const age = formatDuration(ageUs);
-  if (run.commands.length > 0) return `The picture needed ${age} to reach Sam.`;
   const { bytesPerSecond = 0, queueLimit = 0 } = run.view.links[0]?.rules.bandwidth ?? {};
+  // The picture arrived, so no crash or cut has met it.
+  const faults = run.faults.filter(
+    ({ kind, from }) => kind === 'pause' || (kind === 'delay' && from <= taken.at),
+  );
+  const holdUp = findFault({ faults }, nodes, { startedAt: taken.at, endedAt: seen.at });
+  const isQueued =
+    pictureBytes > bytesPerSecond &&
+    ageUs - (holdUp?.delayUs ?? 0) > (2_000_000 * pictureBytes) / bytesPerSecond;
+  if (holdUp)
+    return `The picture needed ${age}: ${isQueued && holdUp.kind === 'delay' ? 'it queued, and ' : ''}${formatFault(run, holdUp)}.`;
+  if (!isQueued && findFault(run, nodes, { startedAt: 0, endedAt: seen.at }))
+    return `The picture needed ${age} to reach Sam.`;
   if (pictureBytes <= bytesPerSecond)
     return 'The link carries all that the camera sends, so no picture has to wait.';
   const isBufferFull = ageUs > ((queueLimit - 1) * 1_000_000 * pictureBytes) / bytesPerSecond;
@@ -173,6 +190,13 @@ export function measureBill(run: RunSnapshot) {
     // A newer report replaces an older one that the screen hasn't shown.
     const update = shown.find((effect) => sequenceNumber !== undefined && effect.value >= sequenceNumber);
     const storedAt = stored.find((effect) => effect.value.sequenceNumber === sequenceNumber)?.at;
+    const delayUs = (update?.at ?? run.view.at) - startedAt;
+    const midpoint = startedAt + delayUs / 2;
+    const hop =
+      storedAt !== undefined && storedAt < midpoint
+        ? ['tracker', 'screen'].flatMap((role) => getRoleNodes(run.view, role).map(({ id }) => id))
+        : [request.node];
+    const outage = findFault(run, hop, { startedAt: midpoint, endedAt: midpoint }, Infinity);
     return {
       request,
       text: String(value),
@@ -183,7 +207,9 @@ export function measureBill(run: RunSnapshot) {
       storedAfterUs: storedAt === undefined ? null : storedAt - startedAt,
       isPending: update === undefined,
       isSkipped: update !== undefined && update.value !== sequenceNumber,
-      delayUs: (update?.at ?? run.view.at) - startedAt,
+      delayUs,
+      /** The fault that blocked it halfway through its wait, as a clause. */
+      outage: outage && formatFault(run, outage),
     };
   });
   const sizes = getEffects<number>(run, 'billed');
@@ -241,6 +267,9 @@ function describeWaste({ receipts }: BillFacts): string | null {
     : null;
 }
 
+const describeStoppedCourier = ({ reports }: BillFacts): string | null =>
+  reports.some(({ isSent }) => !isSent) ? 'The courier has stopped, and sends no more reports.' : null;
+
 function explainBill(facts: BillFacts): string | null {
   const { reports, delivery, hasEnded, messages, news } = facts;
   const unseen = getUnseenReports(facts).at(-1);
@@ -250,10 +279,12 @@ function explainBill(facts: BillFacts): string | null {
     return delivery === 'push'
       ? 'The phone hasn’t got the push, and it never asks.'
       : 'The tracker got the report, but no answer has brought it to Nora.';
-  if (reports.some(({ isSent }) => !isSent)) return 'The courier has stopped, and sends no more reports.';
+  const stoppedCourier = describeStoppedCourier(facts);
+  if (stoppedCourier) return stoppedCourier;
   const [slowest] = reports.toSorted((a, b) => b.delayUs - a.delayUs);
   if (slowest && isOverdue(slowest, hasEnded)) {
-    const { text, isSkipped, storedAfterUs, delayUs } = slowest;
+    const { text, isSkipped, storedAfterUs, delayUs, outage } = slowest;
+    if (outage && storedAfterUs !== null) return `“${capitalize(text)}” was held up: ${outage}.`;
     if (isSkipped || storedAfterUs === null) return `A newer report reached Nora before “${text}” did.`;
     return `“${capitalize(text)}” took ${formatDuration(storedAfterUs)} to the tracker, and ${formatDuration(delayUs - storedAfterUs)} from there to Nora.`;
   }
@@ -266,7 +297,7 @@ export const billSpec = defineSpec({
   requests: { noun: ['report', 'reports'], getDeadlineUs: () => MAX_DELAY_US },
   measure: measureBill,
   explain: explainBill,
-  findCaveat: describeWaste,
+  findCaveat: (facts) => describeStoppedCourier(facts) ?? describeWaste(facts),
   safety: {},
   liveness: {
     'the latest report is shown': {

@@ -70,6 +70,7 @@ export function measureComments(run: RunSnapshot) {
       ),
       ...run.shortfall.filter(({ id }) => id === null),
     ],
+    isPhoneDown: run.abandoned.length > 0 && all.length === 0,
     sent: count(isConfirmed),
     refused: count(({ label }) => label === 'refused'),
     shown: all.reduce((sum, { shown }) => sum + shown, 0),
@@ -97,8 +98,10 @@ function describeComment({ label, shown, isForgotten }: Comment): string {
 function explainComment({
   only,
   tries,
+  isPhoneDown,
   hasLostServerDisk,
 }: ReturnType<typeof measureComments>): string | null {
+  if (isPhoneDown) return 'Your phone crashed before you could post.';
   if (!only) return null;
   const { label, falseStatus, entries } = only;
   if (only.wasShownTwice) return 'The server got the comment again, and doesn’t check for repeats.';

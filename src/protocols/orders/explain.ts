@@ -1,7 +1,10 @@
 /** Says why a finished run of each pizza scenario has ended as it has. Each returns null unless the run proves it. */
 
+import { findFault } from '#/engine/contracts/find-fault';
+import { describeFault, formatCauses, rankCauses } from '#/engine/contracts/rank-causes';
 import { getNodeState, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects, hasLostDisk, type RunSnapshot } from '#/engine/contracts/spec';
+import { type FaultPeriod } from '#/engine/sim';
 import { formatCount, formatDuration } from '#/engine/text';
 import type { AppState } from './app';
 import {
@@ -32,32 +35,76 @@ export function findStoppedApp(run: RunSnapshot): string | null {
     : `${run.getName(app.id)} is down. It has forgotten its orders, and places no more.`;
 }
 
-/** Names a fault that met an order which got no answer in time. */
-function explainSilence(run: RunSnapshot): string | null {
-  const { view, outages, getName } = run;
-  const silent = getOrderHistories(run).filter(
-    (order) => findTimeout(order) || (isWaiting(order) && run.shortfall.includes(order.request)),
+/** Says why some orders have no result in their app. */
+function explainAbandoned(run: RunSnapshot): string | null {
+  const [order] = run.abandoned;
+  return (
+    findStoppedApp(run) ??
+    (order ? `${run.getName(order.node)} crashed, and forgot the orders that it was waiting for.` : null)
   );
-  const isApp = (node: string) => getRoleNodes(view, 'app').some(({ id }) => id === node);
-  const outage = outages.find(
-    ({ node, from, to }) =>
-      !isApp(node) &&
-      silent.some((order) => from < (findTimeout(order)?.at ?? view.at) && order.placedAt < (to ?? Infinity)),
+}
+
+/** Returns the nodes that an order needed, other than its app. */
+function getServers(run: RunSnapshot, { from, placedAt }: OrderHistory): readonly string[] {
+  const [book] = getRoleNodes(run.view, 'address book');
+  if (!book) return run.view.nodes.filter(({ role }) => role !== 'app').map(({ id }) => id);
+  const lookup = getRecorded(run, 'address looked up').findLast(
+    ({ node, at }) => node === from && at <= placedAt,
   );
-  if (outage) return `No answer came in time: ${getName(outage.node)} was down.`;
-  const links = view.links.filter(({ from, to }) =>
-    silent.some((order) => [from, to].every((node) => node === order.from || !isApp(node))),
+  const listing = getEffects<string>(run, 'address').findLast(({ at }) => at <= (lookup?.at ?? 0));
+  const kitchen = listing?.value ?? getRoleNodes(run.view, SERVER_ROLE)[0]?.id ?? '';
+  return lookup?.at === placedAt ? [book.id, kitchen] : [kitchen];
+}
+
+/** Formats a fault as a clause. Cuts of all the links of a node are one fault. */
+function describeCause(run: RunSnapshot, fault: FaultPeriod): string {
+  const cuts = run.faults.filter(({ kind, from }) => kind === 'cut' && from === fault.from);
+  const isolated = fault.nodes.find((node) => {
+    const links = run.view.links.filter(({ from }) => from === node);
+    return links.length > 1 && links.every(({ to }) => findFault({ faults: cuts }, [node, to]));
+  });
+  if (fault.kind !== 'cut' || !isolated) return describeFault(run, fault);
+  return `${run.getName(isolated)} ${fault.to === null ? 'is' : 'was'} cut off`;
+}
+
+/** Names the fault that kept an order from its answer, as a clause. */
+function findCause(run: RunSnapshot, order: OrderHistory): string | null {
+  const path = [order.from, ...getServers(run, order)];
+  // A confirmation that has been sent outlives its sender.
+  const finishedServer = getParams(run).sends === 'once' ? order.entries[0]?.node : undefined;
+  const faults = run.faults.filter(
+    ({ kind, nodes: [node] }) => kind !== 'crash' || (node !== order.from && node !== finishedServer),
   );
-  const [cut, lossy, slow] = [
-    links.find(({ cut }) => cut),
-    links.find(({ rules }) => rules.loss > 0),
-    links.find(({ rules }) => rules.delayUs > 0),
-  ];
-  const link = cut ?? lossy ?? slow;
-  if (!link) return silent.length > 0 ? 'No answer came in time, and the app can’t tell why.' : null;
-  const degradation = lossy ? 'loses messages' : 'is slow';
-  const fault = cut ? 'is cut' : degradation;
-  return `No answer came in time: the link ${getName(link.from)}–${getName(link.to)} ${fault}.`;
+  const endedAt = findTimeout(order)?.at ?? null;
+  // An order that is still being repeated has outlasted the faults that were repaired.
+  const fault = findFault({ faults }, path, {
+    startedAt: endedAt === null ? run.view.at + 1 : order.placedAt,
+    endedAt,
+  });
+  if (fault) return describeCause(run, fault);
+  const lossy = run.view.links.find(
+    ({ from, to, rules }) => rules.loss > 0 && path.includes(from) && path.includes(to),
+  );
+  return lossy ? `the link ${run.getName(lossy.from)}–${run.getName(lossy.to)} loses messages` : null;
+}
+
+/** Returns the orders that got no answer, or else those whose answer came late. */
+function getSilentOrders(run: RunSnapshot): readonly OrderHistory[] {
+  const histories = getOrderHistories(run);
+  const unanswered = histories.filter(
+    (order) => (findTimeout(order) || isWaiting(order)) && run.shortfall.includes(order.request),
+  );
+  return unanswered.length > 0 ? unanswered : histories.filter(findTimeout);
+}
+
+const findCauses = (run: RunSnapshot) =>
+  rankCauses(getSilentOrders(run).map((order) => findCause(run, order)));
+
+/** Names the faults that met most of the orders which got no answer in time. */
+export function explainSilence(run: RunSnapshot): string | null {
+  const [first, second] = findCauses(run);
+  if (first) return second ? formatCauses(first, second) : `No answer came in time: ${first}.`;
+  return getSilentOrders(run).length > 0 ? 'No answer came in time, and the app can’t tell why.' : null;
 }
 
 export function explainPizzas(run: RunSnapshot): string | null {
@@ -80,8 +127,8 @@ export function explainPizzas(run: RunSnapshot): string | null {
   if (unfulfilled.length > 0 && sends === 'once')
     return 'The app sends each order only once, so a lost order stays lost.';
   if (run.shortfall.length > 0) return explainSilence(run);
-  if (histories.some(({ isAbandoned }) => isAbandoned))
-    return 'The app crashed, and forgot the orders that it was waiting for.';
+  const abandonment = explainAbandoned(run);
+  if (abandonment) return abandonment;
   const repeats = histories.reduce((sum, order) => sum + getAttempts(order) - 1, 0);
   if (repeats === 0) return null;
   const reason = remembers ? 'Sam bakes each ID only once' : 'only one copy of each order reached Sam';
@@ -102,6 +149,7 @@ export function explainAttack(run: RunSnapshot): string | null {
     return 'Your key isn’t the one in Sam’s certificate.';
   if (getRecorded(run, 'order discarded').length > 0)
     return 'Without the key, you can’t compute the MAC that fits your change.';
+  if (run.abandoned.length > 0) return 'Nora’s phone crashed before it had a confirmation.';
   const isReplayHarmless = attack === 'copy' && extra === 0 && run.counts.answered > 0;
   return (
     explainSilence(run) ??
@@ -116,15 +164,20 @@ export function explainMove(run: RunSnapshot): string | null {
   const isListed = listing !== undefined && book?.durable.address === listing.value;
   if (isMisdirected && !isListed && hasLostDisk(run, 'address book'))
     return 'The address book lost its disk, and lists the old address.';
-  const isLookupLost = run.outages.some(
-    ({ node, from, to }) =>
-      node === book?.id &&
-      getRecorded(run, 'address looked up').some(({ at }) => from <= at && at < (to ?? Infinity)),
-  );
-  if (run.counts.unanswered > 0)
-    return isLookupLost
+  const { unanswered } = run.counts;
+  if (unanswered > 0) {
+    const [cause, otherCause] = findCauses(run);
+    if (countMisdirected(run) > unanswered) return formatCauses('phones kept using the old address', cause);
+    const isBookDown = getSilentOrders(run).every(
+      (order) =>
+        book &&
+        getServers(run, order).includes(book.id) &&
+        findFault(run, [book.id], order.request)?.kind === 'crash',
+    );
+    return isBookDown && cause && !otherCause
       ? 'The address book was down, and a phone without a copy can’t order.'
       : explainSilence(run);
+  }
   if (!move || !listing) return null;
   const { gracePeriodUs } = getParams(run);
   if (isMisdirected && listing.at > move.at) return 'The address book learned of the move late.';
@@ -134,7 +187,9 @@ export function explainMove(run: RunSnapshot): string | null {
       : 'Nothing tells a phone that its copy of the address is out of date.';
   const hasDrained = getEffects(run, 'ledger').some(({ node, at }) => node === move.node && at > move.at);
   return (
-    explainSilence(run) ?? (hasDrained ? 'The old kitchen stayed open until no more orders came.' : null)
+    explainSilence(run) ??
+    explainAbandoned(run) ??
+    (hasDrained ? 'The old kitchen stayed open until no more orders came.' : null)
   );
 }
 
@@ -146,6 +201,7 @@ export function explainRename(run: RunSnapshot): string | null {
   if (lost.length === 0)
     return (
       explainSilence(run) ??
+      explainAbandoned(run) ??
       (hasReadBoth ? 'Sam read both names until the last old order had arrived.' : null)
     );
   if (hasLostDisk(run)) return 'Sam couldn’t read the field name that those orders used.';
@@ -173,15 +229,19 @@ export function explainAlarms(run: RunSnapshot): string | null {
       ? `Sam baked a pizza for the ${getPlace(alarm)}, but its confirmation never arrived.`
       : `An answer to the ${getPlace(alarm)} took ${formatDuration(roundTripUs)}, but its app gave up after ${formatDuration(waitUs)}.`;
   }
-  const isDown = getRoleNodes(run.view, SERVER_ROLE)[0]?.status === 'crashed';
-  const answered = histories.findLast(
-    (order) => order.from === histories[0]?.from && order.status === 'confirmed',
+  const own = histories.filter(({ from }) => from === getRoleNodes(run.view, 'app')[0]?.id);
+  const failed = own.findLast(findTimeout);
+  if (!failed) return explainSilence(run) ?? explainAbandoned(run);
+  const answered = own.findLast(
+    ({ status, placedAt }) => status === 'confirmed' && placedAt < failed.placedAt,
   );
   const isAdaptive = getParams(run).timeoutMode === 'adaptive';
-  const [first] = histories;
-  if (isAdaptive && first && !answered && findTimeout(first))
-    return `No answer reached the ${getPlace(first)} in time, so its app had little to measure.`;
-  if (!isDown || !answered) return explainSilence(run);
+  if (isAdaptive && own.every(({ status }) => status !== 'confirmed'))
+    return `No answer reached the ${getPlace(failed)} in time, so its app had little to measure.`;
+  if (!answered) return explainSilence(run);
+  const ownFault = findFault(run, [failed.from], { startedAt: answered.placedAt, endedAt: failed.placedAt });
+  if (isAdaptive && ownFault?.kind === 'crash')
+    return `The ${getPlace(failed)}’s app restarted, and forgot what it had measured.`;
   const reason = isAdaptive ? 'Each app measures its own link' : 'All apps share one timeout';
   return `${reason}. The ${getPlace(answered)}’s last answer took ${formatDuration(getRoundTripUs(answered) ?? 0)}.`;
 }

@@ -1,10 +1,11 @@
 /** The spec of Nora's payments: what her card was charged, compared with the price and with her receipts. */
 
+import { findFault, formatFault } from '#/engine/contracts/find-fault';
 import { getRoleStates, getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, hasLostDisk, type RunSnapshot } from '#/engine/contracts/spec';
 import { formatCount } from '#/engine/text';
 import type { AppState } from './app';
-import { getRequests, isConfirmed, measureOrders, type OrderHistory } from './order-outcomes';
+import { findTimeout, getRequests, isConfirmed, measureOrders, type OrderHistory } from './order-outcomes';
 import type { OrdersParams } from './params';
 import { SERVER_ROLE } from './types';
 
@@ -41,14 +42,19 @@ function explainPurchase(run: RunSnapshot, order: OrderHistory, tries: number): 
   const isCharged = order.entries.length > 0;
   if (order.entries.length > 1) return explainRepeat(run, order);
   if (order.isAbandoned) return 'Her phone crashed, and forgot the purchase.';
-  const isDown = run.view.nodes.some(({ role, status }) => role === SERVER_ROLE && status === 'crashed');
-  if (!isConfirmed(order) && !isCharged && isDown)
-    return 'Payments crashed, and no try got as far as a charge.';
-  if (!isConfirmed(order))
-    return isCharged
-      ? 'The card was charged, but no receipt reached her phone.'
-      : 'No try got as far as a charge.';
+  const timeout = findTimeout(order);
+  if (!isConfirmed(order)) {
+    if (isCharged) return 'The card was charged, but no receipt reached her phone.';
+    const at = timeout?.at ?? run.view.at;
+    const fault = findFault(
+      run,
+      run.view.nodes.map(({ id }) => id),
+      { startedAt: at, endedAt: at },
+    );
+    return `No try got as far as a charge${fault ? `: ${formatFault(run, fault)}` : ''}.`;
+  }
   if (!isCharged) return 'Payments saved the key but no charge, and took the key as proof.';
+  if (timeout) return 'Her phone gave up, but the receipt was only late, not lost.';
   if (tries < 2) return null;
   return `Her phone sent ${tries} tries, ${deduplication === 'with the work' ? 'but the key was saved in one write with the charge' : 'and only one was charged'}.`;
 }
@@ -68,6 +74,7 @@ export const paymentSpec = defineSpec({
         run.hasEnded && histories.length === 1 && histories[0]
           ? explainPurchase(run, histories[0], tries)
           : null,
+      isPhoneDown: run.abandoned.length > 0 && histories.length === 0,
       price: ordered,
       paid: fulfilled,
       purchases: histories.length,
@@ -83,7 +90,7 @@ export const paymentSpec = defineSpec({
       hasLostServiceDisk: hasLostDisk(run, SERVER_ROLE),
     };
   },
-  explain: ({ cause }) => cause,
+  explain: ({ cause, isPhoneDown }) => (isPhoneDown ? 'Nora’s phone crashed before she could pay.' : cause),
   safety: {
     'charged at most once': {
       // A receipt that comes after the timeout would otherwise be reported as no answer.

@@ -37,6 +37,7 @@ const plainText = { encrypt: false, attack: 'read' };
 const CASES = {
   'network-is-reliable': [
     ['doesn’t blame the kitchen for an app that is down', {}, [fault('crash', 'app', 0)], 'untested: No work was done, so there is nothing to check.'],
+    ['counts an order that the app forgot to repeat', {}, [fault('crash', 'app', 150)], 'degraded: 3 orders, 2 pizzas. 1 customer stays hungry.'],
     ['resumes with new order numbers', deduplicated, [reboot('app', 140)], 'ok: 6 orders, 6 pizzas. Every customer got one.'],
     ['reuses order numbers without its disk', deduplicated, [wipe('app', 140)], 'violated: 3 orders were confirmed, but never baked.'],
     ['counts pizzas on a lost disk', deduplicated, [wipe('kitchen', 5000)], 'ok: 6 orders, 6 pizzas. Every customer got one.'],
@@ -57,9 +58,10 @@ const CASES = {
   'one-administrator': [
     ['counts orders to a crashed kitchen', {}, [fault('crash', 'kitchen', 0)], 'degraded: 16 of 16 orders got no answer.'],
     ['ends the dual read after a restart', { 'dual-read': 4 }, [reboot('kitchen', 4000)], 'violated: 1 pizza had no address, and nobody saw an error.'],
-    ['mentions no errors only if there were none', {}, [fault('partition', 'web', 7000)], 'violated: 8 pizzas had no address.'],
+    ['mentions no errors only if there were none', {}, [fault('partition', 'web', 7000)], 'violated: 8 pizzas had no address, and 3 orders got no answer.'],
   ],
   'network-is-homogeneous': [
+    ['puts a long outage first', {}, [fault('crash', 'kitchen', 700)], 'degraded: 9 of 12 orders got no answer. 1 false alarm.'],
     ['reports a late alarm', { timeout: 2000 }, [], 'degraded: Late alarm: after the crash, the office waited 2 s.'],
     ['is degraded by the crash itself', { 'timeout-mode': 'adaptive' }, [], 'degraded: No false alarm. After the crash, the office waited 23 ms.'],
   ],
@@ -80,8 +82,9 @@ const CASES = {
 const REASONS: readonly (readonly [scenario: string, Knobs, readonly Step[], string])[] = [
   ['network-is-reliable', {}, [fault('partition', 'app', 0)], 'No answer came in time: the link App–Sam is cut.'],
   ['network-is-reliable', { lost: 0 }, [fault('crash', 'app', 150)], 'App is down. It has forgotten its orders, and places no more.'],
-  ['network-is-secure', { attack: 'none' }, [fault('crash', 'router', 240)], 'No answer came in time: Router was down.'],
+  ['network-is-secure', { attack: 'none' }, [fault('crash', 'router', 240)], 'No answer came in time: Router is down.'],
   ['topology-does-not-change', { 'book-down': 5 }, [], 'The address book was down, and a phone without a copy can’t order.'],
+  ['topology-does-not-change', { 'grace-period': 12 }, [fault('partition', 'new', 9000), fault('crash', 'old', 19_000)], 'No answer came in time: Oak St is cut off.'],
   ['one-administrator', { 'kitchen-deploys': 6 }, [], 'An old order was still on its way when Sam stopped reading “address”.'],
   ['one-administrator', { 'kitchen-deploys': 8 }, [], 'An app wrote “deliverTo” before Sam could read it.'],
   ['network-is-homogeneous', { timeout: 200 }, [], 'An answer to the train took 380 ms, but its app gave up after 200 ms.'],

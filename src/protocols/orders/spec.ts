@@ -19,6 +19,7 @@ import {
   explainMove,
   explainPizzas,
   explainRename,
+  explainSilence,
   findStoppedApp,
 } from './explain';
 import { countMisdirected, findTimeout, getRecorded, getRequests, measureOrders } from './order-outcomes';
@@ -101,20 +102,26 @@ export const pizzasSpec = defineSpec({
   liveness: {
     ...obligations,
     'every customer gets a pizza': {
-      findViolation: (facts) =>
-        facts.unfulfilled.length > 0
-          ? {
-              text: `${formatTotals(facts)}. ${formatCount(facts.unfulfilled.length, 'customer stays', 'customers stay')} hungry.`,
-              involved: getRequests(facts.unfulfilled),
-              lastingText: 'A repeat will make Sam bake an order a second time.',
-            }
-          : null,
+      findViolation(facts) {
+        // Repeating an order is the app's job, so an order that it has forgotten counts too.
+        const hungry = facts.histories.filter(({ entries }) => entries.length === 0);
+        if (hungry.length === 0) return null;
+        return {
+          text: `${formatTotals(facts)}. ${formatCount(hungry.length, 'customer stays', 'customers stay')} hungry.`,
+          involved: getRequests(hungry),
+          lastingText: 'A repeat will make Sam bake an order a second time.',
+        };
+      },
     },
     'confirmations come in time': timelyConfirmations,
   },
   describeProgress: (facts) => (facts.orders > 0 ? `${formatTotals(facts)} so far.` : null),
-  describeSuccess: (facts) =>
-    `${formatTotals(facts)}.${facts.pizzas === facts.ordered ? ' Every customer got one.' : ''}`,
+  describeSuccess(facts) {
+    const unplaced = Number(facts.run.view.params.orders) - facts.orders;
+    return unplaced > 0 && findStoppedApp(facts.run)
+      ? `${formatTotals(facts)}. ${formatCount(unplaced, 'more customer')} couldn’t order.`
+      : `${formatTotals(facts)}. Every customer got one.`;
+  },
   explain: ({ run }) => explainPizzas(run),
   findCaveat: ({ run }) => findStoppedApp(run),
   findBrokenAssumption({ deduplicates, hasLostAppDisk, hasLostServerDisk, extra, confirmedUnfulfilled }) {
@@ -328,10 +335,13 @@ export const renameSpec = defineSpec<ReturnType<typeof measureRename>>({
   measure: measureRename,
   safety: {
     'every pizza has an address': {
-      findViolation({ lost, unaddressed, shortfall, late }) {
+      coversRequests: true,
+      findViolation({ lost, unaddressed: involved, shortfall, late }) {
         if (lost === 0) return null;
-        const silence = shortfall.length + late.length > 0 ? '' : ', and nobody saw an error';
-        return { text: `${formatCount(lost, 'pizza')} had no address${silence}.`, involved: unaddressed };
+        const harm = `${formatCount(lost, 'pizza')} had no address`;
+        if (shortfall.length > 0)
+          return { text: `${harm}, and ${formatCount(shortfall.length, 'order')} got no answer.`, involved };
+        return { text: `${harm}${late.length > 0 ? '' : ', and nobody saw an error'}.`, involved };
       },
       isExercised: ({ pizzas }) => pizzas > 0,
     },
@@ -384,12 +394,23 @@ export function measureAlarms(run: RunSnapshot) {
     detections,
     /** The first app's longest wait for a crashed kitchen, in milliseconds. 0 if it detected no crash. */
     detectionMs: Math.round(Math.max(0, ...detections.map(({ waitUs }) => waitUs)) / 1000),
+    /** True if silence is the greatest harm. Noticing a crash costs each app one order anyway. */
+    isMostlySilent:
+      run.hasEnded &&
+      run.counts.unanswered > Math.max(falseAlarms.length, getRoleNodes(run.view, 'app').length),
     app: run.getName(firstApp).toLowerCase(),
   };
 }
 
-function describeAlarms({ alarms, detectionMs, app }: ReturnType<typeof measureAlarms>): string {
+function describeAlarms({
+  alarms,
+  detectionMs,
+  app,
+  isMostlySilent,
+  run,
+}: ReturnType<typeof measureAlarms>): string {
   const falseAlarms = alarms === 0 ? 'No false alarm' : formatCount(alarms, 'false alarm');
+  if (isMostlySilent) return `${formatShortfall(run, requests.noun)} ${falseAlarms}.`;
   if (detectionMs > 0)
     return `${falseAlarms}. After the crash, the ${app} waited ${formatDuration(detectionMs * 1000)}.`;
   return alarms === 0 ? `${falseAlarms}.` : `${falseAlarms}: the app gave up, but the pizza was baked.`;
@@ -414,13 +435,16 @@ export const alarmsSpec = defineSpec<ReturnType<typeof measureAlarms>>({
     },
     'a crash is noticed within 50 ms': {
       badge: { holds: 'No late alarm', violated: 'Late alarm' },
-      findViolation: ({ detectionMs, detections, app }) =>
-        detectionMs > MAX_DETECTION_MS
-          ? {
-              text: `Late alarm: after the crash, the ${app} waited ${formatDuration(detectionMs * 1000)}.`,
-              involved: detections.map(({ request }) => request),
-            }
-          : null,
+      findViolation(facts) {
+        const { detectionMs, detections, app, isMostlySilent } = facts;
+        if (detectionMs <= MAX_DETECTION_MS) return null;
+        return {
+          text: isMostlySilent
+            ? describeAlarms(facts)
+            : `Late alarm: after the crash, the ${app} waited ${formatDuration(detectionMs * 1000)}.`,
+          involved: detections.map(({ request }) => request),
+        };
+      },
       isExercised: ({ detectionMs }) => detectionMs > 0,
     },
     'every order is confirmed': {
@@ -435,6 +459,9 @@ export const alarmsSpec = defineSpec<ReturnType<typeof measureAlarms>>({
     return facts.orders > 0 ? `${formatCount(facts.orders, 'order')}, and no false alarm so far.` : null;
   },
   describeSuccess: ({ orders }) => `${formatCount(orders, 'order')}, and no alarm.`,
-  explain: ({ run }) => explainAlarms(run),
+  explain: ({ run, isMostlySilent }, property) =>
+    isMostlySilent || (property === null && run.shortfall.length > 0)
+      ? explainSilence(run)
+      : explainAlarms(run),
   findCaveat: ({ run }) => findStoppedApp(run),
 });

@@ -32,12 +32,7 @@ await testSpecCases(pizzaMenu, [
     [[100, 'restart', 'server']],
     'degraded: Nora waited 2.1 s',
   ],
-  [
-    'doesn’t take a crash for a loaded menu',
-    sydney,
-    [[400, 'restart', 'phone']],
-    'untested: No work was done',
-  ],
+  ['doesn’t take a crash for a loaded menu', sydney, [[400, 'restart', 'phone']], 'degraded: Nora got'],
   [
     'waits for a frozen server',
     sydney,

@@ -105,7 +105,7 @@ function explainMenu(facts: ReturnType<typeof measureMenu>): string | null {
     return `${hasServerCrashed ? 'The server crashed' : 'A message was lost'}, and the phone never repeats a request.`;
   if (outcome !== 'ok') return null;
   if (ms > faultFreeMs)
-    return `Without the ${facts.isOnlyTravel ? 'delay' : 'faults'}, she would have waited ${formatLoadTime(faultFreeMs)}.`;
+    return `The ${facts.isOnlyTravel ? 'delay' : 'faults'} added ${formatLoadTime(ms - faultFreeMs)} to her wait.`;
   return `Travel took ${formatLoadTime(ms - workMs)}, and the server worked for ${formatLoadTime(workMs)}.`;
 }
 
@@ -128,10 +128,13 @@ export const menuSpec = defineSpec({
       },
     },
     'the menu loads within 1 s': {
-      findViolation: (facts) =>
-        facts.outcome === 'ok' && facts.ms > SLOW_THRESHOLD_MS
-          ? { text: describeWait(facts), involved: facts.involved }
-          : null,
+      findViolation(facts) {
+        const { outcome, ms, dishes, all, involved } = facts;
+        if (outcome === 'ok') return ms > SLOW_THRESHOLD_MS ? { text: describeWait(facts), involved } : null;
+        return facts.isAbandoned && outcome === 'unknown'
+          ? { text: `Nora got ${dishes} of ${formatCount(all, 'dish', 'dishes')}.`, involved }
+          : null;
+      },
     },
   },
   describeProgress(facts) {

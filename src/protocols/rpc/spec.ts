@@ -118,7 +118,9 @@ export const chargeSpec = defineSpec({
     if (call?.outcome === 'ok') return `Charged once, and the ${client} has the receipt.`;
     return call ? `Declined. Nothing was charged, and the ${client} knows.` : null;
   },
-  explain({ call, hasLateReply, isDuplicated, allowsRetries, isSettled }) {
+  explain({ call, hasLateReply, isDuplicated, allowsRetries, isSettled, hasClientCrashed, client }) {
+    if (call?.charges === 0 && hasClientCrashed && getResponse(call) === null)
+      return `The ${client} crashed, and nothing was charged.`;
     if (!call || call.id === null) return null;
     if (call.charges > 1) {
       if (allowsRetries && isDuplicated)

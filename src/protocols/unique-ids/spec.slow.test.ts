@@ -51,6 +51,12 @@ await testSpecCases(tills, [
     'ok: 40 orders stored',
   ],
   ['counts the customers of a crashed till', snowflake, [[0, 'crash', 'A']], 'degraded: 20 of 40 customers'],
+  [
+    'adds up refused and unanswered orders',
+    { ...snowflake, 'clock-step': 300 },
+    [[418, 'crash', 'database']],
+    'degraded: 25 of 40 customers got no confirmation.',
+  ],
   ['keeps the customers of a till that loses its disk', snowflake, [[1, 'wipe', 'A']], 'ok: 40 orders'],
   [
     'reports a lost disk',

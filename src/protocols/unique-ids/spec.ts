@@ -1,6 +1,7 @@
 /** The spec of the checkouts: every customer's order is stored, and stays stored. */
 
-import { getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
+import { rankCauses } from '#/engine/contracts/rank-causes';
+import { getNodeDisk, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, isErased, type RunSnapshot } from '#/engine/contracts/spec';
 import type { RequestRecord, RunHistory } from '#/engine/sim';
 import { formatCount, groupDigits } from '#/engine/text';
@@ -21,7 +22,7 @@ function countOutOfOrder(requests: readonly RequestRecord[]): number {
   return count;
 }
 
-/** Counts the orders whose ID an order had got a millisecond or more earlier. */
+/** Counts the orders whose ID another of them had got a millisecond or more earlier. */
 const countRepeatedLater = (requests: readonly RequestRecord[]): number =>
   requests.filter(({ value, startedAt }) => {
     const { id } = value as OrderRequest;
@@ -30,6 +31,31 @@ const countRepeatedLater = (requests: readonly RequestRecord[]): number =>
       requests.some((other) => (other.value as OrderRequest).id === id && other.startedAt <= startedAt - 1000)
     );
   }).length;
+
+/** Counts the customers that the checkouts drew, and those that the scenario put on their disks. */
+function countCustomers(run: RunSnapshot): number {
+  const arrivals = [
+    ...getEffects<readonly Arrival[]>(run, 'arrivals').flatMap(({ value }) => value),
+    ...getRoleNodes(run.view, 'till').flatMap(
+      (till) => getNodeDisk<{ arrivals: Arrival[] }>(till).arrivals ?? [],
+    ),
+  ];
+  return new Set(arrivals.map(({ customer }) => customer)).size;
+}
+
+/** Names the first fault that an unanswered order met, as a clause. */
+function findLossCause(run: RunSnapshot, { node, startedAt }: RequestRecord): string | null {
+  const path = [node, ...getRoleNodes(run.view, 'database').map(({ id }) => id)];
+  const fault = run.faults.find(
+    ({ kind, nodes, to }) =>
+      (kind === 'crash' || kind === 'cut') &&
+      (to ?? Infinity) >= startedAt &&
+      nodes.every((id) => path.includes(id)),
+  );
+  if (!fault) return null;
+  if (fault.kind === 'cut') return 'Messages were lost on a cut link';
+  return fault.nodes.includes(node) ? 'A checkout forgot its orders in a crash' : 'The database crashed';
+}
 
 function measure(run: RunSnapshot) {
   const { requests } = run;
@@ -41,13 +67,15 @@ function measure(run: RunSnapshot) {
   const getFailed = (error: string) =>
     requests.filter(({ outcome, observation }) => outcome === 'failed' && observation?.value === error);
   const rejected = getFailed(DUPLICATE_ID);
-  const customers = getEffects<readonly Arrival[]>(run, 'arrivals').flatMap(({ value }) => value).length;
+  const customers = countCustomers(run);
+  const written = new Set(getEffects<Write>(run, 'writes').map(({ value }) => value.customer));
   const replaced = new Set(overwrites.map((write) => write.replaced));
   const erasedOrders = requests.filter(({ id, outcome }) => outcome === 'ok' && erased.has(String(id)));
   const refused = getFailed(NO_ID);
   return {
     params,
-    requests,
+    /** The orders that reached the database. */
+    arrived: requests.filter((order) => written.has(String(order.id)) || rejected.includes(order)),
     unanswered: run.counts.unanswered,
     /** The orders that were overwritten, and the writes that did it. */
     collisions: [...requests.filter(({ id }) => replaced.has(String(id))), ...getOverwrites(run)],
@@ -57,7 +85,9 @@ function measure(run: RunSnapshot) {
     hasRestartedTill: run.outages.some(
       ({ node, to }) => to !== null && getRoleNodes(run.view, 'till').some(({ id }) => id === node),
     ),
-    hasDatabaseCrashed: run.outages.some(({ node }) => node === getRoleNodes(run.view, 'database')[0]?.id),
+    lossCause: rankCauses(
+      run.shortfall.filter(({ outcome }) => outcome !== 'failed').map((order) => findLossCause(run, order)),
+    )[0],
     customers,
     confirmed: run.counts.answered,
     overwritten: replaced.size,
@@ -88,11 +118,11 @@ function findBrokenAssumption({
 }
 
 function explainCollisions(facts: OrderFacts): string | null {
-  const { params, requests, overwritten, rejected } = facts;
+  const { params, arrived, overwritten, rejected } = facts;
   if (params.scheme === 'snowflake') return findBrokenAssumption(facts);
   if (params.scheme === 'random')
     return `${params.randomBits} random bits give only ${groupDigits(String(1n << BigInt(params.randomBits)))} different IDs.`;
-  const repeated = countRepeatedLater(requests);
+  const repeated = countRepeatedLater(arrived);
   if (repeated > 0)
     return `${formatCount(repeated, 'order')} got a clock reading that had already been used earlier.`;
   return `${overwritten + rejected > 1 ? 'Each time, two' : 'Two'} customers ordered in the same millisecond.`;
@@ -101,16 +131,26 @@ function explainCollisions(facts: OrderFacts): string | null {
 function explain(facts: OrderFacts): string | null {
   const { params, overwritten, erased, rejected, refused, missed, unanswered } = facts;
   if (overwritten === 0 && erased > 0) return 'Its disk held the only copy.';
-  if (overwritten + rejected > 0) return explainCollisions(facts);
-  if (refused > 0) return 'Snowflake refuses orders rather than use a millisecond again.';
-  if (missed > 0) return 'A checkout takes no orders while it isn’t running.';
-  if (unanswered > 0)
-    return `${facts.hasDatabaseCrashed ? 'The database crashed' : 'No confirmation arrived'}, and a checkout doesn’t retry.`;
+  if (overwritten > 0) return explainCollisions(facts);
+  const most = Math.max(1, rejected, refused, missed, unanswered);
+  if (rejected === most) return explainCollisions(facts);
+  if (refused === most) return 'Snowflake refuses orders rather than use a millisecond again.';
+  if (missed === most) return 'A checkout takes no orders while it isn’t running.';
+  if (unanswered === most)
+    return `${facts.lossCause ?? 'No confirmation arrived'}, and checkouts don’t retry.`;
   if (params.scheme === 'snowflake' && !params.sharesMachineId)
     return 'Each ID also has a machine ID and a counter.';
   return params.scheme === 'random' && params.randomBits >= 64
     ? `With ${params.randomBits} random bits, a repeat is extremely unlikely.`
     : 'Nothing prevents a collision, but none happened this time.';
+}
+
+/** Gives the total if customers were let down in several ways. Returns null otherwise. */
+function describeMixedHarm({ rejected, refused, missed, unanswered, customers }: OrderFacts): string | null {
+  const total = rejected + refused + missed + unanswered;
+  return total > Math.max(rejected, refused, missed, unanswered)
+    ? `${total} of ${formatCount(customers, 'customer')} got no confirmation.`
+    : null;
 }
 
 export const ordersSpec = defineSpec({
@@ -138,29 +178,37 @@ export const ordersSpec = defineSpec({
   },
   liveness: {
     'no order is rejected for its ID': {
-      findViolation({ rejected, firstRejected, rejectedOrders }) {
+      findViolation(facts) {
+        const { rejected, firstRejected, rejectedOrders } = facts;
         if (rejected === 0) return null;
         const text =
           rejected === 1
             ? `${firstRejected}’s order was rejected: its ID was already in use.`
             : `${rejected} orders were rejected: their IDs were already in use.`;
-        return { text, involved: rejectedOrders };
+        return { text: describeMixedHarm(facts) ?? text, involved: rejectedOrders };
       },
     },
     'every order gets an ID': {
       // A hundred orders can't use up the sequence numbers of a millisecond.
-      findViolation: ({ refused, refusedOrders }) =>
-        refused > 0
+      findViolation: (facts) =>
+        facts.refused > 0
           ? {
-              text: `${formatCount(refused, 'order')} got no ID, because a clock went back.`,
-              involved: refusedOrders,
+              text:
+                describeMixedHarm(facts) ??
+                `${formatCount(facts.refused, 'order')} got no ID, because a clock went back.`,
+              involved: facts.refusedOrders,
             }
           : null,
     },
     'every customer can order': {
-      findViolation: ({ missed, customers }) =>
-        missed > 0
-          ? { text: `${missed} of ${formatCount(customers, 'customer')} couldn’t order.`, involved: [] }
+      findViolation: (facts) =>
+        facts.missed > 0
+          ? {
+              text:
+                describeMixedHarm(facts) ??
+                `${facts.missed} of ${formatCount(facts.customers, 'customer')} couldn’t order.`,
+              involved: [],
+            }
           : null,
     },
   },

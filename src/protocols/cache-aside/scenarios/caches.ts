@@ -41,8 +41,8 @@ export default defineScenario({
   ],
   script: [timedFault('pause', 480 * ms, second, pause('web'))],
   stop: { atUs: 8 * second },
-  // Longer than the longest TTL.
-  gracePeriodUs: 7 * second,
+  // Longer than the longest TTL, and than the crowd waits for a lease.
+  gracePeriodUs: 15 * second,
   // The delete is on its way to the cache.
   faultDefaults: { atUs: 625 * ms, downtimeUs: second, delayUs: 300 * ms },
   playbackUsPerSecond: 83 * ms,
