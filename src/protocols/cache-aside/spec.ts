@@ -147,13 +147,16 @@ export const priceSpec = defineSpec({
   liveness: {
     'the cache catches up': {
       harm: 'stuck',
-      findViolation({ isCacheStale, cachedPrice, price, lastFill, stale }, isPermanent) {
+      findViolation({ isCacheStale, cachedPrice, price, lastFill, stale, run }, isPermanent) {
         if (!isCacheStale || cachedPrice === null) return null;
         const [cached, stored] = [cachedPrice, price].map(formatPrice);
+        const state = isPermanent ? `keeps ${cached} forever` : `still has ${cached}`;
+        const unserved = run.shortfall.filter(({ f }) => f !== 'change').length + run.unstarted;
         return {
-          text: isPermanent
-            ? `The price is ${stored}, but the cache keeps ${cached} forever.`
-            : `The price is ${stored}, but the cache still has ${cached}.`,
+          text:
+            unserved > 0
+              ? `The cache ${state}, and ${formatCount(unserved, 'visitor')} got no price.`
+              : `The price is ${stored}, but the cache ${state}.`,
           involved: [...lastFill, ...stale],
         };
       },

@@ -43,7 +43,7 @@ function explainOven(run: RunSnapshot, isBurnt: boolean): string | null {
   const [gapUs, ageUs] = [taken.at - doneAtUs, seen.at - taken.at];
   const nodes = [taken.node, seen.node];
   if (gapUs > ageUs) {
-    const outage = findFault(run, nodes, { startedAt: doneAtUs, endedAt: seen.at }, Infinity);
+    const outage = findFault(run, nodes, { startedAt: doneAtUs + 1, endedAt: doneAtUs + ageUs }, Infinity);
     return outage
       ? `Sam missed the moment when it was done: ${formatFault(run, outage)}.`
       : `The first picture of it that Sam saw was taken ${formatDuration(gapUs)} after it was done.`;

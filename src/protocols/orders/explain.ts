@@ -44,7 +44,7 @@ function explainAbandoned(run: RunSnapshot): string | null {
   );
 }
 
-/** Returns the nodes that an order needed, other than its app. */
+/** Returns the nodes that an order needed, other than its app, in the order of its hops. */
 function getServers(run: RunSnapshot, { from, placedAt }: OrderHistory): readonly string[] {
   const [book] = getRoleNodes(run.view, 'address book');
   if (!book) return run.view.nodes.filter(({ role }) => role !== 'app').map(({ id }) => id);
@@ -58,7 +58,9 @@ function getServers(run: RunSnapshot, { from, placedAt }: OrderHistory): readonl
 
 /** Formats a fault as a clause. Cuts of all the links of a node are one fault. */
 function describeCause(run: RunSnapshot, fault: FaultPeriod): string {
-  const cuts = run.faults.filter(({ kind, from }) => kind === 'cut' && from === fault.from);
+  const cuts = run.faults.filter(
+    ({ kind, from, to }) => kind === 'cut' && from === fault.from && to === fault.to,
+  );
   const isolated = fault.nodes.find((node) => {
     const links = run.view.links.filter(({ from }) => from === node);
     return links.length > 1 && links.every(({ to }) => findFault({ faults: cuts }, [node, to]));
@@ -77,10 +79,11 @@ function findCause(run: RunSnapshot, order: OrderHistory): string | null {
   );
   const endedAt = findTimeout(order)?.at ?? null;
   // An order that is still being repeated has outlasted the faults that were repaired.
-  const fault = findFault({ faults }, path, {
-    startedAt: endedAt === null ? run.view.at + 1 : order.placedAt,
-    endedAt,
-  });
+  const startedAt = endedAt === null ? run.view.at + 1 : order.placedAt;
+  // An order that is blocked on its first hop meets no other fault.
+  const fault =
+    findFault({ faults }, path.slice(0, 2), { startedAt, endedAt: startedAt }, Infinity) ??
+    findFault({ faults }, path, { startedAt, endedAt });
   if (fault) return describeCause(run, fault);
   const lossy = run.view.links.find(
     ({ from, to, rules }) => rules.loss > 0 && path.includes(from) && path.includes(to),
@@ -167,15 +170,16 @@ export function explainMove(run: RunSnapshot): string | null {
   const { unanswered } = run.counts;
   if (unanswered > 0) {
     const [cause, otherCause] = findCauses(run);
-    if (countMisdirected(run) > unanswered) return formatCauses('phones kept using the old address', cause);
     const isBookDown = getSilentOrders(run).every(
       (order) =>
         book &&
         getServers(run, order).includes(book.id) &&
         findFault(run, [book.id], order.request)?.kind === 'crash',
     );
-    return isBookDown && cause && !otherCause
-      ? 'The address book was down, and a phone without a copy can’t order.'
+    if (isBookDown && !otherCause)
+      return 'The address book was down, and a phone without a copy can’t order.';
+    return countMisdirected(run) > unanswered
+      ? formatCauses('phones kept using the old address', cause)
       : explainSilence(run);
   }
   if (!move || !listing) return null;

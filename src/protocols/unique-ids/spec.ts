@@ -159,8 +159,14 @@ export const ordersSpec = defineSpec({
   measure,
   safety: {
     'no order is overwritten': {
-      findViolation({ overwritten, firstOverwrite, collisions }) {
+      findViolation({ overwritten, firstOverwrite, collisions, missed, unanswered, refused }) {
         if (!firstOverwrite) return null;
+        const unconfirmed = missed + unanswered + refused;
+        if (unconfirmed > overwritten)
+          return {
+            text: `${formatCount(overwritten, 'order was', 'orders were')} overwritten, and ${unconfirmed} got no confirmation.`,
+            involved: collisions,
+          };
         const { customer, replaced, id } = firstOverwrite;
         const text =
           overwritten === 1
