@@ -66,12 +66,11 @@ function explainUnservedRead(run: RunSnapshot, read: RequestRecord): string {
 }
 
 /** Says why a run without harm has left no old price in the cache. */
-function explainFreshCache(run: RunSnapshot): string | null {
+function explainFreshCache(run: RunSnapshot, refusedPrice: number | undefined): string | null {
   const price = getStoredPrice(run.view);
-  const findOld = (name: string) => getEffects<number>(run, name).findLast(({ value }) => value !== price);
-  const [refusal, fill] = [findOld(EFFECTS.refused), findOld(EFFECTS.filled)];
-  if (refusal)
-    return `The cache refused “set ${formatPrice(refusal.value)}”, because its lease was no longer valid.`;
+  const fill = getEffects<number>(run, EFFECTS.filled).findLast(({ value }) => value !== price);
+  if (refusedPrice !== undefined)
+    return `The cache refused “set ${formatPrice(refusedPrice)}”, because its lease was no longer valid.`;
   if (!fill) return getChanges(run).length > 0 ? 'No set with the old price reached the cache.' : null;
   const emptiedAt = getEffects(run, EFFECTS.emptied).find(({ index }) => index > fill.index)?.at ?? null;
   const nextFillAt = getEffects(run, EFFECTS.filled).find(({ index }) => index > fill.index)?.at ?? null;
@@ -111,6 +110,7 @@ export const priceSpec = defineSpec({
     return {
       /** A price other than the database's that the cache stored after a delete. */
       latePrice: lateFill ? formatPrice(lateFill.value) : null,
+      refusedPrice: getEffects<number>(run, EFFECTS.refused).find(({ value }) => value !== price)?.value,
       run,
       outdatedReads: findOutdatedReads(run).length,
       /** What the first delete removed, if one has arrived. */
@@ -200,7 +200,7 @@ export const priceSpec = defineSpec({
     if (awaitedStep)
       return `The admin server has no confirmation of its ${awaitedStep} from the ${awaitedStep === 'write' ? 'database' : 'cache'}.`;
     if (hasWriterCrashed) return 'The admin server crashed before both of its steps were confirmed.';
-    return explainFreshCache(run);
+    return explainFreshCache(run, facts.refusedPrice);
   },
   findCaveat: ({ outdatedReads }) =>
     outdatedReads > 0 ? 'They came after the write, but before the admin server had finished.' : null,

@@ -397,7 +397,7 @@ export function measureAlarms(run: RunSnapshot) {
     /** True if silence is the greatest harm. Noticing a crash costs each app one order anyway. */
     isMostlySilent:
       run.hasEnded &&
-      run.counts.unanswered > Math.max(falseAlarms.length, getRoleNodes(run.view, 'app').length),
+      facts.unfulfilledOrders > Math.max(falseAlarms.length, getRoleNodes(run.view, 'app').length),
     app: run.getName(firstApp).toLowerCase(),
   };
 }

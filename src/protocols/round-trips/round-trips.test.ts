@@ -31,7 +31,7 @@ describe('a menu of twelve dishes', () => {
     const delayed = schema.parse({ ...latencyIsZeroData, script });
     expect(getResult(delayed, module, runToEnd(delayed, module, {}))).toMatchObject({
       text: 'Nora waited 6.9 s in Sydney: 12 round trips.',
-      why: 'Without the delay, she would have waited 2.1 s.',
+      why: 'The delay added 4.8 s to her wait.',
     });
   });
 
