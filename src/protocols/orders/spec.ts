@@ -220,7 +220,7 @@ export const attackSpec = defineSpec<ReturnType<typeof measureAttack>>({
       : `Sam has baked ${formatCount(pizzas, 'pizza')}. The card number is still secret.`;
   },
   describeSuccess: ({ pizzas, ordered }) =>
-    `Sam baked ${formatCount(pizzas, 'pizza')}${pizzas === ordered ? ', as ordered' : ''}. The card number stayed secret.`,
+    `Sam baked ${formatCount(pizzas, 'pizza')}${pizzas === ordered ? ', as ordered' : ''}. The card number is safe.`,
   explain: ({ run }) => explainAttack(run),
 });
 

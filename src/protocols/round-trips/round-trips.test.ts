@@ -26,7 +26,7 @@ describe('a menu of twelve dishes', () => {
     }
   });
 
-  it('puts the wait with a delay beside the wait without it', () => {
+  it('says how much of the wait a delay has caused', () => {
     const script = [{ at: 0, command: rule(bothWays('phone', 'server'), { delayUs: 200_000 }) }];
     const delayed = schema.parse({ ...latencyIsZeroData, script });
     expect(getResult(delayed, module, runToEnd(delayed, module, {}))).toMatchObject({
