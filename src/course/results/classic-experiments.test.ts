@@ -64,7 +64,7 @@ describe('causal', () => {
   const { delay, play } = createExperiment('causal');
 
   it('goes on until a very late message has arrived', async () => {
-    expect(await play({}, delay(12_000, 'Ann', 'Bob'))).toMatch(/^ok: Everybody saw the question first/);
+    expect(await play({}, delay(12_000, 'Ann', 'Bob'))).toMatch(/^ok: No answer came before its question/);
   });
 
   it('blames the crash of the phone that lacks the messages', async () => {

@@ -32,7 +32,7 @@ it('has a valid scenario', () => {
 
 describe('two offline edits', () => {
   it('are both preserved by the observed-remove set', () => {
-    expect(getSummary()).toBe('Both lists say ham. That is right.');
+    expect(getSummary()).toBe('Both lists say ham. No edit was lost.');
     expect(getSummary({ sam: 0.6 })).toBe(getSummary());
   });
   it('are lost or undone under the other rules', () => {
@@ -48,8 +48,8 @@ describe('two offline edits', () => {
   it('remove only the additions they have observed', () => {
     const command = { verb: 'invoke', node: 'sam', op: { f: 'add', value: 'cheese' } };
     const getSummaryAfterAddAt = (at: number) => getSummary({}, { script: [{ at, command }] } as never);
-    expect(getSummaryAfterAddAt(800_000)).toBe('Both lists say cheese and ham. That is right.');
-    expect(getSummaryAfterAddAt(100_000)).toBe('Both lists say ham. That is right.');
+    expect(getSummaryAfterAddAt(800_000)).toBe('Both lists say cheese and ham. No edit was lost.');
+    expect(getSummaryAfterAddAt(100_000)).toBe('Both lists say ham. No edit was lost.');
   });
 });
 

@@ -10,11 +10,11 @@ const { run, judge, fault, cut, wipe, invoke } = await loadRunner(
 const latestList = { merge: 'last writer wins' };
 
 it.each([
-  ['ok: Both lists say ham. That is right.', {}, fault('kim', 'restart', 1500)],
-  ['ok: Both lists say ham. That is right.', {}, fault('sam', 'restart', 1500)],
+  ['ok: Both lists say ham. No edit was lost.', {}, fault('kim', 'restart', 1500)],
+  ['ok: Both lists say ham. No edit was lost.', {}, fault('sam', 'restart', 1500)],
   ['degraded: The two lists still differ. Cause: the link Kim–Sam was cut', {}, cut('kim', 'sam', 0)],
   ['degraded: The two lists still differ. Cause: the link Kim–Sam was cut', {}, cut('kim', 'sam', 1500)],
-  ['ok: Both lists are empty. That is right. Sam crashed', { offline: 0 }, fault('sam', 'crash', 1500)],
+  ['ok: Both lists are empty. No edit was lost. Sam crashed', { offline: 0 }, fault('sam', 'crash', 1500)],
   ['degraded: Kim found no cheese to delete. Now it is back.', {}, wipe('kim', 600)],
   ['violated: Both lists say cheese and ham. But Kim deleted the cheese.', {}, wipe('kim', 1500)],
   [

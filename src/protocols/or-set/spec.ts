@@ -129,7 +129,7 @@ export const mergeSpec = defineSpec({
     },
   },
   describeProgress: ({ contents, subject }) => (contents ? findFitting(contents) : `${subject} differ.`),
-  describeSuccess: ({ contents }) => findFitting(`${contents} That is right.`),
+  describeSuccess: ({ contents }) => findFitting(`${contents} No edit was lost.`),
   explain({ run, items, lost: [lost], resurrections: [back] }) {
     const { merge, mutant } = run.view.params;
     const wipe = run.outages.find(({ isDiskLost }) => isDiskLost);

@@ -85,10 +85,10 @@ describe('causal scenario: a question is delayed', () => {
       text: 'Cem saw only “Yes.” and deleted a table in use.',
     });
     expect(runScenario(tableScenario, { 'ann-to-cem': 1 }).text).toBe(
-      'Everybody saw the question first. The table is safe.',
+      'No answer came before its question. The table is safe.',
     );
     expect(runScenario(tableScenario, { hold: 'causal' }).text).toBe(
-      'Everybody saw the question first. The table is safe.',
+      'No answer came before its question. The table is safe.',
     );
     expect(runScenario(tableScenario, { 'ann-to-cem': 3.5 }).text).toBe(
       'Cem saw “Yes.” first. The question came just in time.',

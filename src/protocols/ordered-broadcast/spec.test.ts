@@ -43,7 +43,7 @@ it.each([
   ['degraded: 2 messages are missing on Cem’s phone.', { hold: 'causal' }, [cut('Ann', 'Cem', 1400)]],
   ['degraded: Bob didn’t answer “Still used?”.', {}, [crash('Bob', 3000)]],
   [
-    'ok: Everybody saw the question first. The table is safe.',
+    'ok: No answer came before its question. The table is safe.',
     {},
     [crash('Bob', 3000), restart('Bob', 5000)],
   ],

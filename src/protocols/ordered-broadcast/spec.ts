@@ -384,7 +384,7 @@ export const conversationSpec = defineSpec({
   },
   describeProgress: ({ progress }) => progress,
   describeSuccess: ({ hasSeenAnswer }) =>
-    hasSeenAnswer ? 'Everybody saw the question first. The table is safe.' : null,
+    hasSeenAnswer ? 'No answer came before its question. The table is safe.' : null,
   explain({
     run,
     acted,

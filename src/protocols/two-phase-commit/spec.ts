@@ -115,7 +115,7 @@ function describeInDoubt({ inDoubt }: Booking): string | null {
 function describeTrip(booking: Booking): string {
   const { participants, inDoubt, isCommitLogged, isAbortLogged, unacknowledgedCommits } = booking;
   if (participants.every(({ status }) => status === 'committed'))
-    return unacknowledgedCommits > 0 ? 'Nora’s trip is booked, but she doesn’t know.' : 'Nora has her trip.';
+    return unacknowledgedCommits > 0 ? 'Booked, but Nora doesn’t know.' : 'Nora has her trip.';
   if (inDoubt.length === 0 || isAbortLogged) return 'Nora has no trip.';
   return isCommitLogged ? 'Site decided to commit.' : 'Nora’s trip is open.';
 }
