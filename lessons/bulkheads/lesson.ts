@@ -30,7 +30,7 @@ export const story = defineStory(variants.sharedPool, [
     node: 'customers',
     name: 'timeout of call 94',
   }).caption(
-    'Orders need no reviews, but they need a worker. They wait in the same queue, and bounce off when it is full.',
+    'Orders need no reviews, but they need a worker. They wait in the same queue, and are rejected when it is full.',
   ),
   step(
     'Slow reviews have stopped the orders',
@@ -49,7 +49,7 @@ export const tasks = [
     knobs: { pools: 'split' },
   },
   {
-    text: 'Reviews is fast again, and the pool is shared. Pull the link to Reviews. How little delay makes orders fail?',
+    text: 'Reviews are fast again, and the pool is shared. Pull the link to Reviews. How much delay makes orders fail?',
     answer:
       'A small delay is enough: reviews hold their workers for longer, until the shared queue overflows.',
     setup: { slower: 1 },
@@ -59,7 +59,8 @@ export const tasks = [
   },
   {
     text: 'The pools are separate now. Crash Reviews. Does any order fail?',
-    answer: 'No: calls to the dead service block only the workers of its own pool.',
+    answer:
+      'No. Without a timeout, the 3 workers for reviews are blocked for ever, but orders have their own.',
     setup: { pools: 'split', slower: 1 },
     commands: [{ verb: 'crash', nodes: ['reviews'] }],
     numbers: { 'failed orders': [0, 0], orders: [300, 1000] },
@@ -101,44 +102,6 @@ export const claims = [
 ];
 
 export const quiz = [
-  ask.predict('mild-slowdown', 'Reviews that are a little slow', variants.withSlowdown(4), {
-    question:
-      'Six shared workers get 30 orders and 30 review requests per second. Each takes 50 ms, and up to 20 can queue. Now reviews slow down to 200 ms. How many orders fail?',
-    section: 'More workers don’t save you',
-    hints: ['Busy workers = requests per second × seconds per request. Add up orders and reviews.'],
-    reason: 'Orders start to fail when all features together need more workers than the shared pool has.',
-    pauseBefore: { type: 'command', verb: 'set' },
-    isScale: true,
-    options: [
-      option('none', 'None of them', numbers({ 'failed orders': 0 }))
-        .because(
-          'Reviews need 30 × 0.2 = 6 workers, and orders 1.5. That is more than the pool has, so the shared queue overflows.',
-        )
-        .rightIf('orders have three workers of their own', variants.mildSlowdownSeparatePools),
-      option('some', 'Some of them', numbers({ 'failed orders': { atLeast: 1, atMost: 100 } })).because(
-        'The shop needs 7.5 workers, and has 6. Most orders still get through, but some find the queue full.',
-      ),
-      option('most', 'Almost all', numbers({ 'failed orders': { atLeast: 200 } }))
-        .because(
-          'Reviews need 30 × 0.2 = 6 workers, and orders 1.5. Six workers can do most of that, so only the excess fails.',
-        )
-        .rightIf('a review takes 2 s', variants.sharedPool),
-    ],
-    twin: {
-      difference: 'a review takes 100 ms',
-      variant: variants.withSlowdown(2),
-      question:
-        'Six shared workers get 30 orders and 30 review requests per second. Each takes 50 ms, and up to 20 can queue. Now reviews slow down to 100 ms. How many orders fail?',
-      isScale: true,
-      options: [
-        option('none', 'None of them', numbers({ 'failed orders': 0 })),
-        option('some', 'Some of them', numbers({ 'failed orders': { atLeast: 1, atMost: 100 } })),
-        option('most', 'Almost all', numbers({ 'failed orders': { atLeast: 200 } })),
-      ],
-      key: 'none',
-      because: 'Reviews need 3 workers, and orders 1.5. Six are enough for both.',
-    },
-  }),
   ask.transfer('shared-connections', 'A bulkhead with a leak', {
     question:
       'A request holds one database connection while it runs. When exports get slow, checkout hangs too, although the database has spare capacity. Which change protects checkout, however slow exports get?',
@@ -168,7 +131,49 @@ export const quiz = [
       ),
     ],
   }),
-  ask.possibilities('counter', 'A counter as a bulkhead', {
+  ask.predict('mild-slowdown', 'Reviews that are a little slow', variants.withSlowdown(4), {
+    question:
+      'Six shared workers get 30 orders and 30 review requests per second. Each takes 50 ms, and up to 20 can queue. Now reviews slow down to 200 ms. How many orders fail?',
+    section: 'More workers don’t save you',
+    hints: ['Busy workers = requests per second × seconds per request. Add up orders and reviews.'],
+    reason: 'Orders start to fail when all features together need more workers than the shared pool has.',
+    pauseBefore: { type: 'command', verb: 'set' },
+    isScale: true,
+    options: [
+      option('none', 'None of them', numbers({ 'failed orders': 0 }))
+        .because(
+          'Reviews need 30 × 0.2 = 6 workers, and orders 1.5. That is more than the pool has, so the shared queue overflows.',
+        )
+        .rightIf('orders have three workers of their own', variants.mildSlowdownSeparatePools),
+      option('some', 'Some of them', numbers({ 'failed orders': { atLeast: 1, atMost: 100 } })).because(
+        'The shop needs 7.5 workers, and has 6. Most orders still get through, but some find the queue full.',
+      ),
+      option('most', 'Almost all', numbers({ 'failed orders': { atLeast: 200 } }))
+        .because(
+          'Reviews need 30 × 0.2 = 6 workers, and orders 1.5. Six workers can do most of that, so only the excess fails.',
+        )
+        .rightIf('a review takes 2 s', variants.sharedPool),
+    ],
+    twin: {
+      difference: 'the shop has 12 workers, and a review takes 500 ms',
+      variant: variants.largerPoolSlowerReviews,
+      changes: ['workers', 'slower'],
+      question:
+        'Twelve shared workers get 30 orders and 30 review requests per second. Each takes 50 ms, and up to 20 can queue. Now reviews slow down to 500 ms. How many orders are still served?',
+      isScale: true,
+      options: [
+        option('hardly-any', 'Hardly any', numbers({ 'failed orders': { atLeast: 220 } })),
+        option('third', 'About a third', numbers({ 'failed orders': { atLeast: 140, atMost: 200 } })),
+        option('majority', 'Most of them', numbers({ 'failed orders': { atLeast: 20, atMost: 100 } })),
+        option('every', 'Every order', numbers({ 'failed orders': 0 })),
+      ],
+      key: 'majority',
+      because:
+        'Reviews need 30 × 0.5 = 15 workers, and orders 1.5. Twelve can do most of that, and the full queue rejects the rest, orders too.',
+    },
+  }),
+  ask.possibilities('hung-counter', 'A counter as a bulkhead', {
+    replaces: ['counter'],
     question:
       'A server has 20 shared workers, and each waits for its call. `fetchAds` has no timeout. Five calls to it hang, and will never return.',
     section: 'Give reviews workers of their own',
@@ -191,9 +196,10 @@ export const quiz = [
       possibility('pages', 'Can the server still serve pages that call `getAds`?').yes(
         'Further calls return on line 3 at once. The other 15 workers serve pages without ads.',
       ),
-      possibility('recovery', 'The ad service is ready for new calls again. Do the ads come back?').no(
-        'The five old calls never reach line 8, so they keep their places, and no new call is sent.',
-      ),
+      possibility(
+        'still-missing',
+        'The ad service is ready for new calls again. Are the ads still missing?',
+      ).yes('The five old calls never reach line 8, so they keep their places, and no new call is sent.'),
     ],
   }),
 ];

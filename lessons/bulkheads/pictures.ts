@@ -12,7 +12,7 @@ import * as variants from './scenario';
 
 const NORMAL_REVIEW_US = 50 * ms;
 const VISITORS_PER_SECOND = 30;
-const SLOWDOWNS = [1, 4, 10, 20, 40];
+const SLOWDOWNS = [1, 2, 10, 20, 40];
 /** An instant, drawn wide enough to see. */
 const TICK_US = 30 * ms;
 
@@ -86,7 +86,7 @@ const aroundSlowdown = {
 };
 
 export const shared = picture.callTree({
-  controls: { slower: reviewTime([1, 4, 10, 40]) },
+  controls: { slower: reviewTime([1, 2, 10, 40]) },
   variant: ({ slower }) => ({ knobs: { slower, workers: 6 } }),
   timeline: {
     ...aroundSlowdown,
@@ -97,10 +97,10 @@ export const shared = picture.callTree({
   },
   verdict: (facts, { slower }) => describeDemand(facts, slower),
   caption:
-    'Four of the run’s twelve seconds. Drag the average review time down: orders fail even when a review takes only 200 ms.',
+    'Four of the run’s twelve seconds. Drag the average review time down until the orders get through.',
   checks: [
-    { at: { slower: 1 }, expect: numbers({ 'failed orders': 0 }) },
-    { at: { slower: 4 }, expect: numbers({ 'failed orders': { atLeast: 1 } }) },
+    { at: { slower: [1, 2] }, expect: numbers({ 'failed orders': 0 }) },
+    { at: { slower: 10 }, expect: numbers({ 'failed orders': { atLeast: 1 } }) },
     { at: { slower: 40 }, expect: numbers({ 'failed orders': { atLeast: 200 } }) },
   ],
 });
@@ -114,7 +114,7 @@ export const moreWorkers = picture.curve({
   caption:
     'Four times the workers only move the limit. They cope with reviews that take 500 ms, but not with 2 s.',
   checks: [
-    { at: { size: 'large', x: [1, 4, 10] }, expect: numbers({ 'failed orders': 0 }) },
+    { at: { size: 'large', x: [1, 2, 10] }, expect: numbers({ 'failed orders': 0 }) },
     { at: { size: 'large', x: 40 }, expect: numbers({ 'failed orders': { atLeast: 100 } }) },
   ],
 });
@@ -139,7 +139,6 @@ export const idle = picture.callTree({
     describeOrders(facts),
     'Meanwhile, most of the workers for reviews have nothing to do.',
   ],
-  caption:
-    'Nothing is broken, and orders fail anyway. In a shared pool, the idle workers would have taken them.',
+  caption: 'A gap in a lane is an idle worker.',
   checks: [{ expect: numbers({ 'failed orders': { atLeast: 1 }, 'visitors without reviews': 0 }) }],
 });

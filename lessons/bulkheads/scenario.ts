@@ -19,3 +19,4 @@ export const withSplitPoolsNoSlowdown = (workers: number, forReviews: number): V
 });
 
 export const mildSlowdownSeparatePools: Variant = { knobs: { pools: 'split', slower: 4 } };
+export const largerPoolSlowerReviews: Variant = { knobs: { workers: 12, slower: 10 } };

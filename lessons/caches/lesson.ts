@@ -73,7 +73,7 @@ export const prediction = ask.predict('bet', 'A price change during a read', var
     'A web server misses the cache, queries the price of $10, and pauses. Meanwhile, the price changes to $12 and the cached entry is deleted. The server continues. Which price do the next five visitors see?',
   section: 'A slow reader can put the old value back',
   hints: [
-    'What does the web server still have to do for Ann’s read?',
+    'What does the web server still have to do for the first visitor’s read?',
     'After a miss, it stores the query’s result in the cache.',
     'That set arrives after the delete.',
   ],
@@ -98,43 +98,6 @@ export const prediction = ask.predict('bet', 'A price change during a read', var
 });
 
 export const quiz = [
-  ask.predict('crowd-without-cache', 'A crowd while the cache is down', variants.cacheDown, {
-    question:
-      'The cache, which uses leases, is down, so reads fall back to the database. It runs 8 queries at once, and rejects more. 20 visitors arrive together, and share no queries. How many get an error?',
-    pauseBefore: { type: 'invoked', op: 'crowd-reads' },
-    section: 'An empty cache can take the database down',
-    isScale: true,
-    hints: ['Which node hands out the leases, and tells the other readers to wait?'],
-    reason:
-      'A defence that lives in the cache fails with the cache. Limit the queries in your own servers too.',
-    options: [
-      option('none', 'None', numbers({ rejectedQueries: 0 }))
-        .because(
-          'Leases are gone with the cache. Nothing tells the readers to wait, so each sends a query, and only 8 fit.',
-        )
-        .rightIf('the cache is running', variants.crowdWithLeases),
-      option('few', 'Some, but fewer than half', numbers({ rejectedQueries: 4 }))
-        .because('Without the cache there are no leases, so each reader sends a query. Only 8 of the 20 fit.')
-        .rightIf('only 12 visitors arrive', variants.cacheDownSmallCrowd),
-      option('most', 'More than half', numbers({ rejectedQueries: 12 })).because(
-        'All 20 reads go to the database, which accepts 8 and rejects 12.',
-      ),
-    ],
-    twin: {
-      difference: 'only 12 visitors arrive',
-      variant: variants.cacheDownSmallCrowd,
-      question:
-        'The cache, which uses leases, is down, so reads fall back to the database. It runs 8 queries at once, and rejects more. 12 visitors arrive together, and share no queries. How many get an error?',
-      isScale: true,
-      options: [
-        option('none', 'None', numbers({ rejectedQueries: 0 })),
-        option('few', 'Some, but fewer than half', numbers({ rejectedQueries: 4 })),
-        option('most', 'More than half', numbers({ rejectedQueries: 12 })),
-      ],
-      key: 'few',
-      because: 'No cache hands out a lease, so all 12 readers send a query. The database rejects 4.',
-    },
-  }),
   ask.transfer('delete-in-transaction', 'Reviewing an invalidation', {
     question:
       'Readers use cache-aside: on a miss, they query the database and cache the result. After this code runs, the cache often keeps the old name. Which change removes most of these cases?',
@@ -187,6 +150,44 @@ export const quiz = [
         'Deletes have the same effect in any order. That is why writers delete the entry instead of setting it.',
       ),
     ],
+  }),
+  ask.predict('crowd-without-cache', 'A crowd while the cache is down', variants.cacheDown, {
+    question:
+      'The cache, which uses leases, is down, so reads fall back to the database. It runs 8 queries at once, and rejects more. 20 visitors arrive together, with no coalescing. How many get an error?',
+    pauseBefore: { type: 'invoked', op: 'crowd-reads' },
+    section: 'Let one reader fetch for all',
+    isScale: true,
+    hints: ['Which node hands out the leases, and tells the other readers to wait?'],
+    reason:
+      'A defence that lives in the cache fails with the cache. Limit the queries in your own servers too.',
+    options: [
+      option('none', 'None', numbers({ rejectedQueries: 0 }))
+        .because(
+          'Leases are gone with the cache. Nothing tells the readers to wait, so each sends a query, and only 8 fit.',
+        )
+        .rightIf('the cache is running', variants.crowdWithLeases),
+      option('few', 'Some, but fewer than half', numbers({ rejectedQueries: 4 }))
+        .because('Without the cache there are no leases, so each reader sends a query. Only 8 of the 20 fit.')
+        .rightIf('only 12 visitors arrive', variants.cacheDownSmallCrowd),
+      option('most', 'More than half', numbers({ rejectedQueries: 12 })).because(
+        'All 20 reads go to the database, which accepts 8 and rejects 12.',
+      ),
+    ],
+    twin: {
+      difference: 'only 6 visitors arrive',
+      variant: variants.cacheDownCrowdFits,
+      question:
+        'The cache, which uses leases, is down, so reads fall back to the database. It runs 8 queries at once, and rejects more. 6 visitors arrive together, with no coalescing. What do they cause?',
+      // Each count includes the query of the first visitor, who came before the crash.
+      options: [
+        option('one-query', '1 query, and no errors', numbers({ queries: 2, rejectedQueries: 0 })),
+        option('own-queries', '6 queries, and no errors', numbers({ queries: 7, rejectedQueries: 0 })),
+        option('errors', '6 queries, and some errors', numbers({ rejectedQueries: { atLeast: 1 } })),
+      ],
+      key: 'own-queries',
+      because:
+        'No cache hands out a lease, so each reader sends its own query. This time, the database has room for all 6.',
+    },
   }),
   ask.transfer('many-servers', 'Coalescing on forty servers', {
     question:

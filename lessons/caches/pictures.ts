@@ -6,21 +6,6 @@ import { createRace, createStampede, STEP_US } from '#/protocols/cache-aside/var
 
 const createRead = (at: number) => ({ at, node: 'web', op: { f: 'read' } });
 
-export const missThenHit = picture.scene({
-  variant: { knobs: { pause: 0 }, workload: [createRead(100 * ms), createRead(700 * ms)] },
-  lanes: ['cache', 'web', 'database'],
-  notes: [
-    { title: 'Ann: a miss', text: 'The server has to query.', at: { type: 'delivered', kind: 'query' } },
-    { title: 'Ben: a hit', text: 'No query is needed.', tone: 'ok', at: { type: 'sent', kind: 'hit' } },
-  ],
-  verdict: (result) => [
-    `${result.number('answeredReads')} visitors, ${result.number('queries')} query.`,
-    'The first read fills the cache for the reads after it.',
-  ],
-  caption: 'The web server fills the cache itself. The cache and the database never talk to each other.',
-  checks: [{ expect: [run.hasStatus('ok'), ...numbers({ answeredReads: 2, queries: 1 })] }],
-});
-
 const STALE = [run.hasStatus('violated'), run.hasFacts({ cachedPrice: 10, price: 12 })];
 
 /** The writer's steps are `W1` and `W2`. Which of them is the write depends on the design. */
@@ -112,7 +97,7 @@ export const staleSet = drawRace(
 export const leases = drawRace(
   { 'write first': 'without leases', leases: 'with leases' },
   'leases',
-  'With leases, the delete makes the cache refuse the late set, so none of the 6 orderings leaves a stale entry.',
+  'With leases, none of the 6 orderings leaves a stale entry.',
   { 'write first': 1, leases: 0 },
 );
 
@@ -172,7 +157,7 @@ export const expiry = picture.callTree({
     `${result.number('staleReads')} of 11 later reads saw the old price.`,
     ttl ? `The stale entry expired after ${ttl} s.` : 'The stale entry never expires.',
   ],
-  caption: 'The same stale set. With a TTL of 2 s, 3 reads see the old price, and then the cache recovers.',
+  caption: 'The same stale set. Drag the TTL.',
   checks: [
     { at: { ttl: 2 }, expect: numbers({ staleReads: 3, answeredReads: 12 }) },
     { at: { ttl: [1, 2, 4] }, expect: [run.hasStatus('degraded'), run.satisfies('the cache catches up')] },
@@ -256,16 +241,12 @@ export const stampede = picture.callTree({
 
 export const oneQuery = picture.callTree({
   controls: {
-    defence: control.choice(
-      'Defence',
-      { none: 'none', coalescing: 'coalescing', leases: 'leases' },
-      'coalescing',
-    ),
+    defence: control.choice('Defence', { none: 'none', coalescing: 'coalescing', leases: 'leases' }, 'none'),
   },
   variant: ({ defence }) => createStampede(50, defence, CONNECTIONS),
   timeline: stampedeTimeline,
   verdict: describeQueries,
-  caption: 'With coalescing or with leases, the same reads cause 1 query instead of 10.',
+  caption: 'The database can run 8 queries at once. Choose a defence, and the 10 queries become 1.',
   checks: [
     { at: { defence: 'none' }, expect: OVERLOADED },
     { at: { defence: ['coalescing', 'leases'] }, expect: [run.hasStatus('ok'), run.counts('queries', 1)] },

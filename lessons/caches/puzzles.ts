@@ -15,7 +15,7 @@ export default definePuzzles(
     id: 'fix-the-cache',
     title: 'Keep the cached price fresh',
     rules:
-      'Web fills the cache after a miss. Admin writes $12, and deletes the cached $10, which must be gone once Admin is done, or 5 s after Admin crashes. Allow 3 queries in 7 s of reads.',
+      'Admin changes the price to $12. The cached $10 must be gone when Admin is done, or within 5 s if Admin crashes halfway. Web refills the cache, and may send at most 3 queries in 7 s.',
     concept: 'Leases and a TTL',
     hints: [
       'A late set and a delete that is never sent are different problems. Each needs its own fix.',
@@ -121,6 +121,7 @@ export default definePuzzles(
     kind: 'break',
     id: 'beat-the-lease',
     replaces: ['stale-price'],
+    isOptional: true,
     title: 'Show the old price, despite leases',
     rules:
       'Admin writes $12, and then deletes the cached price. Leases make the cache refuse late sets. Web is fetching the price for one visitor, and coalesces overlapping reads. Another visitor comes soon.',

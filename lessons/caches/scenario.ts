@@ -17,6 +17,7 @@ export const cacheDown: Variant = {
 };
 
 export const cacheDownSmallCrowd: Variant = { ...cacheDown, knobs: { ...cacheDown.knobs, visitors: 12 } };
+export const cacheDownCrowdFits: Variant = { ...cacheDown, knobs: { ...cacheDown.knobs, visitors: 6 } };
 export const bothDown: Variant = {
   script: ['cache', 'database'].map((node) => ({ at: 2000 * ms, command: crash(node) })),
 };

@@ -38,14 +38,14 @@ export const story = defineStory(variants.withoutBreaker, [
 export const tasks = [
   { text: 'Watch the story. How many customers wait for an error?' },
   {
-    text: 'Switch **Circuit breaker** on. What happens to the waiting crowd? Can more customers pay?',
+    text: 'Switch on **Circuit breaker**, which stops calls after repeated failures. What happens to the waiting crowd? Can more customers pay?',
     answer:
       'Most of the crowd gets its error at once instead of waiting, but the breaker doesn’t help more customers to pay.',
     knobs: { breaker: true },
     numbers: { 'failed at once': [1, 1000] },
   },
   {
-    text: 'The breaker is on, and Payments stays up. Pull the link. Can you trip the breaker anyway?',
+    text: 'The breaker is on, and Payments stays up. Pull the link. Can you make the breaker open anyway?',
     answer: 'Yes: a reply that comes after the timeout counts as a failure, although Payments is up.',
     setup: { breaker: true, down: 0 },
     drags: 'link',
@@ -64,7 +64,7 @@ export const prediction = ask.predict('who-waits', 'Calls to a dead service', va
   options: [
     option('none', 'None', numbers({ 'failed after a wait': 0 }))
       .because('A dead machine can’t send an error. The shop finds out only when its timeout ends.')
-      .rightIf('payments keeps running, and rejects every call', variants.rejecting, ['down', 'script']),
+      .rightIf('Payments keeps running, and rejects every call', variants.rejecting, ['down', 'script']),
     option('few', 'The first 10 or 20', numbers({ 'failed after a wait': { atLeast: 10, atMost: 20 } }))
       .because('This shop doesn’t remember failures, so each call waits for its own timeout.')
       .rightIf('the shop has a circuit breaker', variants.withBreaker),
@@ -83,49 +83,17 @@ export const claims = [
       checks: numbers({ share: 13 }),
     },
   ),
+  claim.run(
+    'slower-without',
+    { knobs: { ...variants.slower.knobs, breaker: false } },
+    {
+      text: 'If payments is 6× slower, 7 % of the customers can pay without a breaker.',
+      checks: numbers({ share: 7 }),
+    },
+  ),
 ];
 
 export const quiz = [
-  ask.predict('busy-service', 'A breaker and a busy service', variants.slow, {
-    question:
-      'Payments can handle 16 calls per second, and gets 20. Its queue grows until all calls fail: 13 % of customers can pay. You add a breaker that opens for 1 s if 5 of 10 calls fail. How many can pay now?',
-    section: 'A service that sometimes fails isn’t dead',
-    hints: ['Does the queue grow until calls fail? What happens to it while a breaker is open?'],
-    reason:
-      'A breaker takes load away only after calls fail. That helps an overloaded service, but doesn’t make it faster.',
-    pauseBefore: { type: 'sent', kind: 'request', nth: 10 },
-    isScale: true,
-    options: [
-      option('hardly', 'Under 20 %', numbers({ share: { atMost: 19 } }))
-        .because(
-          'Calls failed only because the queue kept growing. While the breaker was open, it emptied, so the next calls were fast.',
-        )
-        .rightIf('the breaker stays open for 5 s each time', variants.slowOpenLong),
-      option('some', '20 % to 80 %', numbers({ share: { atLeast: 20, atMost: 80 } })).because(
-        '34 % could pay. Each time the breaker opened, the queue emptied, and calls were fast again for a while.',
-      ),
-      option('most', 'Over 80 %', numbers({ share: { atLeast: 81 } }))
-        .because(
-          'Payments still gets more than it can handle. Each time the breaker closes, the queue grows until calls fail again.',
-        )
-        .rightIf('Payments can handle 27 calls per second', variants.slightlySlow),
-    ],
-    twin: {
-      difference: 'the breaker stays open for 5 s each time',
-      variant: variants.slowOpenLong,
-      question:
-        'Payments can handle 16 calls per second, and gets 20. Its queue grows until all calls fail: 13 % of customers can pay. You add a breaker that opens for 5 s if 5 of 10 calls fail. How many can pay now?',
-      isScale: true,
-      options: [
-        option('hardly', 'Under 20 %', numbers({ share: { atMost: 19 } })),
-        option('some', '20 % to 80 %', numbers({ share: { atLeast: 20, atMost: 80 } })),
-        option('most', 'Over 80 %', numbers({ share: { atLeast: 81 } })),
-      ],
-      key: 'hardly',
-      because:
-        'The queue soon empties, but the breaker stays open. For most of the time, it rejects calls that Payments could handle.',
-    },
-  }),
   ask.transfer('breaker-scope', 'One breaker for three regions', {
     question:
       'Calls are spread evenly over three independent regional endpoints. One endpoint fails completely, and the other two are healthy. Which change stops the calls to the dead endpoint, and keeps the other calls working?',
@@ -157,9 +125,10 @@ export const quiz = [
       ),
     ],
   }),
-  ask.possibilities('double-charge', 'Reviewing a payment fallback', {
+  ask.possibilities('fallback-charge', 'Reviewing a payment fallback', {
+    replaces: ['double-charge'],
     question:
-      '`BreakerOpen` means that the breaker stopped the call. The two providers know nothing of each other, and this code runs once per order.',
+      '`BreakerOpen` means that the breaker stopped the call. The two providers know nothing of each other.',
     section: 'A breaker remembers that calls have failed',
     hints: ['For each error, ask whether a request has left your server.'],
     reason:
@@ -176,13 +145,58 @@ export const quiz = [
       '}',
     ]),
     items: [
-      possibility('timeout', 'Can the customer be charged twice after `Timeout`?').yes(
-        'The main provider may have charged the card without replying in time. Then the backup charges it again.',
-      ),
-      possibility('open', 'Can the customer be charged twice after `BreakerOpen`?').no(
+      possibility('open', 'An order’s only try gets `BreakerOpen`. Can it be charged twice?').no(
         'The open breaker sent nothing to the main provider, so only the backup charges the card.',
       ),
+      possibility('timeout', 'An order’s only try gets `Timeout`. Can it be charged twice?').yes(
+        'The main provider may have charged the card without replying in time. Then the backup charges it again.',
+      ),
+      possibility(
+        'rerun',
+        'A try crashes, and the next gets `BreakerOpen`. Can the order be charged twice?',
+      ).yes('The breaker stopped only the second try. The first may have charged the card before the crash.'),
     ],
+  }),
+  ask.predict('busy-service', 'A breaker and a busy service', variants.slow, {
+    question:
+      'Payments can handle 16 calls per second, and gets 20. Its queue grows until all calls fail: 13 % of customers can pay. You add a breaker that opens for 1 s if 5 of 10 calls fail. How many can pay now?',
+    section: 'A service that sometimes fails isn’t dead',
+    hints: ['Does the queue grow until calls fail? What happens to it while a breaker is open?'],
+    reason:
+      'A breaker takes load away only after calls fail. That helps an overloaded service, but doesn’t make it faster.',
+    pauseBefore: { type: 'sent', kind: 'request', nth: 10 },
+    isScale: true,
+    options: [
+      option('hardly', 'Under 20 %', numbers({ share: { atMost: 19 } }))
+        .because(
+          'Calls failed only because the queue kept growing. While the breaker was open, it emptied, so the next calls were fast.',
+        )
+        .rightIf('the breaker stays open for 5 s each time', variants.slowOpenLong),
+      option('some', '20 % to 80 %', numbers({ share: { atLeast: 20, atMost: 80 } })).because(
+        '34 % could pay. Each time the breaker opened, the queue emptied, and calls were fast again for a while.',
+      ),
+      option('most', 'Over 80 %', numbers({ share: { atLeast: 81 } }))
+        .because(
+          'Payments still gets more than it can handle. Each time the breaker closes, the queue grows until calls fail again.',
+        )
+        .rightIf('Payments can handle 27 calls per second', variants.slightlySlow),
+    ],
+    twin: {
+      difference: 'Payments is even slower',
+      variant: variants.slower,
+      question:
+        'Payments can handle 13 calls per second, and gets 20, so its queue grows and 93 % of customers get an error. You add a breaker that opens for 1 s if 5 of 10 calls fail. How many get an error now?',
+      isScale: true,
+      options: [
+        option('rare', 'Hardly any', numbers({ share: { atLeast: 85 } })),
+        option('excess', 'About a third', numbers({ share: { atLeast: 55, atMost: 75 } })),
+        option('many', 'About three quarters', numbers({ share: { atLeast: 20, atMost: 30 } })),
+        option('unchanged', 'As many as before, or more', numbers({ share: { atMost: 7 } })),
+      ],
+      key: 'many',
+      because:
+        'Each pause empties the queue, so some calls succeed. But the queue soon grows again, and every call during a pause fails too.',
+    },
   }),
 ];
 
@@ -191,7 +205,7 @@ export const reserve = [
     question:
       'Payments works, but 40 % of requests get lost, so about 60 % of customers can pay. You add a breaker that opens for 1 s if 5 of the last 10 calls fail. How many can pay now?',
     section: 'A service that sometimes fails isn’t dead',
-    hints: ['On average, 4 of 10 calls fail. How often will enough fail to open the breaker?'],
+    hints: ['On average, too few calls fail to open the breaker. Is every group of 10 calls average?'],
     reason:
       'A breaker bets that the next call would fail too. If calls fail only sometimes, it does best by staying closed.',
     pauseBefore: { type: 'sent', kind: 'request', nth: 10 },
@@ -212,18 +226,21 @@ export const reserve = [
       ),
     ],
     twin: {
-      difference: 'the breaker opens only after 9 failures',
-      variant: variants.flakyTolerant,
+      difference: 'fewer requests get lost, and the breaker opens sooner',
+      variant: variants.flakyStrict,
+      changes: ['lost', 'failures'],
       question:
-        'Payments works, but 40 % of requests get lost, so about 60 % of customers can pay. You add a breaker that opens for 1 s if 9 of the last 10 calls fail. How many can pay now?',
+        'Payments works, but 2 in 10 requests get lost. You add a breaker that opens for 1 s if 3 of the last 10 calls fail. How many customers get an error now?',
       isScale: true,
       options: [
-        option('more', 'More than 70 %', numbers({ share: { atLeast: 70 } })),
-        option('same', 'About 60 %', numbers({ share: { atLeast: 60, atMost: 69 } })),
-        option('fewer', 'Fewer than 40 %', numbers({ share: { atMost: 40 } })),
+        option('tenth', '1 in 10, or fewer', numbers({ share: { atLeast: 90 } })),
+        option('fifth', 'Still 2 in 10', numbers({ share: { atLeast: 75, atMost: 85 } })),
+        option('half', 'About 5 in 10', numbers({ share: { atLeast: 45, atMost: 55 } })),
+        option('nearly-all', '9 in 10, or more', numbers({ share: { atMost: 10 } })),
       ],
-      key: 'same',
-      because: '9 failures in 10 are rare, so the breaker stays closed. Only the lost requests fail.',
+      key: 'half',
+      because:
+        'The average is under the limit, but 3 failures in 10 often happen by chance. Each time, the breaker stops good calls too.',
     },
   }),
 ];

@@ -107,21 +107,6 @@ const partsWithProbe = {
   'half-open': { ...parts['half-open'], label: 'half-open: one call may try' },
 };
 
-export const everybodyWaits = picture.callTree({
-  variant: variants.withoutBreaker,
-  timeline: {
-    ...wholeOutage,
-    parts,
-    rows: (facts) => [getPaymentsRow(facts), getWaitingRow(facts), getPayingRow(facts)],
-  },
-  verdict: (facts) => [
-    `${facts.number('failed after a wait')} customers wait for an error.`,
-    'The last one waits as long as the first.',
-  ],
-  caption: 'For 5 s, every call runs into its timeout of 0.5 s.',
-  checks: [{ expect: numbers({ 'failed after a wait': 100, 'failed at once': 0 }) }],
-});
-
 export const fewWait = picture.callTree({
   variant: variants.withBreaker,
   timeline: {
@@ -134,9 +119,9 @@ export const fewWait = picture.callTree({
   },
   verdict: (facts) => [
     `Only ${facts.number('failed after a wait')} customers wait for an error.`,
-    'The others get it at once, and payments is left alone.',
+    'The others get it at once, and Payments is left alone.',
   ],
-  caption: 'The same customers and the same outage, with a breaker. The dead service gets only 14 calls.',
+  caption: 'The outage from the story, now with a breaker. Each thin line is a customer who waits.',
   checks: [
     {
       expect: [
@@ -149,7 +134,7 @@ export const fewWait = picture.callTree({
 
 const CALL_TIMES_MS = [3100, 3650, 4600, 5300, 6900];
 
-/** Five customers, while payments is down from 3 s to 6 s. */
+/** Five customers, while Payments is down from 3 s to 6 s. */
 const quietShop: Variant = {
   knobs: { breaker: true, failures: 2, down: 3 },
   params: { callsPerSecond: 0, workDistribution: 'constant' },
@@ -194,7 +179,7 @@ export const threeStates = picture.scene({
     'The second probe gets a reply, and the breaker closes.',
     'From now on, all calls go through again.',
   ],
-  caption: 'Step through the run. A failed probe opens the breaker again, and a successful probe closes it.',
+  caption: 'Step through the run, and follow the breaker’s state.',
   checks: [
     {
       expect: [
@@ -215,7 +200,7 @@ export const lateRecovery = picture.callTree({
     fromUs: 7 * second,
     untilUs: 10 * second,
     parts: partsWithProbe,
-    moments: (facts) => [{ atUs: Number(facts.find(RESTARTED)?.at), text: 'payments is back', tone: 'ok' }],
+    moments: (facts) => [{ atUs: Number(facts.find(RESTARTED)?.at), text: 'Payments is back', tone: 'ok' }],
     rows: (facts) =>
       facts.label === 'Breaker'
         ? [getBreakerRow(facts), { ...getPayingRow(facts), label: 'Can pay, with breaker' }]
@@ -224,7 +209,7 @@ export const lateRecovery = picture.callTree({
   verdict(facts) {
     const delayUs = getClosingUs(facts) - Number(facts.find(RESTARTED)?.at);
     return [
-      `For ${formatDuration(delayUs)}, payments works and the breaker still stops calls.`,
+      `For ${formatDuration(delayUs)}, Payments works and the breaker still stops calls.`,
       'It learns of the recovery only from its next probe.',
     ];
   },
@@ -243,7 +228,7 @@ export const flaky = picture.curve({
   verdict: (facts) => [
     `${facts.number('share')} % of the customers can pay.`,
     facts.number('failed at once') > 0
-      ? `The breaker stops ${facts.number('failed at once')} calls, although payments is running.`
+      ? `The breaker stops ${facts.number('failed at once')} calls, although Payments is running.`
       : 'Every call is sent.',
   ],
   caption:

@@ -109,9 +109,9 @@ export default definePuzzles({
         ),
       ],
       success:
-        'Only {failed after a wait} customers waited for a timeout. A test call soon found that Payments was back.',
+        'Only {failed after a wait} customers waited for a timeout. A probe soon found that Payments was back.',
     },
   ],
   explanation:
-    'An open breaker bets that the next call would fail too. With 30 % lost, 9 failures in 10 are rare, but a dead service gets there in about a second. Test the bet often: each test makes only one customer wait.',
+    'An open breaker bets that the next call would fail too. With 30 % lost, 9 failures in 10 are rare, but a dead service gets there in about a second. Test the bet often: each probe makes only one customer wait.',
 });

@@ -23,6 +23,7 @@ export const rejecting: Variant = {
 const withLoss = (knobs: Knobs): Variant => ({ knobs: { down: 0, lost: 40, ...knobs } });
 export const flaky = withLoss({ breaker: true });
 export const slightlyFlaky = withLoss({ breaker: true, lost: 10 });
+export const flakyStrict = withLoss({ breaker: true, lost: 20, failures: 3 });
 export const flakyTolerant = withLoss({ breaker: true, failures: 9 });
 
 /** The payment service is up, but slow. */
@@ -32,3 +33,4 @@ const withSlowdown = (slowdown: number, knobs: Knobs = {}): Variant => ({
 export const slow = withSlowdown(5);
 export const slowOpenLong = withSlowdown(5, { open: 5 });
 export const slightlySlow = withSlowdown(3);
+export const slower = withSlowdown(6);

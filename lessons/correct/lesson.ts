@@ -1,4 +1,15 @@
-import { answer, ask, defineStory, exhibit, ms, numbers, option, run, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  defineStory,
+  exhibit,
+  ms,
+  numbers,
+  option,
+  possibility,
+  run,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 /** Messages to the warehouse are lost, yet every customer sees a success. */
@@ -61,10 +72,10 @@ export const prediction = ask.predict('bet', 'Which check notices lost orders', 
   options: [
     option('errors', 'Errors', expectViolation(NO_ERRORS))
       .because('The payment worked, so the shop thanks the customer even without the warehouse.')
-      .rightIf('payments is down', variants.paymentsDownNoOutbox),
+      .rightIf('Payments is down', variants.paymentsDownNoOutbox),
     option('fast', 'Slow answers', expectViolation(FAST_ANSWERS))
       .because('Answers stay fast: the shop waits for 1 s at most, and only during the fault.')
-      .rightIf('payments is slow, and the shop has no timeouts or circuit breaker', variants.stuck, [
+      .rightIf('Payments is slow, and the shop has no timeouts or circuit breaker', variants.stuck, [
         'incident',
         'timeouts',
         'breaker',
@@ -73,7 +84,7 @@ export const prediction = ask.predict('bet', 'Which check notices lost orders', 
       'The warehouse never hears of some orders, and no request fails because of it.',
     ),
     option('charges', 'Double charges', numbers({ chargedTwice: { atLeast: 1 } }))
-      .because('The link to payments is fine, so no charge is repeated.')
+      .because('The link to Payments is fine, so no charge is repeated.')
       .rightIf('receipts get lost instead, and the shop has no idempotency keys', variants.paidTwice, [
         'incident',
         'retries',
@@ -84,7 +95,7 @@ export const prediction = ask.predict('bet', 'Which check notices lost orders', 
 export const quiz = [
   ask.predict('which-property', 'Which kind of property breaks', variants.outboxWithoutKeys, {
     question:
-      'Each paid order must ship in the end, and never twice. For a while, the warehouse’s link loses and delays messages both ways. The outbox resends orders, without idempotency keys. What is violated?',
+      'Each paid order must ship in the end, and never twice. For a while, the warehouse’s link loses and delays messages. The outbox resends orders, without idempotency keys. What is violated?',
     pauseBefore: { type: 'command', verb: 'rule' },
     section: 'Some things must never happen, and others must happen in the end',
     hints: ['Can an order stay without a parcel? Can it get two? Which of these rules says “never”?'],
@@ -106,49 +117,29 @@ export const quiz = [
         .rightIf('the shop has idempotency keys', variants.outbox),
     ],
     twin: {
-      difference: 'the shop has idempotency keys',
-      variant: variants.outbox,
+      difference: 'customers tap twice, and the warehouse is down for a while',
+      variant: variants.secondTapsAndLateParcels,
+      changes: ['incident', 'down'],
       question:
-        'Each paid order must ship in the end, and never twice. For a while, the warehouse’s link loses and delays messages both ways. The outbox resends orders, with idempotency keys. What is violated?',
+        'Each purchase must ship in the end, and never twice. Some customers tap “Buy” twice, and the warehouse is down for 8 s. The shop has an outbox, but no idempotency keys. What still holds?',
       options: [
-        option('safety', 'Only safety', numbers({ missing: 0, doubleParcels: { atLeast: 1 } })),
-        option('liveness', 'Only liveness', numbers({ missing: { atLeast: 1 }, doubleParcels: 0 })),
-        option('neither', 'Neither', numbers({ missing: 0, doubleParcels: 0 })),
+        option('both-hold', 'Both properties hold', numbers({ missing: 0, doubleParcels: 0 })),
+        option('safety-holds', 'Only safety holds', numbers({ missing: { atLeast: 1 }, doubleParcels: 0 })),
+        option(
+          'liveness-holds',
+          'Only liveness holds',
+          numbers({ missing: 0, doubleParcels: { atLeast: 1 } }),
+        ),
+        option(
+          'none-holds',
+          'Neither holds',
+          numbers({ missing: { atLeast: 1 }, doubleParcels: { atLeast: 1 } }),
+        ),
       ],
-      key: 'neither',
+      key: 'liveness-holds',
       because:
-        'The keys stop a second parcel, so safety holds. Some parcels are late, but liveness only asks that they ship in the end.',
+        'Parcels are late, but the outbox gets them all through. It doesn’t recognise a second tap, so some ship twice, which violates safety.',
     },
-  }),
-  ask.transfer('reconcile-counts', 'Reviewing a nightly check', {
-    question:
-      'The property is that every order is charged exactly once. The check only covers orders whose processing has finished. Which violation can it miss?',
-    exhibit: exhibit.code('nightly-check.ts', [
-      'const orders = await ordersOf(day);',
-      'const charges = await chargesFor(orders);',
-      'if (charges.length === orders.length) {',
-      "  report('ok');",
-      '} else {',
-      "  alert('charges and orders differ');",
-      '}',
-    ]),
-    section: 'Check the property itself',
-    hints: ['The property is about each order. What does the check compare?'],
-    reason: 'Check the property itself, for each order. Totals can hide mistakes that cancel out.',
-    options: [
-      answer('double', 'One order charged twice, all others once').wrong(
-        'A double charge alone is one charge too many, so the totals differ and the check alerts.',
-      ),
-      answer('missing', 'One order not charged, all others once').wrong(
-        'A missing charge alone is one charge too few, so the totals differ and the check alerts.',
-      ),
-      answer('cancel-out', 'One order charged twice, and one not at all').right(
-        'The totals are equal, so the check reports “ok” although two orders are wrong.',
-      ),
-      answer('none', 'None, as every violation changes a total').wrong(
-        'The check compares two totals, and equal totals don’t prove that each order is right.',
-      ),
-    ],
   }),
   ask.transfer('silent-job', 'An alert that stays silent', {
     question:
@@ -174,6 +165,33 @@ export const quiz = [
       answer('process', 'Number of running worker processes').wrong('A hung process is still running.'),
       answer('duplicates', 'Number of orders that have more than one invoice').wrong(
         'Counting duplicate invoices checks a safety property. A worker that does nothing never breaks it.',
+      ),
+    ],
+  }),
+  ask.possibilities('refund-check', 'Reviewing a nightly check', {
+    replaces: ['reconcile-counts'],
+    question:
+      'Every returned lamp must be refunded exactly once. This job runs each night, and is your only source of alerts.',
+    exhibit: exhibit.code('nightly-check.ts', [
+      'const due = await returnsOlderThan(DAY);',
+      'for (const { id } of due) {',
+      '  const refunds = await bank.refunds(id);',
+      '  if (refunds.length === 0) alert(id);',
+      '}',
+    ]),
+    section: 'Check the property itself',
+    hints: ['In each case, does line 4 run, and what does it find?'],
+    reason:
+      '“Exactly once” is two properties: in the end, and never twice. Check both, and alert if the check stops.',
+    items: [
+      possibility('twice', 'A retry refunds a lamp twice. Do you get an alert?').no(
+        'The job only looks for missing refunds. It checks liveness, but not safety.',
+      ),
+      possibility('stopped', 'A deploy stops all jobs, including the refunds. Do you get an alert?').no(
+        'The check is a job too. When it doesn’t run, it is as silent as when all is well.',
+      ),
+      possibility('unknown-bug', 'A new bug skips a refund, and logs a success. Do you get an alert?').yes(
+        'The job asks the bank, so it finds the missing refund without knowing the cause.',
       ),
     ],
   }),

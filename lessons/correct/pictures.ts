@@ -53,7 +53,7 @@ export const silentLoss = picture.scene({
   controls: { hasOutbox: control.toggle('Outbox') },
   variant: ({ hasOutbox }) => (hasOutbox ? variants.outbox : variants.greenDashboard),
   bands: getFaultBands('link full'),
-  caption: 'Switch the outbox on: the 12 missing parcels arrive, and the error count looks exactly the same.',
+  caption: 'Switch the outbox on and off. Only the lower chart changes.',
   checks: [
     { at: { hasOutbox: false }, expect: numbers({ errors: 0, missing: 12 }) },
     { at: { hasOutbox: true }, expect: numbers({ errors: 0, missing: 0 }) },
@@ -64,12 +64,11 @@ export const honestErrors = picture.scene({
   ...dashboard,
   variant: variants.paymentsDown,
   bands: getFaultBands('payments down'),
-  caption:
-    'The same two charts, the other way round: 26 errors, and every customer who has paid gets a parcel.',
+  caption: 'The same two charts, with Payments down twice for 5 s.',
   checks: [{ expect: numbers({ errors: 26, missing: 0, chargedTwice: 0 }) }],
 });
 
-const [LIVENESS, SAFETY] = ['Liveness: parcels are late', 'Safety: cards are charged twice'];
+const [LIVENESS, SAFETY] = ['Late parcels: liveness holds', 'Double charges: safety is violated'];
 
 export const twoKinds = picture.scene({
   runs: {
@@ -92,8 +91,7 @@ export const twoKinds = picture.scene({
     'Waiting ends, but a double charge stays.',
     `Every late parcel arrives. The ${facts.number('chargedTwice')} double charges outlast their fault.`,
   ],
-  caption:
-    'Left alone, the count of waiting customers returns to zero. The count of double charges never can.',
+  caption: 'Follow each line after a fault has ended.',
   checks: [
     { of: LIVENESS, expect: numbers({ missing: 0, chargedTwice: 0 }) },
     { of: SAFETY, expect: numbers({ missing: 0, chargedTwice: { atLeast: 1 } }) },

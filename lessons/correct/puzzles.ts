@@ -13,7 +13,7 @@ export default definePuzzles({
   replaces: ['raise-no-alarm'],
   title: 'Lose Ben’s lamp, and pass the check',
   rules:
-    'Ann and Ben have paid. On a receipt, the shop saves the order in its outbox, which sends “ship” until the warehouse confirms. A nightly check compares charges with parcels. You may restart the shop.',
+    'Ann and Ben have paid. On a receipt, the shop saves the order in its outbox, which sends “ship” until the warehouse confirms. A nightly check counts charges and parcels. You may restart the shop.',
   concept: 'Errors that cancel out',
   hints: [
     'The check wants two parcels. Does it ask who gets them?',

@@ -36,3 +36,7 @@ export const paidTwice: Variant = { knobs: { incident: 'replies lost', retries: 
 
 export const outboxWithoutKeys: Variant = { knobs: { outbox: true, retries: false } };
 export const noOutboxOrKeys: Variant = { knobs: { retries: false } };
+
+export const secondTapsAndLateParcels: Variant = {
+  knobs: { ...outboxWithoutKeys.knobs, incident: 'slow phones', down: 8 },
+};

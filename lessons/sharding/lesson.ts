@@ -23,7 +23,7 @@ export const story = defineStory(variants.viral, [
 export const tasks = [
   { text: 'Watch the story. What does the fourth shard change?' },
   {
-    text: 'Set **Placement** to *ring*. How many videos move now? Does that help Shard B?',
+    text: 'Set **Placement** to *ring*, another rule for picking a video’s shard. Does that help Shard B?',
     answer:
       'Only 3 videos move, but Shard B still rejects comments, because the viral video is a single key.',
     knobs: { placement: 'ring' },
@@ -37,11 +37,11 @@ export const tasks = [
     numbers: { rejected: [0, 0], confirmed: [400, 400] },
   },
   {
-    text: 'No video is viral. Crash Shard D before the move ends. Which video pays for that, although its own shard is running?',
-    answer: 'Video 4: its old shard already refuses it, and Shard D hasn’t taken it over.',
-    setup: { placement: 'ring', hot: 0 },
-    commands: [{ verb: 'crash', nodes: ['shard3'] }],
-    numbers: { stranded: [1, 20] },
+    text: 'Set **Parts of the key** to 3, which stores the viral video under three keys. Where do its comments go?',
+    answer: 'They go to three different shards, so no shard is overloaded.',
+    setup: { placement: 'modulo', hot: 60 },
+    knobs: { parts: 3 },
+    numbers: { rejected: [0, 0] },
   },
 ];
 
@@ -107,28 +107,47 @@ export const quiz = [
         ]),
     ],
     twin: {
-      difference: 'three shards take turns, one second each',
-      variant: shardedByTime,
-      changes: ['placement', 'shardKey', 'workload'],
+      difference: 'the viral video alone would fit on its shard',
+      variant: variants.withoutResize({ knobs: { hot: 40 } }),
+      changes: ['placement', 'hot', 'workload'],
       question:
-        'Comments are sharded by time: three shards take turns, one second each. There are 100 comments per second, 60 of them on a viral video. A shard can write 50. Which comments are rejected?',
+        'Three shards can each write 50 comments per second. Each has four quiet videos, which together get 20. One also has a viral video, which gets 40. How many quiet videos are safe from rejections?',
+      isScale: true,
       options: [
-        option(
-          'viral',
-          'Only some on the viral video',
-          numbers({ rejected: { atLeast: 1 }, rejectedOthers: 0 }),
-        ),
-        option(
-          'shard',
-          'Some on one shard, on any of its videos',
-          numbers({ rejectedOthers: { atLeast: 1 }, rejectingShards: 1 }),
-        ),
-        option('all', 'Some on every shard', numbers({ rejectingShards: { atLeast: 2 } })),
+        option('zero', 'None of the 12', numbers({ rejectingShards: 3 })),
+        option('eight', '8 of the 12', numbers({ rejectedOthers: { atLeast: 1 }, rejectingShards: 1 })),
+        option('twelve', 'All 12', numbers({ rejectedOthers: 0 })),
       ],
-      key: 'all',
+      key: 'eight',
       because:
-        'Each shard gets all 100 comments in its second, and its full queue rejects comments on any video.',
+        'One shard gets 60 comments per second, and its full queue rejects comments on any of its videos. The other two shards get only 20.',
     },
+  }),
+  ask.transfer('choose-key', 'Choosing a shard key', {
+    replaces: ['move-plan'],
+    question:
+      'You spread the positions of delivery vans over eight shards. Which shard key spreads the writes evenly, and lets the main query ask only one shard?',
+    exhibit: exhibit.proposal('Design note: van positions', [
+      'Each of 40,000 vans writes a row every second. A van stays in its city, and half of the vans are in London.',
+      'The main query shows the route of one van on one day.',
+    ]),
+    section: 'Every key makes some query expensive',
+    hints: ['For each key: where do this second’s writes go, and where are the rows of one route?'],
+    reason: 'A good shard key has many values, none of them too busy, and your main query knows it.',
+    options: [
+      answer('city', 'A hash of the city').wrong(
+        'A route is on one shard, but London is a hot key. Its hash sends half of all writes to the same shard.',
+      ),
+      answer('date', 'A hash of the date').wrong(
+        'A route is on one shard, but so are all of today’s writes.',
+      ),
+      answer('van', 'A hash of the van’s ID').right(
+        'There are many vans, all equally busy, and each van’s rows stay together.',
+      ),
+      answer('row', 'A hash of the row’s ID').wrong(
+        'The writes are even, but the rows of one route are scattered over all eight shards.',
+      ),
+    ],
   }),
   ask.transfer('fifth-database', 'Adding a fifth database', {
     question:
@@ -138,7 +157,7 @@ export const quiz = [
       '+const dbs = [db0, db1, db2, db3, db4];',
       ' const db = dbs[hash(userId) % dbs.length];',
     ]),
-    section: 'Adding a shard shouldn’t move most keys',
+    section: 'More shards don’t split a hot key',
     hints: ['Try the hashes 0 to 19. For which of them are `% 4` and `% 5` equal?'],
     reason: 'With modulo, the number of shards is part of every key’s address.',
     options: [
@@ -146,38 +165,13 @@ export const quiz = [
         'The hashes stay the same, but their remainders change.',
       ),
       answer('fifth', 'About 20 %: the new database’s share.').wrong(
-        'Consistent hashing would move 20 %. Modulo also moves keys between the old databases.',
+        'The new database does get 20 %. But modulo also moves keys between the old databases.',
       ),
       answer('most', 'About 80 %: most remainders change.').right(
         'Of every 20 hashes, only four have the same remainder for 4 and for 5.',
       ),
       answer('all', 'All, because the divisor is different.').wrong(
         'Some users keep their place. For example, 21 has the remainder 1 in both cases.',
-      ),
-    ],
-  }),
-  ask.transfer('move-plan', 'A plan to move a tenant', {
-    question: 'Which addition makes sure that this move loses no confirmed write?',
-    exhibit: exhibit.proposal('Proposal: move a tenant without downtime', [
-      'Copy the tenant’s rows to the new shard, and replicate changes until the lag is under a second. Then stop replicating, and update the shard map.',
-      'App servers cache the map, and reload it every 30 seconds.',
-    ]),
-    section: 'Stop the old shard before you switch',
-    hints: ['Which shard does an app server with an old map write to, and what does that shard answer?'],
-    reason:
-      'You can’t update every copy of the map at once, so the old shard itself must refuse: writes, which would be lost, and after the switch also reads, which would be stale.',
-    options: [
-      answer('fence', 'Make the old shard refuse the tenant, then let the lag reach zero.').right(
-        'Do both before you stop replicating. The new shard then has every confirmed write, and an old map only causes an error and a retry.',
-      ),
-      answer('reload', 'Reload the map every second, instead of every 30 seconds.').wrong(
-        'Faster reloads lose fewer writes, but a server with an old map still gets a confirmation from the old shard.',
-      ),
-      answer('lag', 'Let the lag reach zero once, just before you update the map.').wrong(
-        'The old shard still accepts writes afterwards, and nothing copies those.',
-      ),
-      answer('compare', 'Compare the rows of both shards before you update the map.').wrong(
-        'The rows can match, and differ again after the next write.',
       ),
     ],
   }),

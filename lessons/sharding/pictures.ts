@@ -68,8 +68,7 @@ export const tenComments = picture.logs({
   controls: { hot: control.slider('Viral share', [0, 30, 60, 90], { start: 60, unit: '%' }) },
   variant: ({ hot }) => withoutResize({ knobs: { hot } }),
   verdict: describeLoad,
-  caption:
-    'With even keys, three shards get a third each. A video with 60 % of the comments gives its shard 73 %.',
+  caption: 'Drag the viral share to 0, and each shard gets a third of the run’s comments.',
   checks: [
     { at: { hot: 0 }, expect: numbers({ busiestPercent: 33, rejected: 0 }) },
     { at: { hot: 60 }, expect: numbers({ busiestPercent: 73, rejected: { atLeast: 1 } }) },
@@ -89,8 +88,7 @@ export const moreShards = picture.curve({
     `The busiest shard gets ${share} % of the comments.`,
     share > WRITES_PER_SECOND ? 'That is more than it can write.' : 'It can write them all.',
   ],
-  caption:
-    'With even keys, each shard lowers the load. If one key has 60 % of the comments, its shard never gets less. Calculated by formula.',
+  caption: 'The hot key has 60 % of the comments. Calculated by formula.',
   checks: [
     { at: { keys: 'even', x: 3 }, expect: numbers({ share: 33 }) },
     { at: { keys: 'hot' }, expect: numbers({ share: { atLeast: 60 } }) },
@@ -128,8 +126,7 @@ export const keyChoice = picture.logs({
     describeRejections(result),
     `The viral video’s comments are on ${formatCount(result.number('viralShards'), 'shard')}.`,
   ],
-  caption:
-    'By user, the writes are even, but one video is spread over all three shards. By time, the shard with the current second is overloaded.',
+  caption: 'With time as the key, each second’s comments go to the next shard.',
   checks: [
     { at: { key: 'user' }, expect: numbers({ busiestPercent: 33, viralShards: 3, rejected: 0 }) },
     { at: { key: 'time' }, expect: numbers({ rejectingShards: 3 }) },

@@ -10,6 +10,7 @@ export default definePuzzles({
   kind: 'break',
   id: 'lose-a-comment',
   replaces: ['grow-and-go-viral'],
+  isOptional: true,
   title: 'Lose a comment in a careful move',
   rules:
     'To move a video safely, the app has stopped sending comments. Ann’s and Ben’s were the last. It copies the saved comments from Shard A to Shard B, and then reads only B. Saving takes 20 ms.',

@@ -6,9 +6,9 @@ export const story = defineStory(variants.noSafeguards, [
   step(
     'The link starts losing messages',
     { type: 'command' },
-    { afterUs: 100 * ms, asks: 'How will the shop do?' },
+    { afterUs: 100 * ms, asks: 'How many lost messages stop the shop?' },
   ).caption(
-    'Workers wait for payments without a timeout. Twice, for 5 s, that link loses one message in five.',
+    'Workers wait for Payments without a timeout. Twice, for 5 s, that link loses one message in five.',
   ),
   step('A worker waits for ever', { type: 'dropped' }, { afterUs: 1300 * ms }).caption(
     'Each lost message leaves a worker waiting for a receipt that will never come. The first worker is blocked.',
@@ -51,39 +51,65 @@ export const tasks = [
 export const claims = [];
 
 const expectSurvived = numbers({ survived: 1 });
-const expectDoubleCharge = numbers({ chargedTwice: { atLeast: 1 } });
-const expectClosed = [run.violates('the shop is open')];
+const expectStoppedBy = (lostMessages: number) => [
+  run.violates('the shop is open'),
+  run.has({ type: 'dropped' }, lostMessages),
+];
 
-export const prediction = ask.predict('bet', 'A shop without patterns', variants.noSafeguards, {
+export const prediction = ask.predict('losses-to-stop', 'A shop without patterns', variants.noSafeguards, {
+  replaces: ['bet'],
   question:
-    'The shop has four workers and no timeouts. Twice, for 5 s, the link to payments loses one message in five. How does the shop do?',
+    'The shop has four workers and no timeouts. Twice, for 5 s, the link to Payments loses one message in five. How many lost messages stop the shop?',
   section: 'One pattern alone can do harm',
-  hints: [
-    'What does a worker do if its answer never comes?',
-    'How many lost messages can four workers take?',
-  ],
+  isScale: true,
+  hints: ['What does a worker do if its answer never comes?', 'What do the other workers do meanwhile?'],
   reason: 'Without a timeout, each lost message blocks a worker for ever.',
   options: [
-    option('parcels', 'Open, but loses orders', [
-      run.satisfies('the shop is open'),
-      ...numbers({ missing: { atLeast: 1 } }),
-    ])
+    option('one', 'Just one', expectStoppedBy(1))
+      .because(
+        'A lost message blocks only the worker that waits for it. The others go on, which hides the problem.',
+      )
+      .rightIf('the shop has a single worker', variants.oneWorker),
+    option('few', 'A few', expectStoppedBy(4)).because('Four lost messages block all four workers.'),
+    option('never', 'It keeps selling', [run.satisfies('the shop is open')])
       .because(
         'A lost message costs more than its order: the worker that waits for it never serves another customer.',
       )
-      .rightIf(
-        'the warehouse’s link fails instead, and the shop has timeouts',
-        variants.fullLinkWithTimeouts,
-        ['incident', 'timeouts'],
-      ),
-    option('twice', 'Open, but overcharges', [run.satisfies('the shop is open'), ...expectDoubleCharge])
-      .because('The shop can’t stay open, because nothing frees the waiting workers.')
       .rightIf('the shop retries after a timeout', variants.timeouts),
-    option('closed', 'It stops', expectClosed).because('Four lost messages block all four workers.'),
   ],
 });
 
 export const quiz = [
+  ask.transfer('first-call', 'Choosing the first call to fix', {
+    replaces: ['incident-action'],
+    question:
+      'A concert site makes these four calls, each with a timeout. You have time to improve one of them. Which comes first?',
+    exhibit: exhibit.log('Calls that failed last week', [
+      'call          failed  the site then',
+      'load photos    9.0 %  shows no photo',
+      'charge card    2.0 %  retries safely',
+      'issue ticket   0.3 %  says "Thanks"',
+      'search         0.1 %  shows an error',
+    ]),
+    section: 'On Monday, begin with one call',
+    hints: ['For each failure, what is still wrong the next day?'],
+    reason:
+      'Choose by the damage that a failure leaves behind, not by how often or how visibly the call fails.',
+    options: [
+      answer('photos', 'Loading the photos').wrong(
+        'This call fails most often, but a page without a photo leaves nothing to repair.',
+      ),
+      answer('charge', 'Charging the card').wrong(
+        'This call moves money, but the site already handles its failures.',
+      ),
+      answer('ticket', 'Issuing the ticket').right(
+        'These customers have paid and may have no ticket. Nothing tries again, and they see no error.',
+      ),
+      answer('search', 'Searching').wrong(
+        'This failure is the easiest to see, but the visitor can simply search again.',
+      ),
+    ],
+  }),
   ask.predict('impatient-customers', 'Customers on a train', variants.slowPhonesNoSafeguards, {
     question:
       'On a train, each message takes 2.5 s, so customers tap “Buy” again after 4 s. Nothing is lost. The shop never retries, and has no idempotency keys. What do these customers get?',
@@ -95,7 +121,7 @@ export const quiz = [
     options: [
       option('once', 'One charge, one parcel', expectSurvived)
         .because(
-          'The second tap is a retry too. Without a key, neither payments nor the warehouse can recognise it.',
+          'The second tap is a retry too. Without a key, neither Payments nor the warehouse can recognise it.',
         )
         .rightIf('every service checks idempotency keys', variants.slowPhonesRetries),
       option(
@@ -104,7 +130,7 @@ export const quiz = [
         numbers({ chargedTwice: { atLeast: 1 }, doubleParcels: 0 }),
       )
         .because(
-          'The second tap repeats the whole order. Without a key, the warehouse can’t recognise it any more than payments can.',
+          'The second tap repeats the whole order. Without a key, the warehouse can’t recognise it any more than Payments can.',
         )
         .rightIf('receipts get lost instead, and the shop retries the charge', variants.timeouts, [
           'incident',
@@ -117,26 +143,19 @@ export const quiz = [
       ).because('Both taps arrive, and each is charged and shipped like a new order.'),
     ],
     twin: {
-      difference: 'every service checks idempotency keys',
-      variant: variants.slowPhonesRetries,
+      difference: 'the phones are fast, but Payments is slow',
+      variant: variants.slowCharges,
       question:
-        'On a train, each message takes 2.5 s, so customers tap “Buy” again after 4 s. Nothing is lost. Every service checks the purchase’s idempotency key. What do these customers get?',
+        '90 customers each buy a lamp. Payments is slow for a while, so 8 of them tap “Buy” again. Nothing is lost, and the shop has no timeouts, retries or keys. How many parcels ship?',
       isScale: true,
       options: [
-        option('once', 'One charge, one parcel', expectSurvived),
-        option(
-          'charged',
-          'Two charges, one parcel',
-          numbers({ chargedTwice: { atLeast: 1 }, doubleParcels: 0 }),
-        ),
-        option(
-          'twice',
-          'Two charges, two parcels',
-          numbers({ chargedTwice: { atLeast: 1 }, doubleParcels: { atLeast: 1 } }),
-        ),
+        option('fewer', '82 parcels', numbers({ shipped: 82, doubleParcels: 0 })),
+        option('one-each', '90 parcels', numbers({ shipped: 90, doubleParcels: 0 })),
+        option('extra', '98 parcels', [run.has({ type: 'persisted', key: 'parcels' }, 98)]),
       ],
-      key: 'once',
-      because: 'Both taps carry the same key, so the second tap charges and ships nothing.',
+      key: 'extra',
+      because:
+        'The first tap was slow, not lost. Without a key, the second tap is a new order, with its own charge and parcel.',
     },
   }),
   ask.transfer('first-fix', 'Fixing a call that hangs', {
@@ -168,37 +187,6 @@ export const quiz = [
       ),
       answer('key', 'Add a timeout, and retry with an idempotency key.').wrong(
         'A retry with a key is the right goal. But it is safe only when the provider recognises the key, and it doesn’t yet.',
-      ),
-    ],
-  }),
-  ask.transfer('incident-action', 'Choosing the fix after an incident', {
-    question:
-      'Order 881 was paid, but the warehouse never heard of it. The shop already has timeouts and idempotency keys. Which change prevents this incident?',
-    exhibit: exhibit.log('shop.log', [
-      '10:02:11 order 881 charged',
-      '10:02:11 order 881 saved',
-      '10:02:11 process killed (out of memory)',
-      '10:02:19 process started',
-      '10:02:20 order 882 charged',
-      '10:02:20 order 882 saved',
-      '10:02:20 order 882 sent to warehouse',
-    ]),
-    section: 'Patterns work in combination',
-    hints: ['After the restart, what tells the shop that order 881 still has to be sent?'],
-    reason:
-      'Each pattern helps against some faults. Find the step that failed, and choose the pattern that covers it.',
-    options: [
-      answer('outbox', 'An outbox: save the message, then send it').right(
-        'The message is saved with the order, so the shop still finds it after the restart.',
-      ),
-      answer('retries', 'More retries for the warehouse call').wrong(
-        'The warehouse call was never made. A retry loop is in memory, and ends with the process.',
-      ),
-      answer('breaker', 'A circuit breaker for the warehouse call').wrong(
-        'The warehouse didn’t fail. A breaker only stops calls, and doesn’t remember them.',
-      ),
-      answer('shutdown', 'A shutdown hook that finishes open orders').wrong(
-        'A shutdown hook helps during a deployment. A process that is killed for lack of memory doesn’t get to run its hook.',
       ),
     ],
   }),

@@ -11,8 +11,9 @@ const getCharged = (facts: PictureRun, atUs: number) =>
     .filter(({ at }) => at <= atUs)
     .map(({ value }) => value.from);
 
-/** The two pictures of lost replies share these charts. */
-const lostReplies = {
+export const timeoutFirst = picture.scene({
+  controls: { isRetrying: control.toggle('Timeout and retry', true) },
+  variant: ({ isRetrying }) => (isRetrying ? variants.timeouts : variants.noSafeguards),
   stepUs: second,
   until: 40 * second,
   properties: ['everybody pays once', 'the shop is open'],
@@ -35,55 +36,75 @@ const lostReplies = {
       ],
     },
   ],
-} as const;
-
-const [NONE, TIMEOUTS, KEYS] = ['No patterns', 'Timeout and retry', 'With idempotency keys too'];
-
-export const timeoutFirst = picture.scene({
-  ...lostReplies,
-  runs: { [NONE]: variants.noSafeguards, [TIMEOUTS]: variants.timeouts },
-  verdict: (after, _, before) => [
-    `The shop stays open, but double charges rise from ${before.number('chargedTwice')} to ${after.number('chargedTwice')}.`,
-    'Payments takes each retry for a new purchase.',
+  verdict: (facts, { isRetrying }) =>
+    isRetrying
+      ? [
+          `The shop stays open, but ${facts.number('chargedTwice')} customers pay twice.`,
+          'Payments takes each retry for a new purchase.',
+        ]
+      : [
+          `Sales stop at ${facts.number('paid')} of ${facts.number('customers')} customers.`,
+          'The only double charge is from a customer who tapped “Buy” again.',
+        ],
+  caption: 'The same customers on the same bad link. Switch the fix off to compare.',
+  checks: [
+    { at: { isRetrying: false }, expect: numbers({ customers: 90, paid: 52, chargedTwice: 1 }) },
+    { at: { isRetrying: true }, expect: [run.satisfies('the shop is open'), run.counts('chargedTwice', 4)] },
   ],
+});
+
+const PROPERTIES = {
+  open: { label: 'Shop is open', property: 'the shop is open' },
+  paid: { label: 'Paid once', property: 'everybody pays once' },
+  parcel: { label: 'One parcel', property: 'one parcel per payment' },
+};
+
+const RELEASES = {
+  timeout: { ...variants.timeouts, params: { tries: 1 } },
+  retry: variants.timeouts,
+  key: { ...variants.timeoutsAndRetries, params: { tries: 1 } },
+  all: variants.timeoutsAndRetries,
+};
+
+export const releases = picture.grid({
+  rows: { timeout: 'Timeout only', retry: 'Timeout and retry', key: 'Timeout and key', all: 'All three' },
+  columns: PROPERTIES,
+  start: ['timeout', 'parcel'],
+  variant: ({ row }) => RELEASES[row],
+  verdict(facts, { column }) {
+    const headlines = {
+      open: `${facts.number('paid')} of ${facts.number('customers')} customers could pay.`,
+      paid: `${formatCount(facts.number('chargedTwice'), 'customer')} paid twice.`,
+      parcel: `${formatCount(facts.number('missing'), 'customer')} paid and got no parcel.`,
+    };
+    return [headlines[column], `In all, ${formatCount(facts.number('errors'), 'customer')} saw an error.`];
+  },
   caption:
-    'Without timeouts, sales stop at 52 of 90 customers. With timeout and retry they go on, and 4 customers pay twice.',
+    'Pick a cell for its numbers. The last two rows differ in their errors: 9 without the retry, and 1 with it.',
   checks: [
-    { of: NONE, expect: numbers({ customers: 90, paid: 52, chargedTwice: 1 }) },
-    { of: TIMEOUTS, expect: [run.satisfies('the shop is open'), run.counts('chargedTwice', 4)] },
+    { at: { row: 'timeout' }, expect: numbers({ chargedTwice: 0, missing: 5 }) },
+    { at: { row: 'retry' }, expect: numbers({ chargedTwice: 4 }) },
+    { at: { row: 'key' }, expect: numbers({ survived: 1, errors: 9 }) },
+    { at: { row: 'all' }, expect: numbers({ survived: 1, errors: 1 }) },
   ],
 });
 
-export const withKeys = picture.scene({
-  ...lostReplies,
-  runs: { [TIMEOUTS]: variants.timeouts, [KEYS]: variants.timeoutsAndRetries },
-  verdict: (facts) => [
-    `The shop stays open, and ${formatCount(facts.number('chargedTwice'), 'customer')} pay twice.`,
-    'The retries are the same, but payments recognises them.',
-  ],
-  caption: 'The timeout keeps the shop selling, and the key makes its retry harmless.',
-  checks: [
-    { of: TIMEOUTS, expect: [run.counts('chargedTwice', 4)] },
-    { of: KEYS, expect: numbers({ survived: 1, chargedTwice: 0 }) },
-  ],
-});
-
-const PATTERNS = ['timeouts', 'retries', 'outbox', 'breaker'] as const;
-const PATTERN_LABELS = ['none', 'timeout', '+ keys', '+ outbox', '+ breaker'];
+const PATTERNS = ['retries', 'timeouts', 'outbox', 'breaker'] as const;
+const PATTERN_LABELS = ['none', 'keys', '+ timeout, retry', '+ outbox', '+ breaker'];
 
 const SCENARIOS = {
-  'replies lost': 'Replies from payments lost',
+  'replies lost': 'Replies lost',
   'slow charges': 'Slow charges',
-  'full link': 'Full link to the warehouse',
+  'full link': 'Full link',
   'fake amounts': 'Fake amounts',
-  'new address': 'New address for payments',
+  'new address': 'New address',
   restarts: 'Shop restarts',
   'no payments': 'No payments',
   'slow phones': 'Slow phones',
 };
 
 const DESCRIPTIONS: Readonly<Record<keyof typeof SCENARIOS, string>> = {
-  'replies lost': 'The link to payments loses messages.',
+  'replies lost': 'The link to Payments loses messages.',
   'slow charges': 'Each charge takes 5 s.',
   'full link': 'Messages to the warehouse are lost or late.',
   'fake amounts': 'An attacker changes amounts.',
@@ -94,7 +115,7 @@ const DESCRIPTIONS: Readonly<Record<keyof typeof SCENARIOS, string>> = {
 };
 
 /** How many fault scenarios the shop survives with the first 0 to 4 patterns. */
-const SURVIVED = [0, 0, 2, 4, 6];
+const SURVIVED = [0, 1, 2, 4, 6];
 
 export const combination = picture.grid({
   controls: {
@@ -105,9 +126,7 @@ export const combination = picture.grid({
   },
   rows: SCENARIOS,
   columns: {
-    paid: { label: 'Paid once', property: 'everybody pays once' },
-    parcel: { label: 'One parcel', property: 'one parcel per payment' },
-    open: { label: 'Shop is open', property: 'the shop is open' },
+    ...PROPERTIES,
     calls: { label: 'Few extra calls', property: 'no needless calls' },
   },
   start: ['full link', 'parcel'],
@@ -118,12 +137,12 @@ export const combination = picture.grid({
       paid: `${formatCount(overcharged, 'customer')} paid too much.`,
       parcel: `${formatCount(facts.number('missing'), 'parcel')} missing, and ${facts.number('doubleParcels')} repeated.`,
       open: `${facts.number('fastPagePercent')} % of pages were fast, and buying was down for ${facts.number('outageSeconds')} s.`,
-      calls: `${facts.number('calls')} calls to payments for ${facts.number('customers')} purchases.`,
+      calls: `${facts.number('calls')} calls to Payments for ${facts.number('customers')} purchases.`,
     };
     return [headlines[column], DESCRIPTIONS[row]];
   },
   caption:
-    'Drag to add one pattern after another, and pick a cell for its numbers. With two patterns, the shop survives 2 of the 8 scenarios. With three it survives 4, and with four 6.',
+    'Drag to add one pattern after another, and pick a cell for its numbers. The shop survives 2 of the 8 scenarios at first, 4 with the outbox, and 6 with the breaker too.',
   checks: SURVIVED.map((survived, count) => ({
     at: { count, column: 'paid' as const },
     expect: [run.counts('survived', 1)],
@@ -166,7 +185,7 @@ export const perDependency = picture.scene({
     `The shop returns ${facts.number('errors')} errors while it loses ${formatCount(facts.number('missing'), 'parcel')}.`,
     'Only the warehouse’s own line shows where, and when.',
   ],
-  caption: 'The total hides the fault. One line per dependency points to the warehouse, and clears payments.',
+  caption: 'A call counts as failed if it has no reply within 1 s.',
   checks: [
     {
       expect: [

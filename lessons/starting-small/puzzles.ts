@@ -21,7 +21,7 @@ export default definePuzzles({
   id: 'two-changes',
   title: 'Fix the shop with two changes',
   rules:
-    'The shop retries a charge after 1 s, but tells the warehouse only once. Your logs show lost messages on both links. No customer may pay twice, and each who pays must get exactly one parcel.',
+    'The shop retries a charge after 1 s, but tells the warehouse only once. Your logs show lost messages on both links. No customer may pay twice, and everyone who pays must get exactly one parcel.',
   concept: 'Patterns in combination',
   hints: [
     'Waiting doesn’t bring a lost message back. Which change sends it again?',

@@ -20,4 +20,5 @@ export const timeoutsAndRetries = withSafeguards('replies lost', 'timeouts', 're
 export const slowPhonesNoSafeguards = withSafeguards('slow phones');
 export const slowPhonesRetries = withSafeguards('slow phones', 'retries');
 
-export const fullLinkWithTimeouts = withSafeguards('full link', 'timeouts');
+export const slowCharges = withSafeguards('slow charges');
+export const oneWorker: Variant = { params: { workers: 1 } };
