@@ -57,7 +57,6 @@ const expectStoppedBy = (lostMessages: number) => [
 ];
 
 export const prediction = ask.predict('losses-to-stop', 'A shop without patterns', variants.noSafeguards, {
-  replaces: ['bet'],
   question:
     'The shop has four workers and no timeouts. Twice, for 5 s, the link to Payments loses one message in five. How many lost messages stop the shop?',
   section: 'One pattern alone can do harm',
