@@ -89,8 +89,8 @@ export const releases = picture.grid({
   ],
 });
 
-const PATTERNS = ['retries', 'timeouts', 'outbox', 'breaker'] as const;
-const PATTERN_LABELS = ['none', 'keys', '+ timeout, retry', '+ outbox', '+ breaker'];
+const PATTERNS = ['timeouts', 'retries', 'outbox', 'breaker'] as const;
+const PATTERN_LABELS = ['none', 'timeout', '+ key, retry', '+ outbox', '+ breaker'];
 
 const SCENARIOS = {
   'replies lost': 'Replies lost',
@@ -130,7 +130,11 @@ export const combination = picture.grid({
     calls: { label: 'Few extra calls', property: 'no needless calls' },
   },
   start: ['full link', 'parcel'],
-  variant: ({ row, count }) => variants.withSafeguards(row, ...PATTERNS.slice(0, count)),
+  variant: ({ row, count }) => ({
+    ...variants.withSafeguards(row, ...PATTERNS.slice(0, count)),
+    // The timeout comes without its retry, which has to wait for the keys.
+    params: { tries: count === 1 ? 1 : 2 },
+  }),
   verdict(facts, { row, column }) {
     const overcharged = facts.number('chargedTwice') + facts.number('wrongAmount');
     const headlines = {
