@@ -44,11 +44,11 @@ it('highlights the first task and saves answers to the progress store', async ()
     });
   };
   setAnswer(2, 'no');
-  expect(page.querySelector('a')?.getAttribute('href')).toMatch(/learn\/timeouts\/$/);
-  expect(page.textContent).toMatch(/It has a timeout.*Start here on Monday: Set a limit/);
+  expect(page.querySelector('a')?.getAttribute('href')).toMatch(/learn\/idempotency-keys\/$/);
+  expect(page.textContent).toMatch(/It is safe to repeat.*Start here on Monday: Count the orders/);
   setAnswer(1, 'no');
-  expect(page.textContent).toMatch(/Start here on Monday: Count the orders.*First step: Set a limit/s);
-  expect(getProgressStore().exportJson()).toContain('"answers":{"timeouts":"no","retries":"no"}');
+  expect(page.textContent).toMatch(/Start here on Monday: Set a limit.*First step: Count the orders/s);
+  expect(getProgressStore().exportJson()).toContain('"answers":{"retries":"no","timeouts":"no"}');
   act(() => getProgressStore().reset());
   expect(page.textContent).not.toContain('Monday');
 });

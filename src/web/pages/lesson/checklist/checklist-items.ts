@@ -35,6 +35,20 @@ try {
     lesson: 'correct',
   },
   {
+    id: 'timeouts',
+    statement: 'It has a timeout',
+    risk: 'If replies get lost, your workers wait for ever, until none is left.',
+    firstStep:
+      'Set a limit for the wait. Until the call is safe to repeat, don’t let your code try again after it.',
+    code: {
+      language: 'js',
+      text: `await fetch(url, {
+  signal: AbortSignal.timeout(1_000),
+});`,
+    },
+    lesson: 'timeouts',
+  },
+  {
     id: 'retries',
     statement: 'It is safe to repeat',
     risk: 'If a reply gets lost, the next try charges the customer again.',
@@ -48,20 +62,6 @@ GROUP BY order_id
 HAVING count(*) > 1;`,
     },
     lesson: 'idempotency-keys',
-  },
-  {
-    id: 'timeouts',
-    statement: 'It has a timeout',
-    risk: 'If replies get lost, your workers wait for ever, until none is left.',
-    firstStep:
-      'Set a limit for the wait. Until the call is safe to repeat, don’t let your code try again after it.',
-    code: {
-      language: 'js',
-      text: `await fetch(url, {
-  signal: AbortSignal.timeout(1_000),
-});`,
-    },
-    lesson: 'timeouts',
   },
   {
     id: 'breaker',
