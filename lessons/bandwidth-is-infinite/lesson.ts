@@ -59,7 +59,8 @@ export const claims = [
 ];
 
 export const prediction = ask.predict('bet', 'What the tablet shows after 80 s', variants.largePictures, {
-  question: 'The pizza is done after 80 s. How old is the picture on Sam’s tablet at that moment?',
+  question:
+    'The camera sends a 150 kB picture each second, and the link carries 125 kB/s. None is dropped. The pizza is done after 80 s. How old is the picture on Sam’s tablet at that moment?',
   section: 'A little too much data means a lot of delay',
   isScale: true,
   hints: [

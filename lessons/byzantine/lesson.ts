@@ -58,6 +58,11 @@ export const claims = [
 
 const expectPaying = (expected: number) => run.counts('paying', expected);
 
+const expectOnlyPayer = (node: string) => [
+  expectPaying(1),
+  run.has({ type: 'persisted', node, key: 'pays', contains: true }),
+];
+
 export const prediction = ask.predict('bet', 'A server gives two different orders', variants.aLies, {
   question:
     'Server A tells B to pay, and C not to pay. Then B and C tell each other what A said. If the two versions differ, a server does what A told it. What happens?',
@@ -75,18 +80,16 @@ export const prediction = ask.predict('bet', 'A server gives two different order
     option('ordered', 'Both pay', expectPaying(2))
       .because('B and C both obey A, but A told only B to pay.')
       .rightIf('A tells both of them the truth', variants.honest),
-    option('split', 'Only B pays', [expectPaying(1), run.violates('honest servers agree')]).because(
+    option('swapped', 'Only C pays', expectOnlyPayer('C'))
+      .because('The other server’s report doesn’t replace A’s order. It only makes a tie, so each obeys A.')
+      .rightIf('A tells only C to pay', variants.onlyCToldToPay),
+    option('split', 'Only B pays', [...expectOnlyPayer('B'), run.violates('honest servers agree')]).because(
       'B was told to pay, and C wasn’t. Each of them follows A, because it can’t know that A lied.',
     ),
   ],
 });
 
 /** Checks that this is the only honest server that pays. */
-const expectOnlyPayer = (node: string) => [
-  expectPaying(1),
-  run.has({ type: 'persisted', node, key: 'pays', contains: true }),
-];
-
 export const quiz = [
   ask.possibilities('three-versions', 'What server B can know', {
     replaces: ['who-lied'],

@@ -9,8 +9,11 @@ const withLieTo = (target: string, knobs: Variant['knobs'] = {}): Variant => ({
   knobs: { 'a-lies': target, ...knobs },
 });
 
+const orderNotToPay = [{ id: 'order', at: 5 * ms, node: 'A', op: { f: 'order', value: 'don’t pay' } }];
+
 /** A tells B to pay and tells C not to. */
 export const aLies: Variant = {};
+export const onlyCToldToPay: Variant = { workload: orderNotToPay };
 export const honest = withLieTo('nobody');
 /** A tells both to pay, and C relays the opposite to B. */
 export const cLies = withLieTo('nobody', { 'c-lies': 'C to B' });
@@ -24,7 +27,7 @@ export const bothLieToD = withLieTo('D', { ...fourServers, 'c-lies': 'C to D' })
 /** A tells only D to pay, and B tells C that it was told to pay too. */
 export const twoLiarsSayPay: Variant = {
   ...fourALiesToD,
-  workload: [{ id: 'order', at: 5 * ms, node: 'A', op: { f: 'order', value: 'don’t pay' } }],
+  workload: orderNotToPay,
   script: [{ at: 0, command: set('lieutenantLies', 'B to C') }],
 };
 

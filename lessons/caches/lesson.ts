@@ -85,7 +85,11 @@ export const prediction = ask.predict('bet', 'A price change during a read', var
       .rightIf('the web server doesn’t pause', variants.noPause),
     option('first', 'Only one sees $10', numbers({ staleReads: 1 }))
       .because('A hit doesn’t check the database, so reading a stale entry doesn’t repair it.')
-      .neverRight('In this design, a read never removes or refreshes the entry that it finds.'),
+      .rightIf(
+        'the visitors come one by one, and the entry expires after the first',
+        variants.expiresAfterOneVisitor,
+        ['ttl', 'workload'],
+      ),
     option('old', 'All see $10', numbers({ staleReads: 5 })).because(
       'The web server stores $10 after the delete, and nothing removes it.',
     ),
@@ -144,8 +148,8 @@ export const quiz = [
       ),
       possibility(
         'restart',
-        'Can an old value stay because the cache restarts empty between the deletes?',
-      ).no('An empty cache has no old value, and the second delete still follows.'),
+        'With no lag or slow reader, can an old value stay if the cache restarts empty?',
+      ).no('An empty cache has no old value, and the next reader fetches the current one.'),
       possibility('writers', 'Can an old value stay because two writers’ deletes overtake each other?').no(
         'Deletes have the same effect in any order. That is why writers delete the entry instead of setting it.',
       ),

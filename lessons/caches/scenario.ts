@@ -1,12 +1,22 @@
 /** A web server pauses between its query and its set, while the price changes. */
 
 import { crash, ms, type Variant } from '#/course/author';
+import scenario from '#/protocols/cache-aside/scenarios/caches';
 
-export { default } from '#/protocols/cache-aside/scenarios/caches';
+export default scenario;
 
 export const staleSet: Variant = {};
 export const noPause: Variant = { knobs: { pause: 0 } };
 export const leases: Variant = { knobs: { design: 'leases' } };
+
+const visitTimesMs = [2200, 2700, 3200, 3700, 4200];
+export const expiresAfterOneVisitor: Variant = {
+  knobs: { ttl: 1 },
+  workload: [
+    ...(scenario.workload ?? []).filter(({ id }) => id !== 'crowd-reads'),
+    ...visitTimesMs.map((atMs) => ({ at: atMs * ms, node: 'web', op: { f: 'read' } })),
+  ],
+};
 
 /** A crowd finds the entry missing. */
 const crowd = { pause: 0, visitors: 20 };

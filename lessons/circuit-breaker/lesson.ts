@@ -56,7 +56,7 @@ export const tasks = [
 
 export const prediction = ask.predict('who-waits', 'Calls to a dead service', variants.withoutBreaker, {
   question:
-    'Payments is dead for 5 s, and 20 customers come per second. Each call has a timeout of 0.5 s, and there is no breaker. How many customers wait that long for their error?',
+    'Payments is dead and silent for 5 s, and 20 customers come per second. Each call has a timeout of 0.5 s, and there is no breaker. How many customers wait that long for their error?',
   section: 'Every call finds out the hard way',
   isScale: true,
   hints: ['What does the shop hear from a dead service?', 'Does a call know how the call before it ended?'],
@@ -153,7 +153,7 @@ export const quiz = [
       ),
       possibility(
         'rerun',
-        'A try crashes, and the next gets `BreakerOpen`. Can the order be charged twice?',
+        'The shop crashes during a try. The retry gets `BreakerOpen`. Can it charge twice?',
       ).yes('The breaker stopped only the second try. The first may have charged the card before the crash.'),
     ],
   }),
@@ -189,8 +189,8 @@ export const quiz = [
       isScale: true,
       options: [
         option('rare', 'Hardly any', numbers({ share: { atLeast: 85 } })),
-        option('excess', 'About a third', numbers({ share: { atLeast: 55, atMost: 75 } })),
-        option('many', 'About three quarters', numbers({ share: { atLeast: 20, atMost: 30 } })),
+        option('excess', 'Only the excess, 35 %', numbers({ share: { atLeast: 55, atMost: 75 } })),
+        option('many', 'Between 45 % and 90 %', numbers({ share: { atLeast: 10, atMost: 54 } })),
         option('unchanged', 'As many as before, or more', numbers({ share: { atMost: 7 } })),
       ],
       key: 'many',

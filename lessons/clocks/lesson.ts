@@ -95,11 +95,7 @@ export const prediction = ask.predict('bet', 'B’s clock is slow', variants.bSl
     ),
     option('apart', 'On at A, off at B', expectLamps('on', 'off'))
       .because('Both replicas follow the same rule, so they agree. They agree on the wrong value.')
-      .rightIf(
-        'both clocks are right, and the link between A and B is cut',
-        variants.partitionAccurateClocks,
-        ['b-clock', 'script'],
-      ),
+      .rightIf('the link between A and B is cut', variants.partitioned),
   ],
 });
 

@@ -13,8 +13,7 @@ export const accurateClocks = withClocks(0, 0);
 export const aFast = withClocks(100, 0);
 export const oneReplica: Variant = { knobs: { 'both-replicas': false } };
 
-export const partitionAccurateClocks: Variant = {
-  ...accurateClocks,
+export const partitioned: Variant = {
   script: [{ at: 300 * ms, command: cut(bothWays('A', 'B')) }],
 };
 

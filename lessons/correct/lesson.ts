@@ -73,8 +73,8 @@ export const prediction = ask.predict('bet', 'Which check notices lost orders', 
     option('errors', 'Errors', expectViolation(NO_ERRORS))
       .because('The payment worked, so the shop thanks the customer even without the warehouse.')
       .rightIf('Payments is down', variants.paymentsDownNoOutbox),
-    option('fast', 'Slow answers', expectViolation(FAST_ANSWERS))
-      .because('Answers stay fast: the shop waits for 1 s at most, and only during the fault.')
+    option('fast', 'Requests hang', expectViolation(FAST_ANSWERS))
+      .because('No request hangs: the shop waits for 1 s at most, and only during the fault.')
       .rightIf('Payments is slow, and the shop has no timeouts or circuit breaker', variants.stuck, [
         'incident',
         'timeouts',

@@ -12,7 +12,7 @@ export const story = defineStory(variants.growOnly, [
   step(
     'The phones are online again',
     { type: 'command', verb: 'heal' },
-    { afterUs: 580 * ms, asks: 'What will both lists say?' },
+    { afterUs: 580 * ms, asks: 'What will the lists say?' },
   ).caption('Online again, the phones swap lists. Each keeps every item that is on either list.'),
   step(
     'The cheese is back',
@@ -46,7 +46,7 @@ const expectBothLists = (...items: string[]) => [run.hasFacts({ items })];
 
 export const prediction = ask.predict('bet', 'Two offline edits', variants.growOnly, {
   question:
-    'Both phones are offline. Kim deletes the cheese, and Sam adds ham. Then the phones reconnect, and keep every item that is on either list. What do both lists say in the end?',
+    'Both phones are offline. Kim deletes the cheese, and Sam adds ham. Then the phones reconnect, and keep every item that is on either list. What do the lists say in the end?',
   section: 'A list can’t say that something was deleted',
   hints: [
     'What is on Sam’s list when the phones reconnect?',
@@ -61,6 +61,9 @@ export const prediction = ask.predict('bet', 'Two offline edits', variants.growO
     option('nothing', 'Nothing at all', expectBothLists())
       .because('Kim’s empty list doesn’t replace Sam’s. A union never removes an item.')
       .rightIf('the last writer wins, and that is Kim', variants.kimLast, ['merge', 'sam']),
+    option('apart', 'They differ', run.violates('the lists agree'))
+      .because('Kim’s phone doesn’t remember her deletion. Both phones compute the same union.')
+      .rightIf('the phones go offline again at once, and stay so', variants.staysOffline),
     option('both', 'Cheese and ham', expectBothLists('cheese', 'ham')).because(
       'Both items are on Sam’s list, so both are in the union.',
     ),

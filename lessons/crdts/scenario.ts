@@ -1,6 +1,6 @@
 /** Two phones merge their lists by union, so a deleted item reappears. */
 
-import { ms, type Variant } from '#/course/author';
+import { bothWays, cut, ms, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/or-set/scenarios/crdts';
 
@@ -9,6 +9,7 @@ const latestList = { merge: 'last writer wins' };
 
 export const observedRemove: Variant = { knobs: orSet };
 export const growOnly: Variant = {};
+export const staysOffline: Variant = { script: [{ at: 2600 * ms, command: cut(bothWays('kim', 'sam')) }] };
 
 /** Kim's deletion is the latest change. */
 export const kimLast: Variant = { knobs: { ...latestList, sam: 0.6 } };

@@ -65,9 +65,10 @@ export const claims = [
   }),
 ];
 
-export const prediction = ask.predict('bet', 'Two lists, one winner', variants.offline, {
+export const prediction = ask.predict('which-list', 'Two lists, one winner', variants.offline, {
+  replaces: ['bet'],
   question:
-    'Kim adds cheese. Later Sam adds ham. Then Kim’s phone is online again. If the lists differ, the phones keep the list that was changed last. What do the lists say in the end?',
+    'Both lists say flour. Offline, Kim adds cheese. Later Sam adds ham. Then Kim is online again, and the phones keep the list that was changed last. What do the lists say in the end?',
   section: 'Last writer wins loses concurrent changes',
   hints: [
     'What is on Sam’s list when he adds the ham?',
@@ -85,9 +86,9 @@ export const prediction = ask.predict('bet', 'Two lists, one winner', variants.o
     option('lost', 'Flour, ham', run.hasFacts({ items: ['flour', 'ham'] })).because(
       'Sam’s list is the latest, and there is no cheese on it.',
     ),
-    option('neither', 'Only flour', run.hasFacts({ items: ['flour'] }))
-      .because('A conflict doesn’t cancel both changes. One of the two lists wins.')
-      .neverRight('The rule always keeps one of the two changed lists.'),
+    option('cheese', 'Flour, cheese', run.hasFacts({ items: ['cheese', 'flour'] }))
+      .because('Kim’s list arrives after Sam’s change, but what counts is when she changed it.')
+      .rightIf('Sam adds his ham before Kim adds her cheese', variants.hamFirst),
   ],
 });
 

@@ -16,6 +16,7 @@ import { add, phoneLinks } from '#/protocols/register/scenarios/eventual';
 export { default } from '#/protocols/register/scenarios/eventual';
 
 export const offline: Variant = {};
+export const hamFirst: Variant = { knobs: { sam: 0.5 } };
 export const brieflyOffline: Variant = { knobs: { offline: 1 } };
 /** Kim's phone stays offline until the run ends. */
 export const staysOffline: Variant = { script: [{ at: 4600 * ms, command: cut(phoneLinks) }] };

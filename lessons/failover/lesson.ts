@@ -13,7 +13,7 @@ export const story = defineStory(variants.asynchronous, [
   step(
     'A crashes',
     { type: 'persisted', key: 'receipts', nth: 7 },
-    { afterUs: 5 * ms, asks: 'What happens to these three orders?' },
+    { afterUs: 5 * ms, asks: 'What happens to the confirmed orders?' },
   ).caption('A has crashed. Ida, Kai and Zoe have receipts, but their orders are only on A’s disk.'),
   step(
     'B becomes the primary',
@@ -88,20 +88,23 @@ export const prediction = ask.predict(
   variants.asynchronous,
   {
     question:
-      'A crashes with three confirmed orders that no replica has, and B takes over. What happens to these orders?',
+      'A crashes with three confirmed orders that no replica has, and B takes over. What happens to the confirmed orders?',
     section: 'A confirmed order can exist on one disk only',
     hints: ['Which server has the three orders?', 'Does the shop have a reason to send them again?'],
     reason: 'After a failover, the new primary’s log decides what exists.',
     options: [
-      option('copied', 'B gets them from A', numbers({ lost: 0, failovers: 0 }))
+      option('copied', 'B fetches three from A', numbers({ lost: 0, failovers: 0 }))
         .because('B can’t get the orders from A, because A is down and B doesn’t wait for it.')
         .rightIf('A is back before the failover', variants.returnsBeforeFailover),
-      option('resent', 'They’re sent again', numbers({ lost: 0, failovers: 1 }))
+      option('resent', 'Three are sent again', numbers({ lost: 0, failovers: 1 }))
         .because('The shop repeats only orders that have no confirmation, and A has confirmed these three.')
         .rightIf('A waits for a replica before it confirms', variants.waitsForOne),
-      option('lost', 'They’re lost', numbers({ lost: 3 })).because(
+      option('lost', 'Only three are lost', numbers({ lost: 3 })).because(
         'B has never seen them, and the shop believes that they are saved.',
       ),
+      option('more', 'Any missing on C are lost', numbers({ lost: { atLeast: 4 } }))
+        .because('An order doesn’t have to be on both replicas. B keeps its whole log, and C catches up.')
+        .rightIf('the shop promotes C', variants.asynchronousPromotesC),
     ],
   },
 );

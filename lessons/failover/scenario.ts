@@ -80,6 +80,7 @@ export default adapt(
 );
 
 export const asynchronous: Variant = {};
+export const asynchronousPromotesC: Variant = { knobs: { promote: 'last listed' } };
 export const returnsAfterFailover: Variant = { knobs: { downtime: 1 } };
 export const returnsBeforeFailover: Variant = { knobs: { downtime: 0.2 } };
 

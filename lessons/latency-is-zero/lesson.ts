@@ -53,7 +53,7 @@ export const claims = [
 
 export const prediction = ask.predict('bet', 'The menu in Sydney', variants.sydney, {
   question:
-    'Next door to the server, the menu took 61 ms. A signal needs 85 ms from Sydney to London. How long does the menu take in Sydney?',
+    'A phone loads 12 dishes, one after another. Next door to the server, this menu took 61 ms. A signal needs 85 ms from Sydney to London. How long does the menu take in Sydney?',
   section: 'A faster server hardly helps',
   isScale: true,
   hints: [

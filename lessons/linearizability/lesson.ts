@@ -61,7 +61,8 @@ export const claims = [
 ];
 
 export const prediction = ask.predict('bet', 'A read from B’s own copy', variants.localReads, {
-  question: 'Alice has written 1 through A. Then Bob reads through B. What will he read?',
+  question:
+    'Alice has changed 0 to 1 through A, whose update reaches B at 110 ms. Bob’s read reaches B at 80 ms, after her write has ended. B replies at once. What will Bob read?',
   section: 'A replica can answer with an old value',
   hints: [
     'Which replica told Alice that the write is done?',

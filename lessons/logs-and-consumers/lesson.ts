@@ -86,7 +86,7 @@ export const prediction = ask.predict(
   {
     replaces: ['bet'],
     question:
-      'Consumer A commits its offset after each batch. It pays seven of ten refunds and crashes, and B takes over. What happens to the refunds?',
+      'Consumer A reads ten refunds as one batch, and commits its offset after each batch. It pays seven and crashes, and B takes over. What happens to the refunds?',
     section: 'The offset and the work are two writes',
     hints: [
       'Where does B learn where to start?',
