@@ -12,7 +12,9 @@ export const story = defineStory(variants.noDeduplication, [
     'An order gets lost',
     { type: 'dropped', kind: 'order' },
     { afterUs: 15 * ms, asks: 'How many pizzas will six orders make?' },
-  ).caption('Order #3 gets lost too. The app repeats every order until it is confirmed.'),
+  ).caption(
+    'Order #3 gets lost too, like 3 messages in 10. The app repeats every order until it is confirmed.',
+  ),
   step('Repeating doubles order #1', baked(3), { afterUs: 8 * ms }).caption(
     'Order #1 arrives again. Sam takes it for a new order, and bakes a second pizza.',
   ),
@@ -51,7 +53,8 @@ export const tasks = [
 
 export const claims = [];
 
-export const prediction = ask.predict('bet', 'Six orders on a bad link', variants.noDeduplication, {
+export const prediction = ask.predict('six-orders', 'Six orders on a bad link', variants.noDeduplication, {
+  replaces: ['bet'],
   question:
     'Six customers order one pizza each. The link loses 3 messages in 10, so the app repeats each order until it gets a confirmation. How many pizzas does Sam bake?',
   section: 'The sender chooses between too few and too many',
@@ -71,9 +74,16 @@ export const prediction = ask.predict('bet', 'Six orders on a bad link', variant
         'Some orders arrive, and only their confirmation gets lost. The app repeats those too, and Sam bakes them again.',
       )
       .rightIf('Sam remembers message IDs', variants.deduplicated),
-    option('more', 'More than 6', run.counts('pizzas', { atLeast: 7 })).because(
+    option('more', '7 to 11', run.counts('pizzas', { atLeast: 7, atMost: 11 })).because(
       'If only the confirmation got lost, Sam has already baked the pizza. Then he bakes it again.',
     ),
+    option('double', '12 or more', run.counts('pizzas', { atLeast: 12 }))
+      .because('Only a lost confirmation costs an extra pizza, and most confirmations arrive.')
+      .rightIf(
+        'the link loses the first six confirmations, and nothing else',
+        variants.sixConfirmationsLost,
+        ['lost', 'script'],
+      ),
   ],
 });
 

@@ -27,3 +27,4 @@ export const mostlyConfirmationsLost = withLosses(6, loseOrder(2), loseConfirmat
 export const onlyOrdersLost = withLosses(6, ...[2, 3, 4].map(loseOrder));
 export const onlyConfirmationsLost = withLosses(6, ...[1, 2, 3].map(loseConfirmation));
 export const sentFourTimes = withLosses(1, loseOrder(1), loseConfirmation(1), loseConfirmation(2));
+export const sixConfirmationsLost = withLosses(6, ...[1, 2, 3, 4, 5, 6].map(loseConfirmation));

@@ -31,7 +31,7 @@ export const story = defineStory(variants.bitFlipped, [
     'You flip one bit',
     { type: 'sent', kind: 'order', from: 'router' },
     { afterUs: 25 * ms, asks: 'What will Sam bake?' },
-  ).caption('You can’t read the order, but you know which byte holds the digit “1”. You flip one bit there.'),
+  ).caption('You know which byte of the noise holds the “1”. You flip one bit, hoping to raise the number.'),
   step(
     'Sam bakes nine pizzas',
     { type: 'persisted', key: 'ledger' },
@@ -82,7 +82,7 @@ const expectPizzas = (expected: number) => numbers({ pizzas: expected });
 
 export const prediction = ask.predict('bet', 'A flipped bit in an encrypted order', variants.bitFlipped, {
   question:
-    'Nora’s order is encrypted: “order 1: 1 pizza, card …”. You can’t read it, but you know which byte holds the digit “1”. You flip one bit there. What does Sam bake?',
+    'Nora’s order is encrypted: “order 1: 1 pizza, card …”. You can’t read it, but you know which byte holds the digit “1”. You flip one bit, hoping to raise the number. What does Sam bake?',
   section: 'Encryption doesn’t reveal changes',
   hints: [
     'Does flipping one bit change the rest of the message?',

@@ -70,7 +70,8 @@ export const claims = [
 
 const expectTotals = (paid: number, parcels: number) => numbers({ paid, parcels });
 
-export const prediction = ask.predict('bet', 'A crash after saving an order', variants.savesFirst, {
+export const prediction = ask.predict('after-restart', 'A crash after saving an order', variants.savesFirst, {
+  replaces: ['bet'],
   question:
     'The shop saves Ben’s order, crashes before it tells the warehouse, and restarts. What does Ben have in the end?',
   section: 'A crash can come between two writes',
@@ -90,6 +91,15 @@ export const prediction = ask.predict('bet', 'A crash after saving an order', va
     option('order', 'Only the order', expectTotals(4, 3)).because(
       'His order is in the database, and the warehouse never hears of it.',
     ),
+    option('twice', 'Order, two lamps', expectTotals(4, 5))
+      .because(
+        'A restart repeats nothing by itself. The shop has no record of a message that it still has to send.',
+      )
+      .rightIf(
+        'the shop saves the message too, and the warehouse’s answer gets lost',
+        variants.outboxWithBensAnswerLost,
+        ['notification', 'script'],
+      ),
   ],
 });
 

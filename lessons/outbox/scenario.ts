@@ -30,6 +30,7 @@ export const messageLostNoOutbox = withoutDefaultCrash('after saving', messageLo
 
 const loseReply = (nth: number) => lose(message('warehouse', 'shop', 'shipped', nth), 100 * ms);
 export const answerLostOutbox = withoutDefaultCrash('outbox', [loseReply(1)]);
+export const outboxWithBensAnswerLost: Variant = { ...outbox, script: [loseReply(2)] };
 
 /** Only Ann orders, so that every lost message is hers. */
 export const messageAndAnswersLost: Variant = {

@@ -21,7 +21,7 @@ export const story = defineStory({}, [
     'Bob and Ann look',
     { type: 'invoked', node: 'ann' },
     { afterUs: 6 * ms, asks: 'What do they get?' },
-  ).caption('Leo is done. Now Bob and Ann each read the price from their nearest replica.'),
+  ).caption('20 ms later, Bob and Ann read their nearest replicas, 90 and 110 ms from Singapore.'),
   step(
     'Both see the old price',
     { type: 'completed', node: 'ann' },
@@ -58,12 +58,13 @@ export const tasks = [
 export const claims = [];
 
 export const prediction = ask.predict(
-  'bet',
+  'nearest-replica',
   'A read just after a write',
   {},
   {
+    replaces: ['bet'],
     question:
-      'Leo’s write waits for one replica, in Singapore. 20 ms after he hears “saved”, Bob in Dublin and Ann in New York each read their nearest replica. What do they get?',
+      'Leo’s write waits for one replica, in Singapore. 20 ms after he hears “saved”, Bob in Dublin (90 ms away) and Ann in New York (110 ms) each read their nearest replica. What do they get?',
     section: 'Distance alone makes a replica stale',
     hints: [
       'Which replicas have the new price when they look?',
@@ -81,6 +82,16 @@ export const prediction = ask.predict(
       option('error', 'An error', run.has({ type: 'completed', node: 'ann', outcome: 'failed' }))
         .because('A replica can’t tell that it is out of date, so it has no reason to refuse a read.')
         .neverRight('These replicas answer or wait. They never reject a read.'),
+      option('mixed', 'Bob $12, Ann $10', [
+        run.hasFacts({ stale: 1 }),
+        run.inOrder({ type: 'persisted', node: 'dublin' }, { type: 'invoked', node: 'bob' }),
+      ])
+        .because('Dublin is closer to Singapore, but the update needs 90 ms even to get there.')
+        .rightIf(
+          'the write waits for two replicas, and New York is 400 ms away',
+          variants.withQuorumsAndSlowLink(2, 1),
+          ['write-quorum', 'link'],
+        ),
     ],
   },
 );

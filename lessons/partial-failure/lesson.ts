@@ -60,7 +60,8 @@ const expectDeclaredDead = (...servers: readonly string[]) => [
   ...servers.map((server) => run.has(monitorVerdict(server, 'dead'))),
 ];
 
-export const prediction = ask.predict('three-faults', 'Three kinds of silence', variants.threeFaults, {
+export const prediction = ask.predict('three-silences', 'Three kinds of silence', variants.threeFaults, {
+  replaces: ['three-faults'],
   question:
     'A crashes. B pauses for 4 s, and C is cut off for 4 s. The monitor asks every half second, and declares a server dead after 4 missed answers. Which servers does it declare dead?',
   section: 'Nobody outside can see the cause',
@@ -76,6 +77,9 @@ export const prediction = ask.predict('three-faults', 'Three kinds of silence', 
     option('all', 'All three', expectDeclaredDead('A', 'B', 'C')).because(
       'Each of them misses 4 answers in a row.',
     ),
+    option('a-and-c', 'A and C', expectDeclaredDead('A', 'C'))
+      .because('B is still connected, but a paused server can’t answer, not even to say that it is paused.')
+      .rightIf('B pauses for only 1 s', { knobs: { frozen: 1 } }),
   ],
 });
 

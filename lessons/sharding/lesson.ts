@@ -9,9 +9,9 @@ export const story = defineStory(variants.viral, [
   step('The load is even', sentComment(90)).caption(
     'A video’s ID picks its shard. Each of three shards gets 33 comments per second, and can write 50.',
   ),
-  step('A video goes viral', sentComment(190), { asks: 'Will a fourth shard end that?' }).caption(
-    'One video, the star, goes viral: it gets 60 of 100 comments per second. Shard B rejects some.',
-  ),
+  step('A video goes viral', sentComment(190), {
+    asks: 'With a fourth shard, how many will the busiest get?',
+  }).caption('One video, the star, goes viral: it gets 60 of 100 comments per second. Shard B rejects some.'),
   step('A fourth shard joins', moved(4)).caption(
     'Shard D joins. Dividing by 4 changes most remainders, so the app copies video after video to another shard.',
   ),
@@ -56,22 +56,36 @@ export const claims = [
   }),
 ];
 
-export const prediction = ask.predict('bet', 'A shard for the viral video', variants.viral, {
+/** The app sends 100 comments per second, so a share in percent is also a rate. */
+const expectBusiestRate = (rate: number) =>
+  numbers({ busiestPercent: { atLeast: rate - 5, atMost: rate + 5 } });
+
+export const prediction = ask.predict('fourth-shard', 'A shard for the viral video', variants.viral, {
+  replaces: ['bet'],
   question:
-    'Three shards can write 50 comments per second each. They get 100 per second in all, and 60 of those are about one video, so one shard rejects comments. Will a fourth shard end that?',
+    'Three shards can write 50 comments per second each. They get 100 per second in all, and 60 of those are about one video, so one shard rejects comments. With a fourth shard, how many per second does the busiest get?',
   section: 'More shards don’t split a hot key',
   hints: [
     'How many shards get the viral video’s comments?',
-    'Compare that video alone with what one shard can write.',
+    'The other 40 comments per second spread over all four shards.',
   ],
   reason: 'One key goes to one shard, however many shards there are.',
+  isScale: true,
   options: [
-    option('yes', 'Yes', numbers({ rejectedAfterMoves: 0 }))
-      .because('Four shards could write 200 comments per second, but one video can use only one of them.')
-      .rightIf('the video gets only 30 of the comments', variants.popular),
-    option('no', 'No', numbers({ rejectedAfterMoves: { atLeast: 1 } })).because(
-      'The viral video alone brings 60 comments per second to a shard that can write 50.',
+    option('even', 'About 25', expectBusiestRate(25))
+      .because('25 is the average of the four shards, but one video can use only one of them.')
+      .rightIf('no video goes viral', variants.withViralShare(0)),
+    option('quarter-less', 'About 55', expectBusiestRate(55))
+      .because(
+        'The new shard can’t take a part of the viral video, which alone brings 60 comments per second.',
+      )
+      .rightIf('the video gets only 40 of the comments', variants.withViralShare(40)),
+    option('same', 'About 70', expectBusiestRate(70)).because(
+      'The viral video still brings 60 comments per second to one shard, and quiet videos add 10.',
     ),
+    option('more', 'About 85', expectBusiestRate(85))
+      .because('The viral video’s shard gets a quarter of the other 40 comments, not a quarter of all 100.')
+      .rightIf('the video gets 80 of the comments', variants.withViralShare(80)),
   ],
 });
 

@@ -175,8 +175,8 @@ export const quiz = [
     reason:
       'Add a timeout at once, and treat its result as unknown. Add retries only when the other side recognises them.',
     options: [
-      answer('pending', 'Add a timeout, and mark such orders as pending.').right(
-        'The shop stops hanging, and the charge isn’t sent again. You can look up pending orders at the provider.',
+      answer('pending', 'Add a timeout, and mark such orders as unknown.').right(
+        'The shop stops hanging, and the charge isn’t sent again. You can look up these orders at the provider.',
       ),
       answer('timeout-only', 'Add a timeout, and leave the rest as it is.').wrong(
         'An order that timed out is marked failed, although the card may have been charged. The customer then pays again.',

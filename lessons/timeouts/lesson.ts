@@ -136,7 +136,11 @@ export const quiz = [
       ]).because(
         'The queue grows by about 8 requests per second. Once it holds more than 42, answers come too late.',
       ),
-      option('at-once', 'Few, after only two seconds', run.measures('goodput', [5, 7], { atMost: 15 }))
+      option(
+        'at-once',
+        'Most for under two seconds, then few',
+        run.measures('goodput', [5, 7], { atMost: 15 }),
+      )
         .because(
           'Only the excess piles up: 8 requests per second. It takes several seconds until the queue holds 1 s of work.',
         )

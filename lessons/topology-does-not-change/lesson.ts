@@ -82,7 +82,7 @@ export const prediction = ask.predict('bet', 'When phones find the new kitchen',
 export const quiz = [
   ask.predict('looks-again', 'A new lookup after an error', variants.lookupAfterError, {
     question:
-      'Three phones order every 2 s. Each keeps Sam’s address for 10 s, or until it hears “not here”. Sam moves, and a hairdresser takes over at once. How many orders go there?',
+      'Three phones order every 2 s. Each keeps Sam’s address for 10 s, or until it hears “not here”. Sam moves, and a hairdresser at the old address answers “not here”. How many orders go there?',
     section: 'A cached address outlives the move',
     hints: ['When does a phone stop using the old address? Who answers there until then?'],
     reason:
@@ -108,7 +108,7 @@ export const quiz = [
       difference: 'the TTL is twice as long',
       variant: variants.lookupAfterErrorWithLongTtl,
       question:
-        'Three phones order every 2 s. Each keeps Sam’s address for 20 s, or until it hears “not here”. Sam moves at 8 s, and a hairdresser takes over at once. How many orders go there?',
+        'Three phones order every 2 s. Each keeps Sam’s address for 20 s, or until it hears “not here”. Sam moves at 8 s, and a hairdresser at the old address answers “not here”. How many orders go there?',
       isScale: true,
       options: [
         option('none', '0 orders', run.counts('misdirected', 0)),

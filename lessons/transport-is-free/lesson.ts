@@ -48,7 +48,8 @@ export const claims = [
   }),
 ];
 
-export const prediction = ask.predict('bet', 'Sixty answers in a minute', variants.pollEverySecond, {
+export const prediction = ask.predict('whole-bill', 'Sixty answers in a minute', variants.pollEverySecond, {
+  replaces: ['bet'],
   question:
     'A phone asks 60 times in a minute. Three answers bring news, and for a million customers those three cost $5.40. What is the whole bill?',
   section: '“Not yet” costs as much as news',
@@ -63,6 +64,9 @@ export const prediction = ask.predict('bet', 'Sixty answers in a minute', varian
     option('news', '$5.40', run.counts('dollars', 5.4))
       .because('$5.40 covers only the three answers with news. The shop also pays for the other 57.')
       .rightIf('the tracker sends only changes', variants.push),
+    option('little-more', 'About $10', run.counts('dollars', 10.8))
+      .because('A “not yet” isn’t a small message here: the tracker sends the whole page every time.')
+      .rightIf('each answer has only 2 kB', variants.smallAnswers),
     option('all', 'About $100', run.counts('dollars', 108)).because(
       'All 60 answers have 20 kB, so they cost 20 times as much as the three with news.',
     ),

@@ -29,4 +29,5 @@ export const changeLost: Variant = { ...push, script: loseLastChange };
 export const firstChangeLost: Variant = { ...push, script: [loseChange(1)] };
 export const secondChangeLost: Variant = { ...push, script: [loseChange(2)] };
 export const lastTwoChangesLost: Variant = { ...push, script: [loseChange(2), loseChange(3)] };
+export const smallAnswers: Variant = { knobs: { answer: 2 } };
 export const largeAnswers: Variant = { knobs: { answer: 40 } };

@@ -167,13 +167,13 @@ export const quiz = [
     hints: ['For each row, ask whether both “commit” and “abort” could be in the coordinator’s log.'],
     reason: 'You may finish a prepared transaction only if you can prove what the decision is, or must be.',
     items: [
-      possibility('committed', 'Can you safely finish transaction 51 by hand?').yes(
+      possibility('committed', 'Can you tell whether to commit or abort transaction 51?').yes(
         'One database has committed, so the decision was to commit. Commit the other two.',
       ),
-      possibility('voted-no', 'Can you safely finish transaction 52 by hand?').yes(
+      possibility('voted-no', 'Can you tell whether to commit or abort transaction 52?').yes(
         'After a no vote, the coordinator can never commit. Roll back the other two.',
       ),
-      possibility('all-prepared', 'Can you safely finish transaction 53 by hand?').no(
+      possibility('all-prepared', 'Can you tell whether to commit or abort transaction 53?').no(
         'The coordinator may have logged a commit and told its client. Or it missed a vote, and logged an abort.',
       ),
     ],

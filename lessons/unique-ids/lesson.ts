@@ -77,9 +77,13 @@ export const claims = [
   }),
 ];
 
-export const prediction = ask.predict('bet', 'Two orders with the same ID', variants.timestamps, {
+const expectVanished = (customer: string) =>
+  run.hasFacts({ confirmed: 40, overwritten: 1, lastOverwritten: customer });
+
+export const prediction = ask.predict('same-id', 'Two orders with the same ID', variants.timestamps, {
+  replaces: ['bet'],
   question:
-    'Nora’s order and Ben’s order both get the ID 408. The database stores whatever it is sent under its ID. What happens to the two orders?',
+    'Nora’s order and Ben’s order both get the ID 408, and Nora’s arrives first. The database stores whatever it is sent under its ID. What happens to the two orders?',
   section: 'Let the database reject duplicates',
   hints: [
     'The database finds an order by its ID alone.',
@@ -94,9 +98,12 @@ export const prediction = ask.predict('bet', 'Two orders with the same ID', vari
     option('rejected', 'Ben gets an error', numbers({ rejected: 1 }))
       .because('Nothing tells the database that Ben’s order is meant to be a new row.')
       .rightIf('the database has a unique constraint', variants.constrained),
-    option('overwritten', 'One vanishes', numbers({ confirmed: 40, overwritten: 1 })).because(
+    option('overwritten', 'Nora’s vanishes', expectVanished('Nora')).because(
       'Ben’s order replaces Nora’s, and both hear “saved”.',
     ),
+    option('ignored', 'Ben’s vanishes', expectVanished('Ben'))
+      .because('The database doesn’t ignore Ben’s order as a repeat. The last write to a row wins.')
+      .rightIf('Nora’s order is delayed, and arrives after Ben’s', variants.noraDelayed),
   ],
 });
 
