@@ -8,7 +8,7 @@ import { getCurvePoint } from '#/web/drawing/geometry';
 import { circlePath, path } from '#/web/drawing/shapes';
 import { attachUnits, cx, Menu, type MenuEntry, type MenuHandle } from '#/web/ui';
 import { type Run, useRun, useRunState } from '../run';
-import { createMotion, placeHands } from './draw-motion';
+import { placeHands } from './draw-motion';
 import {
   type Drag,
   drawHighlight,
@@ -21,7 +21,7 @@ import {
 import { Stage } from './Stage';
 import styles from './Stage.module.css';
 import { getCrackHandle } from './StageDrawing';
-import { type StageFit, StageView, toPixels, useStageModel } from './StageView';
+import { type StageFit, StageView, toPixels, useMotion, useStageModel } from './StageView';
 import { listActions, listCrashPointActions, type StageAction, type Target } from './stage-actions';
 import { formatLink, type StageModel } from './stage-model';
 import { useStagePointer } from './use-stage-pointer';
@@ -202,7 +202,7 @@ function FaultGestures({ fit, ...props }: FaultStageProps & { fit: StageFit }) {
   const [drag, setDrag] = useState<Drag | null>(null);
   const { pulled, turned } = drag ?? {};
   const drawnModel = useMemo(() => previewDrag(model, pulled, turned), [model, pulled, turned]);
-  const motion = useMemo(() => createMotion(run, drawnModel, { canTurnClocks: true }), [run, drawnModel]);
+  const motion = useMotion(drawnModel, fit.layout, { canTurnClocks: true });
   const isNarrated = useRunState((s) => s.narration !== 'off');
   const isPlaying = useRunState((s) => s.mode === 'playing');
   // The grips on the clocks' hands follow a seek, even one that passes no event.

@@ -9,7 +9,7 @@ import { useElementSize } from '../use-element-size';
 import { createMotion, createQueueDrawer } from './draw-motion';
 import styles from './Stage.module.css';
 import { StageDrawing, StageTags } from './StageDrawing';
-import { type StageFit, StageView, useStageModel } from './StageView';
+import { type StageFit, StageView, useMotion, useStageModel } from './StageView';
 import { createStageModel } from './stage-model';
 
 /** A stage that is wider than this, for its height, gets the wide layout. Must match `Stage.module.css`. */
@@ -30,9 +30,8 @@ export function StillStage({ layout, className }: { layout: Layout; className?: 
 }
 
 function ReadOnlyStage({ fit }: { fit: StageFit }) {
-  const run = useRun();
   const model = useStageModel(fit.layout);
-  const motion = useMemo(() => createMotion(run, model), [run, model]);
+  const motion = useMotion(model, fit.layout);
   return <StageView fit={fit} model={model} motion={motion} />;
 }
 

@@ -10,8 +10,8 @@ import { isAtStop } from '#/web/player';
 import { cx } from '#/web/ui';
 import { useRun, useRunState } from '../run';
 import { describeStage } from './describe-stage';
-import { createQueueDrawer, type Motion } from './draw-motion';
-import { useFrameMonitor } from './frame-monitor';
+import { createMotion, createQueueDrawer, type Motion } from './draw-motion';
+import { getThinning, useFrameMonitor } from './frame-monitor';
 import { createGlideDrawer, useGlides } from './glides';
 import { MotionCanvas } from './MotionCanvas';
 import styles from './Stage.module.css';
@@ -34,6 +34,27 @@ export function useStageModel(layout: Layout): StageModel {
   const position = usePosition();
   // biome-ignore lint/correctness/useExhaustiveDependencies: the model is read from the run at this position.
   return useMemo(() => createStageModel(run, layout), [run, layout, position]);
+}
+
+/** Returns the model's motion. While late frames hold renders back, it follows the cursor by itself. */
+export function useMotion(model: StageModel, layout: Layout, { canTurnClocks = false } = {}): Motion {
+  const run = useRun();
+  return useMemo(() => {
+    let { index } = model.view;
+    let motion = createMotion(run, model, { canTurnClocks });
+    function getCurrent(): Motion {
+      const cursor = run.store.getState().index;
+      // A stream reads new messages from the trace anyway.
+      if (cursor === index || getThinning(run) === 1 || run.scene.sampleEvery !== undefined) return motion;
+      index = cursor;
+      motion = createMotion(run, createStageModel(run, layout), { canTurnClocks });
+      return motion;
+    }
+    return {
+      placeMessages: (now) => getCurrent().placeMessages(now),
+      draw: (now) => getCurrent().draw(now),
+    };
+  }, [run, model, layout, canTurnClocks]);
 }
 
 /** Returns the CSS position of a point, for a child of `StageView`. */

@@ -1,4 +1,4 @@
-/** Thins out the drawing of heavy traffic while frames are late. Nothing that decides a result reads it. */
+/** Thins out the drawing while frames are late. Nothing that decides a result reads it. */
 
 import { useEffect } from 'react';
 import { type Run, useRun } from '../run';
@@ -14,7 +14,7 @@ const RECOVERY_FRAMES = 600;
 const MAX_THINNING = 4;
 
 export class FrameMonitor {
-  /** 1, 2 or 4. A dense stream draws one dot in this many. */
+  /** 1, 2 or 4. A dense stream draws one dot in this many, and more events share a render. */
   thinning = 1;
   private lastMs = Number.NEGATIVE_INFINITY;
   private framesSinceLate = LATE_WINDOW_FRAMES;
@@ -41,7 +41,6 @@ export const getThinning = (run: Run): number =>
 export function useFrameMonitor(): void {
   const run = useRun();
   useEffect(() => {
-    if (run.scene.sampleEvery === undefined) return;
     const monitor = new FrameMonitor();
     monitors.set(run, monitor);
     return run.onPaint(() => {

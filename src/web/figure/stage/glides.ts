@@ -10,6 +10,8 @@ import type { StageModel } from './stage-model';
 
 /** In real time, because marks also glide while the run is paused. */
 export const GLIDE_MS = 400;
+/** A mark stays on the canvas a little longer, so that the next event's render can often take it back. */
+const REST_MS = 200;
 
 interface Glide {
   readonly from: PlacedMark;
@@ -86,7 +88,7 @@ export function useGlides({ marks, size }: StageModel): Glides {
     if (glides.size === 0) return;
     const endMs = GLIDE_MS + Math.max(...[...glides.values()].map(({ startMs }) => startMs));
     const finish = () => setState((last) => (last.glides === glides ? { ...last, glides: NO_GLIDES } : last));
-    const timer = setTimeout(finish, endMs - performance.now());
+    const timer = setTimeout(finish, endMs + REST_MS - performance.now());
     return () => clearTimeout(timer);
   }, [glides]);
   return glides;

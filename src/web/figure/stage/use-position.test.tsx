@@ -8,8 +8,10 @@ import { Player } from '#/web/player';
 import { ManualTicker } from '#/web/player/manual-ticker.fixture';
 import { RunProvider } from '../run';
 import { sampleScenario } from '../sample-scenario.fixture';
+import type { Motion } from './draw-motion';
 import { inject } from './edit-faults';
-import { usePosition } from './use-position';
+import { useFrameMonitor } from './frame-monitor';
+import { useMotion, useStageModel } from './StageView';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 
@@ -19,13 +21,18 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 /** Plays up to the frame that passes an event. `renders` gets the run's index at each render from the start of play. */
-function playToNextEvent() {
+function playToNextEvent(frameMs = 16) {
+  const timeline = { currentTime: 0 };
+  Object.defineProperty(document, 'timeline', { value: timeline, configurable: true });
+  onTestFinished(() => void Reflect.deleteProperty(document, 'timeline'));
   const ticker = new ManualTicker();
   const run = new Player({ scenario: sampleScenario, module, ticker });
   const getIndex = () => run.store.getState().index;
   const renders: number[] = [];
+  const motions: Motion[] = [];
   function Probe() {
-    usePosition();
+    useFrameMonitor();
+    motions.push(useMotion(useStageModel('wide'), 'wide'));
     renders.push(getIndex());
     return null;
   }
@@ -42,10 +49,17 @@ function playToNextEvent() {
   renders.length = 0;
   function passEvent(): void {
     const startIndex = getIndex();
-    while (ticker.isPending && getIndex() === startIndex) act(() => ticker.next());
+    while (ticker.isPending && getIndex() === startIndex) {
+      timeline.currentTime += frameMs;
+      act(() => ticker.next());
+    }
+  }
+  for (let frame = 0; frame < 4; frame++) {
+    timeline.currentTime += frameMs;
+    act(() => ticker.next(0));
   }
   passEvent();
-  return { run, ticker, renders, getIndex, passEvent };
+  return { run, motions, ticker, renders, getIndex, passEvent };
 }
 
 test('renders an event of playback after its frame, not within it', () => {
@@ -78,4 +92,19 @@ test('holds back an event that closely follows another, and renders it after a l
   act(() => ticker.next(0));
   act(() => void vi.advanceTimersByTime(0));
   expect(renders).toEqual([firstIndex, getIndex()]);
+});
+
+test('renders less often while frames are late, but keeps the messages up to date', () => {
+  const { run, motions, renders, getIndex, passEvent } = playToNextEvent(40);
+  act(() => void vi.advanceTimersByTime(100));
+  const before = run.view().messages;
+  passEvent();
+  act(() => void vi.advanceTimersByTime(0));
+  expect(renders).not.toContain(getIndex());
+  const placed = motions
+    .at(-1)
+    ?.placeMessages(run.now())
+    .map(({ message }) => message);
+  expect(placed).toEqual(run.view().messages);
+  expect(placed).not.toEqual(before);
 });

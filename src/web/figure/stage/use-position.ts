@@ -8,6 +8,14 @@ const STREAM_PERIOD_MS = 800;
 const FULL_STREAM_PERIOD_MS = 300;
 /** Events within four frames share a render. Otherwise one's render would meet the layout of the one before. */
 const MIN_REPORT_INTERVAL_MS = 60;
+/** Times the thinning, while frames are late. Messages don't wait for a render: see `useMotion`. */
+const THINNED_REPORT_INTERVAL_MS = 125;
+
+function getReportInterval(run: Run): number {
+  const thinning = getThinning(run);
+  const isStream = run.scene.sampleEvery !== undefined;
+  return isStream || thinning === 1 ? MIN_REPORT_INTERVAL_MS : thinning * THINNED_REPORT_INTERVAL_MS;
+}
 
 /**
  * Reports the progress of playback after the current frame, and any other change at once. A slow CPU can't both render
@@ -19,13 +27,16 @@ function subscribeBetweenFrames(run: Run, listener: () => void): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const unsubscribeFromStore = run.store.subscribe((state, previous) => {
     const isPlaying = state.mode === 'playing' && previous.mode === 'playing';
-    isBehind = isPlaying && state.revision === previous.revision && state.at >= previous.at;
-    if (!isBehind) listener();
+    const isProgress = isPlaying && state.revision === previous.revision && state.at >= previous.at;
+    // An interval starts with an event, so that a lone event is never held back.
+    const hasNews = state.index !== previous.index || run.scene.sampleEvery !== undefined;
+    isBehind = isProgress && (isBehind || hasNews);
+    if (!isProgress) listener();
   });
   const unsubscribeFromFrames = run.onPaint(() => {
     if (!isBehind || performance.now() < nextReportMs) return;
     isBehind = false;
-    nextReportMs = performance.now() + MIN_REPORT_INTERVAL_MS;
+    nextReportMs = performance.now() + getReportInterval(run);
     clearTimeout(timer);
     timer = setTimeout(listener);
   });
