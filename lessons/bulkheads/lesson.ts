@@ -59,8 +59,7 @@ export const tasks = [
   },
   {
     text: 'The pools are separate now. Crash Reviews. Does any order fail?',
-    answer:
-      'No. Without a timeout, the 3 workers for reviews are blocked for ever, but orders have their own.',
+    answer: 'No. Without a timeout, the workers for reviews are blocked for ever, but orders have their own.',
     setup: { pools: 'split', slower: 1 },
     commands: [{ verb: 'crash', nodes: ['reviews'] }],
     numbers: { 'failed orders': [0, 0], orders: [300, 1000] },

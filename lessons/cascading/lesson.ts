@@ -35,9 +35,7 @@ export const story = defineStory(variants.collapse, [
     'The database is fast again',
     { type: 'command', verb: 'set', nth: 2 },
     { asks: 'How is the shop doing 10 s from now?' },
-  ).caption(
-    'The database can handle 83 requests per second again, and users still make only 50 calls per second.',
-  ),
+  ).caption('The database can handle 83 requests per second again. Users still send only 50 per second.'),
   step(
     'Ten seconds later',
     { type: 'sent', kind: 'request', from: 'users', message: 1340 },

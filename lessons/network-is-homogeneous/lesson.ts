@@ -6,10 +6,8 @@ export const story = defineStory(variants.fixedTimeout, [
   step(
     'The office has its answer',
     { type: 'delivered', kind: 'confirmation', to: 'office' },
-    { afterUs: 90 * ms, asks: 'Nothing is broken. Which apps will report a failure?' },
-  ).caption(
-    'Each way takes about 200 ms for the train, 300 ms for the ferry. Rings show the 500 ms timeout.',
-  ),
+    { afterUs: 90 * ms, asks: 'Which apps will report a failure?' },
+  ).caption('Each way takes about 200 ms for the train, 300 ms for the ferry. The timeout is 500 ms.'),
   step(
     'The ferry reports a failure',
     { type: 'timer fired', node: 'ferry', name: 'wait for order 1' },

@@ -10,7 +10,7 @@ export const story = defineStory(variants.lostInTunnel, [
     'The train enters a tunnel',
     { type: 'dropped', kind: 'confirmation' },
     { afterUs: 40 * ms, asks: 'Your phone will give up. What will your friends see then?' },
-  ).caption('The server has posted the comment. But the train enters a tunnel, and the answer is lost.'),
+  ).caption('The comment is posted, but the answer gets lost in a tunnel.'),
   step('“Not sent” is false', { type: 'completed', observation: 'timeout' }, { answers: true }).caption(
     'Your phone only knows that no answer came. It says “not sent”, while your friends read the comment.',
   ),

@@ -11,7 +11,7 @@ export const story = defineStory(variants.viral, [
   ),
   step('A video goes viral', sentComment(190), {
     asks: 'With a fourth shard, how many will the busiest get?',
-  }).caption('One video, the star, goes viral: it gets 60 of 100 comments per second. Shard B rejects some.'),
+  }).caption('The starred video gets 60 of 100 comments per second. Shard B rejects some.'),
   step('A fourth shard joins', moved(4)).caption(
     'Shard D joins. Dividing by 4 changes most remainders, so the app copies video after video to another shard.',
   ),

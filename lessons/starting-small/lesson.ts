@@ -7,9 +7,7 @@ export const story = defineStory(variants.noSafeguards, [
     'The link starts losing messages',
     { type: 'command' },
     { afterUs: 100 * ms, asks: 'How many lost messages stop the shop?' },
-  ).caption(
-    'Workers wait for Payments without a timeout. Twice, for 5 s, that link loses one message in five.',
-  ),
+  ).caption('Workers wait for Payments with no timeout. Twice, for 5 s, that link loses 1 message in 5.'),
   step('A worker waits for ever', { type: 'dropped' }, { afterUs: 1300 * ms }).caption(
     'Each lost message leaves a worker waiting for a receipt that will never come. The first worker is blocked.',
   ),

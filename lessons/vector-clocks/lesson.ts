@@ -24,9 +24,7 @@ export const story = defineStory(variants.singleCounter, [
     'Bob chooses sushi',
     { type: 'persisted', node: 'B' },
     { afterUs: 8 * ms, asks: 'What will the phones show in the end?' },
-  ).caption(
-    'Bob hasn’t seen pizza yet, so his sushi gets v1 too. Phones break a tie by name: Bob beats Ann.',
-  ),
+  ).caption('Bob hasn’t seen pizza, so his sushi gets v1 too. Phones break a tie by name: Bob beats Ann.'),
   step(
     'Two plans are v1',
     { type: 'delivered', kind: 'replicate', to: 'B' },

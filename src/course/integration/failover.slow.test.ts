@@ -62,7 +62,7 @@ await testSpecCases(data, [
     'counts the orders that a crashed shop never placed',
     { downtime: 0 },
     [[300, 'crash', 'shop']],
-    'degraded: 7 customers couldn’t place an order.',
+    'degraded: 7 customers couldn’t place an order,',
   ],
 ]);
 

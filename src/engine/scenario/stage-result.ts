@@ -22,11 +22,7 @@ function doesRepairHelp(
   const run = { ...copy, metrics: null, checkpoint: null };
   const snapshot = createSnapshot(scenario, module, getSpec(scenario, module), run, true);
   const after = getVisibleResult(scenario, module, run, snapshot);
-  return (
-    after.property !== before.property ||
-    after.involved.length < before.involved.length ||
-    after.requests.answered > before.requests.answered
-  );
+  return after.property !== before.property || after.requests.answered > before.requests.answered;
 }
 
 /**

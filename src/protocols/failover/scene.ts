@@ -127,7 +127,7 @@ function drawDatabase({ at, pick, view }: SceneRun, database: NodeView): Mark[] 
     node === 'B' ? [-10, -44] : [82, node === 'A' ? -12 : 10],
   );
   const label = { type: 'token', node, at: at(node, dx, dy), size: 14, height: 24 } as const;
-  if (database.status === 'crashed') return [name, { ...label, text: 'was primary', tone: 'waiting' }];
+  if (database.status === 'crashed') return [name, { ...label, text: 'ex-primary', tone: 'waiting' }];
   return [{ type: 'body', node, tone: 'stored' }, name, { ...label, glyph: 'crown', text: 'primary' }];
 }
 

@@ -88,7 +88,12 @@ const shared: Pick<LabelTables<RegisterMessages, RegisterDisk>, 'messages' | 'wr
     stored: reply('write reply'),
   },
   writes: { register: formatRecord },
-  timers: { 'timeout of': TIMEOUT, 'peer timeout of': TIMEOUT, resend: 'retry timer' },
+  timers: {
+    'timeout of': TIMEOUT,
+    'peer timeout of': TIMEOUT,
+    resend: 'retry timer',
+    'retry of': 'retry timer',
+  },
 };
 
 export const createRegisterLabels = (spec: RegisterSpec) =>
