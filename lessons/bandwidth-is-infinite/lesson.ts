@@ -38,7 +38,7 @@ export const tasks = [
     numbers: { burnt: [0, 0] },
   },
   {
-    text: 'The buffer holds 2 pictures. Pull the link to add a delay. How little is enough to burn the pizza again?',
+    text: 'The buffer holds 2 pictures. Drag the link to add a delay. How little is enough to burn the pizza again?',
     answer: 'A few seconds are enough, because the delay holds up both the picture and Sam’s “take it out”.',
     setup: { buffer: 2 },
     drags: 'link',

@@ -49,7 +49,7 @@ export const tasks = [
     knobs: { pools: 'split' },
   },
   {
-    text: 'Reviews are fast again, and the pool is shared. Pull the link to Reviews. How much delay makes orders fail?',
+    text: 'Reviews are fast again, and the pool is shared. Slow down the link to Reviews by dragging it. How much delay makes orders fail?',
     answer:
       'A small delay is enough: reviews hold their workers for longer, until the shared queue overflows.',
     setup: { slower: 1 },

@@ -49,7 +49,7 @@ export const tasks = [
     numbers: { answeredReads: [6, 6], queries: [6, 6] },
   },
   {
-    text: 'Nothing pauses now. Raise **Crowd** to 20. What goes wrong?',
+    text: 'Leases are off again, and nothing pauses. Raise **Crowd** to 20. What goes wrong?',
     answer: 'The whole crowd misses the cache at once, and the overloaded database rejects 12 queries.',
     setup: { pause: 0 },
     knobs: { visitors: [20, 100] },
@@ -178,19 +178,20 @@ export const quiz = [
       ),
     ],
     twin: {
-      difference: 'only 6 visitors arrive',
-      variant: variants.cacheDownCrowdFits,
+      difference: '16 visitors arrive',
+      variant: variants.cacheDownMediumCrowd,
       question:
-        'The cache, which uses leases, is down, so reads fall back to the database. It runs 8 queries at once, and rejects more. 6 visitors arrive together, with no coalescing. What do they cause?',
-      // Each count includes the query of the first visitor, who came before the crash.
+        'The cache, which uses leases, is down, so reads fall back to the database. It runs 8 queries at once, and rejects more. 16 visitors arrive together, with no coalescing. How many get a price?',
+      isScale: true,
       options: [
-        option('one-query', '1 query, and no errors', numbers({ queries: 2, rejectedQueries: 0 })),
-        option('own-queries', '6 queries, and no errors', numbers({ queries: 7, rejectedQueries: 0 })),
-        option('errors', '6 queries, and some errors', numbers({ rejectedQueries: { atLeast: 1 } })),
+        option('nobody', 'None', numbers({ answeredReads: 0 })),
+        option('half', 'Half of them', numbers({ answeredReads: 8 })),
+        option('nearly-all', 'Most, but not all', numbers({ answeredReads: { atLeast: 9, atMost: 15 } })),
+        option('all', 'All 16', numbers({ answeredReads: 16 })),
       ],
-      key: 'own-queries',
+      key: 'half',
       because:
-        'No cache hands out a lease, so each reader sends its own query. This time, the database has room for all 6.',
+        'No cache hands out a lease, so each reader sends its own query. The database answers 8, and rejects the other 8.',
     },
   }),
   ask.transfer('many-servers', 'Coalescing on forty servers', {

@@ -20,6 +20,10 @@ function drawRace<Choice extends Design>(
     (tag: string) =>
     ({ design }: { design: string }) =>
       isWrite(tag, design) ? 'Writes $12' : 'Deletes the entry';
+  const getWord =
+    (tag: string) =>
+    ({ design }: { design: string }) =>
+      isWrite(tag, design) ? 'write' : 'delete';
   return picture.interleaving({
     controls: { design: control.choice<Design>('Design', designs as Record<Design, string>, start) },
     actors: [
@@ -29,8 +33,8 @@ function drawRace<Choice extends Design>(
     steps: {
       R1: { actor: 0, label: 'Queries', word: 'query' },
       R2: { actor: 0, label: 'Sets the entry', word: 'set' },
-      W1: { actor: 1, label: getLabel('W1'), word: '1st' },
-      W2: { actor: 1, label: getLabel('W2'), word: '2nd' },
+      W1: { actor: 1, label: getLabel('W1'), word: getWord('W1') },
+      W2: { actor: 1, label: getLabel('W2'), word: getWord('W2') },
     },
     start: 'R1 W1 W2 R2',
     stepUs: STEP_US,

@@ -15,7 +15,7 @@ export default definePuzzles(
     id: 'fix-the-cache',
     title: 'Keep the cached price fresh',
     rules:
-      'Admin changes the price to $12. The cached $10 must be gone when Admin is done, or within 5 s if Admin crashes halfway. Web refills the cache, and may send at most 3 queries in 7 s.',
+      'Admin changes $10 to $12, while Web fills the empty cache. No $10 may be cached once Admin is done, or 5 s after Admin crashes halfway. Web may send at most 3 queries in 7 s.',
     concept: 'Leases and a TTL',
     hints: [
       'A late set and a delete that is never sent are different problems. Each needs its own fix.',

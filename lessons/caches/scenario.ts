@@ -20,14 +20,17 @@ export const expiresAfterOneVisitor: Variant = {
 
 /** A crowd finds the entry missing. */
 const crowd = { pause: 0, visitors: 20 };
-export const crowdWithLeases: Variant = { knobs: { ...crowd, design: 'leases' } };
+export const crowdWithLeases: Variant = {
+  knobs: { ...crowd, design: 'leases' },
+  workload: scenario.workload?.filter(({ id }) => id === 'crowd-reads'),
+};
 export const cacheDown: Variant = {
   ...crowdWithLeases,
   script: [{ at: 2000 * ms, command: crash('cache') }],
 };
 
 export const cacheDownSmallCrowd: Variant = { ...cacheDown, knobs: { ...cacheDown.knobs, visitors: 12 } };
-export const cacheDownCrowdFits: Variant = { ...cacheDown, knobs: { ...cacheDown.knobs, visitors: 6 } };
+export const cacheDownMediumCrowd: Variant = { ...cacheDown, knobs: { ...cacheDown.knobs, visitors: 16 } };
 export const bothDown: Variant = {
   script: ['cache', 'database'].map((node) => ({ at: 2000 * ms, command: crash(node) })),
 };

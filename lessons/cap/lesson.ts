@@ -54,7 +54,7 @@ export const tasks = [
     numbers: { declinedCount: [1, 1] },
   },
   {
-    text: 'Any replica may approve, and nothing is cut. Pull the link between A and B. Can the bank still pay twice?',
+    text: 'Any replica may approve, and nothing is cut. Drag the link between A and B to slow it down. Can the bank still pay twice?',
     answer: 'Yes: B approves before A’s update arrives, so a slow link does the same harm as a cut.',
     setup: { cut: 0 },
     drags: 'link',

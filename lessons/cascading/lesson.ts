@@ -64,7 +64,7 @@ export const tasks = [
     numbers: { 'per cent served now': [0, 5] },
   },
   {
-    text: 'The shop is healthy again. Pull a link. Can a slow network start an outage too?',
+    text: 'The shop is healthy again. Drag a link to slow it down. Can a slow network start an outage too?',
     answer: 'Yes: once answers miss their timeout, the callers give up and retry, which adds load.',
     drags: 'link',
     commands: [{ verb: 'rule' }],

@@ -14,10 +14,12 @@ import * as variants from './scenario';
 /** Without a breaker, every customer waits for a service that is dead. */
 export const story = defineStory(variants.withoutBreaker, [
   step(
-    'Payments crashes',
+    'The machine of Payments dies',
     { type: 'crashed', node: 'payments' },
     { asks: 'How many will wait 0.5 s for an error?' },
-  ).caption('Payments will be down for 5 s, and the shop has no breaker. 100 customers will come.'),
+  ).caption(
+    'The whole machine of Payments is dead for 5 s, and the shop has no breaker. 100 customers will come.',
+  ),
   step(
     'The first timeouts',
     { type: 'timer fired', node: 'shop', name: 'timeout of call 60' },
@@ -45,7 +47,7 @@ export const tasks = [
     numbers: { 'failed at once': [1, 1000] },
   },
   {
-    text: 'The breaker is on, and Payments stays up. Pull the link. Can you make the breaker open anyway?',
+    text: 'The breaker is on, and Payments stays up. Drag the link to slow it down. Can you make the breaker open anyway?',
     answer: 'Yes: a reply that comes after the timeout counts as a failure, although Payments is up.',
     setup: { breaker: true, down: 0 },
     drags: 'link',
@@ -56,7 +58,7 @@ export const tasks = [
 
 export const prediction = ask.predict('who-waits', 'Calls to a dead service', variants.withoutBreaker, {
   question:
-    'Payments is dead and silent for 5 s, and 20 customers come per second. Each call has a timeout of 0.5 s, and there is no breaker. How many customers wait that long for their error?',
+    'The machine of Payments is dead for 5 s, and 20 customers come per second. Each call has a timeout of 0.5 s, and there is no breaker. How many customers wait that long for their error?',
   section: 'Every call finds out the hard way',
   isScale: true,
   hints: ['What does the shop hear from a dead service?', 'Does a call know how the call before it ended?'],
@@ -159,7 +161,7 @@ export const quiz = [
   }),
   ask.predict('busy-service', 'A breaker and a busy service', variants.slow, {
     question:
-      'Payments can handle 16 calls per second, and gets 20. Its queue grows until all calls fail: 13 % of customers can pay. You add a breaker that opens for 1 s if 5 of 10 calls fail. How many can pay now?',
+      'Payments can handle 16 calls per second, and gets 20. Only the first 13 % of customers can pay, before its queue gets too long. You add a breaker that opens for 1 s at a time. How many can pay now?',
     section: 'A service that sometimes fails isn’t dead',
     hints: ['Does the queue grow until calls fail? What happens to it while a breaker is open?'],
     reason:
@@ -167,15 +169,15 @@ export const quiz = [
     pauseBefore: { type: 'sent', kind: 'request', nth: 10 },
     isScale: true,
     options: [
-      option('hardly', 'Under 20 %', numbers({ share: { atMost: 19 } }))
+      option('hardly', 'About as few as before', numbers({ share: { atMost: 19 } }))
         .because(
           'Calls failed only because the queue kept growing. While the breaker was open, it emptied, so the next calls were fast.',
         )
         .rightIf('the breaker stays open for 5 s each time', variants.slowOpenLong),
-      option('some', '20 % to 80 %', numbers({ share: { atLeast: 20, atMost: 80 } })).because(
+      option('some', 'More, but far from all', numbers({ share: { atLeast: 20, atMost: 80 } })).because(
         '34 % could pay. Each time the breaker opened, the queue emptied, and calls were fast again for a while.',
       ),
-      option('most', 'Over 80 %', numbers({ share: { atLeast: 81 } }))
+      option('most', 'Nearly all', numbers({ share: { atLeast: 81 } }))
         .because(
           'Payments still gets more than it can handle. Each time the breaker closes, the queue grows until calls fail again.',
         )
@@ -185,13 +187,13 @@ export const quiz = [
       difference: 'Payments is even slower',
       variant: variants.slower,
       question:
-        'Payments can handle 13 calls per second, and gets 20, so its queue grows and 93 % of customers get an error. You add a breaker that opens for 1 s if 5 of 10 calls fail. How many get an error now?',
+        'Payments can handle 13 calls per second, and gets 20, so its queue grows and only 7 % of customers can pay. You add a breaker that opens for 1 s if 5 of 10 calls fail. How many can pay now?',
       isScale: true,
       options: [
-        option('rare', 'Hardly any', numbers({ share: { atLeast: 85 } })),
-        option('excess', 'Only the excess, 35 %', numbers({ share: { atLeast: 55, atMost: 75 } })),
-        option('many', 'Between 45 % and 90 %', numbers({ share: { atLeast: 10, atMost: 54 } })),
-        option('unchanged', 'As many as before, or more', numbers({ share: { atMost: 7 } })),
+        option('unchanged', 'As few as before, or fewer', numbers({ share: { atMost: 7 } })),
+        option('many', 'More, but under half', numbers({ share: { atLeast: 8, atMost: 49 } })),
+        option('excess', 'All that it can handle: 13 in 20', numbers({ share: { atLeast: 55, atMost: 75 } })),
+        option('rare', 'Nearly all', numbers({ share: { atLeast: 85 } })),
       ],
       key: 'many',
       because:
@@ -230,13 +232,13 @@ export const reserve = [
       variant: variants.flakyStrict,
       changes: ['lost', 'failures'],
       question:
-        'Payments works, but 2 in 10 requests get lost. You add a breaker that opens for 1 s if 3 of the last 10 calls fail. How many customers get an error now?',
+        'Payments works, but 2 in 10 requests get lost. You add a breaker that opens for 1 s if 3 of the last 10 calls fail. How many customers can pay now?',
       isScale: true,
       options: [
-        option('tenth', '1 in 10, or fewer', numbers({ share: { atLeast: 90 } })),
-        option('fifth', 'Still 2 in 10', numbers({ share: { atLeast: 75, atMost: 85 } })),
+        option('tenth', '9 in 10, or more', numbers({ share: { atLeast: 90 } })),
+        option('fifth', 'Still 8 in 10', numbers({ share: { atLeast: 75, atMost: 85 } })),
         option('half', 'About 5 in 10', numbers({ share: { atLeast: 45, atMost: 55 } })),
-        option('nearly-all', '9 in 10, or more', numbers({ share: { atMost: 10 } })),
+        option('nearly-all', '1 in 10, or fewer', numbers({ share: { atMost: 10 } })),
       ],
       key: 'half',
       because:

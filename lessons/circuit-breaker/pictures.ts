@@ -121,7 +121,8 @@ export const fewWait = picture.callTree({
     `Only ${facts.number('failed after a wait')} customers wait for an error.`,
     'The others get it at once, and Payments is left alone.',
   ],
-  caption: 'The outage from the story, now with a breaker. Each thin line is a customer who waits.',
+  caption:
+    'The outage from the story, now with a breaker. In the row “Wait for error”, each line is one customer.',
   checks: [
     {
       expect: [
@@ -221,7 +222,12 @@ export const lateRecovery = picture.callTree({
 });
 
 export const flaky = picture.curve({
-  x: { label: 'Requests lost', values: [0, 10, 20, 30, 40, 50, 60], start: 40, unit: '%' },
+  x: {
+    label: 'Requests lost',
+    values: [0, 10, 20, 30, 40, 50, 60],
+    start: 40,
+    format: (percent) => `${percent} % lost`,
+  },
   controls: { breaker: control.toggle('Breaker', true) },
   variant: ({ x, breaker }) => ({ knobs: { down: 0, lost: x, breaker } }),
   plots: [{ title: 'Customers who can pay', unit: '%', value: (facts) => facts.number('share') }],

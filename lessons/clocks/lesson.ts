@@ -45,7 +45,7 @@ export const tasks = [
     numbers: { discarded: [0, 0] },
   },
   {
-    text: 'Only B’s clock is slow again. Pull the link between Ann and B. Can a slower network save her write?',
+    text: 'Only B’s clock is slow again. Drag the link between Ann and B to slow it down. Can a slower network save her write?',
     answer:
       'Yes, by luck: her write reaches B so late that even B’s slow clock gives it the newer timestamp.',
     drags: 'link',

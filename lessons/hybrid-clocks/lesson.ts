@@ -49,7 +49,7 @@ export const tasks = [
     numbers: { 'count of kitchen': [1, 1] },
   },
   {
-    text: 'Payment’s clock is 100 ms fast. Pull the link between Payment and the kitchen. When does the kitchen trust its own clock again?',
+    text: 'Payment’s clock is 100 ms fast. Drag the link between Payment and the kitchen to slow it down. When does the kitchen trust its own clock again?',
     answer: 'When the message takes so long that the kitchen’s clock has already passed its timestamp.',
     setup: { timestamps: 'hybrid', 'payment-clock': 100 },
     drags: 'link',

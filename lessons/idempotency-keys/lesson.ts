@@ -30,7 +30,7 @@ export const tasks = [
     numbers: { paid: [10, 10], receipts: [1, 1] },
   },
   {
-    text: 'The key is saved with the charge. Pull the link until Nora’s phone sends three tries. How many are charged?',
+    text: 'The key is saved with the charge. Drag the link to slow it down, until Nora’s phone sends three tries. How many are charged?',
     answer: 'Only one: all tries carry the same key, so Nora pays $10.',
     setup: { 'saves-key': 'with the work' },
     drags: 'link',

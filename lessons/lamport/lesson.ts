@@ -42,7 +42,7 @@ export const tasks = [
     knobs: { 'payment-clock': [100, 500] },
   },
   {
-    text: 'Payment’s clock is 150 ms fast, and the log is sorted by clock. Which link must you pull to turn every arrow forwards?',
+    text: 'Payment’s clock is 150 ms fast, and the log is sorted by clock. Which link must be slower to turn every arrow forwards? Drag it.',
     answer: 'The link from Payment to Kitchen: the message must take longer than Payment’s clock is ahead.',
     setup: { 'payment-clock': 150 },
     drags: 'link',

@@ -28,7 +28,7 @@ export const tasks = [
     numbers: { dishes: [12, 12] },
   },
   {
-    text: 'Pull the link to add a delay. How many times does Nora pay for it?',
+    text: 'Drag the link to add a delay. How many times does Nora pay for it?',
     answer: 'She pays 24 times: each of her 12 round trips crosses the link twice.',
     drags: 'link',
     commands: [{ verb: 'rule' }],

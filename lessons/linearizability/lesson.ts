@@ -41,7 +41,7 @@ export const tasks = [
     knobs: { reads: 'leader' },
   },
   {
-    text: 'B answers from its own copy again. Pull the link between Alice and A until her bar overlaps Bob’s. Is his 0 still wrong?',
+    text: 'B answers from its own copy again. Drag Alice’s link to A to slow it down, until her bar overlaps Bob’s. Is his 0 still wrong?',
     answer: 'No: Alice’s write hadn’t ended when his read began, so the old value is allowed.',
     drags: 'link',
     commands: [{ verb: 'rule', nodes: ['alice', 'A'] }],

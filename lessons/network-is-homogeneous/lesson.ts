@@ -33,7 +33,7 @@ export const story = defineStory(variants.fixedTimeout, [
 export const tasks = [
   { text: 'Watch the story. Which apps report a failure, and when?' },
   {
-    text: 'Pull the train’s link. How much delay does it take to fool its app too?',
+    text: 'Drag the train’s link to slow it down. How much delay does it take to fool its app too?',
     answer: 'Just enough to make the round trip longer than the app’s timeout of 500 ms.',
     drags: 'link',
     commands: [{ verb: 'rule', nodes: ['train'] }],

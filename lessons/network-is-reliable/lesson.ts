@@ -35,7 +35,7 @@ export const tasks = [
     numbers: { extra: [1, 100] },
   },
   {
-    text: 'Nothing is lost. Pull the link to slow it down. Does it take a loss to get duplicates?',
+    text: 'Nothing is lost. Drag the link to slow it down. Does it take a loss to get duplicates?',
     answer: 'No: a late confirmation also makes the app repeat an order that did arrive.',
     setup: { lost: 0 },
     drags: 'link',

@@ -41,7 +41,7 @@ export const tasks = [
     numbers: { lost: [0, 0] },
   },
   {
-    text: 'Sam reads both names for 2 s. Pull the phone’s link to slow it down. Is that still long enough?',
+    text: 'Sam reads both names for 2 s. Drag the phone’s link to slow it down. Is that still long enough?',
     answer: 'No: an old order now arrives after Sam has stopped reading the old name.',
     setup: { 'kitchen-deploys': 6, 'dual-read': 2 },
     drags: 'link',

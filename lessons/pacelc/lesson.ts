@@ -35,7 +35,7 @@ export const story = defineStory({}, [
 export const tasks = [
   { text: 'Watch the story. Which price do they see?' },
   {
-    text: 'Leo now waits for two replicas (W = 2). Pull the link between Singapore and New York. Can Ann still get the old price?',
+    text: 'Leo now waits for two replicas (W = 2). Drag the link between Singapore and New York to slow it down. Can Ann still get the old price?',
     answer: 'Yes: two replicas have confirmed the write, but Ann reads from the third.',
     setup: { 'write-quorum': 2 },
     drags: 'link',

@@ -45,7 +45,7 @@ export const tasks = [
     numbers: { falseAlarms: [1, 99] },
   },
   {
-    text: 'All three servers are healthy. Pull a link. Can a server that answers every question be declared dead?',
+    text: 'All three servers are healthy. Drag a link to slow it down. Can a server that answers every question be declared dead?',
     answer: 'Yes: to the monitor, answers that come too late look like a crash.',
     setup: { frozen: 0, unplugged: 0, down: 0 },
     drags: 'link',

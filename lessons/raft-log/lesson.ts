@@ -21,7 +21,7 @@ export const story = defineStory(variants.storedOnThree, [
     { type: 'persisted', node: 'S1', key: 'log', nth: 2 },
     { afterUs: 4 * ms },
   ).caption('S1 adds the pizza to its log, after an empty first entry. Its copies can’t reach S4 and S5.'),
-  step('Three of five have stored it', { type: 'sent', kind: 'answer' }, { afterUs: 5 * ms }).caption(
+  step('Three of five have stored it', { type: 'completed', op: 'alice-writes' }).caption(
     'Three of five logs have the pizza. That is a majority, so it is committed, and S1 tells Alice.',
   ),
   step(
@@ -168,15 +168,15 @@ export const quiz = [
     reason:
       'Every possible winner has the committed entries. Whether the other entries survive depends on who wins.',
     exhibit: exhibit.log('The writes in each log, all from term 1', [
-      'S1  [pizza] [sushi]  crashed',
-      'S2  [pizza]',
-      'S3  no writes',
-      'S4  [pizza]',
-      'S5  [pizza] [sushi]',
+      'S1: pizza, then sushi (crashed)',
+      'S2: pizza',
+      'S3: no writes',
+      'S4: pizza',
+      'S5: pizza, then sushi',
     ]),
     items: [
       possibility('kept', 'Can “sushi” still become committed?').yes(
-        'S5 can win. It then copies its whole log to the others, including “sushi”.',
+        'S5 can win. It adds its no-op after “sushi”. Once a majority has that no-op, both are committed.',
       ),
       possibility('shorter', 'Can S2 win the election?').yes(
         'S5 refuses, but S2, S3 and S4 are a majority. S2 then erases “sushi”, which was never committed.',
@@ -228,11 +228,11 @@ export const reserve = [
     ],
     reason: 'A winner has every committed entry, but it needn’t have the longest log.',
     exhibit: exhibit.log('The logs. All these entries are from term 2.', [
-      'S1  [no-op] [pizza] [sushi]',
-      'S2  [no-op] [pizza] [sushi]',
-      'S3  [no-op] [pizza]',
-      'S4  [no-op]',
-      'S5  [no-op]',
+      'S1: no-op, pizza, sushi',
+      'S2: no-op, pizza, sushi',
+      'S3: no-op, pizza',
+      'S4: no-op',
+      'S5: no-op',
     ]),
     isScale: true,
     options: [

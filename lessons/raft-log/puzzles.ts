@@ -69,7 +69,7 @@ export default definePuzzles(
     id: 'erase-the-pizza',
     title: 'Erase an order that was saved',
     rules:
-      'S1 tells Alice “saved” once it hears that two of the three servers have her pizza. A new leader’s entries replace any that differ. These servers have a bug: they vote without comparing logs.',
+      'S1 says “saved” once you deliver a follower’s reply that it has the pizza. Votes return by themselves. A new leader’s entries replace any that differ. The bug: servers vote without comparing logs.',
     concept: 'Election restriction',
     hints: [
       'The next leader must lack the pizza. A server that hears from S1 restarts its timer (the ring).',

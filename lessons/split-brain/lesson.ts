@@ -1,7 +1,9 @@
 import {
   answer,
   ask,
+  bothWays,
   claim,
+  cut,
   defineStory,
   exhibit,
   ms,
@@ -49,9 +51,10 @@ export const tasks = [
     knobs: { majority: true },
   },
   {
-    text: 'Bookings still need a majority. Crash C as well. Who gets the table?',
+    text: 'Bookings still need a majority, and now A stays cut off. Crash C as well. Who gets the table?',
     answer: 'Nobody: neither side has a majority now.',
-    setup: { majority: true },
+    setup: { majority: true, partition: 0 },
+    faults: [{ at: 1000 * ms, command: cut(bothWays('A', 'B', 'C')) }],
     commands: [{ verb: 'crash', nodes: ['C'] }],
     numbers: { bookings: [0, 0] },
   },
@@ -67,7 +70,8 @@ export const claims = [
   }),
 ];
 
-const takeover = { type: 'persisted', node: 'B', key: 'leads' } as const;
+const cStores = { type: 'persisted', node: 'C', key: 'table' } as const;
+const bAnswers = { type: 'sent', from: 'B', to: 'bob' } as const;
 const onlyNora = [run.counts('bookings', 1), run.endsWith('nora-books', 'ok')];
 const onlyBob = [run.counts('bookings', 1), run.endsWith('bob-books', 'ok')];
 const both = run.counts('bookings', 2);
@@ -127,23 +131,20 @@ export const quiz = [
         .rightIf('C has also crashed', variants.followerCutOffAndCrash),
     ],
     twin: {
-      difference: 'A is cut off, and C crashes after it has voted',
-      variant: variants.voterCrashes,
-      changes: ['partition', 'script', 'workload'],
+      difference: 'A is cut off, and B takes over',
+      variant: variants.leaderStaysCutOff,
+      changes: ['script', 'workload'],
       question:
-        'Takeovers and bookings need a majority. The leader, A, is cut off. B asks C for its vote, and C crashes just after it replies. Then Bob asks B for the table. How far does B get?',
-      pauseBefore: { type: 'sent', kind: 'elect' },
+        'Takeovers and bookings need a majority. The leader, A, stays cut off, and B takes over. Nora asks A for the last table, and then Bob asks B. When does B confirm his booking?',
       options: [
-        option('follows', 'It never becomes the leader', run.has(takeover, 0)),
-        option('only-leads', 'It leads, but can’t confirm', [
-          run.has(takeover),
-          run.endsWith('bob-books', 'unknown'),
-        ]),
-        option('confirms', 'It leads, and confirms the booking', run.endsWith('bob-books', 'ok')),
+        option('alone', 'As soon as B has stored it', run.inOrder(bAnswers, cStores)),
+        option('with-c', 'When C has stored it too', [...onlyBob, run.inOrder(cStores, bAnswers)]),
+        option('blocked', 'Not while A is cut off', run.endsWith('bob-books', 'unknown')),
+        option('taken', 'Never: Nora gets the table', onlyNora),
       ],
-      key: 'only-leads',
+      key: 'with-c',
       because:
-        'B and C were two of three, enough for a takeover. But each booking needs a majority again, and now B is alone.',
+        'B and C are two of three, so they can book during the partition. Nora asked first, but A is alone and can’t confirm.',
     },
   }),
   ask.transfer('lease-check', 'Reviewing a job with a lease', {

@@ -28,8 +28,6 @@ export const followerCutOffAndCrash: Variant = {
   script: [aroundB, { at: second, command: crash('C') }],
 };
 
-/** B takes over with C's vote, and then C crashes. */
-export const voterCrashes: Variant = {
-  knobs: { partition: 5, majority: true },
-  script: [{ at: 2450 * ms, command: crash('C') }],
-};
+/** A partition around A that never ends. */
+const aroundA = { at: second, command: cut(bothWays('A', 'B', 'C')) };
+export const leaderStaysCutOff: Variant = { knobs: { partition: 0, majority: true }, script: [aroundA] };

@@ -42,7 +42,7 @@ export const tasks = [
     knobs: { 'propagate-deadline': true },
   },
   {
-    text: 'The database is fast now. Pull a link. Can a fast database work for nobody too?',
+    text: 'The database is fast now. Drag a link to slow it down. Can a fast database work for nobody too?',
     answer: 'Yes: the database does the work, but its answers arrive after the users have given up.',
     setup: { slowdown: 1 },
     drags: 'link',

@@ -56,7 +56,7 @@ export const tasks = [
     numbers: { plans: [1, 1] },
   },
   {
-    text: 'Pull the link between Ann’s and Cem’s phones, so that pizza reaches him after he chooses. What do his tacos replace now?',
+    text: 'Drag the link between Ann’s and Cem’s phones to delay pizza until he has chosen. What do his tacos replace now?',
     answer: 'Only the sushi: Cem hadn’t seen the pizza, so it stays beside his tacos.',
     setup: { version: 'siblings' },
     faults: [{ at: 200 * ms, command: invoke('cem', 'choose', 'tacos') }],

@@ -19,6 +19,11 @@ const oracle: SceneOracle = (run) => {
     'Shop *, and every payment goes through it.': (state) => isCause(`Shop ${state}`),
     '*, so the breaker stopped * call(|s).': (cause, count) =>
       isCause(cause) && params.breaker === true && Number(count) <= responses.length - paid - timedOut,
+    '*. The breaker stopped * call(|s), * after the restart.': (cause, count, late) =>
+      isCause(cause) &&
+      run.hasCrashed('payments') &&
+      Number(late) <= Number(count) &&
+      Number(count) <= responses.length - paid - timedOut,
     '*, and the breaker stopped no call.': (cause) => isCause(cause) && params.breaker === true,
     '*, and the shop kept calling.': (cause) => isCause(cause) && !params.breaker,
   };

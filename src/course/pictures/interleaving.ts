@@ -23,8 +23,8 @@ interface StepOptions<C extends Controls, Tag extends string> {
   readonly actor: 0 | 1;
   /** Up to about 18 characters. */
   readonly label: Dynamic<string, [Values<C>]>;
-  /** A word of up to five letters that stands for the step in the tally. Defaults to its tag. */
-  readonly word?: string;
+  /** A word of up to six letters that stands for the step in the tally. Defaults to its tag. */
+  readonly word?: Dynamic<string, [Values<C>]>;
   /** The steps that must come earlier. Defaults to the actor's previous step. */
   readonly after?: readonly Tag[];
 }
@@ -103,7 +103,6 @@ export function interleaving<Tag extends string, C extends Controls = NoControls
         stateLabel: options.state.label,
         steps: tags.map((tag) => ({
           tag: tag as string,
-          word: steps[tag].word ?? tag,
           actor: steps[tag].actor,
         })),
         /** For each option of the control `order`, the row of each step. */
@@ -125,6 +124,7 @@ export function interleaving<Tag extends string, C extends Controls = NoControls
           const { text, tone = 'plain' } = options.describe(facts, values);
           return {
             label: resolve(steps[tag].label, values),
+            word: resolve(steps[tag].word ?? tag, values),
             text,
             tone,
             state: options.state.read(facts, values),

@@ -42,9 +42,27 @@ function drawVisitors(run: SceneRun): Mark[] {
     [80 - ((columns - 1) * (width + 4)) / 2, 92],
     [isSmall ? 126 : 30, isSmall ? 22 : 32],
   );
+  // An old price isn't stale for a visitor who asked before the change.
+  const oldReads = reads.filter(
+    ({ outcome, observation }) => outcome === 'ok' && observation?.value !== getStoredPrice(run.view),
+  );
+  const earlyRead = findOutdatedReads(history).length === 0 ? oldReads[0] : undefined;
+  const notes: Mark[] = earlyRead
+    ? [
+        {
+          type: 'text',
+          text: `${formatPrice(Number(earlyRead.observation?.value))}: asked earlier`,
+          at: pick<Point>([isSmall ? 134 : 160, 92], isSmall ? [84, 78] : [8, 10]),
+          align: 'start',
+          size: 14,
+          isLight: true,
+        },
+      ]
+    : [];
   const label = { type: 'text', text: 'Visitors see', size: pick(17, 14) } as const;
   return [
     { ...label, at: pick<Point>([80, 52], isSmall ? [40, 22] : [180, 10]) },
+    ...notes,
     ...reads.map(
       (read, i): Mark => ({
         type: 'token',

@@ -89,7 +89,12 @@ describe('reconnecting phones', () => {
 
 it.each<[object, Knobs, readonly Fault[], string]>([
   [payments, {}, [], 'Payments was down, and the shop kept calling.'],
-  [payments, { breaker: true }, [], 'Payments was down, so the breaker stopped 107 calls.'],
+  [
+    payments,
+    { breaker: true },
+    [],
+    'Payments was down. The breaker stopped 107 calls, 22 after the restart.',
+  ],
   [reconnectStorm, {}, [], 'Equal waits kept them in 4 waves, and at most 25 got in each time.'],
   [
     reconnectStorm,

@@ -131,6 +131,10 @@ function explainPayments(run: RunSnapshot): string | null {
   const stopped = shortfall.filter(
     ({ outcome, startedAt, endedAt }) => outcome === 'failed' && endedAt === startedAt,
   );
+  const restartedAt = run.outages.findLast(({ node }) => node === 'payments')?.to ?? Infinity;
+  const late = stopped.filter(({ startedAt }) => startedAt > restartedAt).length;
+  if (cause && late > 0)
+    return `${capitalize(cause)}. The breaker stopped ${formatCount(stopped.length, 'call')}, ${late} after the restart.`;
   if (stopped.length > 0)
     return `${capitalize(cause ?? 'too many calls failed')}, so the breaker stopped ${formatCount(stopped.length, 'call')}.`;
   if (!cause) return null;

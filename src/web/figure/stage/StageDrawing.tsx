@@ -55,7 +55,7 @@ export function getCrackHandle({ line, links }: Crack, model: StageModel): Point
   return placeLabel(
     candidates,
     measureTag('was cut'),
-    listBodies(model),
+    [...listBodies(model), ...listContent(model)],
     model.size,
     listOtherLinks(model, links),
   );

@@ -53,7 +53,7 @@ const TOOL_HINTS: Readonly<Record<StageTool, string>> = {
   menu: 'Pick a node, link or message to see all its faults.',
 };
 
-const GESTURE_HINT = 'Click a node to crash it. Draw a line to cut. Pull a link to delay.';
+const GESTURE_HINT = 'Click a node to crash it. Draw a line to cut. Drag a link to delay.';
 
 function HistoryButtons({ onReset }: { onReset: () => void }) {
   const run = useRun();

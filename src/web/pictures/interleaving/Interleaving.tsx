@@ -43,8 +43,8 @@ export function Interleaving({ picture }: { readonly picture: InterleavingPictur
           <p className={styles.heading}>{stateLabel}</p>
           <div ref={lanes} className={styles.lanes}>
             {/* The cards keep their place in the document, and with it the focus and the pointer. */}
-            {drawing.map(({ label, text, tone }, i) => {
-              const { tag = '', word = '', actor = 0 } = steps[i] ?? {};
+            {drawing.map(({ label, word, text, tone }, i) => {
+              const { tag = '', actor = 0 } = steps[i] ?? {};
               const handle = {
                 label: `${actors[actor].label}: ${label}`,
                 options: steps.map((_, row) => `step ${row + 1} of ${steps.length}, ${text}`),
@@ -83,7 +83,7 @@ export function Interleaving({ picture }: { readonly picture: InterleavingPictur
             ))}
           </ol>
         </div>
-        <Tally state={state} layout={picture.shared} />
+        <Tally state={state} layout={picture.shared} words={drawing.map(({ word }) => word)} />
       </div>
     </PictureFrame>
   );
@@ -92,7 +92,7 @@ export function Interleaving({ picture }: { readonly picture: InterleavingPictur
 const sortByRow = <T,>(items: readonly T[], rows: readonly number[] = []): T[] =>
   items.map((_, row) => items[rows.indexOf(row)] as T);
 
-function Tag({ tag, word, actor }: Layout['steps'][number]) {
+function Tag({ tag, word, actor }: Layout['steps'][number] & { readonly word: string }) {
   return (
     <span className={styles.tag} data-actor={actor} translate={word === tag ? 'no' : undefined}>
       {word}
@@ -100,10 +100,19 @@ function Tag({ tag, word, actor }: Layout['steps'][number]) {
   );
 }
 
-function Tally({ state, layout: { steps, rows, harm } }: { state: PictureState; layout: Layout }) {
+function Tally({
+  state,
+  layout: { steps, rows, harm },
+  words,
+}: {
+  state: PictureState;
+  words: readonly string[];
+  layout: Layout;
+}) {
   const { options, index, select } = state.getControl('order');
   const statuses = options.map((_, order) => state.peek({ order }).verdict.status);
   const count = statuses.filter((status) => status === 'violated').length;
+  const tags = steps.map((step, i) => ({ ...step, word: words[i] ?? step.tag }));
   const isSpelled = options.length <= MAX_SPELLED_ORDERS;
   return (
     <div>
@@ -122,7 +131,7 @@ function Tally({ state, layout: { steps, rows, harm } }: { state: PictureState; 
             onClick={() => select(order)}
           >
             {isSpelled ? (
-              sortByRow(steps, rows[order]).map((step) => <Tag key={step.tag} {...step} />)
+              sortByRow(tags, rows[order]).map((step) => <Tag key={step.tag} {...step} />)
             ) : (
               <span className="visually-hidden">{options[order]}</span>
             )}
