@@ -141,6 +141,8 @@ export const formatResult = ({ text, noChangeNote, detail }: Result): string =>
 interface Finding extends Violation {
   readonly property: string;
   readonly harm: Harm | null;
+  /** Set if more is missing now than `involved`, and a repair would bring it. */
+  readonly isPartial?: boolean;
 }
 
 function findViolations(
@@ -231,7 +233,8 @@ function judgeRecovery(
 
 /**
  * Finds the harm that the end of a run shows: an obligation that is unmet, and stays so. It is described as it
- * is now, not as the copy ends. While a repair would still bring a part of what is owed, that is no harm yet.
+ * is now, not as the copy ends. If a repair would bring only a part of what is owed, the sentence says what is
+ * missing now, and the harm is the rest.
  */
 const judgeVisibleHarm: typeof judgeRecovery = (scenario, module, run, snapshot, unmet) => {
   const spec = getSpec(scenario, module);
@@ -242,14 +245,23 @@ const judgeVisibleHarm: typeof judgeRecovery = (scenario, module, run, snapshot,
   const awaitsRepair =
     getRecoveryPeriod(scenario) > 0 &&
     (links.some(({ cut }) => cut) || nodes.some((node) => node.status !== 'running' && !isClient(node)));
-  // Whether an overload outlasts a fault can only be seen after the repair.
-  if (unmet.length === 0 || (awaitsRepair && module.meter)) return { harms: [], undecided: [] };
+  if (unmet.length === 0) return { harms: [], undecided: [] };
   const lasting = judgeRecovery(scenario, module, run, snapshot, unmet, false).harms;
-  const harms = findViolations(spec.liveness, spec.measure(snapshot), true).flatMap((violation) => {
-    const later = lasting.find(({ property }) => property === violation.property);
+  const facts = spec.measure(snapshot);
+  const harms = findViolations(spec.liveness, facts, true).flatMap((violation): Finding[] => {
+    const { property, involved, lastingText } = violation;
+    const later = lasting.find((other) => other.property === property);
     if (!later?.harm) return [];
-    const isFinal = !awaitsRepair || violation.involved.every(createSubjectMatcher(later.involved));
-    return isFinal ? { ...violation, harm: later.harm } : [];
+    const { harm } = later;
+    if (!awaitsRepair) return [{ ...violation, harm }];
+    // That sentence foretells what the user should make a repair to see.
+    if (lastingText) return [];
+    const staying = involved.filter(createSubjectMatcher(later.involved));
+    if (staying.length === involved.length) return [{ ...violation, harm }];
+    const present = spec.liveness[property]?.findViolation(facts, false);
+    return present && staying.length > 0
+      ? [{ ...present, property, harm, involved: staying, isPartial: true }]
+      : [];
   });
   return { harms, undecided: [] };
 };
@@ -391,7 +403,8 @@ function buildResult(
       (hasEnded || spec.explainsProgress) && !isAfterRepair
         ? (caveat ?? spec.explain?.(facts, subject?.property ?? null) ?? null)
         : null,
-    suggestion: status === 'degraded' && isWaiting ? suggestRepair(scenario, snapshot) : null,
+    suggestion:
+      (status === 'degraded' && isWaiting) || harms[0]?.isPartial ? suggestRepair(scenario, snapshot) : null,
     waiting:
       status === 'degraded' && isWaiting
         ? formatInFlight(snapshot, findPendingWork(view, module), spec)

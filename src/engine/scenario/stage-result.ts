@@ -13,6 +13,8 @@ function doesRepairHelp(
   before: Result,
 ): boolean {
   if (!checkpoint) return false;
+  // Finding the harm that stays has already shown that a repair brings the rest.
+  if (before.harm !== null) return true;
   // Under load there are always new requests, and too many events to check that.
   if (module.meter) return true;
   const repairs = getRepairCommands(scenario, view, history).filter(({ verb }) =>

@@ -36,6 +36,10 @@ export interface PlayedTry extends Try {
   readonly status: DisplayStatus;
   /** The scene's summary of its end. */
   readonly outcome: string;
+  /** The run's time limit, which a late command extends. */
+  readonly limitUs: Micros;
+  /** How many requests were due within that time. */
+  readonly requestCount: number;
   /** For each applied command, the step after which it crashed its node, or null. */
   readonly crashSteps: readonly (NodeStep | null)[];
 }

@@ -324,6 +324,8 @@ export class Tries {
       applied,
       status: getDisplayStatus(result),
       outcome: formatTile(this.session.scene.summarize(this.reader.sceneRun('wide')), result),
+      limitUs: this.session.timeLimit(),
+      requestCount: result.requests.total + result.unstarted,
       crashSteps: applied.map((timed) => findStepBeforeCrash(this.reader.trace(), timed)),
     };
     const others = this.store.state.tries.filter((other) => getTryKey(other) !== getTryKey(played));

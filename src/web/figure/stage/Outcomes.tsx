@@ -9,7 +9,7 @@ import { attachUnits } from '#/web/ui';
 import { StatusIcon } from '../panels/StatusIcon';
 import { useRun, useRunState } from '../run';
 import { drawToken, measureToken } from './draw-marks';
-import { listChanges, nameTry } from './name-try';
+import { formatOutcome, listChanges, nameTry } from './name-try';
 import styles from './StageFigure.module.css';
 import { usePosition } from './use-position';
 
@@ -35,7 +35,7 @@ export function Tiles() {
               <span>{attachUnits(nameTry(played, other, run))}</span>{' '}
               <b>
                 <StatusIcon status={played.status} />
-                {played.outcome}
+                {formatOutcome(played, other)}
               </b>
             </button>
           </li>

@@ -38,7 +38,7 @@ function formatIdleFault({ scenario }: Run, command: Command): string {
   return command.verb === 'cut' ? 'The cut stopped no message.' : 'The delay made no message arrive later.';
 }
 
-/** Simulates the try up to four times for each fault, so call it only at the end. */
+/** Simulates the try up to four times, so call it only at the end. */
 export function findIdleFault(run: Run): IdleFault | null {
   const { tries, scenario } = run;
   // A learner's code can't be run again here.
@@ -48,18 +48,17 @@ export function findIdleFault(run: Run): IdleFault | null {
     ({ command }) =>
       command.verb === 'cut' || getLinkDelay(command) || (command.verb === 'crash' && !isArmedCrash(command)),
   );
-  const work = faults.length > 0 ? describeWork(run, commands) : null;
-  if (work === null) return null;
-  for (const fault of faults.toReversed()) {
-    const others = commands.filter((other) => other !== fault);
-    if (describeWork(run, others) !== work) continue;
-    const { command } = fault;
-    const moments = getLinkDelay(command) ? [0] : [getFaultDefaults(scenario).atUs, scenario.tryStartUs ?? 0];
-    const earlier = moments
-      .filter((at) => at < fault.at)
-      .map((at) => [...others, { at, command }])
-      .find((moved) => describeWork(run, moved) !== work);
-    return { text: formatIdleFault(run, command), earlier: earlier ?? null };
-  }
-  return null;
+  const [fault, secondFault] = faults;
+  // Two faults can hide each other, and each would then be called harmless.
+  if (!fault || secondFault) return null;
+  const work = describeWork(run, commands);
+  const others = commands.filter((other) => other !== fault);
+  if (work === null || describeWork(run, others) !== work) return null;
+  const { command } = fault;
+  const moments = getLinkDelay(command) ? [0] : [getFaultDefaults(scenario).atUs, scenario.tryStartUs ?? 0];
+  const earlier = moments
+    .filter((at) => at < fault.at)
+    .map((at) => [...others, { at, command }])
+    .find((moved) => describeWork(run, moved) !== work);
+  return { text: formatIdleFault(run, command), earlier: earlier ?? null };
 }

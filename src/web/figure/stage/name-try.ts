@@ -74,3 +74,12 @@ export function nameTry(played: PlayedTry, other: PlayedTry | undefined, run: Ru
   const isOnlyOfKind = faults.every(({ command }) => command.verb !== missing.command.verb);
   return `Without ${isOnlyOfKind ? 'your' : 'that'} ${getNoun(missing.command)}`;
 }
+
+/** Returns a tile's outcome. If the longer try had more requests, both say their length, or a repair would look harmful. */
+export function formatOutcome(
+  { outcome, limitUs, requestCount }: PlayedTry,
+  other: PlayedTry | undefined,
+): string {
+  const growsWithTime = other && (limitUs - other.limitUs) * (requestCount - other.requestCount) > 0;
+  return growsWithTime ? `${outcome} in ${formatDuration(limitUs)}` : outcome;
+}

@@ -12,7 +12,7 @@ import { seek } from './check-scene.fixture';
 import { createMotion, createQueueDrawer } from './draw-motion';
 import { findIdleFault } from './find-idle-fault';
 import { findDrag, findTarget } from './gestures';
-import { listChanges, nameTry } from './name-try';
+import { formatOutcome, listChanges, nameTry } from './name-try';
 import { listActions } from './stage-actions';
 import { createStageModel, findRoute, type StageLink } from './stage-model';
 
@@ -244,6 +244,32 @@ describe('tries', () => {
     unused.run.tries?.inject({ verb: 'cut', links: [{ from: nodeId('A'), to: nodeId('D') }] });
     unused.play();
     expect(findIdleFault(unused.run)).toEqual({ text: 'The cut stopped no message.', earlier: null });
+  });
+
+  it('calls neither of two faults harmless if each hides the other', async () => {
+    const { run, play } = await setUp('outbox');
+    const node = nodeId('warehouse');
+    const crash = { verb: 'crash', node, disk: 'kept' } as const;
+    const cut = { verb: 'cut', links: [{ from: nodeId('shop'), to: node }] } as const;
+    run.tries?.play({ commands: [crash, cut].map((command) => ({ at: MS, command })) });
+    play();
+    expect(findIdleFault(run)).toBeNull();
+  });
+
+  it('says how long two tries were if a late repair brought more requests', async () => {
+    const { run, play } = await setUp('bulkheads');
+    const node = nodeId('reviews');
+    const crash = { at: 3_000 * MS, command: { verb: 'crash', node, disk: 'kept' } } as const;
+    const restart = { at: 12_000 * MS, command: { verb: 'restart', node } } as const;
+    for (const commands of [[crash], [crash, restart]]) {
+      run.tries?.play({ commands });
+      play();
+    }
+    const { tries } = run.store.getState();
+    expect(tries.map((played, i) => formatOutcome(played, tries[1 - i]))).toEqual([
+      expect.stringMatching(/ in 12\ss$/),
+      expect.stringMatching(/ in 18\ss$/),
+    ]);
   });
 
   it('shows the result of a slider while it is dragged, and plays and records only on release', async () => {
