@@ -150,7 +150,7 @@ export const quiz = [
       ],
       key: 'only-bob',
       because:
-        'Replica A is alone, so it may not answer. B and C are a majority, and C has the newer balance.',
+        'Of the withdrawal and the two reads, only Alice’s read fails: A is alone. B and C are a majority, and C has the newer balance.',
     },
   }),
   ask.possibilities('zone-requests', 'Five replicas in two zones', {

@@ -137,6 +137,8 @@ export const majority = picture.scene({
     rejection: messages.rejection,
     store: ({ to }) => (to === 'C' ? 'update' : null),
     stored: 'stored',
+    query: ({ to }) => (to === 'C' ? 'balance?' : null),
+    value: '$100',
   },
   bands: [{ text: 'cut off from A and C', row: 'B', from: partitionStarts }],
   marks: [

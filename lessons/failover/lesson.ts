@@ -128,7 +128,7 @@ export const quiz = [
       reason: 'A failover loses the write rate times the lag of the promoted replica.',
       options: [
         option('ten', '10 orders', numbers({ lost: 10 })).because(
-          'B takes over, and lacks the last 0.2 s. At 50 orders per second, that is 10 orders.',
+          'B takes over, and lacks the last 0.2 s. At 50 orders per second, that is 10 orders. Copies already on their way still reach B.',
         ),
         option('twenty', '20 orders', numbers({ lost: 20 }))
           .because('B takes over, so only its lag counts: 0.2 s at 50 orders per second.')
@@ -146,7 +146,8 @@ export const quiz = [
         isScale: true,
         options: [4, 8, 16, 24].map((lost) => option(`lost-${lost}`, `${lost} orders`, numbers({ lost }))),
         key: 'lost-8',
-        because: 'B takes over, so only its lag counts. At 20 orders per second, 0.4 s is 8 orders.',
+        because:
+          'B takes over, so only its lag counts. At 20 orders per second, 0.4 s is 8 orders. Copies already on their way still reach B.',
       },
     },
   ),

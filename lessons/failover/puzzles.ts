@@ -114,7 +114,7 @@ export default definePuzzles(
     variant: { knobs: { lag: 0 } },
     choices: [
       {
-        label: 'To confirm, A waits for',
+        label: 'A waits for',
         options: [0, 1, 2].map((wait) => ({
           id: `wait-${wait}`,
           label: countReplicas(wait),

@@ -40,7 +40,7 @@ export const tasks = [
     numbers: { alarms: [4, 12] },
   },
   {
-    text: 'Set **Timeout is** to *adaptive*. How long does each app wait now?',
+    text: 'Set **Timeout type** to *adaptive*. How long does each app wait now?',
     answer: 'Each app waits as long as its own link needs, which for the office is only 23 ms.',
     knobs: { 'timeout-mode': 'adaptive' },
   },
@@ -130,7 +130,7 @@ export const quiz = [
     hints: ['For each app, compare its timeout with the time that an answer takes now.'],
     reason:
       'What counts is the margin between a link’s usual time and its timeout. A fast link isn’t always the safest.',
-    pauseBefore: { type: 'sent', kind: 'order', nth: 7 },
+    pauseBefore: { type: 'sent', kind: 'confirmation', nth: 7 },
     options: [
       option('none', 'None of them', expectTimeouts())
         .because(

@@ -16,7 +16,7 @@ export default definePuzzles({
   replaces: ['stretch-the-timeout'],
   title: 'Fix the measured timeout',
   rules:
-    'Answers take 10 ms in the office, and 600 ms on the ferry. Each app learns a timeout just above that. Allow Sam pauses of 300 ms, but let the office notice crashes within 500 ms.',
+    'Answers take 10 ms in the office, and 600 ms on the ferry. Each app learns a timeout just above that. Sam may pause for 300 ms. The office must notice crashes within 500 ms.',
   concept: 'A margin for the timeout',
   hints: [
     'A pause adds the same time to every answer.',

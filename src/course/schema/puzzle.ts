@@ -163,7 +163,7 @@ const defendPuzzle = z.strictObject({
   explanation: text(250),
   /** Set if no design holds. The puzzle is then done once every design has been seen. */
   isDilemma: z.optional(z.boolean()),
-  /** The learner chooses at this time of the first trial, and sees only these nodes. A cover hides the others. */
+  /** The learner chooses at this time of the last trial, and sees only these nodes. A cover hides the others. */
   viewpoint: z.optional(z.strictObject({ nodes: z.array(name).check(z.minLength(1)), atUs: micros })),
 });
 export type DefendPuzzle = z.infer<typeof defendPuzzle>;

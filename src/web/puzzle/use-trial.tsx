@@ -38,7 +38,8 @@ export function useTrial(
     if (isAttack(trial)) return null;
     const scenario = { ...puzzle.scenario, runLength: 'fixed' } as const;
     const atUs = moment === 'end' ? scenario.stop.atUs : (viewpoint?.atUs ?? scenario.tryStartUs ?? 0);
-    const variant = getTrialVariant(puzzle, design, trial);
+    const shownTrial = viewpoint ? (puzzle.trials.at(-1) as typeof trial) : trial;
+    const variant = getTrialVariant(puzzle, design, shownTrial);
     return new Player({ scenario, module, variant, opening: { atUs }, ticker: animationTicker });
   }, [puzzle, module, design, trial, moment, viewpoint]);
   const needsEnding = !attack && moment !== 'start';

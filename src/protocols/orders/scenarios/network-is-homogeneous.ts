@@ -53,7 +53,7 @@ export default defineScenario({
       help: 'How long an app waits for a confirmation before it reports a failure.',
       default: 500,
     }),
-    choice('timeout-mode', 'Timeout is', param('timeoutMode'), {
+    choice('timeout-mode', 'Timeout type', param('timeoutMode'), {
       options: { fixed: 'fixed', adaptive: 'adaptive' },
       help: 'An app can measure how long confirmations take on its own link, and wait a little longer than that.',
       default: 'fixed',
