@@ -10,7 +10,8 @@ const oracle: SceneOracle = (run) => {
   ).length;
   // Customers who are paused or slowed don't notice their timeouts, and their orders count as failed when overdue.
   const isExact = view.nodes[0]?.status !== 'paused' && view.nodes[0]?.slowdown === 1;
-  const shown = Number.parseInt(summary, 10);
+  const shown = Number.parseInt(getTexts('customers').find((text) => text.endsWith(' failed')) ?? '', 10);
+  const served = listResponses(history).filter(({ node }) => node === 'customers').length - failed;
   const isSplit = params.layout === 'split';
   const hasLostReview = view.ledger.dropped > 0 || hasCrashed('reviews') || hasCommand('hold');
   const wereReviewsSlow =
@@ -41,8 +42,8 @@ const oracle: SceneOracle = (run) => {
   return [
     reasons,
     (isExact ? shown !== failed : shown < failed) &&
-      `the tile says “${summary}”, but ${failed} orders failed`,
-    !getTexts('customers').includes(`${shown} failed`) && 'the customers and the tile disagree',
+      `the customers show ${shown}, but ${failed} orders failed`,
+    Number.parseInt(summary.replace(',', ''), 10) !== served && `the tile says “${summary}”`,
     marks.some(({ alt }) => alt === 'bulkhead') !== isSplit && 'is wrong about the wall',
   ];
 };

@@ -17,6 +17,7 @@ const oracle: SceneOracle = (run) => {
       isTrueFault(run, fault) && isAbout(timeout, Number(params.timeoutUs)),
     '*, and each failed call made the waits longer.': (fault) =>
       isTrueFault(run, fault) && params.backoff !== 'fixed',
+    'The phones are offline. Also, *.': (fault) => run.isDown('phones') && isTrueFault(run, fault),
     'The phones are offline, so they send nothing.': run.isDown('phones'),
     'The phones were offline, and then those that were left all called at once.': run.hasCrashed('phones'),
     'On the slow link, calls and replies took longer.': wasSlow,

@@ -21,6 +21,11 @@ const oracle: SceneOracle = (run) => {
     'the viral video is still fenced': fenced.some((key) => Number(key) > 12),
     'video * is still fenced': (video) => fenced.includes(Number(video)),
     'a moving video was fenced too long': hasEffect('fences') && unanswered > 0,
+    'shards * crashed': (names) =>
+      names
+        .toUpperCase()
+        .split(/, | AND /)
+        .every(hasCrashed),
     'too many comments arrived at once': hasEffect('rejection'),
     'the app couldn’t reach any shard': shards.every((shard) => run.hasCommand('cut', shard)),
   });

@@ -237,7 +237,7 @@ export const priceScene: Scene = {
   describeEvent,
 
   summarize({ history, view }) {
-    const unserved = getReads(history).filter(({ outcome }) => outcome !== 'ok').length + history.unstarted;
+    const unserved = history.requests.filter(({ outcome }) => outcome !== 'ok').length + history.unstarted;
     const cached = getCachedPrice(view);
     const queries = formatCount(getEffects(history, EFFECTS.queried).length, 'query', 'queries');
     const isCacheStale = cached !== null && cached !== getStoredPrice(view);

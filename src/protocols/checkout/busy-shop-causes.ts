@@ -69,6 +69,12 @@ export function findCauses(run: RunSnapshot, unshipped: readonly Effect<unknown>
         return find(['warehouse'], during, Number.POSITIVE_INFINITY) ?? find(['payments'], during);
       }),
     ),
+    warehouseOutage: blame(
+      unshipped.map(({ at }) => {
+        const during = { startedAt: at, endedAt: at + timeoutUs };
+        return findFault(severe, ['shop', 'warehouse'], during, Number.POSITIVE_INFINITY) ?? undefined;
+      }),
+    ),
     timeouts: blameWaits(resubmitAfterUs),
     slowAnswers: blameWaits(timeoutUs),
     slowPages: blame(

@@ -327,8 +327,9 @@ function explainMissingParcels(report: Report): string {
     return cause
       ? formatCauses('not every paid order was saved', cause)
       : 'A card was charged, but the shop hasn’t saved the order that goes with it.';
-  if (cause)
-    return formatCauses(params.outbox ? 'orders wait in the outbox' : 'no outbox resends lost orders', cause);
+  const fault = cause ?? report.causes?.warehouseOutage;
+  if (fault)
+    return formatCauses(params.outbox ? 'orders wait in the outbox' : 'no outbox resends lost orders', fault);
   if (unsaved > 0 && params.outbox)
     return 'Some paid orders aren’t saved, and others haven’t reached the warehouse.';
   return params.outbox
@@ -471,13 +472,14 @@ export const dashboardSpec = defineSpec<Report>({
       isExercised: hasDashboardData,
     },
     'answers are fast': {
-      badge: { holds: 'Fast answers', violated: 'Slow answers' },
+      badge: { holds: 'Fast answers', violated: 'Slow or no answers' },
       // The mean can still fall before the end, but a timeout can't be taken back.
       findViolation: (report) =>
         report.hasEnded && report.meanLatencyMs >= 1000
           ? { text: `Answers took ${formatDuration(report.meanLatencyMs * 1000)} on average.`, involved: [] }
           : findTimeouts(report),
-      isExercised: hasDashboardData,
+      // An open breaker's instant errors lower the mean, but they mustn't be called fast answers.
+      isExercised: (report) => hasDashboardData(report) && report.errors === 0,
     },
   },
   describeSuccess: ({ paid }) => `${paid} paid, and no parcel is missing.`,

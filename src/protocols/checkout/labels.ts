@@ -14,7 +14,7 @@ export const checkoutLabels = defineLabels<CheckoutMessages, CheckoutDisk>({
     receipt: reply('receipt'),
     rejection: 'rejection',
     ship: 'ship order',
-    shipped: reply('shipped'),
+    shipped: reply('confirmation'),
   },
   operations: {
     buy: (item) => `order of a ${String(item)}`,

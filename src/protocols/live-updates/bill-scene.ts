@@ -14,7 +14,7 @@ const WATCHED_NEWS = 3;
 const RECEIPTS = {
   repeat: { label: 'nothing new', tone: 'plain', look: 'outline' },
   news: { label: 'with news', tone: 'ok', look: 'solid' },
-  lost: { label: 'lost', tone: 'waiting', look: 'solid' },
+  missing: { label: 'missing', tone: 'waiting', look: 'solid' },
 } as const;
 
 const getNode = ({ view }: SceneRun, id: string) => view.nodes.find((node) => node.id === id);
@@ -84,7 +84,7 @@ function drawCourier({ at, pick }: SceneRun, { reports }: BillFacts): Mark[] {
   return marks.map((own) => ({ ...own, node: 'courier' }));
 }
 
-/** Draws a dot for each message to Nora that has arrived or was lost, and their counts. */
+/** Draws a dot for each message to Nora that has arrived or is missing, and their counts. */
 function drawReceipts({ pick }: SceneRun, { receipts }: BillFacts): Mark[] {
   const [length, step] = receipts.length > 63 ? pick([30, 22], [31, 11]) : pick([21, 30], [21, 16.5]);
   const [left, top] = pick([70, 298], [15, 352]);

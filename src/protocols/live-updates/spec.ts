@@ -167,16 +167,18 @@ function getNewestReachable({ view }: RunSnapshot): number {
   return Math.max(0, ...updates.map((update) => update?.sequenceNumber ?? 0));
 }
 
-/** Returns what each billed message was to Nora, in order of arrival. Lost messages come last. */
-function listReceipts(run: RunSnapshot): readonly ('news' | 'repeat' | 'lost')[] {
+/** Returns what each billed message was to Nora, in order of arrival. Missing messages come last. */
+function listReceipts(run: RunSnapshot): readonly ('news' | 'repeat' | 'missing')[] {
   const shown = new Set<unknown>();
   const arrived = run.effects.flatMap(({ name, value }) => {
     if (name !== 'shown') return name === 'no news' ? ('repeat' as const) : [];
     return shown.size < shown.add(value).size ? ('news' as const) : ('repeat' as const);
   });
   const inFlight = run.view.messages.filter(({ kind }) => kind === 'answer' || kind === 'change');
-  const lostCount = getEffects(run, 'billed').length - arrived.length - inFlight.length;
-  return [...arrived, ...Array.from({ length: Math.max(0, lostCount) }, () => 'lost' as const)];
+  // At the end, the receipts must add up to the bill.
+  const missingCount =
+    getEffects(run, 'billed').length - arrived.length - (run.hasEnded ? 0 : inFlight.length);
+  return [...arrived, ...Array.from({ length: Math.max(0, missingCount) }, () => 'missing' as const)];
 }
 
 export function measureBill(run: RunSnapshot) {
@@ -316,7 +318,7 @@ export const billSpec = defineSpec({
       mayRecover: (facts) => getUnseenReports(facts).every(({ mayArrive }) => mayArrive),
     },
     'news is shown within 5 s': {
-      badge: { holds: 'Nora knows within 5 s', violated: 'Nora knows too late' },
+      badge: { holds: 'News within 5 s', violated: 'News late or missing' },
       coversRequests: true,
       isExercised: ({ news }) => news > 0,
       findViolation(facts) {

@@ -191,12 +191,13 @@ function explainReconnect(
   const { backoff, queueCapacity, workers, timeoutUs } = getRunParams<ServiceParams>(view);
   const burst = { startedAt: attemptTimes[0] ?? 0, endedAt };
   const [phones] = getRoleStates<ClientState>(view, 'client');
-  if (!phones && endedAt === null) return 'The phones are offline, so they send nothing.';
   const faults = run.faults.filter(({ nodes }) => nodes.some((node) => node === 'service'));
   const path = ['phones', 'service'];
   const standing =
     endedAt === null &&
     findFault({ faults }, path, { startedAt: view.at, endedAt }, Number.POSITIVE_INFINITY);
+  if (!phones && standing) return formatCauses('the phones are offline', describeFault(run, standing));
+  if (!phones && endedAt === null) return 'The phones are offline, so they send nothing.';
   const fault = standing || findFault({ faults }, path, burst, Number.POSITIVE_INFINITY);
   // A later crash has reset the phones' counters.
   const hasForgotten = run.outages.some(({ node, from }) => node === 'phones' && from > (endedAt ?? view.at));

@@ -5,7 +5,7 @@ import { describeFault, formatCauses, rankCauses } from '#/engine/contracts/rank
 import { getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, hasLostDisk, isErased, type RunSnapshot } from '#/engine/contracts/spec';
 import type { Effect, Micros, NodeId, RequestRecord } from '#/engine/sim';
-import { capitalize, formatCount } from '#/engine/text';
+import { capitalize, formatCount, formatList } from '#/engine/text';
 import { TIMEOUT_US } from './app';
 import { REJECTION_EFFECT, WRITES_PER_SECOND } from './shard';
 import { COMMENTS_PER_SECOND, isViral, VIRAL_FROM_ID } from './traffic';
@@ -74,6 +74,18 @@ function findSilenceCause(run: RunSnapshot, request: RequestRecord): string | nu
   return delay && describeFault(run, delay);
 }
 
+/** Merges the crashes of several shards into one clause, because a reason has room for only two. */
+function rankSilenceCauses(run: RunSnapshot, causes: readonly (string | null)[]): string[] {
+  const crashes = getRoleNodes(run.view, 'shard').flatMap(({ id }) => {
+    const fault = run.faults.find(({ kind, nodes }) => kind === 'crash' && nodes[0] === id);
+    const clause = fault && describeFault(run, fault);
+    return clause && causes.includes(clause) ? { name: run.getName(id), clause } : [];
+  });
+  if (crashes.length < 2) return rankCauses(causes);
+  const merged = `shards ${formatList(crashes.map(({ name }) => name))} crashed`;
+  return rankCauses(causes.map((cause) => (crashes.some(({ clause }) => clause === cause) ? merged : cause)));
+}
+
 /** Finds the main causes of the comments that were rejected, and of those that got no answer. */
 function findCauses(run: RunSnapshot, rejections: readonly Effect<Comment>[]) {
   // A burst after a fault fills a queue too, but the app hasn't sent more than the shard can write.
@@ -89,7 +101,7 @@ function findCauses(run: RunSnapshot, rejections: readonly Effect<Comment>[]) {
   return {
     isHot,
     rejection: isHot ? `the viral video overloaded ${formatShards(hotShards)}` : burst,
-    silence: rankCauses([
+    silence: rankSilenceCauses(run, [
       ...run.shortfall
         .filter(({ outcome }) => outcome !== 'failed')
         .map((request) => findSilenceCause(run, request)),

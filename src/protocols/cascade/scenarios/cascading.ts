@@ -16,11 +16,13 @@ import {
   slider,
   toggle,
 } from '#/engine/scenario/builders';
+import { capitalize } from '#/engine/text';
 
 const chain = ['users', 'web', 'orders', 'stock', 'database'] as const;
 
 export const chainNodes = chain.map((id, i) => ({
   id,
+  label: capitalize(id),
   role: i === 0 ? 'client' : 'tier',
 }));
 

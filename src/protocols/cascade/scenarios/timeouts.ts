@@ -24,9 +24,9 @@ export default defineScenario({
     'Users make 50 calls per second to a web server, which asks a database for each of them. The database can handle 83 requests per second. After 3 s it is three times slower. A user waits 1 s and then leaves.',
   seed: 24,
   nodes: [
-    { id: 'users', role: 'client' },
-    { id: 'web', role: 'tier' },
-    { id: 'database', role: 'tier' },
+    { id: 'users', label: 'Users', role: 'client' },
+    { id: 'web', label: 'Web', role: 'tier' },
+    { id: 'database', label: 'Database', role: 'tier' },
   ],
   scene: 'deadlines',
   links: [link('users', 'web', constantLatency(500)), link('web', 'database', constantLatency(500))],

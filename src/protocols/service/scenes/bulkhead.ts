@@ -155,5 +155,9 @@ export const bulkheadScene: Scene = {
     return ANSWER;
   },
 
-  summarize: (run) => `${formatCount(countFailed(run, 'customers'), 'order')} failed`,
+  // Failures don't compare across runs: at the end, a rejection has counted, but a coming timeout hasn't.
+  summarize({ history }) {
+    const served = history.requests.filter(({ node, outcome }) => node === 'customers' && outcome === 'ok');
+    return `${formatCount(served.length, 'order')} served`;
+  },
 };
