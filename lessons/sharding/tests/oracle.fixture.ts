@@ -1,5 +1,6 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
 import { createCauseCheck } from '#/course/results/common-reasons.fixture';
+import { splitList } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
@@ -21,7 +22,7 @@ const oracle: SceneOracle = (run) => {
     'the viral video is still fenced': fenced.some((key) => Number(key) > 12),
     'video * is still fenced': (video) => fenced.includes(Number(video)),
     'a moving video was fenced too long': hasEffect('fences') && unanswered > 0,
-    'shards * crashed': (names) =>
+    '* crashed': (names) => splitList(names).every(hasCrashed),
       names
         .toUpperCase()
         .split(/, | AND /)

@@ -82,7 +82,7 @@ function rankSilenceCauses(run: RunSnapshot, causes: readonly (string | null)[])
     return clause && causes.includes(clause) ? { name: run.getName(id), clause } : [];
   });
   if (crashes.length < 2) return rankCauses(causes);
-  const merged = `shards ${formatList(crashes.map(({ name }) => name))} crashed`;
+  const merged = `${formatList(crashes.map(({ name }) => name))} crashed`;
   return rankCauses(causes.map((cause) => (crashes.some(({ clause }) => clause === cause) ? merged : cause)));
 }
 
