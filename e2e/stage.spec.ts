@@ -198,13 +198,13 @@ test('in a steady run, a fault and its repair act now', { tag: '@firefox' }, asy
   const figure = await openLessonWithControls(page, 'cascading');
   const openingUs = await readTimeUs(figure);
   await nodeTarget(figure, 'stock').click();
-  await expect(stageText(figure)).toContainText('stock: crashed');
+  await expect(stageText(figure)).toContainText('Stock: crashed');
   await expect(stageText(figure)).toContainText(/\b0\s% served/);
   const link = await getLinkCentre(figure, 'web', 'orders');
   await drag(page, move(link, 0, -60), move(link, 0, 60));
-  await expect(stageText(figure)).toContainText('web–orders: cut');
+  await expect(stageText(figure)).toContainText('Web–Orders: cut');
   await button(figure, 'Repair the partition').click();
-  await button(figure, 'Restart stock').click();
+  await button(figure, 'Restart Stock').click();
   await expect(stageText(figure)).not.toContainText(/crashed|cut/);
   await button(figure, 'Pause').click();
   expect(await readTimeUs(figure)).toBeGreaterThan(openingUs);
@@ -430,7 +430,7 @@ for (const [slug, node] of [
     const figure = await openLessonWithControls(page, slug);
     await slider(figure, 'Retries').press('ArrowRight');
     await nodeTarget(figure, node).click();
-    await expect(stageText(figure)).toContainText(`${node}: crashed`);
+    await expect(stageText(figure)).toContainText(`${node}: crashed`, { ignoreCase: true });
     await button(figure, 'Step').click();
     await expect(button(figure, 'Pause')).toHaveCount(0);
     const shared = await readFigureState(figure);
@@ -455,7 +455,7 @@ test('a steady run has no axe violations', async ({ page, axe }) => {
   await axe('a tool picked', '[data-lesson-figure]');
   await linkTarget(figure, 'web', 'orders').click();
   await nodeTarget(figure, 'stock').click({ button: 'right' });
-  await expect(page.getByRole('menuitem', { name: 'Pause stock' })).toBeVisible();
+  await expect(page.getByRole('menuitem', { name: 'Pause Stock' })).toBeVisible();
   await axe('a partition, and a node’s menu', '[data-lesson-figure]');
 });
 
