@@ -59,9 +59,8 @@ test('lesson outbox: the failure table names lost work, and its cell plays the l
   await closeDetails(figure);
   await timeSlider(figure).press('End');
   await expect(markers(figure).first()).toHaveAccessibleName(/^Crash Shop/);
-  // The stage calls the work lost only once the shop is back.
-  await expect(result).toHaveAttribute('data-status', 'degraded');
-  await expect(result).toContainText('1 parcel hasn’t shipped');
+  await expect(result).toHaveAttribute('data-status', 'violated');
+  await expect(result).toContainText('never ship');
   // A restart wouldn't ship it, so none is suggested.
   await expect(result).not.toContainText('Restart');
   await scrubTo(figure, 3_000_000);
