@@ -150,6 +150,21 @@ it('keeps the credit for puzzles and guided questions, from a hand-in and from p
   expect(await gradeRelease('v1-0-0')).toMatchObject([expected, expected]);
 });
 
+it('keeps the scores of 1.1.0, from a hand-in and from progress', async () => {
+  // Of three questions, one is right, and one was missed before its twin was answered. One of two puzzles is solved.
+  const expected = {
+    score: 2,
+    unaided: 2,
+    'maximum score': 5,
+    'first answers right': 1,
+    'puzzles solved': 1,
+    'puzzle pay-twice: unaided': 'yes',
+    'puzzle hotel-without-flight: solved': 'no',
+    'puzzle hotel-without-flight: unaided': 'no',
+  };
+  expect(await gradeRelease('v1-1-0')).toMatchObject([expected, expected]);
+});
+
 const removeTwin = (question: Question): Question =>
   question.kind === 'predict' ? { ...question, twin: undefined } : question;
 
