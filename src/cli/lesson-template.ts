@@ -255,6 +255,7 @@ const oracle: SceneOracle = (run) => {
   const isLate = history.some(({ type }) => type === 'late');
   const isRepeated = getEffects('ledger').length > 1;
   const reasons: Reasons = {
+    'The browser crashed, and nothing was charged.': run.hasCrashed('browser') && !hasEffect('ledger'),
     'The service treated (each copy of the request|the duplicate) as a new payment.':
       isRepeated && (hasCommand('duplicate') || view.links.some(({ rules }) => rules.duplicate > 0)),
     'The service treated each retry as a new payment.': isRepeated && params.retries !== 0,
