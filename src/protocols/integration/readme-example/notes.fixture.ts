@@ -76,7 +76,6 @@ const notesSpec = defineSpec({
 
 const labels = defineLabels<Messages, Disk>({
   title: 'Notes',
-  // Where its lessons appear in the lab.
   messages: { save: 'note', saved: reply('answer') },
   operations: { save: (note) => `note ${formatOperand(note)}` },
   writes: { notes: { append: (note) => `stores ${formatOperand(note)}` } },
