@@ -84,7 +84,7 @@ export const prediction = ask.predict('slow-reviews', 'Orders while reviews are 
       .because('Reviews don’t stop at their half of the workers. They would keep 60 busy.')
       .rightIf('a review takes only 200 ms', variants.withSlowdown(4)),
     option('most', 'Almost all', numbers({ 'failed orders': { atLeast: 200 } })).because(
-      'All six workers are waiting for reviews nearly all the time.',
+      'Reviews hold all six workers. Nearly all orders that succeeded came before the slowdown.',
     ),
   ],
 });
@@ -158,15 +158,15 @@ export const quiz = [
       variant: variants.largerPoolSlowerReviews,
       changes: ['workers', 'slower'],
       question:
-        'Twelve shared workers get 30 orders and 30 review requests per second. Each takes 50 ms, and up to 20 can queue. Now reviews slow down to 500 ms. How many orders are still served?',
+        'Twelve shared workers get 30 orders and 30 review requests per second. Each takes 50 ms, and up to 20 can queue. Now reviews slow down to 500 ms. How many orders fail from then on?',
       isScale: true,
       options: [
-        option('hardly-any', 'Hardly any', numbers({ 'failed orders': { atLeast: 220 } })),
-        option('third', 'About a third', numbers({ 'failed orders': { atLeast: 140, atMost: 200 } })),
-        option('majority', 'Most of them', numbers({ 'failed orders': { atLeast: 20, atMost: 100 } })),
-        option('every', 'Every order', numbers({ 'failed orders': 0 })),
+        option('none-fails', 'Not a single one', numbers({ 'failed orders': 0 })),
+        option('fifth-fails', 'About a fifth', numbers({ 'failed orders': { atLeast: 20, atMost: 100 } })),
+        option('most-fail', 'About two thirds', numbers({ 'failed orders': { atLeast: 140, atMost: 200 } })),
+        option('nearly-all-fail', 'Nearly all', numbers({ 'failed orders': { atLeast: 220 } })),
       ],
-      key: 'majority',
+      key: 'fifth-fails',
       because:
         'Reviews need 30 × 0.5 = 15 workers, and orders 1.5. Twelve can do most of that, and the full queue rejects the rest, orders too.',
     },

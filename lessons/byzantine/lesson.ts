@@ -89,7 +89,6 @@ export const prediction = ask.predict('bet', 'A server gives two different order
   ],
 });
 
-/** Checks that this is the only honest server that pays. */
 export const quiz = [
   ask.possibilities('three-versions', 'What server B can know', {
     replaces: ['who-lied'],

@@ -85,7 +85,7 @@ const expectDatabaseRequests = (expected: number) => [
 
 export const prediction = ask.predict('recovery', 'After ten slow seconds', variants.collapse, {
   question:
-    'Each service retries twice. After ten slow seconds, the database can handle 83 requests per second again, and users make 50 calls. What state is the shop in ten seconds later?',
+    'Each service retries twice. After ten slow seconds, the database can handle 83 requests per second again, and users make 50 calls per second. How is the shop doing ten seconds later?',
   section: 'The outage outlasts its cause',
   hints: [
     'At 16 s, the database’s queue is full. Does a new request get through it within 400 ms?',

@@ -44,7 +44,7 @@ export const story = defineStory(variants.immediateDelivery, [
 export const tasks = [
   { text: 'Watch the story. What does Cem read?' },
   {
-    text: 'Set **Show messages** to *causal order*. Where is “Yes.” while the question is on its way?',
+    text: 'Choose **Show messages**: *causal order*. Where is “Yes.” while the question is on its way?',
     answer: '“Yes.” waits unseen on Cem’s phone until the question has arrived.',
     knobs: { hold: 'causal' },
     numbers: { released: [1, 4] },
@@ -58,7 +58,7 @@ export const tasks = [
     numbers: { released: [0, 0] },
   },
   {
-    text: 'Messages are shown on arrival again. Lower **Ann to Cem takes**. Can “Yes.” come first without costing the table?',
+    text: 'Messages are shown on arrival again. Lower the slider **Ann to Cem takes**. Can “Yes.” come first without costing the table?',
     answer: 'Yes: the order is still wrong, but the question arrives just before Cem acts.',
     knobs: { 'ann-to-cem': [3.5, 4] },
     numbers: { early: [1, 4], acted: [0, 0] },

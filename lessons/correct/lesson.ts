@@ -121,24 +121,16 @@ export const quiz = [
       variant: variants.secondTapsAndLateParcels,
       changes: ['incident', 'down'],
       question:
-        'Each purchase must ship in the end, and never twice. Some customers tap “Buy” twice, and the warehouse is down for 8 s. The shop has an outbox, but no idempotency keys. What still holds?',
+        'Each purchase must ship in the end, and never twice. Some customers tap “Buy” twice, and the warehouse is down for 8 s. The shop has an outbox, but no idempotency keys. What is violated?',
       options: [
-        option('both-hold', 'Both properties hold', numbers({ missing: 0, doubleParcels: 0 })),
-        option('safety-holds', 'Only safety holds', numbers({ missing: { atLeast: 1 }, doubleParcels: 0 })),
-        option(
-          'liveness-holds',
-          'Only liveness holds',
-          numbers({ missing: 0, doubleParcels: { atLeast: 1 } }),
-        ),
-        option(
-          'none-holds',
-          'Neither holds',
-          numbers({ missing: { atLeast: 1 }, doubleParcels: { atLeast: 1 } }),
-        ),
+        option('both-hold', 'Neither property', numbers({ missing: 0, doubleParcels: 0 })),
+        option('safety-holds', 'Only liveness', numbers({ missing: { atLeast: 1 }, doubleParcels: 0 })),
+        option('liveness-holds', 'Only safety', numbers({ missing: 0, doubleParcels: { atLeast: 1 } })),
+        option('none-holds', 'Both', numbers({ missing: { atLeast: 1 }, doubleParcels: { atLeast: 1 } })),
       ],
       key: 'liveness-holds',
       because:
-        'Parcels are late, but the outbox gets them all through. It doesn’t recognise a second tap, so some ship twice, which violates safety.',
+        'Parcels are late, but the outbox gets them all through. Some customers who tap twice pay twice and get two parcels, which violates safety.',
     },
   }),
   ask.transfer('silent-job', 'An alert that stays silent', {

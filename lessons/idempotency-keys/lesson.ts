@@ -24,7 +24,7 @@ export const story = defineStory(variants.crashBetween, [
 export const tasks = [
   { text: 'Watch the story. Does the key protect Nora?' },
   {
-    text: 'Set **Key is saved** to *with charge*. What does the same crash cost her now?',
+    text: 'Choose **Key is saved**: *with charge*. What does the same crash cost her now?',
     answer: 'Nothing extra: the key was saved with the charge, so her retry isn’t charged again.',
     knobs: { 'saves-key': 'with the work' },
     numbers: { paid: [10, 10], receipts: [1, 1] },
@@ -105,13 +105,13 @@ export const quiz = [
         .because(
           'A lost receipt doesn’t erase the saved key. Four requests arrived, but only those with a new key were charged.',
         )
-        .rightIf('Payments saves no keys', variants.paysTwiceWithoutKeys),
+        .rightIf('Payments saves no keys, and each press orders a pizza', variants.paysTwiceWithoutKeys),
     ],
     twin: {
       difference: 'Nora wants two pizzas, and her phone reuses a key',
       variant: variants.reusesKey,
       question:
-        'Payments saves key and charge together, but all receipts get lost. Nora’s phone sends key 1 twice for a pizza. After a reset, it sends key 1 twice for a second pizza. How many charges are there?',
+        'Payments saves key and charge together, but all receipts get lost. Nora’s phone sends key 1 twice for a ham pizza. After a reset, it sends key 1 twice for a tuna pizza. How many charges are there?',
       isScale: true,
       options: [
         option('one', '1', expectPaid(10)),

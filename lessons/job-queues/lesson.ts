@@ -44,7 +44,7 @@ export const tasks = [
   { text: 'Watch the story. How many books are printed?' },
   {
     text: 'Raise **Visibility timeout** until Ann gets only one book. Is 5 s enough?',
-    answer: 'No: the timeout must cover the rendering and every message up to “delete”, so you need 6 s.',
+    answer: 'No: the timeout must cover the rendering and every message up to “delete”, and 6 s is enough.',
     knobs: { timeout: [6, 10] },
     numbers: { books: [1, 1] },
   },
@@ -106,7 +106,7 @@ const printRequest = (from: string) => ({ type: 'delivered', kind: 'print', from
 export const quiz = [
   ask.predict('heartbeats-cut-off', 'Heartbeats and a partition', variants.cutOff, {
     question:
-      'Workers send heartbeats, and the printer prints every request. Just after A gets the job, its link to the queue is cut. A keeps working, and B is idle. What happens?',
+      'Workers send heartbeats, the visibility timeout is 3 s, and the printer prints every request. Just after A gets a 4 s job, its link to the queue is cut. A keeps working, and B is idle. What happens?',
     pauseBefore: { type: 'command', verb: 'cut' },
     section: 'Heartbeats make repeats rare, and a key makes them harmless',
     isScale: true,

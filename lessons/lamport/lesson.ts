@@ -30,7 +30,7 @@ export const story = defineStory(variants.byClock, [
 export const tasks = [
   { text: 'Watch the story. Which way do the arrows point?' },
   {
-    text: 'Set **Sort by** to *Counter*. Where does the door go, which opened last?',
+    text: 'Choose **Sort by**: *Counter*. Where does the door go, which opened last?',
     answer: 'The door moves up near the top: it has received no message, so its counter is only 1.',
     knobs: { sort: 'number' },
   },

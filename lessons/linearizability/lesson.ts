@@ -36,7 +36,7 @@ export const story = defineStory(variants.localReads, [
 export const tasks = [
   { text: 'Watch the story. What does Bob read?' },
   {
-    text: 'Set **B answers from** to *A’s copy*. What does Bob read now, and how long does he wait?',
+    text: 'Choose **B answers from**: *A’s copy*. What does Bob read now, and how long does he wait?',
     answer: 'Bob reads 1, the new value, but he waits 200 ms while B asks A.',
     knobs: { reads: 'leader' },
   },

@@ -48,13 +48,13 @@ export const story = defineStory(variants.commitsLast, [
 export const tasks = [
   { text: 'Watch the story. Is every refund paid once?' },
   {
-    text: 'Set **Commit offset** to *before the batch*. Which refunds are paid now?',
+    text: 'Choose **Commit offset**: *before the batch*. Which refunds are paid now?',
     answer: 'Only 7 of the 10: the other 3 counted as done before A crashed, so B skips them.',
     knobs: { commit: 'before' },
     numbers: { skipped: [1, 10] },
   },
   {
-    text: 'Set **Commit offset** to *with each payment*. Where does B start?',
+    text: 'Choose **Commit offset**: *with each payment*. Where does B start?',
     answer: 'B starts at the first unpaid refund, because each payment saved the next offset.',
     knobs: { commit: 'transaction' },
   },

@@ -43,7 +43,7 @@ export const tasks = [
     numbers: { extra: [4, 100] },
   },
   {
-    text: 'Messages get lost again. Set **Sam remembers** to *IDs*. Does a loss still cause an extra pizza?',
+    text: 'Messages get lost again. Choose **Sam remembers**: *IDs*. Does a loss still cause an extra pizza?',
     answer: 'No: the app still repeats orders, but Sam bakes each ID only once.',
     knobs: { deduplication: 'with the work' },
   },
