@@ -38,6 +38,7 @@ export function useTrial(
     if (isAttack(trial)) return null;
     const scenario = { ...puzzle.scenario, runLength: 'fixed' } as const;
     const atUs = moment === 'end' ? scenario.stop.atUs : (viewpoint?.atUs ?? scenario.tryStartUs ?? 0);
+    // The first world has already happened out of sight, and its colours would give that away.
     const shownTrial = viewpoint ? (puzzle.trials.at(-1) as typeof trial) : trial;
     const variant = getTrialVariant(puzzle, design, shownTrial);
     return new Player({ scenario, module, variant, opening: { atUs }, ticker: animationTicker });
