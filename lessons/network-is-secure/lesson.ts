@@ -119,7 +119,7 @@ export const quiz = [
     isScale: true,
     options: [
       option('nothing', 'No pizza', expectPizzas(0)).because(
-        'You could read the order, but a matching MAC takes the key. Sam rejected the changed order.',
+        'You could read Nora’s card number, but a matching MAC takes the key. Sam rejected the changed order.',
       ),
       option('one', 'One pizza', expectPizzas(1))
         .because(
@@ -146,7 +146,7 @@ export const quiz = [
       ],
       key: 'three',
       because:
-        'Reading both orders didn’t give you the key, so the second MAC didn’t match. Sam couldn’t restore that order, and rejected it.',
+        'You could read Nora’s card number, but had no key, so the second MAC didn’t match. Sam couldn’t restore that order, and rejected it.',
     },
   }),
   ask.possibilities('unchecked-certificate', 'TLS without the certificate check', {

@@ -29,12 +29,12 @@ export const story = defineStory(variants.kitchenFirst, [
 export const tasks = [
   { text: 'Watch the story. What happens to the orders in between?' },
   {
-    text: 'Drag **Sam deploys at** to 6 s, so that all deploy together. Is every pizza safe now?',
+    text: 'Drag the **Sam deploys at** slider to 6 s, so that all deploy together. Is every pizza safe now?',
     answer: 'No: 2 orders with the old name were still on their way when Sam deployed.',
     knobs: { 'kitchen-deploys': 6 },
   },
   {
-    text: 'All deploy together. Raise **Reads both for**. How long must Sam understand both names?',
+    text: 'All deploy together. Raise the **Reads both for** slider. How long must Sam understand both names?',
     answer: 'Until the last old order has arrived, for which 1.5 s is enough here.',
     setup: { 'kitchen-deploys': 6 },
     knobs: { 'dual-read': [0.5, 8] },

@@ -119,7 +119,7 @@ export const quiz = [
         )
         .rightIf('the shop has no outbox', variants.messageLostNoOutbox),
       option('one', 'One', expectTotals(4, 4)).because(
-        'The outbox sent the message twice, and only the second copy arrived.',
+        'The outbox sent Ann’s message twice, and only the second copy arrived. The other three parcels are for other customers.',
       ),
       option('two', 'Two', expectTotals(4, 5))
         .because(

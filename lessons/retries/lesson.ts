@@ -42,7 +42,7 @@ export const tasks = [
     knobs: { wait: 'full jitter' },
   },
   {
-    text: 'The phones use jitter. Drag **Service down** to 2 s, so that it rejects every call at first. Do they all get back?',
+    text: 'The phones use jitter. Set **Service down** to 2 s, so that every call is rejected at first. Do they all get back?',
     answer: 'Yes: it takes more calls, but the random waits spread them out, and all 100 phones reconnect.',
     setup: { wait: 'full jitter' },
     knobs: { down: [1, 5] },

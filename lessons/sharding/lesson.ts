@@ -37,7 +37,7 @@ export const tasks = [
     numbers: { rejected: [0, 0], confirmed: [400, 400] },
   },
   {
-    text: 'Set **Parts of the key** to 3, which stores the viral video under three keys. Where do its comments go?',
+    text: 'The story’s settings are back. Set **Parts of the key** to 3, to split the viral video’s key. Where do its comments go?',
     answer: 'They go to three different shards, so no shard is overloaded.',
     setup: { placement: 'modulo', hot: 60 },
     knobs: { parts: 3 },
@@ -94,7 +94,7 @@ const shardedByTime = variants.withoutResize({ params: { shardKey: 'time' } });
 export const quiz = [
   ask.predict('neighbours', 'The hot key’s neighbours', variants.onRing, {
     question:
-      'A viral video gets 60 comments per second, and its shard can write 50. Four quiet videos are on the same shard. Which comments are rejected?',
+      'A viral video gets 60 comments per second, and its shard can write 50. Four quiet videos are on the same shard. A new shard joins later, but the viral video stays. Which comments are rejected?',
     pauseBefore: { type: 'sent', kind: 'comment', nth: 20 },
     section: 'The key picks the shard',
     hints: ['How many queues does a shard have?', 'Does a full queue look at the video of a comment?'],

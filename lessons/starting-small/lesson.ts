@@ -152,7 +152,7 @@ export const quiz = [
       ],
       key: 'extra',
       because:
-        'The first tap was slow, not lost. Without a key, the second tap is a new order, with its own charge and parcel.',
+        'The first tap was slow, not lost. Without a key, the second tap is a new order, so 8 customers pay twice and get a second parcel.',
     },
   }),
   ask.transfer('first-fix', 'Fixing a call that hangs', {

@@ -42,7 +42,7 @@ export const tasks = [
     knobs: { 'propagate-deadline': true },
   },
   {
-    text: 'The database is fast now. Drag a link to slow it down. Can a fast database work for nobody too?',
+    text: 'The database is fast now, and gets no deadlines. Drag a link to slow it down. Can a fast database work for nobody too?',
     answer: 'Yes: the database does the work, but its answers arrive after the users have given up.',
     setup: { slowdown: 1 },
     drags: 'link',
@@ -122,7 +122,7 @@ export const quiz = [
     section: 'A server can be busy and help nobody',
     hints: ['Does the queue grow? If so, when does it hold more than 1 s of work?'],
     reason:
-      'An overload makes the queue grow. Users get their answers until the wait in it exceeds their timeout, and then hardly any do.',
+      'An overload makes the queue grow. Users get their answers until the wait in it exceeds their timeout, and then few do.',
     pauseBefore: { type: 'command', verb: 'set' },
     options: [
       option('never', 'Most, for as long as it lasts', run.measures('goodput', [11, 13], { atLeast: 35 }))

@@ -33,12 +33,12 @@ export const tasks = [
   {
     text: 'Raise **Drain time**, so that Elm St stays open after the move. How long must it be, for no order to go wrong?',
     answer:
-      'About one TTL (9 s in this run), because Elm St must stay open until no phone uses its old copy.',
+      'About one TTL (here, 9 s is enough), because Elm St must stay open until no phone uses its old copy.',
     knobs: { 'grace-period': [1, 15] },
     numbers: { misdirected: [0, 0] },
   },
   {
-    text: 'Crash the address book. When does each phone notice?',
+    text: 'The drain time is back at 0. Crash the address book. When does each phone notice?',
     answer: 'Only when it has no valid copy of the address left, and must look it up.',
     commands: [{ verb: 'crash', nodes: ['book'] }],
   },

@@ -42,7 +42,7 @@ export const story = defineStory(variants.timestamps, [
 export const tasks = [
   { text: 'Watch the story. Is every confirmed order in the database?' },
   {
-    text: 'Drag **A’s clock jumps back** to 300 ms. Why are more orders lost?',
+    text: 'Drag the **A’s clock jumps back** slider to 300 ms. Why are more orders lost?',
     answer:
       'A’s clock passes through the same milliseconds again, so A hands out IDs that are already in use.',
     knobs: { 'clock-step': 300 },
