@@ -23,10 +23,6 @@ const oracle: SceneOracle = (run) => {
     'video * is still fenced': (video) => fenced.includes(Number(video)),
     'a moving video was fenced too long': hasEffect('fences') && unanswered > 0,
     '* crashed': (names) => splitList(names).every(hasCrashed),
-      names
-        .toUpperCase()
-        .split(/, | AND /)
-        .every(hasCrashed),
     'too many comments arrived at once': hasEffect('rejection'),
     'the app couldn’t reach any shard': shards.every((shard) => run.hasCommand('cut', shard)),
   });

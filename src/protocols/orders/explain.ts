@@ -4,7 +4,7 @@ import { findFault } from '#/engine/contracts/find-fault';
 import { describeFault, formatCauses, rankCauses } from '#/engine/contracts/rank-causes';
 import { getNodeState, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects, hasLostDisk, type RunSnapshot } from '#/engine/contracts/spec';
-import { type FaultPeriod } from '#/engine/sim';
+import type { FaultPeriod } from '#/engine/sim';
 import { formatCount, formatDuration } from '#/engine/text';
 import type { AppState } from './app';
 import {
