@@ -17,9 +17,7 @@ export const story = defineStory(variants.withoutBreaker, [
     'The machine of Payments dies',
     { type: 'crashed', node: 'payments' },
     { asks: 'How many will wait 0.5 s for an error?' },
-  ).caption(
-    'The whole machine of Payments is dead for 5 s, and the shop has no breaker. 100 customers will come.',
-  ),
+  ).caption('Payments’ machine is dead for 5 s, and there is no breaker. 100 customers will come.'),
   step(
     'The first timeouts',
     { type: 'timer fired', node: 'shop', name: 'timeout of call 60' },

@@ -8,15 +8,15 @@ import { expect, it } from 'vitest';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { drawMoment } from '../node/golden/draw-run';
 import { getGoldenPath } from '../node/golden/golden-path';
+import { sampledLessons } from './lesson-results.fixture';
+import { findSceneErrors } from './scene-oracle.fixture';
 import {
   formatStageResult,
   getWording,
   listTaskSettings,
   runSingleFaults,
   type TaskSettings,
-} from '../node/golden/single-faults';
-import { sampledLessons } from './lesson-results.fixture';
-import { findSceneErrors } from './scene-oracle.fixture';
+} from './single-faults.fixture';
 
 const lessonFiles = import.meta.glob<{ tasks?: readonly TaskSettings[] }>('/lessons/*/lesson.ts');
 
