@@ -4,7 +4,7 @@ import { core, finalBreaks } from '../lessons/course';
 import { button, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
 
-test('a review starts with the missed question, links to its section, and remembers the answer', async ({
+test('a review follows a miss with an unseen question, links to its section, and remembers the answer', async ({
   page,
 }) => {
   const firstAnswers = {
@@ -25,14 +25,14 @@ test('a review starts with the missed question, links to its section, and rememb
   await page.getByRole('link', { name: 'Review', exact: true }).last().click();
   await button(page, 'Start today’s review').click();
   await expect(page.getByRole('heading', { name: 'Review: 1 of 3' })).toBeFocused();
-  await expect(page.getByRole('heading', { name: 'A retry after a lost reply' })).toBeVisible();
-  await button(page, 'Not at all').click();
+  await expect(page.getByRole('heading', { name: 'Which emails to send again' })).toBeVisible();
+  for (const name of ['Yes', 'Next case', 'Yes', 'Next case', 'Yes']) await button(page, name).press('Enter');
   await button(page, 'Stop').click();
 
   await page.reload();
   await expect(page.getByRole('heading', { name: '0 of 1 right' })).toBeVisible();
-  await page.getByRole('link', { name: 'A retry can charge the card twice' }).click();
-  await expect(page.getByRole('heading', { name: 'A retry can charge the card twice' })).toBeInViewport();
+  await page.getByRole('link', { name: 'Silence isn’t an error message' }).click();
+  await expect(page.getByRole('heading', { name: 'Silence isn’t an error message' })).toBeInViewport();
   await page.goBack();
   await expect(page.getByRole('heading', { name: '2 questions to review' })).toBeVisible();
 });

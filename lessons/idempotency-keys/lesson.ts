@@ -111,7 +111,7 @@ export const quiz = [
       difference: 'Nora wants two pizzas, and her phone reuses a key',
       variant: variants.reusesKey,
       question:
-        'Payments saves key and charge together, but all receipts get lost. Nora’s phone sends key 1 twice for a ham pizza. After a reset, it sends key 1 twice for a tuna pizza. How many charges are there?',
+        'Payments saves key and charge together, but all receipts get lost. Nora’s phone sends key 1 twice for a ham pizza. It is reset, and sends key 1 twice for a tuna pizza. How many charges are there?',
       isScale: true,
       options: [
         option('one', '1', expectPaid(10)),

@@ -54,7 +54,7 @@ export const claims = [];
 export const prediction = ask.predict('six-orders', 'Six orders on a bad link', variants.noDeduplication, {
   replaces: ['bet'],
   question:
-    'Six customers order one pizza each. The link loses 3 messages in 10, so the app repeats each order until it gets a confirmation. How many pizzas does Sam bake?',
+    'Six customers order one pizza each. The link loses 3 messages in 10, so the app repeats each order until it gets a confirmation. How many pizzas will Sam most likely bake?',
   section: 'The sender chooses between too few and too many',
   isScale: true,
   hints: [

@@ -82,7 +82,7 @@ const expectPizzas = (expected: number) => numbers({ pizzas: expected });
 
 export const prediction = ask.predict('bet', 'A flipped bit in an encrypted order', variants.bitFlipped, {
   question:
-    'Nora’s order is encrypted: “order 1: 1 pizza, card …”. You can’t read it, but you know which byte holds the digit “1”. You flip one bit, hoping to raise the number. What does Sam bake?',
+    'Nora’s order is only encrypted: “order 1: 1 pizza, card …”. You can’t read it, but you know which byte holds the digit “1”. You flip one bit, hoping to raise the number. What does Sam bake?',
   section: 'Encryption doesn’t reveal changes',
   hints: [
     'Does flipping one bit change the rest of the message?',
