@@ -30,7 +30,8 @@ const oracle: SceneOracle = (run) => {
       params.delivery === 'push' && getValues('shown').length < storedCount,
     'The tracker got the report, but no answer has brought it to Nora.': news < storedCount,
     'The courier has stopped, and sends no more reports.': isStopped('courier'),
-    'A newer report reached Nora before “*” did.': news > 0 && news < getValues('reported').length,
+    '“*” didn’t get through before a newer report replaced it.':
+      news > 0 && news < getValues('reported').length,
     '“*” took * to the tracker, and * from there to Nora.': (text, _first, second) =>
       findStored(text).some((stored) =>
         getEffects('shown').some(({ at }) => isAbout(second, at - stored.at)),

@@ -198,7 +198,13 @@ export function measureBill(run: RunSnapshot) {
       storedAt !== undefined && storedAt < midpoint
         ? ['tracker', 'screen'].flatMap((role) => getRoleNodes(run.view, role).map(({ id }) => id))
         : [request.node];
-    const outage = findFault(run, hop, { startedAt: midpoint, endedAt: midpoint }, Infinity);
+    const isSkipped = update !== undefined && update.value !== sequenceNumber;
+    const outage = findFault(
+      run,
+      hop,
+      { startedAt: isSkipped ? startedAt : midpoint, endedAt: midpoint },
+      Infinity,
+    );
     return {
       request,
       text: String(value),
@@ -208,7 +214,7 @@ export function measureBill(run: RunSnapshot) {
       /** Until the tracker stored it, or null if it hasn't. */
       storedAfterUs: storedAt === undefined ? null : storedAt - startedAt,
       isPending: update === undefined,
-      isSkipped: update !== undefined && update.value !== sequenceNumber,
+      isSkipped,
       delayUs,
       /** The fault that blocked it halfway through its wait, as a clause. */
       outage: outage && formatFault(run, outage),
@@ -287,7 +293,8 @@ function explainBill(facts: BillFacts): string | null {
   if (slowest && isOverdue(slowest, hasEnded)) {
     const { text, isSkipped, storedAfterUs, delayUs, outage } = slowest;
     if (outage && storedAfterUs !== null) return `“${capitalize(text)}” was held up: ${outage}.`;
-    if (isSkipped || storedAfterUs === null) return `A newer report reached Nora before “${text}” did.`;
+    if (isSkipped || storedAfterUs === null)
+      return `“${capitalize(text)}” didn’t get through before a newer report replaced it.`;
     return `“${capitalize(text)}” took ${formatDuration(storedAfterUs)} to the tracker, and ${formatDuration(delayUs - storedAfterUs)} from there to Nora.`;
   }
   return delivery === 'push' && messages === news
@@ -305,7 +312,7 @@ export const billSpec = defineSpec({
     'the latest report is shown': {
       harm: 'lost',
       coversRequests: true,
-      isExercised: ({ news }) => news > 0,
+      isExercised: ({ messages }) => messages > 0,
       findViolation(facts, isPermanent) {
         const unseen = getUnseenReports(facts);
         const latest = unseen.at(-1);

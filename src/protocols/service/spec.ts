@@ -316,9 +316,13 @@ function findWorkerLeak(run: RunSnapshot, blocked: number): ServiceFailure | nul
     ...run.requests.filter((request) => isReview(request) && runningCalls.has(request.id)),
     ...getLatestFailures(run).filter((request) => !isSplit || isReview(request)),
   ]);
+  const failedOrders = run.shortfall.filter((request) => !isReview(request)).length;
   return {
     calls: [...calls],
-    permanentText: `${isSplit ? 'Reviews' : 'Orders and reviews'} won’t recover: ${formatCount(blocked, 'worker is', 'workers are')} blocked.`,
+    permanentText:
+      isSplit && failedOrders > 0
+        ? `${formatCount(failedOrders, 'order')} failed, and reviews won’t recover.`
+        : `${isSplit ? 'Reviews' : 'Orders and reviews'} won’t recover: ${formatCount(blocked, 'worker is', 'workers are')} blocked.`,
     mayRecover: false,
   };
 }

@@ -18,6 +18,7 @@ import { NarrationText } from './NarrationText';
 
 const STATUS_NOTES = {
   open: '',
+  answered: '',
   missed: 'This run doesn’t answer the question yet.',
   diverged: 'You changed something else. Press Reset to return to the task.',
 };
@@ -109,7 +110,7 @@ export interface IntroProps {
 
 export function Intro({ children }: IntroProps) {
   const { introPlayer, data } = useLesson();
-  const { runner, active, done, status, startCount } = useTasks();
+  const { runner, active, done, status, isAnswerStale, startCount } = useTasks();
   const prediction = useNarration(introPlayer);
   useOpeningAnimation(introPlayer);
   useSaveIntroRun();
@@ -127,7 +128,7 @@ export function Intro({ children }: IntroProps) {
       ? { label: 'Read why', go: goToArticle }
       : { label: 'Next task', go: () => start(following) };
   const current = active > 0 ? data.tasks[active] : undefined;
-  const feedbackText = isAnswered ? current?.answer : STATUS_NOTES[status];
+  const feedbackText = isAnswered && !isAnswerStale ? current?.answer : STATUS_NOTES[status];
   const feedback = feedbackText && (
     <span key={status} className={isAnswered ? styles.answer : styles.note}>
       {attachUnits(feedbackText)}

@@ -163,3 +163,15 @@ it.each([
   ).toBe(false);
   expect([player.store.getState().narration, player.isModified()]).toEqual(['ready', false]);
 });
+
+it('keeps the tick, but withdraws the answer beside a run that it isn’t about', async () => {
+  const { player, runner, finish } = await setUp();
+  runner.start(1);
+  const states = [2, 3, 0, 2].map((retries) => {
+    player.setKnobs({ retries, 'replies-lost': retries === 0 ? 0 : 100 });
+    finish();
+    return runner.store.getState();
+  });
+  expect(states.map(({ isAnswerStale }) => isAnswerStale)).toEqual([false, false, true, false]);
+  expect(states.every(({ status }) => status === 'answered')).toBe(true);
+});

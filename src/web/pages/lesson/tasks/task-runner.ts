@@ -22,6 +22,8 @@ interface TaskState {
   readonly active: number;
   /** Of the active task. */
   readonly status: TaskStatus;
+  /** True if the task was answered, but the learner has gone on to a run that the answer isn't about. */
+  readonly isAnswerStale: boolean;
   /** Grows whenever a task is started. */
   readonly startCount: number;
 }
@@ -54,6 +56,7 @@ export class TaskRunner {
   readonly store = createStore<TaskState>(() => ({
     active: 0,
     status: 'open',
+    isAnswerStale: false,
     startCount: 0,
   }));
   private lastCheck = '';
@@ -72,7 +75,7 @@ export class TaskRunner {
   start(index: number): void {
     const { active, startCount } = this.store.getState();
     // The stage must not tick the task on its way to the set-up.
-    this.store.setState({ active: -1, status: 'open' });
+    this.store.setState({ active: -1, status: 'open', isAnswerStale: false });
     this.setCue(index);
     if (index === 0) this.player.resetNarration();
     else this.setUp(this.tasks[index] as Task);
@@ -124,9 +127,14 @@ export class TaskRunner {
   }
 
   private update(state: PlayerState): void {
-    const { active, status: previous } = this.store.getState();
-    if (previous === 'answered') return;
-    const status = this.judge(active, state) ?? previous;
+    const { active, status: previous, isAnswerStale } = this.store.getState();
+    const status = this.judge(active, state);
+    if (status === null) return;
+    if (previous === 'answered') {
+      const isStale = status === 'open' ? isAnswerStale : status !== 'answered';
+      if (isStale !== isAnswerStale) this.store.setState({ isAnswerStale: isStale });
+      return;
+    }
     // From here on the learner plays freely, so each fault acts when it is made.
     if (status === 'answered') this.player.tries?.setCue(null);
     if (status !== previous) this.store.setState({ status });
