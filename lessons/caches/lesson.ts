@@ -157,7 +157,7 @@ export const quiz = [
   }),
   ask.predict('crowd-without-cache', 'A crowd while the cache is down', variants.cacheDown, {
     question:
-      'The cache, which uses leases, is down, so reads fall back to the database. It runs 8 queries at once, and rejects more. 20 visitors arrive together, with no coalescing. How many get an error?',
+      'The cache, which uses leases, is down, so reads fall back to the database, which runs 8 queries at once and rejects more. 20 visitors arrive together, with no coalescing. How many get an error?',
     pauseBefore: { type: 'invoked', op: 'crowd-reads' },
     section: 'Let one reader fetch for all',
     isScale: true,
@@ -178,10 +178,10 @@ export const quiz = [
       ),
     ],
     twin: {
-      difference: '16 visitors arrive',
+      difference: '16 visitors arrive, and you count those who get a price',
       variant: variants.cacheDownMediumCrowd,
       question:
-        'The cache, which uses leases, is down, so reads fall back to the database. It runs 8 queries at once, and rejects more. 16 visitors arrive together, with no coalescing. How many get a price?',
+        'The cache, which uses leases, is down, so reads fall back to the database, which runs 8 queries at once and rejects more. 16 visitors arrive together, with no coalescing. How many get a price?',
       isScale: true,
       options: [
         option('nobody', 'None', numbers({ answeredReads: 0 })),

@@ -134,7 +134,7 @@ export const quiz = [
     options: [
       option('none', 'None of them', expectTimeouts())
         .because(
-          'An app adapts only after an answer has come. The office’s timeout was still about 25 ms, and its answer took 210 ms.',
+          'An app adapts only after an answer has come. The office’s timeout was still under 30 ms, and its answer took about 210 ms.',
         )
         .rightIf('all apps have a fixed timeout of 1 s', variants.slowerWithFixedTimeout(1000), [
           'timeout-mode',
@@ -145,7 +145,7 @@ export const quiz = [
       ),
       option('slow', 'Only the ferry', expectTimeouts('ferry'))
         .because(
-          'The ferry’s answer took 800 ms, well within its own timeout. The office allowed about 25 ms, and needed 210 ms.',
+          'The ferry’s answer took 800 ms, well within its own timeout. The office allowed under 30 ms, and needed about 210 ms.',
         )
         .rightIf('all apps have a fixed timeout of 700 ms', variants.slowerWithFixedTimeout(700), [
           'timeout-mode',

@@ -1,4 +1,4 @@
-import { bothWays, ms, numbers, restart, rule, run } from '#/course/author';
+import { bothWays, ms, numbers, rule, run } from '#/course/author';
 import {
   control,
   findCalls,
@@ -141,10 +141,7 @@ export const linkChanges = picture.callTree({
   variant: {
     ...variants.adaptiveTimeout,
     params: { orders: 9 },
-    script: [
-      { at: 2210 * ms, command: restart('kitchen') },
-      { at: 4400 * ms, command: rule(bothWays('office', 'kitchen'), { delayUs: 5 * ms }) },
-    ],
+    script: [{ at: 4400 * ms, command: rule(bothWays('office', 'kitchen'), { delayUs: 5 * ms }) }],
   },
   timeline: {
     parts,

@@ -1,6 +1,6 @@
 /** One app runs on three networks. The kitchen crashes before the fourth orders. */
 
-import { ms, restart, rule, type Variant } from '#/course/author';
+import { ms, rule, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/orders/scenarios/network-is-homogeneous';
 
@@ -12,14 +12,10 @@ export const ferryInPort: Variant = { knobs: { 'ferry-delay': 5 } };
 /** Sets how long the third and last confirmation travels to each of these apps. */
 const withLastAnswers = (delaysMs: Record<string, number>): Variant => ({
   params: { orders: 3 },
-  script: [
-    ...Object.entries(delaysMs).map(([to, delayMs]) => ({
-      at: 1500 * ms,
-      command: rule([{ from: 'kitchen', to }], { latency: { profile: 'constant', us: delayMs * ms } }),
-    })),
-    // Undoes the scenario's crash, which plays no part here.
-    { at: 2201 * ms, command: restart('kitchen') },
-  ],
+  script: Object.entries(delaysMs).map(([to, delayMs]) => ({
+    at: 1500 * ms,
+    command: rule([{ from: 'kitchen', to }], { latency: { profile: 'constant', us: delayMs * ms } }),
+  })),
 });
 
 /** 750 ms longer than usual. */

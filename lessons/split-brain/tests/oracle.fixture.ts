@@ -19,6 +19,10 @@ const oracle: SceneOracle = (run) => {
   };
   const isCause = (clause: string) => !checkReason(clause, [causes]) || isTrueFault(run, clause);
   const reasons: Reasons = {
+    '*. Leader *’s copy still says “free”.': (cause, server) =>
+      isCause(cause) &&
+      hasLed(server) &&
+      !view.nodes.some(({ id, durable }) => id === server && durable.table),
     '* each acted as leader, with a copy that said “free”.': (servers) => splitList(servers).every(hasLed),
     'A server lost its disk, and its copy of the table with it.': hasLostDisk(),
     'It was already taken when *’s request reached the leader.': (guest) =>

@@ -50,6 +50,15 @@ function explainShortfall(run: RunSnapshot): string | null {
     : (first.sentence ?? `${first.clause}.`);
 }
 
+/** Warns of a leader that lacks a confirmed booking, and needs no majority to make another. */
+function describeUnawareLeader(run: RunSnapshot, [guest]: readonly string[]): string | null {
+  if (guest === undefined || run.view.params.needsMajority) return null;
+  const leader = getRoleNodes(run.view, 'replica').find(
+    (node) => getNodeState<ReplicaState>(node)?.role === 'leader' && !getNodeDisk<LeaseDisk>(node).table,
+  );
+  return leader ? `Leader ${run.getName(leader.id)}’s copy still says “free”.` : null;
+}
+
 export const replicasSpec = defineSpec({
   requests: { noun: ['guest', 'guests'], validRefusals: ['no table left'] },
   effect: 'confirmed',
@@ -109,6 +118,9 @@ export const replicasSpec = defineSpec({
       const servers = [...new Set(confirmations.map(({ node }) => run.getName(node)))];
       return `${formatList(servers)} each acted as leader, with a copy that said “free”.`;
     }
+    const risk = describeUnawareLeader(run, guests);
+    const silence = run.shortfall[0] && explainSilence(run, run.shortfall[0]);
+    if (risk && silence) return `${capitalize(silence.clause)}. ${risk}`;
     if (run.shortfall.length > 0) return explainShortfall(run);
     if (refused) return `It was already taken when ${refused}’s request reached the leader.`;
     const crashed = run.abandoned.map(({ node }) => run.getName(node));

@@ -14,6 +14,7 @@ import {
   ms,
   param,
   range,
+  restart,
   second,
   slider,
 } from '#/engine/scenario/builders';
@@ -46,7 +47,17 @@ export default defineScenario({
     link(id, 'kitchen', { latency: { profile: 'uniform', minUs: minMs * 1000, maxUs: maxMs * 1000 } }),
   ),
   params: { orders: 4, initialDelayUs: 50 * ms, intervalUs: 750 * ms },
-  script: [{ at: 2200 * ms, command: crash('kitchen') }],
+  script: [
+    {
+      id: 'crash',
+      at: 2200 * ms,
+      durationUs: 3600 * second,
+      command: crash('kitchen'),
+      endCommand: restart('kitchen'),
+      // Runs with another number of orders are about false alarms only.
+      only: { param: 'orders', is: 4 },
+    },
+  ],
   stop: { atUs: 20 * second },
   knobs: [
     slider('timeout', 'Timeout', param('timeoutUs'), range(10, 2000, 10, 'ms'), {
