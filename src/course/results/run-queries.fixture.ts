@@ -66,10 +66,12 @@ export function createRunQueries(nodes: Scenario['nodes'], history: readonly His
       getCompletions().some(({ observation }) => observation.as === 'error' && observation.value === error),
     hasTimedOut: (name?: string) =>
       getCompletions(name).some(({ observation }) => observation.as === 'timeout'),
-    /** Whether a call of this node failed, or has no answer. */
-    lacksAnswer: (name?: string) =>
-      getEvents(name).filter(({ type }) => type === 'invoked').length >
-      getCompletions(name).filter(({ outcome }) => outcome === 'ok').length,
+    /** Whether a call of this node failed, has no answer, or still waits to start, as at a paused node. */
+    lacksAnswer(name?: string) {
+      const count = (type: string) => getEvents(name).filter((item) => item.type === type).length;
+      const answered = getCompletions(name).filter(({ outcome }) => outcome === 'ok').length;
+      return Math.max(count('invoked'), count('queued')) > answered;
+    },
   };
 }
 
