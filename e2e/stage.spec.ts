@@ -551,6 +551,8 @@ for (const slug of lessonSlugs) {
     await page.setViewportSize(PHONE);
     const figure = await openLesson(page, slug);
     await startButton(figure).click();
+    // A seek to the start doesn't end a story that has not reached its first step.
+    await timeSlider(figure).press('End');
     await timeSlider(figure).press('Home');
     await expect(button(figure, 'Next task')).toBeVisible();
     expect((await getBox(figure)).height).toBeLessThanOrEqual(PHONE.height + 2);
