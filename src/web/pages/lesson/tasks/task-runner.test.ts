@@ -168,10 +168,37 @@ it('keeps the tick, but withdraws the answer beside a run that it isn’t about'
   const { player, runner, finish } = await setUp();
   runner.start(1);
   const states = [2, 3, 0, 2].map((retries) => {
-    player.setKnobs({ retries, 'replies-lost': retries === 0 ? 0 : 100 });
+    player.setKnobs({ retries });
     finish();
     return runner.store.getState();
   });
   expect(states.map(({ isAnswerStale }) => isAnswerStale)).toEqual([false, false, true, false]);
   expect(states.every(({ status }) => status === 'answered')).toBe(true);
+});
+
+it.each([
+  ['neither', {}],
+  ['cascading', { isSteady: true }],
+])('withdraws an answer in %s as soon as the set-up is back, also after a reload', async (slug, variant) => {
+  const tasks = [{ text: 'Watch.' }, { text: 'Try it.', setup: { retries: 1 }, knobs: { retries: 0 } }];
+  const { player, runner, finish } = await setUp(slug, tasks, variant);
+  runner.start(1);
+  player.setKnobs({ retries: 0 });
+  finish();
+  expect(runner.store.getState()).toMatchObject({ status: 'answered', isAnswerStale: false });
+  player.setKnobs({ retries: 1 });
+  expect(runner.store.getState()).toMatchObject({ status: 'answered', isAnswerStale: true });
+  finish();
+  const reloaded = await setUp(slug, tasks, variant);
+  restoreOpening(reloaded.player, reloaded.runner, takeOpeningSnapshot(player, runner));
+  expect(reloaded.runner.store.getState()).toMatchObject({ status: 'answered', isAnswerStale: true });
+});
+
+it('keeps the answer while its own try is played again', async () => {
+  const { player, runner, finish } = await setUp();
+  runner.start(2);
+  player.tries?.inject(crash('payment'));
+  finish();
+  player.seek(0);
+  expect(runner.store.getState()).toMatchObject({ status: 'answered', isAnswerStale: false });
 });

@@ -5,7 +5,7 @@ import type { Task } from '#/course/schema/lesson';
 import { getFaultDefaults } from '#/engine/scenario/faults';
 import { getInitialKnobValue } from '#/engine/scenario/knobs';
 import { type Command, canonicalJson } from '#/engine/sim';
-import { getLinkDelay, isArmedCrash, type Player, type PlayerState } from '#/web/player';
+import { getLinkDelay, isArmedCrash, type Player, type PlayerState, type Try } from '#/web/player';
 
 type CommandGoal = NonNullable<Task['commands']>[number];
 type KnobGoal = NonNullable<Task['knobs']>[string];
@@ -51,6 +51,10 @@ const isInRange = (value: unknown, [min, max]: readonly [number, number]) =>
 
 export const matchesKnobGoal = (value: unknown, wanted: KnobGoal | undefined): boolean =>
   Array.isArray(wanted) ? isInRange(value, wanted) : value === wanted;
+
+/** The set-up of a steady run's task ends with a repair. */
+const getStepsSinceRepair = (steps: Try['commands']) =>
+  steps.slice(steps.findLastIndex(({ command }) => command.verb === 'repair') + 1);
 
 export class TaskRunner {
   readonly store = createStore<TaskState>(() => ({
@@ -98,6 +102,7 @@ export class TaskRunner {
       status: isAnswered ? 'answered' : 'open',
       startCount: startCount + 1,
     }));
+    if (isAnswered) this.update(this.player.store.getState());
   }
 
   private getCue(task: Task | undefined) {
@@ -131,7 +136,10 @@ export class TaskRunner {
     const status = this.judge(active, state);
     if (status === null) return;
     if (previous === 'answered') {
-      const isStale = status === 'open' ? isAnswerStale : status !== 'answered';
+      if (active === 0) return;
+      // A run that is still playing can't restore the answer, but other changes withdraw it at once.
+      const isUndecided = status === 'open' && !state.hasEnded;
+      const isStale = isUndecided ? isAnswerStale || !this.followsTask(active) : status !== 'answered';
       if (isStale !== isAnswerStale) this.store.setState({ isAnswerStale: isStale });
       return;
     }
@@ -155,21 +163,37 @@ export class TaskRunner {
     const check = `${Math.floor(at / player.scenario.playbackUsPerSecond)} ${steps.length}`;
     if (player.isEndless && player.scene.sampleEvery && check === this.lastCheck) return null;
     this.lastCheck = check;
-    const given = steps
-      .slice(steps.findLastIndex(({ command }) => command.verb === 'repair') + 1)
+    const given = getStepsSinceRepair(steps)
       .filter((step) => step.at <= at)
       .map(({ command }) => command);
-    const { setup, knobs = {}, faults = [] } = task;
-    const changedKnobs = player.scenario.knobs.filter(
-      (knob) => player.getKnob(knob.id) !== getInitialKnobValue(knob, setup),
-    );
-    if (changedKnobs.some(({ id }) => !(id in knobs)) || this.hasOtherFaults(task, given)) return 'diverged';
+    if (this.hasOtherChanges(task, given)) return 'diverged';
     if (player.isEndless) {
       const settledAt = (steps.at(-1)?.at ?? 0) + SETTLING_SECONDS * player.scenario.playbackUsPerSecond;
       return at >= settledAt && this.meetsGoal(task, given) ? 'answered' : 'open';
     }
     if (this.meetsGoal(task, given)) return 'answered';
-    return changedKnobs.length > 0 || given.length > faults.length ? 'missed' : 'open';
+    const isChanged = this.listChangedKnobs(task).length > 0 || given.length > (task.faults?.length ?? 0);
+    return isChanged ? 'missed' : 'open';
+  }
+
+  /** True if the run has exactly the changes that the task asks for, counting faults that are still to come. */
+  private followsTask(index: number): boolean {
+    const task = this.tasks[index] as Task;
+    const steps = this.player.tries?.current.commands ?? this.player.userCommands();
+    const planned = getStepsSinceRepair(steps).map(({ command }) => command);
+    return this.hasAskedChanges(task, planned) && !this.hasOtherChanges(task, planned);
+  }
+
+  private listChangedKnobs({ setup }: Task) {
+    const { player } = this;
+    return player.scenario.knobs.filter(
+      (knob) => player.getKnob(knob.id) !== getInitialKnobValue(knob, setup),
+    );
+  }
+
+  private hasOtherChanges(task: Task, given: readonly Command[]): boolean {
+    const { knobs = {} } = task;
+    return this.listChangedKnobs(task).some(({ id }) => !(id in knobs)) || this.hasOtherFaults(task, given);
   }
 
   /** True if a fault was added that the task doesn't ask for, or one of the task's was moved or removed. */
@@ -194,12 +218,18 @@ export class TaskRunner {
     return cued.at !== cue?.at;
   }
 
-  private meetsGoal({ knobs = {}, commands = [], numbers = {} }: Task, given: readonly Command[]): boolean {
-    const { player } = this;
+  private hasAskedChanges({ knobs = {}, commands = [] }: Task, given: readonly Command[]): boolean {
     return (
-      Object.entries(knobs).every(([id, wanted]) => matchesKnobGoal(player.getKnob(id), wanted)) &&
-      commands.every((goal) => given.some((command) => matchesGoal(command, goal))) &&
-      Object.entries(numbers).every(([name, range]) => isInRange(player.result().numbers[name], range))
+      Object.entries(knobs).every(([id, wanted]) => matchesKnobGoal(this.player.getKnob(id), wanted)) &&
+      commands.every((goal) => given.some((command) => matchesGoal(command, goal)))
+    );
+  }
+
+  private meetsGoal(task: Task, given: readonly Command[]): boolean {
+    const { numbers = {} } = task;
+    return (
+      this.hasAskedChanges(task, given) &&
+      Object.entries(numbers).every(([name, range]) => isInRange(this.player.result().numbers[name], range))
     );
   }
 }
