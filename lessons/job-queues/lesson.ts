@@ -56,7 +56,7 @@ export const tasks = [
     numbers: { deliveries: [2, 99] },
   },
   {
-    text: 'The timeout is 3 s again. Press **Use heartbeats**. What does each heartbeat do to the queue’s ring?',
+    text: 'The timeout is 3 s again. Turn on **Heartbeats**. What does each heartbeat do to the queue’s ring?',
     answer: 'Each heartbeat refills the ring, so the job stays hidden until its worker has finished.',
     knobs: { heartbeats: true },
     numbers: { books: [1, 1] },

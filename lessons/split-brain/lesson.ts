@@ -51,7 +51,7 @@ export const tasks = [
     knobs: { majority: true },
   },
   {
-    text: 'Bookings still need a majority. Instead of the slider, a lasting cut isolates A. Crash C as well. Who gets the table?',
+    text: 'Bookings still need a majority. This time, A stays cut off. Crash C as well. Who gets the table?',
     answer: 'Nobody: neither side has a majority now.',
     setup: { majority: true, partition: 0 },
     faults: [{ at: 1000 * ms, command: cut(bothWays('A', 'B', 'C')) }],

@@ -99,7 +99,7 @@ export const describeMoves = (play: Play): readonly { readonly move: string; rea
     outcome: describeOutcome(step),
   }));
 
-function formatFault(play: Play, fault: Fault): string {
+function formatFaultAction(play: Play, fault: Fault): string {
   if (fault.verb === 'cut') return 'cut this link';
   const name = formatNode(play.network.scenario, fault.node);
   switch (fault.verb) {
@@ -122,7 +122,7 @@ export type Actor = 'You' | 'The attacker' | 'The network';
  * Labels the act to which a win is owed. The label stands beside its message or node.
  */
 export function formatAct(play: Play, act: DecisiveAct, actor: Actor): string {
-  if (act.type === 'action') return `${actor} ${formatFault(play, act.fault)}`;
+  if (act.type === 'action') return `${actor} ${formatFaultAction(play, act.fault)}`;
   const name = getToken(play, act.message.sent)?.text ? 'this' : formatMessage(play, act.message);
   return act.type === 'held' ? `${actor} held ${name} back` : `${actor} ${act.type} ${name}`;
 }

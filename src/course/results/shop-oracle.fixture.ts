@@ -67,6 +67,7 @@ const oracle: SceneOracle = (run) => {
     '*. Also, *.': isCause,
     '*, and customers try only twice.': (fault) => isCause(fault) && unanswered > 0,
     '*, so the shop got no receipt in time.': (fault) => isCause(fault) && failed > 0,
+    '*, so the shop keeps those orders.': (fault) => isCause(fault) && outbox === true,
     '*, so orders had to wait.': isCause,
     '*, so pages came late or not at all.': (fault) => isCause(fault) && hasSlowPages,
     'Pages queued behind orders that kept every worker waiting.': hasSlowPages,

@@ -328,6 +328,8 @@ function explainMissingParcels(report: Report): string {
       ? formatCauses('not every paid order was saved', cause)
       : 'A card was charged, but the shop hasn’t saved the order that goes with it.';
   const fault = cause ?? report.causes?.warehouseOutage;
+  if (fault && params.outbox && fault === report.causes?.warehouseOutage)
+    return `${capitalize(fault)}, so the shop keeps those orders.`;
   if (fault)
     return formatCauses(params.outbox ? 'orders wait in the outbox' : 'no outbox resends lost orders', fault);
   if (unsaved > 0 && params.outbox)

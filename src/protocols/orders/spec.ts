@@ -48,6 +48,10 @@ type PizzaFacts = ReturnType<typeof measurePizzas>;
 const formatTotals = ({ orders, pizzas }: PizzaFacts): string =>
   `${formatCount(orders, 'order')}, ${formatCount(pizzas, 'pizza')}`;
 
+/** Counts the orders that the only app would have placed if it were running. */
+const countUnplaced = ({ run, orders }: PizzaFacts): number =>
+  findStoppedApp(run) ? Number(run.view.params.orders) - orders : 0;
+
 const requests = { noun: ['order', 'orders'], ignoredOps: ['deploy', 'move out', 'move'] } as const;
 
 /** For apps that order until the time limit. */
@@ -106,8 +110,13 @@ export const pizzasSpec = defineSpec({
         // Repeating an order is the app's job, so an order that it has forgotten counts too.
         const hungry = facts.histories.filter(({ entries }) => entries.length === 0);
         if (hungry.length === 0) return null;
+        const unplaced = countUnplaced(facts);
+        const subject =
+          unplaced > 0
+            ? `${hungry.length + unplaced} of ${facts.orders + unplaced} customers stay`
+            : formatCount(hungry.length, 'customer stays', 'customers stay');
         return {
-          text: `${formatTotals(facts)}. ${formatCount(hungry.length, 'customer stays', 'customers stay')} hungry.`,
+          text: `${formatTotals(facts)}. ${subject} hungry.`,
           involved: getRequests(hungry),
           lastingText: 'A repeat will make Sam bake an order a second time.',
         };
@@ -117,8 +126,8 @@ export const pizzasSpec = defineSpec({
   },
   describeProgress: (facts) => (facts.orders > 0 ? `${formatTotals(facts)} so far.` : null),
   describeSuccess(facts) {
-    const unplaced = Number(facts.run.view.params.orders) - facts.orders;
-    return unplaced > 0 && findStoppedApp(facts.run)
+    const unplaced = countUnplaced(facts);
+    return unplaced > 0
       ? `${formatTotals(facts)}. ${formatCount(unplaced, 'more customer')} couldn’t order.`
       : `${formatTotals(facts)}. Every customer got one.`;
   },

@@ -38,8 +38,7 @@ export default defineScenario({
   faultDefaults: { atUs: 2 * second, downtimeUs: 3 * second, delayUs: second },
   playbackUsPerSecond: 650 * ms,
   tryStartUs: 300 * ms,
-  primaryKnobs: ['work', 'timeout', 'key'],
-  primaryActions: ['heartbeats'],
+  primaryKnobs: ['work', 'timeout', 'heartbeats', 'key'],
   knobs: [
     slider('timeout', 'Visibility timeout', param('visibilityTimeoutUs'), range(2, 10, 1, 's'), {
       help: 'How long the queue hides the job after a delivery or a heartbeat.',
@@ -72,7 +71,6 @@ export default defineScenario({
       advanced: true,
     }),
   ],
-  actions: [{ id: 'heartbeats', label: 'Use heartbeats', setKnobs: { heartbeats: true, timeout: 3 } }],
   opening: { atUs: 700 * ms },
   checks: [
     'no job is lost',
