@@ -162,8 +162,11 @@ function* minimize(
         ? { ...generateSchedule(nemesis, seed, scheduleIndex), calls }
         : perturbTrial(best.shrunk.trial, seed, scheduleIndex);
     const maxEvents = best.shrunk.violation.index;
+    const config = createConfig(schedule);
     const boundedChecks: CheckOptions = { ...targetChecks, maxEvents };
-    const result = runTrial(createConfig(schedule), protocol, schedule.faults, boundedChecks);
+    // Most schedules pass, and a safety violation is never undone, so judging the end is enough to discard them.
+    let result = runTrial(config, protocol, schedule.faults, { ...boundedChecks, stopsAtViolation: false });
+    if (result.violation !== null) result = runTrial(config, protocol, schedule.faults, boundedChecks);
     budgetUsed.events += result.events;
     if (result.violation === null) continue;
     const nextFailure = {
