@@ -42,12 +42,17 @@ export function useMotion(model: StageModel, layout: Layout, { canTurnClocks = f
   return useMemo(() => {
     let { index } = model.view;
     let motion = createMotion(run, model, { canTurnClocks });
+    // Drawing the scene is most of a model's cost, and only a timer's ring needs new marks.
+    const hasTimers = model.marks.some(({ type }) => type === 'timer');
     function getCurrent(): Motion {
       const cursor = run.store.getState().index;
       // A stream reads new messages from the trace anyway.
       if (cursor === index || getThinning(run) === 1 || run.scene.sampleEvery !== undefined) return motion;
       index = cursor;
-      motion = createMotion(run, createStageModel(run, layout), { canTurnClocks });
+      const current = hasTimers
+        ? createStageModel(run, layout)
+        : { ...model, view: run.view(), sceneRun: run.sceneRun(layout) };
+      motion = createMotion(run, current, { canTurnClocks });
       return motion;
     }
     return {
@@ -55,6 +60,18 @@ export function useMotion(model: StageModel, layout: Layout, { canTurnClocks = f
       draw: (now) => getCurrent().draw(now),
     };
   }, [run, model, layout, canTurnClocks]);
+}
+
+/** In seconds at normal speed. A screen reader needs longer than this to read the text. */
+const THINNED_TEXT_PERIOD_SECONDS = 3;
+
+/** Returns the text alternative. Its layout costs as much as the drawing's, so late frames renew it less often. */
+function useStageText(model: StageModel, isPlaying: boolean): string {
+  const run = useRun();
+  const period = Math.floor(model.view.at / (THINNED_TEXT_PERIOD_SECONDS * run.scenario.playbackUsPerSecond));
+  const key = getThinning(run) === 1 ? model : `${run.store.getState().revision} ${period}`;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for the model.
+  return useMemo(() => describeStage(run, model, isPlaying), [run, key, isPlaying]);
 }
 
 /** Returns the CSS position of a point, for a child of `StageView`. */
@@ -104,7 +121,7 @@ export function StageView({
   const drawQueues = useMemo(() => createQueueDrawer(run, layout), [run, layout]);
   const focus = useRunState((s) => (isAtStop(s) ? run.narrationStops[s.narrationStop]?.pointsAt : undefined));
   const isPlaying = useRunState((s) => s.mode === 'playing');
-  const text = useMemo(() => describeStage(run, model, isPlaying), [run, model, isPlaying]);
+  const text = useStageText(model, isPlaying);
   const glides = useGlides(model);
   const drawGlides = glides.size > 0 && createGlideDrawer(glides, styleMarks(model, focus));
   const draw: Motion['draw'] = drawGlides

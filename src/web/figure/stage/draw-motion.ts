@@ -294,7 +294,7 @@ export function createMotion(run: Run, model: StageModel, { canTurnClocks = fals
       const at: Point = [Math.min(Math.max(x, flight.margin), model.size[0] - flight.margin), y];
       return { flight, message: flight.message, progress, at };
     });
-  function drawFlights(now: Micros): readonly Shape[] {
+  function drawFlights(now: Micros, isThinned: boolean): readonly Shape[] {
     const placed = placeFlights(now);
     if (isCrowded)
       return groups(placed, ({ flight }) => flight.key).flatMap(([, equal]) =>
@@ -303,6 +303,8 @@ export function createMotion(run: Run, model: StageModel, { canTurnClocks = fals
           equal[0]?.flight.token ?? {},
         ),
       );
+    // Text in a new size must be rasterized again.
+    if (isThinned) return placed.map(({ at, flight }) => group(at, flight.shapes));
     // A message grows out of its sender and shrinks into its receiver.
     return placed.map(({ at, flight, progress }) =>
       group(at, flight.shapes, { scale: 0.45 + 0.55 * clamp(Math.min(progress, 1 - progress) / 0.14) }),
@@ -360,7 +362,7 @@ export function createMotion(run: Run, model: StageModel, { canTurnClocks = fals
       const getAge = (startsAt: Micros, durationMs: number) =>
         hasEnded ? 1 : (now - startsAt) / (durationMs * usPerMs);
       return [
-        ...ripples.flatMap(({ startsAt, place, reach, stroke }) => {
+        ...(thinning > 1 ? [] : ripples).flatMap(({ startsAt, place, reach, stroke }) => {
           const age = getAge(startsAt, RIPPLE_MS);
           return age < 1
             ? path(getBodyPath(place, reach * (0.25 + 0.75 * Math.sqrt(clamp(age)))), {
@@ -385,7 +387,7 @@ export function createMotion(run: Run, model: StageModel, { canTurnClocks = fals
             drawFall(shapes, from, side, age, constrain),
           ];
         }),
-        ...drawFlights(now),
+        ...drawFlights(now, thinning > 1),
       ];
     },
   };
