@@ -8,6 +8,7 @@ import { SvgShapes } from '#/web/drawing/SvgShapes';
 import type { Shape } from '#/web/drawing/shapes';
 import { isAtStop } from '#/web/player';
 import { cx } from '#/web/ui';
+import { useHeldValue } from '../panels/use-held-value';
 import { useRun, useRunState } from '../run';
 import { describeStage } from './describe-stage';
 import { createMotion, createQueueDrawer, type Motion } from './draw-motion';
@@ -62,16 +63,18 @@ export function useMotion(model: StageModel, layout: Layout, { canTurnClocks = f
   }, [run, model, layout, canTurnClocks]);
 }
 
-/** In seconds at normal speed. A screen reader needs longer than this to read the text. */
-const THINNED_TEXT_PERIOD_SECONDS = 3;
+/** A screen reader needs longer than this to read the text. */
+const THINNED_TEXT_HOLD_MS = 2_000;
 
-/** Returns the text alternative. Its layout costs as much as the drawing's, so late frames renew it less often. */
-function useStageText(model: StageModel, isPlaying: boolean): string {
-  const run = useRun();
-  const period = Math.floor(model.view.at / (THINNED_TEXT_PERIOD_SECONDS * run.scenario.playbackUsPerSecond));
-  const key = getThinning(run) === 1 ? model : `${run.store.getState().revision} ${period}`;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the key stands for the model.
-  return useMemo(() => describeStage(run, model, isPlaying), [run, key, isPlaying]);
+/** The text alternative. Its layout costs as much as the drawing's, so late frames renew it less often. */
+function StageText({ text }: { text: string }) {
+  const isThinned = getThinning(useRun()) > 1;
+  const heldText = useHeldValue(text, text, isThinned, THINNED_TEXT_HOLD_MS);
+  return (
+    <p className="visually-hidden" data-part="stage-text">
+      {heldText}
+    </p>
+  );
 }
 
 /** Returns the CSS position of a point, for a child of `StageView`. */
@@ -121,7 +124,7 @@ export function StageView({
   const drawQueues = useMemo(() => createQueueDrawer(run, layout), [run, layout]);
   const focus = useRunState((s) => (isAtStop(s) ? run.narrationStops[s.narrationStop]?.pointsAt : undefined));
   const isPlaying = useRunState((s) => s.mode === 'playing');
-  const text = useStageText(model, isPlaying);
+  const text = useMemo(() => describeStage(run, model, isPlaying), [run, model, isPlaying]);
   const glides = useGlides(model);
   const drawGlides = glides.size > 0 && createGlideDrawer(glides, styleMarks(model, focus));
   const draw: Motion['draw'] = drawGlides
@@ -148,9 +151,7 @@ export function StageView({
           {children}
         </div>
       </div>
-      <p className="visually-hidden" data-part="stage-text">
-        {text}
-      </p>
+      <StageText text={text} />
     </>
   );
 }
