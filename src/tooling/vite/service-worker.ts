@@ -59,6 +59,8 @@ async function generateWorker(dist: string) {
     // which `shell.html` can render; story images; and the scripts that `offline/lesson-cache.js` handles.
     globIgnores: [
       '**/preview.png',
+      // Only needed to install the app, which then keeps its own copy.
+      'icon-512.png',
       'sw.js',
       'learn/*/index.html',
       'learn/*/step-*.svg',
