@@ -17,7 +17,7 @@ export const story = defineStory(variants.anyReplica, [
   step('B is cut off', { type: 'invoked', op: 'alice-withdraws' }, { afterUs: 17 * ms }).caption(
     'Three replicas each keep a copy of one account. The network has cut B off. Alice asks A for $60.',
   ),
-  step('A pays Alice', { type: 'sent', kind: 'answer' }, { afterUs: 18 * ms }).caption(
+  step('A pays Alice', { type: 'sent', kind: 'answer' }, { afterUs: 26 * ms }).caption(
     'A pays Alice, and sends the new balance, $40, to B and C.',
   ),
   step(

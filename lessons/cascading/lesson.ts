@@ -29,7 +29,7 @@ export const story = defineStory(variants.collapse, [
     { type: 'sent', kind: 'rejection', from: 'database' },
     { pointsAt: ['stock', 'database'] },
   ).caption(
-    'The last request in the queue waits 1.8 s. Stock gives up after 400 ms and retries: the hollow dots.',
+    'The last request in the database’s queue waits 1.8 s. Stock gives up after 400 ms and retries: the hollow dots.',
   ),
   step(
     'The database is fast again',

@@ -8,18 +8,16 @@ export const story = defineStory(variants.byClock, [
     { type: 'delivered', kind: 'write', to: 'A' },
     { afterUs: 1_500 },
   ).caption(
-    'Server A stamps “ordered” with 35, and says “done”. B’s slow clock hasn’t reached 35, which a pin marks.',
+    'Server A stamps “ordered” with 35, and says “done”. B’s slow clock hasn’t reached the blue 35 yet.',
   ),
   step(
     'The bank declines',
     { type: 'invoked', node: 'bank' },
     { afterUs: 1_500, asks: 'Which value will the servers keep?' },
   ).caption('After “done”, the shop charges the card. The bank declines, so Billing cancels at B.'),
-  step(
-    'Server B stamps “cancelled”',
-    { type: 'delivered', kind: 'write', to: 'B' },
-    { afterUs: 1_500 },
-  ).caption('B hasn’t heard of 35, and its clock said 28. So the later write gets the earlier timestamp.'),
+  step('Server B stamps “cancelled”', { type: 'delivered', kind: 'write', to: 'B' }).caption(
+    'B hasn’t heard of 35, and its clock said 28. So the later write gets the earlier timestamp.',
+  ),
   step(
     'Both servers keep “ordered”',
     { type: 'delivered', kind: 'gossip', nth: 2 },

@@ -20,7 +20,7 @@ export const story = defineStory(variants.offline, [
     'Kim’s phone is offline, but it saves her cheese. It will send its list every second until the list gets through.',
   ),
   step('Sam adds ham', { type: 'completed', op: 'sam-adds' }, { afterUs: 150 * ms }).caption(
-    'Sam adds ham to a list that has no cheese. Now the two lists differ.',
+    'Sam adds ham to a list that has no cheese. Both lists have changed.',
   ),
   step(
     'Kim comes back',

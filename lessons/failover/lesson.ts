@@ -18,7 +18,7 @@ export const story = defineStory(variants.asynchronous, [
   step(
     'B becomes the primary',
     { type: 'delivered', kind: 'promote' },
-    { afterUs: 40 * ms, answers: true },
+    { afterUs: 55 * ms, answers: true },
   ).caption(
     'A doesn’t answer, so the shop promotes B. B has never heard of the three orders, and gives their numbers to new ones.',
   ),

@@ -12,7 +12,7 @@ export const story = defineStory(variants.crashBetween, [
     { afterUs: 20 * ms, asks: 'Nora will retry with key 1. How many times does she pay?' },
   ).caption('Payments charges $10, and crashes before it saves the key.'),
   step('The retry looks new', { type: 'delivered', kind: 'order', nth: 2 }, { afterUs: 20 * ms }).caption(
-    'No receipt came, so the phone has sent key 1 again. Payments looks for the key, and finds nothing.',
+    'No receipt came, so Nora’s phone has sent key 1 again. Payments looks for the key, and finds nothing.',
   ),
   step(
     'One pizza, two charges',

@@ -74,7 +74,10 @@ function getCards(facts: PictureRun, keyTable = 'keys'): PictureCard[] {
     {
       icon: 'card',
       title: 'In the end',
-      lists: [{ label: 'charges', tokens: charges.length > 0 ? charges : [{ ...NONE, tone: 'harm' }] }],
+      lists: [
+        { label: 'charges', tokens: charges.length > 0 ? charges : [{ ...NONE, tone: 'harm' }] },
+        { label: 'saved keys', tokens: [facts.effects(keyTable).length > 0 ? KEY : NONE] },
+      ],
     },
   ];
 }

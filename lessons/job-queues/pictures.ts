@@ -104,7 +104,7 @@ export const designs = picture.grid({
     ];
   },
   caption:
-    'Pick a cell to see its run. A tick means one book. Only the idempotency key gives one book in all three cases.',
+    'Pick a cell to see its run (heartbeats aren’t drawn). A tick means one book. Only the idempotency key gives one book in all three cases.',
   checks: [
     { at: { row: 'key' }, expect: numbers({ books: 1 }) },
     { at: { row: ['long', 'heartbeats'], column: 'slow' }, expect: numbers({ books: 1 }) },

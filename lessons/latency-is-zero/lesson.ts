@@ -4,7 +4,7 @@ import * as variants from './scenario';
 /** Twelve sequential requests, each waiting for the previous reply. */
 export const story = defineStory(variants.sydney, [
   step('The phone asks for dish 1', { type: 'sent', kind: 'request' }, { afterUs: 45 * ms }).caption(
-    'Nora’s phone asks for dish 1 of 12. The request needs 85 ms from Sydney to London.',
+    'Nora’s phone asks for 12 dishes, one after another. A request needs 85 ms from Sydney to London.',
   ),
   step(
     'The server is quick',

@@ -18,7 +18,7 @@ export const story = defineStory(variants.localReads, [
     'Alice writes 1, which turns A’s lamp on. A tells her “done” at once, and sends an update to B.',
   ),
   step('The write ends', { type: 'completed', op: 'alice-writes' }, { afterUs: 5 * ms }).caption(
-    'Alice’s write has ended, and so has its bar below. From now on, a single copy would hold 1.',
+    'Alice’s write has ended, and so has its bar. From now on, a single copy would hold 1.',
   ),
   step(
     'Bob starts to read',

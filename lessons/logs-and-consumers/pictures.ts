@@ -101,7 +101,7 @@ export const skipOrRepeat = picture.logs({
   columns: [0, 9],
   legend: [PAID, PAID_AGAIN, SKIPPED],
   verdict: (facts, { paid }) => describeCrash(facts, paid),
-  caption: 'Move the crash, and try both times to commit. Neither pays every refund once.',
+  caption: 'Move the crash, and commit before or after the batch. Neither order pays every refund once.',
   checks: paid.values.flatMap((count) => [
     { at: { paid: count, commit: 'after' as const }, expect: numbers({ repeated: count, skipped: 0 }) },
     { at: { paid: count, commit: 'before' as const }, expect: numbers({ repeated: 0, skipped: 10 - count }) },

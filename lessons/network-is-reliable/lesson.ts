@@ -11,7 +11,7 @@ export const story = defineStory(variants.noDeduplication, [
   step(
     'An order gets lost',
     { type: 'dropped', kind: 'order' },
-    { afterUs: 15 * ms, asks: 'How many pizzas will six orders make?' },
+    { afterUs: 4 * ms, asks: 'How many pizzas will six orders make?' },
   ).caption('Order #3 is lost too, like 3 messages in 10. The app repeats each order until confirmed.'),
   step('Repeating doubles order #1', baked(3), { afterUs: 8 * ms }).caption(
     'Order #1 arrives again. Sam takes it for a new order, and bakes a second pizza.',

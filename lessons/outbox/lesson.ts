@@ -15,7 +15,7 @@ import * as variants from './scenario';
 /** The shop saves an order that never reaches the warehouse. */
 export const story = defineStory(variants.savesFirst, [
   step('Two steps for each order', { type: 'sent', kind: 'ship' }, { afterUs: 100 * ms }).caption(
-    'Ann has paid. The shop takes two steps: it saves her order, and then it tells the warehouse.',
+    'Ann buys a lamp. The shop takes two steps: it saves her order, and then it tells the warehouse.',
   ),
   step(
     'Saved, then crashed',

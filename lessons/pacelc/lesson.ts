@@ -15,7 +15,7 @@ import * as variants from './scenario';
 /** Nothing fails, and both customers read the old price. */
 export const story = defineStory({}, [
   step('Leo hears “saved”', { type: 'completed', op: 'leo-saves' }, { afterUs: 16 * ms }).caption(
-    'Leo raises the price to $12. His write waits for just one replica, Singapore, so it is saved in 20 ms.',
+    'Leo raises the price to $12. His write needs just one replica, Singapore, so it is saved in 20 ms.',
   ),
   step(
     'Bob and Ann look',

@@ -22,7 +22,7 @@ export const story = defineStory(variants.exponentialBackoff, [
     '75 phones are rejected',
     { type: 'sent', kind: 'rejection', nth: 75 },
     { afterUs: 210_000, asks: 'When will the last phone be back?' },
-  ).caption('25 calls find room. The other 75 phones will wait 1 s, and double that after each rejection.'),
+  ).caption('Only 25 calls got in. The other 75 phones wait 1 s, and double that after each rejection.'),
   step('All 75 retry together', { type: 'sent', kind: 'request', nth: 175 }, { afterUs: 350_000 }).caption(
     'The 75 phones have waited equally long, so they retry as one wave. Again, only 25 will find room.',
   ),

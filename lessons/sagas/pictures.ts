@@ -223,8 +223,8 @@ export const visible = picture.scene({
     },
   ],
   verdict: (facts) => [
-    `The flight is sold out for ${getTakenMs(facts)} ms.`,
-    'The seat is taken for a trip that never happens.',
+    'The seat is free again.',
+    `But for ${getTakenMs(facts)} ms, the flight was sold out for a trip that never happened.`,
   ],
   caption: 'The saga ends with nothing booked, but the seat is taken until the compensation arrives.',
   checks: [{ expect: [run.has(booked, 2), keeps()] }],

@@ -6,7 +6,7 @@ export const story = defineStory(variants.noSequencer, [
   step(
     'Ann presses first',
     { type: 'completed', op: 'ann-buzzes' },
-    { afterUs: 8 * ms, asks: 'Ben presses next. Who wins on the two screens?' },
+    { afterUs: 8 * ms, asks: 'Ben presses now. Who wins on the two screens?' },
   ).caption('Each screen lists buzzes as they arrive. Ann’s needs 30 ms to reach Lisbon.'),
   step(
     'Ben presses 10 ms later',

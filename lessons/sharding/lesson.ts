@@ -16,7 +16,7 @@ export const story = defineStory(variants.viral, [
     'Shard D joins. Dividing by 4 changes most remainders, so the app copies video after video to another shard.',
   ),
   step('The hot shard stays hot', moved(9), { afterUs: 650_000, answers: true }).caption(
-    'Nine videos have moved, and Shard B still gets 70 comments per second. One key always goes to one shard.',
+    'Nine videos have moved, and Shard B still gets 70 comments per second. One video ID always goes to one shard.',
   ),
 ]);
 

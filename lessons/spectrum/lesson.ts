@@ -9,7 +9,7 @@ export const story = defineStory(variants.noModel, [
   step(
     'Ann agrees to sushi',
     { type: 'invoked', node: 'Ann', nth: 3 },
-    { afterUs: 14 * ms, asks: 'Cem is about to look. What will he read?' },
+    { afterUs: 14 * ms, asks: 'Cem waits for one more message. What will he read?' },
   ).caption('Ann reads “Sushi?” last, writes “OK.” and leaves for the sushi bar.'),
   step('Cem goes for pizza', { type: 'completed', op: 'cem-looks' }, { answers: true }).caption(
     'Cem reads “Pizza? OK.” and goes for pizza. Ann’s reply has overtaken the question that it answers.',

@@ -38,7 +38,11 @@ export const story = defineStory(variants.splitBrain, [
   step('B books for Bob', { type: 'completed', op: 'bob-books' }, { answers: true }).caption(
     'B is a leader too, and its copy still said “free”. Bob gets the same table, and no server has seen an error.',
   ),
-  step('One leader again, too late', { type: 'persisted', node: 'A', key: 'leads', nth: 2 }).caption(
+  step(
+    'One leader again, too late',
+    { type: 'persisted', node: 'A', key: 'leads', nth: 2 },
+    { afterUs: 400 * ms },
+  ).caption(
     'The network is back, and A steps down. But two guests have been promised one table, and no merge can fix that.',
   ),
 ]);

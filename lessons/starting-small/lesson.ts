@@ -9,7 +9,7 @@ export const story = defineStory(variants.noSafeguards, [
     { afterUs: 100 * ms, asks: 'How many lost messages stop the shop?' },
   ).caption('Workers wait for Payments with no timeout. Twice, for 5 s, that link loses 1 message in 5.'),
   step('A worker waits for ever', { type: 'dropped' }, { afterUs: 1300 * ms }).caption(
-    'Each lost message leaves a worker waiting for a receipt that will never come. The first worker is blocked.',
+    'Each lost message leaves a worker waiting for a receipt forever. One worker is blocked, and a second will follow.',
   ),
   step(
     'The last worker is blocked',

@@ -46,47 +46,51 @@ function drawTill(run: SceneRun, { id: node }: NodeView, index: number): Mark[] 
   ];
 }
 
-/** Draws the rows that were written last. A row that is overwritten while in sight stays in its place. */
+/** Returns the rows that were written last. A row that is overwritten while in sight stays in its place. */
+function listVisibleRows(writes: readonly Write[]) {
+  const latest = [...new Set(writes.map(({ id }) => id).reverse())].slice(0, VISIBLE_ROWS);
+  return [...getRows(writes)].filter(([id]) => latest.includes(id));
+}
+
+/** The table scrolls without gliding, because a row that passes over a new one would seem to overwrite it. */
+const getOrderKey = (customer: string, row: number) => `${customer} ${row}`;
+
 function drawTable(run: SceneRun): Mark[] {
   const { at, pick, mark, history } = run;
   const node = 'database';
   const writes = getWrites(run);
   const rows = getRows(writes);
-  const latest = [...new Set(writes.map(({ id }) => id).reverse())].slice(0, VISIBLE_ROWS);
   const stored = new Set(writes.map(({ customer }) => customer));
   const erased = history.requests.filter(({ id }) => !stored.has(String(id)));
   return [
     { type: 'text', node, at: at(node, 0, pick(-106, -71)), text: 'Database', size: pick(18, 15) },
-    ...[...rows]
-      .filter(([id]) => latest.includes(id))
-      .flatMap(([id, customer], row): Mark[] => {
-        const y = pick(-66, -44) + row * pick(44, 30);
-        const { size } = getRowStyle(run);
-        return [
-          {
-            type: 'text',
-            node,
-            key: `id ${id}`,
-            at: at(node, pick(-6, -2), y),
-            text: formatId(id),
-            size,
-            align: 'end',
-            alt: '',
-          },
-          {
-            type: 'token',
-            node,
-            key: customer,
-            at: at(node, pick(48, 40), y),
-            text: customer,
-            ...getRowStyle(run),
-            width: pick(80, 64),
-            tone: 'stored',
-            look: 'tint',
-            alt: `row ${formatId(id)}: ${customer}`,
-          },
-        ];
-      }),
+    ...listVisibleRows(writes).flatMap(([id, customer], row): Mark[] => {
+      const y = pick(-66, -44) + row * pick(44, 30);
+      const { size } = getRowStyle(run);
+      return [
+        {
+          type: 'text',
+          node,
+          at: at(node, pick(-6, -2), y),
+          text: formatId(id),
+          size,
+          align: 'end',
+          alt: '',
+        },
+        {
+          type: 'token',
+          node,
+          key: getOrderKey(customer, row),
+          at: at(node, pick(48, 40), y),
+          text: customer,
+          ...getRowStyle(run),
+          width: pick(80, 64),
+          tone: 'stored',
+          look: 'tint',
+          alt: `row ${formatId(id)}: ${customer}`,
+        },
+      ];
+    }),
     {
       type: 'text',
       node,
@@ -101,9 +105,14 @@ function drawTable(run: SceneRun): Mark[] {
 /** Draws the orders that have lost their row, which no node knows. Each glides out of the table. */
 function drawOverwritten(run: SceneRun): Mark[] {
   const { at, pick, mark, history } = run;
-  const overwrites = getEffects<Write>(history, 'writes').filter(({ value }) => value.replaced !== null);
+  const writes = getEffects<Write>(history, 'writes');
+  const overwrites = writes.filter(({ value }) => value.replaced !== null);
   if (overwrites.length === 0) return [];
   const getPlace = (y: number) => at('database', pick(196, 160), y);
+  function findRowBefore(event: number, id: Write['id']): number {
+    const earlier = writes.filter((write) => write.event < event).map(({ value }) => value);
+    return listVisibleRows(earlier).findIndex(([rowId]) => rowId === id);
+  }
   const tone = mark(overwrites, 'waiting');
   return [
     {
@@ -114,9 +123,9 @@ function drawOverwritten(run: SceneRun): Mark[] {
       tone,
     },
     ...overwrites.slice(-VISIBLE_ROWS).map(
-      ({ value: { id, replaced } }, row): Mark => ({
+      ({ event, value: { id, replaced } }, row): Mark => ({
         type: 'token',
-        key: String(replaced),
+        key: getOrderKey(String(replaced), findRowBefore(event, id)),
         at: getPlace(pick(-66, -44) + row * pick(44, 30)),
         tone,
         text: `${replaced} ${formatId(id)}`,
