@@ -68,7 +68,7 @@ function drawShelf(run: SceneRun): Mark[] {
   const [columns, step] = [pick(4, 8), pick(48, 40)];
   const [left, top] = pick([586, 110], [40, 320]);
   const label = { type: 'text', at: pick<Point>([658, 306], [180, 390]), size: pick(18, 16) } as const;
-  const count = { ...label, text: `${lost.length} without address`, tone: mark(pizzas, 'plain') };
+  const count: Mark = { ...label, text: `${lost.length} without address`, tone: mark(pizzas, 'plain') };
   return [
     ...Array.from({ length: MAX_PIZZAS }, (_, i) => pizzas.slice(-MAX_PIZZAS)[i]).flatMap(
       (pizza, i): Mark[] => {
