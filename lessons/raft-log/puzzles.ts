@@ -180,15 +180,13 @@ export default definePuzzles(
       workload: [{ id: 'alice-withdraws', at: 0, node: 'alice', op: withdrawal }],
     },
     network: {
-      holds: ['RequestVote', 'Vote', 'AppendEntries', { kind: 'request', from: 'alice' }],
+      holds: ['RequestVote', 'AppendEntries', { kind: 'request', from: 'alice', to: 'S2' }],
       untilUs: 2417 * ms,
       // With this seed, S3's timer ends first, and then S2's.
       opening: [
         'wait',
         'deliver RequestVote 1 S3>S1',
         'deliver RequestVote 1 S3>S2',
-        'deliver Vote 1 S1>S3',
-        'deliver Vote 1 S2>S3',
         'deliver AppendEntries 1 S3>S1',
         'deliver AppendEntries 1 S3>S2',
       ],

@@ -73,6 +73,21 @@ describe('a play', () => {
       outcome: 'The receipt is lost. Neither side gets an error.',
     });
   });
+
+  test('tells of a payout once, although a new leader repeats the answer', async () => {
+    const bank = await loadCoursePuzzle<BreakPuzzle>('raft-log', 'stale-leader-read');
+    const play = startBreak(bank.puzzle, bank.module).replay([
+      'deliver request 1 alice>S2',
+      'deliver AppendEntries 2 S3>S2',
+      'wait',
+      'deliver RequestVote 1 S2>S3',
+      'deliver AppendEntries 1 S2>S3',
+    ]);
+    expect(play.trace.filter((entry) => entry.type === 'delivered' && entry.kind === 'answer')).toHaveLength(
+      2,
+    );
+    expect(describeMoves(play).filter(({ outcome }) => outcome.includes('Alice gets $60'))).toHaveLength(1);
+  });
 });
 
 describe('the solver', () => {

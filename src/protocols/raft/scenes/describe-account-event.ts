@@ -63,7 +63,8 @@ function describeClientEvent(event: SceneEvent): string | null {
     return `${name} asks ${sent.to} for ${sent.body.f === 'read' ? 'the balance' : `$${PAYOUT}`}.`;
   if (trigger.type !== 'delivered') return null;
   const { kind, body } = asMessage<RaftMessages>(trigger);
-  if (kind !== 'answer') return null;
+  // A new leader answers again when it commits the entry.
+  if (kind !== 'answer' || !event.entries.some(({ type }) => type === 'completed')) return null;
   if (body.value === true) return `${name} gets $${PAYOUT}.`;
   return body.value === false ? `${name} is declined.` : `${name} sees ${formatBalance(body.value)}.`;
 }
