@@ -44,6 +44,8 @@ const oracle: SceneOracle = (run) => {
     'The work always ends in an error, so no worker deletes the job.': params.isPoison === true,
     'The printer knew the idempotency key, and ignored the repeat.':
       params.isIdempotent === true && books === 1,
+    'The job took longer than the timeout, but heartbeats kept it hidden.':
+      statuses.length === 3 && params.hasHeartbeats === true,
     'The job stayed hidden until its worker deleted it.': statuses.length === 3,
   };
   if (hasLostDisk()) return [reasons, ...errors];

@@ -44,6 +44,14 @@ function explainExpiry(run: RunSnapshot, delivery: number): string | null {
     : `${worker} had finished, but its “delete” didn’t reach the queue in time.`;
 }
 
+/** Whether heartbeats made the first delivery outlast its timeout. A restart of the queue can do that too. */
+function isExtended(run: RunSnapshot): boolean {
+  const { hasHeartbeats, visibilityTimeoutUs } = getRunParams<JobParams>(run.view);
+  const [, delivery, end] = getEffects<Job>(run, 'job');
+  if (!hasHeartbeats || !delivery || !end) return false;
+  return end.at - delivery.at > visibilityTimeoutUs && run.outages.every(({ node }) => node !== end.node);
+}
+
 /** Names what keeps every worker from finishing the job. */
 function findOutage({ view }: RunSnapshot): string | null {
   const workers = getRoleNodes(view, 'worker').filter(({ status }) => status !== 'crashed');
@@ -96,6 +104,7 @@ export const bookSpec = defineSpec({
         ({ delivery, from, until }) =>
           delivery === 1 && expiries[0] && from <= expiries[0].at && until > expiries[0].at,
       ),
+      isExtended: isExtended(run),
       attempts: attempts.length,
       lastExpiry: explainExpiry(run, expiries.at(-1)?.value.delivery ?? 0),
       firstExpiry: explainExpiry(run, 1),
@@ -160,7 +169,10 @@ export const bookSpec = defineSpec({
     if (facts.attempts > 1 && (facts.couldHavePrintedTwice || facts.isFirstOverdue))
       return `Workers started the job ${facts.attempts} times, but only one of those reached the printer.`;
     if (facts.isFirstOverdue) return 'That was luck: the timeout ran out, but no other worker got the job.';
-    return facts.firstExpiry ?? 'The job stayed hidden until its worker deleted it.';
+    if (facts.firstExpiry) return facts.firstExpiry;
+    return facts.isExtended
+      ? 'The job took longer than the timeout, but heartbeats kept it hidden.'
+      : 'The job stayed hidden until its worker deleted it.';
   },
   findBrokenAssumption: ({ hasLostDisk }) =>
     hasLostDisk ? 'The queue and the printer need disks that survive.' : null,

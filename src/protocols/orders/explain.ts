@@ -127,6 +127,7 @@ export function explainPizzas(run: RunSnapshot): string | null {
     return hasLostDisk(run, 'app')
       ? 'The app lost its disk and reused IDs, so Sam took new orders for repeats.'
       : null;
+  if (run.unstarted > unfulfilled.length) return findStoppedApp(run);
   if (unfulfilled.length > 0 && sends === 'once')
     return 'The app sends each order only once, so a lost order stays lost.';
   if (run.shortfall.length > 0) return explainSilence(run);

@@ -1,10 +1,10 @@
 /** Reads from a run's history what became of each order. */
 
 import { getEffects, type RunSnapshot, type Subject } from '#/engine/contracts/spec';
-import type { Effect, Micros, RequestRecord } from '#/engine/sim';
+import type { Effect, Micros, RequestRecord, RunHistory } from '#/engine/sim';
 import { formatOrderId, type LedgerEntry, type OrderId, type OrderStatus, type OrdersEffects } from './types';
 
-export const getRecorded = <Name extends keyof OrdersEffects>(run: RunSnapshot, name: Name) =>
+export const getRecorded = <Name extends keyof OrdersEffects>(run: RunHistory, name: Name) =>
   getEffects<OrdersEffects[Name]>(run, name);
 
 export interface OrderHistory extends OrderId {

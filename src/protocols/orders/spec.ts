@@ -11,7 +11,7 @@ import {
   type SpecProperty,
 } from '#/engine/contracts/spec';
 import { formatShortfall } from '#/engine/scenario/format-result';
-import type { Params } from '#/engine/sim';
+import type { Params, RunHistory, View } from '#/engine/sim';
 import { formatCount, formatDuration, formatNumber } from '#/engine/text';
 import {
   explainAlarms,
@@ -48,9 +48,14 @@ type PizzaFacts = ReturnType<typeof measurePizzas>;
 const formatTotals = ({ orders, pizzas }: PizzaFacts): string =>
   `${formatCount(orders, 'order')}, ${formatCount(pizzas, 'pizza')}`;
 
-/** Counts the orders that the only app would have placed if it were running. */
-const countUnplaced = ({ run, orders }: PizzaFacts): number =>
-  findStoppedApp(run) ? Number(run.view.params.orders) - orders : 0;
+/** Counts the customers who can't order, because the app that takes their orders isn't running. */
+function countUnstarted(history: RunHistory, view: View): number {
+  const placed = getRecorded(history, 'order placed');
+  return getRoleNodes(view, 'app')
+    .filter(({ status }) => status !== 'running')
+    .map(({ id }) => Number(view.params.orders) - placed.filter(({ node }) => node === id).length)
+    .reduce((sum, count) => sum + Math.max(0, count), 0);
+}
 
 const requests = { noun: ['order', 'orders'], ignoredOps: ['deploy', 'move out', 'move'] } as const;
 
@@ -99,7 +104,7 @@ const timelyConfirmations: LivenessProperty<PizzaFacts> = {
 
 /** Each customer gets exactly one pizza. */
 export const pizzasSpec = defineSpec({
-  requests,
+  requests: { ...requests, countUnstarted },
   effect: 'ledger',
   measure: measurePizzas,
   safety,
@@ -109,12 +114,13 @@ export const pizzasSpec = defineSpec({
       findViolation(facts) {
         // Repeating an order is the app's job, so an order that it has forgotten counts too.
         const hungry = facts.histories.filter(({ entries }) => entries.length === 0);
-        if (hungry.length === 0) return null;
-        const unplaced = countUnplaced(facts);
+        const { unstarted } = facts.run;
+        const count = hungry.length + unstarted;
+        if (count === 0) return null;
         const subject =
-          unplaced > 0
-            ? `${hungry.length + unplaced} of ${facts.orders + unplaced} customers stay`
-            : formatCount(hungry.length, 'customer stays', 'customers stay');
+          unstarted > 0 && count > 1
+            ? `${count} of ${facts.orders + unstarted} customers stay`
+            : formatCount(count, 'customer stays', 'customers stay');
         return {
           text: `${formatTotals(facts)}. ${subject} hungry.`,
           involved: getRequests(hungry),
@@ -125,14 +131,8 @@ export const pizzasSpec = defineSpec({
     'confirmations come in time': timelyConfirmations,
   },
   describeProgress: (facts) => (facts.orders > 0 ? `${formatTotals(facts)} so far.` : null),
-  describeSuccess(facts) {
-    const unplaced = countUnplaced(facts);
-    return unplaced > 0
-      ? `${formatTotals(facts)}. ${formatCount(unplaced, 'more customer')} couldn’t order.`
-      : `${formatTotals(facts)}. Every customer got one.`;
-  },
+  describeSuccess: (facts) => `${formatTotals(facts)}. Every customer got one.`,
   explain: ({ run }) => explainPizzas(run),
-  findCaveat: ({ run }) => findStoppedApp(run),
   findBrokenAssumption({ deduplicates, hasLostAppDisk, hasLostServerDisk, extra, confirmedUnfulfilled }) {
     if (!deduplicates) return null;
     if (hasLostAppDisk && confirmedUnfulfilled.length > 0)
