@@ -66,13 +66,17 @@ export function useMotion(model: StageModel, layout: Layout, { canTurnClocks = f
 /** A screen reader needs longer than this to read the text. */
 const THINNED_TEXT_HOLD_MS = 2_000;
 
-/** The text alternative. Its layout costs as much as the drawing's, so late frames renew it less often. */
+/**
+ * The text alternative. Its layout costs as much as the drawing's, so late frames renew it less often. The learner's
+ * own changes show at once.
+ */
 function StageText({ text }: { text: string }) {
   const isThinned = getThinning(useRun()) > 1;
-  const heldText = useHeldValue(text, text, isThinned, THINNED_TEXT_HOLD_MS);
+  const revision = useRunState((s) => s.revision);
+  const held = useHeldValue({ text, revision }, text, isThinned, THINNED_TEXT_HOLD_MS);
   return (
     <p className="visually-hidden" data-part="stage-text">
-      {heldText}
+      {held.revision === revision ? held.text : text}
     </p>
   );
 }

@@ -10,8 +10,7 @@ import { RunProvider } from '../run';
 import { sampleScenario } from '../sample-scenario.fixture';
 import type { Motion } from './draw-motion';
 import { inject } from './edit-faults';
-import { useFrameMonitor } from './frame-monitor';
-import { useMotion, useStageModel } from './StageView';
+import { StageView, useMotion, useStageModel } from './StageView';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 
@@ -31,12 +30,15 @@ function playToNextEvent(frameMs = 16) {
   const renders: number[] = [];
   const motions: Motion[] = [];
   function Probe() {
-    useFrameMonitor();
-    motions.push(useMotion(useStageModel('wide'), 'wide'));
+    const model = useStageModel('wide');
+    const motion = useMotion(model, 'wide');
+    motions.push(motion);
     renders.push(getIndex());
-    return null;
+    return <StageView fit={{ layout: 'wide', scale: 1, room: model.size }} model={model} motion={motion} />;
   }
-  const root = createRoot(document.createElement('div'));
+  const container = document.createElement('div');
+  const getText = () => container.querySelector('[data-part=stage-text]')?.textContent;
+  const root = createRoot(container);
   onTestFinished(() => act(() => root.unmount()));
   act(() =>
     root.render(
@@ -59,7 +61,7 @@ function playToNextEvent(frameMs = 16) {
     act(() => ticker.next(0));
   }
   passEvent();
-  return { run, motions, ticker, renders, getIndex, passEvent };
+  return { run, motions, ticker, renders, getIndex, getText, passEvent };
 }
 
 test('renders an event of playback after its frame, not within it', () => {
@@ -107,4 +109,24 @@ test('renders less often while frames are late, but keeps the messages up to dat
     .map(({ message }) => message);
   expect(placed).toEqual(run.view().messages);
   expect(placed).not.toEqual(before);
+});
+
+test('holds the text alternative while frames are late, and then catches up', () => {
+  const { renders, getIndex, getText, passEvent } = playToNextEvent(40);
+  act(() => void vi.advanceTimersByTime(600));
+  const before = getText();
+  passEvent();
+  act(() => void vi.advanceTimersByTime(0));
+  expect(renders).toContain(getIndex());
+  expect(getText()).toBe(before);
+  act(() => void vi.advanceTimersByTime(2_000));
+  expect(getText()).not.toBe(before);
+});
+
+test('puts a fault into the text alternative at once while frames are late', () => {
+  const { run, getText } = playToNextEvent(40);
+  act(() => void vi.advanceTimersByTime(0));
+  expect(getText()).not.toContain('crashed');
+  act(() => inject(run, { verb: 'crash', node: nodeId('payment'), disk: 'kept' }));
+  expect(getText()).toContain('crashed');
 });
