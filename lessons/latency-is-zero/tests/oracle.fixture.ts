@@ -12,7 +12,7 @@ const oracle: SceneOracle = ({ history, view, params, summary, marks, hasCrashed
   const bars = marks.flatMap((mark) => (mark.type === 'text' && mark.align === 'start' ? mark.text : []));
   const widths = marks.flatMap((mark) => (mark.type === 'token' ? (mark.width ?? []) : []));
   const isToScale = (width: number, i: number) =>
-    Math.abs(width - Math.min(510, 0.03 * parseMs(bars[i]))) <= 2;
+    Math.abs(width - 510 * Math.min(1, parseMs(bars[i]) / 7_000)) <= 2;
   const shown = marks.filter((mark) => mark.type === 'glyph' && mark.count === 1).length;
   const reasons: Reasons = {
     'Nora’s phone crashed before it had the menu.': hasCrashed('phone') && !end,
@@ -24,7 +24,7 @@ const oracle: SceneOracle = ({ history, view, params, summary, marks, hasCrashed
   };
   return [
     reasons,
-    !widths.every(isToScale) && 'a bar isn’t 30 units per second',
+    !widths.every(isToScale) && 'a bar isn’t to the scale of 7 s',
     end ? !isWait(parseMs(summary.replace('waited ', ''))) && `the tile “${summary}” is wrong` : false,
     end ? !isWait(parseMs(bars[0]) + parseMs(bars[1])) && 'the bars don’t add up to the wait' : false,
     !end && !hasCrashed('phone') && !summary.startsWith(`got ${shown} of`) && 'tile and phone disagree',

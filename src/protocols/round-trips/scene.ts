@@ -10,8 +10,8 @@ import { describeLocation, formatLoadTime, measureMenu, SLOW_THRESHOLD_MS } from
 
 type MenuFacts = ReturnType<typeof measureMenu>;
 
-/** All tries share one scale, so that they can be compared. It has room for a pulled link. */
-const FULL_BAR_MS = 17_000;
+/** All tries share one scale, so that they can be compared. The longest pull would make the story's bar tiny. */
+const FULL_BAR_MS = 7_000;
 const MAX_WAITS = 10;
 /** Playback fast-forwards between the first round trips and the last. */
 const WATCHED_FIRST_US = 880_000;

@@ -69,12 +69,18 @@ function getLane({ link }: Route, token: Token, copy: number): number {
   return Math.max(reach, Math.min(13, height / 2 + 1)) + 12 * Math.min(copy, 2);
 }
 
-/** The simulator loses a message halfway, which on a cut link is where it reaches the crack. */
-function toDrawnProgress({ crackAt, link }: Route, progress: number, token: Token): number {
-  if (crackAt === null) return progress;
+/** Returns the distance from a message's middle to just ahead of it. */
+function getReach({ link }: Route, token: Token): number {
   const { width, height } = measureToken(token);
   const [x, y] = getDirection(link.segment);
-  const reach = 4 + (Math.abs(x) * width + Math.abs(y) * height) / 2;
+  return 4 + (Math.abs(x) * width + Math.abs(y) * height) / 2;
+}
+
+/** The simulator loses a message halfway, which on a cut link is where it reaches the crack. */
+function toDrawnProgress(route: Route, progress: number, token: Token): number {
+  const { crackAt, link } = route;
+  if (crackAt === null) return progress;
+  const reach = getReach(route, token);
   return Math.min(1, 2 * progress) * Math.max(crackAt / 2, crackAt - reach / getDistance(...link.segment));
 }
 
@@ -94,6 +100,7 @@ export const drawFall = (
     opacity: clamp(1.6 * (1 - age)),
   });
 
+const CROSS_GAP = 6;
 const CROSS = [path('M-7-7L7 7M7-7L-7 7', { stroke: '--ink-2', width: 3 })];
 
 /** The length of a clock's hand, as a share of its dial's size. */
@@ -327,9 +334,14 @@ export function createMotion(run: Run, model: StageModel, { canTurnClocks = fals
     const isAtCrack = entry.reason === 'cut' && Math.abs(entry.progress - 0.5) < 0.01;
     const progress = isAtCrack ? toDrawnProgress(route, entry.progress, token) : entry.progress;
     const from = route.getPoint(progress, getLane(route, token, entry.copy));
-    const side = route.getPoint(0, 0)[0] > route.getPoint(1, 0)[0] ? 1 : -1;
+    const direction = getDirection([route.getPoint(0, 0), route.getPoint(1, 0)]);
+    const side = direction[0] < 0 ? 1 : -1;
+    // The message would hide a cross in its middle for half of its fall.
+    const ahead = move(from, direction, getReach(route, token) + CROSS_GAP);
     const constrain = isAtCrack ? (point: Point) => route.clampToCrack(point, CRACK_MARGIN) : undefined;
-    return [{ startsAt: entry.at, shapes: drawToken(token), from, side, constrain, reason: entry.reason }];
+    return [
+      { startsAt: entry.at, shapes: drawToken(token), from, ahead, side, constrain, reason: entry.reason },
+    ];
   };
   const falls = recent.flatMap(placeLoss);
   // A learner's drops explain the result, so their crosses stay at the end of a try.
@@ -378,12 +390,12 @@ export function createMotion(run: Run, model: StageModel, { canTurnClocks = fals
           group(move(from, [0, 26]), shapes, { rotation: 14, scale: 0.8, opacity: 0.45 }),
           group(from, CROSS),
         ]),
-        ...falls.flatMap(({ startsAt, shapes, from, side, constrain, reason }) => {
+        ...falls.flatMap(({ startsAt, shapes, from, ahead, side, constrain, reason }) => {
           const age = clamp(getAge(startsAt, EFFECT_MS));
           if (age === 1) return [];
           const hasCross = reason === 'lost' || reason === 'dropped manually';
           return [
-            ...(hasCross ? [group(from, CROSS, { opacity: clamp(3 * (1 - age)) })] : []),
+            ...(hasCross ? [group(ahead, CROSS, { opacity: clamp(3 * (1 - age)) })] : []),
             drawFall(shapes, from, side, age, constrain),
           ];
         }),

@@ -27,6 +27,8 @@ export const MARK_RADIUS = 15;
 export const NARROW_WIDTH = 326;
 const HEADER_HEIGHT = 46;
 const LABEL_HEIGHT = 19;
+/** The cross at the end of a lost message. */
+const CROSS_SIZE = 12;
 /** Where a label may sit on its arrow, best first. */
 const LABEL_FRACTIONS = [0.5, 0.36, 0.64, 0.25, 0.75, 0.16, 0.84];
 
@@ -104,7 +106,7 @@ export const interpolate = (a: Point, b: Point, fraction: number): Point => ({
   y: Math.round(a.y + (b.y - a.y) * fraction),
 });
 
-/** Returns each message's arrow, with its label where it covers the least of other labels, bands and marks. */
+/** Returns each message's arrow, with its label where it covers the least of other labels, bands, marks and crosses. */
 export function layOutArrows(run: LaneRun, geometry: LaneGeometry): readonly Arrow[] {
   const toPixels = ({ x, y }: Point) => [(x * geometry.width) / 100, y] as const;
   const getPixels = (row: number, at: number, offset = 0) => toPixels(geometry.getPoint(row, at, offset));
@@ -141,13 +143,17 @@ export function layOutArrows(run: LaneRun, geometry: LaneGeometry): readonly Arr
           ((other.sender === sender && other.from === from) ||
             (other.receiver === receiver && other.until === until)),
       );
+    const aboveCross = reach < 1 ? [{ x: end.x, y: end.y - LABEL_HEIGHT }] : [];
     const points = isRepeat
       ? []
       : (geometry.getLabelPoints?.(message, start, end) ??
-        LABEL_FRACTIONS.map((fraction) => interpolate(start, end, fraction)));
+        LABEL_FRACTIONS.map((fraction) => interpolate(start, end, fraction)).concat(aboveCross));
     const size = [estimateWidth(text) + 4, LABEL_HEIGHT] as const;
     return { ...message, start, end, places: points.map((point) => ({ at: toPixels(point), size, point })) };
   });
-  const places = placeLabels(arrows, { boxes });
+  const crosses = arrows
+    .filter(({ reach }) => reach < 1)
+    .map(({ end }): Box => ({ at: toPixels(end), size: [CROSS_SIZE, CROSS_SIZE] }));
+  const places = placeLabels(arrows, { boxes: [...boxes, ...crosses] });
   return arrows.map((arrow, i) => ({ ...arrow, label: places[i]?.point ?? null }));
 }
