@@ -36,7 +36,7 @@ const plainText = { encrypt: false, attack: 'read' };
 // biome-ignore format: one case per line
 const CASES = {
   'network-is-reliable': [
-    ['doesn’t blame the kitchen for an app that is down', {}, [fault('crash', 'app', 0)], 'untested: No work was done, so there is nothing to check.'],
+    ['counts the customers of an app that is down from the start', {}, [fault('crash', 'app', 0)], 'degraded: 0 orders, 0 pizzas. 6 of 6 customers stay hungry.'],
     ['counts an order that the app forgot to repeat', {}, [fault('crash', 'app', 150)], 'degraded: 3 orders, 2 pizzas. 4 of 6 customers stay hungry.'],
     ['resumes with new order numbers', deduplicated, [reboot('app', 140)], 'ok: 6 orders, 6 pizzas. Every customer got one.'],
     ['reuses order numbers without its disk', deduplicated, [wipe('app', 140)], 'violated: 3 orders were confirmed, but never baked.'],
