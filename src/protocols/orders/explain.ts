@@ -4,7 +4,7 @@ import { findFault } from '#/engine/contracts/find-fault';
 import { describeFault, formatCauses, rankCauses } from '#/engine/contracts/rank-causes';
 import { getNodeState, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects, hasLostDisk, type RunSnapshot } from '#/engine/contracts/spec';
-import type { FaultPeriod } from '#/engine/sim';
+import type { FaultPeriod, RunHistory, View } from '#/engine/sim';
 import { formatCount, formatDuration } from '#/engine/text';
 import type { AppState } from './app';
 import {
@@ -22,13 +22,22 @@ import { type LedgerEntry, type ReadableFields, SERVER_ROLE } from './types';
 
 const getParams = ({ view }: RunSnapshot) => getRunParams<OrdersParams>(view);
 
+/** Returns the apps that aren't running and still have orders to place, each with the number of these orders. */
+export function getStoppedApps(history: RunHistory, view: View) {
+  const placed = getRecorded(history, 'order placed');
+  const { orders } = getRunParams<OrdersParams>(view);
+  return getRoleNodes(view, 'app')
+    .map(({ id, status }) => ({
+      id,
+      status,
+      unplaced: orders - placed.filter(({ node }) => node === id).length,
+    }))
+    .filter(({ status, unplaced }) => status !== 'running' && unplaced > 0);
+}
+
 /** Names an app that is down and hasn't placed all its orders. */
 export function findStoppedApp(run: RunSnapshot): string | null {
-  const placed = getRecorded(run, 'order placed');
-  const app = getRoleNodes(run.view, 'app').find(
-    ({ id, status }) =>
-      status !== 'running' && placed.filter(({ node }) => node === id).length < getParams(run).orders,
-  );
+  const [app] = getStoppedApps(run, run.view);
   if (!app) return null;
   return app.status === 'paused'
     ? `${run.getName(app.id)} is paused, and places no more orders.`

@@ -21,6 +21,7 @@ import {
   explainRename,
   explainSilence,
   findStoppedApp,
+  getStoppedApps,
 } from './explain';
 import { countMisdirected, findTimeout, getRecorded, getRequests, measureOrders } from './order-outcomes';
 import { formatOrderId, type LedgerEntry, SERVER_ROLE } from './types';
@@ -49,13 +50,8 @@ const formatTotals = ({ orders, pizzas }: PizzaFacts): string =>
   `${formatCount(orders, 'order')}, ${formatCount(pizzas, 'pizza')}`;
 
 /** Counts the customers who can't order, because the app that takes their orders isn't running. */
-function countUnstarted(history: RunHistory, view: View): number {
-  const placed = getRecorded(history, 'order placed');
-  return getRoleNodes(view, 'app')
-    .filter(({ status }) => status !== 'running')
-    .map(({ id }) => Number(view.params.orders) - placed.filter(({ node }) => node === id).length)
-    .reduce((sum, count) => sum + Math.max(0, count), 0);
-}
+const countUnstarted = (history: RunHistory, view: View): number =>
+  getStoppedApps(history, view).reduce((sum, { unplaced }) => sum + unplaced, 0);
 
 const requests = { noun: ['order', 'orders'], ignoredOps: ['deploy', 'move out', 'move'] } as const;
 

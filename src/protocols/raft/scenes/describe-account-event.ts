@@ -44,8 +44,11 @@ function describeReplication(event: ServerEvent): string | null {
   if (trigger.type !== 'delivered') return null;
   const { kind, body, from } = asMessage<RaftMessages>(trigger);
   if (kind === 'AppendEntries') return describeAppend(event, from, body.entries);
-  const hasAnswered = findSent(event)?.kind === 'answer';
+  const reply = findSent(event);
+  const hasAnswered = reply?.kind === 'answer';
   if (kind === 'request') {
+    if (reply?.kind === 'redirect' && reply.body.leader !== '')
+      return `${name} tells ${getName(from)} that ${reply.body.leader} is the leader.`;
     if (state.role !== 'leader') return `${name} isn’t the leader, and refuses ${getName(from)}.`;
     if (body.f !== 'read') return `${name} writes down ${getName(from)}’s payout. It needs a second copy.`;
     return hasAnswered ? `${name} answers from its own copy.` : `${name} checks that it still leads.`;
