@@ -1,14 +1,16 @@
-import { describe, expect, it } from 'vitest';
+import { assert, describe, expect, it } from 'vitest';
 import { getLessonScenario } from '#/course/results/lesson-results.fixture';
 import type { Point } from '#/engine/contracts';
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { dot, getDistance, getNormal, subtract } from '#/web/drawing/geometry';
+import { getOverlap } from '#/web/drawing/place-labels';
 import type { Shape } from '#/web/drawing/shapes';
 import { nullTicker, Player } from '#/web/player';
 import { seek } from './check-scene.fixture';
 import { describeStage } from './describe-stage';
+import { measureToken } from './draw-marks';
 import { createMotion } from './draw-motion';
 import { FrameMonitor } from './frame-monitor';
 import { GLIDE_MS, type Glides, interpolateMark, updateGlides } from './glides';
@@ -100,6 +102,22 @@ describe('a stream', () => {
     expect(dotCount).toBeGreaterThan(100);
   });
 });
+
+it.each(['wide', 'narrow'] as const)(
+  'draws a dropped message clear of its cross in the %s layout',
+  async (layout) => {
+    const run = await createRun('neither', 10_000);
+    const [message] = run.view().messages;
+    assert(message);
+    const { from, to, kind, nth } = message;
+    const { width, height } = measureToken(run.scene.drawMessage(message, run.sceneRun(layout)) ?? {});
+    run.dispatch({ verb: 'drop', message: { from, to, kind, nth } });
+    const [cross, token] = createMotion(run, createStageModel(run, layout)).draw(run.now()).slice(-2);
+    assert(cross?.type === 'group' && token?.type === 'group');
+    expect(cross.shapes).toMatchObject([{ type: 'path', stroke: '--ink-2' }]);
+    expect(getOverlap({ at: cross.at, size: [14, 14] }, { at: token.at, size: [width, height] })).toBe(0);
+  },
+);
 
 it('draws a handle on a clock’s hand only where it can be dragged', async () => {
   const run = await createRun('clocks', 0);
