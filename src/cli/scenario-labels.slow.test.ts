@@ -3,9 +3,9 @@
 import { expect, it } from 'vitest';
 import { parseContent } from '#/course/parse-content';
 import { LearnerTrials } from '#/course/results/learner-trials.fixture';
+import { validateScenario } from '#/engine/analysis/validate-scenario';
+import { assertLabelled } from '#/engine/presentation/labels';
 import { buildConfig } from '#/engine/scenario/build-config';
-import { assertLabelled } from '#/engine/scenario/labels';
-import { validateScenario } from '#/engine/scenario/validate-scenario';
 import { Simulation } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { loadRawContent } from './load-content';

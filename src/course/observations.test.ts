@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runToEnd } from '#/engine/scenario/finished-run';
+import { runToEnd } from '#/engine/runs/finished-run';
 import { scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { getObservations } from './observations';

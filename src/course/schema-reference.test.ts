@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { objectNames } from '#/engine/checkers';
-import { measureNames } from '#/engine/scenario/metrics/measures';
+import { measureNames } from '#/engine/metrics/measures';
 import { VERBS } from '#/engine/sim';
 import { clockNames } from './question-clocks';
 import { generateSchemaReference } from './schema-reference.fixture';

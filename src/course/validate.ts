@@ -3,8 +3,8 @@
  * returns error messages. Claims and questions are checked separately, in `verify/`.
  */
 
+import { findDuplicates, validateCallIds, validateScenario } from '#/engine/analysis/validate-scenario';
 import type { ProtocolModule } from '#/engine/contracts';
-import { findDuplicates, validateCallIds, validateScenario } from '#/engine/scenario/validate-scenario';
 import type { LessonData } from './schema/lesson';
 
 /** Checks that a lesson's extra scenarios are valid, and that claims use only those. */

@@ -1,6 +1,6 @@
 import type { ProtocolModule } from '#/engine/contracts';
-import { type Judgement, judgeRun } from '#/engine/scenario/judge-run';
-import { getSpec } from '#/engine/scenario/result';
+import { type Judgement, judgeRun } from '#/engine/results/judge-run';
+import { getSpec } from '#/engine/results/result';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Simulation } from '#/engine/sim';
 

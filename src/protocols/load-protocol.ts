@@ -14,7 +14,7 @@ export function loadProtocol(name: string): Promise<ProtocolModule> {
   if (!load) return Promise.reject(new Error(`There is no protocol called ${name}.`));
   const loading = load().then(async (module) =>
     module.history
-      ? (await import('#/engine/scenario/consistency-checker')).withConsistencyChecker(module)
+      ? (await import('#/engine/results/consistency-checker')).withConsistencyChecker(module)
       : module,
   );
   cache.set(name, loading);

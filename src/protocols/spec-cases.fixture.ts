@@ -1,11 +1,11 @@
 /** Table-driven tests of a spec: settings and faults in, status and sentence out. */
 
 import { expect, it } from 'vitest';
-import { explainResult } from '#/engine/scenario/explain-result';
+import { explainResult } from '#/engine/analysis/explain-result';
+import { formatStatus } from '#/engine/results/format-result';
+import { formatResult, getResult } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { getFaultCommands, type NodeFault, type TimedCommand } from '#/engine/scenario/faults';
-import { formatStatus } from '#/engine/scenario/format-result';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { formatResult, getResult } from '#/engine/scenario/result';
 import { scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
 import { type Command, nodeId } from '#/engine/sim';
 import { loadProtocol } from './load-protocol';

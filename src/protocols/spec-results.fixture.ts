@@ -1,11 +1,11 @@
 /** Helpers for testing the specs of the consensus protocols. */
 
+import { fuzzScenario } from '#/engine/analysis/fuzz';
 import type { ProtocolModule } from '#/engine/contracts';
+import { formatResult, getResult, type Result } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import type { TimedCommand } from '#/engine/scenario/faults';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { fuzzScenario } from '#/engine/scenario/fuzz';
 import { loadMutantScenario } from '#/engine/scenario/mutant-scenario';
-import { formatResult, getResult, type Result } from '#/engine/scenario/result';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
 import { loadScenario } from './scenarios.fixture';

@@ -5,16 +5,16 @@
 
 import { Option } from 'commander';
 import { findScenario } from '#/course/parse-content';
-import type { ProtocolModule } from '#/engine/contracts';
 import {
   type ExploreScenarioOptions,
   exploreScenario,
   type Reduction,
   reductions,
-} from '#/engine/scenario/explore';
-import { formatGoalResult, formatPath } from '#/engine/scenario/format-exploration';
+} from '#/engine/analysis/explore';
+import { formatGoalResult, formatPath } from '#/engine/analysis/format-exploration';
+import type { ProtocolModule } from '#/engine/contracts';
+import { getGuaranteedProperties, getModelCheckName } from '#/engine/results/properties';
 import type { Scalar } from '#/engine/scenario/knobs';
-import { getGuaranteedProperties, getModelCheckName } from '#/engine/scenario/properties';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { type Choice, formatSuggestion } from '#/engine/sim';
 import {

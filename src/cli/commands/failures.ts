@@ -1,12 +1,12 @@
 /** `lab failures`: prints the failure table of a lesson or scenario. Exits with 0, whatever the cells say. */
 
 import { findScenario } from '#/course/parse-content';
+import { explainResult } from '#/engine/analysis/explain-result';
+import { computeFailureTable, type FailureTable } from '#/engine/analysis/failure-table';
+import { formatStatus } from '#/engine/results/format-result';
+import { formatResult, type Result } from '#/engine/results/result';
 import { buildConfig } from '#/engine/scenario/build-config';
-import { explainResult } from '#/engine/scenario/explain-result';
-import { computeFailureTable, type FailureTable } from '#/engine/scenario/failure-table';
 import { getFaultCommands, getFaultDefaults, type TimedCommand } from '#/engine/scenario/faults';
-import { formatStatus } from '#/engine/scenario/format-result';
-import { formatResult, type Result } from '#/engine/scenario/result';
 import { type ConfigureCommand, ExitCode, formatTable, withUsageErrors } from '../command';
 import { parseFaultTime } from '../fault-options';
 import type { JsonOutput } from '../output-schemas';

@@ -8,7 +8,7 @@ import {
   DEFAULT_REPORT_BUDGET,
   type FuzzReport,
   getViolatedGuarantees,
-} from '#/engine/scenario/fuzz-report';
+} from '#/engine/analysis/fuzz-report';
 import {
   type ConfigureCommand,
   createShardOption,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseContent } from '#/course/parse-content';
-import { openLink } from '#/engine/scenario/link/open';
+import { openLink } from '#/engine/share-links/open';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { loadRawContent } from '../load-content';
 import { outputSchemas } from '../output-schemas';

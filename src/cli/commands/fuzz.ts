@@ -4,11 +4,11 @@
  */
 
 import { type Content, findScenario } from '#/course/parse-content';
-import { formatCommand } from '#/engine/scenario/format-command';
-import { formatFuzzResult } from '#/engine/scenario/format-fuzz';
-import { type FuzzScenarioResult, fuzzScenario, getDefaultProperties } from '#/engine/scenario/fuzz';
+import { formatFuzzResult } from '#/engine/analysis/format-fuzz';
+import { type FuzzScenarioResult, fuzzScenario, getDefaultProperties } from '#/engine/analysis/fuzz';
+import { formatCommand } from '#/engine/presentation/format-command';
+import { createFormatContext, type FormatContext } from '#/engine/presentation/labels';
 import type { Scalar } from '#/engine/scenario/knobs';
-import { createFormatContext, type FormatContext } from '#/engine/scenario/labels';
 import { loadMutantScenario } from '#/engine/scenario/mutant-scenario';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import {

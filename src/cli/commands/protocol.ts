@@ -1,8 +1,8 @@
 /** `lab protocol`: a reference of the names that scenarios, claims and questions can use with a protocol. */
 
 import type { ProtocolModule, Spec } from '#/engine/contracts';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { getResult, getSpec } from '#/engine/scenario/result';
+import { getResult, getSpec } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { protocolNames } from '#/protocols';
 import { type ConfigureCommand, ExitCode, formatTable, mapValues } from '../command';

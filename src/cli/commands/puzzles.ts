@@ -15,7 +15,7 @@ import type { Play } from '#/course/puzzles/play';
 import { getTrialResults, type LoadedPuzzle, type Solution } from '#/course/puzzles/solution';
 import type { BreakPuzzle, DefendPuzzle, Puzzle } from '#/course/schema/puzzle';
 import { verifyPuzzle, verifyPuzzleRules } from '#/course/verify/puzzle';
-import { findDuplicates } from '#/engine/scenario/validate-scenario';
+import { findDuplicates } from '#/engine/analysis/validate-scenario';
 import { canonicalJson, SimulationError } from '#/engine/sim';
 import { formatPercent, formatTime } from '#/engine/text';
 import { loadProtocol } from '#/protocols/load-protocol';

@@ -1,8 +1,8 @@
 /** Converts a run's load metrics into the JSON and the table that `lab run` prints. */
 
-import type { Metrics } from '#/engine/scenario/metrics/buckets';
-import { type MeasureName, measureNames } from '#/engine/scenario/metrics/measures';
-import { computeTotals, type LoadWithMeasures, type MeasureValues } from '#/engine/scenario/metrics/totals';
+import type { Metrics } from '#/engine/metrics/buckets';
+import { type MeasureName, measureNames } from '#/engine/metrics/measures';
+import { computeTotals, type LoadWithMeasures, type MeasureValues } from '#/engine/metrics/totals';
 import { formatTable, mapValues } from '../command';
 import type { JsonOutput } from '../output-schemas';
 

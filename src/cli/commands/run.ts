@@ -1,12 +1,12 @@
 /** `lab run`: simulates one run of a scenario, or of a lesson's variant. Exits with 1 if its status is `violated`. */
 
 import { findScenario, type RawContent } from '#/course/parse-content';
+import { explainResult } from '#/engine/analysis/explain-result';
+import { formatStatus } from '#/engine/results/format-result';
+import { formatResult, getResult } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { buildConfig } from '#/engine/scenario/build-config';
-import { explainResult } from '#/engine/scenario/explain-result';
 import type { TimedCommand } from '#/engine/scenario/faults';
-import { formatStatus } from '#/engine/scenario/format-result';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { formatResult, getResult } from '#/engine/scenario/result';
 import { type Scenario, type Variant, variant as variantSchema } from '#/engine/scenario/schema/scenario';
 import { formatDigest, formatSuggestion, isBalanced, type OperationRecord } from '#/engine/sim';
 import {

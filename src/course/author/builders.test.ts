@@ -1,7 +1,7 @@
 /** Checks that the builders produce data that passes the schemas and runs in the simulator. */
 
 import { expect, it } from 'vitest';
-import { runToEnd } from '#/engine/scenario/finished-run';
+import { runToEnd } from '#/engine/runs/finished-run';
 import { command } from '#/engine/scenario/schema/command';
 import { type Scenario, scenario, variant } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '#/protocols/load-protocol';

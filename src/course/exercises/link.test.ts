@@ -1,6 +1,6 @@
 import { deflateSync, strToU8 } from 'fflate';
 import { expect, it } from 'vitest';
-import { toBase64 } from '#/engine/scenario/link/base64';
+import { toBase64 } from '#/engine/share-links/base64';
 import { decodeSharedCode, encodeSharedCode } from './link';
 
 const shared = {

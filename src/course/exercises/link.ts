@@ -1,9 +1,9 @@
 /** Encodes a learner's code and a run as a URL fragment (`#code=v1.…`). Links are untrusted input. */
 
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
-import { fromBase64, toBase64 } from '#/engine/scenario/link/base64';
 import { longMicros, longStep } from '#/engine/scenario/schema/command';
 import { seed, z } from '#/engine/scenario/schema/zod';
+import { fromBase64, toBase64 } from '#/engine/share-links/base64';
 import { MAX_SOURCE_LENGTH } from './code-error';
 import type { ExerciseRun } from './exercise-run';
 

@@ -1,8 +1,8 @@
 /** Loads a learner's source into sandboxes, and records runs of it for the page. */
 
 import type { ProtocolModule } from '#/engine/contracts';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { retimeCommands } from '#/engine/scenario/retime-commands';
+import { simulateFullRun } from '#/engine/runs/full-run';
+import { retimeCommands } from '#/engine/runs/retime-commands';
 import { buildInteractiveConfig } from '#/engine/scenario/time-limit';
 import { extractHistory, type HistoryEvent, type View } from '#/engine/sim';
 import { CodeError } from './code-error';

@@ -1,7 +1,7 @@
 /** Judges a run of an exercise. The test and the figure's result line both use these properties. */
 
 import { checkHistory } from '#/engine/checkers';
-import { buildHistory, getHistoryObject } from '#/engine/scenario/build-operation-history';
+import { buildHistory, getHistoryObject } from '#/engine/results/build-operation-history';
 import { canonicalJson, type Json, type LinkView, type RunHistory, type View } from '#/engine/sim';
 import type {
   Exercise,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { getResult } from '#/engine/scenario/result';
+import { getResult } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { applyEdits } from './attempts.fixture';
 import { createScenario, getFaultFreeRun, getWorkload } from './exercise-run';
 import { host } from './exercises.fixture';

@@ -1,8 +1,8 @@
 /** The tests that every exercise must pass. */
 
 import { beforeAll, describe, expect, it } from 'vitest';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { getResult } from '#/engine/scenario/result';
+import { getResult } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { scenario as scenarioSchema } from '#/engine/scenario/schema/scenario';
 import { sample } from '#/engine/sim/testing/sample.fixture';
 import { debugRun } from './debugger/debug-run';

@@ -2,8 +2,8 @@
 
 import type { History, HistoryOperation, ObjectName } from '#/engine/checkers';
 import type { ProtocolModule } from '#/engine/contracts';
-import { buildHistory, getHistoryObject } from '#/engine/scenario/build-operation-history';
-import type { FinishedRun } from '#/engine/scenario/finished-run';
+import { buildHistory, getHistoryObject } from '#/engine/results/build-operation-history';
+import type { FinishedRun } from '#/engine/runs/finished-run';
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import { SimulationError } from '#/engine/sim';
 import type { Subject } from '../schema/history-subject';

@@ -1,6 +1,6 @@
 /** All scenarios, and a helper that finds dead knobs: controls that never change a run. */
 
-import { type EventLimits, KnobAnalyzer } from '#/engine/scenario/knob-analyzer';
+import { type EventLimits, KnobAnalyzer } from '#/engine/analysis/knob-analyzer';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { loadAllScenarios } from '#/protocols/scenarios.fixture';

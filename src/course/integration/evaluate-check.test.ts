@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { evaluateCheck } from '#/engine/scenario/evaluate-check';
-import { runToEnd } from '#/engine/scenario/finished-run';
-import { formatCheck } from '#/engine/scenario/format-check';
+import { evaluateCheck } from '#/engine/results/evaluate-check';
+import { formatCheck } from '#/engine/results/format-check';
+import { runToEnd } from '#/engine/runs/finished-run';
 import { type Check, check } from '#/engine/scenario/schema/check';
 import { type Scenario, scenario } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '#/protocols/load-protocol';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { getNodeDisk, getRoleNodes } from '#/engine/contracts/selectors';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { getResult } from '#/engine/scenario/result';
+import { getResult } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { failover } from '#/protocols/failover';
 import type { FailoverDisk } from '#/protocols/failover/types';

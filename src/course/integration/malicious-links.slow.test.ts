@@ -2,9 +2,9 @@
 
 import { expect, it } from 'vitest';
 import { buildConfig } from '#/engine/scenario/build-config';
-import { openLink, openRun } from '#/engine/scenario/link/open';
-import { createPayload } from '#/engine/scenario/link/payload';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
+import { openLink, openRun } from '#/engine/share-links/open';
+import { createPayload } from '#/engine/share-links/payload';
 import { type NodeId, Recording } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import raft from '#/protocols/raft/scenarios/raft-log';

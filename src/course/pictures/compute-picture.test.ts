@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { decodeLink } from '#/engine/scenario/link/codec';
-import { openLink } from '#/engine/scenario/link/open';
 import { scenario as scenarioSchema } from '#/engine/scenario/schema/scenario';
+import { decodeLink } from '#/engine/share-links/codec';
+import { openLink } from '#/engine/share-links/open';
 import outbox from '#/protocols/checkout/scenarios/outbox';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { crash, ms, numbers, restart, run, type Variant } from '../author';

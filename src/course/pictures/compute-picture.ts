@@ -1,8 +1,8 @@
 /** Computes every frame of a picture, and verifies its caption. */
 
-import { evaluateCheck, isInRange } from '#/engine/scenario/evaluate-check';
-import { formatCheck } from '#/engine/scenario/format-check';
-import type { Status } from '#/engine/scenario/result';
+import { evaluateCheck, isInRange } from '#/engine/results/evaluate-check';
+import { formatCheck } from '#/engine/results/format-check';
+import type { Status } from '#/engine/results/result';
 import { formatCount } from '#/engine/text';
 import type { Check } from '../schema/claim';
 import type { ScenarioRunner } from '../verify/scenario-runner';

@@ -1,7 +1,7 @@
 /** A computed picture: the plain JSON that the build hands to the page. The browser imports only this module. */
 
 import type { Tone } from '#/engine/contracts';
-import type { Status } from '#/engine/scenario/result';
+import type { Status } from '#/engine/results/result';
 
 /** One meaning per colour: `stored` is blue, `ok` teal, `waiting` amber and `harm` vermilion. */
 export type { Tone };

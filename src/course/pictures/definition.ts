@@ -1,7 +1,7 @@
 /** What the builder of a kind returns, and the options that all kinds share. */
 
+import type { Status } from '#/engine/results/result';
 import type { Authored, Variant } from '#/engine/scenario/builders/authored';
-import type { Status } from '#/engine/scenario/result';
 import type { Check } from '../schema/claim';
 import type { ScenarioRunner } from '../verify/scenario-runner';
 import type { ComputedPicture, PictureVerdict } from './computed-picture';

@@ -1,8 +1,8 @@
 /** The `grid` kind: designs against promises. Each cell is a run that tries to break one promise of one design. */
 
+import type { ExploreScenarioOptions } from '#/engine/analysis/explore';
+import { formatCoverage, formatPath } from '#/engine/analysis/format-exploration';
 import type { Authored, Variant } from '#/engine/scenario/builders/authored';
-import type { ExploreScenarioOptions } from '#/engine/scenario/explore';
-import { formatCoverage, formatPath } from '#/engine/scenario/format-exploration';
 import { boundsOverrides, variant as variantSchema } from '#/engine/scenario/schema/scenario';
 import { formatSuggestion } from '#/engine/sim';
 import type { ScenarioRunner } from '../verify/scenario-runner';

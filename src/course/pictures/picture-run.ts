@@ -1,17 +1,17 @@
 /** A finished run, with the facts from which a picture is drawn and worded. */
 
 import type { Subject } from '#/engine/contracts';
+import type { MeasureName } from '#/engine/metrics/measures';
+import { computeMeasure } from '#/engine/metrics/totals';
+import { createSubjectMatcher, getResult, type Result, type Status } from '#/engine/results/result';
+import type { FinishedRun } from '#/engine/runs/finished-run';
 import type { Variant as AuthoredVariant } from '#/engine/scenario/builders/authored';
 import { second } from '#/engine/scenario/builders/units';
-import type { FinishedRun } from '#/engine/scenario/finished-run';
-import { encodeLink } from '#/engine/scenario/link/codec';
-import { createPayload } from '#/engine/scenario/link/payload';
-import type { MeasureName } from '#/engine/scenario/metrics/measures';
-import { computeMeasure } from '#/engine/scenario/metrics/totals';
-import { createSubjectMatcher, getResult, type Result, type Status } from '#/engine/scenario/result';
 import { formatIssues } from '#/engine/scenario/schema/format-issues';
 import { type Variant, variant as variantSchema } from '#/engine/scenario/schema/scenario';
 import { buildInteractiveConfig } from '#/engine/scenario/time-limit';
+import { encodeLink } from '#/engine/share-links/codec';
+import { createPayload } from '#/engine/share-links/payload';
 import {
   countMatches,
   type Effect,

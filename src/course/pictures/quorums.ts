@@ -1,7 +1,7 @@
 /** The `quorums` kind: a row of servers, and two groups of them that the learner tries to keep apart. */
 
+import type { Status } from '#/engine/results/result';
 import type { Variant } from '#/engine/scenario/builders/authored';
-import type { Status } from '#/engine/scenario/result';
 import type { PictureIcon, Token } from './cards';
 import type { Tone } from './computed-picture';
 import { type Controls, createControl, type NoControls, type Values } from './controls';

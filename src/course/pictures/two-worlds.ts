@@ -1,7 +1,7 @@
 /** The `two-worlds` kind: two runs that look the same to a node, with a curtain over what the node can't see. */
 
+import type { Status } from '#/engine/results/result';
 import type { Variant } from '#/engine/scenario/builders/authored';
-import type { Status } from '#/engine/scenario/result';
 import { findLocalDivergence, getObservations } from '../observations';
 import { type Controls, control, type NoControls, type Values } from './controls';
 import {

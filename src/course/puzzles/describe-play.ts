@@ -1,8 +1,8 @@
 /** Puts moves, and what follows from them, into words. It needs the scenes, which workers don't load. */
 
 import type { SceneEvent, Token } from '#/engine/contracts/scene';
-import { formatNode, getLabels } from '#/engine/scenario/labels';
-import { getScene } from '#/engine/scenario/scenes';
+import { formatNode, getLabels } from '#/engine/presentation/labels';
+import { getScene } from '#/engine/presentation/scenes';
 import { canonicalJson, type Entry, type EntryOf, extractOperations, type View } from '#/engine/sim';
 import { capitalize, formatOrdinal } from '#/engine/text';
 import type { DecisiveAct, Fault } from './decisive-act';

@@ -1,11 +1,11 @@
 /** Evaluates a puzzle's conditions and texts on a run. */
 
 import type { ProtocolModule } from '#/engine/contracts';
+import { evaluateCheck, isInRange } from '#/engine/results/evaluate-check';
+import { type Judgement, judgeRun } from '#/engine/results/judge-run';
+import { createSnapshot, getSpec, getVisibleResult, type Result } from '#/engine/results/result';
+import type { FinishedRun } from '#/engine/runs/finished-run';
 import { assertKnown } from '#/engine/scenario/build-config';
-import { evaluateCheck, isInRange } from '#/engine/scenario/evaluate-check';
-import type { FinishedRun } from '#/engine/scenario/finished-run';
-import { type Judgement, judgeRun } from '#/engine/scenario/judge-run';
-import { createSnapshot, getSpec, getVisibleResult, type Result } from '#/engine/scenario/result';
 import type { Check } from '#/engine/scenario/schema/check';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { canonicalJson, type Json, type NodeView, SimulationError } from '#/engine/sim';

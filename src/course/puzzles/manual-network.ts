@@ -4,8 +4,8 @@
  */
 
 import type { ProtocolModule } from '#/engine/contracts';
+import type { FinishedRun } from '#/engine/runs/finished-run';
 import { constantLatency } from '#/engine/scenario/builders/commands';
-import type { FinishedRun } from '#/engine/scenario/finished-run';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { buildInteractiveConfig } from '#/engine/scenario/time-limit';
 import {

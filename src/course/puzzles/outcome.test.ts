@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { runToEnd } from '#/engine/scenario/finished-run';
+import { runToEnd } from '#/engine/runs/finished-run';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { countMatches } from '#/engine/sim';
 import partialFailure from '#/protocols/failure-detector/scenarios/partial-failure';

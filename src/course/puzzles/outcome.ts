@@ -1,8 +1,8 @@
 /** What became of the system in a play or a trial, as the stage stamps it. */
 
 import type { ProtocolModule } from '#/engine/contracts';
-import { runToEnd } from '#/engine/scenario/finished-run';
-import { formatMeasure, measures } from '#/engine/scenario/metrics/measures';
+import { formatMeasure, measures } from '#/engine/metrics/measures';
+import { runToEnd } from '#/engine/runs/finished-run';
 import { SimulationError } from '#/engine/sim';
 import { formatCount, formatNumber } from '#/engine/text';
 import type { BreakPuzzle, DefendPuzzle, OutcomeCase, Trial } from '../schema/puzzle';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { simulateFullRun } from '#/engine/scenario/full-run';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { extractOperations } from '#/engine/sim';
 import { invoke, not, now, run, say } from '../author';
 import type { BreakPuzzle, DefendPuzzle } from '../schema/puzzle';

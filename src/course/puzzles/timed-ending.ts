@@ -4,10 +4,10 @@
  */
 
 import type { ProtocolModule } from '#/engine/contracts';
-import { type FinishedRun, runToEnd, toFinishedRun } from '#/engine/scenario/finished-run';
-import { IncrementalRun } from '#/engine/scenario/full-run';
-import { computeMeasure } from '#/engine/scenario/metrics/totals';
-import { createSubjectMatcher } from '#/engine/scenario/result';
+import { computeMeasure } from '#/engine/metrics/totals';
+import { createSubjectMatcher } from '#/engine/results/result';
+import { type FinishedRun, runToEnd, toFinishedRun } from '#/engine/runs/finished-run';
+import { IncrementalRun } from '#/engine/runs/full-run';
 import type { Check } from '#/engine/scenario/schema/check';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { extractHistory, type Micros } from '#/engine/sim';

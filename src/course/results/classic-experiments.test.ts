@@ -1,10 +1,10 @@
 /** What a teacher would show with a partition, a delay or a crash ends on the stage as the lesson's article says. */
 
 import { describe, expect, it } from 'vitest';
+import { formatStageReason, getStageResult } from '#/engine/results/stage-result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { getNodeLinks, type TimedCommand } from '#/engine/scenario/faults';
-import { simulateFullRun } from '#/engine/scenario/full-run';
 import type { Variant } from '#/engine/scenario/schema/scenario';
-import { formatStageReason, getStageResult } from '#/engine/scenario/stage-result';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { crashAt, restartAt } from '#/protocols/spec-results.fixture';

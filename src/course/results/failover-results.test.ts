@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { computeFailureTable } from '#/engine/scenario/failure-table';
+import { computeFailureTable } from '#/engine/analysis/failure-table';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { getLessonScenario } from './lesson-results.fixture';
 

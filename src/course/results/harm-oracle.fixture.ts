@@ -4,9 +4,9 @@
  */
 
 import type { ProtocolModule, SpecProperty, Subject } from '#/engine/contracts';
+import { createSnapshot, getSpec, type Result, type RunState } from '#/engine/results/result';
 import { getNodeLinks } from '#/engine/scenario/faults';
 import { createKnobCommand } from '#/engine/scenario/knobs';
-import { createSnapshot, getSpec, type Result, type RunState } from '#/engine/scenario/result';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { type Command, type HistoryEvent, type RunCheckpoint, Simulation } from '#/engine/sim';
 

@@ -1,7 +1,7 @@
 /** Runs the result oracle over the lessons. */
 
 import { expect } from 'vitest';
-import { formatResult } from '#/engine/scenario/result';
+import { formatResult } from '#/engine/results/result';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
 import { isSampleRun } from '#/engine/sim/testing/sample.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';

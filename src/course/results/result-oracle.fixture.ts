@@ -5,11 +5,11 @@
 
 import { existsSync } from 'node:fs';
 import type { ProtocolModule, Subject } from '#/engine/contracts';
+import { createMarker } from '#/engine/presentation/displays';
+import { createSceneRun, getScene } from '#/engine/presentation/scenes';
+import { createSnapshot, getResult, getSpec, type Result, type RunState } from '#/engine/results/result';
 import { buildConfig } from '#/engine/scenario/build-config';
-import { createMarker } from '#/engine/scenario/displays';
 import type { TimedCommand } from '#/engine/scenario/faults';
-import { createSnapshot, getResult, getSpec, type Result, type RunState } from '#/engine/scenario/result';
-import { createSceneRun, getScene } from '#/engine/scenario/scenes';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { createLiveView, type Entry, type HistoryEvent, type Micros, Simulation } from '#/engine/sim';
 import { findHarmErrors } from './harm-oracle.fixture';

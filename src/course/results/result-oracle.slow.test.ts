@@ -1,9 +1,9 @@
 /** Shows that the oracle catches each kind of false result that the lessons used to give. */
 
 import { describe, expect, it } from 'vitest';
+import { formatStatus } from '#/engine/results/format-result';
+import { getResult, type Result } from '#/engine/results/result';
 import { getFaultCommands } from '#/engine/scenario/faults';
-import { formatStatus } from '#/engine/scenario/format-result';
-import { getResult, type Result } from '#/engine/scenario/result';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
 import outboxData from '#/protocols/checkout/scenarios/outbox';

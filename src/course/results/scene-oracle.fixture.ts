@@ -1,7 +1,7 @@
 /** The part of the result oracle that checks a scene's marks, tile and reason against the raw history. */
 
 import type { Mark } from '#/engine/contracts';
-import type { Result } from '#/engine/scenario/result';
+import type { Result } from '#/engine/results/result';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { HistoryEvent, View } from '#/engine/sim';
 import { checkReason, type Reasons } from './check-reason.fixture';

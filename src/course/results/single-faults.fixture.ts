@@ -1,14 +1,14 @@
 /** Runs every single fault that a learner can inject into a lesson, and groups the runs by what the stage says. */
 
 import type { ProtocolModule } from '#/engine/contracts';
+import { getDisplayStatus, type Result } from '#/engine/results/result';
+import { formatStageReason, getStageResult } from '#/engine/results/stage-result';
+import { type FullRun, simulateFullRun } from '#/engine/runs/full-run';
+import { getRepairCommands } from '#/engine/runs/repair';
+import { findPlaybackEnd } from '#/engine/runs/run-end';
 import { getFaultDefaults, getNodeLinks, type TimedCommand } from '#/engine/scenario/faults';
-import { type FullRun, simulateFullRun } from '#/engine/scenario/full-run';
 import type { Scalar } from '#/engine/scenario/knobs';
-import { getRepairCommands } from '#/engine/scenario/repair';
-import { getDisplayStatus, type Result } from '#/engine/scenario/result';
-import { findPlaybackEnd } from '#/engine/scenario/run-end';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
-import { formatStageReason, getStageResult } from '#/engine/scenario/stage-result';
 import type { Command, LinkRef, Micros } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 

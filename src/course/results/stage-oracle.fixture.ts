@@ -1,12 +1,12 @@
 /** An oracle for what the stage says at the end of a try: it must describe no future, and leave out no user. */
 
 import type { ProtocolModule } from '#/engine/contracts';
-import { createMarker } from '#/engine/scenario/displays';
-import { type FullRun, simulateFullRun } from '#/engine/scenario/full-run';
-import { createSnapshot, getDisplayStatus, getSpec, type Result } from '#/engine/scenario/result';
-import { createSceneRun, getScene } from '#/engine/scenario/scenes';
+import { createMarker } from '#/engine/presentation/displays';
+import { createSceneRun, getScene } from '#/engine/presentation/scenes';
+import { createSnapshot, getDisplayStatus, getSpec, type Result } from '#/engine/results/result';
+import { getStageResult } from '#/engine/results/stage-result';
+import { type FullRun, simulateFullRun } from '#/engine/runs/full-run';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
-import { getStageResult } from '#/engine/scenario/stage-result';
 import { type Command, extractHistory, type Micros } from '#/engine/sim';
 import type { LearnerTrial } from './result-oracle.fixture';
 import { findSceneErrors } from './scene-oracle.fixture';

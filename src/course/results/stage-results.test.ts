@@ -1,10 +1,10 @@
 /** What the stage says after faults that no lesson asks for, and that its oracle catches the false versions. */
 
 import { expect, it } from 'vitest';
+import { getResult } from '#/engine/results/result';
+import { formatStageReason, getStageResult } from '#/engine/results/stage-result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { getFaultDefaults } from '#/engine/scenario/faults';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { getResult } from '#/engine/scenario/result';
-import { formatStageReason, getStageResult } from '#/engine/scenario/stage-result';
 import { type Command, nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { getLessonScenario } from './lesson-results.fixture';

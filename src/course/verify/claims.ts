@@ -1,9 +1,9 @@
 /** Verifies a lesson's claims by simulation, exploration, fuzzing or consistency checking. */
 
-import { formatChecks } from '#/engine/scenario/format-check';
-import { formatCoverage, formatPath } from '#/engine/scenario/format-exploration';
-import { fuzzScenario } from '#/engine/scenario/fuzz';
-import { createFormatContext } from '#/engine/scenario/labels';
+import { formatCoverage, formatPath } from '#/engine/analysis/format-exploration';
+import { fuzzScenario } from '#/engine/analysis/fuzz';
+import { createFormatContext } from '#/engine/presentation/labels';
+import { formatChecks } from '#/engine/results/format-check';
 import type { Exploration } from '#/engine/search';
 import type { Claim } from '../schema/claim';
 import { verifySweep, verifyThreshold } from './multi-run-claims';

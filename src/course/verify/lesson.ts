@@ -1,9 +1,9 @@
 /** Verifies a whole lesson: schema, page, determinism, story, claims and questions. */
 
+import { validateScenario } from '#/engine/analysis/validate-scenario';
 import type { ProtocolModule } from '#/engine/contracts';
-import { runToEnd } from '#/engine/scenario/finished-run';
-import { getResult } from '#/engine/scenario/result';
-import { validateScenario } from '#/engine/scenario/validate-scenario';
+import { getResult } from '#/engine/results/result';
+import { runToEnd } from '#/engine/runs/finished-run';
 import type { Entry } from '#/engine/sim';
 import { type LessonParts, parseLesson, parseValidParts } from '../parse-lesson';
 import type { LessonData } from '../schema/lesson';

@@ -1,10 +1,10 @@
 /** Tests checks and claims on load measures, including runs too long to retain their trace. */
 
 import { describe, expect, it } from 'vitest';
-import { evaluateCheck } from '#/engine/scenario/evaluate-check';
-import { runToEnd } from '#/engine/scenario/finished-run';
-import { formatCheck } from '#/engine/scenario/format-check';
-import { formatMeasure } from '#/engine/scenario/metrics/measures';
+import { formatMeasure } from '#/engine/metrics/measures';
+import { evaluateCheck } from '#/engine/results/evaluate-check';
+import { formatCheck } from '#/engine/results/format-check';
+import { runToEnd } from '#/engine/runs/finished-run';
 import { type Check, check as checkSchema } from '#/engine/scenario/schema/check';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
 import cascadingHighLoadData from '#/protocols/cascade/scenarios/cascading-high-load';

@@ -1,8 +1,8 @@
 /** Verifies claims that need many runs: sweeps and thresholds. Runs are not cached, since there can be thousands. */
 
-import { evaluateCheck } from '#/engine/scenario/evaluate-check';
-import { runToEnd } from '#/engine/scenario/finished-run';
-import { formatCheck } from '#/engine/scenario/format-check';
+import { evaluateCheck } from '#/engine/results/evaluate-check';
+import { formatCheck } from '#/engine/results/format-check';
+import { runToEnd } from '#/engine/runs/finished-run';
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import { capitalize } from '#/engine/text';
 import type { Check, Claim } from '../schema/claim';

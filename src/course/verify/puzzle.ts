@@ -1,9 +1,9 @@
 /** Verifies a puzzle without searching: its schema, its names, and that its recorded solution still replays. */
 
+import { findDuplicates } from '#/engine/analysis/validate-scenario';
 import type { ProtocolModule } from '#/engine/contracts';
 import { assertKnown } from '#/engine/scenario/build-config';
 import { flattenIssues, formatIssues } from '#/engine/scenario/schema/format-issues';
-import { findDuplicates } from '#/engine/scenario/validate-scenario';
 import type { Entry } from '#/engine/sim';
 import { HISTORY_TYPES, isHistoryEntry } from '#/engine/sim/trace/run-history';
 import { meetsGoals, startBreak } from '../puzzles/break';

@@ -3,9 +3,9 @@
  * effect, and the scenario's properties must hold.
  */
 
+import { judgeRun } from '#/engine/results/judge-run';
+import { getScenarioChecks } from '#/engine/results/properties';
 import { buildConfig } from '#/engine/scenario/build-config';
-import { judgeRun } from '#/engine/scenario/judge-run';
-import { getScenarioChecks } from '#/engine/scenario/properties';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import {
   canonicalJson,

@@ -1,8 +1,8 @@
+import { type ExploreScenarioOptions, exploreScenario } from '#/engine/analysis/explore';
 import type { ProtocolModule } from '#/engine/contracts';
-import { evaluateCheck } from '#/engine/scenario/evaluate-check';
-import { type ExploreScenarioOptions, exploreScenario } from '#/engine/scenario/explore';
-import { type FinishedRun, runToEnd } from '#/engine/scenario/finished-run';
-import { formatCheck } from '#/engine/scenario/format-check';
+import { evaluateCheck } from '#/engine/results/evaluate-check';
+import { formatCheck } from '#/engine/results/format-check';
+import { type FinishedRun, runToEnd } from '#/engine/runs/finished-run';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import type { Exploration } from '#/engine/search';
 import { canonicalJson, SimulationError } from '#/engine/sim';

@@ -1,6 +1,6 @@
 /** Scores the blind strategy "pick the worst outcome", which needs the options' runs. */
 
-import { getDisplayStatus, getResult } from '#/engine/scenario/result';
+import { getDisplayStatus, getResult } from '#/engine/results/result';
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import type { BlindResult } from '../grading/blind-strategies';
 import type { QuestionOf } from '../schema/quiz';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
+import { getResult } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { bothWays, crash, cut, heal, restart, rule } from '#/engine/scenario/builders';
 import type { Variant } from '#/engine/scenario/builders/authored';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { getResult } from '#/engine/scenario/result';
 import { scenario as schema, variant as variantSchema } from '#/engine/scenario/schema/scenario';
 import { testSpecCases } from '../spec-cases.fixture';
 import { cacheAside } from '.';

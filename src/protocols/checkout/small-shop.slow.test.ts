@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { exploreScenario } from '#/engine/scenario/explore';
+import { exploreScenario } from '#/engine/analysis/explore';
+import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
-import { validateScenario } from '#/engine/scenario/validate-scenario';
 import { loadProtocol } from '../load-protocol';
 import lampShop from './scenarios/outbox';
 

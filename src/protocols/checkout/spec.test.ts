@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { explainResult } from '#/engine/scenario/explain-result';
+import { explainResult } from '#/engine/analysis/explain-result';
+import { formatStatus } from '#/engine/results/format-result';
+import { getResult } from '#/engine/results/result';
+import { runToEnd } from '#/engine/runs/finished-run';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { getFaultCommands, type NodeFault, type TimedCommand } from '#/engine/scenario/faults';
-import { runToEnd } from '#/engine/scenario/finished-run';
-import { formatStatus } from '#/engine/scenario/format-result';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { getResult } from '#/engine/scenario/result';
 import { type Scenario, scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '../load-protocol';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { getEffects } from '#/engine/contracts/spec';
+import { getResult } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { delay, drop, message, pause, resume } from '#/engine/scenario/builders';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { getResult } from '#/engine/scenario/result';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { extractHistory } from '#/engine/sim';
 import { loadProtocol } from '../load-protocol';

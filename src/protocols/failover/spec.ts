@@ -3,7 +3,7 @@
 import { findFault, formatFault } from '#/engine/contracts/find-fault';
 import { getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, hasLostDisk } from '#/engine/contracts/spec';
-import { formatShortfall } from '#/engine/scenario/format-result';
+import { formatShortfall } from '#/engine/results/format-result';
 import { formatCount } from '#/engine/text';
 import { getFailovers, getPrimaryNode, getReceipts, hasOrder } from './failovers';
 import { getOrderCount } from './shop';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { getResult } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { getFaultCommands, type TimedCommand } from '#/engine/scenario/faults';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { getResult } from '#/engine/scenario/result';
 import { scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '../load-protocol';

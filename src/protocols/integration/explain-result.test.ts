@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { explainResult } from '#/engine/scenario/explain-result';
+import { explainResult } from '#/engine/analysis/explain-result';
+import { getResult } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { getFaultCommands, type NodeFault, type TimedCommand } from '#/engine/scenario/faults';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { getResult } from '#/engine/scenario/result';
 import { scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
 import outboxData from '../checkout/scenarios/outbox';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { exploreScenario } from '#/engine/analysis/explore';
 import type { ProtocolModule, Spec } from '#/engine/contracts';
+import { buildHistory } from '#/engine/results/build-operation-history';
 import { buildConfig } from '#/engine/scenario/build-config';
-import { buildHistory } from '#/engine/scenario/build-operation-history';
-import { exploreScenario } from '#/engine/scenario/explore';
 import { type Scenario, scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
 import {
   type Choice,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { findFault, formatFault } from '#/engine/contracts/find-fault';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { getNodeLinks } from '#/engine/scenario/faults';
-import { simulateFullRun } from '#/engine/scenario/full-run';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { extractHistory, nodeId } from '#/engine/sim';
 import { loadProtocol } from '../load-protocol';

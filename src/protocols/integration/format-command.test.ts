@@ -4,8 +4,8 @@ import {
   formatCause,
   formatCommand,
   getCommandNames,
-} from '#/engine/scenario/format-command';
-import { createFormatContext } from '#/engine/scenario/labels';
+} from '#/engine/presentation/format-command';
+import { createFormatContext } from '#/engine/presentation/labels';
 import type { Command } from '#/engine/sim';
 import { loadProtocol } from '../load-protocol';
 import { loadScenario, scenarioNames } from '../scenarios.fixture';

@@ -1,11 +1,11 @@
 /** Compares the metrics of real protocols with the counters in their nodes' own state. */
 
 import { describe, expect, it } from 'vitest';
+import { createMetricsFold, getDefaultBucketWidth, getMetricsAt } from '#/engine/metrics/fold';
+import { computeTotals } from '#/engine/metrics/totals';
+import { runToEnd } from '#/engine/runs/finished-run';
+import { IncrementalRun, simulateFullRun } from '#/engine/runs/full-run';
 import { buildConfig } from '#/engine/scenario/build-config';
-import { runToEnd } from '#/engine/scenario/finished-run';
-import { IncrementalRun, simulateFullRun } from '#/engine/scenario/full-run';
-import { createMetricsFold, getDefaultBucketWidth, getMetricsAt } from '#/engine/scenario/metrics/fold';
-import { computeTotals } from '#/engine/scenario/metrics/totals';
 import { type Scenario, scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
 import { MAX_TIME_US, Recording, type View } from '#/engine/sim';
 import cascadingHighLoadData from '../cascade/scenarios/cascading-high-load';

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { ProtocolModule } from '#/engine/contracts';
 import {
   createFuzzReport,
   type FuzzReport,
   type FuzzReportBudget,
   getViolatedGuarantees,
-} from '#/engine/scenario/fuzz-report';
-import { openLink } from '#/engine/scenario/link/open';
-import { getScenarioProperties } from '#/engine/scenario/properties';
+} from '#/engine/analysis/fuzz-report';
+import type { ProtocolModule } from '#/engine/contracts';
+import { getScenarioProperties } from '#/engine/results/properties';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
+import { openLink } from '#/engine/share-links/open';
 import { loadProtocol } from '../load-protocol';
 import { loadScenario } from '../scenarios.fixture';
 

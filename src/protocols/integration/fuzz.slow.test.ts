@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import type { ProtocolModule } from '#/engine/contracts';
-import { buildConfig } from '#/engine/scenario/build-config';
-import { formatFuzzResult } from '#/engine/scenario/format-fuzz';
-import { simulateFullRun } from '#/engine/scenario/full-run';
+import { formatFuzzResult } from '#/engine/analysis/format-fuzz';
 import {
   type FuzzScenarioOptions,
   type FuzzScenarioResult,
   fuzzScenario,
   getDefaultProperties,
-} from '#/engine/scenario/fuzz';
-import { openRun } from '#/engine/scenario/link/open';
-import { getResult } from '#/engine/scenario/result';
+} from '#/engine/analysis/fuzz';
+import type { ProtocolModule } from '#/engine/contracts';
+import { getResult } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
+import { buildConfig } from '#/engine/scenario/build-config';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
+import { openRun } from '#/engine/share-links/open';
 import { type Command, Simulation } from '#/engine/sim';
 import { loadProtocol } from '../load-protocol';
 import { loadScenario } from '../scenarios.fixture';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type KnobAnalysisRequest, KnobAnalyzer } from '#/engine/scenario/knob-analyzer';
+import { type KnobAnalysisRequest, KnobAnalyzer } from '#/engine/analysis/knob-analyzer';
 import type { Knob, Scenario } from '#/engine/scenario/schema/scenario';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '../load-protocol';

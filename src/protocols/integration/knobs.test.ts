@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { buildConfig } from '#/engine/scenario/build-config';
 import { createKnobCommand, readKnobValue } from '#/engine/scenario/knobs';
 import type { Knob, Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
-import { validateScenario } from '#/engine/scenario/validate-scenario';
 import { nodeId, Simulation } from '#/engine/sim';
 import bandwidthIsInfiniteData from '../live-updates/scenarios/bandwidth-is-infinite';
 import { loadProtocol } from '../load-protocol';

@@ -1,16 +1,16 @@
 /** The result, checks, the fuzzer and the model checker all judge a run by its scenario's spec. */
 
 import { describe, expect, it } from 'vitest';
+import { exploreScenario } from '#/engine/analysis/explore';
+import { fuzzScenario } from '#/engine/analysis/fuzz';
+import { validateScenario } from '#/engine/analysis/validate-scenario';
 import type { ProtocolModule } from '#/engine/contracts';
-import { evaluateCheck } from '#/engine/scenario/evaluate-check';
-import { exploreScenario } from '#/engine/scenario/explore';
-import { runToEnd } from '#/engine/scenario/finished-run';
-import { fuzzScenario } from '#/engine/scenario/fuzz';
-import { judgeRun } from '#/engine/scenario/judge-run';
-import { getResult } from '#/engine/scenario/result';
+import { evaluateCheck } from '#/engine/results/evaluate-check';
+import { judgeRun } from '#/engine/results/judge-run';
+import { getResult } from '#/engine/results/result';
+import { runToEnd } from '#/engine/runs/finished-run';
 import type { Check } from '#/engine/scenario/schema/check';
 import { scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
-import { validateScenario } from '#/engine/scenario/validate-scenario';
 import { nodeId } from '#/engine/sim';
 import outboxData from '../checkout/scenarios/outbox';
 import { loadProtocol } from '../load-protocol';

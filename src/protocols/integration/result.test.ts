@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { RunSnapshot, Spec } from '#/engine/contracts';
+import { formatStatus } from '#/engine/results/format-result';
+import { formatResult, getResult } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { getFaultCommands, type TimedCommand } from '#/engine/scenario/faults';
-import { formatStatus } from '#/engine/scenario/format-result';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { formatResult, getResult } from '#/engine/scenario/result';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { type Command, nodeId } from '#/engine/sim';
 import { loadProtocol } from '../load-protocol';

@@ -1,10 +1,10 @@
 /** Checks that the protocols’ scenarios are valid and have the expected results. */
 
 import { expect, it } from 'vitest';
-import { exploreScenario } from '#/engine/scenario/explore';
-import { runToEnd } from '#/engine/scenario/finished-run';
+import { exploreScenario } from '#/engine/analysis/explore';
+import { validateScenario } from '#/engine/analysis/validate-scenario';
+import { runToEnd } from '#/engine/runs/finished-run';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
-import { validateScenario } from '#/engine/scenario/validate-scenario';
 import { isSampleRun } from '#/engine/sim/testing/sample.fixture';
 import home from '../failure-detector/scenarios/home';
 import { loadProtocol } from '../load-protocol';

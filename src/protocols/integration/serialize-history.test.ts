@@ -3,11 +3,7 @@ import { expect, it } from 'vitest';
 import type { History, HistoryOperation } from '#/engine/checkers';
 import { parseHistories } from '#/engine/history-formats/parse-histories';
 import { serializeHistory } from '#/engine/history-formats/serialize-history';
-import {
-  buildExportHistory,
-  buildHistory,
-  getHistoryObject,
-} from '#/engine/scenario/build-operation-history';
+import { buildExportHistory, buildHistory, getHistoryObject } from '#/engine/results/build-operation-history';
 import { loadedScenarios, runWithFaults } from './scenario-runs.fixture';
 
 const value = fc.oneof(

@@ -5,7 +5,7 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { runToEnd } from '#/engine/scenario/finished-run';
+import { runToEnd } from '#/engine/runs/finished-run';
 import { causalPast, findPredecessors, hybridClock, vectorClock } from '#/engine/sim';
 import { computeTimestamps } from '#/engine/sim/clocks/compute-timestamps.fixture';
 import { loadProtocol } from '../load-protocol';

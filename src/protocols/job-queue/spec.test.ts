@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { getResult } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { bothWays, crash, cut, drop, message } from '#/engine/scenario/builders';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { getResult } from '#/engine/scenario/result';
 import { scenario as schema, variant } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '../load-protocol';
 import { testSpecCases } from '../spec-cases.fixture';

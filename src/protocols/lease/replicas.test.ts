@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fuzzScenario } from '#/engine/scenario/fuzz';
+import { fuzzScenario } from '#/engine/analysis/fuzz';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '../load-protocol';
 import { testSpecCases } from '../spec-cases.fixture';

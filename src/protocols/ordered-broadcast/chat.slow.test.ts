@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { runToEnd } from '#/engine/scenario/finished-run';
-import { judgeRun } from '#/engine/scenario/judge-run';
-import { getResult } from '#/engine/scenario/result';
+import { judgeRun } from '#/engine/results/judge-run';
+import { getResult } from '#/engine/results/result';
+import { runToEnd } from '#/engine/runs/finished-run';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '../load-protocol';
 import { findMissingCause, findOrderConflict, findStaleRead } from './anomalies';

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { exploreScenario } from '#/engine/scenario/explore';
-import { runToEnd } from '#/engine/scenario/finished-run';
-import { getResult } from '#/engine/scenario/result';
+import { exploreScenario } from '#/engine/analysis/explore';
+import { validateScenario } from '#/engine/analysis/validate-scenario';
+import { getResult } from '#/engine/results/result';
+import { runToEnd } from '#/engine/runs/finished-run';
 import { scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
-import { validateScenario } from '#/engine/scenario/validate-scenario';
 import { loadProtocol } from '../load-protocol';
 import optimisticUiData from './scenarios/optimistic-ui';
 

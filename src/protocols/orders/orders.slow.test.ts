@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { evaluateCheck } from '#/engine/scenario/evaluate-check';
-import { runToEnd } from '#/engine/scenario/finished-run';
-import { getResult } from '#/engine/scenario/result';
+import { validateScenario } from '#/engine/analysis/validate-scenario';
+import { evaluateCheck } from '#/engine/results/evaluate-check';
+import { getResult } from '#/engine/results/result';
+import { runToEnd } from '#/engine/runs/finished-run';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
-import { validateScenario } from '#/engine/scenario/validate-scenario';
 import { loadProtocol } from '../load-protocol';
 import { loadScenario } from '../scenarios.fixture';
 import { ordersDisplay } from './display';

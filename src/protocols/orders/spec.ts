@@ -10,7 +10,7 @@ import {
   type RunSnapshot,
   type SpecProperty,
 } from '#/engine/contracts/spec';
-import { formatShortfall } from '#/engine/scenario/format-result';
+import { formatShortfall } from '#/engine/results/format-result';
 import type { Params, RunHistory, View } from '#/engine/sim';
 import { formatCount, formatDuration, formatNumber } from '#/engine/text';
 import {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { exploreScenario } from '#/engine/scenario/explore';
-import { runToEnd } from '#/engine/scenario/finished-run';
-import { fuzzScenario } from '#/engine/scenario/fuzz';
+import { exploreScenario } from '#/engine/analysis/explore';
+import { fuzzScenario } from '#/engine/analysis/fuzz';
+import { findShortestViolation } from '#/engine/analysis/shortest-violation';
+import { validateScenario } from '#/engine/analysis/validate-scenario';
+import { getResult } from '#/engine/results/result';
+import { runToEnd } from '#/engine/runs/finished-run';
 import { loadMutantScenario } from '#/engine/scenario/mutant-scenario';
-import { getResult } from '#/engine/scenario/result';
 import type { Variant } from '#/engine/scenario/schema/scenario';
-import { findShortestViolation } from '#/engine/scenario/shortest-violation';
-import { validateScenario } from '#/engine/scenario/validate-scenario';
 import { loadProtocol } from '../load-protocol';
 import { loadScenario } from '../scenarios.fixture';
 import { type MutantName, mutants } from './mutants';

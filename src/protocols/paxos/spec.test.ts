@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { computeFailureTable } from '#/engine/scenario/failure-table';
+import { computeFailureTable } from '#/engine/analysis/failure-table';
+import { getResult } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import type { TimedCommand } from '#/engine/scenario/faults';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { getResult } from '#/engine/scenario/result';
 import { scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '../load-protocol';
 import { crashAt, describeRun, getCounterexampleResult, restartAt, wipeAt } from '../spec-results.fixture';

@@ -4,10 +4,10 @@
  */
 
 import { expect, it } from 'vitest';
+import { type Counterexample, fuzzScenario } from '#/engine/analysis/fuzz';
 import { buildConfig } from '#/engine/scenario/build-config';
-import { type Counterexample, fuzzScenario } from '#/engine/scenario/fuzz';
-import { openRun } from '#/engine/scenario/link/open';
 import { loadMutantScenario } from '#/engine/scenario/mutant-scenario';
+import { openRun } from '#/engine/share-links/open';
 import { type Choice, type Entry, Recording, UntimedSimulation } from '#/engine/sim';
 import { judgeSimulation } from '../judge-simulation.fixture';
 import { loadProtocol } from '../load-protocol';

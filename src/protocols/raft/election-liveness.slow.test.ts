@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { exploreScenario } from '#/engine/scenario/explore';
+import { exploreScenario } from '#/engine/analysis/explore';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { raft } from './index';
 import type { MutantName } from './mutants';

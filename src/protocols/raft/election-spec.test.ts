@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { createSceneRun } from '#/engine/presentation/scenes';
+import { createSnapshot, getResult, getSpec } from '#/engine/results/result';
+import { compactHistory } from '#/engine/runs/compact-history';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { bothWays, cut } from '#/engine/scenario/builders';
-import { compactHistory } from '#/engine/scenario/compact-history';
 import type { TimedCommand } from '#/engine/scenario/faults';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { createSnapshot, getResult, getSpec } from '#/engine/scenario/result';
-import { createSceneRun } from '#/engine/scenario/scenes';
 import { scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
 import type { Command, HistoryEvent } from '#/engine/sim';
 import { loadProtocol } from '../load-protocol';

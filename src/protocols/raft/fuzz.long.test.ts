@@ -1,7 +1,7 @@
 /** Checks that correct Raft passes a long fuzzing run in each scenario that exposes one of its mutants. */
 
 import { expect, it } from 'vitest';
-import { fuzzScenario } from '#/engine/scenario/fuzz';
+import { fuzzScenario } from '#/engine/analysis/fuzz';
 import { loadMutantScenario } from '#/engine/scenario/mutant-scenario';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { testSeed } from '#/engine/sim/testing/sample.fixture';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from '#/engine/checkers';
-import { buildHistory } from '#/engine/scenario/build-operation-history';
-import { runToEnd } from '#/engine/scenario/finished-run';
+import { buildHistory } from '#/engine/results/build-operation-history';
+import { runToEnd } from '#/engine/runs/finished-run';
 import { scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
 import { findBrokenInvariants } from './cluster.fixture';
 import { raft } from './index';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from '#/engine/checkers';
-import { buildHistory, getHistoryObject } from '#/engine/scenario/build-operation-history';
+import { buildHistory, getHistoryObject } from '#/engine/results/build-operation-history';
 import { extractOperations } from '#/engine/sim';
 import { crash, cut, getPartitionLinks, heal, type Params, restart, runCluster } from './cluster.fixture';
 import { raft } from './index';

@@ -1,7 +1,7 @@
 /** Model-checks one election on three servers. */
 
 import { describe, expect, it } from 'vitest';
-import { exploreScenario } from '#/engine/scenario/explore';
+import { exploreScenario } from '#/engine/analysis/explore';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import type { NodeId } from '#/engine/sim';
 import { leaderProbes } from './cluster.fixture';

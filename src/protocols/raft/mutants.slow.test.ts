@@ -1,12 +1,12 @@
 /** Each mutant names a small scenario in which fuzzing catches it and correct Raft passes. */
 
 import { describe, expect, it } from 'vitest';
-import { type FuzzScenarioOptions, type FuzzScenarioResult, fuzzScenario } from '#/engine/scenario/fuzz';
-import { getPropertyNames } from '#/engine/scenario/judge-run';
+import { type FuzzScenarioOptions, type FuzzScenarioResult, fuzzScenario } from '#/engine/analysis/fuzz';
+import { findShortestViolation } from '#/engine/analysis/shortest-violation';
+import { validateScenario } from '#/engine/analysis/validate-scenario';
+import { getPropertyNames } from '#/engine/results/judge-run';
 import { loadMutantScenario } from '#/engine/scenario/mutant-scenario';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
-import { findShortestViolation } from '#/engine/scenario/shortest-violation';
-import { validateScenario } from '#/engine/scenario/validate-scenario';
 import { loadProtocol } from '../load-protocol';
 import { loadScenario, scenarioNames } from '../scenarios.fixture';
 import { raft } from './index';

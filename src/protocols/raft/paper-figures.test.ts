@@ -1,8 +1,8 @@
 /** Runs the scenarios for Figures 7 and 8 of the Raft paper. */
 
 import { describe, expect, it } from 'vitest';
+import { runToEnd } from '#/engine/runs/finished-run';
 import { buildConfig } from '#/engine/scenario/build-config';
-import { runToEnd } from '#/engine/scenario/finished-run';
 import { type Scenario, scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
 import { Simulation, type View } from '#/engine/sim';
 import { findBrokenInvariants, getElections } from './cluster.fixture';

@@ -1,7 +1,7 @@
 /** Under random faults, correct Raft satisfies the properties of Figure 3 and the mutants violate them. */
 
 import { describe, expect, it } from 'vitest';
-import { withConsistencyChecker } from '#/engine/scenario/consistency-checker';
+import { withConsistencyChecker } from '#/engine/results/consistency-checker';
 import { extractOperations, Simulation } from '#/engine/sim';
 import { judgeSimulation } from '../judge-simulation.fixture';
 import { findBrokenInvariants } from './cluster.fixture';

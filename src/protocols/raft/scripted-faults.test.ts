@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from '#/engine/checkers';
-import { buildHistory } from '#/engine/scenario/build-operation-history';
+import { buildHistory } from '#/engine/results/build-operation-history';
 import { type Command, extractOperations, type LinkRef, nodeId } from '#/engine/sim';
 import {
   type ClusterOptions,

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
+import { getResult } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
+import { findPlaybackEnd } from '#/engine/runs/run-end';
 import { adapt } from '#/engine/scenario/builders';
 import type { TimedCommand } from '#/engine/scenario/faults';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { getResult } from '#/engine/scenario/result';
-import { findPlaybackEnd } from '#/engine/scenario/run-end';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '../load-protocol';
 import { crashAt, describeRun, getCounterexampleResult, restartAt, wipeAt } from '../spec-results.fixture';

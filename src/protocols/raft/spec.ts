@@ -2,7 +2,7 @@
 
 import { getRoleNodes, getRoleStates, getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, type RunSnapshot, type SpecProperty } from '#/engine/contracts/spec';
-import { formatShortfall } from '#/engine/scenario/format-result';
+import { formatShortfall } from '#/engine/results/format-result';
 import type { RequestRecord } from '#/engine/sim';
 import { capitalize } from '#/engine/text';
 import { hasServingLeader } from './cluster-state';

@@ -1,7 +1,7 @@
 /** Model-checks each replication policy for availability and linearizability, with and without a partition. */
 
 import { expect, it } from 'vitest';
-import { type ExploreScenarioOptions, exploreScenario } from '#/engine/scenario/explore';
+import { type ExploreScenarioOptions, exploreScenario } from '#/engine/analysis/explore';
 import { type Scenario, scenario as schema, variant } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '../load-protocol';

@@ -2,7 +2,7 @@
 
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { getRoleNodes } from '#/engine/contracts/selectors';
-import { withConsistencyChecker } from '#/engine/scenario/consistency-checker';
+import { withConsistencyChecker } from '#/engine/results/consistency-checker';
 import type { View } from '#/engine/sim';
 import {
   type Command,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkHistory } from '#/engine/checkers';
 import type { ProtocolModule } from '#/engine/contracts/module';
-import { buildHistory, getHistoryObject } from '#/engine/scenario/build-operation-history';
+import { buildHistory, getHistoryObject } from '#/engine/results/build-operation-history';
 import { type Context, extractOperations, type Role, Simulation } from '#/engine/sim';
 import { bank, register } from './index';
 import { createFaultyConfig } from './random-faults.fixture';

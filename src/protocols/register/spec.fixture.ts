@@ -1,9 +1,9 @@
 /** Runs a scenario with a user's faults, for the tests of specs. */
 
-import { explainResult } from '#/engine/scenario/explain-result';
+import { explainResult } from '#/engine/analysis/explain-result';
+import { formatResult, getResult } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { getFaultCommands, getNodeLinks, type NodeFault, type TimedCommand } from '#/engine/scenario/faults';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { formatResult, getResult } from '#/engine/scenario/result';
 import { type Scenario, scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
 import { type Json, nodeId } from '#/engine/sim';
 import { loadProtocol } from '../load-protocol';

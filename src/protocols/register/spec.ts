@@ -2,7 +2,7 @@
 
 import { getRoleNodes } from '#/engine/contracts/selectors';
 import { defineSpec, type RunSnapshot, type Violation } from '#/engine/contracts/spec';
-import { formatShortfall } from '#/engine/scenario/format-result';
+import { formatShortfall } from '#/engine/results/format-result';
 import type { Json, OperationRecord, RequestRecord } from '#/engine/sim';
 import { formatCount, formatValue } from '#/engine/text';
 import { explainWithdrawals, getDebit, sumDebits, wasDownDuring } from './bank-facts';

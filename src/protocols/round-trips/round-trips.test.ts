@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { validateScenario } from '#/engine/analysis/validate-scenario';
+import { getResult } from '#/engine/results/result';
+import { runToEnd } from '#/engine/runs/finished-run';
 import { bothWays, rule } from '#/engine/scenario/builders';
-import { runToEnd } from '#/engine/scenario/finished-run';
-import { getResult } from '#/engine/scenario/result';
 import { scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
-import { validateScenario } from '#/engine/scenario/validate-scenario';
 import { loadProtocol } from '../load-protocol';
 import { cities } from './cities';
 import latencyIsZeroData from './scenarios/latency-is-zero';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { exploreScenario } from '#/engine/analysis/explore';
+import { fuzzScenario } from '#/engine/analysis/fuzz';
+import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { adapt } from '#/engine/scenario/builders';
-import { exploreScenario } from '#/engine/scenario/explore';
-import { fuzzScenario } from '#/engine/scenario/fuzz';
 import { loadMutantScenario } from '#/engine/scenario/mutant-scenario';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
-import { validateScenario } from '#/engine/scenario/validate-scenario';
 import { loadProtocol } from '../load-protocol';
 import { loadScenario } from '../scenarios.fixture';
 import { MUTANTS } from './mutants';

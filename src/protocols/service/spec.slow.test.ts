@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { formatStatus } from '#/engine/results/format-result';
+import { formatResult, getResult } from '#/engine/results/result';
+import { runToEnd } from '#/engine/runs/finished-run';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { getFaultCommands, type NodeFault } from '#/engine/scenario/faults';
-import { runToEnd } from '#/engine/scenario/finished-run';
-import { formatStatus } from '#/engine/scenario/format-result';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { formatResult, getResult } from '#/engine/scenario/result';
 import { type Scenario, scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
 import { service } from '.';

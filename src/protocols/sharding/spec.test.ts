@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { getResult } from '#/engine/results/result';
+import { runToEnd } from '#/engine/runs/finished-run';
 import { bothWays, invoke, rule, set } from '#/engine/scenario/builders';
-import { runToEnd } from '#/engine/scenario/finished-run';
-import { getResult } from '#/engine/scenario/result';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { testSpecCases } from '../spec-cases.fixture';
 import { sharding } from '.';

@@ -2,12 +2,12 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { getNodeDisk, getRoleNodes } from '#/engine/contracts/selectors';
-import { runToEnd } from '#/engine/scenario/finished-run';
-import { judgeRun } from '#/engine/scenario/judge-run';
-import { getScenarioChecks } from '#/engine/scenario/properties';
+import { judgeRun } from '#/engine/results/judge-run';
+import { getScenarioChecks } from '#/engine/results/properties';
+import { runToEnd } from '#/engine/runs/finished-run';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
-import { validateScenario } from '#/engine/scenario/validate-scenario';
 import type { View } from '#/engine/sim';
 import {
   type Command,

@@ -1,9 +1,9 @@
 /** Runs a scenario with faults, for the tests of the ordering and clock specs. */
 
-import { explainResult } from '#/engine/scenario/explain-result';
+import { explainResult } from '#/engine/analysis/explain-result';
+import { getResult } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { getNodeLinks, type TimedCommand } from '#/engine/scenario/faults';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { getResult } from '#/engine/scenario/result';
 import { type Scenario, scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
 import { type Command, nodeId } from '#/engine/sim';
 import { loadProtocol } from '../load-protocol';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { exploreScenario } from '#/engine/scenario/explore';
-import { runToEnd } from '#/engine/scenario/finished-run';
+import { exploreScenario } from '#/engine/analysis/explore';
+import { validateScenario } from '#/engine/analysis/validate-scenario';
+import { runToEnd } from '#/engine/runs/finished-run';
 import { type Scenario, scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
-import { validateScenario } from '#/engine/scenario/validate-scenario';
 import { loadProtocol } from '../load-protocol';
 import { MUTANTS } from './mutants';
 import { getResourceStates } from './resource-manager';

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
+import { exploreScenario } from '#/engine/analysis/explore';
+import { getResult } from '#/engine/results/result';
+import { runToEnd } from '#/engine/runs/finished-run';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { adapt } from '#/engine/scenario/builders';
-import { exploreScenario } from '#/engine/scenario/explore';
-import { runToEnd } from '#/engine/scenario/finished-run';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { getResult } from '#/engine/scenario/result';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { testSpecCases } from '../spec-cases.fixture';
 import { twoPhaseCommit } from '.';

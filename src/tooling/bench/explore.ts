@@ -1,8 +1,8 @@
 // Compares the model checker on two-phase commit with a hand-written model, and measures what the reductions
 // save.
 
+import { type ExploreScenarioOptions, exploreScenario, type Reduction } from '#/engine/analysis/explore';
 import type { ProtocolModule } from '#/engine/contracts';
-import { type ExploreScenarioOptions, exploreScenario, type Reduction } from '#/engine/scenario/explore';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '#/protocols/load-protocol';
 import raftThreeData from '#/protocols/raft/scenarios/raft-three';

@@ -1,6 +1,6 @@
 // A worker thread that fuzzes five-server Raft with its share of the schedules.
 import { parentPort, workerData } from 'node:worker_threads';
-import { fuzzScenario } from '#/engine/scenario/fuzz';
+import { fuzzScenario } from '#/engine/analysis/fuzz';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '#/protocols/load-protocol';
 import fiveServers from '#/protocols/raft/scenarios/raft-5';

@@ -1,13 +1,13 @@
 // Measures the fuzzer: throughput on correct Raft, time to find each mutant, and how close a shrunk
 // counterexample is to the model checker's shortest one.
 import { Worker } from 'node:worker_threads';
+import { exploreScenario } from '#/engine/analysis/explore';
+import { type FuzzScenarioOptions, type FuzzScenarioResult, fuzzScenario } from '#/engine/analysis/fuzz';
+import { findShortestViolation, type ShortestViolation } from '#/engine/analysis/shortest-violation';
 import type { ProtocolModule } from '#/engine/contracts';
-import { exploreScenario } from '#/engine/scenario/explore';
-import { type FuzzScenarioOptions, type FuzzScenarioResult, fuzzScenario } from '#/engine/scenario/fuzz';
+import { getModelCheckName } from '#/engine/results/properties';
 import { loadMutantScenario } from '#/engine/scenario/mutant-scenario';
-import { getModelCheckName } from '#/engine/scenario/properties';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
-import { findShortestViolation, type ShortestViolation } from '#/engine/scenario/shortest-violation';
 import { loadProtocol } from '#/protocols/load-protocol';
 import twoPhaseCommitTlaData from '#/protocols/two-phase-commit-tla/scenarios/two-phase-commit-tla';
 import type { FuzzShard, ShardResult } from './fuzz-worker';

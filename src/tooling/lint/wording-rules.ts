@@ -5,7 +5,6 @@ import {
   blankOut,
   example,
   getLineNumber,
-  isFixture,
   isLintSource,
   isMarkdown,
   isScript,
@@ -67,62 +66,6 @@ const neutralTone: Rule = {
   ],
 };
 
-/** Archaic, non-standard or impersonal phrases, each with its replacement and a sentence that must fail. */
-const UNCLEAR_PHRASES: readonly (readonly [pattern: RegExp, replacement: string, sample: string])[] = [
-  [/\btime-outs?\b/gi, 'timeout', 'The time-out is over.'],
-  [/\b(?:whoever|whomever|whosoever)\b/gi, 'any replica, the client that…', 'Ask whoever leads.'],
-  [/\bin vain\b/gi, 'and gets no reply', 'Alice waits in vain.'],
-  [/\banew\b/gi, 'again', 'It is written anew.'],
-  [/\b(?:un)?lawful\b/gi, 'allowed', 'Both orders are lawful.'],
-  [/\b(?:mend|mends|mended|mending|unmended)\b/gi, 'repair, or fix', 'Mend the network'],
-  [
-    /\b(?:calls|requests|messages|events|bytes|MB|kB|ms|\d+) a second\b/gi,
-    'per second',
-    'Make 50 calls a second.',
-  ],
-  [
-    /\bturn(?:s|ed|ing)?(?: \w+){0,4} away\b/gi,
-    'reject requests (load shedding)',
-    'Turn half the users away',
-  ],
-  [/\bstand(?:s|ing)? for election\b/gi, 'start an election', 'S4 stands for election.'],
-  [/\bthe news\b/gi, 'the update, the replication message', 'The news is late.'],
-  [
-    /(?:^|[.,;:] |\b(?:that|what|if|when|how) )one (?:can|could|would|may|must|has|asks|knows|believes|sees)\b/gi,
-    'you, or name who acts',
-    'This is how one knows.',
-  ],
-  [/\bbring(?:s|ing)? it about\b/gi, 'make', 'Bring it about that both fail.'],
-];
-
-const plainLanguage: Rule = {
-  name: 'plain language',
-  fix: 'say it as you would to a colleague (see CONTRIBUTING.md)',
-  check: (files) =>
-    files
-      .filter(({ path }) => !path.endsWith('.md') && !isFixture(path))
-      .flatMap((file) =>
-        findReadableText(file)
-          // A string without a space is an identifier, not prose.
-          .filter(({ text }) => /\S\s+\S/.test(text))
-          .flatMap((span) =>
-            UNCLEAR_PHRASES.flatMap(([pattern, replacement]) =>
-              findMatches(file, span, pattern, `write ${replacement}`),
-            ),
-          ),
-      ),
-  invalid: [
-    example('a phrase in a page', 'lessons/a/lesson.mdx', 'Ask whoever leads.'),
-    example('a phrase in a template literal', 'src/protocols/a.ts', 'const label = `${name} waits in vain`;'),
-    ...UNCLEAR_PHRASES.map(([, , sample]) => example(sample, 'lessons/a/a.ts', `const label = '${sample}';`)),
-  ],
-  valid: [
-    example('an identifier', 'src/engine/sim/a.ts', "const verb = 'heal';"),
-    example('standard terms', 'lessons/a/lesson.mdx', 'Any replica may answer, at 50 calls per second.'),
-    example('"one" as a number', 'lessons/a/lesson.mdx', 'Ask this one again: one reply is enough.'),
-  ],
-};
-
 const LESSON_NUMBER = /\blessons?\s+\d+/gi;
 const TABLE_OF_LESSON_NUMBERS = /^\| *Lessons? *\|(?=.*\n.*\n\| *\d)/gm;
 const ADJACENT_LESSON = /\bthe (?:next|last|previous) lesson\b/gi;
@@ -157,4 +100,4 @@ const lessonReferences: Rule = {
   ],
 };
 
-export const wordingRules: readonly Rule[] = [neutralTone, plainLanguage, lessonReferences];
+export const wordingRules: readonly Rule[] = [neutralTone, lessonReferences];

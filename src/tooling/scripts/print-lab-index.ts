@@ -7,7 +7,7 @@ import { basename, dirname } from 'node:path';
 import { loadRawContent } from '#/cli/load-content';
 import { parseContent } from '#/course/parse-content';
 import { rateDifficulty } from '#/course/puzzles/solution';
-import { runToEnd } from '#/engine/scenario/finished-run';
+import { runToEnd } from '#/engine/runs/finished-run';
 import { protocolNames } from '#/protocols';
 import { loadProtocol } from '#/protocols/load-protocol';
 import type { LabIndex } from '../vite/lab-index';

@@ -1,5 +1,5 @@
 import type { Tone } from '#/engine/contracts';
-import type { Status } from '#/engine/scenario/result';
+import type { Status } from '#/engine/results/result';
 import styles from './tones.module.css';
 
 const STATUS_TONES: Readonly<Record<Status, Tone>> = {

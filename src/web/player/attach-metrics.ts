@@ -4,13 +4,13 @@
  */
 
 import type { ProtocolModule } from '#/engine/contracts';
-import type { Metrics } from '#/engine/scenario/metrics/buckets';
-import type { MetricsAccumulator } from '#/engine/scenario/metrics/fold';
-import { createMetricsFold, getDefaultBucketWidth, getMetricsAt } from '#/engine/scenario/metrics/fold';
+import type { Metrics } from '#/engine/metrics/buckets';
+import type { MetricsAccumulator } from '#/engine/metrics/fold';
+import { createMetricsFold, getDefaultBucketWidth, getMetricsAt } from '#/engine/metrics/fold';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Micros, Recording } from '#/engine/sim';
 
-export { computeMeasure } from '#/engine/scenario/metrics/totals';
+export { computeMeasure } from '#/engine/metrics/totals';
 
 /**
  * Starts collecting metrics, including those of past events.

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createKnobCommand, type Scalar } from '#/engine/scenario/knobs';
-import { openLink } from '#/engine/scenario/link/open';
 import { createPlaygroundScenario } from '#/engine/scenario/playground-scenario';
 import { scenario } from '#/engine/scenario/schema/scenario';
+import { openLink } from '#/engine/share-links/open';
 import type { Micros, Step, View } from '#/engine/sim';
 import { getCaseCount } from '#/engine/sim/testing/sample.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';

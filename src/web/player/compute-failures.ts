@@ -1,6 +1,6 @@
 /** Computes a failure table in the background. */
 
-import type { FailureTable } from '#/engine/scenario/failure-table';
+import type { FailureTable } from '#/engine/analysis/failure-table';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { createSimulationClient } from '#/web/workers/clients';
 

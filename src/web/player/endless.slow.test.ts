@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { MAX_STEPS } from '#/engine/scenario/link/constants';
-import { openLink } from '#/engine/scenario/link/open';
+import { MAX_STEPS } from '#/engine/share-links/constants';
+import { openLink } from '#/engine/share-links/open';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { loadScenario } from '#/protocols/scenarios.fixture';

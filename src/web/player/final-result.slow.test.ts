@@ -2,9 +2,9 @@
 
 import { expect, it } from 'vitest';
 import { sampledLessons } from '#/course/results/lesson-results.fixture';
+import { getStageResult } from '#/engine/results/stage-result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { getFaultCommands, NODE_FAULTS } from '#/engine/scenario/faults';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { getStageResult } from '#/engine/scenario/stage-result';
 import { isSampleRun } from '#/engine/sim/testing/sample.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { nullTicker } from './frame-loop';

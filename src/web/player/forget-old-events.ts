@@ -1,7 +1,7 @@
 /** Keeps an endless run's memory and work per frame bounded, by forgetting what lies far behind the cursor. */
 
-import { compactHistory, compactPinnedEntries } from '#/engine/scenario/compact-history';
-import { MAX_STEPS } from '#/engine/scenario/link/constants';
+import { compactHistory, compactPinnedEntries } from '#/engine/runs/compact-history';
+import { MAX_STEPS } from '#/engine/share-links/constants';
 import type { Cursor } from './cursor';
 import { WINDOW_MS } from './run-preview';
 import type { RunReader } from './run-reader';

@@ -4,8 +4,8 @@
  * forever at one instant, and ends the run there.
  */
 
+import type { Result } from '#/engine/results/result';
 import type { TimedCommand } from '#/engine/scenario/faults';
-import type { Result } from '#/engine/scenario/result';
 import {
   type Command,
   type Entry,

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { StoryStep } from '#/course/schema/lesson';
 import type { ProtocolModule } from '#/engine/contracts';
-import { judgeRun } from '#/engine/scenario/judge-run';
+import { judgeRun } from '#/engine/results/judge-run';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';

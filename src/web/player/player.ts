@@ -1,7 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { ProtocolModule } from '#/engine/contracts';
-import { getLabels } from '#/engine/scenario/labels';
-import type { Layout } from '#/engine/scenario/scenes';
+import { getLabels } from '#/engine/presentation/labels';
+import type { Layout } from '#/engine/presentation/scenes';
 import type { Action } from '#/engine/scenario/schema/scenario';
 import type { Command, Json, Micros, Step } from '#/engine/sim';
 import type { FailureTableOptions } from './compute-failures';

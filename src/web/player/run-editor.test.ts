@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { openLink } from '#/engine/scenario/link/open';
 import { createPlaygroundScenario } from '#/engine/scenario/playground-scenario';
 import { scenario } from '#/engine/scenario/schema/scenario';
+import { openLink } from '#/engine/share-links/open';
 import { loadProtocol } from '#/protocols/load-protocol';
 import callData from '#/protocols/rpc/scenarios/call';
 import { nullTicker, Player } from './index';

@@ -1,9 +1,9 @@
 /** Looks ahead to the end of a run, to fit its time scale and locate its story steps before it is played. */
 
 import { findFirstMatches } from '#/course/verify/find-first-matches';
-import { createSnapshot, getSpec, type Result } from '#/engine/scenario/result';
-import { findPlaybackEnd } from '#/engine/scenario/run-end';
-import { getStageResult } from '#/engine/scenario/stage-result';
+import { createSnapshot, getSpec, type Result } from '#/engine/results/result';
+import { getStageResult } from '#/engine/results/stage-result';
+import { findPlaybackEnd } from '#/engine/runs/run-end';
 import {
   type Entry,
   extractOperations,

@@ -1,9 +1,9 @@
 import type { RunSnapshot, SceneRun } from '#/engine/contracts';
-import { createMarker, getDisplay } from '#/engine/scenario/displays';
-import type { Metrics } from '#/engine/scenario/metrics/buckets';
-import { createSnapshot, getSpec, type Result } from '#/engine/scenario/result';
-import { createSceneRun, type Layout } from '#/engine/scenario/scenes';
-import { getStageResult } from '#/engine/scenario/stage-result';
+import type { Metrics } from '#/engine/metrics/buckets';
+import { createMarker, getDisplay } from '#/engine/presentation/displays';
+import { createSceneRun, type Layout } from '#/engine/presentation/scenes';
+import { createSnapshot, getSpec, type Result } from '#/engine/results/result';
+import { getStageResult } from '#/engine/results/stage-result';
 import {
   causalFuture,
   causalPast,

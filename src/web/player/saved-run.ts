@@ -1,6 +1,6 @@
 /** Converts between a player and the form in which its run is saved. */
 
-import { MAX_STEPS } from '#/engine/scenario/link/constants';
+import { MAX_STEPS } from '#/engine/share-links/constants';
 import type { Step } from '#/engine/sim';
 import { coalesceSteps } from './coalesce-steps';
 import type { Player } from './player';

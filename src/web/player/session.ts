@@ -1,9 +1,9 @@
 import type { StoryStep } from '#/course/schema/lesson';
 import type { ProtocolModule, Scene } from '#/engine/contracts';
+import type { Metrics } from '#/engine/metrics/buckets';
+import { getScene, toSteadyScenario } from '#/engine/presentation/scenes';
 import type { Scalar } from '#/engine/scenario/knobs';
-import type { Metrics } from '#/engine/scenario/metrics/buckets';
 import type { PlaygroundScenario } from '#/engine/scenario/playground-scenario';
-import { getScene, toSteadyScenario } from '#/engine/scenario/scenes';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { buildInteractiveConfig, getTimeLimit } from '#/engine/scenario/time-limit';
 import { DEFAULT_TIME_LIMIT_US, type Micros, type Step } from '#/engine/sim';

@@ -1,7 +1,7 @@
 /** Kept in its own module so that the compression code loads only when a link is requested. */
 
-import { encodeLink } from '#/engine/scenario/link/codec';
-import { createPayload } from '#/engine/scenario/link/payload';
+import { encodeLink } from '#/engine/share-links/codec';
+import { createPayload } from '#/engine/share-links/payload';
 import { MAX_TIME_US, Recording } from '#/engine/sim';
 import { coalesceSteps } from './coalesce-steps';
 import type { Player } from './player';

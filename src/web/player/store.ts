@@ -4,9 +4,9 @@
  */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { DisplayStatus } from '#/engine/results/result';
 import type { TimedCommand } from '#/engine/scenario/faults';
 import type { Scalar } from '#/engine/scenario/knobs';
-import type { DisplayStatus } from '#/engine/scenario/result';
 import type { Micros } from '#/engine/sim';
 import type { NodeStep } from './crash-steps';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { openLink } from '#/engine/scenario/link/open';
-import { getStageResult } from '#/engine/scenario/stage-result';
+import { getStageResult } from '#/engine/results/stage-result';
+import { simulateFullRun } from '#/engine/runs/full-run';
+import { openLink } from '#/engine/share-links/open';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { loadScenario } from '#/protocols/scenarios.fixture';

@@ -3,13 +3,13 @@
  * that is played to its end leaves a record.
  */
 
+import { getDisplayStatus } from '#/engine/results/result';
+import { formatTile } from '#/engine/results/stage-result';
+import { retimeCommands } from '#/engine/runs/retime-commands';
 import { getActionCommands } from '#/engine/scenario/action-commands';
 import { getFaultDefaults } from '#/engine/scenario/faults';
 import { getInitialKnobValue } from '#/engine/scenario/knobs';
-import { getDisplayStatus } from '#/engine/scenario/result';
-import { retimeCommands } from '#/engine/scenario/retime-commands';
 import type { Action } from '#/engine/scenario/schema/scenario';
-import { formatTile } from '#/engine/scenario/stage-result';
 import { type Command, canonicalJson, type Micros, type Pattern } from '#/engine/sim';
 import { findStepBeforeCrash } from './crash-steps';
 import type { Cursor } from './cursor';

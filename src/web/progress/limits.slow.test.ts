@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { MAX_STEPS } from '#/engine/scenario/link/constants';
+import { MAX_STEPS } from '#/engine/share-links/constants';
 import type { SavedRun } from './answer';
 import { FakeBrowser } from './fake-browser.fixture';
 import { parseProgress } from './parse-progress';

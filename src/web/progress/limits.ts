@@ -3,7 +3,7 @@
  * browser's quota, so nothing is ever evicted.
  */
 
-import { MAX_STEPS } from '#/engine/scenario/link/constants';
+import { MAX_STEPS } from '#/engine/share-links/constants';
 import { coalesceSteps } from '#/web/player';
 import type { SavedRun } from './answer';
 

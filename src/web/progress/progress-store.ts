@@ -7,7 +7,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { MAX_MOVES } from '#/course/puzzles/play-limits';
 import type { SavedPlay } from '#/course/puzzles/solution';
-import { MAX_STEPS } from '#/engine/scenario/link/constants';
+import { MAX_STEPS } from '#/engine/share-links/constants';
 import type { SafeStorage } from '#/web/ui/safe-storage';
 import type { SavedRun } from './answer';
 import type { Checklist } from './checklist';

@@ -1,11 +1,11 @@
 /** Model-checks a scenario within its bounds, and formats the result for the fuzz lab. */
 
+import { exploreScenarioIncrementally, isClockRequiredError } from '#/engine/analysis/explore';
+import { formatGoalResult, formatPath } from '#/engine/analysis/format-exploration';
+import { getDefaultProperties } from '#/engine/analysis/fuzz';
 import type { ProtocolModule } from '#/engine/contracts';
-import { exploreScenarioIncrementally, isClockRequiredError } from '#/engine/scenario/explore';
-import { formatGoalResult, formatPath } from '#/engine/scenario/format-exploration';
-import { getDefaultProperties } from '#/engine/scenario/fuzz';
-import { createFormatContext, type FormatContext } from '#/engine/scenario/labels';
-import { getModelCheckName } from '#/engine/scenario/properties';
+import { createFormatContext, type FormatContext } from '#/engine/presentation/labels';
+import { getModelCheckName } from '#/engine/results/properties';
 import type { Bounds, Scenario } from '#/engine/scenario/schema/scenario';
 import type { Exploration } from '#/engine/search';
 import { formatNumber } from '#/engine/text';

@@ -4,9 +4,9 @@
  */
 
 import type { BreakPuzzle } from '#/course/schema/puzzle';
-import type { FailureTable } from '#/engine/scenario/failure-table';
-import type { FuzzProgress, FuzzScenarioOptions, FuzzScenarioResult } from '#/engine/scenario/fuzz';
-import type { KnobAnalysisRequest } from '#/engine/scenario/knob-analyzer';
+import type { FailureTable } from '#/engine/analysis/failure-table';
+import type { FuzzProgress, FuzzScenarioOptions, FuzzScenarioResult } from '#/engine/analysis/fuzz';
+import type { KnobAnalysisRequest } from '#/engine/analysis/knob-analyzer';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '#/protocols/load-protocol';
 import type { JobContext } from './jobs';
@@ -17,7 +17,7 @@ export async function computeFailures(
   { scenario, variant }: { readonly scenario: Scenario; readonly variant?: Variant },
   { report, yieldToPage }: JobContext<FailureTable>,
 ): Promise<FailureTable> {
-  const { computeFailureTable } = await import('#/engine/scenario/failure-table');
+  const { computeFailureTable } = await import('#/engine/analysis/failure-table');
   let table: FailureTable | undefined;
   for (table of computeFailureTable(scenario, await loadProtocol(scenario.protocol), variant)) {
     report(table);
@@ -36,7 +36,7 @@ export async function fuzz(
   { scenario, options }: FuzzRequest,
   { report, yieldToPage }: JobContext<FuzzProgress>,
 ): Promise<FuzzScenarioResult> {
-  const { fuzzScenario } = await import('#/engine/scenario/fuzz');
+  const { fuzzScenario } = await import('#/engine/analysis/fuzz');
   const search = fuzzScenario(scenario, await loadProtocol(scenario.protocol), options);
   const sliceMs = yieldToPage ? 8 : 80;
   let deadline = 0;
@@ -74,7 +74,7 @@ export async function findPuzzleOutlook(
 
 /** Replays a shared run. The result omits the protocol module, which cannot be cloned. */
 export async function replayLink({ link, scenario }: { link: string; scenario: Scenario }) {
-  const { openLink } = await import('#/engine/scenario/link/open');
+  const { openLink } = await import('#/engine/share-links/open');
   const result = await openLink(link, { scenarios: { [scenario.name]: scenario } }, loadProtocol);
   if (!result.ok) return result;
   const { module, ...cloneable } = result;
@@ -86,7 +86,7 @@ export async function findIneffectiveKnobs(
   run: KnobAnalysisRequest,
   { report }: JobContext<{ id: string; isIneffective: boolean; prerequisite?: string | null }>,
 ): Promise<void> {
-  const { KnobAnalyzer } = await import('#/engine/scenario/knob-analyzer');
+  const { KnobAnalyzer } = await import('#/engine/analysis/knob-analyzer');
   const analyzer = new KnobAnalyzer(run, await loadProtocol(run.scenario.protocol));
   const ineffectiveKnobs = [];
   for (const knob of analyzer.knobs) {

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { simulateFullRun } from '#/engine/scenario/full-run';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import type { Command, NodeId } from '#/engine/sim';
 import type { Exercise } from '../exercise';
 import { createScenario, getFaultFreeRun } from '../exercise-run';

@@ -1,6 +1,6 @@
 /** The sentences for faults and repairs. */
 
-import { describeCommand } from '#/engine/scenario/format-command';
+import { describeCommand } from '#/engine/presentation/format-command';
 import type { Command } from '#/engine/sim';
 import { capitalize } from '#/engine/text';
 import { HEALTHY_LATENCY } from '../exercise-run';

@@ -2,13 +2,13 @@
 
 import type { ProtocolModule } from '#/engine/contracts';
 import type { Token } from '#/engine/contracts/scene';
+import { createMarker } from '#/engine/presentation/displays';
+import { createSceneRun, getScene, type Layout } from '#/engine/presentation/scenes';
+import { createSnapshot, getDisplayStatus, getSpec } from '#/engine/results/result';
+import { formatStageReason, formatTile, getStageResult } from '#/engine/results/stage-result';
 import { buildConfig } from '#/engine/scenario/build-config';
-import { createMarker } from '#/engine/scenario/displays';
 import type { TimedCommand } from '#/engine/scenario/faults';
-import { createSnapshot, getDisplayStatus, getSpec } from '#/engine/scenario/result';
-import { createSceneRun, getScene, type Layout } from '#/engine/scenario/scenes';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
-import { formatStageReason, formatTile, getStageResult } from '#/engine/scenario/stage-result';
 import { type Entry, type HistoryEvent, type Micros, Simulation } from '#/engine/sim';
 import { formatMark, formatToken, hash } from './format-marks';
 

@@ -1,7 +1,7 @@
 /** The `curve` kind: a measure against one setting. Each point is a run, or the result of a formula. */
 
+import type { Status } from '#/engine/results/result';
 import type { Variant } from '#/engine/scenario/builders/authored';
-import type { Status } from '#/engine/scenario/result';
 import { formatNumber } from '#/engine/text';
 import { type Axis, createAxis, toPercent } from '../axis';
 import type { Tone } from '../computed-picture';

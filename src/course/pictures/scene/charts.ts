@@ -1,7 +1,7 @@
 /** Samples the charts of a scene from a run. */
 
-import { type MeasureName, measures } from '#/engine/scenario/metrics/measures';
-import { computeMeasure } from '#/engine/scenario/metrics/totals';
+import { type MeasureName, measures } from '#/engine/metrics/measures';
+import { computeMeasure } from '#/engine/metrics/totals';
 import { matchesPattern, type NodeId, type Pattern } from '#/engine/sim';
 import { formatNumber } from '#/engine/text';
 import type { Tone } from '../computed-picture';

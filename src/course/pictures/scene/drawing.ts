@@ -1,6 +1,6 @@
 /** The JSON of a scene. Every `at`, `from` and `until` is a position on the time axis, from 0 to 100. */
 
-import type { Status } from '#/engine/scenario/result';
+import type { Status } from '#/engine/results/result';
 import type { PictureIcon } from '../cards';
 import type { Tone } from '../computed-picture';
 

@@ -1,6 +1,6 @@
 /** Reads the lanes of a scene from a run: their names, their messages, and their crashes and pauses. */
 
-import { getDisplay } from '#/engine/scenario/displays';
+import { getDisplay } from '#/engine/presentation/displays';
 import { type Entry, type EntryOf, formatSuggestion } from '#/engine/sim';
 import type { PictureIcon } from '../cards';
 import { type Dynamic, resolve } from '../definition';

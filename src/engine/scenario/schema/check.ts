@@ -1,6 +1,6 @@
 /** The schema of checks: assertions about a finished run, from which claims and goals are built. */
 
-import { measureNames } from '../metrics/measures';
+import { measureNames } from '#/engine/metrics/measures';
 import { node, pattern } from './command';
 import { json, micros, name, z } from './zod';
 

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { exploreScenario } from '#/engine/scenario/explore';
+import { exploreScenario } from '#/engine/analysis/explore';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { type Exploration, type ExploreOptions, explore } from '#/engine/search/model-check/explore';
 import {

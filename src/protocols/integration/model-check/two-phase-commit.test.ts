@@ -4,7 +4,7 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { exploreScenario } from '#/engine/scenario/explore';
+import { exploreScenario } from '#/engine/analysis/explore';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '../../load-protocol';
 import twoPhaseCommitTlaData from '../../two-phase-commit-tla/scenarios/two-phase-commit-tla';

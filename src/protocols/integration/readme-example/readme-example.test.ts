@@ -3,10 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { getResult } from '#/engine/scenario/result';
+import { validateScenario } from '#/engine/analysis/validate-scenario';
+import { getResult } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { scenario, type Variant } from '#/engine/scenario/schema/scenario';
-import { validateScenario } from '#/engine/scenario/validate-scenario';
 import { nodeId } from '#/engine/sim';
 import { notes } from './notes.fixture';
 import oneNote from './one-note.fixture';

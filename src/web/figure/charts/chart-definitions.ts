@@ -3,8 +3,8 @@
  * and lesson claims always agree.
  */
 
-import type { Metrics } from '#/engine/scenario/metrics/buckets';
-import type { MeasureName } from '#/engine/scenario/metrics/measures';
+import type { Metrics } from '#/engine/metrics/buckets';
+import type { MeasureName } from '#/engine/metrics/measures';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Micros, NodeId } from '#/engine/sim';
 import { groupDigits } from '#/engine/text';

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import type { Metrics, NodeLoad } from '#/engine/metrics/buckets';
+import { createMetricsFold, getDefaultBucketWidth, getMetricsAt } from '#/engine/metrics/fold';
+import { measureNames } from '#/engine/metrics/measures';
+import { computeMeasure } from '#/engine/metrics/totals';
 import { buildConfig } from '#/engine/scenario/build-config';
-import type { Metrics, NodeLoad } from '#/engine/scenario/metrics/buckets';
-import { createMetricsFold, getDefaultBucketWidth, getMetricsAt } from '#/engine/scenario/metrics/fold';
-import { measureNames } from '#/engine/scenario/metrics/measures';
-import { computeMeasure } from '#/engine/scenario/metrics/totals';
 import { scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
 import type { NodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';

@@ -1,6 +1,6 @@
 /** Turns a run's metrics into the series that charts draw. */
 
-import type { Bucket, Metrics } from '#/engine/scenario/metrics/buckets';
+import type { Bucket, Metrics } from '#/engine/metrics/buckets';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Micros } from '#/engine/sim';
 import {

@@ -1,8 +1,8 @@
 /** Finds the triggers of a run: the faults and parameter changes that are marked on its charts. */
 
-import { formatCommand } from '#/engine/scenario/format-command';
-import type { FormatContext } from '#/engine/scenario/labels';
-import { collapseRepairs } from '#/engine/scenario/repair';
+import { formatCommand } from '#/engine/presentation/format-command';
+import type { FormatContext } from '#/engine/presentation/labels';
+import { collapseRepairs } from '#/engine/runs/repair';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Command, Entry, Micros } from '#/engine/sim';
 import { capitalize } from '#/engine/text';

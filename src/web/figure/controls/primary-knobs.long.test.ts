@@ -1,9 +1,9 @@
 /** Checks that every primary knob of every lesson can change the result of the run. */
 import { expect, it } from 'vitest';
 import type { ProtocolModule } from '#/engine/contracts';
-import { simulateFullRun } from '#/engine/scenario/full-run';
+import { getResult } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import type { Scalar } from '#/engine/scenario/knobs';
-import { getResult } from '#/engine/scenario/result';
 import { type Knob, type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { nullTicker, Player } from '#/web/player';

@@ -1,6 +1,6 @@
 /** Lists the properties that the run is checked against, with their verdicts at the cursor. */
 
-import type { Status } from '#/engine/scenario/result';
+import type { Status } from '#/engine/results/result';
 import { capitalize } from '#/engine/text';
 import { useResult } from '../panels/PropertyBadges';
 import { getPropertyStatus, StatusIcon } from '../panels/StatusIcon';

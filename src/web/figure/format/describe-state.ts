@@ -1,7 +1,7 @@
 /** Describes the state of a run in one paragraph, for screen readers. */
 
-import { formatLinks } from '#/engine/scenario/format-command';
-import type { FormatContext } from '#/engine/scenario/labels';
+import { formatLinks } from '#/engine/presentation/format-command';
+import type { FormatContext } from '#/engine/presentation/labels';
 import type { OperationRecord, View } from '#/engine/sim';
 import { capitalize, formatCount, formatList } from '#/engine/text';
 import { formatOutcome } from './entries';

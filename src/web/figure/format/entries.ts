@@ -3,8 +3,8 @@
  * only its own entry, never its consequences.
  */
 
-import { describeCommand, formatCommand, getCommandNames } from '#/engine/scenario/format-command';
-import type { FormatContext } from '#/engine/scenario/labels';
+import { describeCommand, formatCommand, getCommandNames } from '#/engine/presentation/format-command';
+import type { FormatContext } from '#/engine/presentation/labels';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Command, Entry, EntryOf, Observation, Outcome } from '#/engine/sim';
 import { capitalize, formatOrdinal } from '#/engine/text';

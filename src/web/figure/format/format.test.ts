@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { formatCommand, formatLinks } from '#/engine/presentation/format-command';
+import { createFormatContext } from '#/engine/presentation/labels';
 import { buildConfig } from '#/engine/scenario/build-config';
-import { formatCommand, formatLinks } from '#/engine/scenario/format-command';
-import { createFormatContext } from '#/engine/scenario/labels';
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import type { Entry } from '#/engine/sim';
 import { type Command, Recording } from '#/engine/sim';

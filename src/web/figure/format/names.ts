@@ -1,6 +1,6 @@
 /** Formats the names of nodes, messages and calls, and plain values. */
 
-import { type FormatContext, formatMessageNumber, formatNode } from '#/engine/scenario/labels';
+import { type FormatContext, formatMessageNumber, formatNode } from '#/engine/presentation/labels';
 import type { Json } from '#/engine/sim';
 
 export { formatNode };

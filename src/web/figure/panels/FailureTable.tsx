@@ -1,7 +1,8 @@
 /** The failure table for the run's current settings. A click on a cell plays that run. */
 
 import { useEffect, useState } from 'react';
-import type { FailureTable as Table } from '#/engine/scenario/failure-table';
+import type { FailureTable as Table } from '#/engine/analysis/failure-table';
+import type { Result } from '#/engine/results/result';
 import {
   getFaultCommands,
   getFaultDefaults,
@@ -9,7 +10,6 @@ import {
   type NodeFault,
   type TimedCommand,
 } from '#/engine/scenario/faults';
-import type { Result } from '#/engine/scenario/result';
 import type { KnobValues } from '#/web/player';
 import { cx, Notice } from '#/web/ui';
 import { formatNode } from '../format/names';

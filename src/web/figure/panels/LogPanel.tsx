@@ -1,7 +1,7 @@
 /** Lists the latest events as sentences, newest last. Clicking one seeks to it. This is the timeline's text alternative. */
 
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
-import { isPartOfRepair } from '#/engine/scenario/repair';
+import { isPartOfRepair } from '#/engine/runs/repair';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Entry } from '#/engine/sim';
 import { Button, cx } from '#/web/ui';

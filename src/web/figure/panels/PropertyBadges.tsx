@@ -1,6 +1,6 @@
 /** The verdicts on a run's properties, as badges. */
 
-import type { PropertyVerdict } from '#/engine/scenario/result';
+import type { PropertyVerdict } from '#/engine/results/result';
 import { useHasMetrics, useRun, useRunState } from '../run';
 import styles from './PropertyBadges.module.css';
 import { getPropertyStatus, StatusIcon } from './StatusIcon';

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import type { Harm } from '#/engine/contracts';
-import type { DisplayStatus, PropertyVerdict, Status } from '#/engine/scenario/result';
+import type { DisplayStatus, PropertyVerdict, Status } from '#/engine/results/result';
 import styles from './StatusIcon.module.css';
 
 const STATUS_LABELS: Readonly<Record<DisplayStatus, string>> = {

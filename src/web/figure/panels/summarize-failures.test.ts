@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { getLessonScenario } from '#/course/results/lesson-results.fixture';
-import { computeFailureTable, type FailureTable } from '#/engine/scenario/failure-table';
+import { computeFailureTable, type FailureTable } from '#/engine/analysis/failure-table';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { summarizeFailures } from './summarize-failures';
 

@@ -1,8 +1,8 @@
 /** Sums up a failure table in a few phrases. */
 
+import type { FailureTable } from '#/engine/analysis/failure-table';
 import type { Harm } from '#/engine/contracts';
-import type { FailureTable } from '#/engine/scenario/failure-table';
-import type { Result, Status } from '#/engine/scenario/result';
+import type { Result, Status } from '#/engine/results/result';
 
 type Outcome = Harm | Exclude<Status, 'running' | 'violated'>;
 

@@ -3,7 +3,7 @@
 
 import { useMemo, useRef, useState } from 'react';
 import type { Point } from '#/engine/contracts';
-import { formatNode } from '#/engine/scenario/labels';
+import { formatNode } from '#/engine/presentation/labels';
 import { getCurvePoint } from '#/web/drawing/geometry';
 import { circlePath, path } from '#/web/drawing/shapes';
 import { attachUnits, cx, Menu, type MenuEntry, type MenuHandle } from '#/web/ui';

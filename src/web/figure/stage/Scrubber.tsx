@@ -3,8 +3,8 @@
 
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from 'react';
 import type { Point } from '#/engine/contracts';
+import { formatCommand } from '#/engine/presentation/format-command';
 import type { TimedCommand } from '#/engine/scenario/faults';
-import { formatCommand } from '#/engine/scenario/format-command';
 import { capitalize, formatDuration } from '#/engine/text';
 import { clamp } from '#/web/drawing/geometry';
 import { circlePath, path, polylinePath } from '#/web/drawing/shapes';

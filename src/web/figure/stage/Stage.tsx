@@ -2,7 +2,7 @@
 
 import { type ReactNode, useMemo, useRef } from 'react';
 import { STAGE_SIZES } from '#/engine/contracts';
-import type { Layout } from '#/engine/scenario/scenes';
+import type { Layout } from '#/engine/presentation/scenes';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { useRun } from '../run';
 import { useElementSize } from '../use-element-size';

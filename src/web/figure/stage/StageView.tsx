@@ -3,7 +3,7 @@
 
 import { type DOMAttributes, type MouseEvent, type ReactNode, useMemo } from 'react';
 import type { Point } from '#/engine/contracts';
-import type { Layout } from '#/engine/scenario/scenes';
+import type { Layout } from '#/engine/presentation/scenes';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import type { Shape } from '#/web/drawing/shapes';
 import { isAtStop } from '#/web/player';

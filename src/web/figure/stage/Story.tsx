@@ -1,8 +1,8 @@
 /** The sentence below the stage, and the row below that: the story's caption and buttons, or else the result. */
 
 import { type MouseEvent, useEffect, useMemo, useRef } from 'react';
-import { getDisplayStatus } from '#/engine/scenario/result';
-import { formatStageReason } from '#/engine/scenario/stage-result';
+import { getDisplayStatus } from '#/engine/results/result';
+import { formatStageReason } from '#/engine/results/stage-result';
 import { isAtStop } from '#/web/player';
 import { ArrowRightIcon, attachUnits, Button, CheckIcon, CloseIcon, cx } from '#/web/ui';
 import type { FigureTask, Prediction } from '../figure-props';

@@ -2,7 +2,7 @@
 
 import type { LearnerTrial } from '#/course/results/result-oracle.fixture';
 import { type Point, type ProtocolModule, STAGE_SIZES } from '#/engine/contracts';
-import type { Layout } from '#/engine/scenario/scenes';
+import type { Layout } from '#/engine/presentation/scenes';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { getDistance, move } from '#/web/drawing/geometry';
 import { nullTicker, Player } from '#/web/player';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatCommand } from '#/engine/scenario/format-command';
+import { formatCommand } from '#/engine/presentation/format-command';
 import { type Scenario, scenario as schema } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '#/protocols/load-protocol';
 import foodShop from '#/protocols/logical-clocks/scenarios/lamport';

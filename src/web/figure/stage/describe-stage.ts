@@ -1,7 +1,7 @@
 /** The stage's text alternative. */
 
 import { rollups } from 'd3-array';
-import { formatNode } from '#/engine/scenario/labels';
+import { formatNode } from '#/engine/presentation/labels';
 import type { MessageView } from '#/engine/sim';
 import { formatKind } from '../format/names';
 import type { Run } from '../run';

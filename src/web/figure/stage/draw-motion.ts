@@ -2,7 +2,7 @@
 
 import { groups } from 'd3-array';
 import type { Point, Token } from '#/engine/contracts';
-import type { Layout } from '#/engine/scenario/scenes';
+import type { Layout } from '#/engine/presentation/scenes';
 import {
   type Entry,
   getClockReadings,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { openLink } from '#/engine/scenario/link/open';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
+import { openLink } from '#/engine/share-links/open';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import bookingData from '#/protocols/two-phase-commit/scenarios/two-phase-commit';

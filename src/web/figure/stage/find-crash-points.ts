@@ -1,8 +1,8 @@
 /** Finds and names the places between two steps of a node at which a learner can crash it. */
 
+import { formatNode } from '#/engine/presentation/labels';
+import { retimeCommands } from '#/engine/runs/retime-commands';
 import type { TimedCommand } from '#/engine/scenario/faults';
-import { formatNode } from '#/engine/scenario/labels';
-import { retimeCommands } from '#/engine/scenario/retime-commands';
 import type { Command, Entry, Micros, NodeId } from '#/engine/sim';
 import { findStepBeforeCrash, isArmedCrash, isNodeStep, type NodeStep, PlayerRecording } from '#/web/player';
 import { formatKind } from '../format/names';

@@ -1,8 +1,8 @@
 /** Finds a crash, cut or delay of the learner's that touched nothing, and an earlier moment at which it would. */
 
+import { formatNode } from '#/engine/presentation/labels';
+import { retimeCommands } from '#/engine/runs/retime-commands';
 import { getFaultDefaults, type TimedCommand } from '#/engine/scenario/faults';
-import { formatNode } from '#/engine/scenario/labels';
-import { retimeCommands } from '#/engine/scenario/retime-commands';
 import type { Command, Entry } from '#/engine/sim';
 import { getLinkDelay, isArmedCrash, PlayerRecording } from '#/web/player';
 import type { Run } from '../run';

@@ -1,6 +1,6 @@
 /** Names a try by what the learner changed. */
 
-import { formatBriefCommand } from '#/engine/scenario/format-command';
+import { formatBriefCommand } from '#/engine/presentation/format-command';
 import { getInitialKnobValue } from '#/engine/scenario/knobs';
 import type { Knob } from '#/engine/scenario/schema/scenario';
 import { type Command, canonicalJson } from '#/engine/sim';

@@ -1,7 +1,7 @@
 /** What can be done to each thing on the stage. Clicks, tools, menus and the keyboard all use these lists. */
 
+import { formatNode } from '#/engine/presentation/labels';
 import { getFaultDefaults, getNodeLinks, LINK_LOSS } from '#/engine/scenario/faults';
-import { formatNode } from '#/engine/scenario/labels';
 import type { Command, LinkRef, MessageName, Micros, NodeId } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import { clamp } from '#/web/drawing/geometry';

@@ -8,10 +8,10 @@ import {
   type SceneRun,
   STAGE_SIZES,
 } from '#/engine/contracts';
+import { formatNode } from '#/engine/presentation/labels';
+import { getPlaces, type Layout } from '#/engine/presentation/scenes';
 import { getFaultDefaults } from '#/engine/scenario/faults';
 import { readKnobValue } from '#/engine/scenario/knobs';
-import { formatNode } from '#/engine/scenario/labels';
-import { getPlaces, type Layout } from '#/engine/scenario/scenes';
 import type { Command, EntryOf, LinkRef, LinkView, Micros, NodeId, NodeView, View } from '#/engine/sim';
 import { formatDuration, formatPercent } from '#/engine/text';
 import {

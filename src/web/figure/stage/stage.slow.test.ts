@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { getLessonScenario } from '#/course/results/lesson-results.fixture';
-import { openLink } from '#/engine/scenario/link/open';
 import type { Variant } from '#/engine/scenario/schema/scenario';
+import { openLink } from '#/engine/share-links/open';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { getCurvePoint } from '#/web/drawing/geometry';

@@ -1,7 +1,7 @@
 /** Finds the places on the lanes of what a result names as harmed. Positions are CSS pixels. */
 
 import type { Subject } from '#/engine/contracts';
-import { createSubjectMatcher } from '#/engine/scenario/result';
+import { createSubjectMatcher } from '#/engine/results/result';
 import type { Entry, Micros } from '#/engine/sim';
 import type { LaneLayout } from './lane-layout';
 import type { OperationSpan, TraceModel } from './read-trace';

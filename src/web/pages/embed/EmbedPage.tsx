@@ -4,8 +4,8 @@
  */
 import { useEffect, useMemo, useState } from 'react';
 import type { ProtocolModule } from '#/engine/contracts';
-import type { OpenLinkResult } from '#/engine/scenario/link/open';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
+import type { OpenLinkResult } from '#/engine/share-links/open';
 import { FIGURE_PARTS, type FigurePart } from '#/web/figure';
 import { FallbackNotice } from '#/web/pages/lab/playground/FallbackNotice';
 import { openLinkInWorker } from '#/web/pages/lab/playground/open-link';

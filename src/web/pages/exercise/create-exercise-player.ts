@@ -6,7 +6,7 @@ import type { Exercise } from '#/course/exercises/exercise';
 import type { Faults } from '#/course/exercises/exercise-run';
 import { createScenario, type ExerciseRun } from '#/course/exercises/exercise-run';
 import { createModule } from '#/course/exercises/module';
-import { withConsistencyChecker } from '#/engine/scenario/consistency-checker';
+import { withConsistencyChecker } from '#/engine/results/consistency-checker';
 import { animationTicker, Player, type Tries } from '#/web/player';
 import { runCode } from '#/web/workers/exercise-client';
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createScenario, getFaultFreeRun } from '#/course/exercises/exercise-run';
 import { getExercise, host, runTest } from '#/course/exercises/exercises.fixture';
 import { loadProgram } from '#/course/exercises/program';
-import { explainResult } from '#/engine/scenario/explain-result';
+import { explainResult } from '#/engine/analysis/explain-result';
 import { type Command, nodeId } from '#/engine/sim';
 import { nullTicker, Player } from '#/web/player';
 

@@ -1,7 +1,7 @@
 /** The state of the home page's demo. One fault is active at a time, and each choice restarts the run. */
 import { useEffect, useState } from 'react';
 import type { ProtocolModule } from '#/engine/contracts';
-import type { Result } from '#/engine/scenario/result';
+import type { Result } from '#/engine/results/result';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Entry, Micros } from '#/engine/sim';
 import { usePlayer, usePlayerState } from '#/web/pages/lesson/players/use-player';

@@ -3,7 +3,7 @@
 import { createContext, type ReactNode, useContext, useEffect, useState } from 'react';
 import type { LessonData } from '#/course/schema/lesson';
 import type { ProtocolModule } from '#/engine/contracts';
-import { getScene } from '#/engine/scenario/scenes';
+import { getScene } from '#/engine/presentation/scenes';
 import type { Player } from '#/web/player';
 import { getRemainingActivities, type LessonProgress } from '#/web/progress/progress';
 import { getProgressStore, useLessonProgress } from '#/web/progress/use-progress';

@@ -1,4 +1,4 @@
-import type { Status } from '#/engine/scenario/result';
+import type { Status } from '#/engine/results/result';
 import { getStatusTone, toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import styles from './primitives.module.css';

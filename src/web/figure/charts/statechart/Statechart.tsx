@@ -2,7 +2,7 @@
 
 import { useMemo, useState } from 'react';
 import type { MachineInstance, Statechart as StatechartDefinition } from '#/engine/contracts';
-import type { Metrics } from '#/engine/scenario/metrics/buckets';
+import type { Metrics } from '#/engine/metrics/buckets';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Entry, Micros, NodeId } from '#/engine/sim';
 import { getPositionKey } from '#/web/player';

@@ -1,9 +1,9 @@
 /** The faults of a counterexample and the events that caused the violation. Clicking a step seeks to it. */
 
 import { useMemo } from 'react';
-import { formatCommand } from '#/engine/scenario/format-command';
-import type { Counterexample } from '#/engine/scenario/fuzz';
-import type { FormatContext } from '#/engine/scenario/labels';
+import type { Counterexample } from '#/engine/analysis/fuzz';
+import { formatCommand } from '#/engine/presentation/format-command';
+import type { FormatContext } from '#/engine/presentation/labels';
 import type { Entry } from '#/engine/sim';
 import { capitalize } from '#/engine/text';
 import { formatEntry, formatTime, useStateOfRun } from '#/web/figure';

@@ -4,9 +4,9 @@
  */
 
 import { useEffect, useRef, useState } from 'react';
+import type { Counterexample } from '#/engine/analysis/fuzz';
 import type { ProtocolModule } from '#/engine/contracts';
-import type { Counterexample } from '#/engine/scenario/fuzz';
-import { createFormatContext } from '#/engine/scenario/labels';
+import { createFormatContext } from '#/engine/presentation/labels';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { formatTime } from '#/web/figure';
 import type { Player } from '#/web/player';

@@ -2,10 +2,10 @@
 
 import { protocols } from 'virtual:lesson-lab-index';
 import type { ReactNode } from 'react';
+import { getDefaultProperties } from '#/engine/analysis/fuzz';
 import type { ProtocolModule } from '#/engine/contracts';
-import { getDefaultProperties } from '#/engine/scenario/fuzz';
-import { getPropertyNames } from '#/engine/scenario/judge-run';
-import { getSpec } from '#/engine/scenario/result';
+import { getPropertyNames } from '#/engine/results/judge-run';
+import { getSpec } from '#/engine/results/result';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { capitalize, formatCount, formatNumber } from '#/engine/text';
 import { Disclosure, NumberField, Select } from '#/web/ui';

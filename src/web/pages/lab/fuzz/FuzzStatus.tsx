@@ -1,7 +1,7 @@
 /** The status of a fuzzing run: a live status line, a progress grid and a chart of the shrinking. */
 
-import { formatFuzzResult } from '#/engine/scenario/format-fuzz';
-import type { FuzzProgress, FuzzScenarioResult } from '#/engine/scenario/fuzz';
+import { formatFuzzResult } from '#/engine/analysis/format-fuzz';
+import type { FuzzProgress, FuzzScenarioResult } from '#/engine/analysis/fuzz';
 import { formatCount, formatNumber } from '#/engine/text';
 import type { FuzzRequest } from '#/web/workers/simulation-jobs';
 import styles from './FuzzLab.module.css';

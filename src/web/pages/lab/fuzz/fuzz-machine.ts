@@ -1,7 +1,7 @@
 /** The state machine of a fuzzing run, which ends with a counterexample, a pass, an error or cancellation. */
 
 import { assign, fromCallback, setup } from 'xstate';
-import type { FuzzProgress, FuzzScenarioResult } from '#/engine/scenario/fuzz';
+import type { FuzzProgress, FuzzScenarioResult } from '#/engine/analysis/fuzz';
 import { createSimulationClient } from '#/web/workers/clients';
 import type { FuzzRequest } from '#/web/workers/simulation-jobs';
 

@@ -1,7 +1,7 @@
 /** Says that the run on screen only approximates the one in the link. */
 
 import type { ReactNode } from 'react';
-import type { LinkFallback } from '#/engine/scenario/link/adapt-run';
+import type { LinkFallback } from '#/engine/share-links/adapt-run';
 import { Notice } from '#/web/ui';
 
 export function FallbackNotice({ fallback, children }: { fallback: LinkFallback; children?: ReactNode }) {

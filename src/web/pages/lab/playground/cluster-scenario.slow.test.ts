@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { expectTrueResults } from '#/course/results/lesson-results.fixture';
+import { validateScenario } from '#/engine/analysis/validate-scenario';
+import { getResult } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { CLUSTER_SIZES } from '#/engine/scenario/builders/cluster';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { openLink } from '#/engine/scenario/link/open';
-import { getResult } from '#/engine/scenario/result';
-import { validateScenario } from '#/engine/scenario/validate-scenario';
+import { openLink } from '#/engine/share-links/open';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { loadScenario, scenarioNames } from '#/protocols/scenarios.fixture';

@@ -2,7 +2,7 @@
 
 import { exportMermaid } from '#/engine/history-formats/export-mermaid';
 import { serializeHistory } from '#/engine/history-formats/serialize-history';
-import { buildExportHistory, getHistoryObject } from '#/engine/scenario/build-operation-history';
+import { buildExportHistory, getHistoryObject } from '#/engine/results/build-operation-history';
 import { formatEntryClause } from '#/web/figure';
 import type { Player } from '#/web/player';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { parseContent } from '#/course/parse-content';
-import { encodeLink } from '#/engine/scenario/link/codec';
-import { createPayload } from '#/engine/scenario/link/payload';
+import { encodeLink } from '#/engine/share-links/codec';
+import { createPayload } from '#/engine/share-links/payload';
 import homeData from '#/protocols/failure-detector/scenarios/home';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { nullTicker, Player } from '#/web/player';

@@ -1,7 +1,7 @@
 import { type Content, findScenario } from '#/course/parse-content';
-import { createStartFallback } from '#/engine/scenario/link/adapt-run';
-import { decodeLink } from '#/engine/scenario/link/codec';
-import { type OpenLinkResult, rejectUnknownScenario } from '#/engine/scenario/link/open';
+import { createStartFallback } from '#/engine/share-links/adapt-run';
+import { decodeLink } from '#/engine/share-links/codec';
+import { type OpenLinkResult, rejectUnknownScenario } from '#/engine/share-links/open';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { createSimulationClient } from '#/web/workers/clients';
 import { JobTimeoutError } from '#/web/workers/worker-client';

@@ -1,8 +1,8 @@
 /** A figure of a lesson, with a share menu and the learner's saved runs. */
 
 import { useEffect, useMemo } from 'react';
-import { formatCommand } from '#/engine/scenario/format-command';
-import { collapseRepairs } from '#/engine/scenario/repair';
+import { formatCommand } from '#/engine/presentation/format-command';
+import { collapseRepairs } from '#/engine/runs/repair';
 import { Figure, type FigureProps, formatTime } from '#/web/figure';
 import { loadSavedRun, type Player } from '#/web/player';
 import type { SavedRun } from '#/web/progress/answer';

@@ -2,11 +2,11 @@
 
 import { describe, expect, it } from 'vitest';
 import { parseContent } from '#/course/parse-content';
+import { computeMeasure } from '#/engine/metrics/totals';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { getActionCommands } from '#/engine/scenario/action-commands';
-import { simulateFullRun } from '#/engine/scenario/full-run';
-import { openLink } from '#/engine/scenario/link/open';
-import { computeMeasure } from '#/engine/scenario/metrics/totals';
 import { type Scenario, scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
+import { openLink } from '#/engine/share-links/open';
 import { loadProtocol } from '#/protocols/load-protocol';
 import twoPhaseCommitTlaData from '#/protocols/two-phase-commit-tla/scenarios/two-phase-commit-tla';
 import { nullTicker, Player } from '#/web/player';

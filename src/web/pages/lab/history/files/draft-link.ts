@@ -3,7 +3,7 @@
  * compressed and the decompressed size.
  */
 
-import { fromBase64, toBase64 } from '#/engine/scenario/link/base64';
+import { fromBase64, toBase64 } from '#/engine/share-links/base64';
 import type { Draft } from '../editor/draft';
 import { parseDraftStrict, serializeDraft } from '../editor/draft-serialization';
 

@@ -1,0 +1,84 @@
+/** Applies a scenario's scene to a run, and derives the scenario of a steady run. */
+
+import type { DisplayRun, NodePlace, ProtocolModule, Scene, SceneRun } from '#/engine/contracts';
+import { assertKnown } from '#/engine/scenario/build-config';
+import type { Knob, Scenario } from '#/engine/scenario/schema/scenario';
+import { SimulationError } from '#/engine/sim';
+import { createDefaultScene } from './default-scene';
+
+export type Layout = 'wide' | 'narrow';
+
+/**
+ * Returns the scene that a scenario names, or else the default scene.
+ * @throws {SimulationError} If the protocol has no such scene.
+ */
+export function getScene(scenario: Scenario, module: ProtocolModule): Scene {
+  const [{ scene }, { scenes = {} }] = [scenario, module];
+  if (scene === undefined) return createDefaultScene(scenario, module);
+  assertKnown('scene', scene, Object.keys(scenes));
+  return scenes[scene] as Scene;
+}
+
+const createPicker =
+  (layout: Layout): SceneRun['pick'] =>
+  (wide, narrow) =>
+    layout === 'wide' ? wide : narrow;
+
+/**
+ * Returns the place of every node. A node with a `host` shares that node's place.
+ * @throws {SimulationError} If the scene leaves a node out.
+ */
+export function getPlaces({ nodes }: Scenario, scene: Scene, layout: Layout): ReadonlyMap<string, NodePlace> {
+  const places = scene.place(createPicker(layout), nodes);
+  return new Map(
+    nodes.map(({ id, host = id }) => {
+      const place = places[host];
+      if (!place) throw new SimulationError(`The scene has no ${layout} place for ${host}.`);
+      return [id, place];
+    }),
+  );
+}
+
+export function createSceneRun(
+  scenario: Scenario,
+  scene: Scene,
+  layout: Layout,
+  run: DisplayRun,
+  getRecentEntries: SceneRun['getRecentEntries'],
+): SceneRun {
+  const places = getPlaces(scenario, scene, layout);
+  const { view, now, hasEnded, params, getName, mark } = run;
+  return {
+    view,
+    now,
+    hasEnded,
+    params,
+    getName,
+    mark,
+    getRecentEntries,
+    get history() {
+      return run.history;
+    },
+    pick: createPicker(layout),
+    at(node, dx = 0, dy = 0) {
+      assertKnown('node', node, [...places.keys()]);
+      const [x, y] = (places.get(node) as NodePlace).at;
+      return [x + dx, y + dy];
+    },
+  };
+}
+
+/**
+ * Returns a scenario as a steady run offers it: without an end, and with knobs that act at once. A knob that gives
+ * a scripted `set` its value sets that parameter instead. Other knobs of the script are left out.
+ */
+export function toSteadyScenario(scenario: Scenario): Scenario {
+  const knobs = scenario.knobs.flatMap((knob): Knob[] => {
+    const { bind, healthy } = knob;
+    if (!('scripted' in bind)) return [knob];
+    const command = scenario.script?.find((item) => 'id' in item && item.id === bind.scripted)?.command;
+    if (bind.adjusts !== 'value' || command?.verb !== 'set') return [];
+    return [{ ...knob, default: healthy ?? knob.default, bind: { param: command.param } }];
+  });
+  return { ...scenario, runLength: 'endless', knobs };
+}

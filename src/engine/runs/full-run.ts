@@ -1,0 +1,150 @@
+/**
+ * Simulates a run from start to end in bounded memory, computing metrics along the way. Workers advance it in
+ * batches.
+ */
+
+import type { ProtocolModule } from '#/engine/contracts';
+import type { Metrics } from '#/engine/metrics/buckets';
+import { createMetricsFold, getDefaultBucketWidth, getMetricsAt } from '#/engine/metrics/fold';
+import type { TimedCommand } from '#/engine/scenario/faults';
+import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
+import { buildInteractiveConfig, getTimeLimit } from '#/engine/scenario/time-limit';
+import {
+  type Entry,
+  type EntryOf,
+  extractHistory,
+  type HistoryEvent,
+  type Micros,
+  type OperationRecord,
+  type RunCheckpoint,
+  Simulation,
+  SimulationError,
+  type Step,
+  type View,
+} from '#/engine/sim';
+
+export interface FullRun {
+  /** The scenario's nodes, with their labels. */
+  readonly nodes: Scenario['nodes'];
+  /** Null if the protocol doesn't report load metrics. */
+  readonly metrics: Metrics | null;
+  readonly view: View;
+  readonly operations: readonly OperationRecord[];
+  readonly history: readonly HistoryEvent[];
+  /** The end of the run, from which a repaired copy can go on. */
+  readonly checkpoint: RunCheckpoint | null;
+  /** The scripted and manual commands. Undefined for runs taken from the player. */
+  readonly commands?: readonly EntryOf<'command'>[];
+  /** Null if the trace was not retained. */
+  readonly trace: readonly Entry[] | null;
+}
+
+export class IncrementalRun {
+  private readonly simulation: Simulation;
+  private readonly metricsUpTo: (at: number) => Metrics | null;
+  private readonly history: HistoryEvent[] = [];
+  /** The trace so far, or null once it exceeds the limit. */
+  private trace: Entry[] | null;
+  private nextStep = 0;
+  private isFinished = false;
+  private readonly limitUs: Micros;
+
+  /**
+   * @param steps The user's commands, in order. One that is rejected when its time comes has no effect.
+   * @param maxTraceEntries The trace is retained if it has at most this many entries.
+   * @throws {SimulationError} If the variant is invalid.
+   */
+  constructor(
+    private readonly scenario: Scenario,
+    module: ProtocolModule,
+    variant: Variant = {},
+    private readonly steps: readonly (Step | TimedCommand)[] = [],
+    maxTraceEntries = 0,
+  ) {
+    this.trace = maxTraceEntries > 0 ? [] : null;
+    this.limitUs = getTimeLimit(scenario, steps);
+    const interactive = buildInteractiveConfig(scenario, module, variant);
+    const config = { ...interactive, stop: { ...interactive.stop, atUs: this.limitUs } };
+    const fold = createMetricsFold(module, config, getDefaultBucketWidth(scenario.stop.atUs));
+    const state = fold?.init();
+    this.metricsUpTo = (at) => (state ? getMetricsAt(state, at) : null);
+    const sink = (entry: Entry): void => {
+      if (state) fold?.update(state, entry);
+      if (this.trace && this.trace.push(entry) > maxTraceEntries) this.trace = null;
+    };
+    this.simulation = new Simulation(config, module.protocol, { trace: null, sink, history: this.history });
+  }
+
+  /**
+   * Simulates up to `events` events and returns whether more remain.
+   * @throws {SimulationError} If a step doesn't fit the run.
+   */
+  advance(events: number): boolean {
+    for (let remaining = events; remaining > 0; remaining--) {
+      const step = this.steps[this.nextStep];
+      if (step && this.isDue(step)) {
+        this.simulation.apply(step.command, step.at);
+        this.nextStep++;
+      } else if (!this.simulation.next()) {
+        if (step && 'index' in step)
+          throw new SimulationError(`The run ends before its step at event ${step.index}.`);
+        this.isFinished = true;
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private isDue(step: Step | TimedCommand): boolean {
+    if ('index' in step) return step.index === this.simulation.index;
+    return (this.simulation.nextAt() ?? Number.POSITIVE_INFINITY) > step.at;
+  }
+
+  /** The number of events simulated so far. */
+  get events(): number {
+    return this.simulation.index;
+  }
+
+  /** The fraction of the scenario's duration simulated so far. */
+  get progress(): number {
+    return this.isFinished ? 1 : Math.min(1, this.simulation.now / Math.max(1, this.limitUs));
+  }
+
+  /** Returns the completed buckets, or null if the protocol doesn't report load metrics. */
+  metrics(): Metrics | null {
+    // If the event limit cut the run short, metrics end at its last event. Otherwise they extend to the stop
+    // time.
+    const { events } = this.scenario.stop;
+    const isTruncated = events !== undefined && this.simulation.index >= events;
+    return this.metricsUpTo(this.isFinished && !isTruncated ? this.limitUs : this.simulation.now);
+  }
+
+  result(): FullRun {
+    return {
+      nodes: this.scenario.nodes,
+      metrics: this.metrics(),
+      view: this.simulation.view(),
+      operations: extractHistory(this.history).operations,
+      history: this.history,
+      checkpoint: { config: this.simulation.core.config, state: this.simulation.checkpoint() },
+      commands: this.history.filter((item) => item.type === 'command'),
+      trace: this.trace,
+    };
+  }
+}
+
+/**
+ * Simulates a whole run synchronously.
+ * @throws {SimulationError} If the variant is invalid or a step doesn't fit the run.
+ */
+export function simulateFullRun(
+  scenario: Scenario,
+  module: ProtocolModule,
+  variant: Variant = {},
+  steps: readonly (Step | TimedCommand)[] = [],
+  maxTraceEntries = 0,
+): FullRun {
+  const run = new IncrementalRun(scenario, module, variant, steps, maxTraceEntries);
+  while (run.advance(Number.MAX_SAFE_INTEGER));
+  return run.result();
+}

@@ -1,0 +1,136 @@
+/**
+ * Opens a shared or saved run by replaying it and comparing digests. On failure it gives a reason and the
+ * closest run that still works. Long runs are only replayed in part; the player finishes the comparison.
+ */
+
+import type { ProtocolModule } from '#/engine/contracts';
+import { assertKnownOperations } from '#/engine/scenario/build-config';
+import type { Scenario } from '#/engine/scenario/schema/scenario';
+import { buildInteractiveConfig } from '#/engine/scenario/time-limit';
+import { formatDigest, MAX_TIME_US, Recording } from '#/engine/sim';
+import { adaptRun, createFallback, type LinkFallback, TRACE_WINDOW } from './adapt-run';
+import { createLinkError, decodeLink, type LinkError } from './codec';
+import { ENGINE_VERSION } from './constants';
+import { hashScenario, type RunPayload, type UncheckedRun } from './payload';
+
+/** The replay limit, so that a broken or malicious link can't hang the page. */
+const MAX_REPLAY_EVENTS = 20_000;
+
+interface ScenarioLookup {
+  readonly scenarios: Readonly<Record<string, Scenario>>;
+}
+
+export interface LinkFailure extends LinkError {
+  /** Set whenever the link's scenario still exists. */
+  readonly fallback: LinkFallback | null;
+  /** The name of the link's scenario, if there is none of that name. */
+  readonly unknownScenario?: string;
+}
+
+export type OpenLinkResult =
+  | {
+      readonly ok: true;
+      readonly payload: RunPayload;
+      readonly scenario: Scenario;
+      readonly module: ProtocolModule;
+      /** False if the replay stopped at the event limit. */
+      readonly isFullyReplayed: boolean;
+    }
+  | LinkFailure;
+
+/** Decodes and replays a link. Invalid links give an error result, not an exception. */
+export async function openLink(
+  text: string,
+  { scenarios }: ScenarioLookup,
+  load: (protocol: string) => Promise<ProtocolModule>,
+): Promise<OpenLinkResult> {
+  const decoded = decodeLink(text);
+  if (!decoded.ok && !decoded.payload)
+    return { ...createLinkError(decoded.code, decoded.reason), fallback: null };
+  const run = decoded.payload as UncheckedRun;
+  const scenario = Object.hasOwn(scenarios, run.scenario) ? scenarios[run.scenario] : undefined;
+  if (!scenario) return rejectUnknownScenario(run.scenario);
+  const module = await load(scenario.protocol);
+  if (decoded.ok) return openRun(decoded.payload, scenario, module);
+  return { ...createLinkError(decoded.code, decoded.reason), fallback: adaptRun(run, scenario, module) };
+}
+
+export const rejectUnknownScenario = (name: string): LinkFailure => ({
+  ...createLinkError(
+    'unknown scenario',
+    `This link is to a scenario called “${name}”, which this version of the lab doesn’t have.`,
+  ),
+  fallback: null,
+  unknownScenario: name,
+});
+
+/** Replays a payload in the given scenario. Never throws. */
+export function openRun(payload: RunPayload, scenario: Scenario, module: ProtocolModule): OpenLinkResult {
+  const hash = hashScenario(scenario, module);
+  const hasChanged = payload.hash !== hash;
+  const isOtherEngine = payload.engine !== ENGINE_VERSION;
+  const replayed = replay(payload, scenario, module);
+  const isReproduced =
+    replayed.status === 'replayed'
+      ? replayed.digest === payload.digest
+      : replayed.status === 'limit' && !isOtherEngine;
+  if (isReproduced && !hasChanged)
+    return { ok: true, payload, scenario, module, isFullyReplayed: replayed.status === 'replayed' };
+
+  const fallback =
+    replayed.status === 'replayed'
+      ? createFallback(scenario, { ...payload, hash, engine: ENGINE_VERSION, digest: replayed.digest }, 0)
+      : adaptRun(payload, scenario, module);
+  const sentences = [
+    hasChanged ? 'The scenario has changed since this link was made.' : 'This run no longer replays.',
+    replayed.status === 'failed' && replayed.reason,
+    replayed.status === 'replayed' &&
+      !isReproduced &&
+      'All its steps can be repeated, but the result is different.',
+    isOtherEngine && 'It was made with another version of the engine.',
+  ];
+  const code = hasChanged ? 'scenario changed' : 'does not replay';
+  return { ...createLinkError(code, sentences.filter(Boolean).join(' ')), fallback };
+}
+
+type ReplayResult =
+  /** `digest` is that of the trace at the cursor. */
+  | { readonly status: 'replayed'; readonly digest: string }
+  | { readonly status: 'limit' }
+  | { readonly status: 'failed'; readonly reason: string };
+
+function replay(payload: RunPayload, scenario: Scenario, module: ProtocolModule): ReplayResult {
+  const fail = (reason: string): ReplayResult => ({ status: 'failed', reason });
+  try {
+    const config = buildInteractiveConfig(scenario, module, payload.variant);
+    assertKnownOperations(config, module, payload.steps);
+    const recording = new Recording(config, module.protocol, { window: TRACE_WINDOW });
+    for (const [i, step] of payload.steps.entries()) {
+      const stepLabel = `Step ${i + 1} of ${payload.steps.length}`;
+      if (step.index < recording.frontier()) return fail(`${stepLabel} comes before the one before it.`);
+      const status = advanceTo(recording, step.index);
+      if (status === 'limit') return { status };
+      if (status === 'ended') return fail(`The run ends before step ${i + 1}.`);
+      const rejection = recording.applyCommand(step.index, step.at, step.command);
+      if (rejection !== null) return fail(`${stepLabel} cannot be done. ${rejection}`);
+    }
+    const { index, at } = payload.cursor;
+    const status = advanceTo(recording, index);
+    if (status === 'limit') return { status };
+    if (status === 'ended') return fail('The run ends before the place it was left at.');
+    if (at < recording.timeAt(index)) return fail('It was left at a time that does not fit its place.');
+    const digest = formatDigest(recording.viewAt(index).digest);
+    // Run to the end now, so that later errors surface here and not in the figure.
+    recording.advance(MAX_TIME_US, Math.max(0, MAX_REPLAY_EVENTS - recording.frontier()));
+    return { status: 'replayed', digest };
+  } catch (error) {
+    return fail(error instanceof Error ? error.message : 'It cannot be run.');
+  }
+}
+
+/** Advances to an event index, unless the run ends or the replay limit comes first. */
+function advanceTo(recording: Recording, index: number): 'reached' | 'ended' | 'limit' {
+  recording.advance(MAX_TIME_US, Math.max(0, Math.min(index, MAX_REPLAY_EVENTS) - recording.frontier()));
+  if (recording.frontier() >= index) return 'reached';
+  return recording.nextAt() === null ? 'ended' : 'limit';
+}
