@@ -150,7 +150,7 @@ test('a picture opens on its first step, but is prerendered and printed on its l
   await expect(getVerdict(picture)).toContainText('S3 sends entry 3.');
 });
 
-test('a scene shows a partition between the lanes that it separates', async ({ page }) => {
+test('a timeline shows a partition between the lanes that it separates', async ({ page }) => {
   await page.goto('learn/split-brain/');
   await expect(
     page.locator('[data-picture=majority]').getByRole('img', { name: /^Timeline/ }),

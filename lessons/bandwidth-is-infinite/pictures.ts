@@ -183,7 +183,7 @@ function getWait(facts: PictureRun, atUs: number): number {
   return latest ? (latest.turnUs - latest.takenUs) / second : 0;
 }
 
-export const burst = picture.scene({
+export const burst = picture.timeline({
   controls: { size: control.slider('Normal size', [50, 75, 100, 125], { start: 75, unit: 'kB' }) },
   variant: ({ size }) => ({
     ...variants.withPictures(size),

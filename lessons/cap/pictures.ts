@@ -127,7 +127,7 @@ export const policies = picture.grid({
 
 const cReplies = { type: 'delivered', from: 'C', kind: 'stored' } as const;
 
-export const majority = picture.scene({
+export const majority = picture.timeline({
   variant: variants.byMajority,
   lanes: ['alice', 'A', 'C', 'B', 'bob'],
   until: bobIsAnswered,

@@ -45,7 +45,7 @@ function describeEnd(facts: PictureRun): Wording {
 const isDown = (period: readonly [number, number]) => run.measures('goodput', period, { atMost: 0 });
 const isUp = (period: readonly [number, number]) => run.measures('goodput', period, { atLeast: 45 });
 
-export const shedding = picture.scene({
+export const shedding = picture.timeline({
   ...overload,
   variant: variants.loadShedding,
   bands: [SLOWDOWN, { text: 'reject all', tone: 'stored', from: 25 * second, until: 30 * second }],
@@ -54,7 +54,7 @@ export const shedding = picture.scene({
   checks: [{ expect: [isDown([18, 25]), isUp([31, 38])] }],
 });
 
-export const budget = picture.scene({
+export const budget = picture.timeline({
   ...overload,
   controls: { hasBudget: control.toggle('Retry budget', true) },
   variant: ({ hasBudget }) => (hasBudget ? variants.withBudget : variants.collapse),

@@ -17,7 +17,7 @@ const getText = ({ body }: EntryOf<'sent'>) => (body as Post).text;
 const isOnPathToCem = (sent: EntryOf<'sent'>) =>
   getText(sent) === QUESTION || (getText(sent) === ANSWER && sent.to === 'Cem');
 
-export const overtaken = picture.scene({
+export const overtaken = picture.timeline({
   variant: variants.immediateDelivery,
   lanes,
   messages: { post: (sent) => (isOnPathToCem(sent) ? getText(sent) : null) },

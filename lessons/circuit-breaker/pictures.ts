@@ -149,7 +149,7 @@ const quietShop: Variant = {
 
 const ended = (n: number) => ({ type: 'completed', op: `c${n}` }) as const;
 
-export const threeStates = picture.scene({
+export const threeStates = picture.timeline({
   variant: quietShop,
   lanes: [{ node: 'shop', label: 'Breaker' }, 'payments'],
   from: 3 * second,

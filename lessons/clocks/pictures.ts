@@ -116,7 +116,7 @@ const readClock = (name: 'wall' | 'monotonic') => (facts: PictureRun, at: number
 
 const CORRECTIONS = [50, 150, 250];
 
-export const stopwatch = picture.scene({
+export const stopwatch = picture.timeline({
   controls: { back: control.slider('Set back by', CORRECTIONS, { start: 250, unit: 'ms' }) },
   variant: ({ back }) => withCorrection(back),
   from: 200 * ms,

@@ -48,7 +48,7 @@ const dashboard = {
   },
 } as const;
 
-export const silentLoss = picture.scene({
+export const silentLoss = picture.timeline({
   ...dashboard,
   controls: { hasOutbox: control.toggle('Outbox') },
   variant: ({ hasOutbox }) => (hasOutbox ? variants.outbox : variants.greenDashboard),
@@ -60,7 +60,7 @@ export const silentLoss = picture.scene({
   ],
 });
 
-export const honestErrors = picture.scene({
+export const honestErrors = picture.timeline({
   ...dashboard,
   variant: variants.paymentsDown,
   bands: getFaultBands('payments down'),
@@ -70,7 +70,7 @@ export const honestErrors = picture.scene({
 
 const [LIVENESS, SAFETY] = ['Late parcels: liveness holds', 'Double charges: safety is violated'];
 
-export const twoKinds = picture.scene({
+export const twoKinds = picture.timeline({
   runs: {
     [LIVENESS]: variants.outbox,
     [SAFETY]: { knobs: { incident: 'slow phones', outbox: true, retries: false } },

@@ -22,7 +22,7 @@ const labelReply =
   ({ from }: { from: string }) =>
     from === 'kim' ? text : null;
 
-export const tombstones = picture.scene({
+export const tombstones = picture.timeline({
   variant: samFirst,
   lanes,
   messages: { list: labelUpdate('+ ham'), merged: labelReply('− cheese') },
@@ -172,7 +172,7 @@ export const rules = picture.grid({
   ],
 });
 
-export const bothBuy = picture.scene({
+export const bothBuy = picture.timeline({
   variant: {
     ...variants.observedRemove,
     workload: lanes.map((node, i) => ({

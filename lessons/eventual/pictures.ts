@@ -11,7 +11,7 @@ const PHONES = { K: 'Kim', S: 'Sam' } as const;
 const updateArrives = { type: 'delivered', kind: 'replicate' } as const;
 const readArrives = { type: 'delivered', kind: 'read' } as const;
 
-export const ownWrite = picture.scene({
+export const ownWrite = picture.timeline({
   extraScenario: 'list-website',
   controls: { update: control.choice('The update takes', { fast: '50 ms', slow: '3 s' }, 'slow') },
   variant: ({ update }) => ({ knobs: { lag: update === 'fast' ? 50 : 3000 } }),

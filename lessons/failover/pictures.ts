@@ -127,7 +127,7 @@ export const candidates = picture.quorums({
 
 const confirmationsFromB = { type: 'sent', from: 'B', kind: 'saved' } as const;
 
-export const waitingForAll = picture.scene({
+export const waitingForAll = picture.timeline({
   controls: { wait: control.choice('Wait for', { one: 'one replica', both: 'both' }, 'both') },
   variant: ({ wait }) => ({ knobs: { ...variants.waitsForBoth.knobs, wait: wait === 'one' ? 1 : 2 } }),
   until: 2500 * ms,

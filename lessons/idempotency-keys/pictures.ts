@@ -28,7 +28,7 @@ const retryWithNewKey: Variant = {
   script: [...(variants.receiptLost.script ?? []), { at: 311 * ms, command: invoke('phone', 'pay', 10) }],
 };
 
-export const sameKey = picture.scene({
+export const sameKey = picture.timeline({
   controls: { key: control.choice('Retry with', { same: 'Same key', new: 'New key' }, 'same') },
   variant: ({ key }) => (key === 'same' ? variants.receiptLost : retryWithNewKey),
   lanes: ['phone', 'till'],

@@ -24,7 +24,7 @@ const markBooks = (facts: PictureRun) =>
     tone: facts.mark(effect, 'ok'),
   }));
 
-export const timeout = picture.scene({
+export const timeout = picture.timeline({
   controls: {
     seconds: control.slider('Visibility timeout', [3, 4, 5, 6, 8, 10], { start: 3, format: (n) => `${n} s` }),
     crashes: control.toggle('A crashes'),
@@ -177,7 +177,7 @@ export const commitRace = picture.interleaving({
   ],
 });
 
-export const poison = picture.scene({
+export const poison = picture.timeline({
   controls: { deadLetters: control.toggle('Dead-letter queue') },
   variant: ({ deadLetters }) => ({ knobs: { poison: true, dlq: deadLetters, work: 1 } }),
   lanes: ['queue', 'A', 'B'],

@@ -99,7 +99,7 @@ const getWaitMs = ({ history }: PictureRun): number => {
   return (read.completedAt - read.invokedAt) / ms;
 };
 
-export const askingA = picture.scene({
+export const askingA = picture.timeline({
   controls: { asksA: control.toggle('B asks A', true) },
   variant: ({ asksA }) => (asksA ? variants.leaderReads : variants.localReads),
   lanes,

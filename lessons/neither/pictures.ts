@@ -10,7 +10,7 @@ const ended = { type: 'completed' } as const;
 const charged = { type: 'persisted', key: 'ledger' } as const;
 const chargedAgain = { ...charged, nth: 2 };
 
-export const endings = picture.scene({
+export const endings = picture.timeline({
   variant: variants.threeEndings,
   lanes: [BROWSER, SERVICE],
   messages: { charge: true, receipt: 'receipt', error: 'declined' },
@@ -105,7 +105,7 @@ export const silence = picture.twoWorlds({
 
 const SLOW = 'The receipt is slow';
 
-export const patience = picture.scene({
+export const patience = picture.timeline({
   controls: {
     timeout: control.slider('Timeout', [200, 250, 350, 400, 450, 500], { start: 400, unit: 'ms' }),
   },
@@ -134,7 +134,7 @@ export const patience = picture.scene({
   ],
 });
 
-export const retry = picture.scene({
+export const retry = picture.timeline({
   variant: variants.retryAfterLostReceipt,
   lanes: [BROWSER, SERVICE],
   messages: { charge: ({ nth }) => (nth === 1 ? 'charge $10' : 'retry'), receipt: 'receipt' },

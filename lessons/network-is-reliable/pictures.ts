@@ -112,7 +112,7 @@ const getRepeatNote = (facts: PictureRun) =>
 
 const [FORGETS, REMEMBERS] = ['Sam remembers nothing', 'Sam remembers IDs'];
 
-export const memory = picture.scene({
+export const memory = picture.timeline({
   ...oneOrder,
   runs: { [FORGETS]: withLostConfirmation(false), [REMEMBERS]: withLostConfirmation(true) },
   notes: (facts) => [getRepeatNote(facts)],
@@ -127,7 +127,7 @@ export const memory = picture.scene({
 
 const connectionBreaks = { type: 'dropped' } as const;
 
-export const reconnect = picture.scene({
+export const reconnect = picture.timeline({
   ...oneOrder,
   controls: { remembers: control.toggle('Sam remembers IDs') },
   variant: ({ remembers }) => withLostConfirmation(remembers),

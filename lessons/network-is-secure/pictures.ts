@@ -101,7 +101,7 @@ export const mac = picture.logs({
 
 const keyArrives = { type: 'delivered', kind: 'certificate', to: 'phone' } as const;
 
-export const impostor = picture.scene({
+export const impostor = picture.timeline({
   controls: { checks: control.toggle('Check certificate') },
   variant: ({ checks }) => (checks ? variants.impersonatedWithCertificate : variants.impersonated),
   lanes: ['phone', { node: 'router', label: 'Your router' }, 'kitchen'],

@@ -76,7 +76,7 @@ const orderArrives = (message: number) =>
 /** The phone's orders that leave each second from 3.75 s to 6.75 s. */
 const [BEFORE, FIRST_ACROSS, LAST_ACROSS, AFTER] = [4, 5, 6, 7];
 
-export const inFlight = picture.scene({
+export const inFlight = picture.timeline({
   variant: withDeployTimes(6, 6, 6),
   lanes: ['phone', 'kitchen'],
   from: 3500 * ms,

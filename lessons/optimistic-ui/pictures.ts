@@ -66,7 +66,7 @@ export const label = picture.twoWorlds({
 
 const [ACCEPTED, REFUSED] = ['The server accepts the comment', 'Nora has closed the comments'];
 
-export const answers = picture.scene({
+export const answers = picture.timeline({
   runs: { [ACCEPTED]: variants.acceptedWhileRetrying, [REFUSED]: variants.rejectedWhileRetrying },
   lanes: [PHONE, SERVER],
   messages: { ...MESSAGES, 'wrong address': 'I refuse it' },
@@ -81,7 +81,7 @@ export const answers = picture.scene({
 
 const retryArrives = { type: 'delivered', kind: 'order', nth: 2 } as const;
 
-export const again = picture.scene({
+export const again = picture.timeline({
   variant: variants.deduplicated,
   lanes: [PHONE, SERVER],
   messages: { ...MESSAGES, order: 'comment, key 1' },
@@ -106,7 +106,7 @@ export const again = picture.scene({
   checks: [{ expect: [run.hasStatus('ok'), run.has(retryArrives), ...numbers({ sent: 1, shown: 1 })] }],
 });
 
-export const tooLate = picture.scene({
+export const tooLate = picture.timeline({
   variant: {
     ...variants.faultFree,
     script: [inFlight(delay(message('phone', 'server', 'order'), 1500 * ms), ms)],

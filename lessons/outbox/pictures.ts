@@ -142,7 +142,7 @@ const crashAfterSending = [
   { when: ship, afterUs: 1300 * ms, command: restart('shop') },
 ];
 
-export const relay = picture.scene({
+export const relay = picture.timeline({
   controls: { ignoresRepeats: control.toggle('Ignore repeats') },
   variant: ({ ignoresRepeats }) => ({
     knobs: { notification: 'outbox', deduplicates: ignoresRepeats, down: 0 },

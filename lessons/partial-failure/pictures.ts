@@ -126,7 +126,7 @@ const showAround =
   ({ nth }: { nth: number }) =>
     nth === LAST_ANSWERED || nth === NEXT_ANSWERED ? text : null;
 
-export const comesBack = picture.scene({
+export const comesBack = picture.timeline({
   variant: { knobs: { down: 0, unplugged: 0 } },
   lanes: ['monitor', 'B'],
   from: 500 * ms,

@@ -49,7 +49,7 @@ export const firstValueStays = picture.quorums({
   ],
 });
 
-export const twoPhases = picture.scene({
+export const twoPhases = picture.timeline({
   variant: {
     ...variants.faultFree,
     workload: [{ id: 'ann-books', at: 0, node: 'ann', op: { f: 'book', value: 'Ann' } }],
@@ -275,7 +275,7 @@ export const highestBallot = picture.quorums({
 
 const rejection = (to: string) => ({ type: 'sent', from: 'S2', to, kind: 'rejection' }) as const;
 
-export const duel = picture.scene({
+export const duel = picture.timeline({
   variant: { knobs: { crashes: false, latency: 100, 'bob-starts': 220 } },
   lanes: ['ann', 'S2', 'bob'],
   messages: { prepare: true, accept: ({ body }) => `accept #${(body as Proposal).n}` },

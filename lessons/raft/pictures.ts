@@ -127,7 +127,7 @@ export const savedVote = picture.crashPoint({
 const aroundS1 = bothWays('S1', 'S2', 'S3');
 const stepDown = { type: 'persisted', node: 'S1', key: 'term and vote', nth: 2 } as const;
 
-export const oldLeader = picture.scene({
+export const oldLeader = picture.timeline({
   variant: {
     ...clearWinner,
     knobs: { latency, down: 0 },
@@ -255,7 +255,7 @@ const deafen = (to: string, knobs: Readonly<Record<string, boolean>>): Variant =
   ],
 });
 
-export const preVote = picture.scene({
+export const preVote = picture.timeline({
   runs: { 'Plain Raft': deafen('S3', {}), 'With Pre-Vote': deafen('S3', { 'pre-vote': true }) },
   lanes: ['S1', 'S3'],
   from: 2000 * ms,
@@ -284,7 +284,7 @@ export const preVote = picture.scene({
   ],
 });
 
-export const checkQuorum = picture.scene({
+export const checkQuorum = picture.timeline({
   controls: { isOn: control.toggle('CheckQuorum', true) },
   variant: ({ isOn }) => deafen('S1', { 'pre-vote': true, 'check-quorum': isOn }),
   lanes: ['S1', 'S2', 'S3'],

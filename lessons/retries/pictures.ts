@@ -75,7 +75,7 @@ const waves = {
 
 const [FIXED, DOUBLING] = ['Fixed waits', 'Doubling waits'];
 
-export const longerWaits = picture.scene({
+export const longerWaits = picture.timeline({
   ...waves,
   runs: { [FIXED]: variants.fixedBackoff, [DOUBLING]: variants.exponentialBackoff },
   verdict: (doubling, _, fixed) => [
@@ -86,7 +86,7 @@ export const longerWaits = picture.scene({
   checks: [{ expect: numbers({ calls: 250, back: 100 }) }],
 });
 
-export const jitter = picture.scene({
+export const jitter = picture.timeline({
   ...waves,
   controls: { hasJitter: control.toggle('Jitter', true) },
   variant: ({ hasJitter }) => (hasJitter ? variants.fullJitter : variants.exponentialBackoff),

@@ -10,7 +10,7 @@ const cancelArrives = { type: 'delivered', kind: 'compensation' } as const;
 
 const keeps = (...bookedServices: string[]) => run.hasFacts({ bookedServices });
 
-export const undo = picture.scene({
+export const undo = picture.timeline({
   controls: { compensates: control.toggle('Compensate', true) },
   variant: ({ compensates }) => ({ knobs: { late: 0, compensates } }),
   lanes: ['flight', 'site', 'hotel'],
@@ -37,7 +37,7 @@ export const undo = picture.scene({
   ],
 });
 
-export const overtaken = picture.scene({
+export const overtaken = picture.timeline({
   variant: variants.lateRequest,
   lanes: ['site', 'flight'],
   messages: { transaction: 'book', compensation: 'cancel' },
@@ -201,7 +201,7 @@ export const log = picture.crashPoint({
 const getTakenMs = (facts: PictureRun) =>
   (Number(facts.find(cancelled)?.at) - Number(facts.find(booked)?.at)) / ms;
 
-export const visible = picture.scene({
+export const visible = picture.timeline({
   controls: {
     slowness: control.slider('Hotel is slower by', [0, 200, 400, 600, 800], { start: 600, unit: 'ms' }),
   },

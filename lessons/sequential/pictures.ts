@@ -87,7 +87,7 @@ export const reload = picture.history({
   checks: [{ expect: [run.hasStatus('violated')] }],
 });
 
-export const sequencer = picture.scene({
+export const sequencer = picture.timeline({
   runs: {
     'Oslo is the sequencer': variants.osloSequencer,
     'Lisbon is the sequencer': variants.lisbonSequencer,

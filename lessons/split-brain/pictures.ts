@@ -44,7 +44,7 @@ export const sides = picture.quorums({
   ],
 });
 
-export const majority = picture.scene({
+export const majority = picture.timeline({
   variant: variants.majority,
   properties: [BOOKED_ONCE],
   lanes: ['nora', 'A', 'C', 'B', 'bob'],
@@ -184,7 +184,7 @@ export const fenced = drawFreeze('all tokens', {
   ],
 });
 
-export const reads = picture.scene({
+export const reads = picture.timeline({
   extraScenario: 'frozen-lease',
   controls: {
     checks: control.choice(

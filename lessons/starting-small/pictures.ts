@@ -11,7 +11,7 @@ const getCharged = (facts: PictureRun, atUs: number) =>
     .filter(({ at }) => at <= atUs)
     .map(({ value }) => value.from);
 
-export const timeoutFirst = picture.scene({
+export const timeoutFirst = picture.timeline({
   controls: { isRetrying: control.toggle('Timeout and retry', true) },
   variant: ({ isRetrying }) => (isRetrying ? variants.timeouts : variants.noSafeguards),
   stepUs: second,
@@ -166,7 +166,7 @@ function getFailureRate(facts: PictureRun, kind: 'charge' | 'ship', atUs: number
   return calls.length === 0 ? 0 : (100 * failed.length) / calls.length;
 }
 
-export const perDependency = picture.scene({
+export const perDependency = picture.timeline({
   variant: variants.withSafeguards('full link', 'timeouts', 'retries'),
   stepUs: WINDOW_US,
   until: 36 * second,

@@ -118,7 +118,7 @@ const load = {
 
 const isAlwaysBusy = run.measures('saturation', OVERLOADED, { node: 'database', atLeast: 0.99 });
 
-export const busy = picture.scene({
+export const busy = picture.timeline({
   ...load,
   controls: {
     slowdown: control.slider('Database slower', [1.5, 2, 3], { start: 3, format: (n) => `${n}×` }),
@@ -204,7 +204,7 @@ export const deadline = picture.callTree({
   ],
 });
 
-export const rescued = picture.scene({
+export const rescued = picture.timeline({
   ...load,
   controls: { isSent: control.toggle('Send deadline', true) },
   variant: ({ isSent }) => (isSent ? variants.deadlinePropagation : variants.slow),

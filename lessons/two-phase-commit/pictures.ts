@@ -33,7 +33,7 @@ function getBands(facts: PictureRun, node: 'hotel' | 'airline') {
 
 const formatVote = ({ body }: { readonly body: unknown }) => String(body);
 
-export const protocol = picture.scene({
+export const protocol = picture.timeline({
   controls: { isFull: control.toggle('Hotel is full') },
   variant: ({ isFull }) => ({
     ...variants.withScript([], { 'hotel-full': isFull }),
@@ -220,7 +220,7 @@ export const limits = picture.curve({
 
 const benIsAnswered = { type: 'completed', op: 'ben-buys' } as const;
 
-export const blocking = picture.scene({
+export const blocking = picture.timeline({
   variant: variants.airlineWaits,
   lanes: ['site', 'airline', 'ben'],
   messages: {

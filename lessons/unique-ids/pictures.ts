@@ -60,7 +60,7 @@ export const birthday = picture.curve({
   checks: [{ at: { x: 40 }, expect: numbers({ percent: 55, pairs: 780 }) }],
 });
 
-export const snowflake = picture.scene({
+export const snowflake = picture.timeline({
   ...noraAndBen,
   controls: { isCopied: control.toggle('Both checkouts are machine 1') },
   variant: ({ isCopied }) => (isCopied ? variants.sameMachineId : variants.snowflake),
@@ -149,7 +149,7 @@ export const idOrder = picture.causality({
   ],
 });
 
-export const constraint = picture.scene({
+export const constraint = picture.timeline({
   ...noraAndBen,
   controls: { isUnique: control.toggle('Unique constraint', true) },
   variant: ({ isUnique }) => (isUnique ? variants.constrained : variants.timestamps),

@@ -224,7 +224,7 @@ import { control, picture } from '#/course/author/pictures';
 import * as variants from './scenario';
 
 // The kinds of picture are in src/course/pictures/README.md. lab pictures prints every frame's verdict.
-export const mainIdea = picture.scene({
+export const mainIdea = picture.timeline({
   controls: { isRequestLost: control.toggle('Lose the request') },
   variant: ({ isRequestLost }) => (isRequestLost ? variants.requestLost : variants.replyLost),
   lanes: ['browser', 'payment'],

@@ -9,7 +9,7 @@ import { history } from '../pictures/history/history';
 import { interleaving } from '../pictures/interleaving';
 import { logs, logsByFormula } from '../pictures/logs';
 import { quorums } from '../pictures/quorums';
-import { scene } from '../pictures/scene/scene';
+import { timeline } from '../pictures/timeline/timeline';
 import { twoWorlds } from '../pictures/two-worlds';
 
 export { formatCount, formatDuration } from '#/engine/text';
@@ -33,6 +33,6 @@ export const picture = {
   logs,
   logsByFormula,
   quorums,
-  scene,
+  timeline,
   twoWorlds,
 };

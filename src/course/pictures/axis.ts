@@ -1,7 +1,7 @@
 /** Axes with round ticks, for the kinds that draw to scale. The browser imports this module too. */
 
 import { formatNumber } from '#/engine/text';
-import { roundUp } from './scene/time-axis';
+import { roundUp } from './timeline/time-axis';
 
 export interface Tick {
   /** In percent of the axis. */

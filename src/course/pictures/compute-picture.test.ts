@@ -11,8 +11,8 @@ import { ScenarioRunner } from '../verify/scenario-runner';
 import { getFrame } from './computed-picture';
 import type { CrashPointPicture } from './crash-point';
 import { definePicture, type PictureCheck, toVerdict } from './definition';
-import { placeNotes } from './scene/place-notes';
-import type { ScenePicture } from './scene/scene';
+import { placeNotes } from './timeline/place-notes';
+import type { TimelinePicture } from './timeline/timeline';
 
 const scenario = scenarioSchema.parse(outbox);
 const module = await loadProtocol(scenario.protocol);
@@ -143,7 +143,7 @@ describe('a picture', () => {
   });
 });
 
-describe('a scene', () => {
+describe('a timeline', () => {
   const common = {
     verdict: () => ['Done.'] as const,
     caption: '',
@@ -153,11 +153,11 @@ describe('a scene', () => {
   const getDrawings = (definition: unknown) => {
     const { detail, picture: computed } = verify(definition);
     if (!computed) throw new Error(detail);
-    return (computed as ScenePicture).frames.map(({ drawing }) => drawing);
+    return (computed as TimelinePicture).frames.map(({ drawing }) => drawing);
   };
 
   it('draws the messages between its lanes with their fates, and a band for a crash', () => {
-    const { messages = [], bands = [] } = getDrawings(picture.scene(lanes))[0]?.[0] ?? {};
+    const { messages = [], bands = [] } = getDrawings(picture.timeline(lanes))[0]?.[0] ?? {};
     expect(messages.map(({ sender, fate }) => [sender, fate])).toEqual([
       [0, 'delivered'],
       [1, 'lost'],
@@ -171,7 +171,7 @@ describe('a scene', () => {
 
   it('hides what comes after a step, and ends with everything', () => {
     const steps = [{ at: { type: 'dropped' } as const, title: 'Lost.', text: '' }];
-    const frames = getDrawings(picture.scene({ ...lanes, steps }));
+    const frames = getDrawings(picture.timeline({ ...lanes, steps }));
     expect(frames.map(([drawn]) => drawn?.messages.map(({ isFuture }) => isFuture))).toEqual([
       [false, false, true, true],
       [false, false, false, false],
@@ -186,8 +186,8 @@ describe('a scene', () => {
       notes,
       runs: { plain: crashAt(1), outbox: crashAt(1, 'outbox') },
     };
-    expect(getDrawings(picture.scene(pair))[0]?.map((drawn) => drawn.notes.length)).toEqual([0, 1]);
-    expect(verify(picture.scene({ ...lanes, notes, variant: crashAt(1) })).detail).toMatch(
+    expect(getDrawings(picture.timeline(pair))[0]?.map((drawn) => drawn.notes.length)).toEqual([0, 1]);
+    expect(verify(picture.timeline({ ...lanes, notes, variant: crashAt(1) })).detail).toMatch(
       /No run has the event/,
     );
   });
@@ -203,7 +203,7 @@ describe('a scene', () => {
       until: 2000 * ms,
       stepUs: 500 * ms,
     };
-    expect(getDrawings(picture.scene(chart))[0]?.[0]?.series[0]?.[0]?.values).toEqual([0, 1, 1, 2]);
+    expect(getDrawings(picture.timeline(chart))[0]?.[0]?.series[0]?.[0]?.values).toEqual([0, 1, 1, 2]);
   });
 
   it('puts close notes on opposite sides of their leaders, and rejects one that fits nowhere', () => {

@@ -9,8 +9,8 @@ import type { ScenarioRunner } from '../verify/scenario-runner';
 import { type Controls, createControl, type NoControls, type Values } from './controls';
 import { type Computed, definePicture, type PictureOptions, toVerdict, type Wording } from './definition';
 import type { PictureRun } from './picture-run';
-import { describeLanes, type LaneOptions } from './scene/lanes';
-import { drawTimelines, type TimelineOptions } from './scene/scene';
+import { describeLanes, type LaneOptions } from './timeline/lanes';
+import { drawSmallTimelines, type SmallTimelineOptions } from './timeline/timeline';
 
 type BoundsOverrides = ReturnType<typeof boundsOverrides.parse>;
 
@@ -20,7 +20,7 @@ type CellValues<C extends Controls, Row, Column> = Values<C> & { readonly row: R
 
 interface GridOptions<C extends Controls, Row extends string, Column extends string>
   extends Omit<PictureOptions<CellValues<C, NoInfer<Row>, NoInfer<Column>>>, 'properties'>,
-    TimelineOptions<C, CellValues<C, NoInfer<Row>, NoInfer<Column>>> {
+    SmallTimelineOptions<C, CellValues<C, NoInfer<Row>, NoInfer<Column>>> {
   /** At most one. The cell is the other. */
   readonly controls?: C;
   /** The label of each design. */
@@ -82,7 +82,9 @@ export function grid<Row extends string, Column extends string, C extends Contro
         const sources = positions
           .map(flatten)
           .map((values) => ({ run: simulate(options.variant(values)), lanes: lanes ?? [], values }));
-        const timelines = lanes ? drawTimelines(options as TimelineOptions<Controls>, sources, false) : [];
+        const timelines = lanes
+          ? drawSmallTimelines(options as SmallTimelineOptions<Controls>, sources, false)
+          : [];
         return {
           shared: {
             rows: Object.values(rows),

@@ -14,15 +14,15 @@ import {
   type Wording,
 } from './definition';
 import type { PictureRun } from './picture-run';
-import type { LaneRun } from './scene/drawing';
-import { describeLanes, getLaneNode, type LaneOptions } from './scene/lanes';
-import { drawTimelines, type TimelineOptions } from './scene/scene';
+import type { LaneRun } from './timeline/drawing';
+import { describeLanes, getLaneNode, type LaneOptions } from './timeline/lanes';
+import { drawSmallTimelines, type SmallTimelineOptions } from './timeline/timeline';
 
 const WORST_FIRST: readonly Status[] = ['violated', 'degraded', 'untested', 'ok'];
 
 type Pair<T> = readonly [T, T];
 
-interface TwoWorldsOptions<C extends Controls> extends PictureOptions<Values<C>>, TimelineOptions<C> {
+interface TwoWorldsOptions<C extends Controls> extends PictureOptions<Values<C>>, SmallTimelineOptions<C> {
   /** At most one, such as the node's rule. The curtain is the other. */
   readonly controls?: C;
   /** Completes "What … sees": "the browser". */
@@ -56,7 +56,7 @@ export function twoWorlds<C extends Controls = NoControls>(typedOptions: TwoWorl
           const lanes = [...resolve(options.visible, values), ...resolve(options.hidden, values)];
           return runs.map(([label, variant]) => ({ run: simulate(variant, label), lanes, values }));
         });
-        const timelines = drawTimelines(options, sources, true);
+        const timelines = drawSmallTimelines(options, sources, true);
         return {
           shared: { viewer },
           getFrame(values) {
@@ -102,7 +102,7 @@ export type TwoWorldsPicture = Computed<typeof twoWorlds>;
 function assertSameObservations(
   runs: Pair<PictureRun>,
   node: string,
-  until: TimelineOptions<Controls>['until'],
+  until: SmallTimelineOptions<Controls>['until'],
 ): void {
   const getTrace = (run: PictureRun) => {
     const endUs = typeof until === 'object' ? run.find(until)?.at : until;

@@ -32,7 +32,7 @@ export const ties = picture.curve({
 const getTerm = ({ body }: EntryOf<'sent'>) => (body as { term: number }).term;
 const oldVote = { type: 'delivered', from: 'S2', to: 'S1', kind: 'Vote' } as const;
 
-export const lateVote = picture.scene({
+export const lateVote = picture.timeline({
   controls: { checksTerm: control.toggle('S1 checks the vote’s term', false) },
   // S1 is cut off but for one request, and the vote that answers it is slow.
   variant: ({ checksTerm }) => ({

@@ -2,7 +2,7 @@ import { bothWays, cut, lose, message, ms, run } from '#/course/author';
 import { control, picture } from '#/course/author/pictures';
 import { aliceWrites, logWrite, steadyLinks } from '../picture-parts';
 
-export const lostReply = picture.scene({
+export const lostReply = picture.timeline({
   extraScenario: 'raft-three',
   variant: {
     rules: steadyLinks,

@@ -8,7 +8,7 @@ const reply = (nth: number) =>
   ({ type: 'delivered', from: 'S2', to: 'S1', kind: 'Appended', message: nth }) as const;
 const request = { type: 'delivered', kind: 'request' } as const;
 
-export const round = picture.scene({
+export const round = picture.timeline({
   extraScenario: 'raft-three',
   // The read arrives while the reply to a heartbeat is on its way.
   variant: {

@@ -28,7 +28,7 @@ import {
   getLaneNode,
   type LaneOptions,
   type MessageOptions,
-} from '../scene/lanes';
+} from '../timeline/lanes';
 import { type Diagram, spaceEvenly } from './diagram';
 import { findFrontier, type Place } from './happened-before';
 
@@ -91,7 +91,7 @@ interface RunOptions<C extends Controls, V = CausalityValues<C>> {
   readonly lanes: readonly LaneOptions[];
   /** By id, in time order. */
   readonly events: Readonly<Record<string, EventOptions>>;
-  /** As in a scene; '' draws a bare arrow. Past and future follow only the messages that are drawn. */
+  /** As in a timeline; '' draws a bare arrow. Past and future follow only the messages that are drawn. */
   readonly messages: MessageOptions;
   /** Arrows for causes that the run's network doesn't carry, such as a phone call. */
   readonly sideChannels?: readonly Period[];

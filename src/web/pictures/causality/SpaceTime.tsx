@@ -11,7 +11,7 @@ import { getBoxBeside, placeLabels, toBox } from '#/web/drawing/place-labels';
 import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import { Token } from '../primitives/Card';
-import { type Point, toSegment } from '../scene/lane-geometry';
+import { type Point, toSegment } from '../timeline/lane-geometry';
 import styles from './Causality.module.css';
 
 /** In pixels. `Causality.module.css` has the same height. */

@@ -3,7 +3,7 @@
 import type { GridPicture } from '#/course/pictures/grid';
 import { PictureFrame } from '../PictureFrame';
 import { Reserve } from '../primitives/Reserve';
-import { getSmallGeometry, SmallTimeline } from '../scene/SmallTimeline';
+import { getSmallGeometry, SmallTimeline } from '../timeline/SmallTimeline';
 import { usePicture } from '../use-picture';
 import styles from './Grid.module.css';
 import { GridTable } from './GridTable';

@@ -1,14 +1,14 @@
 /** Two runs side by side, with a curtain over everything in which they differ. */
 
-import { estimateWidth, type LaneRun } from '#/course/pictures/scene/drawing';
+import { estimateWidth, type LaneRun } from '#/course/pictures/timeline/drawing';
 import type { TwoWorldsPicture } from '#/course/pictures/two-worlds';
 import { getStatusTone, toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import { PictureFrame } from '../PictureFrame';
 import { StatusMark } from '../primitives/StatusMark';
-import { describeRun } from '../scene/Lanes';
-import { interpolate, type LaneGeometry, NARROW_WIDTH } from '../scene/lane-geometry';
-import { getSmallGeometry, SmallTimeline } from '../scene/SmallTimeline';
+import { describeRun } from '../timeline/Lanes';
+import { interpolate, type LaneGeometry, NARROW_WIDTH } from '../timeline/lane-geometry';
+import { getSmallGeometry, SmallTimeline } from '../timeline/SmallTimeline';
 import { usePicture } from '../use-picture';
 import styles from './TwoWorlds.module.css';
 

@@ -1,12 +1,12 @@
 /** A run as charts over one time axis, with shaded periods and notes. */
 
-import { NAME_WIDTH, type SceneNote, type SceneSeries } from '#/course/pictures/scene/drawing';
+import { NAME_WIDTH, type TimelineNote, type TimelineSeries } from '#/course/pictures/timeline/drawing';
 import { Series, YAxis } from '#/web/drawing/charts';
 import { toneClass } from '#/web/drawing/tones';
 import { cx } from '#/web/ui';
 import { NoteNumber } from '../primitives/Note';
 import { Box, describeNotes, Notes, TICK_HEIGHT, TIER_HEIGHT, Ticks, type ViewProps } from './annotations';
-import styles from './Scene.module.css';
+import styles from './Timeline.module.css';
 
 /** In pixels: the strip with the labels of shaded periods, and the line above each chart. */
 const BAND_HEIGHT = 24;
@@ -21,7 +21,7 @@ export function Charts({ layout, run, isNarrow }: ViewProps) {
   const getTop = (row: number) => top + row * (chartHeight + headingHeight + 8) + headingHeight;
   const baseline = getTop(charts.length - 1) + chartHeight;
   const bottom = baseline + TICK_HEIGHT + BAND_HEIGHT;
-  const getY = ({ row, at }: SceneNote) => {
+  const getY = ({ row, at }: TimelineNote) => {
     const values = run.series[row]?.[0]?.values ?? [];
     const value = values[Math.min(values.length - 1, Math.floor((at / 100) * values.length))] ?? 0;
     return Math.round(getTop(row) + chartHeight * (1 - value / (charts[row]?.max ?? 1)));
@@ -152,7 +152,7 @@ export function Charts({ layout, run, isNarrow }: ViewProps) {
 }
 
 /** Places each value in the middle of its step, up to the cursor. */
-const toPoints = (values: SceneSeries['values'], max: number, cursor: number | null) =>
+const toPoints = (values: TimelineSeries['values'], max: number, cursor: number | null) =>
   values.map((value, i) => {
     const x = (100 * (i + 0.5)) / values.length;
     return value === null || x > (cursor ?? 100) ? null : ([x, max - value] as const);

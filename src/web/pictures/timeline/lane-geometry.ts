@@ -4,9 +4,9 @@ import {
   estimateWidth,
   type LaneRun,
   MIN_AXIS_WIDTH,
-  type SceneLayout,
-  type SceneMessage,
-} from '#/course/pictures/scene/drawing';
+  type TimelineLayout,
+  type TimelineMessage,
+} from '#/course/pictures/timeline/drawing';
 import type { Segment } from '#/web/drawing/geometry';
 import { type Box, placeLabels, toBox } from '#/web/drawing/place-labels';
 import { TICK_HEIGHT, TIER_HEIGHT } from './annotations';
@@ -43,11 +43,11 @@ export interface LaneGeometry {
   /** @param offset Pixels towards the next lane. */
   getPoint(row: number, at: number, offset?: number): Point;
   /** Overrides where the centre of a label may be, best first. */
-  getLabelPoints?(message: SceneMessage, start: Point, end: Point): readonly Point[] | null;
+  getLabelPoints?(message: TimelineMessage, start: Point, end: Point): readonly Point[] | null;
 }
 
 export function getLaneGeometry(
-  { lanes, length, tiers, ticks }: SceneLayout,
+  { lanes, length, tiers, ticks }: TimelineLayout,
   isNarrow: boolean,
 ): LaneGeometry {
   const last = lanes.length - 1;
@@ -94,7 +94,7 @@ export function getClearance(
   return Math.max(hasMark ? MARK_RADIUS + 2 : 0, hasBand ? geometry.bandThickness / 2 + 1 : 0);
 }
 
-export interface Arrow extends SceneMessage {
+export interface Arrow extends TimelineMessage {
   readonly start: Point;
   readonly end: Point;
   /** Null if an equal label beside it stands for both, as in a broadcast. */

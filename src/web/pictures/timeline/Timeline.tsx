@@ -1,7 +1,7 @@
 /** One run or two, as lanes or charts. A single run has a wide and a narrow form, of which CSS shows one. */
 
-import type { LaneRun, SceneLayout } from '#/course/pictures/scene/drawing';
-import type { ScenePicture } from '#/course/pictures/scene/scene';
+import type { LaneRun, TimelineLayout } from '#/course/pictures/timeline/drawing';
+import type { TimelinePicture } from '#/course/pictures/timeline/timeline';
 import { PictureFrame } from '../PictureFrame';
 import { NoteList } from '../primitives/Note';
 import { Reserve } from '../primitives/Reserve';
@@ -9,12 +9,12 @@ import { StatusMark } from '../primitives/StatusMark';
 import { usePicture } from '../use-picture';
 import { Charts } from './Charts';
 import { Lanes } from './Lanes';
-import styles from './Scene.module.css';
+import styles from './Timeline.module.css';
 
-export function Scene({ picture }: { readonly picture: ScenePicture }) {
+export function Timeline({ picture }: { readonly picture: TimelinePicture }) {
   const state = usePicture(picture);
   const runs = state.frame.drawing;
-  const layout: SceneLayout = picture.shared;
+  const layout: TimelineLayout = picture.shared;
   const View = layout.charts.length > 0 ? Charts : Lanes;
   const isPair = runs.length > 1;
   const getLongestNotes = (index: number) =>

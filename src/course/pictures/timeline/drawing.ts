@@ -1,25 +1,25 @@
-/** The JSON of a scene. Every `at`, `from` and `until` is a position on the time axis, from 0 to 100. */
+/** The JSON of a timeline. Every `at`, `from` and `until` is a position on the time axis, from 0 to 100. */
 
 import type { Status } from '#/engine/results/result';
 import type { PictureIcon } from '../cards';
 import type { Tone } from '../computed-picture';
 
-/** The least width of the time axis when it is horizontal, in pixels. Narrower scenes run downwards. */
+/** The least width of the time axis when it is horizontal, in pixels. Narrower timelines run downwards. */
 export const MIN_AXIS_WIDTH = 636;
 
-/** The column of names left of a horizontal axis, in pixels. `Scene.module.css` leaves room for it. */
+/** The column of names left of a horizontal axis, in pixels. `Timeline.module.css` leaves room for it. */
 export const NAME_WIDTH = 124;
 
 /** Estimates a label's width in pixels, at 14 px in bold. */
 export const estimateWidth = (text: string): number => Math.ceil(text.length * 7);
 
-interface SceneItem {
+interface TimelineItem {
   readonly tone: Tone;
   /** True if it happens after the current step. It keeps its place, so that the rest doesn't move. */
   readonly isFuture: boolean;
 }
 
-export interface SceneMessage extends SceneItem {
+export interface TimelineMessage extends TimelineItem {
   readonly text: string;
   /** Indices of lanes. */
   readonly sender: number;
@@ -32,7 +32,7 @@ export interface SceneMessage extends SceneItem {
 }
 
 /** A state of a lane, or a shaded period of all charts. */
-export interface SceneBand extends SceneItem {
+export interface TimelineBand extends TimelineItem {
   readonly text: string;
   readonly row: number;
   readonly from: number;
@@ -41,13 +41,13 @@ export interface SceneBand extends SceneItem {
 }
 
 /** A period in which the network is split between the lane `row` and the next lane. */
-interface ScenePartition extends Omit<SceneItem, 'tone'> {
+interface TimelinePartition extends Omit<TimelineItem, 'tone'> {
   readonly row: number;
   readonly from: number;
   readonly until: number;
 }
 
-interface SceneMark extends SceneItem {
+interface TimelineMark extends TimelineItem {
   readonly icon: PictureIcon;
   readonly row: number;
   readonly at: number;
@@ -60,7 +60,7 @@ export interface NotePlacement {
   readonly tier: number;
 }
 
-export interface SceneNote extends SceneItem, NotePlacement {
+export interface TimelineNote extends TimelineItem, NotePlacement {
   readonly title: string;
   readonly text: string;
   /** The index of a lane or chart. Fractional for a message that is lost between two lanes. */
@@ -68,7 +68,7 @@ export interface SceneNote extends SceneItem, NotePlacement {
   readonly at: number;
 }
 
-export interface SceneSeries {
+export interface TimelineSeries {
   readonly label: string;
   readonly tone: Tone;
   /** At equal distances from the start of the axis to its end. Null where there is no data. */
@@ -79,26 +79,26 @@ export interface SceneSeries {
 export interface LaneRun {
   readonly label: string;
   readonly status: Status;
-  readonly messages: readonly SceneMessage[];
-  readonly bands: readonly SceneBand[];
-  readonly partitions: readonly ScenePartition[];
-  readonly marks: readonly SceneMark[];
-  readonly notes: readonly SceneNote[];
+  readonly messages: readonly TimelineMessage[];
+  readonly bands: readonly TimelineBand[];
+  readonly partitions: readonly TimelinePartition[];
+  readonly marks: readonly TimelineMark[];
+  readonly notes: readonly TimelineNote[];
   /** The series of each chart. */
-  readonly series: readonly (readonly SceneSeries[])[];
+  readonly series: readonly (readonly TimelineSeries[])[];
   /** The position of the current step, or null at the end. */
   readonly cursor: number | null;
 }
 
-export interface SceneLane {
+export interface TimelineLane {
   readonly label: string;
   readonly icon: PictureIcon;
 }
 
 /** What all frames share, so that neither the size nor a scale changes with the controls. */
-export interface SceneLayout {
-  /** A scene has either lanes or charts. */
-  readonly lanes: readonly SceneLane[];
+export interface TimelineLayout {
+  /** A timeline has either lanes or charts. */
+  readonly lanes: readonly TimelineLane[];
   readonly charts: readonly { readonly title: string; readonly max: number; readonly maxLabel: string }[];
   /** Empty unless time is to scale. */
   readonly ticks: readonly { readonly at: number; readonly label: string }[];

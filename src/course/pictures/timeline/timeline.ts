@@ -1,4 +1,4 @@
-/** The `scene` kind: one run or two, as lanes with messages or as charts over time, with annotations. */
+/** The `timeline` kind: one run or two, as lanes with messages or as charts over time, with annotations. */
 
 import type { Variant } from '#/engine/scenario/builders/authored';
 import { canonicalJson, type Entry, type Json, matchesPattern, type Pattern } from '#/engine/sim';
@@ -17,7 +17,7 @@ import {
 } from '../definition';
 import type { PictureRun } from '../picture-run';
 import { type ChartOptions, describeChart, sampleSeries } from './charts';
-import { estimateWidth, type LaneRun, type NotePlacement, type SceneLayout } from './drawing';
+import { estimateWidth, type LaneRun, type NotePlacement, type TimelineLayout } from './drawing';
 import {
   describeLanes,
   findMessages,
@@ -110,26 +110,29 @@ interface ChartsOptions {
   readonly stepUs?: number;
 }
 
-type SceneOptions<C extends Controls> = CommonOptions<C> &
+type TimelineOptions<C extends Controls> = CommonOptions<C> &
   RunOptions<Values<C>> &
   (LanesOptions<Values<C>> | ChartsOptions);
 
-type AnyOptions = SceneOptions<Controls>;
+type AnyOptions = TimelineOptions<Controls>;
 
-export function scene<C extends Controls = NoControls>(typedOptions: SceneOptions<C>) {
+export function timeline<C extends Controls = NoControls>(typedOptions: TimelineOptions<C>) {
   const options = typedOptions as unknown as AnyOptions;
   const { controls = {}, steps } = options;
   return definePicture(options, {
-    kind: 'scene',
+    kind: 'timeline',
     controls: steps ? { ...controls, step: createStepControl(steps.length + 1) } : controls,
-    draw: (context) => drawScene(options, context),
+    draw: (context) => drawTimeline(options, context),
   });
 }
 
-export type ScenePicture = Computed<typeof scene>;
+export type TimelinePicture = Computed<typeof timeline>;
 
-/** What the kinds that draw small timelines take from a scene. */
-export type TimelineOptions<C extends Controls, V = Values<C>> = Pick<CommonOptions<C>, 'from' | 'until'> &
+/** The options of the small timelines that other kinds draw. */
+export type SmallTimelineOptions<C extends Controls, V = Values<C>> = Pick<
+  CommonOptions<C>,
+  'from' | 'until'
+> &
   Pick<LanesOptions<V>, 'messages' | 'marks'> & { readonly bands?: Annotations<BandOptions, V> };
 
 interface TimelineSource {
@@ -142,8 +145,8 @@ interface TimelineSource {
  * Draws runs as lanes, for other kinds.
  * @param sharesAxis Puts equal times at equal positions in all runs. Otherwise each run fills its width.
  */
-export function drawTimelines(
-  options: TimelineOptions<Controls>,
+export function drawSmallTimelines(
+  options: SmallTimelineOptions<Controls>,
   sources: readonly TimelineSource[],
   sharesAxis: boolean,
 ): readonly LaneRun[] {
@@ -161,7 +164,10 @@ export function drawTimelines(
   return runs.map((timed) => ({ ...placeRun(timed, axis ?? createAxis(timed), 0, undefined), series: [] }));
 }
 
-function drawScene(options: AnyOptions, { positions, simulate, runner }: PictureContext<Values<Controls>>) {
+function drawTimeline(
+  options: AnyOptions,
+  { positions, simulate, runner }: PictureContext<Values<Controls>>,
+) {
   const finder = new AnchorFinder();
   const frames = positions.map((values) => {
     const variants =
@@ -204,7 +210,7 @@ function drawScene(options: AnyOptions, { positions, simulate, runner }: Picture
   const notes = drawings.flat().flatMap((run) => run.notes);
   const countTiers = (edge: NotePlacement['edge']) =>
     Math.max(0, ...notes.filter((note) => note.edge === edge).map(({ tier }) => tier + 1));
-  const shared: SceneLayout = {
+  const shared: TimelineLayout = {
     lanes: hasCharts ? [] : describeLanes(options.lanes, (all[0] as TimedRun).run),
     charts: charts.map((chart, i) =>
       describeChart(

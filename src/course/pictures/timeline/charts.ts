@@ -1,4 +1,4 @@
-/** Samples the charts of a scene from a run. */
+/** Samples the charts of a timeline from a run. */
 
 import { type MeasureName, measures } from '#/engine/metrics/measures';
 import { computeMeasure } from '#/engine/metrics/totals';
@@ -6,7 +6,7 @@ import { matchesPattern, type NodeId, type Pattern } from '#/engine/sim';
 import { formatNumber } from '#/engine/text';
 import type { Tone } from '../computed-picture';
 import type { PictureRun } from '../picture-run';
-import type { SceneLayout, SceneSeries } from './drawing';
+import type { TimelineLayout, TimelineSeries } from './drawing';
 import { roundUp } from './time-axis';
 
 type SeriesOptions = {
@@ -42,7 +42,7 @@ export function sampleSeries(
   series: SeriesOptions,
   run: PictureRun,
   { fromUs, untilUs, stepUs }: { readonly fromUs: number; readonly untilUs: number; readonly stepUs: number },
-): SceneSeries {
+): TimelineSeries {
   const getValue = createSampler(series, run);
   const values = Array.from({ length: Math.round((untilUs - fromUs) / stepUs) }, (_, i) => {
     const value = getValue(fromUs + i * stepUs, fromUs + (i + 1) * stepUs);
@@ -77,8 +77,8 @@ function createSampler(
 /** Returns a chart's scale, given its series in every frame. */
 export function describeChart(
   { title, unit, series: [first] }: ChartOptions,
-  samples: readonly SceneSeries[],
-): SceneLayout['charts'][number] {
+  samples: readonly TimelineSeries[],
+): TimelineLayout['charts'][number] {
   const highest = samples.flatMap(({ values }) => values).reduce<number>((a, b) => Math.max(a, b ?? 0), 0);
   const max = roundUp(highest || 1, [1, 2, 3, 4, 5, 6, 8]);
   const suffix = unit ?? (first && 'measure' in first ? MEASURE_UNITS[measures[first.measure].unit] : '');

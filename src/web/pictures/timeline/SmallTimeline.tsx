@@ -1,12 +1,12 @@
 /** A run as lanes in half of a picture's width, for the kinds that show something beside it. */
 
-import type { LaneRun, SceneLane } from '#/course/pictures/scene/drawing';
+import type { LaneRun, TimelineLane } from '#/course/pictures/timeline/drawing';
 import { Lane } from '#/web/drawing/lanes';
 import { cx } from '#/web/ui';
 import { Icon } from '../primitives/Card';
 import { describeRun, LaneEvents } from './Lanes';
 import { type LaneGeometry, NARROW_WIDTH } from './lane-geometry';
-import styles from './Scene.module.css';
+import styles from './Timeline.module.css';
 
 const NAME_HEIGHT = 22;
 const BAND_THICKNESS = 28;
@@ -28,7 +28,7 @@ export function getSmallGeometry(gaps: readonly number[]): LaneGeometry {
 }
 
 interface Props {
-  readonly lanes: readonly SceneLane[];
+  readonly lanes: readonly TimelineLane[];
   readonly run: LaneRun;
   readonly geometry: LaneGeometry;
   /** Replaces the account of the run for screen readers. */

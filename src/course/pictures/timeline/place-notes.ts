@@ -1,8 +1,8 @@
-/** Places the notes of a horizontal scene above and below its drawing. */
+/** Places the notes of a horizontal timeline above and below its drawing. */
 
-import { estimateWidth, MIN_AXIS_WIDTH, NAME_WIDTH, type NotePlacement, type SceneNote } from './drawing';
+import { estimateWidth, MIN_AXIS_WIDTH, NAME_WIDTH, type NotePlacement, type TimelineNote } from './drawing';
 
-type Note = Pick<SceneNote, 'title' | 'text' | 'row' | 'at'> & {
+type Note = Pick<TimelineNote, 'title' | 'text' | 'row' | 'at'> & {
   readonly edge?: NotePlacement['edge'] | undefined;
 };
 

@@ -3,10 +3,10 @@
 import {
   type LaneRun,
   NAME_WIDTH,
-  type SceneBand,
-  type SceneLayout,
-  type SceneMessage,
-} from '#/course/pictures/scene/drawing';
+  type TimelineBand,
+  type TimelineLayout,
+  type TimelineMessage,
+} from '#/course/pictures/timeline/drawing';
 import { XTicks } from '#/web/drawing/charts';
 import { Arrow, Lane } from '#/web/drawing/lanes';
 import { toneClass } from '#/web/drawing/tones';
@@ -24,7 +24,7 @@ import {
   type Point,
   toSegment,
 } from './lane-geometry';
-import styles from './Scene.module.css';
+import styles from './Timeline.module.css';
 
 const toLine = (a: Point, b: Point) => ({ x1: `${a.x}%`, y1: a.y, x2: `${b.x}%`, y2: b.y });
 const isPast = ({ isFuture }: { readonly isFuture: boolean }) => !isFuture;
@@ -102,7 +102,7 @@ export function LaneEvents({
   isNarrow,
 }: Omit<ViewProps, 'layout'> & { geometry: LaneGeometry }) {
   const arrows = layOutArrows(run, geometry).filter(isPast);
-  const getKey = ({ sender, receiver, from }: SceneMessage, i: number) =>
+  const getKey = ({ sender, receiver, from }: TimelineMessage, i: number) =>
     `${sender} ${receiver} ${from} ${i}`;
   const { getPoint } = geometry;
   const getMidpoint = (row: number, at: number) => interpolate(getPoint(row, at), getPoint(row + 1, at), 0.5);
@@ -174,7 +174,15 @@ function placeNumber(run: LaneRun, geometry: LaneGeometry, row: number, at: numb
   return { x, y: y - 18 };
 }
 
-function Band({ band, geometry, isNarrow }: { band: SceneBand; geometry: LaneGeometry; isNarrow: boolean }) {
+function Band({
+  band,
+  geometry,
+  isNarrow,
+}: {
+  band: TimelineBand;
+  geometry: LaneGeometry;
+  isNarrow: boolean;
+}) {
   const [start, end] = [geometry.getPoint(band.row, band.from), geometry.getPoint(band.row, band.until)];
   const size = geometry.bandThickness;
   const box = isNarrow
@@ -201,7 +209,11 @@ function Band({ band, geometry, isNarrow }: { band: SceneBand; geometry: LaneGeo
 }
 
 /** Tells the run in time order, for screen readers. The narrow form lists its notes separately. */
-export function describeRun({ lanes }: Pick<SceneLayout, 'lanes'>, run: LaneRun, isNarrow: boolean): string {
+export function describeRun(
+  { lanes }: Pick<TimelineLayout, 'lanes'>,
+  run: LaneRun,
+  isNarrow: boolean,
+): string {
   const getName = (row: number) => lanes[row]?.label;
   const events = [
     ...run.partitions.map((partition) => ({

@@ -1,11 +1,11 @@
-/** Reads the lanes of a scene from a run: their names, their messages, and their crashes and pauses. */
+/** Reads the lanes of a timeline from a run: their names, their messages, and their crashes and pauses. */
 
 import { getDisplay } from '#/engine/presentation/displays';
 import { type Entry, type EntryOf, formatSuggestion } from '#/engine/sim';
 import type { PictureIcon } from '../cards';
 import { type Dynamic, resolve } from '../definition';
 import type { PictureRun } from '../picture-run';
-import type { SceneLane, SceneMessage } from './drawing';
+import type { TimelineLane, TimelineMessage } from './drawing';
 
 /** A node's id. The label defaults to its name, and the icon to that in the scenario's display. */
 export type LaneOptions =
@@ -22,7 +22,7 @@ function getDisplayContext({ finished }: PictureRun) {
   return { params: finished.view.params, getName };
 }
 
-export function describeLanes(lanes: readonly LaneOptions[], run: PictureRun): readonly SceneLane[] {
+export function describeLanes(lanes: readonly LaneOptions[], run: PictureRun): readonly TimelineLane[] {
   const { scenario, module } = run.runner;
   const { view } = run.finished;
   const { getName } = getDisplayContext(run);
@@ -38,7 +38,7 @@ export function describeLanes(lanes: readonly LaneOptions[], run: PictureRun): r
   });
 }
 
-export interface TimedMessage extends Omit<SceneMessage, 'from' | 'until' | 'isFuture'> {
+export interface TimedMessage extends Omit<TimelineMessage, 'from' | 'until' | 'isFuture'> {
   readonly start: Entry;
   /** Null while it is in flight. */
   readonly end: Entry | null;

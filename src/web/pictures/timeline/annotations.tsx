@@ -1,13 +1,13 @@
 /** What lanes and charts share: labels, the notes around a wide drawing, and the ticks under it. */
 
 import type { ReactNode } from 'react';
-import type { LaneRun, SceneLayout, SceneNote } from '#/course/pictures/scene/drawing';
+import type { LaneRun, TimelineLayout, TimelineNote } from '#/course/pictures/timeline/drawing';
 import { XTicks } from '#/web/drawing/charts';
 import { NOTE_HEIGHT, Note } from '../primitives/Note';
-import styles from './Scene.module.css';
+import styles from './Timeline.module.css';
 
 export interface ViewProps {
-  readonly layout: SceneLayout;
+  readonly layout: TimelineLayout;
   readonly run: LaneRun;
   readonly isNarrow: boolean;
 }
@@ -45,11 +45,11 @@ export function Box({ x, y, width, height, className, children }: BoxProps) {
 }
 
 interface NotesProps {
-  readonly notes: readonly SceneNote[];
+  readonly notes: readonly TimelineNote[];
   /** The edges of the drawing, in pixels. */
   readonly top: number;
   readonly bottom: number;
-  readonly getTargetY: (note: SceneNote) => number;
+  readonly getTargetY: (note: TimelineNote) => number;
 }
 
 export function Notes({ notes, top, bottom, getTargetY }: NotesProps) {
@@ -70,11 +70,11 @@ function getAlign(at: number) {
   return 'middle';
 }
 
-export function Ticks({ ticks, y }: { readonly ticks: SceneLayout['ticks']; readonly y: number }) {
+export function Ticks({ ticks, y }: { readonly ticks: TimelineLayout['ticks']; readonly y: number }) {
   return (
     <XTicks ticks={ticks.map(({ at, label }) => ({ x: `${at}%`, label, align: getAlign(at) }))} y={y + 12} />
   );
 }
 
-export const describeNotes = (notes: readonly SceneNote[]): string[] =>
+export const describeNotes = (notes: readonly TimelineNote[]): string[] =>
   notes.filter(({ isFuture }) => !isFuture).map(({ title, text }) => `${title} ${text}`);

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { estimateWidth, type LaneRun, type SceneLayout } from '#/course/pictures/scene/drawing';
+import { estimateWidth, type LaneRun, type TimelineLayout } from '#/course/pictures/timeline/drawing';
 import { type Box, getOverlap } from '#/web/drawing/place-labels';
 import { getLaneGeometry, layOutArrows, type Point } from './lane-geometry';
 
-const layout: SceneLayout = {
+const layout: TimelineLayout = {
   lanes: [
     { label: 'App', icon: 'server' },
     { label: 'Kitchen', icon: 'server' },

@@ -1,7 +1,7 @@
-/** Maps a scene's times to positions from 0 to 100. */
+/** Maps a timeline's times to positions from 0 to 100. */
 
 import { formatNumber } from '#/engine/text';
-import { MIN_AXIS_WIDTH, type SceneLayout } from './drawing';
+import { MIN_AXIS_WIDTH, type TimelineLayout } from './drawing';
 
 export interface TimeAxis {
   readonly getPosition: (us: number) => number;
@@ -67,7 +67,7 @@ export function roundUp(value: number, factors: readonly number[]): number {
 }
 
 /** Returns at most six ticks, at round times. */
-export function getTicks(fromUs: number, untilUs: number, axis: TimeAxis): SceneLayout['ticks'] {
+export function getTicks(fromUs: number, untilUs: number, axis: TimeAxis): TimelineLayout['ticks'] {
   const stepUs = roundUp((untilUs - fromUs) / 5, [1, 2, 5]);
   const [unit, unitUs] = untilUs >= 2_000_000 ? ['s', 1_000_000] : ['ms', 1000];
   const ticks: { at: number; label: string }[] = [];
