@@ -24,7 +24,7 @@ test('a topic from the home page lasts through core lessons and a reload', async
   await waitForPage(page);
   await page.getByRole('link', { name: /^The eight fallacies/ }).click();
   await page.getByRole('link', { name: /^Follow this topic: .*fallacies/ }).click();
-  await expect(navLink(page, 'Lessons')).toContainText('1 of 9');
+  await expect(navLink(page, 'Lessons')).toContainText('Unknown outcomes and the eight fallacies 1 of 9');
   await page.reload();
   await waitForPage(page);
   for (const position of [2, 3, 4])
@@ -40,7 +40,7 @@ test('the topic is the heading, and Previous and Next lead to the adjacent lesso
   await expect(page).toHaveTitle('The CAP theorem · Faultline');
   await expect(page.locator('main header')).toContainText('One account, two cash machines');
   await expect(heading).toBeVisible();
-  await expect(navLink(page, 'Lessons')).toContainText(`${number} of ${coreSlugs.length}`);
+  await expect(navLink(page, 'Lessons')).toContainText(`The core course ${number} of ${coreSlugs.length}`);
 
   const [first = '', second = ''] = coreSlugs;
   await openLesson(page, first);

@@ -44,3 +44,13 @@ test('a control’s name in a task highlights the control', async ({ page }) => 
     .hover();
   await expect(figure.locator('[data-control="Tell warehouse"]')).toHaveAttribute('data-highlighted');
 });
+
+test('the focus moves from Play to the prediction, and back', async ({ page }) => {
+  const figure = await openLesson(page, 'neither');
+  await startButton(figure).press('Enter');
+  await expect(predictionOptions(figure)).toBeFocused();
+  await page.keyboard.press('Tab');
+  await expect(predictionOptions(figure).getByRole('button').first()).toBeFocused();
+  await page.keyboard.press('PageDown');
+  await expect(figure.locator('[data-control=Play]')).toBeFocused();
+});

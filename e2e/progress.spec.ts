@@ -1,6 +1,6 @@
 // Loading saved progress that is damaged or out of date, and starting a lesson again.
 
-import { button, waitForPage } from './support/actions';
+import { button, openLesson, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
 
 const createSetStep = (i: number) => ({
@@ -95,5 +95,23 @@ test('the game warns in sight if storage is blocked, until that is dismissed', a
   const level = page.getByRole('link', { name: /^Level 2/ });
   await level.click();
   await expect(level).toHaveAttribute('aria-current', 'page');
+  await expect(warning).toHaveCount(0);
+});
+
+test('a save that fails in the quiz warns there, once', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await openLesson(page, 'neither');
+  await page.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('Full.', 'QuotaExceededError');
+    };
+  });
+  await button(page, /^Step 4: /).click();
+  await page.locator('[data-option=longer]').click();
+  const warning = page.getByText('This browser can’t save your progress.');
+  await expect(warning).toBeInViewport({ ratio: 1 });
+  await button(page, 'Dismiss').click();
+  await page.locator('[data-option=unknown]').click();
+  await expect(button(page, /^Step 4: .*to revisit$/)).toBeVisible();
   await expect(warning).toHaveCount(0);
 });

@@ -25,8 +25,7 @@ test('a new user completes the first lesson by pointer, returns and shares a run
   await recipientPage.goto('learn/neither/');
   await waitForPage(recipientPage);
   await button(recipientPage, 'Recap').click();
-  await expect(recipientPage.getByRole('link', { name: 'Try the figure' })).toBeVisible();
-  await expect(recipientPage.getByRole('link', { name: 'Make a prediction' })).toBeVisible();
+  await expect(button(recipientPage, 'Play the story')).toBeVisible();
 });
 
 test('a new user completes the first lesson by keyboard, returns and copies a link', {

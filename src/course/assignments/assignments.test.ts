@@ -120,7 +120,7 @@ it('counts and names the work that a file leaves out', async () => {
 it.each([true, false])(
   'counts removed items only if they were earned (%s), as unverified',
   async (isEarned) => {
-    const answer = { question: 'gone', options: ['a'], isCorrect: isEarned, hints: 0 };
+    const answer = { question: 'balance', options: ['a'], isCorrect: isEarned, hints: 0 };
     const submission: Submission = {
       ...complete,
       format: SUBMISSION_FORMAT,
@@ -141,7 +141,7 @@ it.each([true, false])(
       unverified: 2 * credit,
     });
     expect(warnings).toEqual(
-      isEarned ? [expect.stringContaining('unverified: question gone of cap, puzzle gone.')] : [],
+      isEarned ? [expect.stringContaining('unverified: question balance of cap, puzzle gone.')] : [],
     );
   },
 );
@@ -152,8 +152,8 @@ it.each([
   ['safe-to-resend', ['no'], 0, 0],
   ['slow-request', ['zero', 'two'], 0, 0],
   ['refund-handler', ['retry', 'unknown'], 0, 0],
-  // This question has moved to the reserve.
-  ['retry', ['two'], 1, 1],
+  // A release had this question, but the grader's quiz doesn't.
+  ['balance', ['two'], 1, 1],
 ])(
   'grades a claim that %s was right with %j: %d earned, %d unverified',
   async (question, options, earned, unverified) => {
@@ -201,6 +201,37 @@ it.each([true, false])(
     expect(cells).toMatchObject({ score: Number(isCorrect), 'maximum score': 1, unaided: 0 });
   },
 );
+
+it('gives nothing for invented questions, and flags the file', async () => {
+  const invented = Array.from({ length: 200 }, (_, i) => ({
+    question: `invented-${i}`,
+    options: ['a'],
+    isCorrect: true,
+    hints: 0,
+  }));
+  const [graded] = await grade({ lessons: [{ slug: 'cap', firstAnswers: invented }] });
+  expect(graded?.cells).toMatchObject({
+    'first answers right': 0,
+    questions: 2 * neitherLesson.quiz.length,
+    unaided: 0,
+  });
+  expect(graded?.warnings).toContainEqual(
+    expect.stringContaining('200 questions that the quiz of cap never had'),
+  );
+});
+
+it.each([
+  ['replaced', 'pay-twice', successorGrader],
+  ['removed', 'old', grader],
+])('gives nothing for an empty play of a %s puzzle, and flags the file', async (_, assigned, course) => {
+  const { cells, warnings } = await gradeWork(
+    { ...complete, format: SUBMISSION_FORMAT, lessons: [], puzzles: [{ slug: 'old', moves: [], hints: 0 }] },
+    { title: '', lessons: [], puzzles: [assigned], exercises: [] },
+    course,
+  );
+  expect(cells).toMatchObject({ score: 0, unverified: 0, unaided: 0 });
+  expect(warnings).toEqual([expect.stringContaining('don’t solve it')]);
+});
 
 it('flags every file that shares a name or a student ID', async () => {
   const graded = await grade(

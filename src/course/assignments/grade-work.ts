@@ -1,7 +1,7 @@
 /**
  * Grades the work in one file. A question or puzzle that has left the course can't be checked. If the file
  * records it as right, it counts towards both the score and the maximum, as unverified. Otherwise it counts towards
- * the maximum only if it has a successor.
+ * the maximum only if it has a successor. Invented questions and wins without a move earn nothing.
  */
 
 import { formatCount } from '#/engine/text';
@@ -11,6 +11,7 @@ import { listAcceptedIds, listIds } from '../grading/successors';
 import { isSolvedBy, type LoadedPuzzle } from '../puzzles/solution';
 import type { Question } from '../schema/quiz';
 import type { Assignment } from './assignment';
+import { RELEASED_QUESTIONS } from './released-questions';
 import type { FirstAnswer, Submission } from './submission';
 
 /** The part of an exercise's `TestResult` that a grade needs. */
@@ -90,9 +91,16 @@ async function gradeLesson(slug: string, { lessons }: Submission, grader: Grader
     ungraded.delete(id);
     ungraded.delete(question.id);
   }
-  // Removed, or moved to the reserve. These get no columns, or one file could add thousands to the table.
-  for (const answer of ungraded.values())
-    grades.push({ ...gradeRetiredAnswer(slug, answer), isRemoved: true });
+  // Removed, or moved to the reserve. These get no columns, because they differ from file to file.
+  const removed = [...ungraded.values()].filter(({ question }) =>
+    RELEASED_QUESTIONS[slug]?.includes(question),
+  );
+  for (const answer of removed) grades.push({ ...gradeRetiredAnswer(slug, answer), isRemoved: true });
+  const inventedCount = ungraded.size - removed.length;
+  if (inventedCount > 0) {
+    const warning = `Not counted: ${formatCount(inventedCount, 'question')} that the quiz of ${slug} never had. The file has been changed, or is from a newer version.`;
+    grades.push({ kind: 'question', isEarned: false, isRemoved: true, cells: {}, warning });
+  }
   return grades;
 }
 
@@ -103,7 +111,7 @@ async function gradePuzzle(id: string, { puzzles }: Submission, grader: Grader):
   );
   const current = plays.find(({ slug }) => slug === loaded?.puzzle.id);
   const isVerified = Boolean(loaded && current?.moves && isSolvedBy(loaded, current.moves));
-  const firstWin = plays.find((play) => (play === current ? isVerified : play.moves !== null));
+  const firstWin = plays.find((play) => (play === current ? isVerified : Boolean(play.moves?.length)));
   const name = `puzzle ${id}`;
   const toCells = (solved: string, hints: number) => ({
     [`${name}: solved`]: solved,
@@ -116,7 +124,7 @@ async function gradePuzzle(id: string, { puzzles }: Submission, grader: Grader):
       isEarned: false,
       isRemoved: !loaded,
       cells: toCells(loaded ? 'no' : 'not in the course', Math.max(0, ...plays.map(({ hints }) => hints))),
-      warning: current?.moves
+      warning: plays.some(({ moves }) => moves !== null)
         ? `The moves for ${name} don’t solve it. The file or the puzzle has changed.`
         : undefined,
     };

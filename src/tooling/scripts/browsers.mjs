@@ -100,17 +100,24 @@ export async function ensureBrowser(name) {
   const existing = await findBrowser(name);
   if (existing) return existing;
 
-  console.log(`${name} was not found. Downloading it with Playwright.`);
-  spawnSync(process.execPath, [join(root, 'node_modules/@playwright/test/cli.js'), 'install', name], {
-    cwd: root,
-    stdio: 'inherit',
-  });
+  if (process.stdout.isTTY) console.log(`${name} was not found. Downloading it with Playwright.`);
+  // Without access to its server, Playwright prints a stack trace for each of five attempts.
+  const download = spawnSync(
+    process.execPath,
+    [join(root, 'node_modules/@playwright/test/cli.js'), 'install', name],
+    {
+      cwd: root,
+      encoding: 'utf8',
+    },
+  );
   const downloaded = await findBrowser(name);
   if (downloaded) return downloaded;
 
+  const cause = /Error: (.*)/.exec(download.stderr + download.stdout)?.[1] ?? 'it does not start';
+  const failure = `Playwright's download gave no working ${name} (${cause}).`;
   const isRoot = process.getuid?.() === 0;
   if (isRoot && spawnSync('apt-get', ['--version']).status === 0) {
-    console.log('The download gave no working browser. Installing the system package with apt.');
+    console.log(`${failure} Installing it with apt.`);
     const environment = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
     const apt = (/** @type {string[]} */ ...args) =>
       spawnSync('apt-get', args, { stdio: ['ignore', 'ignore', 'inherit'], env: environment }).status === 0;
@@ -122,7 +129,7 @@ export async function ensureBrowser(name) {
     }
   }
   throw new Error(
-    `The end-to-end tests need ${name}, but no working installation was found. ` +
+    `The end-to-end tests need ${name}, but no working installation was found. ${failure} ` +
       `Install it${name === 'webkit' ? ' (on Linux: WebKitWebDriver and xvfb-run)' : ''}, or put its path in ${BROWSER_LOCATIONS[name].variables[0]}, and run the same command again.`,
   );
 }

@@ -26,6 +26,8 @@ const REPORT_DIR = resolve('.cache/test');
 /** Only catches hangs. */
 const STAGE_TIMEOUT_MS = 120 * 60_000;
 
+const { isTTY } = process.stdout;
+
 /** Runs a script with this Node. Windows cannot spawn `npm` or `.bin` shims without a shell. */
 async function runNode(args: string[], output: 'inherit' | 'pipe' = 'inherit') {
   const child = spawn(process.execPath, args, {
@@ -61,7 +63,8 @@ async function runVitest(project: string): Promise<Counts> {
     'run',
     `--project=${project}`,
     '--silent=passed-only',
-    '--reporter=dot',
+    ...(isTTY ? [] : ['--no-color']),
+    `--reporter=${isTTY ? 'dot' : 'minimal'}`,
     '--reporter=json',
     `--outputFile.json=${report}`,
   ]);
@@ -81,7 +84,7 @@ async function runPlaywright(
     'test',
     '--config=e2e/playwright.config.ts',
     `--project=${project}`,
-    '--reporter=dot,json',
+    `--reporter=${isTTY ? 'dot' : 'list'},json`,
     ...(lesson ? [`--grep=lesson ${lesson}:`] : []),
   ]);
   return applyExitCode(countPlaywright(JSON.parse(readFileSync(report, 'utf8'))), exitCode);

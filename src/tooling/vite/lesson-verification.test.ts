@@ -1,5 +1,5 @@
-import { expect, it } from 'vitest';
-import { assertPassed, selectPictures } from './lesson-verification';
+import { expect, it, vi } from 'vitest';
+import { assertPassed, liveVerification, selectPictures } from './lesson-verification';
 
 const createVerdict = (kind: string, id: string, status: string) => ({
   lesson: 'x',
@@ -25,4 +25,21 @@ it('keeps the pictures of guides apart from those of their lesson', () => {
   const pictures = { votes: 1, 'a-log/votes': 2, 'a-read/round': 3 };
   expect(selectPictures(pictures, null)).toEqual({ votes: 1 });
   expect(selectPictures(pictures, 'a-log')).toEqual({ votes: 2 });
+});
+
+it('prints why a saved lesson fails, without an open page', async () => {
+  const { configureServer, watchChange } = liveVerification() as unknown as Record<
+    'configureServer' | 'watchChange',
+    (argument: unknown) => void
+  >;
+  const root = process.cwd();
+  const printed = new Promise((error) =>
+    configureServer({
+      ws: { on: vi.fn(), send: vi.fn() },
+      middlewares: { use: vi.fn() },
+      config: { root, logger: { error } },
+    }),
+  );
+  watchChange(`${root}/lessons/outbx/lesson.mdx`);
+  expect(await printed).toMatch(/^lessons\/outbx, .*failed.*outbox/s);
 });

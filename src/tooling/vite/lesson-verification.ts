@@ -3,6 +3,7 @@
 import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
+import { relative, sep } from 'node:path';
 import type { Plugin } from 'vite';
 
 interface Verdict {
@@ -22,11 +23,16 @@ interface Verdict {
 export function assertPassed(courseVerdicts: readonly Verdict[], slug: string): void {
   const verdicts = courseVerdicts.filter(({ lesson }) => lesson === slug);
   if (verdicts.length === 0) throw new Error(`Verification gave no verdicts for ${slug}.`);
-  const failures = verdicts.filter((v) => v.verdict !== 'passed');
-  if (failures.length > 0) {
-    throw new Error(failures.map((v) => `${v.kind} ${v.id}: ${v.verdict}. ${v.detail}`).join('\n'));
-  }
+  const failures = formatFailures(verdicts);
+  if (failures) throw new Error(failures);
 }
+
+/** Returns a line for each check that didn't pass. */
+const formatFailures = (verdicts: readonly Verdict[]): string =>
+  verdicts
+    .filter(({ verdict }) => verdict !== 'passed')
+    .map(({ lesson, kind, id, verdict, detail }) => `lessons/${lesson}, ${kind} ${id}: ${verdict}. ${detail}`)
+    .join('\n');
 
 let cachedVerdicts: Promise<Verdict[]> | undefined;
 
@@ -92,25 +98,32 @@ function runLab(root: string, args: readonly string[], signal?: AbortSignal): Pr
   }).then((output) => JSON.parse(output));
 }
 
+const SAVE_DEBOUNCE_MS = 300;
 const SLUG = /^[a-z0-9][a-z0-9-]*$/;
 /** The development server answers `<path>/<slug>` with the lesson's computed pictures, and `<path>/<slug>/<stage>` with a guide's. */
 export const DEV_PICTURES_PATH = '/@pictures';
 
 /**
- * Verifies a lesson on request from `web/pages/lesson/LiveVerification.tsx`, and computes its pictures on request,
- * in the development server.
+ * In the development server, verifies a lesson when it is saved or `web/pages/lesson/LiveVerification.tsx` asks, and
+ * prints its failures. Also computes its pictures on request.
  */
 export function liveVerification(): Plugin {
-  let notifySaved = () => {};
+  let notifySaved = (_file: string) => {};
   return {
     name: 'faultline:live-verification',
     apply: 'serve',
-    watchChange: (file) => (/(?:\.ts|\.mdx|solutions\.json)$/.test(file) ? notifySaved() : undefined),
+    watchChange: (file) => (/(?:\.ts|\.mdx|solutions\.json)$/.test(file) ? notifySaved(file) : undefined),
     configureServer({ ws, config, middlewares }) {
       const pictures = new Map<string, Promise<Record<string, unknown>>>();
-      notifySaved = () => {
+      let saveTimer: NodeJS.Timeout | undefined;
+      notifySaved = (file) => {
         pictures.clear();
         ws.send('faultline:saved');
+        const [folder, slug = ''] = relative(config.root, file).split(sep);
+        if (folder !== 'lessons') return;
+        // A checkout changes many lessons at once, and must not start a process for each.
+        clearTimeout(saveTimer);
+        saveTimer = setTimeout(() => verify(slug), SAVE_DEBOUNCE_MS).unref();
       };
       middlewares.use(DEV_PICTURES_PATH, async ({ url = '' }, response, next) => {
         const [slug = '', stage = null] = url.slice(1).split('/');
@@ -125,7 +138,7 @@ export function liveVerification(): Plugin {
         response.setHeader('Content-Type', 'application/json').end(JSON.stringify(selected));
       });
       const running = new Map<string, AbortController>();
-      ws.on('faultline:verify', async (lesson: unknown) => {
+      async function verify(lesson: unknown): Promise<void> {
         if (typeof lesson !== 'string' || !SLUG.test(lesson)) return;
         // Abort an outdated run, which would waste CPU and might finish last.
         running.get(lesson)?.abort();
@@ -136,8 +149,12 @@ export function liveVerification(): Plugin {
             { lesson, kind: 'schema', id: 'lesson', verdict: 'failed', detail: error.message },
           ],
         );
-        if (!controller.signal.aborted) ws.send('faultline:verified', verdicts);
-      });
+        if (controller.signal.aborted) return;
+        ws.send('faultline:verified', verdicts);
+        const failures = formatFailures(verdicts);
+        if (failures) config.logger.error(failures, { timestamp: true });
+      }
+      ws.on('faultline:verify', verify);
     },
   };
 }

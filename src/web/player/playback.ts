@@ -30,6 +30,8 @@ export class Playback {
   destination: Destination | null = null;
   /** Set if the user prefers reduced motion. A change on the stage then starts no playback. */
   prefersStills = false;
+  /** Set by the user's Pause or Step. A change then starts no playback, until Play, the run's end or a new start. */
+  isHeld = false;
   private readonly playLoop: FrameLoop;
   private readonly seekLoop: FrameLoop;
   private seekBudget = new EventBudget();
@@ -48,6 +50,9 @@ export class Playback {
     this.opening = new OpeningAnimation(store, session, cursor);
     this.playLoop = new FrameLoop(session.options.ticker, (elapsedMs) => this.playFrame(elapsedMs));
     this.seekLoop = new FrameLoop(session.options.ticker, (elapsedMs) => this.seekFrame(elapsedMs));
+    store.api.subscribe(({ hasEnded, isPreviewing }) => {
+      if (hasEnded && !isPreviewing) this.isHeld = false;
+    });
   }
 
   /** Plays from the cursor, or from the start if the run has ended. */
@@ -64,6 +69,7 @@ export class Playback {
 
   /** Shows what a change on the stage leads to. */
   playAfterChange(): void {
+    if (this.isHeld) return;
     if (this.prefersStills && !this.session.isEndless) this.seek(this.preview.end);
     else if (!this.prefersStills && !this.store.state.hasEnded) this.play();
   }
@@ -135,6 +141,7 @@ export class Playback {
 
   /** Moves the cursor to where a try starts. A command that is timed before the scenario's start must still be seen. */
   goToStart(): void {
+    this.isHeld = false;
     const { recording, scenario } = this.session;
     const startUs = scenario.tryStartUs ?? 0;
     const hasEarlyCommand = recording.plannedSteps().some((step) => 0 < step.at && step.at < startUs);

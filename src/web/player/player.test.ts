@@ -292,3 +292,25 @@ describe('selection', () => {
     expect(player.causalCones()).toBeNull();
   });
 });
+
+describe('a fault after the user has stopped the run', () => {
+  function crashAfter(...presses: ('step' | 'toggle' | 'pause' | 'restoreDefaults')[]) {
+    const player = createPlayer(new ManualTicker());
+    for (const press of presses) player[press]();
+    const at = player.now();
+    player.tries?.inject({ verb: 'crash', node: payment, disk: 'kept' });
+    expect(player.tries?.current.commands).toHaveLength(1);
+    return { mode: player.store.getState().mode, hasMoved: player.now() !== at };
+  }
+
+  it('keeps the position after Step or Pause', () => {
+    expect(crashAfter('step')).toEqual({ mode: 'paused', hasMoved: false });
+    expect(crashAfter('toggle', 'toggle')).toEqual({ mode: 'paused', hasMoved: false });
+  });
+
+  it('plays on after Play and a tool’s own pause, after Reset, and after the end', () => {
+    expect(crashAfter('step', 'toggle', 'pause').mode).toBe('playing');
+    expect(crashAfter('step', 'restoreDefaults').mode).toBe('playing');
+    expect(crashAfter(...Array<'step'>(20).fill('step')).mode).toBe('playing');
+  });
+});

@@ -172,9 +172,13 @@ export class Player {
   // Playback
 
   /** Plays from the cursor, or from the start if the run has ended. */
-  play = () => (this.playerStore.state.narration === 'off' ? this.playback.play() : this.narrator.play());
+  play = () => {
+    this.playback.isHeld = false;
+    if (this.playerStore.state.narration === 'off') this.playback.play();
+    else this.narrator.play();
+  };
   pause = () => this.narrator.pause();
-  /** Plays on, unless the run has ended. With `setPrefersStills`, a try shows its end instead. */
+  /** Plays on, unless the run has ended or the user has paused it. With `setPrefersStills`, a try shows its end instead. */
   playAfterChange = () => this.playback.playAfterChange();
   /** Set for reduced motion: the story jumps from stop to stop, and no change starts playback. */
   setPrefersStills = (prefersStills: boolean) => {
@@ -183,10 +187,12 @@ export class Player {
   /** Moves the cursor from time 0 to the initial position, once. */
   animateOpening = () => this.playback.animateOpening();
   finishOpening = () => this.playback.opening.finish();
+  /** The user's Play and Pause. Unlike `pause`, this pause outlasts a change to the run. */
   toggle = () => {
     const { mode, seekTarget } = this.playerStore.state;
-    if (mode === 'playing' || seekTarget !== null) this.pause();
-    else this.play();
+    if (mode !== 'playing' && seekTarget === null) return this.play();
+    this.playback.isHeld = true;
+    this.pause();
   };
   /** @param speed An index into `speeds`. */
   setSpeed = (speed: number) => this.playback.setSpeed(speed);
@@ -246,6 +252,7 @@ export class Player {
   load = (steps: readonly Step[], knobs: KnobValues) => this.editor.load(steps, knobs);
   /** Discards all knob changes and commands, and returns to the initial position. In a try, that can be undone. */
   restoreDefaults = () => {
+    this.playback.isHeld = false;
     if (this.isModified()) this.tries?.saveUndoPoint();
     this.editor.restoreDefaults();
   };
@@ -290,6 +297,11 @@ export class Player {
 
   /** Goes to the story's next stop, or the next moment at which something visible happens, or else a little further. */
   private stepBy(direction: 1 | -1): void {
+    this.moveByStep(direction);
+    this.playback.isHeld = !this.playerStore.state.hasEnded;
+  }
+
+  private moveByStep(direction: 1 | -1): void {
     if (this.narrator.hasStarted) return this.narrator.step(direction);
     this.playback.opening.finish();
     const now = Math.round(this.cursor.time);

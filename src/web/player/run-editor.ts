@@ -77,7 +77,7 @@ export class RunEditor {
       if (rejection !== null) return rejection;
     }
     this.cursor.republish();
-    this.playback.play();
+    if (!this.playback.isHeld) this.playback.play();
     return null;
   }
 

@@ -94,6 +94,7 @@ export class Tries {
 
   setCue(cue: Cue | null): void {
     this.cue = cue;
+    this.playback.isHeld = false;
   }
 
   /** Plays a new try from its start: the current one, with these changes. */

@@ -1,7 +1,8 @@
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { create } from 'zustand';
-import { Button, cx, Dialog, downloadText, Notice } from '#/web/ui';
+import { Button, cx, Dialog, downloadText, Notice, useToast } from '#/web/ui';
 import styles from './ProgressPanel.module.css';
+import { formatSaveFailure } from './storage-status';
 import { getProgressStore, useProgressWarning, useStorageStatus } from './use-progress';
 
 /** Downloads all progress as an importable file. */
@@ -10,6 +11,34 @@ export const downloadProgress = (): void =>
 
 /** Outlives a page, so that the game doesn't repeat the same warning at each level. */
 const useDismissedWarning = create<string | null>(() => null);
+
+function isWarningInSight(): boolean {
+  const box = document.querySelector(`main .${styles.warning}`)?.getBoundingClientRect();
+  return box !== undefined && box.top >= 0 && box.bottom <= innerHeight;
+}
+
+/** Shows a toast the first time that a save fails while the page's `ProgressWarning` is out of sight. */
+export function SaveFailureToast() {
+  const toast = useToast();
+  useEffect(() => {
+    const { ready, store } = getProgressStore();
+    let shownText: string | null = null;
+    function warn(): void {
+      const { storageStatus, warning } = store.getState();
+      const text = formatSaveFailure(storageStatus);
+      if (text === shownText || (text && (warning === useDismissedWarning.getState() || isWarningInSight())))
+        return;
+      shownText = text;
+      if (text) toast({ text, action: { label: 'Export', onSelect: downloadProgress } });
+    }
+    // By the next frame, the page's own warning has been rendered.
+    const subscription = ready.then(() =>
+      store.subscribe(({ warning }) => (warning ? requestAnimationFrame(warn) : warn())),
+    );
+    return () => void subscription.then((unsubscribe) => unsubscribe());
+  }, [toast]);
+  return null;
+}
 
 export interface ProgressWarningProps {
   /** Announces the warning to screen readers. Set this on one instance per page. */

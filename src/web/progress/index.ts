@@ -3,7 +3,7 @@
 export type { Mark } from './credit';
 export { createDraftId, type Draft, type ExerciseProgress, findLastPassingDraft } from './exercise-progress';
 export { ProgressPanel } from './ProgressPanel';
-export { downloadProgress, ProgressWarning } from './ProgressWarning';
+export { downloadProgress, ProgressWarning, SaveFailureToast } from './ProgressWarning';
 export {
   emptyLessonProgress,
   emptyProgress,

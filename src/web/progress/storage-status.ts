@@ -27,6 +27,18 @@ export const healthyStatus: StorageStatus = {
   isBlocked: false,
 };
 
+/** Says in one sentence what isn't being saved, or returns null if everything is. */
+export function formatSaveFailure({
+  isPersistent,
+  parserFailed,
+  overflow,
+  isBlocked,
+}: StorageStatus): string | null {
+  if (!isPersistent || parserFailed || isBlocked || overflow === 'all')
+    return 'This browser can’t save your progress. It lasts until you close or reload this page.';
+  return overflow && 'This browser is too full to save new runs. Your answers are still saved.';
+}
+
 /** Describes storage problems for the learner, or returns null if there are none. */
 export function formatStorageWarning({
   isPersistent,

@@ -13,7 +13,12 @@ import styles from './CourseNav.module.css';
 function PathPosition({ lesson }: { lesson: ListedLesson }) {
   const path = getActivePath(lesson, useAllProgress() ?? emptyProgress);
   const position = getPosition(path, lesson.slug);
-  return <span title={path.title}>{position > 0 ? `${position} of ${path.lessons.length}` : 'Deeper'}</span>;
+  return (
+    <span className={styles.position} title={path.title}>
+      <span className={styles.pathName}>{path.title}</span>{' '}
+      <b>{position > 0 ? `${position} of ${path.lessons.length}` : 'Deeper'}</b>
+    </span>
+  );
 }
 
 /** Renders the outline button on a lesson page, then `children`, then the search button. */

@@ -3,7 +3,7 @@
  * window without room for them, the header's links are in a popover menu, which works without JavaScript.
  */
 import type { ReactNode } from 'react';
-import { ProgressPanel } from '#/web/progress';
+import { ProgressPanel, SaveFailureToast } from '#/web/progress';
 import { Link, type Route, useRouteContext } from '#/web/router';
 import { IconButton, Logo, MenuIcon, ThemeSwitch } from '#/web/ui';
 import { OfflineStatus } from '../offline/OfflineStatus';
@@ -106,6 +106,7 @@ export function Shell({ page, children }: { page: Route['page']; children: React
         {children}
       </main>
       <Footer />
+      <SaveFailureToast />
       <UpdateNotice />
     </>
   );

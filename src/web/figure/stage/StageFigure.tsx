@@ -93,7 +93,7 @@ function PlayControls({ isHidden, children }: { isHidden: boolean; children: Rea
         label={label}
         data-control="Play"
         icon={<Icon size={18} />}
-        onClick={() => (isPlaying ? run.pause() : run.play())}
+        onClick={() => (isPlaying ? run.toggle() : run.play())}
       />
       <IconButton
         label="Back"

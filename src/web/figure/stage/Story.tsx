@@ -1,6 +1,6 @@
 /** The sentence below the stage, and the row below that: the story's caption and buttons, or else the result. */
 
-import { type MouseEvent, useEffect, useMemo, useRef } from 'react';
+import { type MouseEvent, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import { getDisplayStatus } from '#/engine/results/result';
 import { formatStageReason } from '#/engine/results/stage-result';
 import { isAtStop } from '#/web/player';
@@ -112,13 +112,26 @@ function TryOutcomes() {
 
 function Question({ options, onChoose }: Prediction) {
   const run = useRun();
+  const ref = useRef<HTMLDivElement>(null);
+  // The answers come before the play buttons, so Tab would lead away from them.
+  useLayoutEffect(() => {
+    const group = ref.current;
+    // The press that leads here may still be handing the focus to Play.
+    queueMicrotask(() => {
+      const buttons = document.activeElement?.closest('[data-part=play]');
+      if (buttons && group?.closest('figure')?.contains(buttons)) group.focus({ preventScroll: true });
+    });
+    return () => {
+      if (group?.contains(document.activeElement)) focusPlay(group);
+    };
+  }, []);
   const choose = (id: string) => {
     onChoose(id);
     run.play();
   };
   return (
     // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
-    <div role="group" aria-label="Your prediction" className={styles.options}>
+    <div ref={ref} tabIndex={-1} role="group" aria-label="Your prediction" className={styles.options}>
       {options.map(({ id, text }) => (
         <button key={id} type="button" onClick={withFocusOnPlay(() => choose(id))}>
           {text.replace(/\.$/, '')}

@@ -10,6 +10,7 @@ import { getProgressStore, useLessonProgress } from '#/web/progress/use-progress
 import { ExclusivePlayback } from './players/exclusive-playback';
 import { createPlayer } from './players/use-player';
 import { isLeftToDo, useQuizSteps } from './quiz/use-quiz-steps';
+import { TaskRunner } from './tasks/task-runner';
 
 /** A lesson with everything loaded that its first render needs. See `prepareLesson`. */
 export interface PreparedLesson {
@@ -21,6 +22,7 @@ export interface Lesson extends PreparedLesson {
   readonly slug: string;
   /** The intro's player, which the learner controls. */
   readonly introPlayer: Player;
+  readonly taskRunner: TaskRunner;
   readonly playback: ExclusivePlayback;
   /** Relative URL of the site root, such as `../../`. */
   readonly base: string;
@@ -68,6 +70,7 @@ function createLesson({ data, module }: PreparedLesson, slug: string, base: stri
   });
   return {
     introPlayer,
+    taskRunner: new TaskRunner(introPlayer, data.tasks),
     slug,
     data,
     module,

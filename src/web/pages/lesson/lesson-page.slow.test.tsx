@@ -325,13 +325,14 @@ describe('Quiz', () => {
   it('leads from the recap to each activity that is left', async () => {
     await openQuiz();
     press('Recap');
-    const links = queryAll('[aria-labelledby=left-to-do] a');
-    expect(links.map((link) => link.textContent)).toEqual([
-      'Try the figure',
-      'Make a prediction',
-      'Play the story',
-    ]);
-    for (const link of links) expect(page.querySelector(link.getAttribute('href') ?? '')).not.toBeNull();
+    press('Task 4');
+    await act(async () => getButton('Play the story').click());
+    expect(getButton('Task 1').getAttribute('aria-current')).toBe('step');
+    expect(document.activeElement?.getAttribute('aria-label')).toBe('Your prediction');
+    for (const name of ['Skip', /^Continue/, /^Continue/, /^Your turn/]) press(name);
+    press('Make a prediction');
+    press('Not at all');
+    expect(getProgress().isPredictionRevealed).toBe(true);
     press('Finish 5 quiz steps');
     expect(getStepId()).toBe('pay-twice');
   });

@@ -61,8 +61,9 @@ export function TeachPage() {
       <Gradebook link={link} onLinkChange={setLink} />
       <p>
         <b>This suits homework, and not an exam.</b> A student can edit the file, or start again in another
-        browser. Our solutions and answer keys are public. Only the results of code and puzzles can’t be
-        faked, and they don’t tell you who did the work.
+        browser. Our solutions and answer keys are public. First answers and hints can be faked, and so can
+        every result that is marked as unverified. Code and current puzzles are run again, but that doesn’t
+        tell you who did the work.
       </p>
       <p>
         From a terminal,{' '}

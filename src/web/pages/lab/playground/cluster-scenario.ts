@@ -36,6 +36,6 @@ export function findClusterScenario(scenarioName: string): ClusterScenario | nul
  */
 export function sendRequest(player: Player, node: NodeId, op: { f: string; value?: string }): string | null {
   const rejection = player.dispatch({ verb: 'invoke', node, op });
-  if (rejection === null) player.play();
+  if (rejection === null) player.playAfterChange();
   return rejection;
 }

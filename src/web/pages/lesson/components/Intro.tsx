@@ -180,9 +180,6 @@ export function Intro({ children }: IntroProps) {
     <div className={styles.intro} data-part="intro">
       <div className={styles.description}>{children}</div>
       <div className={styles.figure} onPointerDown={clearHighlight} id="the-intro" data-lesson-figure="">
-        {/* The targets of the links in "Left to do in this lesson". */}
-        <div id="the-story" />
-        <div id="the-prediction" />
         <RunFigure player={introPlayer} prediction={prediction} task={task} />
       </div>
       <div className={styles.instructions}>

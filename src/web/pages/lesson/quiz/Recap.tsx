@@ -1,6 +1,7 @@
 /** The quiz's last step: the takeaways, what to revisit, what is left to do, the next lesson, and optional extras. */
 
 import { createContext, type ReactNode, useContext } from 'react';
+import { flushSync } from 'react-dom';
 import { getHeadingId } from '#/course/heading-id';
 import { formatCount } from '#/engine/text';
 import { MarkIcon } from '#/web/progress/MarkIcon';
@@ -30,7 +31,8 @@ interface RecapProps {
 }
 
 function LessonStatus({ steps, onSelect }: RecapProps) {
-  const progress = useLessonProgress(useLesson().slug);
+  const { slug, taskRunner, introPlayer } = useLesson();
+  const progress = useLessonProgress(slug);
   const leftCount = steps.filter(isLeftToDo).length;
   if (progress.isDone) {
     return (
@@ -40,26 +42,26 @@ function LessonStatus({ steps, onSelect }: RecapProps) {
       </p>
     );
   }
-  const labels = {
-    intro: 'Try the figure',
-    prediction: progress.prediction ? 'Run your prediction' : 'Make a prediction',
-    story: 'Play the story',
-    quiz: `Finish ${formatCount(leftCount, 'quiz step')}`,
-  };
+  function playStory(): void {
+    flushSync(() => {
+      taskRunner.start(0);
+      introPlayer.play();
+    });
+    const intro = document.getElementById('the-intro');
+    intro?.scrollIntoView();
+    intro?.querySelector<HTMLElement>('[data-control=Play]')?.focus({ preventScroll: true });
+  }
   const showStepLeft = () => onSelect(steps.findIndex(isLeftToDo));
   return (
     <nav aria-labelledby="left-to-do" className={styles.remaining}>
       <b id="left-to-do">Left to do</b>
-      {getRemainingActivities(progress, leftCount === 0).map((activity) =>
-        activity === 'quiz' ? (
-          <Button key={activity} onClick={showStepLeft}>
-            {labels.quiz}
-          </Button>
-        ) : (
-          <a key={activity} href={`#the-${activity}`}>
-            {labels[activity]}
-          </a>
-        ),
+      {getRemainingActivities(progress, true).length > 0 && (
+        <Button onClick={playStory}>
+          {progress.isStoryFinished && !progress.prediction ? 'Make a prediction' : 'Play the story'}
+        </Button>
+      )}
+      {leftCount > 0 && (
+        <Button onClick={showStepLeft}>{`Finish ${formatCount(leftCount, 'quiz step')}`}</Button>
       )}
     </nav>
   );

@@ -1,15 +1,13 @@
-import { useEffect, useState, useSyncExternalStore } from 'react';
+import { useEffect, useSyncExternalStore } from 'react';
 import { addDoneTasks } from '#/web/progress/progress';
 import { useLessonProgress } from '#/web/progress/use-progress';
 import { useEntrySnapshot, useToast } from '#/web/ui';
 import { useLesson } from '../LessonContext';
 import { takeOpeningSnapshot } from './opening-snapshot';
-import { TaskRunner } from './task-runner';
 
 /** Runs the tasks of the lesson's opening. Saves their ticks, and keeps the active task and the stage across Back and reload. */
 export function useTasks() {
-  const { introPlayer: player, data, slug, updateProgress } = useLesson();
-  const [runner] = useState(() => new TaskRunner(player, data.tasks));
+  const { introPlayer: player, taskRunner: runner, slug, updateProgress } = useLesson();
   useEffect(() => runner.watch(), [runner]);
 
   const toast = useToast();
