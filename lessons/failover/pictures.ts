@@ -10,8 +10,8 @@ import {
 import { getNodeDisk } from '#/engine/contracts/selectors';
 import type { View } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
-import { getCustomer } from '#/protocols/failover/display';
 import { getLostOrders } from '#/protocols/failover/failovers';
+import { getCustomer } from '#/protocols/failover/labels';
 import type { FailoverDisk } from '#/protocols/failover/types';
 import * as variants from './scenario';
 

@@ -34,7 +34,12 @@ export const configure: ConfigureCommand = (command, context) => {
       invariants: mapValues(module.invariants ?? {}, (invariant) => invariant.description),
       goals: mapValues(module.goals ?? {}, (goal) => goal.description),
       calls: [...labels.operationNames],
-      kinds: Object.fromEntries(labels.messageKinds.map((kind) => [kind, labels.getMessage(kind)])),
+      kinds: Object.fromEntries(
+        labels.messageKinds.map((kind) => {
+          const { noun, isReply } = labels.getMessage(kind);
+          return [kind, { label: noun, isReply }];
+        }),
+      ),
       scenarios: scenarios.map((scenario) => scenario.name).sort(),
       specs: mapValues(module.specs, (spec) => ({
         safety: Object.keys(spec.safety),

@@ -1,7 +1,7 @@
 /** The definition of a coding exercise, as exported by `lessons/<slug>/exercise/exercise.ts`. */
 
 import type { ProtocolModule } from '#/engine/contracts';
-import type { IconName } from '#/engine/contracts/display';
+import type { IconName } from '#/engine/contracts/labels';
 import type { TimedCommand } from '#/engine/scenario/faults';
 import type { Json, Micros, Verb } from '#/engine/sim';
 import type { CodeError } from './code-error';

@@ -6,9 +6,9 @@ import type { Command, Role, Verb } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import { clientRole } from './client-role';
 import { createBlockRoles } from './design/blocks/create-block-roles';
-import { createDisplay, createLabels } from './display';
 import type { EffectCache } from './effect-cache';
 import type { Exercise, ExerciseProperty, Finding, LivenessProperty } from './exercise';
+import { createLabels, listLines } from './labels';
 import { getProperties, getRunFacts, type JudgedRun } from './properties';
 import { CALL_RECORD, type CallRecord, createLearnerRole, createServiceRole, LEARNER_ROLE } from './roles';
 import { type Envelope, RESERVED_PREFIX } from './sandbox/effects';
@@ -147,7 +147,7 @@ export function createModule(exercise: Exercise, cache: EffectCache): ProtocolMo
       configKeys: Object.keys(exercise.outputs).map((name) => RESERVED_PREFIX + name),
     },
     specs: { exercise: createSpec(exercise) },
-    displays: { exercise: createDisplay(exercise) },
+    listLines: (node, run, maxLines) => listLines(exercise, node, run, maxLines),
     labels: createLabels(exercise),
     ...(exercise.history && { history: exercise.history }),
     isRoutine: ({ body }) => (body as Envelope | null)?.isRoutine === true,

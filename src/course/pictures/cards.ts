@@ -1,6 +1,6 @@
 /** The cards of a picture: what a node holds, as rows of tokens. */
 
-import type { IconName } from '#/engine/contracts/display';
+import type { IconName } from '#/engine/contracts/labels';
 import type { Tone } from './computed-picture';
 
 export type PictureIcon = IconName | 'ok' | 'waiting' | 'wrong' | 'leader' | 'crashed' | 'paused';

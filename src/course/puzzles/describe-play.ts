@@ -41,7 +41,7 @@ export function getOrdinal(play: Play, { sent, content }: WaitingMessage): strin
 function formatMessage(play: Play, message: WaitingMessage): string {
   const { scenario, module } = play.network;
   const text = getToken(play, message.sent)?.text;
-  const name = text ? `“${text}”` : getLabels(scenario, module).getMessage(message.sent.kind).label;
+  const name = text ? `“${text}”` : getLabels(scenario, module).getMessage(message.sent.kind).noun;
   const ordinal = getOrdinal(play, message);
   if (ordinal) return `the ${ordinal} ${name}`;
   return text ? name : `the ${name}`;

@@ -5,8 +5,7 @@
 
 import { existsSync } from 'node:fs';
 import type { ProtocolModule, Subject } from '#/engine/contracts';
-import { createMarker } from '#/engine/presentation/displays';
-import { createSceneRun, getScene } from '#/engine/presentation/scenes';
+import { createMarker, createSceneRun, getScene } from '#/engine/presentation/scenes';
 import { createSnapshot, getResult, getSpec, type Result, type RunState } from '#/engine/results/result';
 import { buildConfig } from '#/engine/scenario/build-config';
 import type { TimedCommand } from '#/engine/scenario/faults';

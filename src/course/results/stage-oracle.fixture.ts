@@ -1,8 +1,7 @@
 /** An oracle for what the stage says at the end of a try: it must describe no future, and leave out no user. */
 
 import type { ProtocolModule } from '#/engine/contracts';
-import { createMarker } from '#/engine/presentation/displays';
-import { createSceneRun, getScene } from '#/engine/presentation/scenes';
+import { createMarker, createSceneRun, getScene } from '#/engine/presentation/scenes';
 import { createSnapshot, getDisplayStatus, getSpec, type Result } from '#/engine/results/result';
 import { getStageResult } from '#/engine/results/stage-result';
 import { type FullRun, simulateFullRun } from '#/engine/runs/full-run';

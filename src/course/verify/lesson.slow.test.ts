@@ -105,7 +105,7 @@ const schemaCases: [string, (lesson: Untyped) => void, RegExp][] = [
   ],
   [
     'a label for an unknown message kind',
-    (l) => Object.assign(l.scenario, { kinds: { reciept: { label: 'bill' } } }),
+    (l) => Object.assign(l.scenario, { kinds: { reciept: { noun: 'bill' } } }),
     /no message called reciept/,
   ],
   [

@@ -31,7 +31,7 @@ function formatTimer(timer: string, node: string, context: FormatContext | undef
 function formatChoice(choice: Choice, context: FormatContext | undefined): string {
   const getLabel = (id: string) => context?.scenario.nodes.find((node) => node.id === id)?.label ?? id;
   const formatMessage = (m: { kind: string; nth: number; copy?: number }): string =>
-    `${context ? context.labels.getMessage(m.kind).label : m.kind} ${m.nth}${m.copy ? `, copy ${m.copy}` : ''}`;
+    `${context ? context.labels.getMessage(m.kind).noun : m.kind} ${m.nth}${m.copy ? `, copy ${m.copy}` : ''}`;
   const hasCrash = 'crashAfter' in choice && choice.crashAfter !== undefined;
   const crashNote = hasCrash ? `, and it crashes after ${choice.crashAfter} effects` : '';
   const choiceNote = 'chose' in choice && choice.chose ? `, choosing ${choice.chose.join(', ')}` : '';

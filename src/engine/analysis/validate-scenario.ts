@@ -4,7 +4,6 @@
  */
 
 import type { ProtocolModule } from '#/engine/contracts';
-import { getDisplay } from '#/engine/presentation/displays';
 import { assertLabelled } from '#/engine/presentation/labels';
 import { getPropertyNames } from '#/engine/results/judge-run';
 import { getSpec } from '#/engine/results/result';
@@ -136,7 +135,6 @@ function validateBySimulation(scenario: Scenario, module: ProtocolModule): reado
     for (const kind of Object.keys(scenario.kinds ?? {})) assertKnown('message', kind, labels.messageKinds);
     const sink = (entry: Entry): void => assertLabelled(entry, labels);
     const simulation = new Simulation(config, module.protocol, { trace: null, sink });
-    getDisplay(scenario, module);
     const actionErrors = scenario.actions.flatMap(({ id, command }) => {
       const rejection = command ? simulation.validateCommand(command) : null;
       return command && rejection !== null && !mayBeValidLater(command)

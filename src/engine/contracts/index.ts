@@ -1,10 +1,23 @@
-/** What a protocol gives the engine and the figure: its module, specs, displays, labels and meter. */
+/** What a protocol gives the engine and the figure: its module, specs, scenes, labels and meter. */
 
-export type { Display, DisplayRun, GlyphName, SceneTone, Tone } from './display';
 export type { Labels, LaneLabels } from './labels';
 export type { LoadListener, Meter } from './meter';
 export type { ProtocolModule } from './module';
-export type { Mark, Mood, NodePlace, Point, Scene, SceneRun, Strip, Token } from './scene';
+export type {
+  GlyphName,
+  ListLines,
+  Mark,
+  Mood,
+  NodePlace,
+  Point,
+  RunAtCursor,
+  Scene,
+  SceneRun,
+  SceneTone,
+  Strip,
+  Token,
+  Tone,
+} from './scene';
 export { STAGE_SIZES } from './scene';
 export type {
   Harm,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { defineLabels, READ_WRITE_OPERATIONS, reply, TIMEOUT } from './labels';
+import { defineLabels, getMessageText, READ_WRITE_OPERATIONS, refusal, reply, TIMEOUT } from './labels';
 
 interface Messages {
   ask: null;
@@ -50,4 +50,20 @@ it('does not compile without a label for each message kind and disk key', () => 
   const withoutKey = defineLabels<Messages, Disk>({ ...tables, writes: { count: 'counts' } });
   expect(() => withoutKind.getMessage('answer')).toThrow();
   expect(() => withoutKey.formatWrite({ key: 'log', value: 'a', append: true })).toThrow();
+});
+
+it('gives a message its short text, and otherwise its noun', () => {
+  const shop = defineLabels<{ pay: number; ask: null; decline: null }>({
+    ...tables,
+    writes: {},
+    messages: {
+      pay: { noun: 'payment', text: (amount) => (amount > 0 ? `pay $${amount}` : null) },
+      ask: 'question',
+      decline: refusal('refusal', 'no'),
+    },
+  });
+  const getText = (kind: string, body: number | null) =>
+    getMessageText(shop, { kind, body }, { params: {}, getName: String });
+  expect([getText('pay', 5), getText('decline', null)]).toEqual(['pay $5', 'no']);
+  expect([getText('pay', 0), getText('ask', null)]).toEqual(['payment', 'question']);
 });

@@ -1,16 +1,37 @@
 /**
- * A protocol's labels turn the names in its trace into words, for the log, the timeline and screen readers.
+ * A protocol's labels turn the names in its trace into words, for the log, timelines, pictures and screen readers.
  * A name without a label is an error: for message kinds and disk keys a type error, and for operations and
  * timers an error in `validateScenario`.
  */
 
-import { type Json, type Observation, SimulationError } from '#/engine/sim';
+import { type Json, type Observation, type Params, SimulationError } from '#/engine/sim';
 
-interface MessageLabel {
+/** The keys of `CARD_ICONS` in `ui/card-icons.ts`. */
+export type IconName =
+  | ('user' | 'users' | 'phone' | 'browser' | 'server' | 'database' | 'router' | 'globe' | 'monitor')
+  | ('lock' | 'clock' | 'card' | 'banknote' | 'receipt' | 'pizza' | 'kitchen' | 'dish' | 'camera' | 'mail')
+  | ('store' | 'parcel' | 'warehouse' | 'plane' | 'hotel' | 'car' | 'star' | 'address-book');
+
+export interface LabelContext {
+  readonly params: Params;
+  /** Returns a node's display name. */
+  readonly getName: (node: string) => string;
+}
+
+type RawMessage = { readonly kind: string; readonly body: Json };
+
+/** What a message carries, in about 18 characters: "charge $10". Null means the noun of its kind. */
+export type MessageText<Body> = string | ((body: Body, context: LabelContext) => string | null);
+
+export interface MessageLabel<Body = Json> {
   /** Its name in sentences: "charge request". */
-  readonly label: string;
+  readonly noun: string;
+  /** Stands on its arrow, and on its token in the default scene. Defaults to the noun. */
+  readonly text?: MessageText<Body> | undefined;
   /** Replies are drawn outlined, and everything else solid. */
   readonly isReply?: boolean | undefined;
+  /** Returns true for a reply that says no, which is drawn in amber. */
+  readonly isRefusal?: (body: Body) => boolean;
 }
 
 interface TimerLabel {
@@ -45,6 +66,8 @@ export interface LaneLabels {
 export interface Labels {
   /** The protocol's name in lists: "Two-phase commit". */
   readonly title: string;
+  /** The icon of each lane, by node id or else by role. Defaults to `server`. */
+  readonly icons: Readonly<Record<string, IconName>>;
   /** The message kinds that are known before a run. */
   readonly messageKinds: readonly string[];
   /** The operations that can be invoked. */
@@ -69,8 +92,9 @@ type WriteLabel<Value> =
 
 export interface LabelTables<Messages, Disk> {
   readonly title: string;
-  /** A noun for each message kind. Wrap those of replies in `reply`. */
-  readonly messages: { readonly [Kind in keyof Messages]-?: string | MessageLabel };
+  readonly icons?: Labels['icons'];
+  /** A noun for each message kind, alone or with a short text. Use `reply` or `refusal` for a reply. */
+  readonly messages: { readonly [Kind in keyof Messages]-?: string | MessageLabel<Messages[Kind]> };
   /** A noun phrase for each operation. The argument may come from a share link, so it can be any value. */
   readonly operations: Readonly<Record<string, Phrase<Json>>>;
   /** A verb phrase for each disk key, or one function if the keys are made up during a run. */
@@ -89,7 +113,7 @@ const applyPhrase = (phrase: Phrase<Json>, value: Json): string =>
 export function defineLabels<Messages, Disk = Record<never, never>>(
   tables: LabelTables<Messages, Disk>,
 ): Labels {
-  const { title, operations, timers, lanes = {} } = tables;
+  const { title, icons = {}, operations, timers, lanes = {} } = tables;
   const messages = tables.messages as Readonly<Record<string, string | MessageLabel>>;
   const writes = tables.writes as
     | Labels['formatWrite']
@@ -104,12 +128,13 @@ export function defineLabels<Messages, Disk = Record<never, never>>(
 
   return {
     title,
+    icons,
     lanes,
     messageKinds: Object.keys(messages),
     operationNames: Object.keys(operations),
     getMessage(kind) {
       const label = lookUp(messages, 'message kind', kind);
-      return typeof label === 'string' ? { label } : label;
+      return typeof label === 'string' ? { noun: label } : label;
     },
     formatOperation: ({ f, value }) => applyPhrase(lookUp(operations, 'operation', f), value),
     formatWrite(write) {
@@ -127,7 +152,29 @@ export function defineLabels<Messages, Disk = Record<never, never>>(
   };
 }
 
-export const reply = (label: string): MessageLabel => ({ label, isReply: true });
+export const reply = <Body>(noun: string, text?: MessageText<Body>): MessageLabel<Body> => ({
+  noun,
+  text,
+  isReply: true,
+});
+
+/** A reply that always says no. */
+export const refusal = <Body>(noun: string, text?: MessageText<Body>): MessageLabel<Body> => ({
+  ...reply(noun, text),
+  isRefusal: () => true,
+});
+
+/** Returns a message's short text, or else the noun of its kind. */
+export function getMessageText(labels: Labels, { kind, body }: RawMessage, context: LabelContext): string {
+  const { noun, text } = labels.getMessage(kind);
+  return (typeof text === 'function' ? text(body, context) : text) ?? noun;
+}
+
+const MAX_MESSAGE_LENGTH = 18;
+
+/** Returns `text` if it is short enough for a message, or else `fallback`. */
+export const fitMessage = (text: string, fallback: string): string =>
+  text.length <= MAX_MESSAGE_LENGTH ? text : fallback;
 
 /** Labels for the timers that many protocols have. */
 export const TIMEOUT: TimerLabel = { noun: 'timeout', firedVerb: 'runs out' };

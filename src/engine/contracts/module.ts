@@ -4,10 +4,9 @@
  */
 
 import type { Effect, Json, OperationRecord, Params, Protocol, Verb, View } from '#/engine/sim';
-import type { Display } from './display';
 import type { Labels } from './labels';
 import type { MeterFactory } from './meter';
-import type { Scene } from './scene';
+import type { ListLines, Scene } from './scene';
 import type { Spec } from './spec';
 import type { Statechart } from './statechart';
 
@@ -81,10 +80,10 @@ export interface ProtocolModule {
   readonly clientRole?: string;
   /** The specs that decide a run's status and result, by name. A scenario that names none uses the first. */
   readonly specs: Readonly<Record<string, Spec>>;
-  /** The icons and message wording of a run, by name. See `getDisplay` for which one a scenario gets. */
-  readonly displays: Readonly<Record<string, Display>>;
   /** What the stage shows of a run, by name. A scenario without a `scene` gets the default scene. */
   readonly scenes?: Readonly<Record<string, Scene>>;
+  /** Fills the boxes of the default scene, instead of the facts that the roles describe. */
+  readonly listLines?: ListLines;
   /**
    * Returns true for background traffic, such as an empty heartbeat. Playback skips periods in which all
    * messages are background traffic.

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { nodeId } from '#/engine/sim';
-import type { Harmed } from './display';
 import { getMood } from './mood';
+import type { Harmed } from './scene';
 import type { Subject } from './spec';
 
 const request = { node: nodeId('phone'), id: 1, startedAt: 0, outcome: 'ok' } as const;

@@ -3,8 +3,52 @@
  * looks like. It only returns data, which `web/figure/stage` draws. The README there is the guide for authors.
  */
 
-import type { Entry, EntryOf, Json, Micros, View } from '#/engine/sim';
-import type { DisplayRun, GlyphName, SceneTone } from './display';
+import type { Entry, EntryOf, Json, Micros, NodeView, View } from '#/engine/sim';
+import type { LabelContext } from './labels';
+import type { RunSnapshot, Subject } from './spec';
+
+/** Each colour has one meaning: `stored` is blue, `ok` teal, `waiting` amber, `harm` red and `plain` grey. */
+export type Tone = 'plain' | 'stored' | 'ok' | 'waiting' | 'harm';
+
+/** A scene gets red only from `SceneRun.mark`, so that it can't disagree with the result. */
+export type SceneTone = Exclude<Tone, 'harm'> | Harmed;
+
+/** The status `wrong`. It is branded, so that a scene can get it only from `RunAtCursor.mark`. */
+export type Harmed = 'wrong' & { readonly fromResult: true };
+
+/** The keys of `GLYPHS` in `web/drawing/glyphs.ts`. */
+export type GlyphName =
+  | ('pizza' | 'raw-pizza' | 'burnt-pizza' | 'sushi' | 'taco' | 'dish' | 'parcel' | 'lamp-on' | 'lamp-off')
+  | ('scissors' | 'router' | 'book' | 'office' | 'train' | 'ferry')
+  | ('cheese' | 'ham' | 'flour' | 'tombstone' | 'disk')
+  | ('coin' | 'banknote' | 'card' | 'receipt' | 'ticket' | 'seat' | 'bed' | 'plane' | 'car')
+  | ('document' | 'table' | 'dining-table' | 'mail' | 'photo' | 'chat' | 'lock' | 'key' | 'phone' | 'user')
+  | ('crown' | 'star' | 'heart' | 'door' | 'browser');
+
+/** A run at the cursor. */
+export interface RunAtCursor extends LabelContext {
+  readonly view: View;
+  /** The cursor's time, at or after `view.at`. May be fractional. */
+  readonly now: Micros;
+  readonly hasEnded: boolean;
+  /** Computed on first use, in time proportional to the length of the run. */
+  readonly history: RunSnapshot;
+  /**
+   * Returns `wrong` if the run's result names any of these requests or effects as harmed, and else `otherwise`.
+   * This is the only way for a mark to become red, so that the stage and the result can't disagree.
+   */
+  readonly mark: <Other>(
+    subjects: Subject | readonly Subject[] | undefined,
+    otherwise: Other,
+  ) => Harmed | Other;
+}
+
+/** Lists what a node's box shows in the default scene. A line without a tone is a light label. */
+export type ListLines = (
+  node: NodeView,
+  run: RunAtCursor,
+  maxLines: number,
+) => readonly { readonly text: string; readonly tone?: SceneTone | undefined }[];
 
 /** What a person's face shows. `getMood` derives it from their request. */
 export type Mood = 'calm' | 'waiting' | 'pleased' | 'upset';
@@ -148,7 +192,7 @@ export type QueueMark = Extract<Mark, { type: 'dots' | 'glyph' }>;
  * A run after one of its events. Timers, dials and messages move by themselves, so `now` is the time of that event.
  * Only under heavy traffic is it the cursor's, so that rates fall when the traffic stops.
  */
-export interface SceneRun extends DisplayRun {
+export interface SceneRun extends RunAtCursor {
   /** Picks a value for the layout that is being drawn. */
   readonly pick: <T>(wide: T, narrow: T) => T;
   /** Returns the centre of a node, moved by some stage units. */

@@ -1,4 +1,4 @@
-/** Typed selectors over a `View`, for specs, displays and invariants. */
+/** Typed selectors over a `View`, for specs, scenes and invariants. */
 
 import type { Message, NodeView, View } from '#/engine/sim';
 

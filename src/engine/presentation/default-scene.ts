@@ -1,7 +1,7 @@
 /** The scene of a scenario that has none of its own: boxes in a ring, each with a name and a few lines of text. */
 
 import {
-  type Display,
+  type ListLines,
   type Mark,
   type NodePlace,
   type Point,
@@ -10,13 +10,11 @@ import {
   type SceneRun,
   STAGE_SIZES,
 } from '#/engine/contracts';
+import { getMessageText } from '#/engine/contracts/labels';
 import { getRingPoint } from '#/engine/contracts/scene';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { NodeView } from '#/engine/sim';
-import { getDisplay } from './displays';
 import { getLabels } from './labels';
-
-type ListLines = NonNullable<Display['listLines']>;
 
 /** The wide and the narrow size of a box, for up to this many nodes. */
 const BOX_SIZES: readonly (readonly [maxCount: number, wide: Point, narrow: Point])[] = [
@@ -82,9 +80,8 @@ const listFacts: ListLines = ({ label, facts }) => [
   ...facts.map(({ name, value }) => ({ text: `${name}: ${value}` })),
 ];
 
-/** Words nodes and messages as the scenario's display does. Its tiles show the result's sentence. */
+/** Words nodes and messages as the protocol's roles and labels do. Its tiles show the result's sentence. */
 export function createDefaultScene(scenario: Scenario, module: ProtocolModule): Scene {
-  const display = getDisplay(scenario, module);
   const labels = getLabels(scenario, module);
   const countLinks = (id: string) =>
     scenario.links.filter(({ between }) => between.some((end) => end === id)).length;
@@ -100,15 +97,15 @@ export function createDefaultScene(scenario: Scenario, module: ProtocolModule): 
       const places = placeBoxes(ids, run.pick);
       return run.view.nodes.flatMap((node) => {
         const place = places[node.id];
-        return place ? drawBox(run, node, place, display.listLines ?? listFacts) : [];
+        return place ? drawBox(run, node, place, module.listLines ?? listFacts) : [];
       });
     },
     drawMessage(message, context) {
-      const { label, isReply } = labels.getMessage(message.kind);
+      const { isReply, isRefusal } = labels.getMessage(message.kind);
       const usualTone = isReply ? 'ok' : 'stored';
-      const tone = display.isRefusal?.(message) ? 'waiting' : usualTone;
+      const tone = isRefusal?.(message.body) ? 'waiting' : usualTone;
       if (module.meter || module.isRoutine?.(message)) return { tone, size: 9 };
-      const text = display.formatMessage?.(message, context) ?? label;
+      const text = getMessageText(labels, message, context);
       return { text, tone, look: isReply ? 'outline' : 'solid', size: 15 };
     },
     summarize: () => '',

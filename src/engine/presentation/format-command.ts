@@ -222,7 +222,7 @@ export function describeCommand(
 export function getCommandNames({ scenario, labels }: FormatContext): CommandNames {
   const getName = (id: string) => formatNode(scenario, id);
   const formatKind = (kind: string) =>
-    labels.messageKinds.includes(kind) ? labels.getMessage(kind).label : kind;
+    labels.messageKinds.includes(kind) ? labels.getMessage(kind).noun : kind;
   const formatMessage = (message: MessageRef) =>
     `${formatKind(message.kind)} ${formatMessageNumber(message)} from ${getName(message.from)} to ${getName(message.to)}`;
   return { getName, formatKind, formatMessage };

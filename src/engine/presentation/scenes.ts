@@ -1,6 +1,8 @@
 /** Applies a scenario's scene to a run, and derives the scenario of a steady run. */
 
-import type { DisplayRun, NodePlace, ProtocolModule, Scene, SceneRun } from '#/engine/contracts';
+import type { NodePlace, ProtocolModule, RunAtCursor, Scene, SceneRun, Subject } from '#/engine/contracts';
+import type { Harmed } from '#/engine/contracts/scene';
+import { createSubjectMatcher, type Result } from '#/engine/results/result';
 import { assertKnown } from '#/engine/scenario/build-config';
 import type { Knob, Scenario } from '#/engine/scenario/schema/scenario';
 import { SimulationError } from '#/engine/sim';
@@ -39,11 +41,20 @@ export function getPlaces({ nodes }: Scenario, scene: Scene, layout: Layout): Re
   );
 }
 
+/** Creates `RunAtCursor.mark`. The result is computed on first use. */
+export function createMarker(getResult: () => Pick<Result, 'harmed'>): RunAtCursor['mark'] {
+  let isHarmed: ((subject: Subject) => boolean) | undefined;
+  return (subjects = [], otherwise) => {
+    isHarmed ??= createSubjectMatcher(getResult().harmed);
+    return [subjects].flat().some(isHarmed) ? ('wrong' as Harmed) : otherwise;
+  };
+}
+
 export function createSceneRun(
   scenario: Scenario,
   scene: Scene,
   layout: Layout,
-  run: DisplayRun,
+  run: RunAtCursor,
   getRecentEntries: SceneRun['getRecentEntries'],
 ): SceneRun {
   const places = getPlaces(scenario, scene, layout);

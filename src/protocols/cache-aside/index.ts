@@ -4,7 +4,6 @@ import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol } from '#/engine/sim';
 import { cache } from './cache';
 import { database } from './database';
-import { priceDisplay } from './display';
 import { cacheLabels } from './labels';
 import { reader } from './reader';
 import { priceScene } from './scene';
@@ -31,7 +30,6 @@ export const cacheAside: ProtocolModule = {
   }),
   specs: { price: priceSpec },
   labels: cacheLabels,
-  displays: { price: priceDisplay },
   scenes: { price: priceScene },
   limitations: [
     'There is one key, one cache server and one database, without replicas.',

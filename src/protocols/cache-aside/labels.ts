@@ -1,21 +1,22 @@
-import { BACKOFF, defineLabels, reply, TIMEOUT, WORK, withOperand } from '#/engine/contracts/labels';
+import { BACKOFF, defineLabels, refusal, reply, TIMEOUT, WORK, withOperand } from '#/engine/contracts/labels';
 import { type CacheDisk, type CacheMessages, formatPrice } from './types';
 
 export const cacheLabels = defineLabels<CacheMessages, CacheDisk>({
   title: 'Cache-aside',
+  icons: { writer: 'monitor', database: 'database' },
   messages: {
     get: 'get',
-    hit: reply('hit'),
-    miss: reply('miss'),
-    wait: reply('request to wait'),
-    set: 'set',
+    hit: reply('hit', ({ price }) => `hit ${formatPrice(price)}`),
+    miss: reply('miss', ({ lease }) => (lease === null ? 'miss' : 'miss, with lease')),
+    wait: reply('request to wait', 'wait'),
+    set: { noun: 'set', text: ({ price }) => `set ${formatPrice(price)}` },
     query: 'query',
-    row: reply('query result'),
-    rejected: reply('rejection'),
-    write: 'write',
-    written: reply('confirmation of the write'),
+    row: reply('query result', ({ price }) => formatPrice(price)),
+    rejected: refusal('rejection', 'rejected'),
+    write: { noun: 'write', text: ({ price }) => `write ${formatPrice(price)}` },
+    written: reply('confirmation of the write', 'written'),
     delete: 'delete',
-    deleted: reply('confirmation of the delete'),
+    deleted: reply('confirmation of the delete', 'deleted'),
   },
   operations: {
     read: 'read',

@@ -12,7 +12,6 @@ import { defineProtocol } from '#/engine/sim';
 import { ARRIVAL_MODES, DISTRIBUTIONS, isPollTimer } from '../service/workload';
 import { client } from './client';
 import { deadlinesScene } from './deadlines-scene';
-import { chainDisplay } from './display';
 import { cascadeLabels } from './labels';
 import { createCascadeMeter } from './meter';
 import { chainScene } from './scene';
@@ -47,7 +46,6 @@ export const cascade: ProtocolModule = {
   meter: createCascadeMeter,
   labels: cascadeLabels,
   clientRole: 'client',
-  displays: { chain: chainDisplay },
   scenes: { chain: chainScene, deadlines: deadlinesScene },
   statecharts: [
     createBreakerChart((node) =>

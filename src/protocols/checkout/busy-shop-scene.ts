@@ -1,7 +1,6 @@
 /** The scenes of the busy shop. Payments and the warehouse have one dot per customer, in the same position. */
 
-import type { SceneTone } from '#/engine/contracts/display';
-import type { Mark, NodePlace, Point, Scene, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, NodePlace, Point, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { getNodeState, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import { formatCount } from '#/engine/text';

@@ -7,7 +7,6 @@ import { dashboardScene, incidentScene } from './busy-shop-scene';
 import { dashboardSpec, incidentSpec } from './busy-shop-spec';
 import { crowd } from './crowd';
 import { customer } from './customer';
-import { busyShopDisplay, smallShopDisplay } from './display';
 import { checkoutLabels } from './labels';
 import { type CheckoutParams, DEFAULT_PARAMS, PARAM_CHOICES } from './params';
 import { payments } from './payments';
@@ -27,7 +26,6 @@ export const checkout: ProtocolModule = {
   }),
   specs: { parcels: parcelsSpec, incident: incidentSpec, dashboard: dashboardSpec },
   labels: checkoutLabels,
-  displays: { parcels: smallShopDisplay, incident: busyShopDisplay, dashboard: busyShopDisplay },
   scenes: {
     parcels: smallShopScene,
     incident: incidentScene,

@@ -1,20 +1,33 @@
 /** The words for the messages, operations, disk writes and timers of the shop. */
 
-import { defineLabels, reply, TIMEOUT, WORK } from '#/engine/contracts/labels';
+import { defineLabels, refusal, reply, TIMEOUT, WORK } from '#/engine/contracts/labels';
+import { getCustomerName } from './customer';
 import type { CheckoutDisk, CheckoutMessages } from './types';
 
 export const checkoutLabels = defineLabels<CheckoutMessages, CheckoutDisk>({
   title: 'Checkout',
+  icons: {
+    customer: 'users',
+    crowd: 'users',
+    train: 'phone',
+    shop: 'store',
+    payments: 'card',
+    warehouse: 'warehouse',
+  },
   messages: {
-    order: 'order',
+    order: {
+      noun: 'order',
+      text: (order) =>
+        'buyer' in order ? `order ${order.buyer + 1}` : `${getCustomerName(order.orderNumber)} orders`,
+    },
     page: 'page',
     confirmed: reply('thanks'),
-    error: 'error',
+    error: refusal('error'),
     charge: 'charge',
     receipt: reply('receipt'),
-    rejection: 'rejection',
-    ship: 'ship order',
-    shipped: reply('confirmation'),
+    rejection: refusal('rejection'),
+    ship: { noun: 'ship order', text: (order) => `ship to ${getCustomerName(order.orderNumber)}` },
+    shipped: reply('confirmation', 'got it'),
   },
   operations: {
     buy: (item) => `order of a ${String(item)}`,

@@ -1,8 +1,7 @@
 /** The scene of the small shop. Each customer's answer, order and parcel line up, so that a gap stands out. */
 
-import type { SceneTone } from '#/engine/contracts/display';
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, Point, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, Point, Scene, SceneEvent, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import { formatCount } from '#/engine/text';

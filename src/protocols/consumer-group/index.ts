@@ -5,7 +5,6 @@ import { defineProtocol } from '#/engine/sim';
 import { broker, OWNER_TIMER } from './broker';
 import { consumer, POLL_TIMER } from './consumer';
 import { database } from './database';
-import { refundsDisplay } from './display';
 import { groupLabels } from './labels';
 import { refundsScene } from './scene';
 import { refundsSpec } from './spec';
@@ -40,7 +39,6 @@ export const consumerGroup: ProtocolModule = {
   }),
   labels: groupLabels,
   specs: { refunds: refundsSpec },
-  displays: { refunds: refundsDisplay },
   scenes: { refunds: refundsScene },
   isRoutine: ({ kind }) => kind === 'poll',
   isRoutineTimer: (name) => name === POLL_TIMER || name === OWNER_TIMER,

@@ -1,6 +1,6 @@
 /** The words for the messages, operations, disk writes and timers of a consumer group. */
 
-import { defineLabels, reply, TIMEOUT } from '#/engine/contracts/labels';
+import { defineLabels, refusal, reply, TIMEOUT } from '#/engine/contracts/labels';
 import { formatCount } from '#/engine/text';
 import { countPublished, OWNER_TIMER } from './broker';
 import { POLL_TIMER } from './consumer';
@@ -8,16 +8,20 @@ import type { GroupDisk, GroupMessages } from './types';
 
 export const groupLabels = defineLabels<GroupMessages, GroupDisk>({
   title: 'Consumer groups',
+  icons: { broker: 'mail', database: 'database' },
   messages: {
     poll: 'poll',
-    batch: reply('batch'),
-    commit: 'offset commit',
-    committed: reply('commit confirmation'),
+    batch: reply('batch', ({ refunds }) => `refunds ${refunds[0]?.offset}–${refunds.at(-1)?.offset}`),
+    commit: { noun: 'offset commit', text: ({ offset }) => `commit offset ${offset}` },
+    committed: reply('commit confirmation', 'done'),
     read: 'offset query',
-    offset: reply('stored offset'),
-    write: 'payment',
-    written: reply('payment confirmation'),
-    rejected: reply('rejection'),
+    offset: reply('stored offset', ({ offset }) => `offset ${offset}`),
+    write: {
+      noun: 'payment',
+      text: ({ refund }) => `${refund.isMalformed ? 'set aside' : 'pay'} refund ${refund.offset}`,
+    },
+    written: reply('payment confirmation', 'done'),
+    rejected: refusal('rejection'),
   },
   operations: { publish: (count) => `batch of ${formatCount(countPublished(count), 'refund')}` },
   writes: {

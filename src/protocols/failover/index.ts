@@ -3,7 +3,6 @@
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol } from '#/engine/sim';
 import { database, RESEND_TIMER } from './database';
-import { failoverDisplay } from './display';
 import { failoverLabels } from './labels';
 import { failoverScene } from './scene';
 import { shop } from './shop';
@@ -40,7 +39,6 @@ export const failover: ProtocolModule = {
     configKeys: ['primary', 'probe round', 'orders placed'],
   }),
   labels: failoverLabels,
-  displays: { orders: failoverDisplay },
   scenes: { failover: failoverScene },
   specs: { orders: failoverSpec },
   // A primary never gives up on a replica that is down.

@@ -10,8 +10,8 @@ import {
 } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
 import { formatCount, formatList } from '#/engine/text';
-import { getCustomer } from './display';
 import { getLostOrders, getPrimaryNode, getReceipts, hasOrder } from './failovers';
+import { getCustomer } from './labels';
 import { getOrderCount, type ShopState } from './shop';
 import type { FailoverDisk, FailoverMessages, FailoverParams } from './types';
 

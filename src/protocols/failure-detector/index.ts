@@ -5,7 +5,6 @@
 
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol, type NodeId } from '#/engine/sim';
-import { detectorDisplay } from './display';
 import { homeScene } from './home-scene';
 import { detectorLabels } from './labels';
 import { verdictScene } from './scene';
@@ -158,7 +157,6 @@ export const failureDetector: ProtocolModule = {
   labels: detectorLabels,
   // After the first round, questions and answers are heartbeats.
   isRoutine: ({ body }) => body !== 1,
-  displays: { detector: detectorDisplay },
   scenes: { home: homeScene, verdicts: verdictScene },
   specs: { answers: answerSpec, verdicts: verdictSpec },
   limitations: [

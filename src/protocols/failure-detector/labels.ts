@@ -5,7 +5,8 @@ import type { DetectorDisk, DetectorMessages } from './types';
 
 export const detectorLabels = defineLabels<DetectorMessages, DetectorDisk>({
   title: 'Failure detector',
-  messages: { question: 'question', answer: reply('answer') },
+  icons: { monitor: 'monitor' },
+  messages: { question: { noun: 'question', text: 'are you there?' }, answer: reply('answer', 'yes') },
   operations: {},
   writes: {
     verdicts: {

@@ -5,7 +5,6 @@
 
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol } from '#/engine/sim';
-import { generalsDisplay } from './display';
 import { generalsLabels } from './labels';
 import {
   COMMANDER_LIES,
@@ -36,7 +35,6 @@ export const generals: ProtocolModule = {
     },
   }),
   labels: generalsLabels,
-  displays: { payments: generalsDisplay },
   scenes: { generals: generalsScene },
   specs: { payments: paymentSpec },
   limitations: [

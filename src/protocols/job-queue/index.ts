@@ -39,7 +39,6 @@ export const jobQueue: ProtocolModule = {
   }),
   labels: jobLabels,
   specs: { book: bookSpec },
-  displays: { book: { icons: { queue: 'mail', printer: 'store', database: 'database' } } },
   scenes: { book: bookScene },
   isRoutine: ({ kind }) => kind === 'poll',
   isRoutineTimer: (name) => name === POLL_TIMER,

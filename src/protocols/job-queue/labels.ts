@@ -14,6 +14,7 @@ const JOB_WRITES: Record<Job['status'], string> = {
 
 export const jobLabels = defineLabels<JobMessages, JobDisk>({
   title: 'Job queues',
+  icons: { queue: 'mail', printer: 'store', database: 'database' },
   messages: {
     poll: 'poll',
     job: reply('job'),

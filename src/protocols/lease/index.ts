@@ -2,7 +2,6 @@
 
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol } from '#/engine/sim';
-import { leaseDisplay } from './display';
 import { guest } from './guest';
 import { leaseLabels } from './labels';
 import { lockService } from './lock-service';
@@ -33,7 +32,6 @@ export const lease: ProtocolModule = {
     },
   }),
   labels: leaseLabels,
-  displays: { tables: leaseDisplay, replicas: leaseDisplay },
   scenes: { lock: lockScene, replicas: replicasScene },
   specs: { tables: bookingSpec, replicas: replicasSpec },
   clientRole: 'guest',

@@ -1,27 +1,33 @@
 /** The words for the messages, operations, disk writes and timers of a lock with a lease. */
 
-import { defineLabels, formatOperand, reply, TIMEOUT, WORK } from '#/engine/contracts/labels';
+import { defineLabels, formatOperand, refusal, reply, TIMEOUT, WORK } from '#/engine/contracts/labels';
 import { formatList } from '#/engine/text';
 import type { Booking, LeaseDisk, LeaseMessages } from './types';
 
 export const leaseLabels = defineLabels<LeaseMessages, LeaseDisk>({
   title: 'Leases',
+  icons: { 'lock service': 'lock', storage: 'database', guest: 'user' },
   messages: {
-    acquire: 'lock request',
-    lock: reply('lock'),
-    release: 'lock release',
-    read: 'read',
-    table: reply('read reply'),
-    write: 'booking',
-    done: reply('confirmation'),
-    rejected: reply('refusal'),
+    acquire: { noun: 'lock request', text: 'lock?' },
+    lock: reply('lock', ({ token }) => `lock, token ${token}`),
+    release: { noun: 'lock release', text: 'unlock' },
+    read: { noun: 'read', text: 'table free?' },
+    table: reply('read reply', ({ isFree }) => (isFree ? 'free' : 'taken')),
+    write: { noun: 'booking', text: ({ guest, token }) => `${guest}, token ${token}` },
+    done: reply('confirmation', 'booked'),
+    rejected: refusal('refusal', 'rejected'),
     heartbeat: 'heartbeat',
-    elect: 'vote request',
-    vote: reply('vote'),
-    book: 'booking request',
-    store: 'copy of a booking',
-    stored: reply('acknowledgement'),
-    answer: reply('answer'),
+    elect: { noun: 'vote request', text: 'may I lead?' },
+    vote: reply('vote', 'yes'),
+    book: { noun: 'booking request', text: 'a table, please' },
+    store: { noun: 'copy of a booking', text: ({ guest }) => `store ${guest}` },
+    stored: reply('acknowledgement', 'stored'),
+    answer: {
+      noun: 'answer',
+      text: ({ isBooked }) => (isBooked ? 'it’s yours' : 'it’s taken'),
+      isReply: true,
+      isRefusal: ({ isBooked }) => !isBooked,
+    },
   },
   operations: { book: (guest) => `booking for ${String(guest)}` },
   writes: {

@@ -1,7 +1,6 @@
 /** The scene of the delivery tracker: every message to Nora adds to the bill, and few of them bring news. */
 
-import type { SceneTone } from '#/engine/contracts/display';
-import type { Mark, Scene, SceneEvent, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, Scene, SceneEvent, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import type { Entry } from '#/engine/sim';
 import type { ScreenState } from './roles';

@@ -7,7 +7,6 @@ import type { ProtocolModule } from '#/engine/contracts/module';
 import { asMessage } from '#/engine/contracts/selectors';
 import { defineProtocol } from '#/engine/sim';
 import { billScene } from './bill-scene';
-import { billDisplay, ovenDisplay } from './displays';
 import { updateLabels } from './labels';
 import { ovenScene } from './oven-scene';
 import { screen, source, tracker } from './roles';
@@ -39,7 +38,6 @@ export const liveUpdates: ProtocolModule = {
   }),
   specs: { oven: ovenSpec, bill: billSpec },
   labels: updateLabels,
-  displays: { oven: ovenDisplay, bill: billDisplay },
   scenes: { oven: ovenScene, bill: billScene },
   // Polls are not routine, because each one adds to the bill.
   isRoutine(message) {

@@ -3,15 +3,25 @@
 import { defineLabels, formatOperand, reply, withOperand } from '#/engine/contracts/labels';
 import type { UpdateDisk, UpdateMessages } from './types';
 
+function formatUpdate({ isNew, text, sequenceNumber }: UpdateMessages['change']): string | null {
+  if (isNew) return text;
+  // A repeated update is news to a phone that missed it, so its label keeps the text.
+  return sequenceNumber === 0 ? 'not yet' : `still ${text}`;
+}
+
 export const updateLabels = defineLabels<UpdateMessages, UpdateDisk>({
   title: 'Live updates',
+  icons: { camera: 'camera', tablet: 'browser', phone: 'phone', courier: 'car' },
   messages: {
-    picture: 'picture',
+    picture: {
+      noun: 'picture',
+      text: ({ text, at }) => `${text?.split(' ').at(-1) ?? 'picture'} at ${Math.floor(at / 1_000_000)} s`,
+    },
     'take out': reply('take it out'),
-    question: 'poll',
-    answer: reply('answer'),
-    change: 'push',
-    report: 'report',
+    question: { noun: 'poll', text: 'any news?' },
+    answer: reply('answer', formatUpdate),
+    change: { noun: 'push', text: formatUpdate },
+    report: { noun: 'report', text: ({ text }) => text },
   },
   operations: { report: withOperand('report') },
   writes: {

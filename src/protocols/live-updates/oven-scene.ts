@@ -1,8 +1,7 @@
 /** The scene of the oven camera: the pizza as it is now, opposite the picture that has reached Sam. */
 
-import type { GlyphName } from '#/engine/contracts/display';
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
+import type { GlyphName, Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeState } from '#/engine/contracts/selectors';
 import type { ScreenState } from './roles';
 import { measureOven, type OvenFacts } from './spec';

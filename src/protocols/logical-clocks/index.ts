@@ -3,7 +3,6 @@
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol } from '#/engine/sim';
 import { backupScene } from './backup-scene';
-import { clockDisplay } from './display';
 import { clockLabels } from './labels';
 import { mergedLogScene } from './scene';
 import { server } from './server';
@@ -34,7 +33,6 @@ export const logicalClocks: ProtocolModule = {
   }),
   specs: { 'merged log': mergedLogSpec, backup: backupSpec },
   labels: clockLabels,
-  displays: { clocks: clockDisplay },
   scenes: { 'merged log': mergedLogScene, backup: backupScene },
   limitations: ['A lost message isn’t sent again, so the later steps of its job never happen.'],
   choices: { sort: SORT_KEYS, timestamps: TIMESTAMP_MODES },

@@ -1,7 +1,6 @@
 /** The scene of the merged log: each server is a clock, and each line that it writes lands in one sorted list. */
 
-import type { GlyphName } from '#/engine/contracts/display';
-import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
+import type { GlyphName, Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeState } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView } from '#/engine/sim';

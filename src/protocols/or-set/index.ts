@@ -5,7 +5,6 @@
 
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol } from '#/engine/sim';
-import { listDisplay } from './display';
 import { listLabels } from './labels';
 import { CORRECT_PARAMS, MUTANTS } from './mutants';
 import { MERGE_RULES } from './payload';
@@ -37,7 +36,6 @@ export const orSet: ProtocolModule = {
   }),
   specs: { merge: mergeSpec },
   labels: listLabels,
-  displays: { merge: listDisplay },
   scenes: { phones: listScene },
   limitations: [
     'The items have no order, and texts can’t be edited.',

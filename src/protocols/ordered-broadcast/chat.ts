@@ -3,7 +3,6 @@
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol } from '#/engine/sim';
 import { chatScreen } from './chat-screen';
-import { chatDisplay } from './display';
 import { broadcastProtocol, orderedBroadcast } from './index';
 import { chatLabels } from './labels';
 import { dinnerScene } from './scenes/dinner';
@@ -14,7 +13,6 @@ export const chat: ProtocolModule = {
   protocol: defineProtocol({ ...broadcastProtocol, name: 'chat', roles: { screen: chatScreen } }),
   specs: { chat: chatSpec },
   labels: chatLabels,
-  displays: { chat: chatDisplay },
   scenes: { dinner: dinnerScene },
   choices: { order: ['one copy', 'first is sequencer', 'causal', 'arrival'] },
   history: { object: 'kv', initial: null },

@@ -2,7 +2,6 @@
 
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol, type Protocol } from '#/engine/sim';
-import { chatDisplay, quizDisplay } from './display';
 import { broadcastLabels } from './labels';
 import { conversationScene } from './scenes/conversation';
 import { quizScene } from './scenes/quiz';
@@ -22,7 +21,6 @@ export const orderedBroadcast: ProtocolModule = {
   protocol: defineProtocol(broadcastProtocol),
   specs: { winners: quizSpec, conversation: conversationSpec },
   labels: broadcastLabels,
-  displays: { winners: quizDisplay, conversation: chatDisplay },
   scenes: { quiz: quizScene, conversation: conversationScene },
   limitations: [
     'Only the server that broadcast a message sends it again. The others don’t pass it on.',

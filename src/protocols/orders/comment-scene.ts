@@ -1,24 +1,17 @@
 /** The scene of a comment: your phone's screen with its label, beside what friends see on the server. */
 
+import { getMessageText } from '#/engine/contracts/labels';
 import type { Mark, Point, Scene, SceneRun, Token } from '#/engine/contracts/scene';
-import { asMessage, getNodeDisk } from '#/engine/contracts/selectors';
+import { getNodeDisk } from '#/engine/contracts/selectors';
 import { getEffects, isErased } from '#/engine/contracts/spec';
-import type { EntryType, Json, NodeView } from '#/engine/sim';
+import type { EntryType, NodeView } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import { type Comment, getStatusLabel, measureComments } from './comment-spec';
-import type { LedgerEntry, OrdersDisk, OrdersMessages } from './types';
+import { commentLabels, formatComment } from './labels';
+import type { LedgerEntry, OrdersDisk } from './types';
 
 const MAX_COMMENTS = 3;
 const LABEL_TONES = { sending: 'waiting', sent: 'ok', 'not sent': 'plain', refused: 'plain' } as const;
-
-const formatComment = (orderNumber: number): string =>
-  orderNumber === 1 ? 'Happy birthday' : `Comment ${orderNumber}`;
-
-export function formatCommentMessage(message: { readonly kind: string; readonly body: Json }): string {
-  const { kind, body } = asMessage<Pick<OrdersMessages, 'order' | 'confirmation' | 'wrong address'>>(message);
-  if (kind === 'order') return formatComment(body.orderNumber);
-  return kind === 'confirmation' ? 'I have it' : 'refused';
-}
 
 /** Returns a place on a node's screen, from its top centre. */
 const onScreen = ({ pick }: SceneRun, node: string, dy: number): Point => [
@@ -129,10 +122,10 @@ export const commentScene: Scene = {
     return [...drawPhone(run, phone, comment), ...drawServer(run, server)];
   },
 
-  drawMessage(message) {
+  drawMessage(message, context) {
     const replyTone = message.kind === 'confirmation' ? 'ok' : 'waiting';
     const tone = message.kind === 'order' ? 'stored' : replyTone;
-    return { text: formatCommentMessage(message), tone, look: 'solid' };
+    return { text: getMessageText(commentLabels, message, context), tone, look: 'solid' };
   },
 
   describeEvent({ trigger, entries }) {

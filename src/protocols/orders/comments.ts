@@ -3,11 +3,10 @@
  * server that has moved refuses comments. Only labels, specs and properties differ.
  */
 
-import type { Display } from '#/engine/contracts/display';
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol } from '#/engine/sim';
 import { type AppState, app } from './app';
-import { commentScene, formatCommentMessage } from './comment-scene';
+import { commentScene } from './comment-scene';
 import { commentSpec, getStatusLabel } from './comment-spec';
 import { orders, ordersProtocol } from './index';
 import { commentLabels } from './labels';
@@ -46,12 +45,6 @@ const commentServer: OrdersRole<ServerState> = {
   },
 };
 
-const commentDisplay: Display = {
-  icons: { app: 'phone' },
-  formatMessage: formatCommentMessage,
-  isRefusal: ({ kind }) => kind === 'wrong address',
-};
-
 export const comments: ProtocolModule = {
   protocol: defineProtocol({
     ...ordersProtocol,
@@ -60,7 +53,6 @@ export const comments: ProtocolModule = {
   }),
   specs: { posted: commentSpec },
   labels: commentLabels,
-  displays: { posted: commentDisplay },
   scenes: { comment: commentScene },
   limitations: [
     'The server remembers idempotency keys for ever.',

@@ -4,7 +4,6 @@ import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol, type Protocol } from '#/engine/sim';
 import { addressBook } from './address-book';
 import { app } from './app';
-import { ordersDisplay } from './display';
 import { orderLabels } from './labels';
 import { DEFAULT_PARAMS, type OrdersParams, PARAM_CHOICES } from './params';
 import { router } from './router';
@@ -28,7 +27,6 @@ export const orders: ProtocolModule = {
   protocol: defineProtocol(ordersProtocol),
   specs: { pizzas: pizzasSpec, attack: attackSpec, moved: moveSpec, renamed: renameSpec, alarms: alarmsSpec },
   labels: orderLabels,
-  displays: { orders: ordersDisplay },
   scenes: {
     pizzas: pizzasScene,
     attack: attackScene,

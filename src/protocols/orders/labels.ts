@@ -4,23 +4,54 @@ import {
   defineLabels,
   formatOperand,
   type LabelTables,
+  refusal,
   reply,
   TIMEOUT,
   WORK,
   withOperand,
 } from '#/engine/contracts/labels';
-import type { OrdersDisk, OrdersMessages } from './types';
+import { detectField } from './address-field';
+import { AMOUNT_OFFSET, readPlaintext } from './secure-channel';
+import { type OrdersDisk, type OrdersMessages, SERVER_ROLE, type SecureOrder } from './types';
+
+/** Returns what an eavesdropper sees of the amount: its words, or two bytes of ciphertext. */
+export function formatSecureOrder(order: SecureOrder): string {
+  const text = readPlaintext(order, null);
+  if (text !== null) return /\d+ pizzas?/.exec(text)?.[0] ?? text;
+  return order.bytes
+    .slice(AMOUNT_OFFSET, AMOUNT_OFFSET + 2)
+    .map((byte) => byte.toString(16).padStart(2, '0'))
+    .join(' ');
+}
+
+function formatOrder(order: OrdersMessages['order']): string {
+  if ('bytes' in order) return formatSecureOrder(order);
+  const field = detectField(order);
+  return field ? `${field}: Elm St` : `order ${order.orderNumber}`;
+}
+
+export const formatComment = (orderNumber: number): string =>
+  orderNumber === 1 ? 'Happy birthday' : `Comment ${orderNumber}`;
 
 const orderTables: LabelTables<OrdersMessages, OrdersDisk> = {
   title: 'Orders',
+  icons: {
+    app: 'phone',
+    web: 'browser',
+    kitchen: 'kitchen',
+    router: 'router',
+    'address book': 'address-book',
+  },
   messages: {
-    order: 'order',
-    confirmation: reply('confirmation'),
+    order: { noun: 'order', text: formatOrder },
+    confirmation: reply('confirmation', ({ orderNumber }) => `confirm ${orderNumber}`),
     hello: 'hello',
     certificate: reply('certificate'),
     lookup: 'lookup',
-    address: reply('address'),
-    'wrong address': reply('“not here”'),
+    address: reply('address', ({ address }, { getName }) =>
+      address === null ? 'no address' : `use ${getName(address)}`,
+    ),
+    'wrong address': refusal('“not here”'),
   },
   operations: {
     order: withOperand('order'),
@@ -54,11 +85,12 @@ export const orderLabels = defineLabels(orderTables);
 export const commentLabels = defineLabels<OrdersMessages, OrdersDisk>({
   ...orderTables,
   title: 'Comments',
+  icons: { app: 'phone' },
   messages: {
     ...orderTables.messages,
-    order: 'comment',
-    confirmation: reply('answer'),
-    'wrong address': reply('refusal'),
+    order: { noun: 'comment', text: ({ orderNumber }) => formatComment(orderNumber) },
+    confirmation: reply('answer', 'I have it'),
+    'wrong address': refusal('refusal', 'refused'),
   },
   operations: { comment: 'comment', resend: 'second try', 'move out': 'end of new comments' },
   writes: { ...orderTables.writes, ledger: { append: 'shows the comment to your friends' } },
@@ -67,7 +99,15 @@ export const commentLabels = defineLabels<OrdersMessages, OrdersDisk>({
 export const paymentLabels = defineLabels<OrdersMessages, OrdersDisk>({
   ...orderTables,
   title: 'Payments',
-  messages: { ...orderTables.messages, order: 'payment request', confirmation: reply('receipt') },
+  icons: { app: 'phone', [SERVER_ROLE]: 'card' },
+  messages: {
+    ...orderTables.messages,
+    order: {
+      noun: 'payment request',
+      text: (order) => ('amount' in order ? `pay $${order.amount}, key ${order.orderNumber}` : null),
+    },
+    confirmation: reply('receipt', ({ orderNumber }) => `receipt, key ${orderNumber}`),
+  },
   operations: { pay: (amount) => `payment of ${formatOperand(amount)} dollars` },
   writes: { ...orderTables.writes, ledger: { append: ({ amount }) => `charges ${amount} dollars` } },
 });

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { validateScenario } from '#/engine/analysis/validate-scenario';
+import { getMessageText } from '#/engine/contracts/labels';
 import { evaluateCheck } from '#/engine/results/evaluate-check';
 import { getResult } from '#/engine/results/result';
 import { runToEnd } from '#/engine/runs/finished-run';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '../load-protocol';
 import { loadScenario } from '../scenarios.fixture';
-import { ordersDisplay } from './display';
 
 const module = await loadProtocol('orders');
 const SCENARIO_NAMES = [
@@ -103,7 +103,7 @@ describe('a man in the middle', () => {
     const { trace } = runScenario(attackScenario, { knobs: { encrypt: true, attack: 'flip' } }).run;
     const labels = trace.flatMap((entry) =>
       entry.type === 'sent' && entry.kind === 'order'
-        ? [ordersDisplay.formatMessage?.(entry, { params: {}, getName: String })]
+        ? [getMessageText(module.labels, entry, { params: {}, getName: String })]
         : [],
     );
     const [original, changed] = labels.map((label) => Number.parseInt(label ?? '', 16));

@@ -3,9 +3,7 @@
  * key, and a confirmation is a receipt. Only defaults, labels, specs and properties differ.
  */
 
-import type { Display } from '#/engine/contracts/display';
 import type { ProtocolModule } from '#/engine/contracts/module';
-import { asMessage } from '#/engine/contracts/selectors';
 import { defineProtocol } from '#/engine/sim';
 import { type AppState, app } from './app';
 import { orders, ordersProtocol } from './index';
@@ -15,7 +13,7 @@ import { DEFAULT_PARAMS } from './params';
 import { paymentScene } from './payment-scene';
 import { paymentSpec } from './payment-spec';
 import { type ServerState, server } from './server';
-import { type OrdersMessages, type OrdersRole, SERVER_ROLE } from './types';
+import { type OrdersRole, SERVER_ROLE } from './types';
 
 const buyer: OrdersRole<AppState> = {
   ...app,
@@ -54,15 +52,6 @@ const paymentService: OrdersRole<ServerState> = {
   },
 };
 
-const paymentDisplay: Display = {
-  icons: { app: 'phone', [SERVER_ROLE]: 'card' },
-  formatMessage(message) {
-    const { kind, body } = asMessage<OrdersMessages>(message);
-    if (kind === 'confirmation') return `receipt, key ${body.orderNumber}`;
-    return kind === 'order' && 'amount' in body ? `pay $${body.amount}, key ${body.orderNumber}` : null;
-  },
-};
-
 export const payments: ProtocolModule = {
   protocol: defineProtocol({
     ...ordersProtocol,
@@ -72,7 +61,6 @@ export const payments: ProtocolModule = {
   }),
   specs: { paid: paymentSpec },
   labels: paymentLabels,
-  displays: { paid: paymentDisplay },
   scenes: { payment: paymentScene },
   limitations: [
     'The service keeps every key for ever.',

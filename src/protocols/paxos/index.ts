@@ -4,7 +4,6 @@ import type { ProtocolModule } from '#/engine/contracts/module';
 import { CLUSTER_SIZES } from '#/engine/scenario/builders/cluster';
 import { defineProtocol } from '#/engine/sim';
 import { acceptor } from './acceptor';
-import { paxosDisplay } from './display';
 import { invariants } from './invariants';
 import { paxosLabels } from './labels';
 import { selectLastingEffects } from './lasting-effects';
@@ -47,7 +46,6 @@ export const paxos: ProtocolModule = {
     },
   }),
   labels: paxosLabels,
-  displays: { paxos: paxosDisplay },
   scenes: {
     seat: seatScene,
     'addressed seat': addressedSeatScene,

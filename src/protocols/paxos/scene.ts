@@ -1,8 +1,16 @@
 /** The scene of Paxos: two proposers, the acceptors' promises and values, and what is really chosen. */
 
-import type { SceneTone } from '#/engine/contracts/display';
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, NodePlace, Point, Scene, SceneEvent, SceneRun, Token } from '#/engine/contracts/scene';
+import type {
+  Mark,
+  NodePlace,
+  Point,
+  Scene,
+  SceneEvent,
+  SceneRun,
+  SceneTone,
+  Token,
+} from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { Entry, NodeView } from '#/engine/sim';

@@ -8,7 +8,6 @@ import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol } from '#/engine/sim';
 import { client } from './client';
 import { isRoutine } from './describe';
-import { clusterDisplay, electionDisplay } from './display';
 import { electionSpec } from './election-spec';
 import { selectRecentLeaders } from './election-state';
 import { goals, invariants } from './invariants';
@@ -65,7 +64,6 @@ export const raft: ProtocolModule = {
   }),
   labels: raftLabels,
   clientRole: 'client',
-  displays: { cluster: clusterDisplay, election: electionDisplay },
   scenes: {
     account: accountScene,
     cluster: clusterScene,

@@ -3,12 +3,36 @@
 import {
   defineLabels,
   formatOperand,
+  type MessageLabel,
   READ_WRITE_OPERATIONS,
+  refusal,
   reply,
   TIMEOUT,
 } from '#/engine/contracts/labels';
+import { formatValue } from '#/engine/text';
+import { formatCommand } from './describe';
 import { LEADERSHIPS, TERM_AND_VOTE } from './disk';
 import type { Leadership, LogEntry, RaftDisk, RaftMessages, TermAndVote } from './types';
+
+const createVoteLabel = (noun: string): MessageLabel<RaftMessages['Vote']> => ({
+  noun,
+  text: ({ voteGranted }) => (voteGranted ? 'yes' : 'no'),
+  isReply: true,
+  isRefusal: ({ voteGranted }) => !voteGranted,
+});
+
+function formatAppend({ entries }: RaftMessages['AppendEntries']): string {
+  const [first] = entries;
+  if (!first) return 'heartbeat';
+  return entries.length === 1 && first.f !== 'members'
+    ? `append ${formatCommand(first)}`
+    : `append ${entries.length} entries`;
+}
+
+function formatAnswer({ value }: RaftMessages['answer']): string {
+  if (typeof value !== 'boolean') return `value ${formatValue(value)}`;
+  return value ? 'done' : 'refused';
+}
 
 function formatLogEntry({ f, value }: LogEntry): string {
   switch (f) {
@@ -26,19 +50,29 @@ function formatLogEntry({ f, value }: LogEntry): string {
 
 export const raftLabels = defineLabels<RaftMessages, RaftDisk>({
   title: 'Raft',
+  icons: { client: 'user' },
   messages: {
-    RequestVote: 'vote request',
-    Vote: reply('vote reply'),
-    PreVote: 'pre-vote request',
-    PreVoted: reply('pre-vote reply'),
-    AppendEntries: 'AppendEntries',
-    Appended: reply('AppendEntries reply'),
+    RequestVote: { noun: 'vote request', text: 'vote?' },
+    Vote: createVoteLabel('vote reply'),
+    PreVote: { noun: 'pre-vote request', text: 'pre-vote?' },
+    PreVoted: createVoteLabel('pre-vote reply'),
+    AppendEntries: { noun: 'AppendEntries', text: formatAppend },
+    Appended: {
+      noun: 'AppendEntries reply',
+      text: ({ success }) => (success ? 'stored' : 'rejected'),
+      isReply: true,
+      isRefusal: ({ success }) => !success,
+    },
     InstallSnapshot: 'snapshot',
-    Installed: reply('acknowledgement of a snapshot'),
-    request: 'client request',
-    answer: reply('reply to a client'),
-    redirect: reply('redirect to the leader'),
-    rejection: reply('refusal'),
+    Installed: reply('acknowledgement of a snapshot', 'installed'),
+    request: {
+      noun: 'client request',
+      text: (call) =>
+        call.f === 'read' || call.f === 'cas' ? formatCommand(call) : `${call.f} ${formatValue(call.value)}`,
+    },
+    answer: reply('reply to a client', formatAnswer),
+    redirect: refusal('redirect to the leader', ({ leader }) => (leader ? `ask ${leader}` : 'no leader')),
+    rejection: refusal('refusal', 'error'),
   },
   operations: {
     ...READ_WRITE_OPERATIONS,

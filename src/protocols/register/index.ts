@@ -1,9 +1,8 @@
 /**
  * Replicated registers under a selectable policy: single leader, majority (ABD), tunable quorum or always
- * available. The protocols differ in their operations and display; see the README.
+ * available. The protocols differ in their operations, labels and scenes; see the README.
  */
 
-import type { Display } from '#/engine/contracts/display';
 import type { Labels } from '#/engine/contracts/labels';
 import type { ProtocolModule } from '#/engine/contracts/module';
 import type { Scene } from '#/engine/contracts/scene';
@@ -11,7 +10,6 @@ import type { Spec } from '#/engine/contracts/spec';
 import { CLUSTER_SIZES } from '#/engine/scenario/builders/cluster';
 import { defineProtocol, type Protocol } from '#/engine/sim';
 import { createClient } from './client';
-import { bankDisplay, listDisplay, planDisplay, registerDisplay } from './display';
 import { createListSpec, createPlanSpec } from './edit-specs';
 import {
   createBankLabels,
@@ -92,7 +90,6 @@ const bankSpec = { initial: 100, cas: true, valueLabel: 'balance' } satisfies Re
 
 export const register: ProtocolModule = {
   protocol: createProtocol('register', registerSpec),
-  displays: { reads: registerDisplay },
   scenes: {
     lamp: createLampScene(registerSpec.initial),
     triangle: createClusterScene(registerSpec.initial, ['C', 'B', 'A']),
@@ -113,7 +110,6 @@ export const register: ProtocolModule = {
 
 export const bank: ProtocolModule = {
   protocol: createProtocol('bank', bankSpec),
-  displays: { payouts: bankDisplay },
   scenes: { account: createBankScene(bankSpec.initial) },
   labels: createBankLabels(bankSpec),
   clientRole: 'client',
@@ -129,13 +125,11 @@ export const bank: ProtocolModule = {
  */
 const createEditableModule = (
   protocol: Protocol,
-  display: Display,
   scene: Scene,
   labels: Labels,
   specs: Record<string, Spec>,
 ): ProtocolModule => ({
   protocol: { ...protocol, params: { ...protocol.params, policy: 'available' } },
-  displays: { phones: display },
   scenes: { phones: scene },
   labels,
   clientRole: 'client',
@@ -174,7 +168,6 @@ const planSpec = {
 
 export const shoppingList = createEditableModule(
   createProtocol('shopping-list', listSpec),
-  listDisplay,
   createListScene(listSpec.initial),
   createListLabels(listSpec),
   {
@@ -183,7 +176,6 @@ export const shoppingList = createEditableModule(
 );
 export const dinnerPlan = createEditableModule(
   createProtocol('dinner-plan', planSpec),
-  planDisplay,
   createPlanScene(planSpec.initial),
   createPlanLabels(planSpec),
   {

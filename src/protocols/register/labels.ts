@@ -3,18 +3,21 @@
 import type { LaneLabels } from '#/engine/contracts';
 import {
   defineLabels,
+  fitMessage,
   formatOperand,
   type LabelTables,
   READ_WRITE_OPERATIONS,
+  refusal,
   reply,
   TIMEOUT,
   withOperand,
 } from '#/engine/contracts/labels';
 import type { Json } from '#/engine/sim';
-import { formatValue } from '#/engine/text';
+import { formatCount, formatValue } from '#/engine/text';
+import { getDebit } from './bank-facts';
 import { type Cell, createCell } from './cell';
-import { getCellFormatter } from './describe';
-import type { RegisterDisk, RegisterMessages, RegisterSpec, ReplicaRecord } from './types';
+import { formatCell, formatListCell, formatResult, formatStamp, getCellFormatter } from './describe';
+import type { ClientRequest, RegisterDisk, RegisterMessages, RegisterSpec, ReplicaRecord } from './types';
 
 /**
  * Creates a function that labels a disk write on the timeline, such as "100 → 40". For a list, the
@@ -68,24 +71,48 @@ function formatTransfer(change: Json): string {
   return withdrawn > 0 ? `withdrawal of ${withdrawn}` : `deposit of ${-withdrawn}`;
 }
 
+type CellMessage = { readonly cell: Cell };
+
+const formatStore = ({ cell }: CellMessage) => fitMessage(`store ${formatCell(cell)}`, 'store');
+const formatHeld = ({ cell }: CellMessage) => fitMessage(`has ${formatCell(cell)}`, 'value');
+const formatBalance = ({ cell }: CellMessage) => `balance $${formatCell(cell)}`;
+const formatPlans = ({ cell }: CellMessage) =>
+  cell.versions.length > 1
+    ? formatCount(cell.versions.length, 'plan')
+    : `${formatCell(cell)} ${formatStamp(cell)}`;
+
+const formatRequest = ({ f, value }: ClientRequest) =>
+  f === 'read' ? f : fitMessage(`${f} ${formatValue(value)}`, f);
+const formatBankRequest = (request: ClientRequest) =>
+  request.f === 'cas' ? `take $${getDebit(request)}` : 'balance?';
+
+function formatBankAnswer({ value }: RegisterMessages['answer']): string {
+  if (typeof value !== 'boolean') return `balance $${formatValue(value)}`;
+  return value ? 'approved' : 'declined';
+}
+
 const { read, write } = READ_WRITE_OPERATIONS;
 
-const shared: Pick<LabelTables<RegisterMessages, RegisterDisk>, 'messages' | 'writes' | 'timers'> = {
+const shared: Pick<
+  LabelTables<RegisterMessages, RegisterDisk>,
+  'icons' | 'messages' | 'writes' | 'timers'
+> = {
+  icons: { replica: 'database', client: 'user' },
   messages: {
     read: 'read',
-    write: 'write',
-    cas: 'compare-and-set',
-    add: 'new item',
-    choose: 'new plan',
-    forward: 'forwarded call',
-    answer: reply('answer'),
-    rejection: reply('error'),
-    replicate: 'update',
-    replicated: reply('acknowledgement'),
-    query: 'read request',
-    value: reply('read reply'),
-    store: 'write request',
-    stored: reply('write reply'),
+    write: { noun: 'write', text: formatRequest },
+    cas: { noun: 'compare-and-set', text: formatRequest },
+    add: { noun: 'new item', text: formatRequest },
+    choose: { noun: 'new plan', text: formatRequest },
+    forward: { noun: 'forwarded call', text: formatRequest },
+    answer: reply('answer', ({ value }) => fitMessage(`ok: ${formatResult(value)}`, 'ok')),
+    rejection: refusal('error'),
+    replicate: { noun: 'update', text: formatStore },
+    replicated: reply('acknowledgement', 'stored'),
+    query: { noun: 'read request', text: 'query' },
+    value: reply('read reply', formatHeld),
+    store: { noun: 'write request', text: formatStore },
+    stored: reply('write reply', 'stored'),
   },
   writes: { register: formatRecord },
   timers: {
@@ -110,14 +137,21 @@ export const createBankLabels = (spec: RegisterSpec) =>
     title: 'Bank',
     messages: {
       ...shared.messages,
-      read: 'balance request',
+      read: { noun: 'balance request', text: 'balance?' },
       write: 'new balance',
-      cas: 'withdrawal',
-      forward: 'forwarded withdrawal',
-      query: 'balance request',
-      value: reply('balance'),
-      store: 'new balance',
-      stored: reply('acknowledgement'),
+      answer: {
+        noun: 'answer',
+        text: formatBankAnswer,
+        isReply: true,
+        isRefusal: ({ value }) => value === false,
+      },
+      replicate: { noun: 'update', text: formatBalance },
+      cas: { noun: 'withdrawal', text: formatBankRequest },
+      forward: { noun: 'forwarded withdrawal', text: formatBankRequest },
+      query: { noun: 'balance request', text: 'balance?' },
+      value: reply('balance', formatBalance),
+      store: { noun: 'new balance', text: formatBalance },
+      stored: reply('acknowledgement', 'stored'),
     },
     operations: { read, write, cas: formatTransfer },
     lanes: { change: createChangeLabeler(spec), call: formatAccountCall },
@@ -129,11 +163,11 @@ export const createPriceLabels = (spec: RegisterSpec) =>
     title: 'Price',
     messages: {
       ...shared.messages,
-      write: 'new price',
+      write: { noun: 'new price', text: formatRequest },
       query: 'query',
-      value: reply('price'),
-      store: 'update',
-      stored: reply('acknowledgement'),
+      value: reply('price', formatHeld),
+      store: { noun: 'update', text: formatStore },
+      stored: reply('acknowledgement', 'stored'),
     },
     operations: { read, write },
     lanes: { change: createChangeLabeler(spec) },
@@ -143,7 +177,12 @@ export const createListLabels = (spec: RegisterSpec) =>
   defineLabels<RegisterMessages, RegisterDisk>({
     ...shared,
     title: 'Shopping list',
-    messages: { ...shared.messages, replicate: 'list' },
+    icons: { replica: 'phone', client: 'user' },
+    messages: {
+      ...shared.messages,
+      replicate: { noun: 'list', text: ({ cell }) => fitMessage(formatListCell(cell), 'list') },
+      replicated: reply('acknowledgement', 'received'),
+    },
     operations: { read, add: withOperand('addition') },
     lanes: { change: createChangeLabeler(spec), call: formatEditCall },
   });
@@ -152,6 +191,12 @@ export const createPlanLabels = (spec: RegisterSpec) =>
   defineLabels<RegisterMessages, RegisterDisk>({
     ...shared,
     title: 'Dinner plan',
+    icons: { replica: 'phone', client: 'user' },
+    messages: {
+      ...shared.messages,
+      replicate: { noun: 'update', text: formatPlans },
+      replicated: reply('acknowledgement', 'received'),
+    },
     operations: { read, choose: withOperand('choice') },
     lanes: { change: createChangeLabeler(spec), call: formatEditCall },
   });

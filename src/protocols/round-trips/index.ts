@@ -2,7 +2,6 @@
 
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol } from '#/engine/sim';
-import { menuDisplay } from './display';
 import { menuLabels } from './labels';
 import { type MenuMessages, type MenuParams, phone, REQUEST_STRATEGIES, server } from './roles';
 import { menuScene } from './scene';
@@ -17,7 +16,6 @@ export const roundTrips: ProtocolModule = {
   }),
   specs: { menu: menuSpec },
   labels: menuLabels,
-  displays: { menu: menuDisplay },
   scenes: { menu: menuScene },
   limitations: [
     'There is no connection to be set up, which costs further round trips.',

@@ -3,9 +3,16 @@
 import { defineLabels, reply, WORK } from '#/engine/contracts/labels';
 import type { MenuMessages } from './roles';
 
+const formatDishes = ({ from, count }: MenuMessages['request']) =>
+  count === 1 ? `dish ${from}` : `${count} dishes`;
+
 export const menuLabels = defineLabels<MenuMessages>({
   title: 'Round trips',
-  messages: { request: 'request', answer: reply('answer') },
+  icons: { phone: 'phone' },
+  messages: {
+    request: { noun: 'request', text: (range) => `get ${formatDishes(range)}` },
+    answer: reply('answer', formatDishes),
+  },
   operations: { 'open the menu': 'request for the menu' },
   writes: {},
   timers: { request: WORK },

@@ -1,8 +1,7 @@
 /** The scene of the menu: dishes fill the phone, and two bars split the wait into travel and server work. */
 
-import type { GlyphName, SceneTone } from '#/engine/contracts/display';
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, Scene, SceneRun, Token } from '#/engine/contracts/scene';
+import type { GlyphName, Mark, Scene, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeState } from '#/engine/contracts/selectors';
 import { formatCount, formatNumber } from '#/engine/text';
 import type { MenuMessages, PhoneState } from './roles';

@@ -4,7 +4,6 @@ import type { ProtocolModule } from '#/engine/contracts/module';
 import { BACKOFF_KINDS } from '#/engine/policies/retry';
 import { defineProtocol } from '#/engine/sim';
 import { client } from './client';
-import { chargeDisplay } from './display';
 import { rpcLabels } from './labels';
 import { chargeScene } from './scene';
 import { server } from './server';
@@ -30,7 +29,6 @@ export const rpc: ProtocolModule = {
   specs: { charged: chargeSpec },
   labels: rpcLabels,
   clientRole: 'client',
-  displays: { charged: chargeDisplay },
   scenes: { charge: chargeScene },
   limitations: [
     'There are no connections, no proxies and no buffers of an operating system: a message arrives or it does not.',

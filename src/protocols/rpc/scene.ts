@@ -1,8 +1,7 @@
 /** The scene of a card payment: what Nora's browser has, opposite what the service has charged. */
 
-import type { SceneTone } from '#/engine/contracts/display';
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, Scene, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { EntryType, RequestRecord } from '#/engine/sim';

@@ -7,7 +7,6 @@
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol } from '#/engine/sim';
 import { type CoordinatorDisk, coordinator } from './coordinator';
-import { tripDisplay } from './display';
 import { sagaLabels } from './labels';
 import { MUTANTS } from './mutants';
 import { SAFEGUARDS, type SagaMessages, type SagaParams } from './params';
@@ -44,7 +43,6 @@ export const sagas: ProtocolModule = {
     },
   }),
   labels: sagaLabels,
-  displays: { trip: tripDisplay },
   scenes: { trip: tripScene },
   specs: { trip: tripSpec },
   limitations: [

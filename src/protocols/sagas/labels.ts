@@ -1,6 +1,6 @@
 /** The words for the messages, operations, disk writes and timers of a saga. */
 
-import { defineLabels, reply, TIMEOUT } from '#/engine/contracts/labels';
+import { defineLabels, refusal, reply, TIMEOUT } from '#/engine/contracts/labels';
 import type { CoordinatorDisk } from './coordinator';
 import type { SagaMessages } from './params';
 import { formatTransactionState, type ServiceDisk } from './service';
@@ -15,12 +15,13 @@ const STEP_PHRASES: Readonly<Record<TransactionState, string>> = {
 
 export const sagaLabels = defineLabels<SagaMessages, CoordinatorDisk & ServiceDisk>({
   title: 'Sagas',
+  icons: { coordinator: 'globe', flight: 'plane', hotel: 'hotel' },
   messages: {
-    transaction: 'booking request',
-    compensation: 'cancellation',
-    done: reply('confirmation'),
-    rejected: reply('refusal'),
-    compensated: reply('cancellation reply'),
+    transaction: { noun: 'booking request', text: 'book' },
+    compensation: { noun: 'cancellation', text: 'cancel' },
+    done: reply('confirmation', 'booked'),
+    rejected: refusal('refusal', 'full'),
+    compensated: reply('cancellation reply', 'cancelled'),
   },
   operations: { book: 'trip' },
   // A service has a key for each saga.

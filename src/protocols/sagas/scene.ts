@@ -1,13 +1,13 @@
 /** The scene of Nora's saga: what she is told and what the site decides, opposite what the services have booked. */
 
-import type { SceneTone } from '#/engine/contracts/display';
+import { getMessageText } from '#/engine/contracts/labels';
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, Point, Scene, SceneEvent, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, Point, Scene, SceneEvent, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
 import { getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView } from '#/engine/sim';
 import type { CoordinatorDisk, CoordinatorState } from './coordinator';
-import { MESSAGE_TEXTS } from './display';
+import { sagaLabels } from './labels';
 import type { ServiceDisk } from './service';
 
 const SERVICES = [
@@ -136,7 +136,7 @@ function drawService(run: SceneRun, { node, glyph }: (typeof SERVICES)[number], 
   const record = getRecord(run, node);
   const writes = getEffects(history, getSagaId(run)).filter((write) => write.node === node);
   const tone = mark(writes, record === 'done' ? ('stored' as const) : undefined);
-  const label = record ? MESSAGE_TEXTS[record] : 'no record';
+  const label = record ? getMessageText(sagaLabels, { kind: record, body: null }, run) : 'no record';
   const [text, speechTone] = describeService(run, node) ?? [];
   const marks: (Mark | false)[] = [
     tone !== undefined && { type: 'body', node, tone },
@@ -186,7 +186,7 @@ function describeEvent({ trigger, entries, getName }: SceneEvent): string | null
     return hasWritten
       ? `${subject} cancels, and confirms.`
       : `${subject} has nothing to cancel, and confirms.`;
-  if (sent) return `The site goes on to ${MESSAGE_TEXTS[sent.kind]} the ${sent.to}.`;
+  if (sent) return `The site goes on to ${sent.kind === 'transaction' ? 'book' : 'cancel'} the ${sent.to}.`;
   return hasWritten
     ? 'The site logs that it has finished.'
     : 'The site no longer waits for this answer, and ignores it.';
@@ -206,8 +206,9 @@ export const tripScene: Scene = {
     ...drawHeldRequest(run),
   ],
 
-  drawMessage({ kind }): Token {
-    const text = MESSAGE_TEXTS[kind];
+  drawMessage(message, context): Token {
+    const { kind } = message;
+    const text = getMessageText(sagaLabels, message, context);
     if (kind === 'transaction') return { text, tone: 'stored', look: 'solid', size: 19 };
     if (kind === 'compensation') return { text, look: 'solid', size: 19 };
     if (kind === 'done') return { text, tone: 'stored', size: 17 };

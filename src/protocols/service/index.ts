@@ -11,7 +11,6 @@ import { BACKOFF_KINDS } from '#/engine/policies/retry';
 import { defineProtocol } from '#/engine/sim';
 import { client } from './client';
 import { dependency } from './dependency';
-import { bulkheadDisplay, callsDisplay } from './display';
 import { serviceLabels } from './labels';
 import { createServiceMeter } from './meter';
 import { DEFAULT_PARAMS, type ServiceParams } from './params';
@@ -50,7 +49,6 @@ export const service: ProtocolModule = {
   meter: createServiceMeter,
   labels: serviceLabels,
   clientRole: 'client',
-  displays: { calls: callsDisplay, bulkhead: bulkheadDisplay },
   scenes: { payments: paymentsScene, reconnect: reconnectScene, bulkhead: bulkheadScene },
   statecharts: [
     createBreakerChart(({ role }, { nodes }) =>

@@ -1,6 +1,6 @@
 /** The words for the messages, operations, disk writes and timers of a service under load. */
 
-import { BACKOFF, defineLabels, reply, TIMEOUT, WORK } from '#/engine/contracts/labels';
+import { BACKOFF, defineLabels, refusal, reply, TIMEOUT, WORK } from '#/engine/contracts/labels';
 import type { ServiceDisk, ServiceMessages } from './types';
 
 /** The timers of `workload.ts`. */
@@ -12,10 +12,11 @@ export const WORKLOAD_TIMERS = {
 
 export const serviceLabels = defineLabels<ServiceMessages, ServiceDisk>({
   title: 'Service under load',
+  icons: { client: 'users', phones: 'phone', shop: 'store', payments: 'card', dependency: 'star' },
   messages: {
-    request: 'request',
+    request: { noun: 'request', text: ({ heavy }) => (heavy ? 'reviews?' : null) },
     answer: reply('answer'),
-    rejection: 'rejection',
+    rejection: refusal('rejection'),
     lookup: 'lookup',
     found: reply('reviews'),
   },

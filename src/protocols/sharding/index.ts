@@ -3,7 +3,6 @@
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol } from '#/engine/sim';
 import { app } from './app';
-import { commentsDisplay } from './display';
 import { shardingLabels } from './labels';
 import { moveScene } from './move-scene';
 import { PLACEMENTS } from './placement';
@@ -30,7 +29,6 @@ export const sharding: ProtocolModule = {
   }),
   specs: { comments: commentsSpec },
   labels: shardingLabels,
-  displays: { comments: commentsDisplay },
   scenes: { shards: shardsScene, move: moveScene },
   // A move that can't finish repeats its export forever.
   playbackTailUs: 1_000_000,

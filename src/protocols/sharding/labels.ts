@@ -1,15 +1,17 @@
 /** The words for the messages, operations, disk writes and timers of the `sharding` protocol. */
 
-import { BACKOFF, defineLabels, reply, TIMEOUT, WORK } from '#/engine/contracts/labels';
+import { BACKOFF, defineLabels, refusal, reply, TIMEOUT, WORK } from '#/engine/contracts/labels';
+import { isViral } from './traffic';
 import type { ShardingDisk, ShardingMessages } from './types';
 
 export const shardingLabels = defineLabels<ShardingMessages, ShardingDisk>({
   title: 'Sharding',
+  icons: { shard: 'database' },
   messages: {
-    comment: 'comment',
-    saved: reply('confirmation'),
-    rejected: reply('rejection'),
-    moved: reply('“moved” error'),
+    comment: { noun: 'comment', text: ({ key }) => (isViral(key) ? 'viral' : `video ${key}`) },
+    saved: reply('confirmation', 'saved'),
+    rejected: refusal('rejection', ({ key }) => (isViral(key) ? 'rejected' : `video ${key} rejected`)),
+    moved: refusal('“moved” error', 'moved'),
     export: 'request for a copy',
     exported: reply('old shard’s rows'),
     import: 'copy',

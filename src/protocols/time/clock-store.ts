@@ -8,7 +8,6 @@ import { asMessage } from '#/engine/contracts/selectors';
 import { defineProtocol } from '#/engine/sim';
 import { client } from './client';
 import { DEFAULT_DISCIPLINE_PARAMS, DISCIPLINE_CHOICES, POLL_TIMER } from './discipline';
-import { storeDisplay } from './display';
 import { storeLabels } from './labels';
 import { GOSSIP_TIMER, replica } from './replica';
 import { lampScene, sharedLampScene } from './scenes/lamp';
@@ -56,7 +55,6 @@ export const clockStore: ProtocolModule = {
   isRoutineTimer: (name) => name === GOSSIP_TIMER || name === POLL_TIMER,
   labels: storeLabels,
   clientRole: 'client',
-  displays: { store: storeDisplay },
   scenes: { lamp: lampScene, 'shared lamp': sharedLampScene, order: orderScene },
   limitations: [
     'Nothing is ever deleted, and the replicas are always the same ones.',

@@ -2,6 +2,7 @@
 
 import {
   defineLabels,
+  fitMessage,
   formatOperand,
   type LabelTables,
   READ_WRITE_OPERATIONS,
@@ -11,8 +12,15 @@ import {
 } from '#/engine/contracts/labels';
 import type { Json } from '#/engine/sim';
 import { formatValue } from '#/engine/text';
-import { formatClock } from './timestamp';
+import { formatClock, formatRoundedClock } from './timestamp';
 import type { Cell, Cells, TimeDisk, TimeMessages } from './types';
+
+function formatGossip({ cells }: TimeMessages['gossip']): string | null {
+  const [cell, ...others] = Object.values(cells);
+  if (!cell || others.length > 0) return null;
+  const value = formatValue(cell.value);
+  return fitMessage(`${value}, ${formatRoundedClock(cell.timestamp)}`, value);
+}
 
 const formatCell = ({ value, timestamp }: Cell): string => `${formatValue(value)}, ${formatClock(timestamp)}`;
 
@@ -21,12 +29,12 @@ const measure = (durationMs: Json): string => `measurement of ${formatOperand(du
 const shared: Pick<LabelTables<TimeMessages, TimeDisk>, 'messages' | 'writes' | 'timers'> = {
   messages: {
     read: 'read',
-    write: 'write',
+    write: { noun: 'write', text: ({ value }) => `write ${formatValue(value)}` },
     done: reply('done'),
-    value: reply('value'),
-    gossip: 'update',
-    'time request': 'time request',
-    time: reply('time reply'),
+    value: reply('value', ({ value }) => formatValue(value ?? null)),
+    gossip: { noun: 'update', text: formatGossip },
+    'time request': { noun: 'time request', text: 'time?' },
+    time: reply('time reply', ({ t1 }) => formatRoundedClock({ l: t1, c: 0 })),
   },
   writes: {
     store: 'stores a value with its timestamp',
@@ -46,12 +54,14 @@ const shared: Pick<LabelTables<TimeMessages, TimeDisk>, 'messages' | 'writes' | 
 export const ntpLabels = defineLabels<TimeMessages, TimeDisk>({
   ...shared,
   title: 'NTP',
+  icons: { time: 'clock' },
   operations: { measure },
 });
 
 export const storeLabels = defineLabels<TimeMessages, TimeDisk>({
   ...shared,
   title: 'Clock store',
+  icons: { replica: 'database', time: 'clock', client: 'user', shop: 'server', bank: 'server' },
   operations: { read: READ_WRITE_OPERATIONS.read, write: READ_WRITE_OPERATIONS.write, measure },
   lanes: {
     call({ f, value }, result) {

@@ -12,7 +12,6 @@ import {
   onTimeReply,
   poll,
 } from './discipline';
-import { syncDisplay } from './display';
 import { ntpLabels } from './labels';
 import { syncScene } from './scenes/sync';
 import { syncSpec } from './spec';
@@ -73,7 +72,6 @@ export const ntp: ProtocolModule = {
   }),
   labels: ntpLabels,
   clientRole: 'client',
-  displays: { sync: syncDisplay },
   scenes: { sync: syncScene },
   specs: { sync: syncSpec },
   limitations: [

@@ -1,15 +1,13 @@
 /** Two clients run transactions on one database, at PostgreSQL's isolation levels. */
 
-import { BACKOFF, defineLabels, reply, TIMEOUT } from '#/engine/contracts/labels';
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol } from '#/engine/sim';
 import { client } from './client';
 import { database } from './database';
-import { transactionsDisplay } from './display';
+import { transactionLabels } from './labels';
 import { transactionsScene } from './scene';
 import { transactionsSpec } from './spec';
 import {
-  COUNTER,
   FIXES,
   JOBS,
   LEVELS,
@@ -18,36 +16,6 @@ import {
   type TransactionMessages,
   type TransactionParams,
 } from './types';
-
-const labels = defineLabels<TransactionMessages, TransactionDisk>({
-  title: 'Transaction isolation',
-  messages: {
-    select: 'SELECT',
-    update: 'UPDATE',
-    commit: 'COMMIT',
-    rollback: 'ROLLBACK',
-    count: 'SELECT count(*)',
-    counted: reply('count'),
-    rows: reply('result'),
-    updated: reply('updated'),
-    committed: reply('committed'),
-    error: reply('error'),
-  },
-  operations: { run: 'transaction', report: 'report' },
-  writes: {
-    commits: {
-      append: ({ key, value }) =>
-        key === COUNTER ? `sets the counter to ${value}` : 'takes a cook off duty',
-    },
-  },
-  timers: {
-    timeout: TIMEOUT,
-    backoff: BACKOFF,
-    pause: { noun: 'pause before a statement', firedVerb: 'ends' },
-    count: { noun: 'pause before the second query', firedVerb: 'ends' },
-    idle: { noun: 'timeout for an idle transaction', firedVerb: 'runs out' },
-  },
-});
 
 export const transactions: ProtocolModule = {
   protocol: defineProtocol<TransactionMessages, TransactionParams, TransactionDisk>({
@@ -78,8 +46,7 @@ export const transactions: ProtocolModule = {
     },
   }),
   specs: { transactions: transactionsSpec },
-  labels,
-  displays: { transactions: transactionsDisplay },
+  labels: transactionLabels,
   scenes: { transactions: transactionsScene },
   limitations: [
     'A lost message stands for a broken connection. TCP would resend a single lost packet.',

@@ -1,14 +1,14 @@
 /** The scene of two transactions: what each client has read, and the database's rows, locks and commits. */
 
-import type { SceneTone } from '#/engine/contracts/display';
+import { getMessageText } from '#/engine/contracts/labels';
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, Point, Scene, SceneEvent, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, Point, Scene, SceneEvent, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects, isErased } from '#/engine/contracts/spec';
 import type { NodeView, RequestRecord } from '#/engine/sim';
 import type { Attempt, ClientState } from './client';
 import type { DatabaseState } from './database';
-import { FAILURES, formatStatement } from './display';
+import { FAILURES, formatRows, transactionLabels } from './labels';
 import { COUNTER, type Commit, readRow, type TransactionDisk, type TransactionMessages } from './types';
 
 const CLIENTS = ['ann', 'ben'];
@@ -160,7 +160,7 @@ function describeEvent({ trigger, entries, getName }: SceneEvent): string | null
   if (trigger.type !== 'delivered') return null;
   const { kind, body } = asMessage<TransactionMessages>(trigger);
   const [sender, receiver] = [trigger.from, trigger.to].map(getName);
-  if (kind === 'rows') return `${receiver} reads “${formatStatement(trigger)}”.`;
+  if (kind === 'rows') return `${receiver} reads “${formatRows(body)}”.`;
   if (kind === 'update' && !entries.some(({ type }) => type === 'sent'))
     return `${sender}’s write waits for the lock.`;
   if (kind === 'updated' && body.count > 0)
@@ -189,9 +189,9 @@ export const transactionsScene: Scene = {
     ...drawCommits(run),
   ],
 
-  drawMessage(message): Token {
+  drawMessage(message, context): Token {
     const { kind } = asMessage<TransactionMessages>(message);
-    const text = formatStatement(message) ?? (kind === 'select' ? 'read' : kind);
+    const text = getMessageText(transactionLabels, message, context);
     if (kind === 'error') return { text, tone: 'waiting', look: 'solid' };
     if (kind === 'rows') return { text, tone: 'stored', size: 18 };
     return kind === 'update' ? { text, tone: 'stored', look: 'solid', size: 18 } : { text };

@@ -5,7 +5,6 @@
 
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol, type View } from '#/engine/sim';
-import { commitDisplay } from './display';
 import { commitLabels } from './labels';
 import { MUTANTS } from './mutants';
 import { getResourceStates, resourceManager } from './resource-manager';
@@ -47,7 +46,6 @@ export const twoPhaseCommitTla: ProtocolModule = {
     },
   }),
   labels: commitLabels,
-  displays: { commit: commitDisplay },
   specs: { transaction: transactionSpec },
   invariants: {
     // The name and the predicate are those of the TLA+ specification.

@@ -5,7 +5,12 @@ import type { CommitDisk, CommitMessages } from './types';
 
 export const commitLabels = defineLabels<CommitMessages, CommitDisk>({
   title: 'Two-phase commit (TLA+ model)',
-  messages: { prepared: 'Prepared message', commit: reply('commit order'), abort: 'abort order' },
+  icons: { resource: 'database' },
+  messages: {
+    prepared: { noun: 'Prepared message', text: 'prepared' },
+    commit: reply('commit order', 'commit'),
+    abort: { noun: 'abort order', text: 'abort' },
+  },
   operations: {},
   writes: { state: (state) => `writes “${state}” to its disk` },
   timers: { prepare: 'prepare timer', commit: 'commit timer', abort: 'abort timer' },

@@ -8,7 +8,6 @@ import { getNodeDisk, getRoleNodes } from '#/engine/contracts/selectors';
 import { defineProtocol } from '#/engine/sim';
 import { coordinator } from './coordinator';
 import { customer } from './customer';
-import { bookingDisplay } from './display';
 import { bookingLabels } from './labels';
 import { participant } from './participant';
 import { bookingScene } from './scene';
@@ -46,7 +45,6 @@ export const twoPhaseCommit: ProtocolModule = {
     },
   }),
   labels: bookingLabels,
-  displays: { booking: bookingDisplay },
   scenes: { booking: bookingScene },
   specs: { booking: bookingSpec },
   invariants: {

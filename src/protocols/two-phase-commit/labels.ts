@@ -1,18 +1,24 @@
 /** The words for the messages, operations, disk writes and timers of booking a trip with two-phase commit. */
 
-import { defineLabels, reply, TIMEOUT } from '#/engine/contracts/labels';
+import { defineLabels, TIMEOUT } from '#/engine/contracts/labels';
 import type { BookingDisk, BookingMessages } from './types';
 
 export const bookingLabels = defineLabels<BookingMessages, BookingDisk>({
   title: 'Two-phase commit',
+  icons: { coordinator: 'globe', airline: 'plane', participant: 'hotel', customer: 'user' },
   messages: {
-    prepare: 'prepare request',
-    vote: reply('vote'),
-    commit: 'commit message',
-    abort: 'abort message',
-    inquiry: 'request for the decision',
-    purchase: 'seat request',
-    result: reply('answer'),
+    prepare: { noun: 'prepare request', text: 'prepare' },
+    vote: { noun: 'vote', text: (vote) => `vote ${vote}`, isReply: true, isRefusal: (vote) => vote === 'no' },
+    commit: { noun: 'commit message', text: 'commit' },
+    abort: { noun: 'abort message', text: 'abort' },
+    inquiry: { noun: 'request for the decision', text: 'decision?' },
+    purchase: { noun: 'seat request', text: 'buy seat' },
+    result: {
+      noun: 'answer',
+      text: ({ isBooked }) => (isBooked ? 'booked' : 'sold out'),
+      isReply: true,
+      isRefusal: ({ isBooked }) => !isBooked,
+    },
   },
   operations: { book: 'trip', buy: 'seat request' },
   writes: {

@@ -3,7 +3,6 @@
 import type { ProtocolModule } from '#/engine/contracts/module';
 import { defineProtocol } from '#/engine/sim';
 import { database } from './database';
-import { ordersDisplay } from './display';
 import { idLabels } from './labels';
 import { namedOrdersScene, ordersScene } from './scene';
 import { ordersSpec } from './spec';
@@ -27,7 +26,6 @@ export const uniqueIds: ProtocolModule = {
   }),
   specs: { orders: ordersSpec },
   labels: idLabels,
-  displays: { orders: ordersDisplay },
   scenes: { orders: ordersScene, 'named orders': namedOrdersScene },
   limitations: [
     'A checkout sends each order once, and doesn’t retry.',

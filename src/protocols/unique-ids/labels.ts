@@ -1,11 +1,17 @@
 /** The words for the messages, operations, disk writes and timers of tills that make IDs. */
 
-import { defineLabels, reply } from '#/engine/contracts/labels';
+import { defineLabels, refusal, reply } from '#/engine/contracts/labels';
+import { formatId } from './generators';
 import type { IdDisk, IdMessages } from './types';
 
 export const idLabels = defineLabels<IdMessages, IdDisk>({
   title: 'Unique IDs',
-  messages: { order: 'order', saved: reply('confirmation'), rejected: reply('rejection') },
+  icons: { till: 'store', database: 'database' },
+  messages: {
+    order: { noun: 'order', text: ({ customer, id }) => `${customer}: ${formatId(id)}` },
+    saved: reply('confirmation', ({ customer }) => `${customer} saved`),
+    rejected: refusal('rejection', ({ customer }) => `${customer} rejected`),
+  },
   operations: {},
   writes: {
     arrivals: 'opens for customers',

@@ -1,7 +1,6 @@
 /** The scene of the order IDs: named orders land in the rows of a table, and knock out any order with the same ID. */
 
-import type { SceneTone } from '#/engine/contracts/display';
-import type { Mark, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, Scene, SceneEvent, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView } from '#/engine/sim';

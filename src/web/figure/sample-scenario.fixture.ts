@@ -40,7 +40,7 @@ export const sampleScenario: Scenario = {
       command: { verb: 'invoke', node: browser, op: { f: 'charge', value: 10 } },
     },
   ],
-  kinds: { charge: { label: 'charge request' } },
+  kinds: { charge: { noun: 'charge request' } },
   opening: { atUs: 34_000 },
   groundTruth: { client: browser, server: payment, key: 'ledger', unit: 'charge' },
 };

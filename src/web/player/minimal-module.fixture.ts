@@ -21,7 +21,6 @@ export const createMinimalModule = (
       liveness: {},
     }),
   },
-  displays: { plain: {} },
   limitations: [],
   choices: {},
 });

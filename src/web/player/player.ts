@@ -259,8 +259,6 @@ export class Player {
 
   // Protocol-specific display data
 
-  /** A short label such as "charge 10", or null to show only the message's kind. */
-  messageLabel = (message: RawMessage) => this.reader.messageLabel(message);
   /** True for background traffic, such as an empty heartbeat. */
   isRoutine = (message: RawMessage) => this.module.isRoutine?.(message) ?? false;
 

@@ -1,7 +1,6 @@
 import type { RunSnapshot, SceneRun } from '#/engine/contracts';
 import type { Metrics } from '#/engine/metrics/buckets';
-import { createMarker, getDisplay } from '#/engine/presentation/displays';
-import { createSceneRun, type Layout } from '#/engine/presentation/scenes';
+import { createMarker, createSceneRun, type Layout } from '#/engine/presentation/scenes';
 import { createSnapshot, getSpec, type Result } from '#/engine/results/result';
 import { getStageResult } from '#/engine/results/stage-result';
 import {
@@ -14,7 +13,6 @@ import {
   firstEntryId,
   getEntry,
   type HistoryEvent,
-  type Json,
   type Micros,
   type OperationRecord,
   type RunCheckpoint,
@@ -157,12 +155,6 @@ export class RunReader {
     let start = end;
     while (start > 0 && (source[start - 1] as Entry).at >= from) start--;
     return source.slice(start, end);
-  }
-
-  messageLabel(message: { readonly kind: string; readonly body: Json }): string | null {
-    const { scenario, module } = this.session;
-    const format = getDisplay(scenario, module).formatMessage;
-    return format?.(message, { params: this.view().params, getName: this.getName }) ?? null;
   }
 
   causalCones(): CausalCones | null {

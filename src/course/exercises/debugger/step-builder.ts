@@ -4,9 +4,9 @@ import type { Command, Entry, EntryOf, HistoryEvent, Json, Micros } from '#/engi
 import { formatDuration } from '#/engine/text';
 import type { BlockRecord } from '../design/blocks/blocks';
 import { describeChange } from '../design/blocks/describe-change';
-import { formatBriefly } from '../display';
 import type { CacheRow } from '../effect-cache';
 import type { Exercise } from '../exercise';
+import { formatBriefly } from '../labels';
 import type { ErrorRecord } from '../roles';
 import {
   type Envelope,

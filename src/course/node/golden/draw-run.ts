@@ -2,8 +2,7 @@
 
 import type { ProtocolModule } from '#/engine/contracts';
 import type { Token } from '#/engine/contracts/scene';
-import { createMarker } from '#/engine/presentation/displays';
-import { createSceneRun, getScene, type Layout } from '#/engine/presentation/scenes';
+import { createMarker, createSceneRun, getScene, type Layout } from '#/engine/presentation/scenes';
 import { createSnapshot, getDisplayStatus, getSpec } from '#/engine/results/result';
 import { formatStageReason, formatTile, getStageResult } from '#/engine/results/stage-result';
 import { buildConfig } from '#/engine/scenario/build-config';

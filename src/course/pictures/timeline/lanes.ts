@@ -1,32 +1,33 @@
 /** Reads the lanes of a timeline from a run: their names, their messages, and their crashes and pauses. */
 
-import { getDisplay } from '#/engine/presentation/displays';
-import { type Entry, type EntryOf, formatSuggestion } from '#/engine/sim';
+import { getMessageText } from '#/engine/contracts/labels';
+import { getLabels } from '#/engine/presentation/labels';
+import { readMessages, readPartitions, readSpans } from '#/engine/presentation/read-trace';
+import { type Entry, type EntryOf, formatSuggestion, type LinkRef } from '#/engine/sim';
 import type { PictureIcon } from '../cards';
 import { type Dynamic, resolve } from '../definition';
 import type { PictureRun } from '../picture-run';
 import type { TimelineLane, TimelineMessage } from './drawing';
 
-/** A node's id. The label defaults to its name, and the icon to that in the scenario's display. */
+/** A node's id. The label defaults to its name, and the icon to that in the protocol's labels. */
 export type LaneOptions =
   | string
   | { readonly node: string; readonly label?: string; readonly icon?: PictureIcon };
 
-/** The kinds of message to draw. `true` takes the figure's wording. A function can return null to hide a message. */
+/** The kinds of message to draw. `true` takes the protocol's text. A function can return null to hide a message. */
 export type MessageOptions = Readonly<Record<string, true | Dynamic<string | null, [EntryOf<'sent'>]>>>;
 
 export const getLaneNode = (lane: LaneOptions): string => (typeof lane === 'string' ? lane : lane.node);
 
-function getDisplayContext({ finished }: PictureRun) {
+function getLabelContext({ finished }: PictureRun) {
   const getName = (id: string) => finished.nodes.find((node) => node.id === id)?.label ?? id;
   return { params: finished.view.params, getName };
 }
 
 export function describeLanes(lanes: readonly LaneOptions[], run: PictureRun): readonly TimelineLane[] {
-  const { scenario, module } = run.runner;
   const { view } = run.finished;
-  const { getName } = getDisplayContext(run);
-  const { icons = {} } = getDisplay(scenario, module);
+  const { getName } = getLabelContext(run);
+  const { icons } = run.runner.module.labels;
   return lanes.map((lane) => {
     const node = getLaneNode(lane);
     const ids: readonly string[] = view.nodes.map(({ id }) => id);
@@ -51,73 +52,29 @@ export function findMessages(
   options: MessageOptions | undefined,
 ): readonly TimedMessage[] {
   const { scenario, module } = run.runner;
-  const display = getDisplay(scenario, module);
-  const context = getDisplayContext(run);
-  const originals = new Map<string, EntryOf<'sent'>>();
-  const messages = new Map<string, TimedMessage>();
-  for (const entry of run.finished.trace) {
-    // A message has reached a paused node, even if that node never resumes to handle it.
-    if (entry.type === 'queued')
-      for (const [key, message] of messages)
-        if (message.start.id === entry.cause)
-          messages.set(key, { ...message, end: entry, fate: 'delivered', reach: 1 });
-    if (!('copy' in entry)) continue;
-    const [sender, receiver] = [nodes.indexOf(entry.from), nodes.indexOf(entry.to)];
-    const wording = options ? options[entry.kind] : true;
-    if (sender < 0 || receiver < 0 || sender === receiver || wording === undefined) continue;
-    const name = `${entry.from} ${entry.to} ${entry.kind} ${entry.nth}`;
-    const key = `${name} ${entry.copy}`;
-    if (entry.type === 'sent') originals.set(name, entry);
-    const [original, message] = [originals.get(name), messages.get(key)];
-    if (original && (entry.type === 'sent' || entry.type === 'duplicated')) {
-      const { label, isReply } = { ...module.labels.getMessage(entry.kind), ...scenario.kinds?.[entry.kind] };
-      const text =
-        wording === true ? (display.formatMessage?.(original, context) ?? label) : resolve(wording, original);
-      const usualTone = isReply ? 'plain' : 'ok';
-      const tone = display.isRefusal?.(original) ? 'waiting' : usualTone;
-      if (text !== null)
-        messages.set(key, {
-          text,
-          tone,
-          sender,
-          receiver,
-          start: entry,
-          end: null,
-          fate: 'in flight',
-          reach: 0.7,
-        });
-    } else if (message && entry.type === 'delivered') {
-      messages.set(key, { ...message, end: entry, fate: 'delivered', reach: 1 });
-    } else if (message && entry.type === 'dropped') {
-      // Even a message that is lost at once needs room for its label.
-      messages.set(key, {
-        ...message,
-        end: entry,
-        fate: 'lost',
-        reach: entry.reason === 'receiver down' ? 0.86 : 0.7,
-      });
-    }
-  }
-  return [...messages.values()];
+  const labels = getLabels(scenario, module);
+  const context = getLabelContext(run);
+  return readMessages(labels, run.finished.trace, []).flatMap(({ start, sent, end, tone }) => {
+    const [sender, receiver] = [nodes.indexOf(sent.from), nodes.indexOf(sent.to)];
+    const wording = options ? options[sent.kind] : true;
+    if (sender < 0 || receiver < 0 || sender === receiver || wording === undefined) return [];
+    const text = wording === true ? getMessageText(labels, sent, context) : resolve(wording, sent);
+    return text === null ? [] : [{ text, tone, sender, receiver, start, end, ...getFate(end) }];
+  });
 }
 
-const OUTAGES = [
-  { start: 'crashed', end: 'restarted', text: 'crashed', tone: 'harm' },
-  { start: 'paused', end: 'resumed', text: 'paused', tone: 'waiting' },
-] as const;
+function getFate(end: Entry | null): Pick<TimedMessage, 'fate' | 'reach'> {
+  if (!end) return { fate: 'in flight', reach: 0.7 };
+  if (end.type !== 'dropped') return { fate: 'delivered', reach: 1 };
+  // Even a message that is lost at once needs room for its label.
+  return { fate: 'lost', reach: end.reason === 'receiver down' ? 0.86 : 0.7 };
+}
 
 /** Returns the periods in which a lane's node is crashed or paused. `end` is null if it stays so. */
-export function findOutages({ finished }: PictureRun, nodes: readonly string[]) {
-  const entries = finished.trace.filter(({ type }) =>
-    OUTAGES.some(({ start, end }) => type === start || type === end),
-  );
-  return entries.flatMap((start, i) => {
-    const outage = OUTAGES.find((other) => other.start === start.type);
-    const row = nodes.indexOf(start.node ?? '');
-    if (!outage || row < 0) return [];
-    const end = entries.slice(i + 1).find(({ node }) => node === start.node) ?? null;
-    return [{ text: outage.text, tone: outage.tone, row, start, end }];
-  });
+export function findOutages({ finished, runner }: PictureRun, nodes: readonly string[]) {
+  return readSpans(runner.module.labels, finished.trace)
+    .filter(({ kind, node }) => kind !== 'leader' && nodes.includes(node))
+    .map(({ text, tone, node, start, end }) => ({ text, tone, row: nodes.indexOf(node), start, end }));
 }
 
 /**
@@ -125,26 +82,24 @@ export function findOutages({ finished }: PictureRun, nodes: readonly string[]) 
  * stays so. Lanes without a cut link, such as clients, may be on either side. A one-way cut is no partition.
  */
 export function findPartitions({ finished }: PictureRun, nodes: readonly string[]) {
-  const cutLinks = new Set<string>();
-  const isCut = (a: string, b: string) => cutLinks.has(`${a} ${b}`) && cutLinks.has(`${b} ${a}`);
+  const partitions: { row: number; start: Entry; end: Entry | null }[] = [];
+  for (const { links, start, end } of readPartitions(finished.trace)) {
+    const row = findSplitRow(links, nodes);
+    const previous = partitions.at(-1);
+    if (previous?.row === row && previous.end?.at === start.at) previous.end = end;
+    else if (row >= 0) partitions.push({ row, start, end });
+  }
+  return partitions;
+}
+
+/** Returns the lane after which the cut links split the network, or -1. */
+function findSplitRow(cutLinks: readonly LinkRef[], nodes: readonly string[]): number {
+  const isCutFrom = (a: string, b: string) => cutLinks.some(({ from, to }) => from === a && to === b);
+  const isCut = (a: string, b: string) => isCutFrom(a, b) && isCutFrom(b, a);
   const isAffected = (a: string) => nodes.some((b) => isCut(a, b));
-  const isSplitAfter = (row: number) => {
+  return nodes.findIndex((_, row) => {
     const above = nodes.slice(0, row + 1).filter(isAffected);
     const below = nodes.slice(row + 1).filter(isAffected);
     return above.length > 0 && below.length > 0 && above.every((a) => below.every((b) => isCut(a, b)));
-  };
-  const partitions: { row: number; start: Entry; end: Entry | null }[] = [];
-  for (const entry of finished.trace) {
-    if (entry.type !== 'command') continue;
-    const { command } = entry;
-    if (command.verb !== 'cut' && command.verb !== 'heal') continue;
-    for (const { from, to } of command.links)
-      cutLinks[command.verb === 'cut' ? 'add' : 'delete'](`${from} ${to}`);
-    const row = nodes.findIndex((_, i) => isSplitAfter(i));
-    const open = partitions.find(({ end }) => !end);
-    if (open?.row === row) continue;
-    if (open) open.end = entry;
-    if (row >= 0) partitions.push({ row, start: entry, end: null });
-  }
-  return partitions;
+  });
 }

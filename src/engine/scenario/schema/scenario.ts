@@ -91,7 +91,9 @@ export type Knob = z.infer<typeof knob>;
 
 const messageKind = z.strictObject({
   /** Its name in sentences: "charge request". */
-  label: shortText,
+  noun: shortText,
+  /** What stands on its arrow. Defaults to the protocol's text, or else to the noun. */
+  text: z.optional(shortText),
 });
 
 /** A button in the figure: "Charge 10", "Crash after the write". */

@@ -104,4 +104,6 @@ export default defineScenario({
   actions: [],
   spec: 'incident',
   scene: 'incident',
+  // The crowd's customers have no names.
+  kinds: { ship: { noun: 'ship order', text: 'ship order' } },
 });

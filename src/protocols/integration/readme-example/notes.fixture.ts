@@ -1,6 +1,5 @@
 /** A client saves notes on a server. */
 
-import type { Display } from '#/engine/contracts/display';
 import { defineLabels, formatOperand, reply, TIMEOUT } from '#/engine/contracts/labels';
 import type { ProtocolModule } from '#/engine/contracts/module';
 import type { Scene } from '#/engine/contracts/scene';
@@ -76,13 +75,12 @@ const notesSpec = defineSpec({
 
 const labels = defineLabels<Messages, Disk>({
   title: 'Notes',
-  messages: { save: 'note', saved: reply('answer') },
+  icons: { client: 'browser' },
+  messages: { save: 'note', saved: reply('answer', 'saved') },
   operations: { save: (note) => `note ${formatOperand(note)}` },
   writes: { notes: { append: (note) => `stores ${formatOperand(note)}` } },
   timers: { timeout: TIMEOUT },
 });
-
-const notesDisplay: Display = { icons: { client: 'browser' } };
 
 const notesScene: Scene = {
   place: (pick) => ({
@@ -115,7 +113,6 @@ export const notes: ProtocolModule = {
   // The words in the log and on the timeline.
   labels,
   // The icons and message wording of pictures' lanes.
-  displays: { saved: notesDisplay },
   // What the stage draws. A scenario without a scene gets plain boxes.
   scenes: { notes: notesScene },
   limitations: ['The server never runs out of space.'],

@@ -1,8 +1,15 @@
 /** The scene of the last table on replicas: who acts as leader, whose name each copy has, and what the guests hold. */
 
-import type { SceneTone } from '#/engine/contracts/display';
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, NodePlace, Point, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
+import type {
+  Mark,
+  NodePlace,
+  Point,
+  Scene,
+  SceneEvent,
+  SceneRun,
+  SceneTone,
+} from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView, View } from '#/engine/sim';

@@ -20,7 +20,7 @@ import {
 
 export default defineScenario({
   protocol: 'ordered-broadcast',
-  kinds: { post: { label: 'buzz' } },
+  kinds: { post: { noun: 'buzz' } },
   name: 'sequential',
   title: 'Two buzzers, two screens',
   summary:

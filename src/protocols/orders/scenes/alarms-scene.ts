@@ -1,8 +1,7 @@
 /** One timeout on three networks. The slower an app's link, the further it stands from the kitchen. */
 
-import type { SceneTone } from '#/engine/contracts/display';
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, NodePlace, Point, Scene, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, NodePlace, Point, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage, getNodeState } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import { formatCount, formatDuration } from '#/engine/text';

@@ -1,10 +1,9 @@
 /** An attack on an order: the digit that Nora writes, what your router passes on, and what Sam reads. */
 
-import type { SceneTone } from '#/engine/contracts/display';
-import type { Mark, NodePlace, Point, Scene, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, NodePlace, Point, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import { formatCount } from '#/engine/text';
-import { formatSecureOrder } from '../display';
+import { formatSecureOrder } from '../labels';
 import { getRecorded, isWaiting, measureOrders, type OrderHistory } from '../order-outcomes';
 import { CARD_NUMBER } from '../secure-channel';
 import { getPrivateKey, getPublicKey } from '../toy-cipher';

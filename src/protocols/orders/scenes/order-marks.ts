@@ -1,8 +1,7 @@
 /** What the pizza scenes share. */
 
-import type { GlyphName } from '#/engine/contracts/display';
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, Mood, Point, SceneRun } from '#/engine/contracts/scene';
+import type { GlyphName, Mark, Mood, Point, SceneRun } from '#/engine/contracts/scene';
 import type { Subject } from '#/engine/contracts/spec';
 import { isConfirmed, type OrderHistory } from '../order-outcomes';
 

@@ -63,7 +63,10 @@ export default defineScenario({
     knobs.checkQuorum,
   ],
   primaryKnobs: ['loss', 'latency', 'election-max'],
-  kinds: { AppendEntries: { label: 'heartbeat' }, Appended: { label: 'reply to a heartbeat' } },
+  kinds: {
+    AppendEntries: { noun: 'heartbeat', text: 'heartbeat' },
+    Appended: { noun: 'reply to a heartbeat', text: 'reply' },
+  },
   actions: [],
   opening: { atUs: 1290 * ms },
   faultDefaults: { atUs: 2 * second, downtimeUs: 3 * second, delayUs: 500 * ms },

@@ -1,7 +1,6 @@
 /** A bank account on Raft, for puzzles: who voted for whom, which payouts have two copies, and who holds cash. */
 
-import type { SceneTone } from '#/engine/contracts/display';
-import type { Mark, Mood, Point, Scene, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, Mood, Point, Scene, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView, RequestRecord } from '#/engine/sim';

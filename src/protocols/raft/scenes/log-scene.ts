@@ -1,8 +1,7 @@
 /** The scene of log replication: five servers in a ring, two clients, and one grid with every server's log. */
 
-import type { SceneTone } from '#/engine/contracts/display';
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, Point, Scene, SceneRun, Token } from '#/engine/contracts/scene';
+import type { Mark, Point, Scene, SceneRun, SceneTone, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import type { Entry, NodeView, RequestRecord } from '#/engine/sim';
 import { formatValue } from '#/engine/text';

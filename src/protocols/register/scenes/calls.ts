@@ -1,8 +1,7 @@
 /** What the scenes of a plain register share: the clients' calls, the replicas' quorums and the messages. */
 
-import type { SceneTone } from '#/engine/contracts/display';
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, Point, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import type { Json, NodeView, OperationRecord } from '#/engine/sim';
 import { formatCount, formatDuration } from '#/engine/text';

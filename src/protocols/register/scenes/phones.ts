@@ -1,8 +1,7 @@
 /** What the scenes of phones share: the foods, and two shopping lists that face each other. */
 
-import type { GlyphName, SceneTone } from '#/engine/contracts/display';
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, NodePlace, Point, SceneRun } from '#/engine/contracts/scene';
+import type { GlyphName, Mark, NodePlace, Point, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import type { Micros } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 

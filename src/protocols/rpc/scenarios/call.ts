@@ -25,7 +25,7 @@ const percentRange = range(0, 100, 5, '%');
 
 export default {
   protocol: 'rpc',
-  kinds: { charge: { label: 'charge request' } },
+  kinds: { charge: { noun: 'charge request' } },
   checks: ['a receipt means a charge', 'declined means not charged'],
   name: 'call',
   title: 'A call and its answer',

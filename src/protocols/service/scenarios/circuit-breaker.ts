@@ -20,7 +20,7 @@ const requestLinks = [{ from: 'shop', to: 'payments' }] as const;
 
 export default defineScenario({
   protocol: 'service',
-  kinds: { request: { label: 'payment' }, answer: { label: 'reply' } },
+  kinds: { request: { noun: 'payment' }, answer: { noun: 'reply' } },
   name: 'circuit-breaker',
   title: 'A circuit breaker',
   summary:

@@ -16,7 +16,7 @@ import {
 
 const scenario = defineScenario({
   protocol: 'service',
-  kinds: { request: { label: 'connect' }, answer: { label: 'connected' } },
+  kinds: { request: { noun: 'connect' }, answer: { noun: 'connected' } },
   name: 'retries',
   title: 'A hundred phones reconnect at once',
   summary:

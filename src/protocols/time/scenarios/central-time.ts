@@ -21,7 +21,7 @@ const write = (value: string) => ({ f: 'write', value });
 
 export default defineScenario({
   protocol: 'clock-store',
-  kinds: { 'time request': { label: 'timestamp?' }, time: { label: 'timestamp' } },
+  kinds: { 'time request': { noun: 'timestamp?' }, time: { noun: 'timestamp' } },
   name: 'central-time',
   title: 'Ordered, then cancelled',
   summary:

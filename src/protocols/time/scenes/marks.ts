@@ -1,7 +1,6 @@
 /** The marks that the scenes about clocks share. */
 
-import type { SceneTone } from '#/engine/contracts/display';
-import type { Mark, NodePlace, Point, Scene, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, NodePlace, Point, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { Micros } from '#/engine/sim';

@@ -16,7 +16,7 @@ export interface MessageId {
 
 /** Returns the display name of a message kind, such as "charge request". */
 export function formatKind(context: FormatContext, kind: string): string {
-  return context.labels.getMessage(kind).label;
+  return context.labels.getMessage(kind).noun;
 }
 
 /**

@@ -8,7 +8,7 @@ import type { CausalCones, PlayerState } from '#/web/player';
 import { cx } from '#/web/ui';
 import { type Run, useStateOfRun } from '../run';
 import type { HarmMarks, HarmPoint } from './harm-marks';
-import { getOperationTone, type LaneLabel, SPAN_TONES } from './lane-labels';
+import { getOperationTone, type LaneLabel } from './lane-labels';
 import type { LaneLayout } from './lane-layout';
 import styles from './Timeline.module.css';
 import type { Viewport } from './viewport';
@@ -86,14 +86,14 @@ export const LaneMarks = memo(function LaneMarks({ run, layout, viewport, harm, 
             </g>
           );
         })}
-        {arrows.map(({ flight: { start, end, isReply, progress }, line }) => {
+        {arrows.map(({ flight: { start, end, isReply, tone, progress }, line }) => {
           const isLost = end?.type === 'dropped';
           const direction = isReply ? 'reply' : 'request';
           const delivery = progress < 1 ? 'in flight' : 'delivered';
           return (
             <g
               key={start.id}
-              className={cx(styles.mark, toneClass(isLost || isReply ? 'plain' : 'ok'))}
+              className={cx(styles.mark, toneClass(isLost ? 'plain' : tone))}
               data-entry={start.id}
               data-message={isLost ? 'lost' : direction}
               data-relation={relate(start.id, end?.id)}
@@ -106,7 +106,7 @@ export const LaneMarks = memo(function LaneMarks({ run, layout, viewport, harm, 
         {layout.spans.map(({ span, ...box }) => (
           <rect
             key={span.start.id}
-            className={cx(styles.span, toneClass(SPAN_TONES[span.kind]))}
+            className={cx(styles.span, toneClass(span.tone))}
             data-span={span.kind}
             rx={4}
             {...box}

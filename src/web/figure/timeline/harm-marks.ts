@@ -1,10 +1,10 @@
 /** Finds the places on the lanes of what a result names as harmed. Positions are CSS pixels. */
 
 import type { Subject } from '#/engine/contracts';
+import type { OperationSpan, TraceModel } from '#/engine/presentation/read-trace';
 import { createSubjectMatcher } from '#/engine/results/result';
 import type { Entry, Micros } from '#/engine/sim';
 import type { LaneLayout } from './lane-layout';
-import type { OperationSpan, TraceModel } from './read-trace';
 import type { Viewport } from './viewport';
 
 /** Shown once the cursor has reached both `at` and `event`. It never reaches what only a repaired copy has. */

@@ -1,16 +1,17 @@
 /** Chooses and places the labels of a space-time diagram. Positions are CSS pixels. */
 
 import type { Tone } from '#/engine/contracts';
+import { getMessageText } from '#/engine/contracts/labels';
+import type { OperationSpan, TraceModel } from '#/engine/presentation/read-trace';
 import type { Entry } from '#/engine/sim';
 import type { Segment } from '#/web/drawing/geometry';
 import { type Box, placeLabels, toBox } from '#/web/drawing/place-labels';
-import { formatKind } from '../format/names';
+import { formatKind, formatNode } from '../format/names';
 import type { Run } from '../run';
 import type { HarmMarks } from './harm-marks';
 import { getLabelBox, type LabelPosition, measureLabel } from './label-box';
 import type { LaneLayout, Pane, Rect } from './lane-layout';
 import { formatOperationWithResult } from './operation-labels';
-import type { NodeSpan, OperationSpan, TraceModel } from './read-trace';
 import type { Timestamps } from './timestamp-kinds';
 
 interface Candidate {
@@ -33,7 +34,7 @@ interface Candidate {
 export type LaneLabel = Candidate & LabelPosition;
 
 export interface LabelOptions {
-  readonly run: Pick<Run, 'scenario' | 'labels' | 'messageLabel' | 'hasOperationHistory' | 'timeScale'>;
+  readonly run: Pick<Run, 'scenario' | 'labels' | 'view' | 'hasOperationHistory' | 'timeScale'>;
   readonly model: TraceModel;
   readonly layout: LaneLayout;
   readonly pane: Pane;
@@ -49,12 +50,6 @@ const PRIORITY = {
   change: 2,
   loss: 1,
   message: 0,
-};
-
-export const SPAN_TONES: Readonly<Record<NodeSpan['kind'], Tone>> = {
-  crashed: 'plain',
-  paused: 'waiting',
-  leader: 'stored',
 };
 
 const OUTCOME_TONES = { ok: 'ok', failed: 'waiting', unknown: 'waiting' } as const;
@@ -146,7 +141,7 @@ function getBoxLabels({ spans, bands }: LaneLayout): Candidate[] {
     ...spans.map(({ span, ...box }) => ({
       ...common,
       entry: span.start,
-      tone: SPAN_TONES[span.kind],
+      tone: span.tone,
       positions: getPositionsInside([span.text], box),
     })),
     // Bands with the same text look alike, so only the first is labelled.
@@ -262,6 +257,7 @@ function getTimestampLabels(options: LabelOptions): Candidate[] {
 function getMessageLabels({ run, model, layout }: LabelOptions): Candidate[] {
   const arrows = layout.arrows.filter(({ flight }) => !flight.isRoutine);
   if (arrows.length > MAX_LABELLED_MESSAGES) return [];
+  const context = { params: run.view().params, getName: (id: string) => formatNode(run.scenario, id) };
   const lossCount = arrows.filter(({ flight }) => flight.end?.type === 'dropped').length;
   const seen = new Set<string>();
   // A change, or a call with a label of its own, already says what its messages carry.
@@ -271,16 +267,16 @@ function getMessageLabels({ run, model, layout }: LabelOptions): Candidate[] {
     ...(hasCallLabels ? model.operations.map(({ start }) => start.event) : []),
   ]);
   return arrows.flatMap(
-    ({ flight: { start, end, body, isReply }, line: [[x1, y1], [x2, y2]] }): Candidate[] => {
+    ({ flight: { start, end, sent, isReply }, line: [[x1, y1], [x2, y2]] }): Candidate[] => {
       if (end?.type === 'dropped' && end.reason !== 'cut' && lossCount <= MAX_LABELLED_LOSSES) {
         const positions = getPositionsAround(`${formatKind(run, start.kind)} lost`, x2, y2, true);
         return [{ entry: end, priority: PRIORITY.loss, tone: 'plain', isSecondary: true, positions }];
       }
       // The partition's band says what happened to these.
       if (end?.type === 'dropped' && end.reason === 'cut') return [];
-      const text = run.messageLabel({ kind: start.kind, body });
+      const text = getMessageText(run.labels, sent, context);
       const key = `${start.from} ${text}`;
-      if (isReply || text === null || seen.has(key) || describedEvents.has(start.event)) return [];
+      if (isReply || seen.has(key) || describedEvents.has(start.event)) return [];
       seen.add(key);
       const [x, y] = [(x1 + x2) / 2, (y1 + y2) / 2];
       const positions = [8, 16, 28].flatMap((offset): LabelPosition[] => [

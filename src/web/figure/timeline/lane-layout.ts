@@ -1,6 +1,13 @@
 /** Lays out a space-time diagram: one lane per node, with messages as arrows. Positions are CSS pixels. */
 
 import { pairs } from 'd3-array';
+import type {
+  Flight,
+  NodeSpan,
+  OperationSpan,
+  PartitionSpan,
+  TraceModel,
+} from '#/engine/presentation/read-trace';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Micros, NodeId } from '#/engine/sim';
 import { capitalize } from '#/engine/text';
@@ -8,7 +15,6 @@ import { clamp, type Segment } from '#/web/drawing/geometry';
 import { formatNode } from '../format/names';
 import type { Run } from '../run';
 import { measureLabel } from './label-box';
-import type { Flight, NodeSpan, OperationSpan, PartitionSpan, TraceModel } from './read-trace';
 import { getClampedX, roundToTenth, type Viewport } from './viewport';
 
 export interface Rect {

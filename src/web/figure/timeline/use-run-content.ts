@@ -2,9 +2,9 @@
 
 import { useMemo } from 'react';
 import type { Subject } from '#/engine/contracts';
+import { readTrace, type TraceModel } from '#/engine/presentation/read-trace';
 import type { Entry } from '#/engine/sim';
 import { type Run, useStateOfRun } from '../run';
-import { readTrace, type TraceModel } from './read-trace';
 import type { TimeRange } from './viewport';
 
 export interface RunContent {

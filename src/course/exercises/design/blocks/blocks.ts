@@ -1,6 +1,6 @@
 /** The building blocks that a design can declare, as plain data. Each is one node, which the lab runs. */
 
-import type { IconName } from '#/engine/contracts/display';
+import type { IconName } from '#/engine/contracts/labels';
 import { type Json, MAX_TIME_US } from '#/engine/sim';
 
 export type Fields = Readonly<Record<string, Json>>;

@@ -1,15 +1,16 @@
-/** Reduces a trace to what the timeline draws. Independent of the timeline's size. */
+/** Reduces a trace to what lanes show, for the figure's timeline and for pictures. Knows no sizes. */
 
-import type { Labels } from '#/engine/contracts';
+import type { Labels, Tone } from '#/engine/contracts';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Entry, EntryOf, Json, LinkRef, MessageName, MessageView, Micros, NodeId } from '#/engine/sim';
 
-export interface Flight {
+interface TracedMessage {
   /** The entry that put the message on its link. */
   readonly start: EntryOf<'sent' | 'duplicated'>;
-  readonly body: Json;
-  readonly isRoutine: boolean;
+  /** The same as `start`, except for a copy. */
+  readonly sent: EntryOf<'sent'>;
   readonly isReply: boolean;
+  readonly tone: Tone;
   /** Null if the message is still on its link when the trace ends. */
   end: EntryOf<'delivered' | 'dropped' | 'queued'> | null;
   endAt: Micros;
@@ -17,22 +18,28 @@ export interface Flight {
   progress: number;
 }
 
-/** A period in which a node is crashed, paused or the leader. */
-export interface NodeSpan {
-  readonly kind: 'crashed' | 'paused' | 'leader';
-  readonly node: NodeId;
-  readonly text: string;
+export interface Flight extends TracedMessage {
+  readonly isRoutine: boolean;
+}
+
+interface Period {
   readonly start: Entry;
-  /** Infinite if the period doesn't end. */
+  /** Null if the period doesn't end. `endAt` is then infinite. */
+  end: Entry | null;
   endAt: Micros;
 }
 
+/** A period in which a node is crashed, paused or the leader. */
+export interface NodeSpan extends Period {
+  readonly kind: 'crashed' | 'paused' | 'leader';
+  readonly node: NodeId;
+  readonly text: string;
+  readonly tone: Tone;
+}
+
 /** A period in which the same links are cut. */
-export interface PartitionSpan {
+export interface PartitionSpan extends Period {
   readonly links: readonly LinkRef[];
-  readonly start: Entry;
-  /** Infinite if the period doesn't end. */
-  endAt: Micros;
 }
 
 export interface OperationSpan {
@@ -74,8 +81,10 @@ export function readTrace(
   const trace = fullTrace.filter(({ at }) => at <= end);
   return {
     trace,
-    flights: readFlights(source, fullTrace, pending).filter(({ start }) => start.at <= end),
-    spans: readSpans(source, trace),
+    flights: readMessages(source.labels, fullTrace, pending)
+      .filter(({ start }) => start.at <= end)
+      .map((message) => ({ ...message, isRoutine: source.isRoutine(message.sent) })),
+    spans: readSpans(source.labels, trace),
     partitions: readPartitions(trace),
     operations: readOperations(trace),
     changes: readChanges(source, trace),
@@ -85,25 +94,37 @@ export function readTrace(
 const getMessageKey = ({ from, to, kind, nth }: MessageName, copy: number): string =>
   `${from} ${to} ${kind} ${nth} ${copy}`;
 
-function readFlights(
-  source: TraceSource,
+/** Returns every message and copy, in the order of sending. */
+export function readMessages(
+  labels: Labels,
   trace: readonly Entry[],
   pending: readonly MessageView[],
-): Flight[] {
-  const byKey = new Map<string, Flight>();
-  const byEntry = new Map<number, Flight>();
-  const finish = (flight: Flight | undefined, end: NonNullable<Flight['end']>, progress: number) => {
+): TracedMessage[] {
+  const byKey = new Map<string, TracedMessage>();
+  const byEntry = new Map<number, TracedMessage>();
+  const finish = (
+    flight: TracedMessage | undefined,
+    end: NonNullable<TracedMessage['end']>,
+    progress: number,
+  ) => {
     if (flight && !flight.end) Object.assign(flight, { end, endAt: end.at, progress });
   };
   for (const entry of trace) {
     if (entry.type === 'sent' || entry.type === 'duplicated') {
-      const { kind } = entry;
-      const body =
-        entry.type === 'sent' ? entry.body : byKey.get(getMessageKey(entry, entry.sourceCopy))?.body;
-      if (body === undefined) continue;
-      const isReply = source.labels.getMessage(kind).isReply ?? false;
-      const isRoutine = source.isRoutine({ kind, body });
-      const flight = { start: entry, body, isRoutine, isReply, end: null, endAt: entry.at, progress: 0 };
+      const sent = entry.type === 'sent' ? entry : byKey.get(getMessageKey(entry, entry.sourceCopy))?.sent;
+      if (!sent) continue;
+      const { isReply = false, isRefusal } = labels.getMessage(sent.kind);
+      const usualTone = isReply ? 'plain' : 'ok';
+      const tone = isRefusal?.(sent.body) ? 'waiting' : usualTone;
+      const flight: TracedMessage = {
+        start: entry,
+        sent,
+        isReply,
+        tone,
+        end: null,
+        endAt: entry.at,
+        progress: 0,
+      };
       byKey.set(getMessageKey(entry, entry.copy), flight);
       byEntry.set(entry.id, flight);
     } else if (entry.type === 'delivered' || entry.type === 'dropped') {
@@ -123,16 +144,29 @@ function readFlights(
   return [...byEntry.values()];
 }
 
-function readSpans({ labels }: TraceSource, trace: readonly Entry[]): NodeSpan[] {
+const openPeriod = (start: Entry): Period => ({ start, end: null, endAt: Number.POSITIVE_INFINITY });
+
+function closePeriod(period: Period, end: Entry): void {
+  if (!period.end) Object.assign(period, { end, endAt: end.at });
+}
+
+/** A crash is grey, because red is for what a fault harms. */
+const SPAN_TONES: Readonly<Record<NodeSpan['kind'], Tone>> = {
+  crashed: 'plain',
+  paused: 'waiting',
+  leader: 'stored',
+};
+
+export function readSpans(labels: Labels, trace: readonly Entry[]): NodeSpan[] {
   const spans: NodeSpan[] = [];
   for (const entry of trace) {
-    const { node, at, type } = entry;
+    const { node, type } = entry;
     if (node === null) continue;
     const open = (kind: NodeSpan['kind'], text: string) =>
-      spans.push({ kind, node, text, start: entry, endAt: Number.POSITIVE_INFINITY });
+      spans.push({ kind, node, text, tone: SPAN_TONES[kind], ...openPeriod(entry) });
     const close = (...kinds: NodeSpan['kind'][]) => {
       for (const span of spans) {
-        if (span.node === node && kinds.includes(span.kind)) span.endAt = Math.min(span.endAt, at);
+        if (span.node === node && kinds.includes(span.kind)) closePeriod(span, entry);
       }
     };
     if (type === 'crashed') close('crashed', 'paused', 'leader');
@@ -145,12 +179,12 @@ function readSpans({ labels }: TraceSource, trace: readonly Entry[]): NodeSpan[]
   return spans;
 }
 
-function readPartitions(trace: readonly Entry[]): PartitionSpan[] {
+export function readPartitions(trace: readonly Entry[]): PartitionSpan[] {
   const partitions: PartitionSpan[] = [];
   const cutLinks = new Map<string, LinkRef>();
   for (const entry of trace) {
     if (entry.type !== 'command' || entry.rejection !== null) continue;
-    const { command, at } = entry;
+    const { command } = entry;
     if (command.verb !== 'cut' && command.verb !== 'heal') continue;
     const previousCount = cutLinks.size;
     for (const link of command.links) {
@@ -159,9 +193,8 @@ function readPartitions(trace: readonly Entry[]): PartitionSpan[] {
     }
     if (cutLinks.size === previousCount) continue;
     const previous = partitions.at(-1);
-    if (previous) previous.endAt = Math.min(previous.endAt, at);
-    if (cutLinks.size > 0)
-      partitions.push({ links: [...cutLinks.values()], start: entry, endAt: Number.POSITIVE_INFINITY });
+    if (previous) closePeriod(previous, entry);
+    if (cutLinks.size > 0) partitions.push({ links: [...cutLinks.values()], ...openPeriod(entry) });
   }
   return partitions.filter(({ start, endAt }) => endAt > start.at);
 }

@@ -1,8 +1,7 @@
 /** The wording of an exercise's runs. It is generic, because the lab doesn't know the learner's protocol. */
 
-import type { Display, DisplayRun, Labels, LaneLabels } from '#/engine/contracts';
-import { fitMessage } from '#/engine/contracts/display';
-import { TIMEOUT, withOperand } from '#/engine/contracts/labels';
+import type { Labels, LaneLabels, ListLines, RunAtCursor } from '#/engine/contracts';
+import { fitMessage, TIMEOUT, withOperand } from '#/engine/contracts/labels';
 import { getEffects } from '#/engine/contracts/spec';
 import type { Json, NodeView } from '#/engine/sim';
 import { readRecords } from './design/blocks/block-role';
@@ -33,13 +32,13 @@ const formatEntry = (output: Output, value: Json): string =>
 
 const formatCall = (name: string, body: Json): string => `${name} ${formatBriefly(body)}`.trim();
 
-type Lines = ReturnType<NonNullable<Display['listLines']>>;
+type Lines = ReturnType<ListLines>;
 
 function listOutput(
   name: string,
   output: Output,
   { id, durable }: NodeView,
-  { history, mark }: DisplayRun,
+  { history, mark }: RunAtCursor,
 ): Lines {
   const entries = (durable[RESERVED_PREFIX + name] ?? []) as readonly Json[];
   const texts = output.showsLatest
@@ -58,7 +57,7 @@ function listRecords(
   block: BlockKey,
   name: string,
   { durable }: NodeView,
-  { history, mark }: DisplayRun,
+  { history, mark }: RunAtCursor,
 ): Lines {
   const writes = getEffects(history, `${RESERVED_PREFIX}${block}.${name}`);
   const format = (record: BlockRecord) =>
@@ -77,7 +76,7 @@ function listRecords(
 }
 
 /** Lists the calls that have started. A node runs one at a time. */
-function listCalls({ id }: NodeView, { history, mark }: DisplayRun): Lines {
+function listCalls({ id }: NodeView, { history, mark }: RunAtCursor): Lines {
   const requests = history.requests.filter(({ node }) => node === id);
   const firstOpen = requests.findIndex(({ outcome }) => outcome === 'open');
   return requests.slice(0, firstOpen < 0 ? undefined : firstOpen + 1).map((request) => {
@@ -93,10 +92,10 @@ function listCalls({ id }: NodeView, { history, mark }: DisplayRun): Lines {
 }
 
 /** Shares the lines of a node's box among its outputs and calls. Each shows its latest entries. */
-function listLines(
+export function listLines(
   { outputs, nodes, declaration }: Exercise,
   node: NodeView,
-  run: DisplayRun,
+  run: RunAtCursor,
   maxLines: number,
 ): Lines {
   const state = node.state as LearnerState | null;
@@ -134,18 +133,11 @@ const needsFieldNames = (body: Json | undefined): boolean =>
   body !== null &&
   Object.values(body).some((value) => typeof value === 'boolean');
 
-export function createDisplay(exercise: Exercise): Display {
-  return {
-    listLines: (node, run, maxLines) => listLines(exercise, node, run, maxLines),
-    formatMessage({ kind, body: envelope }) {
-      const { body, error } = envelope as Envelope;
-      if (needsFieldNames(body)) return kind.endsWith(REPLY_SUFFIX) ? 'reply' : truncate(kind);
-      if (!kind.endsWith(REPLY_SUFFIX)) return fitMessage(formatCall(kind, body ?? null), truncate(kind));
-      if (error !== undefined) return 'error';
-      return fitMessage(formatBriefly(body) || (body === undefined ? 'ok' : JSON.stringify(body)), 'reply');
-    },
-    isRefusal: ({ body }) => (body as Envelope).error !== undefined,
-  };
+function formatEnvelope(kind: string, { body, error }: Envelope): string {
+  if (needsFieldNames(body)) return kind.endsWith(REPLY_SUFFIX) ? 'reply' : truncate(kind);
+  if (!kind.endsWith(REPLY_SUFFIX)) return fitMessage(formatCall(kind, body ?? null), truncate(kind));
+  if (error !== undefined) return 'error';
+  return fitMessage(formatBriefly(body) || (body === undefined ? 'ok' : JSON.stringify(body)), 'reply');
 }
 
 const createLaneLabels = ({ outputs }: Exercise): LaneLabels => ({
@@ -162,11 +154,17 @@ const createLaneLabels = ({ outputs }: Exercise): LaneLabels => ({
 /** The learner chooses the names of messages and disk keys, so they are shown as they are. */
 export const createLabels = (exercise: Exercise): Labels => ({
   title: exercise.title,
+  icons: {},
   messageKinds: [],
   operationNames: [
     ...new Set([...exercise.calls.map(([, , name]) => name), ...exercise.extraCalls.map(([, name]) => name)]),
   ],
-  getMessage: (kind) => ({ label: kind, isReply: kind.endsWith(REPLY_SUFFIX) }),
+  getMessage: (kind) => ({
+    noun: kind,
+    text: (body) => formatEnvelope(kind, body as Envelope),
+    isReply: kind.endsWith(REPLY_SUFFIX),
+    isRefusal: (body) => (body as Envelope).error !== undefined,
+  }),
   formatOperation: ({ f, value }) => withOperand(f)(value),
   formatWrite: ({ key }) =>
     key.startsWith(RESERVED_PREFIX)
