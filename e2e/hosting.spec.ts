@@ -37,7 +37,7 @@ async function expectWorkingSite(page: Page): Promise<void> {
       .first(),
   ).toBeVisible();
   await expect(page.getByText(/didn’t load/).filter({ visible: true })).toHaveCount(0);
-  await page.goto('play/free-pizza/');
+  await page.goto('play/unpaid-pizza/');
   await waitForPage(page);
   await openLabScenario(page, 'neither');
 }
@@ -109,7 +109,7 @@ test.describe('a script that fails to load', () => {
     ['index-', 'learn/neither/'],
     ['start-', ''],
     ['lesson.neither.', 'learn/neither/'],
-    ['lesson.idempotency-keys.puzzles', 'play/free-pizza/'],
+    ['lesson.idempotency-keys.puzzles', 'play/unpaid-pizza/'],
     ['LabCluster', 'lab/'],
     ['LabRun', 'lab/#scenario=neither'],
     ['EmbedPage', 'embed/neither/'],
@@ -176,7 +176,7 @@ test.describe('in a course platform’s frame', () => {
   });
 
   test('a puzzle warns too, but an embed does not', async ({ page, baseURL }) => {
-    await expect((await openFramed(page, `${baseURL}play/free-pizza/`)).getByText(WARNING)).toBeVisible();
+    await expect((await openFramed(page, `${baseURL}play/unpaid-pizza/`)).getByText(WARNING)).toBeVisible();
     const embed = await openFramed(page, `${baseURL}embed/neither/`);
     await expect(embed.locator('html')).toHaveAttribute('data-hydrated');
     await expect(embed.getByText(WARNING)).toHaveCount(0);

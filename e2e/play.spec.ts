@@ -153,25 +153,22 @@ for (const slug of slugs) {
 test('finds a dead end in a worker, and leads back to a win', { tag: '@firefox' }, async ({ page }) => {
   await open(page, 'play/beat-the-key/');
   for (const move of ['deliver order 1 phone>till', 'wait']) await moveButton(page, move).click();
+  await button(page, 'Hint').click();
   await expect(getByPart(page, 'feedback')).toContainText('its key is saved before');
   await button(page, /^Go back/).click();
   await solve(page, 'beat-the-key');
 });
 
 test('lets a lost play go on, and marks a win after its hint as one to revisit', async ({ page }) => {
-  await open(page, 'play/free-pizza/');
+  await open(page, 'play/unpaid-pizza/');
   for (const move of ['deliver order 1 phone>till', 'wait', 'deliver confirmation 1 till>phone']) {
     await expect(getByPart(page, 'stamp')).toBeHidden();
     await moveButton(page, move).click();
   }
-  await pointerDriver(page).selectMenuItem(
-    button(page, 'Plan a crash…'),
-    'Plan a crash right after a request arrives',
-  );
   await expect(getByPart(page, 'stamp')).toContainText('the system survived');
   await button(page, 'Hint: which move lost?').click();
   await button(page, /^Go back/).click();
-  await solve(page, 'free-pizza');
+  await solve(page, 'unpaid-pizza');
   await expect(link(page, /free pizza, to revisit$/)).toBeVisible();
 });
 
@@ -227,13 +224,13 @@ test('works offline once entered, and names only what was solved', async ({ brow
 });
 
 test('gives a puzzle its own link preview, and a link to its lesson', async ({ page }) => {
-  const { title, rules } = getLevel('free-pizza').puzzle;
-  await open(page, 'play/free-pizza/');
+  const { title, rules } = getLevel('unpaid-pizza').puzzle;
+  await open(page, 'play/unpaid-pizza/');
   await expect(page.locator('[property="og:title"]')).toHaveAttribute('content', `${title} · Faultline`);
   await expect(page.locator('[property="og:description"]')).toHaveAttribute('content', `A puzzle. ${rules}`);
   await expect(page.locator('[property="og:image"]')).toHaveAttribute(
     'content',
-    /play\/free-pizza\/preview\.png$/,
+    /play\/unpaid-pizza\/preview\.png$/,
   );
   await expect(link(page, 'Lesson')).toHaveAttribute('href', /learn\/idempotency-keys\/$/);
 });

@@ -4,14 +4,7 @@ import scenario from './scenario';
 const network = { holds: ['order', 'confirmation'], untilUs: 1000 * ms, opening: ['wait'] };
 const restartsAtOnce = [{ when: { type: 'crashed', node: 'till' }, command: restart('till') } as const];
 
-/** Crashes Payments after some steps of its handler for a request, or for its first charge. */
-const crashAt = (id: string, label: string, on: 'order' | 'bake 1', afterEffect: number) => ({
-  id,
-  label,
-  menu: 'Plan a crash',
-  commands: [crash('till', { on, afterEffect })],
-});
-const crashAfterCharge = crashAt('after-charge', 'Plan a crash right after the charge', 'bake 1', 1);
+const crashNow = { id: 'crash', label: 'Crash Payments', commands: [crash('till'), restart('till')] };
 
 const hasReceipt = run.counts('receipts', 1);
 const hasCrashed = run.has({ type: 'crashed' });
@@ -76,26 +69,17 @@ export default definePuzzles(
   },
   {
     kind: 'break',
-    id: 'free-pizza',
+    id: 'unpaid-pizza',
+    replaces: ['free-pizza'],
     title: 'Get Nora a free pizza',
     rules:
-      'Payments first saves a request’s ID, its key, and then charges. For a saved key, it only sends a receipt. Nora’s phone retries once. You may plan one crash of Payments, which then restarts.',
+      'Payments first saves a request’s ID, its key, and then charges. For a saved key, it only sends a receipt. Nora’s phone retries once. You may crash Payments once, and it restarts.',
     concept: 'Non-atomic writes',
     hints: ['Payments takes a saved key as proof of a charge. When is that false?'],
     scenario,
     outcomes,
-    variant: { knobs: { retries: 1, 'saves-key': 'before the work' }, script: restartsAtOnce },
-    network: {
-      ...network,
-      actions: [
-        crashAt('on-arrival', 'Plan a crash right after a request arrives', 'order', 0),
-        {
-          ...crashAt('after-key', 'Plan a crash right after the key is saved', 'order', 1),
-          when: [not(run.has({ type: 'persisted', key: 'keys' }))],
-        },
-        { ...crashAfterCharge, when: [run.counts('paid', 0)] },
-      ],
-    },
+    variant: { knobs: { retries: 1, 'saves-key': 'before the work' } },
+    network: { ...network, actions: [crashNow] },
     goals: [say('Nora has a receipt', hasReceipt), say('No charge, done or running', ...isUnpaid)],
     oldTrick: {
       moves: ['wait', 'deliver order 1 phone>till', 'deliver order 2 phone>till', 'wait'],
@@ -108,12 +92,12 @@ export default definePuzzles(
     ],
     deadEnds: [
       say('The card has been charged, and nothing takes that back.', run.counts('paid', 10)),
-      say('The charge has started, and no planned crash can stop it now.', not(...isUnpaid)),
       say(
-        'That crash comes too late: the card is charged by then.',
-        now.node('till', { armed: { on: 'bake 1' } }),
+        'That crash came before the key was saved, so the next request is charged normally.',
+        hasCrashed,
+        not(run.has({ type: 'persisted', key: 'keys' })),
       ),
-      say('That crash comes before the key is saved, so the other request is charged normally.'),
+      say('No request is left to find the saved key, so Nora gets no receipt.'),
     ],
     fix: { variant: { knobs: { 'saves-key': 'with the work' } } },
   },
@@ -159,13 +143,13 @@ export default definePuzzles(
           ...network,
           untilUs: 2000 * ms,
           actions: [
+            { ...crashNow, menu: 'Crash' },
             {
-              id: 'crash',
-              label: 'Crash Payments',
-              menu: 'Plan a crash',
-              commands: [crash('till'), restart('till')],
+              id: 'after-charge',
+              label: 'Plan a crash right after the charge',
+              menu: 'Crash',
+              commands: [crash('till', { on: 'bake 1', afterEffect: 1 })],
             },
-            crashAfterCharge,
           ],
         },
         failures: [

@@ -31,6 +31,8 @@ const play = z.object({
   hints: count,
   /** Of the first attempt. Files from 1.0.0 don't say. */
   isUnaided: z.optional(z.boolean()),
+  /** In a Defend: up to the first win, or so far. Files from 1.1.0 and earlier list only those of a win, in `moves`. */
+  designsTried: z.optional(count),
 });
 
 const submission = z.object({

@@ -1,4 +1,7 @@
-/** 1.0.0 didn't record whether a win was unaided, and its puzzles may have been retired since. */
+/**
+ * 1.0.0 didn't record whether a win was unaided, and its puzzles may have been retired since. Its work keeps the
+ * grade that 1.1.0 gave it, when a failed design still counted as help.
+ */
 
 /** The Defends of 1.0.0 in which some design holds. Never change this list. */
 const DEFEND_IDS: ReadonlySet<string> = new Set([

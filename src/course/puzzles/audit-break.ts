@@ -4,9 +4,9 @@ import { draw, Purpose, scaleToRange } from '#/engine/sim/rng';
 import type { BreakPuzzle } from '../schema/puzzle';
 import {
   createBreakSearch,
-  EXTRA_MOVES,
-  isOutOfMoves,
+  isLossDue,
   MAX_BREAK_STATES,
+  MOVES_AFTER_LOSS,
   meetsGoals,
   startBreak,
 } from './break';
@@ -101,19 +101,19 @@ function pickCasePlays(puzzle: BreakPuzzle, field: CaseField, candidates: readon
 
 type PositionMap = NonNullable<ReturnType<typeof mapPositions>>;
 
-/** Returns the share of random clickers, from 0 to 1, who win within 40 clicks. Each starts over when told to. */
-function measureRandomClicks({ all, winnable }: PositionMap, par: number): number {
+/** Returns the share of random clickers, from 0 to 1, who win within 40 clicks. Each starts over after a loss. */
+function measureRandomClicks({ all, winnable }: PositionMap): number {
   const successors = new Map<SearchNode, SearchNode[]>();
   for (const { from, to } of all) successors.set(from, [...(successors.get(from) ?? []), to]);
   const root = all[0]?.from;
   if (!root) return 1;
   const wins = Array.from({ length: RANDOM_PLAYS }).filter((_, seed) => {
-    let [node, moveCount] = [root, 0];
+    let [node, lostMoves] = [root, 0];
     for (let click = 0; click < MAX_BLIND_MOVES && !node.isWon; click++) {
       const options = successors.get(node) ?? [];
       const next = options[scaleToRange(draw(seed, Purpose.choose, 0, click), options.length)];
-      const isLost = moveCount >= par + EXTRA_MOVES && !winnable.has(node);
-      [node, moveCount] = next && !isLost ? [next, moveCount + 1] : [root, 0];
+      const isLost = lostMoves > MOVES_AFTER_LOSS;
+      [node, lostMoves] = next && !isLost ? [next, winnable.has(next) ? 0 : lostMoves + 1] : [root, 0];
     }
     return node.isWon;
   });
@@ -133,14 +133,14 @@ export interface BreakAudit {
 }
 
 /** Plays on at random from a dead end, until the panel would announce the loss. */
-function playOut(play: Play, par: number, seed: number): Play {
-  if (isOutOfMoves(play, par)) return play;
+function playOut(play: Play, keptMoves: number, seed: number): Play {
+  if (isLossDue(play, keptMoves)) return play;
   const moves = play.network.listMoves(play.position);
-  return playOut(play.after(chooseAtRandom(seed)(moves, play.moves.length) as Move), par, seed);
+  return playOut(play.after(chooseAtRandom(seed)(moves, play.moves.length) as Move), keptMoves, seed);
 }
 
 /** Checks that a sample of the positions can be drawn and explained. */
-function auditTexts(puzzle: BreakPuzzle, start: Play, par: number, map: PositionMap) {
+function auditTexts(puzzle: BreakPuzzle, start: Play, map: PositionMap) {
   const problems = new Map<string, string>();
   const examples = new Map<string, Play[]>();
   const replay = (edges: readonly Edge[]) =>
@@ -159,7 +159,9 @@ function auditTexts(puzzle: BreakPuzzle, start: Play, par: number, map: Position
       else examples.set(text, [...(examples.get(text) ?? []), play]);
     }
   }
-  const losses = replay(map.deadEnds).flatMap((play, i) => [0, 1].map((k) => playOut(play, par, 2 * i + k)));
+  const losses = replay(map.deadEnds).flatMap((play, i) =>
+    [0, 1].map((k) => playOut(play, play.moves.length - 1, 2 * i + k)),
+  );
   for (const play of [...replay(map.wins), ...losses]) {
     const { text, status } = getBreakOutcome(puzzle, play);
     const key = `Stamp when ${losses.includes(play) ? 'lost' : 'won'}, ${status}: ${text}`;
@@ -184,10 +186,10 @@ function auditTexts(puzzle: BreakPuzzle, start: Play, par: number, map: Position
   return { problems: [...problems.values()], examples, plays };
 }
 
-export function auditBreak({ puzzle, module, solution }: LoadedPuzzle<BreakPuzzle>): BreakAudit {
+export function auditBreak({ puzzle, module }: LoadedPuzzle<BreakPuzzle>): BreakAudit {
   const start = startBreak(puzzle, module);
   const map = mapPositions(puzzle, start);
-  const texts = map && auditTexts(puzzle, start, solution.moves.length, map);
+  const texts = map && auditTexts(puzzle, start, map);
   const problems = texts?.problems ?? [
     `There are more than ${MAX_BREAK_STATES} positions, so dead ends would go unnoticed. Hold fewer kinds, or lower untilUs.`,
   ];
@@ -207,7 +209,7 @@ export function auditBreak({ puzzle, module, solution }: LoadedPuzzle<BreakPuzzl
   }
   return {
     problems,
-    randomClickRate: map && measureRandomClicks(map, solution.moves.length),
+    randomClickRate: map && measureRandomClicks(map),
     states: map?.states ?? MAX_BREAK_STATES,
     fix,
     examples: texts?.examples ?? new Map(),

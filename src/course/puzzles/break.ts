@@ -4,7 +4,7 @@ import type { ProtocolModule } from '#/engine/contracts';
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import type { BreakPuzzle } from '../schema/puzzle';
 import { flattenConditions, type Judge } from './judge';
-import { ManualNetwork } from './manual-network';
+import { ManualNetwork, type Move } from './manual-network';
 import { mergeVariants } from './merge-variants';
 import { Play } from './play';
 import { type Search, solve } from './solver';
@@ -54,9 +54,17 @@ export function findOutlook(puzzle: BreakPuzzle, play: Play, maxStates = MAX_BRE
   return { type: 'dead end', keptMoves: kept?.moves.length ?? 0 };
 }
 
-/** A lost play may go on for this many moves after par, so that the learner sees the system defend itself. */
-export const EXTRA_MOVES = 3;
+/** A play goes on for this many moves after the losing one, so that the learner sees the system defend itself. */
+export const MOVES_AFTER_LOSS = 3;
 
-/** Whether a play ends here if it can't be won any more. Drops count as moves. */
-export const isOutOfMoves = (play: Play, par: number): boolean =>
-  play.moves.length >= par + EXTRA_MOVES || play.listMoves().length === 0;
+/** Whether a move lets the system go on with its work, which one more fault doesn't. */
+const isProgress = (move: Move): boolean =>
+  move.type !== 'action' ||
+  move.action.commands.every(({ verb }) => verb === 'invoke' || verb === 'restart' || verb === 'resume');
+
+/**
+ * Whether the loss of a play that can't be won any more is announced now. Drops count as moves.
+ * @param keptMoves The number of moves before the losing one.
+ */
+export const isLossDue = (play: Play, keptMoves: number): boolean =>
+  play.moves.length > keptMoves + MOVES_AFTER_LOSS || !play.listMoves().some(isProgress);

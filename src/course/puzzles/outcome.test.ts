@@ -5,7 +5,7 @@ import { countMatches } from '#/engine/sim';
 import partialFailure from '#/protocols/failure-detector/scenarios/partial-failure';
 import { loadProtocol } from '#/protocols/load-protocol';
 import type { BreakPuzzle, DefendPuzzle, Trial } from '../schema/puzzle';
-import { isOutOfMoves, meetsGoals, startBreak } from './break';
+import { meetsGoals, startBreak } from './break';
 import { loadCoursePuzzle } from './course-puzzles.fixture';
 import { findDecisiveAct } from './decisive-act';
 import { type Design, listDesigns } from './defend';
@@ -14,7 +14,7 @@ import { getBreakOutcome } from './outcome';
 import { getDayEnding, getQuestionEnding } from './timed-ending';
 
 const payTwice = await loadCoursePuzzle<BreakPuzzle>('neither', 'pay-twice');
-const freePizza = await loadCoursePuzzle<BreakPuzzle>('idempotency-keys', 'free-pizza');
+const freePizza = await loadCoursePuzzle<BreakPuzzle>('idempotency-keys', 'unpaid-pizza');
 const reconnect = await loadCoursePuzzle<DefendPuzzle>('retries', 'reconnect');
 const [first, retry] = ['deliver charge 1 browser>payment', 'deliver charge 2 browser>payment'];
 const dropReceipt = 'drop receipt 1 payment>browser';
@@ -38,11 +38,6 @@ test('takes the spec’s sentence and status if no outcome fits', () => {
       status: 'violated',
     },
   );
-});
-
-test('runs out of moves three after par, drops included', () => {
-  const play = start.replay([first, dropReceipt, 'wait', 'wait']);
-  expect([isOutOfMoves(play, 1), isOutOfMoves(play, 2)]).toEqual([true, false]);
 });
 
 describe('a scripted day', () => {

@@ -10,7 +10,7 @@ it.each<[string, string, Partial<SavedPlay>, boolean]>([
   ['neither', 'exactly-once', { prediction: 'possible' }, false],
   ['idempotency-keys', 'fix-the-key', { moves: ['together'] }, true],
   ['idempotency-keys', 'fix-the-key', { moves: ['together'], hints: 1 }, false],
-  ['idempotency-keys', 'fix-the-key', { moves: ['key-first'] }, false],
+  ['idempotency-keys', 'fix-the-key', { moves: ['key-first', 'together'] }, true],
 ])('tells whether %s/%s with %j is unaided', async (lesson, id, play, expected) => {
   expect(isUnaided(await loadCoursePuzzle(lesson, id), { moves: [], hints: 0, best: null, ...play })).toBe(
     expected,

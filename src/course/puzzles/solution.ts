@@ -88,12 +88,12 @@ export function isSolvedBy({ puzzle, solution, module }: LoadedPuzzle, moves: re
   return play !== null && meetsGoals(puzzle, play.createJudge());
 }
 
-/** Returns true if an attempt has had no hint, failed design or giving up so far. In a dilemma, only the prediction counts. */
+/** Returns true if an attempt has had no hint or giving up so far. Trying designs is free. In a dilemma, only the prediction counts. */
 export function isUnaided(
-  { puzzle, solution }: LoadedPuzzle,
+  { puzzle }: LoadedPuzzle,
   { moves, hints, prediction, hasGivenUp }: SavedPlay,
 ): boolean {
-  if (puzzle.kind === 'break') return hints === 0 && !hasGivenUp;
-  if (puzzle.isDilemma) return prediction ? prediction === 'impossible' : moves.length === 0;
-  return hints === 0 && moves.every((design) => isSoundDesign(solution, design));
+  if (puzzle.kind === 'defend' && puzzle.isDilemma)
+    return prediction ? prediction === 'impossible' : moves.length === 0;
+  return hints === 0 && !hasGivenUp;
 }

@@ -7,7 +7,7 @@ export type Mark = (typeof MARKS)[number];
 /** What all attempts at a puzzle or question have earned. Playing again doesn't clear it. */
 export interface Credit {
   readonly mark: Mark;
-  /** Local date of the last attempt with a hint, a wrong answer or a failed design, such as 2026-03-09, or null. */
+  /** Local date of the last attempt with a hint or a wrong answer, such as 2026-03-09, or null. */
   readonly aidedOn: string | null;
 }
 

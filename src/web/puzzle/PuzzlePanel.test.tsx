@@ -83,14 +83,6 @@ describe('a Break', () => {
     expect([saved.moves.length, saved.best?.length]).toEqual([4, 3]);
   });
 
-  test('tells a beginner of a dead end at once, and goes back for free', async () => {
-    open(beatTheKey, {}, { isGuided: true });
-    press('Wait', 'Deliver “pay', 'Wait');
-    await expect.poll(readFeedback).toContain('The key is saved');
-    press('Go back');
-    expect(saved).toMatchObject({ moves: ['wait', 'deliver order 1 phone>till'], hints: 0 });
-  });
-
   test('lets a lost play go on, and names its dead end only as a hint', async () => {
     open(beatTheKey);
     press('Deliver “pay', 'Hint');
@@ -152,7 +144,8 @@ describe('a Break', () => {
   });
 
   test('explains a dead end that a drop has caused', async () => {
-    open(payTwice, { moves: ['drop charge 1 browser>payment'] }, { isGuided: true });
+    open(payTwice, { moves: ['drop charge 1 browser>payment'] });
+    press('Hint');
     await expect.poll(readFeedback).toContain('Every win needs a message that you dropped');
   });
 

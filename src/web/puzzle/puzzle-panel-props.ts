@@ -6,8 +6,6 @@ export interface PuzzlePanelProps<Kind extends Puzzle = Puzzle> {
   loaded: LoadedPuzzle<Kind>;
   saved: SavedPlay;
   onChange: (saved: SavedPlay) => void;
-  /** For a beginner's first Breaks: tells of a dead end at once, with a free way back. */
-  isGuided?: boolean | undefined;
   /** For a Break in a test: it has no hints, and can be given up. */
   isExam?: boolean | undefined;
   /** See `usePendingResult`. Must keep its identity between renders. */

@@ -2,7 +2,7 @@
 
 import { useMachine } from '@xstate/react';
 import { useCallback, useMemo } from 'react';
-import { isOutOfMoves, meetsGoals, startBreak } from '#/course/puzzles/break';
+import { isLossDue, meetsGoals, startBreak } from '#/course/puzzles/break';
 import { findDecisiveAct } from '#/course/puzzles/decisive-act';
 import type { Move } from '#/course/puzzles/manual-network';
 import { getBreakOutcome } from '#/course/puzzles/outcome';
@@ -23,7 +23,7 @@ const getResult = (puzzle: BreakPuzzle, play: Play, actor: PlayResult['actor']):
   actor,
 });
 
-export function useBreak({ loaded, saved, onChange, isGuided, isExam }: PuzzlePanelProps<BreakPuzzle>) {
+export function useBreak({ loaded, saved, onChange, isExam }: PuzzlePanelProps<BreakPuzzle>) {
   const { puzzle, module, solution } = loaded;
   const start = useMemo(() => startBreak(puzzle, module), [puzzle, module]);
   const instruction = useMemo(
@@ -43,8 +43,7 @@ export function useBreak({ loaded, saved, onChange, isGuided, isExam }: PuzzlePa
 
   const isWon = isWin(puzzle, play);
   const deadEnd = outlook?.type === 'dead end' ? outlook : null;
-  const isHopeless = !isWon && (deadEnd !== null || play.listMoves().length === 0);
-  const isLost = isHopeless && isOutOfMoves(play, solution.moves.length);
+  const isLost = !isWon && (deadEnd ? isLossDue(play, deadEnd.keptMoves) : play.listMoves().length === 0);
   const hasEnded = (playback ? playback.state === 'ended' : isWon || isLost) && shown === watched;
   const actor = saved.hasGivenUp ? 'The attacker' : 'You';
   const result = useMemo(
@@ -53,7 +52,6 @@ export function useBreak({ loaded, saved, onChange, isGuided, isExam }: PuzzlePa
   );
 
   const wantsHint = flow.matches({ playing: 'hint' });
-  const explainsDeadEnd = deadEnd && (wantsHint || (isGuided && shown.moves.length > deadEnd.keptMoves));
   // An idea would mislead in a position that turns out to be lost.
   const idea = outlook ? puzzle.hints[readHints] : undefined;
   const undoTarget = play.previous ?? cleared;
@@ -79,7 +77,7 @@ export function useBreak({ loaded, saved, onChange, isGuided, isExam }: PuzzlePa
     result,
     isDamaged: restored === null,
     /** The last position that could be won, if the learner is being told. */
-    lastChance: explainsDeadEnd ? play.path[deadEnd.keptMoves] : undefined,
+    lastChance: deadEnd && wantsHint ? play.path[deadEnd.keptMoves] : undefined,
     hint: wantsHint ? (idea ?? formatNextMove(play, outlook)) : null,
     suggestedMove: wantsHint && !idea && outlook?.type === 'winnable' ? outlook.moves[0] : undefined,
     canUndo: undoTarget !== null && !isLost,

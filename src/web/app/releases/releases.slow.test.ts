@@ -144,6 +144,7 @@ it('keeps the credit for puzzles and guided questions, from a hand-in and from p
     'puzzles solved': 2,
     'puzzle overdraw: unaided': 'yes',
     'puzzle fix-the-key: unaided': 'no',
+    'puzzle fix-the-key: designs tried': 2,
     'puzzle majority: solved': 'no',
     'puzzle majority: hints': 1,
   };

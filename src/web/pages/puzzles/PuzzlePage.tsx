@@ -1,6 +1,6 @@
 /** One puzzle at its own address, which may be a level of the game. */
 
-import { type ListedPuzzle, levels } from 'virtual:lesson-puzzle-index';
+import type { ListedPuzzle } from 'virtual:lesson-puzzle-index';
 import { useState } from 'react';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import { AssignmentLink } from '#/web/pages/teach/AssignmentLink';
@@ -11,9 +11,6 @@ import { GameFrame } from './GameFrame';
 import { NextButton } from './NextButton';
 import { findNext, hasUnreadableSuffix } from './puzzle-order';
 import { SavedPuzzle } from './SavedPuzzle';
-
-/** The game's first levels teach the controls, so they tell of a dead end at once. */
-const GUIDED_LEVELS = 2;
 
 interface Props {
   listed: ListedPuzzle;
@@ -43,7 +40,6 @@ export function PuzzlePage({ listed, loaded, isGuess }: Props) {
       <SavedPuzzle
         loaded={loaded}
         onPendingChange={setIsResultPending}
-        isGuided={levels.slice(0, GUIDED_LEVELS).includes(listed)}
         next={<NextButton {...next} />}
         renderTitle={(title) => <PageTitle>{title}</PageTitle>}
       />

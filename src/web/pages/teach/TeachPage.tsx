@@ -52,11 +52,11 @@ export function TeachPage() {
         answers are checked against the key. You get one row per student, with a score and its maximum: one
         point for each right first answer, solved puzzle and passed exercise. The row also has their first
         answer to each question, the result of each puzzle and exercise, and whether they opened our solution.
-        The last columns say which first attempts were unaided: no hint, wrong answer or failed design. Every
-        file is graded against your link. Missing work, duplicate names and damaged files are flagged. If a
-        question or puzzle has left the course, a student who got it right keeps that credit, marked as
-        unverified. The others get the one that has replaced it. If there is none, it doesn’t count towards
-        their maximum.
+        The last columns say which first attempts were unaided: no hint or wrong answer. A failed design costs
+        nothing, and the row says how many designs were tried. Every file is graded against your link. Missing
+        work, duplicate names and damaged files are flagged. If a question or puzzle has left the course, a
+        student who got it right keeps that credit, marked as unverified. The others get the one that has
+        replaced it. If there is none, it doesn’t count towards their maximum.
       </p>
       <Gradebook link={link} onLinkChange={setLink} />
       <p>

@@ -36,8 +36,10 @@ export function createSubmission(
       return { slug, firstAnswers };
     }),
     puzzles: Array.from(puzzleIds, (slug) => {
-      const { best, firstAttempt } = getPuzzleProgress(progress, slug);
-      return { slug, moves: best && [...best], ...firstAttempt };
+      const { best, moves, firstAttempt } = getPuzzleProgress(progress, slug);
+      const isDefend = puzzles.some(({ id, kind }) => id === slug && kind === 'defend');
+      const designsTried = isDefend ? (best ?? moves).length : undefined;
+      return { slug, moves: best && [...best], ...firstAttempt, designsTried };
     }),
     exercises: assignment.exercises.map((slug) => {
       const exercise = getExerciseProgress(progress, slug);
