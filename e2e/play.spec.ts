@@ -2,6 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { readCourse } from '../src/course/node/read-course';
 import { readPuzzles } from '../src/course/node/read-puzzles';
+import { stripTerms } from '../src/course/term-markup';
 import { button, getByPart, waitForPage, watchClipboard } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { type InputDriver, keyboardDriver, pointerDriver } from './support/input-driver';
@@ -223,11 +224,21 @@ test('works offline once entered, and names only what was solved', async ({ brow
   await cleanUp();
 });
 
+test('explains a term in the rules on a tap', async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  await open(page, 'play/keep-a-cook/');
+  await button(page.locator('dfn'), 'Serializable').click();
+  await expect(page.getByRole('group', { name: 'Serializable' })).toContainText('one after another');
+});
+
 test('gives a puzzle its own link preview, and a link to its lesson', async ({ page }) => {
   const { title, rules } = getLevel('unpaid-pizza').puzzle;
   await open(page, 'play/unpaid-pizza/');
   await expect(page.locator('[property="og:title"]')).toHaveAttribute('content', `${title} · Faultline`);
-  await expect(page.locator('[property="og:description"]')).toHaveAttribute('content', `A puzzle. ${rules}`);
+  await expect(page.locator('[property="og:description"]')).toHaveAttribute(
+    'content',
+    `A puzzle. ${stripTerms(rules)}`,
+  );
   await expect(page.locator('[property="og:image"]')).toHaveAttribute(
     'content',
     /play\/unpaid-pizza\/preview\.png$/,

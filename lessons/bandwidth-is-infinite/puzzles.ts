@@ -11,7 +11,7 @@ export default definePuzzles({
   id: 'size-the-buffer',
   title: 'Save the pizza and the pictures',
   rules:
-    'The camera sends one picture per second. In an overload, each takes 1.2 s, and Sam’s view must be under 10 s old. In a burst, four pictures take 2 s each, and none may be dropped.',
+    'Sam’s oven camera sends one picture per second through a <Term>buffer</Term>. In an overload, each takes 1.2 s to send: keep his view under 10 s old. In a burst, four take 2 s each: drop none. Choose the buffer’s size.',
   concept: 'Bufferbloat',
   hints: [
     'A new picture waits for all the others in the buffer. How many can the link send in 10 s?',
@@ -37,7 +37,7 @@ export default definePuzzles({
           text: 'Big buffer, video {late} s late: pizza burnt',
           status: 'violated',
           unit: '# s',
-          reaction: { person: 'Sam', mood: 'upset', says: 'I was watching old pictures!' },
+          reaction: { person: 'Sam', mood: 'annoyed', says: 'I was watching old pictures!' },
         },
         {
           when: [run.counts('burnt', 0)],
@@ -62,7 +62,7 @@ export default definePuzzles({
           when: [run.counts('missing', { atLeast: 1 })],
           text: 'Buffer full: {missing} pictures lost',
           status: 'degraded',
-          reaction: { person: 'Sam', mood: 'upset', says: 'My video has a gap!' },
+          reaction: { person: 'Sam', mood: 'annoyed', says: 'My video has a gap!' },
         },
         {
           when: [run.counts('missing', 0), run.counts('burnt', 0)],

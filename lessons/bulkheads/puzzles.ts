@@ -12,7 +12,7 @@ export default definePuzzles({
   replaces: ['divide-the-workers'],
   title: 'Keep the orders going',
   rules:
-    'Each second brings 30 orders and 30 review requests. An order holds a worker for 50 ms, a review normally for 150 ms. Serve 95 % of both. If reviews take 3 s, save just the orders.',
+    'A shop gets 30 orders and 30 review requests per second. An order holds a worker for 50 ms, a review for 150 ms. Serve 95 % of both. If reviews take 3 s, save just the orders. Size the <Term name="worker pool">pools</Term>.',
   concept: 'Bulkheads and Little’s law',
   hints: [
     'Busy workers = requests per second × seconds per request.',
@@ -41,7 +41,7 @@ export default definePuzzles({
           text: 'Too few workers: {measure} of reviews failed',
           status: 'degraded',
           unit: '#',
-          reaction: { person: 'Visitor', mood: 'upset', says: 'Where are the reviews?' },
+          reaction: { person: 'Visitor', mood: 'annoyed', says: 'Where are the reviews?' },
         },
         { when: [not(failsOften('customers'))], text: 'Enough workers for both', status: 'ok' },
       ],
@@ -62,7 +62,7 @@ export default definePuzzles({
           text: 'No worker left: {measure} of orders failed',
           status: 'degraded',
           unit: '#',
-          reaction: { person: 'Customer', mood: 'upset', says: 'Slow reviews took them all!' },
+          reaction: { person: 'Customer', mood: 'annoyed', says: 'Why can’t I order?' },
         },
         {
           when: [run.counts('failed orders', 0)],

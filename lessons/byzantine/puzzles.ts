@@ -9,7 +9,7 @@ export default definePuzzles({
   id: 'only-c-pays',
   title: 'Make C the only server that pays',
   rules:
-    'For experts. Server A lies to C. B, C and D tell each other what A said. Each pays if 2 of its 3 versions say “pay”. A late version counts as “don’t”.',
+    'For experts. Server A tells B and D to pay, but lies to C. B, C and D tell each other what A said. Each pays if 2 of its 3 versions say “pay”. A late version counts as “don’t”. Make only C pay, by delaying messages.',
   concept: 'The synchrony assumption',
   hints: [
     'C needs “pay” from both B and D. Where would B and D get their second “pay”?',
@@ -35,7 +35,6 @@ export default definePuzzles({
       when: [decides('C', true), decides('B', false), decides('D', false)],
       text: 'Silence counted as “don’t”: only C pays',
       status: 'violated',
-      reaction: { person: 'On call', mood: 'upset', says: 'Three honest servers disagree!' },
     },
     {
       when: [...allDecide(true)],
@@ -51,13 +50,11 @@ export default definePuzzles({
       when: [run.counts('paying', 2), run.hasFacts({ hasRefuser: true })],
       text: 'A split, but two servers pay',
       status: 'violated',
-      reaction: { person: 'On call', mood: 'upset', says: 'The honest servers disagree!' },
     },
     {
       when: [run.counts('paying', 1), decides('C', false)],
       text: 'A split, but C doesn’t pay',
       status: 'violated',
-      reaction: { person: 'On call', mood: 'upset', says: 'The honest servers disagree!' },
     },
   ],
   explanations: [

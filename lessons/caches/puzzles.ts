@@ -15,7 +15,7 @@ export default definePuzzles(
     id: 'fix-the-cache',
     title: 'Keep the cached price fresh',
     rules:
-      'Admin changes $10 to $12, while Web fills the empty cache. No $10 may be cached once Admin is done, or 5 s after Admin crashes halfway. Web may send at most 3 queries in 7 s.',
+      'Admin writes $12 and deletes the cached $10, while Web fills the <Term>cache</Term>. With leases, the cache refuses a <Term>stale set</Term>. No $10 may be cached once Admin is done, or 5 s after Admin crashes halfway. Choose a design that needs at most 3 database queries in 7 s.',
     concept: 'Leases and a TTL',
     hints: [
       'A late set and a delete that is never sent are different problems. Each needs its own fix.',
@@ -57,7 +57,7 @@ export default definePuzzles(
             when: [isChanged, hasOldPrice],
             text: 'The old $10 was cached after the delete',
             status: 'violated',
-            reaction: { person: 'Owner', mood: 'upset', says: 'But I deleted that price!' },
+            reaction: { person: 'Owner', mood: 'annoyed', says: 'But I deleted that price!' },
           },
           { when: [not(isCacheStale)], text: 'No old price is left in the cache', status: 'ok' },
         ],
@@ -77,7 +77,7 @@ export default definePuzzles(
             when: [isCacheStale],
             text: 'No delete, no expiry: $10 stays cached',
             status: 'violated',
-            reaction: { person: 'Owner', mood: 'upset', says: 'The lamp costs $12 now!' },
+            reaction: { person: 'Owner', mood: 'annoyed', says: 'The lamp costs $12 now!' },
           },
           { when: [not(isCacheStale)], text: 'Admin crashed, but no wrong price stayed', status: 'ok' },
         ],
@@ -102,7 +102,7 @@ export default definePuzzles(
             text: 'The price expires too soon: {queries} queries',
             status: 'degraded',
             unit: '# queries',
-            reaction: { person: 'Owner', mood: 'upset', says: 'My poor database!' },
+            reaction: { person: 'Owner', mood: 'annoyed', says: 'My poor database!' },
           },
           {
             when: [not(hasTooManyQueries)],
@@ -124,7 +124,7 @@ export default definePuzzles(
     isOptional: true,
     title: 'Show the old price, despite leases',
     rules:
-      'Admin writes $12, and then deletes the cached price. Leases make the cache refuse late sets. Web is fetching the price for one visitor, and coalesces overlapping reads. Another visitor comes soon.',
+      'Admin changes $10 to $12, and then deletes the cached price. Leases make the <Term>cache</Term> refuse a <Term>stale set</Term>. Web is fetching the price for one visitor, and <Term name="request coalescing">coalesces</Term> overlapping reads. Show $10 to a visitor who comes after Admin is done. You decide when each message arrives.',
     concept: 'A shared read can be stale',
     hints: [
       'The lease keeps $10 out of the cache. Where else can the second visitor get a price from?',
@@ -163,7 +163,7 @@ export default definePuzzles(
         when: [isReadStale],
         text: 'Visitor 2 got visitor 1’s old answer: $10',
         status: 'violated',
-        reaction: { person: 'Owner', mood: 'upset', says: 'I had already changed it!' },
+        reaction: { person: 'Owner', mood: 'annoyed', says: 'I had already changed it!' },
       },
       {
         when: [not(isChanged)],

@@ -20,7 +20,7 @@ export default definePuzzles(
     id: 'overdraw',
     title: 'Rob a bank: get $120 out of $100',
     rules:
-      'Three servers keep copies of one account. Each pays if its own copy has enough, and then sends the others the new balance. Alice wants $60 now. Bob will want $60 later.',
+      'Three servers keep copies of a $100 account. Each pays if its own copy has enough, and then sends the others the new balance. Alice wants $60 now, and Bob later. Get both paid. You decide when each message arrives.',
     concept: 'Stale replica',
     hints: ['Bob will ask B. What must B’s copy say at that moment?'],
     scenario,
@@ -46,7 +46,7 @@ export default definePuzzles(
             when: [hasEnded(person.toLowerCase(), 'timeout')],
             text: `No overdraft: ${person} left without cash`,
             status: 'degraded',
-            reaction: { person, mood: 'upset', says: 'The machine never answered!' },
+            reaction: { person, mood: 'annoyed', says: 'The machine never answered!' },
           }) as const,
       ),
       {
@@ -79,7 +79,7 @@ export default definePuzzles(
     id: 'majority',
     title: 'Make a failed withdrawal cost $60',
     rules:
-      'Alice wants $60. Server A checks the balance with B or C, then sends them the new one. It pays only when B or C answers “stored”. If its timer ends first, Alice gets an error.',
+      'Three servers copy a $100 account, and Alice wants $60. A checks the balance with B or C, sends both the new one, and pays once either answers “stored”. If A’s timer ends first, Alice gets an error. Make that error cost her $60, by delaying messages.',
     concept: 'A timeout is not a rollback',
     hints: [
       'Saving the balance and saying “stored” are two different things.',
@@ -97,7 +97,7 @@ export default definePuzzles(
         when: [hasEnded('alice', 'error'), ...isDebitedEverywhere],
         text: 'An error, no cash, and $60 gone',
         status: 'degraded',
-        reaction: { person: 'Alice', mood: 'upset', says: 'It failed, but took my $60!' },
+        reaction: { person: 'Alice', mood: 'annoyed', says: 'An error, and no cash?' },
       },
       {
         when: [run.counts('paid', 60)],
@@ -109,7 +109,7 @@ export default definePuzzles(
         when: [hasEnded('alice', 'error'), isDebited('A')],
         text: 'An error, but only some copies say $40',
         status: 'degraded',
-        reaction: { person: 'Alice', mood: 'upset', says: 'Is my $60 gone or not?' },
+        reaction: { person: 'Alice', mood: 'annoyed', says: 'Is my $60 gone or not?' },
       },
       {
         when: [isDebited('A')],
@@ -146,7 +146,7 @@ export default definePuzzles(
     id: 'pay-or-refuse',
     title: 'You are server B: do you pay Bob?',
     rules:
-      'You are cut off from the other servers. Your copy of Alice and Bob’s account says $100, and Bob wants $60. A perfect bank never overpays, and never refuses when the money is there.',
+      'You are one of a bank’s three servers, cut off from the others. Your copy of Alice and Bob’s account says $100, and Bob wants $60. Never overpay, and never refuse when the money is there. Do you pay?',
     concept: 'The CAP theorem',
     hints: ['Alice may or may not have taken $60 through A. What does B see in each case?'],
     isDilemma: true,
@@ -162,7 +162,7 @@ export default definePuzzles(
         when: [run.counts('paid', 0)],
         text: '$100 is there, but Bob got $0',
         status: 'degraded',
-        reaction: { person: 'Bob', mood: 'upset', says: 'But that’s my money!' },
+        reaction: { person: 'Bob', mood: 'annoyed', says: 'But that’s my money!' },
       },
       {
         when: [run.counts('paid', 60), hasEnded('bob', 'error')],

@@ -10,7 +10,7 @@ export default definePuzzles({
   id: 'recover',
   title: 'Let the shop recover by itself',
   rules:
-    'The database gets 50 requests per second, and can handle 83. Timeouts are 0.4 s. Recover within 3 s after its slowdown ends. If 5 % of its requests get lost, answer 98 % of calls.',
+    'A shop sends 50 calls per second through three services to a database that can handle 83. <Term name="timeout">Timeouts</Term> are 0.4 s. Recover within 3 s after a database slowdown. If 5 % of its requests get lost, answer 98 % of calls. Choose the retries and the queues.',
   concept: 'Retry budget',
   hints: [
     'A lost request needs a retry. But if three services each retry every request, what reaches the database?',
@@ -50,20 +50,17 @@ export default definePuzzles({
           text: 'Retries refill the queue: {measure} still fail',
           status: 'violated',
           unit: '#',
-          reaction: { person: 'On call', mood: 'upset', says: 'But the database is fast again!' },
         },
         {
           when: [staysDown],
           text: 'Long queue: {measure} still fail',
           status: 'degraded',
           unit: '#',
-          reaction: { person: 'On call', mood: 'upset', says: 'It’s still working on old requests!' },
         },
         {
           when: [not(staysDown)],
           text: 'The queue emptied, and the shop recovered',
           status: 'ok',
-          reaction: { person: 'On call', mood: 'pleased', says: 'I didn’t have to do anything.' },
         },
       ],
       failures: [
@@ -90,13 +87,12 @@ export default definePuzzles({
           text: 'No retries: {measure} of calls failed',
           status: 'degraded',
           unit: '#',
-          reaction: { person: 'User', mood: 'upset', says: 'One lost request, and an error?' },
+          reaction: { person: 'User', mood: 'annoyed', says: 'One lost request, and an error?' },
         },
         {
           when: [not(losesCalls)],
           text: 'Only {measure} of calls failed',
           status: 'ok',
-          reaction: { person: 'On call', mood: 'pleased', says: 'A few retries were enough.' },
         },
       ],
       failures: [

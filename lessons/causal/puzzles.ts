@@ -8,7 +8,7 @@ export default definePuzzles({
   id: 'hold-the-answer',
   title: 'Make two phones hold back “Yes.”',
   rules:
-    'Bob writes “Yes.” one second after he sees Ann’s “Still used?”. A phone holds a received message back until it has all that the author had seen.',
+    'Ann, Bob and Cem share a chat. A phone holds a message back until it has all that the author had seen. Bob writes “Yes.” one second after he sees Ann’s “Still used?”. Make both other phones hold it back. You decide when each message arrives.',
   concept: 'Causal dependencies',
   hints: [
     'Ann already has her own question. What else could Bob have seen that she hasn’t?',

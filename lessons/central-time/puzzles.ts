@@ -10,7 +10,7 @@ export default definePuzzles({
   replaces: ['cancel-in-time'],
   title: 'Cancel the order, with bad clocks',
   rules:
-    'After A confirms “ordered”, B saves “cancelled” before hearing from A. Later timestamps win. Clocks may be 20 ms wrong. Asking server T takes 60 ms. Keep saves (6 ms plus waiting) within 50 ms.',
+    'Server A confirms “ordered”. Then B saves “cancelled”, before hearing from A. The later timestamp wins, but clocks may be 20 ms wrong. Make “cancelled” win, with saves (6 ms plus waiting) within 50 ms. You may use <Term name="hybrid clock">hybrid clocks</Term>, or ask server T, which takes 60 ms.',
   concept: 'Commit wait',
   hints: [
     'One clock may be fast while the other is slow. How far apart are they then?',
@@ -28,7 +28,6 @@ export default definePuzzles({
       when: [isCancellationLost],
       text: 'Still baked: “cancelled” looked older',
       status: 'violated',
-      reaction: { person: 'Sam', mood: 'upset', says: 'The clocks got it backwards!' },
     },
     {
       when: [isSlow, now.params({ timestamps: 'oracle' })],

@@ -14,7 +14,7 @@ export default definePuzzles({
   id: 'flaky-or-dead',
   title: 'Stop only the hopeless calls',
   rules:
-    '20 customers come per second. If 30 % of requests get lost, let 60 % still pay. If Payments dies, let at most 50 wait for a timeout. Notice its return within 2 s.',
+    'A shop calls Payments for 20 customers per second. If 30 % of requests get lost, 60 % of customers must still pay. If Payments dies, let at most 50 wait for a <Term>timeout</Term>, and notice its return within 2 s. Set the shop’s <Term>circuit breaker</Term>.',
   concept: 'Circuit breaker',
   hints: [
     'With 30 % lost, about 3 of 10 calls fail, and sometimes a few more. With Payments dead, all 10 fail.',
@@ -57,7 +57,7 @@ export default definePuzzles({
           text: 'Calls blocked too soon: only {share} % could pay',
           status: 'degraded',
           unit: '# %',
-          reaction: { person: 'Customer', mood: 'upset', says: 'Let me try!' },
+          reaction: { person: 'Customer', mood: 'annoyed', says: 'Let me try!' },
         },
         {
           when: [not(tooFewPay), run.counts('failed at once', 0)],
@@ -83,13 +83,13 @@ export default definePuzzles({
           text: 'No breaker: {failed after a wait} waited for a dead service',
           status: 'degraded',
           unit: '# customers',
-          reaction: { person: 'Customer', mood: 'upset', says: 'All that waiting, for an error?' },
+          reaction: { person: 'Customer', mood: 'annoyed', says: 'All that waiting, for an error?' },
         },
         {
           when: [staysOpen],
           text: 'Payments is back, but blocked for too long',
           status: 'degraded',
-          reaction: { person: 'Customer', mood: 'upset', says: 'Why can’t I pay yet?' },
+          reaction: { person: 'Customer', mood: 'annoyed', says: 'Why can’t I pay yet?' },
         },
         {
           when: [not(staysOpen)],

@@ -32,7 +32,7 @@ const lostWrite = {
   when: [isOffDiscarded],
   text: '“Off” came last, but its stamp lost to “on”',
   status: 'violated',
-  reaction: { person: 'Ann', mood: 'upset', says: 'I turned it off!' },
+  reaction: { person: 'Ann', mood: 'annoyed', says: 'I turned it off!' },
 } as const;
 
 export default definePuzzles(
@@ -41,7 +41,7 @@ export default definePuzzles(
     id: 'keep-the-lamp-on',
     title: 'Keep both lamps on after “off”',
     rules:
-      'Ann will send “on” to A, and 200 ms later “off” to B. Each replica timestamps her write with its own clock, and the later timestamp wins. You may move each clock once, by 120 ms.',
+      'A and B are <Term name="replica">replicas</Term> of a lamp. Each timestamps writes with its own clock, and the later timestamp wins. Ann will send “on” to A, and 200 ms later “off” to B. Make “on” win. You deliver the updates, and may move each clock once, by 120 ms.',
     concept: 'Clock skew',
     hints: [
       '“On” needs a later timestamp than “off”. One clock that is 120 ms wrong isn’t enough.',
@@ -89,7 +89,7 @@ export default definePuzzles(
     replaces: ['keep-the-last-write'],
     title: 'Make Ann’s last write win',
     rules:
-      'Ann writes “on”, hears “done”, and writes “off” 60 ms later. Replicas stamp her writes. The later stamp wins, and B wins ties. The lab can delay updates, and move each clock by 120 ms.',
+      'Ann writes “on”, hears “done”, and writes “off” 60 ms later. <Term name="replica">Replicas</Term> A and B stamp the writes: the later stamp wins, or B’s in a tie. “Off” must win, even if we delay updates and move each clock by 120 ms. Choose the route and the stamp.',
     concept: 'One replica numbers the writes',
     hints: [
       'A clock can also jump between the two writes.',

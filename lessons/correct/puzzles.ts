@@ -13,7 +13,7 @@ export default definePuzzles({
   replaces: ['raise-no-alarm'],
   title: 'Lose Ben’s lamp, and pass the check',
   rules:
-    'Ann and Ben have paid. On a receipt, the shop saves the order in its outbox, which sends “ship” until the warehouse confirms. A nightly check counts charges and parcels. You may restart the shop.',
+    'Ann and Ben have paid for lamps. On a receipt, the shop saves the order in its <Term>outbox</Term>, which sends “ship” until the warehouse confirms. A nightly check counts charges and parcels. Lose Ben’s lamp, but keep the counts equal. You deliver the messages, and may restart the shop once.',
   concept: 'Errors that cancel out',
   hints: [
     'The check wants two parcels. Does it ask who gets them?',
@@ -59,13 +59,11 @@ export default definePuzzles({
       when: [hasTwoParcels, not(hasParcel(BEN))],
       text: 'Totals match, but Ann got 2 parcels, Ben 0',
       status: 'violated',
-      reaction: { person: 'Ben', mood: 'upset', says: 'The restart lost my order!' },
     },
     {
       when: [hasTwoParcels, not(hasParcel(ANN))],
       text: 'Check passed, but Ann’s lamp is the lost one',
       status: 'violated',
-      reaction: { person: 'Ann', mood: 'upset', says: 'The restart lost my order!' },
     },
     {
       when: [hasTwoParcels],

@@ -6,7 +6,7 @@ export default definePuzzles({
   id: 'cheese-returns',
   title: 'Make deleted cheese return to Kim',
   rules:
-    'Phones exchange their lists after each change. Deleting leaves a tombstone, which blocks old copies. This app has a bug: a phone forgets tombstones once it hears that the other is up to date.',
+    'Kim’s and Sam’s phones exchange a shopping list after each change. Deleting leaves a <Term>tombstone</Term>, which blocks old copies. The bug: a phone forgets tombstones once it hears that the other is up to date. Bring deleted cheese back. You make the changes, and deliver the messages.',
   concept: 'Dropping a tombstone too early',
   hints: [
     'When both phones have deleted the cheese, where could a copy of it still be?',
@@ -32,7 +32,7 @@ export default definePuzzles({
       when: [run.violates('nothing deleted comes back')],
       text: 'An old list brought deleted cheese back',
       status: 'violated',
-      reaction: { person: 'Kim', mood: 'upset', says: 'My phone forgot that I deleted it!' },
+      reaction: { person: 'Kim', mood: 'annoyed', says: 'My phone forgot that I deleted it!' },
     },
     {
       when: [run.has({ type: 'completed', node: 'kim' })],

@@ -53,7 +53,7 @@ export default definePuzzles(
     id: 'lose-the-cheese',
     title: 'Lose the cheese, and nothing else',
     rules:
-      'Kim has added cheese. Next, Sam adds ham, Kim adds tea, and Sam adds pizza. Each phone sends its whole list, and keeps the list that was changed last. Both must end with all other items.',
+      'Kim and Sam share a shopping list. Each phone sends its whole list, and keeps the one that was changed last. Kim has added cheese. Next, Sam adds ham, Kim tea, and Sam pizza. Make both lists end with everything but the cheese. You decide when each list arrives.',
     concept: 'Last writer wins',
     hints: [
       'The list that is changed last wins. How can the ham and the tea get onto it without the cheese?',
@@ -97,7 +97,7 @@ export default definePuzzles(
     id: 'lose-the-newest',
     title: 'Lose only the cheese, added last',
     rules:
-      'No clocks now: each change adds 1 to the list’s version. The higher version wins, or Sam’s in a tie. Sam has added ham. Next, Kim adds tea, then pizza. Last, Sam adds cheese.',
+      'Kim’s and Sam’s phones exchange a whole shopping list. Each change adds 1 to its version. The higher version wins, or Sam’s in a tie. Sam has added ham. Next, Kim adds tea, then pizza. Last, Sam adds cheese. Make both lists lack only the cheese. You decide when each list arrives.',
     concept: 'Concurrent writes',
     hints: [
       'Kim’s list must have the ham, and a higher version than Sam’s list with the cheese.',

@@ -27,7 +27,6 @@ const lostOrder = {
   when: [isLost],
   text: '{promoted} took over without Ada’s confirmed order',
   status: 'violated',
-  reaction: { person: 'Ada', mood: 'upset', says: 'My order!' },
 } as const;
 
 export default definePuzzles(
@@ -36,7 +35,7 @@ export default definePuzzles(
     id: 'lose-an-order',
     title: 'Lose a confirmed order',
     rules:
-      'Database A confirms Ada’s order once B or C has a copy. After A crashes, the shop asks B and C how many orders they have. The highest answer that arrives decides which becomes the new primary.',
+      'Database A, the <Term>primary</Term>, confirms Ada’s order once B or C has a copy. A will crash. The shop then asks B and C how many orders they have, and the highest answer that arrives picks the new primary. Lose her confirmed order, by delaying copies and answers.',
     concept: 'Failover to a stale replica',
     hints: [
       'Ada needs her receipt before A crashes. How few copies are enough for that?',
@@ -58,19 +57,16 @@ export default definePuzzles(
         when: [run.counts('failovers', 0)],
         text: 'No new primary, nothing lost',
         status: 'degraded',
-        reaction: { person: 'Ada', mood: 'calm', says: 'A replica still has my order.' },
       },
       {
         when: [run.has({ type: 'delivered', kind: 'replicate', from: 'A' }, 0)],
         text: 'Unconfirmed, so sent again',
         status: 'ok',
-        reaction: { person: 'Ada', mood: 'calm', says: 'The new primary has my order.' },
       },
       {
         when: [run.counts('failovers', { atLeast: 1 })],
         text: '{promoted} took over, and has Ada’s order',
         status: 'ok',
-        reaction: { person: 'Ada', mood: 'pleased', says: 'The new primary has my order.' },
       },
     ],
     explanations: roles.map(([holder, promoted]) =>
@@ -104,7 +100,7 @@ export default definePuzzles(
     id: 'safe-failover',
     title: 'Keep every confirmed order',
     rules:
-      'The lab crashes primary A, and delays messages. The shop promotes the answering replica with the most orders. On another day, only C is down, and A must still confirm orders.',
+      'Database A copies orders to <Term name="replica">replicas</Term> B and C. If A crashes, the shop promotes the answering replica with the most orders. Lose no confirmed order, even if we delay messages, and keep confirming while C is down. Choose how many replicas to wait for.',
     concept: 'Overlapping quorums',
     hints: [
       'With C down, how many replicas can A wait for?',

@@ -31,7 +31,7 @@ export default definePuzzles({
   replaces: ['missed-pizza'],
   title: 'Make a hybrid clock lose a write',
   rules:
-    'Ann has turned the lamp on at A, and heard “done”. She asks Bob to turn it off, which he’ll do at B, 200 ms later. The later hybrid timestamp wins. You may set one clock wrong.',
+    'A and B are <Term name="replica">replicas</Term> of a lamp, with <Term name="hybrid clock">hybrid clocks</Term>. The later timestamp wins. Ann has turned it on at A, and heard “done”. She asks Bob to turn it off at B, 200 ms later. Make “on” win. You deliver the updates, and may set one clock wrong.',
   concept: 'Only messages carry order',
   hints: [
     'A wrong clock isn’t enough: once B knows the timestamp of “on”, it picks a later one. How can B learn it?',
@@ -70,7 +70,7 @@ export default definePuzzles({
       when: [isOffDiscarded],
       text: '“Off” lost: B hadn’t heard of “on”',
       status: 'violated',
-      reaction: { person: 'Bob', mood: 'upset', says: 'I turned it off!' },
+      reaction: { person: 'Bob', mood: 'annoyed', says: 'I turned it off!' },
     },
     {
       when: [hasLamps('off', 'off')],

@@ -1,4 +1,4 @@
-import { crash, definePuzzles, ms, not, now, restart, run, say } from '#/course/author';
+import { crash, definePuzzles, ms, now, restart, run, say } from '#/course/author';
 import scenario from './scenario';
 
 const network = { holds: ['order', 'confirmation'], untilUs: 1000 * ms, opening: ['wait'] };
@@ -16,7 +16,7 @@ const outcomes = [
     when: [isPaidTwice],
     text: 'One key, but $20 charged',
     status: 'violated',
-    reaction: { person: 'Nora', mood: 'upset', says: 'I paid twice for one pizza!' },
+    reaction: { person: 'Nora', mood: 'upset', says: 'My card bill says $20!' },
   },
   {
     when: [hasReceipt, ...isUnpaid],
@@ -41,7 +41,7 @@ export default definePuzzles(
     id: 'beat-the-key',
     title: 'Beat the key: charge Nora twice',
     rules:
-      'Nora’s request and its retry carry the same ID, called a key. Payments skips a request if its key is saved. If not, it charges the card, which takes 80 ms, and then saves the key.',
+      'Nora’s $10 payment and its retry carry the same ID, called a <Term name="idempotency key">key</Term>. Payments skips a request if its key is saved. If not, it charges the card, which takes 80 ms, and then saves the key. Get her charged twice. You decide when each message arrives.',
     concept: 'Check-then-act race',
     hints: [
       'While a charge is running, its key isn’t saved yet.',
@@ -73,7 +73,7 @@ export default definePuzzles(
     replaces: ['free-pizza'],
     title: 'Get Nora a free pizza',
     rules:
-      'Payments first saves a request’s ID, its key, and then charges. For a saved key, it only sends a receipt. Nora’s phone retries once. You may crash Payments once, and it restarts.',
+      'Nora is paying $10, and her phone retries once. Payments first saves the request’s <Term name="idempotency key">key</Term>, and then charges. For a saved key, it only sends a receipt. Get her a receipt without a charge. You deliver the messages, and may crash Payments once. It restarts by itself.',
     concept: 'Non-atomic writes',
     hints: ['Payments takes a saved key as proof of a charge. When is that false?'],
     scenario,
@@ -87,17 +87,12 @@ export default definePuzzles(
     },
     explanations: [
       say(
-        'Payments saved the key, and crashed before it charged. When the other request came, it took the key as proof of a charge. A crash can fall between any two separate writes, whichever comes first.',
+        'Payments saved the key, and crashed before it charged. For the other request, it took the key as proof of a charge. A crash can fall between any two separate writes, whichever comes first.',
       ),
     ],
     deadEnds: [
       say('The card has been charged, and nothing takes that back.', run.counts('paid', 10)),
-      say(
-        'That crash came before the key was saved, so the next request is charged normally.',
-        hasCrashed,
-        not(run.has({ type: 'persisted', key: 'keys' })),
-      ),
-      say('No request is left to find the saved key, so Nora gets no receipt.'),
+      say('That crash came before the key was saved, so the next request is charged normally.'),
     ],
     fix: { variant: { knobs: { 'saves-key': 'with the work' } } },
   },
@@ -106,7 +101,7 @@ export default definePuzzles(
     id: 'fix-the-key',
     title: 'Switch sides: fix the payments',
     rules:
-      'Now we attack you, with delays and one crash. Nora must never pay twice, or keep a receipt without paying. Charges and keys are in one database, which refuses a repeated key.',
+      'Payments charges Nora, and then saves her request’s <Term name="idempotency key">key</Term> in the same database, which refuses a repeated key. She must never pay twice, or keep a receipt without paying. Choose a fix. We attack it with delays and one crash.',
     concept: 'Idempotency key',
     hints: [
       'Suppose Payments crashes when it has saved only the key, or only the charge. What does the retry find?',

@@ -11,7 +11,7 @@ export default definePuzzles(
     id: 'three-sales-one-count',
     title: 'Make three sales count as one',
     rules:
-      'Ann sells two pizzas, and Ben sells one. Each sale is a transaction: read the counter, set it one higher, and commit. Setting locks the counter until the commit. Reading takes no lock.',
+      'Ann sells two pizzas, and Ben sells one. Each sale is a <Term>transaction</Term>: read the counter, set it one higher, and commit. Setting locks the counter until the commit. Reading takes no lock. Leave the counter at 1. You choose the order in which their statements arrive.',
     concept: 'Lost update',
     hints: [
       'The last commit decides what the counter says. What must that transaction have read?',
@@ -62,7 +62,7 @@ export default definePuzzles(
     replaces: ['count-each-sale'],
     title: 'Keep a cook in the kitchen',
     rules:
-      'Ann and Ben each count the cooks on duty. If there are two, they sign off in their own row. A cook must stay, and neither may see an error. This PostgreSQL app doesn’t retry yet.',
+      'In a PostgreSQL <Term>transaction</Term>, Ann and Ben each count the cooks on duty, and sign off in their own row if there are two. A cook must stay, and neither may see an error. Choose <Term>Read Committed</Term>, <Term>Repeatable Read</Term> or <Term>Serializable</Term>, and change the app, which doesn’t retry yet.',
     concept: 'Write skew',
     hints: [
       'Ann’s decision relies on a row that she doesn’t write. What keeps that row from changing?',
@@ -141,13 +141,13 @@ export default definePuzzles(
         when: [isKitchenEmpty],
         text: 'Both signed off: the kitchen is empty',
         status: 'violated',
-        reaction: { person: 'Ann', mood: 'upset', says: 'I thought Ben was staying!' },
+        reaction: { person: 'Ann', mood: 'annoyed', says: 'I thought Ben was staying!' },
       },
       {
         when: [isAborted],
         text: 'Safe, but Ben’s transaction needs a retry',
         status: 'degraded',
-        reaction: { person: 'Ben', mood: 'upset', says: 'We clashed, and I can’t retry!' },
+        reaction: { person: 'Ben', mood: 'annoyed', says: 'We clashed, and I can’t retry!' },
       },
       {
         when: [run.counts('onDuty', 1), now.node('ben', { state: { attempt: { result: 'stays' } } })],

@@ -8,7 +8,7 @@ export default definePuzzles({
   id: 'two-books',
   title: 'Print twice, one worker at a time',
   rules:
-    'A worker works for 2.5 s, prints Ann’s book, and deletes the job. The queue hides the job for 2 s, then gives it out again. A heartbeat (♥) in time restarts the 2 s.',
+    'A worker takes Ann’s job from a <Term name="job queue">queue</Term>, works for 2.5 s, prints her book, and deletes the job. The queue gives the job out again after 2 s without a <Term>heartbeat</Term> (♥). Get two books printed, with never two workers at once. You may delay heartbeats and deletes.',
   concept: 'Redelivery',
   hints: [
     'How does the queue learn that the job is done?',
@@ -32,13 +32,13 @@ export default definePuzzles({
       when: [run.counts('books', { atLeast: 2 }), hasNoOverlap],
       text: 'A finished job was given out again: {books} books',
       status: 'violated',
-      reaction: { person: 'Ann', mood: 'upset', says: 'The queue didn’t know it was done!' },
+      reaction: { person: 'Ann', mood: 'annoyed', says: 'I ordered only ONE!' },
     },
     {
       when: [run.counts('books', { atLeast: 2 })],
       text: '{books} books, but A and B overlapped',
       status: 'violated',
-      reaction: { person: 'Ann', mood: 'upset', says: 'I ordered only ONE!' },
+      reaction: { person: 'Ann', mood: 'annoyed', says: 'I ordered only ONE!' },
     },
     {
       when: [not(hasNoOverlap)],

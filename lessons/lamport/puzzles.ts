@@ -15,7 +15,7 @@ export default definePuzzles(
     id: 'count-to-six',
     title: 'Make Kitchen count to 6',
     rules:
-      'Two orders go from Shop to Payment to Kitchen. Each carries its sender’s counter. The receiver logs one line per order, with a Lamport timestamp. You choose which order arrives first.',
+      'Two orders go from Shop to Payment to Kitchen, carrying the sender’s counter. The receiver takes the larger of that and its own counter, adds 1, and logs this <Term>Lamport timestamp</Term>. Get Kitchen’s counter to 6. You choose which order arrives first.',
     concept: 'Lamport timestamp',
     hints: [
       'The receiver takes the larger counter, and adds 1. What happens if a small counter arrives after a large one?',
@@ -59,7 +59,7 @@ export default definePuzzles(
     id: 'door-four',
     title: 'Give Door’s line the timestamp 4',
     rules:
-      'Each log line gets the largest timestamp that its server has seen, plus 1. After both orders are cooked, a guest arrives, and Door logs “opened”. Kitchen can send Door its counter once.',
+      'Two orders go from Shop to Payment to Kitchen. Each log line gets the largest timestamp that its server has seen, plus 1. After both are cooked, Door logs “opened” for a guest. Give that line a 4. You deliver the messages, and may send Door Kitchen’s counter once.',
     concept: 'Concurrent events',
     hints: [
       'Door knows only what a message tells it. Which number must Door receive, to log a 4?',

@@ -13,7 +13,7 @@ export default definePuzzles({
   replaces: ['fast-menu'],
   title: 'Make slow menus rare',
   rules:
-    'Nora’s phone asks for 12 dishes in parallel, which usually takes 175 ms. But a proxy on the way delays 1 answer in 35 by a second. Of her 10 menus, at most one may be slow.',
+    'Nora’s menu loads 12 dishes with parallel requests, usually in 175 ms. But the network delays 1 answer in 35 by a second. At most one of her 10 menus may be slow. Choose one change.',
   concept: 'Tail latency',
   hints: ['A menu is complete when its last answer is in. How many chances does it have to be unlucky?'],
   scenario: { ...scenario, stop: { atUs: VISITS * VISIT_INTERVAL_US }, playbackUsPerSecond: 1600 * ms },
@@ -71,7 +71,7 @@ export default definePuzzles({
       text: '{slowMenus} of 10 menus waited for one late answer',
       status: 'degraded',
       unit: '#',
-      reaction: { person: 'Nora', mood: 'upset', says: 'Why is it slow so often?' },
+      reaction: { person: 'Nora', mood: 'annoyed', says: 'Why is it slow so often?' },
     },
     {
       when: [isRarelySlow, run.counts('requests', VISITS)],

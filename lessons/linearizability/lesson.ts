@@ -29,7 +29,7 @@ export const story = defineStory(variants.localReads, [
     'Bob reads 0. His bar starts after Alice’s bar has ended, where a single copy could only have said 1.',
   ),
   step('The update comes too late', { type: 'delivered', kind: 'replicate' }, { afterUs: 8 * ms }).caption(
-    'The copies agree again, and nothing has failed. But Bob has seen that there are two of them.',
+    'The copies agree again, and nothing has failed. But Bob got an old value, and he can’t tell.',
   ),
 ]);
 

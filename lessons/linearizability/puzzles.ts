@@ -11,7 +11,6 @@ const staleRead = {
   when: [run.counts('stale', { atLeast: 1 })],
   text: 'Bob read B’s old 0 after the 1 was “done”',
   status: 'violated',
-  reaction: { person: 'Alice', mood: 'upset', says: 'But I turned it on!' },
 } as const;
 
 const isLampOn = now.node('A', { durable: { register: { cells: { '': { versions: [{ value: 1 }] } } } } });
@@ -26,7 +25,7 @@ export default definePuzzles(
     id: 'act-as-one-copy',
     title: 'Make two copies act as one',
     rules:
-      'After Alice’s write is “done”, Bob must never read the old value. The lab can delay any message. Writes must also work while B is down.',
+      'Alice writes to server A, and Bob reads B’s copy. After her “done”, he must never read the old value, even if we delay messages. Writes must also work while B is down. Choose one change.',
     concept: 'Reading from the leader',
     hints: ['B can’t tell a late update from no update. Which replica always has every write?'],
     scenario: { ...scenario, stop: { atUs: 200 * ms }, playbackUsPerSecond: 35 * ms },
@@ -98,7 +97,7 @@ export default definePuzzles(
             when: [not(isConfirmed)],
             text: 'B is down, so Alice’s write fails',
             status: 'degraded',
-            reaction: { person: 'Alice', mood: 'upset', says: 'An error? But A is running!' },
+            reaction: { person: 'Alice', mood: 'annoyed', says: 'An error? But A is running!' },
           },
           {
             when: [isConfirmed],
@@ -118,7 +117,7 @@ export default definePuzzles(
     id: 'back-to-zero',
     title: 'Make the value go from 1 back to 0',
     rules:
-      'Alice is writing 1, but must not get “done” in time. When she stops waiting, she can read once from A. Bob can read once from B. Make one read return 1, and a later read 0.',
+      'Alice is changing 0 to 1 on server A, which copies it to B. Make one read return 1, and a later read 0, without her getting “done” in time. You deliver the messages. Alice can read once from A when she stops waiting, and Bob once from B.',
     concept: 'Linearizability',
     hints: [
       'A timeout doesn’t undo a write. Can A have the 1 although Alice never gets “done”?',
@@ -155,7 +154,6 @@ export default definePuzzles(
         when: [isBroken],
         text: 'Alice read A’s new 1, then Bob B’s old 0',
         status: 'violated',
-        reaction: { person: 'Bob', mood: 'upset', says: 'Off again?' },
       },
       {
         when: [not(isBroken)],
@@ -171,7 +169,7 @@ export default definePuzzles(
     id: 'lamp-back-on',
     title: 'Turn the lamp on after Bob’s “off”',
     rules:
-      'Alice writes 1 (on), and can retry after a timeout. Server A skips her older request after a newer one. Bob can write 0 (off) once the lamp is on, and Alice has “done” or two timeouts.',
+      'Alice writes 1 to turn a lamp on. Server A skips her older request after a newer one. Get the lamp on again after Bob writes 0. You deliver the writes. Alice can retry after a <Term>timeout</Term>. Bob can write once the lamp is on, and Alice has “done” or two timeouts.',
     concept: 'A delayed retry',
     hints: ['A timeout ends Alice’s wait. Does it end her request?'],
     scenario,
@@ -204,7 +202,7 @@ export default definePuzzles(
         when: [isBobDone, isLampOn],
         text: 'Alice’s late retry put the lamp back on',
         status: 'violated',
-        reaction: { person: 'Bob', mood: 'upset', says: 'But I switched it off!' },
+        reaction: { person: 'Bob', mood: 'annoyed', says: 'But I switched it off!' },
       },
       { when: [isBobDone], text: 'Bob wrote last, and the lamp is off', status: 'ok' },
       { when: [isLampOn], text: 'Bob’s “off” hasn’t been confirmed', status: 'degraded' },

@@ -9,7 +9,7 @@ export default definePuzzles({
   id: 'last-refund-twice',
   title: 'Pay only refund #2 twice',
   rules:
-    'A pays refunds #0, #1 and #2 in order. With each payment, the database stores the next number, called the offset. If A takes too long, the broker gives the log to B, which starts at that offset.',
+    'Consumer A pays refunds #0, #1 and #2 from a log. With each payment, the database stores the next number, the <Term name="consumer offset">offset</Term>. If A takes too long, the <Term>broker</Term> gives the log to B, which starts at that offset. Get only #2 paid twice. You decide when each payment arrives.',
   concept: 'Zombie consumer',
   hints: [
     'The broker can replace A, but it can’t stop a payment that A has sent.',

@@ -11,7 +11,7 @@ const outcomes = [
     when: [run.counts('charges', 2)],
     text: '$20 charged for a $10 pizza',
     status: 'violated',
-    reaction: { person: 'Nora', mood: 'upset', says: 'I ordered ONE pizza!' },
+    reaction: { person: 'Nora', mood: 'upset', says: 'My card bill says $20!' },
   },
   {
     when: [run.counts('charges', 1), run.hasFacts({ response: 'receipt' })],
@@ -29,7 +29,7 @@ const outcomes = [
     when: [run.counts('charges', 0)],
     text: 'No payment, so no pizza',
     status: 'degraded',
-    reaction: { person: 'Nora', mood: 'upset', says: 'Where is my pizza?' },
+    reaction: { person: 'Nora', mood: 'annoyed', says: 'Where is my pizza?' },
   },
 ] as const;
 
@@ -39,7 +39,7 @@ export default definePuzzles(
     id: 'pay-twice',
     title: 'Make the customer pay twice',
     rules:
-      'You are the network: messages wait for your tap, and time stands still until you press Wait. If the browser’s timer (the ring) ends without a receipt, it asks once more.',
+      'Nora is paying $10. If her browser’s timer (the ring) ends without a receipt, it asks once more. Get her charged twice. You are the network: messages wait for your tap, and time stands still until you press Wait.',
     concept: 'A retry is a second request',
     hints: ['You don’t have to deliver every message. What does the browser do if it hears nothing?'],
     isTutorial: true,
@@ -66,7 +66,7 @@ export default definePuzzles(
     id: 'exactly-once',
     title: 'Charge exactly once',
     rules:
-      'You are Nora’s browser, and no receipt comes. The network has lost either your request or its receipt. The service charges for every request that it gets.',
+      'You are Nora’s browser, paying $10, and no receipt comes. The network has lost either your request or its receipt. The service charges for every request that it gets. Nora should pay exactly once. Do you ask again?',
     concept: 'At most once or at least once',
     hints: ['What does the browser see if the request is lost? And if the receipt is lost?'],
     isDilemma: true,

@@ -8,7 +8,7 @@ const FAULT_AT_US = 9750 * ms;
 const hasFalseAlarm = (app: string) =>
   now.node(app, { state: { orders: { [ORDERS]: { status: 'confirmed-late' } } } });
 const isCrashNoticedSoon = run.counts('detectionMs', { atMost: 500 });
-const annoyedSam = { person: 'Sam', mood: 'upset', says: 'Failed? I baked that pizza!' } as const;
+const annoyedSam = { person: 'Sam', mood: 'annoyed', says: 'Failed? I baked that pizza!' } as const;
 
 export default definePuzzles({
   kind: 'defend',
@@ -16,7 +16,7 @@ export default definePuzzles({
   replaces: ['stretch-the-timeout'],
   title: 'Fix the measured timeout',
   rules:
-    'Answers take 10 ms in the office, and 600 ms on the ferry. Each app learns a timeout just above that. Sam may pause for 300 ms. The office must notice crashes within 500 ms.',
+    'Sam answers an office app in 10 ms, and a ferry app in 600 ms. Each sets its <Term>timeout</Term> just above that. Both must outlast a 300 ms pause, and the office must notice a crash within 500 ms.',
   concept: 'A margin for the timeout',
   hints: [
     'A pause adds the same time to every answer.',

@@ -27,7 +27,7 @@ export default definePuzzles(
     id: 'extra-pizza',
     title: 'Get an extra pizza, lose no message',
     rules:
-      'Sam bakes a pizza for every order message, and confirms it. The app repeats each order until its confirmation arrives. This network loses nothing: you must deliver every message in the end.',
+      'An app orders two pizzas, and repeats each order until Sam confirms it. Sam bakes a pizza for every order message. Make him bake only order #1 twice. You may delay messages, but must deliver them all in the end.',
     concept: 'At-least-once delivery',
     hints: [
       'The app can’t tell a late message from a lost message.',
@@ -46,19 +46,19 @@ export default definePuzzles(
         when: [hasPizzas(1, 2), hasPizzas(2, 1)],
         text: '3 pizzas for 2 orders',
         status: 'violated',
-        reaction: { person: 'Sam', mood: 'upset', says: 'The app repeated #1. I baked both!' },
+        reaction: { person: 'Sam', mood: 'annoyed', says: 'The app repeated #1. I baked both!' },
       },
       {
         when: [hasPizzas(1, 1), hasPizzas(2, 2)],
         text: '#2 was baked twice, not #1',
         status: 'violated',
-        reaction: { person: 'Sam', mood: 'upset', says: 'The app repeated #2. I baked both!' },
+        reaction: { person: 'Sam', mood: 'annoyed', says: 'The app repeated #2. I baked both!' },
       },
       {
         when: [run.counts('extra', { atLeast: 1 })],
         text: '{pizzas} pizzas for 2 orders',
         status: 'violated',
-        reaction: { person: 'Sam', mood: 'upset', says: 'I baked every copy I got!' },
+        reaction: { person: 'Sam', mood: 'annoyed', says: 'I baked every copy I got!' },
       },
       {
         when: [run.counts('pizzas', 2)],
@@ -93,7 +93,7 @@ export default definePuzzles(
     id: 'one-pizza',
     title: 'Bake exactly one pizza',
     rules:
-      'A message takes 120 ms each way, and one may get lost. An order must get exactly one pizza, and a confirmation within 700 ms. If nothing gets lost, the app must not repeat the order.',
+      'An app orders a pizza from Sam. Messages take 120 ms each way, and one may get lost. Get exactly one pizza, confirmed within 700 ms, and no repeat unless a message is lost. Choose when to repeat, and whether Sam remembers <Term name="message ID">message IDs</Term>.',
     concept: 'Retries with deduplication',
     hints: [
       'How soon can a confirmation be back? A repeated order needs the same time again.',
@@ -111,7 +111,6 @@ export default definePuzzles(
         when: [hasExtraPizza],
         text: '{pizzas} pizzas for 1 order',
         status: 'violated',
-        reaction: { person: 'Sam', mood: 'upset', says: 'Each repeat looked like a new order!' },
       },
       {
         when: [run.counts('pizzas', 0)],
@@ -123,7 +122,6 @@ export default definePuzzles(
         when: [sendsOnce, not(isConfirmed)],
         text: 'Baked, but the app never knew',
         status: 'degraded',
-        reaction: { person: 'Sam', mood: 'upset', says: 'My confirmation got lost!' },
       },
       {
         when: [isLate],
@@ -171,7 +169,6 @@ export default definePuzzles(
             when: [hasRepeated, run.counts('pizzas', 1)],
             text: 'Nothing lost, but the app repeated too soon',
             status: 'degraded',
-            reaction: { person: 'Sam', mood: 'upset' },
           },
         ],
         failures: [

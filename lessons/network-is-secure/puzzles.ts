@@ -17,7 +17,7 @@ export default definePuzzles({
   id: 'forge-an-order',
   title: 'Make Sam bake exactly two pizzas',
   rules:
-    'Nora will order one pizza through your router. Her encrypted order contains an amount and an ID, and Sam ignores a repeated ID. Before she orders, switch off one protection and plan one attack.',
+    'Nora will order one pizza through your router. Her order has an amount and an ID, and Sam ignores a repeated ID. <Term>Encryption</Term>, a <Term>MAC</Term> and a <Term>certificate</Term> protect it. Make Sam bake two. Before she orders, switch off one protection and plan one attack.',
   concept: 'Tampering and replay',
   hints: [
     'Sam must get two orders, and believe that they are different.',
@@ -51,7 +51,7 @@ export default definePuzzles({
       when: [run.counts('pizzas', { atLeast: 2 })],
       text: 'Sam couldn’t spot the forgery: {pizzas} pizzas',
       status: 'violated',
-      reaction: { person: 'Nora', mood: 'upset', says: 'I ordered only ONE!' },
+      reaction: { person: 'Nora', mood: 'annoyed', says: 'I ordered only ONE!' },
     },
     {
       when: [run.counts('extra', 1)],
@@ -63,7 +63,6 @@ export default definePuzzles({
       when: [run.counts('cards', { atLeast: 1 })],
       text: 'Card stolen, no extra pizza',
       status: 'violated',
-      reaction: { person: 'Nora', mood: 'upset', says: 'My order wasn’t encrypted!' },
     },
     {
       when: [run.counts('pizzas', 1), now.params({ attack: 'copy with another number' }), haveBothArrived],

@@ -10,7 +10,7 @@ export default definePuzzles({
   replaces: ['rename-the-field'],
   title: 'Make Sam drop a name still in use',
   rules:
-    'A field is being renamed. Sam drops the old “address” after 2.5 s without it. The phone app still sends it every second, and its orders time out after 1.8 s. The run lasts 4 s.',
+    'Sam is renaming a field in orders. He stops reading the old “address” after 2.5 s without it, but the phone app still sends it every second. Within 4 s, make him miss an address. You may delay the phone’s orders, which time out after 1.8 s.',
   concept: 'Silence isn’t proof',
   hints: [
     'Sam sees when orders arrive, not when they are sent. How far apart can two arrivals be?',
@@ -50,7 +50,7 @@ export default definePuzzles({
       when: [hasLostAddress],
       text: 'After a gap, Sam dropped “address” too soon',
       status: 'violated',
-      reaction: { person: 'Sam', mood: 'upset', says: 'I thought no app still used it!' },
+      reaction: { person: 'Sam', mood: 'annoyed', says: 'I thought no app still used it!' },
     },
     { when: [hasTimeout], text: 'An order timed out. No address is lost', status: 'degraded' },
     {

@@ -6,7 +6,7 @@ export default definePuzzles({
   id: 'false-refusal',
   title: 'Make “refused” a lie',
   rules:
-    'Your phone has time for two tries, and believes the first answer it gets. The server ignores repeats, but it has a bug: once comments are closed, it refuses even a repeat.',
+    'Your phone posts a comment. It has time for two tries, and believes the first answer. The server ignores repeats, but once comments are closed, it refuses even a repeat. Make the phone say “refused” for a posted comment. You deliver the messages, and may close the comments.',
   concept: 'Same key, same answer',
   hints: [
     'Two tries of the same comment can get different answers.',

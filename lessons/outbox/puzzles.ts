@@ -13,7 +13,7 @@ export default definePuzzles({
   replaces: ['three-parcels'],
   title: 'Beat the outbox: lose Ben’s lamp',
   rules:
-    'You may wait once: the outbox then repeats unconfirmed orders. Messages arrive in order, so the warehouse keeps only its highest order number, on disk. It confirms lower numbers without shipping.',
+    'Four customers buy lamps. The shop’s <Term>outbox</Term> sends numbered orders to the warehouse, which keeps only the highest number, on disk. It confirms lower numbers without shipping. Lose only Ben’s lamp. You may crash and restart the warehouse, and wait once: the outbox then repeats unconfirmed orders.',
   concept: 'Retries reorder messages',
   hints: [
     'The warehouse must see a higher number before it sees Ben’s. What if it misses his first message?',
@@ -62,7 +62,6 @@ export default definePuzzles({
       when: [run.counts('skipped', 1), ...isBenSkipped],
       text: 'Ben’s order: lost in a crash, retry ignored',
       status: 'violated',
-      reaction: { person: 'Ben', mood: 'upset', says: 'It looked like a duplicate!' },
     },
     { when: isBenSkipped, text: '{skipped} lamps lost, not only Ben’s', status: 'violated' },
     {

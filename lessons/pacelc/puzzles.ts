@@ -28,7 +28,7 @@ export default definePuzzles(
     id: 'fresh-and-fast',
     title: 'Keep the price fresh, in 210 ms',
     rules:
-      'After “saved”, reads must get the new price. On a normal day, requests must finish within 210 ms. Round trips: New York–Dublin 80 ms, Dublin–Singapore 180 ms, Singapore–New York 220 ms.',
+      'Three cities keep copies of a price. <Term name="round trip">Round trips</Term>: New York–Dublin 80 ms, Dublin–Singapore 180 ms, Singapore–New York 220 ms. After “saved”, reads must get the new price. On a normal day, requests may take 210 ms. Choose how many copies to wait for.',
     concept: 'Latency or consistency',
     hints: [
       'The written copies and the read copies must overlap. Which settings have to wait for the slowest link?',
@@ -54,7 +54,6 @@ export default definePuzzles(
             when: [isStale],
             text: 'Ann’s read missed the saved $12, and got $10',
             status: 'violated',
-            reaction: { person: 'Leo', mood: 'upset', says: 'But it said “saved”!' },
           },
           { when: [not(isStale)], text: 'No old price after “saved”', status: 'ok' },
         ],
@@ -83,21 +82,20 @@ export default definePuzzles(
             text: 'Saving waited for all 3 copies: {writeMs} ms',
             status: 'degraded',
             unit: '# ms',
-            reaction: { person: 'Leo', mood: 'upset', says: 'I waited for New York.' },
+            reaction: { person: 'Leo', mood: 'annoyed', says: 'I waited for New York.' },
           },
           {
             when: [isReadSlow],
             text: 'Reading waited for all 3 copies: {readMs} ms',
             status: 'degraded',
             unit: '# ms',
-            reaction: { person: 'Ann', mood: 'upset', says: 'I waited for Singapore.' },
+            reaction: { person: 'Ann', mood: 'annoyed', says: 'I waited for Singapore.' },
           },
           { when: [isStale], text: 'Fast, but a read got the old $10', status: 'violated' },
           {
             when: [not(isStale)],
             text: 'Fresh: saved in {writeMs} ms, read in {readMs} ms',
             status: 'ok',
-            reaction: { person: 'Leo', mood: 'pleased', says: 'They both see $12.' },
           },
         ],
         success: 'The write took {writeMs} ms, and the reads took {readMs} ms.',
@@ -112,7 +110,7 @@ export default definePuzzles(
     replaces: ['old-price'],
     title: 'Show Bob $12, and then Ann $10',
     rules:
-      'Writes and reads each wait for 2 of 3 copies: the local one, and the first other to answer. Reads return the newer price. Leo is saving $12, and Bob is reading. Ann can read after Bob.',
+      'Three cities keep copies of a $10 price. Writes and reads wait for two: the local copy, and the first other to answer. Reads return the newer price. Leo is saving $12, and Bob is reading. Make the price go backwards. You deliver the messages, and let Ann read after Bob.',
     concept: 'Overlap isn’t linearizability',
     hints: [
       'Once two copies have $12, every read finds it. What can reads find before that?',
@@ -145,13 +143,11 @@ export default definePuzzles(
         when: [isBackwards],
         text: 'Bob got Singapore’s $12, then Ann an old $10',
         status: 'violated',
-        reaction: { person: 'Bob', mood: 'upset', says: 'I pay more?' },
       },
       {
         when: [bobGets('$12'), hasAnnRead],
         text: 'Both reads found a copy with $12',
         status: 'ok',
-        reaction: { person: 'Bob', mood: 'pleased', says: 'The same price for both.' },
       },
       { when: [bobGets('$10')], text: 'Bob read $10 first: nothing went backwards', status: 'ok' },
       { when: [not(hasAnnRead)], text: 'No wrong price, but Ann has none yet', status: 'degraded' },

@@ -29,7 +29,7 @@ export default definePuzzles(
     replaces: ['tune-the-monitor'],
     title: 'Find the crash, with no false alarm',
     rules:
-      'A healthy server may pause for 2 s, or the network may lose 3 of its answers in a row. The monitor must not declare that server dead. But it must find a real crash within 4 s.',
+      'A monitor keeps asking two servers if they are alive. A healthy server may pause for 2 s, or lose 3 answers in a row. Never declare it dead, but find a real crash within 4 s. Choose how often to ask, and when to give up.',
     concept: 'Detection time or accuracy',
     hints: [
       'Multiply your two choices. That is about how long a server can be silent before it is declared dead.',
@@ -64,7 +64,6 @@ export default definePuzzles(
             when: [hasFalseAlarm],
             text: 'B only paused, but is “dead”',
             status: 'degraded',
-            reaction: { person: 'On call', mood: 'upset', says: 'You woke me for a pause?' },
           },
           { when: [not(hasFalseAlarm)], text: 'B paused: no false alarm', status: 'ok' },
         ],
@@ -84,7 +83,6 @@ export default definePuzzles(
             when: [hasFalseAlarm],
             text: 'C is running, but “dead”',
             status: 'degraded',
-            reaction: { person: 'On call', mood: 'upset', says: 'Only its answers were lost!' },
           },
           { when: [not(hasFalseAlarm)], text: '3 answers lost: no false alarm', status: 'ok' },
         ],
@@ -105,13 +103,11 @@ export default definePuzzles(
             text: 'Crash found only after {detectionSeconds} s',
             status: 'degraded',
             unit: '# s',
-            reaction: { person: 'On call', mood: 'upset', says: 'We waited for too many misses!' },
           },
           {
             when: [not(isFoundLate)],
             text: 'The crash was found in {detectionSeconds} s',
             status: 'ok',
-            reaction: { person: 'On call', mood: 'pleased', says: 'This alarm is real.' },
           },
         ],
         failures: [
@@ -131,7 +127,7 @@ export default definePuzzles(
     id: 'wrong-verdicts',
     title: 'Make both verdicts wrong',
     rules:
-      'The monitor asks A and B three times. Two missed answers in a row mean “dead”. An answer to the latest question means “alive”. You may crash A, but only while its verdict is “dead”.',
+      'A monitor asks servers A and B three times if they are alive. Two missed answers in a row mean “dead”. An answer to the latest question means “alive”. Make it wrong about both. You may delay answers, and crash A while its verdict is “dead”.',
     concept: 'Unreliable failure detector',
     hints: [
       'The monitor never sees the servers. It sees only the answers that you deliver.',
@@ -160,37 +156,31 @@ export default definePuzzles(
         when: [hasCrashed, not(isCalledDead('A')), isCalledDead('B'), hasAnsweredLast('A')],
         text: 'Fooled by A’s old answer and B’s silence',
         status: 'degraded',
-        reaction: { person: 'On call', mood: 'upset', says: 'A is down, not B!' },
       },
       {
         when: [hasCrashed, isCalledDead('A'), isCalledDead('B')],
         text: 'Wrong about B, right about A',
         status: 'degraded',
-        reaction: { person: 'On call', mood: 'calm', says: 'A stayed silent after its crash.' },
       },
       {
         when: [hasCrashed, isCalledDead('A')],
         text: 'The monitor found the crash',
         status: 'ok',
-        reaction: { person: 'On call', mood: 'pleased', says: 'Only B still answers in time.' },
       },
       {
         when: [hasCrashed, not(isCalledDead('B'))],
         text: 'Wrong about A, right about B',
         status: 'degraded',
-        reaction: { person: 'On call', mood: 'calm', says: 'B’s answer got through.' },
       },
       {
         when: [not(hasCrashed), anyOf(isCalledDead('A'), isCalledDead('B'))],
         text: 'A false alarm, but no crash',
         status: 'degraded',
-        reaction: { person: 'On call', mood: 'upset', says: 'Both servers are running!' },
       },
       {
         when: [not(hasCrashed)],
         text: 'Both run, and neither is “dead”',
         status: 'ok',
-        reaction: { person: 'On call', mood: 'pleased', says: 'Each answer reset the count.' },
       },
     ],
     explanations: [

@@ -56,7 +56,7 @@ export default definePuzzles(
     id: 'seat-for-bob',
     title: 'Get the seat for Bob',
     rules:
-      'A name is chosen once two acceptors accept it. S1 has accepted “Ann”. Bob’s “prepare” asks for a promise. After two promises he proposes “Bob”, unless one of them reports a name: then he adopts it.',
+      'Ann and Bob want one seat. In <Term>Paxos</Term>, a name is chosen once two <Term name="acceptor">acceptors</Term> accept it. S1 has accepted “Ann”. Bob’s “prepare” asks for a <Term>promise</Term>. After two promises he proposes “Bob”, unless one reports a name: then he adopts it. Get “Bob” chosen. You deliver the requests.',
     concept: 'Accepted is not chosen',
     hints: ['Bob needs only two of the three promises. Which acceptor would tell him about Ann?'],
     scenario,
@@ -76,7 +76,7 @@ export default definePuzzles(
     id: 'forgotten-promise',
     title: 'Give the seat to both Ann and Bob',
     rules:
-      'For experts. Ann (ballot #1) and Bob (#2) each need two acceptors to accept, and stop if rejected. The bug: acceptors keep names on disk, but promises only in memory. You may restart one.',
+      'For experts. Ann (<Term>ballot</Term> #1) and Bob (#2) want one seat. Each needs two <Term name="acceptor">acceptors</Term> to accept, and stops if rejected. The bug: acceptors keep names on disk, but <Term name="promise">promises</Term> only in memory. Get both the seat. You deliver the requests, and may restart one acceptor.',
     concept: 'Durable promises',
     hints: [
       'Bob proposes his own name only if two promises report no name. What stops Ann after that?',
@@ -111,7 +111,6 @@ export default definePuzzles(
         when: [hasAnnSeat, hasBobSeat],
         text: 'A restart erased a promise: 1 seat, 2 owners',
         status: 'violated',
-        reaction: { person: 'Bob', mood: 'upset' },
       },
       ...outcomes,
     ],

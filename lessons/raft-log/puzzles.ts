@@ -37,13 +37,11 @@ const outcomes = [
     when: [isSaved, isErased],
     text: 'A new leader lacked the pizza, and erased it',
     status: 'violated',
-    reaction: { person: 'Alice', mood: 'upset', says: 'You said “saved”!' },
   },
   {
     when: [run.violates('leader completeness')],
     text: 'A leader lacks the “saved” order',
     status: 'violated',
-    reaction: { person: 'Alice', mood: 'waiting', says: 'Is my pizza still coming?' },
   },
   {
     when: [isSaved],
@@ -69,7 +67,7 @@ export default definePuzzles(
     id: 'erase-the-pizza',
     title: 'Erase an order that was saved',
     rules:
-      'S1 says “saved” once you deliver a follower’s reply that it has the pizza. Votes return by themselves. A new leader’s entries replace any that differ. The bug: servers vote without comparing logs.',
+      '<Term>Raft</Term> leader S1 tells Alice “saved” once another server replies that it has her pizza order. A new leader’s log entries replace any that differ. The bug: servers vote without comparing logs. Erase her saved order. You deliver the messages, but votes return by themselves.',
     concept: 'Election restriction',
     hints: [
       'The next leader must lack the pizza. A server that hears from S1 restarts its timer (the ring).',
@@ -110,7 +108,7 @@ export default definePuzzles(
     id: 'figure-8',
     title: 'For experts: erase the pizza again',
     rules:
-      'Now voters refuse a log whose last entry has an earlier term than theirs. S1 leads again, with Alice’s pizza from term 1. The new bug: two copies count as “saved”, even for an earlier term’s entry.',
+      '<Term>Raft</Term> leader S1 has Alice’s pizza order from an earlier <Term name="election term">term</Term>. The bug: two copies count as “saved”, even for such an old entry. Voters refuse a log that ends in a lower number than theirs. A leader’s entries replace any that differ. Erase her saved order, by delaying messages.',
     concept: 'Raft’s Figure 8',
     hints: [
       'S3’s log ends in term 2. What may S2 store, and still vote for S3?',
@@ -167,7 +165,7 @@ export default definePuzzles(
     id: 'stale-leader-read',
     title: 'Show Bob money that is gone',
     rules:
-      'Three Raft servers keep a $100 account. A leader pays once a second server copies the payout, but reads the balance from its own copy. Alice wants $60, and won’t retry. Bob will check the balance.',
+      'Three <Term>Raft</Term> servers keep a $100 account. A leader pays once a second server copies the payout, but reads the balance from its own copy. Alice wants $60, and won’t retry. Get her paid, and then show Bob $100. You deliver the messages, and choose when Bob asks.',
     concept: 'Stale read from an old leader',
     hints: [
       'A leader knows of every payout that it has made. Could another server pay Alice?',
@@ -198,7 +196,6 @@ export default definePuzzles(
         when: [isAlicePaid, isReadStale],
         text: 'The old leader showed $100, but $40 is left',
         status: 'violated',
-        reaction: { person: 'Bob', mood: 'upset', says: 'That money was already gone!' },
       },
       {
         when: [hasBobLooked, not(isReadStale)],

@@ -44,7 +44,7 @@ const paidNobody = {
   when: [not(anyOf(isPaid('alice'), isPaid('bob')))],
   text: 'Raft survived, but nobody was paid',
   status: 'degraded',
-  reaction: { person: 'Bob', mood: 'upset', says: 'I still have no cash.' },
+  reaction: { person: 'Bob', mood: 'annoyed', says: 'I still have no cash.' },
 } as const;
 
 export default definePuzzles(
@@ -54,7 +54,7 @@ export default definePuzzles(
     replaces: ['elect'],
     title: 'Elect server S3, then pay Bob',
     rules:
-      'This bank uses Raft: its servers elect a leader, and only the leader pays. A server asks for votes when its timer ends. Each votes once per election, called a “term”. Two votes win.',
+      'This bank uses <Term>Raft</Term>: its three servers elect a leader, and only the leader pays. A server asks for votes when its timer ends. Each votes once per election, or <Term name="election term">term</Term>, and two votes win. Get S3 elected and Bob paid. You decide when each message arrives.',
     concept: 'Leader election',
     hints: [
       'S2 asked first, but you decide whose request arrives first.',
@@ -81,7 +81,7 @@ export default definePuzzles(
         when: [wasRefused('bob'), now.node('bob', { state: { wasRedirected: false } })],
         text: 'Bob asked before there was a leader',
         status: 'degraded',
-        reaction: { person: 'Bob', mood: 'upset', says: 'Who is in charge here?' },
+        reaction: { person: 'Bob', mood: 'annoyed', says: 'Who is in charge here?' },
       },
       {
         when: [anyOf(leads('S2'), leads('S3'))],
@@ -113,7 +113,7 @@ export default definePuzzles(
     replaces: ['two-crowns'],
     title: 'Crown a second leader, in secret',
     rules:
-      'S3 leads until it hears of a later election, or “term”. A leader pays once a second server has copied the payout. That server then votes only for servers that have this payout too.',
+      'S3 leads a bank until it hears of a later election, or <Term name="election term">term</Term>. A leader pays once a second server has copied the payout. That server then votes only for servers that have it too. Let S2 lead and pay, and S1 refuse S3, by delaying messages.',
     concept: 'Stale leader',
     hints: [
       'A server that hears nothing from S3 starts term 2. What must S3 never find out?',
@@ -176,7 +176,7 @@ export default definePuzzles(
     replaces: ['one-term'],
     title: 'Break Raft: get $120 out of $100',
     rules:
-      'Each server has one vote per term (a numbered election). Two votes win. Only a leader pays, once a second server confirms. Customers won’t retry. You may replace one server with a new machine.',
+      'A bank’s servers each vote once per <Term name="election term">term</Term>, and two votes elect a leader. A leader pays once a second server confirms. Alice and Bob each ask once for $60. Get both paid. You deliver the messages, and may replace one server with a new machine.',
     concept: 'Durable votes',
     hints: [
       'Two leaders need four votes, so one server must vote twice. How does a server know that it has voted?',
@@ -210,7 +210,6 @@ export default definePuzzles(
         when: [hasTwoLeadersInOneTerm],
         text: 'Two leaders in one term, but no overdraft',
         status: 'violated',
-        reaction: { person: 'Bank', mood: 'upset', says: 'That was only luck!' },
       },
       paidOnly('Alice', 'Bob'),
       paidOnly('Bob', 'Alice'),
@@ -218,7 +217,7 @@ export default definePuzzles(
     ],
     explanations: [
       say(
-        'The new S1 had the old name but an empty disk. It forgot its vote, and any payout it had copied. So S1 elected two leaders, and confirmed a payout for each. Raft is safe only if disks remember. With a new disk, a server must join as a new member.',
+        'The new S1 had the old name but an empty disk. It forgot its vote, so it elected two leaders in one term, and confirmed a payout for each. Raft is safe only if disks remember. With a new disk, a server must join as a new member.',
       ),
     ],
     deadEnds: [

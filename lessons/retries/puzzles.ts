@@ -11,7 +11,7 @@ export default definePuzzles({
   id: 'reconnect',
   title: 'Reconnect 100 phones',
   rules:
-    'The service holds 25 calls, and finishes 50 per second. Reconnect all phones within 8 s. If it’s down for 5 s first, you may take 20 s, but only 400 calls.',
+    '100 phones call a service at once. It holds 25 calls, and finishes 50 per second. Reconnect all within 8 s. If it’s down for 5 s first, you may take 20 s, but only 400 calls. Choose how phones wait: a fixed time, <Term name="backoff">doubling</Term>, or with <Term>jitter</Term>.',
   concept: 'Backoff with jitter',
   hints: [
     'Phones that wait equally long retry together, and only 25 of them get in.',
@@ -35,7 +35,6 @@ export default definePuzzles({
       when: [run.counts('back', 100)],
       text: 'All back in {seconds} s, with {calls} calls',
       status: 'ok',
-      reaction: { person: 'On call', mood: 'pleased', says: 'The service kept up.' },
     },
   ],
   choices: [
@@ -65,14 +64,12 @@ export default definePuzzles({
           text: 'Phones retried together: it took {seconds} s',
           status: 'degraded',
           unit: '# s',
-          reaction: { person: 'On call', mood: 'upset', says: 'They all wait equally long!' },
         },
         {
           when: [isLate, not(isUnfinished)],
           text: 'Waits too long: the last phone took {seconds} s',
           status: 'degraded',
           unit: '# s',
-          reaction: { person: 'On call', mood: 'upset', says: 'Why is it taking so long?' },
         },
       ],
       failures: [
@@ -101,14 +98,12 @@ export default definePuzzles({
           text: 'Phones retried together: {calls} calls',
           status: 'degraded',
           unit: '# calls',
-          reaction: { person: 'On call', mood: 'upset', says: 'They all wait equally long!' },
         },
         {
           when: [hasTooManyCalls],
           text: 'Waits too short: {calls} calls',
           status: 'degraded',
           unit: '# calls',
-          reaction: { person: 'On call', mood: 'upset', says: 'The phones keep calling!' },
         },
       ],
       failures: [

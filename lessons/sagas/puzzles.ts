@@ -8,7 +8,7 @@ export default definePuzzles({
   id: 'hotel-without-flight',
   title: 'Leave Nora with only a hotel',
   rules:
-    'The site books a flight, then a hotel. After a crash, it cancels both, unless the trip was complete. The services keep no record of a cancel. You may crash the site once. Its timeout never expires.',
+    'A travel site books Nora a flight, then a hotel, and never times out. After a crash, it cancels both, unless the trip was complete. The services keep no record of a cancel. Leave only the hotel booked. You deliver the messages, and may crash the site once.',
   concept: 'Overtaken compensation',
   hints: [
     'What does the hotel do with a “cancel” if it has no booking yet?',
@@ -36,13 +36,12 @@ export default definePuzzles({
       when: [isUndone, run.hasFacts({ bookedServices: ['flight'] })],
       text: 'The flight stayed booked, not the hotel',
       status: 'violated',
-      reaction: { person: 'Nora', mood: 'upset', says: 'Where will I sleep?' },
+      reaction: { person: 'Nora', mood: 'annoyed', says: 'Where will I sleep?' },
     },
     {
       when: [isUndone, run.counts('booked', 0)],
       text: 'Undone: nothing is booked',
       status: 'ok',
-      reaction: { person: 'Nora', mood: 'calm', says: 'No booking came after its cancel.' },
     },
     {
       when: [run.hasFacts({ answer: 'booked' }), run.counts('booked', 2)],

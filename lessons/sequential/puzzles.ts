@@ -15,7 +15,7 @@ export default definePuzzles({
   isOptional: true,
   title: 'Make both players see a defeat',
   rules:
-    'One city, the sequencer, numbers all buzzes. Number 1 wins. You may move that job from Lisbon to Oslo, which continues after the last number on its screen. Ann has pressed, and Ben will soon.',
+    'In a quiz, Lisbon’s <Term>sequencer</Term> numbers all buzzes, and number 1 wins. Ann has buzzed in Oslo, and Ben soon will in Lisbon. Make each see the other win. You may delay messages, and move the sequencer to Oslo, which continues after the last number on its screen.',
   concept: 'Unsafe sequencer handover',
   hints: [
     'There is only one sequencer at a time. But does the new one know all that the old one has done?',
@@ -48,7 +48,7 @@ export default definePuzzles({
       when: [showsFirst('Oslo', 'Ben'), showsFirst('Lisbon', 'Ann')],
       text: 'Number 1 given out twice: 2 winners',
       status: 'violated',
-      reaction: { person: 'Ann', mood: 'upset', says: 'We BOTH lost?' },
+      reaction: { person: 'Ann', mood: 'annoyed', says: 'But I buzzed first!' },
     },
     {
       when: [run.counts('winners', 2)],

@@ -13,7 +13,7 @@ export default definePuzzles({
   isOptional: true,
   title: 'Lose a comment in a careful move',
   rules:
-    'To move a video safely, the app has stopped sending comments. Ann’s and Ben’s were the last. It copies the saved comments from Shard A to Shard B, and then reads only B. Saving takes 20 ms.',
+    'An app is moving a video from <Term name="sharding">Shard</Term> A to Shard B. It has stopped sending comments: Ann’s and Ben’s were the last. It copies the saved comments, and then reads only B. Saving takes 20 ms. Lose only Ann’s confirmed comment. You decide when each message reaches A.',
   concept: 'Fencing the old shard',
   hints: [
     'The app has stopped sending. Has Shard A stopped saving?',

@@ -27,7 +27,7 @@ export default definePuzzles(
     id: 'just-strong-enough',
     title: 'Choose a model for the chat',
     rules:
-      'Cem must never read a reply without its question above it. The lab can delay any message. And while Bob’s server is cut off, Ann must still be able to start a chat with Cem.',
+      'Ann, Bob and Cem chat, each on their own server. Cem must never see a reply before its question, even if we delay messages. While Bob’s server is cut off, Ann must still reach Cem.',
     concept: 'Causal consistency',
     hints: [
       'Three designs keep a reply after its question. Which of them need Bob’s server for every message?',
@@ -64,7 +64,7 @@ export default definePuzzles(
             when: [isReplyFirst],
             text: 'The reply overtook its question',
             status: 'violated',
-            reaction: { person: 'Cem', mood: 'upset', says: '“OK” to what?' },
+            reaction: { person: 'Cem', mood: 'annoyed', says: '“OK” to what?' },
           },
           { when: [not(isReplyFirst)], text: 'No reply came before its question', status: 'ok' },
         ],
@@ -99,7 +99,7 @@ export default definePuzzles(
             when: [not(run.returns('cem-looks', 'Pizza?'))],
             text: 'Without Bob’s server, Ann can’t write',
             status: 'degraded',
-            reaction: { person: 'Ann', mood: 'upset', says: 'But my link to Cem works!' },
+            reaction: { person: 'Ann', mood: 'annoyed', says: 'But my link to Cem works!' },
           },
         ],
         success: 'Cem reads Ann’s “Pizza?”. It didn’t need Bob’s server.',
@@ -114,7 +114,7 @@ export default definePuzzles(
     replaces: ['fresh-but-backwards'],
     title: 'Split them up, with no anomaly',
     rules:
-      'This chat is linearizable: Bob’s server has the only copy. Ann reads it, writes “OK.”, and goes for the last idea that she saw. Bob reads once, and goes for the idea just above “OK.”',
+      'Three friends plan dinner in a <Term>linearizable</Term> chat: Bob’s server has the only copy. Ann reads it, writes “OK.”, and goes for the last idea that she saw. Bob goes for the idea just above “OK.” Send them to different places. You deliver the messages, and let Bob read once.',
     concept: 'Read-then-write race',
     hints: ['Ann’s read is up to date, and so is her write. What can happen between the two?'],
     scenario: chat,
@@ -157,7 +157,7 @@ export default definePuzzles(
         when: [goesFor({ Ann: 'Sushi?', Bob: 'Pizza?' }), run.satisfies('linearizable')],
         text: '“Pizza?” slipped in between: two restaurants',
         status: 'degraded',
-        reaction: { person: 'Ann', mood: 'upset', says: 'I said OK to SUSHI!' },
+        reaction: { person: 'Ann', mood: 'annoyed', says: 'I said OK to SUSHI!' },
       },
       {
         when: [anyOf(goesFor({ Ann: 'Sushi?', Bob: 'Sushi?' }), goesFor({ Ann: 'Pizza?', Bob: 'Pizza?' }))],

@@ -15,7 +15,6 @@ const doubleBooking = {
   when: [isBookedTwice],
   text: 'Both read “free”: 1 table, booked twice',
   status: 'violated',
-  reaction: { person: 'Bob', mood: 'upset', says: 'That’s my table!' },
 } as const;
 
 export default definePuzzles(
@@ -25,7 +24,7 @@ export default definePuzzles(
     replaces: ['book-it-twice'],
     title: 'Book one table twice, past a fence',
     rules:
-      'The server with the 3 s lease reads the table, and books it if free. A has just read “free”, and B is next. This storage checks tokens only on bookings, and refuses one lower than the last.',
+      'The server with the 3 s <Term>lease</Term> reads a restaurant’s table, and books it if free. The storage checks <Term name="fencing token">fencing tokens</Term> only on bookings, and refuses one lower than the last. A has just read “free”, and B is next. Make both book. You may freeze A, and delay B’s messages.',
     concept: 'Fence the reads too',
     hints: [
       'When does the storage learn that token 2 exists?',
@@ -88,7 +87,7 @@ export default definePuzzles(
     replaces: ['one-table'],
     title: 'Never book the table twice',
     rules:
-      'A server takes a lease, reads the table, and books it if free. The storage checks the fencing tokens of bookings. The lab can delay requests, and replace the lock service with an empty one.',
+      'Two servers each take a <Term>lease</Term>, read a table, and book it if free, with a <Term>fencing token</Term>. Only one may book, even if we delay requests or wipe the lock service. Change the lease or tokens, or use <Term>compare-and-set</Term>.',
     concept: 'Compare-and-set',
     hints: ['Which token does an empty lock service give out first? Which designs rely on that service?'],
     isOptional: true,

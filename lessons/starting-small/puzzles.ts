@@ -21,7 +21,7 @@ export default definePuzzles({
   id: 'two-changes',
   title: 'Fix the shop with two changes',
   rules:
-    'The shop retries a charge after 1 s, but tells the warehouse only once. Your logs show lost messages on both links. No customer may pay twice, and everyone who pays must get exactly one parcel.',
+    'A shop retries a charge after 1 s, but tells the warehouse only once. Both links lose messages. No customer may pay twice, and everyone who pays must get exactly one parcel. Add a <Term>breaker</Term>, <Term name="idempotent">idempotency</Term> or retries, and a new <Term>timeout</Term> or an <Term>outbox</Term>.',
   concept: 'Patterns in combination',
   hints: [
     'Waiting doesn’t bring a lost message back. Which change sends it again?',
@@ -40,7 +40,7 @@ export default definePuzzles({
       when: [run.counts('doubleParcels', { atLeast: 1 })],
       text: 'Repeats were shipped: {doubleParcels} got extra parcels',
       status: 'violated',
-      reaction: { person: 'Customer', mood: 'upset', says: 'I ordered only ONE!' },
+      reaction: { person: 'Customer', mood: 'annoyed', says: 'I ordered only ONE!' },
     },
     {
       when: [run.counts('missing', { atLeast: 1 })],

@@ -18,7 +18,7 @@ export default definePuzzles({
   replaces: ['still-waiting'],
   title: 'Work for users who still wait',
   rules:
-    '50 users come per second, and each waits 1 s. When requests take 36 ms, serve 25 users per second. When they take 12 ms, serve all, even a sudden rush of 60.',
+    'A database gets 50 users per second, and each waits up to 1 s. When requests take 36 ms, serve 25 users per second. When they take 12 ms, serve all, even a sudden rush of 60. Choose which late requests to skip, and the queue’s size.',
   concept: 'Deadlines with a margin',
   hints: [
     'The database takes the oldest request. How much time must be left, so that the answer arrives before the user leaves?',
@@ -58,13 +58,12 @@ export default definePuzzles({
           text: 'Started too late: {measure} in time',
           status: 'degraded',
           unit: '#',
-          reaction: { person: 'User', mood: 'upset', says: 'I gave up!' },
+          reaction: { person: 'User', mood: 'annoyed', says: 'I gave up!' },
         },
         {
           when: [not(answersTooFew)],
           text: 'Little waste: {measure} in time',
           status: 'ok',
-          reaction: { person: 'On call', mood: 'pleased', says: 'Fast enough!' },
         },
       ],
       failures: [
@@ -89,7 +88,7 @@ export default definePuzzles({
           when: [rejectsSome, now.params({ queueCapacity: 10 })],
           text: '10 places: too few for the rush',
           status: 'degraded',
-          reaction: { person: 'User', mood: 'upset', says: 'I had time to wait!' },
+          reaction: { person: 'User', mood: 'annoyed', says: 'I had time to wait!' },
         },
         {
           when: [not(rejectsSome)],

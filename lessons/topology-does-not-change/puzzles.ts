@@ -8,7 +8,7 @@ export default definePuzzles({
   id: 'outlive-the-drain',
   title: 'Send Ben to the hairdresser',
   rules:
-    'Sam just moved to Oak St. In 5 s, a hairdresser gets Elm St. Ben orders four times, 2 s apart. He keeps the last address he received for 5 s, and asks if he has none.',
+    'Sam’s kitchen just moved to Oak St. In 5 s, a hairdresser gets Elm St. Ben orders four times, 2 s apart. He keeps the last address he received for 5 s, and asks if he has none. Get an order to each shop, by delaying the addresses.',
   concept: 'Stale address',
   hints: [
     'Ben’s 5 s begin when an answer arrives, however old that answer is.',
@@ -33,19 +33,17 @@ export default definePuzzles({
       when: [run.counts('misdirected', { atLeast: 1 }), hasUsedOakStreet],
       text: 'An old address sent Ben to the hairdresser',
       status: 'degraded',
-      reaction: { person: 'Ben', mood: 'upset', says: 'The old answer arrived last!' },
     },
     {
       when: [run.counts('misdirected', { atLeast: 1 })],
       text: 'Ben never ordered at Oak St',
       status: 'degraded',
-      reaction: { person: 'Ben', mood: 'upset', says: 'A hairdresser? Where did Sam go?' },
+      reaction: { person: 'Ben', mood: 'annoyed', says: 'A hairdresser? Where did Sam go?' },
     },
     {
       when: [run.counts('missing', 0), run.has({ type: 'persisted', node: 'old', key: 'ledger' })],
       text: 'Every order found a kitchen',
       status: 'ok',
-      reaction: { person: 'Ben', mood: 'pleased', says: 'Elm St stayed open long enough.' },
     },
     {
       when: [run.counts('missing', 0)],

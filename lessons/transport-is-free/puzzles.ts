@@ -11,7 +11,7 @@ export default definePuzzles({
   replaces: ['cheap-live-map'],
   title: 'Leave the courier at the door',
   rules:
-    'The courier will report “on its way”, “nearby” and “at the door”. Nora’s phone gets instant pushes, and polls (“news?”) as a backup. It shows what arrived last.',
+    'A courier will report “on its way”, “nearby” and “at the door”. Nora’s phone gets instant <Term name="push">pushes</Term>, and <Term name="polling">polls</Term> (“news?”) as a backup. It shows what arrived last. Make it show the first report after the third. You may delay polls and their answers.',
   concept: 'A poll races with a push',
   hints: [
     'Pushes arrive at once, but you decide when the poll and its answer arrive.',
@@ -54,7 +54,7 @@ export default definePuzzles({
       when: [run.hasFacts({ isOverwritten: true })],
       text: 'An old status is back, but not “on its way”',
       status: 'violated',
-      reaction: { person: 'Nora', mood: 'upset', says: 'Is he driving backwards?' },
+      reaction: { person: 'Nora', mood: 'annoyed', says: 'Is he driving backwards?' },
     },
     {
       when: [shows('at the door')],

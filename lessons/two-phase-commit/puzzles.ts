@@ -52,7 +52,7 @@ export default definePuzzles(
     id: 'half-a-trip',
     title: 'Sell Nora’s seat to Ben',
     rules:
-      'Nora wants a room and the last seat, or neither. The hotel and airline lock them and vote. After two yes votes, the site sends “commit”. The bug: a voter with no decision after 2 s unlocks.',
+      'Nora wants a room and the last seat, or neither. In <Term>two-phase commit</Term>, the hotel and airline lock them and vote. After two yes votes, the site sends “commit”. The bug: a voter with no decision after 2 s unlocks. Leave Nora with only the room, by delaying messages.',
     concept: 'In-doubt transaction',
     hints: [
       'Nora gets the room only if the airline votes yes. How can the seat become free after that?',
@@ -103,7 +103,7 @@ export default definePuzzles(
     isOptional: true,
     title: 'Get two yes votes, and an abort',
     rules:
-      'The hotel and airline vote, and stay locked until they hear the site’s decision. Could two yes voters just commit together? Show why not. Before the site decides, you may crash it or cut its links.',
+      'A site books Nora’s trip with <Term>two-phase commit</Term>. The hotel and airline vote, and stay locked until they hear its decision. Make it abort after two yes votes, while Ben waits for the seat. You deliver the messages. Before the site decides, you may crash it or cut its links.',
     concept: 'Two-phase commit blocks',
     hints: [
       'A vote that is sent isn’t yet a vote that is counted. What does the site do when its timer ends?',
@@ -147,7 +147,7 @@ export default definePuzzles(
         when: [...areBothInDoubt, hasLogged('abort'), isBenWaiting],
         text: 'Neither heard “abort”, so both stay locked',
         status: 'degraded',
-        reaction: { person: 'Ben', mood: 'upset', says: 'Still locked?' },
+        reaction: { person: 'Ben', mood: 'annoyed', says: 'Still locked?' },
       },
       {
         when: [isBenWaiting, anyOf(isSiteDown, isSiteCutOff)],

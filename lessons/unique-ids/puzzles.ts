@@ -16,7 +16,7 @@ export default definePuzzles({
   isOptional: true,
   title: 'Get Nora’s order overwritten',
   rules:
-    'Ada, Ben, Cleo and Nora order 100 ms apart. IDs start with the time. A keeps its last ID in memory, and makes only larger IDs. Of two orders with one ID, the last to arrive stays.',
+    'Ada, Ben, Cleo and Nora order 100 ms apart. Server A makes IDs from the time, each larger than the last one in its memory. Of two orders with one ID, the last to arrive stays. Get Nora’s overwritten. You may delay orders, set A’s clock back, and restart A.',
   concept: 'Snowflake IDs need memory',
   hints: [
     'Nora needs the ID of the customer 200 ms before her. What must A’s clock show, and what must A forget?',
@@ -43,7 +43,6 @@ export default definePuzzles({
       when: [run.hasFacts({ lastOverwritten: 'Nora' })],
       text: 'Clock set back, same ID: Nora’s order lost',
       status: 'violated',
-      reaction: { person: 'Nora', mood: 'upset', says: 'Ben’s order replaced mine!' },
     },
     {
       when: [run.counts('overwritten', { atLeast: 1 })],
@@ -54,13 +53,11 @@ export default definePuzzles({
       when: [run.counts('refused', { atLeast: 1 })],
       text: 'A refused to make an older ID',
       status: 'degraded',
-      reaction: { person: 'On call', mood: 'calm', says: 'A remembered its last ID.' },
     },
     {
       when: [run.counts('overwritten', 0)],
       text: 'No order was overwritten',
       status: 'ok',
-      reaction: { person: 'On call', mood: 'pleased', says: 'No ID reached the database twice.' },
     },
   ],
   explanations: [

@@ -12,7 +12,7 @@ export default definePuzzles({
   id: 'replace-only-sushi',
   title: 'Replace sushi, but keep pizza',
   rules:
-    'Bob and Cem can each choose once. A new plan replaces the plans that its author had seen, on every phone that it reaches. Other plans stay.',
+    'Three phones share a dinner plan, and Ann has chosen pizza. On each phone that it reaches, a new plan replaces only the plans that its author had seen. Leave Bob with just pizza and tacos. You let Bob and Cem each choose once, and deliver the plans.',
   concept: 'Concurrent versions',
   hints: [
     'Tacos must replace sushi. What must Cem have seen when he chooses?',

@@ -2,6 +2,7 @@
 
 import type { ProtocolModule } from '#/engine/contracts';
 import type { DefendPuzzle, Puzzle } from '../schema/puzzle';
+import type { TermDefinitions } from '../term-markup';
 import { meetsGoals, startBreak } from './break';
 import { listDesigns } from './defend';
 
@@ -29,6 +30,8 @@ export interface LoadedPuzzle<Kind extends Puzzle = Puzzle> {
   readonly puzzle: Kind;
   readonly solution: Solution;
   readonly module: ProtocolModule;
+  /** Of the terms in its rules. Only pages load them. */
+  readonly definitions?: TermDefinitions | undefined;
 }
 
 /** What is known of a puzzle without loading it. */

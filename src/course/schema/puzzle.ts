@@ -87,7 +87,7 @@ const outcome = z.strictObject({
   reaction: z.optional(
     z.strictObject({
       person: text(12),
-      mood: z.enum(['calm', 'waiting', 'pleased', 'upset']),
+      mood: z.enum(['calm', 'waiting', 'pleased', 'annoyed', 'upset']),
       says: z.optional(text(36)),
     }),
   ),
@@ -101,8 +101,8 @@ const common = {
   replaces: z.optional(z.array(slug)),
   /** The goal, as an imperative: "Make the customer pay twice". */
   title: text(36),
-  /** All that the learner must know, in about 35 words. */
-  rules: text(200),
+  /** The situation, the goal, then what the learner may do, in up to 60 words. `<Term>` works as in a lesson. */
+  rules: z.string().check(z.minLength(1)),
   /** The field's term for what the puzzle shows. It is revealed by the win. */
   concept: text(32),
   /** From the idea to the method. In a Break, the solver's next move follows. */

@@ -20,9 +20,10 @@ import {
   type DefendPuzzle,
   puzzleSchema,
 } from '../schema/puzzle';
+import { stripTerms } from '../term-markup';
 import { failed, failIfAny, failOnThrow, type Verdict } from './verdict';
 
-const MAX_RULE_WORDS = 38;
+const MAX_RULE_WORDS = 60;
 const MAX_PAR = 12;
 const RECORD = 'Run `npm run lab -- puzzles <lesson> --record`.';
 
@@ -135,7 +136,8 @@ export function verifyPuzzleRules(input: unknown, module: ProtocolModule): Verdi
         judge.meets([condition]);
       return validateNetwork(start, goals);
     });
-    if (puzzle.rules.split(' ').length > MAX_RULE_WORDS) errors.push('Shorten the rules to about 35 words.');
+    if (stripTerms(puzzle.rules).split(' ').length > MAX_RULE_WORDS)
+      errors.push(`Shorten the rules to ${MAX_RULE_WORDS} words.`);
     return failIfAny([...new Set(errors)], 'The rules are well formed.');
   });
 }

@@ -50,8 +50,8 @@ export type ListLines = (
   maxLines: number,
 ) => readonly { readonly text: string; readonly tone?: SceneTone | undefined }[];
 
-/** What a person's face shows. `getMood` derives it from their request. */
-export type Mood = 'calm' | 'waiting' | 'pleased' | 'upset';
+/** What a person's face shows. `getMood` derives it from their request. `upset` screams, and is for lost money or data. */
+export type Mood = 'calm' | 'waiting' | 'pleased' | 'annoyed' | 'upset';
 
 /** In stage units, from the top left corner. */
 export type Point = readonly [x: number, y: number];

@@ -100,7 +100,7 @@ function drawLine(run: SceneRun, name: string, index: number): Mark[] {
       type: 'person',
       at: [x, y],
       name,
-      mood: getMood(run, request, [...saves, ...parcels]),
+      mood: getMood(request),
       size: pick(48, 42),
     },
     {

@@ -35,7 +35,7 @@ function drawBuyer(run: SceneRun, name: string, buyer: number): Mark[] {
   const request = history.requests.find(({ id }) => id === buyer);
   const x = 60 * buyer - 30;
   return [
-    { type: 'person', at: at('customers', x, -10), name, mood: getMood(run, request, charges), size: 56 },
+    { type: 'person', at: at('customers', x, -10), name, mood: getMood(request), size: 56 },
     { type: 'text', at: at('customers', x, 32), text: name },
     drawRow('payments', formatCount(charges.length, 'charge'), 'stored'),
     drawRow('shop', isSaved ? 'saved' : unsavedText, isSaved ? 'stored' : missingTone),

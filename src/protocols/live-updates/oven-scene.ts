@@ -1,6 +1,5 @@
 /** The scene of the oven camera: the pizza as it is now, opposite the picture that has reached Sam. */
 
-import { getMood } from '#/engine/contracts/mood';
 import type { GlyphName, Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeState } from '#/engine/contracts/selectors';
 import type { ScreenState } from './roles';
@@ -54,7 +53,7 @@ function drawOven(run: SceneRun, { isBurnt, isTakenOut, isDone, pizza, takenOutS
   ];
 }
 
-function drawTablet(run: SceneRun, { screen, sighting, pizza }: OvenFacts): Mark[] {
+function drawTablet(run: SceneRun, { screen, sighting, isBurnt, isTakenOut }: OvenFacts): Mark[] {
   const { view, at, pick } = run;
   const [nameAt, stateAt, timeAt] = getTextPlaces(run, 'tablet');
   const caption = (view.nodes[1] && getNodeState<ScreenState>(view.nodes[1])?.current?.text) ?? 'no picture';
@@ -65,7 +64,7 @@ function drawTablet(run: SceneRun, { screen, sighting, pizza }: OvenFacts): Mark
       type: 'person',
       at: samAt,
       name: 'Sam',
-      mood: getMood(run, undefined, [pizza ?? []].flat()),
+      mood: isBurnt && (isTakenOut || glyph === 'burnt-pizza') ? 'annoyed' : 'calm',
       size: pick(82, 62),
     },
     { type: 'text', at: nameAt, text: 'Sam’s tablet', size: pick(19, 16) },

@@ -78,7 +78,15 @@ function drawPhone(run: SceneRun, phone: NodeView): Mark[] {
   const gone = [
     ...lost
       .filter((item) => isOwn(item, 'add'))
-      .map((text): Row => ({ text, note: 'lost', tone: markChanges(text, 'add'), isMissing: true })),
+      .map(
+        (text): Row => ({
+          text,
+          note: 'lost',
+          tone: markChanges(text, 'add'),
+          isMissing: true,
+          isLost: true,
+        }),
+      ),
     // A later deletion doesn't undo that the item was back.
     ...returned
       .filter((item) => !getItems(payload).includes(item))

@@ -5,7 +5,7 @@ import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selecto
 import { getEffects } from '#/engine/contracts/spec';
 import type { EntryType, NodeView } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
-import { drawCharges } from '../rpc/draw-charges';
+import { drawCharges, drawStatement } from '../rpc/draw-charges';
 import { type AppState, getTimeoutTimerName } from './app';
 import { getRequests, isConfirmed, measureOrders } from './order-outcomes';
 import { getCustomerMood } from './scenes/order-marks';
@@ -13,7 +13,7 @@ import type { LedgerEntry, OrdersDisk, OrdersMessages } from './types';
 
 function drawPhone(run: SceneRun, node: NodeView): Mark[] {
   const { at, pick, mark, history } = run;
-  const { histories, extra } = measureOrders(history);
+  const { histories, extra, fulfilled: paid } = measureOrders(history);
   const order = Object.values(getNodeState<AppState>(node)?.orders ?? {}).at(-1);
   const timer = node.timers.find(({ name }) => name === getTimeoutTimerName(order?.orderNumber ?? 0));
   const hasReceipt = order !== undefined && isConfirmed(order);
@@ -22,8 +22,8 @@ function drawPhone(run: SceneRun, node: NodeView): Mark[] {
   else if (timer) status = 'waiting';
   else if (order) status = 'no receipt';
   const tone = mark(getRequests(histories), hasReceipt ? 'ok' : 'waiting');
-  // A receipt without a charge harms the shop, not Nora.
-  const mood = hasReceipt && extra === 0 ? 'pleased' : getCustomerMood(run, histories);
+  const seesOvercharge = run.hasEnded && extra > 0;
+  const mood = seesOvercharge ? 'upset' : getCustomerMood(histories);
   const marks: Mark[] = [
     { type: 'text', at: pick(at('phone', 0, -108), at('phone', 156, -36)), text: 'Nora', size: 19 },
     {
@@ -35,6 +35,7 @@ function drawPhone(run: SceneRun, node: NodeView): Mark[] {
     },
     { type: 'text', at: pick(at('phone', 0, 110), at('phone', 156, -8)), text: status, size: 20, tone },
   ];
+  if (seesOvercharge) marks.push(drawStatement(`$${paid}`, pick(at('phone', 0, -138), at('phone', 156, 46))));
   if (hasReceipt)
     marks.push({
       type: 'glyph',

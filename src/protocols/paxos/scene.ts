@@ -85,7 +85,7 @@ function drawProposer(run: SceneRun, proposer: NodeView, index: number, isSeat: 
   const step = Math.min(24, pick(96, 84) / acceptors.length);
   const name = run.getName(node);
   // Hearing that another value was chosen is no reason to cheer.
-  const mood = getMood(run, told === null || isOwn ? request : undefined, request && [request]);
+  const mood = getMood(told === null || isOwn ? request : undefined);
   const marks: (Mark | false)[] = [
     { type: 'person', node, at: at(node, pick(-23, -19), pick(-27, -23)), name, mood, size: pick(54, 44) },
     { type: 'text', node, at: at(node, pick(28, 24), pick(-14, -12)), text: name, size: pick(19, 16) },

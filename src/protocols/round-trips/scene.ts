@@ -20,7 +20,7 @@ const getDishGlyph = (dish: number) => ['dish', 'pizza', 'sushi', 'taco'][dish %
 
 function drawPhone(run: SceneRun, { all, km, ms, involved }: MenuFacts): Mark[] {
   const { view, at, pick, mark, history } = run;
-  const mood = getMood(run, history.requests.at(-1));
+  const mood = getMood(history.requests.at(-1));
   const dishes = (view.nodes[0] && getNodeState<PhoneState>(view.nodes[0])?.dishes) ?? [];
   const columns = Math.max(3, Math.ceil(Math.sqrt(0.75 * all)));
   const step = pick(150, 102) / columns;
@@ -44,7 +44,7 @@ function drawPhone(run: SceneRun, { all, km, ms, involved }: MenuFacts): Mark[] 
       type: 'person',
       at: pick(at('phone', 134, -96), at('phone', 94, -106)),
       name: 'Nora',
-      mood: mood === 'pleased' && ms > SLOW_THRESHOLD_MS ? 'upset' : mood,
+      mood: mood === 'pleased' && ms > SLOW_THRESHOLD_MS ? 'annoyed' : mood,
       size: pick(84, 64),
     },
     ...slots,

@@ -35,3 +35,12 @@ export function drawCharges(
     };
   });
 }
+
+/** Draws the card statement from which a customer learns, after the run, that she has paid too much. */
+export const drawStatement = (total: string, at: Point): Mark => ({
+  type: 'token',
+  at,
+  text: `Card bill: ${total}`,
+  tone: 'waiting',
+  size: 15,
+});

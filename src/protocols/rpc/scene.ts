@@ -6,7 +6,7 @@ import { asMessage } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { EntryType, RequestRecord } from '#/engine/sim';
 import { getTimeoutTimerName } from './client';
-import { drawCharges } from './draw-charges';
+import { drawCharges, drawStatement } from './draw-charges';
 import type { Charge, RpcMessages } from './types';
 
 const getPayment = ({ history }: SceneRun) => history.requests.findLast(({ id }) => id !== null);
@@ -29,7 +29,8 @@ function drawBrowser(run: SceneRun): Mark[] {
   const [text, tone] = describeAnswer(payment);
   const count = payment?.outcome === 'ok' ? 1 : 0;
   const timer = view.nodes[0]?.timers.find(({ name }) => name === getTimeoutTimerName(String(payment?.id)));
-  const mood = getMood(run, payment, getCharges(run));
+  const seesOvercharge = run.hasEnded && getCharges(run).length > 1 && mark(getCharges(run), false);
+  const mood = seesOvercharge ? 'upset' : getMood(payment);
   const marks: Mark[] = [
     // Nora belongs to no node, so she stays if her browser crashes.
     { type: 'person', at: pick([66, 176], [58, 72]), name: 'Nora', mood, size: pick(128, 108) },
@@ -59,6 +60,7 @@ function drawBrowser(run: SceneRun): Mark[] {
       tone: mark(payment, tone),
     },
   ];
+  if (seesOvercharge) marks.push(drawStatement(formatTotal(run), pick([70, 262], [66, 146])));
   if (timer) marks.push({ type: 'timer', node, dueAt: timer.dueAt, fullUs: timer.dueAt - timer.setAt });
   return marks;
 }

@@ -45,7 +45,7 @@ function drawNora(run: SceneRun): Mark[] {
       type: 'person',
       at,
       name: 'Nora',
-      mood: getMood(run, getTrip(run), run.history.effects),
+      mood: getMood(getTrip(run)),
       size: pick(88, 62),
     },
     { type: 'text', at: [at[0], at[1] + pick(56, 42)], text: 'Nora', size: pick(19, 16) },

@@ -22,7 +22,7 @@ function drawAuthor(run: SceneRun, name: string, id: number): Mark[] {
   const request = findRequest(run, id);
   const isConfirmed = request?.outcome === 'ok';
   return [
-    { type: 'person', at: [x, y], name, mood: getMood(run, request), size: run.pick(76, 56) },
+    { type: 'person', at: [x, y], name, mood: getMood(request), size: run.pick(76, 56) },
     { type: 'text', at: [x, y + run.pick(52, 40)], text: name },
     {
       type: 'text',

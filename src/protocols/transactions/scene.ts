@@ -51,7 +51,7 @@ function drawClient(run: SceneRun, client: NodeView, index: number): Mark[] {
       node,
       at: at(node),
       name: run.getName(node),
-      mood: getMood(run, request, commits),
+      mood: getMood(request),
       size: pick(98, 68),
     },
     { type: 'text', node, at: at(node, 0, pick(62, 44)), text: name, size: pick(20, 17) },

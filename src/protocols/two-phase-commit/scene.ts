@@ -142,8 +142,12 @@ function drawNora(run: SceneRun): Mark[] {
         : []),
     ];
   });
+  // Nora holds what was booked, so she sees the gap beside it.
+  const statuses = ITEMS.map(({ node }) => getDisk(run, node).status);
+  const hasHalfATrip = statuses.includes('committed') && statuses.includes('aborted');
+  const mood = hasHalfATrip ? 'upset' : getMood(trip);
   return [
-    { type: 'person', at, name: 'Nora', mood: getMood(run, trip), size: pick(76, 54) },
+    { type: 'person', at, name: 'Nora', mood, size: pick(76, 54) },
     { type: 'text', at: [at[0], at[1] + pick(48, 36)], text: 'Nora', size: pick(18, 16) },
     ...(answer
       ? [
@@ -172,7 +176,7 @@ function drawBen(run: SceneRun): Mark[] {
       node,
       at: at(node),
       name: 'Ben',
-      mood: getMood(run, purchase, getEffects(history, 'buyer')),
+      mood: getMood(purchase),
       size: pick(76, 52),
     },
     { type: 'text', node, at: pick(at(node, 0, 48), at(node, 0, 34)), text: 'Ben', size: pick(18, 16) },

@@ -14,6 +14,7 @@ import { CourseError, readCourse } from '#/course/node/read-course';
 import type { ItemVerdict } from '#/course/verify/verdict';
 import { formatCount } from '#/engine/text';
 import { lint, projectRoot, readProjectFiles, rules } from '../lint/lint';
+import { listPuzzleFiles } from '../vite/puzzle-modules';
 import { readLessons } from '../vite/read-lessons';
 import { countWords } from '../vite/reading-time';
 import { expandTerms, findDuplicateTerms } from '../vite/term-definitions';
@@ -105,7 +106,11 @@ function checkFrontMatter(slug: string, page: string): Problems {
   });
   try {
     // Without its front matter, the lesson's own terms would all be reported as undefined.
-    if (own.length === 0) expandTerms(page, `lessons/${slug}/lesson.mdx`, lessons);
+    if (own.length === 0) {
+      expandTerms(page, `lessons/${slug}/lesson.mdx`, lessons);
+      for (const file of listPuzzleFiles(projectRoot, slug))
+        expandTerms(readFileSync(file, 'utf8'), file, lessons);
+    }
   } catch (error) {
     own.push(getErrorMessage(error));
   }

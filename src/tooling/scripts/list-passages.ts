@@ -14,6 +14,7 @@ import { readCourse } from '#/course/node/read-course';
 import { readPuzzles } from '#/course/node/read-puzzles';
 import type { Section } from '#/course/passage';
 import type { LessonData } from '#/course/schema/lesson';
+import { stripTerms } from '#/course/term-markup';
 import { type LessonFolder, readLessons } from '../vite/read-lessons';
 import { expandSnippets } from '../vite/snippets';
 
@@ -104,7 +105,7 @@ async function listLessonSections(root: string, lesson: LessonFolder): Promise<S
       if (component !== 'Quiz') return [];
       // Without options and feedback, which would give the answers away.
       return [
-        ...puzzles.map(({ puzzle }) => `${puzzle.title}. ${puzzle.rules}`),
+        ...puzzles.map(({ puzzle }) => `${puzzle.title}. ${stripTerms(puzzle.rules)}`),
         ...quiz.map(({ question }) => question),
       ];
     },

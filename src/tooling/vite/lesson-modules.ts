@@ -7,7 +7,7 @@
  * components.
  */
 
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import { COURSE_FILE, readCourse } from '../../course/node/read-course.ts';
@@ -26,6 +26,7 @@ import {
   listPuzzleFiles,
 } from './puzzle-modules.ts';
 import { type LessonFolder, readLessons, toListedLesson, toSearchableLesson } from './read-lessons.ts';
+import { expandTerms } from './term-definitions.ts';
 
 const indexId = '\0virtual:lessons';
 const searchId = '\0virtual:lesson-search';
@@ -138,8 +139,17 @@ export function lessonModules(): Plugin {
           return generatePuzzleIndexModule((await loadLabIndex()).puzzles, game, finalBreaks);
         }
         if (id === puzzleLoadersId) return generatePuzzleLoadersModule(root, readCourse(root).slugs);
-        if (id.startsWith(puzzlesIdPrefix))
-          return generatePuzzlesModule(root, id.slice(puzzlesIdPrefix.length));
+        if (id.startsWith(puzzlesIdPrefix)) {
+          const slug = id.slice(puzzlesIdPrefix.length);
+          const file = `lessons/${slug}/puzzles.ts`;
+          const { definitions } = expandTerms(
+            readFileSync(join(root, file), 'utf8'),
+            file,
+            readLessons(root),
+          );
+          this.addWatchFile(join(root, file));
+          return generatePuzzlesModule(root, slug, definitions);
+        }
         if (id.startsWith(picturesIdPrefix)) {
           const load = isBuild ? loadVerifiedPictures : computePictures;
           const pictures = await load(root, id.slice(picturesIdPrefix.length));

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { listIds } from '../../course/grading/successors.ts';
 import { COURSE_FILE } from '../../course/node/read-course.ts';
 import type { ListedPuzzle } from '../../course/puzzles/solution';
+import type { TermDefinitions } from '../../course/term-markup.ts';
 
 /** Returns the absolute paths of a lesson's `puzzles.ts` and `solutions.json`, as far as they exist. */
 export const listPuzzleFiles = (root: string, slug: string): string[] =>
@@ -55,8 +56,9 @@ export function generatePuzzleLoadersModule(root: string, slugs: readonly string
 }
 
 /** Tolerates a missing recording, so that the rest of the site runs while a lesson's first puzzle is being written. */
-export const generatePuzzlesModule = (root: string, slug: string): string =>
+export const generatePuzzlesModule = (root: string, slug: string, definitions: TermDefinitions): string =>
   [
+    `export const definitions = ${JSON.stringify(definitions)};`,
     `export { default as puzzles } from '/lessons/${slug}/puzzles.ts';`,
     existsSync(join(root, 'lessons', slug, 'solutions.json'))
       ? `export { default as solutions } from '/lessons/${slug}/solutions.json';`

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { projectRoot } from '../lint/lint';
+import { listPuzzleFiles } from './puzzle-modules';
 import { readLessons } from './read-lessons';
 import { expandTerms, findDuplicateTerms } from './term-definitions';
 
@@ -49,10 +50,10 @@ describe('the course', () => {
     expect(findDuplicateTerms(course)).toEqual([]);
   });
 
-  it('defines every term that a lesson uses', () => {
-    for (const { folder } of course) {
-      const source = readFileSync(join(projectRoot, folder, 'lesson.mdx'), 'utf8');
-      expect.soft(() => expandTerms(source, folder, course)).not.toThrow();
+  it('defines every term that a lesson or a puzzle uses', () => {
+    for (const { folder, slug } of course) {
+      for (const file of [join(projectRoot, folder, 'lesson.mdx'), ...listPuzzleFiles(projectRoot, slug)])
+        expect.soft(() => expandTerms(readFileSync(file, 'utf8'), file, course)).not.toThrow();
     }
   });
 });

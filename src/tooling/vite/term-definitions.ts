@@ -2,12 +2,10 @@
 import { join, relative } from 'node:path';
 import type { Plugin } from 'vite';
 import { getHeadingId } from '../../course/heading-id.ts';
+import { TERM_ELEMENT, type TermDefinitions } from '../../course/term-markup.ts';
 import { type LessonFolder, readLessons } from './read-lessons.ts';
 
 type DefiningLesson = Pick<LessonFolder, 'folder' | 'terms'>;
-
-/** Matches a well-formed element, or else just the start of its tag. */
-const TERM_ELEMENT = /<Term(?: name="([^"]+)")?>([^<]+)<\/Term>|<Term\b/g;
 
 const normalize = (name: string): string => name.toLowerCase().replace(/\s+/g, ' ').trim();
 
@@ -30,21 +28,22 @@ export function findDuplicateTerms(lessons: readonly DefiningLesson[]): string[]
 }
 
 /**
- * Adds the definition and the glossary link to each `<Term>` in an MDX source. A term is looked up by its `name`, or else by its text.
- * @returns The new source, and the folders of the lessons whose definitions it uses.
+ * Adds the definition and the glossary link to each `<Term>` in a source file. A term is looked up by its `name`, or else by its text.
+ * @returns The new source, the definitions that it uses, and the folders of their lessons.
  * @throws If a term is malformed or not defined. The message names `file` and the line.
  */
 export function expandTerms(
-  mdxSource: string,
+  source: string,
   file: string,
   lessons: readonly DefiningLesson[],
-): { code: string; folders: Set<string> } {
+): { code: string; definitions: TermDefinitions; folders: Set<string> } {
   const names = listNames(lessons);
   const folders = new Set<string>();
-  const code = mdxSource.replace(
+  const definitions: Record<string, string> = {};
+  const code = source.replace(
     TERM_ELEMENT,
     (_, name: string | undefined, text: string | undefined, offset: number) => {
-      const location = `${file}, line ${mdxSource.slice(0, offset).split('\n').length}`;
+      const location = `${file}, line ${source.slice(0, offset).split('\n').length}`;
       if (text === undefined)
         throw new Error(
           `${location}: write <Term>saga</Term> or <Term name="saga">sagas</Term>. The definition belongs under "terms" in the front matter.`,
@@ -54,13 +53,14 @@ export function expandTerms(
         throw new Error(
           `${location}: no lesson defines the term "${name ?? text}". Add it under "terms" in the front matter, or refer to an existing term with <Term name="…">.`,
         );
+      definitions[name ?? text] = match.entry.means;
       folders.add(match.folder);
       // Every lesson is at `learn/<slug>/`.
       const href = `../../glossary/#${getHeadingId(match.entry.term)}`;
       return `<Term href="${href}" definition={${JSON.stringify(match.entry.means)}}>${text}</Term>`;
     },
   );
-  return { code, folders };
+  return { code, definitions, folders };
 }
 
 /** Expands terms. Must come before the snippets plugin, which moves lines, and before the MDX plugin. */

@@ -5,6 +5,7 @@ import { lessons } from 'virtual:lessons';
 import { createElement, type ReactElement } from 'react';
 import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { listIds } from '#/course/grading/successors';
+import { stripTerms } from '#/course/term-markup';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { matchRoute, type Route } from '#/web/router';
 import { sitePages } from '#/web/router/site-pages';
@@ -227,7 +228,7 @@ async function loadPuzzlePage(route: Extract<Route, { page: 'puzzle' }>): Promis
   return createPage(
     { ...route, id: listed.id },
     `${listed.title} · Faultline`,
-    `A puzzle. ${loaded.puzzle.rules}`,
+    `A puzzle. ${stripTerms(loaded.puzzle.rules)}`,
     page,
   );
 }

@@ -43,6 +43,7 @@ declare module 'virtual:lesson-puzzle-loaders' {
     () => Promise<{
       puzzles: readonly import('#/course/schema/puzzle').Puzzle[];
       solutions: Record<string, import('#/course/puzzles/solution').Solution>;
+      definitions: import('#/course/term-markup').TermDefinitions;
     }>
   >;
 }

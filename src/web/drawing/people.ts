@@ -1,4 +1,4 @@
-/** One drawing of a person, in four moods. Each mood has its own outline, so it reads without colour. */
+/** One drawing of a person, in five moods. Each mood has its own outline, so it reads without colour. */
 
 import type { Mood, Point } from '#/engine/contracts';
 import { type Colour, circlePath, group, path, type Shape } from './shapes';
@@ -108,6 +108,14 @@ function drawPose({ skin, hair, haircut, shirt }: Look, mood: Mood): readonly Sh
         discs(mirror(33, 12), 5.5, skin),
         line('M-12 3q4-6 8 0m8 0q4-6 8 0', INK),
         path('M-9 8H9A9 9 0 0 1-9 8', { fill: INK }),
+      ];
+    case 'annoyed':
+      return [
+        ...body,
+        line('M-17 28-26 39H26L17 28', shirt, 9),
+        line('M-15 40 13 34M15 40-13 34', skin, 6),
+        line('M-7 4v1m14-1v1', INK, 5),
+        line('M-13-4l9 3m17-3-9 3M-6 15q6-6 12 0', INK),
       ];
     case 'upset':
       return [

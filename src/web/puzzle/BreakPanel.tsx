@@ -15,6 +15,7 @@ import { PlayStage } from './PlayStage';
 import styles from './Puzzle.module.css';
 import { PlaybackButtons } from './playback';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
+import { Rules } from './Rules';
 import { ShareButton } from './ShareButton';
 import { type BreakState, useBreak } from './use-break';
 
@@ -67,9 +68,11 @@ function renderFeedback(state: BreakState): ReactNode {
   );
 }
 
-const renderRules = ({ puzzle, shown }: BreakState): ReactNode => (
+const renderRules = ({ puzzle, definitions, shown }: BreakState): ReactNode => (
   <>
-    <p data-part="rules">{attachUnits(puzzle.rules)}</p>
+    <p data-part="rules">
+      <Rules puzzle={puzzle} definitions={definitions} />
+    </p>
     <Goals puzzle={puzzle} play={shown} />
   </>
 );

@@ -9,6 +9,7 @@ import { Panel, type PanelProps } from './Panel';
 import styles from './Puzzle.module.css';
 import { PlaybackButtons } from './playback';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
+import { Rules } from './Rules';
 import { ShareButton } from './ShareButton';
 import type { StampProps } from './Stamp';
 import { TradeOff } from './TradeOff';
@@ -21,7 +22,11 @@ function renderChoice(state: DefendState): Content {
   const { puzzle, design, tried, hint, isDamaged, asksPrediction, send, commit, showHint } = state;
   const notice = isDamaged ? 'A design that you saved is no longer on offer. Choose again.' : null;
   return {
-    rules: <p>{attachUnits(puzzle.rules)}</p>,
+    rules: (
+      <p>
+        <Rules puzzle={puzzle} definitions={state.definitions} />
+      </p>
+    ),
     feedback: hint ? (
       <p>
         <strong>Hint:</strong> {attachUnits(hint)}
@@ -98,7 +103,9 @@ function renderTrial(state: DefendState, playback: NonNullable<DefendState['play
     stamp: outcome && { outcome, tab, isHollow: !holds },
     rules: (
       <>
-        <p data-part="rules">{attachUnits(puzzle.rules)}</p>
+        <p data-part="rules">
+          <Rules puzzle={puzzle} definitions={state.definitions} />
+        </p>
         <strong>{attachUnits(formatDesign(puzzle, design))}</strong>
         {results.length > 1 && <TrialButtons state={state} />}
       </>

@@ -64,6 +64,7 @@ export function useBreak({ loaded, saved, onChange, isExam }: PuzzlePanelProps<B
 
   return {
     puzzle,
+    definitions: loaded.definitions,
     play,
     shown,
     flow,

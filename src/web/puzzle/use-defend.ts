@@ -53,6 +53,7 @@ export function useDefend({ loaded, saved, onChange, onPendingChange }: PuzzlePa
   return {
     ...trial,
     puzzle,
+    definitions: loaded.definitions,
     design,
     trialIndex,
     results: getTrialResults(solution, design.id),

@@ -47,6 +47,7 @@ export {
   type MenuTrigger,
 } from './overlays/Menu';
 export { Popover, type PopoverProps } from './overlays/Popover';
+export { Term } from './overlays/Term';
 export { type Toast, ToastProvider, useToast } from './overlays/Toasts';
 export { preloadedFonts } from './preloaded-fonts';
 export { getShortcutKey, isSlashKey } from './shortcut-key';

@@ -16,6 +16,7 @@ import { getBreakOutcome, getTrialOutcome, judgeDay, type Outcome } from '../../
 import type { Play } from '../../puzzles/play';
 import { getTrialResults, type LoadedPuzzle } from '../../puzzles/solution';
 import type { BreakPuzzle, DefendPuzzle, Trial } from '../../schema/puzzle';
+import { stripTerms } from '../../term-markup';
 import { drawMoment, drawRun } from './draw-run';
 import { formatChanges, hash } from './format-marks';
 
@@ -160,7 +161,7 @@ export function formatPuzzle({ puzzle, module, solution }: LoadedPuzzle, plays: 
       : formatDefend({ puzzle, module, solution });
   return [
     `# ${puzzle.id}: ${puzzle.title} (${puzzle.concept})`,
-    `rules: ${puzzle.rules}`,
+    `rules: ${stripTerms(puzzle.rules)}`,
     ...puzzle.hints.map((hint) => `hint: ${hint}`),
     ...details,
   ].join('\n');

@@ -39,7 +39,7 @@ function drawGuest(run: SceneRun, { id: node }: NodeView): Mark[] {
       node,
       at: at(node),
       name: getName(node),
-      mood: getMood(run, request),
+      mood: getMood(request),
       size: pick(80, 56),
     },
     {

@@ -1,6 +1,5 @@
 /** The scene of the conversation about a table: three phones with their chats, and the table. */
 
-import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
@@ -51,7 +50,7 @@ function drawChat(run: SceneRun, phone: NodeView): Mark[] {
     node,
     ...portrait,
     name: getName(node),
-    mood: getMood(run, undefined, states),
+    mood: 'calm',
   });
   return [{ type: 'text', node, at: titleAt, text: getName(node), size: titleSize }, ...marks];
 }

@@ -80,7 +80,7 @@ function drawPeople(run: SceneRun): Mark[] {
     const name = getName(node);
     const calls = run.history.requests.filter((call) => call.node === node);
     const unanswered = calls.find(({ outcome }) => outcome !== 'ok');
-    const person = { type: 'person', node, key: node, name, mood: getMood(run, unanswered, calls) } as const;
+    const person = { type: 'person', node, key: node, name, mood: getMood(unanswered) } as const;
     const title: Mark = { type: 'text', node, at: titleAt, text: name, size: titleSize };
     const restaurant = RESTAURANTS.find(({ idea }) => idea === plans[i]);
     if (!restaurant) return [title, { ...person, ...portrait }];

@@ -65,7 +65,7 @@ function drawPlayer(run: SceneRun, { id: node }: NodeView): Mark[] {
   const { at, pick, history, hasEnded } = run;
   const screens = getScreenHistory(history).filter((state) => state.node === node);
   const buzz = history.requests.find((request) => request.node === node);
-  const mood = getMood(run, buzz, screens);
+  const mood = getMood(buzz);
   const isWinner = screens.at(-1)?.value[0] === buzz?.value;
   const waitUs = buzz?.outcome === 'ok' ? Number(buzz.endedAt) - buzz.startedAt : null;
   const isWaiting = buzz?.outcome === 'open' && !hasEnded;

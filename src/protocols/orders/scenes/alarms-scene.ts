@@ -1,6 +1,5 @@
 /** One timeout on three networks. The slower an app's link, the further it stands from the kitchen. */
 
-import { getMood } from '#/engine/contracts/mood';
 import type { Mark, NodePlace, Point, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage, getNodeState } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
@@ -93,7 +92,7 @@ export const alarmsScene: Scene = {
     const { falseAlarms } = measureAlarms(history);
     return [
       ...APPS.filter((app) => findNode(run, app)).flatMap((app) => drawApp(run, app, falseAlarms)),
-      person([0, pick(-14, -11)], 'Sam', getMood(run, undefined, pizzas), pick(72, 50)),
+      person([0, pick(-14, -11)], 'Sam', 'calm', pick(72, 50)),
       text([0, pick(32, 22)], run.getName('kitchen'), { size: pick(17, 14) }),
       glyph(pick([0, 112], [122, -6]), 'pizza', pick(56, 42), { count: pizzas.length }),
       text(pick([0, 172], [122, 40]), formatCount(pizzas.length, 'pizza'), {

@@ -43,7 +43,7 @@ function drawPortrait(run: SceneRun, node: string): Mark {
   const [offset, size] = [pick<Point>([0, -12], [0, -11]), pick(64, 42)];
   if (node === 'router') return glyph(offset, 'router', pick(56, 38), { tone: 'stored' });
   if (node === 'kitchen') return person(offset, 'Sam', 'calm', size);
-  const mood = getCustomerMood(run, measureOrders(history).histories, getRecorded(history, 'card read'));
+  const mood = getCustomerMood(measureOrders(history).histories);
   return person(offset, 'Nora', mood, size);
 }
 

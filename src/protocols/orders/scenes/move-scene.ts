@@ -1,6 +1,5 @@
 /** A kitchen moves: each phone's cached address, between the address book and the two streets. */
 
-import { getMood } from '#/engine/contracts/mood';
 import type { Mark, NodePlace, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
@@ -79,12 +78,7 @@ function drawStreet(run: SceneRun, node: string): Mark[] {
   return [
     ...(isClosed ? [{ type: 'body', node, tone: 'waiting' } as const] : []),
     drawing === 'chef'
-      ? person(
-          [-54, 0],
-          'Sam',
-          getMood(run, undefined, [...pizzas, ...getRecorded(history, 'order misdirected')]),
-          pick(80, 58),
-        )
+      ? person([-54, 0], 'Sam', 'calm', pick(80, 58))
       : glyph([pick(-56, -54), 0], drawing, pick(68, 50)),
     token([x, pick(-34, -27)], run.getName(node), { tone: streetTone, look: 'solid', size: pick(16, 14) }),
     text([x, 3], occupant, { size: pick(18, 16) }),

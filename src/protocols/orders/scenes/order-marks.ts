@@ -2,7 +2,6 @@
 
 import { getMood } from '#/engine/contracts/mood';
 import type { GlyphName, Mark, Mood, Point, SceneRun } from '#/engine/contracts/scene';
-import type { Subject } from '#/engine/contracts/spec';
 import { isConfirmed, type OrderHistory } from '../order-outcomes';
 
 type Options<Type extends Mark['type']> = Partial<Extract<Mark, { type: Type }>>;
@@ -44,14 +43,9 @@ export function createMarks({ at }: SceneRun, node: string) {
 }
 
 /** Returns the mood of the customer who placed these orders. A late confirmation counts, because the app shows it. */
-export function getCustomerMood(
-  run: SceneRun,
-  orders: readonly OrderHistory[],
-  stakes: readonly Subject[] = [],
-): Mood {
+export function getCustomerMood(orders: readonly OrderHistory[]): Mood {
   const last = orders.at(-1);
-  const told = last && isConfirmed(last) ? { ...last.request, outcome: 'ok' as const } : last?.request;
-  return getMood(run, told, [...orders.flatMap(({ request, entries }) => [request, ...entries]), ...stakes]);
+  return last && isConfirmed(last) ? 'pleased' : getMood(last?.request);
 }
 
 export const findNode = ({ view }: SceneRun, node: string) => view.nodes.find(({ id }) => id === node);

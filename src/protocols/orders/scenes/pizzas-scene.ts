@@ -1,6 +1,5 @@
 /** Orders over a lossy link: the app's confirmations, opposite the pizzas that Sam has baked for each order. */
 
-import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import { formatCount } from '#/engine/text';
@@ -85,10 +84,9 @@ function drawApp(run: SceneRun, slots: Slots): Mark[] {
 function drawKitchen(run: SceneRun, slots: Slots): Mark[] {
   const { pick, mark, hasEnded } = run;
   const { text, glyph, person, token } = createMarks(run, 'kitchen');
-  const pizzas = slots.flatMap((order) => order?.entries ?? []);
   const [size, textSize] = [pick(60, 46), pick(16, 14)];
   return [
-    person([0, pick(-13, -10)], 'Sam', getMood(run, undefined, pizzas), pick(68, 48)),
+    person([0, pick(-13, -10)], 'Sam', 'calm', pick(68, 48)),
     text([0, pick(32, 22)], run.getName('kitchen'), { size: pick(18, 15) }),
     ...slots.flatMap((order, i) => {
       const [[x, y], labelAt] = getSlot(run, 'kitchen', i, slots.length);

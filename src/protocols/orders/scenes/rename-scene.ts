@@ -1,6 +1,5 @@
 /** A field is renamed: the name that each app writes, the names that Sam reads, and the pizzas that he bakes. */
 
-import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Point, Scene, SceneEvent, SceneRun, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
@@ -49,9 +48,10 @@ function drawKitchen(run: SceneRun): Mark[] {
   const reads = getDisk(run, 'kitchen').reads ?? { address: true, deliverTo: false };
   const fields = (['address', 'deliverTo'] as const).filter((field) => reads[field]);
   const latest = run.hasEnded || !isRunning(run, 'kitchen') ? undefined : getPizzas(run).at(-1);
+  const mood = getPizzas(run).some(({ value }) => !value.to) ? 'annoyed' : 'calm';
   const bubble = { tone: mark(latest, 'ok' as const), tail: run.at('kitchen'), size: 17 };
   return [
-    person(pick([0, -54], [-128, -9]), 'Sam', getMood(run, undefined, getPizzas(run)), pick(64, 44)),
+    person(pick([0, -54], [-128, -9]), 'Sam', mood, pick(64, 44)),
     text(pick([0, -10], [-128, 22]), run.getName('kitchen'), { size: pick(18, 15) }),
     text(pick([0, 14], [-68, 0]), 'reads', { isLight: true, size: 15 }),
     ...fields.map((field, i) => token(pick([0, 42 + 33 * i], [4 + 94 * i, 0]), field, FIELDS[field])),

@@ -49,7 +49,7 @@ function drawClient(run: SceneRun, { id: node }: NodeView, isFirst: boolean): Ma
       node,
       at: at(node),
       name: run.getName(node),
-      mood: getMood(run, request),
+      mood: getMood(request),
       size: pick(46, 32),
     },
     { type: 'text', node, at: at(node, 0, pick(35, 26)), text: run.getName(node), size: pick(16, 14) },

@@ -24,14 +24,15 @@ const formatEntry = (entry: LogEntry) => (isPizza(entry) ? 'the pizza' : `the en
 const findSavedWrite = ({ history }: SceneRun) => history.requests.find(({ outcome }) => outcome === 'ok');
 
 const drawEntry = (entry: LogEntry): Token => ({
-  text: `term ${entry.term}`,
+  text: String(entry.term),
   glyph: isPizza(entry) ? 'pizza' : undefined,
   tone: 'stored',
-  size: 14,
+  size: 17,
 });
 
+const LEGEND = ['Log: each entry’s term', 'Green: committed'];
 const ENTRY_GAP = 3;
-const getEntryWidth = (entry: LogEntry) => (isPizza(entry) ? 74 : 52);
+const getEntryWidth = (entry: LogEntry) => (isPizza(entry) ? 56 : 34);
 
 /** Returns the left end of a server's log. */
 function placeLog({ at }: SceneRun, server: NodeView): Point {
@@ -117,20 +118,24 @@ export const entryScene: Scene = {
       ...drawLog(run, server),
     ]),
     ...drawAlice(run),
-    {
-      type: 'text',
-      at: run.at('S1', 38, -84),
-      text: 'Log (green: committed)',
-      size: 14,
-      align: 'start',
-      isLight: true,
-    },
+    ...LEGEND.map(
+      (text, i): Mark => ({
+        type: 'text',
+        at: run.at('S1', 62, -26 + 19 * i),
+        text,
+        size: 15,
+        align: 'start',
+        isLight: true,
+      }),
+    ),
   ],
 
   drawMessage(message) {
     const { kind, body } = asMessage<RaftMessages>(message);
     if (kind === 'answer') return { text: 'saved', tone: 'ok', look: 'solid' };
-    if (kind === 'AppendEntries' && body.entries[0]) return drawEntry(body.entries[0]);
+    if (kind === 'AppendEntries' && body.entries[0])
+      return { ...drawEntry(body.entries[0]), text: `copy ${body.entries[0].term}`, size: 15 };
+    if (kind === 'RequestVote') return { text: 'vote for me?', tone: 'waiting', size: 15 };
     return drawServerMessage(message);
   },
 

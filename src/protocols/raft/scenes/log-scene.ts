@@ -50,7 +50,7 @@ function drawClient(run: SceneRun, node: string): Mark[] {
       node,
       at: at(node),
       name: run.getName(node),
-      mood: getMood(run, request),
+      mood: getMood(request),
       size: pick(48, 34),
     },
     { type: 'text', node, at: at(node, 0, pick(37, 27)), text: run.getName(node), size: pick(17, 14) },

@@ -33,7 +33,7 @@ function describeRequest({ id, outcome, observation }: RequestRecord): Phrase {
 
 function getMoodWithoutCash(request: RequestRecord | undefined): Mood {
   if (!request || request.id === null || request.outcome === 'ok') return 'calm';
-  return request.observation?.as === 'error' ? 'upset' : 'waiting';
+  return request.observation?.as === 'error' ? 'annoyed' : 'waiting';
 }
 
 function drawClient(run: SceneRun, { id: node }: NodeView): Mark[] {

@@ -66,7 +66,14 @@ export function drawCaller(
       align: captionAt?.align ?? 'middle',
     }) as const;
   return [
-    { type: 'person', node, at, name: run.getName(node), mood: getMood(run, call), size: run.pick(72, 52) },
+    {
+      type: 'person',
+      node,
+      at,
+      name: run.getName(node),
+      mood: getMood(calls.at(-1)),
+      size: run.pick(72, 52),
+    },
     { ...getLine(-47, -20), text: run.getName(node), size: run.pick(19, 16) },
     { ...getLine(47, 0), text, size: run.pick(19, 16), tone },
     { ...getLine(69, 19), text: wait, size: run.pick(16, 14), isLight: true },

@@ -1,6 +1,5 @@
 /** What the scenes of phones share: the foods, and two shopping lists that face each other. */
 
-import { getMood } from '#/engine/contracts/mood';
 import type { GlyphName, Mark, NodePlace, Point, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import type { Micros } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
@@ -30,11 +29,12 @@ export function formatItems(items: readonly string[]): string {
 
 /**
  * Draws the owner of a phone. An edit is saved at once, so it is nothing to cheer about.
+ * @param rows What the phone shows, which is all that its owner knows.
  * @param owner The node that makes this person's edits.
  */
-export function drawOwner(run: SceneRun, owner: string, at: Point, size: number): Mark {
-  const edits = run.history.requests.filter(({ node }) => node === owner);
-  return { type: 'person', at, size, name: run.getName(owner), mood: getMood(run, undefined, edits) };
+export function drawOwner(run: SceneRun, owner: string, rows: readonly Row[], at: Point, size: number): Mark {
+  const mood = rows.some(({ isLost }) => isLost) ? 'upset' : 'calm';
+  return { type: 'person', at, size, name: run.getName(owner), mood };
 }
 
 export interface Row {
@@ -45,6 +45,8 @@ export interface Row {
   readonly glyph?: GlyphName;
   /** Set for an item that should be on the list, but isn't. */
   readonly isMissing?: boolean;
+  /** Set if it is missing for good. */
+  readonly isLost?: boolean;
 }
 
 export function placePhones(
@@ -109,6 +111,7 @@ export function drawList(
     drawOwner(
       run,
       list.owner,
+      rows,
       pick([x < 380 ? 286 : 474, 322], y < 200 ? [40, 184] : [320, 218]),
       pick(84, 62),
     ),

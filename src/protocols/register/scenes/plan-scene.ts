@@ -61,7 +61,7 @@ function getDishes(run: SceneRun, phone: NodeView, initial: string): readonly Ro
       ? edit.node === getOwner(phone.id, run)?.id
       : mark(edit, false) && !hasReceived(run, phone, text);
     return isShown && !plans.some((plan) => plan.text === text)
-      ? [{ text, note: isLost ? 'lost' : 'missed', tone: mark(edit, 'waiting'), isMissing: true }]
+      ? [{ text, note: isLost ? 'lost' : 'missed', tone: mark(edit, 'waiting'), isMissing: true, isLost }]
       : [];
   });
   return [...plans.slice(0, MAX_DISHES - Math.min(1, missing.length)), ...missing].slice(0, MAX_DISHES);
@@ -112,7 +112,7 @@ function drawPhone(run: SceneRun, phone: NodeView, initial: string): Mark[] {
     node === 'C'
       ? at(node, pick(-140, -100), pick(36, 34))
       : at(node, node === 'A' ? -30 : 30, pick(126, 96));
-  if (owner) marks.push(drawOwner(run, owner.id, ownerAt, pick(82, 58)));
+  if (owner) marks.push(drawOwner(run, owner.id, dishes, ownerAt, pick(82, 58)));
   const text = getSpeech(run, phone);
   if (!text) return marks;
   const [x] = at(node);

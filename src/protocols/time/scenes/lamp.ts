@@ -61,14 +61,13 @@ function drawClient(run: SceneRun, node: string, captionDx: number): Mark[] {
   const { at, pick } = run;
   const name = run.getName(node);
   const heard = describeWrite(run, node);
-  const requests = run.history.requests.filter((request) => request.node === node);
   return [
     {
       type: 'person',
       node,
       at: at(node),
       name,
-      mood: getMood(run, heard?.write, requests),
+      mood: getMood(heard?.write),
       size: pick(68, 56),
     },
     {

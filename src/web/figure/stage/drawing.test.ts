@@ -130,7 +130,7 @@ it('tells a screen reader about the people, and the messages of a paused run', a
   const run = await createRun('pacelc', 70_000);
   const model = createStageModel(run, 'wide');
   expect(describeStage(run, model, false)).toBe(
-    'Ann: Ann is pleased, read $10 (wrong), in 20 ms. New York: $10, old, My copy said $10 (wrong). Dublin: $10, old, My copy said $10 (wrong). Bob: Bob is pleased, read $10 (wrong), in 20 ms. Singapore: $12, Didn’t wait. Leo: Leo is pleased, wrote $12, in 20 ms. On the way: update “$12” from Singapore to New York, update “$12” from Singapore to Dublin',
+    'Ann: read $10 (wrong), in 20 ms. New York: $10, old, My copy said $10 (wrong). Dublin: $10, old, My copy said $10 (wrong). Bob: read $10 (wrong), in 20 ms. Singapore: $12, Didn’t wait. Leo: Leo is pleased, wrote $12, in 20 ms. On the way: update “$12” from Singapore to New York, update “$12” from Singapore to Dublin',
   );
   expect(describeStage(run, model, true)).not.toContain('On the way');
 });

@@ -11,13 +11,13 @@ import { loadProtocol } from '#/protocols/load-protocol';
 async function loadChunk(lesson: string): Promise<LoadedPuzzle[]> {
   const load = Object.hasOwn(puzzleLoaders, lesson) ? puzzleLoaders[lesson] : undefined;
   if (!load) return [];
-  const { puzzles, solutions } = await load();
+  const { puzzles, solutions, definitions } = await load();
   return Promise.all(
     puzzles.map(async (puzzle) => {
       const solution = solutions[puzzle.id];
       if (!solution)
         throw new Error(`${puzzle.id} has no solution. Run: npm run lab -- puzzles ${lesson} --record`);
-      return { puzzle, solution, module: await loadProtocol(puzzle.scenario.protocol) };
+      return { puzzle, solution, definitions, module: await loadProtocol(puzzle.scenario.protocol) };
     }),
   );
 }

@@ -1,8 +1,8 @@
-/** MDX components that wrap text: incidents, limitations, references and term definitions. */
+/** MDX components that wrap text: incidents, limitations and references. */
 
 import type { ReactNode } from 'react';
 import { getHeadingId } from '#/course/heading-id';
-import { cx, Popover } from '#/web/ui';
+import { cx } from '#/web/ui';
 import styles from './prose.module.css';
 
 export interface PitfallsProps {
@@ -49,28 +49,5 @@ export function Sources({ children }: SourcesProps) {
       <h2 id={id}>Sources</h2>
       {children}
     </section>
-  );
-}
-
-export interface TermProps {
-  /** Added by the build, from the front matter of the lesson that defines the term. */
-  definition: string;
-  /** Added by the build: the URL of the glossary entry, relative to the lesson. */
-  href: string;
-  children: ReactNode;
-}
-
-/** A technical term with its definition in a popover, or inline in print. */
-export function Term({ definition, href, children }: TermProps) {
-  return (
-    <dfn className={styles.term}>
-      <Popover label={children} variant="quiet" inline className={styles.trigger}>
-        <span>{definition}</span>
-        <a className={styles.glossaryLink} href={href}>
-          Open in the glossary
-        </a>
-      </Popover>
-      <span className="print-only"> ({definition})</span>
-    </dfn>
   );
 }

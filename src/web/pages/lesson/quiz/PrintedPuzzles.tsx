@@ -7,6 +7,7 @@ import { type Design, listDesigns } from '#/course/puzzles/defend';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import type { BreakPuzzle, DefendPuzzle, Puzzle } from '#/course/schema/puzzle';
 import { PlayStage } from '#/web/puzzle';
+import { Rules } from '#/web/puzzle/Rules';
 import { useTrial } from '#/web/puzzle/use-trial';
 import styles from './PrintedPuzzles.module.css';
 
@@ -52,7 +53,9 @@ export function PrintedPuzzles({ puzzles }: { puzzles: readonly LoadedPuzzle[] }
         <div key={puzzle.id} className={styles.puzzle}>
           <div className="prose">
             <h3>{`Puzzle ${i + 1}${puzzle.isOptional ? ' (optional)' : ''}: ${puzzle.title}`}</h3>
-            <p>{puzzle.rules}</p>
+            <p>
+              <Rules puzzle={puzzle} definitions={rest.definitions} />
+            </p>
             {listDetails(puzzle).map(([label, items]) => (
               <p key={label}>
                 <b>{label}</b>

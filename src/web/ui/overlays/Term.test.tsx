@@ -1,6 +1,6 @@
 import { renderToString } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import { Term } from './prose';
+import { Term } from './Term';
 
 it('Term renders only inline elements, so that it is valid inside a paragraph', () => {
   const html = renderToString(
