@@ -14,7 +14,7 @@ import {
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { modelButton, openHistoryLab, operationBar } from './support/history-lab';
-import { markers, nodeTarget, scrubTo, stageText, tiles } from './support/stage';
+import { markers, nodeTarget, previousTry, scrubTo, stageText } from './support/stage';
 
 async function leaveAndGoBack(page: Page): Promise<void> {
   await openCoursePage(page);
@@ -57,19 +57,18 @@ for (const [name, restorePage] of Object.entries({ Back: leaveAndGoBack, reload 
     await expect(markers(figure)).toHaveCount(1);
   });
 
-  test(`${name} restores a lesson's faults, tiles and ticked tasks`, async ({ page }) => {
+  test(`${name} restores a lesson's faults, previous try and ticked tasks`, async ({ page }) => {
     const figure = await openLesson(page, 'neither');
     await taskButton(page, 2).click();
     await figure.getByRole('slider', { name: 'Retries' }).press('ArrowRight');
     await timeSlider(figure).press('End');
     await button(figure, 'Crash payment').click();
     await timeSlider(figure).press('End');
-    await expect(tiles(figure)).toHaveCount(2);
+    await expect(previousTry(figure)).toContainText('charged twice');
     const state = await readFigureState(figure);
-    const tileTexts = await tiles(figure).allTextContents();
 
     await restorePage(page);
-    await expect(tiles(figure)).toHaveText(tileTexts);
+    await expect(previousTry(figure)).toContainText('charged twice');
     await expect.poll(() => readFigureState(figure)).toEqual(state);
     await expect(markers(figure)).toHaveAccessibleName(/^Crash payment/);
     await expect(taskButton(page, 2)).toHaveAccessibleName('Task 2, done');

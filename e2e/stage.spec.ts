@@ -1,4 +1,4 @@
-// The stage: faults by mouse, keyboard and touch, markers and tiles, the story, and the layout of every scene.
+// The stage: faults by mouse, keyboard and touch, markers, the previous try, the story, and the layout of every scene.
 
 import type { Locator } from '@playwright/test';
 import {
@@ -30,10 +30,10 @@ import {
   linkTarget,
   markers,
   nodeTarget,
+  previousTry,
   readTimeUs,
   scrubTo,
   stageText,
-  tiles,
 } from './support/stage';
 import { findClippedText, findOverlaps, findTruncatedLabels } from './support/text-layout';
 import { SWIPE_UP, touch } from './support/touch';
@@ -117,7 +117,7 @@ test('a mouse crashes, partitions, delays and drops', { tag: ['@slow', '@firefox
   await page.mouse.click(link.x, link.y);
   await expectOutcome(figure, NOT_CHARGED);
   await expect(markers(figure)).toHaveAccessibleName(/^Drop /);
-  await expect(tiles(figure)).toHaveCount(2);
+  await expect(previousTry(figure)).toBeVisible();
 });
 
 test('the keyboard alone crashes, partitions, delays and drops', { tag: '@firefox' }, async ({ page }) => {
@@ -172,26 +172,24 @@ test('shows the result while a slider or a link is held, and plays on release', 
   const box = await getBox(slider(figure, 'Replies lost'));
   const min = { x: box.x + 2, y: box.y + box.height / 2 };
   const max = move(min, box.width - 12, 0);
-  const releaseAndPlay = async (name: string) => {
-    const tile = tiles(figure).filter({ hasText: name });
-    // Only a try that has been played leaves a tile.
-    await expect(tile).toHaveCount(0);
+  const releaseAndPlay = async () => {
     await page.mouse.up();
-    await expect(tile).toHaveCount(1);
+    await expect(button(figure, 'Pause')).toBeVisible();
+    await expectEnded(figure);
   };
   await dragAndHold(page, max, min);
   await expect(resultLine(figure)).toHaveText(RECEIPT);
   // A slider that is let go where it was picked up fires no `change` event.
   await page.mouse.move(max.x, max.y, { steps: 4 });
   await expect(resultLine(figure)).toContainText(CHARGED);
-  await releaseAndPlay('As in the story');
+  await releaseAndPlay();
 
   await dragAndHold(page, max, min);
-  await releaseAndPlay('Replies lost');
+  await releaseAndPlay();
   const link = await getLinkCentre(figure);
   await dragAndHold(page, link, move(link, 0, 90));
   await expect(resultLine(figure)).toContainText(TOO_LATE);
-  await releaseAndPlay('Delay the link');
+  await releaseAndPlay();
 });
 
 test('in a steady run, a fault and its repair act now', { tag: '@firefox' }, async ({ page }) => {
@@ -209,7 +207,7 @@ test('in a steady run, a fault and its repair act now', { tag: '@firefox' }, asy
   await button(figure, 'Pause').click();
   expect(await readTimeUs(figure)).toBeGreaterThan(openingUs);
   await expect(getByPart(page, 'strip').getByRole('img')).toBeVisible();
-  await expect(tiles(figure)).toHaveCount(0);
+  await expect(previousTry(figure)).toHaveCount(0);
 });
 
 test.describe('on a touch screen', () => {
@@ -336,24 +334,20 @@ test('the scrubber’s keys move from the playhead while the run plays', async (
   expect(Number(await timeSlider(figure).inputValue())).toBeGreaterThan(1);
 });
 
-test('a tile describes its try, and plays it again', async ({ page }) => {
+test('a line recalls the previous try, and plays it again', async ({ page }) => {
   const figure = await openHealthyTry(page);
   await nodeTarget(figure, 'payment').click();
   await expectOutcome(figure, NOT_CHARGED);
   await slider(figure, 'Replies lost').press('End');
   await markers(figure).press('Delete');
   await expectOutcome(figure, 'The card was charged.');
-  await expect(tiles(figure)).toHaveText([
-    /^Crash payment, \+1\smore \$0 charged, no answer$/,
-    'As in the story $10 charged, no answer',
-  ]);
-  await tiles(figure).first().click();
+  await expect(previousTry(figure)).toHaveText(`Previous try: ${NOT_CHARGED}`);
+  await previousTry(figure).click();
   await expect(slider(figure, 'Replies lost')).toHaveValue('0');
   await expect(stageText(figure)).toContainText('payment: crashed');
   await expectEnded(figure);
   await expect(resultLine(figure)).toContainText(NOT_CHARGED);
-  await expect(tiles(figure).nth(1)).toHaveAttribute('aria-current', 'true');
-  await expect(tiles(figure)).toHaveCount(2);
+  await expect(previousTry(figure)).toHaveText(`Previous try: ${CHARGED}`);
 });
 
 test('a cell of the failure table plays as a try', async ({ page }) => {
@@ -382,7 +376,7 @@ test('the story asks its prediction, answers it and leads to the next task', { t
   await button(figure, 'Step').click();
   await button(figure, 'Your turn 4 of 4').click();
   await expect(resultLine(figure)).toContainText(CHARGED);
-  await expect(tiles(figure)).toHaveText([/^As in the story/]);
+  await expect(previousTry(figure)).toHaveCount(0);
   await expect(taskButton(page, 1)).toHaveAccessibleName('Task 1, done');
   await expect(taskButton(page, 2)).toHaveAttribute('aria-current', 'step');
 });
@@ -512,7 +506,7 @@ async function forEachState(
   await expect(caption(figure)).toBeVisible();
   for (let stop = 1; await caption(figure).isVisible(); stop++) {
     await visit(figure, label(`stop ${stop}`));
-    await figure.locator('[data-part=narration] button:not([data-part=tile])').first().click();
+    await figure.locator('[data-part=narration] button').first().click();
   }
   await visit(figure, label('after the story'));
   await figure.locator('[data-target][aria-label^="Crash "]').first().press('Enter');

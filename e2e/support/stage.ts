@@ -6,7 +6,7 @@ import type { InputDriver } from './input-driver';
 /** Finds the description of the nodes and faults that a screen reader gets. */
 export const stageText = (figure: Locator): Locator => figure.locator('[data-part=stage-text]');
 export const markers = (figure: Locator): Locator => figure.locator('[data-part=marker]');
-export const tiles = (figure: Locator): Locator => figure.locator('[data-part=tile]');
+export const previousTry = (figure: Locator): Locator => figure.locator('[data-part=previous-try]');
 
 export const nodeTarget = (figure: Locator, id: string): Locator => figure.locator(`[data-target="${id}"]`);
 /** Only a picked tool gives links a button. */

@@ -245,7 +245,7 @@ import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 /** Checks the stage against the raw history. Rewrite it when you change the scene or the protocol. */
 const oracle: SceneOracle = (run) => {
-  const { history, view, params, summary, getTexts, getEffects, hasEffect, hasCommand } = run;
+  const { history, view, params, getTexts, getEffects, hasEffect, hasCommand } = run;
   const charges = history.filter((item) => item.type === 'persisted' && item.key === 'ledger');
   const charged = \`$\${10 * charges.length} charged\`;
   const lastCall = history.findLast((item) => item.type === 'invoked');
@@ -265,9 +265,8 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
-    !summary.startsWith(\`\${charged},\`) && \`the tile says “\${summary}”, but the ledger has \${charged}\`,
+    run.checkNumbers({ charges: charges.length }),
     !getTexts('payment').includes(charged) && \`the service doesn’t show \${charged}\`,
-    summary.endsWith('receipt') !== hasReceipt && 'the tile is wrong about the receipt',
     getTexts('browser').includes('receipt') !== hasReceipt && 'the browser is wrong about the receipt',
   ];
 };

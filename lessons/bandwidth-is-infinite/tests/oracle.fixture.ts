@@ -7,12 +7,11 @@ const BURNT_AT_US = 90_000_000;
 const DONE_AT_US = 80_000_000;
 
 const oracle: SceneOracle = (run) => {
-  const { history, view, params, summary, marks, getTexts, getEffects, isStopped, isCut } = run;
+  const { history, view, params, marks, getTexts, getEffects, isStopped, isCut } = run;
   const findWrite = (key: string) =>
     history.find((item) => item.type === 'persisted' && item.key === key)?.at;
   const [seenAt, takenOutAt] = [findWrite('seen'), findWrite('taken out')];
   const isBurnt = (takenOutAt ?? view.at) >= BURNT_AT_US;
-  const [, late] = /seen (\d+) s late/.exec(summary) ?? [];
   const oven = marks.find((mark) => mark.type === 'glyph' && mark.node === undefined);
   const isOverloaded = Number(params.pictureBytes) > Number(view.links[0]?.rules.bandwidth?.bytesPerSecond);
   const isPictureAge = (age: string) =>
@@ -50,11 +49,9 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
-    summary.startsWith('burnt') !== isBurnt && `the tile “${summary}” is wrong about the pizza`,
-    summary.startsWith('saved') && takenOutAt === undefined && 'the pizza was never taken out',
-    late !== undefined &&
-      Number(late) !== Math.round((Number(seenAt) - DONE_AT_US) / 1e6) &&
-      'Sam wasn’t that late',
+    run.checkNumbers({ burnt: Number(isBurnt) }),
+    run.result.status === 'ok' && takenOutAt === undefined && 'the pizza was never taken out',
+    seenAt !== undefined && run.checkNumbers({ late: Math.round((seenAt - DONE_AT_US) / 1e6) }),
     (oven?.type === 'glyph' && oven.glyph === 'burnt-pizza') !== isBurnt && 'the oven shows another pizza',
     getTexts('tablet').includes('Take it out') !== (seenAt !== undefined) && 'Sam’s bubble is wrong',
   ];

@@ -4,7 +4,7 @@ import { listResponses } from '#/course/results/recorded-calls.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, view, params, summary, marks, getTexts, hasCrashed, hasCommand } = run;
+  const { history, view, params, marks, getTexts, hasCrashed, hasCommand } = run;
   const failed = listResponses(history).filter(
     ({ node, outcome }) => node === 'customers' && outcome !== 'ok',
   ).length;
@@ -43,7 +43,7 @@ const oracle: SceneOracle = (run) => {
     reasons,
     (isExact ? shown !== failed : shown < failed) &&
       `the customers show ${shown}, but ${failed} orders failed`,
-    Number.parseInt(summary.replace(',', ''), 10) !== served && `the tile says “${summary}”`,
+    isExact && run.checkNumbers({ 'failed orders': failed, orders: served + failed }),
     marks.some(({ alt }) => alt === 'bulkhead') !== isSplit && 'is wrong about the wall',
   ];
 };

@@ -3,15 +3,16 @@ import { splitList } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, view, params, summary, result, getTexts, getEffects, hasEffect, hasCrashed } = run;
+  const { history, view, params, result, getTexts, getEffects, hasEffect, hasCrashed } = run;
   const { signed, hasFourthServer } = params;
   const getDecision = (server: string) =>
     history.flatMap((item) =>
       item.type === 'persisted' && item.node === server && item.key === 'pays' ? [item.value] : [],
     )[0];
-  const [paying = '', refusing = ''] = [/^([B-D, ]+) pays?(;|$)/, /([B-D, ]+) do(es)?n’t pay/].map(
-    (pattern) => pattern.exec(summary)?.[1],
-  );
+  const [paying = '', refusing = ''] = [
+    /^((?:[B-D]|, | and )+) pays?[,.]/,
+    /((?:[B-D]|, | and )+) do(es)?n’t pay/,
+  ].map((pattern) => pattern.exec(result.text)?.[1]);
   const liarCount = new Set(
     getEffects('lies to')
       .filter(({ value }) => value !== 'nobody')
@@ -45,8 +46,8 @@ const oracle: SceneOracle = (run) => {
         texts.includes(`${id} doesn’t pay`) !== (durable.pays === false) &&
           `is wrong about whether ${id} refuses`,
         claimed !== undefined && Number(claimed) !== votes && `${id} miscounts its votes`,
-        paying.includes(id) && getDecision(id) !== true && `the tile says that ${id} pays`,
-        refusing.includes(id) && getDecision(id) !== false && `the tile says that ${id} doesn’t pay`,
+        paying.includes(id) && getDecision(id) !== true && `says that ${id} pays`,
+        refusing.includes(id) && getDecision(id) !== false && `says that ${id} doesn’t pay`,
       ];
     }),
   ];

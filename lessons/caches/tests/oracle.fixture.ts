@@ -3,7 +3,7 @@ import { isTrueFault } from '#/course/results/common-reasons.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, view, params, summary, marks, isIncomplete } = run;
+  const { history, view, params, marks, isIncomplete } = run;
   const { getTexts, getEffects, hasEffect, hasCrashed, hasLostDisk, lacksAnswer } = run;
   const lastChange = history.findLast(
     (item) =>
@@ -51,8 +51,9 @@ const oracle: SceneOracle = (run) => {
     !getTexts('database').includes(stored) && 'the database shows the wrong price',
     getTexts('cache').find((text) => text.startsWith('$')) !== cached && 'the cache shows the wrong price',
     getTexts('cache').includes('Cache (stale)') !== isStale && 'is wrong about a stale cache',
-    (summary === `${cached} cached, price ${stored}`) !== isStale && `the tile says “${summary}”`,
-    Number.parseInt(summary, 10) > oldPrices && 'the tile counts stale reads that no visitor had',
+    cached !== undefined &&
+      run.checkNumbers({ price: Number(stored.slice(1)), cachedPrice: Number(cached.slice(1)) }),
+    !isStale && Number(run.result.numbers.staleReads) > oldPrices && 'counts stale reads that no visitor had',
   ];
 };
 

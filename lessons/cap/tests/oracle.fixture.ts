@@ -5,12 +5,11 @@ import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 const CLIENTS = { Alice: 'alice', Bob: 'bob' };
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, getTexts, hasCrashed, hasLostDisk, hasError, lacksAnswer } = run;
+  const { history, params, getTexts, hasCrashed, hasLostDisk, hasError, lacksAnswer } = run;
   const completions = history.flatMap((item) => (item.type === 'completed' ? item : []));
   const getAnswers = (value: boolean) => completions.filter(({ observation }) => observation.value === value);
   const getCash = (client: string) => 60 * getAnswers(true).filter(({ node }) => node === client).length;
   const paid = getCash('alice') + getCash('bob');
-  const errors = completions.filter(({ observation }) => observation.as === 'error');
 
   /** Returns the balance on a replica's disk before an index of the history. */
   const getBalance = (replica: string, end = history.length) => {
@@ -33,7 +32,6 @@ const oracle: SceneOracle = (run) => {
         (balance === undefined || getBalance(replica, i) === balance),
     );
 
-  const [, count, noun] = /, (\d+) (error|declined)/.exec(summary) ?? [];
   const hasPaidAgain = (replica: string) => paid > 100 && hasDecided(replica, true, 100);
   const reasons: Reasons = {
     ...getClientLinkReasons(run),
@@ -63,10 +61,7 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
-    !summary.startsWith(`$${paid} paid`) && `the tile says “${summary}”, but $${paid} was paid`,
-    noun !== undefined &&
-      Number(count) !== (noun === 'error' ? errors : getAnswers(false)).length &&
-      `the tile “${summary}” miscounts`,
+    run.checkNumbers({ paid, declinedCount: getAnswers(false).length }),
     ...Object.entries(CLIENTS).map(
       ([name, client]) =>
         (getTexts(client).find((text) => text.startsWith('$')) ?? '$0') !== `$${getCash(client)}` &&

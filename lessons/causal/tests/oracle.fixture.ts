@@ -5,7 +5,7 @@ import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 const getTextsOf = (posts: unknown) => ((posts ?? []) as { text: string }[]).map(({ text }) => text);
 
 const oracle: SceneOracle = (run) => {
-  const { history, view, params, summary, result, marks, getTexts, isDown, isCut, hasLostDisk } = run;
+  const { history, view, params, result, marks, getTexts, isDown, isCut, hasLostDisk } = run;
   const screens = history.flatMap((item) =>
     item.type === 'persisted' && item.key === 'screen'
       ? { node: item.node as string, at: item.at, texts: getTextsOf(item.value) }
@@ -72,13 +72,10 @@ const oracle: SceneOracle = (run) => {
   return [
     reasons,
     ...phoneErrors,
-    (summary === 'table deleted') !== isDeleted && `the tile “${summary}” is wrong about the table`,
+    run.checkViolation('no table in use is deleted', isDeleted),
     (table?.type === 'glyph' && table.count === 0) !== isDeleted && 'the drawing is wrong about the table',
-    !isDeleted &&
-      summary.includes('wrong order') !== isMisordered &&
-      !history.some((item) => item.type === 'crashed' && item.disk === 'lost') &&
-      `the tile “${summary}” is wrong about the order`,
-    summary.includes('waited') && isArrivalOrder && 'the tile says that a message waited',
+    !hasLostDisk() && run.checkViolation('no reply comes first', isMisordered),
+    isArrivalOrder && run.checkNumbers({ released: 0 }),
   ];
 };
 

@@ -2,11 +2,11 @@ import { findStoreErrors, getStoredValue } from '#/course/results/clock-store-or
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, summary, getTexts } = run;
+  const { history, getTexts } = run;
   const isCancelled = ['A', 'B'].every((replica) => getStoredValue(run, replica) === 'cancelled');
   return [
     ...findStoreErrors(run),
-    summary.startsWith('cancelled') !== isCancelled && `the tile “${summary}” is wrong`,
+    run.result.text.startsWith('The order is cancelled') && !isCancelled && 'the order isn’t cancelled',
     ...['shop', 'bank'].map(
       (client) =>
         getTexts(client).some((text) => text.startsWith('done')) !==

@@ -4,11 +4,11 @@ import { listResponses } from '#/course/results/recorded-calls.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, getTexts } = run;
+  const { history, params, getTexts } = run;
   const responses = listResponses(history);
   const paid = responses.filter(({ outcome }) => outcome === 'ok').length;
   const timedOut = responses.filter(({ observation }) => observation.as === 'timeout').length;
-  const waited = Number(/(\d+) waited/.exec(summary)?.[1]);
+  const waited = Number(run.result.numbers['failed after a wait']);
   const showsBreaker = getTexts('shop').some((text) => text.startsWith('breaker'));
   const isCause = createCauseCheck(run, {
     'replies came after the timeout': timedOut > 0,
@@ -29,9 +29,8 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
-    !summary.startsWith(`${paid} paid`) && `the tile says “${summary}”, but ${paid} paid`,
-    (waited < timedOut || waited > responses.length - paid) &&
-      `the tile says “${summary}”, but ${timedOut} timed out`,
+    !(timedOut <= waited && waited <= responses.length - paid) &&
+      `${waited} waited, but ${timedOut} timed out`,
     showsBreaker && !params.breaker && 'shows a breaker, but there is none',
   ];
 };

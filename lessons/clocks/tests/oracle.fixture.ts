@@ -2,7 +2,7 @@ import { findStoreErrors, getStoredValue } from '#/course/results/clock-store-or
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { marks, summary } = run;
+  const { marks } = run;
   const values = ['A', 'B'].map((replica) => getStoredValue(run, replica));
   const lamps = marks.flatMap((mark) => (mark.type === 'glyph' && mark.node !== 'ann' ? mark.glyph : []));
   const [first, second] = marks.flatMap((mark) =>
@@ -13,7 +13,7 @@ const oracle: SceneOracle = (run) => {
   return [
     ...findStoreErrors(run),
     values.some((value, i) => (value === 'on') !== (lamps[i] === 'lamp-on')) && 'a lamp is wrong',
-    (summary === 'lamp off') !== values.every((value) => value === 'off') && `the tile “${summary}” is wrong`,
+    run.result.text.startsWith('The lamp is off') && values.includes('on') && 'a lamp is still on',
     first !== undefined &&
       second !== undefined &&
       (first.x - second.x) * (first.ms - second.ms) < 0 &&

@@ -6,7 +6,7 @@ type Stored = { readonly tags: readonly string[]; readonly removed: readonly str
 const getNames = (tags: readonly string[]) => [...new Set(tags.map((tag) => String(tag.split(' ')[0])))];
 
 const oracle: SceneOracle = (run) => {
-  const { history, view, params, summary, getTexts, isDown, isPaused, isCut, hasLostDisk } = run;
+  const { history, view, params, getTexts, isDown, isPaused, isCut, hasLostDisk } = run;
   const phones = view.nodes.map(({ id, durable }) => {
     const { tags = [], removed = [] } = (durable.list ?? {}) as Partial<Stored>;
     return { id, items: getNames(tags), deleted: getNames(removed), texts: getTexts(id) };
@@ -37,9 +37,7 @@ const oracle: SceneOracle = (run) => {
         `${id} has no such tombstone`,
       texts.includes('is back') && !hasDeleted(id) && `${id} deleted nothing`,
     ]),
-    !/(undone|lost)$/.test(summary) &&
-      summary !== (isAgreed ? phones[0]?.items.join(', ') || 'empty list' : 'the lists differ') &&
-      `“${summary}” is false`,
+    run.result.text.startsWith('Both lists') && !isAgreed && 'the lists differ',
   ];
 };
 

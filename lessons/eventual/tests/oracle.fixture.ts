@@ -4,7 +4,7 @@ import { getCalls, getStoredValues } from '#/course/results/register-history.fix
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, getTexts } = run;
+  const { history, params, getTexts } = run;
   const writes = ['K', 'S'].map((phone) => getStoredValues(history, phone, 'flour'));
   const [kim = [], sam = []] = writes.map((lists) => [...new Set(lists.at(-1))].sort());
   const saved = getCalls(history).flatMap(({ f, value, result: answer }) =>
@@ -27,10 +27,8 @@ const oracle: SceneOracle = (run) => {
     !kim.every((item) => getTexts('K').includes(item)) && 'Kim’s phone hides an item',
     !sam.every((item) => getTexts('S').includes(item)) && 'Sam’s phone hides an item',
     lostMarks.length !== lost.length && `${lostMarks.length} items are drawn as lost`,
-    Number(/^(\d+) items? lost/.exec(summary)?.[1] ?? 0) !== lost.length && `“${summary}” miscounts`,
-    lost.length === 0 &&
-      (summary === 'the lists differ') !== (kim.join() !== sam.join()) &&
-      `“${summary}” is false`,
+    run.checkNumbers({ lostCount: lost.length }),
+    run.result.text.startsWith('Both lists') && kim.join() !== sam.join() && 'the lists differ',
   ];
 };
 

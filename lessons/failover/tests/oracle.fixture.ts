@@ -7,11 +7,11 @@ type Order = { id: number; number: number };
 const CUSTOMERS = 'Ada Raj Mia Eli Ida Kai Zoe Leo Eva Ben'.split(' ');
 
 const oracle: SceneOracle = (run) => {
-  const { history, view, params, summary, result, marks, getEffects } = run;
+  const { history, view, params, result, marks, getEffects } = run;
   const { hasEffect, isDown, isStopped, isCut, isLossy, hasCrashed, hasLostDisk } = run;
   const { replicasToWaitFor, ordersPerSecond } = params;
   const receiptCount = history.filter((item) => item.type === 'persisted' && item.key === 'receipts').length;
-  const [confirmed, lost] = summary.match(/\d+/g)?.map(Number) ?? [];
+  const { lost } = result.numbers;
   const databases = view.nodes.filter(({ role }) => role === 'database');
   const hasTakenOver = (name: string) =>
     lost === 0 && getEffects<{ node: string }>('primary').some(({ value }) => value.node === name);
@@ -49,11 +49,8 @@ const oracle: SceneOracle = (run) => {
     }),
     marks.some((mark) => 'glyph' in mark && mark.glyph === 'crown' && mark.node && isDown(mark.node)) &&
       'a crashed database has the crown',
-    confirmed !== receiptCount && `the tile “${summary}” miscounts the receipts`,
-    Number(lost) > 0 &&
-      result.status !== 'violated' &&
-      `the tile “${summary}” has a loss that the result lacks`,
-    /^\d+ confirmed orders? lost/.test(result.text) && lost === 0 && `the tile “${summary}” hides a loss`,
+    run.checkNumbers({ confirmed: receiptCount }),
+    Number(lost) > 0 && result.status !== 'violated' && 'a loss is no violation',
   ];
 };
 

@@ -12,7 +12,7 @@ interface Line {
 const format = (us: number) => formatNumber(Math.round(us / 1000)).replace('-', '−');
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, marks, hasEffect, hasLostDisk } = run;
+  const { history, params, marks, hasEffect, hasLostDisk } = run;
   const lines = history.flatMap((item) =>
     item.type === 'persisted' && item.key === 'log' ? (item.value as unknown as Line) : [],
   );
@@ -44,10 +44,8 @@ const oracle: SceneOracle = (run) => {
     pizzas.length !== lines.length && 'the ruler lacks a line',
     pizzas.some((x, i) => x <= edge !== isSaved[i]) && 'a line is on the wrong side of the backup’s edge',
     !stamps.every(hasText) && 'a timestamp is wrong',
-    summary.includes(', not ') !== hasOrphan && `the tile “${summary}” is wrong`,
-    summary.startsWith('consistent') &&
-      !summary.includes(isSaved.includes(true) ? ` ${isSaved.filter(Boolean).length} of` : 'empty') &&
-      'the tile miscounts',
+    run.checkViolation('the backup has the cause of every line', hasOrphan),
+    run.checkNumbers({ saved: isSaved.filter(Boolean).length }),
   ];
 };
 

@@ -3,7 +3,7 @@ import { isTrueFault } from '#/course/results/common-reasons.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, marks, hasCrashed, hasLostDisk } = run;
+  const { history, params, marks, hasCrashed, hasLostDisk } = run;
   const getWrites = (key: string) => history.filter((item) => item.type === 'persisted' && item.key === key);
   const [charges, keys] = [getWrites('ledger'), getWrites('keys')];
   const charged = `$${10 * charges.length} charged`;
@@ -38,9 +38,9 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
-    !summary.startsWith(`${charged},`) && `the tile says “${summary}”, but the ledger has ${charged}`,
+    run.checkNumbers({ paid: 10 * charges.length }),
+    Boolean(run.result.numbers.receipts) !== hasReceipt && 'the result is wrong about the receipt',
     !texts.includes(charged) && `the service doesn’t show ${charged}`,
-    summary.endsWith(', receipt') !== hasReceipt && 'the tile is wrong about the receipt',
     texts.includes('receipt') && !hasReceipt && 'the phone shows a receipt that it never got',
     texts.includes('key 1 saved') && keys.length + charges.length === 0 && 'shows a key that was never saved',
   ];

@@ -4,7 +4,7 @@ import { splitList } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, getTexts, getId } = run;
+  const { history, params, getTexts, getId } = run;
   const { getEffects, hasCrashed, hasLostDisk, hasTimedOut, lacksAnswer } = run;
   const commits = history.flatMap((item) =>
     item.type === 'persisted' && item.key === 'commits'
@@ -48,7 +48,7 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
-    summary !== (isSelling ? `${sold} sold, ${counter} counted` : onDuty) && `the tile says “${summary}”`,
+    run.checkNumbers(isSelling ? { sold, counter } : { onDuty: Number.parseInt(onDuty, 10) }),
     !getTexts('database').includes(isSelling ? String(counter) : onDuty) && 'the database is wrong',
     ...['Ann', 'Ben'].flatMap((name) => {
       const own = commits.filter(({ client }) => client === name.toLowerCase());

@@ -2,13 +2,13 @@ import type { Reasons } from '#/course/results/check-reason.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, marks, getTexts, getEffects } = run;
+  const { history, params, marks, getTexts, getEffects } = run;
   const { hasEffect, isDown, isCut, hasCrashed, hasLostDisk, hasCommand } = run;
   const getWrites = (key: string) =>
     history.flatMap((item) => (item.type === 'persisted' && item.key === key ? item : []));
   const books = getWrites('books').length;
   const errors = [
-    !summary.startsWith(`${books} book`) && `the tile says “${summary}”`,
+    run.checkNumbers({ books }),
     !getTexts('printer').some((text) => text.startsWith(`${books} book`)) && 'miscounts the books',
   ];
   const workers = ['A', 'B'].filter((id) => !isDown(id));

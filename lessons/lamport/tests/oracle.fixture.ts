@@ -15,7 +15,7 @@ interface Line {
 const SERVERS = ['shop', 'payment', 'kitchen', 'door'];
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, marks, hasLostDisk, hasCommand } = run;
+  const { history, params, marks, hasLostDisk, hasCommand } = run;
   const sortKey = params.sort as 'clock' | 'number';
   const lines = history
     .flatMap((item) =>
@@ -46,7 +46,6 @@ const oracle: SceneOracle = (run) => {
   const arrows = marks.filter((mark) => mark.type === 'arrow');
   const upwards = arrows.filter(({ at, to }) => to[1] < at[1]);
   const absent = marks.filter((mark) => mark.type === 'token' && /missing|erased/.test(mark.text ?? ''));
-  const readCount = (pattern: RegExp) => Number(pattern.exec(summary)?.[1] ?? 0);
 
   const hasLostMessage = lines.some(
     (line) => ['shop', 'payment'].includes(line.node) && !lines.some((other) => isJobCause(line, other)),
@@ -71,9 +70,8 @@ const oracle: SceneOracle = (run) => {
       `${upwards.length} arrows point up, but ${early.length} lines are early`,
     arrows.some((arrow) => (arrow.tone === 'ok') === upwards.includes(arrow)) &&
       'an arrow has the wrong colour',
-    readCount(/(\d+) (?:lines? )?too early/) !== early.length &&
-      `the tile “${summary}” miscounts early lines`,
-    readCount(/(\d+) lines? missing/) !== absent.length && `the tile “${summary}” miscounts missing lines`,
+    run.checkNumbers({ lines: lines.length, misplaced: early.length }),
+    absent.length > 0 && run.result.status === 'ok' && 'is ok, but a line is missing',
   ];
 };
 

@@ -4,7 +4,7 @@ import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 /** Reads "61 ms" or "2.05 s". */
 const parseMs = (text = '') => Number.parseFloat(text) * (text.endsWith('ms') ? 1 : 1000);
 
-const oracle: SceneOracle = ({ history, view, params, summary, marks, hasCrashed }) => {
+const oracle: SceneOracle = ({ history, view, params, result, checkNumbers, marks, hasCrashed }) => {
   const end = history.findLast((item) => item.type === 'completed' && item.outcome === 'ok');
   const start = history.find(({ type }) => type === 'queued' || type === 'invoked');
   const waitMs = ((end?.at ?? Number.NaN) - (start?.at ?? 0)) / 1000;
@@ -25,9 +25,9 @@ const oracle: SceneOracle = ({ history, view, params, summary, marks, hasCrashed
   return [
     reasons,
     !widths.every(isToScale) && 'a bar isn’t to the scale of 7 s',
-    end ? !isWait(parseMs(summary.replace('waited ', ''))) && `the tile “${summary}” is wrong` : false,
+    end ? !isWait(Number(result.numbers.ms)) && 'the result has the wrong wait' : false,
     end ? !isWait(parseMs(bars[0]) + parseMs(bars[1])) && 'the bars don’t add up to the wait' : false,
-    !end && !hasCrashed('phone') && !summary.startsWith(`got ${shown} of`) && 'tile and phone disagree',
+    !hasCrashed('phone') && checkNumbers({ dishes: shown }),
     !hasCrashed('phone') && (shown === params.dishes) !== Boolean(end) && 'the phone’s menu is wrong',
   ];
 };

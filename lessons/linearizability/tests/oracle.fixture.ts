@@ -5,12 +5,11 @@ import { isAbout } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, marks, getTexts, getId, hasEffect } = run;
+  const { history, params, marks, getTexts, getId, hasEffect } = run;
   const calls = getCalls(history);
   const staleCount = getStaleReads(history, '0').length;
   const hasOneWrite = calls.filter(({ f }) => f === 'write').length === 1;
-  const [, value, waitMs] = /^read (\d) in (\d+) ms/.exec(summary) ?? [];
-  const lastRead = calls.findLast(({ f }) => f === 'read');
+  const [, value] = /^\w+ read (\d)\b/.exec(run.result.text) ?? [];
   const reasons: Reasons = {
     ...getRegisterReasons(run),
     '(A|B) answered from its own copy, which didn’t have the write.': staleCount > 0 || !hasOneWrite,
@@ -37,10 +36,10 @@ const oracle: SceneOracle = (run) => {
       const isTrue = calls.some(({ node, f, result: got }) => node === client && `${f} ${got}` === shown);
       return shown !== undefined && !isTrue && `${client} didn’t ${shown}`;
     }),
-    hasOneWrite && Number(/^(\d+) stale/.exec(summary)?.[1] ?? 0) !== staleCount && `“${summary}” miscounts`,
+    hasOneWrite && run.checkNumbers({ stale: staleCount }),
     value !== undefined &&
-      (lastRead?.result !== value || Math.abs(Number(lastRead.waitMs) - Number(waitMs)) > 1) &&
-      `“${summary}” isn’t the last read`,
+      !calls.some(({ f, result }) => f === 'read' && result === value) &&
+      `nobody read ${value}`,
   ];
 };
 

@@ -2,12 +2,12 @@ import type { Reasons } from '#/course/results/check-reason.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, marks, getTexts } = run;
+  const { history, params, marks, getTexts } = run;
   const { getEffects, isDown, isCut, hasCrashed, hasLostDisk } = run;
   const getWrites = (key: string) =>
     history.flatMap((item) => (item.type === 'persisted' && item.key === key ? item : []));
   const payments = getWrites('payments').map(({ value }) => value as { offset: number });
-  const errors = [!summary.includes(` ${payments.length} payment`) && `the tile says “${summary}”`];
+  const errors = [run.checkNumbers({ payments: payments.length })];
   const consumers = ['A', 'B'].filter((id) => !isDown(id));
   const hasRepeat = new Set(payments.map(({ offset }) => offset)).size < payments.length;
   const reasons: Reasons = {

@@ -2,7 +2,7 @@ import type { Reasons } from '#/course/results/check-reason.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, view, params, summary, getTexts, getEffects, hasEffect, hasCommand } = run;
+  const { history, view, params, getTexts, getEffects, hasEffect, hasCommand } = run;
   const charged = `$${10 * history.filter((item) => item.type === 'persisted' && item.key === 'ledger').length} charged`;
   const lastCall = history.findLast((item) => item.type === 'invoked');
   const hasReceipt = history.some(
@@ -21,9 +21,9 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
-    !summary.startsWith(`${charged},`) && `the tile says “${summary}”, but the ledger has ${charged}`,
+    run.checkNumbers({ charges: getEffects('ledger').length }),
     !getTexts('payment').includes(charged) && `the service doesn’t show ${charged}`,
-    summary.endsWith('receipt') !== hasReceipt && 'the tile is wrong about the receipt',
+    run.result.text.includes('has the receipt') && !hasReceipt && 'the browser has no receipt',
     getTexts('browser').includes('receipt') !== hasReceipt && 'the browser is wrong about the receipt',
   ];
 };

@@ -5,7 +5,7 @@ import { isAbout } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, getTexts, getEffects } = run;
+  const { history, params, getTexts, getEffects } = run;
   const baked = findOrders(history, 'ledger').map(getOrderKey);
   const alarms = findOrders(history, 'status changed').filter(
     (change) => change.status === 'timed-out' && baked.includes(getOrderKey(change)),
@@ -37,7 +37,7 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
-    hasUniqueKeys && !summary.startsWith(`${alarms.length} false alarm`) && `the tile “${summary}” miscounts`,
+    hasUniqueKeys && run.checkNumbers({ alarms: alarms.length }),
     ...['office', 'train', 'ferry'].map(
       (app) => hasUniqueKeys && getShownAlarms(app) !== countAlarms(app) && `the ${app} miscounts`,
     ),

@@ -4,7 +4,7 @@ import { findOrders, getOrderKey } from '#/course/results/order-history.fixture'
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, getTexts, hasLostDisk } = run;
+  const { history, params, getTexts, hasLostDisk } = run;
   const [orders, pizzas] = [findOrders(history, 'order placed'), findOrders(history, 'ledger')];
   const confirmed = findOrders(history, 'status changed').filter(({ status }) =>
     status?.startsWith('confirmed'),
@@ -33,8 +33,7 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
-    !new RegExp(`^${orders.length} orders?, ${pizzas.length} pizzas?$`).test(summary) &&
-      `the tile “${summary}” miscounts`,
+    run.checkNumbers({ orders: orders.length, pizzas: pizzas.length }),
     isShownInFull && shownPizzas !== pizzas.length && `Sam shows ${shownPizzas} of ${pizzas.length} pizzas`,
     isShownInFull &&
       getTexts('app').filter((text) => text.endsWith('done')).length !== confirmed.length &&

@@ -4,7 +4,7 @@ import { findOrders } from '#/course/results/order-history.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, getTexts, getEffects } = run;
+  const { history, params, getTexts, getEffects } = run;
   const pizzas = findOrders(history, 'ledger').reduce((sum, { amount }) => sum + amount, 0);
   const isStolen = findOrders(history, 'card read').length > 0;
   const isDiscarded = findOrders(history, 'order discarded').length > 0;
@@ -26,8 +26,8 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
-    !summary.startsWith(`${pizzas} pizza`) && `the tile “${summary}” miscounts`,
-    summary.endsWith('stolen') !== isStolen && 'the tile is wrong about the card',
+    run.checkNumbers({ pizzas }),
+    run.checkViolation('the card number stays secret', isStolen),
     getTexts('router').some((text) => text.endsWith('stolen')) !== isStolen &&
       'the router is wrong about the card',
     getTexts('router').includes('Just noise to me') && !params.encrypts && 'calls plain text noise',

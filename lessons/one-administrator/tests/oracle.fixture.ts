@@ -4,7 +4,7 @@ import { findOrders } from '#/course/results/order-history.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, view, summary, marks, getTexts, getEffects, hasEffect } = run;
+  const { history, view, marks, getTexts, getEffects, hasEffect } = run;
   const pizzas = findOrders(history, 'ledger');
   const lost = pizzas.filter(({ to }) => to === null).length;
   const stickers = marks.filter((mark) => 'text' in mark && mark.text === '?').length;
@@ -21,8 +21,7 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
-    summary !== (pizzas.length > 0 ? `${lost} of ${pizzas.length} without address` : 'no pizza baked') &&
-      `the tile “${summary}” miscounts`,
+    run.checkNumbers({ lost, pizzas: pizzas.length }),
     pizzas.length <= 16 && stickers !== lost && `${stickers} pizzas are marked, but ${lost} have no address`,
     ...view.nodes.map(
       ({ id, role, durable }) =>

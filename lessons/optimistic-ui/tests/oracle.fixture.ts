@@ -2,7 +2,7 @@ import type { Reasons } from '#/course/results/check-reason.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, getTexts, hasEffect, hasCrashed, hasLostDisk } = run;
+  const { history, params, getTexts, hasEffect, hasCrashed, hasLostDisk } = run;
   const isPost = (item: (typeof history)[number]) => item.type === 'persisted' && item.key === 'ledger';
   const wipe = history.findLastIndex(
     (item) => item.type === 'crashed' && item.node === 'server' && item.disk === 'lost',
@@ -13,7 +13,7 @@ const oracle: SceneOracle = (run) => {
     (item) =>
       (item.type === 'completed' || item.type === 'late') && item.node === 'phone' && item.outcome === 'ok',
   );
-  const [, label] = /^“(.*)”/.exec(summary) ?? [];
+  const [, label] = /^Your phone says “(.*?)”/.exec(run.result.text) ?? [];
   const drawn = getTexts('server').filter((text) => /^(Happy|Comment)/.test(text)).length;
   const firstPost = history.findIndex(isPost);
   const reasons: Reasons = {
@@ -35,12 +35,11 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
-    Number(/(\d+) post/.exec(summary.replace(/(?<=\d),/, ''))?.[1] ?? 0) !== posts &&
-      `the tile “${summary}” miscounts ${posts} posts`,
+    run.checkNumbers({ shown: posts }),
     drawn !== Math.min(3, posts) && `friends see ${drawn} comments instead of ${posts}`,
     label !== undefined &&
       !getTexts('phone').includes(label) &&
-      'the tile and the phone have different labels',
+      'the result and the phone have different labels',
     label === 'sent' && !hasAnswer && 'says “sent” without an answer',
     label === 'not sent' && timeout < 0 && 'says “not sent” without a timeout',
   ];

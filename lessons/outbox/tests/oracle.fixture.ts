@@ -3,7 +3,7 @@ import { isTrueFault } from '#/course/results/common-reasons.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, marks, hasLostDisk } = run;
+  const { history, params, marks, hasLostDisk } = run;
   const getWrites = (key: string) =>
     history.flatMap((item) =>
       item.type === 'persisted' && item.key === key
@@ -55,7 +55,7 @@ const oracle: SceneOracle = (run) => {
           `miscounts ${name}’s parcels`,
       ];
     }),
-    summary.match(/\d+/g)?.join() !== `${orders.length},${parcels.length}` && `the tile says “${summary}”`,
+    run.checkNumbers({ paid: orders.length, parcels: parcels.length }),
   ];
 };
 

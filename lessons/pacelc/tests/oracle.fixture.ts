@@ -6,10 +6,10 @@ import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 const CITIES = { 'New York': 'york', Dublin: 'dublin', Singapore: 'singapore' };
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, getTexts } = run;
+  const { history, params, getTexts } = run;
   const calls = getCalls(history);
   const staleCount = getStaleReads(history, '$10').length;
-  const [, leoMs] = /Leo (\d+) ms/.exec(summary) ?? [];
+  const [, leoMs] = /Leo waited (\d+) ms/.exec(run.result.text) ?? [];
   const quorumSum = Number(params.readQuorum) + Number(params.writeQuorum);
   const mustOverlap = quorumSum > Object.keys(CITIES).length;
   const reasons: Reasons = {
@@ -33,7 +33,7 @@ const oracle: SceneOracle = (run) => {
       const isTrue = calls.some(({ node, result: got }) => node === client && `read ${got}` === shown);
       return shown !== undefined && !isTrue && `${client} didn’t ${shown}`;
     }),
-    Number(/^(\d+) stale/.exec(summary)?.[1] ?? 0) !== staleCount && `“${summary}” miscounts`,
+    run.checkNumbers({ stale: staleCount }),
     leoMs !== undefined &&
       Math.abs(Number(calls.find(({ f }) => f === 'write')?.waitMs) - Number(leoMs)) > 1 &&
       `Leo didn’t wait ${leoMs} ms`,

@@ -5,7 +5,7 @@ import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 const SERVERS = ['A', 'B', 'C'];
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, marks, getTexts, hasEffect, hasCrashed, hasCommand } = run;
+  const { history, params, marks, getTexts, hasEffect, hasCrashed, hasCommand } = run;
   const down = new Set<string>();
   const dead = new Set<string>();
   const falseAlarms: string[] = [];
@@ -44,7 +44,7 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
-    Number(/(\d+) false/.exec(summary)?.[1] ?? 0) !== falseAlarms.length && `the tile “${summary}” miscounts`,
+    run.checkNumbers({ falseAlarms: falseAlarms.length }),
     ...SERVERS.flatMap((server, i) => {
       const label = marks.find(({ alt }) => alt?.startsWith(`${server}: `))?.alt ?? '';
       const count = falseAlarms.filter((peer) => peer === server).length;

@@ -4,7 +4,7 @@ import { splitList } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, marks, getTexts } = run;
+  const { history, params, marks, getTexts } = run;
   const { getId, hasLostDisk } = run;
   const accepted = history.flatMap((item) =>
     item.type === 'persisted' && item.key === 'accepted'
@@ -47,13 +47,13 @@ const oracle: SceneOracle = (run) => {
       const node = name.toLowerCase();
       return [
         shownChoice.includes(name) !== chosen.has(name) && `is wrong about whether ${name} is chosen`,
-        summary.startsWith(name) !== (chosen.size === 1 && chosen.has(name)) && `the tile says “${summary}”`,
+        run.result.text.startsWith(`The seat is ${name}’s`) && !chosen.has(name) && `${name} isn’t chosen`,
         getTexts(node).includes('The seat is mine') &&
           !wasTold(node, name) &&
           `${name} wasn’t given the seat`,
       ];
     }),
-    summary.endsWith('2 owners') !== (chosen.size === 2) && 'the tile is wrong about two owners',
+    run.checkViolation('one value is chosen', chosen.size === 2),
   ];
 };
 

@@ -4,7 +4,7 @@ import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 type Entry = { readonly index: number; readonly term: number; readonly f: string };
 
 const oracle: SceneOracle = (run) => {
-  const { history, view, summary, marks, getTexts } = run;
+  const { history, view, marks, getTexts } = run;
   const applied = history.flatMap((item) =>
     item.type === 'recorded' && item.record.kind === 'effect' && item.record.name === 'applied'
       ? (item.record.value as { entry: Entry }).entry
@@ -38,10 +38,8 @@ const oracle: SceneOracle = (run) => {
   return [
     getWriteReasons(run),
     ...logErrors,
-    /^(saved|lost)/.test(summary) !== Boolean(saved) && `the tile “${summary}” is wrong about Alice`,
+    run.result.text.includes('Bob read it') && readValue !== 'pizza' && 'Bob didn’t read the write',
     getTexts('alice').includes('saved') !== Boolean(saved) && 'Alice is wrong about her answer',
-    (read ? !summary.endsWith(`Bob read ${readValue}`) : summary.includes('Bob read')) &&
-      `the tile “${summary}” is wrong about Bob`,
   ];
 };
 

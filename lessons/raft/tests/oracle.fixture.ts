@@ -4,7 +4,7 @@ import { splitList } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, view, params, summary, marks, getTexts, getEffects, isStopped, isCut, isLossy } = run;
+  const { history, view, params, marks, getTexts, getEffects, isStopped, isCut, isLossy } = run;
   const writes = history.flatMap((item) => (item.type === 'persisted' ? item : []));
   const wins = writes.filter(({ key }) => key === 'leaderships');
   const getTerm = ({ value }: (typeof writes)[number]) => (value as { term: number }).term;
@@ -31,12 +31,7 @@ const oracle: SceneOracle = (run) => {
   const running = crowned.filter(({ node }) =>
     view.nodes.some((n) => n.id === node && n.status === 'running'),
   );
-  const isTileTrue =
-    running.length === 0
-      ? summary === 'No leader'
-      : running.some((win) =>
-          [`${win.node} leads term ${getTerm(win)}`, `${win.node} has no majority`].includes(summary),
-        );
+  const [, leader, ledTerm] = /^(S\d) leads term (\d+)/.exec(run.result.text) ?? [];
   const wasCandidate = (name: string, term: number) =>
     getEffects<{ currentTerm: number; votedFor: string }>('term and vote', name).some(
       ({ value }) => value.currentTerm === term && value.votedFor === name,
@@ -64,7 +59,13 @@ const oracle: SceneOracle = (run) => {
     'All timeouts are equal, and each server votes for itself.':
       params.electionMinUs === params.electionMaxUs,
   };
-  return [reasons, ...serverErrors, !isTileTrue && `the tile says “${summary}”`];
+  return [
+    reasons,
+    ...serverErrors,
+    leader !== undefined &&
+      !running.some((win) => win.node === leader && getTerm(win) === Number(ledTerm)) &&
+      `${leader} doesn’t lead term ${ledTerm}`,
+  ];
 };
 
 export default oracle;

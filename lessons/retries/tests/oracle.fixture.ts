@@ -5,7 +5,7 @@ import { isAbout } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, getTexts } = run;
+  const { history, params, getTexts } = run;
   const calls = history.filter((item) => item.type === 'recorded' && item.record.kind === 'effect');
   const connected = listResponses(history).filter(({ outcome }) => outcome === 'ok').length;
   const waveCount = new Set(calls.map(({ at }) => at)).size;
@@ -31,8 +31,7 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
-    Number.parseInt(summary.replace(',', ''), 10) !== calls.length &&
-      `the tile says “${summary}”, but there were ${calls.length} calls`,
+    run.checkNumbers({ calls: calls.length }),
     !getTexts('phones').includes(`${connected} of ${params.users} connected`) &&
       `doesn’t show ${connected} connected`,
   ];

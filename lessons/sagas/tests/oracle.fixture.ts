@@ -2,7 +2,7 @@ import type { Reasons } from '#/course/results/check-reason.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, getTexts, getId, isDown, hasCrashed, hasLostDisk } = run;
+  const { history, params, getTexts, getId, isDown, hasCrashed, hasLostDisk } = run;
   /** Returns a node's latest write, unless a wiped disk has erased it. */
   const read = (node: string) => {
     const last = history.findLast(
@@ -15,7 +15,7 @@ const oracle: SceneOracle = (run) => {
   const completion = history.find((item) => item.type === 'completed');
   const answer = completion?.type === 'completed' ? completion.observation.value : undefined;
   const booked = ['flight', 'hotel'].filter((node) => read(node) === 'done');
-  const has = booked.length === 2 ? 'both' : (booked[0] ?? 'nothing');
+  const [, told] = /was told “(.*?)”/.exec(run.result.text) ?? [];
   const reasons: Reasons = {
     '“book” arrived after “cancel”. By luck, a repeated “cancel” came even later.':
       answer === 'cancelled' &&
@@ -45,7 +45,8 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
-    summary !== `${answer ? `“${answer}”` : 'no answer'}, has ${has}` && `the tile says “${summary}”`,
+    run.checkNumbers({ booked: booked.length }),
+    told !== undefined && told !== answer && `Nora wasn’t told “${told}”`,
     ...Object.entries({ flight: 'airline', hotel: 'hotel' }).flatMap(([node, name]) => [
       getTexts(node).includes('booked') !== booked.includes(node) && `the ${name} is wrong about its booking`,
       getTexts(node).includes('Nothing to cancel') && booked.includes(node) && `the ${name} has a booking`,

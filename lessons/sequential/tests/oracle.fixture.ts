@@ -5,7 +5,7 @@ import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 const getNames = (posts: unknown) => ((posts ?? []) as { text: string }[]).map(({ text }) => text);
 
 const oracle: SceneOracle = (run) => {
-  const { history, view, params, summary, getTexts } = run;
+  const { history, view, params, getTexts } = run;
   const screens = history.flatMap((item) =>
     item.type === 'persisted' && item.key === 'screen'
       ? { node: item.node, names: getNames(item.value) }
@@ -30,9 +30,10 @@ const oracle: SceneOracle = (run) => {
       const drawn = getTexts(id).find((text) => text.endsWith(' wins'));
       return drawn !== (first && `${first} wins`) && `${id} shows “${drawn}”`;
     }),
-    !summary.startsWith(['no winner', `${winners[0]} wins`, '2 winners'][winners.length] ?? '?') &&
-      `the tile “${summary}” is wrong about the winner`,
-    summary.includes('both') && view.nodes.some(({ durable }) => !durable.screen) && 'a screen is empty',
+    run.checkNumbers({ winners: winners.length }),
+    run.result.text.startsWith('Both screens') &&
+      view.nodes.some(({ durable }) => !durable.screen) &&
+      'a screen is empty',
   ];
 };
 

@@ -4,7 +4,7 @@ import { splitList } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, view, params, summary, result } = run;
+  const { history, view, params, result } = run;
   const { getTexts, getEffects, hasEffect, hasCrashed, hasLostDisk } = run;
   const moves = history.flatMap((item) =>
     item.type === 'persisted' && item.key === 'moves' ? [item.value as { key: number; shard: string }] : [],
@@ -44,8 +44,7 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
-    summary !== `${failed + unanswered + result.unstarted} failed, ${moves.length} moved` &&
-      `the tile says “${summary}”`,
+    run.checkNumbers({ moved: moves.length, rejected: failed }),
     ...Array.from(
       { length: 12 },
       (_, i) => findShards(i + 1).length !== 1 && `video ${i + 1} isn’t on exactly one shard`,

@@ -3,7 +3,7 @@ import { getOutageReasons } from '#/course/results/common-reasons.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, view, params, summary, result, marks, getTexts } = run;
+  const { history, view, params, result, marks, getTexts } = run;
   const { order } = params;
   const reads = history.flatMap((item) =>
     item.type === 'completed' && typeof item.observation.value === 'string' && item.outcome === 'ok'
@@ -37,7 +37,7 @@ const oracle: SceneOracle = (run) => {
           `${id} has no reason to go for ${goal}`,
       ];
     }),
-    !summary.startsWith(`${litCount} anomal`) && `the tile “${summary}” miscounts`,
+    run.checkNumbers({ anomalies: litCount }),
     isLit('different orders') !== hasTwoOrders && 'is wrong about different orders',
     isLit('stale read') &&
       result.properties.some(({ property, verdict }) => property === 'linearizable' && verdict === 'ok') &&

@@ -4,14 +4,14 @@ import { splitList } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, view, params, summary, result, isIncomplete } = run;
+  const { history, view, params, result, isIncomplete } = run;
   const { getTexts, getId, getEffects, hasCrashed, hasLostDisk, lacksAnswer } = run;
   const told = history.flatMap((item) =>
     item.type === 'completed' && item.outcome === 'ok' ? [item.node as string] : [],
   );
   const hasLed = (server: string) =>
     history.some((item) => item.type === 'persisted' && item.node === server && item.key === 'leads');
-  const [, booked] = /^(\w+) booked/.exec(summary) ?? [];
+  const [, booked] = /booked once, for (\w+)/.exec(result.text) ?? [];
   const causes: Reasons = {
     '* reached no majority': (server) => params.needsMajority === true && hasLed(server),
     '*’s answer didn’t come in time': hasLed,
@@ -49,9 +49,7 @@ const oracle: SceneOracle = (run) => {
           `is wrong about whether ${id} leads`,
       ];
     }),
-    told.length > 1 && !summary.includes('2 guests') && `the tile “${summary}” hides a double booking`,
-    summary.includes('2 guests') !== (result.status === 'violated' && !result.isAfterRepair) &&
-      `the tile “${summary}” contradicts the result`,
+    told.length > 1 && result.status !== 'violated' && 'hides a double booking',
     booked !== undefined &&
       told.some((guest) => guest !== booked.toLowerCase()) &&
       `${booked} doesn’t have the table`,

@@ -4,7 +4,7 @@ import { findOrders, getOrderKey } from '#/course/results/order-history.fixture'
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, view, summary, getTexts, getEffects, hasCrashed, hasLostDisk } = run;
+  const { history, view, getTexts, getEffects, hasCrashed, hasLostDisk } = run;
   const misdirected = new Set(findOrders(history, 'order misdirected').map(getOrderKey)).size;
   const baked = findOrders(history, 'ledger').filter(({ node }) => node === 'new').length;
   const listed = view.nodes.find(({ id }) => id === 'book')?.durable.address === 'new' ? 'Oak St' : 'Elm St';
@@ -22,7 +22,7 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
-    !summary.startsWith(`${misdirected} misdirected`) && `the tile “${summary}” miscounts`,
+    run.checkNumbers({ misdirected }),
     isClosed &&
       !getTexts('old').some((text) => text.startsWith(`${misdirected} order`)) &&
       'the hairdresser miscounts',

@@ -4,7 +4,7 @@ import { isAbout } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, marks, getTexts, getEffects, hasEffect, isStopped } = run;
+  const { history, params, marks, getTexts, getEffects, hasEffect, isStopped } = run;
   const getValues = (name: string) =>
     history.flatMap((item) =>
       item.type === 'recorded' && item.record.kind === 'effect' && item.record.name === name
@@ -40,7 +40,7 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
-    !isBill(summary) && `the tile “${summary}” has the wrong bill`,
+    !isBill(`$${run.result.numbers.dollars}`) && 'the result has the wrong bill',
     !getTexts('tracker').some(isBill) && 'the tracker shows the wrong bill',
     dots.filter((dot) => dot?.tone === 'ok').length !== news &&
       `the dots don’t show ${news} messages with news`,

@@ -4,7 +4,7 @@ import { splitList } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, summary, marks, getTexts, hasEffect, lacksAnswer } = run;
+  const { history, marks, getTexts, hasEffect, lacksAnswer } = run;
   const getWrites = (node: string, key: string) =>
     history.flatMap((item) =>
       item.type === 'persisted' && item.node === node && item.key === key ? item : [],
@@ -55,14 +55,14 @@ const oracle: SceneOracle = (run) => {
           `${name} is wrong about its lock`,
         getTexts(node).includes(`${item} booked`) !== hasItem && `${name} is wrong about its booking`,
         shows(`Nora has a ${item}`) !== hasItem && `Nora is wrong about her ${item}`,
-        summary.startsWith(`a ${item}, but`) &&
+        run.result.text.startsWith(`Nora has a ${item}, but`) &&
           !(hasItem && bookedCount === 1) &&
-          `the tile says “${summary}”`,
+          `Nora doesn’t have only a ${item}`,
       ];
     }),
-    summary.endsWith('locked') !== statuses.includes('prepared') && 'the tile is wrong about the locks',
-    /^(booked|room and seat$)/.test(summary) !== (bookedCount === 2) && 'the tile is wrong about the trip',
-    summary.startsWith('no trip') && bookedCount > 0 && 'the tile hides a booking',
+    run.result.status === 'ok' && statuses.includes('prepared') && 'is ok, but a lock is still held',
+    /^(Booked|Nora has her trip)/.test(run.result.text) && bookedCount < 2 && 'the trip isn’t booked',
+    run.result.text.startsWith('Nora has no trip') && bookedCount > 0 && 'hides a booking',
     shows('has the seat') !== hasBenSeat && 'Ben is wrong about the seat',
     !shows(`Site’s log: ${log === 'commit' || log === 'abort' ? log : 'no decision'}`) && 'the log is wrong',
   ];

@@ -2,7 +2,7 @@ import type { Reasons } from '#/course/results/check-reason.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, marks, isIncomplete, hasCrashed, hasLostDisk, hasCommand } = run;
+  const { history, params, marks, isIncomplete, hasCrashed, hasLostDisk, hasCommand } = run;
   const rows = new Map<string, string>();
   const takenAt = new Map<string, number[]>();
   let [overwritten, confirmed] = [0, 0];
@@ -58,7 +58,7 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
-    !summary.startsWith(`${confirmed} confirmed, ${rows.size} row`) && `the tile “${summary}” miscounts`,
+    run.checkNumbers({ confirmed, overwritten }),
     sum(/^(\d+) confirmed/) !== confirmed && 'the checkouts miscount',
     sum(/^(\d+) rows?$/) !== rows.size && 'the database miscounts',
     sum(/^(\d+) overwritten/) !== overwritten && 'the overwritten orders are miscounted',

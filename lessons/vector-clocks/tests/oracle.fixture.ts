@@ -10,7 +10,7 @@ const PHONES: Readonly<Record<string, string>> = {
 };
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, getTexts, getId } = run;
+  const { history, params, getTexts, getId } = run;
   const getWrites = (phone = '') => getStoredValues(history, phone, 'no plan');
   const copies = Object.values(PHONES).map((phone) => ({ phone, plans: getWrites(phone).at(-1) ?? [] }));
   const isAgreed = new Set(copies.map(({ plans }) => plans.join())).size === 1;
@@ -43,9 +43,7 @@ const oracle: SceneOracle = (run) => {
         `${phone} hides a plan`
       );
     }),
-    !summary.endsWith('lost') &&
-      summary !== (isAgreed ? copies[0]?.plans.join(', ') : 'the phones disagree') &&
-      `“${summary}” is false`,
+    run.result.text.startsWith('All phones') && !isAgreed && 'the phones disagree',
   ];
 };
 

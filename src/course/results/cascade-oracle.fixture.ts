@@ -6,7 +6,7 @@ import type { SceneOracle } from './scene-oracle.fixture';
 const WINDOW_US = 2_000_000;
 
 const oracle: SceneOracle = (run) => {
-  const { history, view, params, summary, result, isIncomplete, getTexts, isDelayed } = run;
+  const { history, view, params, result, isIncomplete, getTexts, isDelayed } = run;
   const since = view.at - WINDOW_US;
   const outcomes = history.flatMap((item) => {
     const response = item.type === 'recorded' && item.record.kind === 'response' ? item.record : item;
@@ -44,7 +44,9 @@ const oracle: SceneOracle = (run) => {
       : Math.abs(Number.parseInt(text, 10) - percent) <= 1;
   return [
     reasons,
-    !isTrue(summary) && `the tile says “${summary}”, but ${percent} % were served`,
+    outcomes.length > 0 &&
+      !isTrue(String(result.numbers['per cent served now'])) &&
+      `the result doesn’t have that ${percent} % were served`,
     !getTexts('users').some(isTrue) && `the users don’t show that ${percent} % were served`,
   ];
 };

@@ -17,7 +17,7 @@ export function getStoredValue({ history }: ShownRun, replica: string): string {
 
 /** Checks the copies, and lists the reasons. The lessons on clocks and commit wait share this store. */
 export function findStoreErrors(run: ShownRun): ReturnType<SceneOracle> {
-  const { history, params, summary, isIncomplete, getTexts } = run;
+  const { history, params, isIncomplete, getTexts } = run;
   const { getEffects, hasEffect, hasCrashed, hasLostDisk, hasCommand, lacksAnswer } = run;
   const [a, b] = ['A', 'B'].map((replica) => getStoredValue(run, replica));
   const stamps = history.flatMap((item) =>
@@ -70,6 +70,6 @@ export function findStoreErrors(run: ShownRun): ReturnType<SceneOracle> {
     reasons,
     !getTexts('A').some((text) => text.split(' ')[0] === a) && `A doesn’t show “${a}”`,
     !getTexts('B').some((text) => text.split(' ')[0] === b) && `B doesn’t show “${b}”`,
-    (a !== b) !== (summary === `A ${a}, B ${b}`) && `the tile “${summary}”, but A has ${a} and B ${b}`,
+    a !== b && run.result.status === 'ok' && `is ok, but A has ${a} and B ${b}`,
   ];
 }

@@ -129,9 +129,8 @@ function findMarkErrors(
   const getRecent = (durationUs: Micros) => latestEntries.filter(({ at }) => at >= view.at - durationUs);
   const sceneRun = createSceneRun(scenario, scene, 'wide', displayRun, getRecent);
   const marks = scene.draw(sceneRun);
-  const summary = scene.summarize(sceneRun);
   const sceneErrors = existsSync(`lessons/${scenario.name}`)
-    ? findSceneErrors(scenario, { history: run.history, view, result, marks, summary })
+    ? findSceneErrors(scenario, { history: run.history, view, result, marks })
     : [];
   // Nothing shows the word "wrong", so it can only be a tone.
   const hasRedMark = JSON.stringify(marks).includes('"wrong"');

@@ -1,4 +1,4 @@
-/** The part of the result oracle that checks a scene's marks, tile and reason against the raw history. */
+/** The part of the result oracle that checks a scene's marks, counts and reason against the raw history. */
 
 import type { Mark } from '#/engine/contracts';
 import type { Result } from '#/engine/results/result';
@@ -12,8 +12,6 @@ interface RunEnd {
   readonly history: readonly HistoryEvent[];
   readonly view: View;
   readonly result: Result;
-  /** The outcome on the try's tile. */
-  readonly summary: string;
   /** Of the wide layout. */
   readonly marks: readonly Mark[];
 }
@@ -23,10 +21,14 @@ export interface ShownRun extends RunEnd, RunQueries {
   readonly isIncomplete: boolean;
   /** Returns the texts of a node's marks. */
   getTexts(node: string): readonly string[];
+  /** Returns an error unless the result has these `numbers`. */
+  checkNumbers(expected: Readonly<Record<string, number>>): string | false;
+  /** Returns an error unless the result calls a property violated exactly if it is. */
+  checkViolation(property: string, isViolated: boolean): string | false;
 }
 
 /**
- * Lists the reasons that a lesson's stage may give, and what is false in its marks and tile, as sentences.
+ * Lists the reasons that a lesson's stage may give, and what is false in its marks and counts, as sentences.
  * It must not use the scene's or the spec's code.
  */
 export type SceneOracle = (run: ShownRun) => readonly (Reasons | string | false)[];
@@ -43,15 +45,14 @@ function getOraclePath(scenarioName: string): string {
   return `/${clusterPath}` in oracles ? clusterPath : `lessons/${scenarioName}/tests/oracle.fixture.ts`;
 }
 
-const MAX_SUMMARY_LENGTH = 28;
 const MAX_WHY_LENGTH = 80;
 
 /** @throws If the scenario has no oracle. */
-export function findSceneErrors({ name, nodes, runLength }: Scenario, shown: RunEnd): string[] {
+export function findSceneErrors({ name, nodes }: Scenario, shown: RunEnd): string[] {
   const path = getOraclePath(name);
   const oracle = oracles[`/${path}`]?.default;
   if (!oracle) throw new Error(`Add ${path}, which checks the stage of that scenario.`);
-  const { summary, marks, result } = shown;
+  const { marks, result } = shown;
   const why = result.why ?? '';
   const getTexts = (node: string) =>
     marks.flatMap((mark) => (mark.node === node && 'text' in mark && mark.text ? mark.text : []));
@@ -61,12 +62,19 @@ export function findSceneErrors({ name, nodes, runLength }: Scenario, shown: Run
     ...createRunQueries(nodes, shown.history, shown.view),
     isIncomplete,
     getTexts,
+    checkNumbers: (expected) =>
+      Object.entries(expected)
+        .filter(([key, count]) => result.numbers[key] !== count)
+        .map(([key, count]) => `the result has ${key} = ${result.numbers[key]}, but the history ${count}`)
+        .join('; ') || false,
+    checkViolation(property, isViolated) {
+      const verdict = result.properties.find((candidate) => candidate.property === property)?.verdict;
+      return (!verdict || (verdict === 'violated') !== isViolated) && `“${property}” is ${verdict}`;
+    },
   });
   const reasons = checks.filter((check) => typeof check === 'object');
   return [
-    /undefined|NaN|null|Infinity/.test(`${summary} ${why}`) && `“${summary}” or “${why}” has a missing value`,
-    summary === '' && runLength !== 'endless' && 'the tile is empty',
-    summary.length > MAX_SUMMARY_LENGTH && `the tile “${summary}” doesn’t fit`,
+    /undefined|NaN|null|Infinity/.test(why) && `“${why}” has a missing value`,
     why.length > MAX_WHY_LENGTH && `“${why}” is too long`,
     result.status === 'ok' &&
       result.requests.abandoned > 0 &&

@@ -3,7 +3,7 @@ import { createCauseCheck } from './common-reasons.fixture';
 import type { SceneOracle } from './scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, params, summary, marks, isIncomplete } = run;
+  const { history, params, marks, isIncomplete } = run;
   const { getTexts, getEffects, hasCrashed, hasLostDisk } = run;
   const getCustomers = (key: string) =>
     history.flatMap((item) =>
@@ -20,9 +20,8 @@ const oracle: SceneOracle = (run) => {
     'paid again': countRepeats(charges),
     'sent again': countRepeats(parcels),
     'paid, no parcel': missing.length,
-    unshipped: missing.length,
   };
-  const shown = [summary, ...marks.flatMap((mark) => ('text' in mark ? (mark.text ?? []) : []))].join('\n');
+  const shown = marks.flatMap((mark) => ('text' in mark ? (mark.text ?? []) : [])).join('\n');
   const { timeouts, deduplicates, outbox } = params;
   const unsaved = missing.filter((customer) => !orders.includes(customer));
   const paidWithError = history.filter(
@@ -86,6 +85,11 @@ const oracle: SceneOracle = (run) => {
   };
   return [
     reasons,
+    run.checkNumbers({
+      chargedTwice: countRepeats(charges),
+      doubleParcels: countRepeats(parcels),
+      missing: missing.length,
+    }),
     claimedErrors !== undefined &&
       Number(claimedErrors) !== paidWithError &&
       'miscounts those who paid and saw an error',

@@ -1,5 +1,5 @@
 /**
- * Pins what each lesson's stage shows: marks, messages, tile and reason. After a deliberate change, run
+ * Pins what each lesson's stage shows: marks, messages, headline and reason. After a deliberate change, run
  * `npm run lesson -- <slug> --update` and read the diff.
  *
  * A file has the default run in a few frames, and then how other runs end. `+` and `-` list the marks that came and
@@ -32,7 +32,7 @@ function drawTrial(scenario: Scenario, module: ProtocolModule, trial: LearnerTri
   const { shown, runHash, end } = drawn;
   // So that `--update` can't pin a false stage, or a reason that no oracle knows.
   expect(findSceneErrors(scenario, shown), JSON.stringify(trial)).toEqual([]);
-  return { ...drawn, outcome: `#${runHash} ${end.tile} ${end.why ?? '(no reason)'}` };
+  return { ...drawn, outcome: `#${runHash} ${end.headline} ${end.why ?? '(no reason)'}` };
 }
 
 const listKnobTrials = (knob: Knob): NamedTrial[] =>

@@ -73,14 +73,14 @@ export class StageOracle {
     };
     const getRecent = (durationUs: Micros) => (trace ?? []).filter(({ at }) => at >= view.at - durationUs);
     const sceneRun = createSceneRun(scenario, scene, 'wide', display, getRecent);
-    const [marks, summary] = [scene.draw(sceneRun), scene.summarize(sceneRun)];
+    const marks = scene.draw(sceneRun);
     const isUnsafe = result.properties.some(
       ({ kind, verdict }) => kind === 'safety' && verdict === 'violated',
     );
     const isCut = view.links.some(({ cut }) => cut);
     const isStopped = view.nodes.some(({ status }) => status !== 'running');
     return [
-      ...findSceneErrors(scenario, { history: run.history, view, result, marks, summary }),
+      ...findSceneErrors(scenario, { history: run.history, view, result, marks }),
       result.harm === 'wrong' && !isUnsafe && `“${result.text}” is in the future`,
       result.suggestion !== null && !isCut && !isStopped && 'suggests a repair, but nothing is broken',
     ].filter((error) => error !== false);

@@ -246,9 +246,7 @@ export interface Scene {
    * Returns null for an event that isn't worth a sentence.
    */
   describeEvent?(event: SceneEvent): string | null;
-  /** Says how a try ended, for its tile, in at most 28 characters: "$20 charged, no answer". If empty, the result does. */
-  summarize(run: SceneRun): string;
-  /** Makes the lesson's opening steady: it goes on after the story, with this strip instead of tiles. */
+  /** Makes the lesson's opening steady: it goes on after the story, with this strip instead of the previous try. */
   drawStrip?(run: SceneRun): Strip;
   /** True for a link that is drawn only while it is in use, such as a client's to each server of a cluster. */
   isQuietLink?(a: string, b: string): boolean;

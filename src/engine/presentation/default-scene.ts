@@ -80,7 +80,7 @@ const listFacts: ListLines = ({ label, facts }) => [
   ...facts.map(({ name, value }) => ({ text: `${name}: ${value}` })),
 ];
 
-/** Words nodes and messages as the protocol's roles and labels do. Its tiles show the result's sentence. */
+/** Words nodes and messages as the protocol's roles and labels do. */
 export function createDefaultScene(scenario: Scenario, module: ProtocolModule): Scene {
   const labels = getLabels(scenario, module);
   const countLinks = (id: string) =>
@@ -108,7 +108,6 @@ export function createDefaultScene(scenario: Scenario, module: ProtocolModule): 
       const text = getMessageText(labels, message, context);
       return { text, tone, look: isReply ? 'outline' : 'solid', size: 15 };
     },
-    summarize: () => '',
     ...(module.meter && { sampleEvery: HEAVY_TRAFFIC_SAMPLE }),
   };
 }

@@ -276,32 +276,6 @@ export function formatCommand(command: Command, context: FormatContext): string 
   return `${f}${value === undefined ? '' : ` ${formatValue(value)}`} at ${formatNode(scenario, command.node)}`;
 }
 
-/** Like `formatCommand`, but as short as a label must be: "delay A–B 200 ms". A lone link goes without its name. */
-export function formatBriefCommand(command: Command, context: FormatContext): string {
-  const { scenario } = context;
-  const { getName, formatKind } = getCommandNames(context);
-  const hasOneLink = scenario.links.length === 1;
-  if ('message' in command) {
-    const { kind, to } = command.message;
-    const receiver = hasOneLink ? '' : ` to ${getName(to)}`;
-    const amount = command.verb === 'delay' ? ` by ${formatTime(command.byUs)}` : '';
-    return `${command.verb} ${formatKind(kind)} ${formatMessageNumber(command.message)}${receiver}${amount}`;
-  }
-  if (!('links' in command)) return formatCommand(command, context);
-  const links = hasOneLink ? 'the link' : formatLinks(scenario, command.links);
-  if (command.verb === 'rule' && command.rules.delayUs !== undefined) {
-    const { delayUs } = command.rules;
-    const hub = scenario.nodes.find(({ id }) =>
-      command.links.every(({ from, to }) => from === id || to === id),
-    );
-    const target = hub && command.links.length > 2 ? getName(hub.id) : links;
-    return delayUs > 0 ? `delay ${target} by ${formatTime(delayUs)}` : `repair ${target}`;
-  }
-  return hasOneLink && command.verb !== 'rule'
-    ? `${command.verb === 'cut' ? 'cut' : 'repair'} ${links}`
-    : formatCommand(command, context);
-}
-
 /** Names a fault in the past tense, as in "Shop crashed". Returns null for a repair, a call or a design setting. */
 export function formatCause(command: Command, scenario: Scenario): string | null {
   const getName = (id: string) => quoteName(formatNode(scenario, id));

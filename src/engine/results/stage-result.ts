@@ -46,6 +46,3 @@ export function getStageResult(
 /** Returns what the stage says after a result's first sentence. May be empty. */
 export const formatStageReason = ({ why, suggestion, waiting }: Result): string =>
   [why, suggestion ?? waiting].filter(Boolean).join(' ');
-
-/** Returns the outcome on a try's tile, given the scene's summary. */
-export const formatTile = (summary: string, { text }: Result): string => summary || text;

@@ -4,7 +4,6 @@ import type { Mark, Point, Scene, SceneEvent, SceneRun, Token } from '#/engine/c
 import { asMessage, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { RequestRecord } from '#/engine/sim';
-import { formatCount } from '#/engine/text';
 import type { CacheState } from './cache';
 import type { DatabaseState } from './database';
 import { findOutdatedReads, getCachedPrice, getReads, getStoredPrice } from './spec';
@@ -235,14 +234,4 @@ export const priceScene: Scene = {
   },
 
   describeEvent,
-
-  summarize({ history, view }) {
-    const unserved = history.requests.filter(({ outcome }) => outcome !== 'ok').length + history.unstarted;
-    const cached = getCachedPrice(view);
-    const queries = formatCount(getEffects(history, EFFECTS.queried).length, 'query', 'queries');
-    const isCacheStale = cached !== null && cached !== getStoredPrice(view);
-    if (isCacheStale) return `${formatPrice(cached)} cached, price ${formatPrice(getStoredPrice(view))}`;
-    const staleReads = formatCount(findOutdatedReads(history).length, 'stale read');
-    return `${staleReads}, ${unserved > 0 ? `${unserved} failed` : queries}`;
-  },
 };

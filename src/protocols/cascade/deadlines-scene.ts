@@ -5,7 +5,7 @@ import { getNodeState, getRunParams } from '#/engine/contracts/selectors';
 import type { NodeView, View } from '#/engine/sim';
 import { ANSWER, drawLegend, drawNote, drawText, ERROR, REQUEST } from '../service/load-marks';
 import { getCapacity, isAwaited } from './observe';
-import { drawUsers, summarizeServed } from './scene';
+import { drawUsers } from './scene';
 import type { Job, TierState } from './tier';
 import type { CascadeParams } from './types';
 
@@ -107,6 +107,4 @@ export const deadlinesScene: Scene = {
     if (kind === 'answer') return ANSWER;
     return ERROR;
   },
-
-  summarize: summarizeServed,
 };

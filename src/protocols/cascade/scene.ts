@@ -171,13 +171,6 @@ function drawLegend({ pick }: SceneRun): Mark[] {
   ];
 }
 
-export function summarizeServed(run: SceneRun): string {
-  const { calls, served } = countCalls(run, run.now - GOODPUT_WINDOW_US, run.now);
-  return calls.length > 0
-    ? `${toPercent(served, calls.length)} % served at the end`
-    : 'no answers at the end';
-}
-
 function getShape(index: number): NodePlace['shape'] {
   if (index === 0) return 'none';
   return index === CHAIN.length - 1 ? 'database' : 'box';
@@ -213,8 +206,6 @@ export const chainScene: Scene = {
     if (kind === 'answer') return ANSWER;
     return ERROR;
   },
-
-  summarize: summarizeServed,
 
   drawStrip({ history, now }) {
     const end = Math.floor(now / BAR_US);

@@ -189,22 +189,6 @@ function drawDashboard({ pick }: SceneRun, { errors, timeouts, hasAnswers }: Rep
   ];
 }
 
-function summarize({ history }: SceneRun): string {
-  const { chargedTwice, wrongAmount, doubleParcels, missing, errors, unanswered, paid, isShopStuck } =
-    createReport(history);
-  const [first, second] = [
-    isShopStuck && 'shop stopped',
-    chargedTwice > 0 && `${chargedTwice} paid again`,
-    wrongAmount > 0 && `${wrongAmount} overpaid`,
-    doubleParcels > 0 && `${doubleParcels} sent again`,
-    missing > 0 && `${missing} unshipped`,
-    unanswered > errors && `${unanswered} no answer`,
-    formatCount(errors, 'error'),
-    unanswered > 0 && `${unanswered} no answer`,
-  ].filter(Boolean);
-  return second ? `${first}, ${second}` : `${paid} paid, ${first}`;
-}
-
 function createScene(hasDashboard: boolean): Scene {
   return {
     sampleEvery: 1,
@@ -231,7 +215,6 @@ function createScene(hasDashboard: boolean): Scene {
       if (kind in GLYPHS) return { glyph: GLYPHS[kind as keyof typeof GLYPHS], size: 21, tone: 'stored' };
       return kind === 'error' || kind === 'rejection' ? { text: '!', tone: 'waiting', size: 14 } : null;
     },
-    summarize,
   };
 }
 

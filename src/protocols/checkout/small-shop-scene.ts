@@ -4,7 +4,6 @@ import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Point, Scene, SceneEvent, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
-import { formatCount } from '#/engine/text';
 import { CUSTOMER_NAMES, getCustomerName, getOrderNumber } from './customer';
 import { getUnsentOrders } from './outbox';
 import type { CheckoutParams } from './params';
@@ -202,7 +201,4 @@ export const smallShopScene: Scene = {
   },
 
   describeEvent,
-
-  summarize: ({ history }) =>
-    `${formatCount(getEffects(history, 'orders').length, 'order')}, ${formatCount(getEffects(history, 'parcels').length, 'parcel')}`,
 };

@@ -111,6 +111,4 @@ export const totalsScene: Scene = {
   },
 
   describeEvent,
-
-  summarize: () => '',
 };

@@ -2,7 +2,6 @@
 
 import type { Mark, Point, Scene, SceneEvent, SceneRun, Token } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
-import { getEffects } from '#/engine/contracts/spec';
 import type { Entry, NodeView } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import type { ConsumerState } from './consumer';
@@ -249,9 +248,6 @@ export const refundsScene: Scene = {
   },
 
   describeEvent,
-
-  summarize: ({ history }) =>
-    `${formatCount(getEffects(history, 'log').length, 'refund')}, ${formatCount(getEffects(history, 'payments').length, 'payment')}`,
 
   omitRepetition,
 };

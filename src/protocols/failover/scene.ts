@@ -10,7 +10,7 @@ import {
 } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
 import { formatCount, formatList } from '#/engine/text';
-import { getLostOrders, getPrimaryNode, getReceipts, hasOrder } from './failovers';
+import { getPrimaryNode } from './failovers';
 import { getCustomer } from './labels';
 import { getOrderCount, type ShopState } from './shop';
 import type { FailoverDisk, FailoverMessages, FailoverParams } from './types';
@@ -253,15 +253,5 @@ export const failoverScene: Scene = {
       ),
     );
     return trace.filter(({ id, at, type }) => at <= (last?.at ?? 0) || type === 'command' || copies.has(id));
-  },
-
-  summarize({ history, view }) {
-    const receipts = getReceipts(history);
-    const dropped = getLostOrders(history);
-    const lost = receipts.filter(
-      (receipt) =>
-        dropped.some(({ id }) => id === receipt.id) || !view.nodes.some((node) => hasOrder(node, receipt)),
-    );
-    return `${receipts.length} confirmed, ${lost.length} lost`;
   },
 };

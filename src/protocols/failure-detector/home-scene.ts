@@ -30,6 +30,4 @@ export const homeScene: Scene = {
     kind === 'question'
       ? { text: 'Are you there?', tone: 'stored', look: 'solid', size: 18 }
       : { text: 'Yes', tone: 'ok', look: 'solid', size: 18 },
-
-  summarize: () => '',
 };

@@ -117,11 +117,4 @@ export const verdictScene: Scene = {
     const declared = Object.keys(peers).find((id) => peers[id]?.isDead && !earlier[id]?.isDead);
     return declared ? `The monitor calls ${declared} dead.` : 'The monitor times out.';
   },
-
-  summarize({ history }) {
-    const { falseAlarms, dead, detectionSeconds, unnoticed } = measureVerdicts(history);
-    if (falseAlarms > 0) return formatCount(falseAlarms, 'false alarm');
-    if (unnoticed.length > 0) return `${formatCount(unnoticed.length, 'crash', 'crashes')} unnoticed`;
-    return dead > 0 ? `crash found after ${detectionSeconds} s` : 'no alarm';
-  },
 };

@@ -11,7 +11,7 @@ import {
 import { getEffects } from '#/engine/contracts/spec';
 import { type NodeView, nodeId } from '#/engine/sim';
 import { formatList } from '#/engine/text';
-import { isHonest, liesTo } from './honesty';
+import { liesTo } from './honesty';
 import {
   formatOrder,
   type GeneralsDisk,
@@ -191,17 +191,4 @@ export const generalsScene: Scene = {
   },
 
   describeEvent,
-
-  summarize(run) {
-    const decisions = getEffects<boolean>(run.history, 'pays');
-    const honest = getLieutenants(run).filter(({ id }) => isHonest(run.history, id));
-    const describe = (pays: boolean | undefined, singular: string, plural: string) => {
-      const ids = honest.flatMap(({ id }) =>
-        decisions.find(({ node }) => node === id)?.value === pays ? id : [],
-      );
-      return ids.length === 0 ? [] : `${ids.join(', ')} ${ids.length === 1 ? singular : plural}`;
-    };
-    const decided = [describe(true, 'pays', 'pay'), describe(false, 'doesn’t pay', 'don’t pay')].flat();
-    return decided.join('; ') || 'no decision';
-  },
 };

@@ -188,10 +188,5 @@ export const bookScene: Scene = {
   drawMessage: ({ kind }) => MESSAGES[kind as keyof JobMessages],
   describeEvent,
 
-  summarize({ history }) {
-    const books = getEffects(history, 'books');
-    const waitUs = (books[0]?.at ?? 0) - (getEffects(history, 'job')[0]?.at ?? 0);
-    return books.length === 1 ? `1 book, after ${formatDuration(waitUs)}` : formatCount(books.length, 'book');
-  },
   omitRepetition,
 };

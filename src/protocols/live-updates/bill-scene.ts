@@ -164,11 +164,4 @@ export const billScene: Scene = {
   describeEvent,
 
   omitRepetition,
-
-  summarize({ history }) {
-    const { dollars, late, news, unseen } = measureBill(history);
-    const delay = news > 0 ? `${late} s late` : 'no news';
-    const outcome = unseen > 0 ? `${unseen} not seen` : delay;
-    return `${formatDollars(dollars)}, ${outcome}`;
-  },
 };

@@ -145,11 +145,4 @@ export const ovenScene: Scene = {
       );
     });
   },
-
-  summarize({ history }) {
-    const { isBurnt, isTakenOut, sighting, late } = measureOven(history);
-    const unburntFate = isTakenOut ? 'saved' : 'still in the oven';
-    const fate = isBurnt ? 'burnt' : unburntFate;
-    return sighting && (isBurnt || isTakenOut) ? `${fate}, seen ${late} s late` : fate;
-  },
 };

@@ -191,14 +191,4 @@ export const backupScene: Scene = {
   },
 
   describeEvent,
-
-  summarize({ history }) {
-    const lines = mergeWrittenLines(history);
-    const saved = lines.filter(({ isInBackup }) => isInBackup);
-    const orphan = saved.find(({ misplacedCause }) => misplacedCause);
-    if (orphan) return `${orphan.text}, not ${orphan.misplacedCause?.text}`;
-    const lost = findMissingLines(history).length + getErasedWrites(history).length;
-    if (lost > 0) return `${lost} of 3 steps missing`;
-    return `consistent, ${saved.length > 0 ? `${saved.length} of 3 lines` : 'still empty'}`;
-  },
 };

@@ -4,7 +4,6 @@ import type { GlyphName, Mark, Point, Scene, SceneRun } from '#/engine/contracts
 import { asMessage, getNodeState } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView } from '#/engine/sim';
-import { formatCount } from '#/engine/text';
 import { findLaterCause, type MergedLine } from './merged-log';
 import { findMissingLines, getErasedWrites, getLineWrites, mergeWrittenLines } from './spec';
 import { type ClockMessages, formatLine, isCause, type LogLine, type ServerState } from './types';
@@ -228,14 +227,5 @@ export const mergedLogScene: Scene = {
     return hasLogged
       ? `${receipt} The larger number plus 1 is ${counter}.`
       : `${receipt} It keeps the larger number, and logs nothing.`;
-  },
-
-  summarize(run) {
-    const lines = mergeWrittenLines(run.history);
-    const backwards = lines.filter((_, i) => findLaterCause(lines, i)).length;
-    const lost = getMissingLines(run).length + getErasedWrites(run.history).length;
-    if (lost > 0)
-      return `${formatCount(lost, 'line')} missing${backwards > 0 ? `, ${backwards} too early` : ''}`;
-    return backwards > 0 ? `${formatCount(backwards, 'line')} too early` : 'causes come first';
   },
 };

@@ -6,9 +6,9 @@ import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView, View } from '#/engine/sim';
 import { formatCount, formatList } from '#/engine/text';
 import { findUnshared } from '../register/edit-specs';
-import { drawList, formatClock, formatItems, placePhones, type Row } from '../register/scenes/phones';
+import { drawList, formatClock, placePhones, type Row } from '../register/scenes/phones';
 import { findPreviousWrite } from '../register/stored-cells';
-import { findAnomalies, getConvergedItems, getPayloads } from './lists';
+import { findAnomalies, getPayloads } from './lists';
 import { formatUpdate, getItem, getItems, type Payload, usesTombstones } from './payload';
 import { getPayload, type ListMessages } from './replica';
 import { findResurrections, getChanges } from './spec';
@@ -136,12 +136,4 @@ export const listScene: Scene = {
   },
 
   describeEvent,
-
-  summarize({ view, history }) {
-    const [undone, { lost }] = [findResurrections(history).size, findAnomalies(view, history.operations)];
-    if (undone > 0) return `${formatCount(undone, 'deletion')} undone`;
-    if (lost.length > 0) return `${formatCount(lost.length, 'item')} lost`;
-    const items = getConvergedItems(view);
-    return items ? formatItems(items) : 'the lists differ';
-  },
 };

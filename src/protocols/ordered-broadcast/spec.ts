@@ -25,7 +25,7 @@ export const getScreenHistory = (run: RunSnapshot): readonly Effect<readonly str
 const quoteLast = (text: string): string => (text.endsWith('.') ? `“${text}”` : `“${text}”.`);
 
 /** Returns the answered request that took longest, including any time in its client's queue. */
-export function findSlowest(requests: readonly RequestRecord[]) {
+function findSlowest(requests: readonly RequestRecord[]) {
   return requests
     .flatMap(({ node, value, outcome, startedAt, endedAt }) =>
       outcome === 'ok' && endedAt !== null
@@ -247,7 +247,7 @@ export function findDeletions(run: RunSnapshot) {
 }
 
 /** Returns the screen states whose newest post lacks one of its causes. */
-export const findMisorderings = (run: RunSnapshot) =>
+const findMisorderings = (run: RunSnapshot) =>
   getScreenHistory(run).flatMap((state) => {
     const post = state.value.at(-1) ?? '';
     const cause = findWritten(run, post)?.value.causes.findLast((text) => !state.value.includes(text));
@@ -255,7 +255,7 @@ export const findMisorderings = (run: RunSnapshot) =>
   });
 
 /** Returns the posts that were held back. Such a post is shown in the event that brings its missing cause. */
-export function findReleases(run: RunSnapshot) {
+function findReleases(run: RunSnapshot) {
   const states = getScreenHistory(run);
   return states.flatMap((state) => {
     const first = states.find(({ node, event }) => node === state.node && event === state.event);

@@ -5,7 +5,6 @@ import type { Mark, Point, Scene, SceneRun, Token } from '#/engine/contracts/sce
 import { getNodeDisk } from '#/engine/contracts/selectors';
 import { getEffects, isErased } from '#/engine/contracts/spec';
 import type { EntryType, NodeView } from '#/engine/sim';
-import { formatCount } from '#/engine/text';
 import { type Comment, getStatusLabel, measureComments } from './comment-spec';
 import { commentLabels, formatComment } from './labels';
 import type { LedgerEntry, OrdersDisk } from './types';
@@ -145,12 +144,5 @@ export const commentScene: Scene = {
     return entries.some((entry) => entry.type === 'sent' && entry.kind === 'confirmation')
       ? 'The server recognises the repeat, and says “I have it” again.'
       : 'The server refuses, without checking whether it has this comment.';
-  },
-
-  summarize({ history }) {
-    const { all, shown } = measureComments(history);
-    const last = all.at(-1);
-    const label = last && !last.isForgotten ? `“${last.label}”` : 'no label';
-    return `${label}, ${shown === 0 ? 'not posted' : formatCount(shown, 'post')}`;
   },
 };

@@ -177,9 +177,4 @@ export const paymentScene: Scene = {
   },
 
   offersCrashPoints: true,
-
-  summarize({ history }) {
-    const { fulfilled: paid, histories } = measureOrders(history);
-    return `$${paid} charged, ${histories.some(isConfirmed) ? 'receipt' : 'no receipt'}`;
-  },
 };

@@ -14,7 +14,6 @@ import type {
 import { asMessage, getNodeDisk, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { Entry, NodeView } from '#/engine/sim';
-import { formatCount } from '#/engine/text';
 import { getAcceptedProposals } from './acceptor';
 import type { ProposerState } from './proposer';
 import { type ConsensusFacts, measureConsensus } from './spec';
@@ -230,14 +229,6 @@ export const createPaxosScene = (
   },
 
   describeEvent,
-
-  summarize({ history }) {
-    const { chosen, attempts } = measureConsensus(history);
-    if (chosen.length > 1) return isSeat ? '1 seat, 2 owners' : `${chosen.length} values chosen`;
-    const formatChoice = (value: string) => (isSeat ? `${value}’s seat` : `“${value}”`);
-    const outcome = chosen[0] ? formatChoice(chosen[0]) : 'none chosen';
-    return `${outcome}, ${formatCount(attempts, 'ballot')}`;
-  },
 
   omitRepetition,
 });

@@ -141,11 +141,4 @@ export const menuScene: Scene = {
       return at < WATCHED_FIRST_US || isLast || type === 'command';
     });
   },
-
-  summarize({ history }) {
-    const { outcome, ms, dishes, all } = measureMenu(history);
-    return outcome === 'ok'
-      ? `waited ${formatLoadTime(ms)}`
-      : `got ${dishes} of ${formatCount(all, 'dish', 'dishes')}`;
-  },
 };

@@ -116,6 +116,4 @@ export const chargeScene: Scene = {
     if (has('sent')) return 'The browser times out, and asks again.';
     return has('completed') ? 'The browser times out, and gives up.' : null;
   },
-
-  summarize: (run) => `${formatTotal(run)} charged, ${describeAnswer(getPayment(run))[0]}`,
 };

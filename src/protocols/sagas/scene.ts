@@ -216,10 +216,4 @@ export const tripScene: Scene = {
   },
 
   describeEvent,
-
-  summarize(run) {
-    const booked = SERVICES.filter(({ node }) => getRecord(run, node) === 'done').map(({ node }) => node);
-    const answer = getTrip(run)?.observation?.value;
-    return `${answer ? `“${answer}”` : 'no answer'}, has ${booked.length > 1 ? 'both' : (booked[0] ?? 'nothing')}`;
-  },
 };

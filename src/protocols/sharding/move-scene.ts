@@ -113,6 +113,4 @@ export const moveScene: Scene = {
   },
 
   describeEvent,
-
-  summarize: () => '',
 };

@@ -224,7 +224,4 @@ export const shardsScene: Scene = {
     if (kind === 'comment') return isViral(body.key) ? VIRAL : REQUEST;
     return kind === 'rejected' || kind === 'moved' ? { ...ERROR, size: 7 } : null;
   },
-
-  summarize: ({ view, history }) =>
-    `${history.shortfall.length + history.unstarted} failed, ${readApp(view).moves?.length ?? 0} moved`,
 };

@@ -18,7 +18,6 @@ const isSelling = ({ params }: SceneRun) => params.job === 'sell';
 const getDatabase = ({ view }: SceneRun) => getRoleNodes(view, 'database')[0];
 const getRows = (run: SceneRun) => getNodeDisk<TransactionDisk>(getDatabase(run)).commits ?? [];
 const getCommits = ({ history }: SceneRun) => getEffects<Commit>(history, 'commits');
-const countSales = (run: SceneRun) => new Set(getCommits(run).map(({ value }) => value.call)).size;
 
 function describeAttempt(attempt: Attempt, request: RequestRecord | undefined): readonly [string, SceneTone] {
   const { design, read, failure, result, awaited } = attempt;
@@ -198,10 +197,4 @@ export const transactionsScene: Scene = {
   },
 
   describeEvent,
-
-  summarize(run) {
-    const rows = getRows(run);
-    if (isSelling(run)) return `${countSales(run)} sold, ${readRow(rows, COUNTER).value} counted`;
-    return `${CLIENTS.filter((cook) => readRow(rows, cook).value > 0).length} on duty`;
-  },
 };

@@ -5,9 +5,7 @@ import type { Mark, Point, Scene, SceneEvent, SceneRun, SceneTone, Token } from 
 import { asMessage, getNodeDisk, getNodeState, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView, RequestRecord } from '#/engine/sim';
-import { formatDuration } from '#/engine/text';
 import type { CoordinatorState } from './coordinator';
-import { LONG_LOCK_US } from './spec';
 import { type BookingDisk, type BookingMessages, type BookingParams, SOLD_OUT } from './types';
 
 const ITEMS = [
@@ -236,19 +234,6 @@ function describeEvent(event: SceneEvent): string | null {
   return kind === 'commit' ? `The ${node} books the ${name} for Nora.` : `The ${node} aborts Nora’s booking.`;
 }
 
-function summarize(run: SceneRun): string {
-  const listItems = (status: string) =>
-    ITEMS.filter(({ node }) => getDisk(run, node).status === status).map(({ name }) => name);
-  const [booked, locked] = [listItems('committed'), listItems('prepared')];
-  if (locked.length > 0)
-    return [...booked.map((name) => `${name} booked`), `${locked.join(' and ')} locked`].join(', ');
-  if (booked.length === 1) return booked[0] === 'room' ? 'a room, but no seat' : 'a seat, but no room';
-  const { outcome, startedAt = 0, endedAt } = findRequest(run, 'ben') ?? {};
-  const waitedUs = outcome === 'ok' || outcome === 'failed' ? (endedAt ?? 0) - startedAt : 0;
-  if (waitedUs < LONG_LOCK_US) return booked.length > 0 ? 'room and seat' : 'no trip';
-  return `${booked.length > 0 ? 'booked' : 'no trip'}, Ben waited ${formatDuration(waitedUs)}`;
-}
-
 export const bookingScene: Scene = {
   offersCrashPoints: true,
 
@@ -286,6 +271,4 @@ export const bookingScene: Scene = {
   },
 
   describeEvent,
-
-  summarize,
 };

@@ -8,7 +8,7 @@ import { formatDuration, formatList } from '#/engine/text';
 import { type BookingDisk, type ParticipantStatus, SOLD_OUT } from './types';
 
 /** A lock that is held for this long makes the run degraded. */
-export const LONG_LOCK_US = 1_000_000;
+const LONG_LOCK_US = 1_000_000;
 
 const getItemName = (participant: string): string => (participant === 'airline' ? 'seat' : 'room');
 

@@ -172,11 +172,6 @@ export const ordersScene: Scene = {
   },
 
   describeEvent,
-
-  summarize(run) {
-    const confirmed = run.history.counts.answered;
-    return `${confirmed} confirmed, ${formatCount(getRows(getWrites(run)).size, 'row')}`;
-  },
 };
 
 /** For puzzles with a few orders, which have room for their customers' names. */

@@ -69,3 +69,11 @@ export interface FigureContentProps extends Omit<FigureProps, 'run' | 'label' | 
 export function focusMenu(figureRef: RefObject<HTMLElement | null>): void {
   figureRef.current?.querySelector<HTMLElement>('[data-menu]')?.focus({ preventScroll: true });
 }
+
+/** For a button that disappears when it is pressed: Play takes the focus, so that the keys keep working. */
+export function focusPlay(inFigure: Element | null): void {
+  inFigure
+    ?.closest('figure')
+    ?.querySelector<HTMLElement>('[data-control=Play]')
+    ?.focus({ preventScroll: true });
+}

@@ -4,11 +4,9 @@
  */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { DisplayStatus } from '#/engine/results/result';
 import type { TimedCommand } from '#/engine/scenario/faults';
 import type { Scalar } from '#/engine/scenario/knobs';
 import type { Micros } from '#/engine/sim';
-import type { NodeStep } from './crash-steps';
 
 interface Speed {
   readonly label: string;
@@ -31,17 +29,10 @@ export interface Try {
 }
 
 export interface PlayedTry extends Try {
-  /** The commands that could be applied in this run. */
-  readonly applied: readonly TimedCommand[];
-  readonly status: DisplayStatus;
-  /** The scene's summary of its end. */
+  /** The headline of its result. */
   readonly outcome: string;
-  /** The run's time limit, which a late command extends. */
-  readonly limitUs: Micros;
-  /** How many requests were due within that time. */
-  readonly requestCount: number;
-  /** For each applied command, the step after which it crashed its node, or null. */
-  readonly crashSteps: readonly (NodeStep | null)[];
+  /** The run's time limit, which a late command extends. An old snapshot may lack it. */
+  readonly limitUs?: Micros;
 }
 
 export interface PlayerState {

@@ -3,15 +3,12 @@
  * that is played to its end leaves a record.
  */
 
-import { getDisplayStatus } from '#/engine/results/result';
-import { formatTile } from '#/engine/results/stage-result';
 import { retimeCommands } from '#/engine/runs/retime-commands';
 import { getActionCommands } from '#/engine/scenario/action-commands';
 import { getFaultDefaults } from '#/engine/scenario/faults';
 import { getInitialKnobValue } from '#/engine/scenario/knobs';
 import type { Action } from '#/engine/scenario/schema/scenario';
 import { type Command, canonicalJson, type Micros, type Pattern } from '#/engine/sim';
-import { findStepBeforeCrash } from './crash-steps';
 import type { Cursor } from './cursor';
 import { addFault, getLinkDelay, isRepair } from './fault-schedule';
 import type { Playback } from './playback';
@@ -80,6 +77,12 @@ export class Tries {
         (knob) => knob.id === id && getInitialKnobValue(knob, options.variant?.knobs) !== value,
       );
     return { knobs: Object.fromEntries(Object.entries(knobs).filter(isChanged)), commands };
+  }
+
+  /** The last try that was played to its end, other than the one on the stage. */
+  get previous(): PlayedTry | undefined {
+    const key = getTryKey(this.current);
+    return this.store.state.tries.findLast((played) => getTryKey(played) !== key);
   }
 
   get canUndo(): boolean {
@@ -318,16 +321,10 @@ export class Tries {
   }
 
   private record(): void {
-    const result = this.reader.result();
-    const applied = this.session.recording.steps.map(({ at, command }) => ({ at, command }));
     const played: PlayedTry = {
       ...this.current,
-      applied,
-      status: getDisplayStatus(result),
-      outcome: formatTile(this.session.scene.summarize(this.reader.sceneRun('wide')), result),
+      outcome: this.reader.result().text,
       limitUs: this.session.timeLimit(),
-      requestCount: result.requests.total + result.unstarted,
-      crashSteps: applied.map((timed) => findStepBeforeCrash(this.reader.trace(), timed)),
     };
     const others = this.store.state.tries.filter((other) => getTryKey(other) !== getTryKey(played));
     this.store.update({ tries: [...others, played].slice(-MAX_PLAYED_TRIES) });

@@ -4,7 +4,7 @@ import type { ProtocolModule } from '#/engine/contracts';
 import type { Token } from '#/engine/contracts/scene';
 import { createMarker, createSceneRun, getScene, type Layout } from '#/engine/presentation/scenes';
 import { createSnapshot, getDisplayStatus, getSpec } from '#/engine/results/result';
-import { formatStageReason, formatTile, getStageResult } from '#/engine/results/stage-result';
+import { formatStageReason, getStageResult } from '#/engine/results/stage-result';
 import { buildConfig } from '#/engine/scenario/build-config';
 import type { TimedCommand } from '#/engine/scenario/faults';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
@@ -47,15 +47,14 @@ export function drawMoment(scenario: Scenario, module: ProtocolModule, { run, en
     ...scene.draw(sceneRun),
     ...(scene.drawQueues?.(sceneRun) ?? []),
   ]);
-  const summary = hasEnded ? scene.summarize(wide) : '';
   const frame = {
     atUs: view.at,
     marks: (layouts[0] ?? []).map(formatMark),
-    tile: hasEnded ? `${getDisplayStatus(result)} “${formatTile(summary, result)}”` : '',
+    headline: hasEnded ? `${getDisplayStatus(result)} “${result.text}”` : '',
     why: formatStageReason(result) || null,
     hash: hash([layouts, scene.drawStrip?.(wide)]),
   };
-  const shown = { history: run.history, view, result, summary, marks: scene.draw(wide) };
+  const shown = { history: run.history, view, result, marks: scene.draw(wide) };
   return { frame, wide, shown };
 }
 

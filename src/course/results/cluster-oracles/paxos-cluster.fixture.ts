@@ -2,7 +2,7 @@ import { getBallotReasons } from '../common-reasons.fixture';
 import type { SceneOracle } from '../scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
-  const { history, view, summary, marks, getTexts, getEffects } = run;
+  const { history, view, marks, getTexts, getEffects } = run;
   const acceptors = view.nodes.filter(({ role }) => role === 'acceptor').map(({ id }) => id);
   const accepted = getEffects<{ n: number; value: string }>('accepted');
   const countAcceptors = (n: number) =>
@@ -13,7 +13,6 @@ const oracle: SceneOracle = (run) => {
       .map(({ value }) => value.value),
   );
   const chosenText = [...chosen].join(', ');
-  const tileStart = ['none chosen', `“${chosenText}”`][chosen.size] ?? `${chosen.size} values chosen`;
   const acceptorErrors = acceptors.map((id) => {
     const wipe = history.findLast(
       (item) => item.type === 'crashed' && item.node === id && item.disk === 'lost',
@@ -27,7 +26,7 @@ const oracle: SceneOracle = (run) => {
     ...acceptorErrors,
     !marks.some(({ alt }) => alt === `chosen so far: ${chosenText || 'nothing'}`) &&
       'is wrong about what is chosen',
-    !summary.startsWith(tileStart) && `the tile says “${summary}”`,
+    run.checkViolation('one value is chosen', chosen.size > 1),
   ];
 };
 

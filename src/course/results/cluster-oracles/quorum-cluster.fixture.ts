@@ -7,7 +7,7 @@ const INITIAL_VALUE = '0';
 const MAX_SHOWN_LENGTH = 7;
 
 const oracle: SceneOracle = (run) => {
-  const { history, view, summary, getTexts, isIncomplete } = run;
+  const { history, view, getTexts, isIncomplete } = run;
   const hasStaleRead = getStaleReads(history, INITIAL_VALUE).length > 0;
   const reasons: Reasons = {
     ...getRegisterReasons(run),
@@ -23,7 +23,10 @@ const oracle: SceneOracle = (run) => {
   return [
     reasons,
     ...replicaErrors,
-    summary === 'linearizable' && (hasStaleRead || isIncomplete) && 'the tile hides a failure',
+    run.result.status === 'ok' &&
+      !run.result.isNeutral &&
+      (hasStaleRead || isIncomplete) &&
+      'the result hides a failure',
   ];
 };
 

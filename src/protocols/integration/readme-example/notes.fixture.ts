@@ -97,7 +97,6 @@ const notesScene: Scene = {
     ];
   },
   drawMessage: ({ kind }) => (kind === 'save' ? { glyph: 'document' } : { text: 'saved', tone: 'ok' }),
-  summarize: ({ view }) => `${formatCount(getNotes(view).length, 'note')} stored`,
 };
 
 export const notes: ProtocolModule = {

@@ -7,7 +7,7 @@ import type { NodeView } from '#/engine/sim';
 import { formatList } from '#/engine/text';
 import type { LockState } from '../lock-service';
 import type { ServerState } from '../server';
-import type { Booking, LeaseDisk, LeaseMessages } from '../types';
+import type { LeaseDisk, LeaseMessages } from '../types';
 
 function formatHolder(holder: LockState['holder'] | undefined, getName: SceneRun['getName']): string {
   if (holder === null) return 'free';
@@ -160,13 +160,4 @@ export const lockScene: Scene = {
   },
 
   describeEvent,
-
-  summarize({ history }) {
-    const guests = getEffects<readonly Booking[]>(history, 'bookings').map(
-      ({ value }) => value.at(-1)?.guest,
-    );
-    if (guests.length > 1) return `1 table, ${guests.length} guests`;
-    if (guests[0]) return `${guests[0]} booked`;
-    return 'no booking';
-  },
 };

@@ -194,11 +194,4 @@ export const replicasScene: Scene = {
   },
 
   describeEvent,
-
-  summarize({ history }) {
-    const guests = new Set(getEffects<string>(history, 'confirmed').map(({ value }) => value));
-    if (guests.size > 1) return `1 table, ${guests.size} guests`;
-    const unanswered = history.shortfall.length;
-    return `${guests.size === 0 ? 'no booking' : `${[...guests]} booked`}${unanswered > 0 ? `, ${unanswered} unanswered` : ''}`;
-  },
 };

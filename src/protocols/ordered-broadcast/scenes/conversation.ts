@@ -4,7 +4,7 @@ import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
 import { findMissingAuthor, getHeldPosts, getNodePosts, isTypingReply } from '../posts';
-import { findDeletions, findMisorderings, findMissingPosts, findReleases, getScreenHistory } from '../spec';
+import { findDeletions, findMissingPosts, getScreenHistory } from '../spec';
 import type { BroadcastMessages, Post } from '../types';
 import { describeScreenEvent } from './describe-event';
 import { CHAT_ROWS, layOutChat, placePhones } from './phone';
@@ -115,12 +115,4 @@ export const conversationScene: Scene = {
   },
 
   describeEvent: (event) => describeScreenEvent(event, (name) => `${name}’s phone`),
-
-  summarize({ history, view }) {
-    if (findDeletions(history).length > 0) return 'table deleted';
-    if (findMisorderings(history).length > 0) return 'table kept, wrong order';
-    if (view.nodes.some((phone) => findMissingPosts(history, phone).length > 0))
-      return 'table kept, chat incomplete';
-    return findReleases(history).length > 0 ? 'table kept, a message waited' : 'table kept';
-  },
 };

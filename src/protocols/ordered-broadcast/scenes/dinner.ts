@@ -4,11 +4,10 @@ import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
-import { formatCount } from '#/engine/text';
 import { findMissingCause, findOrderConflict, findStaleRead } from '../anomalies';
 import { getLastRead, getPlan } from '../dinner-plans';
 import { formatPost, getCoordinator, getHeldPosts, getNodePosts } from '../posts';
-import { findMissingPosts, findSlowest } from '../spec';
+import { findMissingPosts } from '../spec';
 import type { BroadcastMessages } from '../types';
 import { describeScreenEvent } from './describe-event';
 import { CHAT_ROWS, layOutChat, placePhones } from './phone';
@@ -189,16 +188,4 @@ export const dinnerScene: Scene = {
   },
 
   describeEvent: (event) => describeScreenEvent(event, (name) => `${name}’s server`),
-
-  summarize({ history: { operations, requests } }) {
-    const anomalies = formatCount(
-      ANOMALIES.filter(([, find]) => find(operations)).length,
-      'anomaly',
-      'anomalies',
-    );
-    const unanswered = requests.filter(({ outcome }) => outcome !== 'ok').length;
-    if (unanswered > 0) return `${anomalies}, ${unanswered} unanswered`;
-    const waitMs = findSlowest(requests)?.ms ?? 0;
-    return `${anomalies}, ${waitMs > 0 ? `${waitMs} ms` : 'no'} wait`;
-  },
 };

@@ -112,11 +112,4 @@ export const quizScene: Scene = {
   },
 
   describeEvent: (event) => describeScreenEvent(event, (name) => name),
-
-  summarize({ history, view }) {
-    const winners = [...new Set(getScreenHistory(history).map(({ value }) => value[0]))];
-    if (winners.length !== 1) return winners.length === 0 ? 'no winner' : '2 winners';
-    const isShownOnBoth = view.nodes.every((node) => getNodePosts(node).length > 0);
-    return `${winners[0]} wins${isShownOnBoth ? ' on both screens' : ', empty screen'}`;
-  },
 };

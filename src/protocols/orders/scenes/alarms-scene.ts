@@ -108,10 +108,4 @@ export const alarmsScene: Scene = {
       ? { glyph: 'receipt', text: String(body.orderNumber) }
       : { text: 'order', tone: 'stored', look: 'solid' };
   },
-
-  summarize({ history }) {
-    const { alarms, detectionMs } = measureAlarms(history);
-    const summary = formatCount(alarms, 'false alarm');
-    return detectionMs > 0 ? `${summary}, ${formatDuration(1000 * detectionMs)} wait` : summary;
-  },
 };

@@ -208,9 +208,4 @@ export const attackScene: Scene = {
       ? 'Sam has seen this ID, and bakes nothing.'
       : 'The order fails Sam’s check, so he throws it away.';
   },
-
-  summarize({ history }) {
-    const hasCard = getRecorded(history, 'card read').length > 0;
-    return `${formatCount(measureOrders(history).fulfilled, 'pizza')}, card ${hasCard ? 'stolen' : 'safe'}`;
-  },
 };

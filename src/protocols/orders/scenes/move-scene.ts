@@ -155,13 +155,4 @@ export const moveScene: Scene = {
       ? 'The hairdresser gets the order.'
       : `${name} bakes for ${getName(trigger.from)}.`;
   },
-
-  summarize({ history }) {
-    const { unanswered } = history.counts;
-    const cost =
-      unanswered > 0
-        ? `${unanswered} no reply`
-        : formatCount(getRecorded(history, 'address looked up').length, 'lookup');
-    return `${countMisdirected(history)} misdirected, ${cost}`;
-  },
 };

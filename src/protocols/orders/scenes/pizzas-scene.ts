@@ -2,7 +2,6 @@
 
 import type { Mark, Point, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
-import { formatCount } from '#/engine/text';
 import type { AppState } from '../app';
 import { isConfirmed, isWaiting, measureOrders, type OrderHistory } from '../order-outcomes';
 import type { OrderId, OrdersDisk, OrdersMessages } from '../types';
@@ -164,10 +163,5 @@ export const pizzasScene: Scene = {
     return getNodeDisk<OrdersDisk>(receiver).ledger?.some(({ orderNumber }) => orderNumber === number)
       ? `Sam treats #${number} as a new order, and bakes it again.`
       : `Sam bakes #${number}, and sends a confirmation.`;
-  },
-
-  summarize({ history }) {
-    const { orders, fulfilled: pizzas } = measureOrders(history);
-    return `${formatCount(orders, 'order')}, ${formatCount(pizzas, 'pizza')}`;
   },
 };

@@ -147,10 +147,4 @@ export const renameScene: Scene = {
   },
 
   describeEvent,
-
-  summarize(run) {
-    const pizzas = getPizzas(run);
-    if (pizzas.length === 0) return 'no pizza baked';
-    return `${pizzas.filter(({ value }) => value.to === null).length} of ${pizzas.length} without address`;
-  },
 };

@@ -192,6 +192,4 @@ export const accountScene: Scene = {
   },
 
   describeEvent: describeAccountEvent,
-
-  summarize: (run) => `$${PAYOUT * getPayouts(run).length} paid`,
 };

@@ -216,8 +216,6 @@ export const clusterScene: Scene = {
     }
   },
 
-  summarize: () => '',
-
   drawStrip(run) {
     const items = run.history.requests.slice(-STRIP_LENGTH).map((request) => {
       const { text, tone } = drawOutcome(run, request);

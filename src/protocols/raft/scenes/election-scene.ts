@@ -109,12 +109,6 @@ export const electionScene: Scene = {
       : null;
   },
 
-  summarize({ view, getName }) {
-    const leader = findLeader(view);
-    if (!leader) return 'No leader';
-    return `${getName(leader.id)} ${leader.hasMajority ? `leads term ${leader.term}` : 'has no majority'}`;
-  },
-
   drawStrip({ view, history, getName, mark }) {
     const leaders = getLeaders(history);
     const current = findLeader(view);

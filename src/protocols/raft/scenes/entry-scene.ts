@@ -145,6 +145,4 @@ export const entryScene: Scene = {
     const serverEvent = toServerEvent(event);
     return serverEvent && describeElection(serverEvent, describeReplication);
   },
-
-  summarize: (run) => (findSavedWrite(run) ? 'saved' : 'no answer'),
 };

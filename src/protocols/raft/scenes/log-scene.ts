@@ -8,7 +8,7 @@ import { formatValue } from '#/engine/text';
 import { getLog } from '../cluster-state';
 import { getEntryId } from '../commit';
 import { getTermAndVote, LOG, TERM_AND_VOTE } from '../disk';
-import { type Commit, findLostWrites, getCommits } from '../safety';
+import { type Commit, getCommits } from '../safety';
 import type { ServerState } from '../state';
 import type { LogEntry, RaftDisk, RaftMessages, TermAndVote } from '../types';
 import { drawSmallServer, drawVote, findElectionTimer } from './server-marks';
@@ -303,12 +303,5 @@ export const logScene: Scene = {
       default:
         return null;
     }
-  },
-
-  summarize(run) {
-    const [write, read] = CLIENTS.map((client) => findRequest(run, client));
-    const written = write && findLostWrites(run.history).includes(write) ? 'lost' : describeOutcome(write);
-    if (read?.outcome === 'ok') return `${written}, Bob read ${describeOutcome(read)}`;
-    return write?.outcome === 'ok' ? `${written}, no answer for Bob` : 'no answers';
   },
 };

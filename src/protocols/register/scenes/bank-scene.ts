@@ -226,16 +226,4 @@ export const createBankScene = (initial: number): Scene => ({
   },
 
   describeEvent: (event) => describeBankEvent(event, initial),
-
-  summarize({ history }) {
-    const { requests } = history;
-    const paid = `$${sumDebits(requests.filter(isPayout))} paid`;
-    const others = requests.filter((request) => !isPayout(request));
-    const errors = others.filter(({ observation }) => observation?.as === 'error').length;
-    const unanswered = others.filter(({ outcome }) => outcome !== 'ok').length - errors;
-    if (unanswered > 0) return `${paid}, ${unanswered + errors} not served`;
-    if (errors > 0) return `${paid}, ${errors} ${errors === 1 ? 'error' : 'errors'}`;
-    const declined = others.filter(({ observation }) => observation?.value === false).length;
-    return declined > 0 ? `${paid}, ${declined} declined` : paid;
-  },
 });

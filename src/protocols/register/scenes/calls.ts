@@ -4,10 +4,9 @@ import { getMood } from '#/engine/contracts/mood';
 import type { Mark, Point, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage, getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import type { Json, NodeView, OperationRecord } from '#/engine/sim';
-import { formatCount, formatDuration } from '#/engine/text';
+import { formatDuration } from '#/engine/text';
 import { createCell, getLatestVersion, mergeLatest, readCell } from '../cell';
 import { formatResult } from '../describe';
-import { findMissedWrite } from '../spec';
 import { getCells } from '../stored-cells';
 import type { RegisterMessages, ReplicaState } from '../types';
 
@@ -109,19 +108,3 @@ export const drawRegisterMessage: Scene['drawMessage'] = (message) => {
   }
   return { text: 'f' in body && body.f === 'write' ? `write ${formatShort(body.value)}` : 'read' };
 };
-
-/** Counts the stale reads or else the calls without a result, for a tile. Returns null if there are neither. */
-export function summarizeTrouble({ history, mark }: SceneRun): string | null {
-  const writes = history.operations.filter(({ f }) => f === 'write');
-  const stale = history.operations.filter(
-    (call) =>
-      call.f === 'read' &&
-      call.outcome === 'ok' &&
-      findMissedWrite(writes, call.observation?.value ?? null, call),
-  );
-  if (stale.length > 0) return formatCount(stale.length, 'stale read');
-  if (history.findInconsistency('linearizable')) return 'not linearizable';
-  if (mark(writes, false)) return 'write lost';
-  const failed = history.counts.total - history.counts.answered;
-  return failed > 0 ? `${formatCount(failed, 'call')} not served` : null;
-}

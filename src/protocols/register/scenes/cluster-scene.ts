@@ -4,15 +4,7 @@ import type { Mark, NodePlace, Point, Scene, SceneRun } from '#/engine/contracts
 import { getNodeState, getRoleNodes } from '#/engine/contracts/selectors';
 import type { Json, NodeView } from '#/engine/sim';
 import type { ReplicaState } from '../types';
-import {
-  describeCall,
-  describeWait,
-  drawCaller,
-  drawRegisterMessage,
-  formatShort,
-  getCopy,
-  summarizeTrouble,
-} from './calls';
+import { describeCall, describeWait, drawCaller, drawRegisterMessage, formatShort, getCopy } from './calls';
 
 const STRIP_LENGTH = 6;
 
@@ -91,8 +83,6 @@ export const createClusterScene = (initial: Json, ring: readonly string[]): Scen
     const token = drawRegisterMessage(message, run);
     return token && { ...token, size: 14 };
   },
-
-  summarize: (run) => summarizeTrouble(run) ?? 'linearizable',
 
   drawStrip(run) {
     const items = run.history.operations.slice(-STRIP_LENGTH).map((call) => {

@@ -3,19 +3,10 @@
 import type { Mark, NodePlace, Point, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import type { Json, NodeView, OperationRecord } from '#/engine/sim';
-import { formatDuration } from '#/engine/text';
 import { isEqual, readCell } from '../cell';
 import { getClient } from '../replica-context';
 import type { RegisterMessages } from '../types';
-import {
-  describeWait,
-  drawCaller,
-  drawRegisterMessage,
-  formatShort,
-  getCopy,
-  type Phrase,
-  summarizeTrouble,
-} from './calls';
+import { describeWait, drawCaller, drawRegisterMessage, formatShort, getCopy, type Phrase } from './calls';
 import { getCopyChange, getSentMessages } from './events';
 
 const MAX_BARS = 4;
@@ -241,13 +232,4 @@ export const createLampScene = (initial: Json): Scene => ({
   },
 
   describeEvent: (event) => describeEvent(event, initial),
-
-  summarize(run) {
-    const read = run.history.operations.findLast(({ f }) => f === 'read');
-    const wait = formatDuration(Number(read?.completedAt) - Number(read?.invokedAt));
-    return (
-      summarizeTrouble(run) ??
-      (read ? `read ${formatShort(read.observation?.value ?? null)} in ${wait}` : 'no read')
-    );
-  },
 });

@@ -3,7 +3,7 @@
 import type { Mark, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getRoleNodes } from '#/engine/contracts/selectors';
 import type { NodeView } from '#/engine/sim';
-import { formatCount, formatList } from '#/engine/text';
+import { formatList } from '#/engine/text';
 import { type Cell, createCell, getLatestVersion, mergeLatest } from '../cell';
 import { findLostItems, findUnshared, getEdits } from '../edit-specs';
 import { unionItems } from '../edits';
@@ -100,12 +100,5 @@ export function createListScene(initial: string): Scene {
     },
 
     describeEvent: (event) => describeEvent(event, initial),
-
-    summarize(run) {
-      const lists = getLists(run);
-      const lostCount = findLostItems(run.history, initial).length;
-      if (lostCount > 0) return `${formatCount(lostCount, 'item')} lost`;
-      return findUnshared(lists).length > 0 ? 'the lists differ' : formatItems(lists[0] ?? []);
-    },
   };
 }

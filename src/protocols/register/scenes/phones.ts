@@ -21,7 +21,7 @@ export const formatClock = (us: Micros): string => `${Number((us / 1_000_000).to
 /** A learner can name any food in the lab. */
 export const getFood = (name: string): GlyphName => FOODS[name] ?? 'dish';
 
-/** Joins the items of a list for a message or tile, or counts them if they are too long. */
+/** Joins the items of a list for a message, or counts them if they are too long. */
 export function formatItems(items: readonly string[]): string {
   const text = items.join(', ') || 'empty list';
   return text.length > MAX_LIST_LENGTH ? formatCount(items.length, 'item') : text;

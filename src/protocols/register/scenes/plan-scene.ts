@@ -176,11 +176,4 @@ export const createPlanScene = (initial: string): Scene => ({
   },
 
   describeEvent: (event) => describeEvent(event, initial),
-
-  summarize({ history }) {
-    const copies = getCopies(history, initial).map(({ values }) => values.map(String));
-    const lostCount = new Set(findLostPlans(history, initial)).size;
-    if (lostCount > 0) return `${formatCount(lostCount, 'plan')} lost`;
-    return findUnshared(copies).length > 0 ? 'the phones disagree' : (copies[0] ?? []).join(', ');
-  },
 });

@@ -3,18 +3,9 @@
 import type { Mark, NodePlace, Point, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
 import { getRoleNodes } from '#/engine/contracts/selectors';
 import type { Json, NodeView } from '#/engine/sim';
-import { formatDuration } from '#/engine/text';
 import { readCell } from '../cell';
 import { getOwner } from '../spec-facts';
-import {
-  describeWait,
-  drawCaller,
-  drawRegisterMessage,
-  formatShort,
-  getCopy,
-  type Phrase,
-  summarizeTrouble,
-} from './calls';
+import { describeWait, drawCaller, drawRegisterMessage, formatShort, getCopy, type Phrase } from './calls';
 import { getCopyChange } from './events';
 
 type Bubble = Pick<Extract<Mark, { type: 'token' }>, 'at' | 'align' | 'tail'>;
@@ -119,11 +110,4 @@ export const createPriceScene = (initial: Json): Scene => ({
   },
 
   describeEvent: (event) => describeEvent(event, initial),
-
-  summarize(run) {
-    const write = run.history.operations.find(({ f, outcome }) => f === 'write' && outcome === 'ok');
-    const outcome = summarizeTrouble(run) ?? 'none stale';
-    const summary = write && `${outcome}, Leo ${formatDuration(Number(write.completedAt) - write.invokedAt)}`;
-    return summary && summary.length <= 28 ? summary : outcome;
-  },
 });

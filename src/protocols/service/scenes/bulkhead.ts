@@ -3,7 +3,7 @@
 import type { Mark, Point, QueueMark, Scene, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeState, getRunParams } from '#/engine/contracts/selectors';
 import type { Compartment } from '#/engine/policies/bulkhead';
-import { formatCount, formatDuration, formatNumber } from '#/engine/text';
+import { formatDuration, formatNumber } from '#/engine/text';
 import { ANSWER, drawLegend, drawNote, drawText, ERROR } from '../load-marks';
 import type { ServiceParams } from '../params';
 import { getJobs, getPoolPolicy, type ServerState } from '../server';
@@ -156,8 +156,4 @@ export const bulkheadScene: Scene = {
   },
 
   // Failures don't compare across runs: at the end, a rejection has counted, but a coming timeout hasn't.
-  summarize({ history }) {
-    const served = history.requests.filter(({ node, outcome }) => node === 'customers' && outcome === 'ok');
-    return `${formatCount(served.length, 'order')} served`;
-  },
 };

@@ -131,9 +131,4 @@ export const paymentsScene: Scene = {
     const { kind } = asMessage<ServiceMessages>(message);
     return kind === 'rejection' ? ERROR : { ...(kind === 'request' ? REQUEST : ANSWER), size: 12 };
   },
-
-  summarize({ history }) {
-    const [unserved, { afterWait }] = [countUnserved(history), countErrors(history.requests)];
-    return `${history.counts.answered} paid, ${unserved > afterWait ? `${unserved} no answer` : `${afterWait} waited`}`;
-  },
 };

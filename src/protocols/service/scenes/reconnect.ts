@@ -153,13 +153,4 @@ export const reconnectScene: Scene = {
     if (kind === 'answer') return ANSWER;
     return REJECTION;
   },
-
-  summarize(run) {
-    const { requests } = run.history;
-    const calls = formatCount(getEffects(run.history, BURST_ATTEMPT_EFFECT).length, 'call');
-    const connected = countConnected(run);
-    if (connected === 0 || connected < requests.length) return `${calls}, ${connected} connected`;
-    const durationUs = Math.max(...requests.map(({ startedAt, endedAt }) => Number(endedAt) - startedAt));
-    return `${calls}, ${Math.round(durationUs / 100_000) / 10} s`;
-  },
 };

@@ -185,14 +185,6 @@ export const lampScene: Scene = {
   },
 
   describeEvent,
-
-  summarize(run) {
-    const [a, b] = REPLICAS.map((replica) => formatValue(getStored(run, replica)?.value ?? 'empty'));
-    if (a !== b) return `A ${a}, B ${b}`;
-    if (a === 'empty') return 'nothing stored';
-    if (a === 'on') return 'lamp stays on';
-    return 'lamp off';
-  },
 };
 
 /** Ann writes at A, and Bob at B. */

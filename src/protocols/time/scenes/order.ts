@@ -173,14 +173,4 @@ export const orderScene: Scene = {
 
   drawMessage: drawStoreMessage,
   isQuietLink: (a, b) => a === 'time' || b === 'time',
-
-  summarize(run) {
-    const [a, b] = ['A', 'B'].map((replica) => formatValue(getStored(run, replica)?.value ?? 'empty'));
-    if (a !== b) return `A ${a}, B ${b}`;
-    if (a === 'empty') return 'nothing saved';
-    const saves = run.history.requests.filter(({ f, outcome }) => f === 'write' && outcome === 'ok');
-    const slowestUs = Math.max(...saves.map(({ startedAt, endedAt }) => Number(endedAt) - startedAt));
-    const outcome = a === 'ordered' ? 'still ordered' : 'cancelled';
-    return saves.length > 0 ? `${outcome}, ${formatDuration(slowestUs)}/save` : outcome;
-  },
 };

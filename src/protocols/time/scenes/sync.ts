@@ -44,8 +44,4 @@ export const syncScene: Scene = {
   ],
   drawMessage: drawStoreMessage,
   omitRepetition: (trace) => trace.filter((entry) => !('nth' in entry) || entry.nth <= WATCHED_POLLS),
-  summarize({ view }) {
-    const walls = view.nodes.map(({ wall }) => wall);
-    return `clocks ${formatDuration(Math.max(...walls) - Math.min(...walls))} apart`;
-  },
 };

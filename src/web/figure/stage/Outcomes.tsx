@@ -1,47 +1,38 @@
-/** What has come out so far: tiles for the last two tries, or the strip of a steady run. */
+/** What has come out so far: the previous try, or the strip of a steady run. */
 
 import { memo } from 'react';
 import type { Strip } from '#/engine/contracts';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { boxPath, group, path, type Shape } from '#/web/drawing/shapes';
-import { getTryKey } from '#/web/player';
-import { attachUnits } from '#/web/ui';
-import { StatusIcon } from '../panels/StatusIcon';
+import { attachUnits, RestartIcon } from '#/web/ui';
+import { focusPlay } from '../figure-props';
 import { useRun, useRunState } from '../run';
 import { drawToken, measureToken } from './draw-marks';
-import { formatOutcome, listChanges, nameTry } from './name-try';
+import { formatPreviousTry } from './format-previous-try';
 import styles from './StageFigure.module.css';
 import { usePosition } from './use-position';
 
-export function Tiles() {
+export function PreviousTry() {
   const run = useRun();
-  const tries = useRunState((s) => s.tries);
-  const currentKey = useRunState((s) => (run.tries && s.hasStarted ? getTryKey(run.tries.current) : null));
+  useRunState((s) => s.revision);
+  useRunState((s) => s.tries);
+  const previous = run.tries?.previous;
+  const text = formatPreviousTry(run);
+  if (!previous || !text) return null;
   return (
-    <ol className={styles.tiles} aria-label="Your tries" hidden={tries.length === 0}>
-      {tries.map((played) => {
-        const key = getTryKey(played);
-        const other = tries.find((candidate) => candidate !== played);
-        return (
-          <li key={key}>
-            <button
-              type="button"
-              aria-current={key === currentKey}
-              title={listChanges(played, run).join(' · ')}
-              data-part="tile"
-              data-status={played.status}
-              onClick={() => run.tries?.play({ knobs: played.knobs, commands: played.commands })}
-            >
-              <span>{attachUnits(nameTry(played, other, run))}</span>{' '}
-              <b>
-                <StatusIcon status={played.status} />
-                {formatOutcome(played, other)}
-              </b>
-            </button>
-          </li>
-        );
-      })}
-    </ol>
+    <button
+      type="button"
+      className={styles.previous}
+      title="Play that try again"
+      data-part="previous-try"
+      onClick={({ currentTarget }) => {
+        focusPlay(currentTarget);
+        run.tries?.play(previous);
+      }}
+    >
+      <RestartIcon size={14} />
+      <span>{attachUnits(text)}</span>
+    </button>
   );
 }
 

@@ -26,7 +26,7 @@ import { LazyDetails } from '../details/LazyDetails';
 import { type SectionId, useDetails } from '../details/use-details';
 import { useDrawerPlacement } from '../details/use-drawer-placement';
 import { DETAILS_PARTS, type FigurePart } from '../figure-parts';
-import { type FigureContentProps, focusMenu } from '../figure-props';
+import { type FigureContentProps, focusMenu, focusPlay } from '../figure-props';
 import { useRun, useRunState } from '../run';
 import { TimestampsProvider } from '../timeline/timestamps';
 import { useReducedMotion } from '../use-reduced-motion';
@@ -34,7 +34,7 @@ import { FaultStage } from './FaultStage';
 import type { StageTool } from './gestures';
 import { Scrubber } from './Scrubber';
 import styles from './StageFigure.module.css';
-import { focusPlay, Story } from './Story';
+import { Story } from './Story';
 
 const TOOL_LABELS = { crash: 'Crash', partition: 'Partition', delay: 'Delay', drop: 'Drop' } as const;
 
@@ -289,7 +289,7 @@ export function StageFigure({
       <div ref={stageRef} className={styles.stage} data-part="stage-row">
         <FaultStage tool={tool} isToolNew={isToolNew} isReadOnly={!canBreak} onAct={onAct} />
       </div>
-      <Story prediction={prediction} isPresenting={isPresenting} task={task} hasTiles={!locked} />
+      <Story prediction={prediction} isPresenting={isPresenting} task={task} isLocked={locked} />
       {isPartVisible('playback') && (
         <PlayControls isHidden={isCalm}>
           <Scrubber hasMarkers={!locked} violationAt={violationAt} />

@@ -5,26 +5,18 @@ import { getDisplayStatus } from '#/engine/results/result';
 import { formatStageReason } from '#/engine/results/stage-result';
 import { isAtStop } from '#/web/player';
 import { ArrowRightIcon, attachUnits, Button, CheckIcon, CloseIcon, cx } from '#/web/ui';
-import type { FigureTask, Prediction } from '../figure-props';
+import { type FigureTask, focusPlay, type Prediction } from '../figure-props';
 import { PropertyBadges } from '../panels/PropertyBadges';
 import { StatusIcon } from '../panels/StatusIcon';
 import { useHeldValue } from '../panels/use-held-value';
 import { useHasMetrics, useRun, useRunState } from '../run';
 import { findIdleFault } from './find-idle-fault';
-import { OutcomeStrip, Tiles } from './Outcomes';
+import { OutcomeStrip, PreviousTry } from './Outcomes';
 import styles from './StageFigure.module.css';
 import { usePosition } from './use-position';
 
 /** A steady run never ends, so a screen reader gets its sentence this often at most. */
 const SPOKEN_HOLD_MS = 5_000;
-
-/** For a button that disappears when it is pressed: Play takes the focus, so that the keys keep working. */
-export function focusPlay(inFigure: Element | null): void {
-  inFigure
-    ?.closest('figure')
-    ?.querySelector<HTMLElement>('[data-control=Play]')
-    ?.focus({ preventScroll: true });
-}
 
 /** Returns a click handler for such a button. */
 const withFocusOnPlay =
@@ -86,12 +78,12 @@ function Feedback({ options, chosenId }: Prediction) {
   );
 }
 
-/** The tiles, unless the try that has just ended has a fault that touched nothing. */
+/** The previous try, unless the try that has just ended has a fault that touched nothing. */
 function TryOutcomes() {
   const run = useRun();
   const endedRevision = useRunState((s) => (s.hasEnded && !s.isPreviewing ? s.revision : null));
   const idleFault = useMemo(() => (endedRevision === null ? null : findIdleFault(run)), [run, endedRevision]);
-  if (!idleFault) return <Tiles />;
+  if (!idleFault) return <PreviousTry />;
   const { text, earlier } = idleFault;
   return (
     <>
@@ -149,10 +141,10 @@ interface StoryProps {
   /** Asks the prediction again, for each new audience. */
   isPresenting: boolean;
   task: FigureTask | undefined;
-  hasTiles: boolean;
+  isLocked: boolean;
 }
 
-export function Story({ prediction, isPresenting, task, hasTiles }: StoryProps) {
+export function Story({ prediction, isPresenting, task, isLocked }: StoryProps) {
   const run = useRun();
   const narration = useRunState((s) => s.narration);
   const stopIndex = useRunState((s) => s.narrationStop);
@@ -173,7 +165,7 @@ export function Story({ prediction, isPresenting, task, hasTiles }: StoryProps) 
   function renderOutcomes() {
     if (isWaiting && step?.answers && prediction) return <Feedback {...prediction} />;
     if (!run.tries) return narration !== 'ready' && <OutcomeStrip />;
-    return narration === 'off' && hasTiles && <TryOutcomes />;
+    return narration === 'off' && !isLocked && <TryOutcomes />;
   }
 
   return (

@@ -56,12 +56,15 @@ it('sets the scenario’s slow clock right with its slider, and mentions no othe
   expect(run.tries?.current).toEqual({ knobs: { 'payment-clock': 0 }, commands: [] });
 });
 
-it('stays at the end of a try when a knob changes no event, and leaves a tile', () => {
+it('stays at the end of a try when a knob changes no event, and records it', () => {
   const run = playToEnd();
   run.setKnobs({ sort: 'number' });
   const { hasEnded, tries } = run.store.getState();
   expect(hasEnded).toBe(true);
-  expect(tries.map(({ outcome }) => outcome)).toEqual(['2 lines too early', 'causes come first']);
+  expect(tries.map(({ outcome }) => outcome)).toEqual([
+    'The log says: pizza paid, then pizza ordered.',
+    'Every line comes after its cause.',
+  ]);
 });
 
 it('lets an action that is pressed after the end wait for its event, once', () => {

@@ -4,10 +4,9 @@ import { openLink } from '#/engine/share-links/open';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import bookingData from '#/protocols/two-phase-commit/scenarios/two-phase-commit';
-import { createShareLink, nullTicker, type PlayedTry, Player } from '#/web/player';
+import { createShareLink, findStepBeforeCrash, nullTicker, Player } from '#/web/player';
 import { seek } from './check-scene.fixture';
-import { findCrashPoints } from './find-crash-points';
-import { listChanges } from './name-try';
+import { findCrashPoints, formatCrashPoint } from './find-crash-points';
 import { listActions, listCrashPointActions } from './stage-actions';
 import { createStageModel, type StageNode } from './stage-model';
 
@@ -61,9 +60,10 @@ describe('findCrashPoints', () => {
       .filter(({ node, type }) => node === site && ['sent', 'persisted'].includes(type));
     expect(done).toHaveLength(SITE_STEPS.indexOf(step) + 1);
     expect(run.result().nodesDown).toEqual([site]);
-    expect(listChanges(run.store.getState().tries.at(-1) as PlayedTry, run)).toContain(
-      `Crash Site after it ${step}`,
-    );
+    const names = run
+      .userCommands()
+      .map((timed) => formatCrashPoint(run, timed.command, findStepBeforeCrash(run.trace(), timed)));
+    expect(names).toContain(`Crash Site after it ${step}`);
   });
 
   it('still offers the later steps, and replaces the earlier choice', () => {

@@ -27,7 +27,7 @@ function formatStep(run: Run, step: NodeStep): string {
 }
 
 /**
- * Names a crash between two steps, for its marker or tile. Returns null for any other command.
+ * Names a crash between two steps, for its marker. Returns null for any other command.
  * @param step The step after which it struck, if it did.
  */
 export function formatCrashPoint(run: Run, command: Command, step: NodeStep | null): string | null {

@@ -11,8 +11,8 @@ import { ManualTicker } from '#/web/player/manual-ticker.fixture';
 import { seek } from './check-scene.fixture';
 import { createMotion, createQueueDrawer } from './draw-motion';
 import { findIdleFault } from './find-idle-fault';
+import { formatPreviousTry } from './format-previous-try';
 import { findDrag, findTarget } from './gestures';
-import { formatOutcome, listChanges, nameTry } from './name-try';
 import { listActions } from './stage-actions';
 import { createStageModel, findRoute, type StageLink } from './stage-model';
 
@@ -44,10 +44,7 @@ async function setUp(slug: string, variant: Variant = {}) {
     },
     drag: (from: readonly [number, number], to: readonly [number, number]) =>
       findDrag(run, getModel(), [from, to], null)?.finish(),
-    getTiles: () =>
-      run.store
-        .getState()
-        .tries.map((played) => [listChanges(played, run).join(', '), played.outcome, played.status]),
+    getOutcomes: () => run.store.getState().tries.map(({ outcome }) => outcome),
     getCommands: () => run.userCommands().map(({ at, command }) => `${command.verb} ${at / MS}`),
   };
 }
@@ -106,7 +103,7 @@ describe('one-way cuts', () => {
 
 describe('tries', () => {
   it('plays the causal lesson again in causal order, with “Yes.” waiting at Cem’s phone', async () => {
-    const { run, play, getModel, getTiles } = await setUp('causal');
+    const { run, play, getModel, getOutcomes } = await setUp('causal');
     const getTexts = () =>
       getModel().marks.flatMap((mark) => (mark.node === 'Cem' && 'text' in mark ? mark.text : []));
     run.play();
@@ -117,23 +114,23 @@ describe('tries', () => {
     expect(getTexts()).toEqual(['Cem', 'Delete it?', 'A', 'missing', 'Yes.', 'held back']);
     play();
     expect(getTexts()).toEqual(['Cem', 'Delete it?', 'A', 'Still used?', 'B', 'Yes.']);
-    expect(getTiles().map(([, outcome]) => outcome)).toEqual([
-      'table deleted',
-      'table kept, a message waited',
+    expect(getOutcomes()).toEqual([
+      expect.stringContaining('deleted a table'),
+      expect.stringContaining('The table is safe'),
     ]);
   });
 
-  it('plays a new try from its start after a knob change, and leaves a tile for each', async () => {
-    const { run, play, getTiles } = await setUp('neither');
+  it('plays a new try from its start after a knob change, and records each', async () => {
+    const { run, play, getOutcomes } = await setUp('neither');
     run.play();
     play();
     run.setKnobs({ retries: 1 });
     expect(run.store.getState()).toMatchObject({ at: 0, mode: 'playing', hasEnded: false });
-    expect(getTiles()).toHaveLength(1);
+    expect(getOutcomes()).toHaveLength(1);
     play();
-    expect(getTiles()).toEqual([
-      ['', '$10 charged, no answer', 'degraded'],
-      ['Retries: 1', '$20 charged, no answer', 'violated'],
+    expect(getOutcomes()).toEqual([
+      'The card was charged. The browser doesn’t know.',
+      'The card was charged twice for one payment.',
     ]);
   });
 
@@ -256,7 +253,7 @@ describe('tries', () => {
     expect(findIdleFault(run)).toBeNull();
   });
 
-  it('says how long two tries were if a late repair brought more requests', async () => {
+  it('says that the previous try was shorter if a late repair brought more requests', async () => {
     const { run, play } = await setUp('bulkheads');
     const node = nodeId('reviews');
     const crash = { at: 3_000 * MS, command: { verb: 'crash', node, disk: 'kept' } } as const;
@@ -265,31 +262,27 @@ describe('tries', () => {
       run.tries?.play({ commands });
       play();
     }
-    const { tries } = run.store.getState();
-    expect(tries.map((played, i) => formatOutcome(played, tries[1 - i]))).toEqual([
-      expect.stringMatching(/ in 12\ss$/),
-      expect.stringMatching(/ in 18\ss$/),
-    ]);
+    expect(formatPreviousTry(run)).toMatch(/^Previous try \(a shorter run\): /);
   });
 
   it('shows the result of a slider while it is dragged, and plays and records only on release', async () => {
-    const { run, play, getTiles } = await setUp('neither');
+    const { run, play, getOutcomes } = await setUp('neither');
     const charges = [1, 2, 3].map((retries) => {
       run.previewKnobs({ retries });
       expect(run.store.getState()).toMatchObject({ mode: 'paused', hasEnded: true });
       return run.result().numbers.charges;
     });
-    expect([charges, getTiles()]).toEqual([[2, 3, 4], []]);
+    expect([charges, getOutcomes()]).toEqual([[2, 3, 4], []]);
     run.setKnobs({ retries: 3 });
     expect(run.store.getState()).toMatchObject({ at: 0, mode: 'playing' });
     play();
-    expect(getTiles()).toHaveLength(1);
+    expect(getOutcomes()).toHaveLength(1);
     run.undo();
     expect([run.getKnob('retries'), run.canUndo()]).toEqual([0, false]);
   });
 
   it('keeps a drop with its message when a delay moves that message', async () => {
-    const { run, click, drag, play, getTiles } = await setUp('neither', {
+    const { run, click, drag, play } = await setUp('neither', {
       knobs: { 'replies-lost': 0, timeout: 1000 },
     });
     run.seek(85 * MS);
@@ -300,27 +293,27 @@ describe('tries', () => {
     const drop = run.trace().find((entry) => entry.type === 'dropped');
     expect(drop).toMatchObject({ kind: 'receipt', reason: 'dropped manually' });
     expect(drop?.at).toBeGreaterThan(250 * MS);
-    expect(getTiles().at(-1)?.[0]).toBe('Delay the link by 190 ms, Drop receipt 1');
+    expect(run.userCommands().map(({ command }) => command.verb)).toEqual(['rule', 'drop']);
   });
 
-  it('leaves a drop whose message was never sent off the tile, but keeps it for the next try', async () => {
-    const { run, click, drag, play, getTiles } = await setUp('neither', { knobs: { 'replies-lost': 0 } });
+  it('skips a drop whose message was never sent, but keeps it for the next try', async () => {
+    const { run, click, drag, play, getOutcomes } = await setUp('neither', { knobs: { 'replies-lost': 0 } });
     run.seek(85 * MS);
     click([415, 165]);
     play();
     drag([380, 40], [380, 300]);
     play();
-    expect(getTiles().at(-1)).toEqual(['Cut the link at 30 ms', '$0 charged, no answer', 'degraded']);
+    expect(getOutcomes().at(-1)).toBe('Nothing was charged. The browser doesn’t know.');
     run.undo();
     expect(run.result().text).toBe('The card was charged. The browser doesn’t know.');
   });
 
   it('is neutral if the browser crashes after the card was charged', async () => {
-    const { run, click, play, getTiles } = await setUp('neither', { knobs: { 'replies-lost': 0 } });
+    const { run, click, play } = await setUp('neither', { knobs: { 'replies-lost': 0 } });
     click(BROWSER);
     play();
     expect(run.result().text).toBe('Charged once. The browser crashed before it found out.');
-    expect(getTiles()).toEqual([['Crash browser at 24 ms', '$10 charged, no answer', 'neutral']]);
+    expect(run.result()).toMatchObject({ status: 'ok', isNeutral: true });
   });
 
   it('is neutral if Raft has answered everything, but has no majority left', async () => {
@@ -476,24 +469,24 @@ describe('the Delay tool', () => {
   });
 });
 
-describe('tiles', () => {
-  it('shows this try and the one before, named by how they differ', async () => {
+describe('the previous try', () => {
+  it('gives its headline, and names the setting only if nothing else has changed', async () => {
     const { run, click, play } = await setUp('neither');
-    const playAndGetNames = () => {
+    const playAndRead = () => {
+      const whilePlaying = formatPreviousTry(run);
       play();
-      const { tries } = run.store.getState();
-      return tries.map((played, i) => nameTry(played, tries[1 - i], run));
+      expect(formatPreviousTry(run)).toBe(whilePlaying);
+      return whilePlaying;
     };
-    run.setKnobs({ retries: 1, timeout: 300 });
-    expect(playAndGetNames()).toEqual([expect.stringMatching(/, \+1 more$/)]);
+    run.setKnobs({ retries: 1 });
+    expect(playAndRead()).toBeNull();
     run.setKnobs({ retries: 0 });
-    expect(playAndGetNames()).toEqual(['Retries: 1', 'Retries: 0']);
+    expect(playAndRead()).toBe('Previous try (Retries: 1): The card was charged twice for one payment.');
+    run.setKnobs({ retries: 1, timeout: 300 });
+    expect(playAndRead()).toBe('Previous try: The card was charged. The browser doesn’t know.');
     click(PAYMENT);
-    expect(playAndGetNames()).toEqual(['Without your crash', 'Crash payment']);
-    run.tries?.play({ commands: run.userCommands().map(({ command }) => ({ at: 90 * MS, command })) });
-    expect(playAndGetNames()).toEqual(['Crash payment at 30 ms', 'Crash payment at 90 ms']);
-    run.undo();
-    expect(playAndGetNames()).toEqual(['Crash payment at 90 ms', 'Crash payment at 30 ms']);
+    run.setKnobs({ retries: 0 });
+    expect(playAndRead()).toBe('Previous try: The card was charged twice for one payment.');
   });
 });
 

@@ -1,4 +1,4 @@
-/** What a reload keeps of a lesson's opening: the try, the tiles and the active task. */
+/** What a reload keeps of a lesson's opening: the try, the one before and the active task. */
 
 import { isTooLongToSave, type Player } from '#/web/player';
 import type { OpeningSnapshot } from './restore-opening';

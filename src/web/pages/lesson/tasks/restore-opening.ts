@@ -18,23 +18,13 @@ export interface OpeningSnapshot {
 
 const commands = z.array(z.object({ at: longMicros, command })).check(z.maxLength(500));
 const knobs = z.record(name, scalar);
-const step = z.looseObject({ type: z.enum(['sent', 'persisted']) });
 
 const snapshotSchema = z.object({
   active: z.int().check(z.minimum(0)),
   isAnswered: z.optional(z.boolean()),
   narrationStop: z.nullable(z.int()),
   run: z.nullable(z.object({ knobs, commands, at: z.nullable(longMicros) })),
-  tries: z.array(
-    z.object({
-      knobs,
-      commands,
-      applied: commands,
-      status: z.enum(['ok', 'neutral', 'degraded', 'violated', 'untested']),
-      outcome: z.string(),
-      crashSteps: z.array(z.nullable(step)),
-    }),
-  ),
+  tries: z.array(z.object({ knobs, commands, outcome: z.string(), limitUs: z.optional(longMicros) })),
 });
 
 /** Bounds the replay of a steady run. */

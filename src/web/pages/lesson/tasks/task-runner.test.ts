@@ -130,7 +130,7 @@ it('answers a steady task only when the run has played on after the change', asy
 it.each([
   ['neither', {}, 'payment'],
   ['raft', { isSteady: true }, 'S2'],
-])('keeps the faults, tiles and ticks of %s across a reload', async (slug, variant, node) => {
+])('keeps the faults, tries and ticks of %s across a reload', async (slug, variant, node) => {
   const tasks = [{ text: 'Watch.' }, { text: 'Crash it.', commands: [{ verb: 'crash' }] }];
   const before = await setUp(slug, tasks, variant);
   expect(takeOpeningSnapshot(before.player, before.runner)).toBeNull();
@@ -149,7 +149,7 @@ it.each([
 it.each([
   ['is no snapshot', () => 'text'],
   ['names a task that is gone', (snapshot: object) => ({ ...snapshot, active: 9 })],
-  ['has a damaged tile', (snapshot: object) => ({ ...snapshot, tries: [{ knobs: {} }] })],
+  ['has a damaged try', (snapshot: object) => ({ ...snapshot, tries: [{ knobs: {} }] })],
   [
     'names a knob that is gone',
     (snapshot: object) => ({ ...snapshot, run: { knobs: { gone: 1 }, commands: [], at: 0 } }),
@@ -162,6 +162,15 @@ it.each([
     restoreOpening(player, runner, damage(takeOpeningSnapshot(before.player, before.runner) ?? {})),
   ).toBe(false);
   expect([player.store.getState().narration, player.isModified()]).toEqual(['ready', false]);
+});
+
+it('opens a snapshot of 1.1.0, whose tries have more fields', async () => {
+  const { player, runner } = await setUp();
+  const played = { knobs: {}, commands: [], outcome: '$10 charged, no answer', limitUs: 1 };
+  const tries = [{ ...played, applied: [], status: 'degraded', requestCount: 1, crashSteps: [] }];
+  const run = { knobs: { retries: 1 }, commands: [], at: 0 };
+  expect(restoreOpening(player, runner, { active: 1, narrationStop: null, run, tries })).toBe(true);
+  expect(player.tries?.previous).toEqual(played);
 });
 
 it('keeps the tick, but withdraws the answer beside a run that it isn’t about', async () => {

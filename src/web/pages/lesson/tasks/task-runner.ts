@@ -75,12 +75,13 @@ export class TaskRunner {
     return this.player.store.subscribe((state) => this.update(state));
   }
 
-  /** Replaces whatever is on the stage with the task's set-up. Undo doesn't lead back into another task. */
+  /** Replaces whatever is on the stage with the task's set-up. Nothing on it leads back into another task. */
   start(index: number): void {
     const { active, startCount } = this.store.getState();
     // The stage must not tick the task on its way to the set-up.
     this.store.setState({ active: -1, status: 'open', isAnswerStale: false });
     this.setCue(index);
+    if (index !== active) this.player.tries?.restorePlayed([]);
     if (index === 0) this.player.resetNarration();
     else this.setUp(this.tasks[index] as Task);
     if (index !== active) this.player.tries?.clearUndo();
