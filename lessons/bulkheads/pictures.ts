@@ -112,7 +112,7 @@ export const moreWorkers = picture.curve({
   plots: [{ title: 'Failed orders', value: (facts) => facts.number('failed orders') }],
   verdict: (facts, { x }) => describeDemand(facts, x),
   caption:
-    'Four times the workers only move the limit. They cope with reviews that take 500 ms, but not with 2 s.',
+    'Four times the workers only move the limit. With 24 workers, no order fails if a review takes 500 ms, but many do at 2 s.',
   checks: [
     { at: { size: 'large', x: [1, 2, 10] }, expect: numbers({ 'failed orders': 0 }) },
     { at: { size: 'large', x: 40 }, expect: numbers({ 'failed orders': { atLeast: 100 } }) },

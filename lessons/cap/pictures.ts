@@ -147,7 +147,7 @@ export const majority = picture.timeline({
   ],
   notes: [{ at: cReplies, title: 'C has stored the new balance.', text: 'That is two of three, so A pays.' }],
   verdict: () => ['Alice gets $60, and Bob gets an error.', 'Consistent, but not available on Bob’s side.'],
-  caption: 'The story’s two withdrawals, with the rule “A + one more”. Time runs downwards.',
+  caption: 'The story’s two withdrawals, with the rule “A + one more”.',
   checks: [
     {
       expect: [

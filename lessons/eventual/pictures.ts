@@ -32,7 +32,7 @@ export const ownWrite = picture.timeline({
     update === 'slow'
       ? ['Kim’s tea is missing, and that is allowed.', 'B gets it in the end, so the promise is kept.']
       : ['Kim sees her tea, by luck.', 'Nothing made her read wait for the update.'],
-  caption: 'Kim’s two devices reach different replicas. Time runs downwards.',
+  caption: 'Kim’s two devices reach different replicas.',
   checks: [
     { expect: [run.satisfies('the lists agree'), run.hasFacts({ items: ['flour', 'tea'] })] },
     {

@@ -21,6 +21,8 @@ function describePizzas(facts: PictureRun): Wording {
   const headline = `20 orders, ${facts.number('pizzas')} pizzas.`;
   if (extra > 0) return [headline, `Sam also baked ${formatCount(extra, 'duplicate')}.`];
   if (missing > 0) return [headline, `${formatCount(missing, 'order')} never reached Sam.`];
+  if (countRepeats(facts) === 0 && facts.count({ type: 'dropped', kind: 'confirmation' }) > 0)
+    return [headline, 'Every order arrived, but not every confirmation.'];
   return countRepeats(facts) > 0
     ? [headline, `Sam recognised ${formatCount(countRepeats(facts), 'duplicate')} by the message ID.`]
     : [headline, 'Every order arrived once.'];

@@ -38,9 +38,9 @@ export const label = picture.twoWorlds({
   visible: [PHONE],
   hidden: [SERVER],
   runs({ says }) {
-    // The train stays in the tunnel, so no retry gets through.
+    // The train stays in the tunnel, so no retry gets through. Without a key, one would do harm afterwards.
     const createRun = ({ knobs, script = [] }: Variant): Variant => ({
-      knobs: { ...knobs, 'after-timeout': says },
+      knobs: { ...variants.deduplicated.knobs, ...knobs, 'after-timeout': says },
       script: [...script, { at: 500 * ms, command: cut(bothWays('phone', 'server')) }],
     });
     return {
@@ -51,15 +51,20 @@ export const label = picture.twoWorlds({
   until: 1500 * ms,
   messages: { ...MESSAGES, order: ({ nth }) => (nth === 1 ? 'comment' : 'retry') },
   bands: getBands,
-  outcome: (facts) => (facts.status === 'violated' ? 'The label is false.' : 'The label is true.'),
+  outcome: (facts) => (facts.number('mislabelled') > 0 ? 'The label is false.' : 'The label is true.'),
   verdict: ([, answerLost]) =>
-    answerLost.status === 'violated'
+    answerLost.number('mislabelled') > 0
       ? ['“Not sent” is a guess.', 'Your phone sees the same in both runs, and is wrong in one.']
       : ['“Sending” is true in both runs.', 'It only says that no answer has come yet.'],
   caption: 'Try both labels, and compare each with what your friends see.',
   checks: [
     { of: COMMENT_LOST, expect: numbers({ shown: 0, sent: 0 }) },
-    { of: ANSWER_LOST, at: { says: 'once' }, expect: numbers({ mislabelled: 1 }) },
+    {
+      of: ANSWER_LOST,
+      at: { says: 'once' },
+      expect: [...numbers({ mislabelled: 1 }), run.hasStatus('violated')],
+    },
+    { at: { says: 'until confirmed' }, expect: [run.hasStatus('degraded')] },
     { of: ANSWER_LOST, at: { says: 'until confirmed' }, expect: numbers({ shown: 1, unsent: 0, sent: 0 }) },
   ],
 });

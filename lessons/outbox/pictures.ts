@@ -299,7 +299,7 @@ export const lateCommit = picture.logsByFormula({
       const entries = OUTBOX_IDS.map((id): Token | null => {
         if (found.includes(id)) return { text: 'sent', tone: 'ok' };
         if (sent.includes(id)) return null;
-        if (committed.includes(id)) return { text: 'missed', tone: 'waiting', look: 'solid' };
+        if (committed.includes(id)) return { text: 'missed', tone: 'harm', look: 'solid' };
         return id < Math.max(...committed) ? { text: 'open', look: 'hole' } : null;
       });
       sent.push(...found);
@@ -314,7 +314,7 @@ export const lateCommit = picture.logsByFormula({
             'Its transaction is still open at poll 1, and poll 2 reads only IDs above 11.',
           ]
         : ['Every row is sent.', `They leave in the order ${sent.join(', ')}.`];
-    return { rows, status: skipped > 0 ? 'degraded' : 'ok', wording, numbers: { skipped } };
+    return { rows, status: skipped > 0 ? 'violated' : 'ok', wording, numbers: { skipped } };
   },
   caption:
     'From a formula: a poll sees only committed rows. A relay that has moved past an ID never looks at it again.',

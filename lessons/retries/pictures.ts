@@ -115,7 +115,7 @@ export const outage = picture.curve({
       ? 'With a fixed wait, the phones never slow down.'
       : 'The longer an outage lasts, the less often the phones call.',
   ],
-  caption: 'In an outage of 40 s, doubling saves more than half of the calls.',
+  caption: 'In an outage of 40 s, doubling with jitter saves more than half of the calls.',
   checks: [
     { at: { x: 40, wait: 'fixed' }, expect: numbers({ calls: { atLeast: 2001 } }) },
     { at: { x: 40, wait: 'full jitter' }, expect: numbers({ calls: { atMost: 1000 } }) },

@@ -146,7 +146,7 @@ export const combination = picture.grid({
     return [headlines[column], DESCRIPTIONS[row]];
   },
   caption:
-    'Drag to add one pattern after another, and pick a cell for its numbers. The shop survives 2 of the 8 scenarios at first, 4 with the outbox, and 6 with the breaker too.',
+    'Drag to add one pattern after another, and pick a cell for its numbers. The shop survives 2 of the 8 scenarios with keys and retries, 4 with the outbox, and 6 with the breaker too.',
   checks: SURVIVED.map((survived, count) => ({
     at: { count, column: 'paid' as const },
     expect: [run.counts('survived', 1)],

@@ -124,7 +124,7 @@ export const recovery = picture.crashPoint({
     const headline = isBooked ? 'Both commit' : 'Both abort';
     if (facts.status === 'ok') return [`${headline}.`, 'No lock has to wait for the site.'];
     return [
-      `${headline}, but only after the restart.`,
+      `${headline}, but the seat stays locked until the restart.`,
       isBooked
         ? 'The site finds “commit” in its log, and sends it again.'
         : 'The site finds no decision, so it aborts.',

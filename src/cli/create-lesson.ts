@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
+import { recordPictureGolden } from '#/course/node/golden/picture-golden';
 import { recordPuzzleGolden } from '#/course/node/golden/puzzle-golden';
 import { COURSE_FILE, readCourse } from '#/course/node/read-course';
 import { getSolutionsPath, readPuzzles } from '#/course/node/read-puzzles';
@@ -10,6 +11,8 @@ import type { Solution } from '#/course/puzzles/solution';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { UsageError, withUsageErrors } from './command';
 import { renderLessonFiles } from './lesson-template';
+import { loadLesson } from './load-content';
+import { verifyRawLesson } from './verify-lesson';
 
 const MAX_NAME_LENGTH = 40;
 
@@ -55,9 +58,15 @@ export async function createLesson(root: string, argv: readonly string[]): Promi
     writeFileSync(join(folder, name), text);
   }
   await recordPuzzles(draftRoot, slug);
+  await recordPictures(draftRoot, slug);
   renameSync(folder, join(root, 'lessons', slug));
   writeFileSync(join(root, COURSE_FILE), course);
   return slug;
+}
+
+async function recordPictures(root: string, slug: string): Promise<void> {
+  const lesson = await loadLesson(root, slug, new Map(), []);
+  recordPictureGolden(root, slug, await verifyRawLesson(lesson, ['picture']));
 }
 
 async function recordPuzzles(root: string, slug: string): Promise<void> {

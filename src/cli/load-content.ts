@@ -43,42 +43,55 @@ async function loadLessons(
   const lessons: RawLesson[] = [];
   const { slugs, finalBreaks } = withUsageErrors(() => readCourse(root));
   for (const slug of onlySlug && slugs.includes(onlySlug) ? [onlySlug] : slugs) {
-    const directory = join(root, 'lessons', slug);
-    // If a file is missing, schema validation reports the missing fields later.
-    const importIfPresent = async (file: string): Promise<Record<string, unknown>> =>
-      existsSync(join(directory, file)) ? importModule(join(directory, file), `lessons/${slug}/${file}`) : {};
-    const { default: scenario, ...variants } = await importIfPresent('scenario.ts');
-    const data = { ...(await importIfPresent('lesson.ts')), scenario };
-    const stages = withUsageErrors(() => listExerciseFolders(root, slug))
-      .filter(({ stage }) => stage !== null)
-      .map((stage) => ({ slug: stage.slug, prefix: `project/${basename(stage.folder)}/` }));
-    const guides: RawGuide[] = [];
-    for (const { slug: stageSlug, prefix } of stages) {
-      const pictures = await importIfPresent(`${prefix}pictures.ts`);
-      guides.push({ slug: stageSlug, file: `${prefix}guide.mdx`, pictures, scenarios });
-    }
-    const names = ['', ...(stages.length > 0 ? ['project/'] : []), ...stages.map(({ prefix }) => prefix)]
-      .flatMap((prefix) => readdirSync(join(directory, prefix)).map((name) => prefix + name))
-      .filter((name) => /\.(?:ts|mdx)$/.test(name));
-    const texts = Object.fromEntries(
-      names.sort().map((name) => [name, readFileSync(join(directory, name), 'utf8')]),
-    );
-    lessons.push({
-      slug,
-      data,
-      variants,
-      pictures: await importIfPresent('pictures.ts'),
-      guides,
-      puzzles: await readPuzzles(root, slug).catch((error: unknown) => {
-        throw new UsageError(
-          `lessons/${slug}/puzzles.ts or its solutions.json cannot be read: ${getErrorMessage(error)}`,
-        );
-      }),
-      finalBreaks,
-      files: texts,
-    });
+    lessons.push(await loadLesson(root, slug, scenarios, finalBreaks));
   }
   return lessons;
+}
+
+/**
+ * Imports one lesson's folder, which the course need not list.
+ * @param scenarios The lab's scenarios by name, for the guides of a project.
+ */
+export async function loadLesson(
+  root: string,
+  slug: string,
+  scenarios: RawGuide['scenarios'],
+  finalBreaks: readonly string[],
+): Promise<RawLesson> {
+  const directory = join(root, 'lessons', slug);
+  // If a file is missing, schema validation reports the missing fields later.
+  const importIfPresent = async (file: string): Promise<Record<string, unknown>> =>
+    existsSync(join(directory, file)) ? importModule(join(directory, file), `lessons/${slug}/${file}`) : {};
+  const { default: scenario, ...variants } = await importIfPresent('scenario.ts');
+  const data = { ...(await importIfPresent('lesson.ts')), scenario };
+  const stages = withUsageErrors(() => listExerciseFolders(root, slug))
+    .filter(({ stage }) => stage !== null)
+    .map((stage) => ({ slug: stage.slug, prefix: `project/${basename(stage.folder)}/` }));
+  const guides: RawGuide[] = [];
+  for (const { slug: stageSlug, prefix } of stages) {
+    const pictures = await importIfPresent(`${prefix}pictures.ts`);
+    guides.push({ slug: stageSlug, file: `${prefix}guide.mdx`, pictures, scenarios });
+  }
+  const names = ['', ...(stages.length > 0 ? ['project/'] : []), ...stages.map(({ prefix }) => prefix)]
+    .flatMap((prefix) => readdirSync(join(directory, prefix)).map((name) => prefix + name))
+    .filter((name) => /\.(?:ts|mdx)$/.test(name));
+  const texts = Object.fromEntries(
+    names.sort().map((name) => [name, readFileSync(join(directory, name), 'utf8')]),
+  );
+  return {
+    slug,
+    data,
+    variants,
+    pictures: await importIfPresent('pictures.ts'),
+    guides,
+    puzzles: await readPuzzles(root, slug).catch((error: unknown) => {
+      throw new UsageError(
+        `lessons/${slug}/puzzles.ts or its solutions.json cannot be read: ${getErrorMessage(error)}`,
+      );
+    }),
+    finalBreaks,
+    files: texts,
+  };
 }
 
 async function loadScenarios(root: string): Promise<RawContent['scenarios']> {

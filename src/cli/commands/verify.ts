@@ -1,7 +1,9 @@
 /** `lab verify`: verifies lessons against the simulator. Exits with 1 on a failure, and with 3 if a budget ran out. */
 
 import process from 'node:process';
+import { Option } from 'commander';
 import type { BlindScore } from '#/course/grading/blind-strategies';
+import { recordPictureGolden, verifyPictureGolden } from '#/course/node/golden/picture-golden';
 import type { RawLesson } from '#/course/parse-content';
 import { lessonData } from '#/course/schema/lesson';
 import { verifyPuzzleIds } from '#/course/verify/lesson-puzzles';
@@ -22,12 +24,23 @@ import { createNotFoundError } from '../scenario-options';
 import { createVerificationCache, disabledCache, type VerificationCache } from '../verification-cache';
 import { verifyRawLesson } from '../verify-lesson';
 
+interface Options {
+  readonly shard?: Shard;
+  readonly questions?: true;
+  readonly golden?: 'check' | 'update';
+}
+
 export const configure: ConfigureCommand = (command, context) => {
   command
     .argument('[lessons...]', 'the lessons’ slugs (default: all lessons)')
     .option('--questions', 'verify only the questions, and score the ways of answering them blindly')
+    .addOption(
+      new Option('--golden <action>', 'also check or update each lesson’s tests/pictures.txt')
+        .choices(['check', 'update'])
+        .conflicts('questions'),
+    )
     .addOption(createShardOption())
-    .action(async (requested: string[], { shard, questions }: { shard?: Shard; questions?: true }) => {
+    .action(async (requested: string[], { shard, questions, golden }: Options) => {
       // The lessons are not validated here, so that an invalid lesson gets a failed verdict instead of a warning.
       const { lessons } = await context.loadContent(
         questions && requested.length === 1 ? requested[0] : undefined,
@@ -40,9 +53,12 @@ export const configure: ConfigureCommand = (command, context) => {
       const cache = context.useVerificationCache ? createVerificationCache(projectRoot) : disabledCache;
       const verdicts: ItemVerdict[] = [];
       for (const lesson of selectShard(selected, shard)) {
-        if (questions) verdicts.push(...(await verifyRawLesson(lesson, ['prediction', 'quiz'])));
-        else verdicts.push(...(cache.get(lesson) ?? (await verifyAndCache(lesson, cache))));
-        verdicts.push(...verifyPuzzleIds(lesson, lessons));
+        const own = questions
+          ? await verifyRawLesson(lesson, ['prediction', 'quiz'])
+          : (cache.get(lesson) ?? (await verifyAndCache(lesson, cache)));
+        verdicts.push(...own, ...verifyPuzzleIds(lesson, lessons));
+        if (golden === 'update') recordPictureGolden(projectRoot, lesson.slug, own);
+        if (golden === 'check') verdicts.push(verifyPictureGolden(projectRoot, lesson.slug, own));
       }
 
       const count = (status: ItemVerdict['verdict']) =>

@@ -1,4 +1,4 @@
-/** Computes every frame of a picture, and verifies its caption. */
+/** Computes every frame of a picture, and runs its checks. */
 
 import { evaluateCheck, isInRange } from '#/engine/results/evaluate-check';
 import { formatCheck } from '#/engine/results/format-check';

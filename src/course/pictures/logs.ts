@@ -97,7 +97,7 @@ interface FormulaOptions<C extends Controls> extends PictureOptions<Values<C>> {
   /** The checks test `numbers`. */
   readonly formula: (values: Values<C>) => {
     readonly rows: readonly LogRow[];
-    readonly status: 'ok' | 'degraded';
+    readonly status: 'ok' | 'degraded' | 'violated';
     readonly wording: Wording;
     readonly numbers: Readonly<Record<string, number>>;
   };

@@ -55,8 +55,16 @@ async function runTool(path: string, ...args: string[]): Promise<readonly string
   return hasFailed ? output.split('\n') : [];
 }
 
-async function verifyLesson(slug: string): Promise<readonly string[]> {
-  const { stdout, output } = await runNode('--import', 'tsx', 'src/cli/main.ts', 'verify', slug, '--json');
+async function verifyLesson(slug: string, shouldUpdate: boolean): Promise<readonly string[]> {
+  const { stdout, output } = await runNode(
+    '--import',
+    'tsx',
+    'src/cli/main.ts',
+    'verify',
+    slug,
+    `--golden=${shouldUpdate ? 'update' : 'check'}`,
+    '--json',
+  );
   if (stdout === '') return [output];
   const verdicts: ItemVerdict[] = JSON.parse(stdout);
   return verdicts
@@ -173,7 +181,7 @@ async function checkLesson(slug: string, shouldUpdate: boolean): Promise<void> {
 
   const testFailures = runLessonTests(slug, shouldUpdate);
   const typeErrors = checkTypes();
-  const verificationFailures = verifyLesson(slug);
+  const verificationFailures = verifyLesson(slug, shouldUpdate);
   const page = readFileSync(`${projectRoot}lessons/${slug}/lesson.mdx`, 'utf8');
   report('front matter and terms', checkFrontMatter(slug, page));
   report('project rules', splitByFolder(lintProject(), folders));

@@ -95,11 +95,14 @@ async function runCli<Entry>(
   command: string,
   target: string | undefined,
   count: (entries: Entry[]) => Counts,
+  ...options: string[]
 ) {
   const length = Math.min(availableParallelism(), 16);
   const shards = target ? [[target]] : Array.from({ length }, (_, i) => ['--shard', `${i + 1}/${length}`]);
   const runs = await Promise.all(
-    shards.map((args) => runNode(['--import', 'tsx', 'src/cli/main.ts', command, ...args, '--json'], 'pipe')),
+    shards.map((args) =>
+      runNode(['--import', 'tsx', 'src/cli/main.ts', command, ...args, ...options, '--json'], 'pipe'),
+    ),
   );
   const entries = runs.flatMap(({ stdout }): Entry[] => JSON.parse(stdout || '[]'));
   for (const entry of entries) if (count([entry]).failed) console.dir(entry, { depth: null });
@@ -132,7 +135,12 @@ const stages = {
     ),
   types: () => runChecks('node_modules/typescript/bin/tsc -p tsconfig.json'),
   async verify() {
-    const { entries, counts } = await runCli<LessonVerdict>('verify', lesson, countVerdicts);
+    const { entries, counts } = await runCli<LessonVerdict>(
+      'verify',
+      lesson,
+      countVerdicts,
+      '--golden=check',
+    );
     if (!lesson) {
       // The build reads these verdicts instead of verifying the lessons again.
       const path = prepareReport('verify');

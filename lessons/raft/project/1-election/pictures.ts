@@ -6,13 +6,14 @@ import { elected } from '../picture-parts';
 export { votes } from '../../pictures';
 
 const DELAY_MS = 30;
+const RARE_PERCENT = 20;
 
 export const ties = picture.curve({
   x: { label: 'Random part of the timeout (ms)', values: [0, 50, 100, 150, 200, 250, 300], start: 300 },
   // Two timeouts, uniform over a range of x, end less than one message delay apart.
   formula({ x }) {
     const percent = x <= DELAY_MS ? 100 : Math.round(100 * (1 - (1 - DELAY_MS / x) ** 2));
-    return { status: percent === 100 ? ('degraded' as const) : ('ok' as const), percent };
+    return { status: percent > RARE_PERCENT ? ('degraded' as const) : ('ok' as const), percent };
   },
   plots: [{ title: 'Chance of a split vote', unit: '%', value: ({ percent }) => percent }],
   verdict: ({ percent }) =>

@@ -68,11 +68,11 @@ export const sessions = picture.logsByFormula({
           note: 'afterwards',
           entries: steps.map((step) => ({
             text: step.stored,
-            tone: step.isRetry && !hasSessions ? 'waiting' : 'ok',
+            tone: step.isRetry && !hasSessions ? 'harm' : 'ok',
           })),
         },
       ],
-      status: repeats === 0 ? 'ok' : 'degraded',
+      status: repeats === 0 ? 'ok' : 'violated',
       wording:
         repeats === 0
           ? [

@@ -20,20 +20,21 @@ export function AboutPage() {
         <h2>How claims are checked</h2>
         <p>
           Every lesson runs on one deterministic simulator: the same scenario, seed and faults always give the
-          same run. Each time the site is built, the simulator computes the lessons’ pictures and checks their
-          claims and the solutions of their puzzles. If a check fails, so does the build. Where a picture
-          shows a formula instead of a run, its caption says so.
+          same run. Each time the site is built, it computes the lessons’ pictures, runs the checks that their
+          authors wrote for them, and replays the puzzles’ solutions. If a check fails, so does the build.
+          Most pictures show runs. The others show a formula, count a quorum, or judge an example that was
+          written by hand.
         </p>
         <p>
           Some claims cover one run, some cover many random runs, and some cover every order of events in a
-          small system. None of that is a proof for systems of any size. You can repeat such a search in the{' '}
+          small system. None of that is a proof for systems of any size. You can run such searches in the{' '}
           <Link to="/chaos/">fuzzer</Link>, and judge a history of your own in the{' '}
           <Link to="/history/">history checker</Link>.
         </p>
         <p>
-          The simulator can’t check prose, answers that rest on an argument, or statements about real
-          products. Those rest on the sources that each lesson lists. Defaults change, so check the
-          documentation of your version.
+          The simulator can’t read prose, such as a picture’s caption. Nor can it check answers that rest on
+          an argument, or statements about real products. For those, each lesson lists its sources. Defaults
+          change, so check the documentation of your version.
         </p>
         <h2>What the course leaves out</h2>
         <ul>
@@ -49,7 +50,7 @@ export function AboutPage() {
         <h2>Your data</h2>
         <p>
           There are no accounts and no tracking. Your answers and code stay in this browser. To move them to
-          another browser, use “Save as a file” at the bottom of any page.
+          another browser, use “Save as a file” at the bottom of this page.
         </p>
         <h2>Source and licences</h2>
         <p>

@@ -31,7 +31,7 @@ const MAX_DEEPER_LESSONS = 3;
 
 /** The path, the lesson that lends its thumbnail, the title and the description. */
 const NEXT_STEPS = [
-  ['/practice/', 'correct', 'Review', 'Questions from your lessons, just before you would forget them.'],
+  ['/practice/', 'correct', 'Review', 'Questions from your lessons, at growing intervals.'],
   [
     '/exercises/#project',
     'raft-log',

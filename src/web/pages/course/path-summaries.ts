@@ -11,7 +11,7 @@ export const pathSummaries = [
     Icon: ListIcon,
     title: 'The core course',
     size: `${coreLessons.length} lessons`,
-    description: 'The fallacies, CAP, consistency, clocks, retries, failure modes and Raft.',
+    description: 'Lost messages, CAP, consistency, clocks, retries, failure modes and Raft.',
     action: 'Follow the core course',
   },
   {

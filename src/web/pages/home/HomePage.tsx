@@ -61,10 +61,10 @@ export function HomePage({ hero }: { hero: ReactNode }) {
         </p>
         <MoreLink to="/exercises/idempotency-keys/">Try this exercise</MoreLink>
       </Feature>
-      <Feature title="The pictures are real runs" sample={<RetrySample />} isReversed>
+      <Feature title="Most pictures are real runs" sample={<RetrySample />} isReversed>
         <p>
-          One simulator computes the lessons’ pictures. Each time the site is built, it also checks their
-          captions against their runs. If one disagrees, the build fails.
+          One simulator computes them, at every position of their sliders and switches. You can open those
+          runs in the lab, and add faults of your own.
         </p>
         <MoreLink to="/lab/#scenario=retries">Open this system in the lab</MoreLink>
       </Feature>
