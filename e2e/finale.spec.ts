@@ -16,7 +16,7 @@ async function openShop(page: Page): Promise<void> {
   await page.goto('play/finale/');
   await waitForPage(page);
   await expect(getByPart(page, 'customer')).toHaveCount(100);
-  await expect(getByPart(page, 'stamp')).toHaveCount(0);
+  await expect(getByPart(page, 'headline')).toHaveCount(0);
   await button(page, 'Open the shop').press('Enter');
   await expect(getByPart(page, 'feedback')).toContainText('Drag the loss further up.');
 }
@@ -35,10 +35,10 @@ for (const viewport of [
     await expect(getByPart(page, 'feedback')).toContainText('Switch your fix on.');
     const [victims, uncharged] = [await listCustomers(page, 'harm'), await listCustomers(page, 'waiting')];
     expect(victims.length).toBeGreaterThan(firstVictims.length);
-    await expect(getByPart(page, 'stamp')).toHaveText(`${victims.length} of 100 charged twice`);
+    await expect(getByPart(page, 'headline')).toHaveText(`${victims.length} of 100 charged twice`);
 
     await fix(page).press('Space');
-    await expect(getByPart(page, 'stamp')).toHaveText('Nobody charged twice');
+    await expect(getByPart(page, 'headline')).toHaveText('Nobody charged twice');
     expect(await listCustomers(page, 'ok')).toEqual(victims);
     await expect(page.getByRole('list', { name: 'Customers' })).toContainText(
       `${uncharged.length} not charged`,

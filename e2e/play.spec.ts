@@ -69,7 +69,7 @@ async function solve(page: Page, id: string, input = pointerDriver(page)): Promi
     else await input.press(moveButton(page, move));
   }
   await expect(getByPart(page, 'next')).toBeVisible();
-  await expect(getByPart(page, 'stamp')).toBeInViewport();
+  await expect(getByPart(page, 'headline')).toBeInViewport();
   await expectNoScrolling(page, `${id} when won`);
 }
 
@@ -163,10 +163,10 @@ test('finds a dead end in a worker, and leads back to a win', { tag: '@firefox' 
 test('lets a lost play go on, and marks a win after its hint as one to revisit', async ({ page }) => {
   await open(page, 'play/unpaid-pizza/');
   for (const move of ['deliver order 1 phone>till', 'wait', 'deliver confirmation 1 till>phone']) {
-    await expect(getByPart(page, 'stamp')).toBeHidden();
+    await expect(getByPart(page, 'headline')).toBeHidden();
     await moveButton(page, move).click();
   }
-  await expect(getByPart(page, 'stamp')).toContainText('the system survived');
+  await expect(getByPart(page, 'headline')).toContainText('Not yet');
   await button(page, 'Hint: which move lost?').click();
   await button(page, /^Go back/).click();
   await solve(page, 'unpaid-pizza');

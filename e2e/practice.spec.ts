@@ -45,7 +45,7 @@ test('the final test fits a phone, survives a reload, and names the section to r
   await expect(page.locator('[data-part=panel]')).toBeInViewport({ ratio: 1 });
   await button(page, 'Not at all').click();
   await page.reload();
-  await expect(page.locator('[data-part=feedback]')).toContainText('Not quite.');
+  await expect(page.locator('[data-part=headline]')).toContainText('Not quite');
   await button(page, 'Stop').click();
   await expect(page.getByRole('heading', { name: 'Your results so far' })).toBeFocused();
   await expect(page.getByRole('region', { name: 'Worth another look' })).toContainText(

@@ -198,7 +198,7 @@ export const quiz = [
 
 const renderPuzzles = ({
   slug,
-}: LessonTemplateOptions) => `import { definePuzzles, ms, run, say } from '#/course/author';
+}: LessonTemplateOptions) => `import { definePuzzles, goal, ms, run, say } from '#/course/author';
 import scenario from './scenario';
 
 // See src/course/puzzles/README.md. After a change, run: npm run -s lab -- puzzles ${slug} --record
@@ -213,7 +213,7 @@ export default definePuzzles({
   isTutorial: true,
   scenario,
   network: { holds: ['charge', 'receipt'], untilUs: 500 * ms, opening: ['wait'] },
-  goals: [say('WRITE the goal', run.hasFacts({ response: 'timeout', charges: 1 }))],
+  goals: [goal('WRITE the goal', 'WRITE that it was missed', run.hasFacts({ response: 'timeout', charges: 1 }))],
   explanations: [say('WRITE why the reader’s moves worked.')],
   deadEnds: [say('WRITE why the goal is now out of reach.', run.hasFacts({ response: 'receipt' }))],
 });

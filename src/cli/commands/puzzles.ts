@@ -59,12 +59,12 @@ function reportDefend(loaded: LoadedPuzzle<DefendPuzzle>): Report {
       const { holds, text, moves, states } = getTrialResults(solution, design.id)[i] ?? {};
       const attack = findAttack(loaded, design, i);
       const judge = attack?.createJudge() ?? judgeDay(puzzle, module, design, trial);
-      const { status, text: stamp, missedLimit } = getTrialOutcome(puzzle, trial, judge);
+      const { status, text: headline, missedLimit } = getTrialOutcome(puzzle, trial, judge);
       const miss = missedLimit ? ` (misses ${missedLimit.limitText} by ${missedLimit.gapText})` : '';
       return [
         `  ${design.id}, ${trial.title}: ${holds ? 'holds' : 'fails'}${states ? ` in ${states} positions` : ''}. ${text}`,
         ...(moves && attack ? formatPlay(attack) : []),
-        `    Stamp, ${status}: ${stamp}${miss}`,
+        `    Outcome, ${status}: ${headline}${miss}`,
       ];
     }),
   );

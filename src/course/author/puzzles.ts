@@ -13,6 +13,9 @@ export const definePuzzles = (...puzzles: readonly Authored<Puzzle>[]) => puzzle
 /** A text for the runs that meet all conditions: `say('Nora pays $20', run.counts('paid', 20))`. */
 export const say = (text: string, ...when: AuthoredCondition[]) => ({ text, when });
 
+/** A goal of a Break. `missed` is the headline of a loss, so it must be true whenever a condition fails. */
+export const goal = (text: string, missed: string, ...when: AuthoredCondition[]) => ({ text, missed, when });
+
 /** Conditions about the present moment. Those of `run` are about what has happened. */
 export const now = {
   /** The node's view has these fields: `now.node('S3', { state: { role: 'leader' } })`. Null matches a missing field. */

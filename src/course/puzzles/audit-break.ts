@@ -127,7 +127,7 @@ export interface BreakAudit {
   readonly problems: readonly string[];
   readonly states: number;
   readonly fix: SearchResult | null;
-  /** The sampled plays for each explanation, dead end and stamp, shortest first, so that an author can check the text. */
+  /** The sampled plays for each explanation, dead end and outcome, shortest first, so that an author can check the text. */
   readonly examples: ReadonlyMap<string, readonly Play[]>;
   readonly plays: CasePlays;
 }
@@ -164,10 +164,10 @@ function auditTexts(puzzle: BreakPuzzle, start: Play, map: PositionMap) {
   );
   for (const play of [...replay(map.wins), ...losses]) {
     const { text, status } = getBreakOutcome(puzzle, play);
-    const key = `Stamp when ${losses.includes(play) ? 'lost' : 'won'}, ${status}: ${text}`;
+    const key = `Outcome when ${losses.includes(play) ? 'lost' : 'won'}, ${status}: ${text}`;
     examples.set(key, [...(examples.get(key) ?? []), play]);
     if (status === 'ok' && play.createJudge().getResult().status === 'violated')
-      report(`The outcome “${text}” is green, although a safety property is violated.`, play);
+      report(`The outcome “${text}” has the status ok, although a safety property is violated.`, play);
   }
   for (const play of replay(map.all)) {
     const outcome = describeOutcome(play);

@@ -30,6 +30,10 @@ export function startBreak(puzzle: BreakPuzzle, module: ProtocolModule, change?:
 export const meetsGoals = ({ goals }: BreakPuzzle, judge: Judge): boolean =>
   goals.every(({ when }) => judge.meets(when));
 
+/** Says which goal a play has missed, or returns undefined for a win. */
+export const findMissedGoal = ({ goals }: BreakPuzzle, judge: Judge): string | undefined =>
+  goals.find(({ when }) => !judge.meets(when))?.missed;
+
 export const createBreakSearch = (puzzle: BreakPuzzle, { network, position }: Play): Search => ({
   network,
   from: position,

@@ -5,14 +5,13 @@ import { formatNode, getLabels } from '#/engine/presentation/labels';
 import { getScene } from '#/engine/presentation/scenes';
 import { canonicalJson, type Entry, type EntryOf, extractOperations, type View } from '#/engine/sim';
 import { capitalize, formatOrdinal } from '#/engine/text';
-import type { DecisiveAct, Fault } from './decisive-act';
 import { matchesFilter } from './judge';
 import type { Move, WaitingMessage } from './manual-network';
 import type { Play } from './play';
 
 type Message = EntryOf<'sent' | 'delivered'>;
 
-const createNamer = (play: Play) => (id: string) => capitalize(formatNode(play.network.scenario, id));
+export const createNamer = (play: Play) => (id: string) => capitalize(formatNode(play.network.scenario, id));
 
 /** Returns what a message looks like, or null if the scene hides it. */
 export function getToken(play: Play, message: Message): Token | null {
@@ -38,7 +37,7 @@ export function getOrdinal(play: Play, { sent, content }: WaitingMessage): strin
   );
 }
 
-function formatMessage(play: Play, message: WaitingMessage): string {
+export function formatMessage(play: Play, message: WaitingMessage): string {
   const { scenario, module } = play.network;
   const text = getToken(play, message.sent)?.text;
   const name = text ? `“${text}”` : getLabels(scenario, module).getMessage(message.sent.kind).noun;
@@ -58,12 +57,16 @@ export function formatMove(play: Play, move: Move): string {
 const isTrigger = (entry: Entry): entry is SceneEvent['trigger'] =>
   ['delivered', 'timer fired', 'invoked', 'restarted'].includes(entry.type);
 
-/** Returns the scene's sentence for each event of the last move, and one for each crash. */
-export function describeEvents(play: Play): readonly string[] {
+/**
+ * Returns the scene's sentence for each event of the last move, and one for each crash.
+ * @param lastEvent The index of the last event to describe.
+ */
+export function describeEvents(play: Play, lastEvent = play.view.index): readonly string[] {
   const { scenario, module } = play.network;
   const scene = getScene(scenario, module);
   const getName = createNamer(play);
   const sentences = play.views.slice(1).flatMap((after, i) => {
+    if (after.index > lastEvent) return [];
     const entries = play.position.entries.filter(({ event }) => event === after.index);
     const trigger = entries.find(isTrigger);
     const crash = entries.find((entry) => entry.type === 'crashed');
@@ -98,31 +101,3 @@ export const describeMoves = (play: Play): readonly { readonly move: string; rea
     move: formatMove(step.previous as Play, step.moves.at(-1) as Move),
     outcome: describeOutcome(step),
   }));
-
-function formatFaultAction(play: Play, fault: Fault): string {
-  if (fault.verb === 'cut') return 'cut this link';
-  const name = formatNode(play.network.scenario, fault.node);
-  switch (fault.verb) {
-    case 'pause':
-      return `froze ${name}`;
-    case 'clock':
-      return `changed ${name}’s clock`;
-    case 'crash': {
-      if (fault.disk === 'lost') return `took ${name}’s disk`;
-      const isBack = play.view.nodes.some(({ id, status }) => id === fault.node && status === 'running');
-      return isBack ? `crashed and restarted ${name}` : `crashed ${name}`;
-    }
-  }
-}
-
-/** Who played the network: the learner, the lab, or chance. */
-export type Actor = 'You' | 'The attacker' | 'The network';
-
-/**
- * Labels the act to which a win is owed. The label stands beside its message or node.
- */
-export function formatAct(play: Play, act: DecisiveAct, actor: Actor): string {
-  if (act.type === 'action') return `${actor} ${formatFaultAction(play, act.fault)}`;
-  const name = getToken(play, act.message.sent)?.text ? 'this' : formatMessage(play, act.message);
-  return act.type === 'held' ? `${actor} held ${name} back` : `${actor} ${act.type} ${name}`;
-}

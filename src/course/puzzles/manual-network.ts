@@ -64,6 +64,11 @@ const WAIT: Move = { id: 'wait', type: 'wait' };
 
 const toRef = ({ from, to, kind, nth }: MessageRef): MessageRef => ({ from, to, kind, nth });
 
+export const toWaitingMessage = (sent: EntryOf<'sent'>): WaitingMessage => ({
+  sent,
+  content: JSON.stringify([sent.from, sent.to, sent.kind, sent.body]),
+});
+
 export function createMessageMove(type: 'deliver' | 'drop', message: WaitingMessage): Move {
   const { kind, nth, from, to } = message.sent;
   return { id: `${type} ${kind} ${nth} ${from}>${to}`, type, message };
@@ -263,13 +268,13 @@ export class ManualNetwork {
     while (this.inspectedCount < this.entries.length) {
       const sent = this.entries[this.inspectedCount++] as Entry;
       if (sent.type !== 'sent' || !this.rules.holds.some((filter) => matchesFilter(filter, sent))) continue;
-      const { from, to, kind, body } = sent;
+      const { from, to, kind } = sent;
       if (core.link(core.indexOf(from), core.indexOf(to))?.cut) continue;
       if (this.rules.keepsLatest?.includes(kind)) {
         const older = this.waiting.find((other) => matchesFilter(sent, other.sent));
         if (older) this.remove('drop', older);
       }
-      this.waiting = [...this.waiting, { sent, content: JSON.stringify([from, to, kind, body]) }];
+      this.waiting = [...this.waiting, toWaitingMessage(sent)];
       this.apply({ verb: 'hold', message: toRef(sent) });
     }
   }

@@ -5,11 +5,10 @@ import { countMatches } from '#/engine/sim';
 import partialFailure from '#/protocols/failure-detector/scenarios/partial-failure';
 import { loadProtocol } from '#/protocols/load-protocol';
 import type { BreakPuzzle, DefendPuzzle, Trial } from '../schema/puzzle';
-import { meetsGoals, startBreak } from './break';
+import { findMissedGoal, startBreak } from './break';
 import { loadCoursePuzzle } from './course-puzzles.fixture';
-import { findDecisiveAct } from './decisive-act';
+import { findDecidingEvent } from './deciding-event';
 import { type Design, listDesigns } from './defend';
-import { formatAct } from './describe-play';
 import { getBreakOutcome } from './outcome';
 import { getDayEnding, getQuestionEnding } from './timed-ending';
 
@@ -20,15 +19,33 @@ const [first, retry] = ['deliver charge 1 browser>payment', 'deliver charge 2 br
 const dropReceipt = 'drop receipt 1 payment>browser';
 const start = startBreak(payTwice.puzzle, payTwice.module);
 
+const oldLeader = await loadCoursePuzzle<BreakPuzzle>('raft', 'old-leader');
+const loseAnOrder = await loadCoursePuzzle<BreakPuzzle>('failover', 'lose-an-order');
+
 test.each([
-  ['You held the receipt back', payTwice, [first, 'wait', retry]],
-  ['You dropped the receipt', payTwice, [first, dropReceipt, 'wait', retry]],
-  ['You delayed this', payTwice, ['wait', first, retry]],
-  ['You crashed and restarted Payments', freePizza, freePizza.solution.moves],
-])('finds the decisive act “%s”', (label, { puzzle, module }, moves) => {
-  const win = startBreak(puzzle, module).replay(moves);
-  const act = findDecisiveAct(win, (judge) => meetsGoals(puzzle, judge));
-  expect(act && formatAct(win, act, 'You')).toBe(label);
+  ['Payments crashes', freePizza],
+  ['Move 3: S1 refuses S3’s message from term 1', oldLeader],
+  ['“I have 1” from B is stuck on its way to Shop.', loseAnOrder],
+])('keeps the deciding event in sight: %s', (caption, { puzzle, module, solution }) => {
+  const win = startBreak(puzzle, module).replay(solution.moves);
+  expect(findDecidingEvent(win, getBreakOutcome(puzzle, win).decidedBy)?.caption).toContain(caption);
+});
+
+test('tells a stuck message from a lost one, and calls no delivered message either', () => {
+  const describeReceipt = (...moves: string[]) =>
+    findDecidingEvent(start.replay([first, ...moves]), [{ type: 'sent', kind: 'receipt' }])?.caption;
+  expect(describeReceipt()).toContain('is stuck');
+  expect(describeReceipt(dropReceipt)).toContain('was lost');
+  expect(describeReceipt('deliver receipt 1 payment>browser')).toBeUndefined();
+});
+
+test('names the goal that was missed, and none that was met', () => {
+  const { puzzle, module, solution } = oldLeader;
+  const { path } = startBreak(puzzle, module).replay(solution.moves);
+  expect(path.slice(-2).map((play) => findMissedGoal(puzzle, play.createJudge()))).toEqual([
+    'S2 didn’t pay Alice',
+    undefined,
+  ]);
 });
 
 test('takes the spec’s sentence and status if no outcome fits', () => {

@@ -1,4 +1,4 @@
-/** What became of the system in a play or a trial, as the stage stamps it. */
+/** What became of the system in a play or a trial. */
 
 import type { ProtocolModule } from '#/engine/contracts';
 import { formatMeasure, measures } from '#/engine/metrics/measures';
@@ -21,7 +21,7 @@ export interface MissedLimit {
   readonly gapText: string;
 }
 
-export interface Outcome extends Pick<OutcomeCase, 'text' | 'status' | 'reaction'> {
+export interface Outcome extends Pick<OutcomeCase, 'text' | 'status' | 'reaction' | 'decidedBy'> {
   readonly missedLimit?: MissedLimit | undefined;
 }
 
@@ -57,10 +57,11 @@ function findMissedLimit({ when: [condition], unit, text }: OutcomeCase, judge: 
 function findOutcome(cases: readonly OutcomeCase[], judge: Judge, hasFailed: boolean): Outcome {
   const found = cases.find(({ when }) => judge.meets(when));
   if (found) {
-    const { text, when, status, reaction } = found;
+    const { text, when, status, reaction, decidedBy } = found;
     return {
       text: judge.format(text, when),
       status,
+      decidedBy,
       reaction: reaction?.says ? { ...reaction, says: judge.format(reaction.says, when) } : reaction,
       missedLimit: findMissedLimit(found, judge),
     };

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { simulateFullRun } from '#/engine/runs/full-run';
 import { extractOperations } from '#/engine/sim';
-import { invoke, not, now, run, say } from '../author';
+import { goal, invoke, not, now, run, say } from '../author';
 import type { BreakPuzzle, DefendPuzzle } from '../schema/puzzle';
 import { verifyPuzzle } from '../verify/puzzle';
 import { auditBreak } from './audit-break';
@@ -52,7 +52,9 @@ describe('a play', () => {
 
   test('counts no drop as a move, and allows none that a goal depends on', () => {
     expect(start.replay([REQUEST, DROP_RECEIPT]).score).toBe(1);
-    const strict = change({ goals: [say('No receipt waits', not(now.waiting('receipt')))] });
+    const strict = change({
+      goals: [goal('No receipt waits', 'A receipt waits', not(now.waiting('receipt')))],
+    });
     expect(startBreak(strict, module).tryReplay([REQUEST, DROP_RECEIPT])).toBeNull();
   });
 
@@ -143,12 +145,12 @@ describe('a faulty puzzle', () => {
     ['an impossible opening', changeNetwork({ opening: [RETRY] }), 'Use one of: “wait”'],
     [
       'a goal that needs the trace',
-      change({ goals: [say('Sent', run.has({ type: 'sent' }))] }),
+      change({ goals: [goal('Sent', 'Not sent', run.has({ type: 'sent' }))] }),
       '“Sent” needs the trace',
     ],
     [
       'a count of a fact that is no number',
-      change({ goals: [say('Paid', run.counts('calls', 1))] }),
+      change({ goals: [goal('Paid', 'Not paid', run.counts('calls', 1))] }),
       '"calls" is no number',
     ],
     ['changed rules', changeNetwork({ untilUs: 900_000 }), '--record'],
@@ -167,8 +169,8 @@ describe('a faulty puzzle', () => {
   });
 
   test('names the goal that no position meets, unless the goals only conflict', () => {
-    const withGoal = (goal: object) => () =>
-      computeSolution(change({ goals: [...puzzle.goals, goal] }), module);
+    const withGoal = (added: object) => () =>
+      computeSolution(change({ goals: [...puzzle.goals, added] }), module);
     expect(withGoal(say('Nine charges', run.counts('charges', 9)))).toThrow('“Nine charges” holds in none');
     expect(withGoal(say('No charge', run.counts('charges', 0)))).toThrow('Each goal can be met');
   });

@@ -22,7 +22,8 @@ const MAX_SAMPLES = 60;
 const TAIL_SECONDS = 0.25;
 
 export interface TimedEnding {
-  readonly outcome: Outcome;
+  /** The whole run, also after `stopUs`. */
+  readonly end: FinishedRun;
   /** The time of the deciding frame, or null if that is the last. */
   readonly stopUs: Micros | null;
 }
@@ -33,14 +34,14 @@ interface Setup {
   readonly variant: Variant;
 }
 
-/** Returns the end of the bucket in which a load measure is furthest on the wrong side of its bound. */
+/** Returns the end of the first bucket in which a load measure is furthest on the wrong side of its bound. */
 function findWorstTime(check: Extract<Check, { measure: string }>, { metrics }: FinishedRun): Micros | null {
   if (!metrics) return null;
   const sign = check.atMost === undefined ? -1 : 1;
   let worst: { readonly atUs: Micros; readonly badness: number } | undefined;
   for (let atUs = check.from + metrics.widthUs; atUs <= check.to; atUs += metrics.widthUs) {
     const value = computeMeasure(metrics, check.measure, atUs - metrics.widthUs, atUs, check.node);
-    if (value !== null && (!worst || sign * value >= worst.badness)) worst = { atUs, badness: sign * value };
+    if (value !== null && (!worst || sign * value > worst.badness)) worst = { atUs, badness: sign * value };
   }
   return worst?.atUs ?? null;
 }
@@ -89,38 +90,37 @@ export function getDayEnding(
   module: ProtocolModule,
   design: Design,
   trial: Trial,
-): TimedEnding {
+): TimedEnding & { readonly outcome: Outcome } {
   const { scenario } = puzzle;
   const variant = getTrialVariant(puzzle, design, trial);
   const end = runToEnd(scenario, module, variant);
   const judge = new Judge(scenario, module, end, true);
   const outcome = getTrialOutcome(puzzle, trial, judge);
   const failure = trial.failures.find(({ when }) => judge.meets(when));
-  if (!failure || judge.getResult().status === 'violated') return { outcome, stopUs: null };
+  if (!failure || judge.getResult().status === 'violated') return { outcome, end, stopUs: null };
   const conditions = flattenConditions(failure.when);
   const measure = conditions.find((condition) => 'measure' in condition);
   const stopUs = measure
     ? findWorstTime(measure, end)
     : findLastChange({ scenario, module, variant }, conditions, end);
-  return { outcome, stopUs: stopUs ?? (outcome.missedLimit ? findLastWait(end, scenario) : null) };
+  return { outcome, end, stopUs: stopUs ?? (outcome.missedLimit ? findLastWait(end, scenario) : null) };
 }
 
 /**
- * Simulates a question's run, whose outcome is the spec's own sentence.
+ * Simulates a question's run.
  * @param checks What the question asks about.
  */
 export function getQuestionEnding(setup: Setup, checks: readonly Check[]): TimedEnding {
   const { scenario, module, variant } = setup;
   const end = runToEnd(scenario, module, variant);
-  const { text, status, isNeutral, involved } = new Judge(scenario, module, end, true).getResult();
-  if (status === 'violated' || (status === 'ok' && !isNeutral))
-    return { outcome: { text, status }, stopUs: null };
+  const { status, isNeutral, involved } = new Judge(scenario, module, end, true).getResult();
+  if (status === 'violated' || (status === 'ok' && !isNeutral)) return { end, stopUs: null };
   const stopUs = findLastChange(setup, checks, end);
-  // The sentence must be true of the frame, so the requests that it is about must have ended.
+  // The frame must show the answer, so the requests that are in trouble must have ended.
   const isTrueYet =
     stopUs !== null &&
     extractHistory(end.history)
       .requests.filter(createSubjectMatcher(involved))
       .every(({ endedAt }) => endedAt !== null && endedAt <= stopUs);
-  return { outcome: { text, status: 'degraded' }, stopUs: isTrueYet ? stopUs : null };
+  return { end, stopUs: isTrueYet ? stopUs : null };
 }

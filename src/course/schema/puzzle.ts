@@ -1,7 +1,7 @@
 /** The schema of a lesson's `puzzles.ts`. `puzzles/README.md` is the guide for authors. */
 
 import { type Check, check } from '#/engine/scenario/schema/check';
-import { command } from '#/engine/scenario/schema/command';
+import { command, pattern } from '#/engine/scenario/schema/command';
 import { scenario, variant } from '#/engine/scenario/schema/scenario';
 import { json, micros, name, z } from '#/engine/scenario/schema/zod';
 import type { Json } from '#/engine/sim';
@@ -70,10 +70,15 @@ const network = z.strictObject({
 });
 export type NetworkRules = z.infer<typeof network>;
 
-/** How a play can end. The stage stamps the first outcome that fits, or else the spec's own sentence. */
+/** How a play can end. The result is the first outcome that fits, or else the spec's own sentence. */
 const outcome = z.strictObject({
   /** They must prove all that `text` says. */
   when: z.array(condition).check(z.minLength(1)),
+  /**
+   * The event of a play that stays in sight, with the scene's sentence: the last match, or the `nth`, of the first
+   * pattern that has one. The type `sent` matches only messages that haven't arrived.
+   */
+  decidedBy: z.optional(z.array(pattern)),
   /** At most 44 characters once each `{name}` is replaced: "$120 paid out of $100". */
   text: text(64),
   /** The system's fate, whoever has won: unharmed, late or refusing, or wrong. */
@@ -118,8 +123,10 @@ const breakPuzzle = z.strictObject({
   kind: z.literal('break'),
   ...common,
   network,
-  /** All must hold at the same moment. */
-  goals: cases(32).check(z.maxLength(3)),
+  /** All must hold at the same moment. A loss has the `missed` of the first that doesn't as its headline. */
+  goals: z
+    .array(z.strictObject({ when: z.array(condition), text: text(32), missed: text(40) }))
+    .check(z.minLength(1), z.maxLength(3)),
   /** Why the win worked. The first case that fits is shown. */
   explanations: cases(250),
   /** Why no win is left, judged right after the move that lost it. The first case that fits is shown. For a drop, only cases that check for a `dropped` event count. */

@@ -1,6 +1,7 @@
 /** A Break: the learner delivers the messages and lets time pass. */
 
 import type { ReactNode } from 'react';
+import { findMissedGoal } from '#/course/puzzles/break';
 import { describeEvents, describeOutcome } from '#/course/puzzles/describe-play';
 import type { Outcome } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
@@ -25,7 +26,7 @@ const MAX_OPENING_LENGTH = 135;
 type Content = Omit<PanelProps, 'title' | 'stage'>;
 
 function renderFeedback(state: BreakState): ReactNode {
-  const { instruction, puzzle, play, shown, flow, send, lastChance, hint, isDamaged, result } = state;
+  const { instruction, puzzle, play, flow, send, lastChance, hint, isDamaged, result } = state;
   if (lastChance) return <DeadEnd puzzle={puzzle} play={play} keptMoves={lastChance.moves.length} />;
   if (hint) {
     return (
@@ -48,9 +49,9 @@ function renderFeedback(state: BreakState): ReactNode {
   if (isDamaged)
     return <p>Your saved moves don’t fit this puzzle any more, so it starts from the beginning.</p>;
   // The key makes a screen reader announce a sentence that repeats the last.
-  if (shown.previous) return <p key={shown.moves.length}>{attachUnits(describeOutcome(shown))}</p>;
+  if (play.previous) return <p key={play.moves.length}>{attachUnits(describeOutcome(play))}</p>;
   if (!puzzle.oldTrick) {
-    const opening = describeEvents(shown).join(' ');
+    const opening = describeEvents(play).join(' ');
     return (
       <p>
         {opening.length + instruction.length <= MAX_OPENING_LENGTH && attachUnits(opening)}{' '}
@@ -140,10 +141,13 @@ const renderGivingUp = (state: BreakState): Content => ({
 
 function renderLoss(state: BreakState, outcome: Outcome): Content {
   const { play, lastChance, isExam } = state;
-  const text = outcome.status === 'ok' ? 'Try again: the system survived' : 'Try again: not your goal';
   return {
     tone: 'failure',
-    stamp: { outcome, tab: { text, isSuccess: false } },
+    headline: {
+      verdict: 'Not yet',
+      text: findMissedGoal(state.puzzle, play.createJudge()),
+      detail: outcome.text,
+    },
     rules: renderRules(state),
     feedback: renderFeedback(state),
     controls: lastChance ? (
@@ -171,10 +175,7 @@ function renderWin(state: BreakState, outcome: Outcome, props: PuzzlePanelProps<
   const comparison = play.score > par ? `It can be done in ${par} moves.` : 'No way is shorter.';
   return {
     tone: hasGivenUp ? undefined : 'success',
-    stamp: {
-      outcome,
-      tab: { text: hasGivenUp ? 'You gave up: our solution' : `You win ${score}`, isSuccess: !hasGivenUp },
-    },
+    headline: { verdict: hasGivenUp ? 'You gave up: our solution' : `You win ${score}`, text: outcome.text },
     feedback: (
       <p>
         <strong>{puzzle.concept}.</strong>{' '}
@@ -209,9 +210,9 @@ function renderPlayback(state: BreakState, playback: NonNullable<BreakState['pla
   const isOldTrick = flow.matches({ watching: 'oldTrick' });
   const moral = result && isOldTrick ? puzzle.oldTrick?.text : undefined;
   return {
-    stamp: result && { outcome: result.outcome },
+    headline: result && { text: result.text },
     rules: renderRules(state),
-    feedback: <p>{attachUnits(moral ?? describeOutcome(shown))}</p>,
+    feedback: <p>{attachUnits(moral ?? describeOutcome(playback.play))}</p>,
     controls: (
       <>
         <PlaybackButtons playback={playback} />
@@ -232,7 +233,7 @@ export function BreakPanel(props: PuzzlePanelProps<BreakPuzzle>) {
     if (playback) return renderPlayback(state, playback);
     if (flow.matches({ playing: 'givingUp' })) return renderGivingUp(state);
     if (!result) return renderTurn(state);
-    return isWon ? renderWin(state, result.outcome, props) : renderLoss(state, result.outcome);
+    return isWon ? renderWin(state, result, props) : renderLoss(state, result);
   }
 
   const stage = (
@@ -242,7 +243,8 @@ export function BreakPanel(props: PuzzlePanelProps<BreakPuzzle>) {
       onDropRefused={() => send({ type: 'refuse drop' })}
       gesture={flow.matches({ playing: 'dropping' }) ? 'drop' : 'deliver'}
       suggestedMove={state.suggestedMove}
-      result={result}
+      outcome={result}
+      isLastMove={!playback && (isWon || isLost)}
       onShown={state.onShown}
     />
   );

@@ -5,13 +5,13 @@ import type { TrialResult } from '#/course/puzzles/solution';
 import type { DefendPuzzle, Trial } from '#/course/schema/puzzle';
 import { attachUnits, Button, CheckIcon, CloseIcon, PlayIcon, VisuallyHidden } from '#/web/ui';
 import { DesignPicker } from './DesignPicker';
+import type { HeadlineProps } from './Headline';
 import { Panel, type PanelProps } from './Panel';
 import styles from './Puzzle.module.css';
 import { PlaybackButtons } from './playback';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
 import { Rules } from './Rules';
 import { ShareButton } from './ShareButton';
-import type { StampProps } from './Stamp';
 import { TradeOff } from './TradeOff';
 import { type DefendState, useDefend } from './use-defend';
 
@@ -76,16 +76,31 @@ function TrialButtons({ state }: { state: DefendState }) {
   );
 }
 
-/** Only a finished search shows that a design holds. A scripted day is one test. */
-function formatVerdict(trial: Trial, holds: boolean): string {
-  if (!holds) return 'This design fails';
-  return isAttack(trial) ? 'It holds' : 'It passed this test';
+/** A trial is the learner's result only if it agrees with how their own design has done. */
+function getTrialVerdict({
+  puzzle,
+  results,
+  trialIndex,
+  isSolved,
+}: DefendState): Pick<HeadlineProps, 'verdict' | 'tone'> {
+  const { holds } = results[trialIndex] as TrialResult;
+  if (puzzle.isDilemma) return { verdict: holds ? 'Here, this choice works' : 'Here, this choice fails' };
+  if (!holds)
+    return isSolved
+      ? { verdict: 'Another design fails' }
+      : { verdict: 'Not yet: this design fails', tone: 'failure' };
+  if (results.some((result) => !result.holds)) return { verdict: 'It fails another test' };
+  // Only a finished search shows that a design holds. A scripted day is one test.
+  return {
+    verdict: isAttack(puzzle.trials[trialIndex] as Trial) ? 'It holds' : 'It passed this test',
+    tone: 'success',
+  };
 }
 
 function renderTrial(state: DefendState, playback: NonNullable<DefendState['playback']>): Content {
   const { puzzle, design, results, trialIndex, hasNextTrial, isSolved, outcome, send } = state;
-  const { holds, text } = results[trialIndex] as TrialResult;
-  const tab = { text: formatVerdict(puzzle.trials[trialIndex] as Trial, holds), isSuccess: holds };
+  const { text } = results[trialIndex] as TrialResult;
+  const { verdict, tone } = getTrialVerdict(state);
 
   function getNextStep(): readonly [string, () => void] {
     if (!outcome) return ['Skip to the result', playback.skip];
@@ -99,8 +114,8 @@ function renderTrial(state: DefendState, playback: NonNullable<DefendState['play
 
   const [label, goOn] = getNextStep();
   return {
-    tone: outcome && (holds ? 'success' : 'failure'),
-    stamp: outcome && { outcome, tab, isHollow: !holds },
+    tone: outcome && tone,
+    headline: outcome && { verdict, text: outcome.text, missedLimit: outcome.missedLimit },
     rules: (
       <>
         <p data-part="rules">
@@ -122,20 +137,19 @@ function renderTrial(state: DefendState, playback: NonNullable<DefendState['play
   };
 }
 
-function getFinalStamp(
-  { puzzle, tried, outcome }: DefendState,
+function getFinalResult(
+  { puzzle, outcome }: DefendState,
   { saved: { prediction } }: PuzzlePanelProps<DefendPuzzle>,
-): StampProps | undefined {
+): Pick<Content, 'headline' | 'tone'> {
   if (puzzle.isDilemma) {
-    const isSuccess = prediction === 'impossible';
-    return {
-      outcome: { text: 'No choice is always right', status: 'degraded' },
-      tab: prediction && { text: isSuccess ? 'As you predicted' : 'Not what you predicted', isSuccess },
-    };
+    const text = 'No choice is always right';
+    if (!prediction) return { headline: { text } };
+    return prediction === 'impossible'
+      ? { tone: 'success', headline: { verdict: 'Right, as you predicted', text } }
+      : { tone: 'failure', headline: { verdict: 'Not quite what you predicted', text } };
   }
-  const subject = tried.length === 1 ? 'Your first design' : 'Your design';
-  const verdict = puzzle.trials.every(isAttack) ? 'holds' : 'passed these tests';
-  return outcome && { outcome, tab: { text: `${subject} ${verdict}`, isSuccess: true } };
+  const verdict = puzzle.trials.every(isAttack) ? 'You win: it holds' : 'You win: all tests passed';
+  return { tone: 'success', headline: outcome && { verdict, text: outcome.text } };
 }
 
 function formatDare({ puzzle, tried }: DefendState, { saved }: PuzzlePanelProps<DefendPuzzle>): string {
@@ -150,8 +164,8 @@ function renderWin(state: DefendState, props: PuzzlePanelProps<DefendPuzzle>): C
   const { puzzle, design, falseFix, watch } = state;
   const { loaded, saved, onChange, next, getShareUrl } = props;
   return {
-    tone: 'success',
-    stamp: getFinalStamp(state, props),
+    ...getFinalResult(state, props),
+    rules: !puzzle.isDilemma && <strong>{attachUnits(formatDesign(puzzle, design))}</strong>,
     stage: puzzle.isDilemma ? <TradeOff {...loaded} /> : state.stage,
     feedback: (
       <p>

@@ -1,12 +1,9 @@
 /** The layout of every puzzle and question. It is as high as the viewport, less the CSS variable `--panel-offset`. */
 
 import { type ReactNode, type RefObject, useEffect, useRef, useState } from 'react';
-import { CheckIcon, CloseIcon, cx } from '#/web/ui';
+import { Button, cx } from '#/web/ui';
+import { Headline, type HeadlineProps, type VerdictTone } from './Headline';
 import styles from './Panel.module.css';
-import { Stamp, type StampProps } from './Stamp';
-
-/** How the learner has done, whatever became of the system. */
-type PanelTone = 'success' | 'failure';
 
 export interface PanelProps {
   title: string;
@@ -17,13 +14,15 @@ export interface PanelProps {
   rules?: ReactNode;
   /** Gets all the room that is left. */
   stage: ReactNode;
-  /** The result, above the stage. The feedback then waits for up to two seconds, or for a tap. */
-  stamp?: StampProps | undefined;
+  /** The result, above the stage, or below an exhibit. */
+  headline?: Omit<HeadlineProps, 'tone'> | undefined;
+  /** How the result came about: beside a wide stage, and in turn with a narrow one, where a chart comes first. */
+  history?: { readonly kind: 'diagram' | 'chart'; readonly view: ReactNode } | undefined;
   /** Set if the stage is text, which keeps its own height instead of being scaled. */
   isExhibit?: boolean | undefined;
   /** Announced when it changes. Three lines are reserved for it, unless it is null. */
   feedback: ReactNode;
-  tone?: PanelTone | undefined;
+  tone?: VerdictTone | undefined;
   /** The main buttons. */
   controls: ReactNode;
   /** A row of quiet buttons. */
@@ -53,21 +52,32 @@ function useKeptFocus(ref: RefObject<HTMLElement | null>): void {
 }
 
 export function Panel(props: PanelProps) {
-  const { title, renderTitle, titleTool, rules, stage, stamp, isExhibit, feedback, tone, controls, tools } =
-    props;
+  const {
+    title,
+    renderTitle,
+    titleTool,
+    rules,
+    stage,
+    headline,
+    history,
+    isExhibit,
+    feedback,
+    tone,
+    controls,
+    tools,
+  } = props;
   const ref = useRef<HTMLDivElement>(null);
   useKeptFocus(ref);
-  const [isSkipped, setIsSkipped] = useState(false);
-  if (isSkipped && !stamp) setIsSkipped(false);
-  const skip = () => setIsSkipped(stamp !== undefined);
+  const [isSwitched, setIsSwitched] = useState(false);
+  if (isSwitched && !history) setIsSwitched(false);
+  const showsHistory = isSwitched !== (history?.kind === 'chart');
+  const result = headline && <Headline {...headline} tone={tone} />;
   return (
     <div
       ref={ref}
-      className={cx(styles.container, stamp && styles.withStamp, isSkipped && styles.skipped)}
+      className={cx(styles.container, headline && styles.withHeadline)}
       data-part="panel"
       data-tone={tone}
-      onClickCapture={skip}
-      onKeyDownCapture={skip}
     >
       <div className={cx(styles.panel, isExhibit && styles.withExhibit)}>
         <div className={styles.intro}>
@@ -76,10 +86,24 @@ export function Panel(props: PanelProps) {
           {rules && <div className={styles.rules}>{rules}</div>}
         </div>
         <div className={isExhibit ? styles.exhibit : styles.stage} tabIndex={-1} data-keeps-focus>
-          <div className={styles.band} aria-live="polite">
-            {stamp && <Stamp {...stamp} />}
-          </div>
-          {isExhibit ? stage : <div className={styles.drawing}>{stage}</div>}
+          {isExhibit ? (
+            stage
+          ) : (
+            <>
+              <div className={styles.band} aria-live="polite">
+                {result}
+              </div>
+              {history && (
+                <Button variant="quiet" className={styles.switch} onClick={() => setIsSwitched(!isSwitched)}>
+                  {showsHistory ? 'Show system' : `Show ${history.kind}`}
+                </Button>
+              )}
+              <div className={cx(styles.views, showsHistory && styles.showsHistory)}>
+                <div className={styles.drawing}>{stage}</div>
+                {history && <div className={styles.history}>{history.view}</div>}
+              </div>
+            </>
+          )}
         </div>
         <div className={styles.response} tabIndex={-1} data-keeps-focus>
           <div
@@ -87,6 +111,7 @@ export function Panel(props: PanelProps) {
             role="status"
             data-part="feedback"
           >
+            {isExhibit && result}
             {feedback}
           </div>
           <div className={styles.controls}>{controls}</div>
@@ -94,15 +119,5 @@ export function Panel(props: PanelProps) {
         </div>
       </div>
     </div>
-  );
-}
-
-/** The first words of feedback, which say how the learner has done. */
-export function Verdict({ tone, children }: { tone: PanelTone; children: ReactNode }) {
-  return (
-    <strong className={cx(styles.verdict, styles[tone])}>
-      {tone === 'success' ? <CheckIcon /> : <CloseIcon />}
-      {children}
-    </strong>
   );
 }

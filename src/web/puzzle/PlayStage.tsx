@@ -2,36 +2,36 @@
 /** Draws a play on the stage, with a button for each pile of waiting messages. */
 
 import { type CSSProperties, useEffect, useMemo } from 'react';
-import type { DecisiveAct } from '#/course/puzzles/decisive-act';
-import { type Actor, formatAct, formatMove } from '#/course/puzzles/describe-play';
+import { findDecidingEvent, listLostMessages } from '#/course/puzzles/deciding-event';
+import { formatMove } from '#/course/puzzles/describe-play';
 import { createMessageMove, type Move } from '#/course/puzzles/manual-network';
 import type { Outcome } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
+import type { Point } from '#/engine/contracts';
+import type { Entry } from '#/engine/sim';
 import { clamp, getDirection, interpolate, move, subtract } from '#/web/drawing/geometry';
-import { getOverlap } from '#/web/drawing/place-labels';
+import { placeLabel } from '#/web/drawing/place-labels';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { arrowPath, boxPath, drawGlyph, group, path, polylinePath, type Shape } from '#/web/drawing/shapes';
 import { RunProvider, useRun } from '#/web/figure/run';
 import { drawTag, drawToken, getBodyPath } from '#/web/figure/stage/draw-marks';
-import { drawFall, drawTimersAndDials } from '#/web/figure/stage/draw-motion';
+import { drawFall, drawLoss, drawTimersAndDials } from '#/web/figure/stage/draw-motion';
 import { Stage } from '#/web/figure/stage/Stage';
 import { type StageFit, StageView, toPixels } from '#/web/figure/stage/StageView';
 import { createStageModel, findRoute, type StageModel } from '#/web/figure/stage/stage-model';
 import type { Player } from '#/web/player';
-import { cx } from '#/web/ui';
+import { attachUnits, cx } from '#/web/ui';
 import { createPlayPlayer } from './create-play-player';
 import { withReaction } from './draw-result';
-import { findActionPlace, placeNodeActions } from './node-actions';
+import { listMarkBoxes } from './mark-boxes';
+import { placeNodeActions } from './node-actions';
 import styles from './PlayStage.module.css';
 import { ARROW_WIDTH, type Pile, placePiles } from './place-piles';
 import { ResultLayer } from './ResultLayer';
 import { type AnimationFrame, useMoveAnimation } from './use-move-animation';
 
-export interface PlayResult {
-  readonly outcome: Outcome;
-  readonly act: DecisiveAct | null;
-  readonly actor: Actor;
-}
+/** How long the last move stays in sight with its sentence, before the result takes their room. */
+const LAST_MOVE_MS = 900;
 
 interface PlayStageProps {
   play: Play;
@@ -43,33 +43,40 @@ interface PlayStageProps {
   gesture?: 'deliver' | 'drop';
   /** The id of a move whose pile draws attention. */
   suggestedMove?: string | undefined;
-  /** Set at the end of a play. All messages fade, except the one that decided it. */
-  result?: PlayResult | undefined;
+  /** Set at the end of a play. */
+  outcome?: Outcome | undefined;
+  /** Delays `onShown` after an animated move. */
+  isLastMove?: boolean;
   /** Called when the stage has caught up with a play. */
   onShown?: (play: Play) => void;
 }
 
-/** Draws the scene's token in a frame, with an arrow towards its receiver. */
+/** Draws the scene's token in a frame, with an arrow towards its receiver, or a cross if a tap drops it. */
 function drawPile(
   { token, size, way, at, ordinal }: Pile,
   count: number,
   isActive: boolean,
+  isDropping: boolean,
 ): readonly Shape[] {
   const direction = getDirection([at, move(way[1], getDirection(way), 40)]);
   const side = getDirection(way)[0] < -0.1 ? -1 : 1;
   const arrowAt = [(side * (size[0] - ARROW_WIDTH - 7)) / 2, 0] as const;
   const stroke = isActive ? '--plum' : '--edge';
-  const badge = [ordinal, count > 1 && `×${count}`].filter(Boolean).join(' ');
+  const sign = isDropping
+    ? 'M-7-7L7 7M7-7L-7 7'
+    : arrowPath([move([0, 0], direction, -9), move([0, 0], direction, 9)], 0);
+  const badge = [isDropping && 'drop', ordinal, count > 1 && `×${count}`].filter(Boolean).join(' ');
   return [
-    path(boxPath([0, 0], ...size, 19), { fill: '--surface', stroke, width: isActive ? 2.5 : 1 }),
+    path(boxPath([0, 0], ...size, 19), {
+      fill: '--surface',
+      stroke,
+      width: isActive ? 2.5 : 1,
+      ...(isDropping && { dash: [5, 6] }),
+    }),
     group([(-side * ARROW_WIDTH) / 2, 0], drawToken(token)),
-    group(
-      arrowAt,
-      [path(arrowPath([move([0, 0], direction, -9), move([0, 0], direction, 9)], 0), { stroke, width: 3.5 })],
-      {
-        scale: 0.68,
-      },
-    ),
+    group(arrowAt, [path(sign, { stroke, width: 3.5 })], {
+      scale: 0.68,
+    }),
     ...(badge ? [drawTag(badge, [arrowAt[0], -size[1] / 2 - 2], isActive ? 'plum' : 'plain')] : []),
   ];
 }
@@ -115,23 +122,30 @@ function drawCrash({ nodes, size }: StageModel, { crash, progress }: AnimationFr
   return [blackout, group(at, [disk], { rotation: 100 * side * progress, opacity })];
 }
 
-const GLOW = { fill: '--plum', opacity: 0.3 };
+const PIN_SIZE: Point = [30, 30];
 
-/** Returns the place of the decisive act, with a glow below the nodes and, for a message, its drawing above them. */
-function placeSpotlight(play: Play, model: StageModel, scale: number, { act, actor }: PlayResult) {
-  if (!act) return undefined;
-  const label = formatAct(play, act, actor);
-  if (act.type === 'action') {
-    const place = findActionPlace(act.action, model);
-    const hasLostDisk = act.fault.verb === 'crash' && act.fault.disk === 'lost';
-    return place && { ...place, label, hasLostDisk, below: [path(getBodyPath(place, 10), GLOW)], above: [] };
-  }
-  const [pile] = placePiles(play, model, scale, [], [act.message]);
-  if (!pile) return undefined;
-  const { at, size } = pile;
-  const glow = path(boxPath(at, size[0] + 14, size[1] + 14, 26), GLOW);
-  const above = [group(at, drawPile(pile, 1, true))];
-  return { at, size, label, hasLostDisk: false, below: [drawWay(pile), glow], above };
+/** Finds a free corner of the node or the message that the deciding event is about. */
+function placePin(entry: Entry, play: Play, model: StageModel, piles: readonly Pile[]): Point | undefined {
+  const host = play.network.scenario.nodes.find(({ id }) => id === entry.node)?.host;
+  const box =
+    entry.type === 'sent'
+      ? piles.find(({ messages }) => messages.some(({ sent }) => sent.id === entry.id))
+      : model.nodes.find(({ id }) => id === (host ?? entry.node))?.place;
+  if (!box) return undefined;
+  const corners = [-0.5, 0.5].flatMap((y) =>
+    [0.5, -0.5].map((x) => move(box.at, [x * box.size[0], y * box.size[1]])),
+  );
+  return placeLabel(corners, PIN_SIZE, [...listMarkBoxes(model.marks), ...piles], model.size);
+}
+
+/** Lists what the last move has lost. At the end, the player's drops and a deciding loss return too. */
+function listShownLosses(play: Play, hasEnded: boolean, decidingEntry: Entry | undefined) {
+  if (!hasEnded) return listLostMessages(play);
+  return play.path.flatMap((step) =>
+    listLostMessages(step).filter(
+      ({ sent }) => step === play || step.moves.at(-1)?.type === 'drop' || sent.id === decidingEntry?.id,
+    ),
+  );
 }
 
 /** The stage's own tag for a planned crash comes from a try, which a play doesn't have. */
@@ -143,6 +157,7 @@ function withPlannedCrashes(model: StageModel): StageModel {
 
 interface FittedStageProps extends PlayStageProps {
   fit: StageFit;
+  decidingEntry: Entry | undefined;
   frame: AnimationFrame;
   /** Stands at the end of the move, whose marks the piles must avoid. */
   finalPlayer: Player;
@@ -154,21 +169,18 @@ function FittedStage({
   onDropRefused,
   gesture = 'deliver',
   suggestedMove,
-  result,
+  outcome,
+  decidingEntry,
   fit,
   frame,
   finalPlayer,
 }: FittedStageProps) {
   const { layout, scale } = fit;
   const run = useRun();
-  const reaction = result?.outcome.reaction;
+  const reaction = outcome?.reaction;
   const model = useMemo(
     () => withReaction(withPlannedCrashes(createStageModel(run, layout)), reaction),
     [run, layout, reaction],
-  );
-  const spotlight = useMemo(
-    () => result && placeSpotlight(play, model, scale, result),
-    [play, model, scale, result],
   );
   const canAct = onMove !== undefined;
   const nodeActions = useMemo(() => (canAct ? placeNodeActions(play, model) : []), [play, model, canAct]);
@@ -177,17 +189,18 @@ function FittedStage({
   const earlierPiles = (play.previous && placements.get(play.previous)) ?? [];
   const piles = useMemo(() => {
     const previous = placements.get(play) ?? (play.previous ? placements.get(play.previous) : []);
-    const placed = placePiles(play, createStageModel(finalPlayer, layout), scale, previous);
+    const lost = listShownLosses(play, outcome !== undefined, decidingEntry);
+    const placed = placePiles(play, createStageModel(finalPlayer, layout), scale, previous, lost);
     placements.set(play, placed);
     return placed;
-  }, [play, finalPlayer, layout, scale, placements]);
+  }, [play, finalPlayer, layout, scale, placements, outcome, decidingEntry]);
   const legalMoves = useMemo(() => play.listMoves().map(({ id }) => id), [play]);
 
   const countSent = ({ messages }: Pile) =>
     messages.filter(({ sent }) => sent.id < frame.view.entries).length;
-  const shownPiles = piles.filter(
-    (pile) => countSent(pile) > 0 && !(spotlight && getOverlap(pile, spotlight) > 0),
-  );
+  const shownPiles = piles.filter((pile) => countSent(pile) > 0 && !pile.isLost);
+  const losses = piles.filter(({ isLost }) => isLost && frame.isOver);
+  const pinAt = decidingEntry && placePin(decidingEntry, play, model, piles);
   const now = frame.view.at + frame.progress * (frame.untilUs - frame.view.at);
   const shapes = [
     ...dimCrashedNodes(model),
@@ -200,8 +213,8 @@ function FittedStage({
       fit={fit}
       model={model}
       motion={{ draw: () => shapes, placeMessages: () => [] }}
-      highlights={result ? (spotlight?.below ?? []) : shownPiles.map(drawWay)}
-      foreground={spotlight?.above}
+      highlights={shownPiles.map(drawWay)}
+      foreground={losses.map(({ at, token }) => group(at, drawLoss(token)))}
     >
       {nodeActions.map(({ move: action, place, tag }) => (
         <button
@@ -247,7 +260,6 @@ function FittedStage({
             className={cx(
               styles.pile,
               isNew && styles.new,
-              result && styles.faded,
               pileMove.id === suggestedMove && styles.suggested,
             )}
             style={style}
@@ -261,19 +273,31 @@ function FittedStage({
             }}
           >
             <svg viewBox={`${-width / 2} ${-height / 2} ${width} ${height}`} aria-hidden="true">
-              <SvgShapes shapes={drawPile(pile, count, isActive)} />
+              <SvgShapes shapes={drawPile(pile, count, isActive, isActive && gesture === 'drop')} />
             </svg>
           </button>
         );
       })}
-      {result && <ResultLayer model={model} fit={fit} spotlight={spotlight} reaction={reaction} />}
+      {reaction && (
+        <ResultLayer
+          model={model}
+          fit={fit}
+          occupied={pinAt ? [...piles, { at: pinAt, size: PIN_SIZE }] : piles}
+          reaction={reaction}
+        />
+      )}
+      {pinAt && (
+        <span className={cx(styles.pin, styles.placed)} style={toPixels(pinAt, scale)} aria-hidden="true">
+          !
+        </span>
+      )}
     </StageView>
   );
 }
 
 /** Fills its parent, which must have a size. A play that follows from the last by one move is animated. */
 export function PlayStage(props: PlayStageProps) {
-  const { play, onShown } = props;
+  const { play, outcome, isLastMove, onShown } = props;
   const frame = useMoveAnimation(play);
   const { view, isOver } = frame;
   const finalPlayer = useMemo(() => createPlayPlayer(play), [play]);
@@ -281,12 +305,37 @@ export function PlayStage(props: PlayStageProps) {
     () => (isOver ? finalPlayer : createPlayPlayer(play, view.index)),
     [play, view, isOver, finalPlayer],
   );
+  const pausesFirst = isLastMove && frame.isAnimated;
   useEffect(() => {
-    if (isOver) onShown?.(play);
-  }, [play, isOver, onShown]);
+    if (!isOver) return;
+    if (!pausesFirst) return onShown?.(play);
+    const timer = setTimeout(() => onShown?.(play), LAST_MOVE_MS);
+    return () => clearTimeout(timer);
+  }, [play, isOver, pausesFirst, onShown]);
+  const event = useMemo(() => findDecidingEvent(play, outcome?.decidedBy), [play, outcome]);
   return (
     <RunProvider value={player}>
-      <Stage>{(fit) => <FittedStage {...props} fit={fit} frame={frame} finalPlayer={finalPlayer} />}</Stage>
+      <div className={styles.play}>
+        <Stage>
+          {(fit) => (
+            <FittedStage
+              {...props}
+              fit={fit}
+              frame={frame}
+              finalPlayer={finalPlayer}
+              decidingEntry={event?.entry}
+            />
+          )}
+        </Stage>
+        {event && (
+          <div className={styles.caption} data-part="deciding-event">
+            <span className={styles.pin} aria-hidden="true">
+              !
+            </span>
+            {attachUnits(event.caption)}
+          </div>
+        )}
+      </div>
     </RunProvider>
   );
 }

@@ -70,13 +70,13 @@ async function readFeedback(): Promise<string> {
   return page.get('[data-part=feedback]').textContent;
 }
 
-const readStamp = () => page.container.querySelector('[data-part=stamp]')?.textContent;
+const readHeadline = () => page.container.querySelector('[data-part=headline]')?.textContent;
 
 describe('a Break', () => {
   test('compares a win with par, and keeps the shortest', async () => {
     open(payTwice);
     press('Wait', 'Wait', 'Deliver “charge', 'Deliver “charge');
-    expect(readStamp()).toBe('You win in 4 moves $20 charged for a $10 pizza');
+    expect(readHeadline()).toBe('You win in 4 moves $20 charged for a $10 pizza');
     expect(await readFeedback()).toContain('It can be done in 3 moves.');
     press('Start over', 'Wait', 'Deliver “charge', 'Deliver “charge');
     press('Start over', 'Wait', 'Wait', 'Deliver “charge', 'Deliver “charge');
@@ -89,18 +89,28 @@ describe('a Break', () => {
     await expect.poll(readFeedback).toContain('Move 1 was a dead end.');
     press('Go back 1 move', 'Deliver “pay', 'Wait');
     expect(await readFeedback()).not.toMatch(/dead end|No win/);
-    expect([readStamp(), saved.moves.length, saved.hints]).toEqual([undefined, 2, 1]);
+    expect([readHeadline(), saved.moves.length, saved.hints]).toEqual([undefined, 2, 1]);
   });
 
-  test('stamps a lost play green, and offers no Undo', async () => {
+  test('heads a lost play with the goal that it missed, and offers no Undo', async () => {
     open(payTwice);
     press('Deliver “charge', 'Deliver the receipt');
     expect(await readFeedback()).toContain('No win is left.');
-    expect(readStamp()).toBe('Try again: the system survived Charged once: $10');
-    expect(page.get('[data-part=stamp]').getAttribute('data-status')).toBe('ok');
+    expect(readHeadline()).toBe('Not yet The customer didn’t pay twice Charged once: $10');
+    expect(page.get('[data-part=panel]').dataset.tone).toBe('failure');
     expect(page.container.textContent).not.toMatch(/Undo|Go back/);
     press('Hint: which move');
     await expect.poll(readFeedback).toContain('Move 2 was a dead end.');
+  });
+
+  test('marks what a tap would drop, and keeps a dropped message crossed out at the end', () => {
+    open(payTwice);
+    press('Deliver “charge', 'Drop');
+    expect(page.get('[data-move^=drop]').textContent).toContain('drop');
+    press('Drop the receipt', 'Wait', 'Deliver “charge');
+    expect(page.get('[data-part=stage]').textContent).toContain('lost');
+    const onLinks = [...page.container.querySelectorAll<HTMLElement>('[data-move]')];
+    expect(onLinks.map(({ dataset }) => dataset.move)).toEqual(['deliver receipt 2 payment>browser']);
   });
 
   test('undoes Start over', () => {
@@ -111,7 +121,7 @@ describe('a Break', () => {
 
   test('doesn’t praise a win that needed hints', async () => {
     open(payTwice, { moves: payTwice.solution.moves, hints: 2 });
-    expect(readStamp()).toContain('You win with 2 hints');
+    expect(readHeadline()).toContain('You win with 2 hints');
     expect(await readFeedback()).not.toContain('No way is shorter');
   });
 
@@ -131,7 +141,7 @@ describe('a Break', () => {
     press('Give up', 'Keep trying');
     expect(saved.hasGivenUp).toBeUndefined();
     press('Give up', 'Show the solution');
-    expect(readStamp()).toContain('our solution');
+    expect(readHeadline()).toContain('our solution');
     expect(saved).toMatchObject({ hasGivenUp: true, best: null, moves: [] });
   });
 
@@ -191,11 +201,12 @@ test('a Defend saves a win whose trial was interrupted by a reload', () => {
 test('a dilemma plays its trials in order, and marks only those that were seen', () => {
   open(dilemma);
   click(page.get('[data-design=retry]'));
-  expect(readStamp()).toContain('It passed this test');
+  expect(readHeadline()).toContain('Here, this choice works');
+  expect(page.get('[data-part=panel]').dataset.tone).toBeUndefined();
   expect(saved.prediction).toBe('possible');
   expect(page.container.textContent).not.toContain('(failed)');
   press('See the other world');
-  expect(readStamp()).toContain('This design fails');
+  expect(readHeadline()).toContain('Here, this choice fails');
   expect(page.container.textContent).toMatch(/Request lost\(passed\).*Receipt lost\(failed\)/);
 });
 
@@ -213,7 +224,7 @@ test('a Defend steps through the attack on a false fix, and is solved only by a 
   press('Skip');
   expect(saved.best).not.toBeNull();
   press('Continue');
-  expect(readStamp()).toContain('Your design holds');
+  expect(readHeadline()).toContain('You win: it holds');
   expect(saved.best).toEqual(['patient', 'together']);
 });
 
@@ -223,14 +234,14 @@ test('a dilemma hides the other side, and judges the prediction at its end', () 
   press('Neither', 'Ask again');
   expect(page.get('[data-part=stage-text]').textContent).toContain('charged');
   press('See the other world', 'Compare the choices');
-  expect(readStamp()).toBe('As you predicted No choice is always right');
+  expect(readHeadline()).toBe('Right, as you predicted No choice is always right');
   expect(saved.prediction).toBe('impossible');
 });
 
 test('a failed design shows its limit, and stops before everything is calm again', async () => {
   open(reconnect);
   press('Test this design');
-  await expect.poll(readStamp).toContain('650');
+  await expect.poll(readHeadline).toContain('650');
   expect(page.get('[data-part=limit]').textContent).toMatch(/400.calls.250.calls over/);
   expect(page.get('[data-part=stage-text]').textContent).toContain('75 of 100');
 });

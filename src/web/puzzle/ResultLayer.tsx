@@ -1,31 +1,30 @@
 import { useMemo } from 'react';
 import type { Outcome } from '#/course/puzzles/outcome';
+import type { Box } from '#/web/drawing/place-labels';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import type { StageFit } from '#/web/figure/stage/StageView';
 import type { StageModel } from '#/web/figure/stage/stage-model';
 import { VisuallyHidden } from '#/web/ui';
-import { drawResult, type Spotlight } from './draw-result';
+import { drawResult } from './draw-result';
 import styles from './PlayStage.module.css';
 
 interface ResultLayerProps {
   model: StageModel;
   fit: StageFit;
-  spotlight?: Spotlight | undefined;
+  /** What the speech must not cover, apart from the scene. */
+  occupied?: readonly Box[];
   reaction: Outcome['reaction'];
 }
 
-/** A child of `StageView`, which labels the decisive act and then lets one person speak. */
-export function ResultLayer({ model, fit, spotlight, reaction }: ResultLayerProps) {
-  const { label, speech } = useMemo(
-    () => drawResult(model, fit, spotlight, reaction),
-    [model, fit, spotlight, reaction],
+/** A child of `StageView`, which lets one person speak. */
+export function ResultLayer({ model, fit, occupied, reaction }: ResultLayerProps) {
+  const speech = useMemo(
+    () => drawResult(model, fit, occupied ?? [], reaction),
+    [model, fit, occupied, reaction],
   );
   return (
     <>
       <svg className={styles.layer} viewBox={`0 0 ${model.size.join(' ')}`} aria-hidden="true">
-        <g className={styles.label} data-part="spotlight">
-          <SvgShapes shapes={label} />
-        </g>
         <g className={styles.speech}>
           <SvgShapes shapes={speech} />
         </g>

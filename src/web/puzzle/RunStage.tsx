@@ -2,35 +2,33 @@
 
 import { useMemo } from 'react';
 import type { Outcome } from '#/course/puzzles/outcome';
-import { useRun } from '#/web/figure/run';
-import { createMotion } from '#/web/figure/stage/draw-motion';
 import { Stage } from '#/web/figure/stage/Stage';
-import { type StageFit, StageView, useStageModel } from '#/web/figure/stage/StageView';
+import { type StageFit, StageView, useMotion, useStageModel } from '#/web/figure/stage/StageView';
 import { coverStage } from './cover-stage';
 import { withReaction } from './draw-result';
 import { ResultLayer } from './ResultLayer';
 
 interface RunStageProps {
-  /** Set once the run has ended. */
-  outcome?: Outcome | undefined;
+  /** True once playback has reached its last frame. */
+  hasEnded: boolean;
+  reaction?: Outcome['reaction'];
   /** Covers all other nodes. */
   visibleNodes?: readonly string[] | undefined;
 }
 
-function FittedStage({ fit, outcome, visibleNodes }: RunStageProps & { fit: StageFit }) {
-  const run = useRun();
+function FittedStage({ fit, hasEnded, reaction, visibleNodes }: RunStageProps & { fit: StageFit }) {
   const whole = useStageModel(fit.layout);
   const { model, cover } = useMemo(
     () =>
       visibleNodes
         ? coverStage(whole, visibleNodes)
-        : { model: outcome ? withReaction(whole, outcome.reaction) : whole, cover: undefined },
-    [whole, outcome, visibleNodes],
+        : { model: reaction ? withReaction(whole, reaction) : whole, cover: undefined },
+    [whole, reaction, visibleNodes],
   );
-  const motion = useMemo(() => createMotion(run, model), [run, model]);
+  const motion = useMotion(model, fit.layout, { keepsLosses: hasEnded });
   return (
     <StageView fit={fit} model={model} motion={motion} foreground={cover}>
-      {outcome && <ResultLayer model={model} fit={fit} reaction={outcome.reaction} />}
+      {reaction && <ResultLayer model={model} fit={fit} reaction={reaction} />}
     </StageView>
   );
 }

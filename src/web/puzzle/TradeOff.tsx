@@ -6,13 +6,13 @@ import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import type { DefendPuzzle } from '#/course/schema/puzzle';
 import { drawPerson } from '#/web/drawing/people';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
-import { getStatusTone, toneClass } from '#/web/drawing/tones';
+import { toneClass } from '#/web/drawing/tones';
 import { attachUnits, CheckIcon, CloseIcon } from '#/web/ui';
 import styles from './Puzzle.module.css';
 
 function Cell({ text, status, reaction }: Outcome) {
   return (
-    <td className={toneClass(getStatusTone(status))}>
+    <td className={toneClass(status === 'violated' ? 'harm' : 'plain')}>
       {reaction && (
         <svg className={styles.face} viewBox="-50 -50 100 100" aria-hidden="true">
           <SvgShapes shapes={[drawPerson(reaction.person, reaction.mood, [0, 0], 100)]} />

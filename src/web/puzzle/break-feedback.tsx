@@ -7,7 +7,6 @@ import type { Play } from '#/course/puzzles/play';
 import type { BreakPuzzle } from '#/course/schema/puzzle';
 import type { EntryOf } from '#/engine/sim';
 import { attachUnits, CheckIcon, cx, VisuallyHidden } from '#/web/ui';
-import { Verdict } from './Panel';
 import styles from './Puzzle.module.css';
 
 const DEFAULT_DROP_REASON =
@@ -48,13 +47,13 @@ export function DeadEnd({ puzzle, play, keptMoves }: FeedbackProps & { keptMoves
     const reason = lost.createJudge().findText(aboutDrops) ?? DEFAULT_DROP_REASON;
     return (
       <p>
-        <Verdict tone="failure">No win is left.</Verdict> {attachUnits(reason)}
+        <strong>No win is left.</strong> {attachUnits(reason)}
       </p>
     );
   }
   return (
     <p>
-      <Verdict tone="failure">Move {lost.score} was a dead end.</Verdict>{' '}
+      <strong>Move {lost.score} was a dead end.</strong>{' '}
       {attachUnits(lost.createJudge().findText(puzzle.deadEnds) ?? '')}
     </p>
   );

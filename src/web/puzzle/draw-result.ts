@@ -1,4 +1,4 @@
-/** What a result adds to the stage: the spotlight on the decisive act, and one person's reaction. */
+/** What a result adds to the stage: one person's reaction. */
 
 import { cross, range } from 'd3-array';
 import type { Outcome } from '#/course/puzzles/outcome';
@@ -14,7 +14,7 @@ import {
 } from '#/web/drawing/geometry';
 import { drawPerson } from '#/web/drawing/people';
 import { type Box, getOverlap } from '#/web/drawing/place-labels';
-import { boxPath, type Colour, drawGlyph, path, polylinePath, type Shape } from '#/web/drawing/shapes';
+import { boxPath, type Colour, path, polylinePath, type Shape } from '#/web/drawing/shapes';
 import { textWidth, wrapText } from '#/web/drawing/text-metrics';
 import type { StageFit } from '#/web/figure/stage/StageView';
 import type { StageModel } from '#/web/figure/stage/stage-model';
@@ -22,17 +22,10 @@ import { listMarkBoxes } from './mark-boxes';
 
 type Reaction = NonNullable<Outcome['reaction']>;
 
-export interface Spotlight extends Box {
-  readonly label: string;
-  /** Draws the disk that has left the node. */
-  readonly hasLostDisk: boolean;
-}
-
 /** In stage units. */
 const GRID_STEP = 8;
 const GAP = 12;
 const TAIL_LENGTH = 9;
-const DISK_SIZE = 40;
 const LINE_HEIGHT = 1.2;
 /** Covering one square unit costs as much as standing this much further away. */
 const COVER_COST = 0.4;
@@ -118,21 +111,6 @@ interface Surroundings {
   readonly fontSize: number;
 }
 
-function drawSpotlight(spotlight: Spotlight, { bounds, obstacles, fontSize }: Surroundings) {
-  const diskWidth = spotlight.hasLostDisk ? DISK_SIZE + 4 : 0;
-  const blocks = listBlocks(spotlight.label, fontSize, [10 + diskWidth, diskWidth ? 16 : 4]);
-  const { block, box } = findRoom(blocks, spotlight.at, bounds, obstacles);
-  const ring = grow(spotlight, 4);
-  const start = getNearestPoint(box, ring.at);
-  const diskAt = move(box.at, [(diskWidth - box.size[0]) / 2, 0]);
-  return [
-    path(polylinePath([start, getNearestPoint(ring, start)]), { stroke: '--plum' }),
-    path(boxPath(box.at, ...box.size, 8), { fill: '--well', opacity: 0.9 }),
-    ...(spotlight.hasLostDisk ? [drawGlyph('disk', diskAt, DISK_SIZE, '--plum')] : []),
-    ...drawLines(block, move(box.at, [diskWidth / 2, 0]), '--plum-text'),
-  ];
-}
-
 /** Draws someone who isn't in the scene, such as the bank. Their words are above or beside them, as there is room. */
 function drawVisitor({ person, mood, says }: Reaction, { bounds, obstacles, fontSize }: Surroundings) {
   if (!says) return null;
@@ -192,13 +170,16 @@ export const withReaction = (model: StageModel, reaction: Reaction | undefined):
   ),
 });
 
-/** Returns the spotlight's label and the speech, each where it covers least. They may stand in the stage's margins. */
+/**
+ * Draws the speech where it covers least, which may be in the stage's margins.
+ * @param occupied What else must stay visible.
+ */
 export function drawResult(
   model: StageModel,
   { room, scale }: StageFit,
-  spotlight: Spotlight | undefined,
+  occupied: readonly Box[],
   reaction: Reaction | undefined,
-): { readonly label: readonly Shape[]; readonly speech: readonly Shape[] } {
+): readonly Shape[] {
   const bounds = grow({ at: move([0, 0], model.size, 0.5), size: room }, -3);
   const obstacles = [
     ...listMarkBoxes(model.marks, 1).map((box) => grow(box, 3)),
@@ -206,12 +187,8 @@ export function drawResult(
     ...model.cracks.flatMap(({ line }) => listLineBoxes(line, GAP)),
     ...model.marks.flatMap((mark) => (mark.type === 'arrow' ? listLineBoxes([mark.at, mark.to], GAP) : [])),
     ...model.links.flatMap(({ segment, isQuiet }) => (isQuiet ? [] : listLineBoxes(segment, 3))),
-    ...(spotlight ? [grow(spotlight, 7)] : []),
+    ...occupied,
   ];
   const fontSize = clamp(13.5 / scale, 18, 21);
-  // The speech chooses first, because a line joins the label to its place from anywhere.
-  const speech = reaction && drawSpeech(model, reaction, { bounds, obstacles, fontSize });
-  if (speech) obstacles.push(grow(speech.box, 6));
-  const label = spotlight && drawSpotlight(spotlight, { bounds, obstacles, fontSize });
-  return { label: label ?? [], speech: speech?.shapes ?? [] };
+  return (reaction && drawSpeech(model, reaction, { bounds, obstacles, fontSize })?.shapes) ?? [];
 }

@@ -2,11 +2,10 @@
 
 import type { Play } from '#/course/puzzles/play';
 import type { PuzzleAction } from '#/course/schema/puzzle';
-import type { NodePlace } from '#/engine/contracts';
 import { move } from '#/web/drawing/geometry';
 import { placeLabel } from '#/web/drawing/place-labels';
 import { measureTag } from '#/web/figure/stage/draw-marks';
-import { findRoute, type StageModel } from '#/web/figure/stage/stage-model';
+import type { StageModel } from '#/web/figure/stage/stage-model';
 import { listMarkBoxes } from './mark-boxes';
 
 /** A longer label would be wider than its node. */
@@ -15,14 +14,6 @@ const MAX_LABEL_LENGTH = 16;
 /** Returns the node on which an action starts, if it isn't a link. */
 const getActionNode = ({ commands: [first] }: PuzzleAction): string | undefined =>
   first && 'node' in first ? first.node : undefined;
-
-/** Returns the place of the node that an action hits, or the middle of the first link that it cuts. */
-export function findActionPlace(action: PuzzleAction, model: StageModel): NodePlace | undefined {
-  const [first] = action.commands;
-  const route = first?.verb === 'cut' && first.links[0] && findRoute(model, first.links[0]);
-  if (route) return { at: route.getPoint(route.crackAt ?? 0.5, 0), shape: 'circle', size: [24, 24] };
-  return model.nodes.find(({ id }) => id === getActionNode(action))?.place;
-}
 
 /** Lists the crashes and pauses that are the only one of their node. */
 export function listNodeActions({ network: { rules, scenario } }: Play): readonly PuzzleAction[] {
@@ -43,7 +34,7 @@ export function placeNodeActions(play: Play, model: StageModel) {
   const actions = listNodeActions(play);
   return play.listMoves().flatMap((next) => {
     if (next.type !== 'action' || !actions.includes(next.action)) return [];
-    const place = findActionPlace(next.action, model);
+    const place = model.nodes.find(({ id }) => id === getActionNode(next.action))?.place;
     if (!place) return [];
     const size = measureTag(next.action.label);
     const [x, y] = [(place.size[0] + size[0]) / 2 - 8, place.size[1] / 2 + 5];

@@ -30,6 +30,7 @@ export interface Pile extends Box {
   /** Equal messages, oldest first. */
   readonly messages: readonly [WaitingMessage, ...WaitingMessage[]];
   readonly token: Token;
+  readonly isLost: boolean;
   /** Tells it from a different pile that looks the same. */
   readonly ordinal: string | null;
   /** From the sender to the receiver. */
@@ -74,33 +75,37 @@ function listPlaces(
  * Returns the piles of a play, oldest first, in stage units.
  * @param scale CSS pixels per stage unit.
  * @param previous The piles before the last move.
+ * @param lost Lost messages that need a place too.
  */
 export function placePiles(
   play: Play,
   model: StageModel,
   scale: number,
   previous: readonly Pile[] = [],
-  messages = play.position.waiting,
+  lost: readonly WaitingMessage[] = [],
 ): Pile[] {
   const obstacles = [...listMarkBoxes(model.marks), ...placeNodeActions(play, model).map(({ tag }) => tag)];
-  const items = groups(messages, ({ content }) => content).flatMap(([content, [first, ...rest]]) => {
-    const look = first && getToken(play, first.sent);
-    const route = first && findRoute(model, first.sent);
-    if (!first || !look || !route) return [];
-    const token = look.size ? { ...look, size: Math.min(look.size, MAX_GLYPH_SIZE) } : look;
-    const { width, height } = measureToken(token);
-    const size: Point = [width + ARROW_WIDTH + 2 * PADDING, Math.max(height, ARROW_WIDTH) + 2 * PADDING];
-    const pile: Omit<Pile, 'at'> = {
-      messages: [first, ...rest],
-      token,
-      ordinal: getOrdinal(play, first),
-      way: [route.getPoint(0, 0), route.getPoint(1, 0)],
-      size,
-      targetSize: [Math.max(size[0] + 4, TARGET_PX / scale), Math.max(size[1] + 4, TARGET_PX / scale)],
-    };
-    const before = previous.find((other) => other.messages[0].content === content);
-    return { pile, places: listPlaces(model, route, size, before?.at, obstacles) };
-  });
+  const items = [play.position.waiting, lost]
+    .flatMap((messages) => groups(messages, ({ content }) => content))
+    .flatMap(([content, [first, ...rest]]) => {
+      const look = first && getToken(play, first.sent);
+      const route = first && findRoute(model, first.sent);
+      if (!first || !look || !route) return [];
+      const token = look.size ? { ...look, size: Math.min(look.size, MAX_GLYPH_SIZE) } : look;
+      const { width, height } = measureToken(token);
+      const size: Point = [width + ARROW_WIDTH + 2 * PADDING, Math.max(height, ARROW_WIDTH) + 2 * PADDING];
+      const pile: Omit<Pile, 'at'> = {
+        messages: [first, ...rest],
+        token,
+        isLost: lost.includes(first),
+        ordinal: getOrdinal(play, first),
+        way: [route.getPoint(0, 0), route.getPoint(1, 0)],
+        size,
+        targetSize: [Math.max(size[0] + 4, TARGET_PX / scale), Math.max(size[1] + 4, TARGET_PX / scale)],
+      };
+      const before = previous.find((other) => other.messages[0].content === content);
+      return { pile, places: listPlaces(model, route, size, before?.at, obstacles) };
+    });
 
   /** Lets the piles choose in turn. Later rounds let each make way for those after it. */
   function arrange(order: typeof items) {

@@ -3,25 +3,17 @@
 import { useMachine } from '@xstate/react';
 import { useCallback, useMemo } from 'react';
 import { isLossDue, meetsGoals, startBreak } from '#/course/puzzles/break';
-import { findDecisiveAct } from '#/course/puzzles/decisive-act';
 import type { Move } from '#/course/puzzles/manual-network';
 import { getBreakOutcome } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
 import type { BreakPuzzle } from '#/course/schema/puzzle';
 import { formatInstruction, formatNextMove } from './break-feedback';
 import { breakMachine } from './break-machine';
-import type { PlayResult } from './PlayStage';
 import { useMovePlayback } from './playback';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
 import { useOutlook } from './use-outlook';
 
 const isWin = (puzzle: BreakPuzzle, play: Play) => meetsGoals(puzzle, play.createJudge());
-
-const getResult = (puzzle: BreakPuzzle, play: Play, actor: PlayResult['actor']): PlayResult => ({
-  outcome: getBreakOutcome(puzzle, play),
-  act: isWin(puzzle, play) ? findDecisiveAct(play, (judge) => meetsGoals(puzzle, judge)) : null,
-  actor,
-});
 
 export function useBreak({ loaded, saved, onChange, isExam }: PuzzlePanelProps<BreakPuzzle>) {
   const { puzzle, module, solution } = loaded;
@@ -45,10 +37,9 @@ export function useBreak({ loaded, saved, onChange, isExam }: PuzzlePanelProps<B
   const deadEnd = outlook?.type === 'dead end' ? outlook : null;
   const isLost = !isWon && (deadEnd ? isLossDue(play, deadEnd.keptMoves) : play.listMoves().length === 0);
   const hasEnded = (playback ? playback.state === 'ended' : isWon || isLost) && shown === watched;
-  const actor = saved.hasGivenUp ? 'The attacker' : 'You';
   const result = useMemo(
-    () => (hasEnded ? getResult(puzzle, watched, actor) : undefined),
-    [hasEnded, puzzle, watched, actor],
+    () => (hasEnded ? getBreakOutcome(puzzle, watched) : undefined),
+    [hasEnded, puzzle, watched],
   );
 
   const wantsHint = flow.matches({ playing: 'hint' });

@@ -2,6 +2,7 @@
 
 import { sum } from 'd3-array';
 import { useEffect, useMemo, useState } from 'react';
+import { isSameMessage } from '#/course/puzzles/deciding-event';
 import { getToken } from '#/course/puzzles/describe-play';
 import type { Play } from '#/course/puzzles/play';
 import type { Token } from '#/engine/contracts';
@@ -40,15 +41,13 @@ function listPhases(play: Play): readonly Phase[] {
       phases.push({ view, untilUs: view.at, flights: [], crash: entry });
     }
     if ((entry.type !== 'delivered' && entry.type !== 'dropped') || end.at - entry.at > 1000) continue;
-    const isReplaced =
-      entry.type === 'dropped' && entry.reason === 'dropped manually' && move?.type !== 'drop';
+    // A dropped message is crossed out where it waited.
+    if (entry.type === 'dropped' && entry.reason === 'dropped manually') continue;
     const sent = trace.findLast(
-      (other): other is EntryOf<'sent'> =>
-        other.type === 'sent' &&
-        (['from', 'to', 'kind', 'nth'] as const).every((key) => other[key] === entry[key]),
+      (other): other is EntryOf<'sent'> => other.type === 'sent' && isSameMessage(other, entry),
     );
     const token = sent && getToken(play, sent);
-    if (!sent || !token || isReplaced) continue;
+    if (!sent || !token) continue;
     const flight = { sent, token, isLost: entry.type === 'dropped' && entry.reason !== 'receiver down' };
     const current = phases.at(-1);
     const view = views.find(({ index }) => index === entry.event - 1) as View;

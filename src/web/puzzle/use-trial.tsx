@@ -1,12 +1,10 @@
 /** Shows one trial of a design: the solver's attack, or a bad day. */
 
-import { type ReactNode, useMemo, useState } from 'react';
-import { findDecisiveAct } from '#/course/puzzles/decisive-act';
+import { type ReactNode, useMemo } from 'react';
 import { type Design, getTrialVariant, isAttack } from '#/course/puzzles/defend';
 import { describeOutcome } from '#/course/puzzles/describe-play';
 import { findAttack } from '#/course/puzzles/find-attack';
-import type { Judge } from '#/course/puzzles/judge';
-import { failsTrial, getTrialOutcome } from '#/course/puzzles/outcome';
+import { getTrialOutcome } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
 import { getDayEnding } from '#/course/puzzles/timed-ending';
@@ -14,7 +12,7 @@ import type { DefendPuzzle, Trial } from '#/course/schema/puzzle';
 import { RunProvider } from '#/web/figure/run';
 import { animationTicker, Player } from '#/web/player';
 import { attachUnits } from '#/web/ui';
-import { type PlayResult, PlayStage } from './PlayStage';
+import { PlayStage } from './PlayStage';
 import { RunProgress, useMovePlayback, useTimedPlayback } from './playback';
 import { RunStage } from './RunStage';
 
@@ -50,27 +48,20 @@ export function useTrial(
   );
   const movePlayback = useMovePlayback(moment === 'playing' ? attack : null);
   const timedPlayback = useTimedPlayback(moment === 'playing' ? player : null, ending?.stopUs);
-  const [shown, setShown] = useState<Play | null>(null);
   const hasEnded = moment === 'end' || (movePlayback ?? timedPlayback)?.state === 'ended';
-  const result = useMemo((): PlayResult | undefined => {
-    if (!hasEnded || !attack) return undefined;
-    const judge = attack.createJudge();
-    const isBroken = (other: Judge) => failsTrial(trial, other);
-    const act = isBroken(judge) ? findDecisiveAct(attack, isBroken) : null;
-    return { outcome: getTrialOutcome(puzzle, trial, judge), act, actor: 'The attacker' };
-  }, [hasEnded, attack, puzzle, trial]);
-  const outcome = hasEnded ? (result ?? ending)?.outcome : undefined;
+  const outcome = useMemo(() => {
+    if (!hasEnded) return undefined;
+    return attack ? getTrialOutcome(puzzle, trial, attack.createJudge()) : ending?.outcome;
+  }, [hasEnded, attack, ending, puzzle, trial]);
 
   if (attack) {
     const play = movePlayback?.play ?? (moment === 'end' ? attack : (attack.path[0] as Play));
-    const caption: ReactNode = (
-      <p>{attachUnits((shown && describeOutcome(shown)) || 'The attack begins.')}</p>
-    );
+    const caption: ReactNode = <p>{attachUnits(describeOutcome(play) || 'The attack begins.')}</p>;
     return {
       playback: movePlayback,
       outcome,
       caption,
-      stage: <PlayStage play={play} result={result} onShown={setShown} />,
+      stage: <PlayStage play={play} outcome={outcome} />,
     };
   }
   return {
@@ -84,7 +75,7 @@ export function useTrial(
     ),
     stage: (
       <RunProvider value={player}>
-        <RunStage outcome={outcome} visibleNodes={viewpoint?.nodes} />
+        <RunStage hasEnded={hasEnded} reaction={outcome?.reaction} visibleNodes={viewpoint?.nodes} />
       </RunProvider>
     ),
   };

@@ -4,19 +4,19 @@ import type { ReactNode } from 'react';
 import type { Attempt } from '#/course/grading/question-grader';
 import { getQuestionState } from '#/course/grading/question-state';
 import { RunProvider } from '#/web/figure/run';
-import { Stage } from '#/web/figure/stage/Stage';
-import { Panel, type PanelProps, Verdict } from '#/web/puzzle/Panel';
+import { Verdict } from '#/web/puzzle/Headline';
+import { Panel, type PanelProps } from '#/web/puzzle/Panel';
 import { PlaybackButtons, RunProgress } from '#/web/puzzle/playback';
+import { RunStage } from '#/web/puzzle/RunStage';
 import { usePendingResult } from '#/web/puzzle/use-pending-result';
 import { Button, PlayIcon, VisuallyHidden } from '#/web/ui';
 import { ExhibitView } from './ExhibitView';
 import { InlineCode } from './InlineCode';
 import { OptionButtons } from './OptionButtons';
 import styles from './Question.module.css';
-import { toSentence } from './to-sentence';
 import { type ChoicePanelProps, type ChoiceState, useChoiceQuestion } from './use-choice-question';
 
-type Content = Pick<PanelProps, 'titleTool' | 'stamp' | 'feedback' | 'tone' | 'controls'>;
+type Content = Pick<PanelProps, 'titleTool' | 'headline' | 'feedback' | 'tone' | 'controls'>;
 
 const getChosenText = ({ prompt, response }: Attempt): string =>
   prompt.options.find(({ id }) => id === response)?.text ?? response;
@@ -37,7 +37,7 @@ function Line({ label, text }: { label: ReactNode; text: string }) {
   );
 }
 
-/** A possibility stands next to its Yes and No, and stays there with the result. */
+/** A possibility stands next to its Yes and No. */
 function renderItem({ prompt }: ChoiceState, { question }: ChoicePanelProps): ReactNode {
   if (question.kind !== 'possibilities') return null;
   const number = question.items.findIndex(({ id }) => id === prompt.id) + 1;
@@ -87,14 +87,8 @@ function renderPrompt(state: ChoiceState, props: ChoicePanelProps): Content {
 
 function renderExplanation(result: Attempt, state: ChoiceState, props: ChoicePanelProps): ReactNode {
   const { question, sectionUrl } = props;
-  const key = toSentence(findKeyText(state, props) ?? '');
   return (
     <>
-      {result.isCorrect ? (
-        <Line label={<Verdict tone="success">Right:</Verdict>} text={key} />
-      ) : (
-        <Line label={<Verdict tone="failure">Not quite.</Verdict>} text={`The answer is: ${key}`} />
-      )}
       <p>
         <InlineCode text={result.feedback} />
       </p>
@@ -108,27 +102,39 @@ function renderExplanation(result: Attempt, state: ChoiceState, props: ChoicePan
   );
 }
 
+/** The headline is the answer that the run on the stage gives. A bare Yes or No needs its question. */
+function getHeadline(result: Attempt, state: ChoiceState, props: ChoicePanelProps): Content['headline'] {
+  if (state.rightIf) return { verdict: 'In another run', text: <InlineCode text={getChosenText(result)} /> };
+  return {
+    verdict: result.isCorrect ? 'Right' : 'Not quite',
+    text: (
+      <>
+        {props.question.kind === 'possibilities' && (
+          <span className={styles.item}>
+            <InlineCode text={state.prompt.text} />{' '}
+          </span>
+        )}
+        {!result.isCorrect && <span className={styles.lead}>The answer is: </span>}
+        <InlineCode text={findKeyText(state, props) ?? ''} />
+      </>
+    ),
+  };
+}
+
 function renderResult(result: Attempt, state: ChoiceState, props: ChoicePanelProps): Content {
-  const { playback, rightIf, outcome, isFinished, setPhase } = state;
+  const { playback, rightIf, isFinished, setPhase } = state;
   const isRunning = playback !== null && playback.state !== 'ended';
   const hasVerdict = !isRunning && !rightIf;
   const tone = result.isCorrect ? 'success' : 'failure';
   const nextLabel = props.question.kind === 'predict' ? 'Try a similar case' : 'Next case';
-  const tab = {
-    text: result.isCorrect ? 'You were right' : 'Not what you expected',
-    isSuccess: result.isCorrect,
-  };
   return {
-    stamp: outcome && { outcome, tab: hasVerdict ? tab : undefined },
+    headline: isRunning ? undefined : getHeadline(result, state, props),
     tone: hasVerdict ? tone : undefined,
     feedback: (
       <>
-        {renderItem(state, props)}
-        {hasVerdict ? (
-          renderExplanation(result, state, props)
-        ) : (
-          <Line label="Your answer:" text={getChosenText(result)} />
-        )}
+        {isRunning && renderItem(state, props)}
+        {(isRunning || !result.isCorrect) && <Line label="Your answer:" text={getChosenText(result)} />}
+        {hasVerdict && renderExplanation(result, state, props)}
         {rightIf && <Line label="You’d be right if" text={`${rightIf.difference}.`} />}
         {isRunning && <RunProgress />}
       </>
@@ -179,11 +185,13 @@ export function ChoicePanel(props: ChoicePanelProps) {
         title={question.name}
         renderTitle={renderTitle}
         rules={
-          <p className={styles.question} data-part="rules">
+          <p className={styles.question} data-part="question">
             <InlineCode text={question.kind === 'possibilities' ? question.question : prompt.text} />
           </p>
         }
-        stage={exhibit ? <ExhibitView exhibit={exhibit} /> : <Stage />}
+        stage={
+          exhibit ? <ExhibitView exhibit={exhibit} /> : <RunStage hasEnded={state.ending !== undefined} />
+        }
         isExhibit={exhibit !== undefined}
         {...(result ? renderResult(result, state, props) : renderPrompt(state, props))}
       />

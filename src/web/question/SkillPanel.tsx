@@ -6,7 +6,8 @@ import type { Prompt } from '#/course/grading/question-grader';
 import { getQuestionState } from '#/course/grading/question-state';
 import { listAccepted } from '#/course/grading/skill-grader';
 import type { QuestionOf } from '#/course/schema/quiz';
-import { Panel, type PanelProps, Verdict } from '#/web/puzzle/Panel';
+import { Verdict } from '#/web/puzzle/Headline';
+import { Panel, type PanelProps } from '#/web/puzzle/Panel';
 import { Button } from '#/web/ui';
 import { ClocksPicture } from './ClocksPicture';
 import { OptionButtons } from './OptionButtons';
@@ -61,7 +62,7 @@ export function SkillPanel(props: QuestionPanelProps<QuestionOf<'linearization-p
     );
   }
 
-  type Content = Pick<PanelProps, 'titleTool' | 'feedback' | 'tone' | 'controls'>;
+  type Content = Pick<PanelProps, 'titleTool' | 'headline' | 'feedback' | 'tone' | 'controls'>;
 
   const renderStep = (step: Prompt): Content => ({
     tone: last?.isCorrect === false ? 'failure' : undefined,
@@ -96,15 +97,14 @@ export function SkillPanel(props: QuestionPanelProps<QuestionOf<'linearization-p
     ),
   });
 
+  const orderText = last?.response === NO_ORDER.id ? NO_ORDER.text : 'This history is linearizable';
   const renderResult = (): Content => ({
     tone: 'success',
+    headline: { verdict: 'Right', text: isPoints ? orderText : 'Every event has its timestamp' },
     feedback: (
       <>
         <p>
-          <Verdict tone="success">Right.</Verdict>{' '}
-          {isPoints && last?.response !== NO_ORDER.id
-            ? 'Your order explains every read, so this history is linearizable.'
-            : last?.feedback}
+          {isPoints && last?.response !== NO_ORDER.id ? 'Your order explains every read.' : last?.feedback}
         </p>
         <p>
           <strong>Remember:</strong> {question.reason}{' '}

@@ -50,7 +50,7 @@ function useQuestionRun(
     return created;
   }, [scenario, module, variant, pauseBefore, isAtEnd, prompt.id]);
   const playback = useTimedPlayback(played && !isAtEnd ? player : null, ending?.stopUs);
-  return { player, playback, outcome: isAtEnd || playback?.state === 'ended' ? ending?.outcome : undefined };
+  return { player, playback, ending: isAtEnd || playback?.state === 'ended' ? ending : undefined };
 }
 
 export function useChoiceQuestion({ question, lesson, saved, onChange }: ChoicePanelProps) {

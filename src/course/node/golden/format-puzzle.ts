@@ -7,8 +7,8 @@
  */
 
 import { type CasePlays, getCaseKey } from '../../puzzles/audit-break';
-import { meetsGoals, startBreak } from '../../puzzles/break';
-import { findDecisiveAct } from '../../puzzles/decisive-act';
+import { startBreak } from '../../puzzles/break';
+import { findDecidingEvent } from '../../puzzles/deciding-event';
 import { type Design, formatDesign, getTrialVariant, listDesigns } from '../../puzzles/defend';
 import { describeMoves, formatMove, getToken } from '../../puzzles/describe-play';
 import { findAttack } from '../../puzzles/find-attack';
@@ -54,20 +54,17 @@ function formatNewItems(play: Play, keepNew: NewItemFilter): string[] {
   return [...sentences.map((text) => `  > ${text}`), ...formatChanges([], keepNew(drawPosition(play).marks))];
 }
 
-function formatStamp({ status, text, missedLimit, reaction }: Outcome): string {
+function formatOutcome(
+  { status, text, missedLimit, reaction, decidedBy }: Outcome,
+  play: Play | null,
+): string {
   const parts = [`${status} “${text}”`];
   if (missedLimit) parts.push(`misses ${missedLimit.limitText} by ${missedLimit.gapText}`);
   if (reaction) parts.push(`${reaction.person} ${reaction.mood}`);
   if (reaction?.says) parts.push(`“${reaction.says}”`);
+  const event = play && findDecidingEvent(play, decidedBy);
+  if (event) parts.push(`decided by [${event.caption}]`);
   return parts.join(', ');
-}
-
-function formatSpotlight(puzzle: BreakPuzzle, win: Play): string {
-  const act = findDecisiveAct(win, (judge) => meetsGoals(puzzle, judge));
-  if (!act) return 'none';
-  if (act.type === 'action') return act.action.label;
-  const { kind, nth, from, to } = act.message.sent;
-  return `${act.type} ${kind} ${nth} ${from}>${to}`;
 }
 
 function formatSolution(win: Play, keepNew: NewItemFilter): string[] {
@@ -89,10 +86,9 @@ function formatBreak({ puzzle, module, solution }: LoadedPuzzle<BreakPuzzle>, pl
   const start = startBreak(puzzle, module);
   const win = start.replay(solution.moves);
   const lines = [
-    ...puzzle.goals.map(({ text }) => `goal: ${text}`),
+    ...puzzle.goals.map(({ text, missed }) => `goal: ${text}, or else: ${missed}`),
     ...formatSolution(win, keepNew),
-    `stamp: ${formatStamp(getBreakOutcome(puzzle, win))}`,
-    `spotlight: ${formatSpotlight(puzzle, win)}`,
+    `outcome: ${formatOutcome(getBreakOutcome(puzzle, win), win)}`,
   ];
   function addPlay(heading: string, play: Play): void {
     lines.push(heading, `  #${hashPlay(play)} ${play.moveIds.join(', ')}`, ...formatNewItems(play, keepNew));
@@ -109,7 +105,7 @@ function formatBreak({ puzzle, module, solution }: LoadedPuzzle<BreakPuzzle>, pl
       const play = start.replay(moves.split(', '));
       const text =
         field === 'outcomes'
-          ? formatStamp(getBreakOutcome(puzzle, play))
+          ? formatOutcome(getBreakOutcome(puzzle, play), play)
           : play.createJudge().findText(puzzle[field]);
       addPlay(`${key}: ${text}`, play);
     }
@@ -123,11 +119,17 @@ function drawTrial(loaded: LoadedPuzzle<DefendPuzzle>, design: Design, trial: Tr
   const { puzzle, module } = loaded;
   const attack = findAttack(loaded, design, puzzle.trials.indexOf(trial));
   if (attack)
-    return { runHash: hashPlay(attack), judge: attack.createJudge(), lines: formatNewItems(attack, keepNew) };
+    return {
+      attack,
+      runHash: hashPlay(attack),
+      judge: attack.createJudge(),
+      lines: formatNewItems(attack, keepNew),
+    };
   const scenario = { ...puzzle.scenario, runLength: 'fixed' } as const;
   const variant = getTrialVariant(puzzle, design, trial);
   const { runHash, end } = drawRun(scenario, module, { variant, commands: [] }, DAY_FRAME_GROWTH);
   return {
+    attack,
     runHash,
     judge: judgeDay(puzzle, module, design, trial),
     lines: formatChanges([], keepNew(end.marks)),
@@ -141,10 +143,10 @@ function formatDefend(loaded: LoadedPuzzle<DefendPuzzle>): string[] {
     `## ${trial.title}`,
     ...listDesigns(puzzle).flatMap((design) => {
       const { holds, text } = getTrialResults(solution, design.id)[index] ?? {};
-      const { runHash, judge, lines } = drawTrial(loaded, design, trial, keepNew);
-      const stamp = formatStamp(getTrialOutcome(puzzle, trial, judge));
+      const { attack, runHash, judge, lines } = drawTrial(loaded, design, trial, keepNew);
+      const outcome = formatOutcome(getTrialOutcome(puzzle, trial, judge), attack);
       return [
-        `${formatDesign(puzzle, design)}: #${hash([runHash, text])} ${holds ? 'holds' : 'fails'}, ${stamp}`,
+        `${formatDesign(puzzle, design)}: #${hash([runHash, text])} ${holds ? 'holds' : 'fails'}, ${outcome}`,
         ...keepNew([`  ${text}`]),
         ...lines,
       ];

@@ -38,11 +38,15 @@ export function useStageModel(layout: Layout): StageModel {
 }
 
 /** Returns the model's motion. While late frames hold renders back, it follows the cursor by itself. */
-export function useMotion(model: StageModel, layout: Layout, { canTurnClocks = false } = {}): Motion {
+export function useMotion(
+  model: StageModel,
+  layout: Layout,
+  { canTurnClocks = false, keepsLosses = false } = {},
+): Motion {
   const run = useRun();
   return useMemo(() => {
     let { index } = model.view;
-    let motion = createMotion(run, model, { canTurnClocks });
+    let motion = createMotion(run, model, { canTurnClocks, keepsLosses });
     // Drawing the scene is most of a model's cost, and only a timer's ring needs new marks.
     const hasTimers = model.marks.some(({ type }) => type === 'timer');
     function getCurrent(): Motion {
@@ -53,14 +57,14 @@ export function useMotion(model: StageModel, layout: Layout, { canTurnClocks = f
       const current = hasTimers
         ? createStageModel(run, layout)
         : { ...model, view: run.view(), sceneRun: run.sceneRun(layout) };
-      motion = createMotion(run, current, { canTurnClocks });
+      motion = createMotion(run, current, { canTurnClocks, keepsLosses });
       return motion;
     }
     return {
       placeMessages: (now) => getCurrent().placeMessages(now),
       draw: (now) => getCurrent().draw(now),
     };
-  }, [run, model, layout, canTurnClocks]);
+  }, [run, model, layout, canTurnClocks, keepsLosses]);
 }
 
 /** A screen reader needs longer than this to read the text. */

@@ -23,7 +23,15 @@ import {
 } from '#/web/drawing/shapes';
 import { EFFECT_MS } from '#/web/player';
 import type { Run } from '../run';
-import { drawMark, drawToken, drawTokens, getBodyPath, getColours, measureToken } from './draw-marks';
+import {
+  drawMark,
+  drawTag,
+  drawToken,
+  drawTokens,
+  getBodyPath,
+  getColours,
+  measureToken,
+} from './draw-marks';
 import { getThinning } from './frame-monitor';
 import { findRoute, type Route, type StageModel } from './stage-model';
 
@@ -102,6 +110,17 @@ export const drawFall = (
 
 const CROSS_GAP = 6;
 const CROSS = [path('M-7-7L7 7M7-7L-7 7', { stroke: '--ink-2', width: 3 })];
+
+/** Draws a message that is crossed out, around the origin. */
+export function drawLoss(token: Token): readonly Shape[] {
+  const { width, height } = measureToken(token);
+  const [x, y] = [Math.max(9, width / 2), Math.max(9, height / 2)];
+  return [
+    group([0, 0], drawToken(token), { opacity: 0.7 }),
+    path(`M${-x} ${-y}L${x} ${y}M${x} ${-y}L${-x} ${y}`, { stroke: '--ink', width: 2 }),
+    drawTag('lost', [0, -y - 9], 'solid'),
+  ];
+}
 
 /** The length of a clock's hand, as a share of its dial's size. */
 const HAND_LENGTH = 0.33;
@@ -265,8 +284,13 @@ export function createQueueDrawer(run: Run, layout: Layout): () => readonly Shap
 /**
  * Prepares the motion between the model's event and the next.
  * @param options.canTurnClocks Set if the stage has the gesture that drags a clock's hand.
+ * @param options.keepsLosses Shows the last loss on each link crossed out, for a frame on which playback stays.
  */
-export function createMotion(run: Run, model: StageModel, { canTurnClocks = false } = {}): Motion {
+export function createMotion(
+  run: Run,
+  model: StageModel,
+  { canTurnClocks = false, keepsLosses = false } = {},
+): Motion {
   const { scene, sceneRun, view, nodes } = model;
   const usPerMs = run.scenario.playbackUsPerSecond / 1000;
   const { hasEnded } = sceneRun;
@@ -340,18 +364,31 @@ export function createMotion(run: Run, model: StageModel, { canTurnClocks = fals
     const ahead = move(from, direction, getReach(route, token) + CROSS_GAP);
     const constrain = isAtCrack ? (point: Point) => route.clampToCrack(point, CRACK_MARGIN) : undefined;
     return [
-      { startsAt: entry.at, shapes: drawToken(token), from, ahead, side, constrain, reason: entry.reason },
+      {
+        startsAt: entry.at,
+        token,
+        shapes: drawToken(token),
+        from,
+        ahead,
+        side,
+        constrain,
+        reason: entry.reason,
+      },
     ];
   };
-  const falls = recent.flatMap(placeLoss);
-  // A learner's drops explain the result, so their crosses stay at the end of a try.
-  const drops =
-    hasEnded && run.tries && !isStream
-      ? run
-          .trace()
-          .filter((entry) => entry.type === 'dropped' && entry.reason === 'dropped manually')
-          .flatMap(placeLoss)
-      : [];
+  const falls = keepsLosses ? [] : recent.flatMap(placeLoss);
+  function listLastingLosses() {
+    if (isStream || !(keepsLosses || (hasEnded && run.tries))) return [];
+    const losses = run.trace().filter((entry) => entry.type === 'dropped');
+    // A learner's drops explain the result, so they stay at the end of a try.
+    if (!keepsLosses) return losses.filter(({ reason }) => reason === 'dropped manually');
+    return groups(losses, (loss) => getRoute(loss)?.link).flatMap(([, onLink]) => {
+      const last = onLink.findLast(findToken);
+      // A message that a crashed node has lost would cover that node.
+      return last ? { ...last, progress: 0.5 } : [];
+    });
+  }
+  const drops = listLastingLosses().flatMap(placeLoss);
   const arrivals = recent.flatMap((entry) => {
     const place = nodes.find(({ id }) => id === entry.node)?.place;
     const token =
@@ -374,7 +411,7 @@ export function createMotion(run: Run, model: StageModel, { canTurnClocks = fals
       const getAge = (startsAt: Micros, durationMs: number) =>
         hasEnded ? 1 : (now - startsAt) / (durationMs * usPerMs);
       return [
-        ...(thinning > 1 ? [] : ripples).flatMap(({ startsAt, place, reach, stroke }) => {
+        ...(thinning > 1 || keepsLosses ? [] : ripples).flatMap(({ startsAt, place, reach, stroke }) => {
           const age = getAge(startsAt, RIPPLE_MS);
           return age < 1
             ? path(getBodyPath(place, reach * (0.25 + 0.75 * Math.sqrt(clamp(age)))), {
@@ -386,10 +423,7 @@ export function createMotion(run: Run, model: StageModel, { canTurnClocks = fals
         }),
         ...drawTimersAndDials(model, now, canTurnClocks),
         ...(drawStream?.(now, thinning) ?? []),
-        ...drops.flatMap(({ from, shapes }) => [
-          group(move(from, [0, 26]), shapes, { rotation: 14, scale: 0.8, opacity: 0.45 }),
-          group(from, CROSS),
-        ]),
+        ...drops.map(({ from, token }) => group(from, drawLoss(token), { scale: 0.85 })),
         ...falls.flatMap(({ startsAt, shapes, from, ahead, side, constrain, reason }) => {
           const age = clamp(getAge(startsAt, EFFECT_MS));
           if (age === 1) return [];

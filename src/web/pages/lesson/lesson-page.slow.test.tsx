@@ -343,7 +343,7 @@ describe('Quiz', () => {
     choose('one');
     press('Recap');
     press('Answer the questions again');
-    expect(getPart('rules').textContent).toContain('retries twice');
+    expect(getPart('question').textContent).toContain('retries twice');
     choose('three');
     expect(getPart('panel').dataset.tone).toBe('success');
     press('Recap');

@@ -11,7 +11,7 @@ import { Button, VisuallyHidden } from '#/web/ui';
 import { GameFrame } from './GameFrame';
 import styles from './GamePage.module.css';
 import { NextButton } from './NextButton';
-import { describeOpening, getOpeningResult, listOpeningMoves, type StuckMessage } from './opening';
+import { describeOpening, getOpeningOutcome, listOpeningMoves, type StuckMessage } from './opening';
 import { findResumeIndex, getLevelDestination } from './puzzle-order';
 
 const MOVE_MS = 750;
@@ -127,12 +127,12 @@ export function GamePage({ start }: { start: Play }) {
   }
 
   const { title, text, controls } = getContent();
-  const result = step.type === 'reveal' && !isPlaying ? getOpeningResult(play) : undefined;
+  const outcome = step.type === 'reveal' && !isPlaying ? getOpeningOutcome(play) : undefined;
   const stage = (
     <div className={styles.stage}>
       {/* The stage's text would tell a screen reader what is under the cover. */}
       <div className={styles.run} inert={isCovered} aria-hidden={isCovered}>
-        <PlayStage play={play} result={result} />
+        <PlayStage play={play} outcome={outcome} />
       </div>
       <p className={styles.cover} data-lifted={!isCovered || undefined}>
         <b aria-hidden="true">?</b> The payment service is somewhere out here
@@ -149,7 +149,7 @@ export function GamePage({ start }: { start: Play }) {
           </PageTitle>
         )}
         stage={stage}
-        stamp={result && { outcome: result.outcome }}
+        headline={outcome && { text: outcome.text }}
         feedback={
           <div className={styles.text}>
             <VisuallyHidden>{`${title}. `}</VisuallyHidden>

@@ -1,6 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { run } from '#/course/author';
-import { describeOpening, listOpeningMoves, loadOpening, type StuckMessage } from './opening';
+import { findDecidingEvent } from '#/course/puzzles/deciding-event';
+import {
+  describeOpening,
+  getOpeningOutcome,
+  listOpeningMoves,
+  loadOpening,
+  type StuckMessage,
+} from './opening';
 
 const start = await loadOpening();
 
@@ -19,6 +26,8 @@ describe.each([true, false])('paying again: %s', (paysAgain) => {
         .meets([run.counts('charges', dollars / 10)]),
     ).toBe(true);
     expect(play(stuck).position.waiting).toMatchObject([{ sent: { kind, nth: 1 } }]);
+    const event = findDecidingEvent(play(stuck), getOpeningOutcome(play(stuck)).decidedBy);
+    expect(event).toMatchObject({ entry: { kind, nth: 1 }, caption: expect.stringContaining('is stuck') });
   });
 
   it('leaves the browser in the same state, whichever message is stuck', () => {

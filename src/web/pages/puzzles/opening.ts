@@ -7,7 +7,6 @@ import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Command } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import neither from '#/protocols/rpc/scenarios/neither';
-import type { PlayResult } from '#/web/puzzle/PlayStage';
 
 /** In dollars. */
 const PRICE = 10;
@@ -58,12 +57,10 @@ export function describeOpening(stuck: StuckMessage, paysAgain: boolean): { titl
   };
 }
 
-/** Stamps what a run has charged, and spotlights the message that is stuck. */
-export function getOpeningResult(play: Play): PlayResult {
+/** Says what a run has charged, and points at the message that is stuck. */
+export function getOpeningOutcome(play: Play): Outcome {
   const charges = play.createJudge().getValue({ number: 'charges' });
-  const [message] = play.position.waiting;
-  const act = message ? ({ type: 'held', message } as const) : null;
-  return { outcome: getOutcome(charges ?? 0), act, actor: 'The network' };
+  return { ...getOutcome(charges ?? 0), decidedBy: [{ type: 'sent' }] };
 }
 
 function getOutcome(charges: number): Outcome {

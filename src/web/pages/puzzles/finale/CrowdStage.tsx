@@ -1,4 +1,4 @@
-/** Draws the crowd at one moment of its run: faces, charges, messages and, at the end, the stamp. */
+/** Draws the crowd at one moment of its run: faces, charges, messages and, at the end, the headline. */
 
 import { greatest, range } from 'd3-array';
 import { memo, useMemo, useRef } from 'react';
@@ -11,10 +11,10 @@ import { boxPath, drawGlyph, group, path, type Shape } from '#/web/drawing/shape
 import { toneClass } from '#/web/drawing/tones';
 import { drawToken } from '#/web/figure/stage/draw-marks';
 import { useElementSize } from '#/web/figure/use-element-size';
-import { Stamp } from '#/web/puzzle/Stamp';
+import { Headline } from '#/web/puzzle/Headline';
 import { cx } from '#/web/ui';
 import styles from './CrowdStage.module.css';
-import { getCrowdOutcome } from './describe-crowd';
+import { formatCrowdHeadline } from './describe-crowd';
 import {
   type CrowdRun,
   CUSTOMER_COUNT,
@@ -29,7 +29,7 @@ import {
 
 /** The room for one customer, in the drawing's units. */
 const [CELL_WIDTH, CELL_HEIGHT] = [50, 58];
-/** The top of the stage is for the service, and then the stamp. Must match `CrowdStage.module.css`. */
+/** The top of the stage is for the service, and then the headline. Must match `CrowdStage.module.css`. */
 const BAND_SHARE = 0.2;
 const LOSS_SHOWN_US = 150_000;
 const CROSS = 'M-9-9 9 9M9-9-9 9';
@@ -171,14 +171,11 @@ export function CrowdStage({ run, now }: CrowdProps) {
   const width = useElementSize(ref, 'clientWidth');
   const height = useElementSize(ref, 'clientHeight');
   const { once, twice, uncharged } = countCustomers(run, now);
-  const outcome = getCrowdOutcome(run);
   return (
-    <div className={styles.stage} data-part="crowd" data-own-stamp>
+    <div className={styles.stage} data-part="crowd" data-own-headline>
       <div ref={ref} className={styles.drawing}>
         {width && height ? <CrowdDrawing run={run} now={now} width={width} height={height} /> : null}
-        <div className={styles.band}>
-          {now >= run.endUs && <Stamp key={outcome.status} outcome={outcome} />}
-        </div>
+        <div className={styles.band}>{now >= run.endUs && <Headline text={formatCrowdHeadline(run)} />}</div>
       </div>
       <ul className={styles.counts} aria-label="Customers">
         <li className={toneClass('ok')}>

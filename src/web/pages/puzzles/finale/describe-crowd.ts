@@ -1,17 +1,14 @@
 /** What the finale says after a run. It follows from that run alone, so it is true in any order of changes. */
 
-import type { Outcome } from '#/course/puzzles/outcome';
 import { formatCount } from '#/engine/text';
 import { type CrowdRun, CUSTOMER_COUNT, countCustomers } from './simulate-crowd';
 
 /** From this loss on, the learner is asked for the fix. */
 const BAD_DAY_PERCENT = 20;
 
-export function getCrowdOutcome(run: CrowdRun): Outcome {
+export function formatCrowdHeadline(run: CrowdRun): string {
   const { twice } = countCustomers(run);
-  return twice > 0
-    ? { status: 'violated', text: `${twice} of ${CUSTOMER_COUNT} charged twice` }
-    : { status: 'ok', text: 'Nobody charged twice' };
+  return twice > 0 ? `${twice} of ${CUSTOMER_COUNT} charged twice` : 'Nobody charged twice';
 }
 
 export interface Guidance {

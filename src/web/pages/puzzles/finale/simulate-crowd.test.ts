@@ -5,7 +5,7 @@ import { Simulation } from '#/engine/sim';
 import type { AppState } from '#/protocols/orders/app';
 import { payments } from '#/protocols/orders/payments';
 import type { OrdersDisk } from '#/protocols/orders/types';
-import { describeCrowd, getCrowdOutcome } from './describe-crowd';
+import { describeCrowd, formatCrowdHeadline } from './describe-crowd';
 import {
   countCustomers,
   createCrowdConfig,
@@ -46,7 +46,7 @@ describe.each(losses)('with %i percent lost', (lossPercent) => {
       })),
     ).toEqual(phones);
     expect(countCustomers(run)).toEqual({ uncharged, once, twice });
-    expect(getCrowdOutcome(run).text).toBe(twice ? `${twice} of 100 charged twice` : 'Nobody charged twice');
+    expect(formatCrowdHeadline(run)).toBe(twice ? `${twice} of 100 charged twice` : 'Nobody charged twice');
   });
 
   it('spares exactly those who paid twice, and loses the same messages', () => {

@@ -1,0 +1,62 @@
+// biome-ignore-all lint/nursery/noInlineStyles: a result is never prerendered.
+/** The outcome of a run, as the largest thing on the stage. */
+
+import type { ReactNode } from 'react';
+import type { MissedLimit } from '#/course/puzzles/outcome';
+import { attachUnits, CheckIcon, CloseIcon, cx } from '#/web/ui';
+import styles from './Headline.module.css';
+
+/** How the learner has done, whatever became of the system. */
+export type VerdictTone = 'success' | 'failure';
+
+export interface HeadlineProps {
+  /** The answer to what was asked. */
+  text: ReactNode;
+  /** How the learner has done: "You win". */
+  verdict?: string | undefined;
+  /** Colours the verdict. Leave it out if the run isn't the learner's own result. */
+  tone?: VerdictTone | undefined;
+  /** A smaller line below the text. */
+  detail?: string | undefined;
+  missedLimit?: MissedLimit | undefined;
+}
+
+/** Draws a value and its limit to scale. */
+function LimitBar({ value, limit, limitText, gapText }: MissedLimit) {
+  const isOver = value > limit;
+  return (
+    <div className={styles.limit} data-part="limit">
+      <div className={cx(styles.bar, !isOver && styles.short)}>
+        <span style={{ width: `${(100 * Math.min(value, limit)) / Math.max(value, limit)}%` }} />
+      </div>
+      <span>{attachUnits(isOver ? `Limit: ${limitText}` : `Needed: ${limitText}`)}</span>{' '}
+      <strong>{attachUnits(isOver ? `${gapText} over` : `${gapText} short`)}</strong>
+    </div>
+  );
+}
+
+/** The only words of a panel that are green or amber. */
+export function Verdict({ tone, children }: { tone: VerdictTone | undefined; children: ReactNode }) {
+  return (
+    <strong className={cx(styles.verdict, tone && styles[tone])}>
+      {tone === 'success' && <CheckIcon />}
+      {tone === 'failure' && <CloseIcon />}
+      {children}
+    </strong>
+  );
+}
+
+export function Headline({ text, verdict, tone, detail, missedLimit }: HeadlineProps) {
+  return (
+    <div className={styles.headline} data-part="headline">
+      {verdict && (
+        <>
+          <Verdict tone={tone}>{verdict}</Verdict>{' '}
+        </>
+      )}
+      <strong className={styles.text}>{typeof text === 'string' ? attachUnits(text) : text}</strong>
+      {detail && <span className={styles.detail}> {attachUnits(detail)}</span>}
+      {missedLimit && <LimitBar {...missedLimit} />}
+    </div>
+  );
+}
