@@ -1,4 +1,4 @@
-import { definePuzzles, ms, now, run, say } from '#/course/author';
+import { definePuzzles, goal, ms, now, run, say } from '#/course/author';
 import scenario from './scenario';
 
 const decides = (node: string, pays: boolean) => now.node(node, { durable: { pays } });
@@ -27,12 +27,13 @@ export default definePuzzles({
     untilUs: 100 * ms,
   },
   goals: [
-    say('C pays', decides('C', true)),
-    say('B and D decide not to', decides('B', false), decides('D', false)),
+    goal('C pays', 'C doesn’t pay', decides('C', true)),
+    goal('B and D decide not to', 'B and D didn’t both refuse', decides('B', false), decides('D', false)),
   ],
   outcomes: [
     {
       when: [decides('C', true), decides('B', false), decides('D', false)],
+      decidedBy: [{ type: 'sent', kind: 'report' }],
       text: 'Silence counted as “don’t”: only C pays',
       status: 'violated',
     },

@@ -1,4 +1,4 @@
-import { adapt, crash, definePuzzles, ms, not, run, say } from '#/course/author';
+import { adapt, crash, definePuzzles, goal, ms, not, run, say } from '#/course/author';
 import scenario from './scenario';
 
 const change = { id: 'change', at: 0, node: 'admin', op: { f: 'change', value: 12 } };
@@ -55,6 +55,7 @@ export default definePuzzles(
         outcomes: [
           {
             when: [isChanged, hasOldPrice],
+            decidedBy: [{ type: 'delivered', kind: 'set' }],
             text: 'The old $10 was cached after the delete',
             status: 'violated',
             reaction: { person: 'Owner', mood: 'annoyed', says: 'But I deleted that price!' },
@@ -137,7 +138,10 @@ export default definePuzzles(
       workload: [{ at: 0, node: 'web', op: { f: 'stream' } }, change],
     },
     network: { holds: ['query', 'row', 'set', 'write', 'delete'], untilUs: 100 * ms },
-    goals: [say('Admin is done', isChanged), say('Then a new visitor gets $10', isReadStale)],
+    goals: [
+      goal('Admin is done', 'Admin isn’t done', isChanged),
+      goal('Then a new visitor gets $10', 'No new visitor got the old price', isReadStale),
+    ],
     explanations: [
       say(
         'The second visitor came after the change, but shared a query from before it. A lease guards only the cache, which this $10 never entered. Keep coalescing for pages. A read that must be fresh, as at checkout, needs its own query to the database.',
@@ -161,6 +165,7 @@ export default definePuzzles(
     outcomes: [
       {
         when: [isReadStale],
+        decidedBy: [{ type: 'timer fired', node: 'web' }],
         text: 'Visitor 2 got visitor 1’s old answer: $10',
         status: 'violated',
         reaction: { person: 'Owner', mood: 'annoyed', says: 'I had already changed it!' },
@@ -173,6 +178,7 @@ export default definePuzzles(
       },
       {
         when: [run.hasFacts({ refusedPrice: 10 })],
+        decidedBy: [{ type: 'delivered', kind: 'set' }],
         text: 'The cache refused the late, old $10',
         status: 'ok',
         reaction: { person: 'Owner', mood: 'pleased', says: 'New visitors will see $12.' },

@@ -1,4 +1,4 @@
-import { cut, definePuzzles, ms, not, run, say, withoutNodes } from '#/course/author';
+import { cut, definePuzzles, goal, ms, not, run, say, withoutNodes } from '#/course/author';
 import { partitionLinks, withdrawal } from '#/protocols/register/scenarios/cap';
 import scenario from './scenario';
 
@@ -26,16 +26,21 @@ export default definePuzzles(
     scenario,
     variant: { workload, params: { timeoutUs: 300 * ms, resendUs: 0 } },
     network: { holds: ['cas', 'replicate', 'answer'], untilUs: 700 * ms },
-    goals: [say('$120 is paid out', isOverpaid)],
+    goals: [goal('$120 is paid out', 'The bank didn’t pay out $120', isOverpaid)],
     outcomes: [
       {
         when: [isOverpaid],
+        decidedBy: [
+          { type: 'sent', kind: 'replicate', from: 'A', to: 'B' },
+          { type: 'delivered', kind: 'cas' },
+        ],
         text: '$120 paid out of $100',
         status: 'violated',
         reaction: { person: 'Bank', mood: 'upset', says: 'We’re $20 short!' },
       },
       {
         when: [run.returns('alice-withdraws', true), run.returns('bob-withdraws', false)],
+        decidedBy: [{ type: 'delivered', kind: 'replicate', to: 'B' }],
         text: 'B heard in time: only $60 paid',
         status: 'ok',
         reaction: { person: 'Bank', mood: 'pleased', says: 'Sorry Bob, only $40 is left.' },
@@ -89,18 +94,20 @@ export default definePuzzles(
     variant: { workload: workload.slice(0, 1), knobs: { policy: 'majority' }, params: { timeoutUs: 0 } },
     network: { holds: ['query', 'value', 'store', 'stored', 'answer', 'rejection'], untilUs: 300 * ms },
     goals: [
-      say('Alice gets an error', hasEnded('alice', 'error')),
-      say('Every copy says $40', ...isDebitedEverywhere),
+      goal('Alice gets an error', 'Alice got no error', hasEnded('alice', 'error')),
+      goal('Every copy says $40', 'Not every copy says $40', ...isDebitedEverywhere),
     ],
     outcomes: [
       {
         when: [hasEnded('alice', 'error'), ...isDebitedEverywhere],
+        decidedBy: [{ type: 'timer fired', node: 'A' }],
         text: 'An error, no cash, and $60 gone',
         status: 'degraded',
         reaction: { person: 'Alice', mood: 'annoyed', says: 'An error, and no cash?' },
       },
       {
         when: [run.counts('paid', 60)],
+        decidedBy: [{ type: 'delivered', kind: 'stored', nth: 1 }],
         text: 'Two copies agreed: Alice got her $60',
         status: 'ok',
         reaction: { person: 'Alice', mood: 'pleased', says: 'That worked!' },

@@ -1,4 +1,4 @@
-import { definePuzzles, not, now, say, second } from '#/course/author';
+import { definePuzzles, goal, not, now, say, second } from '#/course/author';
 import scenario, { ANSWER, causalOrder, QUESTION } from './scenario';
 
 const holdsAnswer = (node: string) => now.node(node, { state: { holdback: [{ text: ANSWER }] } });
@@ -17,10 +17,14 @@ export default definePuzzles({
   scenario,
   variant: { ...causalOrder, params: { resendUs: 0 } },
   network: { holds: ['post'], untilUs: 3 * second, opening: ['wait', 'wait'] },
-  goals: [say('Ann’s phone holds it', holdsAnswer('Ann')), say('Cem’s phone holds it', holdsAnswer('Cem'))],
+  goals: [
+    goal('Ann’s phone holds it', 'Ann’s phone isn’t holding “Yes.”', holdsAnswer('Ann')),
+    goal('Cem’s phone holds it', 'Cem’s phone isn’t holding “Yes.”', holdsAnswer('Cem')),
+  ],
   outcomes: [
     {
       when: [holdsAnswer('Ann'), holdsAnswer('Cem')],
+      decidedBy: [{ type: 'delivered', kind: 'post', from: 'Bob' }],
       text: 'Two phones hide “Yes.”: a question is late',
       status: 'degraded',
       reaction: { person: 'Ann', mood: 'waiting', says: 'Why doesn’t Bob answer me?' },

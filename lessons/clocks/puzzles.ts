@@ -1,4 +1,4 @@
-import { definePuzzles, ms, not, now, run, say } from '#/course/author';
+import { definePuzzles, goal, ms, not, now, run, say } from '#/course/author';
 import lamp from './scenario';
 
 /** Without resends, the player decides about each update once. */
@@ -30,6 +30,7 @@ const oneReplica = { knobs: { 'both-replicas': false } };
 const counters = { params: { timestamps: 'counter' } };
 const lostWrite = {
   when: [isOffDiscarded],
+  decidedBy: [{ type: 'delivered', kind: 'write' }],
   text: '“Off” came last, but its stamp lost to “on”',
   status: 'violated',
   reaction: { person: 'Ann', mood: 'annoyed', says: 'I turned it off!' },
@@ -50,7 +51,14 @@ export default definePuzzles(
     scenario,
     variant: { knobs: { 'b-clock': 0 }, workload: writeWithGap(200 * ms) },
     network,
-    goals: [say('Both lamps are on after “off”', isOffDiscarded, hasLamps('on', 'on'))],
+    goals: [
+      goal(
+        'Both lamps are on after “off”',
+        'The lamps aren’t both on after “off”',
+        isOffDiscarded,
+        hasLamps('on', 'on'),
+      ),
+    ],
     explanations: [
       say(
         'Each clock was only 120 ms wrong, but they were 240 ms apart, which is more than the 200 ms between the writes. So “on” got the timestamp 520, and the later “off” got 480. Ann heard “done”, and her write was thrown away.',
@@ -75,6 +83,7 @@ export default definePuzzles(
       lostWrite,
       {
         when: [hasLamps('off', 'off')],
+        decidedBy: [{ type: 'delivered', kind: 'write' }],
         text: 'Lamps off: “off” got the later timestamp',
         status: 'ok',
         reaction: { person: 'Ann', mood: 'pleased', says: 'Off, as I wanted.' },

@@ -1,4 +1,16 @@
-import { crash, definePuzzles, ms, not, now, restart, run, say, second, withoutNodes } from '#/course/author';
+import {
+  crash,
+  definePuzzles,
+  goal,
+  ms,
+  not,
+  now,
+  restart,
+  run,
+  say,
+  second,
+  withoutNodes,
+} from '#/course/author';
 import scenario from './scenario';
 
 const [ANN, BEN] = ['customer 0', 'customer 1'];
@@ -38,8 +50,8 @@ export default definePuzzles({
     actions: [{ id: 'restart', label: 'Restart the shop', commands: [crash('shop'), restart('shop')] }],
   },
   goals: [
-    say('Ben will never get a parcel', hasRestarted, not(isSaved(BEN))),
-    say('2 charges, 2 parcels', hasTwoParcels),
+    goal('Ben will never get a parcel', 'Ben’s lamp isn’t lost', hasRestarted, not(isSaved(BEN))),
+    goal('2 charges, 2 parcels', 'The totals don’t match', hasTwoParcels),
   ],
   explanations: [
     say(
@@ -57,11 +69,13 @@ export default definePuzzles({
   outcomes: [
     {
       when: [hasTwoParcels, not(hasParcel(BEN))],
+      decidedBy: [{ type: 'crashed' }],
       text: 'Totals match, but Ann got 2 parcels, Ben 0',
       status: 'violated',
     },
     {
       when: [hasTwoParcels, not(hasParcel(ANN))],
+      decidedBy: [{ type: 'crashed' }],
       text: 'Check passed, but Ann’s lamp is the lost one',
       status: 'violated',
     },
@@ -73,11 +87,13 @@ export default definePuzzles({
     },
     {
       when: [run.counts('doubleParcels', { atLeast: 1 })],
+      decidedBy: [{ type: 'crashed' }],
       text: 'The check caught it: too many parcels',
       status: 'violated',
     },
     {
       when: [hasRestarted, run.counts('unsaved', { atLeast: 1 })],
+      decidedBy: [{ type: 'crashed' }],
       text: 'The check caught it: too few parcels',
       status: 'violated',
     },

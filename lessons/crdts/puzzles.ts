@@ -1,4 +1,4 @@
-import { definePuzzles, invoke, run, say } from '#/course/author';
+import { definePuzzles, goal, invoke, run, say } from '#/course/author';
 import scenario, { observedRemove } from './scenario';
 
 export default definePuzzles({
@@ -26,10 +26,17 @@ export default definePuzzles({
       { id: 'sam-adds', label: 'Sam: add ham', commands: [invoke('sam', 'add', 'ham')] },
     ],
   },
-  goals: [say('The cheese is back on Kim’s list', run.violates('nothing deleted comes back'))],
+  goals: [
+    goal(
+      'The cheese is back on Kim’s list',
+      'The cheese didn’t come back',
+      run.violates('nothing deleted comes back'),
+    ),
+  ],
   outcomes: [
     {
       when: [run.violates('nothing deleted comes back')],
+      decidedBy: [{ type: 'delivered', to: 'kim' }],
       text: 'An old list brought deleted cheese back',
       status: 'violated',
       reaction: { person: 'Kim', mood: 'annoyed', says: 'My phone forgot that I deleted it!' },

@@ -1,4 +1,4 @@
-import { definePuzzles, not, run, say, second } from '#/course/author';
+import { definePuzzles, goal, not, run, say, second } from '#/course/author';
 import { add } from '#/protocols/register/scenarios/eventual';
 import scenario from './scenario';
 
@@ -12,8 +12,9 @@ const losesOnlyCheese = [not(listsDiffer), run.hasFacts({ lost: ['cheese'] })];
 
 const network = { holds: ['replicate'], keepsLatest: ['replicate'], untilUs: 4 * second, opening: ['wait'] };
 const goals = [
-  say(
+  goal(
     'Both lists lack only the cheese',
+    'You didn’t lose only the cheese',
     isAdded('cheese'),
     run.hasFacts({ items: ['flour', 'ham', 'pizza', 'tea'] }),
   ),
@@ -68,6 +69,7 @@ export default definePuzzles(
     outcomes: [
       {
         when: [...losesOnlyCheese],
+        decidedBy: [{ type: 'delivered', kind: 'replicate', to: 'K', nth: 1 }],
         text: 'Sam’s newer list erased Kim’s cheese',
         status: 'violated',
         reaction: { person: 'Kim', mood: 'upset', says: 'My cheese!' },
@@ -117,6 +119,7 @@ export default definePuzzles(
     outcomes: [
       {
         when: [...losesOnlyCheese],
+        decidedBy: [{ type: 'delivered', kind: 'replicate', to: 'S' }],
         text: 'Kim’s higher version erased the new cheese',
         status: 'violated',
         reaction: { person: 'Sam', mood: 'upset', says: 'My cheese!' },

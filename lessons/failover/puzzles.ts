@@ -1,4 +1,4 @@
-import { crash, definePuzzles, ms, now, run, say } from '#/course/author';
+import { crash, definePuzzles, goal, ms, now, run, say } from '#/course/author';
 import scenario from './scenario';
 
 /** A crashes between Ada's order and Raj's, whose timeout starts the failover. */
@@ -25,6 +25,7 @@ const countReplicas = (count: number) => (count === 1 ? '1 replica' : `${count} 
 
 const lostOrder = {
   when: [isLost],
+  decidedBy: [{ type: 'sent', kind: 'status' }],
   text: '{promoted} took over without Ada’s confirmed order',
   status: 'violated',
 } as const;
@@ -44,7 +45,7 @@ export default definePuzzles(
     scenario: withoutRateKnob,
     variant: { ...crashBetweenOrders, knobs: { lag: 0, wait: 1 } },
     network,
-    goals: [say('A confirmed order is lost', isLost)],
+    goals: [goal('A confirmed order is lost', 'No confirmed order is lost', isLost)],
     outcomes: [
       lostOrder,
       {
@@ -65,6 +66,7 @@ export default definePuzzles(
       },
       {
         when: [run.counts('failovers', { atLeast: 1 })],
+        decidedBy: [{ type: 'delivered', kind: 'replicate', from: 'A' }],
         text: '{promoted} took over, and has Ada’s order',
         status: 'ok',
       },

@@ -1,4 +1,4 @@
-import { adapt, anyOf, constantLatency, definePuzzles, link, ms, now, run, say } from '#/course/author';
+import { adapt, anyOf, constantLatency, definePuzzles, goal, link, ms, now, run, say } from '#/course/author';
 import clocks from '#/protocols/time/scenarios/clocks';
 
 const ERROR_US = 300 * ms;
@@ -47,7 +47,14 @@ export default definePuzzles({
     params: { timestamps: 'hybrid', gossipUs: 0 },
   },
   network: { holds: ['gossip'], untilUs: 600 * ms, opening: ['wait'], actions: clockFaults },
-  goals: [say('Both lamps are on after “off”', isOffDiscarded, hasLamps('on', 'on'))],
+  goals: [
+    goal(
+      'Both lamps are on after “off”',
+      'The lamps aren’t both on after “off”',
+      isOffDiscarded,
+      hasLamps('on', 'on'),
+    ),
+  ],
   explanations: [
     say(
       '“On” was done before “off” began, but Ann’s words to Bob carried no timestamp, and A’s update came late. So B had only its slow wall clock. A hybrid clock orders events that the system’s own messages connect. For all others, wall clocks decide.',
@@ -68,12 +75,14 @@ export default definePuzzles({
   outcomes: [
     {
       when: [isOffDiscarded],
+      decidedBy: [{ type: 'delivered', kind: 'write', to: 'B' }],
       text: '“Off” lost: B hadn’t heard of “on”',
       status: 'violated',
       reaction: { person: 'Bob', mood: 'annoyed', says: 'I turned it off!' },
     },
     {
       when: [hasLamps('off', 'off')],
+      decidedBy: [{ type: 'delivered', kind: 'write', to: 'B' }],
       text: 'Lamps off: “off” got the later timestamp',
       status: 'ok',
       reaction: { person: 'Bob', mood: 'pleased', says: 'Off, as I wanted.' },

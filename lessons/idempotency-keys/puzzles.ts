@@ -1,4 +1,4 @@
-import { crash, definePuzzles, ms, now, restart, run, say } from '#/course/author';
+import { crash, definePuzzles, goal, ms, now, restart, run, say } from '#/course/author';
 import scenario from './scenario';
 
 const network = { holds: ['order', 'confirmation'], untilUs: 1000 * ms, opening: ['wait'] };
@@ -14,23 +14,31 @@ const isUnpaid = [run.counts('paid', 0), now.node('till', { timers: [] })];
 const outcomes = [
   {
     when: [isPaidTwice],
+    decidedBy: [{ type: 'delivered', kind: 'order' }],
     text: 'One key, but $20 charged',
     status: 'violated',
     reaction: { person: 'Nora', mood: 'upset', says: 'My card bill says $20!' },
   },
   {
     when: [hasReceipt, ...isUnpaid],
+    decidedBy: [{ type: 'crashed' }],
     text: 'A receipt, but $0 charged',
     status: 'violated',
     reaction: { person: 'Nora', mood: 'pleased', says: 'Free pizza!' },
   },
   {
     when: [run.counts('paid', 10), hasReceipt],
+    decidedBy: [{ type: 'persisted', node: 'till' }],
     text: 'Charged once: $10',
     status: 'ok',
     reaction: { person: 'Nora', mood: 'pleased', says: 'One pizza, one charge!' },
   },
-  { when: [run.counts('paid', 10)], text: 'Charged once: $10', status: 'ok' },
+  {
+    when: [run.counts('paid', 10)],
+    decidedBy: [{ type: 'persisted', node: 'till' }],
+    text: 'Charged once: $10',
+    status: 'ok',
+  },
   { when: isUnpaid, text: 'No charge, and no receipt', status: 'degraded' },
   { when: [run.counts('paid', 0)], text: 'The charge is still running', status: 'ok' },
 ] as const;
@@ -51,7 +59,7 @@ export default definePuzzles(
     outcomes,
     variant: { knobs: { retries: 1 } },
     network,
-    goals: [say('Nora pays $20', isPaidTwice)],
+    goals: [goal('Nora pays $20', 'Nora didn’t pay twice', isPaidTwice)],
     oldTrick: {
       moves: ['deliver order 1 phone>till', 'wait', 'wait', 'deliver order 2 phone>till'],
       text: 'Keeping the receipt back isn’t enough: Payments recognises the retry by its key.',
@@ -80,7 +88,10 @@ export default definePuzzles(
     outcomes,
     variant: { knobs: { retries: 1, 'saves-key': 'before the work' } },
     network: { ...network, actions: [crashNow] },
-    goals: [say('Nora has a receipt', hasReceipt), say('No charge, done or running', ...isUnpaid)],
+    goals: [
+      goal('Nora has a receipt', 'Nora has no receipt', hasReceipt),
+      goal('No charge, done or running', 'The pizza isn’t free', ...isUnpaid),
+    ],
     oldTrick: {
       moves: ['wait', 'deliver order 1 phone>till', 'deliver order 2 phone>till', 'wait'],
       text: 'The race is gone: the first request claims the key at once, and Nora pays $10.',

@@ -1,4 +1,4 @@
-import { adapt, definePuzzles, ms, not, now, run, say } from '#/course/author';
+import { adapt, definePuzzles, goal, ms, not, now, run, say } from '#/course/author';
 import scenario from './scenario';
 
 const isKitchenEmpty = run.violates('a cook stays on duty');
@@ -24,8 +24,8 @@ export default definePuzzles(
     },
     network: { holds: ['select', 'update', 'commit'], untilUs: ms },
     goals: [
-      say('3 sales commit', run.counts('sold', 3)),
-      say('The counter says 1', run.counts('counter', 1)),
+      goal('3 sales commit', 'Not all 3 sales committed', run.counts('sold', 3)),
+      goal('The counter says 1', 'The counter doesn’t say 1', run.counts('counter', 1)),
     ],
     explanations: [
       say(
@@ -42,6 +42,7 @@ export default definePuzzles(
     outcomes: [
       {
         when: [isUpdateLost],
+        decidedBy: [{ type: 'delivered', to: 'ben', nth: 1 }],
         text: '{sold} pizzas sold, but only {counter} counted',
         status: 'violated',
         reaction: { person: 'Ann', mood: 'upset', says: 'One sale overwrote another!' },
@@ -139,6 +140,7 @@ export default definePuzzles(
     outcomes: [
       {
         when: [isKitchenEmpty],
+        decidedBy: [{ type: 'delivered', from: 'database', nth: 2 }],
         text: 'Both signed off: the kitchen is empty',
         status: 'violated',
         reaction: { person: 'Ann', mood: 'annoyed', says: 'I thought Ben was staying!' },

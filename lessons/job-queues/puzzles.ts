@@ -1,4 +1,4 @@
-import { definePuzzles, ms, not, now, run, say, second } from '#/course/author';
+import { definePuzzles, goal, ms, not, now, run, say, second } from '#/course/author';
 import scenario from './scenario';
 
 const hasNoOverlap = run.counts('overlaps', 0);
@@ -26,10 +26,17 @@ export default definePuzzles({
     untilUs: 8 * second,
     opening: ['wait', 'wait'],
   },
-  goals: [say('Ann gets 2 books', run.counts('books', 2)), say('A and B never work at once', hasNoOverlap)],
+  goals: [
+    goal('Ann gets 2 books', 'Ann didn’t get 2 books', run.counts('books', 2)),
+    goal('A and B never work at once', 'A and B worked at once', hasNoOverlap),
+  ],
   outcomes: [
     {
       when: [run.counts('books', { atLeast: 2 }), hasNoOverlap],
+      decidedBy: [
+        { type: 'sent', kind: 'delete' },
+        { type: 'delivered', kind: 'delete' },
+      ],
       text: 'A finished job was given out again: {books} books',
       status: 'violated',
       reaction: { person: 'Ann', mood: 'annoyed', says: 'I ordered only ONE!' },
@@ -48,6 +55,7 @@ export default definePuzzles({
     },
     {
       when: [run.counts('books', 1), now.stores('queue', 'job', 'deleted')],
+      decidedBy: [{ type: 'delivered', kind: 'delete' }],
       text: 'The queue knows the job is done: 1 book',
       status: 'ok',
       reaction: { person: 'Ann', mood: 'pleased', says: 'One book, as I ordered.' },

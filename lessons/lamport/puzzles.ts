@@ -1,4 +1,4 @@
-import { definePuzzles, invoke, ms, not, now, run, say, second, withoutNodes } from '#/course/author';
+import { definePuzzles, goal, invoke, ms, not, now, run, say, second, withoutNodes } from '#/course/author';
 import scenario from './scenario';
 
 const withoutDoor = withoutNodes(scenario, 'door');
@@ -24,11 +24,17 @@ export default definePuzzles(
     scenario: withoutDoor,
     variant: { knobs },
     network,
-    goals: [say('Kitchen’s counter is 6', hasCounter('kitchen', 6))],
+    goals: [goal('Kitchen’s counter is 6', 'Kitchen didn’t count to 6', hasCounter('kitchen', 6))],
     outcomes: [
-      { when: [hasCounter('kitchen', 6)], text: 'Two overtakes made Kitchen count to 6', status: 'ok' },
+      {
+        when: [hasCounter('kitchen', 6)],
+        decidedBy: [{ type: 'delivered', kind: 'job', to: 'kitchen' }],
+        text: 'Two overtakes made Kitchen count to 6',
+        status: 'ok',
+      },
       {
         when: [run.counts('lines', 6)],
+        decidedBy: [{ type: 'delivered', kind: 'job', to: 'kitchen' }],
         text: 'Longest chain: {number of kitchen} lines, not 6',
         status: 'ok',
       },
@@ -82,16 +88,18 @@ export default definePuzzles(
         { id: 'send', label: 'Send Kitchen’s counter', commands: [invoke('kitchen', 'notify', 'door')] },
       ],
     },
-    goals: [say('“opened” has the timestamp 4', run.counts('number of door', 4))],
+    goals: [goal('“opened” has the timestamp 4', 'Door didn’t log a 4', run.counts('number of door', 4))],
     outcomes: [
       {
         when: [run.counts('number of door', 4)],
+        decidedBy: [{ type: 'delivered', kind: 'notify' }],
         text: 'Door last heard 3, so it also logged a 4',
         status: 'ok',
       },
       { when: [run.counts('number of door', 1)], text: 'Door was at 0, so it logged 1', status: 'ok' },
       {
         when: [run.counts('number of door', { atLeast: 5 })],
+        decidedBy: [{ type: 'delivered', kind: 'notify' }],
         text: 'Door heard a number above 3, and logged {number of door}',
         status: 'ok',
       },

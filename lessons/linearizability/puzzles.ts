@@ -1,4 +1,4 @@
-import { anyOf, crash, definePuzzles, invoke, ms, not, now, run, say } from '#/course/author';
+import { anyOf, crash, definePuzzles, goal, invoke, ms, not, now, run, say } from '#/course/author';
 import scenario from './scenario';
 
 const write = { id: 'alice-writes', at: 0, node: 'alice', op: { f: 'write', value: 1 } };
@@ -9,6 +9,10 @@ const isConfirmed = run.endsWith('alice-writes', 'ok');
 const isBroken = run.violates('linearizable');
 const staleRead = {
   when: [run.counts('stale', { atLeast: 1 })],
+  decidedBy: [
+    { type: 'sent', kind: 'replicate' },
+    { type: 'delivered', kind: 'read', to: 'B' },
+  ],
   text: 'Bob read B’s old 0 after the 1 was “done”',
   status: 'violated',
 } as const;
@@ -130,7 +134,14 @@ export default definePuzzles(
       untilUs: 150 * ms,
       actions: [aliceReads, { id: 'bob-reads', label: 'Let Bob read', commands: [invoke('bob', 'read')] }],
     },
-    goals: [say('Read 1, then 0, without “done”', isBroken, run.counts('stale', 0))],
+    goals: [
+      goal(
+        'Read 1, then 0, without “done”',
+        'No 1 and then 0 without “done”',
+        isBroken,
+        run.counts('stale', 0),
+      ),
+    ],
     explanations: [
       say(
         'Alice’s write timed out, so each read alone is allowed. But her 1 proved that the write had happened, and Bob then read 0. A single copy can’t do that. To find this bug, you must check the order of all operations together.',
@@ -152,6 +163,10 @@ export default definePuzzles(
       staleRead,
       {
         when: [isBroken],
+        decidedBy: [
+          { type: 'sent', kind: 'replicate' },
+          { type: 'delivered', kind: 'read', to: 'B' },
+        ],
         text: 'Alice read A’s new 1, then Bob B’s old 0',
         status: 'violated',
       },
@@ -196,10 +211,14 @@ export default definePuzzles(
         },
       ],
     },
-    goals: [say('Bob gets “done”', isBobDone), say('Then the lamp is on', isBobDone, isLampOn)],
+    goals: [
+      goal('Bob gets “done”', 'Bob didn’t get “done”', isBobDone),
+      goal('Then the lamp is on', 'The lamp didn’t come back on', isBobDone, isLampOn),
+    ],
     outcomes: [
       {
         when: [isBobDone, isLampOn],
+        decidedBy: [{ type: 'delivered', kind: 'write', from: 'alice' }],
         text: 'Alice’s late retry put the lamp back on',
         status: 'violated',
         reaction: { person: 'Bob', mood: 'annoyed', says: 'But I switched it off!' },

@@ -1,4 +1,4 @@
-import { definePuzzles, ms, run, say } from '#/course/author';
+import { definePuzzles, goal, ms, run, say } from '#/course/author';
 import scenario from './scenario';
 
 const isLastPaid = (times: number) =>
@@ -23,10 +23,13 @@ export default definePuzzles({
     workload: [{ at: 0, node: 'broker', op: { f: 'publish', value: 3 } }],
   },
   network: { holds: ['write'], untilUs: 900 * ms, opening: ['wait', 'wait'] },
-  goals: [say('Only #2 is paid twice', isLastPaid(2), run.counts('repeated', 1))],
+  goals: [
+    goal('Only #2 is paid twice', 'You didn’t pay only #2 twice', isLastPaid(2), run.counts('repeated', 1)),
+  ],
   outcomes: [
     {
       when: [isLastPaid(2), run.counts('repeated', 1)],
+      decidedBy: [{ type: 'timer fired', node: 'broker' }],
       text: 'B took over while A was paying: #2 twice',
       status: 'violated',
       reaction: { person: 'Accountant', mood: 'upset', says: '{payments} payments for 3 refunds!' },

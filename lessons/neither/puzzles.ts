@@ -1,4 +1,4 @@
-import { definePuzzles, lose, message, ms, run, say } from '#/course/author';
+import { definePuzzles, goal, lose, message, ms, run, say } from '#/course/author';
 import scenario from './scenario';
 
 const failures = [
@@ -9,24 +9,34 @@ const failures = [
 const outcomes = [
   {
     when: [run.counts('charges', 2)],
+    decidedBy: [{ type: 'delivered', kind: 'charge' }],
     text: '$20 charged for a $10 pizza',
     status: 'violated',
     reaction: { person: 'Nora', mood: 'upset', says: 'My card bill says $20!' },
   },
   {
     when: [run.counts('charges', 1), run.hasFacts({ response: 'receipt' })],
+    decidedBy: [
+      { type: 'delivered', kind: 'receipt', nth: 1 },
+      { type: 'sent', kind: 'charge' },
+    ],
     text: 'Charged once: $10',
     status: 'ok',
     reaction: { person: 'Nora', mood: 'pleased', says: 'I have my receipt!' },
   },
   {
     when: [run.counts('charges', 1)],
+    decidedBy: [
+      { type: 'delivered', kind: 'receipt', nth: 1 },
+      { type: 'sent', kind: 'charge' },
+    ],
     text: 'Charged once: $10',
     status: 'ok',
     reaction: { person: 'Nora', mood: 'waiting', says: 'Did my payment work?' },
   },
   {
     when: [run.counts('charges', 0)],
+    decidedBy: [{ type: 'sent', kind: 'charge' }],
     text: 'No payment, so no pizza',
     status: 'degraded',
     reaction: { person: 'Nora', mood: 'annoyed', says: 'Where is my pizza?' },
@@ -46,7 +56,7 @@ export default definePuzzles(
     scenario,
     variant: { knobs: { retries: 1 } },
     network: { holds: ['charge', 'receipt'], untilUs: 500 * ms, opening: ['wait'] },
-    goals: [say('$20 is charged', run.counts('charges', 2))],
+    goals: [goal('$20 is charged', 'The customer didn’t pay twice', run.counts('charges', 2))],
     outcomes,
     explanations: [
       say(

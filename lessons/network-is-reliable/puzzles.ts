@@ -1,4 +1,16 @@
-import { constantLatency, definePuzzles, link, lose, message, ms, not, now, run, say } from '#/course/author';
+import {
+  constantLatency,
+  definePuzzles,
+  goal,
+  link,
+  lose,
+  message,
+  ms,
+  not,
+  now,
+  run,
+  say,
+} from '#/course/author';
 import scenario from './scenario';
 
 const hasOrder = (number: number, fields: { attempts?: number; status?: string }) =>
@@ -37,25 +49,33 @@ export default definePuzzles(
     variant: { params: { orders: 2, intervalUs: 1 } },
     network: { holds: ['order', 'confirmation'], untilUs: 310 * ms, opening: ['wait'] },
     goals: [
-      say('Two pizzas for order #1', hasPizzas(1, 2)),
-      say('One for #2', hasPizzas(2, 1)),
-      say('No message is left waiting', not(now.waiting('order')), not(now.waiting('confirmation'))),
+      goal('Two pizzas for order #1', 'Order #1 didn’t get exactly 2 pizzas', hasPizzas(1, 2)),
+      goal('One for #2', 'Order #2 didn’t get exactly 1 pizza', hasPizzas(2, 1)),
+      goal(
+        'No message is left waiting',
+        'A message is still waiting',
+        not(now.waiting('order')),
+        not(now.waiting('confirmation')),
+      ),
     ],
     outcomes: [
       {
         when: [hasPizzas(1, 2), hasPizzas(2, 1)],
+        decidedBy: [{ type: 'timer fired', node: 'app' }],
         text: '3 pizzas for 2 orders',
         status: 'violated',
         reaction: { person: 'Sam', mood: 'annoyed', says: 'The app repeated #1. I baked both!' },
       },
       {
         when: [hasPizzas(1, 1), hasPizzas(2, 2)],
+        decidedBy: [{ type: 'timer fired', node: 'app' }],
         text: '#2 was baked twice, not #1',
         status: 'violated',
         reaction: { person: 'Sam', mood: 'annoyed', says: 'The app repeated #2. I baked both!' },
       },
       {
         when: [run.counts('extra', { atLeast: 1 })],
+        decidedBy: [{ type: 'timer fired', node: 'app' }],
         text: '{pizzas} pizzas for 2 orders',
         status: 'violated',
         reaction: { person: 'Sam', mood: 'annoyed', says: 'I baked every copy I got!' },

@@ -1,4 +1,4 @@
-import { definePuzzles, ms, now, run, say, set } from '#/course/author';
+import { definePuzzles, goal, ms, now, run, say, set } from '#/course/author';
 import scenario, { withAttack } from './scenario';
 
 /** A choice that must be made before Nora orders. */
@@ -45,10 +45,13 @@ export default definePuzzles({
       { id: 'flip-amount', label: 'Plan to flip one bit of the order’s amount', ...plan('flip') },
     ],
   },
-  goals: [say('Sam bakes exactly two pizzas', run.counts('pizzas', 2))],
+  goals: [
+    goal('Sam bakes exactly two pizzas', 'Sam didn’t bake exactly two pizzas', run.counts('pizzas', 2)),
+  ],
   outcomes: [
     {
       when: [run.counts('pizzas', { atLeast: 2 })],
+      decidedBy: [{ type: 'delivered', kind: 'order', to: 'kitchen' }],
       text: 'Sam couldn’t spot the forgery: {pizzas} pizzas',
       status: 'violated',
       reaction: { person: 'Nora', mood: 'annoyed', says: 'I ordered only ONE!' },
@@ -78,6 +81,7 @@ export default definePuzzles({
     },
     {
       when: [run.counts('pizzas', 1), now.params({ attack: 'copy' }), haveBothArrived],
+      decidedBy: [{ type: 'delivered', kind: 'order', to: 'kitchen' }],
       text: 'Same ID: Sam ignored your copy',
       status: 'ok',
       reaction: { person: 'Sam', mood: 'pleased', says: 'I already baked that order.' },

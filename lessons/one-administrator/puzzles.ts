@@ -1,4 +1,4 @@
-import { definePuzzles, ms, not, now, run, say } from '#/course/author';
+import { definePuzzles, goal, ms, not, now, run, say } from '#/course/author';
 import scenario from './scenario';
 
 const hasLostAddress = run.counts('lost', { atLeast: 1 });
@@ -24,8 +24,13 @@ export default definePuzzles({
   },
   network: { holds: [{ kind: 'order', from: 'phone' }], untilUs: 4000 * ms },
   goals: [
-    say('A pizza has no address', hasLostAddress),
-    say('All orders arrive in time', not(hasTimeout), not(now.waiting('order'))),
+    goal('A pizza has no address', 'No pizza lost its address', hasLostAddress),
+    goal(
+      'All orders arrive in time',
+      'Not every order arrived in time',
+      not(hasTimeout),
+      not(now.waiting('order')),
+    ),
   ],
   explanations: [
     say(
@@ -48,6 +53,7 @@ export default definePuzzles({
     },
     {
       when: [hasLostAddress],
+      decidedBy: [{ type: 'timer fired', node: 'kitchen' }],
       text: 'After a gap, Sam dropped “address” too soon',
       status: 'violated',
       reaction: { person: 'Sam', mood: 'annoyed', says: 'I thought no app still used it!' },

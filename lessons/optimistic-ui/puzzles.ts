@@ -1,4 +1,4 @@
-import { definePuzzles, invoke, ms, run, say } from '#/course/author';
+import { definePuzzles, goal, invoke, ms, run, say } from '#/course/author';
 import scenario from './scenario';
 
 export default definePuzzles({
@@ -21,18 +21,20 @@ export default definePuzzles({
     actions: [{ id: 'close', label: 'Close the comments', commands: [invoke('server', 'move out')] }],
   },
   goals: [
-    say('Friends see the comment', run.counts('shown', 1)),
-    say('Your phone says “refused”', run.counts('refused', 1)),
+    goal('Friends see the comment', 'Friends don’t see the comment', run.counts('shown', 1)),
+    goal('Your phone says “refused”', 'Your phone doesn’t say “refused”', run.counts('refused', 1)),
   ],
   outcomes: [
     {
       when: [run.counts('refused', 1), run.counts('shown', 1)],
+      decidedBy: [{ type: 'delivered', kind: 'order' }],
       text: '“Refused”, but the other try was posted',
       status: 'violated',
       reaction: { person: 'Friend', mood: 'pleased', says: 'Thanks for the birthday wishes!' },
     },
     {
       when: [run.counts('sent', 1), run.counts('shown', 1)],
+      decidedBy: [{ type: 'delivered', kind: 'confirmation', nth: 1 }],
       text: '“Sent” came first, and it’s true',
       status: 'ok',
       reaction: { person: 'Friend', mood: 'pleased', says: 'Thanks for the birthday wishes!' },

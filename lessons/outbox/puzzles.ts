@@ -1,4 +1,4 @@
-import { crash, definePuzzles, ms, not, now, restart, run, say, second } from '#/course/author';
+import { crash, definePuzzles, goal, ms, not, now, restart, run, say, second } from '#/course/author';
 import scenario from './scenario';
 
 const [ANN, BEN, CLEO, DAN] = [1, 2, 3, 4];
@@ -38,8 +38,13 @@ export default definePuzzles({
     ],
   },
   goals: [
-    say('Ben’s: confirmed, no parcel', ...isBenSkipped),
-    say('The other 3 get parcels', run.counts('parcels', 3), not(hasParcel(BEN))),
+    goal('Ben’s: confirmed, no parcel', 'The outbox didn’t lose Ben’s lamp', ...isBenSkipped),
+    goal(
+      'The other 3 get parcels',
+      'The other 3 didn’t all get parcels',
+      run.counts('parcels', 3),
+      not(hasParcel(BEN)),
+    ),
   ],
   explanations: [
     say(
@@ -60,6 +65,7 @@ export default definePuzzles({
   outcomes: [
     {
       when: [run.counts('skipped', 1), ...isBenSkipped],
+      decidedBy: [{ type: 'sent', to: 'warehouse' }, { type: 'crashed' }],
       text: 'Ben’s order: lost in a crash, retry ignored',
       status: 'violated',
     },
@@ -80,7 +86,12 @@ export default definePuzzles({
       text: 'Unshipped orders are still in the outbox',
       status: 'degraded',
     },
-    { when: [not(isSaved(BEN))], text: 'Ben’s order never reached the shop', status: 'degraded' },
+    {
+      when: [not(isSaved(BEN))],
+      decidedBy: [{ type: 'sent', kind: 'order' }],
+      text: 'Ben’s order never reached the shop',
+      status: 'degraded',
+    },
   ],
   fix: { variant: { params: { remembersOnlyHighest: false } } },
 });

@@ -1,4 +1,4 @@
-import { definePuzzles, invoke, ms, not, run, say } from '#/course/author';
+import { definePuzzles, goal, invoke, ms, not, run, say } from '#/course/author';
 import lessonScenario, { withQuorums } from './scenario';
 
 /** Without resends, whose timers would only add moves. */
@@ -52,6 +52,7 @@ export default definePuzzles(
         outcomes: [
           {
             when: [isStale],
+            decidedBy: [{ type: 'sent', kind: 'store' }],
             text: 'Ann’s read missed the saved $12, and got $10',
             status: 'violated',
           },
@@ -126,7 +127,10 @@ export default definePuzzles(
       untilUs: 0,
       actions: [{ ...annReads, when: [run.endsWith('bob-reads', 'ok')] }],
     },
-    goals: [say('Bob gets $12', bobGets('$12')), say('Then Ann gets $10', isBackwards)],
+    goals: [
+      goal('Bob gets $12', 'Bob didn’t get $12', bobGets('$12')),
+      goal('Then Ann gets $10', 'Ann didn’t get $10 after Bob', isBackwards),
+    ],
     explanations: [
       say(
         'R + W > N only protects finished writes, and Leo’s wasn’t finished. Bob’s read included Singapore, and Ann’s didn’t. His read must store $12 on two copies before it answers: a blocking read repair. A repair in the background leaves the gap open.',
@@ -141,6 +145,7 @@ export default definePuzzles(
     outcomes: [
       {
         when: [isBackwards],
+        decidedBy: [{ type: 'delivered', kind: 'query', from: 'york' }],
         text: 'Bob got Singapore’s $12, then Ann an old $10',
         status: 'violated',
       },

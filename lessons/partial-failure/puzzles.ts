@@ -2,6 +2,7 @@ import {
   anyOf,
   crash,
   definePuzzles,
+  goal,
   lose,
   message,
   ms,
@@ -143,17 +144,19 @@ export default definePuzzles(
       actions: [{ id: 'crash', label: 'Crash A', commands: [crash('A')], when: [isCalledDead('A')] }],
     },
     goals: [
-      say(
+      goal(
         'A: crashed, but “alive”',
+        'No crashed A was heard as “alive”',
         hasCrashed,
         not(isCalledDead('A')),
         now.node('monitor', { state: { peers: { A: { silentUs: 0 } } } }),
       ),
-      say('B: running, but “dead”', isCalledDead('B')),
+      goal('B: running, but “dead”', 'B isn’t called “dead”', isCalledDead('B')),
     ],
     outcomes: [
       {
         when: [hasCrashed, not(isCalledDead('A')), isCalledDead('B'), hasAnsweredLast('A')],
+        decidedBy: [{ type: 'delivered', kind: 'answer', from: 'A' }],
         text: 'Fooled by A’s old answer and B’s silence',
         status: 'degraded',
       },

@@ -1,4 +1,4 @@
-import { crash, definePuzzles, not, now, restart, run, say } from '#/course/author';
+import { crash, definePuzzles, goal, not, now, restart, run, say } from '#/course/author';
 import lessonScenario from './scenario';
 
 const scenario = { ...lessonScenario, scene: 'addressed seat' };
@@ -34,15 +34,22 @@ const adoptionDeadEnds = [
 const outcomes = [
   {
     when: [run.hasFacts({ chosen: ['Bob'] }), isAnnRejected],
+    decidedBy: [{ type: 'delivered', kind: 'accept', from: 'ann' }],
     text: 'A promise stopped Ann: Bob’s seat',
     status: 'ok',
   },
-  { when: [run.hasFacts({ chosen: ['Bob'] })], text: 'A majority gave Bob the seat', status: 'ok' },
+  {
+    when: [run.hasFacts({ chosen: ['Bob'] })],
+    decidedBy: [{ type: 'delivered', kind: 'prepare', from: 'bob' }],
+    text: 'A majority gave Bob the seat',
+    status: 'ok',
+  },
   {
     when: [
       run.hasFacts({ chosen: ['Ann'] }),
       run.has({ type: 'sent', from: 'bob', kind: 'accept', contains: 'Ann' }),
     ],
+    decidedBy: [{ type: 'delivered', kind: 'prepare', from: 'bob', to: 'S1' }],
     text: 'Bob heard of Ann, and proposed her: her seat',
     status: 'ok',
   },
@@ -62,7 +69,7 @@ export default definePuzzles(
     scenario,
     variant: { workload, params },
     network,
-    goals: [say('Bob gets the seat', hasBobSeat)],
+    goals: [goal('Bob gets the seat', 'Bob didn’t get the seat', hasBobSeat)],
     outcomes,
     explanations: [
       say(
@@ -95,7 +102,10 @@ export default definePuzzles(
         commands: [crash(id), restart(id)],
       })),
     },
-    goals: [say('Ann gets the seat', hasAnnSeat), say('Bob gets the seat', hasBobSeat)],
+    goals: [
+      goal('Ann gets the seat', 'Ann didn’t get the seat', hasAnnSeat),
+      goal('Bob gets the seat', 'Bob didn’t get the seat', hasBobSeat),
+    ],
     oldTrick: {
       moves: [
         'deliver prepare 1 bob>S2',
@@ -109,6 +119,7 @@ export default definePuzzles(
     outcomes: [
       {
         when: [hasAnnSeat, hasBobSeat],
+        decidedBy: [{ type: 'crashed' }],
         text: 'A restart erased a promise: 1 seat, 2 owners',
         status: 'violated',
       },

@@ -1,4 +1,4 @@
-import { anyOf, definePuzzles, invoke, ms, not, now, run, say, withoutNodes } from '#/course/author';
+import { anyOf, definePuzzles, goal, invoke, ms, not, now, run, say, withoutNodes } from '#/course/author';
 import { accountScenario, withdrawal } from '#/protocols/raft/scenarios/puzzles/account';
 import lessonScenario from './scenario';
 
@@ -26,7 +26,10 @@ const electS1 = [
 const hasPizza = (server: string) => now.stores(server, 'log', 'pizza');
 const isSaved = run.endsWith('alice-writes', 'ok');
 const isErased = not(anyOf(...['S1', 'S2', 'S3'].map(hasPizza)));
-const goals = [say('Alice is told “saved”', isSaved), say('No log has the pizza', isErased)];
+const goals = [
+  goal('Alice is told “saved”', 'Alice wasn’t told “saved”', isSaved),
+  goal('No log has the pizza', 'A log still has the pizza', isErased),
+];
 const replacedTooSoon = say(
   'S1 stopped leading before it had counted two copies, so it won’t tell Alice “saved”.',
   not(isSaved),
@@ -35,6 +38,7 @@ const replacedTooSoon = say(
 const outcomes = [
   {
     when: [isSaved, isErased],
+    decidedBy: [{ type: 'delivered', kind: 'Vote', contains: true }],
     text: 'A new leader lacked the pizza, and erased it',
     status: 'violated',
   },
@@ -190,10 +194,14 @@ export default definePuzzles(
       ],
       actions: [{ id: 'bob-reads', label: 'Let Bob ask S3', commands: [invoke('bob', 'read')] }],
     },
-    goals: [say('Alice gets $60', isAlicePaid), say('After that, Bob sees $100', isReadStale)],
+    goals: [
+      goal('Alice gets $60', 'Alice didn’t get $60', isAlicePaid),
+      goal('After that, Bob sees $100', 'Bob didn’t see $100 after the payout', isReadStale),
+    ],
     outcomes: [
       {
         when: [isAlicePaid, isReadStale],
+        decidedBy: [{ type: 'delivered', kind: 'request', from: 'bob' }],
         text: 'The old leader showed $100, but $40 is left',
         status: 'violated',
       },

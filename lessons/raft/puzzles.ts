@@ -1,4 +1,17 @@
-import { anyOf, bothWays, crash, cut, definePuzzles, ms, not, now, restart, run, say } from '#/course/author';
+import {
+  anyOf,
+  bothWays,
+  crash,
+  cut,
+  definePuzzles,
+  goal,
+  ms,
+  not,
+  now,
+  restart,
+  run,
+  say,
+} from '#/course/author';
 import { accountScenario as scenario, withdrawal } from '#/protocols/raft/scenarios/puzzles/account';
 
 /** Exact, so that the puzzle that starts at this moment has no time left, and no Wait button. */
@@ -35,14 +48,14 @@ const askedTooSoon = (name: string, server: string) =>
 const paidOnly = (name: string, other: string) =>
   ({
     when: [isPaid(name.toLowerCase()), not(isPaid(other.toLowerCase()))],
-    text: `Raft survived: only ${name} got $60`,
+    text: `Only ${name} got $60`,
     status: 'ok',
     reaction: { person: name, mood: 'pleased', says: 'I got my $60!' },
   }) as const;
 
 const paidNobody = {
   when: [not(anyOf(isPaid('alice'), isPaid('bob')))],
-  text: 'Raft survived, but nobody was paid',
+  text: 'Nobody was paid',
   status: 'degraded',
   reaction: { person: 'Bob', mood: 'annoyed', says: 'I still have no cash.' },
 } as const;
@@ -63,22 +76,28 @@ export default definePuzzles(
     scenario,
     variant: withWithdrawals('bob'),
     network: { holds: ['RequestVote', 'Vote', 'request'], untilUs: SECOND_TIMEOUT_US, opening: ['wait'] },
-    goals: [say('S3 leads term 1', leads('S3')), say('Bob gets $60', isPaid('bob'))],
+    goals: [
+      goal('S3 leads term 1', 'S3 isn’t the leader', leads('S3')),
+      goal('Bob gets $60', 'Bob didn’t get $60', isPaid('bob')),
+    ],
     outcomes: [
       {
         when: [leads('S3'), isPaid('bob')],
+        decidedBy: [{ type: 'delivered', kind: 'RequestVote', to: 'S1', nth: 1 }],
         text: 'One leader: S3 won, and paid Bob',
         status: 'ok',
         reaction: { person: 'Bob', mood: 'pleased', says: 'I got my $60!' },
       },
       {
         when: [leads('S2'), isPaid('bob')],
+        decidedBy: [{ type: 'delivered', kind: 'RequestVote', from: 'S2', nth: 1 }],
         text: 'S2 won instead, and paid Bob',
         status: 'ok',
         reaction: { person: 'Bob', mood: 'pleased', says: 'Any leader is fine with me.' },
       },
       {
         when: [wasRefused('bob'), now.node('bob', { state: { wasRedirected: false } })],
+        decidedBy: [{ type: 'delivered', kind: 'request' }],
         text: 'Bob asked before there was a leader',
         status: 'degraded',
         reaction: { person: 'Bob', mood: 'annoyed', says: 'Who is in charge here?' },
@@ -137,10 +156,11 @@ export default definePuzzles(
       ],
     },
     goals: [
-      say('Two leaders', leads('S2'), leads('S3')),
-      say('S2 pays', isPaid('alice')),
-      say(
+      goal('Two leaders', 'S2 and S3 don’t both lead', leads('S2'), leads('S3')),
+      goal('S2 pays', 'S2 didn’t pay Alice', isPaid('alice')),
+      goal(
         'S1 refuses S3',
+        'S1 didn’t refuse S3',
         not(hasCopiedBobsPayout),
         not(now.waiting({ kind: 'AppendEntries', from: 'S3', to: 'S1' })),
       ),
@@ -148,7 +168,8 @@ export default definePuzzles(
     outcomes: [
       {
         when: [leads('S2'), leads('S3'), isPaid('alice'), not(hasCopiedBobsPayout)],
-        text: 'Raft survived: the old leader can’t pay',
+        decidedBy: [{ type: 'delivered', kind: 'AppendEntries', from: 'S3', to: 'S1' }],
+        text: 'Two crowns, but the old leader can’t pay',
         status: 'ok',
         reaction: { person: 'Bob', mood: 'waiting', says: 'My payout is still pending…' },
       },
@@ -192,8 +213,8 @@ export default definePuzzles(
       actions: replacements,
     },
     goals: [
-      say('Two leaders in term 1', hasTwoLeadersInOneTerm),
-      say('Both pay $60', isPaid('alice'), isPaid('bob')),
+      goal('Two leaders in term 1', 'Term 1 didn’t get two leaders', hasTwoLeadersInOneTerm),
+      goal('Both pay $60', 'The bank didn’t pay out $120', isPaid('alice'), isPaid('bob')),
     ],
     oldTrick: {
       moves: [...electS3, 'deliver RequestVote 1 S2>S1'],
@@ -202,12 +223,14 @@ export default definePuzzles(
     outcomes: [
       {
         when: [hasTwoLeadersInOneTerm, isPaid('alice'), isPaid('bob')],
+        decidedBy: [{ type: 'crashed' }],
         text: 'Two leaders paid $120 out of $100',
         status: 'violated',
         reaction: { person: 'Bank', mood: 'upset', says: 'Paid twice!' },
       },
       {
         when: [hasTwoLeadersInOneTerm],
+        decidedBy: [{ type: 'crashed' }],
         text: 'Two leaders in one term, but no overdraft',
         status: 'violated',
       },

@@ -1,4 +1,4 @@
-import { crash, definePuzzles, ms, not, restart, run, say } from '#/course/author';
+import { crash, definePuzzles, goal, ms, not, restart, run, say } from '#/course/author';
 import scenario from './scenario';
 
 const isUndone = run.hasFacts({ loggedStatus: 'compensated' });
@@ -23,11 +23,16 @@ export default definePuzzles({
     actions: [{ id: 'crash', label: 'Crash the site', commands: [crash('site'), restart('site')] }],
   },
   goals: [
-    say('Only the hotel is booked', run.hasFacts({ loggedStatus: 'compensated', bookedServices: ['hotel'] })),
+    goal(
+      'Only the hotel is booked',
+      'Nora isn’t left with only a hotel',
+      run.hasFacts({ loggedStatus: 'compensated', bookedServices: ['hotel'] }),
+    ),
   ],
   outcomes: [
     {
       when: [isUndone, run.hasFacts({ bookedServices: ['hotel'] })],
+      decidedBy: [{ type: 'delivered', kind: 'compensation', to: 'hotel' }],
       text: '“Cancel” overtook “book”: hotel still booked',
       status: 'violated',
       reaction: { person: 'Nora', mood: 'upset', says: 'A hotel, but no flight!' },

@@ -1,4 +1,4 @@
-import { anyOf, definePuzzles, ms, not, now, run, say, set } from '#/course/author';
+import { anyOf, definePuzzles, goal, ms, not, now, run, say, set } from '#/course/author';
 import scenario, { lisbonSequencer } from './scenario';
 
 const showsFirst = (city: string, player: string) =>
@@ -30,8 +30,8 @@ export default definePuzzles({
     actions: [{ id: 'move', label: 'Move the sequencer', commands: [set('order', 'first is sequencer')] }],
   },
   goals: [
-    say('Oslo shows “Ben wins”', showsFirst('Oslo', 'Ben')),
-    say('Lisbon shows “Ann wins”', showsFirst('Lisbon', 'Ann')),
+    goal('Oslo shows “Ben wins”', 'Oslo doesn’t show “Ben wins”', showsFirst('Oslo', 'Ben')),
+    goal('Lisbon shows “Ann wins”', 'Lisbon doesn’t show “Ann wins”', showsFirst('Lisbon', 'Ann')),
   ],
   explanations: [
     say(
@@ -46,6 +46,7 @@ export default definePuzzles({
   outcomes: [
     {
       when: [showsFirst('Oslo', 'Ben'), showsFirst('Lisbon', 'Ann')],
+      decidedBy: [{ type: 'delivered', kind: 'request' }],
       text: 'Number 1 given out twice: 2 winners',
       status: 'violated',
       reaction: { person: 'Ann', mood: 'annoyed', says: 'But I buzzed first!' },

@@ -1,4 +1,4 @@
-import { definePuzzles, invoke, ms, not, now, run, say, withoutNodes } from '#/course/author';
+import { definePuzzles, goal, invoke, ms, not, now, run, say, withoutNodes } from '#/course/author';
 import scenario from './scenario';
 
 const [ANN, BEN] = [0, 1];
@@ -31,8 +31,8 @@ export default definePuzzles({
   },
   network: { holds: ['comment', 'export'], untilUs: 300 * ms },
   goals: [
-    say('Ann’s is confirmed, but lost', ...isAnnLeftBehind),
-    say('Ben’s is on Shard B', hasComment(NEW_SHARD, BEN)),
+    goal('Ann’s is confirmed, but lost', 'Ann lost no confirmed comment', ...isAnnLeftBehind),
+    goal('Ben’s is on Shard B', 'Ben’s comment isn’t on Shard B', hasComment(NEW_SHARD, BEN)),
   ],
   explanations: [
     say(
@@ -47,24 +47,28 @@ export default definePuzzles({
   outcomes: [
     {
       when: [run.counts('lost', 2)],
+      decidedBy: [{ type: 'delivered', kind: 'export' }],
       text: 'Ben’s comment was left behind too',
       status: 'violated',
       reaction: { person: 'Ben', mood: 'upset', says: 'Where is my comment?' },
     },
     {
       when: isAnnLeftBehind,
+      decidedBy: [{ type: 'delivered', kind: 'export' }],
       text: 'Saved after the copy: Ann’s comment is lost',
       status: 'violated',
       reaction: { person: 'Ann', mood: 'upset', says: 'It said “saved”! Where is it?' },
     },
     {
       when: [run.counts('lost', 1)],
+      decidedBy: [{ type: 'delivered', kind: 'export' }],
       text: 'Ben’s comment was left behind, not Ann’s',
       status: 'violated',
       reaction: { person: 'Ben', mood: 'upset', says: 'Where is my comment?' },
     },
     {
       when: [hasComment(NEW_SHARD, ANN), hasComment(NEW_SHARD, BEN)],
+      decidedBy: [{ type: 'delivered', kind: 'export' }],
       text: 'Both comments were saved before the copy',
       status: 'ok',
     },

@@ -1,4 +1,4 @@
-import { anyOf, bothWays, cut, definePuzzles, invoke, ms, not, now, run, say } from '#/course/author';
+import { anyOf, bothWays, cut, definePuzzles, goal, invoke, ms, not, now, run, say } from '#/course/author';
 import scenario, { causal, fastLink, withModel } from './scenario';
 
 const question = { id: 'bob-writes', at: 0, node: 'Bob', op: { f: 'append', value: 'Sushi?' } };
@@ -62,6 +62,7 @@ export default definePuzzles(
         outcomes: [
           {
             when: [isReplyFirst],
+            decidedBy: [{ type: 'delivered', kind: 'post', from: 'Ann', to: 'Cem' }],
             text: 'The reply overtook its question',
             status: 'violated',
             reaction: { person: 'Cem', mood: 'annoyed', says: '“OK” to what?' },
@@ -133,8 +134,8 @@ export default definePuzzles(
       actions: [{ id: 'bob-reads', label: 'Let Bob read', commands: [invoke('Bob', 'get')] }],
     },
     goals: [
-      say('Ann goes for sushi', goesFor({ Ann: 'Sushi?' })),
-      say('Bob goes for pizza', goesFor({ Bob: 'Pizza?' })),
+      goal('Ann goes for sushi', 'Ann isn’t going for sushi', goesFor({ Ann: 'Sushi?' })),
+      goal('Bob goes for pizza', 'Bob isn’t going for pizza', goesFor({ Bob: 'Pizza?' })),
     ],
     explanations: [
       say(
@@ -155,6 +156,7 @@ export default definePuzzles(
     outcomes: [
       {
         when: [goesFor({ Ann: 'Sushi?', Bob: 'Pizza?' }), run.satisfies('linearizable')],
+        decidedBy: [{ type: 'delivered', kind: 'request', from: 'Cem' }],
         text: '“Pizza?” slipped in between: two restaurants',
         status: 'degraded',
         reaction: { person: 'Ann', mood: 'annoyed', says: 'I said OK to SUSHI!' },

@@ -1,4 +1,4 @@
-import { definePuzzles, ms, not, now, pause, restart, resume, run, say, second } from '#/course/author';
+import { definePuzzles, goal, ms, not, now, pause, restart, resume, run, say, second } from '#/course/author';
 import scenario from '#/protocols/lease/scenarios/frozen-lease';
 
 const withBobAt = (at: number) => [
@@ -13,6 +13,7 @@ const isBookedOnce = run.counts('bookings', 1);
 const isNoraFirst = run.hasFacts({ guest: 'Nora' });
 const doubleBooking = {
   when: [isBookedTwice],
+  decidedBy: [{ type: 'delivered', kind: 'read', from: 'B' }],
   text: 'Both read “free”: 1 table, booked twice',
   status: 'violated',
 } as const;
@@ -44,7 +45,7 @@ export default definePuzzles(
         { id: 'wake', label: 'Wake A', commands: [resume('A')], when: [now.node('A', { status: 'paused' })] },
       ],
     },
-    goals: [say('Nora and Bob have the table', isBookedTwice)],
+    goals: [goal('Nora and Bob have the table', 'The table isn’t booked twice', isBookedTwice)],
     explanations: [
       say(
         'A woke between B’s read and B’s booking. The tokens arrived in order, 1 and then 2, so the storage refused nothing, but B’s “free” was out of date. B’s read must raise the stored token to 2, so that the storage refuses A from then on.',
@@ -62,12 +63,14 @@ export default definePuzzles(
       doubleBooking,
       {
         when: [isBookedOnce, run.hasFacts({ refusedServer: 'A' })],
+        decidedBy: [{ type: 'delivered', kind: 'write', from: 'A' }],
         text: 'Booked once: A came too late and was refused',
         status: 'ok',
         reaction: { person: 'Bob', mood: 'pleased', says: 'The table is mine.' },
       },
       {
         when: [isBookedOnce, run.endsWith('bob-books', 'failed')],
+        decidedBy: [{ type: 'delivered', kind: 'read', from: 'B' }],
         text: 'Booked once: B read “taken”',
         status: 'ok',
         reaction: { person: 'Nora', mood: 'pleased', says: 'The table is mine.' },
@@ -154,6 +157,7 @@ export default definePuzzles(
           {
             ...doubleBooking,
             when: [isBookedTwice, run.hasFacts({ hasLockLostData: true })],
+            decidedBy: [{ type: 'crashed' }],
             text: 'New lock service reused token 1: 2 bookings',
           },
         ],

@@ -1,4 +1,4 @@
-import { definePuzzles, ms, not, run, say, second, withoutNodes } from '#/course/author';
+import { definePuzzles, goal, ms, not, run, say, second, withoutNodes } from '#/course/author';
 import scenario from './scenario';
 
 const hasUsedOakStreet = run.has({ type: 'persisted', node: 'new', key: 'ledger' });
@@ -25,12 +25,17 @@ export default definePuzzles({
   },
   network: { holds: ['address'], untilUs: 6 * second, opening: ['wait'] },
   goals: [
-    say('Oak St bakes a pizza', hasUsedOakStreet),
-    say('The hairdresser gets an order', run.counts('misdirected', { atLeast: 1 })),
+    goal('Oak St bakes a pizza', 'Oak St baked no pizza', hasUsedOakStreet),
+    goal(
+      'The hairdresser gets an order',
+      'The hairdresser got no order',
+      run.counts('misdirected', { atLeast: 1 }),
+    ),
   ],
   outcomes: [
     {
       when: [run.counts('misdirected', { atLeast: 1 }), hasUsedOakStreet],
+      decidedBy: [{ type: 'delivered', kind: 'address', message: 1 }],
       text: 'An old address sent Ben to the hairdresser',
       status: 'degraded',
     },

@@ -1,4 +1,4 @@
-import { definePuzzles, not, now, run, say, second } from '#/course/author';
+import { definePuzzles, goal, not, now, run, say, second } from '#/course/author';
 import { createReport } from '#/protocols/live-updates/scenarios/transport-is-free';
 import scenario from './scenario';
 
@@ -30,8 +30,8 @@ export default definePuzzles({
   },
   network: { holds: ['question', 'answer'], untilUs: 40 * second, opening: ['wait'] },
   goals: [
-    say('The courier is at the door', trackerKnows('at the door')),
-    say('Nora sees “on its way”', shows('on its way')),
+    goal('The courier is at the door', 'The courier isn’t at the door', trackerKnows('at the door')),
+    goal('Nora sees “on its way”', 'Nora doesn’t see “on its way”', shows('on its way')),
   ],
   explanations: [
     say(
@@ -46,12 +46,14 @@ export default definePuzzles({
   outcomes: [
     {
       when: [run.hasFacts({ isOverwritten: true }), shows('on its way')],
+      decidedBy: [{ type: 'delivered', kind: 'answer' }],
       text: 'An old answer replaced “at the door”',
       status: 'violated',
       reaction: { person: 'Nora', mood: 'waiting', says: 'On its way? I’ll wait upstairs.' },
     },
     {
       when: [run.hasFacts({ isOverwritten: true })],
+      decidedBy: [{ type: 'delivered', kind: 'answer' }],
       text: 'An old status is back, but not “on its way”',
       status: 'violated',
       reaction: { person: 'Nora', mood: 'annoyed', says: 'Is he driving backwards?' },

@@ -1,4 +1,4 @@
-import { anyOf, bothWays, crash, cut, definePuzzles, ms, not, now, run, say } from '#/course/author';
+import { anyOf, bothWays, crash, cut, definePuzzles, goal, ms, not, now, run, say } from '#/course/author';
 import scenario from './scenario';
 
 const workload = [
@@ -61,7 +61,10 @@ export default definePuzzles(
     scenario,
     variant: { workload, params: { ...params, sendIntervalUs: 0 } },
     network,
-    goals: [say('Nora has the room', hasRoom), say('Ben has the seat', hasBenSeat)],
+    goals: [
+      goal('Nora has the room', 'Nora doesn’t have the room', hasRoom),
+      goal('Ben has the seat', 'Ben didn’t get the seat', hasBenSeat),
+    ],
     explanations: [
       say(
         'The airline voted yes, heard no decision, and guessed “abort”. But the site had committed, so Nora has half a trip. After a yes vote, silence can hide either decision. In correct two-phase commit, the voter keeps its lock until it knows.',
@@ -82,6 +85,10 @@ export default definePuzzles(
     outcomes: [
       {
         when: [hasRoom, hasBenSeat],
+        decidedBy: [
+          { type: 'sent', kind: 'commit', to: 'airline' },
+          { type: 'timer fired', node: 'airline' },
+        ],
         text: 'The airline gave up, and sold Nora’s seat',
         status: 'violated',
         reaction: { person: 'Nora', mood: 'upset', says: 'A room, but no flight!' },
@@ -123,9 +130,9 @@ export default definePuzzles(
       ].map((action) => ({ ...action, menu: 'Attack the site', when: [hasLogged('started')] })),
     },
     goals: [
-      say('Both are locked', ...areBothInDoubt),
-      say('Site aborts, unheard', hasLogged('abort'), isSiteCutOff),
-      say('Ben is blocked', isBenWaiting),
+      goal('Both are locked', 'Room and seat aren’t both locked', ...areBothInDoubt),
+      goal('Site aborts, unheard', 'The site didn’t abort unheard', hasLogged('abort'), isSiteCutOff),
+      goal('Ben is blocked', 'Ben isn’t blocked', isBenWaiting),
     ],
     explanations: [
       say(
@@ -145,6 +152,7 @@ export default definePuzzles(
     outcomes: [
       {
         when: [...areBothInDoubt, hasLogged('abort'), isBenWaiting],
+        decidedBy: [{ type: 'sent', kind: 'vote' }],
         text: 'Neither heard “abort”, so both stay locked',
         status: 'degraded',
         reaction: { person: 'Ben', mood: 'annoyed', says: 'Still locked?' },

@@ -1,4 +1,4 @@
-import { crash, definePuzzles, ms, not, now, restart, run, say, withoutNodes } from '#/course/author';
+import { crash, definePuzzles, goal, ms, not, now, restart, run, say, withoutNodes } from '#/course/author';
 import lessonScenario from './scenario';
 
 const arrivals = ['Ada', 'Ben', 'Cleo', 'Nora'].map((customer, i) => ({
@@ -37,10 +37,17 @@ export default definePuzzles({
       { id: 'restart', label: 'Restart A', commands: [crash('A'), restart('A')] },
     ],
   },
-  goals: [say('Nora’s order is overwritten', run.hasFacts({ lastOverwritten: 'Nora' }))],
+  goals: [
+    goal(
+      'Nora’s order is overwritten',
+      'Nora’s order wasn’t overwritten',
+      run.hasFacts({ lastOverwritten: 'Nora' }),
+    ),
+  ],
   outcomes: [
     {
       when: [run.hasFacts({ lastOverwritten: 'Nora' })],
+      decidedBy: [{ type: 'crashed' }],
       text: 'Clock set back, same ID: Nora’s order lost',
       status: 'violated',
     },

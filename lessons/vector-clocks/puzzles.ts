@@ -1,4 +1,4 @@
-import { definePuzzles, invoke, now, run, say } from '#/course/author';
+import { definePuzzles, goal, invoke, now, run, say } from '#/course/author';
 import { choose } from '#/protocols/register/scenarios/vector-clocks';
 import scenario, { vectorClocks } from './scenario';
 
@@ -32,10 +32,14 @@ export default definePuzzles({
       { id: 'tacos', label: 'Cem: choose tacos', commands: [invoke('cem', 'choose', 'tacos')] },
     ],
   },
-  goals: [say('Bob chose sushi', hasChosen('bob')), say('Bob has just pizza and tacos', hasPizzaAndTacos)],
+  goals: [
+    goal('Bob chose sushi', 'Bob didn’t choose sushi', hasChosen('bob')),
+    goal('Bob has just pizza and tacos', 'Bob doesn’t have just pizza and tacos', hasPizzaAndTacos),
+  ],
   outcomes: [
     {
       when: [hasChosen('bob'), hasPizzaAndTacos],
+      decidedBy: [{ type: 'delivered', kind: 'replicate', from: 'C', to: 'B' }],
       text: 'Tacos replaced only sushi',
       status: 'ok',
       reaction: { person: 'Cem', mood: 'calm', says: 'I had seen only sushi.' },
