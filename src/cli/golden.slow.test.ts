@@ -7,8 +7,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parseContent } from '#/course/parse-content';
-import { formatStatus } from '#/engine/results/format-result';
-import { formatResult, getResult } from '#/engine/results/result';
+import { formatStatus, prefixRepair } from '#/engine/results/format-result';
+import { judgeWithRepair } from '#/engine/results/judge-with-repair';
 import { simulateFullRun } from '#/engine/runs/full-run';
 import { buildConfig } from '#/engine/scenario/build-config';
 import { type Scenario, type Variant, variant as variantSchema } from '#/engine/scenario/schema/scenario';
@@ -29,8 +29,8 @@ const { content } = parseContent(rawContent);
 async function describeRun(scenario: Scenario, variant: Variant = {}): Promise<string> {
   const module = await loadProtocol(scenario.protocol);
   const run = simulateFullRun(scenario, module, variant);
-  const result = getResult(scenario, module, run);
-  return `${formatDigest(run.view.digest)}, ${run.view.index} events, ${formatStatus(result)}: ${formatResult(result)}`;
+  const { result, isRepaired } = judgeWithRepair(scenario, module, variant, [], run);
+  return `${formatDigest(run.view.digest)}, ${run.view.index} events, ${formatStatus(result)}: ${prefixRepair(result.text, isRepaired)}`;
 }
 
 /** Returns a link to a run in which the last node crashes and restarts, so that recovery is pinned too. */

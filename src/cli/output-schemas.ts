@@ -16,7 +16,7 @@ const resultValues = z.record(z.string(), z.number());
 const status = z
   .enum(['ok', 'degraded', 'violated', 'untested', 'running'])
   .describe(
-    'violated: the harm stays after every fault has ended. degraded: work was refused, late, unknown or is waiting. untested: there was nothing to check, or it is too early to tell. A run that has ended is never running.',
+    'violated: a safety property broke, or something is owed that no repair would bring. degraded: work was refused, late, unknown or is waiting. untested: there was nothing to check. A run that has ended is never running.',
   );
 const harm = z
   .enum(['wrong', 'lost', 'stuck'])
@@ -24,7 +24,7 @@ const harm = z
   .describe(
     'Null unless violated. wrong: a safety property broke. lost: acknowledged work is never done. stuck: service does not resume.',
   );
-const resultText = z.string().describe('Both lines of the result that the page shows at the end of the run.');
+const resultText = z.string().describe('The headline and reason that the stage shows at the end of the run.');
 
 const listOutput = z.strictObject({
   lessons: z.array(z.string()),
@@ -158,8 +158,11 @@ const runOutput = z.strictObject({
   ),
   status,
   harm,
-  causes: z.array(z.string()).describe('A minimal set of faults that is enough to cause the result.'),
   result: resultText,
+  afterRepair: z
+    .strictObject({ status, harm, result: resultText })
+    .nullable()
+    .describe('The result once every fault has ended, if that brings out harm that this run doesn’t show.'),
   settled: z.boolean().describe('False if the run reached its time limit with work left.'),
   requests: z
     .strictObject({
@@ -184,12 +187,18 @@ const runOutput = z.strictObject({
   metrics: metrics.nullable().describe('Null if the protocol has no workers and queues.'),
 });
 
+const repaired = z
+  .boolean()
+  .describe('True if the harm shows only once the faults end. The result is then that of the repaired run.');
+
 const failuresOutput = z.strictObject({
   scenario: z.string(),
   atMs: z.number().describe('When each fault starts.'),
   downtimeMs: z.number().describe('How long a node is down before it restarts.'),
   delayMs: z.number().describe('The extra delay of a slow link.'),
-  baseline: z.strictObject({ status, harm, result: resultText }).describe('The run without an extra fault.'),
+  baseline: z
+    .strictObject({ status, harm, result: resultText, repaired })
+    .describe('The run without an extra fault.'),
   cells: z.array(
     z.strictObject({
       node: z.string(),
@@ -197,6 +206,7 @@ const failuresOutput = z.strictObject({
       status,
       harm,
       result: resultText,
+      repaired,
       unchanged: z.boolean().describe('True if the baseline has the same result.'),
     }),
   ),

@@ -1,6 +1,6 @@
 import type { ProtocolModule } from '#/engine/contracts';
 import { type Judgement, judgeRun } from '#/engine/results/judge-run';
-import { getSpec } from '#/engine/results/result';
+import { getSpec } from '#/engine/results/snapshot';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Simulation } from '#/engine/sim';
 

@@ -1,7 +1,6 @@
 /** Table-driven tests of a spec: settings and faults in, status and sentence out. */
 
 import { expect, it } from 'vitest';
-import { explainResult } from '#/engine/analysis/explain-result';
 import { formatStatus } from '#/engine/results/format-result';
 import { formatResult, getResult } from '#/engine/results/result';
 import { simulateFullRun } from '#/engine/runs/full-run';
@@ -15,7 +14,7 @@ type Fault =
   | readonly [atMs: number, fault: NodeFault | 'wipe', node: string]
   | readonly [atMs: number, command: object];
 
-/** `expected` is the start of "degraded: text detail" or "violated: lost: text detail". */
+/** `expected` is the start of what the stage says, after its status: "violated: lost: Headline. Reason.". */
 type SpecCase = readonly [title: string, knobs: Variant['knobs'], faults: readonly Fault[], expected: string];
 
 /** Declares one test per case. `wipe` loses a node's disk and restarts the node at once. */
@@ -35,11 +34,7 @@ export async function testSpecCases(scenarioData: unknown, cases: readonly SpecC
   it.each(cases)(`${scenario.name}: %s`, (_title, knobs, faults, expected) => {
     const commands = faults.flatMap(toCommands).sort((a, b) => a.at - b.at);
     const run = simulateFullRun(scenario, module, { knobs }, commands);
-    const result = explainResult(
-      { scenario, variant: { knobs }, steps: commands },
-      module,
-      getResult(scenario, module, run),
-    );
+    const result = getResult(scenario, module, run);
     expect(`${formatStatus(result)}: ${formatResult(result)}`.slice(0, expected.length)).toBe(expected);
   });
 }

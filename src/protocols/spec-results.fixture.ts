@@ -23,7 +23,7 @@ export const wipeAt = (atMs: number, ...nodes: string[]): TimedCommand[] =>
     ...restartAt(atMs, node),
   ]);
 
-/** Returns "status: both lines of the result". */
+/** Returns "status: Headline. Reason.". */
 export function describeRun(
   scenario: Scenario,
   module: ProtocolModule,

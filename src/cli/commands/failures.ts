@@ -1,12 +1,12 @@
 /** `lab failures`: prints the failure table of a lesson or scenario. Exits with 0, whatever the cells say. */
 
 import { findScenario } from '#/course/parse-content';
-import { explainResult } from '#/engine/analysis/explain-result';
 import { computeFailureTable, type FailureTable } from '#/engine/analysis/failure-table';
-import { formatStatus } from '#/engine/results/format-result';
-import { formatResult, type Result } from '#/engine/results/result';
+import { formatStatus, prefixRepair } from '#/engine/results/format-result';
+import type { JudgedCommands } from '#/engine/results/judge-with-repair';
+import { formatResult } from '#/engine/results/result';
 import { buildConfig } from '#/engine/scenario/build-config';
-import { getFaultCommands, getFaultDefaults, type TimedCommand } from '#/engine/scenario/faults';
+import { getFaultDefaults } from '#/engine/scenario/faults';
 import { type ConfigureCommand, ExitCode, formatTable, withUsageErrors } from '../command';
 import { parseFaultTime } from '../fault-options';
 import type { JsonOutput } from '../output-schemas';
@@ -27,33 +27,39 @@ export const configure: ConfigureCommand = async (command, context) => {
     const atUs = options.at === undefined ? suggestedUs : parseFaultTime(options.at, scenario);
 
     const table = [...computeFailureTable(scenario, module, { knobs }, atUs)].at(-1) as FailureTable;
-    const toJson = (result: Result, steps: readonly TimedCommand[]) => ({
+    const toJson = ({ result, isRepaired }: JudgedCommands) => ({
       status: result.status,
       harm: result.harm,
-      result: formatResult(explainResult({ scenario, variant: { knobs }, steps }, module, result)),
+      result: formatResult(result),
+      repaired: isRepaired,
     });
     const json: JsonOutput<'failures'> = {
       scenario: scenario.name,
       atMs: atUs / 1000,
       downtimeMs: downtimeUs / 1000,
       delayMs: delayUs / 1000,
-      baseline: toJson(table.baseline, []),
-      cells: table.cells.map(({ node, fault, result, isUnchanged }) => ({
+      baseline: toJson(table.baseline),
+      cells: table.cells.map(({ node, fault, isUnchanged, ...judged }) => ({
         node,
         fault,
-        ...toJson(result, getFaultCommands(scenario, node, fault, atUs)),
+        ...toJson(judged),
         unchanged: isUnchanged,
       })),
     };
     const lines = [
       `${json.scenario}: faults at ${json.atMs} ms, restart after ${json.downtimeMs} ms, delay of ${json.delayMs} ms.`,
       ...formatTable([
-        ['–', 'no extra fault', formatStatus(json.baseline), json.baseline.result],
+        [
+          '–',
+          'no extra fault',
+          formatStatus(json.baseline),
+          prefixRepair(json.baseline.result, json.baseline.repaired),
+        ],
         ...json.cells.map((cell) => [
           cell.node,
           cell.fault,
           formatStatus(cell),
-          cell.unchanged ? '(unchanged)' : cell.result,
+          cell.unchanged ? '(unchanged)' : prefixRepair(cell.result, cell.repaired),
         ]),
       ]),
     ];

@@ -1,7 +1,8 @@
 /** `lab protocol`: a reference of the names that scenarios, claims and questions can use with a protocol. */
 
 import type { ProtocolModule, Spec } from '#/engine/contracts';
-import { getResult, getSpec } from '#/engine/results/result';
+import { getResult } from '#/engine/results/result';
+import { getSpec } from '#/engine/results/snapshot';
 import { simulateFullRun } from '#/engine/runs/full-run';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { protocolNames } from '#/protocols';

@@ -1,8 +1,8 @@
 /** `lab run`: simulates one run of a scenario, or of a lesson's variant. Exits with 1 if its status is `violated`. */
 
 import { findScenario, type RawContent } from '#/course/parse-content';
-import { explainResult } from '#/engine/analysis/explain-result';
-import { formatStatus } from '#/engine/results/format-result';
+import { formatStatus, prefixRepair } from '#/engine/results/format-result';
+import { judgeWithRepair } from '#/engine/results/judge-with-repair';
 import { formatResult, getResult } from '#/engine/results/result';
 import { simulateFullRun } from '#/engine/runs/full-run';
 import { buildConfig } from '#/engine/scenario/build-config';
@@ -91,11 +91,8 @@ async function run(
 
   const fullRun = simulateFullRun(scenario, module, variant, faults);
   const { view, operations, metrics } = fullRun;
-  const result = explainResult(
-    { scenario, variant, steps: faults },
-    module,
-    getResult(scenario, module, fullRun),
-  );
+  const result = getResult(scenario, module, fullRun);
+  const { result: later, isRepaired } = judgeWithRepair(scenario, module, variant, faults, fullRun);
   const json: RunJson = {
     scenario: scenario.name,
     seed: variant.seed,
@@ -106,8 +103,8 @@ async function run(
     operations: operations.map(toOperationJson),
     status: result.status,
     harm: result.harm,
-    causes: [...result.causes],
     result: formatResult(result),
+    afterRepair: isRepaired ? { status: later.status, harm: later.harm, result: formatResult(later) } : null,
     settled: result.isSettled,
     requests: result.requests,
     effects: result.effects,
@@ -153,7 +150,7 @@ function formatHolds(holds: boolean | null): string {
 }
 
 function formatRun(json: RunJson): readonly string[] {
-  const { scenario, seed, events, virtualMs, digest, ledger, result, metrics } = json;
+  const { scenario, seed, events, virtualMs, digest, ledger, result, afterRepair, metrics } = json;
   const operationRows = json.operations.map((operation) => [
     `  ${operation.call ?? operation.id}`,
     operation.value === null ? operation.f : `${operation.f} ${JSON.stringify(operation.value)}`,
@@ -167,6 +164,7 @@ function formatRun(json: RunJson): readonly string[] {
     `${ledger.sent} sent + ${ledger.duplicated} duplicated = ${ledger.delivered} delivered + ${ledger.inFlight} in flight + ${ledger.held} held + ${ledger.dropped} dropped`,
     `Status: ${formatStatus(json)}`,
     `Result: ${result}`,
+    ...(afterRepair ? [prefixRepair(`${afterRepair.result} (${formatStatus(afterRepair)})`, true)] : []),
     ...(values.length === 0 ? [] : [`Values: ${values.join(', ')}`]),
     ...(metrics === null ? [] : formatMetrics(metrics)),
     ...(operationRows.length === 0 ? [] : ['Operations:', ...formatTable(operationRows)]),

@@ -2,7 +2,7 @@
 
 import type { ProtocolModule, RunSnapshot, SpecProperty, Violation } from '#/engine/contracts';
 import { defineSpec, type LivenessProperty as SpecLivenessProperty } from '#/engine/contracts/spec';
-import type { Command, Role, Verb } from '#/engine/sim';
+import type { Role } from '#/engine/sim';
 import { formatCount } from '#/engine/text';
 import { clientRole } from './client-role';
 import { createBlockRoles } from './design/blocks/create-block-roles';
@@ -74,39 +74,6 @@ const toLivenessProperties = (properties: readonly [string, LivenessProperty][])
     ]),
   );
 
-/** Completes "The exercise assumes that …", for each fault that an exercise may exclude. */
-const ASSUMPTIONS: Partial<Record<Verb, string>> = {
-  crash: 'no node crashes',
-  drop: 'no message is lost',
-  delay: 'no message is late',
-  cut: 'no link is cut',
-  duplicate: 'no message is duplicated',
-  pause: 'no node pauses',
-  clock: 'no clock jumps',
-};
-
-function getFaultVerbs(command: Command): readonly Verb[] {
-  if (command.verb !== 'rule') return [command.verb];
-  return (['drop', 'duplicate'] as const).filter((verb) => command.rules[verb === 'drop' ? 'loss' : verb]);
-}
-
-/** The toolbar offers every fault, so the result must say when one goes beyond the task. */
-function findBrokenAssumption(
-  { nodes, faults, declaration }: Exercise,
-  { outages, commands }: RunSnapshot,
-): string | null {
-  const excluded = commands.flatMap(getFaultVerbs).filter((verb) => !faults.includes(verb));
-  const assumption = [
-    outages.some(({ isDiskLost }) => isDiskLost) && 'no disk is lost',
-    outages.some(({ node }) => nodes.some(({ id, service }) => id === node && service)) &&
-      'the lab’s own nodes don’t crash',
-    outages.some(({ node }) => nodes.some(({ id, isReliable }) => id === node && isReliable)) &&
-      'its reliable nodes don’t crash',
-    ...excluded.map((verb) => ASSUMPTIONS[verb]),
-  ].find(Boolean);
-  return assumption ? `The ${declaration ? 'design' : 'exercise'} assumes that ${assumption}.` : null;
-}
-
 function createSpec(exercise: Exercise) {
   const { safety, liveness } = getProperties(exercise);
   const hasCalls = exercise.calls.length > 0;
@@ -123,7 +90,6 @@ function createSpec(exercise: Exercise) {
         ? `${formatCount(run.getCalls().filter(({ answer }) => answer).length, 'call has', 'calls have')} returned so far.`
         : 'No property has been violated so far.',
     describeSuccess: () => 'Every property holds in this run.',
-    findBrokenAssumption: ({ snapshot }) => findBrokenAssumption(exercise, snapshot),
   });
 }
 

@@ -18,7 +18,7 @@ await testSpecCases(data, [
     'reports lost orders',
     {},
     [],
-    'violated: wrong: 3 confirmed orders lost, 3 order numbers reused. Cause: A crashed',
+    'violated: wrong: 3 confirmed orders lost, 3 order numbers reused. The primary said “saved” without waiting for a replica.',
   ],
   ['loses nothing if it waits for a replica', { wait: 1 }, [], 'ok: B took over. All 10 orders confirmed'],
   ['needs no failover for a short outage', { downtime: 0.2 }, [], 'ok: All 10 orders confirmed'],
@@ -53,10 +53,10 @@ await testSpecCases(data, [
     'ok: C took over. All 10 orders confirmed, and none lost.',
   ],
   [
-    'says why a failover is blocked',
+    'says why an order is missing while a failover is blocked',
     { wait: 1, 'needs-both': true },
     [[800, 'crash', 'B']],
-    'degraded: The running databases lack 1 confirmed order. Cause: A crashed, “Replication lag” is 300 ms and B crashed. A failover needs an answer from both',
+    'degraded: The running databases lack 1 confirmed order. Every database with a copy is down. Restart A and B and see.',
   ],
   [
     'counts the orders that a crashed shop never placed',

@@ -3,7 +3,8 @@
 import type { Subject } from '#/engine/contracts';
 import type { MeasureName } from '#/engine/metrics/measures';
 import { computeMeasure } from '#/engine/metrics/totals';
-import { createSubjectMatcher, getResult, type Result, type Status } from '#/engine/results/result';
+import { createSubjectMatcher } from '#/engine/results/findings';
+import { getResult, type Result, type Status } from '#/engine/results/result';
 import type { FinishedRun } from '#/engine/runs/finished-run';
 import type { Variant as AuthoredVariant } from '#/engine/scenario/builders/authored';
 import { second } from '#/engine/scenario/builders/units';

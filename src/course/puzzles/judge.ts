@@ -3,7 +3,7 @@
 import type { ProtocolModule } from '#/engine/contracts';
 import { evaluateCheck, isInRange } from '#/engine/results/evaluate-check';
 import { type Judgement, judgeRun } from '#/engine/results/judge-run';
-import { createSnapshot, getSpec, getVisibleResult, type Result } from '#/engine/results/result';
+import { getResult, type Result } from '#/engine/results/result';
 import type { FinishedRun } from '#/engine/runs/finished-run';
 import { assertKnown } from '#/engine/scenario/build-config';
 import type { Check } from '#/engine/scenario/schema/check';
@@ -81,9 +81,7 @@ export class Judge {
 
   /** Returns the spec's own verdict on what the stage shows. */
   getResult(): Result {
-    const { scenario, module, run, hasEnded } = this;
-    const snapshot = createSnapshot(scenario, module, getSpec(scenario, module), run, hasEnded);
-    return getVisibleResult(scenario, module, run, snapshot);
+    return getResult(this.scenario, this.module, this.run, this.hasEnded);
   }
 
   private get judgement(): Judgement {

@@ -5,7 +5,7 @@
 
 import type { ProtocolModule } from '#/engine/contracts';
 import { computeMeasure } from '#/engine/metrics/totals';
-import { createSubjectMatcher } from '#/engine/results/result';
+import { createSubjectMatcher } from '#/engine/results/findings';
 import { type FinishedRun, runToEnd, toFinishedRun } from '#/engine/runs/finished-run';
 import { IncrementalRun } from '#/engine/runs/full-run';
 import type { Check } from '#/engine/scenario/schema/check';

@@ -1,7 +1,7 @@
 /** What a teacher would show with a partition, a delay or a crash ends on the stage as the lesson's article says. */
 
 import { describe, expect, it } from 'vitest';
-import { formatStageReason, getStageResult } from '#/engine/results/stage-result';
+import { formatReason, getResult } from '#/engine/results/result';
 import { simulateFullRun } from '#/engine/runs/full-run';
 import { getNodeLinks, type TimedCommand } from '#/engine/scenario/faults';
 import type { Variant } from '#/engine/scenario/schema/scenario';
@@ -28,8 +28,8 @@ function createExperiment(slug: string) {
       await expectTrueResults(scenario, () => [{ variant: { knobs }, commands }]);
       const module = await loadProtocol(scenario.protocol);
       const run = simulateFullRun(scenario, module, { knobs }, commands);
-      const result = getStageResult(scenario, module, run);
-      return `${result.status}: ${result.text} ${formatStageReason(result)}`;
+      const result = getResult(scenario, module, run);
+      return `${result.status}: ${result.text} ${formatReason(result)}`;
     },
   };
 }

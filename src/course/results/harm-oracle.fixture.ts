@@ -4,15 +4,14 @@
  */
 
 import type { ProtocolModule, SpecProperty, Subject } from '#/engine/contracts';
-import { createSnapshot, getSpec, type Result, type RunState } from '#/engine/results/result';
+import type { Result } from '#/engine/results/result';
+import { createSnapshot, getSpec, type RunState } from '#/engine/results/snapshot';
 import { getNodeLinks } from '#/engine/scenario/faults';
 import { createKnobCommand } from '#/engine/scenario/knobs';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
-import { type Command, type HistoryEvent, type RunCheckpoint, Simulation } from '#/engine/sim';
+import { type Command, type HistoryEvent, Simulation } from '#/engine/sim';
 
-type FinishedRun = RunState & { readonly checkpoint: RunCheckpoint };
-
-function listAllRepairs(scenario: Scenario, { view, history }: FinishedRun): Command[] {
+function listAllRepairs(scenario: Scenario, { view, history }: RunState): Command[] {
   const links = scenario.links.flatMap(({ between: [a, b] }) => getNodeLinks(scenario, a, b));
   const countUses = (command: unknown) =>
     history.filter(
@@ -61,7 +60,7 @@ const findBroken = (properties: Readonly<Record<string, SpecProperty>>, facts: u
 export function findHarmErrors(
   scenario: Scenario,
   module: ProtocolModule,
-  run: FinishedRun,
+  run: RunState,
   result: Result,
 ): string[] {
   const { status, harm } = result;
@@ -76,6 +75,7 @@ export function findHarmErrors(
     run.view.links.some(({ cut, rules }) => cut || rules.loss > 0);
   if (owed.length === 0 && harm === null && !(hasFault && Object.keys(spec.safety).length > 0)) return [];
 
+  if (!run.checkpoint) throw new Error('The run has not ended.');
   const { config, state } = run.checkpoint;
   const periodUs = scenario.gracePeriodUs ?? Math.ceil(scenario.stop.atUs / 2);
   const limitUs = Math.max(scenario.stop.atUs, state.now + periodUs);
@@ -99,7 +99,10 @@ export function findHarmErrors(
       const unmet = findBroken(spec.liveness, facts).filter(({ name }) =>
         owed.some((other) => other.name === name),
       );
-      return { unmet, unsafe: findBroken(spec.safety, facts), isSettled: snapshot.isSettled };
+      const hopeless = unmet.filter(
+        ({ name }) => snapshot.isSettled || spec.liveness[name]?.mayRecover?.(facts) === false,
+      );
+      return { unmet, hopeless, unsafe: findBroken(spec.safety, facts) };
     };
   };
   const repairs = listAllRepairs(scenario, run);
@@ -109,7 +112,7 @@ export function findHarmErrors(
     if ('at' in subject) return subject.at <= run.view.at;
     return ('startedAt' in subject ? subject.startedAt : subject.invokedAt) <= run.view.at;
   }
-  const { unmet, unsafe: unsafeWithJumps, isSettled } = judgeAt(limitUs);
+  const { unmet, unsafe: unsafeWithJumps, hopeless } = judgeAt(limitUs);
   // What only the jump of a corrected clock breaks is the repair's doing.
   const unsafe = unsafeWithJumps.filter(({ name, involved }) =>
     startRepair(repairs.filter(({ verb }) => verb !== 'clock'))(limitUs).unsafe.some(
@@ -124,9 +127,5 @@ export function findHarmErrors(
       ? []
       : [`is ${harm}, but a repair ends it`];
   if (broken && hasFault) return [`is ${status}, but a repair breaks “${broken.name}”`];
-  if (status !== 'untested')
-    return unmet.map(({ name }) => `is ${status}, but “${name}” stays unmet after a repair`);
-  return owed.length > 0 && (unmet.length === 0 || isSettled)
-    ? ['is untested, but the repaired run settles or recovers']
-    : [];
+  return hopeless.map(({ name }) => `is ${status}, but “${name}” stays unmet after a repair`);
 }

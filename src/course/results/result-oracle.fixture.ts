@@ -6,12 +6,12 @@
 import { existsSync } from 'node:fs';
 import type { ProtocolModule, Subject } from '#/engine/contracts';
 import { createMarker, createSceneRun, getScene } from '#/engine/presentation/scenes';
-import { createSnapshot, getResult, getSpec, type Result, type RunState } from '#/engine/results/result';
+import { formatResult, getResult, type Result } from '#/engine/results/result';
+import { createSnapshot, getSpec, type RunState } from '#/engine/results/snapshot';
 import { buildConfig } from '#/engine/scenario/build-config';
 import type { TimedCommand } from '#/engine/scenario/faults';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { createLiveView, type Entry, type HistoryEvent, type Micros, Simulation } from '#/engine/sim';
-import { findHarmErrors } from './harm-oracle.fixture';
 import { findSceneErrors } from './scene-oracle.fixture';
 
 export interface LearnerTrial {
@@ -96,11 +96,12 @@ const KEPT_ENTRIES = 10_000;
 /** Beyond this many events, invariants are only sampled. */
 const MAX_CHECKED_EVENTS = 3_000;
 
-function findTextErrors({ text, bareText, detail }: Result): string[] {
+function findTextErrors(result: Result): string[] {
+  const { text } = result;
   return [
-    /undefined|NaN|null|Infinity|[{}]| {2}| [.,]/.test(`${text} ${detail}`.trim()) && 'has a missing value',
+    /undefined|NaN|null|Infinity|[{}]| {2}| [.,]/.test(formatResult(result)) && 'has a missing value',
     !/^[\p{Lu}\d“$].*[.?…”]$/u.test(text) && 'is not a sentence',
-    bareText.length > MAX_TEXT_LENGTH && `has more than ${MAX_TEXT_LENGTH} characters`,
+    text.length > MAX_TEXT_LENGTH && `has more than ${MAX_TEXT_LENGTH} characters`,
   ].flatMap((error) => (error ? [`“${text}” ${error}`] : []));
 }
 
@@ -114,7 +115,7 @@ function findMarkErrors(
   latestEntries: readonly Entry[],
 ): string[] {
   const { view } = run;
-  const { status, harm, harmed, isAfterRepair } = result;
+  const { status, harm, harmed } = result;
   const history = createSnapshot(scenario, module, getSpec(scenario, module), run, true);
   const displayRun = {
     view,
@@ -147,12 +148,11 @@ function findMarkErrors(
   // A node that is down or paused may be drawn blank or out of date.
   const isShown = (subject: Subject) =>
     isInTrace(subject) && view.nodes.some(({ id, status }) => id === subject.node && status === 'running');
-  const isHarmInRun = harm === 'wrong' && !isAfterRepair;
   return [
     ...sceneErrors,
     result.involved.length === 0 && 'is violated, but names no request or effect',
-    isHarmInRun && !result.involved.every(isInTrace) && 'names a request or effect that the trace lacks',
-    !isAfterRepair && result.involved.some(isShown) && !hasRedMark && 'is violated, but no mark is red',
+    harm === 'wrong' && !result.involved.every(isInTrace) && 'names a request or effect that the trace lacks',
+    result.involved.some(isShown) && !hasRedMark && 'is violated, but no mark is red',
   ].filter((error) => error !== false);
 }
 
@@ -244,7 +244,7 @@ export class ResultOracle {
     readRecords();
 
     const result = getCurrentResult(true);
-    const { status, text, detail } = result;
+    const { status, text } = result;
     const view = simulation.view();
     const errors = [...earlierResults, result].flatMap(findTextErrors);
     const expectEqual = (name: string, actual: unknown, expected: unknown) => {
@@ -275,7 +275,7 @@ export class ResultOracle {
     expectEqual('effects', result.effects ?? 0, facts.effects);
     expectEqual('nodes down', [...result.nodesDown].sort(), [...facts.down].sort());
     for (const { id, label = id } of scenario.nodes) {
-      const sentences = `${text} ${detail}`.toLowerCase();
+      const sentences = formatResult(result).toLowerCase();
       const name = label.toLowerCase().replace(/\W/g, '\\$&');
       const isSaidDown = new RegExp(`\\b${name}”?(?: is|(?:(?:,| and) [^.]*)? are) down`).test(sentences);
       if (isSaidDown && !facts.down.has(id)) errors.push(`says that ${id} is down`);
@@ -308,10 +308,7 @@ export class ResultOracle {
       metrics: null,
       checkpoint: { config: baseConfig, state: simulation.checkpoint() },
     };
-    errors.push(
-      ...findHarmErrors(scenario, module, run, result),
-      ...findMarkErrors(scenario, module, run, result, facts, latestEntries),
-    );
+    errors.push(...findMarkErrors(scenario, module, run, result, facts, latestEntries));
 
     const requests = facts.requests.map((request) => ({ ...request }));
     if (result.isSettled && simulation.nextAt() !== null) {

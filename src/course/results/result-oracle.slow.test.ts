@@ -2,13 +2,16 @@
 
 import { describe, expect, it } from 'vitest';
 import { formatStatus } from '#/engine/results/format-result';
+import { judgeWithRepair } from '#/engine/results/judge-with-repair';
 import { getResult, type Result } from '#/engine/results/result';
+import { simulateFullRun } from '#/engine/runs/full-run';
 import { getFaultCommands } from '#/engine/scenario/faults';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
 import { nodeId } from '#/engine/sim';
 import outboxData from '#/protocols/checkout/scenarios/outbox';
 import { loadProtocol } from '#/protocols/load-protocol';
 import callData from '#/protocols/rpc/scenarios/call';
+import { findHarmErrors } from './harm-oracle.fixture';
 import { LearnerTrials } from './learner-trials.fixture';
 import { type ComputeResult, type LearnerTrial, ResultOracle } from './result-oracle.fixture';
 
@@ -74,7 +77,7 @@ describe('the result oracle', () => {
     ],
     [
       'a node that is said to be down while it runs',
-      changing(() => ({ detail: 'Payment is down.' })),
+      changing(() => ({ why: 'Payment is down.' })),
       /says that payment is down/,
     ],
     [
@@ -110,11 +113,11 @@ describe('the harm oracle', async () => {
     variant: { knobs: { notification: 'outbox' } },
     commands: getFaultCommands(outbox, nodeId('shop'), 'crash', 2_600_000),
   };
-  const check = (trial: LearnerTrial, change: Partial<Result>) =>
-    new ResultOracle(outbox, checkout, (run, hasEnded) => ({
-      ...getResult(outbox, checkout, run, hasEnded),
-      ...(hasEnded && change),
-    })).check(trial);
+  function check({ variant, commands }: LearnerTrial, change: Partial<Result>) {
+    const run = simulateFullRun(outbox, checkout, variant, commands);
+    const { result } = judgeWithRepair(outbox, checkout, variant, commands, run);
+    return { result, errors: findHarmErrors(outbox, checkout, run, { ...result, ...change }) };
+  }
 
   it.each<readonly [string, LearnerTrial, string, Partial<Result>, RegExp]>([
     [
@@ -136,7 +139,7 @@ describe('the harm oracle', async () => {
       lost,
       'violated: lost',
       { status: 'untested', harm: null },
-      /the repaired run settles/,
+      /stays unmet after a repair/,
     ],
     [
       'harm that a repair brings out',

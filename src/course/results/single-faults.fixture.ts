@@ -1,8 +1,7 @@
 /** Runs every single fault that a learner can inject into a lesson, and groups the runs by what the stage says. */
 
 import type { ProtocolModule } from '#/engine/contracts';
-import { getDisplayStatus, type Result } from '#/engine/results/result';
-import { formatStageReason, getStageResult } from '#/engine/results/stage-result';
+import { formatReason, getDisplayStatus, getResult, type Result } from '#/engine/results/result';
 import { type FullRun, simulateFullRun } from '#/engine/runs/full-run';
 import { getRepairCommands } from '#/engine/runs/repair';
 import { findPlaybackEnd } from '#/engine/runs/run-end';
@@ -89,7 +88,7 @@ export function* runSingleFaults(
   const settings = Object.entries(knobs).map(([id, value]) => `${id} = ${value}`);
   function play(name: string, commands: readonly TimedCommand[]): FaultRun {
     const run = simulateFullRun(scenario, module, { knobs }, commands, MAX_TRACE_ENTRIES);
-    const result = getStageResult(scenario, module, run);
+    const result = getResult(scenario, module, run);
     return { name: settings.length > 0 ? `${name} (${settings.join(', ')})` : name, run, result };
   }
   const getEnd = ({ run, result }: FaultRun): Micros =>
@@ -116,7 +115,7 @@ export function* runSingleFaults(
 
 /** Formats all that the stage says of a result: "degraded: Headline. | Reason." */
 export const formatStageResult = (result: Result): string =>
-  [`${getDisplayStatus(result)}: ${result.text}`, formatStageReason(result)].filter(Boolean).join(' | ');
+  [`${getDisplayStatus(result)}: ${result.text}`, formatReason(result)].filter(Boolean).join(' | ');
 
 /** Returns a key that is equal for results that differ only in their numbers and the names of nodes. */
 export function getWording({ nodes }: Scenario, result: Result): string {

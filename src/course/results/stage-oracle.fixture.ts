@@ -2,11 +2,14 @@
 
 import type { ProtocolModule } from '#/engine/contracts';
 import { createMarker, createSceneRun, getScene } from '#/engine/presentation/scenes';
-import { createSnapshot, getDisplayStatus, getSpec, type Result } from '#/engine/results/result';
-import { getStageResult } from '#/engine/results/stage-result';
+import { findSafetyViolations } from '#/engine/results/findings';
+import { judgeWithRepair } from '#/engine/results/judge-with-repair';
+import { getDisplayStatus, getResult, type Result } from '#/engine/results/result';
+import { createSnapshot, getSpec } from '#/engine/results/snapshot';
 import { type FullRun, simulateFullRun } from '#/engine/runs/full-run';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { type Command, extractHistory, type Micros } from '#/engine/sim';
+import { findHarmErrors } from './harm-oracle.fixture';
 import type { LearnerTrial } from './result-oracle.fixture';
 import { findSceneErrors } from './scene-oracle.fixture';
 
@@ -19,7 +22,7 @@ export class StageOracle {
   constructor(
     private readonly scenario: Scenario,
     private readonly module: ProtocolModule,
-    private readonly computeResult = (run: FullRun) => getStageResult(scenario, module, run),
+    private readonly computeResult = (run: FullRun) => getResult(scenario, module, run),
   ) {}
 
   /** Lists what is false at the end of a trial, and after its crashes and cuts are repaired at that end. */
@@ -29,6 +32,7 @@ export class StageOracle {
     const errors = [
       ...this.findPictureErrors(run, result),
       ...this.findUncountedRequests(trial, run, result),
+      ...this.findRepairErrors(trial, run, result),
     ];
     const { at, nodes, links } = run.view;
     const repairs = [
@@ -50,6 +54,16 @@ export class StageOracle {
     if (result.harm !== null && late.status === 'ok') errors.push(`a repair undoes “${result.text}”`);
     const lateErrors = this.findPictureErrors(repaired, late);
     return [...errors, ...lateErrors.map((error) => `after a late repair, ${error}`)];
+  }
+
+  /** Harm that the stage names must stay, and all that a repair leaves or brings out must be found. */
+  private findRepairErrors({ variant, commands }: LearnerTrial, run: FullRun, result: Result): string[] {
+    const { scenario, module } = this;
+    const { result: later, isRepaired } = judgeWithRepair(scenario, module, variant, commands, run);
+    return [
+      ...(isRepaired && result.harm === null ? [] : findHarmErrors(scenario, module, run, result)),
+      ...(isRepaired ? findHarmErrors(scenario, module, run, later) : []),
+    ];
   }
 
   private simulate({ variant, commands }: LearnerTrial): FullRun {
@@ -74,14 +88,13 @@ export class StageOracle {
     const getRecent = (durationUs: Micros) => (trace ?? []).filter(({ at }) => at >= view.at - durationUs);
     const sceneRun = createSceneRun(scenario, scene, 'wide', display, getRecent);
     const marks = scene.draw(sceneRun);
-    const isUnsafe = result.properties.some(
-      ({ kind, verdict }) => kind === 'safety' && verdict === 'violated',
-    );
+    const spec = getSpec(scenario, module);
+    const isUnsafe = () => findSafetyViolations(spec, spec.measure(history)).some(({ harm }) => harm);
     const isCut = view.links.some(({ cut }) => cut);
     const isStopped = view.nodes.some(({ status }) => status !== 'running');
     return [
       ...findSceneErrors(scenario, { history: run.history, view, result, marks }),
-      result.harm === 'wrong' && !isUnsafe && `“${result.text}” is in the future`,
+      result.harm === 'wrong' && !isUnsafe() && `“${result.text}” is in the future`,
       result.suggestion !== null && !isCut && !isStopped && 'suggests a repair, but nothing is broken',
     ].filter((error) => error !== false);
   }

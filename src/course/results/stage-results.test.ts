@@ -1,8 +1,8 @@
 /** What the stage says after faults that no lesson asks for, and that its oracle catches the false versions. */
 
 import { expect, it } from 'vitest';
-import { getResult } from '#/engine/results/result';
-import { formatStageReason, getStageResult } from '#/engine/results/stage-result';
+import { judgeWithRepair } from '#/engine/results/judge-with-repair';
+import { formatReason, getResult } from '#/engine/results/result';
 import { simulateFullRun } from '#/engine/runs/full-run';
 import { getFaultDefaults } from '#/engine/scenario/faults';
 import { type Command, nodeId } from '#/engine/sim';
@@ -22,12 +22,16 @@ async function play(slug: string, command: Command, knobs = {}, at?: number) {
   const module = await loadProtocol(scenario.protocol);
   const commands = [{ at: at ?? getFaultDefaults(scenario).atUs, command }];
   const trial = { variant: { knobs }, commands };
-  const result = getStageResult(scenario, module, simulateFullRun(scenario, module, { knobs }, commands));
+  const result = getResult(scenario, module, simulateFullRun(scenario, module, { knobs }, commands));
   expect(new StageOracle(scenario, module).check(trial)).toEqual([]);
   return {
-    said: `${result.status}: ${result.text} ${formatStageReason(result)}`,
-    /** What the oracle finds if the stage shows the CLI's result instead. */
-    plainErrors: new StageOracle(scenario, module, (run) => getResult(scenario, module, run))
+    said: `${result.status}: ${result.text} ${formatReason(result)}`,
+    /** What the oracle finds if the stage shows the repaired run's result instead. */
+    plainErrors: new StageOracle(
+      scenario,
+      module,
+      () => judgeWithRepair(scenario, module, { knobs }, commands).result,
+    )
       .check(trial)
       .join(),
   };

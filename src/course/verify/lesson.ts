@@ -90,7 +90,7 @@ const MAX_RESULT_LENGTH = 60;
 /** Checks that each variant's final result sentence fits the figure. */
 function verifyResults(runner: ScenarioRunner, variants: readonly LabeledVariant[]): Verdict {
   const errors = validateEach(variants, (variant) => {
-    const { bareText: text } = getResult(runner.scenario, runner.module, runner.run(variant));
+    const { text } = getResult(runner.scenario, runner.module, runner.run(variant));
     return text.length > MAX_RESULT_LENGTH
       ? `"${text}" has ${text.length} characters. Shorten it in the scenario's spec to at most ${MAX_RESULT_LENGTH}.`
       : null;

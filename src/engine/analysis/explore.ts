@@ -4,7 +4,7 @@ import { modelNames } from '#/engine/checkers';
 import type { ProtocolModule, Spec } from '#/engine/contracts';
 import { formatFacts } from '#/engine/results/format-check';
 import { getSpecProperty, type Judgement, judgeRun } from '#/engine/results/judge-run';
-import { getSpec } from '#/engine/results/result';
+import { getSpec } from '#/engine/results/snapshot';
 import { assertKnown, buildConfig } from '#/engine/scenario/build-config';
 import type { Bounds, Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import {

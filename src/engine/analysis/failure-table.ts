@@ -1,30 +1,28 @@
 /** The failure table: what happens to a scenario when each of its nodes fails in each of four ways. */
 
 import type { ProtocolModule } from '#/engine/contracts';
-import { getResult, type Result } from '#/engine/results/result';
-import { simulateFullRun } from '#/engine/runs/full-run';
-import { getFaultCommands, NODE_FAULTS, type NodeFault, type TimedCommand } from '#/engine/scenario/faults';
+import { type JudgedCommands, judgeWithRepair } from '#/engine/results/judge-with-repair';
+import { getFaultCommands, NODE_FAULTS, type NodeFault } from '#/engine/scenario/faults';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import type { Micros, NodeId } from '#/engine/sim';
 
-interface FailureCell {
+interface FailureCell extends JudgedCommands {
   readonly node: NodeId;
   readonly fault: NodeFault;
-  readonly result: Result;
   /** True if the run without this fault has the same result. */
   readonly isUnchanged: boolean;
 }
 
 export interface FailureTable {
-  /** The result without an extra fault. */
-  readonly baseline: Result;
+  /** The run without an extra fault. */
+  readonly baseline: JudgedCommands;
   /** Row by row. */
   readonly cells: readonly FailureCell[];
 }
 
 /**
  * Simulates the baseline and then one run per cell, and yields the table so far after each. The scenario's own
- * scripted faults happen in all of them.
+ * scripted faults happen in all of them. Where harm shows only once the faults end, the cell has the repaired run.
  * @param at When each fault starts. Defaults to the scenario's suggested moment.
  * @throws {SimulationError} If the variant is invalid.
  */
@@ -34,16 +32,17 @@ export function* computeFailureTable(
   variant: Variant = {},
   at?: Micros,
 ): Generator<FailureTable> {
-  const judge = (commands: readonly TimedCommand[]) =>
-    getResult(scenario, module, simulateFullRun(scenario, module, variant, commands));
-  const baseline = judge([]);
+  const baseline = judgeWithRepair(scenario, module, variant, []);
   const cells: FailureCell[] = [];
   yield { baseline, cells: [] };
   for (const { id: node } of scenario.nodes) {
     for (const fault of NODE_FAULTS) {
-      const result = judge(getFaultCommands(scenario, node, fault, at));
-      const isUnchanged = result.status === baseline.status && result.text === baseline.text;
-      cells.push({ node, fault, result, isUnchanged });
+      const judged = judgeWithRepair(scenario, module, variant, getFaultCommands(scenario, node, fault, at));
+      const isUnchanged =
+        judged.isRepaired === baseline.isRepaired &&
+        judged.result.status === baseline.result.status &&
+        judged.result.text === baseline.result.text;
+      cells.push({ ...judged, node, fault, isUnchanged });
       yield { baseline, cells: [...cells] };
     }
   }

@@ -6,7 +6,7 @@
 import type { ProtocolModule } from '#/engine/contracts';
 import { getSpecProperty, type Judgement, judgeRun } from '#/engine/results/judge-run';
 import { getScenarioProperties } from '#/engine/results/properties';
-import { getSpec } from '#/engine/results/result';
+import { getSpec } from '#/engine/results/snapshot';
 import { simulateFullRun } from '#/engine/runs/full-run';
 import { getActionCommands } from '#/engine/scenario/action-commands';
 import { buildConfig } from '#/engine/scenario/build-config';

@@ -3,7 +3,7 @@
 import type { ProtocolModule } from '#/engine/contracts';
 import { getSpecProperty, judgeRun } from '#/engine/results/judge-run';
 import { getModelCheckName } from '#/engine/results/properties';
-import { getSpec } from '#/engine/results/result';
+import { getSpec } from '#/engine/results/snapshot';
 import { buildConfig } from '#/engine/scenario/build-config';
 import type { MutantScenario } from '#/engine/scenario/mutant-scenario';
 import { explore, type StatePredicate } from '#/engine/search';

@@ -6,7 +6,7 @@
 import type { ProtocolModule } from '#/engine/contracts';
 import { assertLabelled } from '#/engine/presentation/labels';
 import { getPropertyNames } from '#/engine/results/judge-run';
-import { getSpec } from '#/engine/results/result';
+import { getSpec } from '#/engine/results/snapshot';
 import { getActionCommands } from '#/engine/scenario/action-commands';
 import { assertKnown, assertKnownOperations, buildConfig } from '#/engine/scenario/build-config';
 import { type Scalar, validateKnobValue } from '#/engine/scenario/knobs';

@@ -1,6 +1,6 @@
 /**
  * A spec says what a scenario's runs must do: its safety and liveness properties, judged on the run's
- * history. `scenario/result.ts` computes the status from it. A spec supplies sentences, but never a status.
+ * history. `results/result.ts` computes the status from it. A spec supplies sentences, but never a status.
  */
 
 import type {
@@ -14,7 +14,7 @@ import type {
   View,
 } from '#/engine/sim';
 
-/** Load metrics up to the current time. The measures are defined in `scenario/metrics`. */
+/** Load metrics up to the current time. The measures are defined in `engine/metrics`. */
 export interface LoadMetrics {
   /** Returns a measure over a completed interval, for all users or for one node, or null if there is no data. */
   readonly measure: (measure: string, from: Micros, to: Micros, node?: NodeId) => number | null;
@@ -83,7 +83,7 @@ export interface Violation {
   readonly originals?: readonly Subject[];
   /** Set for an anomaly that the selected consistency model allows. The result describes it, but it is no harm. */
   readonly isAllowed?: boolean;
-  /** The sentence if this outlasts a repair, in place of the repaired copy's, which can't name the faults that ended. */
+  /** Replaces `text` if an obligation outlasts a repair. It foretells, so no harm is shown while a repair is due. */
   readonly lastingText?: string | undefined;
 }
 
@@ -103,8 +103,6 @@ export interface SpecProperty<Facts = unknown> {
   isExercised?(facts: Facts): boolean;
   /** Shows the property's verdict beside the result, with these labels. */
   readonly badge?: { readonly holds: string; readonly violated: string };
-  /** Set if the sentence already accounts for every failed or unanswered request. */
-  readonly coversRequests?: boolean;
   /** Set if the verdict depends on no effect. The model checker then needs far fewer states. */
   readonly ignoresEffects?: boolean;
 }
@@ -117,15 +115,14 @@ export interface LivenessProperty<Facts = unknown> extends SpecProperty<Facts> {
   readonly harm?: Exclude<Harm, 'wrong'>;
   /**
    * Asked if the repaired run reaches its limit without settling, as steady traffic always does: whether the
-   * obligation could still be met later. The run is then untested. Defaults to true.
+   * obligation could still be met later. The run is then only degraded. Defaults to true.
    */
   mayRecover?(facts: Facts): boolean;
 }
 
 /**
  * Sentences have at most 60 characters, and everything in them must follow from the facts. Return null
- * otherwise, and a general sentence is used. The second line, which names the faults that cause the
- * result, is added for you.
+ * otherwise, and a general sentence is used.
  */
 export interface Spec<Facts = unknown> {
   readonly requests: {
@@ -179,11 +176,6 @@ export interface Spec<Facts = unknown> {
   readonly explainsProgress?: boolean;
   /** Says what is still wrong at the end of a run that has kept every promise. The result is then neutral. */
   findCaveat?(facts: Facts): string | null;
-  /**
-   * Names an assumption of the protocol that the faults break. It gets the facts of the run with only the faults
-   * that cause the result, and is not asked if the run ends well.
-   */
-  findBrokenAssumption?(facts: Facts): string | null;
 }
 
 /** Infers the type of a spec's facts from `measure`, then erases it. */

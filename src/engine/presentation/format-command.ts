@@ -1,18 +1,8 @@
-/** Puts commands into words, for the CLI, the figure, the debugger and the causes of a result. */
+/** Puts commands into words, for the CLI, the figure and the debugger. */
 
-import { quoteName } from '#/engine/results/format-result';
-import { LINK_FAILURES } from '#/engine/runs/repair';
-import { createKnobCommand } from '#/engine/scenario/knobs';
 import type { Knob, Scenario } from '#/engine/scenario/schema/scenario';
-import type { Command, Latency, LinkRef, LinkRules, MessageRef } from '#/engine/sim';
-import {
-  formatDuration,
-  formatList,
-  formatOrdinal,
-  formatPercent,
-  formatTime,
-  formatValue,
-} from '#/engine/text';
+import type { Command, Latency, LinkRules, MessageRef } from '#/engine/sim';
+import { formatList, formatOrdinal, formatPercent, formatTime, formatValue } from '#/engine/text';
 import { type FormatContext, formatMessageNumber, formatNode } from './labels';
 
 type SetCommand = Extract<Command, { verb: 'set' }>;
@@ -274,70 +264,4 @@ export function formatCommand(command: Command, context: FormatContext): string 
   if (command.verb === 'set') return formatScriptedSetting(command, scenario);
   const { f, value } = command.op;
   return `${f}${value === undefined ? '' : ` ${formatValue(value)}`} at ${formatNode(scenario, command.node)}`;
-}
-
-/** Names a fault in the past tense, as in "Shop crashed". Returns null for a repair, a call or a design setting. */
-export function formatCause(command: Command, scenario: Scenario): string | null {
-  const getName = (id: string) => quoteName(formatNode(scenario, id));
-  const describeMessage = ({ from, to }: MessageRef) => `a message from ${getName(from)} to ${getName(to)}`;
-  const describeLinks = (links: readonly LinkRef[]): string => {
-    const pairs = new Set(links.map(({ from, to }) => [from, to].sort().join()));
-    const [first] = links;
-    if (first && pairs.size === 1)
-      return `the link ${getName(first.from)}${links.length > 1 ? '–' : '→'}${getName(first.to)}`;
-    const hub = scenario.nodes.find(({ id }) => links.every(({ from, to }) => from === id || to === id));
-    return hub ? `${pairs.size} links of ${getName(hub.id)}` : `${pairs.size} links`;
-  };
-  const be = (links: string) => `${links} ${links.startsWith('the link ') ? 'was' : 'were'}`;
-  switch (command.verb) {
-    case 'crash':
-      return `${getName(command.node)} ${command.disk === 'lost' ? 'lost its disk' : 'crashed'}`;
-    case 'pause':
-      return `${getName(command.node)} froze`;
-    case 'slow':
-      return command.factor > 1 ? `${getName(command.node)} ran ${command.factor}× slower` : null;
-    case 'clock':
-      // A scripted step may be 0 until a knob gives it a size.
-      if (command.stepUs === undefined && describeClock(command, '').isRepair) return null;
-      return `the clock of ${getName(command.node)} was changed`;
-    case 'cut':
-      return `${be(describeLinks(command.links))} cut`;
-    case 'rule': {
-      const { links, rules } = command;
-      const where = describeLinks(links);
-      const phrases = {
-        loss: `${where} lost ${formatPercent(rules.loss ?? 0)} of messages`,
-        delayUs: `${be(where)} delayed by ${formatDuration(rules.delayUs ?? 0)}`,
-        duplicate: `${where} duplicated messages`,
-        reorder: `${where} reordered messages`,
-      };
-      const failure = LINK_FAILURES.find((rule) => rules[rule]);
-      return failure ? phrases[failure] : null;
-    }
-    case 'drop':
-      return `${describeMessage(command.message)} was lost`;
-    case 'duplicate':
-      return `${describeMessage(command.message)} was duplicated`;
-    case 'hold':
-    case 'delay':
-      return `${describeMessage(command.message)} was delayed`;
-    case 'set': {
-      const knob = findParamKnob(scenario, command.param);
-      if (knob?.healthy === undefined) {
-        // A parameter that a timed fault sets is a failure, also when a button sets it.
-        const timedFault = findTimedFault(scenario, command);
-        return timedFault?.isEnd ? null : (timedFault?.label ?? null);
-      }
-      const healthy = createKnobCommand(knob, knob.healthy);
-      return healthy.verb === 'set' && healthy.value === command.value ? null : `“${knob.label}” was changed`;
-    }
-    case 'heal':
-    case 'release':
-    case 'disarm':
-    case 'restart':
-    case 'resume':
-    case 'invoke':
-    case 'repair':
-      return null;
-  }
 }

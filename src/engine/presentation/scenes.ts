@@ -2,7 +2,8 @@
 
 import type { NodePlace, ProtocolModule, RunAtCursor, Scene, SceneRun, Subject } from '#/engine/contracts';
 import type { Harmed } from '#/engine/contracts/scene';
-import { createSubjectMatcher, type Result } from '#/engine/results/result';
+import { createSubjectMatcher } from '#/engine/results/findings';
+import type { Result } from '#/engine/results/result';
 import { assertKnown } from '#/engine/scenario/build-config';
 import type { Knob, Scenario } from '#/engine/scenario/schema/scenario';
 import { SimulationError } from '#/engine/sim';

@@ -2,8 +2,7 @@
 
 import type { Harm, RequestCounts, RunSnapshot, Spec } from '#/engine/contracts';
 import type { PendingWork } from '#/engine/runs/run-end';
-import type { Micros } from '#/engine/sim';
-import { capitalize, formatCount, formatDuration, formatList, formatNumber } from '#/engine/text';
+import { formatCount, formatNumber } from '#/engine/text';
 
 type Noun = Spec['requests']['noun'];
 
@@ -15,6 +14,10 @@ export const formatStatus = ({
   readonly status: string;
   readonly harm: Harm | null;
 }): string => (harm ? `${status}: ${harm}` : status);
+
+/** Says that a sentence is about the repaired run, if `judgeWithRepair` has returned that. */
+export const prefixRepair = (sentence: string, isRepaired: boolean): string =>
+  isRepaired ? `Once the faults end: ${sentence}` : sentence;
 
 export function formatProgress({ total, answered }: RequestCounts, [one, many]: Noun): string {
   if (total === 0) return `No ${many} yet.`;
@@ -50,34 +53,8 @@ export function formatShortfall(
   return `${formatNumber(count)} of ${formatNumber(total)} ${many} ${outcome}${whose}.`;
 }
 
-/** Says why some requests don't count against the system. */
-export function formatAbandoned({ abandoned, getName }: RunSnapshot, { requests: { noun } }: Spec): string {
-  if (abandoned.length === 0) return '';
-  const clients = formatList([...new Set(abandoned.map(({ node }) => quoteName(getName(node))))]);
-  return `${capitalize(clients)} crashed, so ${formatCount(abandoned.length, ...noun)} ${abandoned.length === 1 ? 'doesn’t' : 'don’t'} count.`;
-}
-
 /** Puts a node's name in quotes if it is a phrase, such as “On a train”. */
 export const quoteName = (name: string): string => (name.split(' ').length > 2 ? `“${name}”` : name);
-
-/** Says what is left of a run that did not settle. */
-export function formatUnfinished(
-  { counts, requests }: RunSnapshot,
-  { messages, isIdle }: PendingWork,
-  { requests: { noun, getDeadlineUs } }: Spec,
-  limitUs: Micros,
-): string {
-  if (isIdle) return `${formatCount(messages.length, 'message is', 'messages are')} still undelivered.`;
-  const stopped = `The simulation stopped at ${formatDuration(limitUs)}`;
-  const openCount = getDeadlineUs
-    ? counts.inProgress
-    : requests.filter(({ outcome }) => outcome === 'open').length;
-  if (openCount > 0)
-    return `${stopped}, with ${formatCount(openCount, ...noun)} ${getDeadlineUs ? 'in progress' : 'still waiting'}.`;
-  if (getDeadlineUs) return '';
-  if (messages.length > 0) return `${stopped}, with ${formatCount(messages.length, 'message')} undelivered.`;
-  return `${stopped}, while a node was still waiting or retrying.`;
-}
 
 /** Says how many messages are late rather than lost. Returns null for none, and for traffic that never stops. */
 export function formatInFlight({ view }: RunSnapshot, { messages }: PendingWork, spec: Spec): string | null {

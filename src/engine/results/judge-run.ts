@@ -3,7 +3,7 @@
 import type { ProtocolModule, Spec, SpecProperty } from '#/engine/contracts';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { formatSuggestion, type Json, SimulationError } from '#/engine/sim';
-import { createSnapshot, getSpec, type RunState } from './result';
+import { createSnapshot, getSpec, type RunState } from './snapshot';
 
 /** Values of a spec's facts, by name. */
 type FactValues = Readonly<Record<string, Json>>;

@@ -4,7 +4,7 @@ import type { ProtocolModule } from '#/engine/contracts';
 import { buildConfig } from '#/engine/scenario/build-config';
 import type { Scalar } from '#/engine/scenario/knobs';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
-import { getSpec } from './result';
+import { getSpec } from './snapshot';
 
 /** Returns the names of the scenario's `checks` that apply to a variant's initial parameters. */
 export function getScenarioChecks(

@@ -168,7 +168,6 @@ export const priceSpec = defineSpec({
           : null,
     },
     'the database keeps up': {
-      coversRequests: true,
       findViolation({ rejectedReads, rejectedQueries, run: { counts } }) {
         if (rejectedReads.length === 0 || rejectedQueries === 0) return null;
         const text =

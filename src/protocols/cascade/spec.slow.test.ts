@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { formatStatus } from '#/engine/results/format-result';
+import { judgeWithRepair } from '#/engine/results/judge-with-repair';
 import { formatResult, getResult } from '#/engine/results/result';
 import { simulateFullRun } from '#/engine/runs/full-run';
 import { getActionCommands } from '#/engine/scenario/action-commands';
@@ -44,24 +45,12 @@ describe('goodput', () => {
   it.each<[string, Variant, readonly TimedCommand[], RegExp]>([
     ['a healthy run', neverSlow, [], /^ok: Everybody gets an answer\./],
     ['a lasting overload', {}, [], /^violated: stuck: The overload won’t end by itself\. Every call fails\./],
-    [
-      'the crash that an overload would outlast',
-      {},
-      fault('database', 'crash', 3 * SECOND_US),
-      /^violated: stuck: Database is down\. Even after a repair, calls will fail\./,
-    ],
-    [
-      'the partition that an overload would outlast',
-      {},
-      fault('orders', 'partition', 3 * SECOND_US),
-      /^violated: stuck: Orders is cut off\./,
-    ],
     ['a retry budget', { knobs: { budget: true } }, [], /^degraded: The database is fast again\. Everybody/],
     [
       'a recovery beside the earlier failures',
       { knobs: { retries: 0 } },
       [],
-      /^degraded: The database is fast again\. Everybody gets an answer\. \d+ of \d+ calls/,
+      /^degraded: The database is fast again\. Everybody gets an answer\. \d+ calls failed earlier/,
     ],
     [
       'a crashed database',
@@ -118,6 +107,18 @@ describe('goodput', () => {
     expect(getResult(shortened, cascade, run, false).why).toBe(why);
   });
 
+  it.each([
+    ['database', 'crash'],
+    ['orders', 'partition'],
+  ] as const)('shows that an overload outlasts a fault (%s, %s) only in the repaired run', (node, kind) => {
+    const commands = fault(node, kind, 3 * SECOND_US);
+    expect(describeRun(scenario, {}, commands)).toMatch(/^degraded: Every call now fails.* and see\.$/);
+    expect(judgeWithRepair({ ...scenario, runLength: undefined }, cascade, {}, commands)).toMatchObject({
+      isRepaired: true,
+      result: { harm: 'stuck' },
+    });
+  });
+
   it('counts shed calls as failed, and keeps the rate of calls', () => {
     const commands = scenario.actions
       .flatMap((action) => getActionCommands(action))
@@ -133,9 +134,12 @@ describe('goodput', () => {
       workload: [{ at: SECOND_US, node: users, op: { f: 'call' } }],
     };
     expect(describeRun(scenario, oneCall, fault('database', 'partition', 0))).toMatch(
-      /^degraded: 1 call, and 27 requests to the database\. The call ended in an error\./,
+      /^degraded: 1 call, and 27 requests to the database\. Database is cut off/,
     );
-    expect(describeRun(scenario, oneCall, fault(web, 'crash', 0))).toMatch(/The call got no answer\./);
+    const count = (commands: readonly TimedCommand[]) =>
+      getResult(scenario, cascade, simulateFullRun(scenario, cascade, oneCall, commands)).requests;
+    expect(count(fault('database', 'partition', 0))).toMatchObject({ total: 1, failed: 1 });
+    expect(count(fault(web, 'crash', 0))).toMatchObject({ total: 1, unanswered: 1 });
   });
 });
 

@@ -11,7 +11,6 @@ import {
 import {
   defineSpec,
   getEffects,
-  hasLostDisk,
   isErased,
   type LivenessProperty,
   type RunSnapshot,
@@ -167,7 +166,6 @@ export function createReport(run: RunSnapshot) {
     hasEnded: run.hasEnded,
     isShopUp: getRoleNodes(view, 'store').every(({ status }) => status === 'running'),
     isShopStuck: run.isSettled && shop?.busyWorkers === params.workers,
-    hasLostDisk: ['store', 'payments', 'warehouse'].some((role) => hasLostDisk(run, role)),
   };
 }
 
@@ -426,7 +424,6 @@ const incidentRules = {
     'the shop is open': isOpen,
     'no needless calls': noNeedlessCalls,
     'every order is confirmed': {
-      coversRequests: true,
       findViolation({ errors, unanswered, involved }: Report) {
         if (errors + unanswered === 0) return null;
         const outcome =
@@ -445,8 +442,6 @@ const incidentRules = {
     absent > 0
       ? `${formatCount(absent, 'customer was', 'customers were')} offline, and never ordered.`
       : null,
-  findBrokenAssumption: ({ hasLostDisk }: Report) =>
-    hasLostDisk ? 'Idempotency keys and an outbox both need disks that survive.' : null,
 } as const;
 
 export const incidentSpec = defineSpec<Report>(incidentRules);

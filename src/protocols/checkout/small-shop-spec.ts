@@ -168,7 +168,6 @@ export const parcelsSpec = defineSpec({
       isExercised: ({ paid }) => paid > 0,
     },
     'every customer is answered in time': {
-      coversRequests: true,
       findViolation({ unanswered, hasLateAnswer, totals, involved }) {
         if (unanswered === 0) return null;
         const outcome = hasLateAnswer
@@ -213,6 +212,4 @@ export const parcelsSpec = defineSpec({
       ? 'The crash cut off an answer, but the outbox kept the message to the warehouse.'
       : null;
   },
-  findBrokenAssumption: ({ hasLostDisk }) =>
-    hasLostDisk ? 'An outbox and ignoring repeats both need disks that survive.' : null,
 });

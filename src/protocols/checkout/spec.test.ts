@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { explainResult } from '#/engine/analysis/explain-result';
 import { formatStatus } from '#/engine/results/format-result';
 import { getResult } from '#/engine/results/result';
 import { runToEnd } from '#/engine/runs/finished-run';
@@ -71,7 +70,7 @@ describe('the small shop', () => {
   it('counts parcels and unanswered customers under different names', () => {
     expect(simulate(scenario, {}, reboot('warehouse', 0).slice(0, 1))).toMatchObject({
       text: '4 parcels will never ship.',
-      detail: '1 of 4 customers got no answer.',
+      requests: { total: 4, unanswered: 1 },
     });
   });
 });
@@ -133,11 +132,9 @@ describe('the busy shop', () => {
     expect(`${formatStatus(result)}: ${result.text}`).toBe(expected);
   });
 
-  it('names the charges without a parcel, and blames the incident only once', () => {
-    const inputs = { scenario, variant: { knobs: noOutbox } };
-    const { harmed, causes } = explainResult(inputs, module, simulate(scenario, noOutbox, []));
+  it('names the charges without a parcel', () => {
+    const { harmed } = simulate(scenario, noOutbox, []);
     expect(harmed).toMatchObject(Array(12).fill({ name: 'charges' }));
-    expect(causes).toEqual(['the link to the warehouse was full twice']);
   });
 
   const getBadges = (commands: readonly TimedCommand[]) =>

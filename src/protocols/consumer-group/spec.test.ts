@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
 import { getEffects } from '#/engine/contracts/spec';
+import { judgeWithRepair } from '#/engine/results/judge-with-repair';
 import { getResult } from '#/engine/results/result';
 import { simulateFullRun } from '#/engine/runs/full-run';
 import { delay, drop, message, pause, resume } from '#/engine/scenario/builders';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
-import { extractHistory } from '#/engine/sim';
+import { extractHistory, nodeId } from '#/engine/sim';
 import { loadProtocol } from '../load-protocol';
 import { testSpecCases } from '../spec-cases.fixture';
 import refunds from './scenarios/logs-and-consumers';
@@ -44,10 +45,10 @@ await testSpecCases(refunds, [
     'violated: wrong: 7 refunds were paid twice.',
   ],
   [
-    'foresees the repeats of a consumer that is still paused',
+    'reports no repeats yet of a consumer that is still paused',
     withoutCrash('transaction'),
     [longPause[0]],
-    'violated: wrong: Once the faults end: 7 refunds were paid twice.',
+    'ok: 10 refunds paid, each exactly once. Each payment saved the next offset in the same transaction.',
   ],
   [
     'reports paid refunds whose offset is not committed',
@@ -97,6 +98,15 @@ await testSpecCases(refunds, [
 
 const scenario = schema.parse(refunds);
 const module = await loadProtocol(scenario.protocol);
+
+it('finds the repeats of a paused consumer once it resumes', () => {
+  const paused = { at: 2_000_000, command: { verb: 'pause', node: nodeId('A') } } as const;
+  const { commands, result } = judgeWithRepair(scenario, module, { knobs: withoutCrash('transaction') }, [
+    paused,
+  ]);
+  expect(commands.map(({ command }) => command.verb)).toEqual(['pause', 'repair', 'resume']);
+  expect(result.text).toBe('7 refunds were paid twice.');
+});
 
 it.each([
   [3, 'violated'],

@@ -198,6 +198,4 @@ export const refundsSpec = defineSpec({
       ? 'Each payment saved the next offset in the same transaction.'
       : 'No consumer left a batch half paid, so nothing was repeated or skipped.';
   },
-  findBrokenAssumption: ({ hasLostDisk }) =>
-    hasLostDisk ? 'The log and the payments need disks that survive.' : null,
 });

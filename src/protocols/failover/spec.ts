@@ -64,7 +64,6 @@ export const failoverSpec = defineSpec({
       promoted: latest && run.getName(latest.node),
       incomplete: incomplete && { name: run.getName(incomplete.node), count: incomplete.missing.length },
       replicasToWaitFor: params.replicasToWaitFor,
-      lacksReplicas: running.some((node) => node === primary) && running.length <= params.replicasToWaitFor,
       isFailoverBlocked: params.needsAllReplicas && primary?.status === 'crashed' && running.length === 1,
       waitingPrimary:
         primary && running.includes(primary) && reachable.length < params.replicasToWaitFor
@@ -119,7 +118,6 @@ export const failoverSpec = defineSpec({
     // The shop sends an order again until it is confirmed.
     'waiting orders are confirmed': {
       harm: 'stuck',
-      coversRequests: true,
       findViolation({ waitingOrders: involved, shortfallText }, isPermanent) {
         if (involved.length === 0 || !shortfallText) return null;
         return {
@@ -162,15 +160,4 @@ export const failoverSpec = defineSpec({
   },
   findCaveat: ({ deadPrimary }) =>
     deadPrimary && `Now ${deadPrimary} is down. The shop fails over only when an order gets no answer.`,
-  findBrokenAssumption(facts) {
-    const { lost, erased, unanswered, failovers, replicasToWaitFor } = facts;
-    if (lost + erased > 0 && replicasToWaitFor === 0) return 'The primary didn’t wait for a replica.';
-    if (lost > 0 && failovers === 1 && !facts.hasLostDisk)
-      return 'The primary had waited for the other replica.';
-    if (unanswered === 0) return null;
-    if (facts.isFailoverBlocked) return 'A failover needs an answer from both replicas.';
-    return facts.lacksReplicas
-      ? `The primary waits for ${formatCount(replicasToWaitFor, 'replica')}, but too few are running.`
-      : null;
-  },
 });

@@ -30,9 +30,6 @@ function measure(run: RunSnapshot) {
     !order ||
     order.at > Number(run.requests[0]?.startedAt) ||
     outages.some(({ node, from }) => node === order.node && from === order.at);
-  const faultyCount =
-    lieutenants.filter((id) => !honest.includes(id) || hasCrashed(id)).length +
-    Number(!isCommanderHonest || isOrderDisrupted);
   const dissenters = order?.value ? refusers : payers;
   const deviators = order && isCommanderHonest ? dissenters : [];
   // Silence can only keep a server from paying, so it explains a disagreement only at one that doesn't pay.
@@ -67,10 +64,6 @@ function measure(run: RunSnapshot) {
     isCommanderHonest,
     isOrderDisrupted,
     isSigned: params.signed,
-    hasSeveralFaults: faultyCount > 1,
-    isMessageLate:
-      order !== undefined &&
-      getEffects<string>(run, 'missing message').some(({ value }) => !hasCrashed(value)),
     decided: [...payers, ...refusers],
     undecided: undecided.map(getName),
     // The protocol masks a crash, provided that most lieutenants are left. Every other server must decide.
@@ -153,7 +146,6 @@ export const paymentSpec = defineSpec({
   // No obligations: a server that is late or has crashed is one of the faulty ones, to which nothing is owed.
   liveness: {
     'the order is given': {
-      coversRequests: true,
       findViolation: ({ order, requests, groups: [group] }) =>
         order === undefined
           ? { text: `A never gave an order${group ? `, so ${group}` : ''}.`, involved: requests }
@@ -188,21 +180,5 @@ export const paymentSpec = defineSpec({
     // Three servers can't outvote a lie. They agree only because a lost order happened to match it.
     const isLuck = facts.areReportsIgnored && facts.missedOrders.length > 0;
     return facts.undecided.length > 0 || facts.isOrderUnheard || isLuck ? explain(facts) : null;
-  },
-  findBrokenAssumption({
-    isMessageLate,
-    hasSeveralFaults,
-    servers,
-    isSigned,
-    isOrderDisrupted,
-    groups,
-    deviation,
-  }) {
-    if (isMessageLate) return 'The protocol assumes that every message arrives in time.';
-    if (hasSeveralFaults) return 'The protocol can’t tolerate more than one faulty server.';
-    const isViolated = groups.length > 1 || (deviation !== null && !isOrderDisrupted);
-    return isViolated && servers < 4 && !isSigned
-      ? 'Without signatures, it takes four servers to tolerate a faulty one.'
-      : null;
   },
 });

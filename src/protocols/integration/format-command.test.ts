@@ -1,10 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  describeCommand,
-  formatCause,
-  formatCommand,
-  getCommandNames,
-} from '#/engine/presentation/format-command';
+import { describeCommand, formatCommand, getCommandNames } from '#/engine/presentation/format-command';
 import { createFormatContext } from '#/engine/presentation/labels';
 import type { Command } from '#/engine/sim';
 import { loadProtocol } from '../load-protocol';
@@ -37,7 +32,6 @@ describe('faults and repairs', () => {
     [{ verb: 'clock', node, stepUs: 12_000, driftPpm: 0 }, 'step the clock of service 12 ms forward'],
   ])('words %j as a fault', (command, action) => {
     expect(describeFields(command)).toMatchObject({ action, isRepair: false });
-    expect(formatCause(command as Command, context.scenario)).not.toBeNull();
   });
 
   it.each([
@@ -49,11 +43,10 @@ describe('faults and repairs', () => {
       { verb: 'rule', links, rules: { loss: 0 } },
       'messages on the link from phones to service are no longer lost',
     ],
-  ])('words %j as a repair, which is never a cause', (command, effect) => {
+  ])('words %j as a repair', (command, effect) => {
     const wording = describeFields(command);
     expect(wording).toMatchObject({ effect, isRepair: true });
     expect(wording.action).not.toMatch(/\d/);
-    expect(formatCause(command as Command, context.scenario)).toBeNull();
   });
 });
 

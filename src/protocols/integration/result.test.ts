@@ -54,12 +54,10 @@ describe('the status', () => {
 
   it('counts the calls of a node that is down against the system only if it is a server', () => {
     const crash = getFaultCommands(scenario, browser, 'crash', 0);
-    expect(evaluate({}, crash).line).toBe(
-      'untested: No work was done, so there is nothing to check. Browser crashed, so 2 orders don’t count.',
-    );
+    expect(evaluate({}, crash).line).toBe('untested: No work was done, so there is nothing to check.');
     const requests = { noun: ['order', 'orders'], serverRoles: ['client'] } as const;
     expect(evaluate({ requests, describeSuccess: () => 'Fine.' }, crash).line).toBe(
-      'degraded: 2 of 2 orders got no answer.',
+      'degraded: 2 of 2 orders got no answer. Restart browser and see.',
     );
   });
 
@@ -106,14 +104,14 @@ describe('an obligation', () => {
     expect(judge(owing(() => false))).toBe('violated: lost: Never.');
   });
 
-  it('leaves a run untested if the repaired copy is still busy at its limit, unless the spec rules out recovery', () => {
+  it('only degrades a run if the repaired copy is still busy at its limit, unless the spec rules out recovery', () => {
     const cutShort = { ...scenario, stop: { atUs: (scenario.workload?.[0]?.at ?? 0) + 1 }, gracePeriodUs: 1 };
     expect(
       judge(
         owing(() => false),
         cutShort,
       ),
-    ).toBe('untested: Waits.');
+    ).toBe('degraded: Waits.');
     expect(
       judge(
         owing(() => false, { mayRecover: () => false }),
@@ -136,9 +134,9 @@ describe('the history', () => {
 describe('a run that reaches its time limit', () => {
   const short = { ...scenario, stop: { atUs: 320_000 } };
 
-  it('says what is unfinished', () => {
+  it('counts an open request as unanswered, and is not settled', () => {
     expect(evaluate({}, [], true, short)).toMatchObject({
-      line: 'degraded: 1 of 2 orders got no answer. The simulation stopped at 320 ms, with 1 order still waiting.',
+      line: 'degraded: 1 of 2 orders got no answer.',
       isSettled: false,
     });
   });

@@ -174,6 +174,4 @@ export const bookSpec = defineSpec({
       ? 'The job took longer than the timeout, but heartbeats kept it hidden.'
       : 'The job stayed hidden until its worker deleted it.';
   },
-  findBrokenAssumption: ({ hasLostDisk }) =>
-    hasLostDisk ? 'The queue and the printer need disks that survive.' : null,
 });

@@ -12,7 +12,7 @@ const scenario = schema.parse(frozenLease);
 
 const getResultText = (knobs: Variant['knobs'], overrides: Variant = {}, base = scenario) => {
   const run = runToEnd(base, module, { ...overrides, knobs });
-  return getResult(base, module, { ...run, metrics: null }).bareText;
+  return getResult(base, module, { ...run, metrics: null }).text;
 };
 
 it('has a valid scenario', () => expect(validateScenario(scenario, module)).toEqual([]));

@@ -97,7 +97,6 @@ export const replicasSpec = defineSpec({
   },
   liveness: {
     'every guest gets an answer': {
-      coversRequests: true,
       findViolation({ shortfall, guests }) {
         if (shortfall.length === 0) return null;
         const names = formatList([...new Set(shortfall.map(({ value }) => String(value)))]);
@@ -126,6 +125,4 @@ export const replicasSpec = defineSpec({
     const crashed = run.abandoned.map(({ node }) => run.getName(node));
     return crashed.length > 0 ? `${formatList(crashed)} crashed before getting an answer.` : null;
   },
-  findBrokenAssumption: ({ hasLostDisk }) =>
-    hasLostDisk ? 'A majority only helps if servers keep what they have stored.' : null,
 });

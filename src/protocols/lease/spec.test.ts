@@ -13,7 +13,7 @@ await testSpecCases(lastTable, [
     'counts a booking on a lost disk',
     fenced,
     [[3727, 'wipe', 'storage']],
-    'violated: wrong: Booked twice: by B for Bob, by A for Nora. Cause: A froze and Storage lost its disk. The lock only helps',
+    'violated: wrong: Booked twice: by B for Bob, by A for Nora. The storage lost its disk.',
   ],
   [
     'reports a lost booking',
@@ -25,7 +25,7 @@ await testSpecCases(lastTable, [
     'doesn’t take a reused token for a duplicate write',
     fenced,
     [[700, 'wipe', 'lock']],
-    'violated: wrong: Booked twice: by B for Bob, by A for Nora. Cause: A froze and Lock lost its disk. A lock service without',
+    'violated: wrong: Booked twice: by B for Bob, by A for Nora. The lock service lost its disk.',
   ],
   [
     'reports a refused guest whose booking was written',

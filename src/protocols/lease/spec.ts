@@ -85,7 +85,6 @@ export const bookingSpec = defineSpec({
     // A server handles one guest at a time, so a booking that never ends blocks all later guests.
     'every server finishes its booking': {
       harm: 'stuck',
-      coversRequests: true,
       findViolation({ waiting, waitingServers }, isPermanent) {
         if (waiting.length === 0) return null;
         const servers = formatList(waitingServers);
@@ -113,10 +112,5 @@ export const bookingSpec = defineSpec({
     if (isWaitingForLostMessage) return 'These servers never send a lost message again.';
     if (!refusedServer) return null;
     return `The storage refused ${refusedServer}, because ${checks === 'free table' ? 'the table was taken' : 'it had seen a higher token'}.`;
-  },
-  findBrokenAssumption({ hasStorageLostData, hasLockLostData, isWaitingForLostMessage }) {
-    if (hasStorageLostData) return 'The lock only helps if the storage keeps what it has written.';
-    if (hasLockLostData) return 'A lock service without its disk gives out the same fencing token again.';
-    return isWaitingForLostMessage ? 'These servers never send a lost message again.' : null;
   },
 });

@@ -311,7 +311,6 @@ export const billSpec = defineSpec({
   liveness: {
     'the latest report is shown': {
       harm: 'lost',
-      coversRequests: true,
       isExercised: ({ messages }) => messages > 0,
       findViolation(facts, isPermanent) {
         const unseen = getUnseenReports(facts);
@@ -326,7 +325,6 @@ export const billSpec = defineSpec({
     },
     'news is shown within 5 s': {
       badge: { holds: 'News within 5 s', violated: 'News late or missing' },
-      coversRequests: true,
       isExercised: ({ news }) => news > 0,
       findViolation(facts) {
         const overdue = facts.reports.filter(

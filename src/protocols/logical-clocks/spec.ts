@@ -273,7 +273,6 @@ export const mergedLogSpec = defineSpec<MergedLogFacts>({
     lines === 0 ? 'No server has written a line yet.' : 'So far, every line comes after its cause.',
   describeSuccess: () => 'Every line comes after its cause.',
   explain: explainMergedLog,
-  findBrokenAssumption,
 });
 
 function measureBackup(run: RunSnapshot) {
@@ -378,5 +377,4 @@ export const backupSpec = defineSpec<BackupFacts>({
     hybrid === 0 && causalPairs.some(({ cause, line }) => line.clock < cause.clock)
       ? 'By luck: an effect has an earlier timestamp than its cause.'
       : null,
-  findBrokenAssumption,
 });

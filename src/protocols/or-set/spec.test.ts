@@ -12,13 +12,25 @@ const latestList = { merge: 'last writer wins' };
 it.each([
   ['ok: Both lists say ham. No edit was lost.', {}, fault('kim', 'restart', 1500)],
   ['ok: Both lists say ham. No edit was lost.', {}, fault('sam', 'restart', 1500)],
-  ['degraded: The two lists still differ. Cause: the link Kim–Sam was cut', {}, cut('kim', 'sam', 0)],
-  ['degraded: The two lists still differ. Cause: the link Kim–Sam was cut', {}, cut('kim', 'sam', 1500)],
-  ['ok: Both lists are empty. No edit was lost. Sam crashed', { offline: 0 }, fault('sam', 'crash', 1500)],
+  [
+    'degraded: The two lists still differ. Kim’s phone can’t reach Sam’s phone. Repair the network and see.',
+    {},
+    cut('kim', 'sam', 0),
+  ],
+  [
+    'degraded: The two lists still differ. Kim’s phone can’t reach Sam’s phone. Repair the network and see.',
+    {},
+    cut('kim', 'sam', 1500),
+  ],
+  [
+    'ok: Both lists are empty. No edit was lost. A tombstone says that the cheese was deleted, so no merge brings it back.',
+    { offline: 0 },
+    fault('sam', 'crash', 1500),
+  ],
   ['degraded: Kim found no cheese to delete. Now it is back.', {}, wipe('kim', 600)],
   ['violated: Both lists say cheese and ham. But Kim deleted the cheese.', {}, wipe('kim', 1500)],
   [
-    'violated: Both lists are empty. Missing: ham. Cause: the link Kim–Sam was cut and Sam lost its disk.',
+    'violated: Both lists are empty. Missing: ham. Sam’s phone lost its disk, and all that it had stored.',
     {},
     wipe('sam', 2200),
   ],
@@ -39,15 +51,15 @@ const setKimForward = (stepUs: number) => [
 ];
 
 it('doesn’t blame a wrong clock for what also happens with right clocks', () => {
-  const { text, detail } = judge(latestList, setKimForward(500_000));
+  const { text, why } = judge(latestList, setKimForward(500_000));
   expect(text).toBe(judge(latestList).text);
-  expect(detail).not.toMatch(/clock/);
+  expect(why).not.toMatch(/clock/);
 });
 
-it('blames a wrong clock that changes which list wins', () => {
-  const { text, detail } = judge(latestList, setKimForward(5_000_000));
+it('blames the timestamp if a wrong clock changes which list wins', () => {
+  const { text, why } = judge(latestList, setKimForward(5_000_000));
   expect(text).toContain('Missing: ham.');
-  expect(detail).toMatch(/clock of Kim .* assumes that the clocks are right/);
+  expect(why).toBe('A whole list wins by its timestamp, and that list had no ham.');
 });
 
 it('reports lists that never agree, because two changes have the same timestamp', () => {

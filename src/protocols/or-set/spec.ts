@@ -1,10 +1,10 @@
 /** The spec of the shared list: nothing added is lost, nothing deleted comes back, and the lists converge. */
 
-import { defineSpec, hasLostDisk, type RunSnapshot } from '#/engine/contracts/spec';
+import { defineSpec, type RunSnapshot } from '#/engine/contracts/spec';
 import { formatList } from '#/engine/text';
 import { findUnshared } from '../register/edit-specs';
 import { explainDivergence } from '../register/explain-edits';
-import { findFitting, findWrongClock, toViolation } from '../register/spec-facts';
+import { findFitting, toViolation } from '../register/spec-facts';
 import { findAnomalies, getConvergedItems, getPayloads } from './lists';
 import { getItem, getItems, type Payload } from './payload';
 
@@ -145,6 +145,4 @@ export const mergeSpec = defineSpec({
       ? `This ${deleted} has another tag, which no tombstone names.`
       : `A tombstone says that the ${deleted} was deleted, so no merge brings it back.`;
   },
-  findBrokenAssumption: ({ run }) =>
-    hasLostDisk(run) ? 'This CRDT assumes that every phone keeps its disk.' : findWrongClock(run),
 });

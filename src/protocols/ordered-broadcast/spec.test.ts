@@ -94,10 +94,10 @@ it.each([
   ['causal', ['ok', 'allowed', 'allowed']],
   ['arrival', ['allowed', 'allowed', 'allowed']],
 ])('is ok if the chat shows only anomalies that “%s” allows', async (consistency, verdicts) => {
-  const { status, harmed, detail, properties } = await runWithFaults(groupChat, { consistency }, []);
+  const { status, harmed, isNeutral, properties } = await runWithFaults(groupChat, { consistency }, []);
   expect({ status, harmed }).toEqual({ status: 'ok', harmed: [] });
   expect(properties.slice(0, 3).map(({ verdict }) => verdict)).toEqual(verdicts);
-  expect(detail.includes('model allows this')).toBe(verdicts.includes('allowed'));
+  expect(isNeutral).toBe(verdicts.includes('allowed'));
 });
 
 it.each([

@@ -87,15 +87,6 @@ function reportMissingPosts(
   };
 }
 
-/** @param hasAnomaly Whether the result is about something worse than a post that has not reached every server. */
-function findBrokenAssumption(run: RunSnapshot, hasAnomaly: boolean, device: Device): string | null {
-  if (hasLostDisk(run)) return `The protocol assumes that ${device}s keep their disks.`;
-  const isMissingPosts = run.view.nodes.some((node) => findMissingPosts(run, node).length > 0);
-  return isMissingPosts && !hasAnomaly && run.isSettled && run.view.params.resendUs === 0
-    ? `These ${device}s never send a lost message again.`
-    : null;
-}
-
 /** Returns the screen that lacks the most posts, which the headline names, with the authors of those posts. */
 function findLargestGap(run: RunSnapshot) {
   return getRoleNodes(run.view, 'screen')
@@ -185,7 +176,6 @@ export const quizSpec = defineSpec({
       hasTwoScreensToCompare: new Set(states.map(({ node }) => node)).size > 1,
       conflict,
       run,
-      assumption: findBrokenAssumption(run, conflict !== null, 'server'),
     };
   },
   safety: {
@@ -220,7 +210,6 @@ export const quizSpec = defineSpec({
       ? 'Number 2 arrived first, and was held back until number 1 was there.'
       : `${winner}’s buzz reached the sequencer first.`;
   },
-  findBrokenAssumption: ({ assumption }) => assumption,
 });
 
 /** Returns the scripted replies: the answer to the question, and the action that the question would cancel. */
@@ -343,7 +332,6 @@ export const conversationSpec = defineSpec({
       deletionStates: findDeletions(run),
       run,
       progress: describeProgress(),
-      assumption: findBrokenAssumption(run, Boolean(deletion || misordered), 'phone'),
     };
   },
   safety: {
@@ -410,7 +398,6 @@ export const conversationSpec = defineSpec({
       ? 'The question happened to arrive first.'
       : 'Each phone showed a message only after its causes.';
   },
-  findBrokenAssumption: ({ assumption }) => assumption,
 });
 
 /** The consistency models that each value of the `order` parameter promises. */
@@ -471,7 +458,6 @@ export const chatSpec = defineSpec({
       notSequential: run.findInconsistency('sequential'),
       notLinearizable: run.findInconsistency('linearizable'),
       run,
-      assumption: findBrokenAssumption(run, false, 'server'),
       getName: run.getName,
     };
   },
@@ -559,5 +545,4 @@ export const chatSpec = defineSpec({
     if (orderConflict) return 'Causal consistency lets concurrent messages appear in either order.';
     return staleReadText ? 'Each server answers reads from its own copy, which may lag.' : null;
   },
-  findBrokenAssumption: ({ assumption }) => assumption,
 });

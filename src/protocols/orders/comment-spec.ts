@@ -1,7 +1,7 @@
 /** The spec of comments: the phone's status labels, compared with what friends see. */
 
 import { getRoleNodes, getRoleStates } from '#/engine/contracts/selectors';
-import { defineSpec, hasLostDisk, type RunSnapshot } from '#/engine/contracts/spec';
+import { defineSpec, type RunSnapshot } from '#/engine/contracts/spec';
 import type { Micros } from '#/engine/sim';
 import { formatCount, formatNumber, formatTimes } from '#/engine/text';
 import type { AppState } from './app';
@@ -79,7 +79,6 @@ export function measureComments(run: RunSnapshot) {
     /** The comments marked "not sent" that friends can see, and those that they cannot. */
     mislabelled: count(({ label, shown }) => label === 'not sent' && shown > 0),
     labelledCorrectly: count(({ label, shown }) => label === 'not sent' && shown === 0),
-    hasLostAppDisk: hasLostDisk(run, 'app'),
     hasLostServerDisk: wipes.length > 0,
     /** How often the phone has sent its latest comment since it started. */
     tries: Object.values(getRoleStates<AppState>(run.view, 'app')[0]?.orders ?? {}).at(-1)?.attempts ?? 0,
@@ -138,7 +137,6 @@ export const commentSpec = defineSpec({
   findCaveat: ({ refused }) => (refused > 0 ? 'The server accepts no new comments, and has said so.' : null),
   safety: {
     'shown at most once': {
-      coversRequests: true,
       findViolation({ all, only, twice, comments }) {
         if (twice === 0) return null;
         const text =
@@ -153,7 +151,6 @@ export const commentSpec = defineSpec({
       isExercised: ({ all }) => all.some(({ entries }) => entries.length > 0),
     },
     'sent means shown': {
-      coversRequests: true,
       findViolation({ all, only }) {
         const lost = all.filter(({ wasLost }) => wasLost);
         if (lost.length === 0) return null;
@@ -164,7 +161,6 @@ export const commentSpec = defineSpec({
       },
     },
     'not sent means not shown': {
-      coversRequests: true,
       findViolation({ all, only, unsent, mislabelled }) {
         const comments = all.filter(({ falseStatus }) => falseStatus);
         const falseStatus = comments[0]?.falseStatus;
@@ -182,7 +178,6 @@ export const commentSpec = defineSpec({
   },
   liveness: {
     'every comment is answered in time': {
-      coversRequests: true,
       findViolation({ all, only, comments, unanswered, unsent }) {
         if (unanswered.length > 0) {
           if (only) return { text: describeComment(only), involved: unanswered };
@@ -211,10 +206,5 @@ export const commentSpec = defineSpec({
     return refused > 0
       ? `The server refused ${formatShare(refused, sent + refused)}.`
       : `All ${formatNumber(sent)} comments are sent. Friends see each once.`;
-  },
-  findBrokenAssumption({ all, hasLostServerDisk, hasLostAppDisk }) {
-    if (!all.some(({ wasLost }) => wasLost)) return null;
-    if (hasLostServerDisk) return '“Sent” is only true while the server keeps its disk.';
-    return hasLostAppDisk ? 'Deduplication fails if the phone reuses idempotency keys.' : null;
   },
 });

@@ -2,12 +2,11 @@
 
 import { findFault, formatFault } from '#/engine/contracts/find-fault';
 import { getRoleStates, getRunParams } from '#/engine/contracts/selectors';
-import { defineSpec, getEffects, hasLostDisk, type RunSnapshot } from '#/engine/contracts/spec';
+import { defineSpec, getEffects, type RunSnapshot } from '#/engine/contracts/spec';
 import { formatCount } from '#/engine/text';
 import type { AppState } from './app';
 import { findTimeout, getRequests, isConfirmed, measureOrders, type OrderHistory } from './order-outcomes';
 import type { OrdersParams } from './params';
-import { SERVER_ROLE } from './types';
 
 const formatPaid = ({
   paid,
@@ -86,15 +85,12 @@ export const paymentSpec = defineSpec({
       unconfirmed: histories.filter((order) => !isConfirmed(order) && !order.isAbandoned),
       unsent: run.shortfall.filter(({ id }) => id === null),
       isSettled: run.isSettled,
-      hasLostAppDisk: hasLostDisk(run, 'app'),
-      hasLostServiceDisk: hasLostDisk(run, SERVER_ROLE),
     };
   },
   explain: ({ cause, isPhoneDown }) => (isPhoneDown ? 'Nora’s phone crashed before she could pay.' : cause),
   safety: {
     'charged at most once': {
       // A receipt that comes after the timeout would otherwise be reported as no answer.
-      coversRequests: true,
       findViolation(facts) {
         if (!facts.isOvercharged) return null;
         const text =
@@ -109,7 +105,6 @@ export const paymentSpec = defineSpec({
   liveness: {
     'a receipt means a charge': {
       harm: 'lost',
-      coversRequests: true,
       findViolation({ falseReceipts, paid }, isPermanent) {
         if (falseReceipts.length === 0) return null;
         const text =
@@ -120,7 +115,6 @@ export const paymentSpec = defineSpec({
       },
     },
     'every payment gets a receipt in time': {
-      coversRequests: true,
       findViolation({ paid, purchases, unconfirmed, unsent, late, isSettled }) {
         const unpaidText = isSettled ? 'nothing' : 'nothing so far';
         const charged = `Nora paid ${paid > 0 ? `$${paid}` : unpaidText}`;
@@ -150,9 +144,4 @@ export const paymentSpec = defineSpec({
     return `$${paid} charged. ${receipts === 0 ? 'No receipt yet' : `${formatCount(receipts, 'receipt')} so far`}.`;
   },
   describeSuccess: (facts) => formatPaid(facts),
-  findBrokenAssumption({ hasLostServiceDisk, hasLostAppDisk, paid, falseReceipts }) {
-    if (hasLostAppDisk && falseReceipts.length > 0)
-      return 'Idempotency keys fail if the phone uses a key again.';
-    return hasLostServiceDisk && paid > 0 ? 'A lost disk loses the keys, but doesn’t undo a charge.' : null;
-  },
 });

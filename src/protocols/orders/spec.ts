@@ -4,7 +4,6 @@ import { getRoleNodes } from '#/engine/contracts/selectors';
 import {
   defineSpec,
   getEffects,
-  hasLostDisk,
   isErased,
   type LivenessProperty,
   type RunSnapshot,
@@ -38,9 +37,6 @@ function measurePizzas(run: RunSnapshot) {
     slowestMs: Math.round(Math.max(0, ...waitsUs) / 1000),
     run,
     shortfall: run.shortfall,
-    deduplicates: run.view.params.deduplication !== 'never',
-    hasLostAppDisk: hasLostDisk(run, 'app'),
-    hasLostServerDisk: hasLostDisk(run, SERVER_ROLE),
   };
 }
 
@@ -120,7 +116,6 @@ export const pizzasSpec = defineSpec({
         return {
           text: `${formatTotals(facts)}. ${subject} hungry.`,
           involved: getRequests(hungry),
-          lastingText: 'A repeat will make Sam bake an order a second time.',
         };
       },
     },
@@ -129,14 +124,6 @@ export const pizzasSpec = defineSpec({
   describeProgress: (facts) => (facts.orders > 0 ? `${formatTotals(facts)} so far.` : null),
   describeSuccess: (facts) => `${formatTotals(facts)}. Every customer got one.`,
   explain: ({ run }) => explainPizzas(run),
-  findBrokenAssumption({ deduplicates, hasLostAppDisk, hasLostServerDisk, extra, confirmedUnfulfilled }) {
-    if (!deduplicates) return null;
-    if (hasLostAppDisk && confirmedUnfulfilled.length > 0)
-      return 'Deduplication fails if an app reuses message IDs.';
-    return hasLostServerDisk && extra > 0
-      ? 'Deduplication fails if the kitchen loses its message IDs.'
-      : null;
-  },
 });
 
 function measureAttack(run: RunSnapshot) {
@@ -165,7 +152,6 @@ export const attackSpec = defineSpec<ReturnType<typeof measureAttack>>({
   safety: {
     'every pizza was ordered': {
       ...safety['every pizza was ordered'],
-      coversRequests: true,
       findViolation({ extra, ordered, pizzas, cards, surplus: involved }) {
         if (extra <= 0) return null;
         if (pizzas <= ordered)
@@ -178,7 +164,6 @@ export const attackSpec = defineSpec<ReturnType<typeof measureAttack>>({
       },
     },
     'the card number stays secret': {
-      coversRequests: true,
       findViolation({ cardReads, orders, pizzas }) {
         if (cardReads.length === 0) return null;
         const text =
@@ -193,7 +178,6 @@ export const attackSpec = defineSpec<ReturnType<typeof measureAttack>>({
   liveness: {
     ...obligations,
     'Nora gets her pizzas': {
-      coversRequests: true,
       findViolation({ orders, missing, unfulfilled, rejected, isCertificateRejected }) {
         if (missing === 0) return null;
         const involved = getRequests(unfulfilled);
@@ -207,9 +191,8 @@ export const attackSpec = defineSpec<ReturnType<typeof measureAttack>>({
         return { text: `${rejection}. Nora ${shortfall}.`, involved };
       },
     },
-    'confirmations come in time': { ...timelyConfirmations, coversRequests: true },
+    'confirmations come in time': timelyConfirmations,
     'Nora gets a confirmation': {
-      coversRequests: true,
       findViolation: ({ histories: [order, ...others] }) =>
         order && others.length === 0 && order.status !== 'confirmed' && !order.isAbandoned
           ? { text: 'Sam baked the pizza, but Nora got no confirmation.', involved: [order.request] }
@@ -271,7 +254,6 @@ function measureMove(run: RunSnapshot) {
     lastMisdirectedSeconds: move && lastRejection ? Math.floor((lastRejection.at - move.at) / 1_000_000) : 0,
     lookups: getRecorded(run, 'address looked up').length,
     hasMoved: moves.length > 0 || getEffects(run, 'address').length > 0,
-    hasLostBookDisk: hasLostDisk(run, 'address book'),
   };
 }
 
@@ -313,8 +295,6 @@ export const moveSpec = defineSpec<ReturnType<typeof measureMove>>({
       : `${formatCount(pizzas, 'pizza')} baked. The kitchen is where it was.`,
   explain: ({ run }) => explainMove(run),
   findCaveat: ({ run }) => findStoppedApp(run),
-  findBrokenAssumption: ({ hasLostBookDisk, misdirected }) =>
-    hasLostBookDisk && misdirected > 0 ? 'The address book must keep the new address on its disk.' : null,
 });
 
 const getUnaddressed = (run: RunSnapshot) =>
@@ -326,11 +306,6 @@ const measureRename = (run: RunSnapshot) => ({
   lost: getUnaddressed(run).length,
   timeouts: getRecorded(run, 'status changed').filter(({ value }) => value.status === 'timed-out').length,
   shortfallText: formatShortfall(run, requests.noun),
-  hasLostDeployment: run.outages.some(
-    ({ node, from, isDiskLost }) =>
-      isDiskLost &&
-      run.operations.some((op) => op.node === node && op.f === 'deploy' && op.invokedAt <= from),
-  ),
 });
 
 /** The kitchen can read every order's address while the field is renamed. */
@@ -340,7 +315,6 @@ export const renameSpec = defineSpec<ReturnType<typeof measureRename>>({
   measure: measureRename,
   safety: {
     'every pizza has an address': {
-      coversRequests: true,
       findViolation({ lost, unaddressed: involved, shortfall, late }) {
         if (lost === 0) return null;
         const harm = `${formatCount(lost, 'pizza')} had no address`;
@@ -355,7 +329,6 @@ export const renameSpec = defineSpec<ReturnType<typeof measureRename>>({
   liveness: {
     ...obligations,
     'every order is confirmed in time': {
-      coversRequests: true,
       findViolation: (facts, isPermanent) =>
         facts.shortfallText
           ? { text: facts.shortfallText, involved: facts.shortfall }
@@ -369,8 +342,6 @@ export const renameSpec = defineSpec<ReturnType<typeof measureRename>>({
   describeSuccess: ({ pizzas }) => `${formatCount(pizzas, 'pizza')}, and each has an address.`,
   explain: ({ run }) => explainRename(run),
   findCaveat: ({ run }) => findStoppedApp(run),
-  findBrokenAssumption: ({ hasLostDeployment }) =>
-    hasLostDeployment ? 'A node that loses its disk restarts with the old code.' : null,
 });
 
 const MAX_DETECTION_MS = 50;

@@ -125,7 +125,6 @@ export function measureConsensus(run: RunSnapshot) {
     isOwnerErased:
       run.isSettled &&
       !acceptors.some((node) => getAcceptedProposals(getNodeDisk(node)).some(({ value }) => value === owner)),
-    hasMajority: 2 * acceptors.filter(({ status }) => status === 'running').length > acceptors.length,
     // A mutant goes wrong with its disks too, so a lost disk would be a false explanation.
     hasLostDisk: hasLostDisk(run, 'acceptor') && view.params.mutant === 'none',
   };
@@ -153,7 +152,6 @@ const getInvolved = ({ acceptances, answers }: ConsensusFacts, values: readonly 
 
 const progress = {
   harm: 'stuck',
-  coversRequests: true,
   mayRecover: ({ isLivelocked }: ConsensusFacts) => !isLivelocked,
 } as const;
 
@@ -261,8 +259,4 @@ export const seatSpec = defineSpec<ConsensusFacts>({
   describeSuccess: (facts) =>
     facts.owner ? describeOwner(facts) : 'The seat is free, and nobody waits for it.',
   explain: explainSeat,
-  findBrokenAssumption({ hasLostDisk, hasMajority }) {
-    if (hasLostDisk) return 'Paxos assumes that the acceptors keep their disks.';
-    return hasMajority ? null : 'Paxos needs a majority of the acceptors to make progress.';
-  },
 });

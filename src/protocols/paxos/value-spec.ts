@@ -29,8 +29,4 @@ export const valueSpec = defineSpec<ConsensusFacts>({
   describeSuccess: (facts) =>
     hasChoice(facts) ? describeChoice(facts) : 'No value is chosen, and no proposer waits for one.',
   explain: ({ waitReason }) => waitReason,
-  findBrokenAssumption({ hasLostDisk, hasMajority }) {
-    if (hasLostDisk) return 'Paxos assumes that acceptors keep their disks.';
-    return hasMajority ? null : 'Paxos needs a majority of the acceptors to make progress.';
-  },
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createSceneRun } from '#/engine/presentation/scenes';
-import { createSnapshot, getResult, getSpec } from '#/engine/results/result';
+import { getResult } from '#/engine/results/result';
+import { createSnapshot, getSpec } from '#/engine/results/snapshot';
 import { compactHistory } from '#/engine/runs/compact-history';
 import { simulateFullRun } from '#/engine/runs/full-run';
 import { bothWays, cut } from '#/engine/scenario/builders';

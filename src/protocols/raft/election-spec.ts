@@ -16,7 +16,7 @@ import {
 } from './election-state';
 import { describeMinority, spellNumber } from './progress';
 import { findTwoLeaders, getCommits, getLeaders, type Leader } from './safety';
-import { figure3Safety, findBrokenAssumption } from './spec';
+import { figure3Safety } from './spec';
 import type { RaftParams, TermAndVote } from './types';
 
 /** Returns the writes with which the latest leader, while it was up, gave way to a term that nobody won. */
@@ -196,5 +196,4 @@ export const electionSpec = defineSpec<Facts>({
   explain,
   describeSuccess: ({ run, current }) =>
     current && `${run.getName(current.id)} leads term ${current.term}. No term had two leaders.`,
-  findBrokenAssumption: ({ run }) => findBrokenAssumption(run),
 });

@@ -29,7 +29,7 @@ it.each<[string, TimedCommand[], string]>([
     crashAt(0, 'S3'),
     'ok: Alice’s “pizza” is committed, and Bob read it.',
   ],
-  ['a crashed writer', crashAt(415, 'alice'), 'Alice crashed, so 1 request doesn’t count.'],
+  ['a crashed writer', crashAt(415, 'alice'), 'Alice crashed'],
   ['a crashed reader', crashAt(0, 'bob'), 'ok: '],
   [
     'a crash of every server',

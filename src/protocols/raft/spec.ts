@@ -154,17 +154,6 @@ const countLostDisks = ({ outages, view }: RunSnapshot): number =>
     ({ node, isDiskLost }) => isDiskLost && getRoleNodes(view, 'server').some(({ id }) => id === node),
   ).length;
 
-export function findBrokenAssumption(run: RunSnapshot): string | null {
-  if (countLostDisks(run) > 0) return 'Raft assumes that disks survive a crash.';
-  const servers = getRoleNodes(run.view, 'server');
-  if (2 * servers.filter(({ status }) => status === 'running').length <= servers.length)
-    return 'Raft needs a majority of its servers to make progress.';
-  const { reads, driftBoundPercent } = getRunParams<RaftParams>(run.view);
-  return reads === 'lease' && servers.some(({ driftPpm }) => Math.abs(driftPpm) > driftBoundPercent * 10_000)
-    ? `Lease reads assume that clocks drift by at most ${driftBoundPercent} %.`
-    : null;
-}
-
 export const clusterSpec = defineSpec({
   requests: { noun: ['request', 'requests'], validRefusals: VALID_REFUSALS },
   dependsOnRoutineTimers: (history) => history.requests.length === 0 && getLeaders(history).length === 0,
@@ -205,7 +194,6 @@ export const clusterSpec = defineSpec({
   },
   liveness: {
     'every request is answered': {
-      coversRequests: true,
       findViolation({ run }) {
         const text = describeUnanswered(run) ?? formatShortfall(run, ['request', 'requests']);
         return text === null ? null : { text, involved: run.shortfall };
@@ -253,5 +241,4 @@ export const clusterSpec = defineSpec({
       ? `${getClientName(run, write)}’s ${value} is committed, and ${reader} read it.`
       : `${reader} asked before ${quote(write.value)} was acknowledged, and read ${value}.`;
   },
-  findBrokenAssumption: ({ run }) => findBrokenAssumption(run),
 });

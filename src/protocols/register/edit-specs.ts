@@ -17,8 +17,6 @@ import {
 import {
   describeFailures,
   findFitting,
-  findLostDisk,
-  findWrongClock,
   formatClients,
   getCopies,
   getExecutedCalls,
@@ -97,7 +95,6 @@ export const createListSpec = (initial: string) =>
           ),
       },
       'every change is confirmed': {
-        coversRequests: true,
         findViolation({ run, contents }) {
           const failures = describeFailures(run);
           return toViolation(
@@ -123,7 +120,6 @@ export const createListSpec = (initial: string) =>
         ? 'A union keeps every item of both lists.'
         : 'The last writer had already seen the other items.';
     },
-    findBrokenAssumption: (facts) => findLostDisk(facts) ?? findWrongClock(facts.run),
   });
 
 /** Says which phones have which plans: "Ann and Cem have pizza. Bob has sushi." */
@@ -241,7 +237,6 @@ export function createPlanSpec(initial: string) {
         },
       },
       'every choice is confirmed': {
-        coversRequests: true,
         findViolation(facts) {
           const [plans, failures] = [describePlans(facts), describeFailures(facts.run)];
           return toViolation(
@@ -268,10 +263,5 @@ export function createPlanSpec(initial: string) {
         ? 'The new version has every count of the old ones, so it dominates them.'
         : 'The old plan had already arrived, so the new plan got a higher number.';
     },
-    findBrokenAssumption: (facts) =>
-      findLostDisk(facts) ??
-      (facts.plans === 0 && facts.run.isSettled && facts.run.view.params.resendUs === 0
-        ? 'These phones assume that every update arrives. They don’t retry.'
-        : null),
   });
 }

@@ -1,7 +1,7 @@
 /** Facts and sentences that the register specs share. */
 
 import { getRoleNodes } from '#/engine/contracts/selectors';
-import { hasLostDisk, type RunSnapshot, type Subject, type Violation } from '#/engine/contracts/spec';
+import type { RunSnapshot, Subject, Violation } from '#/engine/contracts/spec';
 import type { Json, RequestRecord } from '#/engine/sim';
 import { capitalize, formatList } from '#/engine/text';
 import { createCell } from './cell';
@@ -90,14 +90,3 @@ export function explainLostDisk({ outages, view, getName }: RunSnapshot, replica
   );
   return wiped ? `${getName(wiped.id)} lost its disk, and all that it had stored.` : null;
 }
-
-export const findLostDisk = ({ run }: { readonly run: RunSnapshot }): string | null =>
-  hasLostDisk(run, 'replica') ? 'This protocol assumes that every replica keeps its disk.' : null;
-
-/** Names the assumption that last-writer-wins makes about clocks, if a replica's clock is wrong. */
-export const findWrongClock = ({ view }: RunSnapshot): string | null =>
-  view.params.merge === 'last writer wins' &&
-  view.params.versions === 'wall clock' &&
-  getRoleNodes(view, 'replica').some(({ offsetUs }) => offsetUs !== 0)
-    ? 'Keeping the latest list assumes that the clocks are right.'
-    : null;

@@ -1,6 +1,5 @@
 /** Runs a scenario with a user's faults, for the tests of specs. */
 
-import { explainResult } from '#/engine/analysis/explain-result';
 import { formatResult, getResult } from '#/engine/results/result';
 import { simulateFullRun } from '#/engine/runs/full-run';
 import { getFaultCommands, getNodeLinks, type NodeFault, type TimedCommand } from '#/engine/scenario/faults';
@@ -12,14 +11,11 @@ export async function loadRunner(data: unknown) {
   const scenario = schema.parse(data) as Scenario;
   const module = await loadProtocol(scenario.protocol);
   const at = (atMs: number, command: TimedCommand['command']) => [{ at: atMs * 1000, command }];
-  const judge = (knobs: Variant['knobs'], ...commands: (readonly TimedCommand[])[]) => {
-    const steps = commands.flat();
-    const result = getResult(scenario, module, simulateFullRun(scenario, module, { knobs }, steps));
-    return explainResult({ scenario, variant: { knobs }, steps }, module, result);
-  };
+  const judge = (knobs: Variant['knobs'], ...commands: (readonly TimedCommand[])[]) =>
+    getResult(scenario, module, simulateFullRun(scenario, module, { knobs }, commands.flat()));
   return {
     judge,
-    /** Returns the status and both lines of the result: "ok: Alice got 60." */
+    /** Returns the status and what the stage says: "ok: Alice got 60." */
     run(...inputs: Parameters<typeof judge>): string {
       const result = judge(...inputs);
       return `${result.status}: ${formatResult(result)}`;

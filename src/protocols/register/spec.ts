@@ -1,18 +1,16 @@
 /** The specs of the account, the plain register and the price: what clients were told, and what is stored. */
 
-import { getRoleNodes } from '#/engine/contracts/selectors';
 import { defineSpec, type RunSnapshot, type Violation } from '#/engine/contracts/spec';
 import { formatShortfall } from '#/engine/results/format-result';
 import type { Json, OperationRecord, RequestRecord } from '#/engine/sim';
 import { formatCount, formatValue } from '#/engine/text';
-import { explainWithdrawals, getDebit, sumDebits, wasDownDuring } from './bank-facts';
+import { explainWithdrawals, getDebit, sumDebits } from './bank-facts';
 import { isEqual } from './cell';
 import { formatResult } from './describe';
 import { explainQuorums, explainReads } from './explain-reads';
 import {
   describeFailures,
   findFitting,
-  findLostDisk,
   formatClients,
   getCopies,
   getExecutedCalls,
@@ -92,26 +90,6 @@ function findOverdraft(
   return null;
 }
 
-/** Explains failed withdrawals that needed the first replica. */
-function explainLeaderFailure(run: RunSnapshot): string | null {
-  const { view, shortfall, getName } = run;
-  const [leader, ...followers] = getRoleNodes(view, 'replica');
-  const failed = shortfall.filter((call) => call.f === 'cas' && call.id !== null);
-  if (!leader || view.params.policy === 'available' || failed.length === 0) return null;
-  const name = getName(leader.id);
-  const isCutOff = followers.every(({ id }) =>
-    view.links.some(({ from, to, cut }) => cut && from === id && to === leader.id),
-  );
-  const wasDown = failed.some((call) => wasDownDuring(run, leader.id, call));
-  if (wasDown || isCutOff || leader.status === 'paused')
-    return view.params.policy === 'majority'
-      ? `Even a majority can’t pay out without ${name}: there is no failover.`
-      : `Every withdrawal goes through ${name}: there is no failover.`;
-  return failed.some((call) => getResult(call) === 'the leader does not answer')
-    ? `Withdrawals go through ${name}, and no reply came back in time.`
-    : null;
-}
-
 /** The spec of an account that starts at `initial`. */
 export const createPayoutSpec = (initial: number) =>
   defineSpec({
@@ -165,7 +143,6 @@ export const createPayoutSpec = (initial: number) =>
     },
     liveness: {
       'every client learns the outcome': {
-        coversRequests: true,
         findViolation({ run, paidText, bookedUnpaid }) {
           const failures = describeFailures(run);
           if (!failures) return toViolation(formatShortfall(run, REQUESTS.noun), run.shortfall);
@@ -220,7 +197,6 @@ export const createPayoutSpec = (initial: number) =>
         : paidText;
     },
     explain: ({ run }) => explainWithdrawals(run, initial),
-    findBrokenAssumption: (facts) => findLostDisk(facts) ?? explainLeaderFailure(facts.run),
   });
 
 /**
@@ -309,7 +285,6 @@ export const createReadSpec = (initial: Json) =>
     },
     liveness: {
       'every request is answered': {
-        coversRequests: true,
         ignoresEffects: true,
         findViolation({ run, answeredReads: [read], reads }) {
           const failures = describeFailures(run);
@@ -340,7 +315,6 @@ export const createReadSpec = (initial: Json) =>
         : 'No read has returned a value.';
     },
     explain: (facts) => explainReads(facts, initial),
-    findBrokenAssumption: findLostDisk,
   });
 
 const getMaxDurationMs = (calls: readonly OperationRecord[]): number =>
@@ -395,7 +369,6 @@ export const createPriceSpec = (initial: Json) =>
     },
     liveness: {
       'every request is answered': {
-        coversRequests: true,
         findViolation({ run, answeredReads }) {
           const failures = describeFailures(run);
           const prices = [...new Set(answeredReads.map((read) => formatValue(getResult(read))))];
@@ -426,5 +399,4 @@ export const createPriceSpec = (initial: Json) =>
     },
     findCaveat: ({ early }) => (early > 0 ? 'A read that overlaps the write may return either price.' : null),
     explain: (facts) => explainQuorums(facts, initial),
-    findBrokenAssumption: findLostDisk,
   });

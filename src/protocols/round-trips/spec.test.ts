@@ -24,7 +24,7 @@ await testSpecCases(pizzaMenu, [
     'stops at a lost request',
     sydney,
     [[200, 'restart', 'server']],
-    'violated: stuck: The menu is stuck forever at 1 of 12 dishes. Cause: London crashed. The phone never asks',
+    'violated: stuck: The menu is stuck forever at 1 of 12 dishes. The server crashed, and the phone never repeats a request.',
   ],
   [
     'goes on after a server restart between requests',

@@ -117,7 +117,6 @@ export const menuSpec = defineSpec({
   liveness: {
     'the whole menu loads': {
       harm: 'stuck',
-      coversRequests: true,
       findViolation({ outcome, dishes, all, isOnlyRequest, involved }, isPermanent) {
         if (outcome !== 'open' || !isOnlyRequest) return null;
         const share = `${dishes} of ${formatCount(all, 'dish', 'dishes')}`;
@@ -144,6 +143,4 @@ export const menuSpec = defineSpec({
     return `${dishes} of ${formatCount(all, 'dish', 'dishes')} so far.`;
   },
   describeSuccess: (facts) => (facts.outcome === 'ok' ? describeWait(facts) : null),
-  findBrokenAssumption: ({ outcome, hasLostWork, isSettled }) =>
-    outcome === 'open' && hasLostWork && isSettled ? 'The phone never asks for a dish again.' : null,
 });

@@ -46,7 +46,7 @@ await testSpecCases(
       'counts the charges of several payments',
       { 'replies-lost': 100 },
       [[500, invoke('browser', 'charge', 10)]],
-      'degraded: 2 payments led to 2 charges. Cause: “Replies lost” is 100 %. 2 of 2 payments got no answer.',
+      'degraded: 2 payments led to 2 charges.',
     ],
   ],
 );

@@ -1,6 +1,6 @@
 /** The spec of card payments: what was charged, compared with what the client was told. */
 
-import { defineSpec, getEffects, isErased } from '#/engine/contracts/spec';
+import { defineSpec, getEffects } from '#/engine/contracts/spec';
 import type { RequestRecord } from '#/engine/sim';
 import { formatCount, formatTimes } from '#/engine/text';
 import type { Charge } from './types';
@@ -37,7 +37,6 @@ export const chargeSpec = defineSpec({
       isSettled: run.isSettled,
       hasClientCrashed: run.outages.some(({ node }) => node === requests[0]?.node),
       isReplyInFlight: view.messages.some(({ kind, status }) => kind !== 'charge' && status === 'in flight'),
-      hasLostCharge: ledger.some((charge) => isErased(run, charge)),
     };
   },
   safety: {
@@ -76,7 +75,6 @@ export const chargeSpec = defineSpec({
   },
   liveness: {
     'the client learns the outcome': {
-      coversRequests: true,
       findViolation({ call, client, isSettled, shortfall }) {
         if (!call || shortfall.length === 0) return null;
         const told = call.observation?.as === 'error' ? 'got an error' : 'doesn’t know';
@@ -131,6 +129,4 @@ export const chargeSpec = defineSpec({
     if (hasLateReply) return 'The reply came after the timeout.';
     return `The same silence could mean ${call.charges > 0 ? 'no charge' : 'a charge'}.`;
   },
-  findBrokenAssumption: ({ hasLostCharge }) =>
-    hasLostCharge ? 'Losing the record of a charge doesn’t undo the charge.' : null,
 });

@@ -152,7 +152,6 @@ export const tripSpec = defineSpec({
   measure: (run) => measureTrip(run, run.requests[0]),
   safety: {
     'the customer is told the truth': {
-      coversRequests: true,
       findViolation(trip) {
         const { answer, bookedServices, lost, bookedAfterAnswer } = trip;
         if (answer === 'booked')
@@ -183,14 +182,12 @@ export const tripSpec = defineSpec({
   },
   liveness: {
     'the customer gets an answer': {
-      coversRequests: true,
       findViolation: (trip) =>
         trip.isRequested && trip.answer === null
           ? { text: describeOutcome(trip), involved: trip.requests }
           : null,
     },
     'a trip only fails if a service is full': {
-      coversRequests: true,
       findViolation: ({ answer, isRejected, requests }) =>
         answer !== null && answer !== 'booked' && !isRejected
           ? { text: 'The site gave up after a timeout. Nothing is booked.', involved: requests }
@@ -204,6 +201,4 @@ export const tripSpec = defineSpec({
   },
   describeSuccess: describeOutcome,
   explain: explainOutcome,
-  findBrokenAssumption: ({ hasLostDisk }) =>
-    hasLostDisk ? 'A saga assumes that its log and its bookings survive a crash.' : null,
 });

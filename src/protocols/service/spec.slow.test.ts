@@ -78,7 +78,7 @@ describe('reconnecting phones', () => {
     [
       { phones: 120 },
       [],
-      'degraded: 100 of 120 phones reconnected. 20 are still retrying. The simulation stopped at 14 s',
+      'degraded: 100 of 120 phones reconnected. 20 are still retrying. Equal waits kept them in 4 waves, and at most 25 got in each time.',
     ],
     [{}, [['phones', 'crash', 0]], 'untested: No work was done'],
     [{}, [['phones', 'crash', 2000]], 'ok: 25 of 100 phones reconnected, after 100 calls.'],
@@ -114,7 +114,11 @@ describe('a bulkhead', () => {
   const split = { pools: 'split' };
   itReports({ ...sharedWorkers, spec: 'bulkhead' }, [
     [{ slower: 1 }, [], 'ok: No order failed. All visitors saw reviews.'],
-    [{}, [], 'degraded: 254 of 347 orders failed. 261 visitors saw no reviews. The simulation stopped at'],
+    [
+      {},
+      [],
+      'degraded: 254 of 347 orders failed. 261 visitors saw no reviews. Reviews hold all 6 workers, and orders wait in the same queue.',
+    ],
     [split, [], 'degraded: No order failed. 266 visitors saw no reviews.'],
     [split, [['customers', 'crash', 2000]], 'degraded: Only 58 orders came in. 266 visitors saw no reviews.'],
     [split, [['reviews', 'restart', 4000]], 'violated: stuck: Reviews won’t recover: 3 workers are blocked.'],

@@ -268,7 +268,6 @@ export const reconnectSpec = defineSpec({
   safety: {},
   liveness: {
     'every phone reconnects': {
-      coversRequests: true,
       isExercised: ({ calls }) => calls > 0,
       findViolation: ({ waiting, text }) => (waiting.length > 0 ? { text, involved: waiting } : null),
     },
@@ -433,7 +432,6 @@ export const bulkheadSpec = defineTrafficSpec({
           : null,
       why: run.hasEnded ? explainBulkhead(run, blocked, orders.failed, leak !== null) : null,
       serviceFailure: leak,
-      brokenAssumption: blocked > 0 ? 'Without a timeout, a lost review blocks its worker forever.' : null,
     };
   },
 });

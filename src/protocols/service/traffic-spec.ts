@@ -119,7 +119,6 @@ interface TrafficFacts {
   readonly serviceFailure: ServiceFailure | null;
   /** True if calls pile up unanswered, even though none may have reached its deadline. */
   readonly isStalled?: boolean;
-  readonly brokenAssumption?: string | null;
   /** Why calls fail. See `Spec.explain`. */
   readonly why?: string | null;
 }
@@ -152,7 +151,6 @@ export const defineTrafficSpec = <Facts extends TrafficFacts>({
     liveness: {
       'service resumes': {
         harm: 'stuck',
-        coversRequests,
         findViolation: ({ serviceFailure, text, calls }, isPermanent) =>
           serviceFailure && {
             text: isPermanent
@@ -164,7 +162,6 @@ export const defineTrafficSpec = <Facts extends TrafficFacts>({
         mayRecover: ({ serviceFailure }) => serviceFailure?.mayRecover ?? true,
       },
       'every call is answered': {
-        coversRequests,
         findViolation: ({ text, isStalled, calls: { shortfall, unstarted } }) =>
           text && (shortfall.length + unstarted > 0 || isStalled) ? { text, involved: shortfall } : null,
       },
@@ -174,5 +171,4 @@ export const defineTrafficSpec = <Facts extends TrafficFacts>({
     describeProgress: ({ text }) => text,
     findCaveat: ({ absence }) => absence,
     describeSuccess: ({ text, calls }) => (calls.abandoned.length > 0 ? null : text),
-    findBrokenAssumption: ({ brokenAssumption = null }) => brokenAssumption,
   });

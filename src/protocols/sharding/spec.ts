@@ -243,7 +243,6 @@ export const commentsSpec = defineSpec({
       isExercised: ({ fences }) => fences.length > 0,
     },
     'no comment is rejected': {
-      coversRequests: true,
       findViolation(facts) {
         const { rejected, unanswered, rejectedRequests } = facts;
         if (rejected === 0) return null;

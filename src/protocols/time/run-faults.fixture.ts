@@ -1,6 +1,5 @@
 /** Runs a scenario with faults, for the tests of the ordering and clock specs. */
 
-import { explainResult } from '#/engine/analysis/explain-result';
 import { getResult } from '#/engine/results/result';
 import { simulateFullRun } from '#/engine/runs/full-run';
 import { getNodeLinks, type TimedCommand } from '#/engine/scenario/faults';
@@ -34,10 +33,6 @@ export async function runWithFaults(authored: object, knobs: Variant['knobs'], f
   const module = await loadProtocol(scenario.protocol);
   const steps = faults.flatMap((fault) => fault(scenario));
   const run = simulateFullRun(scenario, module, { knobs }, steps);
-  const result = explainResult(
-    { scenario, variant: { knobs }, steps },
-    module,
-    getResult(scenario, module, run),
-  );
+  const result = getResult(scenario, module, run);
   return { ...result, line: `${result.status}: ${result.text}` };
 }

@@ -71,9 +71,7 @@ it.each([
 });
 
 it('names the bound that commit wait assumes', async () => {
-  expect((await runWithFaults(cancelledOrder, { wait: 14, error: 20 }, [])).detail).toMatch(
-    /Commit wait assumes/,
-  );
+  expect((await runWithFaults(cancelledOrder, { wait: 14, error: 20 }, [])).why).toMatchInlineSnapshot();
 });
 
 it('keeps a client’s hybrid timestamp across a restart', async () => {

@@ -120,7 +120,6 @@ function measureStore(run: RunSnapshot) {
       client: getName(unanswered.node),
       wasSaved: findSave(run, unanswered.id) !== undefined,
     },
-    isSkewAboveWait: Math.max(...offsetsUs) - Math.min(...offsetsUs) > Number(view.params.commitWaitUs),
     isSettled: run.isSettled,
     hasLostDisk: hasLostDisk(run, 'replica'),
     params: getRunParams<StoreParams>(view),
@@ -234,13 +233,6 @@ const createStoreSpec = (wording: StoreWording) =>
       return hasAbandoned && stored ? `Every server has ${quote(stored)}.` : null;
     },
     explain: explainStore,
-    findBrokenAssumption({ hasLostDisk, discard, disagreement, isSettled, isSkewAboveWait, params }) {
-      if (hasLostDisk) return 'The store assumes that servers keep their disks.';
-      if (discard && params.commitWaitUs > 0 && params.timestamps !== 'oracle' && isSkewAboveWait)
-        return 'Commit wait assumes that clocks differ by no more than the wait.';
-      if (discard) return null;
-      return disagreement && isSettled && params.gossipUs === 0 ? UPDATE_MISSED : null;
-    },
   });
 
 export const storeSpec = createStoreSpec({

@@ -2,7 +2,7 @@
 
 import { findFault, formatFault } from '#/engine/contracts/find-fault';
 import { getRoleNodes, getRoleStates } from '#/engine/contracts/selectors';
-import { defineSpec, getEffects, hasLostDisk, isErased, type RunSnapshot } from '#/engine/contracts/spec';
+import { defineSpec, getEffects, isErased, type RunSnapshot } from '#/engine/contracts/spec';
 import type { Effect } from '#/engine/sim';
 import { formatCount, formatList } from '#/engine/text';
 import type { DatabaseState } from './database';
@@ -114,7 +114,6 @@ export const transactionsSpec = defineSpec({
         erased,
         open: run.operations.filter(({ id }) => open.some(({ call }) => call === id)),
       },
-      hasLostDisk: hasLostDisk(run, 'database'),
     };
   },
   safety: {
@@ -197,5 +196,4 @@ export const transactionsSpec = defineSpec({
       ? 'Each UPDATE added 1 to the newest value.'
       : 'The second sale was computed from a read after the first commit.';
   },
-  findBrokenAssumption: ({ hasLostDisk }) => (hasLostDisk ? 'A commit needs a disk that survives.' : null),
 });

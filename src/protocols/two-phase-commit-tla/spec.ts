@@ -1,7 +1,7 @@
 /** The spec of one transaction: all resource managers commit, or all abort. */
 
 import { getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
-import { defineSpec, getEffects, hasLostDisk } from '#/engine/contracts/spec';
+import { defineSpec, getEffects } from '#/engine/contracts/spec';
 import { formatCount } from '#/engine/text';
 import type { CommitDisk, CommitParams } from './types';
 
@@ -58,8 +58,6 @@ export const transactionSpec = defineSpec({
       erasedCommits,
       erasedCommitter: erasedCommits[0] && run.getName(erasedCommits[0].node),
       isRefused: abortCount > 0,
-      isManagerDown: getRoleNodes(run.view, 'manager').some(({ status }) => status !== 'running'),
-      hasLostDisk: hasLostDisk(run),
     };
   },
   safety: {
@@ -106,12 +104,4 @@ export const transactionSpec = defineSpec({
   },
   describeProgress: (facts) => (facts.undecided > 0 ? describeUndecided(facts) : describeOutcome(facts)),
   describeSuccess: (facts) => describeOutcome(facts),
-  findBrokenAssumption({ hasLostDisk, isManagerDown, prepared, decision }) {
-    if (hasLostDisk) return 'Two-phase commit assumes that disks survive a crash.';
-    if (decision && prepared > 0 && !isManagerDown)
-      return 'This model assumes that the decision reaches every resource manager.';
-    return isManagerDown && prepared > 0
-      ? 'A prepared resource manager can’t decide without the manager.'
-      : null;
-  },
 });

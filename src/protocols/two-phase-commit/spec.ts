@@ -92,7 +92,6 @@ function measureBooking(run: RunSnapshot) {
       ...(trip && trip.outcome !== 'ok' && trip.outcome !== 'failed' ? ['Nora'] : []),
       ...(isPurchaseLost ? ['Ben'] : []),
     ],
-    hasGivenUp: writes.some(({ value }) => value === 'gave up'),
     hasLostDisk: hasLostDisk(run),
   };
 }
@@ -229,7 +228,6 @@ export const bookingSpec = defineSpec({
         hasVoteTimedOut ? { text: 'Nora has no trip. A vote didn’t arrive in time.', involved: trip } : null,
     },
     'every customer gets an answer': {
-      coversRequests: true,
       findViolation: (booking) =>
         booking.unanswered.length > 0
           ? {
@@ -249,8 +247,4 @@ export const bookingSpec = defineSpec({
   },
   describeSuccess: describeOutcome,
   explain: explainOutcome,
-  findBrokenAssumption({ hasLostDisk, hasGivenUp }) {
-    if (hasLostDisk) return 'Two-phase commit assumes that disks survive a crash.';
-    return hasGivenUp ? 'A participant gave up after voting yes, which two-phase commit forbids.' : null;
-  },
 });

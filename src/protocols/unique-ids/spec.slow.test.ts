@@ -42,7 +42,7 @@ await testSpecCases(tills, [
       [520, crash('A')],
       [530, restart('A')],
     ],
-    'violated: wrong: 2 orders were overwritten, and 8 got no confirmation. Cause: the clock of Checkout A was changed and Checkout A crashed. A checkout that restarts',
+    'violated: wrong: 2 orders were overwritten, and 8 got no confirmation. A checkout that restarts forgets the timestamp of its last ID.',
   ],
   [
     'doesn’t take a duplicated message for a collision',

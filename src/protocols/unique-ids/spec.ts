@@ -225,5 +225,4 @@ export const ordersSpec = defineSpec({
       ? `${confirmed} unique IDs, but some later orders have smaller IDs.`
       : `${formatCount(confirmed, 'order')} stored, each under its own ID.`,
   explain,
-  findBrokenAssumption,
 });

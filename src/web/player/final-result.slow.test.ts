@@ -2,8 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { sampledLessons } from '#/course/results/lesson-results.fixture';
-import { getStageResult } from '#/engine/results/stage-result';
-import { simulateFullRun } from '#/engine/runs/full-run';
+import { judgeWithRepair } from '#/engine/results/judge-with-repair';
 import { getFaultCommands, NODE_FAULTS } from '#/engine/scenario/faults';
 import { isSampleRun } from '#/engine/sim/testing/sample.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
@@ -19,12 +18,11 @@ it.each(sampledLessons)('%s: each cell of the failure table plays to its own res
   );
   const usualStride = isSampleRun ? 5 : 1;
   const stride = module.meter ? 9 : usualStride;
-  for (const commands of [[], ...cells.filter((_cell, i) => i % stride === 0)]) {
+  for (const faults of [[], ...cells.filter((_cell, i) => i % stride === 0)]) {
+    const { commands, result } = judgeWithRepair(scenario, module, {}, faults);
     player.tries?.play({ commands });
     await player.loadMetrics();
     seekToEnd(player);
-    expect(player.result(), JSON.stringify(commands)).toEqual(
-      getStageResult(scenario, module, simulateFullRun(scenario, module, {}, commands)),
-    );
+    expect(player.result(), JSON.stringify(commands)).toEqual(result);
   }
 });

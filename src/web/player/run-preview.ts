@@ -1,8 +1,8 @@
 /** Looks ahead to the end of a run, to fit its time scale and locate its story steps before it is played. */
 
 import { findFirstMatches } from '#/course/verify/find-first-matches';
-import { createSnapshot, getSpec, type Result } from '#/engine/results/result';
-import { getStageResult } from '#/engine/results/stage-result';
+import { getResult, type Result } from '#/engine/results/result';
+import { createSnapshot, getSpec } from '#/engine/results/snapshot';
 import { findPlaybackEnd } from '#/engine/runs/run-end';
 import {
   type Entry,
@@ -151,7 +151,7 @@ function computeLookahead(session: Session): Lookahead | null {
     operations: extractOperations(ending.trace),
     end,
     get result() {
-      result ??= getStageResult(scenario, module, run, snapshot);
+      result ??= getResult(scenario, module, run, true, snapshot);
       return result;
     },
   };

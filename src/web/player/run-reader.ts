@@ -1,8 +1,8 @@
 import type { RunSnapshot, SceneRun } from '#/engine/contracts';
 import type { Metrics } from '#/engine/metrics/buckets';
 import { createMarker, createSceneRun, type Layout } from '#/engine/presentation/scenes';
-import { createSnapshot, getSpec, type Result } from '#/engine/results/result';
-import { getStageResult } from '#/engine/results/stage-result';
+import { getResult, type Result } from '#/engine/results/result';
+import { createSnapshot, getSpec } from '#/engine/results/snapshot';
 import {
   causalFuture,
   causalPast,
@@ -120,7 +120,7 @@ export class RunReader {
     if (!snapshot.result) {
       const { metrics, value } = snapshot;
       const run = { view: this.view(), history: this.history(), metrics, checkpoint: this.checkpoint() };
-      snapshot.result = getStageResult(scenario, module, run, value);
+      snapshot.result = getResult(scenario, module, run, value.hasEnded, value);
     }
     const { result } = snapshot;
     return this.session.isEndless ? this.session.recording.keepViolation(index, result) : result;

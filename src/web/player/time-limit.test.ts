@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { getStageResult } from '#/engine/results/stage-result';
+import { getResult } from '#/engine/results/result';
 import { simulateFullRun } from '#/engine/runs/full-run';
 import { openLink } from '#/engine/share-links/open';
 import { nodeId } from '#/engine/sim';
@@ -33,7 +33,7 @@ describe('a command at the time limit', () => {
     ]) {
       const run = simulateFullRun(base, module, {}, steps);
       expect(run.view.digest).toBe(player.view().digest);
-      expect(getStageResult(base, module, run)).toEqual(player.result());
+      expect(getResult(base, module, run)).toEqual(player.result());
     }
   });
 

@@ -10,6 +10,7 @@ import { loadSource } from '#/course/exercises/design/load-design';
 import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import type { Faults } from '#/course/exercises/exercise-run';
 import { createScenario, type ExerciseRun } from '#/course/exercises/exercise-run';
+import { explainFaults } from '#/course/exercises/explain-faults';
 import { findUnknownNames, type UnknownName } from '#/course/exercises/find-unknown-names';
 import { planTest } from '#/course/exercises/generate-schedules';
 import { findFaultFreeEnd } from '#/course/exercises/judge-trial';
@@ -21,10 +22,7 @@ import inspectorSource from '#/course/exercises/sandbox/inspector.js?raw';
 import runtimeSource from '#/course/exercises/sandbox/runtime.js?raw';
 import type { TestPart } from '#/course/exercises/test-part';
 import { getOutline, runPart, shrinkPart } from '#/course/exercises/test-program';
-import { explainResult } from '#/engine/analysis/explain-result';
 import { computeFailureTable, type FailureTable } from '#/engine/analysis/failure-table';
-import { getResult } from '#/engine/results/result';
-import { simulateFullRun } from '#/engine/runs/full-run';
 import type { Step } from '#/engine/sim';
 import { bundledEntries, exercises } from './bundled-exercises';
 import type { JobContext } from './jobs';
@@ -243,7 +241,7 @@ export const debug = (
     (program) => debugRun(program, request.run, request.steps),
   );
 
-/** Returns the result of a run with these steps, with the faults that cause it. */
+/** Says which of these steps cause the result of their run. */
 export const explain = (
   { steps, ...request }: CodeRequest & { run: ExerciseRun; steps: readonly Step[] },
   { report }: JobContext<null>,
@@ -251,11 +249,7 @@ export const explain = (
   withProgram(
     request,
     () => report(null),
-    ({ exercise, module }) => {
-      const scenario = createScenario(exercise, request.run);
-      const result = getResult(scenario, module, simulateFullRun(scenario, module, {}, steps));
-      return explainResult({ scenario, steps }, module, result);
-    },
+    (program) => explainFaults(program, request.run, steps),
   );
 
 /** Computes the failure table, and reports it after each cell. */

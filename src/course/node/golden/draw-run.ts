@@ -3,8 +3,8 @@
 import type { ProtocolModule } from '#/engine/contracts';
 import type { Token } from '#/engine/contracts/scene';
 import { createMarker, createSceneRun, getScene, type Layout } from '#/engine/presentation/scenes';
-import { createSnapshot, getDisplayStatus, getSpec } from '#/engine/results/result';
-import { formatStageReason, getStageResult } from '#/engine/results/stage-result';
+import { formatReason, getDisplayStatus, getResult } from '#/engine/results/result';
+import { createSnapshot, getSpec, type RunState } from '#/engine/results/snapshot';
 import { buildConfig } from '#/engine/scenario/build-config';
 import type { TimedCommand } from '#/engine/scenario/faults';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
@@ -15,7 +15,7 @@ import { formatMark, formatToken, hash } from './format-marks';
 const KEPT_ENTRIES = 10_000;
 
 interface Moment {
-  readonly run: Parameters<typeof getStageResult>[2];
+  readonly run: RunState;
   /** The trace so far, or its last part. */
   readonly entries: readonly Entry[];
   readonly hasEnded: boolean;
@@ -30,7 +30,7 @@ export function drawMoment(scenario: Scenario, module: ProtocolModule, { run, en
   const scene = getScene(scenario, module);
   const { view } = run;
   const snapshot = createSnapshot(scenario, module, getSpec(scenario, module), run, hasEnded);
-  const result = getStageResult(scenario, module, run, snapshot);
+  const result = getResult(scenario, module, run, hasEnded, snapshot);
   const displayRun = {
     view,
     history: snapshot,
@@ -51,7 +51,7 @@ export function drawMoment(scenario: Scenario, module: ProtocolModule, { run, en
     atUs: view.at,
     marks: (layouts[0] ?? []).map(formatMark),
     headline: hasEnded ? `${getDisplayStatus(result)} “${result.text}”` : '',
-    why: formatStageReason(result) || null,
+    why: formatReason(result) || null,
     hash: hash([layouts, scene.drawStrip?.(wide)]),
   };
   const shown = { history: run.history, view, result, marks: scene.draw(wide) };

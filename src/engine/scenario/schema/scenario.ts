@@ -75,8 +75,6 @@ const knob = z.strictObject({
    * repair sets the knob to it. A knob without one is part of the design, and stays as it is.
    */
   healthy: z.optional(scalar),
-  /** Set if the label and an option read as one clause, such as "A lies to C". A result's cause then uses it. */
-  isClause: z.optional(z.boolean()),
   /** Set if it changes how a run is shown and judged, but no event. A try then stays at its moment. */
   keepsEvents: z.optional(z.boolean()),
   /** Hides the knob under "More settings". */
@@ -140,7 +138,7 @@ const paramEquals = z.strictObject({ param: name, is: scalar });
 /** A fault with a start and a duration, which knobs can adjust. */
 const timedFault = z.strictObject({
   id: name,
-  /** Names it as a cause: "the database was slow". Required for a `set` or `invoke`, which can't describe itself. */
+  /** Names a `set` that no knob adjusts, in the log and on charts: "the database was slow". */
   label: z.optional(shortText),
   at: micros,
   durationUs: micros,

@@ -55,14 +55,12 @@ export default defineScenario({
       help: 'This server hears the opposite of what A has decided.',
       default: 'C',
       healthy: 'nobody',
-      isClause: true,
     }),
     choice('c-lies', 'C lies to', param('lieutenantLies'), {
       options: { nobody: 'nobody', 'C to B': 'B', 'C to D': 'D' },
       help: 'C tells this server the opposite of what A said to C.',
       default: 'nobody',
       healthy: 'nobody',
-      isClause: true,
     }),
     toggle('fourth-server', 'Server D', param('hasFourthServer'), {
       help: 'A fourth server takes part.',

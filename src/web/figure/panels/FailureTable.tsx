@@ -2,14 +2,10 @@
 
 import { useEffect, useState } from 'react';
 import type { FailureTable as Table } from '#/engine/analysis/failure-table';
-import type { Result } from '#/engine/results/result';
-import {
-  getFaultCommands,
-  getFaultDefaults,
-  NODE_FAULTS,
-  type NodeFault,
-  type TimedCommand,
-} from '#/engine/scenario/faults';
+import { prefixRepair } from '#/engine/results/format-result';
+import type { JudgedCommands } from '#/engine/results/judge-with-repair';
+import { formatReason } from '#/engine/results/result';
+import { getFaultDefaults, NODE_FAULTS, type NodeFault, type TimedCommand } from '#/engine/scenario/faults';
 import type { KnobValues } from '#/web/player';
 import { cx, Notice } from '#/web/ui';
 import { formatNode } from '../format/names';
@@ -77,22 +73,21 @@ function Summary({ table }: { table: Table }) {
   );
 }
 
-function Cell({
-  result,
-  isUnchanged = false,
-  onClick,
-}: {
-  result: Result;
-  isUnchanged?: boolean;
-  onClick: () => void;
-}) {
-  const { status, harm, text, detail } = result;
+interface CellProps extends JudgedCommands {
+  readonly isUnchanged?: boolean;
+  readonly onPlay: (commands: readonly TimedCommand[]) => void;
+}
+
+function Cell({ commands, result, isRepaired, isUnchanged = false, onPlay }: CellProps) {
+  const { status, harm } = result;
+  const text = prefixRepair(result.text, isRepaired);
+  const reason = formatReason(result);
   return (
     <button
       type="button"
       className={cx(styles.cell, isUnchanged ? styles.unchanged : styles.changed)}
-      title={(isUnchanged ? text : detail) || undefined}
-      onClick={onClick}
+      title={(isUnchanged ? text : reason) || undefined}
+      onClick={() => onPlay(commands)}
     >
       <StatusIcon status={status} />
       <span>
@@ -104,7 +99,7 @@ function Cell({
             {text}
           </>
         )}
-        <span className="visually-hidden">{isUnchanged ? `: ${text}` : ` ${detail}`}</span>
+        <span className="visually-hidden">{isUnchanged ? `: ${text}` : ` ${reason}`}</span>
       </span>
     </button>
   );
@@ -130,9 +125,9 @@ export function FailureTable({ isActive = true, onPlay }: FailureTableProps) {
     delay: `Delayed ${formatSpan(delayUs)}`,
   };
   const total = scenario.nodes.length * NODE_FAULTS.length;
-  const play = (faults: readonly TimedCommand[]) => {
+  const play = (commands: readonly TimedCommand[]) => {
     onPlay?.();
-    run.tries?.play({ commands: faults });
+    run.tries?.play({ commands });
   };
   return (
     <div className={styles.panel} data-part="failure-table">
@@ -161,9 +156,9 @@ export function FailureTable({ isActive = true, onPlay }: FailureTableProps) {
               className={styles.baseline}
               colSpan={NODE_FAULTS.length}
               data-baseline=""
-              data-status={table?.baseline.status}
+              data-status={table?.baseline.result.status}
             >
-              {table && <Cell result={table.baseline} onClick={() => play([])} />}
+              {table && <Cell {...table.baseline} onPlay={play} />}
             </td>
           </tr>
           {scenario.nodes.map(({ id }) => (
@@ -178,13 +173,7 @@ export function FailureTable({ isActive = true, onPlay }: FailureTableProps) {
                     <span className={styles.heading} aria-hidden="true">
                       {headings[fault]}
                     </span>
-                    {cell && (
-                      <Cell
-                        result={cell.result}
-                        isUnchanged={cell.isUnchanged}
-                        onClick={() => play(getFaultCommands(scenario, id, fault))}
-                      />
-                    )}
+                    {cell && <Cell {...cell} onPlay={play} />}
                   </td>
                 );
               })}

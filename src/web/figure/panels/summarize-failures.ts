@@ -33,8 +33,8 @@ export function summarizeFailures({ baseline, cells }: FailureTable): FailureSum
     }));
   const unchanged = cells.flatMap(({ result, isUnchanged }) => (isUnchanged ? result : []));
   const changed = cells.flatMap(({ result, isUnchanged }) => (isUnchanged ? [] : result));
-  const remark = baseline.harm ? ` (still ${baseline.harm})` : '';
-  const results = [baseline, ...changed, ...unchanged];
+  const remark = baseline.result.harm ? ` (still ${baseline.result.harm})` : '';
+  const results = [baseline.result, ...changed, ...unchanged];
   const safety = results.flatMap(({ properties }) => properties.filter(({ kind }) => kind === 'safety'));
   const isSafe = safety.some(({ verdict }) => verdict === 'ok') && safety.every(({ harm }) => harm === null);
   return {

@@ -1,8 +1,7 @@
 /** The sentence below the stage, and the row below that: the story's caption and buttons, or else the result. */
 
 import { type MouseEvent, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
-import { getDisplayStatus } from '#/engine/results/result';
-import { formatStageReason } from '#/engine/results/stage-result';
+import { formatReason, getDisplayStatus } from '#/engine/results/result';
 import { isAtStop } from '#/web/player';
 import { ArrowRightIcon, attachUnits, Button, CheckIcon, CloseIcon, cx } from '#/web/ui';
 import { type FigureTask, focusPlay, type Prediction } from '../figure-props';
@@ -51,7 +50,7 @@ function ResultSentence() {
         className={cx((result.hasEnded || run.isEndless) && styles.final)}
       >
         <b>{attachUnits(error ?? (progress || result.text))}</b>{' '}
-        {!progress && !error && attachUnits(formatStageReason(result))}
+        {!progress && !error && attachUnits(formatReason(result))}
       </p>
       {run.isEndless && (
         <p className="visually-hidden" aria-live="polite">

@@ -2,12 +2,12 @@
 
 import type { Subject } from '#/engine/contracts';
 import type { OperationSpan, TraceModel } from '#/engine/presentation/read-trace';
-import { createSubjectMatcher } from '#/engine/results/result';
+import { createSubjectMatcher } from '#/engine/results/findings';
 import type { Entry, Micros } from '#/engine/sim';
 import type { LaneLayout } from './lane-layout';
 import type { Viewport } from './viewport';
 
-/** Shown once the cursor has reached both `at` and `event`. It never reaches what only a repaired copy has. */
+/** Shown once the cursor has reached both `at` and `event`. */
 export interface HarmPoint {
   readonly x: number;
   readonly y: number;

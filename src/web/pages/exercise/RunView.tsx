@@ -54,7 +54,7 @@ function RunFigure({ slug, shown, player }: { slug: string; shown: ShownRun; pla
       { slug, source: shown.source, run: shown.run, steps },
       { signal: controller.signal },
     ).then(
-      ({ detail }) => setCause(detail),
+      setCause,
       // The result stands without its cause.
       () => {},
     );

@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { createScenario, getFaultFreeRun } from '#/course/exercises/exercise-run';
+import { createScenario } from '#/course/exercises/exercise-run';
 import { getExercise, host, runTest } from '#/course/exercises/exercises.fixture';
 import { loadProgram } from '#/course/exercises/program';
-import { explainResult } from '#/engine/analysis/explain-result';
-import { type Command, nodeId } from '#/engine/sim';
 import { nullTicker, Player } from '#/web/player';
 
 /** Returns a player of the run in which an exercise's starter fails. */
@@ -36,37 +34,5 @@ describe('the lines of a node', () => {
     const player = await playFailure(slug);
     expect(listWrongRows(player, 110_000)).toEqual([]);
     expect(listWrongRows(player, player.scenario.stop.atUs)).toEqual(expected);
-  });
-});
-
-describe('the result', () => {
-  const links = [{ from: nodeId('shop'), to: nodeId('bank') }];
-
-  async function getDetail(command: Command): Promise<string> {
-    const { exercise, starter } = getExercise('neither');
-    const { module } = await loadProgram(host, exercise, starter.source);
-    const scenario = createScenario(exercise, getFaultFreeRun(exercise));
-    const player = new Player({
-      scenario,
-      module,
-      steps: [{ index: 0, at: 0, command }],
-      ticker: nullTicker,
-    });
-    player.recording.advance(scenario.stop.atUs);
-    player.seek(scenario.stop.atUs);
-    const { steps } = player.recording;
-    const { status, detail } = explainResult({ scenario, steps }, module, player.result(false));
-    expect(status).toBe('violated');
-    return detail;
-  }
-
-  it('says when a fault goes beyond the task', async () => {
-    expect(await getDetail({ verb: 'rule', links, rules: { duplicate: 1 } })).toContain(
-      'The exercise assumes that no message is duplicated.',
-    );
-  });
-
-  it('does not excuse a fault that the task allows', async () => {
-    expect(await getDetail({ verb: 'rule', links, rules: { delayUs: 5_000_000 } })).not.toContain('assumes');
   });
 });

@@ -5,7 +5,7 @@ import type { ReactNode } from 'react';
 import { getDefaultProperties } from '#/engine/analysis/fuzz';
 import type { ProtocolModule } from '#/engine/contracts';
 import { getPropertyNames } from '#/engine/results/judge-run';
-import { getSpec } from '#/engine/results/result';
+import { getSpec } from '#/engine/results/snapshot';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { capitalize, formatCount, formatNumber } from '#/engine/text';
 import { Disclosure, NumberField, Select } from '#/web/ui';

@@ -9,8 +9,7 @@ import { getGoldenPath } from '#/course/node/golden/golden-path';
 import { lessons } from '#/course/results/lesson-results.fixture';
 import { type LessonData, lessonData } from '#/course/schema/lesson';
 import { getScene } from '#/engine/presentation/scenes';
-import { getDisplayStatus } from '#/engine/results/result';
-import { formatStageReason } from '#/engine/results/stage-result';
+import { formatReason, getDisplayStatus } from '#/engine/results/result';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { seek } from '#/web/figure/stage/check-scene.fixture';
@@ -80,7 +79,7 @@ async function setUp(slug: string, scenario: Scenario) {
     else for (let second = 0; second < MAX_WAIT_SECONDS && !isDone(); second++) wait(1);
     if (!isDone()) return null;
     const result = run.result();
-    return `${getDisplayStatus(result)}: ${result.text} ${formatStageReason(result)}`.trim();
+    return `${getDisplayStatus(result)}: ${result.text} ${formatReason(result)}`.trim();
   }
   return { run, runner, tasks, attempt, wait };
 }
