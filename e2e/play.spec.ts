@@ -173,6 +173,20 @@ test('lets a lost play go on, and marks a win after its hint as one to revisit',
   await expect(link(page, /free pizza, to revisit$/)).toBeVisible();
 });
 
+test('shows the moves as a diagram: beside the stage on a laptop, and after a tap on a phone', async ({
+  page,
+}) => {
+  await page.setViewportSize(LAPTOP);
+  await open(page, 'play/pay-twice/');
+  await solve(page, 'pay-twice');
+  for (const part of ['diagram', 'deciding-event']) await expect(getByPart(page, part)).toBeVisible();
+  await page.setViewportSize(PHONE);
+  await expect(getByPart(page, 'diagram')).toBeHidden();
+  await button(page, 'Show diagram').click();
+  await expect(getByPart(page, 'diagram')).toBeVisible();
+  await expectNoScrolling(page, 'the diagram');
+});
+
 test('plays the opening and a level by keyboard', async ({ page }) => {
   const input = keyboardDriver(page);
   await open(page, 'play/');

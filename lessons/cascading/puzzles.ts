@@ -25,16 +25,16 @@ export default definePuzzles({
   variant: { params: { budgetBurst: 10, workDistribution: 'constant' } },
   choices: [
     {
-      label: 'Retries per 10 requests, at most',
+      label: 'Retry a request',
       options: [
-        { id: 'twice', label: '20', variant: { knobs: { retries: 2 } } },
-        { id: 'once', label: '10', variant: { knobs: { retries: 1 } } },
-        { id: 'budget', label: '1', variant: { knobs: { budget: true } } },
-        { id: 'never', label: '0', variant: { knobs: { retries: 0 } } },
+        { id: 'twice', label: 'Twice', variant: { knobs: { retries: 2 } } },
+        { id: 'once', label: 'Once', variant: { knobs: { retries: 1 } } },
+        { id: 'budget', label: 'Only 1 in 10', variant: { knobs: { budget: true } } },
+        { id: 'never', label: 'Never', variant: { knobs: { retries: 0 } } },
       ],
     },
     {
-      label: 'Room in each queue',
+      label: 'Queues hold',
       options: [
         { id: 'short', label: '50 requests', variant: { knobs: { 'queue-capacity': 50 } } },
         { id: 'long', label: '500 requests', variant: { knobs: { 'queue-capacity': 500 } } },
@@ -53,7 +53,7 @@ export default definePuzzles({
         },
         {
           when: [staysDown],
-          text: 'Long queue: {measure} still fail',
+          text: 'Still draining after 13 s: {measure} failed',
           status: 'degraded',
           unit: '#',
         },

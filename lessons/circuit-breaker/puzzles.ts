@@ -30,11 +30,11 @@ export default definePuzzles({
   },
   choices: [
     {
-      label: 'Failures in 10 calls to open',
+      label: 'Open when failures reach',
       options: [
-        { id: 'few', label: '2', variant: openAt(2) },
-        { id: 'some', label: '4', variant: openAt(4) },
-        { id: 'most', label: '9', variant: openAt(9) },
+        { id: 'few', label: '2 in 10', variant: openAt(2) },
+        { id: 'some', label: '4 in 10', variant: openAt(4) },
+        { id: 'most', label: '9 in 10', variant: openAt(9) },
         { id: 'never', label: 'Never', variant: { params: { breaker: false } } },
       ],
     },

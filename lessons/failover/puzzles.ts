@@ -15,6 +15,7 @@ const network = {
 const withoutRateKnob = { ...scenario, knobs: scenario.knobs.filter(({ id }) => id !== 'rate') };
 
 const isLost = run.counts('lost', { atLeast: 1 });
+const hasNoCopy = run.has({ type: 'delivered', kind: 'replicate', from: 'A' }, 0);
 const hasLog = (node: string) => run.has({ type: 'persisted', node, key: 'log' });
 const roles = [
   ['B', 'C'],
@@ -60,7 +61,7 @@ export default definePuzzles(
         status: 'degraded',
       },
       {
-        when: [run.has({ type: 'delivered', kind: 'replicate', from: 'A' }, 0)],
+        when: [hasNoCopy],
         text: 'Unconfirmed, so sent again',
         status: 'ok',
       },
@@ -134,6 +135,11 @@ export default definePuzzles(
         variant: crashBetweenOrders,
         network,
         outcomes: [
+          {
+            ...lostOrder,
+            when: [isLost, hasNoCopy],
+            decidedBy: [{ type: 'sent', kind: 'replicate', from: 'A' }],
+          },
           lostOrder,
           { when: [run.counts('lost', 0)], text: 'No confirmed order is lost', status: 'ok' },
         ],

@@ -213,7 +213,15 @@ export default definePuzzles({
   isTutorial: true,
   scenario,
   network: { holds: ['charge', 'receipt'], untilUs: 500 * ms, opening: ['wait'] },
-  goals: [goal('WRITE the goal', 'WRITE that it was missed', run.hasFacts({ response: 'timeout', charges: 1 }))],
+  goals: [goal('WRITE the goal', 'WRITE its miss', run.hasFacts({ response: 'timeout', charges: 1 }))],
+  outcomes: [
+    {
+      when: [run.hasFacts({ response: 'timeout', charges: 1 })],
+      decidedBy: [{ type: 'timer fired' }],
+      text: 'WRITE what happened',
+      status: 'degraded',
+    },
+  ],
   explanations: [say('WRITE why the reader’s moves worked.')],
   deadEnds: [say('WRITE why the goal is now out of reach.', run.hasFacts({ response: 'receipt' }))],
 });

@@ -69,12 +69,12 @@ function renderFeedback(state: BreakState): ReactNode {
   );
 }
 
-const renderRules = ({ puzzle, definitions, shown }: BreakState): ReactNode => (
+const renderRules = ({ puzzle, definitions, play, playback }: BreakState): ReactNode => (
   <>
     <p data-part="rules">
       <Rules puzzle={puzzle} definitions={definitions} />
     </p>
-    <Goals puzzle={puzzle} play={shown} />
+    <Goals puzzle={puzzle} play={playback?.play ?? play} />
   </>
 );
 
@@ -210,7 +210,7 @@ function renderPlayback(state: BreakState, playback: NonNullable<BreakState['pla
   const isOldTrick = flow.matches({ watching: 'oldTrick' });
   const moral = result && isOldTrick ? puzzle.oldTrick?.text : undefined;
   return {
-    headline: result && { text: result.text },
+    headline: result && { verdict: isOldTrick ? 'A failed try' : 'Replay', text: result.text },
     rules: renderRules(state),
     feedback: <p>{attachUnits(moral ?? describeOutcome(playback.play))}</p>,
     controls: (
@@ -248,5 +248,13 @@ export function BreakPanel(props: PuzzlePanelProps<BreakPuzzle>) {
       onShown={state.onShown}
     />
   );
-  return <Panel title={puzzle.title} renderTitle={props.renderTitle} stage={stage} {...getContent()} />;
+  return (
+    <Panel
+      title={puzzle.title}
+      renderTitle={props.renderTitle}
+      stage={stage}
+      history={result && { kind: 'diagram', play: state.shown }}
+      {...getContent()}
+    />
+  );
 }

@@ -115,6 +115,7 @@ function renderTrial(state: DefendState, playback: NonNullable<DefendState['play
   const [label, goOn] = getNextStep();
   return {
     tone: outcome && tone,
+    history: state.history,
     headline: outcome && { verdict, text: outcome.text, missedLimit: outcome.missedLimit },
     rules: (
       <>
@@ -166,6 +167,7 @@ function renderWin(state: DefendState, props: PuzzlePanelProps<DefendPuzzle>): C
   return {
     ...getFinalResult(state, props),
     rules: !puzzle.isDilemma && <strong>{attachUnits(formatDesign(puzzle, design))}</strong>,
+    history: puzzle.isDilemma ? undefined : state.history,
     stage: puzzle.isDilemma ? <TradeOff {...loaded} /> : state.stage,
     feedback: (
       <p>

@@ -1,8 +1,10 @@
 /** The layout of every puzzle and question. It is as high as the viewport, less the CSS variable `--panel-offset`. */
 
 import { type ReactNode, type RefObject, useEffect, useRef, useState } from 'react';
+import { clientLazy } from '#/web/figure/client-lazy';
 import { Button, cx } from '#/web/ui';
 import { Headline, type HeadlineProps, type VerdictTone } from './Headline';
+import type { HistorySource } from './history/HistoryView';
 import styles from './Panel.module.css';
 
 export interface PanelProps {
@@ -17,7 +19,7 @@ export interface PanelProps {
   /** The result, above the stage, or below an exhibit. */
   headline?: Omit<HeadlineProps, 'tone'> | undefined;
   /** How the result came about: beside a wide stage, and in turn with a narrow one, where a chart comes first. */
-  history?: { readonly kind: 'diagram' | 'chart'; readonly view: ReactNode } | undefined;
+  history?: HistorySource | undefined;
   /** Set if the stage is text, which keeps its own height instead of being scaled. */
   isExhibit?: boolean | undefined;
   /** Announced when it changes. Three lines are reserved for it, unless it is null. */
@@ -49,6 +51,17 @@ function useKeptFocus(ref: RefObject<HTMLElement | null>): void {
       observer.disconnect();
     };
   }, [ref]);
+}
+
+const lazyHistoryView = clientLazy(async () => (await import('./history/HistoryView')).HistoryView);
+
+function History({ source }: { source: HistorySource }) {
+  const View = lazyHistoryView.useComponent();
+  return (
+    <div className={styles.history} aria-busy={!View}>
+      {View && <View source={source} />}
+    </div>
+  );
 }
 
 export function Panel(props: PanelProps) {
@@ -100,7 +113,7 @@ export function Panel(props: PanelProps) {
               )}
               <div className={cx(styles.views, showsHistory && styles.showsHistory)}>
                 <div className={styles.drawing}>{stage}</div>
-                {history && <div className={styles.history}>{history.view}</div>}
+                {history && <History source={history} />}
               </div>
             </>
           )}

@@ -316,17 +316,19 @@ export function PlayStage(props: PlayStageProps) {
   return (
     <RunProvider value={player}>
       <div className={styles.play}>
-        <Stage>
-          {(fit) => (
-            <FittedStage
-              {...props}
-              fit={fit}
-              frame={frame}
-              finalPlayer={finalPlayer}
-              decidingEntry={event?.entry}
-            />
-          )}
-        </Stage>
+        <div className={styles.scene}>
+          <Stage>
+            {(fit) => (
+              <FittedStage
+                {...props}
+                fit={fit}
+                frame={frame}
+                finalPlayer={finalPlayer}
+                decidingEntry={event?.entry}
+              />
+            )}
+          </Stage>
+        </div>
         {event && (
           <div className={styles.caption} data-part="deciding-event">
             <span className={styles.pin} aria-hidden="true">

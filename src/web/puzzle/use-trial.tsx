@@ -12,6 +12,8 @@ import type { DefendPuzzle, Trial } from '#/course/schema/puzzle';
 import { RunProvider } from '#/web/figure/run';
 import { animationTicker, Player } from '#/web/player';
 import { attachUnits } from '#/web/ui';
+import { getHistory } from './history/get-history';
+import type { HistorySource } from './history/HistoryView';
 import { PlayStage } from './PlayStage';
 import { RunProgress, useMovePlayback, useTimedPlayback } from './playback';
 import { RunStage } from './RunStage';
@@ -53,6 +55,11 @@ export function useTrial(
     if (!hasEnded) return undefined;
     return attack ? getTrialOutcome(puzzle, trial, attack.createJudge()) : ending?.outcome;
   }, [hasEnded, attack, ending, puzzle, trial]);
+  const history = useMemo((): HistorySource | undefined => {
+    if (!hasEnded) return undefined;
+    if (attack) return { kind: 'diagram', play: attack };
+    return ending ? getHistory({ scenario: puzzle.scenario, module }, ending.end) : undefined;
+  }, [hasEnded, attack, ending, puzzle, module]);
 
   if (attack) {
     const play = movePlayback?.play ?? (moment === 'end' ? attack : (attack.path[0] as Play));
@@ -60,6 +67,7 @@ export function useTrial(
     return {
       playback: movePlayback,
       outcome,
+      history,
       caption,
       stage: <PlayStage play={play} outcome={outcome} />,
     };
@@ -67,6 +75,7 @@ export function useTrial(
   return {
     playback: timedPlayback,
     outcome,
+    history,
     caption: (
       <RunProvider value={player}>
         <p>{trial.title}…</p>

@@ -5,6 +5,7 @@ import type { Attempt } from '#/course/grading/question-grader';
 import { getQuestionState } from '#/course/grading/question-state';
 import { RunProvider } from '#/web/figure/run';
 import { Verdict } from '#/web/puzzle/Headline';
+import { getHistory } from '#/web/puzzle/history/get-history';
 import { Panel, type PanelProps } from '#/web/puzzle/Panel';
 import { PlaybackButtons, RunProgress } from '#/web/puzzle/playback';
 import { RunStage } from '#/web/puzzle/RunStage';
@@ -192,6 +193,7 @@ export function ChoicePanel(props: ChoicePanelProps) {
         stage={
           exhibit ? <ExhibitView exhibit={exhibit} /> : <RunStage hasEnded={state.ending !== undefined} />
         }
+        history={state.ending && getHistory(props.lesson, state.ending.end)}
         isExhibit={exhibit !== undefined}
         {...(result ? renderResult(result, state, props) : renderPrompt(state, props))}
       />

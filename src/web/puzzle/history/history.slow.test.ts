@@ -1,0 +1,67 @@
+import { assert, expect, test } from 'vitest';
+import { startBreak } from '#/course/puzzles/break';
+import { loadCoursePuzzle, loadCoursePuzzles } from '#/course/puzzles/course-puzzles.fixture';
+import { findDecidingEvent } from '#/course/puzzles/deciding-event';
+import { listDesigns } from '#/course/puzzles/defend';
+import { findAttack } from '#/course/puzzles/find-attack';
+import { getBreakOutcome, getTrialOutcome } from '#/course/puzzles/outcome';
+import { getTrialResults, type LoadedPuzzle } from '#/course/puzzles/solution';
+import { getDayEnding } from '#/course/puzzles/timed-ending';
+import type { BreakPuzzle, DefendPuzzle } from '#/course/schema/puzzle';
+import { drawLoad } from './draw-load';
+import { drawMoves } from './draw-messages';
+import { getHistory } from './get-history';
+
+/** Lists a Break's solution, or the attacks that defeat a Defend's designs. */
+function listWins({ puzzle, module, solution }: LoadedPuzzle) {
+  if (puzzle.kind === 'break') {
+    const play = startBreak(puzzle, module).replay(solution.moves);
+    return [{ id: puzzle.id, play, outcome: getBreakOutcome(puzzle, play) }];
+  }
+  return listDesigns(puzzle).flatMap((design) =>
+    puzzle.trials.flatMap((trial, i) => {
+      const play =
+        getTrialResults(solution, design.id)[i]?.moves && findAttack({ puzzle, module, solution }, design, i);
+      return play
+        ? {
+            id: `${puzzle.id}, ${design.id}`,
+            play,
+            outcome: getTrialOutcome(puzzle, trial, play.createJudge()),
+          }
+        : [];
+    }),
+  );
+}
+
+test.each((await loadCoursePuzzles()).flatMap(listWins))(
+  '$id names its deciding event, and has a true diagram',
+  ({ play, outcome }) => {
+    expect(findDecidingEvent(play, outcome.decidedBy), 'Give the outcome a decidedBy').toBeDefined();
+    const { messages } = drawMoves(play).run;
+    expect(messages.filter(({ fate }) => fate === 'in flight')).toHaveLength(play.position.waiting.length);
+    expect(messages.filter(({ from, until }) => !(0 < from && from < until && until < 100))).toEqual([]);
+  },
+);
+
+test('draws a dropped message as lost', async () => {
+  const { puzzle, module } = await loadCoursePuzzle<BreakPuzzle>('neither', 'pay-twice');
+  const play = startBreak(puzzle, module).replay([
+    'deliver charge 1 browser>payment',
+    'drop receipt 1 payment>browser',
+    'wait',
+  ]);
+  expect(drawMoves(play).run.messages.map(({ fate }) => fate)).toEqual(['delivered', 'lost', 'in flight']);
+});
+
+test('charts a long queue that has emptied by the end of its run', async () => {
+  const { puzzle, module } = await loadCoursePuzzle<DefendPuzzle>('cascading', 'recover');
+  const design = listDesigns(puzzle).find(({ id }) => id === 'never long');
+  assert(design && puzzle.trials[0]);
+  const runner = { scenario: puzzle.scenario, module };
+  const { end } = getDayEnding(puzzle, module, design, puzzle.trials[0]);
+  expect(getHistory(runner, end)?.kind).toBe('chart');
+  const queue =
+    drawLoad(runner, end, 2).run.series[1]?.find(({ label }) => label === 'Database')?.values ?? [];
+  expect(Math.max(...queue.map(Number))).toBeGreaterThan(150);
+  expect(queue.at(-1)).toBeLessThan(20);
+});
