@@ -81,7 +81,7 @@ export default definePuzzles(
     replaces: ['free-pizza'],
     title: 'Get Nora a free pizza',
     rules:
-      'Nora is paying $10, and her phone retries once. Payments first saves the request’s <Term name="idempotency key">key</Term>, and then charges. For a saved key, it only sends a receipt. Get her a receipt without a charge. You deliver the messages, and may crash Payments once. It restarts by itself.',
+      'Nora is paying $10, and her phone retries once. Payments first saves the request’s <Term name="idempotency key">key</Term>, and then charges. For a saved key, it only sends a receipt. Get her one without a charge. You may delay messages, and crash Payments once. It then restarts.',
     concept: 'Non-atomic writes',
     hints: ['Payments takes a saved key as proof of a charge. When is that false?'],
     scenario,

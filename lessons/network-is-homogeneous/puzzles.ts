@@ -16,7 +16,7 @@ export default definePuzzles({
   replaces: ['stretch-the-timeout'],
   title: 'Fix the measured timeout',
   rules:
-    'Sam answers an office app in 10 ms, and a ferry app in 600 ms. Each sets its <Term>timeout</Term> just above that. Both must outlast a 300 ms pause, and the office must notice a crash within 500 ms.',
+    'Sam answers an office app in 10 ms, and a ferry app in 600 ms. Each sets its <Term>timeout</Term> just above that. Both must outlast a 300 ms pause, and the office must notice a crash within 500 ms. Choose one change for both apps.',
   concept: 'A margin for the timeout',
   hints: [
     'A pause adds the same time to every answer.',

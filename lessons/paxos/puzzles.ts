@@ -83,7 +83,7 @@ export default definePuzzles(
     id: 'forgotten-promise',
     title: 'Give the seat to both Ann and Bob',
     rules:
-      'For experts. Ann (<Term>ballot</Term> #1) and Bob (#2) want one seat. Each needs two <Term name="acceptor">acceptors</Term> to accept, and stops if rejected. The bug: acceptors keep names on disk, but <Term name="promise">promises</Term> only in memory. Get both the seat. You deliver the requests, and may restart one acceptor.',
+      'For experts. Ann (<Term>ballot</Term> #1) and Bob (#2) want one seat. Each needs two <Term name="acceptor">acceptors</Term> to accept, and stops if rejected. The bug: acceptors keep names on disk, but <Term name="promise">promises</Term> only in memory. Let both get it. You deliver the requests, and may restart one acceptor.',
     concept: 'Durable promises',
     hints: [
       'Bob proposes his own name only if two promises report no name. What stops Ann after that?',

@@ -110,9 +110,9 @@ export default definePuzzles(
   {
     kind: 'break',
     id: 'figure-8',
-    title: 'For experts: erase the pizza again',
+    title: 'For experts: erase a saved order',
     rules:
-      '<Term>Raft</Term> leader S1 has Alice’s pizza order from an earlier <Term name="election term">term</Term>. The bug: two copies count as “saved”, even for such an old entry. Voters refuse a log that ends in a lower number than theirs. A leader’s entries replace any that differ. Erase her saved order, by delaying messages.',
+      '<Term>Raft</Term> leader S1 has Alice’s pizza order from an earlier <Term name="election term">term</Term>. The bug: two copies count as “saved”, even for such an old entry. Voters refuse a log that ends in a lower term than theirs. A leader’s entries replace any that differ. Delay messages to erase her order.',
     concept: 'Raft’s Figure 8',
     hints: [
       'S3’s log ends in term 2. What may S2 store, and still vote for S3?',

@@ -27,7 +27,7 @@ export default definePuzzles(
     id: 'just-strong-enough',
     title: 'Choose a model for the chat',
     rules:
-      'Ann, Bob and Cem chat, each on their own server. Cem must never see a reply before its question, even if we delay messages. While Bob’s server is cut off, Ann must still reach Cem.',
+      'Ann, Bob and Cem chat, each on their own server. Cem must never see a reply before its question, even if we delay messages. While Bob’s server is cut off, Ann must still reach Cem. Choose how messages are ordered.',
     concept: 'Causal consistency',
     hints: [
       'Three designs keep a reply after its question. Which of them need Bob’s server for every message?',

@@ -90,7 +90,7 @@ export default definePuzzles(
     replaces: ['one-table'],
     title: 'Never book the table twice',
     rules:
-      'Two servers each take a <Term>lease</Term>, read a table, and book it if free, with a <Term>fencing token</Term>. Only one may book, even if we delay requests or wipe the lock service. Change the lease or tokens, or use <Term>compare-and-set</Term>.',
+      'Two servers each take a <Term>lease</Term>, read a restaurant’s table, and book it if free. The storage checks each booking’s <Term>fencing token</Term>. Only one may book, even if we delay requests or wipe the lock service. Choose one change: the lease, <Term>compare-and-set</Term> or the tokens.',
     concept: 'Compare-and-set',
     hints: ['Which token does an empty lock service give out first? Which designs rely on that service?'],
     isOptional: true,

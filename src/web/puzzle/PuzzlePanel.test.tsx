@@ -193,6 +193,13 @@ describe('a Break', () => {
   });
 });
 
+test.each([beatTheKey, fixTheKey])('$puzzle.id explains the term in its rules', (loaded) => {
+  open({ ...loaded, definitions: { 'idempotency key': 'Marks a retry.' } });
+  expect(page.get('dfn button').textContent).toBe('key');
+  expect(page.get('dfn [popover]').textContent).toBe('Marks a retry.');
+  expect(page.container.textContent).not.toContain('Term');
+});
+
 test('a Defend saves a win whose trial was interrupted by a reload', () => {
   open(fixTheKey, { moves: ['together'] });
   expect(saved.best).toEqual(['together']);

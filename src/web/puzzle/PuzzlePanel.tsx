@@ -3,10 +3,10 @@ import { DefendPanel } from './DefendPanel';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
 
 export function PuzzlePanel(props: PuzzlePanelProps) {
-  const { puzzle, solution, module } = props.loaded;
+  const { puzzle } = props.loaded;
   return puzzle.kind === 'break' ? (
-    <BreakPanel key={puzzle.id} {...props} loaded={{ puzzle, solution, module }} />
+    <BreakPanel key={puzzle.id} {...props} loaded={{ ...props.loaded, puzzle }} />
   ) : (
-    <DefendPanel key={puzzle.id} {...props} loaded={{ puzzle, solution, module }} />
+    <DefendPanel key={puzzle.id} {...props} loaded={{ ...props.loaded, puzzle }} />
   );
 }
