@@ -64,6 +64,7 @@ export default definePuzzles({
       status: 'ok',
       reaction: { person: 'Nora', mood: 'pleased', says: 'At the door? Coming!' },
     },
+    { when: [not(trackerKnows('at the door'))], text: 'The courier isn’t at the door yet', status: 'ok' },
   ],
   fix: { variant: { params: { ignoresOlderUpdates: true } } },
 });
