@@ -6,8 +6,9 @@ import { startIsolatedSite } from './support/isolated-site';
 import { coreSlugs, lessonSlugs } from './support/lesson-slugs';
 import { selectTheme, themes } from './support/themes';
 
+/** Next is in the recap, and again after the optional sections. */
 const navLink = (page: Page, name: string) =>
-  page.getByRole('link', { name: new RegExp(`^${name}(:| in )`) });
+  page.getByRole('link', { name: new RegExp(`^${name}(:| in )`) }).first();
 const outline = (page: Page) => page.getByRole('dialog', { name: 'Lessons' });
 const lessonLinks = (page: Page) => outline(page).getByRole('listitem').getByRole('link');
 const searchField = (page: Page) => outline(page).getByRole('searchbox');
@@ -28,7 +29,10 @@ test('a topic from the home page lasts through core lessons and a reload', async
   await page.reload();
   await waitForPage(page);
   for (const position of [2, 3, 4])
-    await page.getByRole('link', { name: `Next in this topic, ${position} of 9` }).click();
+    await page
+      .getByRole('region', { name: 'Recap' })
+      .getByRole('link', { name: `Next in this topic, ${position} of 9` })
+      .click();
   await expect(page).toHaveURL(/learn\/bandwidth-is-infinite\/$/);
 });
 
@@ -69,7 +73,10 @@ test('the core course ends with what the learner has done, and what to do next',
     ),
   );
   await openLesson(page, String(coreSlugs.at(-1)));
-  await page.getByRole('link', { name: 'Take the final test' }).click();
+  await page
+    .getByRole('region', { name: 'Recap' })
+    .getByRole('link', { name: 'Take the final test' })
+    .click();
   const getLinks = (name: string) => page.getByRole('region', { name }).getByRole('link');
   await expect(getLinks('Not finished yet')).toHaveCount(coreSlugs.length - 1);
   await expect(getLinks('What to do next')).toHaveText(['Review', 'Build Raft', 'Test your own design']);

@@ -142,7 +142,7 @@ test('a snippet fits a phone, and Copy copies its code', async ({ page, context 
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.setViewportSize(PHONE);
   await openLesson(page, 'neither');
-  const snippet = getByPart(page, 'in-production').locator('[data-kind=fix]');
+  const snippet = getByPart(page, 'recap').locator('[data-kind=fix]');
   await snippet.getByRole('button', { name: /^Copy/ }).click();
   await expect(snippet.getByRole('status')).toHaveText('Copied.');
   const code = readFileSync(new URL('../lessons/neither/production/fixed.ts', import.meta.url), 'utf8');

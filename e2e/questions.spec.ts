@@ -65,9 +65,9 @@ for (const slug of lessonSlugs) {
       await steps.getByTitle(question.name, { exact: true }).click();
       await finishQuestion(page, question);
       await goToNextStep(page, pointerDriver(page));
-      await expect(steps).toBeInViewport();
+      if (question !== quiz.at(-1)) await expect(steps).toBeInViewport();
     }
     await expect(button(steps, /, (done unaided|to revisit)$/)).toHaveCount(quiz.length);
-    await expect(getByPart(page, 'recap').getByRole('link', { name: /^(Next|The end)/ })).toBeInViewport();
+    await expect(getByPart(page, 'recap').getByRole('list')).toBeInViewport({ ratio: 0.99 });
   });
 }

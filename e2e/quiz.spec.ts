@@ -74,10 +74,12 @@ test('a miss survives a reload, and still leads to its twin', async ({ page }) =
   await answerCorrectly(page, pointerDriver(page));
 });
 
-test('the questions and the takeaways print, whichever step is open', async ({ page }) => {
+test('the fix shows without the quiz, and prints with the questions and the takeaways', async ({ page }) => {
   await openLesson(page, 'neither');
-  await expect(getByPart(page, 'recap')).toBeHidden();
+  const code = getByPart(page, 'recap').locator('pre:visible');
+  await expect(code).toHaveCount(2);
   await page.emulateMedia({ media: 'print' });
+  await expect(code).toHaveCount(2);
   await expect(getByPart(page, 'printed-questions').getByRole('heading')).toHaveCount(3);
   await expect(getByPart(page, 'recap').getByRole('listitem')).toHaveCount(3);
 });

@@ -44,6 +44,7 @@ test.describe('prerendered pages', () => {
     await expect(page.locator('main h1')).toBeVisible();
     const wordCount = (await page.locator('main').innerText()).split(/\s+/).length;
     expect(wordCount).toBeGreaterThan(500);
+    await expect(page.locator('[data-part=recap] pre:visible')).toHaveCount(2);
     // Each story step has a lazy-loaded image.
     const stepImages = page.getByRole('img', { name: /^The figure at step/ });
     await expect(stepImages).toHaveCount(4);

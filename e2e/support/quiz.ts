@@ -30,8 +30,8 @@ export async function answerCorrectly(page: Page, input: InputDriver): Promise<v
 
 export async function goToNextStep(page: Page, input: InputDriver): Promise<void> {
   await input.press(getByPart(page, 'next-step'));
-  // The button is gone, so the focus must move to the next step.
-  await expect(page.locator('[data-part=quiz] > section')).toBeFocused();
+  // The button is gone, so the focus must move to the next step or the recap.
+  await expect(page.locator('[data-part=quiz] > section:focus, [data-part=recap]:focus')).toHaveCount(1);
 }
 
 /** Answers the first lesson's questions, and ends at the recap. */

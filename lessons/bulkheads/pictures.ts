@@ -55,6 +55,11 @@ function getFailuresRow({ history }: PictureRun) {
   return { label: 'Failed orders', spans };
 }
 
+const getSharedRows = (facts: PictureRun) => [
+  { label: 'Six workers', lanes: 6, spans: [...getOrders(facts), ...getReviews(facts)] },
+  getFailuresRow(facts),
+];
+
 const getSplitRows = (facts: PictureRun, forOrders: number, forReviews: number) => [
   { label: 'Workers for orders', lanes: forOrders, spans: getOrders(facts) },
   { label: 'Workers for reviews', lanes: forReviews, spans: getReviews(facts) },
@@ -90,10 +95,7 @@ export const shared = picture.callTree({
   variant: ({ slower }) => ({ knobs: { slower, workers: 6 } }),
   timeline: {
     ...aroundSlowdown,
-    rows: (facts) => [
-      { label: 'Six workers', lanes: 6, spans: [...getOrders(facts), ...getReviews(facts)] },
-      getFailuresRow(facts),
-    ],
+    rows: getSharedRows,
   },
   verdict: (facts, { slower }) => describeDemand(facts, slower),
   caption:
@@ -141,4 +143,16 @@ export const idle = picture.callTree({
   ],
   caption: 'A gap in a lane is an idle worker.',
   checks: [{ expect: numbers({ 'failed orders': { atLeast: 1 }, 'visitors without reviews': 0 }) }],
+});
+
+export const brokenRun = picture.callTree({
+  variant: { knobs: { slower: 40, workers: 6 } },
+  timeline: {
+    ...aroundSlowdown,
+    moments: (facts) => aroundSlowdown.moments(facts, { slower: 40 }),
+    rows: getSharedRows,
+  },
+  verdict: (facts) => [describeOrders(facts), 'The workers are waiting for reviews.'],
+  caption: 'All features share one pool.',
+  checks: [{ expect: numbers({ 'failed orders': { atLeast: 200 } }) }],
 });

@@ -198,3 +198,16 @@ export const bothBuy = picture.timeline({
     { expect: [endsWith(), run.returns('kim-buys', ['cheese 0']), run.returns('sam-buys', ['cheese 0'])] },
   ],
 });
+
+export const brokenRun = picture.timeline({
+  variant: { knobs: { ...samFirst.knobs, merge: 'grow-only set' } },
+  lanes,
+  messages: { list: labelUpdate('cheese, ham') },
+  notes: [
+    { at: edits('kim'), title: 'Kim deletes the cheese.', text: 'Nothing records that.' },
+    { at: merges('kim'), title: 'Her phone merges.', text: 'The cheese looks new.', tone: 'harm' },
+  ],
+  verdict: () => ['The deleted cheese is back.', 'Sam’s list still had it.'],
+  caption: 'Whole lists are merged.',
+  checks: [{ expect: [endsWith('cheese', 'ham')] }],
+});

@@ -286,3 +286,24 @@ export const olderTerm = picture.logs({
     { expect: [run.inOrder(storesPizza('S2'), crashOfS3), run.returns('bob-reads', 0)] },
   ],
 });
+
+export const brokenRun = picture.logs({
+  variant: {
+    knobs: { cut: 0, voters: 'votes-for-any-log' },
+    script: [{ at: 395 * ms, command: cut(['S4', 'S5'].map((to) => ({ from: 'S1', to }))) }],
+  },
+  properties,
+  rows: readLogs(SERVERS),
+  at: elected('S4'),
+  verdict: () => ['S4 wins without “pizza”.', 'It will erase a write that Alice was told is saved.'],
+  caption: 'These voters don’t compare logs.',
+  checks: [
+    {
+      expect: [
+        run.inOrder(aliceIsAnswered, elected('S4')),
+        run.returns('bob-reads', 0),
+        run.hasStatus('violated'),
+      ],
+    },
+  ],
+});

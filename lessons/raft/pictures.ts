@@ -86,6 +86,17 @@ const getCandidateCard = (facts: PictureRun, name: string): PictureCard => {
   };
 };
 
+/** S1 is back in time for the split vote. It stores the new term, stores the vote, sets a timer and replies. */
+const crashVoter = (place: 'memory' | 'disk', gap: number): Variant => ({
+  seed: 68,
+  knobs: { latency, down: 1 },
+  params: { mutant: place === 'memory' ? 'forgets-vote' : 'none' },
+  script: [
+    { at: 4 * second, command: crash('S1', { on: 'RequestVote', afterEffect: gap === 2 ? 4 : gap + 1 }) },
+    { at: 4220 * ms, command: restart('S1') },
+  ],
+});
+
 export const savedVote = picture.crashPoint({
   controls: {
     place: control.choice('S1 keeps its vote', { memory: 'in memory', disk: 'on disk' }, 'memory'),
@@ -96,16 +107,7 @@ export const savedVote = picture.crashPoint({
   ],
   start: 2,
   after: 'S1 restarts, and S3 asks for its vote',
-  // S1 is back in time for the split vote. It stores the new term, stores the vote, sets a timer and replies.
-  variant: ({ place, gap }) => ({
-    seed: 68,
-    knobs: { latency, down: 1 },
-    params: { mutant: place === 'memory' ? 'forgets-vote' : 'none' },
-    script: [
-      { at: 4 * second, command: crash('S1', { on: 'RequestVote', afterEffect: gap === 2 ? 4 : gap + 1 }) },
-      { at: 4220 * ms, command: restart('S1') },
-    ],
-  }),
+  variant: ({ place, gap }) => crashVoter(place, gap),
   properties: ['election safety'],
   cards: (facts) => ['S2', 'S3'].map((name) => getCandidateCard(facts, name)),
   verdict(facts) {
@@ -322,4 +324,20 @@ export const checkQuorum = picture.timeline({
       expect: [run.counts('elections won', 1), run.violates('a leader has a majority')],
     },
   ],
+});
+
+export const brokenRun = picture.timeline({
+  variant: crashVoter('memory', 2),
+  properties: ['election safety'],
+  lanes: ['S2', 'S1', 'S3'],
+  from: 4 * second,
+  until: 4450 * ms,
+  messages: { Vote: ({ from }) => (from === 'S1' ? 'vote' : null) },
+  bands: (facts) =>
+    getLeaderBands(facts)
+      .filter(({ row }) => row !== 'S1')
+      .map((band) => ({ ...band, text: 'leader', tone: 'harm' as const })),
+  verdict: () => ['Term 2 has two leaders.', 'S1 crashed, forgot its vote, and voted again.'],
+  caption: 'S1 keeps its vote only in memory.',
+  checks: [{ expect: [run.violates('election safety')] }],
 });

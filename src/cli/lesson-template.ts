@@ -246,6 +246,15 @@ export const mainIdea = picture.timeline({
     { at: { isRequestLost: true }, expect: [run.hasFacts({ response: 'timeout', charges: 0 })] },
   ],
 });
+
+// For the recap. If you have the bug and its fix as code, show those two snippets there instead.
+export const brokenRun = picture.timeline({
+  variant: variants.retried,
+  lanes: ['browser', 'payment'],
+  verdict: () => ['WRITE the harm.', 'WRITE its cause.'],
+  caption: 'WRITE which design this run has.',
+  checks: [{ expect: [run.hasFacts({ charges: 2 })] }],
+});
 `;
 
 const ORACLE_SOURCE = `import type { Reasons } from '#/course/results/check-reason.fixture';
@@ -327,6 +336,20 @@ WRITE what happened to a real system. Cite the source below.
 ## Quiz
 
 <Quiz />
+
+<Recap>
+
+WRITE where readers may find this bug in their own systems.
+
+<Picture name="brokenRun" />
+
+<Rule title="WRITE the fix in a few words">
+
+WRITE what to do, and how that changes the run.
+
+</Rule>
+
+</Recap>
 
 <Limitations>
 

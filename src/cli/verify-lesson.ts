@@ -104,12 +104,13 @@ export async function parseOutline(mdx: string, file = 'lesson.mdx'): Promise<Pa
 
 const getText = ({ value = '', children = [] }: MdxNode): string => value + children.map(getText).join('');
 
-function collectComponents(node: MdxNode): readonly ComponentUsage[] {
-  const nested = (node.children ?? []).flatMap(collectComponents);
-  if (!node.type.startsWith('mdxJsx') || !node.name || !/^[A-Z]/.test(node.name)) return nested;
+function collectComponents(node: MdxNode, parent?: string): readonly ComponentUsage[] {
+  const component = node.type.startsWith('mdxJsx') ? node.name?.match(/^[A-Z].*/)?.[0] : undefined;
+  const nested = (node.children ?? []).flatMap((child) => collectComponents(child, component ?? parent));
+  if (!component) return nested;
   const attributes = (node.attributes ?? []).flatMap(({ name, value }) =>
     name !== undefined && typeof value === 'string' ? [[name, value] as const] : [],
   );
   const line = node.position?.start.line ?? 1;
-  return [{ component: node.name, attributes: Object.fromEntries(attributes), line }, ...nested];
+  return [{ component, parent, attributes: Object.fromEntries(attributes), line }, ...nested];
 }

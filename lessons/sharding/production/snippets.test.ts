@@ -1,6 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import * as broken from './broken';
 import * as fixed from './fixed';
+import * as oneKey from './one-key';
 import { add, readAll } from './split-key';
 
 afterEach(() => {
@@ -23,6 +24,16 @@ it('slots move only the keys that the fifth server takes', () => {
   const after = before.map((server, slot) => (slot % 5 === 0 ? 'e' : server));
   const moved = keys.filter((key) => fixed.findServer(key, before) !== fixed.findServer(key, after));
   expect(moved.map((key) => fixed.findServer(key, after))).toEqual(Array(200).fill('e'));
+});
+
+it('without a split, one key gets all 1,000 writes', async () => {
+  const written: string[] = [];
+  vi.stubGlobal('db', {
+    append: async (key: string) => written.push(key),
+    list: async (key: string) => written.filter((other) => other === key),
+  });
+  for (const key of keys) await oneKey.add('61', key);
+  expect(await oneKey.readAll('61')).toHaveLength(1000);
 });
 
 it('a split key spreads its writes, and a read finds them and the older rows', async () => {

@@ -11,7 +11,7 @@ export function add(video: string, text: string) {
 }
 
 export async function readAll(video: string) {
-  // The first key has the rows from before the split.
+  // For the rows from before the split.
   const keys = [video];
   for (let part = 0; part < PARTS; part++)
     keys.push(`${video}#${part}`);

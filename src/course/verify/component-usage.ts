@@ -2,5 +2,7 @@
 export interface ComponentUsage {
   readonly component: string;
   readonly attributes: Readonly<Record<string, string>>;
+  /** The component that it is directly inside, if any. */
+  readonly parent?: string | undefined;
   readonly line: number;
 }

@@ -9,8 +9,17 @@ const data = {
   story: { ...parsed.story, variant: {} },
   prediction: { ...parsed.prediction, variant: {} },
 } as LessonData;
+const ending = ['bug', 'fix'].map((kind) => ({
+  component: 'Snippet',
+  parent: 'Recap',
+  attributes: { kind, file: `${kind}.ts` },
+  line: 9,
+}));
 const verifyUsage = (component: string) =>
-  verifyPage({ components: [{ component, attributes: {}, line: 7 }], sections: ['Lost replies'] }, data);
+  verifyPage(
+    { components: [{ component, attributes: {}, line: 7 }, ...ending], sections: ['Lost replies'] },
+    data,
+  );
 
 it('rejects a question whose section is not on the page', () => {
   const { verdict, detail } = verifyPage({ components: [], sections: ['Late replies'] }, data);
@@ -36,7 +45,7 @@ it.each(['Reconcile', 'constructor'])('rejects <%s> and reports the line', (comp
 });
 
 it('rejects a question whose section follows the quiz', () => {
-  const verify = (...sections: string[]) => verifyPage({ components: [], sections }, data);
+  const verify = (...sections: string[]) => verifyPage({ components: ending, sections }, data);
   expect(verify('Lost replies', 'Quiz', 'More').verdict).toBe('passed');
   expect(verify('Quiz', 'Lost replies').detail).toContain('Question which needs "Lost replies"');
 });
@@ -46,4 +55,14 @@ it('rejects an incident that follows the quiz', () => {
   expect(verifyPage({ components, sections: ['Lost replies'] }, data).detail).toContain(
     'Line 2: move <Pitfalls> before <Quiz>.',
   );
+});
+
+const inProduction = ending.map((usage) => ({ ...usage, parent: 'InProduction' }));
+
+it.each([
+  ['no recap', inProduction, 'needs an ending'],
+  ['a bug without its fix', ending.slice(0, 1), 'needs an ending'],
+  ['the recap’s code below it again', [...ending, ...inProduction], 'already shows fix.ts'],
+])('rejects a page with %s', (_, components, error) => {
+  expect(verifyPage({ components, sections: ['Lost replies'] }, data).detail).toContain(error);
 });

@@ -25,12 +25,22 @@ const componentNames = [
   'Symptom',
   'Limitations',
   'Quiz',
+  'Recap',
+  'Rule',
   'Sources',
 ] as const;
 export type PageComponentName = (typeof componentNames)[number];
 
 const QUIZ_HEADING = 'Quiz';
-const PAGE_ORDER: readonly string[] = ['Intro', 'Pitfalls', 'Quiz', 'InProduction', 'Limitations', 'Sources'];
+const PAGE_ORDER: readonly string[] = [
+  'Intro',
+  'Pitfalls',
+  'Quiz',
+  'Recap',
+  'InProduction',
+  'Limitations',
+  'Sources',
+];
 
 export function verifyPage(
   { components: usages, sections }: PageOutline,
@@ -47,6 +57,7 @@ export function verifyPage(
     ...validatePictureUsages(usages, pictures),
     ...validateNarration(data),
     ...validateOrder(usages),
+    ...validateRecap(usages),
   );
   const quizIndex = sections.indexOf(QUIZ_HEADING);
   for (const { id, section } of [data.prediction ?? [], data.quiz, data.reserve ?? []].flat()) {
@@ -69,6 +80,19 @@ function validateOrder(usages: readonly ComponentUsage[]): readonly string[] {
     const next = parts[i + 1];
     return next && next.line < line ? `Line ${line}: move <${component}> before <${next.component}>.` : [];
   });
+}
+
+function validateRecap(usages: readonly ComponentUsage[]): readonly string[] {
+  const parts = usages.filter(({ parent, component }) => parent === 'Recap' && component !== 'Term');
+  const shape = parts.map(({ component, attributes }) => attributes.kind ?? component).join(' ');
+  if (shape !== 'bug fix' && shape !== 'Picture Rule')
+    return [
+      'The lesson needs an ending: a <Recap> with a bug <Snippet> and its fix, or with a <Picture> of the broken run and a <Rule>.',
+    ];
+  const files = parts.flatMap(({ attributes }) => attributes.file ?? []);
+  return usages
+    .filter(({ parent, attributes: { file = '' } }) => parent !== 'Recap' && files.includes(file))
+    .map(({ line, attributes }) => `Line ${line}: the recap already shows ${attributes.file}.`);
 }
 
 /** The intro's figure plays the default run, so the story and the prediction must be about that run. */

@@ -22,6 +22,9 @@ const LINK_PATTERNS = [
   /^\[[^\]]+\]:\s*(\S+)/gm,
 ];
 
+/** The ids that a lesson's components add to its page. */
+const COMPONENT_IDS = { Intro: 'the-intro', Recap: 'what-to-remember', InProduction: 'in-production' };
+
 function slugify(heading: string): string {
   return heading
     .replace(/[`*_]|\[([^\]]*)\]\([^)]*\)/g, '$1')
@@ -34,8 +37,8 @@ function slugify(heading: string): string {
 function findAnchors(markdown: string): Set<string> {
   const prose = blankCodeFences(markdown);
   const anchors = new Set<string>();
-  // A lesson's <Intro> gives its figure this id.
-  if (prose.includes('<Intro')) anchors.add('the-intro');
+  for (const [component, id] of Object.entries(COMPONENT_IDS))
+    if (prose.includes(`<${component}`)) anchors.add(id);
   for (const [, heading = ''] of prose.matchAll(/^#{1,6}\s+(.+?)\s*#*$/gm)) {
     const slug = slugify(heading);
     let anchor = slug;

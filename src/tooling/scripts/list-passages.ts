@@ -27,9 +27,11 @@ interface Node {
 }
 
 const PRODUCTION_HEADING = 'In production';
+const RECAP_HEADING = 'What to remember';
 
 /** The headings that components add. */
 const COMPONENT_HEADINGS: Readonly<Record<string, string>> = {
+  Recap: RECAP_HEADING,
   InProduction: PRODUCTION_HEADING,
   Limitations: 'What this lesson leaves out',
   Sources: 'Sources',
@@ -114,7 +116,7 @@ async function listLessonSections(root: string, lesson: LessonFolder): Promise<S
     { section: '', text: summary },
     ...page,
     ...errors.map(({ means }) => ({ section: PRODUCTION_HEADING, text: means })),
-    ...takeaways.map((text) => ({ section: 'What to remember', text })),
+    ...takeaways.map((text) => ({ section: RECAP_HEADING, text })),
   ];
   const sections = [...new Set(passages.map(({ section }) => section))].map((section) => ({
     slug,

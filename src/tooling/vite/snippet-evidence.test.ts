@@ -68,3 +68,13 @@ it('says what the pool of a fix needs, but not that of a bug', () => {
   const tags = addSnippetEvidence(page, 'a', { 'bug.ts': source, 'fix.ts': source }).split('\n\n');
   expect(tags.map((tag) => tag.includes('Your pool needs'))).toEqual([false, true, false, false]);
 });
+
+it('puts the counts of the recap’s fix in the production section, once', () => {
+  const source =
+    '<Recap>\n\n<Snippet file="fix.ts" kind="fix" />\n\n</Recap>\n\n<InProduction>\n\nFirst.\n\nSecond.';
+  expect(addSnippetEvidence(source, 'a', files).match(/First|3 of 20|Second/g)).toEqual([
+    'First',
+    '3 of 20',
+    'Second',
+  ]);
+});

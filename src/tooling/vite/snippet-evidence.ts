@@ -63,7 +63,8 @@ const formatExperiment = (slug: string, { fault, harm, bug, fix }: Recording) =>
   ].join('\n\n');
 
 /**
- * Gives each `<Snippet />` in an MDX source its `evidence`, and adds the counts of each recorded experiment.
+ * Gives each `<Snippet />` in an MDX source its `evidence`, and adds the counts of each recorded experiment after its
+ * fix. To keep the recap short, those of its fix follow the first paragraph of `<InProduction>`.
  * @throws If a snippet has changed since it was recorded, or the page shows no fix of a recording.
  */
 export function addSnippetEvidence(mdxSource: string, slug: string, files: Files): string {
@@ -85,16 +86,22 @@ export function addSnippetEvidence(mdxSource: string, slug: string, files: Files
     if (!anchor) throw new Error(`Lesson ${slug} must show one of ${formatList(names)} as a fix.`);
     return anchor;
   });
-  return mdxSource.replace(tags, (_, openingTag: string, file: string) => {
-    const source = files[file] ?? '';
-    const evidence =
-      describeTests(file, files, recordings) +
-      describeClients(source) +
-      (fixes.includes(file) ? describePool(source) : '');
-    const experiments = recordings.filter((_recording, i) => anchors[i] === file);
-    return [
-      `${openingTag} evidence="${evidence}" />`,
-      ...experiments.map((recording) => formatExperiment(slug, recording)),
-    ].join('\n\n');
-  });
+  const formatExperiments = (file: string | undefined) =>
+    recordings
+      .flatMap((recording, i) => (anchors[i] === file ? `\n\n${formatExperiment(slug, recording)}` : []))
+      .join('');
+  const recapFix = /file="([^"]+)" kind="fix".*\s+<\/Recap>/.exec(mdxSource)?.[1];
+  const firstParagraph = /^<InProduction>\s+[^<\s].*(\r?\n.+)*/m;
+  const movedFix = firstParagraph.test(mdxSource) ? recapFix : undefined;
+  return mdxSource
+    .replace(firstParagraph, (text) => text + formatExperiments(movedFix))
+    .replace(tags, (_, openingTag: string, file: string) => {
+      const source = files[file] ?? '';
+      const evidence =
+        describeTests(file, files, recordings) +
+        describeClients(source) +
+        (fixes.includes(file) ? describePool(source) : '');
+      const tag = `${openingTag} evidence="${evidence}"`;
+      return file === movedFix ? `${tag} hasNotes />` : `${tag} />${formatExperiments(file)}`;
+    });
 }

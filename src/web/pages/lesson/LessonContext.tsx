@@ -1,6 +1,14 @@
 /** The state shared by all components of a lesson page. */
 
-import { createContext, type ReactNode, useContext, useEffect, useState } from 'react';
+import {
+  createContext,
+  createRef,
+  type ReactNode,
+  type RefObject,
+  useContext,
+  useEffect,
+  useState,
+} from 'react';
 import type { LessonData } from '#/course/schema/lesson';
 import type { ProtocolModule } from '#/engine/contracts';
 import { getScene } from '#/engine/presentation/scenes';
@@ -23,6 +31,8 @@ export interface Lesson extends PreparedLesson {
   /** The intro's player, which the learner controls. */
   readonly introPlayer: Player;
   readonly taskRunner: TaskRunner;
+  /** Lets the recap open a step of the quiz. */
+  readonly quizRef: RefObject<{ goTo(index: number): void } | null>;
   readonly playback: ExclusivePlayback;
   /** Relative URL of the site root, such as `../../`. */
   readonly base: string;
@@ -74,6 +84,7 @@ function createLesson({ data, module }: PreparedLesson, slug: string, base: stri
     slug,
     data,
     module,
+    quizRef: createRef(),
     playback: new ExclusivePlayback(),
     base,
     updateProgress,

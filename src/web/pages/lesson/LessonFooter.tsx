@@ -41,12 +41,12 @@ function formatNextLabel({ path, lesson }: PathStep, current: LearningPath): str
   return path === current ? `Next in this topic, ${position}` : `Next topic: ${path.title}`;
 }
 
-/** The next lesson, the progress on the learner's path, and the way onto another path. */
+/** The next lesson, and the progress on the learner's path. */
 export function NextLessonLink({ frontMatter }: { frontMatter: ListedLesson }) {
   const loaded = useAllProgress();
   const progress = loaded ?? emptyProgress;
   const path = getActivePath(frontMatter, progress);
-  const { next, alternative } = findNextSteps(frontMatter, progress);
+  const { next } = findNextSteps(frontMatter, progress);
   return (
     <>
       {/* Until the progress has loaded, the path is a guess, which must not replace a saved one. */}
@@ -70,13 +70,6 @@ export function NextLessonLink({ frontMatter }: { frontMatter: ListedLesson }) {
             statuses={path.lessons.map(({ slug }) => getLessonStatus(getLessonProgress(progress, slug)))}
           />
         </Link>
-        {alternative && (
-          <PathLink path={alternative.path} to={getStepUrl(alternative)}>
-            {alternative.path === corePath
-              ? 'Switch to the core course'
-              : `Switch to the topic “${alternative.path.title}”`}
-          </PathLink>
-        )}
       </div>
     </>
   );
@@ -93,6 +86,7 @@ export function LessonFooter({ frontMatter, hasExercise }: Props) {
   const pathToKeep = progress ? path : undefined;
   const status = useLessonStatus(frontMatter.slug);
   const { isDetour, previous } = findNeighbours(frontMatter, path);
+  const { alternative } = findNextSteps(frontMatter, progress ?? emptyProgress);
   const deeperLessons = lessons.filter(
     ({ slug, deepens }) =>
       deepens === (frontMatter.deepens ?? frontMatter.slug) &&
@@ -124,6 +118,13 @@ export function LessonFooter({ frontMatter, hasExercise }: Props) {
               to={`/learn/${previous.slug}/`}
               rel="prev"
             >{`${isDetour ? 'Builds on' : 'Previous'}: ${previous.term}`}</PathLink>
+          )}
+          {alternative && (
+            <PathLink path={alternative.path} to={getStepUrl(alternative)}>
+              {alternative.path === corePath
+                ? 'Switch to the core course'
+                : `Switch to the topic “${alternative.path.title}”`}
+            </PathLink>
           )}
           <Link to="/course/">All lessons</Link>
           {repository && <ReportLink repository={repository} term={frontMatter.term} />}

@@ -1,4 +1,4 @@
-/** Lays out a lesson's MDX page: the intro, the main path up to the quiz, and the optional sections after it. */
+/** Lays out a lesson's MDX page: the intro, the main path up to the recap, and the optional sections after it. */
 
 import {
   Children,
@@ -11,12 +11,10 @@ import {
   useContext,
 } from 'react';
 import { cx } from '#/web/ui';
-import { InProduction, PRODUCTION_ID } from './components/InProduction';
 import { Intro } from './components/Intro';
 import { Sources } from './components/prose';
 import styles from './LessonText.module.css';
-import { Quiz } from './quiz/Quiz';
-import { OptionalSectionsContext, type SectionLink } from './quiz/Recap';
+import { Recap } from './quiz/Recap';
 
 /** Splits nodes into sections at each second-level heading. */
 function splitIntoSections(nodes: readonly ReactNode[]): ReactNode[][] {
@@ -26,14 +24,6 @@ function splitIntoSections(nodes: readonly ReactNode[]): ReactNode[][] {
     sections.at(-1)?.push(node);
   }
   return sections.filter((section) => section.length > 0);
-}
-
-function listSectionLinks(nodes: readonly ReactNode[]): SectionLink[] {
-  return nodes.flatMap((node) => {
-    if (!isValidElement<{ id: string; children: ReactNode }>(node)) return [];
-    if (node.type === InProduction) return { id: PRODUCTION_ID, heading: 'In production: code and settings' };
-    return node.type === 'h2' ? { id: node.props.id, heading: node.props.children } : [];
-  });
 }
 
 const renderSections = (nodes: readonly ReactNode[]) =>
@@ -77,16 +67,14 @@ function Sections({ children }: { readonly children: MdxContent }) {
     nodes.find((node) => isValidElement(node) && node.type === type),
   );
   const article = nodes.filter((node) => node !== intro && node !== sources);
-  const quizIndex = article.findIndex((node) => isValidElement(node) && node.type === Quiz);
-  const mainPath = quizIndex < 0 ? article : article.slice(0, quizIndex + 1);
+  const recapIndex = article.findIndex((node) => isValidElement(node) && node.type === Recap);
+  const mainPath = recapIndex < 0 ? article : article.slice(0, recapIndex + 1);
   const optional = article.slice(mainPath.length);
   return (
     <>
       {intro}
       <div className={styles.article} id="the-article">
-        <OptionalSectionsContext value={listSectionLinks(optional)}>
-          {renderSections(mainPath)}
-        </OptionalSectionsContext>
+        {renderSections(mainPath)}
         {optional.length > 0 && (
           <p className={styles.end} data-part="lesson-end">
             The lesson ends here. The rest is optional.

@@ -80,10 +80,13 @@ const docs: ComponentDocs = {
   },
   InProduction: {
     description:
-      'The bug and its fix as code, the setting in one or two real systems, and the symptom. It ends with the `errors` of the front matter. It follows the quiz and any advanced sections.',
+      'What to know before using the recap’s fix, further code, the setting in one or two real systems, and the symptom. It ends with the `errors` of the front matter. It follows the recap and any advanced sections.',
     reads: [],
-    props: { children: 'A few sentences, Snippets, Settings and a Symptom.' },
-    example: '<InProduction>\n\nLook for code that treats a timeout as a failure.\n\n</InProduction>',
+    props: {
+      children:
+        'A few sentences, Snippets, Settings and a Symptom. If the recap’s fix ran on real servers, the build adds the result after the first paragraph.',
+    },
+    example: '<InProduction>\n\n[The fix](#what-to-remember) needs a unique index.\n\n</InProduction>',
   },
   Snippet: {
     description:
@@ -95,6 +98,7 @@ const docs: ComponentDocs = {
       title: 'What the code does.',
       evidence:
         'Supplied by the build: whether the code ran on real servers, is unit-tested or is a sketch, and the packages that it imports.',
+      hasNotes: 'Supplied by the build: links the recap’s fix to InProduction.',
       children: 'Supplied by the build.',
     },
     example: '<Snippet file="fixed.ts" kind="fix" title="Report three outcomes" />',
@@ -126,10 +130,28 @@ const docs: ComponentDocs = {
   },
   Quiz: {
     description:
-      'The lesson’s practice, under the heading “Quiz”: its puzzles, its questions and then any puzzles with `isOptional`, one at a time. If the first puzzle is rated hard, the first question comes before it. The quiz ends the main path: later sections are optional, don’t count as reading time, and can’t be a question’s `section`. The recap links to them, after the takeaways and the next lesson.',
+      'The lesson’s practice, under the heading “Quiz”: its puzzles, its questions and then any puzzles with `isOptional`, one at a time. If the first puzzle is rated hard, the first question comes before it.',
     reads: ['quiz'],
     props: {},
     example: '<Quiz />',
+  },
+  Recap: {
+    description:
+      'The lesson’s ending, directly after the Quiz: whether the lesson is finished, its takeaways, the bug beside its fix, and the next lesson. Every lesson needs one. It ends the main path: later sections are optional, don’t count as reading time, and can’t be a question’s `section`. They link to its code as `#what-to-remember`, and don’t repeat it.',
+    reads: ['quiz'],
+    props: {
+      children:
+        'A line that says where to look for the bug. Then a bug Snippet and its fix, or, without a short pair, a Picture of the broken run and a Rule.',
+    },
+    example:
+      '<Recap>\n\nLook for code that treats a timeout as a failure.\n\n<Snippet file="broken.ts" kind="bug" title="Two outcomes" />\n\n<Snippet file="fixed.ts" kind="fix" title="Three outcomes" />\n\n</Recap>',
+  },
+  Rule: {
+    description:
+      'A fix in words, beside the Recap’s picture of the broken run. Give that picture no controls.',
+    reads: [],
+    props: { title: 'The rule, in a few words.', children: 'What to do, and how that changes the run.' },
+    example: '<Rule title="Save the vote first">\n\nS1 then finds its vote after the restart.\n\n</Rule>',
   },
   Sources: {
     description: 'The lesson’s references.',

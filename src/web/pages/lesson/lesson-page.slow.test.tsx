@@ -17,7 +17,7 @@ import { listLessonPuzzles } from './quiz/list-lesson-puzzles';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 const prepared = await prepareLesson(neitherLesson);
-const { Intro, Quiz } = mdxComponents;
+const { Intro, Quiz, Recap } = mdxComponents;
 
 let root: Root;
 let page: HTMLElement;
@@ -89,6 +89,7 @@ describe('lesson page', () => {
     <>
       <Intro>Cut it.</Intro>
       <Quiz />
+      <Recap>The fix.</Recap>
     </>
   );
 
@@ -99,6 +100,7 @@ describe('lesson page', () => {
     }));
     const html = renderToString(<Page>{components}</Page>);
     expect(html).not.toMatch(/ style=/);
+    expect(html).toContain('The fix.');
     expect(html).toContain('Watch what happens');
     page = document.createElement('div');
     page.innerHTML = html;
@@ -259,7 +261,7 @@ describe('Quiz', () => {
   const choose = (id: string) => act(() => queryAll(`[data-option=${id}]`)[0]?.click());
 
   async function openQuiz(): Promise<void> {
-    await render(<Intro key="intro">Play.</Intro>, <Quiz key="quiz" />);
+    await render(<Intro key="intro">Play.</Intro>, <Quiz key="quiz" />, <Recap key="recap">The fix.</Recap>);
     scrollThroughPage();
     await act(() => vi.dynamicImportSettled());
   }
@@ -280,7 +282,7 @@ describe('Quiz', () => {
     expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^Step 5 of 5/);
   });
 
-  it('marks a question after any miss, and links to its section from the recap', async () => {
+  it('marks a question after any miss, and leads back to it from the recap', async () => {
     await openQuiz();
     press(/^Step 3/);
     choose('zero');
@@ -293,10 +295,9 @@ describe('Quiz', () => {
     press('Recap');
     expect(getButton(/^Step 3/).getAttribute('aria-label')).toMatch(/, to revisit$/);
     expect(getButton(/^Step 4/).getAttribute('aria-label')).toMatch(/, to revisit$/);
-    expect(queryAll('[data-part=to-revisit] a').map((link) => link.textContent)).toEqual([
-      neitherLesson.quiz[0]?.section,
-      neitherLesson.quiz[1]?.section,
-    ]);
+    expect(document.activeElement).toBe(getPart('recap'));
+    press('2 steps to revisit another day');
+    expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^Step 3/);
   });
 
   it('shows a step’s mark only once its run has ended', async () => {
@@ -319,7 +320,7 @@ describe('Quiz', () => {
       if (i > 0) press('Next case');
       choose(id);
     }
-    expect(getPart('to-revisit').textContent).toContain('Step 5');
+    expect(getPart('more-practice').textContent).toContain('1 step to revisit');
   });
 
   it('leads from the recap to each activity that is left', async () => {
@@ -333,7 +334,7 @@ describe('Quiz', () => {
     press('Make a prediction');
     press('Not at all');
     expect(getProgress().isPredictionRevealed).toBe(true);
-    press('Finish 5 quiz steps');
+    press('Do 5 quiz steps');
     expect(getStepId()).toBe('pay-twice');
   });
 
@@ -342,12 +343,12 @@ describe('Quiz', () => {
     press(/^Step 3/);
     choose('one');
     press('Recap');
-    press('Answer the questions again');
+    press('Answer again');
     expect(getPart('question').textContent).toContain('retries twice');
     choose('three');
     expect(getPart('panel').dataset.tone).toBe('success');
     press('Recap');
-    press('Answer the questions again');
+    press('Answer again');
     choose('zero');
     expect(getProgress().questions['slow-request']?.responses).toEqual(['zero']);
     expect(Object.entries(getProgress().firstAnswers)).toMatchObject([['slow-request', { isCorrect: true }]]);

@@ -2,12 +2,13 @@
 
 import type { PageComponentName } from '#/course/verify/page-components';
 import { Term } from '#/web/ui';
-import { InProduction, Setting, Snippet, Symptom } from './components/InProduction';
+import { InProduction, Rule, Setting, Snippet, Symptom } from './components/InProduction';
 import { Intro } from './components/Intro';
 import { Checklist, FailureTable } from './components/lazy-components';
 import { Picture } from './components/Picture';
 import { Limitations, Pitfalls, Sources } from './components/prose';
 import { Quiz } from './quiz/Quiz';
+import { Recap } from './quiz/Recap';
 
 export const mdxComponents = {
   Intro,
@@ -22,5 +23,7 @@ export const mdxComponents = {
   Symptom,
   Limitations,
   Quiz,
+  Recap,
+  Rule,
   Sources,
 } satisfies Readonly<Record<PageComponentName, unknown>>;

@@ -7,7 +7,7 @@ import styles from './InProduction.module.css';
 
 export const ErrorMessagesContext = createContext<readonly ErrorMessage[]>([]);
 
-export const PRODUCTION_ID = 'in-production';
+const PRODUCTION_ID = 'in-production';
 
 export function InProduction({ children }: { children: ReactNode }) {
   const errors = useContext(ErrorMessagesContext);
@@ -51,27 +51,48 @@ export interface SnippetProps {
   title: string;
   /** How the code was tested, and its client library. Supplied by the build. */
   evidence?: string;
+  /** Links the recap's fix to its caveats in this section. Supplied by the build. */
+  hasNotes?: boolean;
   children?: ReactNode;
 }
 
+function Caption({ kind, children }: { kind: SnippetProps['kind']; children: ReactNode }) {
+  return (
+    <figcaption>
+      {kind && (
+        <span className={styles.icon}>
+          {kind === 'bug' ? <CloseIcon size={14} /> : <CheckIcon size={14} />}
+        </span>
+      )}
+      <span>
+        {kind && <strong>{`${KIND_LABELS[kind]}. `}</strong>}
+        {children}
+      </span>
+    </figcaption>
+  );
+}
+
+/** A fix in words, beside the picture of the run that it prevents. */
+export function Rule({ title, children }: { title: string; children: ReactNode }) {
+  return (
+    <figure className={styles.snippet} data-kind="fix">
+      <Caption kind="fix">{title}</Caption>
+      <div className={styles.rule}>{children}</div>
+    </figure>
+  );
+}
+
 /** A captioned block of code. It has a copy button, unless it shows a bug. */
-export function Snippet({ kind, title, evidence, children }: SnippetProps) {
+export function Snippet({ kind, title, evidence, hasNotes, children }: SnippetProps) {
   const figure = useRef<HTMLElement>(null);
   return (
     <figure ref={figure} className={styles.snippet} data-kind={kind}>
-      <figcaption>
-        {kind && (
-          <span className={styles.icon}>
-            {kind === 'bug' ? <CloseIcon size={14} /> : <CheckIcon size={14} />}
-          </span>
-        )}
-        <span>
-          {kind && <strong>{`${KIND_LABELS[kind]}. `}</strong>}
-          {title} <small className={styles.evidence}>{evidence}</small>
-        </span>
-      </figcaption>
-      <div className={styles.code} translate="no">
-        {children}
+      <Caption kind={kind}>{title}</Caption>
+      <div className={styles.code}>
+        <div translate="no">{children}</div>
+        <small className={styles.evidence}>
+          {evidence} {hasNotes && <a href={`#${PRODUCTION_ID}`}>Before you use it</a>}
+        </small>
       </div>
       {kind !== 'bug' && (
         <div className={cx('screen-only', styles.copy)}>

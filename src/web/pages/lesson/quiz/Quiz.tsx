@@ -1,20 +1,18 @@
-/** A lesson's practice: its puzzles and questions, one at a time and in any order, and then the recap. */
+/** A lesson's practice: its puzzles and questions, one at a time and in any order. */
 
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useImperativeHandle, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useHasBeenVisible } from '#/web/figure';
-import { useAllProgress } from '#/web/progress/use-progress';
-import { Button, cx } from '#/web/ui';
+import { useAllProgress, useLessonProgress } from '#/web/progress/use-progress';
+import { Button } from '#/web/ui';
 import { useLesson } from '../LessonContext';
 import { PrintedQuestions } from './PrintedQuestions';
 import styles from './Quiz.module.css';
-import { Recap } from './Recap';
+import { RECAP_ID } from './Recap';
 import { StepButtons } from './StepButtons';
-import { useQuizSteps } from './use-quiz-steps';
+import { type QuizStep, useQuizSteps } from './use-quiz-steps';
 
 const NEAR_MARGIN = '100% 0px';
-/** Search links to it. The box of all steps has this id, because a browser can't scroll to the hidden recap. */
-const RECAP_ID = 'what-to-remember';
 
 async function loadContent(slug: string) {
   const [{ StepPanel }, { PrintedPuzzles }, { SkillPicture }, puzzles] = await Promise.all([
@@ -44,14 +42,21 @@ function useContent(slug: string, isNear: boolean) {
   return { content, hasFailed: hasFailed && !content };
 }
 
+function goToRecap(): void {
+  const recap = document.getElementById(RECAP_ID);
+  recap?.focus({ preventScroll: true });
+  recap?.scrollIntoView();
+}
+
 export function Quiz() {
-  const { slug, data } = useLesson();
+  const { slug, data, quizRef } = useLesson();
   const ref = useRef<HTMLDivElement>(null);
   const stepRef = useRef<HTMLElement>(null);
   const isNear = useHasBeenVisible(ref, NEAR_MARGIN);
   const { content, hasFailed } = useContent(slug, isNear);
   const steps = useQuizSteps(slug, data.quiz);
   const isProgressLoaded = useAllProgress() !== null;
+  const { quizRestarts } = useLessonProgress(slug);
   const [index, setIndex] = useState<number | null>(null);
   const [isResultPending, setIsResultPending] = useState(false);
   const recapIndex = steps.length;
@@ -59,24 +64,18 @@ export function Quiz() {
     ({ mark, isPlayed, isOptional }) => !isOptional && (mark === 'open' || !isPlayed),
   );
   // Chosen once, so that a finished step stays on screen.
-  if (index === null && isProgressLoaded) setIndex(firstOpenIndex < 0 ? recapIndex : firstOpenIndex);
+  if (index === null && isProgressLoaded) setIndex(Math.max(0, firstOpenIndex));
   const activeIndex = index ?? 0;
-  const step = steps[activeIndex];
+  const step = steps[activeIndex] as QuizStep;
 
   function goTo(target: number): void {
+    if (target === recapIndex) return goToRecap();
     flushSync(() => setIndex(target));
     stepRef.current?.focus({ preventScroll: true });
     ref.current?.scrollIntoView();
   }
 
-  useEffect(() => {
-    function followLink(): void {
-      if (location.hash === `#${RECAP_ID}`) setIndex(recapIndex);
-    }
-    followLink();
-    addEventListener('hashchange', followLink);
-    return () => removeEventListener('hashchange', followLink);
-  }, [recapIndex]);
+  useImperativeHandle(quizRef, () => ({ goTo }));
 
   const puzzleTitles = steps.flatMap(({ kind, title }) => (kind === 'puzzle' ? title : []));
   // The recap offers the optional steps.
@@ -108,29 +107,22 @@ export function Quiz() {
       <PrintedQuestions questions={data.quiz} Picture={content?.SkillPicture} />
       <section
         ref={stepRef}
-        id={RECAP_ID}
         tabIndex={-1}
         className={styles.step}
-        data-step={step?.id}
-        aria-label={step ? `Step ${activeIndex + 1} of ${steps.length}: ${step.title}` : 'Recap'}
+        data-step={step.id}
+        aria-label={`Step ${activeIndex + 1} of ${steps.length}: ${step.title}`}
       >
-        {step && (
-          <div className={styles.box}>
-            {hasFailed && (
-              <p role="alert">The quiz didn’t load. Check your connection, and reload the page.</p>
-            )}
-            {isNear && isProgressLoaded && content && (
-              <content.StepPanel
-                step={step}
-                puzzles={content.puzzles}
-                next={next}
-                onPendingChange={setIsResultPending}
-              />
-            )}
-          </div>
-        )}
-        <div className={cx(styles.recap, step && styles.fallback)} data-part="recap">
-          <Recap steps={steps} onSelect={goTo} />
+        <div className={styles.box}>
+          {hasFailed && <p role="alert">The quiz didn’t load. Check your connection, and reload the page.</p>}
+          {isNear && isProgressLoaded && content && (
+            <content.StepPanel
+              key={quizRestarts}
+              step={step}
+              puzzles={content.puzzles}
+              next={next}
+              onPendingChange={setIsResultPending}
+            />
+          )}
         </div>
       </section>
     </div>

@@ -1,47 +1,36 @@
-/** The quiz's last step: the takeaways, what to revisit, what is left to do, the next lesson, and optional extras. */
+/** A lesson's ending: whether it is finished, its takeaways, the bug beside its fix, and the next lesson. */
 
 import { createContext, type ReactNode, useContext } from 'react';
 import { flushSync } from 'react-dom';
-import { getHeadingId } from '#/course/heading-id';
 import { formatCount } from '#/engine/text';
-import { MarkIcon } from '#/web/progress/MarkIcon';
 import { getRemainingActivities, restartQuiz } from '#/web/progress/progress';
 import { useLessonProgress } from '#/web/progress/use-progress';
-import { Button, CheckIcon, ResetIcon } from '#/web/ui';
+import { attachUnits, CheckIcon } from '#/web/ui';
 import { useLesson } from '../LessonContext';
-import styles from './Quiz.module.css';
-import { isLeftToDo, type QuizStep } from './use-quiz-steps';
+import styles from './Recap.module.css';
+import { isLeftToDo, type QuizStep, useQuizSteps } from './use-quiz-steps';
+
+/** Search and the lessons link to it. */
+export const RECAP_ID = 'what-to-remember';
 
 export const RecapContext = createContext<{ takeaways: readonly string[]; nextLesson: ReactNode }>({
   takeaways: [],
   nextLesson: null,
 });
 
-export interface SectionLink {
-  readonly id: string;
-  readonly heading: ReactNode;
-}
-
-/** The sections after the quiz. */
-export const OptionalSectionsContext = createContext<readonly SectionLink[]>([]);
-
-interface RecapProps {
-  steps: readonly QuizStep[];
-  onSelect: (index: number) => void;
-}
-
-function LessonStatus({ steps, onSelect }: RecapProps) {
-  const { slug, taskRunner, introPlayer } = useLesson();
+function LessonStatus({ steps }: { steps: readonly QuizStep[] }) {
+  const { slug, taskRunner, introPlayer, quizRef } = useLesson();
   const progress = useLessonProgress(slug);
   const leftCount = steps.filter(isLeftToDo).length;
   if (progress.isDone) {
     return (
       <p className={styles.finished}>
-        <CheckIcon size={18} />
+        <CheckIcon size={32} />
         <span>You have finished this lesson.</span>
       </p>
     );
   }
+
   function playStory(): void {
     flushSync(() => {
       taskRunner.start(0);
@@ -51,101 +40,83 @@ function LessonStatus({ steps, onSelect }: RecapProps) {
     intro?.scrollIntoView();
     intro?.querySelector<HTMLElement>('[data-control=Play]')?.focus({ preventScroll: true });
   }
-  const showStepLeft = () => onSelect(steps.findIndex(isLeftToDo));
+
   return (
-    <nav aria-labelledby="left-to-do" className={styles.remaining}>
-      <b id="left-to-do">Left to do</b>
+    <p className={styles.line}>
+      <span>To finish:</span>
       {getRemainingActivities(progress, true).length > 0 && (
-        <Button onClick={playStory}>
+        <button type="button" onClick={playStory}>
           {progress.isStoryFinished && !progress.prediction ? 'Make a prediction' : 'Play the story'}
-        </Button>
+        </button>
       )}
       {leftCount > 0 && (
-        <Button onClick={showStepLeft}>{`Finish ${formatCount(leftCount, 'quiz step')}`}</Button>
+        <button type="button" onClick={() => quizRef.current?.goTo(steps.findIndex(isLeftToDo))}>
+          {`Do ${formatCount(leftCount, 'quiz step')}`}
+        </button>
       )}
-    </nav>
+    </p>
   );
 }
 
-function StepsToRevisit({ steps, onSelect }: RecapProps) {
-  if (!steps.some(({ mark }) => mark === 'revisit')) return null;
-  return (
-    <div className={styles.revisit} data-part="to-revisit">
-      <p>
-        <b>To revisit.</b> On another day, do a step without a hint or a miss to earn its tick.
-      </p>
-      {steps.map(
-        ({ kind, id, title, mark, section }, i) =>
-          mark === 'revisit' && (
-            <div key={`${kind} ${id}`}>
-              <Button
-                variant="quiet"
-                icon={<MarkIcon mark={mark} />}
-                onClick={() => onSelect(i)}
-              >{`Step ${i + 1}: ${title}`}</Button>
-              {section && (
-                <span>
-                  Reread: <a href={`#${getHeadingId(section)}`}>{section}</a>
-                </span>
-              )}
-            </div>
-          ),
-      )}
-    </div>
-  );
-}
-
-function OptionalExtras({ steps, onSelect }: RecapProps) {
-  const sections = useContext(OptionalSectionsContext);
-  if (sections.length === 0 && !steps.some(({ isOptional }) => isOptional)) return null;
-  return (
-    <nav aria-labelledby="optional-extras" className={styles.extras}>
-      <b id="optional-extras">Optional, if you want more</b>
-      {steps.map(
-        ({ id, title, isOptional }, i) =>
-          isOptional && (
-            <Button key={id} onClick={() => onSelect(i)}>
-              {title}
-            </Button>
-          ),
-      )}
-      {sections.map(({ id, heading }) => (
-        <a key={id} href={`#${id}`}>
-          {heading}
-        </a>
-      ))}
-    </nav>
-  );
-}
-
-export function Recap({ steps, onSelect }: RecapProps) {
-  const { takeaways, nextLesson } = useContext(RecapContext);
-  const { updateProgress } = useLesson();
+function MorePractice({ steps }: { steps: readonly QuizStep[] }) {
+  const { updateProgress, quizRef } = useLesson();
+  const revisitCount = steps.filter(({ mark }) => mark === 'revisit').length;
+  const isExtra = ({ isOptional, mark }: QuizStep) => isOptional && mark === 'open';
+  const goToFirst = (matches: (step: QuizStep) => boolean) => quizRef.current?.goTo(steps.findIndex(matches));
 
   function restart(): void {
     updateProgress(restartQuiz);
-    onSelect(steps.findIndex(({ kind }) => kind === 'question'));
+    goToFirst(({ kind }) => kind === 'question');
   }
 
   return (
-    <>
-      <h3>What to remember</h3>
-      <ul>
-        {takeaways.map((line) => (
-          <li key={line}>{line}</li>
-        ))}
-      </ul>
-      <div className={styles.actions}>
-        {nextLesson}
-        <StepsToRevisit steps={steps} onSelect={onSelect} />
-        <LessonStatus steps={steps} onSelect={onSelect} />
-        {steps.some(({ kind, isPlayed }) => kind === 'question' && isPlayed) && (
-          <Button variant="quiet" icon={<ResetIcon size={16} />} onClick={restart}>
-            Answer the questions again
-          </Button>
-        )}
-        <OptionalExtras steps={steps} onSelect={onSelect} />
+    <p className={styles.line} data-part="more-practice">
+      {revisitCount > 0 && (
+        <button type="button" onClick={() => goToFirst(({ mark }) => mark === 'revisit')}>
+          {`${formatCount(revisitCount, 'step')} to revisit another day`}
+        </button>
+      )}
+      {steps.some(({ kind, isPlayed }) => kind === 'question' && isPlayed) && (
+        <button type="button" onClick={restart}>
+          Answer again
+        </button>
+      )}
+      {steps.some(isExtra) && (
+        <button type="button" onClick={() => goToFirst(isExtra)}>
+          Play an extra puzzle
+        </button>
+      )}
+    </p>
+  );
+}
+
+export function Recap({ children }: { children: ReactNode }) {
+  const { takeaways, nextLesson } = useContext(RecapContext);
+  const { slug, data } = useLesson();
+  const steps = useQuizSteps(slug, data.quiz);
+  return (
+    <section
+      id={RECAP_ID}
+      tabIndex={-1}
+      aria-label="Recap"
+      className={styles.recap}
+      data-part="recap"
+      data-wide=""
+    >
+      <div className={styles.header}>
+        <h2>What to remember</h2>
+        <LessonStatus steps={steps} />
       </div>
-    </>
+      <ol className={styles.takeaways}>
+        {takeaways.map((line) => (
+          <li key={line}>{attachUnits(line)}</li>
+        ))}
+      </ol>
+      <div className={styles.fix}>{children}</div>
+      <div className={styles.next}>
+        {nextLesson}
+        <MorePractice steps={steps} />
+      </div>
+    </section>
   );
 }

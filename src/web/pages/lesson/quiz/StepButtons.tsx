@@ -4,10 +4,10 @@ import type { QuizStep } from './use-quiz-steps';
 
 interface StepButtonsProps {
   steps: readonly QuizStep[];
-  /** The index after the last step is the recap. */
   activeIndex: number;
   /** Hides the active step's mark, which would give the answer away while its run plays. */
   isResultPending: boolean;
+  /** The index after the last step is the recap. */
   onSelect: (index: number) => void;
 }
 

@@ -24,8 +24,6 @@ export interface QuizStep {
   readonly isPlayed: boolean;
   /** The lesson can be finished without it. */
   readonly isOptional: boolean;
-  /** For a question, the heading of the section that explains it. */
-  readonly section?: string;
 }
 
 export const isLeftToDo = ({ mark, isOptional }: QuizStep): boolean => mark === 'open' && !isOptional;
@@ -56,7 +54,6 @@ export function listQuizSteps(
       mark: getQuestionMark(lesson, question),
       isPlayed: getQuestionProgress(lesson, getAskedQuestion(lesson, question).id).isFinished,
       isOptional: false,
-      section: question.section,
     }),
   );
   const puzzles = listLessonPuzzles(slug);
