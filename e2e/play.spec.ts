@@ -4,6 +4,7 @@ import { readCourse } from '../src/course/node/read-course';
 import { readPuzzles } from '../src/course/node/read-puzzles';
 import { stripTerms } from '../src/course/term-markup';
 import { button, getByPart, waitForPage, watchClipboard } from './support/actions';
+import { solveBrief } from './support/cards';
 import { expect, type Page, test } from './support/fixtures';
 import { type InputDriver, keyboardDriver, pointerDriver } from './support/input-driver';
 import { startIsolatedSite } from './support/isolated-site';
@@ -56,6 +57,7 @@ async function tryDesign(page: Page, design: string, input: InputDriver): Promis
 async function solve(page: Page, id: string, input = pointerDriver(page)): Promise<void> {
   const { puzzle, moves } = getLevel(id);
   await expect(heading(page)).toHaveText(puzzle.title);
+  if (puzzle.kind === 'brief') return solveBrief(page, moves[0] ?? '', input);
   const actions = puzzle.kind === 'break' ? (puzzle.network.actions ?? []) : [];
   const isDilemma = puzzle.kind === 'defend' && puzzle.isDilemma;
   if (isDilemma) await input.press(button(page, 'Neither'));
@@ -207,7 +209,7 @@ test('keeps a play across a reload, and lets a returning player continue', async
   await expect(getByPart(page, 'next')).toBeVisible();
   await open(page, 'play/');
   await link(page, 'Continue with level 3').click();
-  await expect(page).toHaveURL(/play\/fix-the-key\/$/);
+  await expect(page).toHaveURL(/play\/charge-once\/$/);
 });
 
 test('works offline once entered, and names only what was solved', async ({ browser }) => {
@@ -289,7 +291,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
     await button(page, 'Don’t pay again').click();
     expect(await getByPart(page, 'panel').ariaSnapshot()).toContain('$10 charged');
     await axe('the opening, uncovered');
-    for (const id of ['pay-twice', 'fix-the-key']) {
+    for (const id of ['pay-twice', 'charge-once']) {
       await open(page, `play/${id}/`);
       await axe(id);
       await solve(page, id);

@@ -135,7 +135,7 @@ export const core = [
 /** The levels of the game at `/play/`, as puzzle ids. Each may bring at most one new idea or move. */
 // biome-ignore format: One arc per line.
 export const game = [
-  'pay-twice', 'beat-the-key', 'fix-the-key',
+  'pay-twice', 'beat-the-key', 'charge-once',
   'overdraw', 'majority', 'pay-or-refuse',
   'pick-the-leader', 'old-leader', 'both-leaders-pay',
 ];

@@ -1,5 +1,6 @@
 import { definePuzzles, goal, not, run, say, second } from '#/course/author';
 import { add } from '#/protocols/register/scenarios/eventual';
+import brief from './brief';
 import scenario from './scenario';
 
 /** One addition per second. Each call is named after its item. */
@@ -144,4 +145,5 @@ export default definePuzzles(
     ],
     fix,
   },
+  brief,
 );

@@ -1,13 +1,12 @@
 import { crash, definePuzzles, goal, ms, now, restart, run, say } from '#/course/author';
+import brief from './brief';
 import scenario from './scenario';
 
 const network = { holds: ['order', 'confirmation'], untilUs: 1000 * ms, opening: ['wait'] };
-const restartsAtOnce = [{ when: { type: 'crashed', node: 'till' }, command: restart('till') } as const];
 
 const crashNow = { id: 'crash', label: 'Crash Payments', commands: [crash('till'), restart('till')] };
 
 const hasReceipt = run.counts('receipts', 1);
-const hasCrashed = run.has({ type: 'crashed' });
 const isPaidTwice = run.counts('paid', 20);
 const isUnpaid = [run.counts('paid', 0), now.node('till', { timers: [] })];
 
@@ -107,75 +106,5 @@ export default definePuzzles(
     ],
     fix: { variant: { knobs: { 'saves-key': 'with the work' } } },
   },
-  {
-    kind: 'defend',
-    id: 'fix-the-key',
-    title: 'Switch sides: fix the payments',
-    rules:
-      'Payments charges Nora, and then saves her request’s <Term name="idempotency key">key</Term> in the same database, which refuses a repeated key. She must never pay twice, or keep a receipt without paying. Choose a fix. We attack it with delays and one crash.',
-    concept: 'Idempotency key',
-    hints: [
-      'Suppose Payments crashes when it has saved only the key, or only the charge. What does the retry find?',
-    ],
-    scenario,
-    outcomes,
-    variant: { knobs: { retries: 1 }, script: restartsAtOnce },
-    choices: [
-      {
-        label: 'What do you change?',
-        options: [
-          {
-            id: 'key-first',
-            label: 'Save the key first, and charge after it',
-            variant: { knobs: { 'saves-key': 'before the work' } },
-          },
-          {
-            id: 'together',
-            label: 'Save key and charge in one transaction',
-            variant: { knobs: { 'saves-key': 'with the work' } },
-          },
-          {
-            id: 'patient',
-            label: 'Let the phone wait longer for a receipt',
-            variant: { params: { timeoutUs: 900 * ms } },
-          },
-        ],
-      },
-    ],
-    trials: [
-      {
-        title: 'The lab attacks',
-        network: {
-          ...network,
-          untilUs: 2000 * ms,
-          actions: [
-            { ...crashNow, menu: 'Crash' },
-            {
-              id: 'after-charge',
-              label: 'Plan a crash right after the charge',
-              menu: 'Crash',
-              commands: [crash('till', { on: 'bake 1', afterEffect: 1 })],
-            },
-          ],
-        },
-        failures: [
-          say(
-            'Nora paid twice: Payments crashed after the charge, before it saved the key.',
-            isPaidTwice,
-            hasCrashed,
-          ),
-          say('Nora paid twice. The network can hold a request for longer than any timeout.', isPaidTwice),
-          say(
-            'Nora has a receipt, but paid nothing. The key survived the crash, and the charge didn’t.',
-            hasReceipt,
-            ...isUnpaid,
-          ),
-        ],
-        success:
-          'We delayed and lost one payment and its retry in every way, and crashed Payments before or after the charge.',
-      },
-    ],
-    explanation:
-      'A transaction saves both the key and the charge, or neither. So when the database refuses a repeated key, it cancels that charge too. It can’t cancel a charge at an outside card company, so that company must also check the key.',
-  },
+  brief,
 );

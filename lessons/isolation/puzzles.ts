@@ -1,4 +1,5 @@
 import { adapt, definePuzzles, goal, ms, not, now, run, say } from '#/course/author';
+import brief from './brief';
 import scenario from './scenario';
 
 const isKitchenEmpty = run.violates('a cook stays on duty');
@@ -57,6 +58,7 @@ export default definePuzzles(
     ],
     fix: { variant: { knobs: { level: 'serializable' } } },
   },
+  brief,
   {
     kind: 'defend',
     id: 'keep-a-cook',

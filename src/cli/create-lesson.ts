@@ -73,6 +73,7 @@ async function recordPuzzles(root: string, slug: string): Promise<void> {
   const solutions: Record<string, Solution> = {};
   const plays: Record<string, CasePlays> = {};
   for (const { puzzle } of await readPuzzles(root, slug)) {
+    if (puzzle.kind === 'brief') throw new Error('The lesson template must not have a brief.');
     const module = await loadProtocol(puzzle.scenario.protocol);
     const solution = computeSolution(puzzle, module);
     solutions[puzzle.id] = solution;

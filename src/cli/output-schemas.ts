@@ -6,6 +6,7 @@
 import { z } from 'zod';
 import { verdictKinds } from '#/course/verify/verdict';
 import { modelNames } from '#/engine/checkers';
+import { FAILURE_KINDS } from '#/engine/designs/schema';
 import { NODE_FAULTS } from '#/engine/scenario/faults';
 
 const count = z.int().min(0);
@@ -29,6 +30,30 @@ const resultText = z.string().describe('The headline and reason that the stage s
 const listOutput = z.strictObject({
   lessons: z.array(z.string()),
   scenarios: z.array(z.string()).describe('The names of all scenarios, including those of lessons.'),
+});
+
+const designAttack = z.strictObject({
+  promise: z.string().describe('The promise that it breaks.'),
+  failures: count,
+  story: z.array(z.strictObject({ text: z.string(), failure: z.enum(FAILURE_KINDS).nullable() })),
+  finalState: z.array(z.string()),
+});
+
+const designOutput = z.strictObject({
+  verdict: z.enum(['holds', 'breaks', 'too large']),
+  headline: z.string(),
+  caveats: z
+    .array(z.string())
+    .describe('Excluded failures, bounds that were met, and cards that never took effect.'),
+  promises: z.array(z.string()),
+  maxFailures: count,
+  searchedFailures: z.int().min(-1).describe('The most failures with which every run was explored, or -1.'),
+  states: count,
+  attack: designAttack.nullable().describe('Null unless it breaks. No attack has fewer failures.'),
+  failureMap: z.array(
+    z.strictObject({ place: z.string(), failure: z.enum(FAILURE_KINDS), attacks: z.array(designAttack) }),
+  ),
+  assumptions: z.array(z.string()),
 });
 
 const protocolOutput = z.strictObject({
@@ -490,6 +515,7 @@ export const outputSchemas = {
   protocol: protocolOutput,
   run: runOutput,
   failures: failuresOutput,
+  design: designOutput,
   verify: verifyOutput,
   pictures: verifyOutput,
   puzzles: z.array(

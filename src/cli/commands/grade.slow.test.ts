@@ -131,7 +131,7 @@ it('says what to do about a missing or empty folder', async () => {
     });
 });
 
-it.each(['break', 'defend'])('gives credit for a %s puzzle only if its moves win', async (kind) => {
+it.each(['break', 'brief'])('gives credit for a %s puzzle only if its moves win', async (kind) => {
   const { puzzle, solution } =
     (await readPuzzles('.', 'idempotency-keys')).find((item) => item.puzzle.kind === kind) ?? {};
   const plays = [solution?.moves, solution?.moves.slice(0, -1), ['constructor'], null];

@@ -14,8 +14,8 @@ import type { Exercise } from '#/course/exercises/exercise';
 import { loadExercises } from '#/course/exercises/node/load-exercises';
 import { createSandboxHost } from '#/course/exercises/node/sandbox-host';
 import { listIds } from '#/course/grading/successors';
+import { loadModule } from '#/course/puzzles/load-module';
 import type { LessonData } from '#/course/schema/lesson';
-import { loadProtocol } from '#/protocols/load-protocol';
 import { type ConfigureCommand, ExitCode, resolveUserPath, UsageError, withUsageErrors } from '../command';
 import type { JsonOutput } from '../output-schemas';
 import { testSource } from '../test-source';
@@ -75,7 +75,7 @@ export const configure: ConfigureCommand = (command, { print, printEarly, readFi
           if (!puzzle) return undefined;
           if (!solution)
             throw new Error(`The puzzle ${id} has no recorded solution. Run: npm run lab -- verify`);
-          return { puzzle, solution, module: await loadProtocol(puzzle.scenario.protocol) };
+          return loadModule(puzzle, solution);
         },
         testCode: (slug, source) => testSource(host, exercises.get(slug) as Exercise, source),
       };

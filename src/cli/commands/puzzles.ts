@@ -1,6 +1,8 @@
 /** `lab puzzles`: solves and audits a lesson's puzzles, or plays one. Exits with 1 if a puzzle has a problem. */
 
 import { writeFileSync } from 'node:fs';
+import { listArrangements, solveBrief } from '#/course/briefs/solve-brief';
+import { formatBrief } from '#/course/node/golden/format-brief';
 import { recordPuzzleGolden } from '#/course/node/golden/puzzle-golden';
 import { readCourse } from '#/course/node/read-course';
 import { getSolutionsPath, readPuzzles } from '#/course/node/read-puzzles';
@@ -13,7 +15,8 @@ import { findAttack } from '#/course/puzzles/find-attack';
 import { getTrialOutcome, judgeDay } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
 import { getTrialResults, type LoadedPuzzle, type Solution } from '#/course/puzzles/solution';
-import type { BreakPuzzle, DefendPuzzle, Puzzle } from '#/course/schema/puzzle';
+import type { BreakPuzzle, Brief, DefendPuzzle, Puzzle } from '#/course/schema/puzzle';
+import { verifyBrief } from '#/course/verify/brief';
 import { verifyPuzzle, verifyPuzzleRules } from '#/course/verify/puzzle';
 import { findDuplicates } from '#/engine/analysis/validate-scenario';
 import { canonicalJson, SimulationError } from '#/engine/sim';
@@ -71,7 +74,22 @@ function reportDefend(loaded: LoadedPuzzle<DefendPuzzle>): Report {
   return { lines, problems: [] };
 }
 
+function reportBrief(brief: Brief): Report {
+  const solution = solveBrief(brief);
+  const { verdict, detail } = verifyBrief(brief, solution);
+  const lines = [
+    `${solution.holding?.length} of ${listArrangements(brief).length} designs hold.`,
+    ...formatBrief(brief, solution),
+  ];
+  return {
+    lines: lines.map((line) => `  ${line}`),
+    solution,
+    problems: verdict === 'passed' ? [] : [detail],
+  };
+}
+
 async function reportPuzzle(puzzle: Puzzle): Promise<Report> {
+  if (puzzle.kind === 'brief') return reportBrief(puzzle);
   const module = await loadProtocol(puzzle.scenario.protocol);
   const rules = verifyPuzzleRules(puzzle, module);
   if (rules.verdict !== 'passed') return { lines: [], problems: [rules.detail] };

@@ -113,13 +113,15 @@ async function gradePuzzle(id: string, { puzzles }: Submission, grader: Grader):
   const isVerified = Boolean(loaded && current?.moves && isSolvedBy(loaded, current.moves));
   const firstWin = plays.find((play) => (play === current ? isVerified : Boolean(play.moves?.length)));
   const name = `puzzle ${id}`;
+  const counted = firstWin ?? current;
   // A dilemma ends by showing every design.
-  const countsDesigns = loaded?.puzzle.kind === 'defend' && !loaded.puzzle.isDilemma;
+  const countsDesigns =
+    loaded?.puzzle.kind === 'brief' || (loaded?.puzzle.kind === 'defend' && !loaded.puzzle.isDilemma);
   const toCells = (solved: string, hints: number) => ({
     [`${name}: solved`]: solved,
     [`${name}: hints`]: hints,
     ...(countsDesigns && {
-      [`${name}: designs tried`]: current?.designsTried ?? current?.moves?.length ?? '',
+      [`${name}: designs tried`]: counted?.designsTried ?? counted?.moves?.length ?? '',
     }),
   });
   if (!firstWin) {

@@ -3,12 +3,13 @@
 import type { Authored } from '#/engine/scenario/builders/authored';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Json } from '#/engine/sim';
-import type { Condition, MessageFilter, Puzzle } from '../schema/puzzle';
+import type { Brief, Condition, MessageFilter, Puzzle, SimulatedPuzzle } from '../schema/puzzle';
 
 type AuthoredCondition = Authored<Condition>;
 
 /** Types a lesson's puzzles. Verification checks them against their schema. */
-export const definePuzzles = (...puzzles: readonly Authored<Puzzle>[]) => puzzles as readonly Puzzle[];
+export const definePuzzles = (...puzzles: readonly (Authored<SimulatedPuzzle> | Brief)[]) =>
+  puzzles as readonly Puzzle[];
 
 /** A text for the runs that meet all conditions: `say('Nora pays $20', run.counts('paid', 20))`. */
 export const say = (text: string, ...when: AuthoredCondition[]) => ({ text, when });

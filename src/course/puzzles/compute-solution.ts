@@ -4,7 +4,7 @@ import type { ProtocolModule } from '#/engine/contracts';
 import { buildConfig } from '#/engine/scenario/build-config';
 import { canonicalJson, formatDigest, SimulationError } from '#/engine/sim';
 import { DIGEST_START, hashValue } from '#/engine/sim/trace/digest';
-import type { BreakPuzzle, DefendPuzzle, Puzzle, Trial } from '../schema/puzzle';
+import type { BreakPuzzle, DefendPuzzle, SimulatedPuzzle, Trial } from '../schema/puzzle';
 import { createBreakSearch, MAX_BREAK_STATES, startBreak } from './break';
 import { type Design, isAttack, listDesigns, startAttack } from './defend';
 import type { Judge } from './judge';
@@ -16,7 +16,7 @@ import { type Search, solve } from './solver';
 export const MAX_OFFLINE_STATES = 100_000;
 
 /** Digests the parts of a puzzle on which its solution depends. */
-export function getPuzzleDigest(puzzle: Puzzle, module: ProtocolModule): string {
+export function getPuzzleDigest(puzzle: SimulatedPuzzle, module: ProtocolModule): string {
   const rules =
     puzzle.kind === 'break'
       ? [puzzle.network, puzzle.goals.map(({ when }) => when)]
@@ -72,7 +72,7 @@ function runTrial(puzzle: DefendPuzzle, module: ProtocolModule, design: Design, 
 }
 
 /** @throws {SimulationError} If a Break has no win, or a search doesn't finish. The message says what to change. */
-export function computeSolution(puzzle: Puzzle, module: ProtocolModule): Solution {
+export function computeSolution(puzzle: SimulatedPuzzle, module: ProtocolModule): Solution {
   const digest = getPuzzleDigest(puzzle, module);
   if (puzzle.kind === 'break') return { digest, moves: findWin(puzzle, module) };
   const all = listDesigns(puzzle);

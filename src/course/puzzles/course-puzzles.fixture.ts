@@ -1,7 +1,7 @@
-import { loadProtocol } from '#/protocols/load-protocol';
 import { readCourse } from '../node/read-course';
 import { readPuzzles } from '../node/read-puzzles';
-import type { Puzzle } from '../schema/puzzle';
+import type { Puzzle, SimulatedPuzzle } from '../schema/puzzle';
+import { loadModule } from './load-module';
 import type { LoadedPuzzle } from './solution';
 
 /** Loads the puzzles of some lessons, by default of all. Throws if a solution isn't recorded. */
@@ -10,12 +10,12 @@ export async function loadCoursePuzzles(lessons = readCourse('.').slugs): Promis
   return Promise.all(
     entries.map(async ({ puzzle, solution }) => {
       if (!solution) throw new Error(`${puzzle.id} has no recorded solution.`);
-      return { puzzle, solution, module: await loadProtocol(puzzle.scenario.protocol) };
+      return loadModule(puzzle, solution);
     }),
   );
 }
 
-export async function loadCoursePuzzle<Kind extends Puzzle>(lesson: string, id: string) {
+export async function loadCoursePuzzle<Kind extends Puzzle = SimulatedPuzzle>(lesson: string, id: string) {
   const found = (await loadCoursePuzzles([lesson])).find(({ puzzle }) => puzzle.id === id);
   if (!found) throw new Error(`${lesson} has no puzzle called ${id}.`);
   return found as LoadedPuzzle<Kind>;

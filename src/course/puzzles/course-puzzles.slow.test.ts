@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { solveBrief } from '../briefs/solve-brief';
 import { readPlays } from '../node/golden/puzzle-golden';
 import { readCourse } from '../node/read-course';
 import { auditBreak } from './audit-break';
@@ -44,9 +45,9 @@ const recordedPlays = new Map(readCourse('.').slugs.flatMap((slug) => Object.ent
 
 describe.each(await loadCoursePuzzles())('puzzle $puzzle.id', ({ puzzle, module, solution }) => {
   test('has the recorded solution', () => {
-    expect(computeSolution(puzzle, module)).toEqual(solution);
+    expect(module ? computeSolution(puzzle, module) : solveBrief(puzzle)).toEqual(solution);
   });
-  if (puzzle.kind !== 'break') return;
+  if (!module || puzzle.kind !== 'break') return;
 
   test('resists blind play, falls to its fix, and explains its wins and dead ends', () => {
     const { problems, plays } = auditBreak({ puzzle, module, solution });

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { simulateFullRun } from '#/engine/runs/full-run';
+import { buildConfig } from '#/engine/scenario/build-config';
 import { extractOperations } from '#/engine/sim';
 import { goal, invoke, not, now, run, say } from '../author';
 import type { BreakPuzzle, DefendPuzzle } from '../schema/puzzle';
@@ -15,7 +16,7 @@ import { solve } from './solver';
 
 const payTwice = await loadCoursePuzzle<BreakPuzzle>('neither', 'pay-twice');
 const dilemma = await loadCoursePuzzle<DefendPuzzle>('neither', 'exactly-once');
-const fixTheKey = await loadCoursePuzzle<DefendPuzzle>('idempotency-keys', 'fix-the-key');
+const distrustTheLock = await loadCoursePuzzle<DefendPuzzle>('split-brain', 'distrust-the-lock');
 const { puzzle, module, solution } = payTwice;
 const start = startBreak(puzzle, module);
 const change = (changes: object) => ({ ...puzzle, ...changes }) as BreakPuzzle;
@@ -115,9 +116,12 @@ describe('the solver', () => {
 });
 
 test('a Defend with one choice starts from the system that its rules describe', () => {
-  const { puzzle, module } = fixTheKey;
+  const { puzzle, module } = distrustTheLock;
   const { view } = startAttack(puzzle, module, getInitialDesign(puzzle), puzzle.trials[0] as Attack);
-  expect(view.params.deduplication).toBe('after the work');
+  expect(view.params).toEqual({
+    ...module.protocol.params,
+    ...buildConfig(puzzle.scenario, module, puzzle.variant).params,
+  });
 });
 
 describe('grading', () => {
@@ -125,8 +129,8 @@ describe('grading', () => {
     [payTwice, ['wait', REQUEST, RETRY], true],
     [payTwice, [REQUEST, 'wait'], false],
     [payTwice, [REQUEST, RETRY], false],
-    [fixTheKey, ['key-first', 'together'], true],
-    [fixTheKey, ['key-first', 'constructor'], false],
+    [distrustTheLock, ['check', 'compare'], true],
+    [distrustTheLock, ['check', 'constructor'], false],
     [dilemma, ['retry', 'retry'], false],
     [dilemma, ['retry', 'give-up'], true],
   ])('judges $1 as $2', (loaded, moves, isSolved) => {

@@ -8,9 +8,9 @@ it.each<[string, string, Partial<SavedPlay>, boolean]>([
   ['neither', 'pay-twice', { hasGivenUp: true }, false],
   ['neither', 'exactly-once', { prediction: 'impossible', hints: 1 }, true],
   ['neither', 'exactly-once', { prediction: 'possible' }, false],
-  ['idempotency-keys', 'fix-the-key', { moves: ['together'] }, true],
-  ['idempotency-keys', 'fix-the-key', { moves: ['together'], hints: 1 }, false],
-  ['idempotency-keys', 'fix-the-key', { moves: ['key-first', 'together'] }, true],
+  ['split-brain', 'distrust-the-lock', { moves: ['compare'] }, true],
+  ['split-brain', 'distrust-the-lock', { moves: ['compare'], hints: 1 }, false],
+  ['split-brain', 'distrust-the-lock', { moves: ['check', 'compare'] }, true],
 ])('tells whether %s/%s with %j is unaided', async (lesson, id, play, expected) => {
   expect(isUnaided(await loadCoursePuzzle(lesson, id), { moves: [], hints: 0, best: null, ...play })).toBe(
     expected,

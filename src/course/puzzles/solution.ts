@@ -1,7 +1,7 @@
 /** What the solver has found ahead of time, as recorded in a lesson's `solutions.json`, and grading by it. */
 
 import type { ProtocolModule } from '#/engine/contracts';
-import type { DefendPuzzle, Puzzle } from '../schema/puzzle';
+import type { Brief, DefendPuzzle, Puzzle, SimulatedPuzzle } from '../schema/puzzle';
 import type { TermDefinitions } from '../term-markup';
 import { meetsGoals, startBreak } from './break';
 import { listDesigns } from './defend';
@@ -19,27 +19,35 @@ export interface TrialResult {
 export interface Solution {
   /** Of the puzzle's rules, to tell when the recording is out of date. */
   readonly digest: string;
-  /** A shortest win: a Break's moves, whose number is par, or the ids of the designs to try in a Defend. */
+  /** A shortest win: a Break's moves, whose number is par, or the ids of the designs to try. */
   readonly moves: readonly string[];
   /** For a Defend: each design's results, in the order of the trials. */
   readonly designs?: Readonly<Record<string, readonly TrialResult[]>>;
+  /** For a brief: the ids of all designs that hold, the smallest first. */
+  readonly holding?: readonly string[];
 }
 
-/** All that is needed to play or grade a puzzle. */
-export interface LoadedPuzzle<Kind extends Puzzle = Puzzle> {
+interface Loaded<Kind extends Puzzle, Module> {
   readonly puzzle: Kind;
   readonly solution: Solution;
-  readonly module: ProtocolModule;
+  readonly module: Module;
   /** Of the terms in its rules. Only pages load them. */
   readonly definitions?: TermDefinitions | undefined;
 }
+
+export type LoadedBrief = Loaded<Brief, null>;
+
+/** All that is needed to play or grade a puzzle. Only a brief has no `module`. */
+export type LoadedPuzzle<Kind extends Puzzle = Puzzle> = [Kind] extends [SimulatedPuzzle]
+  ? Loaded<Kind, ProtocolModule>
+  : Loaded<SimulatedPuzzle, ProtocolModule> | LoadedBrief;
 
 /** What is known of a puzzle without loading it. */
 export interface ListedPuzzle
   extends Pick<Puzzle, 'id' | 'replaces' | 'kind' | 'title' | 'concept' | 'isOptional'> {
   /** The lesson's slug. */
   readonly lesson: string;
-  /** The fewest moves that win a Break. Null for a Defend. */
+  /** The fewest moves that win a Break. Null for the other kinds. */
   readonly par: number | null;
   readonly difficulty: 'Easy' | 'Medium' | 'Hard';
 }
@@ -48,7 +56,9 @@ export interface ListedPuzzle
 export function rateDifficulty({
   moves,
   designs,
-}: Pick<Solution, 'moves' | 'designs'>): ListedPuzzle['difficulty'] {
+  holding,
+}: Omit<Solution, 'digest'>): ListedPuzzle['difficulty'] {
+  if (holding) return 'Medium';
   const size = designs ? Object.keys(designs).length : moves.length;
   if (size <= 4) return 'Easy';
   return size <= 6 ? 'Medium' : 'Hard';
@@ -83,9 +93,10 @@ const isDefended = (puzzle: DefendPuzzle, solution: Solution, tried: readonly st
 
 /**
  * Grades a play, which may come from outside.
- * @param moves The ids of a Break's moves, which are replayed, or of the designs that were tried in a Defend.
+ * @param moves The ids of a Break's moves, which are replayed, or of the designs that were tried.
  */
 export function isSolvedBy({ puzzle, solution, module }: LoadedPuzzle, moves: readonly string[]): boolean {
+  if (!module) return moves.some((design) => solution.holding?.includes(design));
   if (puzzle.kind === 'defend') return isDefended(puzzle, solution, moves);
   const play = startBreak(puzzle, module).tryReplay(moves);
   return play !== null && meetsGoals(puzzle, play.createJudge());

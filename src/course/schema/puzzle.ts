@@ -1,5 +1,7 @@
 /** The schema of a lesson's `puzzles.ts`. `puzzles/README.md` is the guide for authors. */
 
+import type { GlyphName } from '#/engine/contracts';
+import { type Card, designSchema, flowSchema, promiseSchema } from '#/engine/designs/schema';
 import { type Check, check } from '#/engine/scenario/schema/check';
 import { command, pattern } from '#/engine/scenario/schema/command';
 import { scenario, variant } from '#/engine/scenario/schema/scenario';
@@ -114,6 +116,10 @@ const common = {
   hints: z.array(text(130)).check(z.minLength(1), z.maxLength(2)),
   /** For experts: it ends the lesson's quiz, and the lesson can be finished without it. */
   isOptional: z.optional(z.boolean()),
+};
+
+const simulated = {
+  ...common,
   scenario,
   variant: z.optional(variant),
   outcomes: z.optional(z.array(outcome)),
@@ -121,7 +127,7 @@ const common = {
 
 const breakPuzzle = z.strictObject({
   kind: z.literal('break'),
-  ...common,
+  ...simulated,
   network,
   /** All must hold at the same moment. A loss has the `missed` of the first that doesn't as its headline. */
   goals: z
@@ -158,7 +164,7 @@ const option = z.strictObject({ id: slug, label: text(40), variant });
 
 const defendPuzzle = z.strictObject({
   kind: z.literal('defend'),
-  ...common,
+  ...simulated,
   /** A design is one option of each choice. */
   choices: z
     .array(
@@ -175,5 +181,66 @@ const defendPuzzle = z.strictObject({
 });
 export type DefendPuzzle = z.infer<typeof defendPuzzle>;
 
-export const puzzleSchema = z.discriminatedUnion('kind', [breakPuzzle, defendPuzzle]);
-export type Puzzle = BreakPuzzle | DefendPuzzle;
+const briefCard = z.strictObject({
+  /** Unique in its brief. Saved designs use it. */
+  id: slug,
+  /** An imperative in plain words. The card adds the name of its store. */
+  text: text(80),
+  /** Its SQL or call, as a sketch. */
+  code: text(260),
+  /** The cards of the language that it stands for. */
+  steps: z.array(z.custom<Card>()),
+  /** It can be moved, but not removed. */
+  isRequired: z.optional(z.boolean()),
+});
+export type BriefCard = z.infer<typeof briefCard>;
+
+const briefFlow = z.extend(z.pick(flowSchema, { name: true, service: true, on: true }), {
+  /** What starts it: "When Nora presses Pay". */
+  trigger: text(40),
+  cards: z.array(briefCard),
+  /** The ids of the naive design. The other cards start in the tray. Defaults to all cards. */
+  start: z.optional(z.array(slug)),
+  /** The most cards that it takes. Without this, the learner can't change the flow. */
+  slots: z.optional(z.int()),
+  offersTransaction: z.optional(z.boolean()),
+});
+export type BriefFlow = z.infer<typeof briefFlow>;
+
+/** How the stage draws an item or an effect. `values` words an item's values: `{ 0: 'sold out' }`. */
+const look = z.strictObject({
+  glyph: z.custom<GlyphName>(),
+  values: z.optional(z.record(z.string(), text(16))),
+});
+export type Looks = Readonly<Record<string, z.infer<typeof look>>>;
+
+const brief = z.strictObject({
+  kind: z.literal('brief'),
+  ...common,
+  system: z.pick(designSchema, { parts: true, items: true, users: true }),
+  looks: z.record(z.string(), look),
+  flows: z.array(briefFlow).check(z.minLength(1), z.maxLength(3)),
+  /** The rules must state each of them. */
+  promises: z.array(
+    z.strictObject({
+      promise: promiseSchema,
+      /** What happens to people if it breaks: "Nora pays twice". */
+      harm: text(40),
+      /** Why. It must be true of every design that breaks this promise. */
+      reason: text(160),
+      /** Better reasons, each for the designs that have these cards in this order. The first that fits is shown. */
+      cases: z.optional(z.array(z.strictObject({ cards: z.array(slug), reason: text(160) }))),
+    }),
+  ),
+  /** Why the winning designs hold. It must be true of all of them. */
+  explanation: text(250),
+  /** What production still needs. */
+  production: text(220),
+});
+export type Brief = z.infer<typeof brief>;
+
+export const simulatedPuzzleSchema = z.discriminatedUnion('kind', [breakPuzzle, defendPuzzle]);
+export const puzzleSchema = z.discriminatedUnion('kind', [breakPuzzle, defendPuzzle, brief]);
+/** A puzzle that runs a protocol on the simulator. */
+export type SimulatedPuzzle = BreakPuzzle | DefendPuzzle;
+export type Puzzle = SimulatedPuzzle | Brief;

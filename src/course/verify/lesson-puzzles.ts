@@ -2,6 +2,7 @@
 
 import { loadProtocol } from '#/protocols/load-protocol';
 import type { RawLesson } from '../parse-content';
+import { verifyBrief } from './brief';
 import { verifyPuzzle } from './puzzle';
 import { failed, type ItemVerdict } from './verdict';
 
@@ -36,13 +37,11 @@ export async function verifyLessonPuzzles(raw: RawLesson): Promise<readonly Item
   }
   for (const { puzzle, solution } of puzzles) {
     // Without a scenario, any protocol will do: the schema rejects the puzzle first.
-    const module = await loadProtocol(puzzle.scenario?.protocol ?? 'rpc');
-    verdicts.push({
-      lesson,
-      kind: 'puzzle',
-      id: String(puzzle.id),
-      ...verifyPuzzle(puzzle, module, solution),
-    });
+    const verdict =
+      puzzle.kind === 'brief'
+        ? verifyBrief(puzzle, solution)
+        : verifyPuzzle(puzzle, await loadProtocol(puzzle.scenario?.protocol ?? 'rpc'), solution);
+    verdicts.push({ lesson, kind: 'puzzle', id: String(puzzle.id), ...verdict });
   }
   return verdicts;
 }

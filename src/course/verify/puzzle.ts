@@ -18,14 +18,19 @@ import {
   type Case,
   type Condition,
   type DefendPuzzle,
-  puzzleSchema,
+  simulatedPuzzleSchema,
 } from '../schema/puzzle';
 import { stripTerms } from '../term-markup';
 import { failed, failIfAny, failOnThrow, type Verdict } from './verdict';
 
 const MAX_RULE_WORDS = 60;
 const MAX_PAR = 12;
-const RECORD = 'Run `npm run lab -- puzzles <lesson> --record`.';
+export const RECORD = 'Run `npm run lab -- puzzles <lesson> --record`.';
+
+export const validateRulesLength = ({ rules }: { readonly rules: string }): readonly string[] =>
+  stripTerms(rules).split(' ').length > MAX_RULE_WORDS
+    ? [`Shorten the rules to ${MAX_RULE_WORDS} words.`]
+    : [];
 
 const isSearchable = (condition: Condition): boolean =>
   'count' in condition
@@ -110,7 +115,7 @@ function validateDefend(puzzle: DefendPuzzle, module: ProtocolModule, solution: 
 
 /** Finds the mistakes that would mislead a search, or make it throw. The verdict says what to change. */
 export function verifyPuzzleRules(input: unknown, module: ProtocolModule): Verdict {
-  const { data: puzzle, error } = puzzleSchema.safeParse(input);
+  const { data: puzzle, error } = simulatedPuzzleSchema.safeParse(input);
   if (!puzzle) return failed(`${formatIssues({ issues: flattenIssues(error.issues) }).join('; ')}.`);
   return failOnThrow(() => {
     const searches =
@@ -136,8 +141,7 @@ export function verifyPuzzleRules(input: unknown, module: ProtocolModule): Verdi
         judge.meets([condition]);
       return validateNetwork(start, goals);
     });
-    if (stripTerms(puzzle.rules).split(' ').length > MAX_RULE_WORDS)
-      errors.push(`Shorten the rules to ${MAX_RULE_WORDS} words.`);
+    errors.push(...validateRulesLength(puzzle));
     return failIfAny([...new Set(errors)], 'The rules are well formed.');
   });
 }
@@ -155,7 +159,7 @@ export function verifyPuzzle(
   const rules = verifyPuzzleRules(input, module);
   if (rules.verdict !== 'passed') return rules;
   return failOnThrow(() => {
-    const puzzle = puzzleSchema.parse(input);
+    const puzzle = simulatedPuzzleSchema.parse(input);
     if (solution?.digest !== getPuzzleDigest(puzzle, module))
       return failed(`The solution is missing or out of date. ${RECORD}`);
     return puzzle.kind === 'break'

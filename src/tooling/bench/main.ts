@@ -15,6 +15,7 @@ const benchmarks: Readonly<Record<string, () => Promise<Benchmark>>> = {
   fuzz: () => import('./fuzz'),
   exercises: () => import('./exercises'),
   solver: () => import('./solver'),
+  designs: () => import('./designs'),
   checkers: () => import('./checkers'),
   figure: () => import('./figure'),
   lessons: () => import('./lessons'),

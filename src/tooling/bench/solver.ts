@@ -58,7 +58,7 @@ function timeHints(puzzle: BreakPuzzle, start: Play): number {
 
 export async function run(): Promise<ReportRow[]> {
   const breaks = (await loadCoursePuzzles()).flatMap(({ puzzle, module }) => {
-    if (puzzle.kind !== 'break') return [];
+    if (!module || puzzle.kind !== 'break') return [];
     const start = startBreak(puzzle, module);
     return { puzzle, start, size: searchWithSolver(puzzle, start, Number.POSITIVE_INFINITY) };
   });

@@ -4,6 +4,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { program } from 'commander';
+import { compareDesignModel } from '../real/compare-design-model';
 import { compareIsolationModel } from '../real/compare-isolation-model';
 import { MissingServerError } from '../real/find-programs';
 import {
@@ -111,6 +112,7 @@ checks.push({
   name: 'model',
   run: () => withTestbed((testbed) => compareIsolationModel(testbed, shouldRecord)),
 });
+checks.push({ slug: 'designs', name: 'model', run: () => withTestbed(compareDesignModel) });
 
 if (process.platform === 'win32')
   program.error(

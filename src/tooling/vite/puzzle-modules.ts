@@ -7,9 +7,9 @@ import { COURSE_FILE } from '../../course/node/read-course.ts';
 import type { ListedPuzzle } from '../../course/puzzles/solution';
 import type { TermDefinitions } from '../../course/term-markup.ts';
 
-/** Returns the absolute paths of a lesson's `puzzles.ts` and `solutions.json`, as far as they exist. */
+/** Returns the absolute paths of a lesson's `puzzles.ts`, `brief.ts` and `solutions.json`, as far as they exist. */
 export const listPuzzleFiles = (root: string, slug: string): string[] =>
-  ['puzzles.ts', 'solutions.json']
+  ['puzzles.ts', 'brief.ts', 'solutions.json']
     .map((name) => join(root, 'lessons', slug, name))
     .filter((file) => existsSync(file));
 

@@ -1,12 +1,19 @@
 /** The images that chat apps show for a link. Each shows how its run starts, so it gives no answer away. */
+
 import { lessonLoaders } from 'virtual:lesson-loaders';
 import { lessons } from 'virtual:lessons';
+import type { ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
+import { getStartArrangement } from '#/course/briefs/arrangement';
+import { compileBrief } from '#/course/briefs/compile-brief';
 import { startBreak } from '#/course/puzzles/break';
 import { type Design, getTrialVariant, isAttack, listDesigns, startAttack } from '#/course/puzzles/defend';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
-import type { Trial } from '#/course/schema/puzzle';
+import type { Brief, SimulatedPuzzle, Trial } from '#/course/schema/puzzle';
 import { loadProtocol } from '#/protocols/load-protocol';
+import { drawDesign } from '#/web/cards/draw-design';
+import { STAGE_SIZE } from '#/web/cards/stage-layout';
+import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { RunProvider } from '#/web/figure/run';
 import { StillStage } from '#/web/figure/stage/Stage';
 import { createPlayer } from '#/web/pages/lesson/players/use-player';
@@ -55,15 +62,19 @@ export async function renderPreviews(slug: string): Promise<{ file: string; svg:
   player.goToNarrationStop(0);
   const { loadPuzzles } = await import('#/web/pages/puzzles/load-puzzles');
   return [
-    { file: getLessonFile(slug), svg: renderCard('An interactive lesson', term, player) },
+    { file: getLessonFile(slug), svg: renderCard('An interactive lesson', term, renderStage(player)) },
     ...(await loadPuzzles(slug)).map((loaded) => ({
       file: getPuzzleFile(loaded.puzzle.id),
-      svg: renderCard('A puzzle', loaded.puzzle.title, createStartPlayer(loaded)),
+      svg: renderCard(
+        'A puzzle',
+        loaded.puzzle.title,
+        loaded.module ? renderStage(createStartPlayer(loaded)) : renderBriefStage(loaded.puzzle),
+      ),
     })),
   ];
 }
 
-function createStartPlayer({ puzzle, module }: LoadedPuzzle): Player {
+function createStartPlayer({ puzzle, module }: LoadedPuzzle<SimulatedPuzzle>): Player {
   if (puzzle.kind === 'break') return createPlayPlayer(startBreak(puzzle, module));
   const design = listDesigns(puzzle)[0] as Design;
   const trial = puzzle.trials[0] as Trial;
@@ -77,7 +88,28 @@ function createStartPlayer({ puzzle, module }: LoadedPuzzle): Player {
   });
 }
 
-function renderCard(kind: string, title: string, player: Player): string {
+const renderStage = (player: Player) => (
+  <RunProvider value={player}>
+    <StillStage layout="wide" />
+  </RunProvider>
+);
+
+function renderBriefStage(brief: Brief) {
+  const program = compileBrief(brief, getStartArrangement(brief));
+  if (typeof program === 'string') throw new Error(program);
+  return (
+    <svg
+      viewBox={`0 0 ${STAGE_SIZE.join(' ')}`}
+      strokeLinecap="round"
+      strokeLinejoin="round"
+      aria-hidden="true"
+    >
+      <SvgShapes shapes={drawDesign({ program, looks: brief.looks, events: [], qualifiers: new Map() })} />
+    </svg>
+  );
+}
+
+function renderCard(kind: string, title: string, stage: ReactNode): string {
   const titleSize = 54 * Math.min(1, FULL_SIZE_TITLE_LENGTH / title.length);
   return renderToStaticMarkup(
     <svg xmlns="http://www.w3.org/2000/svg" width={1200} height={630}>
@@ -98,9 +130,7 @@ function renderCard(kind: string, title: string, player: Player): string {
         overflow="visible"
         aria-hidden="true"
       >
-        <RunProvider value={player}>
-          <StillStage layout="wide" />
-        </RunProvider>
+        {stage}
       </svg>
     </svg>,
   );

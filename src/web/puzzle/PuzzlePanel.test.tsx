@@ -3,13 +3,14 @@ import { act, useState } from 'react';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
 import type { LoadedPuzzle, SavedPlay } from '#/course/puzzles/solution';
+import type { SimulatedPuzzle } from '#/course/schema/puzzle';
 import { click, type Rendered, render } from '#/web/ui/render.fixture';
 import { PuzzlePanel } from './PuzzlePanel';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
 
 const payTwice = await loadCoursePuzzle('neither', 'pay-twice');
 const beatTheKey = await loadCoursePuzzle('idempotency-keys', 'beat-the-key');
-const fixTheKey = await loadCoursePuzzle('idempotency-keys', 'fix-the-key');
+const distrustTheLock = await loadCoursePuzzle('split-brain', 'distrust-the-lock');
 const dilemma = await loadCoursePuzzle('neither', 'exactly-once');
 const extraPizza = await loadCoursePuzzle('network-is-reliable', 'extra-pizza');
 const reconnect = await loadCoursePuzzle('retries', 'reconnect');
@@ -32,7 +33,7 @@ afterEach(() => {
 });
 
 function open(
-  loaded: LoadedPuzzle,
+  loaded: LoadedPuzzle<SimulatedPuzzle>,
   initial: Partial<SavedPlay> = {},
   props: Partial<PuzzlePanelProps> = {},
 ): void {
@@ -201,8 +202,8 @@ test.each([beatTheKey, fixTheKey])('$puzzle.id explains the term in its rules', 
 });
 
 test('a Defend saves a win whose trial was interrupted by a reload', () => {
-  open(fixTheKey, { moves: ['together'] });
-  expect(saved.best).toEqual(['together']);
+  open(distrustTheLock, { moves: ['compare'] });
+  expect(saved.best).toEqual(['compare']);
 });
 
 test('a dilemma plays its trials in order, and marks only those that were seen', () => {
@@ -218,21 +219,21 @@ test('a dilemma plays its trials in order, and marks only those that were seen',
 });
 
 test('a Defend steps through the attack on a false fix, and is solved only by a sound one', async () => {
-  open(fixTheKey);
-  click(page.get('[data-design=patient]'));
+  open(distrustTheLock);
+  click(page.get('[data-design=longer]'));
   press('Step forward');
-  expect(await readFeedback()).toContain('times out');
+  expect(await readFeedback()).toContain('The lease ends');
   press('Skip');
-  expect(await readFeedback()).toContain('Nora paid twice.');
+  expect(await readFeedback()).toContain(distrustTheLock.solution.designs?.longer?.[0]?.text);
   expect(saved.best).toBeNull();
   press('Try another design');
-  click(page.get('[data-design=together]'));
+  click(page.get('[data-design=compare]'));
   expect(saved.best).toBeNull();
-  press('Skip');
+  press('Skip', 'Next test', 'Skip');
   expect(saved.best).not.toBeNull();
   press('Continue');
   expect(readHeadline()).toContain('You win: it holds');
-  expect(saved.best).toEqual(['patient', 'together']);
+  expect(saved.best).toEqual(['longer', 'compare']);
 });
 
 test('a dilemma hides the other side, and judges the prediction at its end', () => {

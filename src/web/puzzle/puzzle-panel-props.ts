@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
-import type { LoadedPuzzle, SavedPlay } from '#/course/puzzles/solution';
-import type { Puzzle } from '#/course/schema/puzzle';
+import type { LoadedBrief, LoadedPuzzle, SavedPlay } from '#/course/puzzles/solution';
+import type { SimulatedPuzzle } from '#/course/schema/puzzle';
 
-export interface PuzzlePanelProps<Kind extends Puzzle = Puzzle> {
+export interface PuzzlePanelProps<Kind extends SimulatedPuzzle = SimulatedPuzzle> {
   loaded: LoadedPuzzle<Kind>;
   saved: SavedPlay;
   onChange: (saved: SavedPlay) => void;
@@ -16,4 +16,8 @@ export interface PuzzlePanelProps<Kind extends Puzzle = Puzzle> {
   getShareUrl: () => string;
   /** Wraps the title in a heading. Defaults to an `h3`. */
   renderTitle?: ((title: string) => ReactNode) | undefined;
+}
+
+export interface BriefPanelProps extends Omit<PuzzlePanelProps, 'loaded'> {
+  loaded: LoadedBrief;
 }

@@ -51,6 +51,7 @@ export const ChevronDownIcon = fromLucide(lucide.ChevronDown);
 export const ChevronLeftIcon = fromLucide(lucide.ChevronLeft);
 export const ChevronRightIcon = fromLucide(lucide.ChevronRight);
 export const PlusIcon = fromLucide(lucide.Plus);
+export const GripIcon = fromLucide(lucide.GripVertical);
 export const MinusIcon = fromLucide(lucide.Minus);
 export const ZoomOutIcon = fromLucide(lucide.ZoomOut);
 export const MoreIcon = fromLucide(lucide.Ellipsis);

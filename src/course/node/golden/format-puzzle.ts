@@ -18,6 +18,7 @@ import { getTrialResults, type LoadedPuzzle } from '../../puzzles/solution';
 import type { BreakPuzzle, DefendPuzzle, Trial } from '../../schema/puzzle';
 import { stripTerms } from '../../term-markup';
 import { drawMoment, drawRun } from './draw-run';
+import { formatBrief } from './format-brief';
 import { formatChanges, hash } from './format-marks';
 
 /** See `drawRun`. */
@@ -155,12 +156,17 @@ function formatDefend(loaded: LoadedPuzzle<DefendPuzzle>): string[] {
   return [`explanation: ${puzzle.explanation}`, ...trials];
 }
 
+function formatDetails({ puzzle, module, solution }: LoadedPuzzle, plays: CasePlays): readonly string[] {
+  if (!module) return formatBrief(puzzle, solution);
+  return puzzle.kind === 'break'
+    ? formatBreak({ puzzle, module, solution }, plays)
+    : formatDefend({ puzzle, module, solution });
+}
+
 /** @throws {SimulationError} If a recorded move is no longer possible. */
-export function formatPuzzle({ puzzle, module, solution }: LoadedPuzzle, plays: CasePlays): string {
-  const details =
-    puzzle.kind === 'break'
-      ? formatBreak({ puzzle, module, solution }, plays)
-      : formatDefend({ puzzle, module, solution });
+export function formatPuzzle(loaded: LoadedPuzzle, plays: CasePlays): string {
+  const { puzzle } = loaded;
+  const details = formatDetails(loaded, plays);
   return [
     `# ${puzzle.id}: ${puzzle.title} (${puzzle.concept})`,
     `rules: ${stripTerms(puzzle.rules)}`,

@@ -3,9 +3,11 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { SimulationError } from '#/engine/sim';
-import { loadProtocol } from '#/protocols/load-protocol';
+import { getBriefDigest } from '../../briefs/solve-brief';
 import type { CasePlays } from '../../puzzles/audit-break';
 import { getPuzzleDigest } from '../../puzzles/compute-solution';
+import { loadModule } from '../../puzzles/load-module';
+import type { LoadedPuzzle } from '../../puzzles/solution';
 import { readPuzzles } from '../read-puzzles';
 import { formatPuzzle } from './format-puzzle';
 import { getGoldenPath } from './golden-path';
@@ -18,17 +20,20 @@ export function readPlays(root: string, lesson: string): LessonPlays {
   return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : {};
 }
 
+const isUpToDate = ({ puzzle, module, solution }: LoadedPuzzle): boolean =>
+  solution.digest === (module ? getPuzzleDigest(puzzle, module) : getBriefDigest(puzzle));
+
 /** @throws {SimulationError} If a recording is missing or out of date. The message has the command that renews it. */
 export async function formatPuzzleGolden(root: string, lesson: string): Promise<string> {
   const plays = readPlays(root, lesson);
   const sections: string[] = [];
   for (const { puzzle, solution } of await readPuzzles(root, lesson)) {
-    const module = await loadProtocol(puzzle.scenario.protocol);
+    const loaded = solution && (await loadModule(puzzle, solution));
     try {
       const ownPlays = puzzle.kind === 'break' ? plays[puzzle.id] : {};
-      if (!ownPlays || solution?.digest !== getPuzzleDigest(puzzle, module))
+      if (!ownPlays || !loaded || !isUpToDate(loaded))
         throw new SimulationError('Its recording is missing or out of date.');
-      sections.push(`${formatPuzzle({ puzzle, module, solution }, ownPlays)}\n`);
+      sections.push(`${formatPuzzle(loaded, ownPlays)}\n`);
     } catch (error) {
       if (!(error instanceof SimulationError)) throw error;
       throw new SimulationError(

@@ -1,6 +1,7 @@
 /** A lesson's answers, for the last page of a printed handout. Verification has checked each of them. */
 
 import type { ReactNode } from 'react';
+import { listCardTexts, parseArrangement } from '#/course/briefs/arrangement';
 import { describeKey } from '#/course/grading/question-state';
 import { startBreak } from '#/course/puzzles/break';
 import { formatDesign, listDesigns } from '#/course/puzzles/defend';
@@ -13,8 +14,12 @@ import { toSentence } from '#/web/question/to-sentence';
 import { useLesson } from './LessonContext';
 import styles from './LessonFooter.module.css';
 
-/** Returns a Break's shortest win, or every design that holds in a Defend, with the reason. */
+/** Returns a Break's shortest win, a brief's smallest design, or every design that holds in a Defend, with the reason. */
 function describeSolution({ puzzle, solution, module }: LoadedPuzzle): string {
+  if (!module) {
+    const cards = listCardTexts(puzzle, parseArrangement(puzzle, solution.moves[0] ?? '') ?? []);
+    return `One design that holds: ${cards.map((text, i) => `(${i + 1}) ${text}.`).join(' ')} ${puzzle.explanation}`;
+  }
   if (puzzle.kind === 'defend') {
     const sound = listDesigns(puzzle).filter(({ id }) => isSoundDesign(solution, id));
     const answer = sound.map((design) => formatDesign(puzzle, design)).join('. Or: ') || 'No design holds';

@@ -17,9 +17,11 @@ interface Props {
   concept?: string | undefined;
 }
 
-function formatNote({ par, difficulty }: ListedPuzzle, best: Props['best']): string {
-  if (!best) return `${par === null ? 'Defend' : 'Break'} · ${difficulty}`;
-  if (par === null) return 'Defend';
+const KIND_LABELS = { break: 'Break', defend: 'Defend', brief: 'Build' };
+
+function formatNote({ kind, par, difficulty }: ListedPuzzle, best: Props['best']): string {
+  if (!best) return `${KIND_LABELS[kind]} · ${difficulty}`;
+  if (par === null) return KIND_LABELS[kind];
   const count = countMoves(best);
   return `${formatCount(count, 'move')}${count > par ? `, possible in ${par}` : ''}`;
 }

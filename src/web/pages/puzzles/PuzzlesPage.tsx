@@ -26,7 +26,7 @@ export function PuzzlesPage({ isFallback = false }: { isFallback?: boolean }) {
         </Notice>
       )}
       <PageHeader title="Puzzles" status={`${solvedCount} of ${puzzles.length} solved`}>
-        Break a system, or defend it against the lab. New here? Start with{' '}
+        Break a system, defend it against the lab, or build one from cards. New here? Start with{' '}
         <Link to="/play/">{`the game of ${levels.length} levels`}</Link>.
         {puzzles.some((puzzle) => getPuzzleMark(progress, puzzle) === 'revisit') &&
           ' A bookmark means “to revisit”: solve that puzzle unaided on another day to earn its tick.'}

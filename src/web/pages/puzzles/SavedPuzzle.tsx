@@ -1,11 +1,14 @@
 import type { ComponentProps } from 'react';
-import { isSolvedBy, isUnaided } from '#/course/puzzles/solution';
+import { isSolvedBy, isUnaided, type LoadedPuzzle, type SavedPlay } from '#/course/puzzles/solution';
+import { LazyBriefPanel } from '#/web/cards/LazyBriefPanel';
 import type { PlayGrader } from '#/web/progress/puzzle-progress';
 import { getProgressStore, usePuzzleProgress } from '#/web/progress/use-progress';
 import { PuzzlePanel } from '#/web/puzzle';
 import { hrefTo, useRouteContext } from '#/web/router';
 
-type Props = Omit<ComponentProps<typeof PuzzlePanel>, 'saved' | 'onChange' | 'getShareUrl'>;
+type Props = Omit<ComponentProps<typeof PuzzlePanel>, 'saved' | 'onChange' | 'getShareUrl' | 'loaded'> & {
+  loaded: LoadedPuzzle;
+};
 
 /** A puzzle whose play is kept in the learner's progress, and so is the same on every page that shows it. */
 export function SavedPuzzle(props: Props) {
@@ -17,13 +20,15 @@ export function SavedPuzzle(props: Props) {
     isWin: (moves) => isSolvedBy(loaded, moves),
     isUnaided: (play) => isUnaided(loaded, play),
   };
-  return (
-    <PuzzlePanel
-      key={id}
-      {...props}
-      saved={saved}
-      onChange={(play) => getProgressStore().savePlay(id, play, grader)}
-      getShareUrl={() => new URL(hrefTo(path, `/play/${id}/`), location.href).href}
-    />
+  const panelProps = {
+    ...props,
+    saved,
+    onChange: (play: SavedPlay) => getProgressStore().savePlay(id, play, grader),
+    getShareUrl: () => new URL(hrefTo(path, `/play/${id}/`), location.href).href,
+  };
+  return loaded.module ? (
+    <PuzzlePanel key={id} {...panelProps} loaded={loaded} />
+  ) : (
+    <LazyBriefPanel key={id} {...panelProps} loaded={loaded} />
   );
 }

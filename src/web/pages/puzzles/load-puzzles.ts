@@ -1,7 +1,7 @@
 import { finalBreaks, type ListedPuzzle } from 'virtual:lesson-puzzle-index';
 import { puzzleLoaders } from 'virtual:lesson-puzzle-loaders';
+import { loadModule } from '#/course/puzzles/load-module';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
-import { loadProtocol } from '#/protocols/load-protocol';
 
 /**
  * Loads a lesson's puzzles, which may be none. They are one chunk, which is cached offline with the lesson.
@@ -17,7 +17,7 @@ async function loadChunk(lesson: string): Promise<LoadedPuzzle[]> {
       const solution = solutions[puzzle.id];
       if (!solution)
         throw new Error(`${puzzle.id} has no solution. Run: npm run lab -- puzzles ${lesson} --record`);
-      return { puzzle, solution, definitions, module: await loadProtocol(puzzle.scenario.protocol) };
+      return { ...(await loadModule(puzzle, solution)), definitions };
     }),
   );
 }

@@ -21,6 +21,6 @@ it('suggests a puzzle to revisit last, and never one with a tick', () => {
   });
   const puzzles = { 'pay-twice': finish('revisit'), 'beat-the-key': finish('unaided') };
   const ids = suggestPuzzles({ ...emptyProgress, puzzles }).map(({ id }) => id);
-  expect([ids[0], ids.at(-1)]).toEqual(['fix-the-key', 'pay-twice']);
+  expect([ids[0], ids.at(-1)]).toEqual(['charge-once', 'pay-twice']);
   expect(ids).not.toContain('beat-the-key');
 });

@@ -1,6 +1,7 @@
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import type { Assignment } from '#/course/assignments/assignment';
 import { SUBMISSION_FORMAT, type Submission } from '#/course/assignments/submission';
+import { listTriedDesigns } from '#/course/briefs/saved-designs';
 import { findCurrent, listAcceptedIds } from '#/course/grading/successors';
 import {
   findLastPassingDraft,
@@ -37,8 +38,8 @@ export function createSubmission(
     }),
     puzzles: Array.from(puzzleIds, (slug) => {
       const { best, moves, firstAttempt } = getPuzzleProgress(progress, slug);
-      const isDefend = puzzles.some(({ id, kind }) => id === slug && kind === 'defend');
-      const designsTried = isDefend ? (best ?? moves).length : undefined;
+      const hasDesigns = puzzles.some(({ id, kind }) => id === slug && kind !== 'break');
+      const designsTried = hasDesigns ? listTriedDesigns(best ?? moves).length : undefined;
       return { slug, moves: best && [...best], ...firstAttempt, designsTried };
     }),
     exercises: assignment.exercises.map((slug) => {

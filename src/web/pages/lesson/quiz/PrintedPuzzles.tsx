@@ -2,6 +2,7 @@
 
 import { useEffect, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { BEGIN, listTray } from '#/course/briefs/arrangement';
 import { startBreak } from '#/course/puzzles/break';
 import { type Design, listDesigns } from '#/course/puzzles/defend';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
@@ -23,6 +24,11 @@ function DefendStart(loaded: LoadedPuzzle<DefendPuzzle>) {
 
 /** Lists what the panel's controls would tell a learner. */
 function listDetails(puzzle: Puzzle): readonly (readonly [label: string, items: readonly string[]])[] {
+  if (puzzle.kind === 'brief')
+    return puzzle.flows.map((flow) => [
+      `${flow.service}. ${flow.trigger}${flow.slots ? `: put up to ${flow.slots} of these in order` : ''}`,
+      listTray(flow, []).map(({ id, text }) => (id === BEGIN ? 'A transaction around some cards' : text)),
+    ]);
   if (puzzle.kind === 'defend') {
     return [
       ...puzzle.choices.map(({ label, options }) => [label, options.map((option) => option.label)] as const),
@@ -49,12 +55,12 @@ export function PrintedPuzzles({ puzzles }: { puzzles: readonly LoadedPuzzle[] }
   if (!isPrinting) return null;
   return (
     <div className={styles.list} data-part="printed-puzzles">
-      {puzzles.map(({ puzzle, ...rest }, i) => (
+      {puzzles.map(({ puzzle, module, solution, definitions }, i) => (
         <div key={puzzle.id} className={styles.puzzle}>
           <div className="prose">
             <h3>{`Puzzle ${i + 1}${puzzle.isOptional ? ' (optional)' : ''}: ${puzzle.title}`}</h3>
             <p>
-              <Rules puzzle={puzzle} definitions={rest.definitions} />
+              <Rules puzzle={puzzle} definitions={definitions} />
             </p>
             {listDetails(puzzle).map(([label, items]) => (
               <p key={label}>
@@ -64,13 +70,15 @@ export function PrintedPuzzles({ puzzles }: { puzzles: readonly LoadedPuzzle[] }
               </p>
             ))}
           </div>
-          <div className={styles.stage}>
-            {puzzle.kind === 'break' ? (
-              <BreakStart puzzle={puzzle} {...rest} />
-            ) : (
-              <DefendStart puzzle={puzzle} {...rest} />
-            )}
-          </div>
+          {module && (
+            <div className={styles.stage}>
+              {puzzle.kind === 'break' ? (
+                <BreakStart puzzle={puzzle} module={module} solution={solution} />
+              ) : (
+                <DefendStart puzzle={puzzle} module={module} solution={solution} />
+              )}
+            </div>
+          )}
         </div>
       ))}
     </div>

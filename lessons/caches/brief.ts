@@ -1,0 +1,134 @@
+import { defineBrief, inTheEnd, when } from '#/course/author/briefs';
+
+const PRICE = 'the price';
+const ENTRY = 'the cache entry';
+const prices = { 8: '$8', 9: '$9' };
+const fill = { write: ENTRY, value: { read: PRICE } } as const;
+const replace = { ...fill, only: 'unchanged' } as const;
+
+export default defineBrief({
+  id: 'two-readers',
+  replaces: ['fix-the-cache'],
+  title: 'Keep the old price out of the cache',
+  rules:
+    'Sam raises a price from $8 to $9, just as Ann and Bob miss the cache. Readers must still fill the cache. But once Sam is told “saved” and all requests have finished, it must not hold $8. Change the readers’ cards until the lab can’t break them.',
+  concept: 'Cache lease',
+  hints: [
+    'A slow reader can’t tell that Sam’s delete came after its read. What could it leave in the cache for the delete to remove?',
+    'Leave a note before you read the price, and fill only if that note is still there. Another reader’s note must not count.',
+  ],
+  system: {
+    parts: { Shop: 'service', Database: 'database', Cache: 'cache' },
+    items: { [PRICE]: { in: 'Database', start: 8 }, [ENTRY]: { in: 'Cache' } },
+    users: [
+      { name: 'Sam', asks: 'raise' },
+      { name: 'Ann', asks: 'view', value: 'Ann' },
+      { name: 'Bob', asks: 'view', value: 'Bob' },
+    ],
+  },
+  looks: {
+    [PRICE]: { glyph: 'pizza', values: prices },
+    [ENTRY]: {
+      glyph: 'document',
+      values: { ...prices, loading: 'loading', Ann: 'Ann’s ID', Bob: 'Bob’s ID' },
+    },
+  },
+  flows: [
+    {
+      name: 'view',
+      service: 'Shop',
+      on: 'request',
+      trigger: 'When a reader misses the cache',
+      slots: 3,
+      start: ['read', 'fill'],
+      cards: [
+        {
+          id: 'read',
+          isRequired: true,
+          text: 'Read the price, and show it',
+          code: 'price = db.readPrice(item)\nreply(price)',
+          steps: [{ read: PRICE }, { reply: 'ok' }],
+        },
+        { id: 'fill', text: 'Cache the price', code: 'cache.set(item, price)', steps: [fill] },
+        {
+          id: 'fill-empty',
+          text: 'Cache the price, if the entry is still empty',
+          code: 'cache.setIfAbsent(item, price)',
+          steps: [{ ...fill, only: 'absent' }],
+        },
+        {
+          id: 'mark',
+          text: 'Set the entry to “loading”',
+          code: 'cache.set(item, "loading")',
+          steps: [{ write: ENTRY, value: 'loading' }],
+        },
+        {
+          id: 'fill-marked',
+          text: 'Cache the price, if the entry still says “loading”',
+          code: 'cache.compareAndSet(item, "loading", price)',
+          steps: [{ read: ENTRY }, when(ENTRY, 'loading', replace)],
+        },
+        {
+          id: 'sign',
+          text: 'Set the entry to my request’s ID',
+          code: 'cache.set(item, requestId)',
+          steps: [{ write: ENTRY, value: { request: true } }],
+        },
+        {
+          id: 'fill-signed',
+          text: 'Cache the price, if the entry has my ID',
+          code: 'cache.compareAndSet(item, requestId, price)',
+          steps: [{ read: ENTRY }, when(ENTRY, { request: true }, replace)],
+        },
+        {
+          id: 'fill-expiring',
+          text: 'Cache the price for one hour',
+          code: 'cache.set(item, price, { ttl: HOUR })',
+          steps: [{ ...fill, expires: true }],
+        },
+      ],
+    },
+    {
+      name: 'raise',
+      service: 'Shop',
+      on: 'request',
+      trigger: 'When Sam changes the price',
+      cards: [
+        {
+          id: 'raise',
+          text: 'Save $9, delete the cache entry, and tell Sam',
+          code: 'db.savePrice(item, 9)\ncache.delete(item)\nreply("saved")',
+          steps: [{ write: PRICE, value: 9 }, { delete: ENTRY }, { reply: 'ok' }],
+        },
+      ],
+    },
+  ],
+  promises: [
+    {
+      promise: { ...inTheEnd([{ told: 'ok', user: 'Sam' }], { item: ENTRY, isNot: 8 }), promptly: true },
+      harm: 'The cache keeps the old price',
+      reason: 'A reader read $8 before the change, and cached it after the delete.',
+      cases: [
+        {
+          cards: ['mark', 'read', 'fill-marked'],
+          reason:
+            'The delete removed the first reader’s “loading”, but the second reader put it back. The two notes look the same.',
+        },
+        {
+          cards: ['read', 'sign', 'fill-signed'],
+          reason:
+            'The reader left its ID after the delete, so the ID says nothing about the price that it read earlier.',
+        },
+      ],
+    },
+    {
+      promise: { possible: [{ item: ENTRY, is: 9 }] },
+      harm: 'The cache never keeps a price',
+      reason: 'No run ends with $9 in the cache, so every reader would go to the database.',
+    },
+  ],
+  explanation:
+    'Each reader leaves its own ID before it reads. If the price changes after that, the delete removes the ID, and the late fill is refused. No other reader can put that ID back.',
+  production:
+    'If the shop crashes between saving and deleting, Sam gets no answer and $8 stays cached. So give every entry an expiry too. Readers must treat an ID in the cache as a miss.',
+});

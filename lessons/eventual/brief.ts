@@ -1,0 +1,111 @@
+import { defineBrief, inTheEnd, when } from '#/course/author/briefs';
+
+const STATUS = 'the status';
+const SEEN = 'the update’s ID';
+const save = { write: STATUS, value: { request: true } } as const;
+const skip = { reply: 'ok', stop: true } as const;
+
+export default defineBrief({
+  id: 'two-statuses',
+  title: 'Keep the newest status',
+  rules:
+    'Sam reports that a pizza is baked (version 1). Later, Ben reports that it is delivered (version 2). Their updates arrive in any order, and are resent until confirmed. The tracker must end on “delivered”. Change its cards until the lab can’t break them.',
+  concept: 'Highest version wins',
+  hints: [
+    'A confirmed update is never sent again. And the update that arrives last may be the older one.',
+    'Let the database compare the versions in the same step as the write. Confirm only after that.',
+  ],
+  system: {
+    parts: { Tracker: 'service', Database: 'database' },
+    items: { [STATUS]: { in: 'Database' }, [SEEN]: { in: 'Database', per: 'user' } },
+    users: [
+      { name: 'Sam', asks: 'update', value: 1, retries: 'same key', insists: true },
+      { name: 'Ben', asks: 'update', value: 2, retries: 'same key', insists: true },
+    ],
+  },
+  looks: {
+    [STATUS]: { glyph: 'pizza', values: { 1: 'v1 baked', 2: 'v2 delivered' } },
+    [SEEN]: { glyph: 'key', values: { 1: 'ID' } },
+  },
+  flows: [
+    {
+      name: 'update',
+      service: 'Tracker',
+      on: 'request',
+      trigger: 'When an update arrives',
+      slots: 3,
+      start: ['confirm', 'save'],
+      cards: [
+        {
+          id: 'confirm',
+          isRequired: true,
+          text: 'Confirm the update',
+          code: '-- Reply "ok".',
+          steps: [{ reply: 'ok' }],
+        },
+        {
+          id: 'save',
+          text: 'Save the status',
+          code: 'INSERT INTO orders\nVALUES (:id, :status, :version)\nON CONFLICT (id) DO UPDATE\nSET status = :status, version = :version;',
+          steps: [save],
+        },
+        {
+          id: 'compare',
+          text: 'Read the saved version. If this update isn’t newer, confirm and stop',
+          code: 'SELECT version FROM orders WHERE id = :id;\n-- If version >= :version: confirm, and stop.',
+          steps: [{ read: STATUS }, when(STATUS, 2, skip), when(STATUS, { request: true }, skip)],
+        },
+        {
+          id: 'first',
+          text: 'Save the status, unless one is saved already',
+          code: 'INSERT INTO orders\nVALUES (:id, :status, :version)\nON CONFLICT (id) DO NOTHING;',
+          steps: [{ ...save, only: 'absent' }],
+        },
+        {
+          id: 'higher',
+          text: 'Save the status, unless a newer one is saved',
+          code: 'INSERT INTO orders\nVALUES (:id, :status, :version)\nON CONFLICT (id) DO UPDATE\nSET status = :status, version = :version\nWHERE orders.version < :version;',
+          steps: [{ ...save, only: 'higher' }],
+        },
+        {
+          id: 'dedupe',
+          text: 'Save the update’s ID. If it is a duplicate, confirm and stop',
+          code: 'INSERT INTO seen VALUES (:update)\nON CONFLICT DO NOTHING;\n-- If no row was added: confirm, and stop.',
+          steps: [{ write: SEEN, only: 'absent' }, when('last', 'refused', skip)],
+        },
+      ],
+    },
+  ],
+  promises: [
+    {
+      promise: inTheEnd([], { item: STATUS, isNot: 1 }),
+      harm: 'Delivered, but it says “baked”',
+      reason: 'The order of arrival decided what was kept, not the version.',
+      cases: [
+        {
+          cards: ['compare', 'save'],
+          reason: 'Reading and saving are two steps, and the newer status was saved between them.',
+        },
+        { cards: ['higher', 'save'], reason: '“Save the status” overwrites any version, even a newer one.' },
+        { cards: ['save', 'higher'], reason: '“Save the status” overwrites any version, even a newer one.' },
+        {
+          cards: ['confirm', 'higher'],
+          reason: 'The update was confirmed before it was saved, so Ben didn’t send it again.',
+        },
+        {
+          cards: ['dedupe', 'higher'],
+          reason: 'The ID was saved without the status, so the retry was skipped as a duplicate.',
+        },
+      ],
+    },
+    {
+      promise: inTheEnd([], { item: STATUS, is: 'present' }),
+      harm: 'Confirmed, but nothing is saved',
+      reason: 'A confirmed update is never sent again, so it must be saved first.',
+    },
+  ],
+  explanation:
+    'The database compares and writes in one step, and keeps the higher version. So neither the order of updates nor a repeat changes the result. You confirm only after that, so a lost update is sent again.',
+  production:
+    'The versions must come from one counter per order, not from the senders’ clocks. Each update must carry the whole status, because older ones are thrown away.',
+});

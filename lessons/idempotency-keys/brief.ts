@@ -1,0 +1,123 @@
+import { defineBrief, inTheEnd, when } from '#/course/author/briefs';
+
+const TOTAL = 'Nora’s total';
+const KEY = 'the key';
+const CACHED_KEY = 'the cached key';
+const sendReceipt = { reply: 'ok', stop: true } as const;
+
+export default defineBrief({
+  id: 'charge-once',
+  replaces: ['fix-the-key'],
+  title: 'Switch sides: charge Nora once',
+  rules:
+    'Nora pays $10. Without a receipt, she may retry with the same <Term name="idempotency key">key</Term>. Charges are rows in your own database, where a transaction saves all its writes or none. She must never pay twice, or get a receipt without paying. Change the cards until the lab can’t break them.',
+  concept: 'Idempotency key',
+  hints: [
+    'A crash can separate two writes, and two tries can both look up the key before either saves it. You need a cure for each.',
+    'Let the database refuse a repeated key. Put that insert and the charge in one transaction, and send the receipt after it.',
+  ],
+  system: {
+    parts: { Payments: 'service', Database: 'database', Cache: 'cache' },
+    items: {
+      [TOTAL]: { in: 'Database', start: 0 },
+      [KEY]: { in: 'Database', per: 'key' },
+      [CACHED_KEY]: { in: 'Cache', per: 'key' },
+    },
+    users: [{ name: 'Nora', asks: 'pay', retries: 'same key' }],
+  },
+  looks: {
+    [TOTAL]: { glyph: 'banknote', values: { 0: '$0 paid', 1: '$10 paid', 2: '$20 paid' } },
+    [KEY]: { glyph: 'key', values: { 1: 'key' } },
+    [CACHED_KEY]: { glyph: 'key', values: { 1: 'key' } },
+  },
+  flows: [
+    {
+      name: 'pay',
+      service: 'Payments',
+      on: 'request',
+      trigger: 'When Nora presses Pay',
+      slots: 5,
+      offersTransaction: true,
+      start: ['look-up', 'charge', 'save', 'receipt'],
+      cards: [
+        {
+          id: 'look-up',
+          text: 'Look up the key. If it is there, send the receipt and stop',
+          code: 'SELECT 1 FROM keys WHERE key = :key;\n-- If found: send the receipt, and stop\n-- without a commit.',
+          steps: [{ read: KEY }, when(KEY, 'present', sendReceipt)],
+        },
+        {
+          id: 'charge',
+          isRequired: true,
+          text: 'Charge Nora $10',
+          code: 'UPDATE accounts SET paid = paid + 10\nWHERE id = :user; -- locks the row',
+          steps: [{ change: TOTAL, by: 1 }],
+        },
+        {
+          id: 'save',
+          text: 'Save the key',
+          code: 'INSERT INTO keys VALUES (:key)\nON CONFLICT (key) DO UPDATE SET key = :key;',
+          steps: [{ write: KEY }],
+        },
+        {
+          id: 'receipt',
+          isRequired: true,
+          text: 'Send the receipt',
+          code: '-- Send the receipt.',
+          steps: [{ reply: 'ok' }],
+        },
+        {
+          id: 'cache',
+          text: 'Add the key to a fast cache. If it is a duplicate, send the receipt and stop',
+          code: '-- In the cache: SET :key 1 NX\n-- If refused: send the receipt, and stop.',
+          steps: [{ write: CACHED_KEY, only: 'absent' }, when('last', 'refused', sendReceipt)],
+        },
+        {
+          id: 'insert',
+          text: 'Insert the key. If it is a duplicate, send the receipt and stop',
+          code: 'INSERT INTO keys VALUES (:key)\nON CONFLICT (key) DO NOTHING;\n-- If no row was added: send the receipt,\n-- and stop without a commit.',
+          steps: [{ write: KEY, only: 'absent' }, when('last', 'refused', sendReceipt)],
+        },
+        {
+          id: 'lock',
+          text: 'Look up and lock the key. If it is there, send the receipt and stop',
+          code: 'SELECT 1 FROM keys WHERE key = :key\nFOR UPDATE;\n-- If found: send the receipt, and stop\n-- without a commit.',
+          steps: [{ read: KEY, lock: true }, when(KEY, 'present', sendReceipt)],
+        },
+      ],
+    },
+  ],
+  promises: [
+    {
+      promise: { never: [{ item: TOTAL, is: 2 }] },
+      harm: 'Nora pays twice',
+      reason: 'Both tries saved a charge before a saved key could stop either of them.',
+      cases: [
+        {
+          cards: ['begin', 'look-up', 'charge', 'save', 'commit'],
+          reason:
+            'Both tries looked up the key before either had committed it. A transaction doesn’t make a lookup wait.',
+        },
+        {
+          cards: ['begin', 'look-up', 'save', 'charge', 'commit'],
+          reason:
+            'Both tries looked up the key before either had committed it. A transaction doesn’t make a lookup wait.',
+        },
+        {
+          cards: ['begin', 'lock', 'charge', 'commit'],
+          reason: 'The key’s row didn’t exist yet, and locking a missing row locks nothing.',
+        },
+      ],
+    },
+    {
+      promise: inTheEnd([{ told: 'ok' }], { item: TOTAL, isNot: 0 }),
+      harm: 'A receipt, but no payment',
+      reason:
+        'The receipt went out while no charge was saved. A key proves a charge only if the two are committed together.',
+    },
+  ],
+  explanation:
+    'The key and the charge are committed together, or not at all. A second try has to wait for the row that the first is writing. Then it finds the key, and stops without saving a charge.',
+  production:
+    'Save the response with the key, and keep keys for longer than any client retries. A transaction can’t undo a charge at an outside company, so there you pass the key on.',
+});

@@ -1,0 +1,143 @@
+import { defineBrief, inTheEnd, when } from '#/course/author/briefs';
+
+const ORDER = 'the order';
+const NOTE = 'the note';
+const publish = { publish: 'Queue' };
+const isSaved = { item: ORDER, is: 'present' };
+
+export default defineBrief({
+  id: 'never-lose-an-order',
+  title: 'Never lose an order',
+  rules:
+    'The shop saves Nora’s order, and tells the warehouse through a queue. Any step can fail. Every saved order must ship, nothing may ship without an order, and Nora is thanked only for a saved order. Change the shop’s cards until the lab can’t break them.',
+  concept: 'Transactional outbox',
+  hints: [
+    'No order of two writes to two systems is safe, and a transaction can’t take a message back. Which flow keeps trying?',
+    'Leave the sending to the relay. Save the order and the relay’s note in one transaction, and thank Nora after it.',
+  ],
+  system: {
+    parts: {
+      Shop: 'service',
+      Relay: 'service',
+      Warehouse: 'service',
+      Database: 'database',
+      Queue: 'queue',
+      Courier: 'outside',
+    },
+    items: { [ORDER]: { in: 'Database', per: 'user' }, [NOTE]: { in: 'Database', per: 'user' } },
+    users: [{ name: 'Nora', asks: 'order' }],
+  },
+  looks: {
+    [ORDER]: { glyph: 'receipt', values: { 1: 'order' } },
+    [NOTE]: { glyph: 'document', values: { 1: 'note' } },
+    ship: { glyph: 'parcel' },
+  },
+  flows: [
+    {
+      name: 'order',
+      service: 'Shop',
+      on: 'request',
+      trigger: 'When Nora orders',
+      slots: 4,
+      offersTransaction: true,
+      start: ['save', 'send', 'thank'],
+      cards: [
+        {
+          id: 'save',
+          isRequired: true,
+          text: 'Save the order',
+          code: 'INSERT INTO orders VALUES (:id, :items);',
+          steps: [{ write: ORDER }],
+        },
+        { id: 'send', text: 'Send “ship it”', code: 'queue.publish({ ship: id })', steps: [publish] },
+        {
+          id: 'thank',
+          isRequired: true,
+          text: 'Thank Nora',
+          code: '-- Reply "ok".',
+          steps: [{ reply: 'ok' }],
+        },
+        {
+          id: 'retry',
+          text: 'Send “ship it”. After a timeout, send it again',
+          code: 'try { queue.publish({ ship: id }) }\ncatch { queue.publish({ ship: id }) }',
+          steps: [publish, when('last', 'unknown', publish)],
+        },
+        {
+          id: 'note',
+          text: 'Save a note: “ship it”',
+          code: "INSERT INTO notes VALUES (:id, 'ship it');",
+          steps: [{ write: NOTE }],
+        },
+        {
+          id: 'undo',
+          text: 'Send “ship it”. After a timeout, delete the order and stop',
+          code: 'try { queue.publish({ ship: id }) }\ncatch { db.deleteOrder(id); return error }',
+          steps: [publish, when('last', 'unknown', { delete: ORDER }, { reply: 'error', stop: true })],
+        },
+        {
+          id: 'call',
+          text: 'Skip the queue, and call the courier',
+          code: 'courier.ship(order, { key: id })',
+          steps: [{ call: 'ship', at: 'Courier', key: 'user' }],
+        },
+      ],
+    },
+    {
+      name: 'relay',
+      service: 'Relay',
+      on: 'timer',
+      trigger: 'Every second',
+      cards: [
+        {
+          id: 'relay',
+          text: 'Send each saved note, and then delete it',
+          code: 'for (note of db.readNotes()) {\n  queue.publish(note)\n  db.deleteNote(note)\n}',
+          steps: [{ read: NOTE }, when(NOTE, 'present', publish, { delete: NOTE })],
+        },
+      ],
+    },
+    {
+      name: 'ship',
+      service: 'Warehouse',
+      on: 'Queue',
+      trigger: 'For each message',
+      cards: [
+        {
+          id: 'ship',
+          text: 'Ship the order, unless it has shipped',
+          code: 'courier.ship(order, { key: id })\nqueue.ack(message)',
+          steps: [{ call: 'ship', at: 'Courier', key: 'user' }, { ack: true }],
+        },
+      ],
+    },
+  ],
+  promises: [
+    {
+      promise: inTheEnd([isSaved], { effect: 'ship' }),
+      harm: 'The order never ships',
+      reason:
+        'The order was saved, but “ship it” was neither sent nor saved. Once the shop stops, nothing remembers it.',
+    },
+    {
+      promise: inTheEnd([{ effect: 'ship' }], isSaved),
+      harm: 'A parcel ships with no order',
+      reason: '“Ship it” took effect, and the order wasn’t kept. The two must stand or fall together.',
+      cases: [
+        {
+          cards: ['begin', 'send', 'commit'],
+          reason: 'A transaction covers only its own database. It can’t take a message back.',
+        },
+      ],
+    },
+    {
+      promise: inTheEnd([{ told: 'ok' }], isSaved),
+      harm: 'Thanked, but no order',
+      reason: 'The shop thanked Nora before her order was safe.',
+    },
+  ],
+  explanation:
+    'The order and its message are committed together, in one database. The table of notes is the outbox. The relay deletes a note only after sending it, so after a failure it sends the note again.',
+  production:
+    'The relay can send a message twice, so its receiver must ignore repeats, as this warehouse does. Alert on the age of the oldest note.',
+});

@@ -1,0 +1,135 @@
+import { defineBrief, inTheEnd, when } from '#/course/author/briefs';
+
+const TRIP = 'the trip';
+const book = { write: TRIP, value: 'booked' };
+const cancel = { write: TRIP, value: 'cancelled' };
+const refuse = { reply: 'refused', stop: true } as const;
+
+export default defineBrief({
+  id: 'undo-half-a-trip',
+  title: 'Undo half a trip',
+  rules:
+    'You are the airline. Nora books a flight, but her hotel is full. So Ben, her agent, cancels the trip, and retries until you confirm. Her booking may arrive late, or never. Booking must work, but a cancelled trip must not stay booked. Change the cards until the lab can’t break them.',
+  concept: 'Compensation with a tombstone',
+  hints: [
+    'The cancellation can arrive first, and find nothing to undo. What could it leave for the booking to find?',
+    'Always save “cancelled”, and keep it. Let the booking check for it in the same step as its write.',
+  ],
+  system: {
+    parts: { Airline: 'service', Database: 'database' },
+    items: { [TRIP]: { in: 'Database' } },
+    users: [
+      { name: 'Nora', asks: 'book', retries: 'same key' },
+      { name: 'Ben', asks: 'cancel', retries: 'same key', insists: true },
+    ],
+  },
+  looks: { [TRIP]: { glyph: 'plane', values: { booked: 'booked', cancelled: 'cancelled' } } },
+  flows: [
+    {
+      name: 'book',
+      service: 'Airline',
+      on: 'request',
+      trigger: 'When a booking arrives',
+      slots: 1,
+      start: ['book'],
+      cards: [
+        {
+          id: 'book',
+          text: 'Save the trip as booked, and reply',
+          code: "INSERT INTO trips VALUES (:id, 'booked')\nON CONFLICT (id)\nDO UPDATE SET state = 'booked';",
+          steps: [book, { reply: 'ok' }],
+        },
+        {
+          id: 'check',
+          text: 'Read the trip. If it isn’t cancelled, save it as booked. Then reply',
+          code: "SELECT state FROM trips WHERE id = :id;\n-- If 'cancelled': refuse, and stop.\nINSERT INTO trips VALUES (:id, 'booked')\nON CONFLICT (id)\nDO UPDATE SET state = 'booked';",
+          steps: [{ read: TRIP }, when(TRIP, 'cancelled', refuse), book, { reply: 'ok' }],
+        },
+        {
+          id: 'insert',
+          text: 'Save the trip as booked only if it is new, and reply',
+          code: "INSERT INTO trips VALUES (:id, 'booked')\nON CONFLICT (id) DO NOTHING;\n-- Reply with the trip's state.",
+          steps: [
+            { ...book, only: 'absent' },
+            when(
+              'last',
+              'refused',
+              { read: TRIP },
+              when(TRIP, 'booked', { reply: 'ok', stop: true }),
+              refuse,
+            ),
+            { reply: 'ok' },
+          ],
+        },
+      ],
+    },
+    {
+      name: 'cancel',
+      service: 'Airline',
+      on: 'request',
+      trigger: 'When a cancellation arrives',
+      slots: 2,
+      start: ['delete', 'confirm'],
+      cards: [
+        {
+          id: 'delete',
+          text: 'Delete the trip',
+          code: 'DELETE FROM trips WHERE id = :id;',
+          steps: [{ delete: TRIP }],
+        },
+        {
+          id: 'confirm',
+          isRequired: true,
+          text: 'Confirm to Ben',
+          code: '-- Reply "ok".',
+          steps: [{ reply: 'ok' }],
+        },
+        {
+          id: 'update',
+          text: 'If the trip exists, mark it as cancelled',
+          code: "UPDATE trips SET state = 'cancelled'\nWHERE id = :id;",
+          steps: [{ ...cancel, only: 'present' }],
+        },
+        {
+          id: 'mark',
+          text: 'Save the trip as cancelled',
+          code: "INSERT INTO trips VALUES (:id, 'cancelled')\nON CONFLICT (id)\nDO UPDATE SET state = 'cancelled';",
+          steps: [cancel],
+        },
+        {
+          id: 'insist',
+          text: 'Delete the trip. If there is none, make Ben retry',
+          code: 'DELETE FROM trips WHERE id = :id;\n-- If no row changed: reply with an error.',
+          steps: [{ delete: TRIP }, when('last', 'refused', { reply: 'error', stop: true })],
+        },
+      ],
+    },
+  ],
+  promises: [
+    {
+      promise: inTheEnd([], { item: TRIP, isNot: 'booked' }),
+      harm: 'Cancelled, but still booked',
+      reason: 'The cancellation left nothing that could stop a booking.',
+      cases: [
+        {
+          cards: ['insert', 'confirm', 'mark'],
+          reason: 'You confirmed before “cancelled” was saved, so Ben didn’t retry.',
+        },
+        { cards: ['book', 'mark'], reason: 'The late booking overwrote “cancelled”.' },
+        {
+          cards: ['check', 'mark'],
+          reason: 'Reading and booking are two steps, and the cancellation came between them.',
+        },
+      ],
+    },
+    {
+      promise: { possible: [{ told: 'ok', user: 'Nora' }] },
+      harm: 'No flight can be booked',
+      reason: 'Nora’s request needs a card that books the trip.',
+    },
+  ],
+  explanation:
+    'The cancellation always leaves a record, called a tombstone, and a booking never overwrites a record. So both orders of arrival end as “cancelled”, and repeats change nothing.',
+  production:
+    'Keep the tombstone for longer than any booking can be delayed or retried. The agent needs a durable log, so that it still cancels after its own crash.',
+});

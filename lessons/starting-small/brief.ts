@@ -1,0 +1,113 @@
+import { defineBrief, inTheEnd, when } from '#/course/author/briefs';
+
+const PAID = 'the “paid” flag';
+const STARTED = 'the “started” flag';
+const charge = { call: 'charge', at: 'Provider' };
+const sendReceipt = { reply: 'ok', stop: true } as const;
+const isPaid = { item: PAID, is: 'present' };
+
+export default defineBrief({
+  id: 'pay-after-a-reload',
+  title: 'Pay once, also after a reload',
+  rules:
+    'An outside provider charges Nora’s card, once per <Term name="idempotency key">key</Term>. Without a receipt, she may reload the page and pay again. She must never pay twice. A receipt means that her order is marked as paid, and that mark means that she was charged. Change the cards until the lab can’t break them.',
+  concept: 'One idempotency key per order',
+  hints: [
+    'Only the provider knows whether it has charged. What stays the same when Nora reloads the page?',
+    'Use the order’s ID as the key. Charge first, then mark the order, and send the receipt last.',
+  ],
+  system: {
+    parts: { Shop: 'service', Database: 'database', Provider: 'outside' },
+    items: { [PAID]: { in: 'Database' }, [STARTED]: { in: 'Database' } },
+    users: [{ name: 'Nora', asks: 'pay', retries: 'new key' }],
+  },
+  looks: {
+    [PAID]: { glyph: 'receipt', values: { 1: 'paid' } },
+    [STARTED]: { glyph: 'lock', values: { 1: 'started' } },
+    charge: { glyph: 'banknote' },
+  },
+  flows: [
+    {
+      name: 'pay',
+      service: 'Shop',
+      on: 'request',
+      trigger: 'When Nora presses Pay',
+      slots: 4,
+      offersTransaction: true,
+      start: ['page-key', 'receipt', 'mark'],
+      cards: [
+        {
+          id: 'page-key',
+          text: 'Charge $10, with the key that the page made',
+          code: 'provider.charge(10, { key: request.key })',
+          steps: [{ ...charge, key: 'request' }],
+        },
+        {
+          id: 'receipt',
+          isRequired: true,
+          text: 'Send the receipt',
+          code: 'reply(receipt)',
+          steps: [{ reply: 'ok' }],
+        },
+        {
+          id: 'mark',
+          isRequired: true,
+          text: 'Mark the order as paid',
+          code: 'db.markPaid(order.id)',
+          steps: [{ write: PAID }],
+        },
+        {
+          id: 'check',
+          text: 'If the order is marked as paid, send the receipt and stop',
+          code: 'if (db.isPaid(order.id))\n  return reply(receipt)',
+          steps: [{ read: PAID }, when(PAID, 'present', sendReceipt)],
+        },
+        {
+          id: 'order-key',
+          text: 'Charge $10, with the order’s ID as key',
+          code: 'provider.charge(10, { key: order.id })',
+          steps: [{ ...charge, key: 'user' }],
+        },
+        {
+          id: 'random-key',
+          text: 'Charge $10, with a random key from the server',
+          code: 'provider.charge(10, { key: randomId() })',
+          steps: [charge],
+        },
+        {
+          id: 'claim',
+          text: 'Mark the payment as started. If it already was, send the receipt and stop',
+          code: 'if (!db.insertStarted(order.id))\n  return reply(receipt)',
+          steps: [{ write: STARTED, only: 'absent' }, when('last', 'refused', sendReceipt)],
+        },
+      ],
+    },
+  ],
+  promises: [
+    {
+      promise: { effect: 'charge', atMost: 1 },
+      harm: 'Nora pays twice',
+      reason: 'The two calls had different keys, so the provider saw two different payments.',
+      cases: [
+        {
+          cards: ['check', 'page-key', 'mark'],
+          reason: 'The retry found no “paid” flag yet, and the reload had made a new key.',
+        },
+      ],
+    },
+    {
+      promise: inTheEnd([isPaid], { effect: 'charge' }),
+      harm: 'Marked as paid, but never charged',
+      reason: '“Paid” was saved before the provider had confirmed a charge.',
+    },
+    {
+      promise: inTheEnd([{ told: 'ok' }], isPaid),
+      harm: 'A receipt for an unpaid order',
+      reason: 'The receipt went out before “paid” was saved, so Nora stopped trying.',
+    },
+  ],
+  explanation:
+    'The order’s ID outlives a reload, so every try has the same key, and the provider charges once. The receipt comes after the charge and its record, so Nora’s retry finishes what a failure has left.',
+  production:
+    'If Nora gives up after the charge, her order stays unpaid. So also match the provider’s records against your orders. Check how long it keeps keys, and make a new key after a declined card.',
+});

@@ -1,0 +1,77 @@
+import { expect, it } from 'vitest';
+import type { Program } from '#/engine/designs/program';
+import { checkDesign } from '#/engine/designs/search/check-design';
+import { loadCoursePuzzle } from '../puzzles/course-puzzles.fixture';
+import { isSolvedBy, type LoadedBrief } from '../puzzles/solution';
+import { verifyBrief } from '../verify/brief';
+import { type Arrangement, listNeedlessCards, parseArrangement, placeCard, removeCard } from './arrangement';
+import { compileBrief, findCardId } from './compile-brief';
+import { explainHarm } from './explain-harm';
+import { withDraft, withTriedDesign } from './saved-designs';
+
+const loaded = (await loadCoursePuzzle<LoadedBrief['puzzle']>('isolation', 'last-seat')) as LoadedBrief;
+const { puzzle: brief, solution } = loaded;
+const WINNER = 'begin lock take ticket commit thank';
+const parse = (text: string) => parseArrangement(brief, text) as Arrangement;
+
+it.each([
+  'ticket',
+  'ticket thank thank',
+  'ticket thank constructor',
+  'commit ticket thank begin',
+  'begin ticket thank',
+  'check recheck lock take ticket thank',
+  'ticket thank/ticket thank',
+])('rejects the saved design "%s"', (text) => {
+  expect(parseArrangement(brief, text)).toBeNull();
+});
+
+it('moves a card, and adds and removes both ends of a transaction', () => {
+  expect(placeCard(['a', 'b', 'c'], 'a', 2)).toEqual(['b', 'a', 'c']);
+  expect(placeCard(['a', 'b', 'c'], 'c', 0)).toEqual(['c', 'a', 'b']);
+  expect(placeCard(['a', 'b'], 'begin', 1)).toEqual(['a', 'begin', 'b', 'commit']);
+  expect(removeCard(['begin', 'a', 'commit'], 'commit')).toEqual(['a']);
+});
+
+it.each([
+  ['lock take ticket thank', 'The seat is sold twice'],
+  ['begin check take ticket commit thank', 'The seat is sold twice'],
+  ['begin lock take ticket thank commit', 'Thanked, but no ticket'],
+  ['begin lock take commit ticket thank', 'A seat is gone, with no ticket'],
+])('breaks "%s"', (text, harm) => {
+  const { attack } = structuredClone(checkDesign(compileBrief(brief, parse(text)) as Program));
+  expect(attack && explainHarm(brief, parse(text), attack.property).harm).toBe(harm);
+});
+
+it('finds the card of each step', () => {
+  const { steps } = compileBrief(brief, parse(WINNER)) as Program;
+  expect(steps.map((step) => findCardId(brief, parse(WINNER), step)).join(' ')).toBe(
+    'lock lock take ticket commit thank',
+  );
+});
+
+it('names a card that comes before the read that it needs', () => {
+  expect(compileBrief(brief, parse('ticket set check thank'))).toMatch(
+    /^“Save the count.*” needs the seat count/,
+  );
+});
+
+it('counts a design only once it has been attacked', () => {
+  const draft = withDraft([], WINNER);
+  expect(isSolvedBy(loaded, draft)).toBe(false);
+  expect(isSolvedBy(loaded, withTriedDesign(draft, WINNER))).toBe(true);
+  expect(isSolvedBy(loaded, ['check take ticket thank'])).toBe(false);
+});
+
+it('calls a card needless if the design holds without it', () => {
+  expect(listNeedlessCards(brief, parse(WINNER), [WINNER, 'lock take ticket thank'])).toMatchObject([
+    { id: 'begin' },
+  ]);
+  expect(listNeedlessCards(brief, parse(WINNER), solution.holding ?? [])).toEqual([]);
+});
+
+it('asks for a new recording after a promise has changed', () => {
+  expect(verifyBrief({ ...brief, promises: brief.promises.slice(1) }, solution).detail).toContain(
+    'out of date',
+  );
+});

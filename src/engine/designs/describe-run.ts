@@ -1,0 +1,165 @@
+/** Tells a run of a design in sentences. */
+
+import { formatOrdinal, formatTimes } from '#/engine/text';
+import { applyMove, type Transition } from './apply-move';
+import { describeStep, type ValueFormat } from './describe-step';
+import { ANSWER_TEXTS } from './format-design';
+import { getFailureKind, isFailure, type Move } from './moves';
+import { NO_USER, type Program, type Slot } from './program';
+import type { FailureKind, User } from './schema';
+import {
+  countEffects,
+  createInitialState,
+  type Execution,
+  getFlow,
+  type Message,
+  type State,
+  type Value,
+} from './state';
+
+interface PlayedMove extends Transition {
+  readonly move: Move;
+  readonly before: State;
+}
+
+export interface RunEvent extends PlayedMove {
+  readonly text: string;
+  readonly failure: FailureKind | null;
+}
+
+export interface RunDescription {
+  /** One for each move. */
+  readonly events: readonly RunEvent[];
+  /** By serial: what tells an execution from the others of its service, such as "Ann, try 2". May be empty. */
+  readonly qualifiers: ReadonlyMap<number, string>;
+  /** What users were told, and what is stored, done and queued after the last move. */
+  readonly finalState: readonly string[];
+}
+
+const formatRowValue = (value: Value): string => String(value ?? 'missing');
+
+function formatOwner({ users }: Program, user: number): string {
+  return users.length > 1 && user !== NO_USER ? ` for ${users[user]?.name}` : '';
+}
+
+function formatSlot(program: Program, slot: number): string {
+  const { item, user, key } = program.slots[slot] as Slot;
+  return `${item.name}${formatOwner(program, user)}${key > 0 ? ` under the ${formatOrdinal(key + 1)} key` : ''}`;
+}
+
+function qualifyExecutions(program: Program, played: readonly PlayedMove[]): Map<number, string> {
+  const bySerial = new Map(
+    played.flatMap(({ state }) => state.executions.map((each) => [each.serial, each])),
+  );
+  const all = [...bySerial.values()];
+  return new Map(
+    all.map((execution) => {
+      const flow = getFlow(program, execution);
+      const peers = all.filter(
+        (other) => other.user === execution.user && getFlow(program, other).service === flow.service,
+      );
+      const tries = peers.filter((other) => other.flow === execution.flow);
+      const words = [
+        program.users.length > 1 && program.users[execution.user]?.name,
+        tries.length < peers.length && flow.name,
+        tries.length > 1 && `try ${tries.indexOf(execution) + 1}`,
+      ];
+      return [execution.serial, words.filter(Boolean).join(', ')];
+    }),
+  );
+}
+
+function describeMove(
+  program: Program,
+  played: PlayedMove,
+  qualifiers: RunDescription['qualifiers'],
+  formatValue: ValueFormat,
+): string {
+  const { move, before, bound } = played;
+  const getName = ({ flow, serial = before.nextSerial }: { flow: number; serial?: number }) => {
+    const qualifier = qualifiers.get(serial);
+    return `${getFlow(program, { flow }).service}${qualifier ? ` (${qualifier})` : ''}`;
+  };
+  if ('execution' in move) {
+    const execution = before.executions[move.execution] as Execution;
+    return describeStep(
+      { program, execution, transition: played, formatValue },
+      move.kind,
+      getName(execution),
+    );
+  }
+  switch (move.kind) {
+    case 'request': {
+      const { name, asks, retries } = program.users[move.user] as User;
+      if (bound) return `${name} would retry, but the search’s bound is reached.`;
+      if (before.users[move.user]?.phase === 'new') return `${name} sends the request “${asks}”.`;
+      return `${name} ${retries === 'new key' ? 'retries with a new key' : 'sends the same request again'}.`;
+    }
+    case 'give up':
+      return `${program.users[move.user]?.name} gives up.`;
+    case 'deliver':
+      return `${(before.messages[move.message] as Message).queue} delivers a message to ${getName(move)}${getFlow(program, move).removes ? ', and removes it' : ''}.`;
+    case 'tick':
+      return `A timer starts ${getName(move)}.`;
+    case 'service crash':
+      return `${move.service} crashes, with every flow that it is running.`;
+    case 'expiry':
+      return `Time passes, and ${formatSlot(program, move.slot)} expires.`;
+    case 'early expiry':
+      return `Things take so long that ${formatSlot(program, move.slot)} expires.`;
+    case 'eviction':
+      return `The cache evicts ${formatSlot(program, move.slot)}.`;
+  }
+}
+
+function describeState(program: Program, state: State): string[] {
+  const answers = state.users.map(
+    ({ phase, told }, user) =>
+      `${program.users[user]?.name} ${phase === 'new' ? 'has sent nothing' : ANSWER_TEXTS[told]}`,
+  );
+  const rows = program.slots.flatMap(({ item, user, key }, slot) => {
+    const value = state.rows[slot]?.value ?? null;
+    const isInUse = user === NO_USER ? !item.per || value !== null : key <= (state.users[user]?.key ?? 0);
+    return isInUse ? [`${formatSlot(program, slot)} is ${formatRowValue(value)}`] : [];
+  });
+  const effects = program.steps
+    .filter((step) => step.kind === 'call')
+    .flatMap(({ card: { call } }) => {
+      const owners = state.effects.filter(({ name }) => name === call).map(({ user }) => user);
+      if (owners.length === 0) return [`“${call}” has not happened`];
+      return owners.map((user) => {
+        const count = countEffects(state, call, user);
+        const times = `${count === program.maxCopies ? 'at least ' : ''}${formatTimes(count)}`;
+        return `“${call}” has happened ${times}${formatOwner(program, user)}`;
+      });
+    });
+  const messages = state.messages.map(
+    ({ queue, user }) => `a message${formatOwner(program, user)} is still in ${queue}`,
+  );
+  return [...new Set([...answers, ...effects, ...rows, ...messages])];
+}
+
+/** Plays moves from the initial state, and says what each did. Names keep their case, also at the start of a sentence. */
+export function describeRun(
+  program: Program,
+  moves: readonly Move[],
+  formatValue: ValueFormat = (_, value) => String(value),
+): RunDescription {
+  let state = createInitialState(program);
+  const played = moves.map((move): PlayedMove => {
+    const before = state;
+    const transition = applyMove(program, before, move);
+    state = transition.state;
+    return { ...transition, move, before };
+  });
+  const qualifiers = qualifyExecutions(program, played);
+  return {
+    qualifiers,
+    events: played.map((each) => ({
+      ...each,
+      text: describeMove(program, each, qualifiers, formatValue),
+      failure: isFailure(each.move) ? getFailureKind(each.move) : null,
+    })),
+    finalState: describeState(program, state),
+  };
+}

@@ -1,0 +1,102 @@
+/** Says what one execution did in a move, or what happened to it. */
+
+import { handlesTimeout, type Transition } from './apply-move';
+import type { ExecutionMove } from './moves';
+import type { Program, Statement } from './program';
+import type { Constant } from './schema';
+import { type Execution, evaluate, getFlow, getStep } from './state';
+
+/** Words a value of an item. */
+export type ValueFormat = (item: string, value: Constant) => string;
+
+interface StepContext {
+  readonly program: Program;
+  /** As it was before the move. */
+  readonly execution: Execution;
+  readonly transition: Transition;
+  readonly formatValue: ValueFormat;
+}
+
+/** The verb takes an -s in the third person. */
+type Action = readonly [verb: string, object: string];
+
+function getStatementAction({ execution, formatValue }: StepContext, { card, item }: Statement): Action {
+  if ('read' in card) return ['read', card.lock ? `${item.name} with a lock` : item.name];
+  if ('change' in card) return [card.by > 0 ? 'increase' : 'decrease', item.name];
+  if ('delete' in card) return ['delete', item.name];
+  if (card.value === undefined) return ['save', item.name];
+  const value = evaluate(card.value, execution);
+  return value === null ? ['clear', item.name] : ['set', `${item.name} to ${formatValue(item.name, value)}`];
+}
+
+function getAction(context: StepContext): Action {
+  const { program, execution } = context;
+  const step = getStep(program, execution);
+  switch (step.kind) {
+    case 'statement':
+      return getStatementAction(context, step);
+    case 'commit':
+      return ['commit', 'its transaction'];
+    case 'call':
+      return ['send', `“${step.card.call}” to ${step.part}`];
+    case 'publish':
+      return ['send', `a message to ${step.part}`];
+    case 'ack':
+      return ['acknowledge', 'the message'];
+    case 'reply':
+      return ['tell', `${program.users[execution.user]?.name} “${step.card.reply}”`];
+  }
+}
+
+/** Describes a step that has arrived. */
+function describeArrival(context: StepContext, name: string): string {
+  const { step, outcome, value, bound } = context.transition;
+  const [verb, object] = getAction(context);
+  const [does, tries] = [`${name} ${verb}s ${object}`, `${name} tries to ${verb} ${object}`];
+  if (bound) return `${tries}, but the search’s bound is reached.`;
+  if (outcome === 'duplicate') return `${does}. The key is known, so nothing new happens.`;
+  if (step?.kind !== 'statement') {
+    if (outcome === 'ok') return `${does}.`;
+    return `${tries}, but ${step?.kind === 'reply' ? 'it is too late' : 'there is nothing to undo'}.`;
+  }
+  const found = value === null ? 'nothing' : context.formatValue(step.item.name, value);
+  if (outcome === 'refused') return `${tries}, but finds ${found}, so nothing changes.`;
+  if ('read' in step.card) return `${does}, and finds ${found}.`;
+  return `${does}${'change' in step.card ? ` to ${found}` : ''}${step.isTransactional ? ', not yet committed' : ''}.`;
+}
+
+function describeKind(context: StepContext, kind: ExecutionMove['kind'], name: string): string {
+  const { program, execution } = context;
+  const step = getStep(program, execution);
+  const action = getAction(context).join(' ');
+  const tries = `${name} tries to ${action}, but`;
+  const { on, service } = getFlow(program, execution);
+  const timeout = `${service} times out, and ${handlesTimeout(program, execution) ? 'goes on' : 'stops with an error'}.`;
+  switch (kind) {
+    case 'step':
+      return `${execution.status === 'late' ? 'The late request arrives: ' : ''}${describeArrival(context, name)}`;
+    case 'deadlock':
+      return `${tries} the database finds a deadlock, and returns an error.`;
+    case 'crash':
+      return `${name} crashes before it can ${action}.`;
+    case 'slow':
+      if (on === 'request')
+        return `${name} is so slow that ${program.users[execution.user]?.name} stops waiting.`;
+      return `${name} is so slow that ${on === 'timer' ? 'its timer is due' : `${on} offers the message`} again.`;
+    case 'lost request':
+      return `${tries} the request is lost. ${timeout}`;
+    case 'lost reply':
+      if (step.kind === 'reply') return `${tries} the reply is lost.`;
+      return `${describeArrival(context, name)} The reply is lost, so ${timeout}`;
+    case 'late':
+      return `${tries} the request is delayed. ${timeout}`;
+    case 'outage':
+      return `${tries} can no longer reach ${step.part}. ${timeout}`;
+    case 'unreachable':
+      return `${tries} still can’t reach ${step.part}. ${timeout}`;
+  }
+}
+
+/** @param name Of the execution. */
+export const describeStep = (context: StepContext, kind: ExecutionMove['kind'], name: string): string =>
+  `${describeKind(context, kind, name)}${context.transition.isRolledBack ? ' Its transaction rolls back.' : ''}`;

@@ -1,0 +1,73 @@
+/** The wording of cards and promises. */
+
+import { formatList, formatTimes } from '#/engine/text';
+import type { Step } from './program';
+import type { Property } from './promises';
+import type { Answer, Card, Fact, Operand } from './schema';
+
+export const ANSWER_TEXTS: Readonly<Record<Answer, string>> = {
+  ok: 'was told ok',
+  refused: 'was refused',
+  error: 'saw an error',
+  nothing: 'has no answer',
+};
+
+const KEY_TEXTS = {
+  none: 'without a key',
+  request: 'with the request’s key',
+  user: 'with a key that outlives a reload',
+};
+
+function formatOperand(operand: Operand): string {
+  if (typeof operand !== 'object') return String(operand);
+  if ('request' in operand) return 'the value received';
+  return `the ${operand.read} that was read${operand.plus ? ` plus ${operand.plus}` : ''}`;
+}
+
+/** Formats a card without the cards inside it, in lower case: "read and lock stock". */
+export function formatCard(card: Card): string {
+  const condition = 'only' in card && card.only ? `, only if ${card.only}` : '';
+  if ('if' in card) {
+    const subject = card.if === 'last' ? 'the last step' : card.if;
+    return `if ${subject} ${card.is === undefined ? 'is not' : 'is'} ${formatOperand((card.is ?? card.isNot) as Operand)}`;
+  }
+  if ('transaction' in card) return 'transaction';
+  if ('read' in card) return `${card.lock ? 'read and lock' : 'read'} ${card.read}`;
+  if ('write' in card)
+    return `set ${card.write} to ${formatOperand(card.value ?? 1)}${card.expires ? ' until it expires' : ''}${condition}`;
+  if ('delete' in card) return `delete ${card.delete}${condition}`;
+  if ('change' in card) return `${card.by > 0 ? 'add 1 to' : 'take 1 from'} ${card.change}${condition}`;
+  if ('call' in card) return `call “${card.call}” ${KEY_TEXTS[card.key ?? 'none']}`;
+  if ('publish' in card)
+    return `publish ${card.value === undefined ? 'a message' : formatOperand(card.value)}`;
+  if ('ack' in card) return 'acknowledge the message';
+  return 'reply' in card ? `reply “${card.reply}”` : 'stop';
+}
+
+export const formatStep = (step: Step): string => (step.kind === 'commit' ? 'commit' : formatCard(step.card));
+
+function formatFact(fact: Fact): string {
+  if ('told' in fact) return `${fact.user ?? 'a user'} ${ANSWER_TEXTS[fact.told]}`;
+  const owner = fact.user ? ` for ${fact.user}` : '';
+  if ('effect' in fact) return `“${fact.effect}” has happened${owner}`;
+  const side = fact.is ?? fact.isNot;
+  const value = typeof side === 'object' ? `equal to ${side.item}` : side;
+  return `${fact.item}${owner} ${fact.is === undefined ? 'is not' : 'is'} ${value}`;
+}
+
+/** Formats a promise as a sentence. */
+export function formatProperty(property: Property): string {
+  if (property === 'completion') return 'In the end, every request and message is dealt with.';
+  if (property === 'success') return 'Without failures, a user is told ok.';
+  if ('atMost' in property) {
+    const { effect, atMost, each } = property;
+    if (atMost === 0) return `“${effect}” never happens.`;
+    return `“${effect}” happens at most ${formatTimes(atMost)}${each ? ' per user' : ''}.`;
+  }
+  if ('never' in property) return `It is never true that ${formatList(property.never.map(formatFact))}.`;
+  if ('possible' in property)
+    return `Without failures, it can end so that ${formatList(property.possible.map(formatFact))}.`;
+  const when = property.promptly ? 'Without waiting for an expiry' : 'In the end';
+  const condition = property.if?.length ? `if ${formatList(property.if.map(formatFact))}, then ` : '';
+  return `${when}, ${condition}${formatList(property.then.map(formatFact), 'or')}.`;
+}

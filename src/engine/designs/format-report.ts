@@ -1,0 +1,79 @@
+/** The wording of a verdict, with what it covers and what it leaves out. */
+
+import { formatCount, formatList } from '#/engine/text';
+import type { Bound } from './apply-move';
+import { formatProperty, formatStep } from './format-design';
+import { MAX_EXECUTIONS, MAX_KEYS, type Program } from './program';
+import type { DesignReport } from './search/check-design';
+import type { FailureSite } from './search/state-space';
+
+export const ASSUMPTIONS = [
+  'Databases and queues lose nothing.',
+  'Outside services keep idempotency keys for ever.',
+  'Queues deliver in any order.',
+  'There are only these users, with one request each.',
+  'A step that stays possible happens in the end.',
+];
+
+export const formatFailureLimit = (failures: number): string =>
+  failures === 0 ? 'no failures' : `up to ${formatCount(failures, 'failure')}`;
+
+export function formatHeadline({ users }: Program, report: DesignReport): string {
+  const { verdict, attack, maxFailures, searchedFailures } = report;
+  if (attack)
+    return attack.failures === 0
+      ? 'It breaks without any failure.'
+      : `It breaks with ${formatCount(attack.failures, 'failure')}.`;
+  const who = users.length > 0 ? `${formatCount(users.length, 'user')} and ` : '';
+  if (verdict === 'holds') return `It holds for ${who}${formatFailureLimit(maxFailures)}.`;
+  if (searchedFailures < 0)
+    return 'It is too large to search, even without failures. Try fewer users or cards.';
+  return `It is too large to search with ${formatCount(searchedFailures + 1, 'failure')}. No run with ${formatFailureLimit(searchedFailures)} breaks it. Try fewer users or cards.`;
+}
+
+export function formatPlace(place: FailureSite['place']): string {
+  if (typeof place === 'string') return `all flows of ${place}`;
+  if ('store' in place) return `${place.name} in ${place.store}`;
+  return `“${place.flow}”, card ${place.cardNumber} (${formatStep(place)})`;
+}
+
+function formatBound({ maxCopies, maxNumber }: Program, bound: Bound): string {
+  switch (bound) {
+    case 'keys':
+      return `a user gives up after ${MAX_KEYS} keys`;
+    case 'executions':
+      return `a flow runs at most ${MAX_EXECUTIONS} times at once for one user`;
+    case 'copies':
+      return `a queue keeps at most ${maxCopies} copies of a message`;
+    case 'numbers':
+      return `numbers stay between -${maxNumber} and ${maxNumber}`;
+  }
+}
+
+export const listBounds = (program: Program, { bounds }: DesignReport): string[] =>
+  bounds.map((bound) => `The search met a bound: ${formatBound(program, bound)}.`);
+
+/** Lists the sentences that must be read with the headline, because they narrow it. */
+export function listCaveats(program: Program, report: DesignReport): string[] {
+  const { without = [], promises } = program.design;
+  return [
+    ...(without.length > 0
+      ? [`The design excludes these failures: ${formatList([...new Set(without)])}.`]
+      : []),
+    ...(promises.length === 0 ? ['The design states no promise of its own.'] : []),
+    ...listBounds(program, report),
+    ...report.ineffectiveSteps.map((step) => `This card never took effect: ${formatPlace(step)}.`),
+    ...report.delayedProperties.map(
+      (property) => `This may be true only after an expiry: ${formatProperty(property)}`,
+    ),
+  ];
+}
+
+/** Says what a design that holds doesn't prevent. Empty if every user always gets an answer. */
+export function formatRemainingRisk({ finalAnswers }: DesignReport): string {
+  const risks = [
+    ...(finalAnswers.includes('error') ? ['an error'] : []),
+    ...(finalAnswers.includes('nothing') ? ['no answer'] : []),
+  ];
+  return risks.length > 0 ? `A user can still be left with ${formatList(risks, 'or')}.` : '';
+}

@@ -1,0 +1,115 @@
+/** Reads attacks off an explored state space: the shortest of all, and the shortest through each failure site. */
+
+import type { Move } from '../moves';
+import type { Property } from '../promises';
+import { FREE } from './graph';
+import { findShortestPaths } from './shortest-paths';
+import { type FailureSite, INITIAL_STATE, type StateSpace } from './state-space';
+
+/** A run that breaks a property. */
+export interface Attack {
+  readonly property: Property;
+  readonly failures: number;
+  readonly moves: readonly Move[];
+}
+
+export interface FailureMark extends FailureSite {
+  /** For each property that this failure helps to break, the shortest attack that needs it. Fewest failures first. */
+  readonly attacks: readonly Attack[];
+}
+
+/** Returns one round of the cycle in which a run is stuck, which shows why it never finishes. */
+function findCycle({ graph, states }: StateSpace, state: number): number[] {
+  const first = graph.outgoing.listEdges(state).find((edge) => graph.labels.get(edge) === FREE);
+  if (first === undefined) return [];
+  const back = findShortestPaths(graph, states.size, {
+    direction: 'incoming',
+    roots: [state],
+    maxFailures: 0,
+  });
+  return [first, ...back.getEdges(graph.getTarget(first))];
+}
+
+/** Returns the attack with the fewest failures, and then the fewest moves. Null if nothing is broken. */
+export function findShortestAttack(space: StateSpace): Attack | null {
+  const { graph, states, violations, searchedFailures } = space;
+  if (violations.size === 0) return null;
+  const { countFailures, countMoves, getEdges } = findShortestPaths(graph, states.size, {
+    direction: 'outgoing',
+    roots: [INITIAL_STATE],
+    maxFailures: searchedFailures + 1,
+  });
+  const isNearer = (a: number, b: number) =>
+    (countFailures(a) - countFailures(b) || countMoves(a) - countMoves(b)) < 0;
+  const { property, state } = [...violations]
+    .map(([property, ids]) => ({
+      property,
+      state: ids.reduce((best, id) => (isNearer(id, best) ? id : best)),
+    }))
+    .reduce((best, other) => (isNearer(other.state, best.state) ? other : best));
+  const cycle = property === 'completion' ? findCycle(space, state) : [];
+  return { property, failures: countFailures(state), moves: space.getMoves([...getEdges(state), ...cycle]) };
+}
+
+/** Returns a complete run without failures, of a design that holds. It prefers an ending that leaves more behind. */
+export function findGoodRun(space: StateSpace): Move[] {
+  const { graph, states, endings } = space;
+  const paths = findShortestPaths(graph, states.size, {
+    direction: 'outgoing',
+    roots: [INITIAL_STATE],
+    maxFailures: 0,
+  });
+  const countRows = (id: number) => states.get(id).rows.filter(Boolean).length;
+  const ending = endings
+    .filter((id) => paths.countFailures(id) === 0)
+    .reduce((best, id) => (countRows(id) > countRows(best) ? id : best));
+  return space.getMoves(paths.getEdges(ending));
+}
+
+/** Returns, by site, the shortest path through it to one of `targets` that has exactly this many failures. */
+function findPathsBySite(
+  { graph, states }: StateSpace,
+  targets: readonly number[],
+  failures: number,
+  avoiding: ReadonlySet<number>,
+): [site: number, edges: number[]][] {
+  const limits = { maxFailures: failures - 1, avoiding };
+  const before = findShortestPaths(graph, states.size, {
+    ...limits,
+    direction: 'outgoing',
+    roots: [INITIAL_STATE],
+  });
+  const after = findShortestPaths(graph, states.size, { ...limits, direction: 'incoming', roots: targets });
+  const best = new Map<number, { readonly edge: number; readonly moves: number }>();
+  for (let edge = 0; edge < graph.edgeCount; edge++) {
+    const site = graph.labels.get(edge);
+    if (site === FREE || avoiding.has(site)) continue;
+    const [source, target] = [graph.getSource(edge), graph.getTarget(edge)];
+    if (before.countFailures(source) + 1 + after.countFailures(target) !== failures) continue;
+    const moves = before.countMoves(source) + after.countMoves(target);
+    if (moves < (best.get(site)?.moves ?? Infinity)) best.set(site, { edge, moves });
+  }
+  return [...best].map(([site, { edge }]) => [
+    site,
+    [...before.getEdges(graph.getSource(edge)), edge, ...after.getEdges(graph.getTarget(edge))],
+  ]);
+}
+
+/**
+ * Marks each failure site with the harm that needs it. Attacks with more failures avoid the sites that do the same
+ * harm with fewer. Otherwise every failure would look harmful, in the company of one that is.
+ */
+export function createFailureMap(space: StateSpace): FailureMark[] {
+  if (space.searchedFailures < 1) return [];
+  const marks = space.sites.map((site) => ({ ...site, attacks: [] as Attack[] }));
+  for (const [property, targets] of space.violations) {
+    const markedSites = new Set<number>();
+    for (let failures = 1; failures <= space.searchedFailures; failures++)
+      for (const [site, edges] of findPathsBySite(space, targets, failures, markedSites)) {
+        markedSites.add(site);
+        marks[site]?.attacks.push({ property, failures, moves: space.getMoves(edges) });
+      }
+  }
+  for (const { attacks } of marks) attacks.sort((a, b) => a.failures - b.failures);
+  return marks;
+}

@@ -1,0 +1,131 @@
+import { describe, expect, it } from 'vitest';
+import { compileDesign } from '../compile-design';
+import { describeRun } from '../describe-run';
+import { createDesign, readCase } from '../designs.fixture';
+import { formatHeadline, formatPlace, listCaveats } from '../format-report';
+import type { Card, Design } from '../schema';
+import { type CheckOptions, checkDesign } from './check-design';
+
+function check(design: Design, options?: CheckOptions) {
+  const program = compileDesign(design);
+  const report = checkDesign(program, options);
+  return {
+    ...report,
+    headline: formatHeadline(program, report),
+    caveats: listCaveats(program, report),
+    story: describeRun(program, report.attack?.moves ?? []).events.map(({ text }) => text),
+    marks: report.failureMap.flatMap(({ kind, place, attacks }) =>
+      attacks.map(({ failures }) => `${failures}: ${kind} at ${formatPlace(place)}`),
+    ),
+  };
+}
+
+const OK: Card = { reply: 'ok' };
+const promises = [{ effect: 'charge', atMost: 1 }];
+
+describe('cards', () => {
+  it.each([
+    ['none', 'same key', 'breaks'],
+    ['request', 'same key', 'holds'],
+    ['request', 'new key', 'breaks'],
+    ['user', 'new key', 'holds'],
+  ] as const)('a call with the key "%s", retried with the %s, %s', (key, retries, verdict) => {
+    const users = [{ name: 'Ann', asks: 'main', retries }];
+    expect(check(createDesign([{ call: 'charge', at: 'bank', key }, OK], { users, promises })).verdict).toBe(
+      verdict,
+    );
+  });
+
+  it('does not share keys between providers', () => {
+    const retryAt = (at: string): Card[] => [
+      { call: 'charge', at: 'bank', key: 'request' },
+      { if: 'last', is: 'unknown', then: [{ call: 'charge', at, key: 'request' }] },
+      OK,
+    ];
+    expect(check(createDesign(retryAt('bank'), { promises })).verdict).toBe('holds');
+    expect(check(createDesign(retryAt('backup'), { promises })).verdict).toBe('breaks');
+  });
+
+  it('rolls back only the writes to the transaction’s database', () => {
+    const checkWrite = (item: string) =>
+      check(
+        createDesign([{ transaction: [{ write: item }, { reply: 'ok', stop: true }] }], {
+          promises: [{ never: [{ item, is: 'present' }] }],
+        }),
+      );
+    expect(checkWrite('x').verdict).toBe('holds');
+    expect(checkWrite('copy').verdict).toBe('breaks');
+  });
+
+  it('counts on from a large first value', () => {
+    const design = createDesign([{ change: 'y', by: -1 }, OK], {
+      items: { y: { in: 'db', start: 100 } },
+      promises: [{ if: [{ told: 'ok' }], then: [{ item: 'y', is: 99 }] }],
+    });
+    expect(check(design)).toMatchObject({ verdict: 'holds', caveats: [] });
+  });
+});
+
+describe('the verdict', () => {
+  it('rejects a design that does nothing', () => {
+    expect(check(createDesign([])).attack?.property).toBe('success');
+    const promise = { possible: [{ item: 'copy', is: 1 }] };
+    expect(check(createDesign([OK], { promises: [promise] })).attack?.property).toBe(promise);
+  });
+
+  it('shows one round of a message that is never acknowledged', () => {
+    const design = createDesign([{ publish: 'jobs' }, OK]);
+    const consumer = { name: 'job', service: 'app', on: 'jobs', steps: [{ read: 'x' }] };
+    const { attack, story } = check({ ...design, flows: [...design.flows, consumer] });
+    expect(attack?.property).toBe('completion');
+    expect(story.slice(-2)).toEqual([
+      'jobs delivers a message to app (job).',
+      'app (job) reads x, and finds nothing.',
+    ]);
+  });
+
+  it('says what a pass covers, and what narrows it', () => {
+    const design = createDesign([{ write: 'y', value: 0, only: 'higher' }, OK], { without: ['crash'] });
+    expect(check(design)).toMatchObject({
+      headline: 'It holds for 1 user and up to 2 failures.',
+      caveats: [
+        'The design excludes these failures: crash.',
+        'The design states no promise of its own.',
+        'This card never took effect: “main”, card 1 (set y to 0, only if higher).',
+      ],
+    });
+  });
+
+  it('stops an endless counter at a bound, and reports that', () => {
+    const flows = [{ name: 'count', service: 'app', on: 'timer', steps: [{ change: 'y', by: 1 as const }] }];
+    expect(check(createDesign([], { users: [], flows })).bounds).toContain('numbers');
+  });
+
+  it('never says that it holds after its budget has run out', () => {
+    const report = check(readCase('oversell.fix'), { maxBytes: 60_000 });
+    expect(report).toMatchObject({ verdict: 'too large', searchedFailures: 0, attack: null });
+  });
+});
+
+describe('the failure map', () => {
+  it('is empty for a race', () => {
+    expect(check(readCase('oversell.bug'))).toMatchObject({ attack: { failures: 0 }, failureMap: [] });
+  });
+
+  it('marks only the failures that the harm needs', () => {
+    expect(check(readCase('move-job.bug')).marks).toEqual([
+      '1: lost reply at “retire”, card 1 (delete live)',
+      '1: late at “retire”, card 1 (delete live)',
+      '1: crash at “retire”, card 2 (set dead to 1)',
+      '1: lost request at “retire”, card 2 (set dead to 1)',
+      '1: outage at “retire”, card 2 (set dead to 1)',
+    ]);
+  });
+
+  it('marks both failures of a pair', () => {
+    const { marks } = check(readCase('probe-saga.refund-overtakes'));
+    expect(marks).toContain('2: early expiry at open in db');
+    expect(marks).toContain('2: crash at “book”, card 4 (set ticket to 1)');
+    expect(marks.filter((mark) => mark.startsWith('1') || mark.includes('undo'))).toEqual([]);
+  });
+});

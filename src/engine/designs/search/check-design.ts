@@ -1,0 +1,111 @@
+import type { Bound } from '../apply-move';
+import type { Move } from '../moves';
+import type { Program, Step } from '../program';
+import type { Property } from '../promises';
+import type { Answer } from '../schema';
+import { type Attack, createFailureMap, type FailureMark, findGoodRun, findShortestAttack } from './attacks';
+import { StateSpace } from './state-space';
+
+export const DEFAULT_MAX_FAILURES = 2;
+/** Leaves room within 256 MB for the passes over the finished graph. */
+const DEFAULT_MAX_BYTES = 200_000_000;
+/** Once a design is known to break, this much more is spent on its failure map. */
+const MAP_BYTES = 30_000_000;
+const STATES_PER_SLICE = 500;
+
+export interface CheckOptions {
+  readonly maxFailures?: number;
+  /** Limits an estimate that counts states and edges, so the verdict is the same on every machine. */
+  readonly maxBytes?: number;
+  /** False stops at the first attack, which has the fewest failures but may not be the shortest. */
+  readonly needsMap?: boolean;
+  /** False turns the reductions off, to test and measure them. */
+  readonly isReduced?: boolean;
+}
+
+export interface DesignReport {
+  /** `holds` only if every run with up to `maxFailures` was explored. */
+  readonly verdict: 'holds' | 'breaks' | 'too large';
+  readonly maxFailures: number;
+  /** The most failures with which every run was explored, or -1. The map covers this many. */
+  readonly searchedFailures: number;
+  readonly stateCount: number;
+  /** Null unless it breaks. No attack has fewer failures. */
+  readonly attack: Attack | null;
+  /** Empty if it breaks without any failure. */
+  readonly failureMap: readonly FailureMark[];
+  readonly bounds: readonly Bound[];
+  /** If it holds: the steps that no run reached, or that were refused in every run. */
+  readonly ineffectiveSteps: readonly Step[];
+  /** If it holds: the properties that some run meets only after an expiry. */
+  readonly delayedProperties: readonly Property[];
+  /** If it holds: all that a user can be left with. */
+  readonly finalAnswers: readonly Answer[];
+  /** If it holds: a complete run without failures. */
+  readonly goodRun: readonly Move[];
+}
+
+function* explore(
+  space: StateSpace,
+  maxFailures: number,
+  maxBytes: number,
+  mapBytes: number,
+): Generator<number> {
+  let limitBytes = maxBytes;
+  let count = 0;
+  const hasRace = () => space.searchedFailures <= 0 && space.violations.size > 0;
+  while (space.searchedFailures < maxFailures && !hasRace()) {
+    for (const _ of space.exploreLayer()) {
+      if (space.violations.size > 0) limitBytes = Math.min(limitBytes, space.estimatedBytes + mapBytes);
+      if (space.estimatedBytes > limitBytes) return;
+      if (++count % STATES_PER_SLICE === 0) yield space.states.size;
+    }
+  }
+}
+
+/** Like `checkDesign`, in slices. Yields the number of states so far. To cancel it, stop iterating. */
+export function* searchDesign(program: Program, options: CheckOptions = {}): Generator<number, DesignReport> {
+  const {
+    maxFailures = DEFAULT_MAX_FAILURES,
+    maxBytes = DEFAULT_MAX_BYTES,
+    needsMap = true,
+    isReduced,
+  } = options;
+  const space = new StateSpace(program, isReduced);
+  yield* explore(space, maxFailures, maxBytes, needsMap ? MAP_BYTES : 0);
+  const attack = findShortestAttack(space);
+  const isComplete = space.searchedFailures === maxFailures;
+  const report: DesignReport = {
+    verdict: attack ? 'breaks' : 'too large',
+    maxFailures,
+    searchedFailures: space.searchedFailures,
+    stateCount: space.states.size,
+    attack,
+    failureMap: needsMap ? createFailureMap(space) : [],
+    bounds: [...space.bounds],
+    ineffectiveSteps: [],
+    delayedProperties: [],
+    finalAnswers: [],
+    goodRun: [],
+  };
+  if (attack || !isComplete) return report;
+  return {
+    ...report,
+    verdict: 'holds',
+    ineffectiveSteps: program.steps.filter((step) => !space.effectiveSteps.has(step)),
+    delayedProperties: [...space.delayedProperties],
+    finalAnswers: [
+      ...new Set(space.endings.flatMap((id) => space.states.get(id).users.map(({ told }) => told))),
+    ],
+    goodRun: findGoodRun(space),
+  };
+}
+
+/** Tries every order of events with up to `maxFailures` failures (default 2), fewest first. The report can be cloned. */
+export function checkDesign(program: Program, options?: CheckOptions): DesignReport {
+  const search = searchDesign(program, options);
+  for (;;) {
+    const next = search.next();
+    if (next.done) return next.value;
+  }
+}

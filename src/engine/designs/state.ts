@@ -1,0 +1,114 @@
+/** The state of a running design. It is immutable, and a move shares with it every member that it doesn't change. */
+
+import { type CompiledFlow, NO_USER, type Program, type Step, type Subject } from './program';
+import type { Answer, Constant, Operand } from './schema';
+
+/** Null stands for a missing row. */
+export type Value = Constant | null;
+export type Row = { readonly value: Constant; readonly expires: boolean } | null;
+
+export interface Lock {
+  readonly slot: number;
+  /** The row as the transaction has changed it. Left out if it has only locked the row. */
+  readonly pending?: Row;
+}
+
+/** What starts a flow: a request, a message or a timer's tick. */
+export interface Input extends Subject {
+  readonly value: Value;
+}
+
+export interface Message extends Input {
+  readonly id: string;
+  readonly queue: string;
+}
+
+/** One pass through a flow's cards. */
+export interface Execution extends Input {
+  /** Counts executions as they start, so that a story can tell them apart. It has no effect on a run. */
+  readonly serial: number;
+  readonly flow: number;
+  /** The index of its next step in the flow's code. */
+  readonly pc: number;
+  readonly messageId: string | null;
+  /**
+   * `awaited`: its user, queue or timer waits for it.
+   * `detached`: it goes on, but nothing waits for it.
+   * `late`: only its next step is left, as a request that has timed out and is still on its way.
+   */
+  readonly status: 'awaited' | 'detached' | 'late';
+  /** The parts that an outage has cut it off from, sorted. */
+  readonly unreachable: readonly string[];
+  readonly reads: ReadonlyMap<string, Value>;
+  /** Sorted by slot. */
+  readonly locks: readonly Lock[];
+}
+
+export interface UserState {
+  /** `unsure` follows an error or silence, and leads to a retry or to giving up. */
+  readonly phase: 'new' | 'waiting' | 'unsure' | 'done';
+  readonly told: Answer;
+  readonly key: number;
+}
+
+export interface Effect {
+  readonly name: string;
+  readonly user: number;
+}
+
+export interface State {
+  /** The committed rows, by slot. */
+  readonly rows: readonly Row[];
+  /** One entry for each time that a call took effect, up to `maxCopies`. Sorted by name and user. */
+  readonly effects: readonly Effect[];
+  /** The idempotency keys that outside services have seen, sorted. */
+  readonly usedKeys: readonly string[];
+  /** Sorted by id. */
+  readonly messages: readonly Message[];
+  readonly users: readonly UserState[];
+  readonly executions: readonly Execution[];
+  readonly nextSerial: number;
+}
+
+export const createInitialState = ({ slots, users }: Program): State => ({
+  rows: slots.map(({ item: { start, per }, user }) =>
+    start === undefined || (per && user === NO_USER) ? null : { value: start, expires: false },
+  ),
+  effects: [],
+  usedKeys: [],
+  messages: [],
+  users: users.map(() => ({ phase: 'new', told: 'nothing', key: 0 })),
+  executions: [],
+  nextSerial: 0,
+});
+
+export const getFlow = ({ flows }: Program, { flow }: { readonly flow: number }) =>
+  flows[flow] as CompiledFlow;
+
+export const getStep = (program: Program, execution: Execution) =>
+  getFlow(program, execution).code[execution.pc] as Step;
+
+export const countEffects = ({ effects }: State, name: string, user?: number): number =>
+  effects.filter((effect) => effect.name === name && (user === undefined || effect.user === user)).length;
+
+/** Adds to a value. Anything but a number counts as 0. */
+export const add = (value: Value, amount: number): number => (typeof value === 'number' ? value : 0) + amount;
+
+export function evaluate(operand: Operand, execution: Execution): Value {
+  if (typeof operand !== 'object') return operand;
+  if ('request' in operand) return execution.value;
+  const value = execution.reads.get(operand.read) ?? null;
+  return operand.plus ? add(value, operand.plus) : value;
+}
+
+/** Decides the `is` or `isNot` of an If or a fact. `resolve` gives the value of its right side. */
+export function satisfies<Side>(
+  actual: Value,
+  { is, isNot }: { readonly is?: Side | undefined; readonly isNot?: Side | undefined },
+  resolve: (side: Side) => Value,
+): boolean {
+  const side = (is ?? isNot) as Side;
+  const expected = side === 'missing' ? null : resolve(side);
+  const isMatch = side === 'present' ? actual !== null : actual === expected;
+  return is === undefined ? !isMatch : isMatch;
+}

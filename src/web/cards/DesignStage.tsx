@@ -1,0 +1,98 @@
+/** A design's parts, and the replay of one of its runs. */
+
+import { useLayoutEffect, useMemo, useRef } from 'react';
+import type { RunDescription } from '#/engine/designs/describe-run';
+import { formatList } from '#/engine/text';
+import { SvgShapes } from '#/web/drawing/SvgShapes';
+import { ChevronLeftIcon, ChevronRightIcon, cx, IconButton, PauseIcon, PlayIcon, StepIcon } from '#/web/ui';
+import styles from './DesignStage.module.css';
+import { type DesignFrame, drawDesign, type Flight, getFlight } from './draw-design';
+import { STAGE_SIZE } from './stage-layout';
+import { FLIGHT_MS, type Replay } from './use-replay';
+
+interface DesignStageProps extends Pick<DesignFrame, 'program' | 'looks' | 'broken'> {
+  /** Null shows the initial state. */
+  run: RunDescription | null;
+  replay: Replay;
+}
+
+function FlyingMessage({ flight }: { flight: Flight }) {
+  const ref = useRef<SVGGElement>(null);
+  useLayoutEffect(() => {
+    const keyframes = flight.route.map(([x, y]) => ({ transform: `translate(${x}px, ${y}px)` }));
+    const animation = ref.current?.animate(keyframes, {
+      duration: FLIGHT_MS,
+      easing: 'ease-in-out',
+      fill: 'forwards',
+    });
+    return () => animation?.cancel();
+  }, [flight]);
+  return (
+    <g ref={ref}>
+      <SvgShapes shapes={flight.shapes} />
+    </g>
+  );
+}
+
+export function DesignStage({ program, looks, broken, run, replay }: DesignStageProps) {
+  const { position, isInFlight } = replay;
+  const event = run?.events[position - 1];
+  const flight = useMemo(() => (event ? getFlight(program, looks, event) : null), [program, looks, event]);
+  const events = run?.events.slice(0, isInFlight && flight ? position - 1 : position) ?? [];
+  const isAtEnd = events.length === run?.events.length;
+  const qualifiers = run?.qualifiers ?? new Map();
+  const names = [...program.users.map(({ name }) => name), ...Object.keys(program.design.parts)];
+  return (
+    <svg
+      className={styles.drawing}
+      viewBox={`0 0 ${STAGE_SIZE.join(' ')}`}
+      role="img"
+      aria-label={isAtEnd ? `In the end: ${run.finalState.join('; ')}.` : formatList(names)}
+    >
+      <SvgShapes
+        shapes={drawDesign({ program, looks, events, qualifiers, broken: isAtEnd ? broken : undefined })}
+      />
+      {isInFlight && flight && <FlyingMessage flight={flight} />}
+    </svg>
+  );
+}
+
+export function ReplayControls({ run: { events }, replay }: { run: RunDescription; replay: Replay }) {
+  const { position, isPlaying, seek, toggle } = replay;
+  const event = events[position - 1];
+  const isLast = position === events.length;
+  return (
+    <div>
+      <p className={styles.caption} aria-live={isPlaying ? 'off' : 'polite'} data-part="caption">
+        <span className={cx(event?.failure && styles.failure)}>{event?.text}</span>
+      </p>
+      <div className={styles.buttons}>
+        <IconButton
+          label={isPlaying ? 'Pause' : 'Play'}
+          data-move="play"
+          icon={isPlaying ? <PauseIcon size={16} /> : <PlayIcon size={16} />}
+          onClick={toggle}
+        />
+        <IconButton
+          label="Previous event"
+          icon={<ChevronLeftIcon />}
+          unavailable={position <= 1}
+          onClick={() => seek(position - 1)}
+        />
+        <span>{`${position} of ${events.length}`}</span>
+        <IconButton
+          label="Next event"
+          icon={<ChevronRightIcon />}
+          unavailable={isLast}
+          onClick={() => seek(position + 1)}
+        />
+        <IconButton
+          label="Skip to the end"
+          icon={<StepIcon size={18} />}
+          unavailable={isLast}
+          onClick={() => seek(events.length)}
+        />
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,139 @@
+/** Derives all that a brief's panel shows from the saved play, and offers the learner's actions. */
+
+import { useEffect, useMemo, useState } from 'react';
+import {
+  type Arrangement,
+  formatArrangement,
+  getStartArrangement,
+  parseArrangement,
+} from '#/course/briefs/arrangement';
+import { compileBrief, findCardId } from '#/course/briefs/compile-brief';
+import {
+  getCurrentDesign,
+  listTriedDesigns,
+  withDraft,
+  withTriedDesign,
+} from '#/course/briefs/saved-designs';
+import { isSolvedBy } from '#/course/puzzles/solution';
+import { describeRun, type RunDescription } from '#/engine/designs/describe-run';
+import type { Program } from '#/engine/designs/program';
+import type { Attack, FailureMark } from '#/engine/designs/search/attacks';
+import { getStep } from '#/engine/designs/state';
+import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';
+import { listCardMarks } from './card-marks';
+import { createValueFormat, getActor } from './draw-design';
+import { useDesignReport } from './use-design-report';
+import { useReplay } from './use-replay';
+
+/** What is shown of a result. `cards` keeps its marks beside the tray, until the first edit. */
+type View = 'replay' | 'map' | 'cards';
+
+/** Returns the marks of one attack's own failures. */
+function listAttackMarks(program: Program, { events }: RunDescription, attack: Attack): FailureMark[] {
+  return events.flatMap((event) => {
+    const actor = getActor(event);
+    return event.failure && actor
+      ? [{ kind: event.failure, place: getStep(program, actor), attacks: [attack] }]
+      : [];
+  });
+}
+
+export function useBrief({ loaded, saved, onChange }: BriefPanelProps) {
+  const { puzzle: brief } = loaded;
+  const savedDesign = getCurrentDesign(saved.moves);
+  const { arrangement, isDamaged } = useMemo(() => {
+    const start = getStartArrangement(brief);
+    const parsed = savedDesign === undefined ? start : parseArrangement(brief, savedDesign);
+    return { arrangement: parsed ?? start, isDamaged: parsed === null };
+  }, [brief, savedDesign]);
+  const design = formatArrangement(brief, arrangement);
+  const compiled = useMemo(() => compileBrief(brief, arrangement), [brief, arrangement]);
+  const program = typeof compiled === 'string' ? null : compiled;
+
+  const [undoStack, setUndoStack] = useState<readonly string[]>([]);
+  const [view, setView] = useState<View>('replay');
+  const [picked, setPicked] = useState<{ design: string; attack: Attack } | null>(null);
+  const [hintNumber, setHintNumber] = useState<number | null>(null);
+  // A result that was saved earlier opens on its last frame.
+  const [isRestored, setIsRestored] = useState(true);
+
+  const isAttacked = saved.moves.at(-1) === design;
+  const result = useDesignReport(isAttacked ? program : null);
+  const report = result instanceof Error ? null : result;
+  const isWon = report?.verdict === 'holds';
+  const attack = report && picked?.design === design ? picked.attack : report?.attack;
+  const run = useMemo(() => {
+    if (!program || !report) return null;
+    const format = createValueFormat(brief.looks);
+    return describeRun(program, attack?.moves ?? report.goodRun, (item, value) => `“${format(item, value)}”`);
+  }, [brief, program, report, attack]);
+  const replay = useReplay(view === 'cards' ? null : run, isWon || isRestored);
+
+  const isWinUnsaved = isWon && isSolvedBy(loaded, saved.moves) && !isSolvedBy(loaded, saved.best ?? []);
+  useEffect(() => {
+    if (isWinUnsaved) onChange({ ...saved, best: listTriedDesigns(saved.moves) });
+  }, [isWinUnsaved, saved, onChange]);
+
+  const event = isWon ? undefined : run?.events[replay.position - 1];
+  const actor = event && getActor(event);
+  const attackMarks = program && run && attack ? listAttackMarks(program, run, attack) : [];
+  const saveDraft = (id: string) => onChange({ ...saved, moves: withDraft(saved.moves, id) });
+
+  return {
+    brief,
+    arrangement,
+    isDamaged,
+    isRestored,
+    program,
+    /** Why the cards can't run in this order. */
+    problem: typeof compiled === 'string' ? compiled : null,
+    isNew: saved.moves.length === 0,
+    isSearching: isAttacked && program !== null && result === null,
+    hasSearchFailed: result instanceof Error || report?.verdict === 'too large',
+    report,
+    attack,
+    run,
+    replay,
+    view,
+    setView,
+    litCardId: program && actor ? findCardId(brief, arrangement, getStep(program, actor)) : undefined,
+    marks: listCardMarks(brief, arrangement, view === 'map' && report ? report.failureMap : attackMarks),
+    hintNumber,
+    canUndo: undoStack.length > 0,
+    edit(next: Arrangement) {
+      setUndoStack([...undoStack, design]);
+      saveDraft(formatArrangement(brief, next));
+    },
+    undo() {
+      setUndoStack(undoStack.slice(0, -1));
+      saveDraft(undoStack.at(-1) ?? design);
+    },
+    reopen: () => saveDraft(design),
+    startOver() {
+      setUndoStack([]);
+      onChange({ ...saved, moves: [] });
+    },
+    startAttack() {
+      setView('replay');
+      setPicked(null);
+      setHintNumber(null);
+      setIsRestored(false);
+      onChange({ ...saved, moves: withTriedDesign(saved.moves, design) });
+    },
+    watch(chosen: Attack) {
+      // A copy, so that the same mark plays again.
+      setPicked({ design, attack: { ...chosen } });
+      setIsRestored(false);
+      setView('replay');
+    },
+    /** Shows the last hint again before it gives a new one. After the brief's own hints comes a solution. */
+    showHint() {
+      const next = hintNumber === null ? Math.max(1, saved.hints) : hintNumber + 1;
+      const number = Math.min(next, brief.hints.length + 1);
+      setHintNumber(number);
+      if (number > saved.hints) onChange({ ...saved, hints: number });
+    },
+  };
+}
+
+export type BriefState = ReturnType<typeof useBrief>;

@@ -1,0 +1,4 @@
+import * as jobs from './design-jobs';
+import { exposeJobs } from './jobs';
+
+exposeJobs(jobs);
