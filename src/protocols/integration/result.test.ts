@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { RunSnapshot, Spec } from '#/engine/contracts';
+import type { RunSnapshot, Spec, Subject } from '#/engine/contracts';
 import { formatStatus } from '#/engine/results/format-result';
+import { judgeWithRepair } from '#/engine/results/judge-with-repair';
 import { formatResult, getResult } from '#/engine/results/result';
 import { simulateFullRun } from '#/engine/runs/full-run';
 import { getFaultCommands, type TimedCommand } from '#/engine/scenario/faults';
@@ -118,6 +119,47 @@ describe('an obligation', () => {
         cutShort,
       ),
     ).toBe('violated: lost: Never.');
+  });
+});
+
+describe('a repair', () => {
+  const crash = getFaultCommands(scenario, payment, 'crash', 0);
+  const skew: TimedCommand = { at: 0, command: { verb: 'clock', node: browser, stepUs: 5_000 } };
+
+  /** Judges with a safety property that breaks after a repair, if `findInvolved` returns anything. */
+  function judge(commands: readonly TimedCommand[], findInvolved: (run: RunSnapshot) => readonly Subject[]) {
+    const findViolation = (run: RunSnapshot) => {
+      const involved = run.repairedAt === null ? [] : findInvolved(run);
+      return involved.length > 0 ? { text: 'Unsafe.', involved } : null;
+    };
+    const test: Spec<RunSnapshot> = {
+      requests: { noun: ['order', 'orders'] },
+      measure: (run) => run,
+      safety: { p: { findViolation } },
+      liveness: {},
+    };
+    return judgeWithRepair(scenario, { ...rpc, specs: { test } }, {}, commands);
+  }
+
+  it('is appended only if it brings out harm', () => {
+    expect(judge(crash, () => [])).toMatchObject({ isRepaired: false, commands: crash });
+    expect(judge(crash, ({ requests }) => requests)).toMatchObject({
+      isRepaired: true,
+      result: { text: 'Unsafe.' },
+    });
+  });
+
+  it('is not appended for harm among later requests', () => {
+    const getLater = ({ requests }: RunSnapshot) =>
+      requests.map((request) => ({ ...request, startedAt: scenario.stop.atUs + 1 }));
+    expect(judge(crash, getLater).isRepaired).toBe(false);
+  });
+
+  it('is not appended for harm that only the jump of a corrected clock does', () => {
+    const ifCorrected = ({ commands, requests }: RunSnapshot) =>
+      commands.filter(({ verb }) => verb === 'clock').length > 1 ? requests : [];
+    expect(judge([skew], ifCorrected).isRepaired).toBe(false);
+    expect(judge([skew], ({ requests }) => requests).isRepaired).toBe(true);
   });
 });
 

@@ -71,7 +71,9 @@ it.each([
 });
 
 it('names the bound that commit wait assumes', async () => {
-  expect((await runWithFaults(cancelledOrder, { wait: 14, error: 20 }, [])).why).toMatchInlineSnapshot();
+  expect((await runWithFaults(cancelledOrder, { wait: 14, error: 20 }, [])).why).toBe(
+    'The clocks were 40 ms apart, and the wait was only 14 ms.',
+  );
 });
 
 it('keeps a client’s hybrid timestamp across a restart', async () => {
