@@ -91,8 +91,9 @@ export default defineBrief({
     {
       promise: { never: [{ item: TOTAL, is: 2 }] },
       harm: 'Nora pays twice',
-      reason: 'Both tries saved a charge before a saved key could stop either of them.',
+      reason: 'Nothing made the second try stop at the key before its charge was saved.',
       cases: [
+        { cards: ['charge', 'commit', 'save'], reason: 'The charge was committed without its key.' },
         {
           cards: ['begin', 'look-up', 'charge', 'save', 'commit'],
           reason:
@@ -105,13 +106,20 @@ export default defineBrief({
         },
         {
           cards: ['begin', 'lock', 'charge', 'commit'],
-          reason: 'The key’s row didn’t exist yet, and locking a missing row locks nothing.',
+          reason:
+            'A lock makes other tries wait for a row. But the key’s row didn’t exist yet, so nothing was locked.',
         },
       ],
     },
     {
       promise: inTheEnd([{ told: 'ok' }], { item: TOTAL, isNot: 0 }),
       harm: 'A receipt, but no payment',
+      cases: [
+        {
+          cards: ['begin', 'receipt', 'commit'],
+          reason: 'The receipt went out while no charge was committed. A rollback can’t take a receipt back.',
+        },
+      ],
       reason:
         'The receipt went out while no charge was saved. A key proves a charge only if the two are committed together.',
     },

@@ -98,7 +98,7 @@ export default defineBrief({
       promise: { never: bothTickets },
       harm: 'The seat is sold twice',
       reason:
-        'Nothing stopped the second buyer before the ticket was saved. A check helps only if it is still true when you act on it.',
+        'Nothing stopped the second buyer before the ticket was saved. Check the count and lower it, with no buyer in between.',
       cases: [
         {
           cards: ['lock', 'take', 'ticket'],

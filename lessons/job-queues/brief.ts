@@ -110,5 +110,5 @@ export default defineBrief({
   explanation:
     'The job stays in the queue until the bank has answered, so a crash can’t lose it. It may run twice, but every try quotes the same idempotency key, and the bank pays once.',
   production:
-    'Limit the tries, and move a job that always fails to a dead-letter queue. Check how long the bank remembers a key: a later try would pay again.',
+    'Limit the tries, and move a job that always fails to a dead-letter queue. So never mark a job as done before the bank answers. Check how long the bank remembers a key: a later try would pay again.',
 });

@@ -9,7 +9,7 @@ export default defineBrief({
   id: 'never-ship-twice',
   title: 'Never ship it twice',
   rules:
-    'Nora’s order is at <Term>offset</Term> 7 of a log, which delivers it until it is acknowledged. A consumer ships it by adding a parcel to its database. A slow consumer is replaced, but keeps running. Nora must get exactly one parcel. Change the cards until the lab can’t break them.',
+    'Nora’s order is at <Term>offset</Term> 7 of a log, which delivers it until it is acknowledged by committing that offset. A consumer ships it by adding a parcel to its database. A slow consumer is replaced, but keeps running. Nora must get exactly one parcel. Change the cards until the lab can’t break them.',
   concept: 'Idempotent consumer',
   hints: [
     'The log can always deliver again, even to two consumers at once. Only the database knows whether the parcel was added.',
@@ -61,9 +61,9 @@ export default defineBrief({
         },
         {
           id: 'save',
-          text: 'Save offset 7',
-          code: 'UPDATE offsets SET done = :offset\nWHERE part = :p;',
-          steps: [{ write: OFFSET, value: 7 }],
+          text: 'Raise the offset to 7, and go on either way',
+          code: 'UPDATE offsets SET done = :offset\nWHERE part = :p AND done < :offset;',
+          steps: [{ write: OFFSET, value: 7, only: 'higher' }],
         },
         {
           id: 'advance',

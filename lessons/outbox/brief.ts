@@ -116,6 +116,14 @@ export default defineBrief({
     {
       promise: inTheEnd([isSaved], { effect: 'ship' }),
       harm: 'The order never ships',
+      cases: [
+        { cards: ['save', 'undo'], reason: 'The shop can stop before it sends or undoes anything.' },
+        {
+          cards: ['save', 'retry'],
+          reason:
+            'A retry helps only while the shop keeps running. Once it stops, nothing remembers “ship it”.',
+        },
+      ],
       reason:
         'The order was saved, but “ship it” was neither sent nor saved. Once the shop stops, nothing remembers it.',
     },

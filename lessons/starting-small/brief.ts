@@ -33,7 +33,6 @@ export default defineBrief({
       on: 'request',
       trigger: 'When Nora presses Pay',
       slots: 4,
-      offersTransaction: true,
       start: ['page-key', 'receipt', 'mark'],
       cards: [
         {

@@ -53,6 +53,19 @@ function formatBound({ maxCopies, maxNumber }: Program, bound: Bound): string {
 export const listBounds = (program: Program, { bounds }: DesignReport): string[] =>
   bounds.map((bound) => `The search met a bound: ${formatBound(program, bound)}.`);
 
+function listOwnerlessTimers({ users, flows }: Program): string[] {
+  if (users.length < 2) return [];
+  return flows
+    .filter(
+      ({ on, needsSubject, code }) =>
+        on === 'timer' && !needsSubject && code.some(({ kind }) => kind === 'call' || kind === 'publish'),
+    )
+    .map(
+      ({ name }) =>
+        `The timer “${name}” runs for no user, so it shares no user’s keys or limits. To change that, make its item per user.`,
+    );
+}
+
 /** Lists the sentences that must be read with the headline, because they narrow it. */
 export function listCaveats(program: Program, report: DesignReport): string[] {
   const { without = [], promises } = program.design;
@@ -61,6 +74,7 @@ export function listCaveats(program: Program, report: DesignReport): string[] {
       ? [`The design excludes these failures: ${formatList([...new Set(without)])}.`]
       : []),
     ...(promises.length === 0 ? ['The design states no promise of its own.'] : []),
+    ...listOwnerlessTimers(program),
     ...listBounds(program, report),
     ...report.ineffectiveSteps.map((step) => `This card never took effect: ${formatPlace(step)}.`),
     ...report.delayedProperties.map(

@@ -51,13 +51,15 @@ export function listFreeMoves(program: Program, state: State): Move[] {
     if (phase === 'new' || phase === 'unsure') moves.push({ kind: 'request', user });
     if (phase === 'unsure' && !program.users[user]?.insists) moves.push({ kind: 'give up', user });
   }
+  // With one user, shared items can only be about that user.
+  const sharedSubject = { user: program.users.length === 1 ? 0 : NO_USER, key: 0 };
   const awaited = state.executions.filter(({ status }) => status === 'awaited');
   for (const [flow, { on, needsSubject }] of program.flows.entries()) {
     for (const [message, { queue, id }] of state.messages.entries())
       if (queue === on && !awaited.some(({ messageId }) => messageId === id))
         moves.push({ kind: 'deliver', flow, message });
     if (on !== 'timer') continue;
-    for (const subject of needsSubject ? listSubjects(state) : [{ user: NO_USER, key: 0 }])
+    for (const subject of needsSubject ? listSubjects(state) : [sharedSubject])
       if (
         !awaited.some(
           (other) => other.flow === flow && other.user === subject.user && other.key === subject.key,

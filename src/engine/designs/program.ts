@@ -6,7 +6,7 @@ import type { Card, CardOf, Constant, Design, FailureKind, Flow, IfCard, StoreCa
 export const MAX_KEYS = 3;
 /** How many executions of one flow can be under way for one user. */
 export const MAX_EXECUTIONS = 3;
-/** The user of a timer that touches only shared items, and of its messages. */
+/** The user of a timer that touches only shared items, and of its messages, unless there is just one user. */
 export const NO_USER = -1;
 
 /** What an execution or a message is about: an index into the users, and which of that user's keys, from 0. */

@@ -57,6 +57,23 @@ describe('cards', () => {
     expect(checkWrite('copy').verdict).toBe('breaks');
   });
 
+  it('counts a timer’s calls as those of the only user', () => {
+    const checkKey = (key: 'none' | 'user') => {
+      const charge: Card = { call: 'charge', at: 'bank', key };
+      const design = createDesign([charge, OK], { promises: [{ effect: 'charge', atMost: 1, each: true }] });
+      const steps: Card[] = [
+        { write: 'x', only: 'absent' },
+        { if: 'last', is: 'ok', then: [charge] },
+      ];
+      return check(
+        { ...design, flows: [...design.flows, { name: 'recover', service: 'app', on: 'timer', steps }] },
+        { maxFailures: 0 },
+      );
+    };
+    expect(checkKey('none').verdict).toBe('breaks');
+    expect(checkKey('user').verdict).toBe('holds');
+  });
+
   it('counts on from a large first value', () => {
     const design = createDesign([{ change: 'y', by: -1 }, OK], {
       items: { y: { in: 'db', start: 100 } },
