@@ -8,7 +8,7 @@ import { openLink } from '#/engine/share-links/open';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { loadScenario, scenarioNames } from '#/protocols/scenarios.fixture';
-import { inject } from '#/web/figure/stage/edit-faults';
+import { applyNow, inject } from '#/web/figure/stage/edit-faults';
 import { createShareLink, nullTicker, Player } from '#/web/player';
 import { findClusterScenario, MAX_VALUE_LENGTH, sendRequest } from './cluster-scenario';
 
@@ -32,6 +32,17 @@ function getFinalResult({ options: { scenario }, module, userCommands }: Player)
 
 it('treats only the sized scenarios as clusters', () => {
   expect(scenarioNames.filter(findClusterScenario).sort()).toEqual(cases.map(({ name }) => name).sort());
+});
+
+it('stays paused after Step, through a drop and a request', async () => {
+  const player = await createPlayer('paxos-3');
+  for (let i = 0; i < 4; i++) player.step();
+  const { at } = player.store.getState();
+  for (const { from, to, kind, nth, copy } of player.view().messages.slice(0, 1))
+    applyNow(player, { verb: 'drop', message: { from, to, kind, nth, copy } });
+  sendRequest(player, bob, { f: 'propose', value: 'blue' });
+  expect(player.userCommands()).toHaveLength(2);
+  expect(player.store.getState()).toMatchObject({ mode: 'paused', at });
 });
 
 describe.each(cases)('$name', ({ name, size, isPaxos }) => {
