@@ -49,7 +49,7 @@ const MIN_SHARE = 0.5;
 const MIN_RARITY = { phrase: 10, error: 10, prose: 24 };
 /** If there are no such pages, this share is enough with two keywords in phrases, and so are this many matching phrases. */
 const MIN_FALLBACK_SHARE = 0.25;
-const MIN_FALLBACK_PHRASES = 6;
+const MIN_FALLBACK_PHRASES = 7;
 const UNKNOWN_WORD_RARITY = 7;
 /** A word this long, such as the name of an exception, is not there by chance, and counts double. */
 const MIN_NAME_LENGTH = 16;
