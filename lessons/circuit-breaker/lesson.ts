@@ -173,7 +173,7 @@ export const quiz = [
         )
         .rightIf('the breaker stays open for 5 s each time', variants.slowOpenLong),
       option('some', 'More, but far from all', numbers({ share: { atLeast: 20, atMost: 80 } })).because(
-        '34 % could pay. Each time the breaker opened, the queue emptied, and calls were fast again for a while.',
+        '34 % got a receipt. Each time the breaker opened, the queue emptied, and calls were fast again for a while.',
       ),
       option('most', 'Nearly all', numbers({ share: { atLeast: 81 } }))
         .because(

@@ -42,7 +42,7 @@ const getCopies = (facts: PictureRun, ttl: number, drain: number) =>
     ),
   }));
 
-const wholeRun = { parts, fromUs: 0, untilUs: 22 * second };
+const wholeRun = { parts, fromUs: 0, untilUs: 30 * second };
 const moves = { atUs: MOVE_US, text: 'Sam moves' };
 
 const describeMisdirected = (facts: PictureRun) =>
@@ -75,10 +75,10 @@ export const tradeOff = picture.curve({
     { title: 'Lookups', value: (facts) => facts.number('lookups') },
   ],
   verdict: (facts) => [describeMisdirected(facts), `The phones make ${facts.number('lookups')} lookups.`],
-  caption: 'Drag from 10 s to 0. Misdirected orders fall from 11 to 3, while lookups rise from 6 to 31.',
+  caption: 'Drag from 10 s to 0. Misdirected orders fall from 11 to 3, while lookups rise from 9 to 43.',
   checks: [
-    { at: { x: 10 }, expect: numbers({ misdirected: 11, lookups: 6 }) },
-    { at: { x: 0 }, expect: numbers({ misdirected: 3, lookups: 31 }) },
+    { at: { x: 10 }, expect: numbers({ misdirected: 11, lookups: 9 }) },
+    { at: { x: 0 }, expect: numbers({ misdirected: 3, lookups: 43 }) },
   ],
 });
 
@@ -100,9 +100,9 @@ export const drain = picture.callTree({
       : 'The kitchen in Elm St outlives the last copy of its address.',
   ],
   caption:
-    'The same copies, with a TTL of 10 s and only 6 lookups. Shorten the drain time, and orders go wrong again.',
+    'The same copies, with a TTL of 10 s and no extra lookups. Shorten the drain time, and orders go wrong again.',
   checks: [
-    { at: { drain: 10 }, expect: numbers({ misdirected: 0, lookups: 6 }) },
+    { at: { drain: 10 }, expect: numbers({ misdirected: 0, lookups: 9 }) },
     { where: ({ drain }) => drain < 10, expect: numbers({ misdirected: { atLeast: 1 } }) },
   ],
 });

@@ -12,6 +12,7 @@ const oracle: SceneOracle = (run) => {
   const showsBreaker = getTexts('shop').some((text) => text.startsWith('breaker'));
   const isCause = createCauseCheck(run, {
     'replies came after the timeout': timedOut > 0,
+    'a message was dropped': run.hasCommand('drop'),
     'too many calls failed': responses.length > paid,
   });
   const reasons: Reasons = {

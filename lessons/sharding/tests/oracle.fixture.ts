@@ -34,6 +34,12 @@ const oracle: SceneOracle = (run) => {
     'Video * is fenced: its old shard refuses it, and no other has it yet.': (video) =>
       fenced.includes(Number(video)),
     '*. Also, *.': isCause,
+    '*, so the app can’t move * (key|video)(|s).': (cause) => isCause(cause) && hasEffect('shardCount'),
+    '*. * of them (was|were) saved anyway.': (cause, count) =>
+      isCause(cause) &&
+      Number(count) ===
+        new Set(getEffects<{ id: number }>('comments').map(({ value }) => value.id)).size -
+          result.requests.answered,
     '*, and comments can’t go anywhere else.': (cause) => isCause(cause) && unanswered > 0,
     'The viral video is one key, so all of its comments go to one shard.':
       params.parts === 1 && params.hotPercent !== 0,

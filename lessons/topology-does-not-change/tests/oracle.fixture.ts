@@ -20,9 +20,16 @@ const oracle: SceneOracle = (run) => {
     'Nothing tells a phone that its copy of the address is out of date.': misdirected > 0,
     'The old kitchen stayed open until no more orders came.': misdirected === 0,
   };
+  const [, total, ...parts] =
+    /^(\d+) orders: (\d+) baked, (\d+) not baked(?:, (\d+))?/.exec(run.result.text) ?? [];
   return [
     reasons,
     run.checkNumbers({ misdirected }),
+    total !== undefined &&
+      (parts.reduce((sum, part) => sum + Number(part ?? 0), 0) !== run.result.requests.total ||
+        Number(parts[0]) !== getEffects('ledger').length) &&
+      'the orders don’t add up',
+    run.marks.filter((mark) => mark.type === 'person' && mark.name === 'Sam').length > 1 && 'shows two Sams',
     isClosed &&
       !getTexts('old').some((text) => text.startsWith(`${misdirected} order`)) &&
       'the hairdresser miscounts',

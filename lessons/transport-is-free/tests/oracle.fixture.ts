@@ -18,11 +18,15 @@ const oracle: SceneOracle = (run) => {
   const dots = marks.flatMap((mark) => (mark.type === 'dots' ? mark.items : []));
   const storedCount = history.filter((item) => item.type === 'persisted' && item.key === 'latest').length;
   const findStored = (text: string) =>
-    getEffects<{ text: string; at: number }>('latest').filter(
+    getEffects<{ text: string; sequenceNumber: number }>('latest').filter(
       ({ value }) => value.text.toLowerCase() === text.toLowerCase(),
     );
   const reasons: Reasons = {
-    '“*” was held up: *.': (text, fault) => findStored(text).length > 0 && isTrueFault(run, fault),
+    '“*” was held up: *.': (text, fault) =>
+      findStored(text).some(({ value }) => getValues('shown').includes(value.sequenceNumber)) &&
+      isTrueFault(run, fault),
+    '*. A push was lost, and pushes aren’t repeated.': (fault) =>
+      params.delivery === 'push' && news < storedCount && isTrueFault(run, fault),
     '* messages told Nora nothing new, and each is on the bill.': (count) => Number(count) === repeats,
     'The tracker hasn’t got the report, and the courier doesn’t repeat it.':
       storedCount !== getValues('reported').length,

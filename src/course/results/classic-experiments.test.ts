@@ -153,7 +153,9 @@ describe('starting-small', () => {
     'counts those who paid and saw an error if payments is %i ms away',
     async (delayMs) => {
       const result = await play({ timeouts: true, retries: true }, delay(delayMs, 'shop', 'payments'));
-      expect(result).toMatch(/^\w+: \d\d (customers )?paid but saw an error/);
+      expect(result).toMatch(
+        /^\w+: \d\d (paid but saw an error|customers saw an error, but .*charged anyway)/,
+      );
     },
   );
 });
@@ -162,7 +164,9 @@ describe('circuit-breaker', () => {
   const { play } = createExperiment('circuit-breaker');
 
   it('counts the customers who came while the shop was down', async () => {
-    expect(await play({}, outage(1000, 8000, 'shop'))).toMatch(/^degraded: 5\d % could pay.* Shop was down/);
+    expect(await play({}, outage(1000, 8000, 'shop'))).toMatch(
+      /^degraded: 5\d % got a receipt.* Shop was down/,
+    );
   });
 
   it('names a service that crashed twice only once', async () => {
@@ -232,5 +236,77 @@ describe('byzantine with a slow link', () => {
   it('blames silence only if the missing message could have changed a decision', async () => {
     expect(await play({}, delay(150, 'B', 'C'))).toContain('A gave them different orders');
     expect(await play({ 'fourth-server': true }, delay(150, 'B', 'C'))).toContain('C didn’t hear from B');
+  });
+});
+
+describe('an error or a timeout doesn’t mean that nothing happened', () => {
+  it('names the customers who were charged after a cut', async () => {
+    const { partition, play } = createExperiment('starting-small');
+    expect(
+      await play(
+        { timeouts: true, retries: true, outbox: true },
+        partition(7700, 36_700, 'shop', 'payments'),
+      ),
+    ).toMatchInlineSnapshot(
+      `"degraded: 43 customers saw an error, but were charged anyway. The link Shop–Payments was cut. The shop kept retrying after the error."`,
+    );
+  });
+
+  it('names the customers who were charged over a slow link', async () => {
+    const { delay, play } = createExperiment('correct');
+    expect(await play({ outbox: true }, delay(3000, 'shop', 'payments'))).toMatchInlineSnapshot(
+      `"degraded: 90 customers saw an error, but 24 were charged anyway. The link Shop–Payments is slow, so the shop got no receipt in time."`,
+    );
+  });
+
+  it('counts the comments that were saved without an answer', async () => {
+    const { delay, play } = createExperiment('sharding');
+    expect(await play({ placement: 'ring', hot: 10 }, delay(600, 'app', 'shard2'))).toMatchInlineSnapshot(
+      `"degraded: 92 of 400 comments got no answer. The link App–Shard C is slow. 92 of them were saved anyway."`,
+    );
+  });
+});
+
+describe('a result names the real cause', () => {
+  it('calls a lost push lost', async () => {
+    const { partition, play } = createExperiment('transport-is-free');
+    expect(
+      await play({ delivery: 'push' }, partition(3500, 28_000, 'phone', 'tracker')),
+    ).toMatchInlineSnapshot(
+      `"degraded: Nora missed 1 report. Bill: $5.40 per million customers. The link Nora–Tracker was cut. A push was lost, and pushes aren’t repeated."`,
+    );
+  });
+
+  it('calls a move unfinished that hasn’t fenced a video yet', async () => {
+    expect(await createExperiment('sharding').play({}, crashAt(900, 'shard0'))).toMatchInlineSnapshot(
+      `"degraded: The move is unfinished. 111 comments went unconfirmed. Shard A is down, so the app can’t move 9 videos. Restart Shard A and see."`,
+    );
+  });
+
+  it('runs until the longest drain and the longest TTL are over', async () => {
+    const { play } = createExperiment('topology-does-not-change');
+    expect(await play({ 'address-ttl': 20, 'grace-period': 15 }, [])).toMatchInlineSnapshot(
+      `"degraded: 3 orders went to the hairdresser, for 18 s after the move. The old kitchen closed while orders for its address were still coming."`,
+    );
+  });
+
+  it('accounts for every order if the old kitchen crashes before the move', async () => {
+    expect(
+      await createExperiment('topology-does-not-change').play({}, crashAt(6600, 'old')),
+    ).toMatchInlineSnapshot(
+      `"degraded: 43 orders: 28 baked, 13 not baked, 2 just placed. No answer came in time: Elm St is down."`,
+    );
+  });
+
+  it.each(['Payments', 'Warehouse'])('says that the workers wait for %s', async (name) => {
+    const { play } = createExperiment('starting-small');
+    expect(await play({}, crashAt(3000, name.toLowerCase()))).toContain(`waits for ${name} to answer`);
+  });
+
+  it('blames a majority that came back too late', async () => {
+    const { play } = createExperiment('raft-log');
+    expect(await play({}, [...crashAt(445, 'S2'), ...outage(445, 1700, 'S3')])).toMatchInlineSnapshot(
+      `"degraded: Bob’s read request got no answer. For 600 ms of Bob’s wait, no server could reach a majority."`,
+    );
   });
 });

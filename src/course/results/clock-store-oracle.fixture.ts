@@ -56,6 +56,8 @@ export function findStoreErrors(run: ShownRun): ReturnType<SceneOracle> {
     '(The “done” didn’t arrive:|The write is sent only once, and) *.': (fault) =>
       lacksAnswer() && isTrueFault(run, fault),
     'A server lost its disk.': hasLostDisk(),
+    '* discarded it for its older timestamp, and no “done” came back.': (server) =>
+      lacksAnswer() && run.hasEffect('stamp', server),
     'No “done” came back in time.': lacksAnswer(),
     '(A|B) can’t save without a timestamp, and it got none.': params.timestamps === 'oracle' && lacksAnswer(),
     'The write never reached a running server.': history.some(

@@ -4,7 +4,7 @@ import type { Reasons } from './check-reason.fixture';
 import { isTrueFault } from './common-reasons.fixture';
 import type { ShownRun } from './scene-oracle.fixture';
 
-type Entry = { readonly f: string };
+type Entry = { readonly f: string; readonly term: number };
 
 const NUMBER_WORDS = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
 
@@ -28,7 +28,22 @@ export function getWriteReasons(run: ShownRun): Reasons {
     getEffects<{ term: number }>('leaderships', name).some(({ value }) => value.term === Number(term));
   const isSuccessor = (name: string, term: string) =>
     isPizzaCommitted && holders.some((id) => id === name) && hasWon(name, term);
+  const findEvent = (type: string, name: string) =>
+    Number(run.history.findLast((item) => item.type === type && item.node === run.getId(name))?.event);
+  const writeTerms = getEffects<Entry | Entry[]>('log').flatMap(({ value }) =>
+    [value].flat().flatMap(({ f, term }) => (f === 'write' ? term : [])),
+  );
+  const wasImpaired = (id: string) =>
+    hasCrashed(id) || run.hasCommand('cut', id) || run.hasCommand('pause', id);
   return {
+    '*’s first entry was discarded, and the retry finished after *’s read.': (writer, reader) =>
+      new Set(writeTerms).size > 1 && findEvent('completed', writer) > findEvent('completed', reader),
+    '*’s write finished after *’s read began, so the old value is allowed.': (writer, reader) =>
+      findEvent('completed', writer) > findEvent('invoked', reader),
+    'For * of *’s wait, no server could reach a majority.': (_duration, name) =>
+      run.lacksAnswer(name) && isMajority(servers.filter(wasImpaired).length),
+    '* crashed, and no new leader was elected in time.': (name) =>
+      hasCrashed(name) && hasEffect('leaderships', name) && run.lacksAnswer(),
     'The voters didn’t compare its log with their own.': params.mutant === 'votes-for-any-log',
     [`With * of ${NUMBER_WORDS[servers.length]} servers down, there was no majority.`]: (word) =>
       isMajority(NUMBER_WORDS.indexOf(word)) &&

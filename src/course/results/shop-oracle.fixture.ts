@@ -1,5 +1,6 @@
 import type { Reasons } from './check-reason.fixture';
 import { createCauseCheck } from './common-reasons.fixture';
+import { splitList } from './run-queries.fixture';
 import type { SceneOracle } from './scene-oracle.fixture';
 
 const oracle: SceneOracle = (run) => {
@@ -33,6 +34,19 @@ const oracle: SceneOracle = (run) => {
   ).length;
   const [, claimedErrors] = /(\d+) (?:customers? )?paid but saw an error/.exec(run.result.text) ?? [];
   const { total, failed, unanswered } = run.result.requests;
+  const shop = run.view.nodes.find(({ id }) => id === 'shop');
+  const isAwaited = (name: string) =>
+    JSON.stringify(shop?.state).includes(name === 'Warehouse' ? '"shipping"' : '"paying"');
+  const confirmed = history.flatMap((item) =>
+    item.type === 'recorded' && item.record.kind === 'response' && item.record.outcome === 'ok'
+      ? `customer ${item.record.id}`
+      : [],
+  );
+  const paidUnconfirmed = new Set(charges.filter((customer) => !confirmed.includes(customer))).size;
+  const [, seen, charged = seen] = /^(\d+) .*, but (\d+)? ?\w+ charged anyway/.exec(run.result.text) ?? [];
+  // A customer whose own phone crashed is in no count.
+  const uncounted = paidUnconfirmed - Number(charged ?? 0);
+  const isChargedRight = uncounted >= 0 && uncounted <= run.result.requests.abandoned;
   const hasRetries = getEffects('call billed').length > total;
   const hasSlowPages =
     new Set(getEffects('page loaded fast').map(({ value }) => value)).size <
@@ -45,7 +59,8 @@ const oracle: SceneOracle = (run) => {
     'every retry is billed': hasRetries,
   });
   const reasons: Reasons = {
-    'No timeout freed the workers, and no idempotency key caught the repeat.': !timeouts && !deduplicates,
+    'With no timeout, workers wait for *. With no key, a retry pays again.': (name) =>
+      !timeouts && !deduplicates && isAwaited(name),
     'Without idempotency keys, payments takes a repeated charge for a new one.':
       !deduplicates && countRepeats(charges) > 0,
     'Without idempotency keys, the warehouse ships every copy of an order.':
@@ -54,7 +69,8 @@ const oracle: SceneOracle = (run) => {
       amount: number;
     }>('charges').some(({ value }) => value.amount !== 10),
     'Its disk was wiped.': hasLostDisk(),
-    'Each waits for an answer that isn’t coming, and no timeout ends the wait.': !timeouts,
+    'Each waits for * to answer, and no timeout ends the wait.': (names) =>
+      !timeouts && splitList(names).every(isAwaited),
     'No receipt came in time, but a timeout doesn’t stop a charge.': timeouts === true && paidWithError > 0,
     'A card was charged, but the shop hasn’t saved the order that goes with it.': unsaved.length > 0,
     'Some paid orders aren’t saved, and others haven’t reached the warehouse.':
@@ -72,8 +88,8 @@ const oracle: SceneOracle = (run) => {
     'Pages queued behind orders that kept every worker waiting.': hasSlowPages,
     'The shop crashed between charging a card and saving the order.':
       hasCrashed('shop') && unsaved.length > 0,
-    'No receipt came in time. The shop showed an error, but kept retrying the charge.':
-      deduplicates === true && paidWithError > 0,
+    '*. The shop kept retrying after the error.': (cause) =>
+      (cause === 'No receipt came in time' || isCause(cause)) && deduplicates === true && paidWithError > 0,
     '* customer( was|s were) offline, and never ordered.': (count) =>
       Number(count) === Number(params.purchases) - total,
     'Charges were sent again, and every retry is billed.': hasRetries,
@@ -90,6 +106,10 @@ const oracle: SceneOracle = (run) => {
       doubleParcels: countRepeats(parcels),
       missing: missing.length,
     }),
+    /couldn’t buy|charged anyway/.test(run.result.text) &&
+      !isChargedRight &&
+      `${paidUnconfirmed} were charged without a confirmation`,
+    seen !== undefined && Number(seen) !== failed + unanswered && 'miscounts the unconfirmed orders',
     claimedErrors !== undefined &&
       Number(claimedErrors) !== paidWithError &&
       'miscounts those who paid and saw an error',

@@ -48,7 +48,7 @@ it('suggests a restart, and doesn’t report what would follow it', async () => 
 it('counts the users of an entry node that is down', async () => {
   const { said } = await play('sharding', crash('app'));
   expect(said).toMatchInlineSnapshot(
-    `"degraded: 357 of 400 comments failed. While the app was down, it took no comments. Restart App and see."`,
+    `"degraded: 357 of 400 comments got no answer. While the app was down, it took no comments. Restart App and see."`,
   );
 });
 

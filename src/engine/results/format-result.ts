@@ -39,9 +39,8 @@ export function formatShortfall(
   [one, many]: Noun,
   describe?: Spec['requests']['describe'],
 ): string | null {
-  const { total, failed, unanswered } = counts;
-  if (unstarted > 0)
-    return `${formatNumber(failed + unanswered + unstarted)} of ${formatCount(total + unstarted, one, many)} failed.`;
+  const { failed } = counts;
+  const [total, unanswered] = [counts.total + unstarted, counts.unanswered + unstarted];
   if (failed + unanswered === 0) return null;
   const hasLateReply = operations.some(({ outcome, late }) => outcome !== 'ok' && late.length > 0);
   const silence = hasLateReply ? 'got no answer in time' : 'got no answer';
@@ -49,7 +48,7 @@ export function formatShortfall(
   if (total === 1) return `The ${one} ${outcome}.`;
   if (unanswered > 0 && failed > 0)
     return `Of ${formatNumber(total)} ${many}, ${formatNumber(unanswered)} got no answer and ${formatNumber(failed)} an error.`;
-  const whose = describe ? `: ${describe(shortfall)}` : '';
+  const whose = describe && unstarted === 0 ? `: ${describe(shortfall)}` : '';
   return `${formatNumber(count)} of ${formatNumber(total)} ${many} ${outcome}${whose}.`;
 }
 

@@ -76,7 +76,7 @@ await testSpecCases(caches, [
     'counts the whole crowd of a crashed web server',
     {},
     [[625, crash('web')]],
-    'degraded: 6 of 7 requests failed.',
+    'degraded: 6 of 7 requests got no answer.',
   ],
   [
     'reports old prices before a late delete',

@@ -104,6 +104,8 @@ export function createReport(run: RunSnapshot) {
   const timedOut = requests.filter((request) => getWaitUs(request) >= params.resubmitAfterUs);
   const saved = countByCustomer(saves);
   const [shop] = getRoleStates<BusyShopState>(view, 'store');
+  const paidUnconfirmed = shortfall.filter(({ id }) => chargeCounts.has(formatCustomer(Number(id))));
+  const shipping = Object.values(shop?.purchases ?? {}).filter(({ step }) => step === 'shipping');
   return {
     customers: counts.total,
     /** This and the following numbers count customers. */
@@ -114,9 +116,9 @@ export function createReport(run: RunSnapshot) {
     missing: countByCustomer(unshipped).size,
     doubleParcels: countRepeats(parcelCounts),
     errors: counts.failed,
-    paidWithError: requests.filter(
-      ({ id, outcome }) => outcome === 'failed' && chargeCounts.has(formatCustomer(Number(id))),
-    ).length,
+    paidWithError: paidUnconfirmed.filter(({ outcome }) => outcome === 'failed').length,
+    /** Customers who were charged, but got an error or no answer. */
+    paidUnconfirmed: paidUnconfirmed.length,
     unanswered: counts.unanswered,
     /** Customers who waited so long that they submit the order again. */
     timeouts: timedOut.length,
@@ -165,6 +167,7 @@ export function createReport(run: RunSnapshot) {
     hasAnswers: answered.length > 0,
     hasEnded: run.hasEnded,
     isShopUp: getRoleNodes(view, 'store').every(({ status }) => status === 'running'),
+    workersAtWarehouse: shipping.length,
     isShopStuck: run.isSettled && shop?.busyWorkers === params.workers,
   };
 }
@@ -267,18 +270,27 @@ const isNotStuck: LivenessProperty<Report> = {
   },
 };
 
+/** Neither an error nor silence means that the card wasn't charged. Returns null if none of those cards was. */
+function describeHiddenCharges({ errors, unanswered, paidUnconfirmed }: Report): string | null {
+  if (paidUnconfirmed === 0) return null;
+  const count = errors + unanswered;
+  const seen =
+    errors > 0 && unanswered > 0
+      ? `${count} got an error or no answer`
+      : `${formatCustomers(count)} ${errors > 0 ? 'saw an error' : 'got no answer'}`;
+  const share = paidUnconfirmed < count ? `${paidUnconfirmed} ` : '';
+  return `${seen}, but ${share}${paidUnconfirmed === 1 ? 'was' : 'were'} charged anyway.`;
+}
+
 /** The thresholds of this and the following properties are arbitrary. */
 function describeOutage(report: Report): string | null {
-  const { outageSeconds, fastPagePercent, paidWithError } = report;
-  const otherCount = report.errors + report.unanswered - paidWithError;
-  const others = otherCount > 1 ? ` ${otherCount} more orders failed.` : '';
+  const { outageSeconds, fastPagePercent } = report;
+  const hiddenCharges = describeHiddenCharges(report);
   if (outageSeconds > 13)
-    return haveMostPaidWithError(report)
-      ? `${formatCustomers(paidWithError)} paid but saw an error.${others}`
-      : addWiderHarm(`For ${outageSeconds} s, most customers couldn’t buy.`, report);
+    return hiddenCharges ?? addWiderHarm(`For ${outageSeconds} s, most customers couldn’t buy.`, report);
   if (fastPagePercent >= 90) return null;
   const harm = findWiderHarm(report);
-  if (harm) return `Of ${formatCustomers(report.customers)}, ${harm.text}`;
+  if (harm) return hiddenCharges ?? `Of ${formatCustomers(report.customers)}, ${harm.text}`;
   return fastPagePercent === 0
     ? 'Almost no page opened within 1 s.'
     : `Only ${fastPagePercent} % of pages opened within 1 s.`;
@@ -307,11 +319,17 @@ function explainCharges(report: Report): string | null {
   const { chargedTwice, params, isShopStuck } = report;
   if (chargedTwice === 0) return 'An attacker changed the amounts, and none of these patterns notices that.';
   if (params.deduplicates) return null;
-  if (isShopStuck) return 'No timeout freed the workers, and no idempotency key caught the repeat.';
+  const awaited = 2 * report.workersAtWarehouse > params.workers ? 'Warehouse' : 'Payments';
+  if (isShopStuck) return `With no timeout, workers wait for ${awaited}. With no key, a retry pays again.`;
   const cause = findWiderHarm(report, chargedTwice)?.cause;
   return cause
     ? formatCauses('without keys, a retry pays again', cause)
     : 'Without idempotency keys, payments takes a repeated charge for a new one.';
+}
+
+function explainBlockedWorkers({ workersAtWarehouse, params }: Report): string {
+  const awaited = [workersAtWarehouse < params.workers && 'Payments', workersAtWarehouse > 0 && 'Warehouse'];
+  return `Each waits for ${awaited.filter(Boolean).join(' or ')} to answer, and no timeout ends the wait.`;
 }
 
 function explainMissingParcels(report: Report): string {
@@ -341,8 +359,8 @@ function explainFailedOrders(report: Report): string | null {
   const { errors, unanswered, causes } = report;
   if (unanswered > errors)
     return causes?.unanswered ? `${capitalize(causes.unanswered)}, and customers try only twice.` : null;
-  if (haveMostPaidWithError(report) && report.params.deduplicates)
-    return 'No receipt came in time. The shop showed an error, but kept retrying the charge.';
+  if (2 * report.paidWithError > errors && report.params.deduplicates)
+    return `${capitalize(causes?.errors ?? 'no receipt came in time')}. The shop kept retrying after the error.`;
   return causes?.errors
     ? `${capitalize(causes.errors)}, so the shop got no receipt in time.`
     : 'The shop showed an error whenever it couldn’t get a receipt from payments.';
@@ -371,7 +389,7 @@ function explain(report: Report, property: string | null): string | null {
     case 'no record is lost':
       return 'Its disk was wiped.';
     case 'the workers don’t wait forever':
-      return 'Each waits for an answer that isn’t coming, and no timeout ends the wait.';
+      return explainBlockedWorkers(report);
     case 'one parcel per payment':
       return explainMissingParcels(report);
     case 'the shop is open':
@@ -424,13 +442,17 @@ const incidentRules = {
     'the shop is open': isOpen,
     'no needless calls': noNeedlessCalls,
     'every order is confirmed': {
-      findViolation({ errors, unanswered, involved }: Report) {
+      findViolation(report: Report) {
+        const { errors, unanswered, involved } = report;
         if (errors + unanswered === 0) return null;
         const outcome =
           unanswered === 0
             ? `${formatCustomers(errors)} saw an error`
             : `${formatCount(unanswered, 'order')} got no answer${errors > 0 ? `, ${errors} an error` : ''}`;
-        return { text: `${outcome}. No parcel is missing.`, involved: involved.shortfall };
+        return {
+          text: describeHiddenCharges(report) ?? `${outcome}. No parcel is missing.`,
+          involved: involved.shortfall,
+        };
       },
     },
   },

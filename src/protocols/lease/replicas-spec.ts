@@ -100,8 +100,11 @@ export const replicasSpec = defineSpec({
       findViolation({ shortfall, guests }) {
         if (shortfall.length === 0) return null;
         const names = formatList([...new Set(shortfall.map(({ value }) => String(value)))]);
-        const table = guests.length === 1 ? ` The table is booked once, for ${guests[0]}.` : '';
-        return { text: `${names} got no answer.${shortfall.length === 1 ? table : ''}`, involved: shortfall };
+        const table =
+          guests.length === 1
+            ? ` The table is booked${shortfall.length === 1 ? ' once,' : ''} for ${guests[0]}.`
+            : '';
+        return { text: `${names} got no answer.${table}`, involved: shortfall };
       },
     },
   },

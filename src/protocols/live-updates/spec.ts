@@ -292,9 +292,11 @@ function explainBill(facts: BillFacts): string | null {
   const [slowest] = reports.toSorted((a, b) => b.delayUs - a.delayUs);
   if (slowest && isOverdue(slowest, hasEnded)) {
     const { text, isSkipped, storedAfterUs, delayUs, outage } = slowest;
-    if (outage && storedAfterUs !== null) return `“${capitalize(text)}” was held up: ${outage}.`;
+    if (outage && storedAfterUs !== null && isSkipped && delivery === 'push')
+      return `${capitalize(outage)}. A push was lost, and pushes aren’t repeated.`;
     if (isSkipped || storedAfterUs === null)
       return `“${capitalize(text)}” didn’t get through before a newer report replaced it.`;
+    if (outage) return `“${capitalize(text)}” was held up: ${outage}.`;
     return `“${capitalize(text)}” took ${formatDuration(storedAfterUs)} to the tracker, and ${formatDuration(delayUs - storedAfterUs)} from there to Nora.`;
   }
   return delivery === 'push' && messages === news

@@ -78,6 +78,13 @@ function describeCause(run: RunSnapshot, fault: FaultPeriod): string {
   return `${run.getName(isolated)} ${fault.to === null ? 'is' : 'was'} cut off`;
 }
 
+/** Whether the user has crashed a node that no message has tried to reach meanwhile. */
+const isUnnoticedCrash = ({ view }: RunSnapshot, { kind, nodes: [id] }: FaultPeriod): boolean =>
+  kind === 'crash' &&
+  view.impacts.some(({ crashes, receivers }) =>
+    crashes.some(({ node }) => node === id && !receivers.includes(node)),
+  );
+
 /** Names the fault that kept an order from its answer, as a clause. */
 function findCause(run: RunSnapshot, order: OrderHistory): string | null {
   const path = [order.from, ...getServers(run, order)];
@@ -92,6 +99,12 @@ function findCause(run: RunSnapshot, order: OrderHistory): string | null {
   // An order that is blocked on its first hop meets no other fault.
   const fault =
     findFault({ faults }, path.slice(0, 2), { startedAt, endedAt: startedAt }, Infinity) ??
+    findFault(
+      { faults: faults.filter((other) => !isUnnoticedCrash(run, other)) },
+      path,
+      { startedAt, endedAt },
+      Infinity,
+    ) ??
     findFault({ faults }, path, { startedAt, endedAt });
   if (fault) return describeCause(run, fault);
   const lossy = run.view.links.find(

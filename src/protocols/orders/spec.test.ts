@@ -49,10 +49,10 @@ const CASES = {
     ['doesn’t mistake a lost session key for an attack', { encrypt: true, mac: true, attack: 'none' }, [reboot('kitchen', 240)], 'degraded: The card number stayed secret, but Nora gets no pizza.'],
   ],
   'topology-does-not-change': [
-    ['counts orders to a crashed old kitchen', { 'grace-period': 12 }, [fault('crash', 'old', 8000)], 'degraded: 11 of 31 orders got no answer.'],
-    ['keeps the grace period after a restart', { 'grace-period': 12 }, [reboot('old', 9000)], 'ok: No order was misdirected. It took 6 lookups.'],
+    ['counts orders to a crashed old kitchen', { 'grace-period': 12 }, [fault('crash', 'old', 8000)], 'degraded: 43 orders: 30 baked, 11 not baked, 2 just placed.'],
+    ['keeps the grace period after a restart', { 'grace-period': 12 }, [reboot('old', 9000)], 'ok: No order was misdirected. It took 9 lookups.'],
     ['is stuck without the new address', {}, [wipe('book', 10_000)], 'violated: The new address is lost. Orders go to the hairdresser.'],
-    ['counts orders that found no address', {}, [fault('partition', 'book', 9000)], 'degraded: 8 orders got no answer, and 11 went to the hairdresser.'],
+    ['counts orders that found no address', {}, [fault('partition', 'book', 9000)], 'degraded: 20 orders got no answer, and 11 went to the hairdresser.'],
     ['remembers misdirected orders', {}, [reboot('old', 20_000)], 'degraded: 11 orders went to the hairdresser, for 8 s after the move.'],
   ],
   'one-administrator': [

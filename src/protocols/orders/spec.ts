@@ -279,6 +279,21 @@ export const moveSpec = defineSpec<ReturnType<typeof measureMove>>({
         return text === null ? null : { text, involved: facts.rejections };
       },
     },
+    'every order is baked': {
+      findViolation({ orders, histories, shortfall }) {
+        const unbaked = histories.filter(({ entries }) => entries.length === 0);
+        if (!unbaked.some(({ request }) => shortfall.includes(request))) return null;
+        // The phones order up to the time limit.
+        const recent = unbaked.filter(
+          ({ request, isAbandoned }) => !isAbandoned && !shortfall.includes(request),
+        ).length;
+        const rest = recent > 0 ? `, ${recent} just placed` : '';
+        return {
+          text: `${formatCount(orders, 'order')}: ${orders - unbaked.length} baked, ${unbaked.length - recent} not baked${rest}.`,
+          involved: shortfall,
+        };
+      },
+    },
     'confirmations come in time': timelyConfirmations,
   },
   describeProgress(facts) {

@@ -1,35 +1,23 @@
 import { expect, it } from 'vitest';
 import { getResult } from '#/engine/results/result';
 import { simulateFullRun } from '#/engine/runs/full-run';
-import type { TimedCommand } from '#/engine/scenario/faults';
-import { scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
+import { getNodeLinks } from '#/engine/scenario/faults';
 import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '../load-protocol';
-import { crashAt, wipeAt } from '../spec-results.fixture';
-import fiveServers from './scenarios/raft-log';
+import { loadScenario } from '../scenarios.fixture';
 
-const module = await loadProtocol('raft');
-const scenario = schema.parse(fiveServers);
-
-it.each<[string, Variant, TimedCommand[], string | null]>([
-  ['the story', {}, [], 'S4 lacked it, and didn’t win. S3 had it, and won term 3.'],
-  [
-    'voters that don’t compare logs',
-    { knobs: { voters: 'votes-for-any-log' } },
-    [],
-    'The voters didn’t compare its log with their own.',
-  ],
-  ['a leader that stays', { knobs: { down: 0 } }, [], 'A majority stored it before S1 answered.'],
-  ['three crashes', {}, crashAt(445, 'S2', 'S3'), 'With three of five servers down, there was no majority.'],
-  [
-    'a write with two copies',
-    {},
-    [{ at: 395_000, command: { verb: 'cut', links: [{ from: nodeId('S1'), to: nodeId('S2') }] } }],
-    '“pizza” was stored, but never committed.',
-  ],
-  ['wiped disks, by blaming no voter', {}, wipeAt(450, 'S2', 'S3'), null],
-])('explains %s', (_name, variant, commands, expected) => {
-  expect(getResult(scenario, module, simulateFullRun(scenario, module, variant, commands)).why).toBe(
-    expected,
+it('says, while the run goes on, why a read lacks a write that is done', async () => {
+  const [scenario, module] = [await loadScenario('raft-7'), await loadProtocol('raft')];
+  const servers = scenario.nodes.filter(({ role }) => role === 'server').map(({ id }) => id);
+  const [minority, majority] = [servers.slice(0, 3), servers.slice(3)];
+  const links = [...minority, nodeId('alice')].flatMap((a) =>
+    majority.flatMap((b) => getNodeLinks(scenario, a, b)),
   );
+  const run = simulateFullRun(scenario, module, {}, [
+    { at: 405_000, command: { verb: 'cut', links } },
+    { at: 1_300_000, command: { verb: 'heal', links } },
+  ]);
+  const { text, why } = getResult(scenario, module, run, false);
+  expect(text).toContain('Bob reads 0');
+  expect(why).toBe('Alice’s first entry was discarded, and the retry finished after Bob’s read.');
 });

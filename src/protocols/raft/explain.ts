@@ -3,7 +3,8 @@
 import { findFault, formatFault } from '#/engine/contracts/find-fault';
 import { getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { getEffects, type RunSnapshot } from '#/engine/contracts/spec';
-import type { RequestRecord } from '#/engine/sim';
+import type { Micros, RequestRecord } from '#/engine/sim';
+import { formatDuration } from '#/engine/text';
 import { getLog } from './cluster-state';
 import { LOG, TERM_AND_VOTE } from './disk';
 import { getServers, reachesMajority } from './election-state';
@@ -11,8 +12,30 @@ import { formatRequest, spellNumber } from './progress';
 import { type Commit, findIncompleteLeader, type Leader } from './safety';
 import type { LogEntry, RaftParams, TermAndVote } from './types';
 
-/** Explains a request without an answer, if no majority was up while it waited, or none is connected now. */
-function explainSilence({ view, outages, shortfall }: RunSnapshot): string | null {
+/** Returns for how much of a request's wait crashes, pauses and cuts left no server with a majority. */
+function getTimeWithoutMajority(
+  { view, faults }: RunSnapshot,
+  { startedAt, endedAt }: RequestRecord,
+): Micros {
+  const servers = getRoleNodes(view, 'server').map(({ id }) => id);
+  const outages = faults.filter(({ kind }) => kind !== 'delay' && kind !== 'loss');
+  function hasMajority(at: Micros): boolean {
+    const current = { faults: outages.filter(({ from, to }) => from <= at && (to === null || at < to)) };
+    return servers.some(
+      (a) => 2 * servers.filter((b) => !findFault(current, [a, b])).length > servers.length,
+    );
+  }
+  const end = endedAt ?? view.at;
+  const changes = outages
+    .flatMap(({ from, to }) => [from, to ?? end])
+    .filter((at) => startedAt < at && at < end);
+  const times = [...new Set([startedAt, ...changes])].sort((a, b) => a - b);
+  return times.reduce((sum, at, i) => (hasMajority(at) ? sum : sum + (times[i + 1] ?? end) - at), 0);
+}
+
+/** Explains a request without an answer, if there was no majority while it waited, or none is connected now. */
+function explainSilence(run: RunSnapshot): string | null {
+  const { view, outages, shortfall } = run;
   const servers = getRoleNodes(view, 'server');
   for (const { startedAt, endedAt } of shortfall) {
     const down = servers.filter(({ id }) =>
@@ -25,9 +48,35 @@ function explainSilence({ view, outages, shortfall }: RunSnapshot): string | nul
       return `With ${spellNumber(down.length)} of ${spellNumber(servers.length)} servers down, there was no majority.`;
   }
   const up = getServers(view);
-  return shortfall.length > 0 && !up.some((server) => reachesMajority(view, server, up))
-    ? 'No server can reach a majority.'
-    : null;
+  if (shortfall.length > 0 && !up.some((server) => reachesMajority(view, server, up)))
+    return 'No server can reach a majority.';
+  for (const request of shortfall) {
+    const lostUs = getTimeWithoutMajority(run, request);
+    if (lostUs > 0)
+      return `For ${formatDuration(lostUs)} of ${run.getName(request.node)}’s wait, no server could reach a majority.`;
+  }
+  return null;
+}
+
+/** Explains why the latest read may lack a write that began before it, and is done by now. */
+export function explainOverlap(run: RunSnapshot, commits: readonly Commit[]): string | null {
+  const [write, read] = run.requests.slice(-2);
+  if (write?.f !== 'write' || read?.f !== 'read' || write.outcome !== 'ok' || read.outcome !== 'ok')
+    return null;
+  if (
+    write.node === read.node ||
+    read.observation?.value === write.value ||
+    Number(write.endedAt) <= read.startedAt
+  )
+    return null;
+  const [writer, reader] = [write, read].map(({ node }) => run.getName(node));
+  const committedTerm = commits.find(({ value }) => value.entry.call === write.id)?.value.entry.term ?? 0;
+  const wasDiscarded = getEffects<LogEntry | readonly LogEntry[]>(run, LOG).some(({ value }) =>
+    [value].flat().some(({ call, term }) => call === write.id && term < committedTerm),
+  );
+  return wasDiscarded && Number(write.endedAt) > Number(read.endedAt)
+    ? `${writer}’s first entry was discarded, and the retry finished after ${reader}’s read.`
+    : `${writer}’s write finished after ${reader}’s read began, so the old value is allowed.`;
 }
 
 /** Formats “: the link Bob–S3 is cut” for a fault between a request's client and its leader, or else nothing. */
@@ -67,6 +116,14 @@ export function explain(
       : `${name} was never committed, so a new leader could replace it.`;
   }
   const [unanswered] = run.shortfall;
+  const lastLeader = unanswered && leaders.findLast(({ at }) => at <= (unanswered.endedAt ?? view.at));
+  if (
+    lastLeader &&
+    run.outages.some(
+      ({ node, from }) => node === lastLeader.node && from >= lastLeader.at && from <= unanswered.startedAt,
+    )
+  )
+    return `${getName(lastLeader.node)} crashed, and no new leader was elected in time.`;
   if (unanswered)
     return `No leader’s answer reached ${getName(unanswered.node)} in time${formatClientFault(run, leaders, unanswered)}.`;
 

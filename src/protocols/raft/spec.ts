@@ -8,7 +8,7 @@ import { capitalize } from '#/engine/text';
 import { hasServingLeader } from './cluster-state';
 import { getEntryId } from './commit';
 import { TERM_AND_VOTE } from './disk';
-import { explain } from './explain';
+import { explain, explainOverlap } from './explain';
 import { describeProgress, formatRequest, quote } from './progress';
 import {
   type Commit,
@@ -43,13 +43,19 @@ function describeUnanswered(run: RunSnapshot): string | null {
   if (!getLeaders(run).some(({ at }) => at <= endUs))
     return 'No leader was elected in time to answer a request.';
   const [request, ...others] = shortfall;
-  if (!request || others.length > 0) return null;
+  if (!request) return null;
+  const isCommitted =
+    request.f !== 'read' &&
+    getCommits(run).some(({ at, value }) => value.entry.call === request.id && at <= endUs);
+  if (others.length > 0)
+    return isCommitted
+      ? `${formatRequest(request)} was committed, but ${shortfall.length} requests got no answer.`
+      : null;
 
   const client = getClientName(run, request);
   if (request.id === null) return `${client} never sent the ${request.f} request.`;
   if (request.f !== 'read') {
-    if (getCommits(run).some(({ at, value }) => value.entry.call === request.id && at <= endUs))
-      return `${formatRequest(request)} was committed, but ${client} got no answer.`;
+    if (isCommitted) return `${formatRequest(request)} was committed, but ${client} got no answer.`;
     const read = requests.at(-1);
     if (read?.f === 'read' && read.outcome === 'ok' && read.node !== request.node)
       return `${client} got no answer. ${getClientName(run, read)} read ${quote(read.observation?.value)}.`;
@@ -226,7 +232,10 @@ export const clusterSpec = defineSpec({
     run.requests.length > 0 && !hasServingLeader(run.view)
       ? 'But at the end, no leader has a majority.'
       : null,
-  explain: ({ run, leaders, commits }) => explain(run, leaders, commits),
+  explain: ({ run, leaders, commits }, property) =>
+    (property === null ? explainOverlap(run, commits) : null) ??
+    (run.hasEnded ? explain(run, leaders, commits) : null),
+  explainsProgress: true,
   describeSuccess({ run, leaders: [leader] }) {
     const [write, read, ...others] = run.requests;
     if (!write && leader)

@@ -157,6 +157,8 @@ export const createPayoutSpec = (initial: number) =>
             bookedUnpaid.length > 0 &&
               bookedUnpaid.every((call) => run.abandoned.includes(call)) &&
               `$${sumDebits(bookedUnpaid)} was deducted for ${formatClients(run, bookedUnpaid)}, but not paid. ${failures}`,
+            bookedUnpaid.length > 0 &&
+              `${formatClients(run, [...run.shortfall, ...run.abandoned])} got no cash, but $${sumDebits(bookedUnpaid)} was deducted.`,
             timedOut.length === failedCount && `${paidText} ${clause}: outcome unknown.`,
             `${paidText} ${failures}`,
             failures,
@@ -304,7 +306,7 @@ export const createReadSpec = (initial: Json) =>
         return `${formatClients(run, [open])} is ${open.f === 'read' ? 'reading' : `writing ${formatValue(open.value)}`}.`;
       const last = run.operations.at(-1);
       if (!last) return null;
-      if (!isAnswered(last)) return `${formatClients(run, [last])}’s ${last.f} didn’t succeed.`;
+      if (!isAnswered(last)) return `${formatClients(run, [last])}’s ${last.f} wasn’t confirmed.`;
       if (read && last.f === 'read') return `${describeRead(run, read)}.`;
       return write ? `${formatClients(run, [write])} has written ${formatValue(write.value)}.` : null;
     },

@@ -35,12 +35,12 @@ function itReports(fields: object, cases: readonly [Knobs, readonly Fault[], str
 
 describe('payments', () => {
   itReports(payments, [
-    [{ down: 0 }, [], 'ok: All 272 customers could pay.'],
-    [{}, [], 'degraded: 63 % could pay. 100 customers waited for an error.'],
-    [{ breaker: true }, [], 'degraded: 55 % could pay. 107 errors at once, 15 after a wait.'],
-    [{}, [['payments', 'crash', 0]], 'degraded: Nobody could pay.'],
-    [{ down: 0 }, [['shop', 'crash', 0]], 'degraded: Nobody could pay. 280 customers got no answer.'],
-    [{ down: 0 }, [['shop', 'restart', 0]], 'degraded: 99 % could pay. 2 customers got no answer.'],
+    [{ down: 0 }, [], 'ok: All 272 customers got a receipt.'],
+    [{}, [], 'degraded: 63 % got a receipt. 100 customers waited for an error.'],
+    [{ breaker: true }, [], 'degraded: 55 % got a receipt. 107 errors at once, 15 after a wait.'],
+    [{}, [['payments', 'crash', 0]], 'degraded: Nobody got a receipt.'],
+    [{ down: 0 }, [['shop', 'crash', 0]], 'degraded: Nobody got a receipt. 280 customers got no answer.'],
+    [{ down: 0 }, [['shop', 'restart', 0]], 'degraded: 99 % got a receipt. 2 customers got no answer.'],
   ]);
 
   it.each<[Knobs, number, string]>([

@@ -67,10 +67,10 @@ export function countUnserved({ shortfall, unstarted }: RunSnapshot): number {
 }
 
 function describePayments(answered: number, ended: number, atOnce: number, afterWait: number): string {
-  if (ended === 0) return 'Nobody has paid yet.';
+  if (ended === 0) return 'Nobody has a receipt yet.';
   if (answered === ended)
-    return `${ended === 1 ? '1 customer' : `All ${formatNumber(ended)} customers`} could pay.`;
-  const share = answered === 0 ? 'Nobody could pay.' : `${toPercent(answered, ended)} % could pay.`;
+    return `${ended === 1 ? '1 customer' : `All ${formatNumber(ended)} customers`} got a receipt.`;
+  const share = answered === 0 ? 'Nobody got a receipt.' : `${toPercent(answered, ended)} % got a receipt.`;
   const errors = atOnce + afterWait;
   const unserved = ended - answered - errors;
   if (errors > 0 && unserved > 0)
@@ -111,6 +111,14 @@ function describeCurrentPayments({ view, requests }: RunSnapshot): string | null
 function findTimeoutCause(run: RunSnapshot, call: RequestRecord): string {
   const fault = findFault(run, ['shop', 'payments'], call);
   if (fault && fault.kind !== 'delay') return describeFault(run, fault);
+  const hasLateReplies = getRoleStates<ClientState>(run.view, 'client')[0]?.lateReplies !== 0;
+  if (
+    !fault &&
+    !hasLateReplies &&
+    run.commands.some(({ verb }) => verb === 'drop') &&
+    run.view.links.every(({ rules }) => rules.loss === 0)
+  )
+    return 'a message was dropped';
   const isTooSlow = fault && 2 * fault.delayUs >= getRunParams<ServiceParams>(run.view).timeoutUs;
   return !isTooSlow && run.view.links.some(({ rules }) => rules.loss > 0)
     ? 'the link Shop–Payments loses messages'
@@ -142,7 +150,7 @@ function explainPayments(run: RunSnapshot): string | null {
   return `${capitalize(cause)}, and ${breaker ? 'the breaker stopped no call' : 'the shop kept calling'}.`;
 }
 
-/** Reports how many customers could pay, and whether the others had to wait for their error. */
+/** Reports how many customers got a receipt, and whether the others had to wait for their error. */
 export const paymentsSpec = defineTrafficSpec({
   // The caller is the shop, whose crash keeps customers from paying.
   requests: {
@@ -320,7 +328,7 @@ function findWorkerLeak(run: RunSnapshot, blocked: number): ServiceFailure | nul
     calls: [...calls],
     permanentText:
       isSplit && failedOrders > 0
-        ? `${formatCount(failedOrders, 'order')} failed, and reviews won’t recover.`
+        ? `${formatCount(failedOrders, 'order')} went unconfirmed, and reviews won’t recover.`
         : `${isSplit ? 'Reviews' : 'Orders and reviews'} won’t recover: ${formatCount(blocked, 'worker is', 'workers are')} blocked.`,
     mayRecover: false,
   };
@@ -330,15 +338,20 @@ function findWorkerLeak(run: RunSnapshot, blocked: number): ServiceFailure | nul
 function countEnded({ requests, shortfall }: RunSnapshot, isIncluded: (request: RequestRecord) => boolean) {
   const failed = shortfall.filter(isIncluded).length;
   const answered = requests.filter((request) => request.outcome === 'ok' && isIncluded(request)).length;
-  return { ended: answered + failed, failed };
+  const rejected = shortfall.filter((request) => request.outcome === 'failed' && isIncluded(request)).length;
+  return { ended: answered + failed, failed, rejected };
 }
 
-function describeOrders({ ended, failed }: ReturnType<typeof countEnded>, wasOffline: boolean): string {
-  if (ended === 0) return 'No order went through.';
+function describeOrders(
+  { ended, failed, rejected }: ReturnType<typeof countEnded>,
+  wasOffline: boolean,
+): string {
+  if (ended === 0) return 'No order was confirmed.';
   if (failed === 0 && wasOffline) return `Only ${formatCount(ended, 'order')} came in.`;
-  return failed > 0
-    ? `${formatNumber(failed)} of ${formatCount(ended, 'order')} failed.`
-    : 'No order failed.';
+  if (failed === 0) return 'No order failed.';
+  // The shop may have taken an order that timed out.
+  if (rejected > 0 && rejected < failed) return `${formatCount(failed, 'order')} went unconfirmed.`;
+  return `${formatNumber(failed)} of ${formatCount(ended, 'order')} ${rejected > 0 ? 'failed' : 'timed out'}.`;
 }
 
 function describeReviews({ ended, failed }: ReturnType<typeof countEnded>, wasOffline: boolean): string {

@@ -44,7 +44,7 @@ await testSpecCases(viralVideo, [
     'resumes a move after a restart',
     calm,
     [[2300, 'restart', 'app']],
-    'degraded: 50 of 400 comments failed.',
+    'degraded: 50 of 400 comments got no answer.',
   ],
   [
     'reports a move by hand that is never completed',

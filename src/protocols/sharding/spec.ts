@@ -2,14 +2,15 @@
 
 import { findFault } from '#/engine/contracts/find-fault';
 import { describeFault, formatCauses, rankCauses } from '#/engine/contracts/rank-causes';
-import { getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
+import { getNodeDisk, getRoleNodes, getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, hasLostDisk, isErased, type RunSnapshot } from '#/engine/contracts/spec';
 import type { Effect, Micros, NodeId, RequestRecord } from '#/engine/sim';
 import { capitalize, formatCount, formatList } from '#/engine/text';
 import { TIMEOUT_US } from './app';
+import { placeKey } from './placement';
 import { REJECTION_EFFECT, WRITES_PER_SECOND } from './shard';
-import { COMMENTS_PER_SECOND, isViral, VIRAL_FROM_ID } from './traffic';
-import type { Comment, KeyOwner, ShardingParams } from './types';
+import { COMMENTS_PER_SECOND, isViral, listKeys, VIRAL_FROM_ID } from './traffic';
+import type { Comment, KeyOwner, ShardingDisk, ShardingParams } from './types';
 
 /** Holds a whole number of rounds over all videos, so that steady traffic has a steady rate. */
 const RATE_WINDOW_US = 600_000;
@@ -112,6 +113,20 @@ function findCauses(run: RunSnapshot, rejections: readonly Effect<Comment>[]) {
 
 const formatShards = (names: readonly string[]) => (names.length === 1 ? names[0] : `${names.length} shards`);
 
+/** Returns the old and the new shard of each key that has yet to move since a shard was added, the next one first. */
+function findPendingMoves({ view }: RunSnapshot): (readonly string[])[] {
+  const params = getRunParams<ShardingParams>(view);
+  const { shardCount, moves = [] } = getNodeDisk<ShardingDisk>(getRoleNodes(view, 'app')[0]);
+  if (shardCount === undefined) return [];
+  const shards = getRoleNodes(view, 'shard');
+  return listKeys(params)
+    .filter((key) => !moves.some((move) => move.key === key))
+    .map((key) =>
+      [params.shards, shardCount].map((count) => String(shards[placeKey(key, count, params.placement)]?.id)),
+    )
+    .filter(([from, to]) => from !== to);
+}
+
 function measure(run: RunSnapshot) {
   const { parts } = getRunParams<ShardingParams>(run.view);
   const { requests } = run;
@@ -129,6 +144,10 @@ function measure(run: RunSnapshot) {
   const openFences = fences.filter((fence) => !moves.some(({ value }) => value.key === fence.value));
   const viralRequests = requests.filter(isAboutViral);
   const hotKeys = viralRequests.map(getTarget).filter(({ shard }) => shard === rejecting[0]);
+  const pendingMoves = findPendingMoves(run);
+  const moveFault =
+    pendingMoves[0] && findFault(run, ['app', ...pendingMoves[0]], { startedAt: run.view.at, endedAt: null });
+  const savedIds = new Set<unknown>(getEffects<Comment>(run, 'comments').map(({ value }) => value.id));
   return {
     parts,
     confirmed: confirmed.length,
@@ -141,7 +160,14 @@ function measure(run: RunSnapshot) {
       .length,
     unanswered: run.counts.unanswered + run.unstarted,
     lost: lostRequests.length,
+    /** Comments that got no answer, although a shard has written them. */
+    savedUnanswered: run.shortfall.filter(({ id, outcome }) => outcome !== 'failed' && savedIds.has(id))
+      .length,
     moved: moves.length,
+    unmoved: pendingMoves.length,
+    /** What stands in the way of the next key's move, as a clause. */
+    moveBlocker: moveFault ? describeFault(run, moveFault) : null,
+    resizes: getEffects(run, 'shardCount'),
     /** Keys that their old shard refuses, and that no other has yet. */
     stranded: openFences.length,
     /** The busiest shard's share of the comments after the first second. */
@@ -184,6 +210,8 @@ function explain(facts: Facts, property: string | null): string | null {
   if (!causes) return null;
   const { isHot, rejection, silence } = causes;
   const [fence] = openFences;
+  if (facts.moveBlocker && !fence)
+    return `${capitalize(facts.moveBlocker)}, so the app can’t move ${formatCount(facts.unmoved, parts > 1 ? 'key' : 'video')}.`;
   if (fence) {
     const video = isViral(fence.value) ? 'The viral video' : `Video ${fence.value}`;
     const cause = rejected > unanswered - facts.fencedOut ? rejection : silence[0];
@@ -194,6 +222,8 @@ function explain(facts: Facts, property: string | null): string | null {
   const [first, second] = rejection ? [rejection, ...silence] : silence;
   if (!first) return null;
   if (second) return formatCauses(first, second);
+  if (!rejection && facts.savedUnanswered > 0 && facts.unstarted === 0)
+    return `${capitalize(first)}. ${formatCount(facts.savedUnanswered, 'of them was', 'of them were')} saved anyway.`;
   if (!rejection)
     return 2 * facts.unstarted > unanswered
       ? 'While the app was down, it took no comments.'
@@ -231,14 +261,15 @@ export const commentsSpec = defineSpec({
   liveness: {
     'a move ends': {
       harm: 'stuck',
-      findViolation({ openFences, rejected, unanswered }, isPermanent) {
-        if (openFences.length === 0) return null;
+      findViolation({ openFences, unmoved, resizes, rejected, unanswered }, isPermanent) {
+        if (openFences.length + unmoved === 0) return null;
         const failed = rejected + unanswered;
-        const failures = failed > 0 ? ` ${formatCount(failed, 'comment')} failed in all.` : '';
-        const text = isPermanent
-          ? 'The move stopped halfway. No shard takes the video’s writes.'
-          : `The move is unfinished.${failures}`;
-        return { text, involved: openFences };
+        const failures = failed > 0 ? ` ${formatCount(failed, 'comment')} went unconfirmed.` : '';
+        const text =
+          isPermanent && openFences.length > 0
+            ? 'The move stopped halfway. No shard takes the video’s writes.'
+            : `The move is unfinished.${failures}`;
+        return { text, involved: openFences.length > 0 ? openFences : resizes };
       },
       isExercised: ({ fences }) => fences.length > 0,
     },

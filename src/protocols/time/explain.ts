@@ -81,5 +81,10 @@ export function explainSilence(run: RunSnapshot, request: RequestRecord, wasSave
   if (!stamp)
     return run.view.params.timestamps === 'oracle' ? null : 'The write never reached a running server.';
   const hasCrashed = run.outages.some(({ node, from }) => node === stamp.node && from >= stamp.at);
-  return hasCrashed ? `${run.getName(stamp.node)} crashed before it stored the write.` : null;
+  const server = run.getName(stamp.node);
+  if (hasCrashed) return `${server} crashed before it stored the write.`;
+  // A server that has had the time to store a write, and hasn't, has discarded it.
+  return findFault(run, [stamp.node], request) || run.view.params.timestamps === 'oracle'
+    ? null
+    : `${server} discarded it for its older timestamp, and no “done” came back.`;
 }

@@ -9,6 +9,7 @@ import { validateClock, validateDuration, validateLinkRules } from '../faults/va
 import { formatSuggestion } from '../name-suggestion';
 import { freezeDeep, type Micros } from '../values';
 import { type Core, createTask } from './core';
+import { trackCommand } from './fault-impact';
 import { remove } from './heap';
 import {
   dropAllOnLink,
@@ -139,6 +140,7 @@ export function applyCommand(
   if (core.freezesValues) freezeDeep(command);
   const node = 'node' in command ? core.indexOf(command.node) : -1;
   const cause = core.emit('command', node, -1, { command, rejection });
+  if (rejection === null && isFromUser) trackCommand(core, command);
   if (rejection === null) execute(core, nodes, command, cause);
   return rejection;
 }

@@ -109,6 +109,7 @@ export function createView(core: Core): View {
     messages,
     params: state.params,
     ledger: computeLedger(state),
+    impacts: state.impacts,
     graceEndsAt: state.graceEndsAt,
   };
 }

@@ -94,6 +94,9 @@ class LiveView implements View {
   get digest() {
     return this.core.state.digest;
   }
+  get impacts() {
+    return this.core.state.impacts;
+  }
   get graceEndsAt() {
     return this.core.state.graceEndsAt;
   }

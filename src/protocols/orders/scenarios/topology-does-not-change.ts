@@ -44,7 +44,9 @@ export default defineScenario({
     ['book', 'old', 'new'].map((server) => link(phone, server, constantLatency(800 * ms))),
   ),
   params: { orders: 1000, staggerUs: 3 * second, intervalUs: 2 * second, timeoutUs: 3 * second },
-  stop: { atUs: 22 * second },
+  // With the longest TTL, the last phone gets the new address at 29.6 s.
+  stop: { atUs: 30 * second },
+  gracePeriodUs: 11 * second,
   compressIdleTime: false,
   knobs: [
     addressTtlKnob,

@@ -46,14 +46,14 @@ function drawBook(run: SceneRun): Mark[] {
   ];
 }
 
+const hasSamMoved = ({ history }: SceneRun) =>
+  getEffects(history, 'moved at').length + getEffects(history, 'address').length > 0;
+
 /** Returns who is at a street. The disk tells, so that it stays true while the node is down. */
 function getOccupant(run: SceneRun, node: string) {
   const movedAt = getDisk(run, 'old')['moved at'];
-  if (node === 'new')
-    return getEffects(run.history, 'moved at').length + getEffects(run.history, 'address').length > 0
-      ? (['chef', 'Sam'] as const)
-      : (['door', 'empty'] as const);
-  if (movedAt === undefined) return ['chef', 'Sam'] as const;
+  if (node === 'new') return hasSamMoved(run) ? (['chef', 'Sam'] as const) : (['door', 'empty'] as const);
+  if (movedAt === undefined) return ['chef', hasSamMoved(run) ? 'Leo' : 'Sam'] as const;
   const isClosing = findNode(run, node)?.timers.some(({ name }) => name === 'close');
   return isClosing || (!findNode(run, node)?.state && run.now < movedAt + Number(run.params.gracePeriodUs))
     ? (['chef', 'draining'] as const)
@@ -78,7 +78,7 @@ function drawStreet(run: SceneRun, node: string): Mark[] {
   return [
     ...(isClosed ? [{ type: 'body', node, tone: 'waiting' } as const] : []),
     drawing === 'chef'
-      ? person([-54, 0], 'Sam', 'calm', pick(80, 58))
+      ? person([-54, 0], occupant === 'Sam' ? 'Sam' : 'Leo', 'calm', pick(80, 58))
       : glyph([pick(-56, -54), 0], drawing, pick(68, 50)),
     token([x, pick(-34, -27)], run.getName(node), { tone: streetTone, look: 'solid', size: pick(16, 14) }),
     text([x, 3], occupant, { size: pick(18, 16) }),

@@ -45,12 +45,12 @@ function drawTotals({ history, pick, mark }: SceneRun): Mark[] {
   const { atOnce, afterWait } = countErrors(history.requests);
   const unserved = countUnserved(history);
   const totals = [
-    [history.counts.answered, 'paid', 'ok'],
+    [history.counts.answered, 'receipts', 'ok'],
     [afterWait, 'waited for error', mark(history.shortfall, 'waiting' as const)],
     [atOnce, 'error at once', 'stored'],
     ...(unserved > 0 ? [[unserved, 'no answer', 'waiting'] as const] : []),
   ] as const;
-  const narrowXs = unserved > 0 ? [28, 114, 222, 316] : [56, 178, 300];
+  const narrowXs = unserved > 0 ? [30, 118, 224, 316] : [56, 178, 300];
   return totals.flatMap(([count, label, tone], i) => {
     const [x, y] = pick([220 + 160 * i, 318], [narrowXs[i], 366]) as [number, number];
     return [
