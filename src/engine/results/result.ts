@@ -73,8 +73,8 @@ export const getDisplayStatus = ({
   status === 'ok' && isNeutral ? 'neutral' : status;
 
 /** Returns what follows a result's headline. May be empty. */
-export const formatReason = ({ why, suggestion, waiting }: Result): string =>
-  [why, suggestion ?? waiting].filter(Boolean).join(' ');
+export const formatReason = ({ why, suggestion, waiting }: Result, impact?: string | null): string =>
+  [why, impact, suggestion ?? waiting].filter(Boolean).join(' ');
 
 /** Joins a result's headline and reason. */
 export const formatResult = (result: Result): string => `${result.text} ${formatReason(result)}`.trimEnd();

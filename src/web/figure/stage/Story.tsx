@@ -1,6 +1,7 @@
 /** The sentence below the stage, and the row below that: the story's caption and buttons, or else the result. */
 
 import { type MouseEvent, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
+import { formatImpact } from '#/engine/presentation/format-impact';
 import { formatReason, getDisplayStatus } from '#/engine/results/result';
 import { isAtStop } from '#/web/player';
 import { ArrowRightIcon, attachUnits, Button, CheckIcon, CloseIcon, cx } from '#/web/ui';
@@ -39,6 +40,9 @@ function ResultSentence() {
   const spoken = useHeldValue(result.text, result.text, isPlaying, SPOKEN_HOLD_MS);
   const isWaiting = useRunState(() => run.tries?.isWaiting ?? false);
   const progress = isWaiting ? 'The run waits here for your move.' : isSeeking && 'Running…';
+  const impact = result.hasEnded
+    ? formatImpact(run, run.lookahead() ?? { view: run.view(), history: run.history() })
+    : null;
   const status = progress ? 'running' : getDisplayStatus(result);
   return (
     <div className={styles.result} data-part="result" data-status={status}>
@@ -50,7 +54,7 @@ function ResultSentence() {
         className={cx((result.hasEnded || run.isEndless) && styles.final)}
       >
         <b>{attachUnits(error ?? (progress || result.text))}</b>{' '}
-        {!progress && !error && attachUnits(formatReason(result))}
+        {!progress && !error && attachUnits(formatReason(result, impact))}
       </p>
       {run.isEndless && (
         <p className="visually-hidden" aria-live="polite">
@@ -77,27 +81,17 @@ function Feedback({ options, chosenId }: Prediction) {
   );
 }
 
-/** The previous try, unless the try that has just ended has a fault that touched nothing. */
+/** The previous try, unless the try that has just ended has a fault that came too late to touch anything. */
 function TryOutcomes() {
   const run = useRun();
   const endedRevision = useRunState((s) => (s.hasEnded && !s.isPreviewing ? s.revision : null));
   const idleFault = useMemo(() => (endedRevision === null ? null : findIdleFault(run)), [run, endedRevision]);
-  if (!idleFault) return <PreviousTry />;
-  const { text, earlier } = idleFault;
+  const commands = idleFault?.earlier;
+  if (!commands) return <PreviousTry />;
   return (
-    <>
-      <p className={styles.feedback} role="status" data-part="idle-fault">
-        {text}
-      </p>
-      {earlier && (
-        <Button
-          className={styles.offer}
-          onClick={withFocusOnPlay(() => run.tries?.play({ commands: earlier }))}
-        >
-          Move it earlier
-        </Button>
-      )}
-    </>
+    <Button className={styles.offer} onClick={withFocusOnPlay(() => run.tries?.play({ commands }))}>
+      Move the fault earlier
+    </Button>
   );
 }
 

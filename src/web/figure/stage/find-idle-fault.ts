@@ -1,9 +1,8 @@
 /** Finds a crash, cut or delay of the learner's that touched nothing, and an earlier moment at which it would. */
 
-import { formatNode } from '#/engine/presentation/labels';
 import { retimeCommands } from '#/engine/runs/retime-commands';
 import { getFaultDefaults, type TimedCommand } from '#/engine/scenario/faults';
-import type { Command, Entry } from '#/engine/sim';
+import type { Entry } from '#/engine/sim';
 import { getLinkDelay, isArmedCrash, PlayerRecording } from '#/web/player';
 import type { Run } from '../run';
 
@@ -11,7 +10,6 @@ import type { Run } from '../run';
 const MAX_EVENTS = 3_000;
 
 export interface IdleFault {
-  readonly text: string;
   /** The try's commands with the fault at an earlier moment, or null if that wouldn't help. */
   readonly earlier: readonly TimedCommand[] | null;
 }
@@ -30,12 +28,6 @@ function describeWork(run: Run, commands: readonly TimedCommand[]): string | nul
     .filter(isWork)
     .map(({ type, node, at }) => `${type} ${node} ${at}`)
     .join();
-}
-
-function formatIdleFault({ scenario }: Run, command: Command): string {
-  if (command.verb === 'crash')
-    return `The crash of ${formatNode(scenario, command.node)} interrupted nothing.`;
-  return command.verb === 'cut' ? 'The cut stopped no message.' : 'The delay made no message arrive later.';
 }
 
 /** Simulates the try up to four times, so call it only at the end. */
@@ -60,5 +52,5 @@ export function findIdleFault(run: Run): IdleFault | null {
     .filter((at) => at < fault.at)
     .map((at) => [...others, { at, command }])
     .find((moved) => describeWork(run, moved) !== work);
-  return { text: formatIdleFault(run, command), earlier: earlier ?? null };
+  return { earlier: earlier ?? null };
 }

@@ -226,13 +226,12 @@ describe('tries', () => {
     expect([run.store.getState().mode, getCommands()]).toEqual(['playing', []]);
   });
 
-  it('says when a fault touched nothing, and offers an earlier moment only if that helps', async () => {
+  it('finds a fault that touched nothing, and offers an earlier moment only if that helps', async () => {
     const { run, click, play } = await setUp('neither', { knobs: { 'replies-lost': 0 } });
     run.seek(run.timeScale().end - MS);
     click(PAYMENT);
     play();
     const idleFault = findIdleFault(run);
-    expect(idleFault?.text).toMatch(/^The crash of .* interrupted nothing/);
     run.tries?.play({ commands: idleFault?.earlier ?? [] });
     play();
     expect([findIdleFault(run), run.result().numbers.charges]).toEqual([null, 0]);
@@ -240,7 +239,7 @@ describe('tries', () => {
     const unused = await setUp('byzantine');
     unused.run.tries?.inject({ verb: 'cut', links: [{ from: nodeId('A'), to: nodeId('D') }] });
     unused.play();
-    expect(findIdleFault(unused.run)).toEqual({ text: 'The cut stopped no message.', earlier: null });
+    expect(findIdleFault(unused.run)).toEqual({ earlier: null });
   });
 
   it('calls neither of two faults harmless if each hides the other', async () => {
