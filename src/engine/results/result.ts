@@ -72,7 +72,7 @@ export const getDisplayStatus = ({
 }: Pick<Result, 'status' | 'isNeutral'>): DisplayStatus =>
   status === 'ok' && isNeutral ? 'neutral' : status;
 
-/** Returns what follows a result's headline. May be empty. */
+/** Returns what follows a headline, which may be nothing. The stage passes the sentence of `formatImpact`. */
 export const formatReason = ({ why, suggestion, waiting }: Result, impact?: string | null): string =>
   [why, impact, suggestion ?? waiting].filter(Boolean).join(' ');
 
