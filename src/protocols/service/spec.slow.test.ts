@@ -117,7 +117,7 @@ describe('a bulkhead', () => {
     [
       {},
       [],
-      'degraded: 254 of 347 orders failed. 261 visitors saw no reviews. Reviews hold all 6 workers, and orders wait in the same queue.',
+      'degraded: 254 orders went unconfirmed. 261 visitors saw no reviews. Reviews hold all 6 workers, and orders wait in the same queue.',
     ],
     [split, [], 'degraded: No order failed. 266 visitors saw no reviews.'],
     [split, [['customers', 'crash', 2000]], 'degraded: Only 58 orders came in. 266 visitors saw no reviews.'],
