@@ -8,7 +8,7 @@ it('matches the snapshot view after every event', () => {
   let checkedCount = 0;
   while (simulation.next() && checkedCount < 200) {
     const [liveView, view] = [createLiveView(simulation), simulation.view()];
-    const { index, at, entries, digest, params, links, messages, ledger, graceEndsAt } = liveView;
+    const { index, at, entries, digest, params, links, messages, ledger, graceEndsAt, impacts } = liveView;
     const nodes = liveView.nodes.map((n) => {
       const { id, role, status, state, durable, queuedCalls, armed, label, facts } = n;
       const { timers, wall, monotonic, offsetUs, driftPpm, slew, slowdown, open, hasDiskData } = n;
@@ -26,7 +26,19 @@ it('matches the snapshot view after every event', () => {
       const rest = { timers, wall, monotonic, offsetUs, driftPpm, slowdown, open, hasDiskData };
       return slew === undefined ? { ...common, ...rest } : { ...common, ...rest, slew };
     });
-    expect({ index, at, entries, digest, params, links, messages, ledger, graceEndsAt, nodes }).toEqual(view);
+    expect({
+      index,
+      at,
+      entries,
+      digest,
+      params,
+      links,
+      messages,
+      ledger,
+      graceEndsAt,
+      impacts,
+      nodes,
+    }).toEqual(view);
     checkedCount++;
   }
   expect(checkedCount).toBeGreaterThan(20);
