@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import type { FailureTable as Table } from '#/engine/analysis/failure-table';
 import { prefixRepair } from '#/engine/results/format-result';
 import type { JudgedCommands } from '#/engine/results/judge-with-repair';
-import { formatReason } from '#/engine/results/result';
+import { formatReason, getDisplayStatus } from '#/engine/results/result';
 import { getFaultDefaults, NODE_FAULTS, type NodeFault, type TimedCommand } from '#/engine/scenario/faults';
 import type { KnobValues } from '#/web/player';
 import { cx, Notice } from '#/web/ui';
@@ -79,7 +79,6 @@ interface CellProps extends JudgedCommands {
 }
 
 function Cell({ commands, result, isRepaired, isUnchanged = false, onPlay }: CellProps) {
-  const { status, harm } = result;
   const text = prefixRepair(result.text, isRepaired);
   const reason = formatReason(result);
   return (
@@ -89,13 +88,13 @@ function Cell({ commands, result, isRepaired, isUnchanged = false, onPlay }: Cel
       title={(isUnchanged ? text : reason) || undefined}
       onClick={() => onPlay(commands)}
     >
-      <StatusIcon status={status} />
+      <StatusIcon status={getDisplayStatus(result)} />
       <span>
         {isUnchanged ? (
           'No change'
         ) : (
           <>
-            <HarmTag harm={harm} />
+            <HarmTag harm={result.harm} />
             {text}
           </>
         )}
@@ -156,7 +155,7 @@ export function FailureTable({ isActive = true, onPlay }: FailureTableProps) {
               className={styles.baseline}
               colSpan={NODE_FAULTS.length}
               data-baseline=""
-              data-status={table?.baseline.result.status}
+              data-status={table && getDisplayStatus(table.baseline.result)}
             >
               {table && <Cell {...table.baseline} onPlay={play} />}
             </td>
@@ -169,7 +168,12 @@ export function FailureTable({ isActive = true, onPlay }: FailureTableProps) {
               {NODE_FAULTS.map((fault) => {
                 const cell = cells.find((other) => other.node === id && other.fault === fault);
                 return (
-                  <td key={fault} data-node={id} data-fault={fault} data-status={cell?.result.status}>
+                  <td
+                    key={fault}
+                    data-node={id}
+                    data-fault={fault}
+                    data-status={cell && getDisplayStatus(cell.result)}
+                  >
                     <span className={styles.heading} aria-hidden="true">
                       {headings[fault]}
                     </span>

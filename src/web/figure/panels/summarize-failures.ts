@@ -2,9 +2,9 @@
 
 import type { FailureTable } from '#/engine/analysis/failure-table';
 import type { Harm } from '#/engine/contracts';
-import type { Result, Status } from '#/engine/results/result';
+import { type DisplayStatus, getDisplayStatus, type Result } from '#/engine/results/result';
 
-type Outcome = Harm | Exclude<Status, 'running' | 'violated'>;
+type Outcome = Harm | Exclude<DisplayStatus, 'running' | 'violated'>;
 
 /** What one fault does, and what several do. Worst first. */
 const PHRASES: Readonly<Record<Outcome, readonly [string, string]>> = {
@@ -13,22 +13,23 @@ const PHRASES: Readonly<Record<Outcome, readonly [string, string]>> = {
   stuck: ['leaves the system stuck', 'leave the system stuck'],
   degraded: ['only delays or refuses work', 'only delay or refuse work'],
   untested: ['can’t be judged', 'can’t be judged'],
+  neutral: ['breaks no promise', 'break no promise'],
   ok: ['ends well', 'end well'],
 };
 
 export interface FailureSummary {
   /** One for the unchanged cells and one for each outcome of the others, unless it has no cells. */
-  readonly counts: readonly { readonly status: Status; readonly text: string }[];
+  readonly counts: readonly { readonly status: DisplayStatus; readonly text: string }[];
   /** Null if a run breaks a safety property, or none checks one. */
   readonly safety: string | null;
 }
 
-const getOutcome = ({ status, harm }: Result) => harm ?? status;
+const getOutcome = (result: Result) => result.harm ?? getDisplayStatus(result);
 
 export function summarizeFailures({ baseline, cells }: FailureTable): FailureSummary {
   const count = (results: readonly Result[], [one, many]: readonly [string, string]) =>
-    results.slice(0, 1).map(({ status }) => ({
-      status,
+    results.slice(0, 1).map((result) => ({
+      status: getDisplayStatus(result),
       text: `${results.length} ${results.length === 1 ? one : many}`,
     }));
   const unchanged = cells.flatMap(({ result, isUnchanged }) => (isUnchanged ? result : []));

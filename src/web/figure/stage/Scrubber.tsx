@@ -44,7 +44,11 @@ function MarkerIcon({ command }: Pick<TimedCommand, 'command'>) {
     return <DropIcon size={13} />;
   if (command.verb === 'delay' || (command.verb === 'rule' && command.rules.delayUs))
     return <DelayIcon size={13} />;
-  return ['heal', 'restart', 'resume', 'rule'].includes(command.verb) ? <HealIcon size={13} /> : '•';
+  return ['heal', 'restart', 'resume', 'repair', 'rule'].includes(command.verb) ? (
+    <HealIcon size={13} />
+  ) : (
+    '•'
+  );
 }
 
 interface MarkerProps {
