@@ -74,6 +74,7 @@ export default definePuzzles(brief, {
     },
     {
       when: [not(isReadStale)],
+      decidedBy: [{ type: 'timer fired', node: 'web' }],
       text: 'No $10 for visits after Admin was done',
       status: 'ok',
       reaction: { person: 'Owner', mood: 'pleased', says: 'New visitors will see $12.' },

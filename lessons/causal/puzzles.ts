@@ -43,6 +43,7 @@ export default definePuzzles({
     },
     {
       when: [now.stores('Ann', 'screen', ANSWER), now.stores('Cem', 'screen', ANSWER)],
+      decidedBy: [{ type: 'delivered', kind: 'post', from: 'Bob' }],
       text: 'Both see the question first, then “Yes.”',
       status: 'ok',
       reaction: { person: 'Cem', mood: 'pleased', says: 'Now I know what Bob means.' },

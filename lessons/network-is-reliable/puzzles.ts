@@ -82,6 +82,7 @@ export default definePuzzles(
       },
       {
         when: [run.counts('pizzas', 2)],
+        decidedBy: [{ type: 'delivered', kind: 'confirmation' }],
         text: '2 orders, 2 pizzas',
         status: 'ok',
         reaction: { person: 'Sam', mood: 'pleased', says: 'Each order reached me once.' },

@@ -90,10 +90,16 @@ export default definePuzzles(
       },
       {
         when: [leads('S2'), isPaid('bob')],
-        decidedBy: [{ type: 'delivered', kind: 'RequestVote', from: 'S2', nth: 1 }],
+        decidedBy: [{ type: 'delivered', kind: 'Vote', to: 'S2', contains: true, nth: 1 }],
         text: 'S2 won instead, and paid Bob',
         status: 'ok',
         reaction: { person: 'Bob', mood: 'pleased', says: 'Any leader is fine with me.' },
+      },
+      {
+        when: [leads('S2')],
+        decidedBy: [{ type: 'delivered', kind: 'Vote', to: 'S2', contains: true, nth: 1 }],
+        text: 'S2 got two votes first',
+        status: 'degraded',
       },
       {
         when: [wasRefused('bob'), now.node('bob', { state: { wasRedirected: false } })],
@@ -103,7 +109,7 @@ export default definePuzzles(
         reaction: { person: 'Bob', mood: 'annoyed', says: 'Who is in charge here?' },
       },
       {
-        when: [anyOf(leads('S2'), leads('S3'))],
+        when: [leads('S3')],
         text: 'Bob’s request hasn’t reached the leader',
         status: 'degraded',
         reaction: paidNobody.reaction,

@@ -57,7 +57,12 @@ export default definePuzzles({
       status: 'violated',
       reaction: { person: 'Ann', mood: 'pleased', says: 'My screen says that I won!' },
     },
-    { when: [run.counts('winners', 1)], text: 'Only one number 1: {winner} wins', status: 'ok' },
+    {
+      when: [run.counts('winners', 1)],
+      decidedBy: [{ type: 'delivered', kind: 'request' }],
+      text: 'Only one number 1: {winner} wins',
+      status: 'ok',
+    },
     { when: [run.counts('winners', 0)], text: 'No buzz got a number', status: 'degraded' },
   ],
 });

@@ -24,6 +24,7 @@ const areBothInDoubt = [hasStatus('hotel', 'prepared'), hasStatus('airline', 'pr
 const sharedOutcomes = [
   {
     when: [hasRoom, hasStatus('airline', 'committed')],
+    decidedBy: [{ type: 'delivered', kind: 'commit', to: 'airline' }],
     text: 'Both heard the decision: the trip is booked',
     status: 'ok',
     reaction: { person: 'Nora', mood: 'pleased', says: 'A room and a seat!' },

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { findMissedGoal } from '#/course/puzzles/break';
+import { findDecidingEvent } from '#/course/puzzles/deciding-event';
 import { describeEvents, describeOutcome } from '#/course/puzzles/describe-play';
 import type { Outcome } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
@@ -36,9 +37,11 @@ function renderFeedback(state: BreakState): ReactNode {
     );
   }
   if (result) {
+    const { entry } = findDecidingEvent(play, result.decidedBy) ?? {};
+    const isInCaption = entry && play.position.entries.includes(entry);
     return (
       <p>
-        {attachUnits(describeOutcome(play))} <strong>No win is left.</strong>
+        {!isInCaption && attachUnits(describeOutcome(play))} <strong>No win is left.</strong>
       </p>
     );
   }

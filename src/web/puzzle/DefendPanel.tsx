@@ -166,7 +166,12 @@ function renderWin(state: DefendState, props: PuzzlePanelProps<DefendPuzzle>): C
   const { loaded, saved, onChange, next, getShareUrl } = props;
   return {
     ...getFinalResult(state, props),
-    rules: !puzzle.isDilemma && <strong>{attachUnits(formatDesign(puzzle, design))}</strong>,
+    rules: !puzzle.isDilemma && (
+      <strong>
+        {puzzle.choices.length === 1 && 'Your design: '}
+        {attachUnits(formatDesign(puzzle, design))}
+      </strong>
+    ),
     history: puzzle.isDilemma ? undefined : state.history,
     stage: puzzle.isDilemma ? <TradeOff {...loaded} /> : state.stage,
     feedback: (

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/nursery/noInlineStyles: a result is never prerendered.
 /** The outcome of a run, as the largest thing on the stage. */
 
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import type { MissedLimit } from '#/course/puzzles/outcome';
 import { attachUnits, CheckIcon, CloseIcon, cx } from '#/web/ui';
 import styles from './Headline.module.css';
@@ -46,6 +46,15 @@ export function Verdict({ tone, children }: { tone: VerdictTone | undefined; chi
   );
 }
 
+/** Lets a line break after a colon first. */
+const renderClauses = (text: string) =>
+  text.split(/(?<=:) /).map((clause, i) => (
+    <Fragment key={clause}>
+      {i > 0 && ' '}
+      <span className={styles.clause}>{attachUnits(clause)}</span>
+    </Fragment>
+  ));
+
 export function Headline({ text, verdict, tone, detail, missedLimit }: HeadlineProps) {
   return (
     <div className={styles.headline} data-part="headline">
@@ -54,7 +63,7 @@ export function Headline({ text, verdict, tone, detail, missedLimit }: HeadlineP
           <Verdict tone={tone}>{verdict}</Verdict>{' '}
         </>
       )}
-      <strong className={styles.text}>{typeof text === 'string' ? attachUnits(text) : text}</strong>
+      <strong className={styles.text}>{typeof text === 'string' ? renderClauses(text) : text}</strong>
       {detail && <span className={styles.detail}> {attachUnits(detail)}</span>}
       {missedLimit && <LimitBar {...missedLimit} />}
     </div>

@@ -138,14 +138,12 @@ function placePin(entry: Entry, play: Play, model: StageModel, piles: readonly P
   return placeLabel(corners, PIN_SIZE, [...listMarkBoxes(model.marks), ...piles], model.size);
 }
 
-/** Lists what the last move has lost. At the end, the player's drops and a deciding loss return too. */
+/** Lists the player's own message if it was lost: that of the last move, or at the end all, with a deciding loss. */
 function listShownLosses(play: Play, hasEnded: boolean, decidingEntry: Entry | undefined) {
-  if (!hasEnded) return listLostMessages(play);
-  return play.path.flatMap((step) =>
-    listLostMessages(step).filter(
-      ({ sent }) => step === play || step.moves.at(-1)?.type === 'drop' || sent.id === decidingEntry?.id,
-    ),
-  );
+  const movedIds = play.moves.flatMap((made) => ('message' in made ? made.message.sent.id : []));
+  return (hasEnded ? play.path : [play])
+    .flatMap(listLostMessages)
+    .filter(({ sent }) => movedIds.includes(sent.id) || sent.id === decidingEntry?.id);
 }
 
 /** The stage's own tag for a planned crash comes from a try, which a play doesn't have. */

@@ -58,8 +58,8 @@ export function useTrial(
   const history = useMemo((): HistorySource | undefined => {
     if (!hasEnded) return undefined;
     if (attack) return { kind: 'diagram', play: attack };
-    return ending ? getHistory({ scenario: puzzle.scenario, module }, ending.end) : undefined;
-  }, [hasEnded, attack, ending, puzzle, module]);
+    return ending ? getHistory({ scenario: puzzle.scenario, module }, ending.end, trial.title) : undefined;
+  }, [hasEnded, attack, ending, puzzle, module, trial]);
 
   if (attack) {
     const play = movePlayback?.play ?? (moment === 'end' ? attack : (attack.path[0] as Play));

@@ -10,7 +10,7 @@ import { Panel, type PanelProps } from '#/web/puzzle/Panel';
 import { PlaybackButtons, RunProgress } from '#/web/puzzle/playback';
 import { RunStage } from '#/web/puzzle/RunStage';
 import { usePendingResult } from '#/web/puzzle/use-pending-result';
-import { Button, PlayIcon, VisuallyHidden } from '#/web/ui';
+import { Button, IconButton, ResetIcon, VisuallyHidden } from '#/web/ui';
 import { ExhibitView } from './ExhibitView';
 import { InlineCode } from './InlineCode';
 import { OptionButtons } from './OptionButtons';
@@ -115,7 +115,7 @@ function getHeadline(result: Attempt, state: ChoiceState, props: ChoicePanelProp
             <InlineCode text={state.prompt.text} />{' '}
           </span>
         )}
-        {!result.isCorrect && <span className={styles.lead}>The answer is: </span>}
+        <span className={styles.lead}>Answer: </span>
         <InlineCode text={findKeyText(state, props) ?? ''} />
       </>
     ),
@@ -125,6 +125,7 @@ function getHeadline(result: Attempt, state: ChoiceState, props: ChoicePanelProp
 function renderResult(result: Attempt, state: ChoiceState, props: ChoicePanelProps): Content {
   const { playback, rightIf, isFinished, setPhase } = state;
   const isRunning = playback !== null && playback.state !== 'ended';
+  const offersOtherRun = result.rightIf !== undefined && !isRunning;
   const hasVerdict = !isRunning && !rightIf;
   const tone = result.isCorrect ? 'success' : 'failure';
   const nextLabel = props.question.kind === 'predict' ? 'Try a similar case' : 'Next case';
@@ -134,7 +135,7 @@ function renderResult(result: Attempt, state: ChoiceState, props: ChoicePanelPro
     feedback: (
       <>
         {isRunning && renderItem(state, props)}
-        {(isRunning || !result.isCorrect) && <Line label="Your answer:" text={getChosenText(result)} />}
+        {(isRunning || !result.isCorrect) && <Line label="You chose:" text={getChosenText(result)} />}
         {hasVerdict && renderExplanation(result, state, props)}
         {rightIf && <Line label="You’d be right if" text={`${rightIf.difference}.`} />}
         {isRunning && <RunProgress />}
@@ -142,18 +143,28 @@ function renderResult(result: Attempt, state: ChoiceState, props: ChoicePanelPro
     ),
     controls: (
       <>
-        {result.rightIf && !isRunning && (
+        {playback && !offersOtherRun ? (
+          <PlaybackButtons playback={playback} />
+        ) : (
+          result.variant && (
+            <IconButton
+              variant="plain"
+              className={styles.replay}
+              label="Play again"
+              icon={<ResetIcon />}
+              onClick={playback?.toggle ?? (() => setPhase('answered'))}
+            />
+          )
+        )}
+        {offersOtherRun && (
           <Button
             className={styles.otherRun}
-            icon={<PlayIcon />}
             data-part="right-if"
             onClick={() => setPhase(rightIf ? 'restored' : 'right-if')}
           >
             {rightIf ? 'Back to what happened' : 'You’d be right if…'}
           </Button>
         )}
-        {playback && <PlaybackButtons playback={playback} />}
-        {!playback && result.variant && <Button onClick={() => setPhase('answered')}>Replay</Button>}
         {isFinished && !isRunning ? (
           props.next
         ) : (

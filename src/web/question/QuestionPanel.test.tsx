@@ -57,11 +57,11 @@ describe('a prediction', () => {
     choose('one');
     expect(saved.responses).toEqual(['one']);
     expect(getTone()).toBeUndefined();
-    expect(getText('feedback')).toBe('Your answer: Once');
+    expect(getText('feedback')).toBe('You chose: Once');
     click(getPart('go-on'));
     expect(getText('stage')).toContain('$10 charged');
     expect(getTone()).toBe('success');
-    expect(getText('headline')).toBe('Right Once');
+    expect(getText('headline')).toBe('Right Answer: Once');
     expect(getText('panel')).toContain('The end');
   });
 
@@ -69,7 +69,7 @@ describe('a prediction', () => {
     open('slow-request');
     choose('zero');
     expect(getTone()).toBe('failure');
-    expect(getText('headline')).toBe('Not quite The answer is: Once');
+    expect(getText('headline')).toBe('Not quite Answer: Once');
     expect(getText('panel')).not.toContain('The end');
     click(getPart('right-if'));
     expect(getText('feedback')).toContain('right if the network loses the request.');
@@ -103,7 +103,7 @@ it('strikes only the missed option of a transfer question, and gives a hint', ()
 it('asks one possibility at a time, and plays its run', () => {
   open('after-silence');
   choose('no');
-  expect(getText('headline')).toMatch(/^Not quite .+\? The answer is: Yes/);
+  expect(getText('headline')).toMatch(/^Not quite .+\? Answer: Yes/);
   expect(getText('stage')).toContain('crashed');
   click(getPart('go-on'));
   expect(getText('feedback')).toMatch(/^2 of 2/);

@@ -114,7 +114,7 @@ const CROSS = [path('M-7-7L7 7M7-7L-7 7', { stroke: '--ink-2', width: 3 })];
 /** Draws a message that is crossed out, around the origin. */
 export function drawLoss(token: Token): readonly Shape[] {
   const { width, height } = measureToken(token);
-  const [x, y] = [Math.max(9, width / 2), Math.max(9, height / 2)];
+  const [x, y] = [clamp(width / 2, 9, 16), Math.max(9, height / 2)];
   return [
     group([0, 0], drawToken(token), { opacity: 0.7 }),
     path(`M${-x} ${-y}L${x} ${y}M${x} ${-y}L${-x} ${y}`, { stroke: '--ink', width: 2 }),
@@ -383,7 +383,8 @@ export function createMotion(
     // A learner's drops explain the result, so they stay at the end of a try.
     if (!keepsLosses) return losses.filter(({ reason }) => reason === 'dropped manually');
     return groups(losses, (loss) => getRoute(loss)?.link).flatMap(([, onLink]) => {
-      const last = onLink.findLast(findToken);
+      // A crack already shows what a cut link does.
+      const last = onLink.findLast((loss) => loss.reason !== 'cut' && findToken(loss));
       // A message that a crashed node has lost would cover that node.
       return last ? { ...last, progress: 0.5 } : [];
     });

@@ -17,6 +17,8 @@ export type HistorySource =
       readonly kind: 'diagram' | 'chart';
       readonly runner: LaneSource['runner'];
       readonly finished: FinishedRun;
+      /** Names a chart's shaded period, for a fault that isn't the scenario's own. */
+      readonly faultLabel?: string | undefined;
     };
 
 /** In pixels. */
@@ -31,7 +33,7 @@ export function HistoryView({ source }: { source: HistorySource }) {
   const drawing = useMemo(() => {
     if ('play' in source) return drawMoves(source.play);
     return source.kind === 'chart'
-      ? drawLoad(source.runner, source.finished, chartCount)
+      ? drawLoad(source.runner, source.finished, chartCount, source.faultLabel)
       : drawMessages(source);
   }, [source, chartCount]);
   const { length } = drawing.layout;

@@ -8,7 +8,7 @@ import type { Metrics } from '#/engine/metrics/buckets';
 import { computeMeasure } from '#/engine/metrics/totals';
 import { getLabels } from '#/engine/presentation/labels';
 import type { FinishedRun } from '#/engine/runs/finished-run';
-import { CHARTS, type ChartDefinition } from '#/web/figure/charts/chart-definitions';
+import { CHARTS, type ChartDefinition, formatChartNumber } from '#/web/figure/charts/chart-definitions';
 import { getInitialCharts } from '#/web/figure/charts/initial-charts';
 import { type ChartData, computeValue, getChartData } from '#/web/figure/charts/series';
 import { findTriggers } from '#/web/figure/charts/triggers';
@@ -29,13 +29,14 @@ function sampleChart(data: ChartData, chart: ChartDefinition, stepUs: number, un
     .filter(({ peak }) => lines.length <= 2 || peak > 0)
     .map((line, i) => ({ ...line, tone: TONES[i % TONES.length] as Tone }));
   const top = chart.max ?? roundUp(Math.max(highest, chart.softMax ?? 1), [1, 2, 3, 4, 5, 6, 8]);
-  return { series, title: chart.title, max: top, maxLabel: `0 to ${chart.format(top)}` };
+  return { series, title: chart.title, max: top, maxLabel: `0 to ${formatChartNumber(top)} ${chart.unit}` };
 }
 
 export function drawLoad(
   { scenario, module }: LaneSource['runner'],
   end: FinishedRun,
   chartCount: number,
+  faultLabel?: string,
 ): TimelineDrawing {
   const metrics = end.metrics as Metrics;
   const data = getChartData(metrics, end.view.at, scenario, computeMeasure);
@@ -49,7 +50,7 @@ export function drawLoad(
   const bands = fault
     ? [
         {
-          text: fault.label,
+          text: faultLabel ?? fault.label,
           from: axis.getPosition(fault.at),
           until: axis.getPosition(repair?.at ?? untilUs),
           row: 0,

@@ -8,7 +8,6 @@ import {
   type LaneSource,
   type TimedMessage,
 } from '#/course/pictures/timeline/lanes';
-import { listLostMessages } from '#/course/puzzles/deciding-event';
 import type { Play } from '#/course/puzzles/play';
 import { formatNode } from '#/engine/presentation/labels';
 import { getScene } from '#/engine/presentation/scenes';
@@ -109,14 +108,16 @@ export function drawMessages(
   );
 }
 
-/** Leaves out what had ended before the first move, and the messages that newer ones have replaced. */
+/** Leaves out what had ended before the first move, what a newer message replaced, and what was sent into a cut. */
 export function drawMoves(play: Play): TimelineDrawing {
   const { network, view, trace, path } = play;
   const openingEnd = (path[0] as Play).view.index;
-  const lost = path.flatMap(listLostMessages);
+  const movedIds = play.moves.flatMap((move) => ('message' in move ? move.message.sent.id : []));
   return drawMessages(
     { runner: network, finished: { nodes: network.scenario.nodes, view, trace } },
-    ({ start, end, fate }) =>
-      fate === 'lost' ? lost.some(({ sent }) => sent.id === start.id) : !end || end.event > openingEnd,
+    ({ start, end }) =>
+      end?.type === 'dropped' && end.reason !== 'receiver down'
+        ? movedIds.includes(start.id)
+        : !end || end.event > openingEnd,
   );
 }

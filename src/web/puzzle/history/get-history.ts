@@ -10,9 +10,14 @@ const MIN_CHART_CALLS = 20;
 const MAX_DIAGRAM_MESSAGES = 40;
 
 /** Chooses the picture of a run that played in time. A long run without load metrics has none. */
-export function getHistory(runner: LaneSource['runner'], finished: FinishedRun): HistorySource | undefined {
+export function getHistory(
+  runner: LaneSource['runner'],
+  finished: FinishedRun,
+  faultLabel?: string,
+): HistorySource | undefined {
   const loads = finished.metrics?.buckets.flatMap(({ nodes }) => Object.values(nodes)) ?? [];
-  if (sum(loads, (load) => load?.callsStarted) >= MIN_CHART_CALLS) return { kind: 'chart', runner, finished };
+  if (sum(loads, (load) => load?.callsStarted) >= MIN_CHART_CALLS)
+    return { kind: 'chart', runner, finished, faultLabel };
   const isShort = finished.hasTrace && countMatches({ type: 'sent' }, finished.trace) <= MAX_DIAGRAM_MESSAGES;
   return isShort ? { kind: 'diagram', runner, finished } : undefined;
 }
