@@ -194,8 +194,9 @@ describe('a Break', () => {
   });
 });
 
-test.each([beatTheKey, fixTheKey])('$puzzle.id explains the term in its rules', (loaded) => {
-  open({ ...loaded, definitions: { 'idempotency key': 'Marks a retry.' } });
+test.each([beatTheKey, reconnect])('$puzzle.id explains the term in its rules', (loaded) => {
+  const puzzle = { ...loaded.puzzle, rules: beatTheKey.puzzle.rules };
+  open({ ...loaded, puzzle, definitions: { 'idempotency key': 'Marks a retry.' } });
   expect(page.get('dfn button').textContent).toBe('key');
   expect(page.get('dfn [popover]').textContent).toBe('Marks a retry.');
   expect(page.container.textContent).not.toContain('Term');

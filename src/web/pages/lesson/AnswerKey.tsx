@@ -10,9 +10,9 @@ import { isSoundDesign, type LoadedPuzzle } from '#/course/puzzles/solution';
 import type { Question } from '#/course/schema/quiz';
 import { loadPuzzles } from '#/web/pages/puzzles/load-puzzles';
 import { InlineCode } from '#/web/question/InlineCode';
-import { toSentence } from '#/web/question/to-sentence';
 import { useLesson } from './LessonContext';
 import styles from './LessonFooter.module.css';
+import { toSentence } from './to-sentence';
 
 /** Returns a Break's shortest win, a brief's smallest design, or every design that holds in a Defend, with the reason. */
 function describeSolution({ puzzle, solution, module }: LoadedPuzzle): string {

@@ -14,6 +14,7 @@ import { getHistory } from './get-history';
 
 /** Lists a Break's solution, or the attacks that defeat a Defend's designs. */
 function listWins({ puzzle, module, solution }: LoadedPuzzle) {
+  if (!module) return [];
   if (puzzle.kind === 'break') {
     const play = startBreak(puzzle, module).replay(solution.moves);
     return [{ id: puzzle.id, play, outcome: getBreakOutcome(puzzle, play) }];
