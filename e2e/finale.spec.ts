@@ -1,9 +1,12 @@
-// The game's finale at /play/finale/. play.spec.ts reaches it from the last level, also offline.
-import { button, getByPart, waitForPage } from './support/actions';
+// The endings of the game's chapters. play.spec.ts reaches them from their levels, also offline.
+
+import { getDarePath } from '../src/web/cards/dare-link';
+import { button, getByPart, waitForPage, watchClipboard } from './support/actions';
+import { solveBrief } from './support/cards';
 import { expect, type Page, test } from './support/fixtures';
 
 const slider = (page: Page) => page.getByRole('slider', { name: 'Messages lost' });
-const fix = (page: Page) => page.getByRole('switch', { name: /^Your fix/ });
+const heading = (page: Page) => page.getByRole('heading', { level: 1 });
 
 /** Returns the places of the customers with this highlight. */
 const listCustomers = (page: Page, highlight: string) =>
@@ -12,53 +15,75 @@ const listCustomers = (page: Page, highlight: string) =>
     highlight,
   );
 
-async function openShop(page: Page): Promise<void> {
-  await page.goto('play/finale/');
+async function open(page: Page, name: string): Promise<void> {
+  await page.goto(`play/${name}/`);
   await waitForPage(page);
-  await expect(getByPart(page, 'customer')).toHaveCount(100);
-  await expect(getByPart(page, 'headline')).toHaveCount(0);
-  await button(page, 'Open the shop').press('Enter');
-  await expect(getByPart(page, 'feedback')).toContainText('Drag the loss further up.');
 }
 
 for (const viewport of [
   { width: 390, height: 664 },
   { width: 1366, height: 650 },
 ]) {
-  test(`the fix spares those who paid twice, at ${viewport.width} × ${viewport.height}`, async ({ page }) => {
+  test(`the learner’s design serves the crowd and can be sent, at ${viewport.width} × ${viewport.height}`, async ({
+    page,
+  }) => {
+    const design = 'begin insert charge commit receipt';
+    const readClipboard = await watchClipboard(page);
     await page.setViewportSize(viewport);
-    await openShop(page);
-    const sliderBox = await slider(page).boundingBox();
-    const firstVictims = await listCustomers(page, 'harm');
+    await open(page, 'charge-once');
+    await solveBrief(page, design);
+    await getByPart(page, 'next').click();
+    await expect(getByPart(page, 'customer')).toHaveCount(100);
+    await button(page, 'Open the shop').press('Enter');
+    await button(page, 'Now run your design').waitFor();
+    const victims = await listCustomers(page, 'harm');
+    await expect(getByPart(page, 'headline')).toContainText(`${victims.length} of 100 overcharged`);
 
-    await slider(page).press('End');
-    await expect(getByPart(page, 'feedback')).toContainText('Switch your fix on.');
-    const [victims, uncharged] = [await listCustomers(page, 'harm'), await listCustomers(page, 'waiting')];
-    expect(victims.length).toBeGreaterThan(firstVictims.length);
-    await expect(getByPart(page, 'headline')).toHaveText(`${victims.length} of 100 charged twice`);
-
-    await fix(page).press('Space');
-    await expect(getByPart(page, 'headline')).toHaveText('Nobody charged twice');
+    await button(page, 'Now run your design').press('Enter');
+    await getByPart(page, 'next').waitFor();
+    await expect(heading(page)).toHaveText('Your design works');
     expect(await listCustomers(page, 'ok')).toEqual(victims);
-    await expect(page.getByRole('list', { name: 'Customers' })).toContainText(
-      `${uncharged.length} not charged`,
-    );
+    const sliderBox = await slider(page).boundingBox();
+    await slider(page).press('End');
+    await expect(getByPart(page, 'feedback')).toContainText('had paid, but got no receipt');
+    await expect(getByPart(page, 'headline')).toContainText('Nobody overcharged');
     expect(await slider(page).boundingBox()).toEqual(sliderBox);
+    await button(page, 'The first design').click();
+    await expect(getByPart(page, 'headline')).toContainText('of 100 overcharged');
+
+    await button(page, 'Send your design').click();
+    await expect.poll(readClipboard).toContain(getDarePath('charge-once', design));
     await expect(getByPart(page, 'next')).toBeInViewport({ ratio: 1 });
     await getByPart(page, 'next').press('Enter');
-    await expect(page).toHaveURL(/play\/end\/$/);
+    await expect(page).toHaveURL(/play\/overdraw\/$/);
   });
 }
 
 for (const colorScheme of ['light', 'dark'] as const) {
-  test(`takes the fix first and no loss, without axe violations (${colorScheme})`, async ({ page, axe }) => {
+  test(`every ending works without its level, and has no axe violations (${colorScheme})`, async ({
+    page,
+    axe,
+  }) => {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-    await openShop(page);
-    await axe('the finale, broken');
-    await fix(page).check();
-    await expect(getByPart(page, 'feedback')).toContainText('your fix saved');
-    await axe('the finale, fixed');
-    await slider(page).press('Home');
-    await expect(getByPart(page, 'feedback')).toContainText('your fix had nothing to do');
+    await open(page, 'finale');
+    await button(page, 'Open the shop').click();
+    await axe('the shop, broken');
+    await button(page, 'Now run the lab’s design').click();
+    await expect(heading(page)).toHaveText('The lab’s design works');
+    await expect(button(page, 'Send your design')).toHaveCount(0);
+    await axe('the shop, fixed');
+
+    await open(page, 'bank-finale');
+    await button(page, 'Pay them all').click();
+    await expect(getByPart(page, 'headline')).toHaveText('The bank is $100 short');
+    await button(page, 'Refuse them all').click();
+    await expect(getByPart(page, 'headline')).toHaveText('95 can’t get their own money');
+    await axe('the bank');
+
+    await open(page, 'raft-finale');
+    await button(page, 'Replay the robbery').click();
+    await button(page, 'Show the result').click();
+    await expect(getByPart(page, 'headline')).toHaveText('Only Alice got $60');
+    await axe('the rematch');
   });
 }

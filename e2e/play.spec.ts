@@ -12,7 +12,8 @@ import { startIsolatedSite } from './support/isolated-site';
 const escapeRegExp = (text: string) => text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const { slugs, game, finalBreaks } = readCourse(root);
+const { slugs, game: chapters, finalBreaks } = readCourse(root);
+const game = chapters.flatMap(({ levels }) => levels);
 const puzzles = (await Promise.all(slugs.map((slug) => readPuzzles(root, slug)))).flat();
 
 const PHONE = { width: 390, height: 664 };
@@ -57,6 +58,7 @@ async function tryDesign(page: Page, design: string, input: InputDriver): Promis
 async function solve(page: Page, id: string, input = pointerDriver(page)): Promise<void> {
   const { puzzle, moves } = getLevel(id);
   await expect(heading(page)).toHaveText(puzzle.title);
+  // A board of cards may scroll on a phone.
   if (puzzle.kind === 'brief') return solveBrief(page, moves[0] ?? '', input);
   const actions = puzzle.kind === 'break' ? (puzzle.network.actions ?? []) : [];
   const isDilemma = puzzle.kind === 'defend' && puzzle.isDilemma;
@@ -90,19 +92,31 @@ async function playOpening(page: Page, input = pointerDriver(page)): Promise<voi
   await input.press(link(page, 'Now you are the network'));
 }
 
-async function playFinale(page: Page): Promise<void> {
-  await button(page, 'Open the shop').click();
-  await page.getByRole('switch', { name: /^Your fix/ }).check();
-  await expectNoScrolling(page, 'the finale');
-  await link(page, 'See your results').click();
+const ENDING_BUTTONS: Record<string, readonly (string | RegExp)[]> = {
+  finale: ['Open the shop', /^Now run/],
+  'bank-finale': ['Pay them all', 'Refuse them all'],
+  'raft-finale': [/^Replay .* robbery$/, 'Show the result'],
+};
+
+/** Plays the chapter's ending, if this level is its last. finale.spec.ts watches the animation. */
+async function playEndingAfter(page: Page, id: string): Promise<void> {
+  const ending = chapters.find(({ levels }) => levels.at(-1) === id)?.ending;
+  if (!ending) return;
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  for (const name of ENDING_BUTTONS[ending] ?? []) {
+    await button(page, name).click();
+    await expectNoScrolling(page, `${ending} after ${name}`);
+  }
+  await getByPart(page, 'next').click();
+  await page.emulateMedia({ reducedMotion: null });
 }
 
 test('leads from the home page’s first screen to a first win', { tag: '@slow' }, async ({ page }) => {
   await page.setViewportSize(PHONE);
   await open(page, '');
-  for (const name of ['Play the game', 'Start the first lesson'])
+  for (const name of ['Play chapter 1', 'Start the first lesson'])
     await expect(link(page, name)).toBeInViewport({ ratio: 1 });
-  await link(page, 'Play the game').click();
+  await link(page, 'Play chapter 1').click();
   await playOpening(page);
   await solve(page, 'pay-twice');
   await expect(getByPart(page, 'next')).toHaveText(getLevel('beat-the-key').puzzle.title);
@@ -120,8 +134,8 @@ for (const viewport of [PHONE, PHONE_ON_ITS_SIDE, LAPTOP]) {
     for (const id of game) {
       await solve(page, id);
       await getByPart(page, 'next').click();
+      await playEndingAfter(page, id);
     }
-    await playFinale(page);
     await expect(page.getByText(`${game.length} levels, ${game.length} with no hint`)).toBeVisible();
     await expect(page.getByRole('list', { name: 'Your results' }).locator('b')).toHaveText(
       game.map((id) => getLevel(id).puzzle.concept),
@@ -232,8 +246,8 @@ test('works offline once entered, and names only what was solved', async ({ brow
   for (const id of game.slice(game.indexOf('beat-the-key'))) {
     await expect(heading(page)).toHaveText(getLevel(id).puzzle.title);
     await link(page, 'Skip').click();
+    await playEndingAfter(page, id);
   }
-  await playFinale(page);
   await expect(page.getByRole('list', { name: 'Your results' }).locator('b')).toHaveText([
     getLevel('beat-the-key').puzzle.concept,
   ]);

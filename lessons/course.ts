@@ -132,12 +132,14 @@ export const core = [
   'raft-log',
 ];
 
-/** The levels of the game at `/play/`, as puzzle ids. Each may bring at most one new idea or move. */
-// biome-ignore format: One arc per line.
+/**
+ * The chapters of the game at `/play/`. Levels are puzzle ids, and each may bring at most one new idea or move.
+ * `ending` is the page at `/play/<ending>/`, which builds on the chapter's last level.
+ */
 export const game = [
-  'pay-twice', 'beat-the-key', 'charge-once',
-  'overdraw', 'majority', 'pay-or-refuse',
-  'pick-the-leader', 'old-leader', 'both-leaders-pay',
+  { title: 'Payments', levels: ['pay-twice', 'beat-the-key', 'charge-once'], ending: 'finale' },
+  { title: 'The bank', levels: ['overdraw', 'majority', 'pay-or-refuse'], ending: 'bank-finale' },
+  { title: 'Raft', levels: ['pick-the-leader', 'old-leader', 'both-leaders-pay'], ending: 'raft-finale' },
 ];
 
 /** The Breaks that end the core's final test, as puzzle ids. No lesson or list shows them. */

@@ -9,6 +9,13 @@ import * as z from 'zod/mini';
 /** The path from the project root. */
 export const COURSE_FILE = 'lessons/course.ts';
 
+const chapter = z.strictObject({
+  title: z.string(),
+  levels: z.array(z.string()).check(z.minLength(1)),
+  ending: z.string(),
+});
+export type Chapter = z.infer<typeof chapter>;
+
 const courseModule = z.object({
   parts: z.array(
     z.strictObject({
@@ -19,7 +26,7 @@ const courseModule = z.object({
   ),
   /** Defaults to all lessons. */
   core: z.optional(z.array(z.string())),
-  game: z.optional(z.array(z.string())),
+  game: z.optional(z.array(chapter)),
   finalBreaks: z.optional(z.array(z.string())),
 });
 
@@ -32,8 +39,7 @@ interface Course {
   readonly core: readonly string[];
   /** The core lesson that each of the other lessons deepens. */
   readonly deepens: ReadonlyMap<string, string | undefined>;
-  /** The puzzle ids of the game's levels. */
-  readonly game: readonly string[];
+  readonly game: readonly Chapter[];
   /** The ids of the puzzles that only the final test sets. */
   readonly finalBreaks: readonly string[];
 }

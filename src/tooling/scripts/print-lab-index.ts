@@ -5,12 +5,14 @@
 
 import { basename, dirname } from 'node:path';
 import { loadRawContent } from '#/cli/load-content';
+import { readCourse } from '#/course/node/read-course';
 import { parseContent } from '#/course/parse-content';
 import { rateDifficulty } from '#/course/puzzles/solution';
 import { runToEnd } from '#/engine/runs/finished-run';
 import { protocolNames } from '#/protocols';
 import { loadProtocol } from '#/protocols/load-protocol';
 import type { LabIndex } from '../vite/lab-index';
+import { estimateChapterMinutes } from './playing-time';
 
 const protocols: LabIndex['protocols'] = {};
 for (const name of protocolNames) {
@@ -42,6 +44,14 @@ for (const { slug, puzzles: own = [] } of raw.lessons)
     puzzles.push({ id, replaces, lesson: slug, kind, title, concept, isOptional, par, difficulty });
   }
 
+const entries = raw.lessons.flatMap((lesson) => lesson.puzzles ?? []);
+const chapterMinutes = readCourse('.').game.map(({ levels }, i) =>
+  estimateChapterMinutes(
+    entries.filter(({ puzzle }) => levels.includes(puzzle.id)),
+    i === 0,
+  ),
+);
+
 const BUCKET_US = 100_000;
 
 /** Counts the requests per 100 ms in a run of the scenario on retries, for the home page. */
@@ -59,4 +69,4 @@ async function countRetries(wait: string): Promise<number[]> {
 
 const retryRuns = { fixed: await countRetries('fixed'), jitter: await countRetries('full jitter') };
 
-console.log(JSON.stringify({ protocols, scenarios, puzzles, retryRuns } satisfies LabIndex));
+console.log(JSON.stringify({ protocols, scenarios, puzzles, chapterMinutes, retryRuns } satisfies LabIndex));

@@ -10,6 +10,7 @@ export interface LabIndex {
   readonly protocols: Record<string, { readonly title: string; readonly bugCount: number }>;
   /** In course order. */
   readonly puzzles: ListedPuzzle[];
+  readonly chapterMinutes: number[];
   readonly retryRuns: Record<'fixed' | 'jitter', number[]>;
   /** Those of the lessons come first, in course order. */
   readonly scenarios: readonly {
@@ -57,6 +58,7 @@ export function generateLabIndexModule(index: LabIndex, lessons: readonly Lesson
   }));
   return [
     `export const protocols = ${JSON.stringify(protocols)};`,
+    `export const chapterMinutes = ${JSON.stringify(index.chapterMinutes)};`,
     `export const retryRuns = ${JSON.stringify(index.retryRuns)};`,
     `export const systems = ${JSON.stringify(listSystems(index, lessons))};`,
   ].join('\n');

@@ -21,7 +21,8 @@ it.each([
     [],
     "replace the id 'lose'",
   ],
-])('rejects %s', (_, puzzles, game, message) => {
+])('rejects %s', (_, puzzles, levels, message) => {
+  const game = [{ title: 'Notes', levels, ending: 'finale' }];
   expect(() => generatePuzzleIndexModule(puzzles, game, [])).toThrow(message);
 });
 

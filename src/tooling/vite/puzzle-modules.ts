@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { listIds } from '../../course/grading/successors.ts';
-import { COURSE_FILE } from '../../course/node/read-course.ts';
+import { type Chapter, COURSE_FILE } from '../../course/node/read-course.ts';
 import type { ListedPuzzle } from '../../course/puzzles/solution';
 import type { TermDefinitions } from '../../course/term-markup.ts';
 
@@ -14,15 +14,15 @@ export const listPuzzleFiles = (root: string, slug: string): string[] =>
     .filter((file) => existsSync(file));
 
 /**
- * @param game The ids of the game's levels.
  * @param finalIds The ids of the final test's Breaks, which are listed apart from the other puzzles.
  * @throws If two puzzles have or replace the same id, or a list repeats an id or has an unknown one.
  */
 export function generatePuzzleIndexModule(
   all: readonly ListedPuzzle[],
-  game: readonly string[],
+  chapters: readonly Chapter[],
   finalIds: readonly string[],
 ): string {
+  const game = chapters.flatMap(({ levels }) => levels);
   const puzzles = all.filter(({ id }) => !finalIds.includes(id));
   const findBreak = (id: string) => all.find((puzzle) => puzzle.id === id && puzzle.kind === 'break');
   const ids = puzzles.map(({ id }) => id);
@@ -44,6 +44,7 @@ export function generatePuzzleIndexModule(
   return [
     `export const puzzles = ${JSON.stringify(puzzles)};`,
     `export const finalBreaks = ${JSON.stringify(finalIds.map(findBreak))};`,
+    `export const chapters = ${JSON.stringify(chapters)};`,
     `export const levels = [${game.map((id) => `puzzles[${ids.indexOf(id)}]`)}];`,
   ].join('\n');
 }

@@ -13,7 +13,7 @@ export interface LessonLength {
 }
 
 /** Technical text, for a reader who may not be a native speaker. */
-const WORDS_PER_MINUTE = 180;
+export const WORDS_PER_MINUTE = 180;
 const MINUTES = { picture: 1, snippet: 0.5, storyStep: 0.25, question: 1.25, puzzles: 4 };
 
 const roundToFive = (minutes: number): number => Math.max(5, Math.round(minutes / 5) * 5);

@@ -5,6 +5,8 @@ import { lessons } from 'virtual:lessons';
 import { createElement, type ReactElement } from 'react';
 import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { listIds } from '#/course/grading/successors';
+import type { LoadedBrief, LoadedPuzzle } from '#/course/puzzles/solution';
+import type { BreakPuzzle } from '#/course/schema/puzzle';
 import { stripTerms } from '#/course/term-markup';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { matchRoute, type Route } from '#/web/router';
@@ -120,13 +122,28 @@ async function loadRoute(route: Route, isPrerendered: boolean): Promise<PageCont
     case 'puzzle':
       return loadPuzzlePage(route);
     case 'finale': {
-      const { FinalePage } = await import('#/web/pages/puzzles/finale/FinalePage');
-      return createPage(
-        route,
-        'Take your hands off · Faultline',
-        sitePages.game.description,
-        createElement(FinalePage),
-      );
+      const [{ FinalePage }, loaded] = await Promise.all([
+        import('#/web/pages/puzzles/finale/FinalePage'),
+        loadLevel<LoadedBrief>('idempotency-keys', 'charge-once'),
+      ]);
+      const page = createElement(FinalePage, { loaded });
+      return createPage(route, 'Take your hands off · Faultline', sitePages.game.description, page);
+    }
+    case 'bankFinale': {
+      const [{ BankFinalePage }, loaded] = await Promise.all([
+        import('#/web/pages/puzzles/finale/BankFinalePage'),
+        loadLevel('cap', 'pay-or-refuse'),
+      ]);
+      const page = createElement(BankFinalePage, { loaded });
+      return createPage(route, 'A queue at the bank · Faultline', sitePages.game.description, page);
+    }
+    case 'raftFinale': {
+      const [{ RaftFinalePage }, loaded] = await Promise.all([
+        import('#/web/pages/puzzles/finale/RaftFinalePage'),
+        loadLevel<LoadedPuzzle<BreakPuzzle>>('raft', 'both-leaders-pay'),
+      ]);
+      const page = createElement(RaftFinalePage, { loaded });
+      return createPage(route, 'A rematch with Raft · Faultline', sitePages.game.description, page);
     }
     case 'ending': {
       const { EndingPage } = await import('#/web/pages/puzzles/EndingPage');
@@ -210,6 +227,14 @@ async function loadRoute(route: Route, isPrerendered: boolean): Promise<PageCont
     case 'notFound':
       return loadNotFoundPage();
   }
+}
+
+/** Loads the level that a chapter's ending builds on. */
+async function loadLevel<Level extends LoadedPuzzle>(lesson: string, id: string): Promise<Level> {
+  const { loadPuzzle } = await import('#/web/pages/puzzles/load-puzzles');
+  const loaded = await loadPuzzle({ lesson, id });
+  if (!loaded) throw new Error(`A chapter's ending needs the puzzle ${id} in ${lesson}.`);
+  return loaded as Level;
 }
 
 async function loadPuzzlePage(route: Extract<Route, { page: 'puzzle' }>): Promise<PageContent> {

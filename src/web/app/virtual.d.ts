@@ -30,6 +30,8 @@ declare module 'virtual:lesson-puzzle-index' {
   export type ListedPuzzle = import('#/course/puzzles/solution').ListedPuzzle;
   /** In course order. */
   export const puzzles: ListedPuzzle[];
+  /** `game` in `lessons/course.ts`. */
+  export const chapters: { title: string; levels: string[]; ending: string }[];
   /** The puzzles of the game, in its order. */
   export const levels: ListedPuzzle[];
   /** The Breaks of the final test. They are not in `puzzles`. */
@@ -56,6 +58,8 @@ declare module 'virtual:lesson-scenarios' {
 declare module 'virtual:lesson-lab-index' {
   /** `bugCount` is the number of a protocol's mutants. */
   export const protocols: { name: string; title: string; bugCount: number }[];
+  /** How long a beginner plays each chapter of the game, from `tooling/scripts/playing-time.ts`. */
+  export const chapterMinutes: number[];
   /** The requests per 100 ms in two runs of the scenario on retries, for the home page. */
   export const retryRuns: Record<'fixed' | 'jitter', number[]>;
   /** The scenarios that have a textbook name: those of the lessons in course order, then the others. */

@@ -6,6 +6,7 @@ interface ShareButtonProps {
   /** The learner's result, without its solution. */
   dare: string;
   getUrl: () => string;
+  label?: string;
 }
 
 /** Opens a phone's share sheet. Returns false if there is none, or it fails for another reason than being closed. */
@@ -18,7 +19,7 @@ async function openShareSheet(text: string): Promise<boolean> {
 }
 
 /** Sends or copies a dare. It confirms on itself, because a toast would cover the button that leads on. */
-export function ShareButton({ dare, getUrl }: ShareButtonProps) {
+export function ShareButton({ dare, getUrl, label = 'Share' }: ShareButtonProps) {
   const showToast = useToast();
   const [isCopied, setIsCopied] = useState(false);
   async function share(): Promise<void> {
@@ -44,7 +45,7 @@ export function ShareButton({ dare, getUrl }: ShareButtonProps) {
       onBlur={() => setIsCopied(false)}
       onClick={() => void share()}
     >
-      <span aria-live="polite">{isCopied ? 'Copied' : 'Share'}</span>
+      <span aria-live="polite">{isCopied ? 'Copied' : label}</span>
     </Button>
   );
 }

@@ -21,6 +21,8 @@ export const PAGE_PATHS = {
   puzzles: 'puzzles/',
   game: 'play/',
   finale: 'play/finale/',
+  bankFinale: 'play/bank-finale/',
+  raftFinale: 'play/raft-finale/',
   ending: 'play/end/',
 } as const;
 

@@ -8,7 +8,7 @@ export const sitePages = {
   game: {
     title: 'You are the network',
     description:
-      'A game of fifteen minutes. Decide which messages arrive, and break a shop, a bank and an election.',
+      'A game in three short chapters. Decide which messages arrive, and break a shop, a bank and an election.',
   },
   puzzles: {
     title: 'Puzzles',

@@ -71,11 +71,20 @@ function Footer() {
   );
 }
 
+/** These pages bring a slim bar of their own. */
+const GAME_PAGES: readonly Route['page'][] = [
+  'game',
+  'puzzle',
+  'finale',
+  'bankFinale',
+  'raftFinale',
+  'ending',
+];
+
 export function Shell({ page, children }: { page: Route['page']; children: ReactNode }) {
   const { path } = useRouteContext();
   if (page === 'embed' || page === 'picture') return <main id="main">{children}</main>;
-  // These pages bring a slim bar of their own.
-  if (page === 'game' || page === 'puzzle' || page === 'finale' || page === 'ending')
+  if (GAME_PAGES.includes(page))
     return (
       <>
         <FrameNotice />

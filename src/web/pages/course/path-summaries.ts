@@ -1,3 +1,4 @@
+import { chapterMinutes } from 'virtual:lesson-lab-index';
 import { lessons } from 'virtual:lessons';
 import { ClockIcon, ListIcon, TeachIcon, WarningIcon } from '#/web/ui';
 import { coreLessons, LESSONS_PER_WEEK, symptoms } from './learning-paths';
@@ -17,9 +18,9 @@ export const pathSummaries = [
   {
     id: 'game',
     Icon: ClockIcon,
-    title: 'I have 15 minutes',
+    title: `I have ${chapterMinutes[0]} minutes`,
     size: 'a game',
-    description: 'You are the network. Break a shop, a bank and an election.',
+    description: `Break a shop, and fix it. Then try a bank (${chapterMinutes[1]} min) and Raft (${chapterMinutes[2]} min).`,
     action: 'Start the game',
   },
   {

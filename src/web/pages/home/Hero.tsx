@@ -1,4 +1,5 @@
 /** The top of the home page: a question, the fault demo, and the ways into the game and the course. */
+import { chapterMinutes } from 'virtual:lesson-lab-index';
 import type { ProtocolModule } from '#/engine/contracts';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { coreLessons, corePath } from '#/web/pages/course/learning-paths';
@@ -33,9 +34,9 @@ export function Hero({ scenario, module }: Props) {
       <div className={styles.start}>
         <div>
           <ButtonLink isLarge variant="primary" href={hrefTo(path, '/play/')}>
-            <PlayIcon size={14} /> Play the game
+            <PlayIcon size={14} /> Play chapter 1
           </ButtonLink>
-          <p>15 minutes, no account</p>
+          <p>{`${chapterMinutes[0]} minutes, no account`}</p>
         </div>
         <div className={styles.course}>
           <ButtonLink

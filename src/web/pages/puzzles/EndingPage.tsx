@@ -1,5 +1,5 @@
-/** The end of the game: what the learner broke, what it is called, and where to go on. */
-import { levels, puzzles } from 'virtual:lesson-puzzle-index';
+/** The game's chapters and results: what the learner broke, what it is called, and where to go on. */
+import { chapters, levels, puzzles } from 'virtual:lesson-puzzle-index';
 import { coreLessons, corePath } from '#/web/pages/course/learning-paths';
 import {
   emptyProgress,
@@ -16,7 +16,7 @@ import styles from './EndingPage.module.css';
 import { GameFrame } from './GameFrame';
 import { PuzzleCard } from './PuzzleCard';
 import { PuzzleLink } from './PuzzleLink';
-import { FINALE_PATH, GAME_TITLE } from './puzzle-order';
+import { formatChapter, GAME_TITLE } from './puzzle-order';
 import { suggestPuzzles } from './suggest-puzzles';
 
 const SUGGESTION_COUNT = 3;
@@ -40,20 +40,30 @@ export function EndingPage() {
       ? 'The others have a bookmark. Solve them on another day to earn their ticks.'
       : 'Real networks make your moves by accident. The course shows how to survive them.';
   return (
-    <GameFrame
-      links={
-        <>
-          <Link to={FINALE_PATH}>Finale</Link>
-          <Link to="/course/">Course</Link>
-        </>
-      }
-    >
+    <GameFrame links={<Link to="/course/">Course</Link>}>
       <div className={styles.ending}>
         <div className={styles.summary}>
           <PageTitle>{solvedCount > 0 ? 'You were the network' : 'Nothing is broken yet'}</PageTitle>
           <p className={styles.score}>{`You solved ${tally}.`}</p>
           <p>{solvedCount > 0 ? advice : 'Pick any level. Each win reveals what engineers call it.'}</p>
         </div>
+        <ol className={styles.results} aria-label="Your results">
+          {chapters.map((chapter, i) => (
+            <li key={chapter.title}>
+              <div className={styles.chapter}>
+                <h2>{formatChapter(i)}</h2>
+                <Link to={`/play/${chapter.ending}/`} aria-label={`Ending of chapter ${i + 1}`}>
+                  Ending
+                </Link>
+              </div>
+              {results
+                .filter(({ level }) => chapter.levels.includes(level.id))
+                .map(({ level, mark, best }) => (
+                  <PuzzleLink key={level.id} puzzle={level} mark={mark} best={best} concept={level.concept} />
+                ))}
+            </li>
+          ))}
+        </ol>
         <div className={styles.actions}>
           {suggestions.length > 0 && <h2>What will you break next?</h2>}
           {suggestions.map((puzzle) => (
@@ -89,13 +99,6 @@ export function EndingPage() {
             )}
           </div>
         </div>
-        <ol className={styles.results} aria-label="Your results">
-          {results.map(({ level, mark, best }) => (
-            <li key={level.id}>
-              <PuzzleLink puzzle={level} mark={mark} best={best} concept={level.concept} />
-            </li>
-          ))}
-        </ol>
       </div>
     </GameFrame>
   );

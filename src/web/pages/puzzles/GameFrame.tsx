@@ -1,6 +1,6 @@
 /** The frame of the pages under `/play/`. Its slim bar replaces the site's header, so that a panel fits a phone. */
 
-import { type ListedPuzzle, levels } from 'virtual:lesson-puzzle-index';
+import { chapters, type ListedPuzzle, levels } from 'virtual:lesson-puzzle-index';
 import { type ReactNode, useEffect } from 'react';
 import { cacheLesson } from '#/web/pages/lesson/lesson-download';
 import { emptyProgress, getPuzzleMark, useAllProgress } from '#/web/progress';
@@ -9,11 +9,21 @@ import { ProgressWarning } from '#/web/progress/ProgressWarning';
 import { Link } from '#/web/router';
 import { Logo } from '#/web/ui';
 import styles from './GameFrame.module.css';
-import { GAME_TITLE, getPuzzlePath, listLessonPuzzles } from './puzzle-order';
+import {
+  ENDING_PATH,
+  findChapterIndex,
+  formatChapter,
+  GAME_TITLE,
+  getPuzzlePath,
+  listChapterLevels,
+  listLessonPuzzles,
+} from './puzzle-order';
 
 interface Props {
   /** The puzzle on the page. If it is no level of the game, the dots are the puzzles of its lesson. */
   current?: ListedPuzzle;
+  /** The chapter whose levels are the dots. Defaults to that of `current`. */
+  chapterIndex?: number;
   /** Hides the current puzzle's mark, which would give the result away while a trial plays. */
   isResultPending?: boolean;
   /** At the end of the bar. */
@@ -21,10 +31,17 @@ interface Props {
   children: ReactNode;
 }
 
-export function GameFrame({ current, isResultPending, links, children }: Props) {
+export function GameFrame({
+  current,
+  chapterIndex = current ? findChapterIndex(current.id) : -1,
+  isResultPending,
+  links,
+  children,
+}: Props) {
   const progress = useAllProgress() ?? emptyProgress;
   const isGame = !current || levels.includes(current);
-  const series = isGame ? levels : listLessonPuzzles(current.lesson);
+  const chapter = chapters[chapterIndex];
+  const series = isGame ? listChapterLevels(chapterIndex) : listLessonPuzzles(current.lesson);
   useEffect(() => {
     for (const slug of new Set(isGame ? levels.map(({ lesson }) => lesson) : [current.lesson]))
       cacheLesson(slug);
@@ -36,23 +53,27 @@ export function GameFrame({ current, isResultPending, links, children }: Props) 
           <Link to="/" aria-label="Faultline: home">
             <Logo />
           </Link>
-          {isGame ? (
-            <Link to="/play/" className={styles.name}>
-              {GAME_TITLE}
+          {chapter ? (
+            <Link to={ENDING_PATH} title="All chapters">
+              <span className={styles.longName}>{formatChapter(chapterIndex)}</span>
+              <span className={styles.shortName}>{chapter.title}</span>
             </Link>
           ) : (
-            <Link to="/puzzles/">All puzzles</Link>
+            <Link to={isGame ? '/play/' : '/puzzles/'}>{isGame ? GAME_TITLE : 'All puzzles'}</Link>
           )}
         </div>
         <ol className={styles.dots}>
-          {series.map((puzzle, i) => {
+          {series.map((puzzle) => {
             const mark = isResultPending && puzzle === current ? 'open' : getPuzzleMark(progress, puzzle);
             return (
               <li key={puzzle.id}>
                 <Link
                   to={getPuzzlePath(puzzle)}
                   title={puzzle.title}
-                  aria-label={formatMarkedName(`Level ${i + 1}: ${puzzle.title}`, mark)}
+                  aria-label={formatMarkedName(
+                    `Level ${(isGame ? levels : series).indexOf(puzzle) + 1}: ${puzzle.title}`,
+                    mark,
+                  )}
                   aria-current={puzzle === current ? 'page' : undefined}
                 >
                   <MarkIcon mark={mark} />

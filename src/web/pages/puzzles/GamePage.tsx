@@ -1,6 +1,7 @@
 /** The game's opening: the learner pays with the server hidden, hears nothing, decides, and then sees both causes. */
 import { levels } from 'virtual:lesson-puzzle-index';
 import { type ReactNode, useEffect, useState } from 'react';
+import { listIds } from '#/course/grading/successors';
 import type { Play } from '#/course/puzzles/play';
 import { useReducedMotion } from '#/web/figure/use-reduced-motion';
 import { emptyProgress, getPuzzleMark, getPuzzleProgress, useAllProgress } from '#/web/progress';
@@ -47,7 +48,8 @@ function ResumeLink() {
   const progress = useAllProgress() ?? emptyProgress;
   const index = findResumeIndex(
     levels.map((level) => {
-      const { moves, restarts, movedAtMs } = getPuzzleProgress(progress, level.id);
+      const { moves, restarts } = getPuzzleProgress(progress, level.id);
+      const movedAtMs = Math.max(...listIds(level).map((id) => getPuzzleProgress(progress, id).movedAtMs));
       // After Play again, a level keeps its mark, but waits to be played.
       if (restarts > 0 && moves.length === 0) return { mark: 'open', movedAtMs: 0 };
       return { mark: getPuzzleMark(progress, level), movedAtMs };
@@ -140,7 +142,7 @@ export function GamePage({ start }: { start: Play }) {
     </div>
   );
   return (
-    <GameFrame links={<Link to={firstLevelPath}>Skip</Link>}>
+    <GameFrame chapterIndex={0} links={<Link to={firstLevelPath}>Skip</Link>}>
       <Panel
         title={title}
         renderTitle={() => (

@@ -1,5 +1,5 @@
 /** The list of all puzzles, by lesson. */
-import { levels, puzzles } from 'virtual:lesson-puzzle-index';
+import { chapters, puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
 import { getLessonDrawing, Thumbnail } from '#/web/pages/course/Thumbnail';
 import { emptyProgress, getPuzzleMark, getPuzzleProgress, useAllProgress } from '#/web/progress';
@@ -27,7 +27,7 @@ export function PuzzlesPage({ isFallback = false }: { isFallback?: boolean }) {
       )}
       <PageHeader title="Puzzles" status={`${solvedCount} of ${puzzles.length} solved`}>
         Break a system, defend it against the lab, or build one from cards. New here? Start with{' '}
-        <Link to="/play/">{`the game of ${levels.length} levels`}</Link>.
+        <Link to="/play/">{`the game in ${chapters.length} short chapters`}</Link>.
         {puzzles.some((puzzle) => getPuzzleMark(progress, puzzle) === 'revisit') &&
           ' A bookmark means “to revisit”: solve that puzzle unaided on another day to earn its tick.'}
       </PageHeader>

@@ -1,11 +1,12 @@
-import { levels, puzzles } from 'virtual:lesson-puzzle-index';
+import { chapterMinutes } from 'virtual:lesson-lab-index';
+import { chapters, levels, puzzles } from 'virtual:lesson-puzzle-index';
 import { expect, it } from 'vitest';
 import { matchRoute } from '#/web/router';
 import {
-  FINALE_PATH,
   findNext,
   findPuzzle,
   findResumeIndex,
+  getChapterDestination,
   getPuzzlePath,
   hasUnreadableSuffix,
 } from './puzzle-order';
@@ -16,11 +17,23 @@ it('gives every puzzle an address that no other page has', () => {
   );
 });
 
-it('leads through the levels to the finale', () => {
-  expect(levels.map((level) => findNext(level).to)).toEqual([
-    ...levels.slice(1).map(getPuzzlePath),
-    FINALE_PATH,
+it('leads through each chapter to its own ending, and then on', () => {
+  expect(levels.map((level) => matchRoute(findNext(level).to.slice(1)))).toEqual(
+    chapters.flatMap((chapter, i) => [
+      ...chapter.levels.slice(1).map((id) => ({ page: 'puzzle', id })),
+      { page: ['finale', 'bankFinale', 'raftFinale'][i] },
+    ]),
+  );
+  expect(chapters.map((_, i) => getChapterDestination(i + 1).to)).toEqual([
+    '/play/overdraw/',
+    '/play/pick-the-leader/',
+    '/play/end/',
   ]);
+});
+
+it('keeps the first chapter’s estimate under the ten minutes that the README states', () => {
+  expect(chapterMinutes).toHaveLength(chapters.length);
+  expect(chapterMinutes[0]).toBeLessThan(10);
 });
 
 it('names the next puzzle of a lesson, and says so when it leaves the lesson', () => {

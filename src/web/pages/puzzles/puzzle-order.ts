@@ -1,11 +1,11 @@
 /** Where puzzles are, and what follows each. */
 
-import { type ListedPuzzle, levels, puzzles } from 'virtual:lesson-puzzle-index';
+import { chapterMinutes } from 'virtual:lesson-lab-index';
+import { chapters, type ListedPuzzle, levels, puzzles } from 'virtual:lesson-puzzle-index';
 import { findCurrent, listIds } from '#/course/grading/successors';
 import type { Mark } from '#/web/progress';
 
 export const GAME_TITLE = 'You are the network';
-export const FINALE_PATH = '/play/finale/';
 export const ENDING_PATH = '/play/end/';
 
 export interface Destination {
@@ -16,7 +16,7 @@ export interface Destination {
 export const getPuzzlePath = ({ id }: Pick<ListedPuzzle, 'id'>): string => `/play/${id}/`;
 export const listLessonPuzzles = (slug: string) => puzzles.filter(({ lesson }) => lesson === slug);
 
-/** Returns a level of the game by its index from 0. After the last comes the ending. */
+/** Returns a level of the game by its index from 0. After the last come the results. */
 export function getLevelDestination(index: number): Destination {
   const level = levels[index];
   return level
@@ -24,9 +24,27 @@ export function getLevelDestination(index: number): Destination {
     : { to: ENDING_PATH, label: 'See your results' };
 }
 
-/** A level leads on through the game to its finale, and any other puzzle through the course. */
+/** Returns −1 for a puzzle that is no level. */
+export const findChapterIndex = (id: string): number =>
+  chapters.findIndex((chapter) => chapter.levels.includes(id));
+export const listChapterLevels = (index: number) => levels.filter(({ id }) => findChapterIndex(id) === index);
+
+/** Formats a chapter with a beginner's time: "Chapter 2: The bank · 8 min". */
+export const formatChapter = (index: number): string =>
+  `Chapter ${index + 1}: ${chapters[index]?.title} · ${chapterMinutes[index]} min`;
+
+/** Returns the start of a chapter by its index from 0. After the last come the results. */
+export function getChapterDestination(index: number): Destination {
+  const [level] = listChapterLevels(index);
+  return level
+    ? { to: getPuzzlePath(level), label: formatChapter(index) }
+    : getLevelDestination(levels.length);
+}
+
+/** A level leads on through its chapter to that chapter's ending, and any other puzzle through the course. */
 export function findNext(puzzle: ListedPuzzle): Destination {
-  if (puzzle === levels.at(-1)) return { to: FINALE_PATH, label: 'Now take your hands off' };
+  const ended = chapters.find((chapter) => chapter.levels.at(-1) === puzzle.id);
+  if (ended) return { to: `/play/${ended.ending}/`, label: 'Play the chapter’s ending' };
   if (levels.includes(puzzle)) return getLevelDestination(levels.indexOf(puzzle) + 1);
   const next = puzzles[puzzles.indexOf(puzzle) + 1];
   if (!next) return { to: '/puzzles/', label: 'See all puzzles' };

@@ -1,146 +1,121 @@
-/** The game's finale: without an attacker, a lossy network plays the learner's first trick, and their fix stops it. */
+/** The first chapter's ending: the brief's first design serves a crowd on a lossy network, and then the learner's does. */
 
-import { useDeferredValue, useEffect, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
+import type { LoadedBrief } from '#/course/puzzles/solution';
+import { getDarePath } from '#/web/cards/dare-link';
 import { useReducedMotion } from '#/web/figure/use-reduced-motion';
-import { Panel } from '#/web/puzzle';
-import { Link } from '#/web/router';
-import { PageTitle } from '#/web/router/PageTitle';
-import { Button, cx, Range, Switch } from '#/web/ui';
-import { GameFrame } from '../GameFrame';
-import { NextButton } from '../NextButton';
-import { ENDING_PATH } from '../puzzle-order';
-import { CrowdStage } from './CrowdStage';
-import { describeCrowd, type Guidance } from './describe-crowd';
+import { usePuzzleProgress } from '#/web/progress/use-progress';
+import { ShareButton } from '#/web/puzzle/ShareButton';
+import { hrefTo, useRouteContext } from '#/web/router';
+import { Button, ButtonLink } from '#/web/ui';
+import { getPuzzlePath } from '../puzzle-order';
+import { chooseDesigns } from './choose-designs';
+import { CUSTOMER_COUNT } from './crowd';
+import { DESIGN_NAMES, describeShop } from './describe-shop';
+import { FinaleFrame } from './FinaleFrame';
 import styles from './FinalePage.module.css';
-import {
-  type CrowdRun,
-  CUSTOMER_COUNT,
-  FIRST_SETTINGS,
-  LOSS_STEP_PERCENT,
-  MAX_LOSS_PERCENT,
-  PRICE_DOLLARS,
-  simulateCrowd,
-} from './simulate-crowd';
+import { PercentSlider } from './PercentSlider';
+import { type Phase, ShopStage } from './ShopStage';
+import { LOSS_STEP_PERCENT, MAX_LOSS_PERCENT, MAX_TRIES, serveCustomers } from './serve-customers';
+import { PRICE_DOLLARS } from './shop-timeline';
 
-const PLAYBACK_US_PER_MS = 220;
-/** A tab that was hidden goes on where it was. */
-const MAX_FRAME_MS = 200;
-
-type Phase = 'ready' | 'playing' | 'ended';
-
-const PROMPTS = { loss: 'Drag the loss further up.', fix: 'Switch your fix on.' };
-
-function getGuidance(run: CrowdRun, phase: Phase): Guidance {
-  switch (phase) {
-    case 'ready':
-      return {
-        title: 'Now take your hands off',
-        text: `Back at the first shop, ${CUSTOMER_COUNT} customers each want a $${PRICE_DOLLARS} pizza. Their network loses a few messages, and a phone that hears nothing retries once. Can anything go wrong without you?`,
-        next: null,
-      };
-    case 'playing':
-      return {
-        title: 'Everybody pays…',
-        text: 'Requests go to Payments, and receipts come back. A cross marks a lost message.',
-        next: null,
-      };
-    case 'ended':
-      return describeCrowd(run);
-  }
-}
-
-interface PlaybackProps {
-  run: CrowdRun;
-  phase: Phase;
-  setPhase: (phase: Phase) => void;
-}
-
-/** Keeps the time, so that a frame renders only the stage. */
-function Playback({ run, phase, setPhase }: PlaybackProps) {
-  const [now, setNow] = useState(0);
-  useEffect(() => {
-    if (phase !== 'playing') return;
-    let previousMs: number | undefined;
-    let playedUs = 0;
-    let frame = requestAnimationFrame(function advance(timeMs) {
-      playedUs += PLAYBACK_US_PER_MS * Math.min(MAX_FRAME_MS, timeMs - (previousMs ?? timeMs));
-      previousMs = timeMs;
-      setNow(playedUs);
-      if (playedUs >= run.endUs) setPhase('ended');
-      else frame = requestAnimationFrame(advance);
-    });
-    return () => {
-      cancelAnimationFrame(frame);
-      setNow(0);
-    };
-  }, [run, phase, setPhase]);
-  return <CrowdStage run={run} now={phase === 'ended' ? run.endUs : now} />;
-}
-
-export function FinalePage() {
+export function FinalePage({ loaded }: { loaded: LoadedBrief }) {
+  const { puzzle } = loaded;
+  const { path } = useRouteContext();
   const prefersReducedMotion = useReducedMotion();
+  const saved = usePuzzleProgress(puzzle.id);
+  const { first, second } = useMemo(() => chooseDesigns(loaded, saved), [loaded, saved]);
   const [phase, setPhase] = useState<Phase>('ready');
-  const [settings, setSettings] = useState(FIRST_SETTINGS);
-  // The slider moves at once, and the crowd follows as fast as the device can.
-  const shownSettings = useDeferredValue(settings);
-  const run = useMemo(() => simulateCrowd(shownSettings), [shownSettings]);
-  const { title, text, next } = getGuidance(run, phase);
-  const hasEnded = phase === 'ended';
+  const [lossPercent, setLossPercent] = useState(LOSS_STEP_PERCENT);
+  const [isSecond, setIsSecond] = useState(false);
+  const [hasSecondRun, setHasSecondRun] = useState(false);
+  const design = isSecond ? second : first;
+  const before = useMemo(() => serveCustomers(first.program, lossPercent), [first, lossPercent]);
+  const customers = useMemo(() => serveCustomers(design.program, lossPercent), [design, lossPercent]);
+  const isOwn = second.source === 'learner';
+  const isDone = hasSecondRun && phase === 'ended';
+
   const play = () => setPhase(prefersReducedMotion ? 'ended' : 'playing');
+  function runSecond(): void {
+    setIsSecond(true);
+    setHasSecondRun(true);
+    play();
+  }
+
+  const plan = isOwn
+    ? 'The cards that you started with go first, and then yours.'
+    : 'You have no design here that can run, so the lab brings one.';
+  const { title, text, action, onAction } = {
+    ready: {
+      title: 'Now take your hands off',
+      text: `${CUSTOMER_COUNT} customers each want a $${PRICE_DOLLARS} pizza. Any message can get lost, also between Payments and its storage, and a phone tries up to ${MAX_TRIES} times. ${plan}`,
+      action: 'Open the shop',
+      onAction: play,
+    },
+    playing: {
+      title: `${DESIGN_NAMES[design.source]} at work`,
+      text: 'Requests go to Payments, and receipts come back. A cross marks a lost message. At the end, each customer gets a card statement.',
+      action: 'Show the result',
+      onAction: () => setPhase('ended'),
+    },
+    ended: {
+      ...describeShop(design, customers, before),
+      action: `Now run ${DESIGN_NAMES[second.source].toLowerCase()}`,
+      onAction: runSecond,
+    },
+  }[phase];
 
   const controls = (
     <>
-      <div className={cx(styles.setting, styles.loss, next === 'loss' && styles.suggested)}>
-        <span className={styles.label} aria-hidden="true">
-          <b>{settings.lossPercent}&nbsp;%</b> of messages lost
-        </span>
-        <Range
-          hasNativeLook
-          aria-label="Messages lost"
-          aria-valuetext={`${settings.lossPercent} %`}
-          min={0}
-          max={MAX_LOSS_PERCENT}
-          step={LOSS_STEP_PERCENT}
-          value={settings.lossPercent}
-          disabled={!hasEnded}
-          onChange={({ target }) => setSettings({ ...settings, lossPercent: Number(target.value) })}
-        />
-      </div>
-      <Switch
-        className={cx(styles.setting, next === 'fix' && styles.suggested)}
-        label={
-          <span className={styles.label}>
-            <b>Your fix</b> Key and charge in one transaction
-          </span>
-        }
-        checked={settings.isFixed}
-        disabled={!hasEnded}
-        onChange={(isFixed) => setSettings({ ...settings, isFixed })}
+      <PercentSlider
+        label="Messages lost"
+        value={lossPercent}
+        max={MAX_LOSS_PERCENT}
+        step={LOSS_STEP_PERCENT}
+        onChange={setLossPercent}
       />
-      {phase === 'ready' && (
-        <Button variant="primary" onClick={play}>
-          Open the shop
+      {isDone ? (
+        <div className={styles.choices}>
+          {[first, second].map((other) => (
+            <Button
+              key={other.source}
+              pressed={other === design}
+              onClick={() => setIsSecond(other === second)}
+            >
+              {DESIGN_NAMES[other.source]}
+            </Button>
+          ))}
+        </div>
+      ) : (
+        <Button variant={phase === 'playing' ? 'plain' : 'primary'} onClick={onAction}>
+          {action}
         </Button>
       )}
-      {phase === 'playing' && <Button onClick={() => setPhase('ended')}>Show the result</Button>}
-      {hasEnded && !prefersReducedMotion && <Button onClick={play}>Replay</Button>}
-      {hasEnded && settings.isFixed && <NextButton to={ENDING_PATH} label="See your results" />}
-      <span className={styles.buttonRow} />
+    </>
+  );
+  const tools = isDone && (
+    <>
+      <ButtonLink variant="quiet" href={hrefTo(path, getPuzzlePath(puzzle))}>
+        {isOwn ? 'Change the cards' : 'Build your own'}
+      </ButtonLink>
+      {isOwn && (
+        <ShareButton
+          label="Send your design"
+          dare="I designed a payment service. Is it safe, or can you break it?"
+          getUrl={() => new URL(hrefTo(path, getDarePath(puzzle.id, second.id)), location.href).href}
+        />
+      )}
     </>
   );
   return (
-    <GameFrame links={<Link to={ENDING_PATH}>Skip</Link>}>
-      <Panel
-        title={title}
-        renderTitle={() => <PageTitle>{title}</PageTitle>}
-        stage={<Playback run={run} phase={phase} setPhase={setPhase} />}
-        feedback={
-          <p className={styles.text}>
-            {text} {next && <strong>{PROMPTS[next]}</strong>}
-          </p>
-        }
-        controls={controls}
-      />
-    </GameFrame>
+    <FinaleFrame
+      levelId={puzzle.id}
+      title={title}
+      text={text}
+      isDone={isDone}
+      controls={controls}
+      tools={tools}
+      stage={<ShopStage customers={customers} before={before} phase={phase} setPhase={setPhase} />}
+    />
   );
 }

@@ -1,0 +1,54 @@
+/** Estimates how long a beginner plays a chapter of the game. The rates are assumptions, not measurements. */
+
+import { sum } from 'd3-array';
+import { rateDifficulty, type Solution } from '#/course/puzzles/solution';
+import type { Puzzle } from '#/course/schema/puzzle';
+import { countWords, WORDS_PER_MINUTE } from '../vite/reading-time';
+
+interface Level {
+  readonly puzzle: Puzzle;
+  readonly solution?: Solution | undefined;
+}
+
+/** A move and an edit include the time to choose it, and a replay the time to understand it. */
+const SECONDS = { move: 6, edit: 8, replay: 25, opening: 40, ending: 60 };
+/** A beginner fails once, reads why, takes the first hint, and then wins. */
+const ATTEMPTS = 2;
+/** A longer Break has more ways to go wrong. */
+const BREAK_ATTEMPTS = { Easy: ATTEMPTS, Medium: 3, Hard: 4 };
+const EDITS_PER_ATTEMPT = 4;
+
+const toReadingSeconds = (...texts: (string | undefined)[]): number =>
+  (60 * countWords(texts.join(' '))) / WORDS_PER_MINUTE;
+
+function estimatePlaySeconds({ puzzle, solution }: Level): number {
+  const moves = solution?.moves ?? [];
+  switch (puzzle.kind) {
+    case 'break':
+      return (
+        toReadingSeconds(puzzle.deadEnds?.[0]?.text, puzzle.explanations[0]?.text) +
+        BREAK_ATTEMPTS[rateDifficulty({ moves })] * moves.length * SECONDS.move
+      );
+    case 'defend':
+      return (
+        toReadingSeconds(puzzle.explanation) +
+        ATTEMPTS * (SECONDS.edit + puzzle.trials.length * SECONDS.replay)
+      );
+    case 'brief': {
+      const cards = puzzle.flows.flatMap((flow) => flow.cards.map(({ text }) => text));
+      const reasons = puzzle.promises.map(({ reason }) => reason);
+      // Each attempt starts with the replay of the design before it.
+      return (
+        toReadingSeconds(...cards, ...reasons, puzzle.explanation, puzzle.production) +
+        ATTEMPTS * (SECONDS.replay + EDITS_PER_ATTEMPT * SECONDS.edit)
+      );
+    }
+  }
+}
+
+/** Returns whole minutes, rounded up. They include the chapter's ending. */
+export function estimateChapterMinutes(levels: readonly Level[], hasOpening: boolean): number {
+  const reading = sum(levels, ({ puzzle }) => toReadingSeconds(puzzle.title, puzzle.rules, puzzle.hints[0]));
+  const frame = SECONDS.ending + (hasOpening ? SECONDS.opening : 0);
+  return Math.ceil((reading + sum(levels, estimatePlaySeconds) + frame) / 60);
+}

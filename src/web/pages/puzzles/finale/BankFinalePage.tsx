@@ -1,0 +1,114 @@
+/** The second chapter's ending: the learner answers the dilemma for a whole queue, and sees what each answer costs. */
+
+import { useState } from 'react';
+import type { LoadedPuzzle } from '#/course/puzzles/solution';
+import type { Point } from '#/engine/contracts';
+import { group } from '#/web/drawing/shapes';
+import { drawToken } from '#/web/figure/stage/draw-marks';
+import { Button } from '#/web/ui';
+import { CrowdStage } from './CrowdStage';
+import { CUSTOMER_COUNT, type Face } from './crowd';
+import { FinaleFrame } from './FinaleFrame';
+import styles from './FinalePage.module.css';
+import { PercentSlider } from './PercentSlider';
+import { type Policy, serveQueue, type Withdrawal } from './serve-queue';
+
+const OVERDRAFT_DOLLARS = 20;
+const STEP_PERCENT = 5;
+
+const POLICIES = [
+  {
+    id: 'alone',
+    label: 'Pay them all',
+    title: 'You chose availability',
+    text: 'Every customer has cash, and the bank must look for overdrafts once the link is back. Choose this if mistakes are rare, and you can repair them later.',
+  },
+  {
+    id: 'majority',
+    label: 'Refuse them all',
+    title: 'You chose consistency',
+    text: 'No account is overdrawn, but no customer has cash. Choose this if you can’t repair a mistake. A and C can still pay, as long as they have a leader.',
+  },
+] as const;
+
+const QUESTION = {
+  title: 'Now there is a queue',
+  text: `You are server B, cut off. ${CUSTOMER_COUNT} customers want $60 each, and each shares a $100 account with a partner. Some partners have just taken $60 elsewhere, and you can’t tell which.`,
+};
+
+/** Customers see cash or an error. They don't see an overdraft. */
+const FACES: Record<Withdrawal, Face> = {
+  paid: { mood: 'pleased' },
+  overdrawn: { mood: 'pleased', highlight: 'harm', tag: `−$${OVERDRAFT_DOLLARS}` },
+  'rightly refused': { mood: 'annoyed', highlight: 'ok', tag: '$40' },
+  'wrongly refused': { mood: 'annoyed' },
+};
+
+const drawServer = (_: readonly Point[], top: Point) => [
+  group(
+    top,
+    drawToken({ text: 'B is cut off', glyph: 'scissors', tone: 'stored', size: 28, width: 250, height: 64 }),
+  ),
+];
+
+function renderQueue(withdrawals: readonly Withdrawal[]) {
+  const count = (kind: string) => withdrawals.filter((other) => other === kind).length;
+  const [overdrawn, wronged] = [count('overdrawn'), count('wrongly refused')];
+  let text = 'No mistakes, by luck';
+  if (overdrawn > 0) text = `The bank is $${(OVERDRAFT_DOLLARS * overdrawn).toLocaleString('en-US')} short`;
+  if (wronged > 0) text = `${wronged} can’t get their own money`;
+  return (
+    <CrowdStage
+      faces={withdrawals.map((withdrawal) => FACES[withdrawal])}
+      headline={{ text }}
+      counts={Object.entries(FACES).map(([label, { mood, highlight }]) => ({
+        label,
+        tone: highlight ?? (mood === 'pleased' ? 'ok' : 'waiting'),
+        count: count(label),
+      }))}
+    />
+  );
+}
+
+export function BankFinalePage({ loaded: { puzzle, solution } }: { loaded: LoadedPuzzle }) {
+  const [policy, setPolicy] = useState<Policy | null>(null);
+  const [stalePercent, setStalePercent] = useState(STEP_PERCENT);
+  const { title, text } = POLICIES.find(({ id }) => id === policy) ?? QUESTION;
+  const stage = policy ? (
+    renderQueue(serveQueue(solution, policy, stalePercent))
+  ) : (
+    <CrowdStage
+      faces={Array.from({ length: CUSTOMER_COUNT }, () => ({ mood: 'waiting' }))}
+      drawSystem={drawServer}
+    />
+  );
+  const controls = (
+    <>
+      <PercentSlider
+        label="Partners who took $60"
+        value={stalePercent}
+        max={100}
+        step={STEP_PERCENT}
+        onChange={setStalePercent}
+      />
+      <div className={styles.choices}>
+        {POLICIES.map(({ id, label }) => (
+          <Button key={id} pressed={id === policy} onClick={() => setPolicy(id)}>
+            {label}
+          </Button>
+        ))}
+      </div>
+      {!policy && <span className={styles.buttonRow} />}
+    </>
+  );
+  return (
+    <FinaleFrame
+      levelId={puzzle.id}
+      title={title}
+      text={text}
+      stage={stage}
+      controls={controls}
+      isDone={policy !== null}
+    />
+  );
+}
