@@ -303,6 +303,11 @@ describe('a result names the real cause', () => {
     expect(await play({}, crashAt(3000, name.toLowerCase()))).toContain(`waits for ${name} to answer`);
   });
 
+  it('blames a long pause for a false alarm, and not a cut just before it', async () => {
+    const { partition, play } = createExperiment('partial-failure');
+    expect(await play({ limit: 7 }, partition(4024, 9000, 'monitor', 'B'))).toContain('B was paused');
+  });
+
   it('blames a majority that came back too late', async () => {
     const { play } = createExperiment('raft-log');
     expect(await play({}, [...crashAt(445, 'S2'), ...outage(445, 1700, 'S3')])).toMatchInlineSnapshot(

@@ -102,8 +102,11 @@ function findSilencingFault(run: RunSnapshot, { node, at, value: { peer } }: Eff
   const silence = { startedAt: at - limit * intervalUs, endedAt: at };
   if (findFault(run, [node], silence)) return null;
   const path: readonly string[] = [node, peer];
-  // A fault that outlasts the verdict explains more than one that has ended by then.
-  const fault = findFault(run, path, { startedAt: at + 1, endedAt: at }) ?? findFault(run, path, silence);
+  // A fault that outlasts the verdict explains more than one that has ended by then, and a pause that covers most
+  // of the silence more than a later cut.
+  const lastingSince = (since: number) => findFault(run, path, { startedAt: at + 1, endedAt: since });
+  const early = lastingSince((silence.startedAt + at) / 2);
+  const fault = (early?.kind === 'pause' ? early : lastingSince(at)) ?? findFault(run, path, silence);
   if (fault) return fault.kind;
   return run.view.links.some(({ from, rules }) => from === peer && rules.loss > 0) ? 'loss' : null;
 }
