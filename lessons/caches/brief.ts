@@ -10,8 +10,9 @@ export default defineBrief({
   id: 'two-readers',
   replaces: ['fix-the-cache'],
   title: 'Keep the old price out of the cache',
-  rules:
-    'Sam raises a price from $8 to $9, just as Ann and Bob miss the cache. Readers must still fill the cache. But once Sam is told “saved” and all requests have finished, it must not hold $8. Change the readers’ cards until the lab can’t break them.',
+  situation:
+    'Sam raises a price from $8 to $9, just as Ann and Bob miss the cache. Readers must still fill the cache. But once Sam is told “saved” and all requests have finished, it must not hold $8.',
+  task: 'Change the readers’ cards until the lab can’t break them.',
   concept: 'Cache lease',
   hints: [
     'A slow reader can’t tell that Sam’s delete came after its read. What could it leave in the cache for the delete to remove?',

@@ -8,8 +8,9 @@ const skip = { reply: 'ok', stop: true } as const;
 export default defineBrief({
   id: 'two-statuses',
   title: 'Keep the newest status',
-  rules:
-    'Sam reports that a pizza is baked (version 1). Later, Ben reports that it is delivered (version 2). Their updates arrive in any order, and are resent until confirmed. The tracker must end on “delivered”. Change its cards until the lab can’t break them.',
+  situation:
+    'Sam reports that a pizza is baked (version 1). Later, Ben reports that it is delivered (version 2). Their updates arrive in any order, and are resent until confirmed. The tracker must end on “delivered”.',
+  task: 'Change its cards until the lab can’t break them.',
   concept: 'Highest version wins',
   hints: [
     'A confirmed update is never sent again. And the update that arrives last may be the older one.',

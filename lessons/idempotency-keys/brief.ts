@@ -9,8 +9,9 @@ export default defineBrief({
   id: 'charge-once',
   replaces: ['fix-the-key'],
   title: 'Switch sides: charge Nora once',
-  rules:
-    'Nora pays $10. Without a receipt, she may retry with the same <Term name="idempotency key">key</Term>. Charges are rows in your own database, where a transaction saves all its writes or none. She must never pay twice, or get a receipt without paying. Change the cards until the lab can’t break them.',
+  situation:
+    'Nora pays $10. Without a receipt, she may retry with the same <Term name="idempotency key">key</Term>. Charges are rows in your own database, where a transaction saves all its writes or none. She must never pay twice, or get a receipt without paying.',
+  task: 'Change the cards until the lab can’t break them.',
   concept: 'Idempotency key',
   hints: [
     'A crash can separate two writes, and two tries can both look up the key before either saves it. You need a cure for each.',

@@ -8,8 +8,9 @@ const bothTickets = ['Ann', 'Bob'].map((user) => ({ item: TICKET, is: 'present',
 export default defineBrief({
   id: 'last-seat',
   title: 'Sell the last seat once',
-  rules:
-    'Ann and Bob both want the last seat, and the shop can crash at any step. Never sell it twice. The seat count must match the tickets, and a buyer who is thanked must have a ticket. Change the shop’s cards until the lab can’t break them.',
+  situation:
+    'Ann and Bob both want the last seat, and the shop can crash at any step. Never sell it twice. The seat count must match the tickets, and a buyer who is thanked must have a ticket.',
+  task: 'Change the shop’s cards until the lab can’t break them.',
   concept: 'Row lock, or compare-and-set',
   hints: [
     'Both buyers can check before either takes the seat. What would make the second buyer wait, or notice the change?',

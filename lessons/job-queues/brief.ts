@@ -8,8 +8,9 @@ const skip = { ack: true, stop: true } as const;
 export default defineBrief({
   id: 'survive-the-worker',
   title: 'Let a job survive its worker',
-  rules:
-    'A job refunds $10 to Nora. The queue offers it again until a worker acknowledges it, and workers can crash or be slow. The bank ignores a call whose reference it has seen before. Nora must get exactly one refund. Change the cards until the lab can’t break them.',
+  situation:
+    'A job refunds $10 to Nora. The queue offers it again until a worker acknowledges it, and workers can crash or be slow. The bank ignores a call whose reference it has seen before. Nora must get exactly one refund.',
+  task: 'Change the cards until the lab can’t break them.',
   concept: 'Late ack, idempotent job',
   hints: [
     'A job that is acknowledged early can be lost. A job that is acknowledged late can run twice. Which of these can you make harmless?',

@@ -8,8 +8,9 @@ const skip = { ack: true, stop: true } as const;
 export default defineBrief({
   id: 'never-ship-twice',
   title: 'Never ship it twice',
-  rules:
-    'Nora’s order is at <Term>offset</Term> 7 of a log, which delivers it until it is acknowledged by committing that offset. A consumer ships it by adding a parcel to its database. A slow consumer is replaced, but keeps running. Nora must get exactly one parcel. Change the cards until the lab can’t break them.',
+  situation:
+    'Nora’s order is at <Term>offset</Term> 7 of a log, which delivers it until it is acknowledged by committing that offset. A consumer ships it by adding a parcel to its database. A slow consumer is replaced, but keeps running. Nora must get exactly one parcel.',
+  task: 'Change the cards until the lab can’t break them.',
   concept: 'Idempotent consumer',
   hints: [
     'The log can always deliver again, even to two consumers at once. Only the database knows whether the parcel was added.',

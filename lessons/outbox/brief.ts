@@ -8,8 +8,9 @@ const isSaved = { item: ORDER, is: 'present' };
 export default defineBrief({
   id: 'never-lose-an-order',
   title: 'Never lose an order',
-  rules:
-    'The shop saves Nora’s order, and tells the warehouse through a queue. Any step can fail. Every saved order must ship, nothing may ship without an order, and Nora is thanked only for a saved order. Change the shop’s cards until the lab can’t break them.',
+  situation:
+    'The shop saves Nora’s order, and tells the warehouse through a queue. Any step can fail. Every saved order must ship, nothing may ship without an order, and Nora is thanked only for a saved order.',
+  task: 'Change the shop’s cards until the lab can’t break them.',
   concept: 'Transactional outbox',
   hints: [
     'No order of two writes to two systems is safe, and a transaction can’t take a message back. Which flow keeps trying?',

@@ -8,8 +8,9 @@ const refuse = { reply: 'refused', stop: true } as const;
 export default defineBrief({
   id: 'undo-half-a-trip',
   title: 'Undo half a trip',
-  rules:
-    'You are the airline. Nora books a flight, but her hotel is full. So Ben, her agent, cancels the trip, and retries until you confirm. Her booking may arrive late, or never. Booking must work, but a cancelled trip must not stay booked. Change the cards until the lab can’t break them.',
+  situation:
+    'You are the airline. Nora books a flight, but her hotel is full. So Ben, her agent, cancels the trip, and retries until you confirm. Her booking may arrive late, or never. Booking must work, but a cancelled trip must not stay booked.',
+  task: 'Change the cards until the lab can’t break them.',
   concept: 'Compensation with a tombstone',
   hints: [
     'The cancellation can arrive first, and find nothing to undo. What could it leave for the booking to find?',

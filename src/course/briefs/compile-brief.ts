@@ -2,7 +2,7 @@ import { compileDesign } from '#/engine/designs/compile-design';
 import { UnreadItemError } from '#/engine/designs/compile-flow';
 import type { Program, Step } from '#/engine/designs/program';
 import type { Card } from '#/engine/designs/schema';
-import type { Brief, BriefFlow } from '../schema/puzzle';
+import type { BriefFlow, Deck } from '../schema/puzzle';
 import { type Arrangement, BEGIN, COMMIT, getCard } from './arrangement';
 
 /** Lists cards with those inside them, in the order in which the compiler numbers them. */
@@ -25,7 +25,7 @@ function expandFlow(flow: BriefFlow, ids: readonly string[]): Card[] {
 
 /** Returns the id of the brief's card that a card of the language belongs to. */
 export function findCardId(
-  { flows }: Brief,
+  { flows }: Deck,
   arrangement: Arrangement,
   place: Pick<Step, 'flow' | 'cardNumber'>,
 ): string | undefined {
@@ -42,22 +42,22 @@ export function findCardId(
  * @returns The program, or what to tell the learner if a card comes before the read that it needs.
  * @throws {DesignError} If the brief itself is wrong.
  */
-export function compileBrief(brief: Brief, arrangement: Arrangement): Program | string {
-  const flows = brief.flows.map((flow, i) => {
+export function compileBrief(deck: Deck, arrangement: Arrangement): Program | string {
+  const flows = deck.flows.map((flow, i) => {
     const { name, service, on } = flow;
     return { name, service, on, steps: expandFlow(flow, arrangement[i] ?? []) };
   });
-  const offered = flattenCards(brief.flows.flatMap(({ cards }) => cards.flatMap(({ steps }) => steps)));
+  const offered = flattenCards(deck.flows.flatMap(({ cards }) => cards.flatMap(({ steps }) => steps)));
   const effects = offered.flatMap((card) => ('call' in card ? [card.call] : []));
   try {
     return compileDesign(
-      { ...brief.system, flows, promises: brief.promises.map(({ promise }) => promise) },
+      { ...deck.system, flows, promises: deck.promises.map(({ promise }) => promise) },
       effects,
     );
   } catch (error) {
     if (!(error instanceof UnreadItemError)) throw error;
-    const flow = brief.flows.find(({ name }) => name === error.place.flow) as BriefFlow;
-    const { text } = getCard(flow, findCardId(brief, arrangement, error.place) as string);
+    const flow = deck.flows.find(({ name }) => name === error.place.flow) as BriefFlow;
+    const { text } = getCard(flow, findCardId(deck, arrangement, error.place) as string);
     return `“${text}” needs ${error.item}. Put it after a card that reads ${error.item}.`;
   }
 }

@@ -217,6 +217,8 @@ export type Looks = Readonly<Record<string, z.infer<typeof look>>>;
 const brief = z.strictObject({
   kind: z.literal('brief'),
   ...common,
+  /** The story and the promises. A colleague who is sent a design reads only this part of the rules. */
+  situation: z.string(),
   system: z.pick(designSchema, { parts: true, items: true, users: true }),
   looks: z.record(z.string(), look),
   flows: z.array(briefFlow).check(z.minLength(1), z.maxLength(3)),
@@ -238,6 +240,8 @@ const brief = z.strictObject({
   production: text(220),
 });
 export type Brief = z.infer<typeof brief>;
+/** Worded cards with their system and promises: what briefs and dares have in common. */
+export type Deck = Pick<Brief, 'id' | 'system' | 'looks' | 'flows' | 'promises'>;
 
 export const simulatedPuzzleSchema = z.discriminatedUnion('kind', [breakPuzzle, defendPuzzle]);
 export const puzzleSchema = z.discriminatedUnion('kind', [breakPuzzle, defendPuzzle, brief]);

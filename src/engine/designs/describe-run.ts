@@ -38,11 +38,11 @@ export interface RunDescription {
 
 const formatRowValue = (value: Value): string => String(value ?? 'missing');
 
-function formatOwner({ users }: Program, user: number): string {
+export function formatOwner({ users }: Program, user: number): string {
   return users.length > 1 && user !== NO_USER ? ` for ${users[user]?.name}` : '';
 }
 
-function formatSlot(program: Program, slot: number): string {
+export function formatSlot(program: Program, slot: number): string {
   const { item, user, key } = program.slots[slot] as Slot;
   return `${item.name}${formatOwner(program, user)}${key > 0 ? ` under the ${formatOrdinal(key + 1)} key` : ''}`;
 }

@@ -17,10 +17,12 @@ interface StepContext {
   readonly formatValue: ValueFormat;
 }
 
+type ActionContext = Omit<StepContext, 'transition'>;
+
 /** The verb takes an -s in the third person. */
 type Action = readonly [verb: string, object: string];
 
-function getStatementAction({ execution, formatValue }: StepContext, { card, item }: Statement): Action {
+function getStatementAction({ execution, formatValue }: ActionContext, { card, item }: Statement): Action {
   if ('read' in card) return ['read', card.lock ? `${item.name} with a lock` : item.name];
   if ('change' in card) return [card.by > 0 ? 'increase' : 'decrease', item.name];
   if ('delete' in card) return ['delete', item.name];
@@ -29,7 +31,8 @@ function getStatementAction({ execution, formatValue }: StepContext, { card, ite
   return value === null ? ['clear', item.name] : ['set', `${item.name} to ${formatValue(item.name, value)}`];
 }
 
-function getAction(context: StepContext): Action {
+/** Returns what an execution does next. */
+export function getAction(context: ActionContext): Action {
   const { program, execution } = context;
   const step = getStep(program, execution);
   switch (step.kind) {

@@ -65,6 +65,7 @@ async function generateWorker(dist: string) {
       'learn/*/index.html',
       'learn/*/step-*.svg',
       'play/*/index.html',
+      'dare/*/index.html',
       'embed/**',
       'exercises/*/index.html',
       'assets/lesson.*',
@@ -93,7 +94,7 @@ async function generateWorker(dist: string) {
       },
       {
         urlPattern: ({ request, url }) =>
-          request.mode === 'navigate' && /\/(learn|play|exercises|embed)\/[^/]+\/$/.test(url.pathname),
+          request.mode === 'navigate' && /\/(learn|play|dare|exercises|embed)\/[^/]+\/$/.test(url.pathname),
         handler: 'NetworkOnly',
         options: { precacheFallback: { fallbackURL: 'shell.html' } },
       },

@@ -158,6 +158,12 @@ async function loadRoute(route: Route, isPrerendered: boolean): Promise<PageCont
       const { PuzzlesPage } = await import('#/web/pages/puzzles/PuzzlesPage');
       return createSitePage(route, createElement(PuzzlesPage));
     }
+    case 'dare':
+      return loadDarePage(route);
+    case 'sharedDare': {
+      const { SharedDarePage } = await import('#/web/pages/dares/SharedDarePage');
+      return createSitePage(route, createElement(SharedDarePage));
+    }
     case 'review': {
       const { ReviewPage } = await import('#/web/pages/review/ReviewPage');
       return createSitePage(route, createElement(ReviewPage));
@@ -245,10 +251,7 @@ async function loadPuzzlePage(route: Extract<Route, { page: 'puzzle' }>): Promis
   ]);
   const listed = findPuzzle(route.id);
   const loaded = listed && (await loadPuzzle(listed));
-  if (!listed || !loaded) {
-    const { PuzzlesPage } = await import('#/web/pages/puzzles/PuzzlesPage');
-    return createSitePage({ page: 'puzzles' }, createElement(PuzzlesPage, { isFallback: true }));
-  }
+  if (!listed || !loaded) return loadUnknownPuzzlePage();
   const page = createElement(PuzzlePage, { listed, loaded, isGuess: !listIds(listed).includes(route.id) });
   return createPage(
     { ...route, id: listed.id },
@@ -256,6 +259,22 @@ async function loadPuzzlePage(route: Extract<Route, { page: 'puzzle' }>): Promis
     `A puzzle. ${stripTerms(loaded.puzzle.rules)}`,
     page,
   );
+}
+
+async function loadDarePage(route: Extract<Route, { page: 'dare' }>): Promise<PageContent> {
+  const [{ DarePage }, { PREPARED_DARES }] = await Promise.all([
+    import('#/web/pages/dares/DarePage'),
+    import('#/course/dares/prepared-dares'),
+  ]);
+  const dare = PREPARED_DARES.find(({ id }) => id === route.id);
+  if (!dare) return loadUnknownPuzzlePage();
+  const description = `${sitePages.sharedDare.title} ${dare.situation}`;
+  return createPage(route, `${dare.title} · Faultline`, description, createElement(DarePage, { dare }));
+}
+
+async function loadUnknownPuzzlePage(): Promise<PageContent> {
+  const { PuzzlesPage } = await import('#/web/pages/puzzles/PuzzlesPage');
+  return createSitePage({ page: 'puzzles' }, createElement(PuzzlesPage, { isFallback: true }));
 }
 
 export async function loadNotDownloadedPage(path: string): Promise<Page> {

@@ -3,6 +3,7 @@
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
 import { renderToString } from 'react-dom/server';
+import { PREPARED_DARES } from '#/course/dares/prepared-dares';
 import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { listIds } from '#/course/grading/successors';
 import { capitalize } from '#/engine/text';
@@ -38,6 +39,7 @@ export async function listPaths(): Promise<string[]> {
     ...Object.values(PAGE_PATHS),
     ...lessons.map((lesson) => `learn/${lesson.slug}/`),
     ...puzzles.flatMap(listIds).map((id) => `play/${id}/`),
+    ...PREPARED_DARES.map(({ id }) => `dare/${id}/`),
     ...[...exercises.keys(), DESIGN_SLUG].map((slug) => `exercises/${slug}/`),
     ...scenarios.map((name) => `embed/${name}/`),
   ];

@@ -3,21 +3,21 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import { getCard, listCardTexts, listNeedlessCards, parseArrangement } from '#/course/briefs/arrangement';
 import { explainHarm } from '#/course/briefs/explain-harm';
-import { listTriedDesigns } from '#/course/briefs/saved-designs';
-import { ASSUMPTIONS, formatHeadline, formatRemainingRisk, listBounds } from '#/engine/designs/format-report';
+import { formatHeadline } from '#/engine/designs/format-report';
 import type { Program } from '#/engine/designs/program';
 import type { Attack } from '#/engine/designs/search/attacks';
 import type { DesignReport } from '#/engine/designs/search/check-design';
-import { formatCount, formatList } from '#/engine/text';
+import { formatList } from '#/engine/text';
 import { Panel, type PanelProps } from '#/web/puzzle/Panel';
 import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';
 import { Rules } from '#/web/puzzle/Rules';
-import { ShareButton } from '#/web/puzzle/ShareButton';
 import { Button, Disclosure, PlayIcon, UndoIcon } from '#/web/ui';
 import styles from './BriefPanel.module.css';
 import { CardBoard } from './CardBoard';
 import { Listing } from './CardView';
+import { Coverage } from './Coverage';
 import { DesignStage, ReplayControls } from './DesignStage';
+import { ShareDesignButton } from './ShareDesignButton';
 import { type BriefState, useBrief } from './use-brief';
 
 /** Without `side`, the board shows the tray. */
@@ -89,6 +89,7 @@ function renderFailure(state: BriefState, attack: Attack): Content {
   return {
     tone: 'failure',
     headline: { verdict: 'Not yet', text: harm },
+    titleTool: <ShareDesignButton brief={brief} arrangement={arrangement} />,
     side: run && (
       <>
         {renderStage(state)}
@@ -123,14 +124,13 @@ function renderWin(
   report: DesignReport,
 ): Content {
   const { brief, arrangement } = state;
-  const { loaded, saved, next, getShareUrl } = props;
+  const { loaded, next } = props;
   const needless = listNeedlessCards(brief, arrangement, loaded.solution.holding ?? []).map(({ text }) =>
     quote(text),
   );
   const code = brief.flows.flatMap((flow, i) =>
     flow.slots === undefined ? [] : [(arrangement[i] ?? []).map((id) => getCard(flow, id).code).join('\n')],
   );
-  const tries = formatCount(listTriedDesigns(saved.moves).length, 'design');
   return {
     tone: 'success',
     headline: { verdict: 'You win', text: formatHeadline(program, report).replace(/\.$/, '') },
@@ -143,17 +143,7 @@ function renderWin(
         <Disclosure summary="Your design as a sketch in code">
           <Listing code={code.join('\n\n')} />
         </Disclosure>
-        <Disclosure summary="What the attack covered">
-          <p>
-            {[
-              'Every order of events, with crashes, slow steps, and lost or late messages.',
-              formatRemainingRisk(report),
-              ...listBounds(program, report),
-              'It assumed this:',
-              ...ASSUMPTIONS,
-            ].join(' ')}
-          </p>
-        </Disclosure>
+        <Coverage program={program} report={report} />
       </div>
     ),
     feedback: (
@@ -171,10 +161,7 @@ function renderWin(
         <Button variant="quiet" onClick={state.startOver}>
           Start over
         </Button>
-        <ShareButton
-          getUrl={getShareUrl}
-          dare={`“${brief.title}”: I needed ${tries}${saved.hints > 0 ? ', with a hint' : ''}. How many do you need?`}
-        />
+        <ShareDesignButton brief={brief} arrangement={arrangement} />
       </>
     ),
   };

@@ -21,7 +21,6 @@ import {
   COMMIT,
   countFreeSlots,
   getCard,
-  isInTransaction,
   isValidOrder,
   listTray,
   placeCard,
@@ -33,6 +32,7 @@ import { Button, cx, PlayIcon, useToast, VisuallyHidden } from '#/web/ui';
 import styles from './CardBoard.module.css';
 import { CardFace, CardView } from './CardView';
 import type { CardMark } from './card-marks';
+import { FlowList } from './FlowList';
 
 interface CardBoardProps {
   brief: Brief;
@@ -129,7 +129,7 @@ function MoveButtons({ editor: { flow, ids, place }, id }: { editor: FlowEditor;
 function FlowView({ editor, board }: { editor: FlowEditor; board: CardBoardProps }) {
   const { flow, ids, openId, draggedId, toggle, remove } = editor;
   const { brief, marks, onWatch, litCardId } = board;
-  const { slots, service, trigger } = flow;
+  const { slots } = flow;
   const isEditable = slots !== undefined;
   const renderMarks = (id: string, isBefore: boolean) => (
     <Marks
@@ -139,27 +139,20 @@ function FlowView({ editor, board }: { editor: FlowEditor; board: CardBoardProps
   );
   return (
     <div data-part="flow">
-      <div className={styles.heading}>
-        <span>
-          <strong>{service}</strong> {trigger}
-        </span>
-        <small>{isEditable ? `${slots - countFreeSlots(flow, ids)} of ${slots} slots` : 'fixed'}</small>
-      </div>
-      <ol className={styles.cards} aria-label={`${service}: ${trigger}`}>
-        {ids.map((id, index) => (
-          <li
-            key={id}
-            className={cx(
-              isInTransaction(ids, index) && styles.inTransaction,
-              id === COMMIT && styles.commit,
-            )}
-          >
+      <FlowList
+        flow={flow}
+        ids={ids}
+        note={isEditable ? `${slots - countFreeSlots(flow, ids)} of ${slots} slots` : 'fixed'}
+      >
+        {(id, index) => (
+          <>
             <Gap editor={editor} index={index} />
             {renderMarks(id, true)}
             <CardView
-              brief={brief}
+              deck={brief}
               flow={flow}
               id={id}
+              isFixed={!isEditable}
               isLit={id === litCardId}
               isOpen={id === openId && id !== draggedId}
               onPress={() => toggle(id)}
@@ -168,9 +161,9 @@ function FlowView({ editor, board }: { editor: FlowEditor; board: CardBoardProps
             >
               {renderMarks(id, false)}
             </CardView>
-          </li>
-        ))}
-      </ol>
+          </>
+        )}
+      </FlowList>
       <Gap editor={editor} index={ids.length} />
     </div>
   );
@@ -191,7 +184,7 @@ function Tray({ brief, editors }: { brief: Brief; editors: readonly FlowEditor[]
             {listTray(flow, ids).map(({ id }) => (
               <li key={id}>
                 <CardView
-                  brief={brief}
+                  deck={brief}
                   flow={flow}
                   id={id}
                   isInTray
@@ -286,7 +279,7 @@ export function CardBoard(props: CardBoardProps) {
       </div>
       {/* The panel is a query container, which some browsers make the frame of fixed elements. */}
       {createPortal(
-        <DragOverlay dropAnimation={null}>{dragged && <CardFace brief={brief} {...dragged} />}</DragOverlay>,
+        <DragOverlay dropAnimation={null}>{dragged && <CardFace deck={brief} {...dragged} />}</DragOverlay>,
         document.body,
       )}
     </DndContext>

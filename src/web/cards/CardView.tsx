@@ -1,7 +1,7 @@
 import { useDraggable } from '@dnd-kit/core';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { getCard } from '#/course/briefs/arrangement';
-import type { Brief, BriefFlow } from '#/course/schema/puzzle';
+import type { BriefFlow, Deck } from '#/course/schema/puzzle';
 import type { GlyphName } from '#/engine/contracts';
 import { getItemName, isStoreCard, listParts } from '#/engine/designs/compile-flow';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
@@ -10,12 +10,14 @@ import { CloseIcon, cx, GripIcon, IconButton, PlusIcon, VisuallyHidden } from '#
 import styles from './CardView.module.css';
 
 interface CardProps {
-  brief: Brief;
+  deck: Deck;
   flow: BriefFlow;
   id: string;
 }
 
 interface CardViewProps extends CardProps {
+  /** It can't be dragged. */
+  isFixed?: boolean;
   isInTray?: boolean;
   isLit?: boolean;
   /** An open card shows its `actions` and its code. */
@@ -28,7 +30,7 @@ interface CardViewProps extends CardProps {
 
 /** Returns the part that a card talks to first, and a drawing of what it is about. */
 function findSubject({
-  brief: { system, looks },
+  deck: { system, looks },
   flow,
   id,
 }: CardProps): [part: string | undefined, glyph: GlyphName | undefined] {
@@ -69,6 +71,7 @@ export function CardFace(props: CardProps) {
 }
 
 export function CardView({
+  isFixed = false,
   isInTray,
   isLit,
   isOpen,
@@ -80,7 +83,6 @@ export function CardView({
 }: CardViewProps) {
   const { flow, id } = card;
   const { text, code } = getCard(flow, id);
-  const isFixed = flow.slots === undefined;
   const { setNodeRef, listeners, isDragging } = useDraggable({
     id: `${flow.name} ${id}`,
     data: { flow, id },

@@ -1,7 +1,7 @@
 /** A design's parts, and the replay of one of its runs. */
 
 import { useLayoutEffect, useMemo, useRef } from 'react';
-import type { RunDescription } from '#/engine/designs/describe-run';
+import type { RunDescription, RunEvent } from '#/engine/designs/describe-run';
 import { formatList } from '#/engine/text';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { ChevronLeftIcon, ChevronRightIcon, cx, IconButton, PauseIcon, PlayIcon, StepIcon } from '#/web/ui';
@@ -47,7 +47,7 @@ export function DesignStage({ program, looks, broken, run, replay }: DesignStage
       className={styles.drawing}
       viewBox={`0 0 ${STAGE_SIZE.join(' ')}`}
       role="img"
-      aria-label={isAtEnd ? `In the end: ${run.finalState.join('; ')}.` : formatList(names)}
+      aria-label={isAtEnd ? `After the last event: ${run.finalState.join('; ')}.` : formatList(names)}
     >
       <SvgShapes
         shapes={drawDesign({ program, looks, events, qualifiers, broken: isAtEnd ? broken : undefined })}
@@ -57,15 +57,21 @@ export function DesignStage({ program, looks, broken, run, replay }: DesignStage
   );
 }
 
+export function EventCaption({ event, isLive }: { event: RunEvent | undefined; isLive: boolean }) {
+  return (
+    <p className={styles.caption} aria-live={isLive ? 'polite' : 'off'} data-part="caption">
+      <span className={cx(event?.failure && styles.failure)}>{event?.text}</span>
+    </p>
+  );
+}
+
 export function ReplayControls({ run: { events }, replay }: { run: RunDescription; replay: Replay }) {
   const { position, isPlaying, seek, toggle } = replay;
   const event = events[position - 1];
   const isLast = position === events.length;
   return (
     <div>
-      <p className={styles.caption} aria-live={isPlaying ? 'off' : 'polite'} data-part="caption">
-        <span className={cx(event?.failure && styles.failure)}>{event?.text}</span>
-      </p>
+      <EventCaption event={event} isLive={!isPlaying} />
       <div className={styles.buttons}>
         <IconButton
           label={isPlaying ? 'Pause' : 'Play'}

@@ -58,10 +58,16 @@ export interface DesignFrame {
   readonly broken?: Property | undefined;
 }
 
-export const createValueFormat =
+const createValueFormat =
   (looks: Looks): ValueFormat =>
   (item, value) =>
     looks[item]?.values?.[String(value)] ?? String(value);
+
+/** Words values for use in a sentence. */
+export const createQuotedFormat =
+  (looks: Looks): ValueFormat =>
+  (item, value) =>
+    `“${createValueFormat(looks)(item, value)}”`;
 
 /** Returns the execution that moves or fails in an event, as it was before. */
 export const getActor = ({ move, before }: RunEvent): Execution | undefined =>

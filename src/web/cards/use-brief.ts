@@ -21,7 +21,7 @@ import type { Attack, FailureMark } from '#/engine/designs/search/attacks';
 import { getStep } from '#/engine/designs/state';
 import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';
 import { listCardMarks } from './card-marks';
-import { createValueFormat, getActor } from './draw-design';
+import { createQuotedFormat, getActor } from './draw-design';
 import { useDesignReport } from './use-design-report';
 import { useReplay } from './use-replay';
 
@@ -64,8 +64,7 @@ export function useBrief({ loaded, saved, onChange }: BriefPanelProps) {
   const attack = report && picked?.design === design ? picked.attack : report?.attack;
   const run = useMemo(() => {
     if (!program || !report) return null;
-    const format = createValueFormat(brief.looks);
-    return describeRun(program, attack?.moves ?? report.goodRun, (item, value) => `“${format(item, value)}”`);
+    return describeRun(program, attack?.moves ?? report.goodRun, createQuotedFormat(brief.looks));
   }, [brief, program, report, attack]);
   const replay = useReplay(view === 'cards' ? null : run, isWon || isRestored);
 

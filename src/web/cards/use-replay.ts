@@ -16,7 +16,7 @@ export interface Replay {
 }
 
 /** Plays a run event by event, and starts again for another run. With reduced motion, it stands at the end. */
-export function useReplay(run: RunDescription | null, startsAtEnd: boolean): Replay {
+export function useReplay(run: RunDescription | null, startsAtEnd: boolean, firstEvent = 1): Replay {
   const isStill = useMediaQuery('(prefers-reduced-motion: reduce)');
   const length = run?.events.length ?? 0;
   const startEvent = (position: number, isPlaying: boolean) => ({
@@ -26,7 +26,7 @@ export function useReplay(run: RunDescription | null, startsAtEnd: boolean): Rep
     isInFlight: !isStill,
   });
   const standAt = (position: number) => ({ run, position, isPlaying: false, isInFlight: false });
-  const initial = isStill || startsAtEnd || length === 0 ? standAt(length) : startEvent(1, true);
+  const initial = isStill || startsAtEnd || length === 0 ? standAt(length) : startEvent(firstEvent, true);
   const [stored, setStored] = useState(initial);
   const { position, isPlaying, isInFlight } = stored.run === run ? stored : initial;
 

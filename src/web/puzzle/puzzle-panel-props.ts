@@ -18,6 +18,6 @@ export interface PuzzlePanelProps<Kind extends SimulatedPuzzle = SimulatedPuzzle
   renderTitle?: ((title: string) => ReactNode) | undefined;
 }
 
-export interface BriefPanelProps extends Omit<PuzzlePanelProps, 'loaded'> {
+export interface BriefPanelProps extends Omit<PuzzlePanelProps, 'loaded' | 'getShareUrl'> {
   loaded: LoadedBrief;
 }

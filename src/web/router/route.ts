@@ -18,6 +18,7 @@ export const PAGE_PATHS = {
   picture: 'picture/',
   teach: 'teach/',
   assignment: 'assignment/',
+  sharedDare: 'dare/',
   puzzles: 'puzzles/',
   game: 'play/',
   finale: 'play/finale/',
@@ -32,6 +33,7 @@ export type Route =
   | { [Page in FixedPage]: { page: Page } }[FixedPage]
   | { page: 'lesson'; slug: string }
   | { page: 'puzzle'; id: string }
+  | { page: 'dare'; id: string }
   | { page: 'exercise'; slug: string }
   | { page: 'embed'; scenario: string }
   | { page: 'notFound' };
@@ -42,6 +44,7 @@ const EXERCISE_PATH = new RegExp(`^exercises/${SLUG_PATTERN}/$`);
 const EMBED_PATH = new RegExp(`^embed/${SLUG_PATTERN}/$`);
 /** Matches damaged ids too, which get a better answer than the 404 page. */
 const PUZZLE_PATH = /^play\/(.+)\/$/;
+const DARE_PATH = /^dare\/(.+)\/$/;
 
 /** Returns the route for a path. It doesn't check that a slug or scenario exists. */
 export function matchRoute(path: string): Route {
@@ -50,6 +53,8 @@ export function matchRoute(path: string): Route {
   if (page !== undefined) return { page };
   const id = PUZZLE_PATH.exec(path)?.[1];
   if (id !== undefined) return { page: 'puzzle', id };
+  const dare = DARE_PATH.exec(path)?.[1];
+  if (dare !== undefined) return { page: 'dare', id: dare };
   const slug = LESSON_PATH.exec(path)?.[1];
   if (slug !== undefined) return { page: 'lesson', slug };
   const exercise = EXERCISE_PATH.exec(path)?.[1];

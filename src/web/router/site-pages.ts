@@ -14,6 +14,10 @@ export const sitePages = {
     title: 'Puzzles',
     description: 'All puzzles, by lesson. Break a system, or defend it against the lab.',
   },
+  sharedDare: {
+    title: 'Safe, or broken?',
+    description: 'Give your verdict on a small design, and then attack it by hand.',
+  },
   about: {
     title: 'About',
     description: 'What Faultline is, how its claims are checked, and what the course leaves out.',

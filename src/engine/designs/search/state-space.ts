@@ -41,6 +41,8 @@ export class StateSpace {
   readonly violations = new Map<Property, number[]>();
   /** The states in which a run can end. */
   readonly endings: number[] = [];
+  /** The states in which only an expiry can make progress. */
+  readonly idleStates = new Set<number>();
   readonly bounds = new Set<Bound>();
   readonly effectiveSteps = new Set<Step>();
   /** The properties that some run meets only after an expiry. */
@@ -50,8 +52,6 @@ export class StateSpace {
 
   private layerStart = INITIAL_STATE;
   private readonly siteIds = new Map<FailureSite['place'], Partial<Record<FailureKind, number>>>();
-  /** The states in which only an expiry can make progress. */
-  private readonly idleStates = new Set<number>();
 
   constructor(
     readonly program: Program,
@@ -67,10 +67,20 @@ export class StateSpace {
 
   /** Explores the runs with one more failure. Yields after each state. Don't call it again after stopping early. */
   *exploreLayer(): Generator<void> {
-    const { program, states } = this;
     const failures = this.searchedFailures + 1;
     if (failures > 0) yield* this.injectFailures();
+    yield* this.exploreFreeMoves(failures);
+    this.searchedFailures = failures;
+  }
 
+  /** Explores only what can follow one state without another failure. Use it after the first layer, instead of more. */
+  *exploreFrom(state: State, failures: number): Generator<void> {
+    this.layerStart = this.states.size;
+    if (this.states.add(state) === this.layerStart) yield* this.exploreFreeMoves(failures);
+  }
+
+  private *exploreFreeMoves(failures: number): Generator<void> {
+    const { program, states } = this;
     let next = this.layerStart;
     let endings: number[];
     do {
@@ -92,7 +102,6 @@ export class StateSpace {
       this.addViolations(id, listBrokenAtEnd(program, states.get(id), failures));
     }
     if (failures === 0 && this.violations.size === 0) this.checkPossibilities(endings);
-    this.searchedFailures = failures;
   }
 
   /**

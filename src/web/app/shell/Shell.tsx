@@ -79,6 +79,8 @@ const GAME_PAGES: readonly Route['page'][] = [
   'bankFinale',
   'raftFinale',
   'ending',
+  'dare',
+  'sharedDare',
 ];
 
 export function Shell({ page, children }: { page: Route['page']; children: ReactNode }) {

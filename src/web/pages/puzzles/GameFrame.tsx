@@ -24,6 +24,8 @@ interface Props {
   current?: ListedPuzzle;
   /** The chapter whose levels are the dots. Defaults to that of `current`. */
   chapterIndex?: number;
+  /** False for a page outside the game, whose bar leads to all puzzles. */
+  isGame?: boolean;
   /** Hides the current puzzle's mark, which would give the result away while a trial plays. */
   isResultPending?: boolean;
   /** At the end of the bar. */
@@ -34,17 +36,17 @@ interface Props {
 export function GameFrame({
   current,
   chapterIndex = current ? findChapterIndex(current.id) : -1,
+  isGame = !current || levels.includes(current),
   isResultPending,
   links,
   children,
 }: Props) {
   const progress = useAllProgress() ?? emptyProgress;
-  const isGame = !current || levels.includes(current);
   const chapter = chapters[chapterIndex];
-  const series = isGame ? listChapterLevels(chapterIndex) : listLessonPuzzles(current.lesson);
+  const series = isGame || !current ? listChapterLevels(chapterIndex) : listLessonPuzzles(current.lesson);
   useEffect(() => {
-    for (const slug of new Set(isGame ? levels.map(({ lesson }) => lesson) : [current.lesson]))
-      cacheLesson(slug);
+    if (isGame) for (const slug of new Set(levels.map(({ lesson }) => lesson))) cacheLesson(slug);
+    else if (current) cacheLesson(current.lesson);
   }, [isGame, current]);
   return (
     <div className={styles.frame}>

@@ -1,4 +1,5 @@
 import type { ListedPuzzle } from 'virtual:lesson-puzzle-index';
+import type { ReactNode } from 'react';
 import { countMoves } from '#/course/puzzles/count-moves';
 import { capitalize, formatCount } from '#/engine/text';
 import type { Mark } from '#/web/progress';
@@ -26,16 +27,31 @@ function formatNote({ kind, par, difficulty }: ListedPuzzle, best: Props['best']
   return `${formatCount(count, 'move')}${count > par ? `, possible in ${par}` : ''}`;
 }
 
-/** A row in a list of puzzles. */
-export function PuzzleLink({ puzzle, mark, best, concept }: Props) {
+interface MarkedLinkProps {
+  to: string;
+  mark: Mark;
+  note?: string;
+  children: ReactNode;
+}
+
+/** A row in a list of puzzles or dares. */
+export function MarkedLink({ to, mark, note, children }: MarkedLinkProps) {
   return (
-    <Link to={getPuzzlePath(puzzle)} className={styles.link}>
+    <Link to={to} className={styles.link}>
       <MarkIcon mark={mark} />
       <span>
         {mark !== 'open' && <VisuallyHidden>{`${capitalize(MARK_LABELS[mark])}: `}</VisuallyHidden>}
-        {mark !== 'open' && concept && <b>{concept}</b>} {puzzle.title}
+        {children}
       </span>{' '}
-      <small>{formatNote(puzzle, best)}</small>
+      <small>{note}</small>
     </Link>
+  );
+}
+
+export function PuzzleLink({ puzzle, mark, best, concept }: Props) {
+  return (
+    <MarkedLink to={getPuzzlePath(puzzle)} mark={mark} note={formatNote(puzzle, best)}>
+      {mark !== 'open' && concept && <b>{concept}</b>} {puzzle.title}
+    </MarkedLink>
   );
 }

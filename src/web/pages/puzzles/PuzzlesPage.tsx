@@ -1,7 +1,9 @@
 /** The list of all puzzles, by lesson. */
 import { chapters, puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
+import { DARES_TITLE } from '#/course/dares/dare';
 import { getLessonDrawing, Thumbnail } from '#/web/pages/course/Thumbnail';
+import { DareList } from '#/web/pages/dares/DareList';
 import { emptyProgress, getPuzzleMark, getPuzzleProgress, useAllProgress } from '#/web/progress';
 import { Link } from '#/web/router';
 import { PageHeader } from '#/web/router/PageHeader';
@@ -37,6 +39,10 @@ export function PuzzlesPage({ isFallback = false }: { isFallback?: boolean }) {
           <PuzzleCard puzzle={next} />
         </section>
       )}
+      <section className={styles.dares}>
+        <h2>{DARES_TITLE}</h2>
+        <DareList />
+      </section>
       <div className={styles.lessons}>
         {lessons
           .filter(({ slug }) => listLessonPuzzles(slug).length > 0)

@@ -1,0 +1,31 @@
+/** "Safe, or broken?": a finished design, which the learner judges and then attacks. This module needs no interpreter. */
+
+import type { Arrangement } from '../briefs/arrangement';
+import type { Deck } from '../schema/puzzle';
+
+export const DARES_TITLE = 'Safe, or broken?';
+
+interface Reason {
+  readonly text: string;
+  /** Why this isn't the reason. The right reason has none. */
+  readonly rebuttal?: string;
+}
+
+export interface Dare extends Deck {
+  /** Names a thing in the story, and gives no verdict away. */
+  readonly title: string;
+  /** All that a stranger needs besides the cards and the promises. */
+  readonly situation: string;
+  readonly arrangement: Arrangement;
+  /** The search's verdict, recorded so that marks needn't wait for it. The tests compute it again. */
+  readonly isSafe: boolean;
+  /** Where to look, whatever the verdict. */
+  readonly hint: string;
+  /** Why it holds. If it breaks, the broken promise has the reason. */
+  readonly explanation: string;
+  /** The options for "Why does it hold?". Saved answers are indexes. */
+  readonly reasons?: readonly Reason[];
+}
+
+/** Returns the id under which a dare is saved among the puzzles. */
+export const getProgressId = ({ id }: Dare): string => `dare/${id}`;

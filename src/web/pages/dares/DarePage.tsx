@@ -1,0 +1,22 @@
+import { useMemo } from 'react';
+import type { Dare } from '#/course/dares/dare';
+import { type LoadedDare, loadDare } from '#/course/dares/dare-play';
+import { PREPARED_DARES } from '#/course/dares/prepared-dares';
+import { getPreparedDarePath } from '#/web/cards/dare-link';
+import { GameFrame } from '#/web/pages/puzzles/GameFrame';
+import { Link } from '#/web/router';
+import { SavedDare } from './SavedDare';
+
+/** One of the prepared dares. */
+export function DarePage({ dare }: { dare: Dare }) {
+  const loaded = useMemo(() => loadDare(dare) as LoadedDare, [dare]);
+  const following = PREPARED_DARES[PREPARED_DARES.indexOf(dare) + 1];
+  const next = following
+    ? { to: getPreparedDarePath(following), label: following.title }
+    : { to: '/puzzles/', label: 'See all puzzles' };
+  return (
+    <GameFrame isGame={false} links={<Link to={next.to}>Skip</Link>}>
+      <SavedDare loaded={loaded} darePath={getPreparedDarePath(dare)} next={next} />
+    </GameFrame>
+  );
+}
