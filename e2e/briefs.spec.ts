@@ -10,7 +10,7 @@ async function open(page: Page, id: string): Promise<void> {
 }
 
 async function getGrip(page: Page, id: string, dy = 0) {
-  const box = await getByPart(card(page, id), 'grip').boundingBox();
+  const box = await card(page, id).locator('[data-part=grip]').boundingBox();
   if (!box) throw new Error(`The card ${id} isn't visible.`);
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 + dy };
 }
