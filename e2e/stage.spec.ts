@@ -248,7 +248,7 @@ test.describe('on a touch screen', () => {
 
     await touch(linkTarget(figure, 'phone', 'till'), 0.5, { x: -90, y: 0 });
     await expectOutcome(figure, 'Nora paid $10');
-    await expect(getByPart(page, 'current-task')).toContainText('Only one: all tries carry the same key');
+    await expect(getByPart(page, 'task-answer')).toContainText('Only one: all tries carry the same key');
     await expect(button(figure, 'Delay')).toHaveAttribute('aria-pressed', 'false');
     await expect(button(figure, 'Crash')).toBeVisible();
     expect((await getBox(figure.locator('[data-part=stage]'))).height).toBeGreaterThan(343);
@@ -533,8 +533,11 @@ for (const slug of lessonSlugs) {
       await page.setViewportSize(size);
       await forEachState(page, slug, async (figure, state) => {
         const { width, height } = await getBox(figure);
+        // In a task, an upright phone gives the play row's place to the answer.
+        const isInTask = size === PHONE && (await taskButton(page, 1).getAttribute('aria-current')) === null;
+        const spare = isInTask ? (await getBox(figure.locator('[data-part=play]'))).height : 0;
         // The figure's border is transparent.
-        softExpect(height, `height at ${state}`).toBeLessThanOrEqual(size.height + 2);
+        softExpect(height - spare, `height at ${state}`).toBeLessThanOrEqual(size.height + 2);
         softExpect(width, `width at ${state}`).toBeLessThanOrEqual(size.width);
         await expectReadable(figure, state);
       });

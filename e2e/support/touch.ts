@@ -10,13 +10,17 @@ export async function touch(
   target: Locator,
   fraction: number,
   distance?: { x: number; y: number },
+  block: ScrollLogicalPosition = 'center',
 ): Promise<number> {
   const page = target.page();
-  const start = await target.evaluate((element, fraction) => {
-    element.scrollIntoView({ block: 'center', behavior: 'instant' });
-    const { left, top, width, height } = element.getBoundingClientRect();
-    return { x: left + 8 + fraction * (width - 16), y: top + height / 2, scrollY };
-  }, fraction);
+  const start = await target.evaluate(
+    (element, { fraction, block }) => {
+      element.scrollIntoView({ block, behavior: 'instant' });
+      const { left, top, width, height } = element.getBoundingClientRect();
+      return { x: left + 8 + fraction * (width - 16), y: top + height / 2, scrollY };
+    },
+    { fraction, block },
+  );
   const cdp = await page.context().newCDPSession(page);
   const send = (type: 'touchStart' | 'touchMove' | 'touchEnd', touchPoints: { x: number; y: number }[]) =>
     cdp.send('Input.dispatchTouchEvent', { type, touchPoints });

@@ -1,12 +1,14 @@
 import {
   answer,
   ask,
+  bothWays,
   claim,
   defineStory,
   exhibit,
   ms,
   option,
   possibility,
+  rule,
   run,
   step,
 } from '#/course/author';
@@ -48,6 +50,11 @@ export const tasks = [
     answer: '“Yes.” waits unseen on Cem’s phone until the question has arrived.',
     knobs: { hold: 'causal' },
     numbers: { released: [1, 4] },
+    falseFix: {
+      knobs: { reply: [3.1, 5] },
+      text: 'Bob waited so long that the question arrived first. What if its link is even slower?',
+      faults: [{ at: 0, command: rule(bothWays('Ann', 'Cem'), { delayUs: 5000 * ms }) }],
+    },
   },
   {
     text: 'Messages are shown in causal order. Draw a line across the bent link to cut it. Does Cem ever see “Yes.”?',

@@ -43,6 +43,11 @@ export const tasks = [
     drags: 'hand',
     knobs: { 'a-clock': [-150, -50] },
     numbers: { discarded: [0, 0] },
+    falseFix: {
+      knobs: { gap: [110, 300] },
+      text: 'Ann waited for longer than the clocks differ. What if they drift further apart?',
+      setup: { 'a-clock': 100, 'b-clock': -300 },
+    },
   },
   {
     text: 'Only B’s clock is slow again. Drag the link between Ann and B to slow it down. Can a slower network save her write?',

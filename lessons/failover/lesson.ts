@@ -1,4 +1,17 @@
-import { answer, ask, claim, defineStory, exhibit, ms, numbers, option, run, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  bothWays,
+  claim,
+  cut,
+  defineStory,
+  exhibit,
+  ms,
+  numbers,
+  option,
+  run,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 /** A crashes with three confirmed orders that no replica has, and B reuses their numbers. */
@@ -37,12 +50,22 @@ export const tasks = [
     text: 'Drag **Replication lag** to 100 ms. Are the orders safe now?',
     answer: 'No: a shorter lag loses fewer orders, but 1 confirmed order is still lost.',
     knobs: { lag: 100 },
+    falseFix: {
+      knobs: { lag: 0 },
+      text: 'Without lag, B happened to have every order. What if A can’t reach the replicas just before its crash?',
+      faults: [{ at: 500 * ms, command: cut(bothWays('A', 'B', 'C')) }],
+    },
   },
   {
     text: 'Drag **Wait for replicas** to 1. How many confirmed orders are lost?',
     answer: 'None: each order reached a replica before the primary confirmed it.',
     knobs: { wait: 1 },
     numbers: { failovers: [1, 1], lost: [0, 0] },
+    falseFix: {
+      knobs: { lag: 0 },
+      text: 'Without lag, B happened to have every order. What if A can’t reach the replicas just before its crash?',
+      faults: [{ at: 500 * ms, command: cut(bothWays('A', 'B', 'C')) }],
+    },
   },
   {
     text: 'The primary waits for one replica, and A will crash. Crash C as well. Can B still confirm orders?',

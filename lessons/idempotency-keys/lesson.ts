@@ -1,4 +1,16 @@
-import { answer, ask, defineStory, exhibit, ms, numbers, option, possibility, step } from '#/course/author';
+import {
+  answer,
+  ask,
+  crash,
+  defineStory,
+  exhibit,
+  ms,
+  numbers,
+  option,
+  possibility,
+  restart,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 /** A crash between charging and saving the key causes two charges with one receipt. */
@@ -28,6 +40,14 @@ export const tasks = [
     answer: 'Nothing extra: the key was saved with the charge, so her retry isn’t charged again.',
     knobs: { 'saves-key': 'with the work' },
     numbers: { paid: [10, 10], receipts: [1, 1] },
+    falseFix: {
+      knobs: { 'saves-key': 'before the work' },
+      text: 'This crash came after both writes. What if Payments crashes between the key and the charge?',
+      faults: [
+        { at: 100 * ms, command: crash('till') },
+        { at: 200 * ms, command: restart('till') },
+      ],
+    },
   },
   {
     text: 'The key is saved with the charge. Drag the link to slow it down, until Nora’s phone sends three tries. How many are charged?',

@@ -40,7 +40,7 @@ export const tasks = [
     numbers: { charges: [0, 0] },
   },
   {
-    text: 'Nothing is lost now. Drag the link sideways to slow it down, until the receipt comes too late. Was the card charged?',
+    text: 'Nothing is lost now. Drag the link to slow it down, until the receipt comes too late. Was the card charged?',
     answer: 'Yes: the card was charged, but the browser gave up before the receipt arrived.',
     setup: { 'replies-lost': 0 },
     drags: 'link',

@@ -28,6 +28,11 @@ export const tasks = [
     text: 'Set **Sequencer** to *Lisbon*, so that one server numbers the buzzes. Who wins now, and who waits?',
     answer: 'Ben wins on both screens, and Ann waits 60 ms for her number from Lisbon.',
     knobs: { order: 'last is sequencer' },
+    falseFix: {
+      knobs: { latency: 5 },
+      text: 'On this fast network, the buzzes didn’t cross. What if both players buzz at the same moment?',
+      setup: { gap: 0 },
+    },
   },
   {
     text: 'Lisbon numbers the buzzes. Drop the message “1. Ben” on its way to Oslo. What does Oslo do with number 2?',

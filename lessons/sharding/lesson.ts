@@ -33,7 +33,7 @@ export const tasks = [
     answer:
       'It may get about 20 % of the comments here, because one shard handles that video and its others.',
     setup: { placement: 'ring' },
-    knobs: { hot: [10, 100] },
+    knobs: { hot: [10, 20] },
     numbers: { rejected: [0, 0], confirmed: [400, 400] },
   },
   {

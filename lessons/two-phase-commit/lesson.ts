@@ -34,6 +34,11 @@ export const tasks = [
     answer: 'Ben does: he waits 4.5 s, because the seat stays locked until the site is back.',
     knobs: { 'gives-up': false },
     numbers: { purchaseUs: [1_000_000, 60_000_000] },
+    falseFix: {
+      knobs: { limit: [5, 6] },
+      text: 'The site came back before the airline gave up. What if it stays down for longer?',
+      setup: { downtime: 8 },
+    },
   },
   {
     text: 'Press **Crash**, pick the site, and crash it right after it writes “commit” to its log. Is the trip booked, and does Nora know?',

@@ -1,6 +1,7 @@
 import {
   answer,
   ask,
+  bothWays,
   claim,
   defineStory,
   exhibit,
@@ -10,6 +11,7 @@ import {
   option,
   possibility,
   row,
+  rule,
   run,
   step,
 } from '#/course/author';
@@ -46,6 +48,11 @@ export const tasks = [
     answer: 'Both pizza and sushi are kept, because each version has a change that the other hasn’t seen.',
     knobs: { version: 'siblings' },
     numbers: { plans: [2, 2] },
+    falseFix: {
+      knobs: { latency: [10, 40] },
+      text: 'On this fast network, Bob saw Ann’s plan first. What if their link slows down?',
+      faults: [{ at: 0, command: rule(bothWays('A', 'B'), { delayUs: 100 * ms }) }],
+    },
   },
   {
     text: 'Cem’s phone has both plans. Press **Cem chooses tacos**. Why may his version replace both?',

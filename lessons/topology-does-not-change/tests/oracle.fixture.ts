@@ -35,6 +35,8 @@ const oracle: SceneOracle = (run) => {
       'the hairdresser miscounts',
     isClosed && findOrders(history, 'moved at').length === 0 && 'shows a hairdresser before the move',
     !getTexts('new').some((text) => text.startsWith(`${baked} pizza`)) && 'Oak St miscounts',
+    !getTexts('book').some((text) => text.startsWith(`${getEffects('address looked up').length} lookup`)) &&
+      'the book miscounts its lookups',
     !getTexts('book').includes(`Sam: ${listed}`) && `the book doesn’t list ${listed}`,
   ];
 };

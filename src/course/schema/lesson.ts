@@ -28,6 +28,22 @@ const storyStep = z.strictObject({
   afterUs: z.optional(micros),
 });
 
+const timedCommands = z.array(z.strictObject({ at: micros, command }));
+/** Values of knobs, by id. A pair is a range, with both ends. */
+const knobRanges = z.record(name, z.union([scalar, z.tuple([z.number(), z.number()])]));
+
+/** A popular wrong setting that survives a task's run by luck. The learner is offered the run that breaks it. */
+const falseFix = z.strictObject({
+  /** Its values. Every one of them must survive the task's run, and not the offered run. */
+  knobs: knobRanges,
+  /** Says why it survived, and asks about the fault. */
+  text: shortText,
+  /** The knobs that the offered run changes. */
+  setup: z.optional(z.record(name, scalar)),
+  /** The faults of the offered run. */
+  faults: z.optional(timedCommands),
+});
+
 /** A task of the intro. The first has only a text, and is done at the story's last step. */
 const task = z.strictObject({
   /** What to do, and a question. Write a control's name as `**Timeout**`, and an option's as `*adaptive*`. */
@@ -40,20 +56,21 @@ const task = z.strictObject({
   /** The knobs that starting the task sets. All others get their defaults. */
   setup: z.optional(z.record(name, scalar)),
   /** The faults that it starts with. */
-  faults: z.optional(z.array(z.strictObject({ at: micros, command }))),
+  faults: z.optional(timedCommands),
   /**
    * Where the try waits for the crash, cut, drop or call that the task asks for. Defaults to the scenario's suggested
    * moment. A steady run goes on from here, without the rest of its script.
    */
   atUs: z.optional(micros),
-  /** The knobs to change, with the values that tick it. A pair is a range, with both ends. Others must stay as set up. */
-  knobs: z.optional(z.record(name, z.union([scalar, z.tuple([z.number(), z.number()])]))),
+  /** The knobs to change, with the values that tick it. Others must stay as set up. */
+  knobs: z.optional(knobRanges),
   /** Commands that the learner must give. `nodes` must all be the command's node, or the ends of one of its links. */
   commands: z.optional(z.array(z.strictObject({ verb: name, nodes: z.optional(z.array(name)) }))),
   /** Facts of the spec that are numbers, each with its range. A try has them at its end. */
   numbers: z.optional(z.record(z.string(), z.tuple([z.number(), z.number()]))),
   /** The drag that the task asks for, if any. A touch screen picks its tool. */
   drags: z.optional(z.enum(['link', 'hand', 'line'])),
+  falseFix: z.optional(falseFix),
 });
 export type Task = z.infer<typeof task>;
 export type StoryStep = z.infer<typeof storyStep>;

@@ -18,7 +18,7 @@ const RECEIPTS = {
 
 const getNode = ({ view }: SceneRun, id: string) => view.nodes.find((node) => node.id === id);
 
-function drawPhone(run: SceneRun, { reports, hasEnded, isOverwritten }: BillFacts): Mark[] {
+function drawPhone(run: SceneRun, { reports, hasEnded, isOverwritten, news, late }: BillFacts): Mark[] {
   const { at, pick, mark } = run;
   const node = getNode(run, 'phone');
   const text = (node && getNodeState<ScreenState>(node)?.current?.text) ?? 'no news';
@@ -37,6 +37,13 @@ function drawPhone(run: SceneRun, { reports, hasEnded, isOverwritten }: BillFact
     },
     { type: 'text', at: at('phone', 0, pick(54, 29)), text, size: pick(20, 17), tone },
   ];
+  if (hasEnded && late > 0 && news > 0 && unseen.length === 0)
+    marks.push({
+      type: 'text',
+      at: at('phone', pick(0, -26), pick(-112, -70)),
+      text: `${late} s late`,
+      isLight: true,
+    });
   return marks.map((own) => ({ ...own, node: 'phone' }));
 }
 

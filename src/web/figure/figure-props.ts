@@ -32,6 +32,12 @@ export interface FigureTask {
   /** A phone shows no others until the task is answered. Null for the story. */
   readonly controls: TaskControls | null;
   readonly isAnswered: boolean;
+  /** A phone shows it below the task's controls. The page announces it to screen readers, as it does `miss`. */
+  readonly answer: string | undefined;
+  /** True beside a run that the answer isn't about. */
+  readonly isAnswerStale: boolean;
+  /** What to say to a wrong move, and the button that leads on. */
+  readonly miss: { readonly text: ReactNode; readonly label: string; readonly go: () => void } | null;
   /** Returns to the task's set-up. */
   readonly reset: () => void;
   /** Leads to the next task, or from the last to the article. Null until this one is answered. */

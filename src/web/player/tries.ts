@@ -115,6 +115,8 @@ export class Tries {
 
   /** Changes the try, and pauses at a time, or else at its end. */
   show(changes: Partial<Try>, at?: Micros): void {
+    // The try waits here for a move, which must play it even if an earlier try was paused.
+    if (at !== undefined) this.playback.isHeld = false;
     this.edit(changes, () => this.playback.seek(at ?? this.runPreview.end));
   }
 

@@ -40,8 +40,13 @@ function drawBook(run: SceneRun): Mark[] {
   const address = getListedAddress(run);
   const tone = address === 'new' ? 'ok' : 'stored';
   return [
-    glyph(pick([0, -42], [-120, 0]), 'book', pick(56, 38)),
-    text(pick([0, 6], [-44, 0]), getName('book')),
+    glyph(pick([0, -50], [-120, 0]), 'book', pick(44, 38)),
+    text(pick([0, -12], [-44, -10]), getName('book')),
+    text(
+      pick([0, 12], [-44, 11]),
+      formatCount(getRecorded(run.history, 'address looked up').length, 'lookup'),
+      { size: 14, isLight: true },
+    ),
     token(pick([0, 44], [76, 0]), `Sam: ${getName(address)}`, { tone, look: 'solid', size: 15 }),
   ];
 }

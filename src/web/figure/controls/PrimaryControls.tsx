@@ -11,7 +11,7 @@ import { PrimaryKnob } from './PrimaryKnob';
 import { layOutSettings } from './settings-layout';
 
 /** Runs a scenario action. If the action has been applied and can be undone, offers that instead. */
-function ActionButton({ action, className }: { action: Action; className: string | undefined }) {
+function ActionButton({ action }: { action: Action }) {
   const run = useRun();
   useRunState(getPositionKey);
   const { command, undo } = action;
@@ -25,7 +25,6 @@ function ActionButton({ action, className }: { action: Action; className: string
   const rejection = appliesHere ? run.validateAction(currentAction) : null;
   return (
     <Button
-      className={className}
       data-control={action.label}
       aria-disabled={rejection !== null || undefined}
       onClick={() => void run.runAction(currentAction)}
@@ -36,46 +35,46 @@ function ActionButton({ action, className }: { action: Action; className: string
 }
 
 export interface PrimaryControlsProps {
-  /** A phone hides all other controls. */
-  needed?: TaskControls | null;
-  /** The ids of a task's knobs. On a phone they stay first, so that no other slider takes their place at its end. */
-  taskKnobs?: readonly string[] | undefined;
+  /** Shows only a task's controls. */
+  only?: TaskControls;
+  /** Leaves out a task's controls. */
+  except?: TaskControls | null | undefined;
   /** Shows all of the scenario's actions. */
   isLab?: boolean | undefined;
   /** Hides all but the first knob, which sets the story's failure, and keeps their places. */
   isCalm?: boolean;
 }
 
-export function PrimaryControls({ isLab = false, isCalm = false, needed, taskKnobs }: PrimaryControlsProps) {
+export function PrimaryControls({ isLab = false, isCalm = false, only, except }: PrimaryControlsProps) {
   const run = useRun();
   const layout = useMemo(() => layOutSettings(run.scenario, isLab), [run, isLab]);
-  if (layout.knobs.length === 0 && layout.actions.length === 0) return null;
+  const isShown = (kind: 'knobs' | 'actions', id: string) =>
+    only ? only[kind].includes(id) : !except?.[kind].includes(id);
+  const knobs = layout.knobs.filter(({ id }) => isShown('knobs', id));
+  const actions = layout.actions.filter(({ id }) => isShown('actions', id));
+  if (knobs.length === 0 && actions.length === 0) return null;
   const [failureKnob] = layout.knobs;
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset would put its legend on the line above.
-    <div role="group" aria-label="Settings" className={styles.row} data-part="primary-controls">
-      {layout.knobs.map((knob) => (
+    <div
+      role="group"
+      aria-label={only ? 'Settings for this task' : 'Settings'}
+      className={styles.row}
+      data-part="primary-controls"
+    >
+      {knobs.map((knob) => (
         <div
           key={knob.id}
-          className={cx(
-            styles.control,
-            taskKnobs?.includes(knob.id) && styles.own,
-            isCalm && knob !== failureKnob && styles.deferred,
-            needed && !needed.knobs.includes(knob.id) && styles.unneeded,
-          )}
+          className={cx(styles.control, isCalm && knob !== failureKnob && styles.deferred)}
           data-control={knob.label}
         >
           <PrimaryKnob knob={knob} isSelect={layout.selects.has(knob)} />
         </div>
       ))}
-      {layout.actions.length > 0 && (
+      {actions.length > 0 && (
         <div className={cx(styles.actions, isLab && styles.allActions, isCalm && styles.deferred)}>
-          {layout.actions.map((action) => (
-            <ActionButton
-              key={action.id}
-              action={action}
-              className={cx(needed && !needed.actions.includes(action.id) && styles.unneeded)}
-            />
+          {actions.map((action) => (
+            <ActionButton key={action.id} action={action} />
           ))}
         </div>
       )}

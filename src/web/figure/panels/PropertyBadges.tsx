@@ -1,6 +1,6 @@
 /** The verdicts on a run's properties, as badges. */
 
-import type { PropertyVerdict } from '#/engine/results/result';
+import type { PropertyVerdict, Result } from '#/engine/results/result';
 import { useHasMetrics, useRun, useRunState } from '../run';
 import styles from './PropertyBadges.module.css';
 import { getPropertyStatus, StatusIcon } from './StatusIcon';
@@ -40,9 +40,10 @@ export function useResult() {
   return { result: run.result(hasMetrics), isSeeking };
 }
 
-/** The badges of the run's properties, once it has started. */
-export function PropertyBadges() {
-  const { result, isSeeking } = useResult();
+/** The badges of the run's properties, once it has started. `result` defaults to that at the cursor. */
+export function PropertyBadges({ result: given }: { result?: Result }) {
+  const { result: atCursor, isSeeking } = useResult();
+  const result = given ?? atCursor;
   const hasStarted = useRunState((s) => s.hasStarted);
   if (!result.properties.some(({ badge }) => badge)) return null;
   return (

@@ -9,7 +9,7 @@ import { focusPlay } from '../figure-props';
 import { useRun, useRunState } from '../run';
 import { drawToken, measureToken } from './draw-marks';
 import { formatPreviousTry } from './format-previous-try';
-import styles from './StageFigure.module.css';
+import styles from './Outcomes.module.css';
 import { usePosition } from './use-position';
 
 export function PreviousTry() {

@@ -29,6 +29,7 @@ import { DETAILS_PARTS, type FigurePart } from '../figure-parts';
 import { type FigureContentProps, focusMenu, focusPlay } from '../figure-props';
 import { useRun, useRunState } from '../run';
 import { TimestampsProvider } from '../timeline/timestamps';
+import { useIsPhone } from '../use-is-phone';
 import { useReducedMotion } from '../use-reduced-motion';
 import { FaultStage } from './FaultStage';
 import type { StageTool } from './gestures';
@@ -145,10 +146,14 @@ export function StageFigure({
   // An opening starts with few controls. The others keep their places, so that nothing moves when they appear.
   const [isCalm, setIsCalm] = useState(isReady);
   if (isCalm && !isReady) setIsCalm(false);
+  // A phone has a task's controls above all that comes and goes, so that they stay under the finger.
+  const pinned = useIsPhone() && !isPresenting ? task?.controls : null;
   const needed = task && !task.isAnswered && !isPresenting ? task.controls : null;
   // biome-ignore lint/correctness/useExhaustiveDependencies: each start of a task picks its tool.
   useEffect(() => {
-    setTool(matchMedia('(pointer: coarse)').matches && needed?.isDrag ? needed.tool : null);
+    // Without its tool, a line that starts on a link would pull that link.
+    const needsTool = needed?.tool === 'partition' || matchMedia('(pointer: coarse)').matches;
+    setTool(needsTool && needed?.isDrag ? needed.tool : null);
   }, [task?.key]);
   // With a tool picked, a swipe over the stage wouldn't scroll on to the article.
   useEffect(() => {
@@ -218,7 +223,7 @@ export function StageFigure({
   function onAct(): void {
     if (tool === 'menu') setTool(null);
     // A phone's first screen ends above the result.
-    if (!hasActed.current && matchMedia('(pointer: coarse)').matches)
+    if (!hasActed.current && !pinned && matchMedia('(pointer: coarse)').matches)
       figureRef.current?.scrollIntoView({ block: 'nearest' });
     hasActed.current = true;
     // The button of a repaired crack, or of a target without a tool, disappears with the focus.
@@ -233,8 +238,8 @@ export function StageFigure({
         styles.rows,
         isPresenting && styles.presenting,
         isLab && styles.lab,
-        task?.controls && !isPresenting && styles.inTask,
-        needed && needed.knobs.length + needed.actions.length > 0 && styles.needsSetting,
+        pinned && styles.inTask,
+        !isNarrating && styles.showsResult,
         task && !task.controls && !isNarrating && styles.freePlay,
         isCalm && styles.calm,
       )}
@@ -289,7 +294,14 @@ export function StageFigure({
       <div ref={stageRef} className={styles.stage} data-part="stage-row">
         <FaultStage tool={tool} isToolNew={isToolNew} isReadOnly={!canBreak} onAct={onAct} />
       </div>
-      <Story prediction={prediction} isPresenting={isPresenting} task={task} isLocked={locked} />
+      <Story prediction={prediction} isPresenting={isPresenting} task={task} isLocked={locked}>
+        {task && pinned && (
+          <div className={styles.pinned}>
+            <div className={styles.task}>{task.text}</div>
+            <PrimaryControls only={pinned} />
+          </div>
+        )}
+      </Story>
       {isPartVisible('playback') && (
         <PlayControls isHidden={isCalm}>
           <Scrubber hasMarkers={!locked} violationAt={violationAt} />
@@ -316,16 +328,11 @@ export function StageFigure({
         </div>
       )}
       <div className={styles.settings}>
-        {!locked && isPartVisible('controls') && (
-          <PrimaryControls
-            needed={needed}
-            taskKnobs={task?.controls?.knobs}
-            isLab={isLab}
-            isCalm={isFirstStory}
-          />
+        {!locked && isPartVisible('controls') && !(pinned && needed) && (
+          <PrimaryControls except={pinned} isLab={isLab} isCalm={isFirstStory} />
         )}
       </div>
-      {task && <div className={cx(styles.task, isCalm && styles.deferred)}>{task.text}</div>}
+      {task && !pinned && <div className={cx(styles.task, isCalm && styles.deferred)}>{task.text}</div>}
     </div>
   );
 }

@@ -1,6 +1,6 @@
 /** The sentence below the stage, and the row below that: the story's caption and buttons, or else the result. */
 
-import { type MouseEvent, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
+import { type MouseEvent, type ReactNode, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import { formatImpact } from '#/engine/presentation/format-impact';
 import { formatReason, getDisplayStatus } from '#/engine/results/result';
 import { isAtStop } from '#/web/player';
@@ -13,6 +13,7 @@ import { useHasMetrics, useRun, useRunState } from '../run';
 import { findIdleFault } from './find-idle-fault';
 import { OutcomeStrip, PreviousTry } from './Outcomes';
 import styles from './StageFigure.module.css';
+import { useHeldResult } from './use-held-result';
 import { usePosition } from './use-position';
 
 /** A steady run never ends, so a screen reader gets its sentence this often at most. */
@@ -29,7 +30,8 @@ const withFocusOnPlay =
 function ResultSentence() {
   const run = useRun();
   usePosition();
-  const result = run.result(useHasMetrics());
+  const hasMetrics = useHasMetrics();
+  const result = useHeldResult() ?? run.result(hasMetrics);
   const isSeeking = useRunState((s) => s.seekTarget !== null);
   const isPlaying = useRunState((s) => s.mode === 'playing');
   const error = useRunState((s) =>
@@ -61,7 +63,7 @@ function ResultSentence() {
           {isPlaying && spoken}
         </p>
       )}
-      {result.hasEnded && !progress && <PropertyBadges />}
+      {result.hasEnded && !progress && <PropertyBadges result={result} />}
     </div>
   );
 }
@@ -92,6 +94,19 @@ function TryOutcomes() {
     <Button className={styles.offer} onClick={withFocusOnPlay(() => run.tries?.play({ commands }))}>
       Move the fault earlier
     </Button>
+  );
+}
+
+function Miss({ text, label, go }: NonNullable<FigureTask['miss']>) {
+  return (
+    <>
+      <p className={styles.miss} aria-hidden="true" data-part="task-miss">
+        <b className={styles.notYet}>Not yet.</b> {text}
+      </p>
+      <Button className={styles.next} onClick={withFocusOnPlay(go)}>
+        {label}
+      </Button>
+    </>
   );
 }
 
@@ -135,9 +150,11 @@ interface StoryProps {
   isPresenting: boolean;
   task: FigureTask | undefined;
   isLocked: boolean;
+  /** Stands between the sentence and the row. */
+  children: ReactNode;
 }
 
-export function Story({ prediction, isPresenting, task, isLocked }: StoryProps) {
+export function Story({ prediction, isPresenting, task, isLocked, children }: StoryProps) {
   const run = useRun();
   const narration = useRunState((s) => s.narration);
   const stopIndex = useRunState((s) => s.narrationStop);
@@ -147,7 +164,7 @@ export function Story({ prediction, isPresenting, task, isLocked }: StoryProps) 
   const step = run.narrationStops[stopIndex];
   const isAsking = isWaiting && step?.asks && (prediction?.chosenId === null || isPresenting);
   const isLast = stopIndex === run.narrationStops.length - 1;
-  const next = isPresenting ? null : task?.next;
+  const { next, miss, answer } = (!isPresenting && task) || {};
 
   const isStarted = narration !== 'ready' && narration !== 'off';
   useEffect(() => {
@@ -157,6 +174,7 @@ export function Story({ prediction, isPresenting, task, isLocked }: StoryProps) 
 
   function renderOutcomes() {
     if (isWaiting && step?.answers && prediction) return <Feedback {...prediction} />;
+    if (miss) return <Miss {...miss} />;
     if (!run.tries) return narration !== 'ready' && <OutcomeStrip />;
     return narration === 'off' && !isLocked && <TryOutcomes />;
   }
@@ -175,11 +193,21 @@ export function Story({ prediction, isPresenting, task, isLocked }: StoryProps) 
         </p>
         {narration === 'off' && <ResultSentence />}
       </div>
+      {children}
       <div ref={rowRef} className={styles.row} data-part="narration">
         {isAsking && prediction ? (
           <Question {...prediction} />
         ) : (
           <>
+            {answer && (
+              <p
+                className={cx(styles.answer, task?.isAnswerStale && styles.deferred)}
+                aria-hidden="true"
+                data-part="task-answer"
+              >
+                <CheckIcon size={16} /> <span>{attachUnits(answer)}</span>
+              </p>
+            )}
             {renderOutcomes()}
             {isWaiting && (
               <Button className={styles.next} onClick={withFocusOnPlay((isLast && next?.go) || run.play)}>

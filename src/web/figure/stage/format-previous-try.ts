@@ -12,12 +12,12 @@ function formatSetting({ label, kind }: Knob, value: Scalar): string {
 }
 
 /** Returns the previous try's headline, with its setting if nothing else has changed since. Null if there is none. */
-export function formatPreviousTry({ tries, scenario, options, timeLimit }: Run): string | null {
+export function formatPreviousTry({ tries, scenario, options, timeLimit, isMetered }: Run): string | null {
   if (!tries) return null;
   const { previous, current } = tries;
   if (!previous) return null;
   // A late repair extends such a run, and with more requests it would look harmful.
-  if (scenario.runLength === 'fixed' && previous.limitUs && previous.limitUs < timeLimit())
+  if ((isMetered || scenario.runLength === 'fixed') && previous.limitUs && previous.limitUs < timeLimit())
     return `Previous try (a shorter run): ${previous.outcome}`;
   const [knob, secondKnob] = scenario.knobs.filter(({ id }) => previous.knobs[id] !== current.knobs[id]);
   if (!knob || secondKnob || canonicalJson(previous.commands) !== canonicalJson(current.commands))

@@ -4,7 +4,6 @@ import type { Mark, Point } from '#/engine/contracts';
 import { type Micros, type NodeId, nodeId } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import {
-  clamp,
   dot,
   findCrossing,
   getCurvePoint,
@@ -142,12 +141,13 @@ export function previewDrag(model: StageModel, pulled: Drag['pulled'], turned: D
   };
 }
 
-function pullLink(run: Run, link: StageLink, to: Point): Drag {
-  const distance = clamp(
-    dot(subtract(to, link.segment[0]), getNormal(link.segment)),
-    -link.maxBend,
-    link.maxBend,
-  );
+function pullLink(run: Run, link: StageLink, [from, to]: Segment): Drag {
+  const normal = getNormal(link.segment);
+  const across = dot(subtract(to, link.segment[0]), normal);
+  // A first drag along the link bends it too. A later one must be able to straighten it.
+  const along = link.extraDelayUs > 0 ? 0 : dot(subtract(to, from), [normal[1], -normal[0]]);
+  const side = across < -MIN_BEND ? -1 : 1;
+  const distance = side * Math.min(Math.max(Math.abs(across), Math.abs(along)), link.maxBend);
   const bend = Math.abs(distance) < MIN_BEND ? 0 : distance;
   const sliderDelayUs = link.delayUs - link.extraDelayUs;
   const delayUs = roundDelay(Math.max(0, link.maxDelayUs * (bend / link.maxBend) ** 2 - sliderDelayUs));
@@ -211,7 +211,7 @@ export function findDrag(
   if (dial && tool !== 'partition') return turnHand(run, nodeId(dial.node), dial, line[1], now);
   const target = findTarget(model, [], line[0], tool === 'delay' ? tool : null);
   if (target?.type === 'link' && !target.link.isCut && tool !== 'partition') {
-    return pullLink(run, target.link, line[1]);
+    return pullLink(run, target.link, line);
   }
   return tool !== 'delay' ? drawLine(run, model, line) : null;
 }

@@ -280,6 +280,13 @@ describe('tries', () => {
     expect([run.getKnob('retries'), run.canUndo()]).toEqual([0, false]);
   });
 
+  it('delays a link that is dragged along its own direction', async () => {
+    const { run, drag, play } = await setUp('neither', { knobs: { 'replies-lost': 0 } });
+    drag(LINK, [400, 176]);
+    play();
+    expect(run.result().why).toContain('after the timeout');
+  });
+
   it('keeps a drop with its message when a delay moves that message', async () => {
     const { run, click, drag, play } = await setUp('neither', {
       knobs: { 'replies-lost': 0, timeout: 1000 },

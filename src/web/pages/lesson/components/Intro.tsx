@@ -1,6 +1,6 @@
 /** A lesson's opening: a short description, the live figure, and tasks to try in it, one at a time. */
 
-import { type PointerEvent, type ReactNode, useEffect, useRef } from 'react';
+import { type PointerEvent, type ReactNode, useEffect } from 'react';
 import type { Task } from '#/course/schema/lesson';
 import type { FigureTask } from '#/web/figure';
 import { toSavedRun } from '#/web/player';
@@ -16,24 +16,18 @@ import { useTasks } from '../tasks/use-tasks';
 import styles from './Intro.module.css';
 import { NarrationText } from './NarrationText';
 
-const STATUS_NOTES = {
-  open: '',
-  answered: '',
-  missed: 'This run doesn’t answer the question yet.',
-  diverged: 'You changed something else. Press Reset to return to the task.',
-};
-
 interface TaskListProps {
   tasks: readonly Task[];
   active: number;
   done: readonly number[];
-  /** Stands under the active task. */
-  feedback: ReactNode;
+  showsAnswer: boolean;
+  /** The figure shows it, so this copy is for screen readers. */
+  miss: string | undefined;
   onStart: (index: number) => void;
 }
 
 /** A button for each task, and the text of the active one. The others stay hidden, because each needs its set-up. */
-function TaskList({ tasks, active, done, feedback, onStart }: TaskListProps) {
+function TaskList({ tasks, active, done, showsAnswer, miss, onStart }: TaskListProps) {
   return (
     <div className={styles.tasks} data-part="tasks">
       <nav aria-label="Tasks" className={styles.taskButtons}>
@@ -63,8 +57,13 @@ function TaskList({ tasks, active, done, feedback, onStart }: TaskListProps) {
           <p key={i} className={cx(i !== active && styles.inactive)} data-part="task-text">
             <TaskText text={text} />
             {/* The hidden answer keeps its room, so that nothing moves when it appears. */}
-            {(i === active && feedback) || (
-              <span className={cx(styles.answer, styles.inactive)}>{answer}</span>
+            <span key={String(showsAnswer)} className={cx(styles.answer, !showsAnswer && styles.inactive)}>
+              {attachUnits(answer ?? '')}
+            </span>
+            {i === active && miss && (
+              <span key={miss} className="visually-hidden">
+                <TaskText text={` Not yet. ${miss}`} />
+              </span>
             )}
           </p>
         ))}
@@ -110,7 +109,7 @@ export interface IntroProps {
 
 export function Intro({ children }: IntroProps) {
   const { introPlayer, data } = useLesson();
-  const { runner, active, done, status, isAnswerStale, startCount } = useTasks();
+  const { runner, active, done, status, miss, isAnswerStale, startCount } = useTasks();
   const prediction = useNarration(introPlayer);
   useOpeningAnimation(introPlayer);
   useSaveIntroRun();
@@ -128,39 +127,16 @@ export function Intro({ children }: IntroProps) {
       ? { label: 'Read why', go: goToArticle }
       : { label: 'Next task', go: () => start(following) };
   const current = active > 0 ? data.tasks[active] : undefined;
-  const feedbackText = isAnswered && !isAnswerStale ? current?.answer : STATUS_NOTES[status];
-  const feedback = feedbackText && (
-    <span key={status} className={isAnswered ? styles.answer : styles.note}>
-      {attachUnits(feedbackText)}
-    </span>
-  );
-  const textRef = useRef<HTMLParagraphElement>(null);
-  useEffect(() => {
-    const box = textRef.current?.getBoundingClientRect();
-    // Only a phone shows this copy. A learner who has scrolled away from it stays there.
-    if (!feedbackText || !box || box.top < innerHeight / 2 || box.top > innerHeight) return;
-    if (isAnswered) textRef.current?.scrollIntoView({ block: 'nearest' });
-    else revealFigure();
-  }, [feedbackText, isAnswered]);
   const task: FigureTask = {
     key: startCount,
     // It repeats the task list, so screen readers skip it.
     text: (
       <>
-        <p ref={textRef} aria-hidden="true" data-part="current-task">
-          <b className={cx(styles.taskNumber, isAnswered && styles.done)}>
-            Task {active + 1}
-            {isAnswered ? ' ✓' : ':'}
-          </b>{' '}
-          {/* A phone has no room for both, and the task can't be done until Reset anyway. */}
-          {status === 'diverged' ? (
-            <span key={status}>{feedbackText}</span>
-          ) : (
-            <span key={active}>
-              <TaskText text={data.tasks[active]?.text ?? ''} />
-              {feedback}
-            </span>
-          )}
+        <p aria-hidden="true" data-part="current-task">
+          <b className={cx(styles.taskNumber, isAnswered && styles.done)}>{`Task ${active + 1}:`}</b>{' '}
+          <span key={active}>
+            <TaskText text={data.tasks[active]?.text ?? ''} />
+          </span>
         </p>
         <IconButton
           label={following === 0 ? 'Go to the article' : `Go to task ${following + 1}`}
@@ -172,6 +148,17 @@ export function Intro({ children }: IntroProps) {
     ),
     controls: current ? getTaskControls(current, data.scenario) : null,
     isAnswered,
+    answer: isAnswered ? current?.answer : undefined,
+    isAnswerStale,
+    miss: miss && {
+      text: (
+        <span key={miss.text}>
+          <TaskText text={miss.text} />
+        </span>
+      ),
+      label: miss.isFalseFix ? 'Break it' : 'Try again',
+      go: () => (miss.isFalseFix ? runner.breakFalseFix() : runner.reset()),
+    },
     reset: () => runner.reset(),
     // A learner who has left the story may go on too.
     next: isAnswered || active === 0 ? next : null,
@@ -183,7 +170,14 @@ export function Intro({ children }: IntroProps) {
         <RunFigure player={introPlayer} prediction={prediction} task={task} />
       </div>
       <div className={styles.instructions}>
-        <TaskList tasks={data.tasks} active={active} done={done} feedback={feedback} onStart={start} />
+        <TaskList
+          tasks={data.tasks}
+          active={active}
+          done={done}
+          showsAnswer={active > 0 && isAnswered && !isAnswerStale}
+          miss={miss?.text}
+          onStart={start}
+        />
       </div>
       <NarrationText />
     </div>

@@ -14,7 +14,7 @@ import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { seek } from '#/web/figure/stage/check-scene.fixture';
 import { findIdleFault } from '#/web/figure/stage/find-idle-fault';
-import { nullTicker, Player } from '#/web/player';
+import { getTryKey, nullTicker, Player } from '#/web/player';
 import { type Gesture, listGestures } from './gestures.fixture';
 import { getTaskControls } from './task-controls';
 import { TaskRunner } from './task-runner';
@@ -81,23 +81,29 @@ async function setUp(slug: string, scenario: Scenario) {
     const result = run.result();
     return `${getDisplayStatus(result)}: ${result.text} ${formatReason(result)}`.trim();
   }
-  return { run, runner, tasks, attempt, wait };
+  return { run, runner, tasks, attempt, wait, playTo };
 }
 
 it.each(lessons)('each task of %s gives its answer whenever it is done', async (slug, scenario) => {
-  const { run, runner, tasks, attempt, wait } = await setUp(slug, scenario);
+  const { run, runner, tasks, attempt, wait, playTo } = await setUp(slug, scenario);
   const lines: string[] = [];
   for (const [index, task] of [...tasks.entries()].slice(1)) {
     const text = `${index + 1}. ${task.text}`;
     expect.soft(attempt(index, null), `“${text}” must need a gesture`).toBeNull();
     runner.start(index);
+    const setUpKey = run.tries && getTryKey(run.tries.current);
+    const misses = new Map<string | undefined, string>();
     const earning = listGestures(run, task, () => wait(4)).flatMap((gesture): EarningRun[] => {
       const result = attempt(index, gesture);
+      const { miss } = runner.store.getState();
+      const isMove = !run.tries || getTryKey(run.tries.current) !== setUpKey;
+      if (result === null && isMove && !misses.has(miss?.text)) misses.set(miss?.text, gesture.name);
       if (result === null) return [];
       return [
         { gesture, result, facts: Object.values(run.result().numbers), isIdle: findIdleFault(run) !== null },
       ];
     });
+    expect.soft(misses.get(undefined), `A wrong move in “${text}” must get an answer`).toBeUndefined();
     const gesture = earning.find(({ isIdle }) => !isIdle)?.gesture;
     if (!gesture) {
       expect.soft(gesture, `A gesture must tick “${text}”`).toBeDefined();
@@ -125,6 +131,18 @@ it.each(lessons)('each task of %s gives its answer whenever it is done', async (
     for (const { label } of hidden)
       expect.soft(text, 'A phone hides this control').not.toContain(`**${label}**`);
     lines.push(text, `   Answer: ${task.answer}`, ...formatRuns(earning));
+    for (const [miss, name] of misses) lines.push(`   ${name} → Not yet. ${miss}`);
+    if (!task.falseFix) continue;
+    const broken = listGestures(run, { text, knobs: task.falseFix.knobs }, () => {}).map((fix) => {
+      const getOutcome = () => [run.result().status === 'violated', runner.store.getState().miss?.isFalseFix];
+      attempt(index, fix);
+      expect.soft(getOutcome(), `${fix.name} must survive`).toEqual([false, true]);
+      runner.breakFalseFix();
+      playTo(1);
+      expect.soft(getOutcome(), `${fix.name} must break`).toEqual([true, false]);
+      return `   ${fix.name}, and break it → ${run.result().text} ${runner.store.getState().miss?.text}`;
+    });
+    lines.push(`   False fix: ${task.falseFix.text}`, ...broken.slice(0, 1));
   }
   await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(getGoldenPath('.', slug, 'tasks.txt'));
 });

@@ -1,7 +1,7 @@
 import type { Task } from '#/course/schema/lesson';
 import type { Action, Scenario } from '#/engine/scenario/schema/scenario';
 import type { TaskControls } from '#/web/figure';
-import { matchesGoal, matchesKnobGoal } from './task-runner';
+import { matchesGoal, matchesKnobGoal } from './task-goal';
 
 const DRAG_TOOLS = { link: 'delay', hand: 'delay', line: 'partition' } as const;
 /** These tools have the names of their commands. */

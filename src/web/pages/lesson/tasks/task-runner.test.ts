@@ -70,7 +70,7 @@ it('puts each delay at the start until the task is answered, and accepts none th
   player.seek(20_000);
   player.dispatch({ verb: 'rule', links, rules: { delayUs: 0 } });
   finish();
-  expect(getStatus()).toBe('diverged');
+  expect(getStatus()).toBe('missed');
   expect(delayInMidRun(20_000)).toEqual([0]);
   finish();
   expect(getStatus()).toBe('answered');
@@ -90,11 +90,27 @@ it.each<[string, (player: Player) => void]>([
   player.tries?.inject(crash('payment'));
   change(player);
   finish();
-  expect(getStatus()).toBe('diverged');
+  expect(getStatus()).toBe('missed');
   runner.reset();
   player.tries?.inject(crash('payment'));
   finish();
   expect(getStatus()).toBe('answered');
+});
+
+it.each<[number, string, (player: Player) => void]>([
+  [1, 'Try a higher value for **Retries**.', (player) => player.setKnobs({ retries: 1 })],
+  [1, 'shows what **Timeout** does', (player) => player.setKnobs({ timeout: 300 })],
+  [1, 'isn’t about that crash', ({ tries }) => tries?.inject(crash('browser'))],
+  [2, 'crash another node', ({ tries }) => tries?.inject(crash('browser'))],
+  [2, 'ended without your move', () => {}],
+])('answers a wrong move in task %i with “%s”, until the next try', async (index, text, move) => {
+  const { player, runner, finish } = await setUp();
+  runner.start(index);
+  move(player);
+  finish();
+  expect(runner.store.getState().miss?.text).toContain(text);
+  runner.reset();
+  expect(runner.store.getState()).toMatchObject({ status: 'open', miss: null });
 });
 
 it('starts a task without the last one’s changes, and waits for its fault', async () => {
