@@ -16,6 +16,7 @@ import { STAGE_SIZE } from '#/web/cards/stage-layout';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
 import { RunProvider } from '#/web/figure/run';
 import { StillStage } from '#/web/figure/stage/Stage';
+import stageStyles from '#/web/figure/stage/Stage.module.css';
 import { createPlayer } from '#/web/pages/lesson/players/use-player';
 import { nullTicker, Player } from '#/web/player';
 import { createPlayPlayer } from '#/web/puzzle/create-play-player';
@@ -98,12 +99,7 @@ function renderBriefStage(brief: Brief) {
   const program = compileBrief(brief, getStartArrangement(brief));
   if (typeof program === 'string') throw new Error(program);
   return (
-    <svg
-      viewBox={`0 0 ${STAGE_SIZE.join(' ')}`}
-      strokeLinecap="round"
-      strokeLinejoin="round"
-      aria-hidden="true"
-    >
+    <svg viewBox={`0 0 ${STAGE_SIZE.join(' ')}`} className={stageStyles.drawing} aria-hidden="true">
       <SvgShapes shapes={drawDesign({ program, looks: brief.looks, events: [], qualifiers: new Map() })} />
     </svg>
   );

@@ -262,11 +262,8 @@ async function loadPuzzlePage(route: Extract<Route, { page: 'puzzle' }>): Promis
 }
 
 async function loadDarePage(route: Extract<Route, { page: 'dare' }>): Promise<PageContent> {
-  const [{ DarePage }, { PREPARED_DARES }] = await Promise.all([
-    import('#/web/pages/dares/DarePage'),
-    import('#/course/dares/prepared-dares'),
-  ]);
-  const dare = PREPARED_DARES.find(({ id }) => id === route.id);
+  const { DarePage, findPreparedDare } = await import('#/web/pages/dares/DarePage');
+  const dare = findPreparedDare(route.id);
   if (!dare) return loadUnknownPuzzlePage();
   const description = `${sitePages.sharedDare.title} ${dare.situation}`;
   return createPage(route, `${dare.title} · Faultline`, description, createElement(DarePage, { dare }));

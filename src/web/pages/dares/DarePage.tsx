@@ -7,6 +7,8 @@ import { GameFrame } from '#/web/pages/puzzles/GameFrame';
 import { Link } from '#/web/router';
 import { SavedDare } from './SavedDare';
 
+export const findPreparedDare = (id: string) => PREPARED_DARES.find((dare) => dare.id === id);
+
 /** One of the prepared dares. */
 export function DarePage({ dare }: { dare: Dare }) {
   const loaded = useMemo(() => loadDare(dare) as LoadedDare, [dare]);
