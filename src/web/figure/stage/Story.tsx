@@ -42,9 +42,11 @@ function ResultSentence() {
   const spoken = useHeldValue(result.text, result.text, isPlaying, SPOKEN_HOLD_MS);
   const isWaiting = useRunState(() => run.tries?.isWaiting ?? false);
   const progress = isWaiting ? 'The run waits here for your move.' : isSeeking && 'Running…';
-  const impact = result.hasEnded
-    ? formatImpact(run, run.lookahead() ?? { view: run.view(), history: run.history() })
-    : null;
+  // A held result has ended before the run has.
+  const isAtEnd = useRunState((s) => s.hasEnded);
+  const ending =
+    result.hasEnded && (run.lookahead() ?? (isAtEnd && { view: run.view(), history: run.history() }));
+  const impact = useMemo(() => (ending ? formatImpact(run, ending) : null), [run, ending]);
   const status = progress ? 'running' : getDisplayStatus(result);
   return (
     <div className={styles.result} data-part="result" data-status={status}>
