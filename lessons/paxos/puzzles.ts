@@ -50,7 +50,7 @@ const outcomes = [
       run.has({ type: 'sent', from: 'bob', kind: 'accept', contains: 'Ann' }),
     ],
     decidedBy: [{ type: 'delivered', kind: 'prepare', from: 'bob', to: 'S1' }],
-    text: 'Bob heard of Ann, and proposed her: her seat',
+    text: 'Bob had to propose Ann, so she gets the seat',
     status: 'ok',
   },
   { when: [run.hasFacts({ chosen: ['Ann'] })], text: 'A majority gave Ann the seat', status: 'ok' },

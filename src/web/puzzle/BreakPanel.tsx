@@ -41,7 +41,7 @@ function renderFeedback(state: BreakState): ReactNode {
     const isInCaption = entry && play.position.entries.includes(entry);
     return (
       <p>
-        {!isInCaption && attachUnits(describeOutcome(play))} <strong>No win is left.</strong>
+        {!isInCaption && attachUnits(describeOutcome(play))} <strong>You can’t win now.</strong>
       </p>
     );
   }

@@ -183,7 +183,7 @@ function renderWin(state: DefendState, props: PuzzlePanelProps<DefendPuzzle>): C
     tools: (
       <>
         <Button variant="quiet" icon={<PlayIcon />} onClick={() => watch(falseFix ?? design)}>
-          {falseFix || puzzle.isDilemma ? 'See another fail' : 'Replay'}
+          {falseFix || puzzle.isDilemma ? 'See a bad design' : 'Replay'}
         </Button>
         <Button variant="quiet" onClick={() => onChange({ ...saved, moves: [] })}>
           Start over

@@ -96,7 +96,7 @@ describe('a Break', () => {
   test('heads a lost play with the goal that it missed, and offers no Undo', async () => {
     open(payTwice);
     press('Deliver “charge', 'Deliver the receipt');
-    expect(await readFeedback()).toContain('No win is left.');
+    expect(await readFeedback()).toContain('You can’t win now.');
     expect(readHeadline()).toBe('Not yet The customer didn’t pay twice Charged once: $10');
     expect(page.get('[data-part=panel]').dataset.tone).toBe('failure');
     expect(page.container.textContent).not.toMatch(/Undo|Go back/);

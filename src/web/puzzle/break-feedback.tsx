@@ -47,7 +47,7 @@ export function DeadEnd({ puzzle, play, keptMoves }: FeedbackProps & { keptMoves
     const reason = lost.createJudge().findText(aboutDrops) ?? DEFAULT_DROP_REASON;
     return (
       <p>
-        <strong>No win is left.</strong> {attachUnits(reason)}
+        <strong>You can’t win now.</strong> {attachUnits(reason)}
       </p>
     );
   }
