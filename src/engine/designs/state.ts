@@ -7,7 +7,7 @@ import type { Answer, Constant, Operand } from './schema';
 export type Value = Constant | null;
 export type Row = { readonly value: Constant; readonly expires: boolean } | null;
 
-export interface Lock {
+interface Lock {
   readonly slot: number;
   /** The row as the transaction has changed it. Left out if it has only locked the row. */
   readonly pending?: Row;
@@ -51,7 +51,7 @@ export interface UserState {
   readonly key: number;
 }
 
-export interface Effect {
+interface Effect {
   readonly name: string;
   readonly user: number;
 }

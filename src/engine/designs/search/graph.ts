@@ -23,7 +23,7 @@ class IntArray {
 }
 
 /** The edges at each state in one direction, as linked lists with the newest edge first. */
-export class Adjacency {
+class Adjacency {
   /** By state. */
   readonly firstEdge = new IntArray();
   /** By edge. */

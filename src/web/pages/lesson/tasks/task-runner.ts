@@ -10,7 +10,7 @@ import { compareWithTask, getCue, hasGoalNumbers } from './task-goal';
  * `answered`: a run has given the task's answer since the task was started.
  * `missed`: the learner's run doesn't meet the goal, or has changes that the task didn't ask for.
  */
-export type TaskStatus = 'open' | 'answered' | 'missed';
+type TaskStatus = 'open' | 'answered' | 'missed';
 
 interface TaskState {
   /** The index of the task that the learner is at. Task 0 is the story. */
