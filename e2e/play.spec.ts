@@ -185,7 +185,8 @@ test('lets a lost play go on, and marks a win after its hint as one to revisit',
   await expect(getByPart(page, 'headline')).toContainText('Not yet');
   await button(page, 'Hint: which move lost?').click();
   await button(page, /^Go back/).click();
-  await solve(page, 'unpaid-pizza');
+  // The first move was right, and stays.
+  for (const move of getLevel('unpaid-pizza').moves.slice(1)) await moveButton(page, move).click();
   await expect(link(page, /free pizza, to revisit$/)).toBeVisible();
 });
 

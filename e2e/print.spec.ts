@@ -58,6 +58,9 @@ test('a lesson prints as a handout', { tag: '@firefox' }, async ({ page }) => {
 test('a handout is compact, and its key adds a page of its own', async ({ page }) => {
   await page.goto('learn/outbox/');
   await waitForPage(page);
+  // The puzzles load at the first scroll, and belong in both counts.
+  await getByPart(page, 'quiz').scrollIntoViewIfNeeded();
+  await expect(getByPart(page, 'panel')).toBeVisible();
   const countPages = async () =>
     (await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type \/Page\b/g)?.length;
   const handoutPages = Number(await countPages());

@@ -68,6 +68,6 @@ for (const slug of lessonSlugs) {
       if (question !== quiz.at(-1)) await expect(steps).toBeInViewport();
     }
     await expect(button(steps, /, (done unaided|to revisit)$/)).toHaveCount(quiz.length);
-    await expect(getByPart(page, 'recap').getByRole('list')).toBeInViewport({ ratio: 0.99 });
+    await expect(getByPart(page, 'recap').getByRole('list').first()).toBeInViewport({ ratio: 0.99 });
   });
 }

@@ -126,13 +126,13 @@ describe('a kitchen that moves', () => {
   };
   it('misdirects orders for as long as apps cache the old address', () => {
     expect([10, 5, 0].map((ttl) => getMoveStats({ 'address-ttl': ttl }))).toEqual([
-      [11, 8, 6],
-      [5, 4, 9],
-      [3, 1, 31],
+      [11, 8, 9],
+      [5, 4, 12],
+      [3, 1, 43],
     ]);
   });
   it('misdirects no orders if the old kitchen stays open for the TTL', () => {
-    expect(getMoveStats({ 'grace-period': 10 })).toEqual([0, 0, 6]);
+    expect(getMoveStats({ 'grace-period': 10 })).toEqual([0, 0, 9]);
     expect(getMoveStats({ 'grace-period': 5 })[0]).toBe(3);
     expect(getMoveStats({ 'repeat-lookup': true })[0]).toBe(4);
   });

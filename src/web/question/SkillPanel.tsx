@@ -119,7 +119,11 @@ export function SkillPanel(props: QuestionPanelProps<QuestionOf<'linearization-p
     <Panel
       title={question.name}
       renderTitle={renderTitle}
-      rules={<p className={questionStyles.question}>{question.question}</p>}
+      rules={
+        <p className={questionStyles.question} data-part="rules">
+          {question.question}
+        </p>
+      }
       stage={
         isPoints ? (
           <PointsPicture
