@@ -102,6 +102,10 @@ export function getRegisterReasons(run: ShownRun): Reasons {
     '* can’t reach *.': run.isCut,
     '* crashed, and didn’t confirm the change to *.': (phone) => hasCrashed(phone) && isIncomplete,
     '* crashed, and got no answer.': (clients) => splitList(clients).every(hasCrashed),
+    '* stored the write, but was down while * waited for the answer.': (replica, client) =>
+      lacksAnswer(client) &&
+      hasCrashed(replica) &&
+      run.getEffects('register').some(({ node }) => node === run.getId(replica)),
     '* can only ask *, which was down.': (client, replica) => lacksAnswer(client) && hasCrashed(replica),
     'B must ask A, and got no reply in time.': hasError('the leader does not answer'),
     '* didn’t hear from enough replicas in time.': hasError('unavailable'),

@@ -7,6 +7,7 @@ import { formatDuration, formatList } from '#/engine/text';
 import { explainClientLink, getHomeReplica, wasDownDuring } from './bank-facts';
 import { isEqual } from './cell';
 import { explainAbandoned, explainLostDisk, formatClients } from './spec-facts';
+import { getCellWrites } from './stored-cells';
 import type { ReplicaState } from './types';
 
 interface Reads {
@@ -21,6 +22,19 @@ interface Reads {
 const getHomeName = (run: RunSnapshot, { node }: Pick<OperationRecord, 'node'>) =>
   run.getName(getHomeReplica(run, node) ?? node);
 
+function hasStoredWrite(run: RunSnapshot, replica: string, requestId: string): boolean {
+  const write = run.operations.find(({ id, f }) => id === requestId && f === 'write');
+  return (
+    write !== undefined &&
+    getCellWrites(run).some(
+      ({ node, at, value: { versions } }) =>
+        node === replica &&
+        at >= write.invokedAt &&
+        versions.some(({ value }) => isEqual(value, write.value)),
+    )
+  );
+}
+
 /** Explains the first request that got no value. */
 function explainFailure(run: RunSnapshot): string | null {
   const [request] = run.shortfall;
@@ -33,7 +47,10 @@ function explainFailure(run: RunSnapshot): string | null {
   if (reason === 'the leader does not answer')
     return `${name} must ask ${run.getName(replicas[0]?.id ?? '')}, and got no reply in time.`;
   if (reason === 'unavailable') return `${name} didn’t hear from enough replicas in time.`;
-  if (wasDownDuring(run, home.id, request)) return `${client} can only ask ${name}, which was down.`;
+  if (wasDownDuring(run, home.id, request))
+    return hasStoredWrite(run, home.id, request.id)
+      ? `${name} stored the write, but was down while ${client} waited for the answer.`
+      : `${client} can only ask ${name}, which was down.`;
   const round = getNodeState<ReplicaState>(home)?.rounds[request.id];
   if (!round)
     return (
