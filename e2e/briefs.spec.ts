@@ -55,8 +55,8 @@ test('shows one failure first, plays any mark of the map, and clears the marks o
   await expect(getByPart(page, 'mark')).toHaveCount(1);
   await button(page, 'All failures').click();
   await axe('the failure map');
-  await button(page, 'Crash: Nora pays twice').click();
-  await expect(getByPart(page, 'mark')).toHaveText(['Crash: Nora pays twice']);
+  await button(page, 'Too slow: Nora pays twice').click();
+  await expect(getByPart(page, 'mark')).toHaveText(['Too slow: Nora pays twice']);
   await button(page, 'Remove: Save the key').click();
   await expect(getByPart(page, 'mark')).toHaveCount(0);
   await axe('the tray');

@@ -188,7 +188,7 @@ export default function BriefPanel(props: BriefPanelProps) {
   }, [prefersSide, state.isRestored]);
 
   return (
-    <div ref={ref}>
+    <div ref={ref} className={styles.brief}>
       <Panel
         title={brief.title}
         renderTitle={props.renderTitle}

@@ -18,6 +18,7 @@ import { isSolvedBy } from '#/course/puzzles/solution';
 import { describeRun, type RunDescription } from '#/engine/designs/describe-run';
 import type { Program } from '#/engine/designs/program';
 import type { Attack, FailureMark } from '#/engine/designs/search/attacks';
+import type { DesignReport } from '#/engine/designs/search/check-design';
 import { getStep } from '#/engine/designs/state';
 import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';
 import { listCardMarks } from './card-marks';
@@ -36,6 +37,13 @@ function listAttackMarks(program: Program, { events }: RunDescription, attack: A
       ? [{ kind: event.failure, place: getStep(program, actor), attacks: [attack] }]
       : [];
   });
+}
+
+/** A lost reply tells a step and its failure in one move. A crash after that step is as short, and easier to follow. */
+function selectFirstAttack({ attack, failureMap }: DesignReport): Attack | null {
+  if (!attack?.moves.some(({ kind }) => kind === 'lost reply')) return attack;
+  const crashes = failureMap.flatMap(({ kind, attacks }) => (kind === 'crash' ? attacks : []));
+  return crashes.find(({ failures, moves }) => failures === attack.failures && moves.length <= attack.moves.length + 1) ?? attack;
 }
 
 export function useBrief({ loaded, saved, onChange }: BriefPanelProps) {
@@ -61,7 +69,7 @@ export function useBrief({ loaded, saved, onChange }: BriefPanelProps) {
   const result = useDesignReport(isAttacked ? program : null);
   const report = result instanceof Error ? null : result;
   const isWon = report?.verdict === 'holds';
-  const attack = report && picked?.design === design ? picked.attack : report?.attack;
+  const attack = report && picked?.design === design ? picked.attack : report && selectFirstAttack(report);
   const run = useMemo(() => {
     if (!program || !report) return null;
     return describeRun(program, attack?.moves ?? report.goodRun, createQuotedFormat(brief.looks));
