@@ -43,7 +43,11 @@ function listAttackMarks(program: Program, { events }: RunDescription, attack: A
 function selectFirstAttack({ attack, failureMap }: DesignReport): Attack | null {
   if (!attack?.moves.some(({ kind }) => kind === 'lost reply')) return attack;
   const crashes = failureMap.flatMap(({ kind, attacks }) => (kind === 'crash' ? attacks : []));
-  return crashes.find(({ failures, moves }) => failures === attack.failures && moves.length <= attack.moves.length + 1) ?? attack;
+  return (
+    crashes.find(
+      ({ failures, moves }) => failures === attack.failures && moves.length <= attack.moves.length + 1,
+    ) ?? attack
+  );
 }
 
 export function useBrief({ loaded, saved, onChange }: BriefPanelProps) {
