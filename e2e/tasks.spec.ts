@@ -82,7 +82,8 @@ for (const [device, viewport, isMobile] of [
       await button(figure, 'Break it').tap();
       await finish(figure);
       await expect(figure.locator('[data-part=result]')).toHaveAttribute('data-status', 'violated');
-      await button(figure, 'Try again').tap();
+      // It has replaced “Break it”, so a tap this quick would count as a double tap.
+      await button(figure, 'Try again').press('Enter');
       await expect(figure.getByRole('radio', { name: 'after charge' })).toBeChecked();
     });
 

@@ -69,6 +69,7 @@ const samples: Record<string, ReactNode> = {
   ),
   inline: (
     <p>
+      <ui.Term definition="A copy.">replica</ui.Term>
       <ui.Kbd>K</ui.Kbd>
       <ui.VisuallyHidden>x</ui.VisuallyHidden>
     </p>
