@@ -194,5 +194,5 @@ export async function openLabScenario(page: Page, scenario: string): Promise<Loc
 }
 
 export async function openCoursePage(page: Page): Promise<void> {
-  await page.getByRole('banner').getByRole('link', { name: 'Course' }).click();
+  await page.getByRole('banner').getByRole('link', { name: 'Course', exact: true }).click();
 }

@@ -9,7 +9,7 @@ export default defineBrief({
   id: 'never-ship-twice',
   title: 'Never ship it twice',
   situation:
-    'Nora’s order is at <Term>offset</Term> 7 of a log, which delivers it until it is acknowledged by committing that offset. A consumer ships it by adding a parcel to its database. A slow consumer is replaced, but keeps running. Nora must get exactly one parcel.',
+    'Nora’s order is at <Term name="consumer offset">offset</Term> 7 of a log, which delivers it until it is acknowledged by an offset commit. A consumer ships it by adding a parcel to its database. A slow consumer is replaced, but keeps running. Nora must get exactly one parcel.',
   task: 'Change the cards until the lab can’t break them.',
   concept: 'Idempotent consumer',
   hints: [

@@ -141,14 +141,12 @@ export function lessonModules(): Plugin {
         if (id === puzzleLoadersId) return generatePuzzleLoadersModule(root, readCourse(root).slugs);
         if (id.startsWith(puzzlesIdPrefix)) {
           const slug = id.slice(puzzlesIdPrefix.length);
-          const file = `lessons/${slug}/puzzles.ts`;
-          const { definitions } = expandTerms(
-            readFileSync(join(root, file), 'utf8'),
-            file,
-            readLessons(root),
-          );
-          this.addWatchFile(join(root, file));
-          return generatePuzzlesModule(root, slug, definitions);
+          const lessons = readLessons(root);
+          const definitions = listPuzzleFiles(root, slug).flatMap((file) => {
+            this.addWatchFile(file);
+            return Object.entries(expandTerms(readFileSync(file, 'utf8'), file, lessons).definitions);
+          });
+          return generatePuzzlesModule(root, slug, Object.fromEntries(definitions));
         }
         if (id.startsWith(picturesIdPrefix)) {
           const load = isBuild ? loadVerifiedPictures : computePictures;
