@@ -92,7 +92,8 @@ export default defineBrief({
     {
       promise: { never: [{ item: TOTAL, is: 2 }] },
       harm: 'Nora pays twice',
-      reason: 'Nothing made the second try stop at the key before its charge was saved.',
+      reason:
+        'Both tries charged. The second must find the first one’s key, and stop before its own charge is saved.',
       cases: [
         { cards: ['charge', 'commit', 'save'], reason: 'The charge was committed without its key.' },
         {

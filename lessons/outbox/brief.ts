@@ -118,6 +118,11 @@ export default defineBrief({
       promise: inTheEnd([isSaved], { effect: 'ship' }),
       harm: 'The order never ships',
       cases: [
+        {
+          cards: ['save', 'note'],
+          reason:
+            'The relay would have sent the note. But the order was saved without it, because they are two separate writes.',
+        },
         { cards: ['save', 'undo'], reason: 'The shop can stop before it sends or undoes anything.' },
         {
           cards: ['save', 'retry'],

@@ -7,15 +7,7 @@ import { ANSWER_TEXTS } from './format-design';
 import { getFailureKind, isFailure, type Move } from './moves';
 import { NO_USER, type Program, type Slot } from './program';
 import type { FailureKind, User } from './schema';
-import {
-  countEffects,
-  createInitialState,
-  type Execution,
-  getFlow,
-  type Message,
-  type State,
-  type Value,
-} from './state';
+import { countEffects, createInitialState, type Execution, getFlow, type Message, type State } from './state';
 
 interface PlayedMove extends Transition {
   readonly move: Move;
@@ -35,8 +27,6 @@ export interface RunDescription {
   /** What users were told, and what is stored, done and queued after the last move. */
   readonly finalState: readonly string[];
 }
-
-const formatRowValue = (value: Value): string => String(value ?? 'missing');
 
 export function formatOwner({ users }: Program, user: number): string {
   return users.length > 1 && user !== NO_USER ? ` for ${users[user]?.name}` : '';
@@ -112,7 +102,7 @@ function describeMove(
   }
 }
 
-function describeState(program: Program, state: State): string[] {
+function describeState(program: Program, state: State, formatValue: ValueFormat): string[] {
   const answers = state.users.map(
     ({ phase, told }, user) =>
       `${program.users[user]?.name} ${phase === 'new' ? 'has sent nothing' : ANSWER_TEXTS[told]}`,
@@ -120,7 +110,9 @@ function describeState(program: Program, state: State): string[] {
   const rows = program.slots.flatMap(({ item, user, key }, slot) => {
     const value = state.rows[slot]?.value ?? null;
     const isInUse = user === NO_USER ? !item.per || value !== null : key <= (state.users[user]?.key ?? 0);
-    return isInUse ? [`${formatSlot(program, slot)} is ${formatRowValue(value)}`] : [];
+    return isInUse
+      ? [`${formatSlot(program, slot)} is ${value === null ? 'missing' : formatValue(item.name, value)}`]
+      : [];
   });
   const effects = program.steps
     .filter((step) => step.kind === 'call')
@@ -160,6 +152,6 @@ export function describeRun(
       text: describeMove(program, each, qualifiers, formatValue),
       failure: isFailure(each.move) ? getFailureKind(each.move) : null,
     })),
-    finalState: describeState(program, state),
+    finalState: describeState(program, state, formatValue),
   };
 }

@@ -100,7 +100,7 @@ function renderFailure(state: BriefState, attack: Attack): Content {
       view === 'map' ? (
         <p>Choose a red mark to watch its run.</p>
       ) : (
-        <p>{attack.failures === 0 ? `No failure was needed. ${reason}` : reason}</p>
+        <p>{attack.failures === 0 ? `Nothing had to crash or get lost. ${reason}` : reason}</p>
       ),
     controls: (
       <>
@@ -186,6 +186,20 @@ export default function BriefPanel(props: BriefPanelProps) {
     if (prefersSide && !state.isRestored && panel && panel.getBoundingClientRect().top < 0)
       panel.scrollIntoView();
   }, [prefersSide, state.isRestored]);
+
+  // There the tray comes below the flows, so it needs the room that the rules take.
+  useEffect(() => {
+    const [board, flow, tray] = ['board', 'flow', 'tray'].map((part) =>
+      ref.current?.querySelector(`[data-part=${part}]`),
+    );
+    if (
+      view === 'cards' &&
+      flow &&
+      tray &&
+      tray.getBoundingClientRect().top >= flow.getBoundingClientRect().bottom
+    )
+      board?.scrollIntoView();
+  }, [view]);
 
   return (
     <div ref={ref} className={styles.brief}>

@@ -234,8 +234,12 @@ export function CardBoard(props: CardBoardProps) {
       draggedId: dragged?.flow === flow ? dragged.id : null,
       toggle: (id) => setOpen(id === openId ? null : { flow, id }),
       place(id, gap) {
-        // With a single slot, there is no doubt about which card to replace.
-        const order = flow.slots === 1 ? [id] : placeCard(ids, id, gap);
+        // If only one card can go, there is no doubt about which to replace.
+        const removable = ids.filter((other) => !getCard(flow, other).isRequired);
+        const isSwap = !ids.includes(id) && countFreeSlots(flow, ids) === 0 && removable.length === 1;
+        const order = isSwap
+          ? ids.map((other) => (other === removable[0] ? id : other))
+          : placeCard(ids, id, gap);
         if (edit(order, id) && !ids.includes(id) && !dragged)
           setOpen({ flow, id: id === BEGIN ? COMMIT : id });
       },

@@ -144,7 +144,7 @@ function listRowTokens(
     ? [{ text: format(row), glyph, tone: isHarmed ? HARM : 'stored', look: isHarmed ? 'outline' : 'tint' }]
     : [];
   if (lock?.pending !== undefined)
-    tokens.push({ text: format(lock.pending), glyph: 'lock', tone: 'waiting', look: 'ghost' });
+    tokens.push({ text: format(lock.pending), glyph, tone: 'waiting', look: 'ghost' });
   return tokens;
 }
 
