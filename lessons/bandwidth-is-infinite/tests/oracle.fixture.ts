@@ -33,7 +33,11 @@ const oracle: SceneOracle = (run) => {
     ),
     'Sam’s tablet has stopped.': isStopped('tablet'),
     'The link is cut, so no picture gets through.': isCut() && seenAt === undefined,
-    'The picture of the done pizza is still in the queue.': seenAt === undefined && view.messages.length > 0,
+    'The picture of the done pizza is still in the queue.':
+      seenAt === undefined && view.messages.length > 0 && !view.links[0]?.rules.delayUs,
+    'The picture of the done pizza is still on its way.': seenAt === undefined && view.messages.length > 0,
+    'The picture of the done pizza had to queue, and is still on its way.':
+      isOverloaded && seenAt === undefined && view.messages.length > 0,
     'No picture of the done pizza has arrived.': seenAt === undefined,
     '“Take it out” never reached the oven.': seenAt !== undefined && takenOutAt === undefined,
     '“Take it out” needed another * to reach the oven.': (time) =>

@@ -1,10 +1,12 @@
 import type { Reasons } from '#/course/results/check-reason.fixture';
+import { isTrueFault } from '#/course/results/common-reasons.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
 /** Reads "61 ms" or "2.05 s". */
 const parseMs = (text = '') => Number.parseFloat(text) * (text.endsWith('ms') ? 1 : 1000);
 
-const oracle: SceneOracle = ({ history, view, params, result, checkNumbers, marks, hasCrashed }) => {
+const oracle: SceneOracle = (run) => {
+  const { history, view, params, result, checkNumbers, marks, hasCrashed } = run;
   const end = history.findLast((item) => item.type === 'completed' && item.outcome === 'ok');
   const start = history.find(({ type }) => type === 'queued' || type === 'invoked');
   const waitMs = ((end?.at ?? Number.NaN) - (start?.at ?? 0)) / 1000;
@@ -16,6 +18,7 @@ const oracle: SceneOracle = ({ history, view, params, result, checkNumbers, mark
   const shown = marks.filter((mark) => mark.type === 'glyph' && mark.count === 1).length;
   const reasons: Reasons = {
     'Nora’s phone crashed before it had the menu.': hasCrashed('phone') && !end,
+    '*. Nora’s phone crashed only later.': (fault) => hasCrashed('phone') && isTrueFault(run, fault),
     'The server crashed, and the phone never repeats a request.': hasCrashed('server') && !end,
     'A message was lost, and the phone never repeats a request.': view.ledger.dropped > 0 && !end,
     'The (delay|faults) added * to her wait.': (wait) =>

@@ -49,6 +49,9 @@ function countHits(trace: readonly Entry[], commands: readonly TimedCommand[]) {
         add('crash', Number(trace[entry.cause]?.type !== 'crashed'), 1);
       // It may have been lost already.
       if (entry.reason === 'cut' && isOwn(trace[entry.cause])) add('cut', 0, 1);
+    } else if (entry.type === 'released') {
+      // It may have been lost before it was held.
+      if (active.has(`cut ${getKey(entry)}`)) add('cut', 0, 1);
     } else if (entry.type === 'delayed') {
       if (isOwn(trace[entry.cause])) add('delay', 0, 1);
     } else if (isOwn(entry)) {

@@ -53,6 +53,7 @@ const oracle: SceneOracle = (run) => {
     getEffects('page requested').length;
   const isCause = createCauseCheck(run, {
     'without keys, a retry pays again': !deduplicates && countRepeats(charges) > 0,
+    'without keys, a retry ships again': !deduplicates && countRepeats(parcels) > 0,
     'not every paid order was saved': unsaved.length > 0,
     'orders wait in the outbox': outbox === true && missing.length > unsaved.length,
     'no outbox resends lost orders': !outbox && missing.length > unsaved.length,

@@ -1,6 +1,8 @@
 /** What the stage says after faults that no lesson asks for, and that its oracle catches the false versions. */
 
 import { expect, it } from 'vitest';
+import { formatImpact } from '#/engine/presentation/format-impact';
+import { createFormatContext } from '#/engine/presentation/labels';
 import { judgeWithRepair } from '#/engine/results/judge-with-repair';
 import { formatReason, getResult } from '#/engine/results/result';
 import { simulateFullRun } from '#/engine/runs/full-run';
@@ -82,4 +84,59 @@ it('accepts an alarm that follows a crash within the same microsecond', async ()
 it('stays red if a cut changes nothing about a lost order', async () => {
   const { said } = await play('outbox', { verb: 'cut', links: getLinks('shop', 'warehouse') }, {}, 7_900_000);
   expect(said).toMatch(/^violated: /);
+});
+
+const cut = (node: string, peer: string): Command => ({ verb: 'cut', links: getLinks(node, peer) });
+
+it.each<[string, string, Record<string, string | number | boolean>, Record<number, Command>, string]>([
+  [
+    'counts a held message that meets the cut',
+    'sagas',
+    {},
+    { 923: cut('site', 'flight'), 2224: { verb: 'heal', links: getLinks('site', 'flight') } },
+    'Your cut stopped 4 messages',
+  ],
+  [
+    'doesn’t pass abandoned calls off as answered',
+    'timeouts',
+    { slowdown: 6, 'propagate-deadline': true },
+    { 7000: crash('users') },
+    'Of 291 calls, 19 got no answer and 60 an error.',
+  ],
+  [
+    'knows that a delayed picture may have left the queue',
+    'bandwidth-is-infinite',
+    { picture: 300, link: 205 },
+    { 70000: { verb: 'rule', links: getLinks('camera', 'tablet'), rules: { delayUs: 15_000_000 } } },
+    'had to queue, and is still on its way',
+  ],
+  [
+    'counts the pizza that a duplicate hides',
+    'network-is-reliable',
+    { lost: 60 },
+    { 285: crash('app') },
+    '1 is a duplicate, 1 is missing.',
+  ],
+  [
+    'gives each of two harms its cause',
+    'correct',
+    { retries: false, outbox: true },
+    { 26747: cut('shop', 'warehouse') },
+    'ships again. Also, the link Shop–Warehouse is cut.',
+  ],
+  [
+    'names the fault before the phone’s crash',
+    'latency-is-zero',
+    { strategy: 'parallel' },
+    { 45: cut('phone', 'server'), 400: crash('phone') },
+    'The link Nora–London is cut.',
+  ],
+])('%s, in %s', async (_, slug, knobs, commandsByMs, expected) => {
+  const scenario = getLessonScenario(slug);
+  const module = await loadProtocol(scenario.protocol);
+  const commands = Object.entries(commandsByMs).map(([ms, command]) => ({ at: Number(ms) * 1000, command }));
+  const run = simulateFullRun(scenario, module, { knobs }, commands);
+  const { text, why } = getResult(scenario, module, run);
+  expect(`${text} ${why} ${formatImpact(createFormatContext(scenario, module), run)}`).toContain(expected);
+  expect(new StageOracle(scenario, module).check({ variant: { knobs }, commands })).toEqual([]);
 });

@@ -46,8 +46,9 @@ export function formatShortfall(
   const silence = hasLateReply ? 'got no answer in time' : 'got no answer';
   const [count, outcome] = unanswered > 0 ? [unanswered, silence] : [failed, 'ended in an error'];
   if (total === 1) return `The ${one} ${outcome}.`;
+  // The rest of the total reads as answered, which abandoned requests were not.
   if (unanswered > 0 && failed > 0)
-    return `Of ${formatNumber(total)} ${many}, ${formatNumber(unanswered)} got no answer and ${formatNumber(failed)} an error.`;
+    return `Of ${formatNumber(total - counts.abandoned)} ${many}, ${formatNumber(unanswered)} got no answer and ${formatNumber(failed)} an error.`;
   const whose = describe && unstarted === 0 ? `: ${describe(shortfall)}` : '';
   return `${formatNumber(count)} of ${formatNumber(total)} ${many} ${outcome}${whose}.`;
 }

@@ -327,6 +327,14 @@ function explainCharges(report: Report): string | null {
     : 'Without idempotency keys, payments takes a repeated charge for a new one.';
 }
 
+function explainExtraParcels(report: Report): string | null {
+  if (report.params.deduplicates) return null;
+  const cause = findWiderHarm(report, report.doubleParcels)?.cause;
+  return cause
+    ? formatCauses('without keys, a retry ships again', cause)
+    : 'Without idempotency keys, the warehouse ships every copy of an order.';
+}
+
 function explainBlockedWorkers({ workersAtWarehouse, params }: Report): string {
   const awaited = [workersAtWarehouse < params.workers && 'Payments', workersAtWarehouse > 0 && 'Warehouse'];
   return `Each waits for ${awaited.filter(Boolean).join(' or ')} to answer, and no timeout ends the wait.`;
@@ -378,14 +386,12 @@ const explainWait = (cause: string | undefined): string | null =>
   cause ? `${capitalize(cause)}, so orders had to wait.` : null;
 
 function explain(report: Report, property: string | null): string | null {
-  const { params, causes } = report;
+  const { causes } = report;
   switch (property) {
     case 'everybody pays once':
       return explainCharges(report);
     case 'nobody gets two parcels':
-      return params.deduplicates
-        ? null
-        : 'Without idempotency keys, the warehouse ships every copy of an order.';
+      return explainExtraParcels(report);
     case 'no record is lost':
       return 'Its disk was wiped.';
     case 'the workers don’t wait forever':

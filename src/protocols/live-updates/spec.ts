@@ -23,9 +23,15 @@ function explainNoSighting(run: RunSnapshot, doneAtUs: number): string {
   if (nodes.some(({ role, status }) => role === 'screen' && status !== 'running'))
     return 'Sam’s tablet has stopped.';
   if (links.some(({ cut }) => cut)) return 'The link is cut, so no picture gets through.';
-  return messages.length > 0 && run.view.ledger.dropped === 0
-    ? 'The picture of the done pizza is still in the queue.'
-    : 'No picture of the done pizza has arrived.';
+  if (messages.length === 0 || run.view.ledger.dropped > 0)
+    return 'No picture of the done pizza has arrived.';
+  if (!run.faults.some(({ kind }) => kind === 'delay'))
+    return 'The picture of the done pizza is still in the queue.';
+  // On a delayed link, it may have left the queue long ago.
+  const { pictureBytes } = getRunParams<UpdateParams>(run.view);
+  return pictureBytes > (links[0]?.rules.bandwidth?.bytesPerSecond ?? Infinity)
+    ? 'The picture of the done pizza had to queue, and is still on its way.'
+    : 'The picture of the done pizza is still on its way.';
 }
 
 /** Says where the time went between the pizza being done and Sam taking it out. */

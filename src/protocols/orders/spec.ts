@@ -45,6 +45,15 @@ type PizzaFacts = ReturnType<typeof measurePizzas>;
 const formatTotals = ({ orders, pizzas }: PizzaFacts): string =>
   `${formatCount(orders, 'order')}, ${formatCount(pizzas, 'pizza')}`;
 
+/** Also counts the pizzas that are missing at the end, because duplicates hide them in the totals. */
+function describeDuplicates(facts: PizzaFacts): string {
+  const duplicates = `${formatTotals(facts)}. ${formatCount(facts.extra, 'is a duplicate', 'are duplicates')}`;
+  const missing = facts.histories.filter(({ entries }) => entries.length === 0).length;
+  return facts.run.hasEnded && missing > 0
+    ? `${duplicates}, ${formatCount(missing, 'is', 'are')} missing.`
+    : `${duplicates}.`;
+}
+
 /** Counts the customers who can't order, because the app that takes their orders isn't running. */
 const countUnstarted = (history: RunHistory, view: View): number =>
   getStoppedApps(history, view).reduce((sum, { unplaced }) => sum + unplaced, 0);
@@ -62,7 +71,7 @@ const safety = {
     findViolation: (facts) =>
       facts.extra > 0
         ? {
-            text: `${formatTotals(facts)}. ${formatCount(facts.extra, 'is a duplicate', 'are duplicates')}.`,
+            text: describeDuplicates(facts),
             involved: facts.surplus,
           }
         : null,

@@ -1,9 +1,10 @@
 /** The spec of the menu: all of it loads, within a second. */
 
+import { formatFault } from '#/engine/contracts/find-fault';
 import { getRunParams } from '#/engine/contracts/selectors';
 import { defineSpec, getEffects, type RunSnapshot } from '#/engine/contracts/spec';
 import type { Micros, View } from '#/engine/sim';
-import { formatCount } from '#/engine/text';
+import { capitalize, formatCount } from '#/engine/text';
 import { cities } from './cities';
 import type { MenuParams, MenuProgress } from './roles';
 
@@ -70,6 +71,10 @@ export function measureMenu(run: RunSnapshot) {
   );
   const [startUs, endUs] = [request?.startedAt ?? view.at, request?.endedAt ?? view.at];
   const hasLostWork = view.ledger.dropped > 0 || run.outages.length > 0;
+  const earlierFault = run.faults.find(
+    ({ kind, nodes, from, to }) =>
+      !(kind === 'crash' && nodes[0] === request?.node) && from < endUs && (to ?? Infinity) > startUs,
+  );
   const waitsMs = run.requests.flatMap(({ outcome, startedAt, endedAt }) =>
     outcome === 'ok' && endedAt !== null ? toMs(endedAt - startedAt) : [],
   );
@@ -93,6 +98,8 @@ export function measureMenu(run: RunSnapshot) {
     hasLostWork,
     isOnlyTravel: !hasLostWork && !run.commands.some(({ verb }) => verb === 'pause' || verb === 'slow'),
     isAbandoned: run.abandoned.length > 0,
+    /** A fault that met the menu before it ended, as a clause. */
+    earlierFault: earlierFault ? formatFault(run, earlierFault) : null,
     hasServerCrashed: run.outages.some(({ node }) => node !== request?.node),
     isSettled: run.isSettled,
   };
@@ -100,6 +107,8 @@ export function measureMenu(run: RunSnapshot) {
 
 function explainMenu(facts: ReturnType<typeof measureMenu>): string | null {
   const { outcome, ms, workMs, faultFreeMs, hasLostWork, hasServerCrashed, isSettled } = facts;
+  if (facts.isAbandoned && facts.isOnlyRequest && facts.earlierFault)
+    return `${capitalize(facts.earlierFault)}. Nora’s phone crashed only later.`;
   if (facts.isAbandoned) return 'Nora’s phone crashed before it had the menu.';
   if (outcome === 'open' && hasLostWork && isSettled)
     return `${hasServerCrashed ? 'The server crashed' : 'A message was lost'}, and the phone never repeats a request.`;

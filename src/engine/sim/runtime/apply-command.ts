@@ -9,7 +9,7 @@ import { validateClock, validateDuration, validateLinkRules } from '../faults/va
 import { formatSuggestion } from '../name-suggestion';
 import { freezeDeep, type Micros } from '../values';
 import { type Core, createTask } from './core';
-import { trackCommand } from './fault-impact';
+import { trackCommand, trackMessage } from './fault-impact';
 import { remove } from './heap';
 import {
   dropAllOnLink,
@@ -193,7 +193,10 @@ function executeOnMessage(core: Core, command: Extract<Command, { message: unkno
     case 'release': {
       core.emit('released', -1, cause, name);
       const resumed = withHoldTimeAdded(message, state.now);
-      if (core.link(message.from, message.to)?.cut) resumed.dropReason = 'cut';
+      if (core.link(message.from, message.to)?.cut) {
+        if (resumed.dropReason === null) trackMessage(core, 'cut', resumed);
+        resumed.dropReason = 'cut';
+      }
       queueMessage(core, resumed);
       break;
     }
