@@ -84,3 +84,13 @@ test.describe('on a phone', () => {
       await expect(getByPart(page, part)).toBeInViewport({ ratio: 0.99 });
   });
 });
+
+test('says at a card that it has no slot, until one is free', async ({ page }) => {
+  await open(page, 'last-seat');
+  await openTray(page);
+  for (const id of ['lock', 'set']) await card(page, id).getByRole('button').press('Enter');
+  const notice = getByPart(page, 'tray').getByRole('alert');
+  await expect(notice).toContainText('All slots are full');
+  await button(card(page, 'check'), /^Remove/).click();
+  await expect(notice).toHaveCount(0);
+});

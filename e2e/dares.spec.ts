@@ -34,7 +34,7 @@ test('breaks a design by keyboard, across a reload, and earns its mark', async (
 
 test('gives no mark for "broken" without an attack', async ({ page }) => {
   await open(page, 'dare/room-12/');
-  await press(page, 'Broken', 'Give up');
+  await press(page, 'Broken', 'I can’t break it');
   await expect(headline(page)).toContainText('Not yet');
   await page.getByRole('link', { name: 'All puzzles' }).click();
   await expect(page.getByRole('link', { name: 'Room 12', exact: true })).toBeVisible();

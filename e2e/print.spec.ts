@@ -60,7 +60,7 @@ test('a handout is compact, and its key adds a page of its own', async ({ page }
   await waitForPage(page);
   // The puzzles load at the first scroll, and belong in both counts.
   await getByPart(page, 'quiz').scrollIntoViewIfNeeded();
-  await expect(getByPart(page, 'panel')).toBeVisible();
+  await expect(getByPart(page, 'quiz').locator('[data-part=panel]')).toBeVisible();
   const countPages = async () =>
     (await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type \/Page\b/g)?.length;
   const handoutPages = Number(await countPages());

@@ -63,7 +63,7 @@ test('starts a quiz and then its lesson again, and keeps the first answer', asyn
   const steps = page.getByRole('navigation', { name: 'Quiz steps' });
   await expect(button(steps, /to revisit$/)).toHaveCount(1);
   await button(steps, 'Recap').click();
-  await button(page, 'Answer again').click();
+  await button(page, 'Restart the questions').click();
   await expect(button(steps, /to revisit$/)).toHaveCount(1);
   await button(steps, 'Recap').click();
   await expect(page.getByText('You have finished this lesson.')).toBeVisible();

@@ -136,7 +136,8 @@ export default defineBrief({
     {
       promise: inTheEnd([{ effect: 'ship' }], isSaved),
       harm: 'A parcel ships with no order',
-      reason: '“Ship it” took effect, and the order wasn’t kept. The two must stand or fall together.',
+      reason:
+        '“Ship it” took effect, and the order wasn’t kept. A transaction can join two writes to the database, but not a message or a call.',
       cases: [
         {
           cards: ['begin', 'send', 'commit'],

@@ -34,6 +34,7 @@ export function loadSharedDare({ puzzle: brief, solution }: LoadedBrief, design:
   return loadDare({
     ...brief,
     id: `${brief.id}/${id}`,
+    title: 'A colleague’s design',
     situation: stripTerms(brief.situation),
     arrangement,
     isSafe: solution.holding?.includes(id) ?? false,

@@ -28,7 +28,7 @@ import {
 } from '#/course/briefs/arrangement';
 import type { Brief, BriefFlow } from '#/course/schema/puzzle';
 import type { Attack } from '#/engine/designs/search/attacks';
-import { Button, cx, PlayIcon, useToast, VisuallyHidden } from '#/web/ui';
+import { Button, cx, PlayIcon, VisuallyHidden } from '#/web/ui';
 import styles from './CardBoard.module.css';
 import { CardFace, CardView } from './CardView';
 import type { CardMark } from './card-marks';
@@ -53,6 +53,8 @@ interface FlowEditor {
   readonly flow: BriefFlow;
   readonly ids: readonly string[];
   readonly openId: string | null;
+  /** The card in the tray for which there was no slot. */
+  readonly rejectedId: string | null;
   readonly draggedId: string | null;
   /** Where a card from the tray goes on a tap: where the last one was removed, or else first. */
   readonly vacancy: number;
@@ -142,7 +144,7 @@ function FlowView({ editor, board }: { editor: FlowEditor; board: CardBoardProps
       <FlowList
         flow={flow}
         ids={ids}
-        note={isEditable ? `${slots - countFreeSlots(flow, ids)} of ${slots} slots` : 'fixed'}
+        note={isEditable ? `${slots - countFreeSlots(flow, ids)} of ${slots} slots` : 'read-only'}
       >
         {(id, index) => (
           <>
@@ -173,7 +175,7 @@ function Tray({ brief, editors }: { brief: Brief; editors: readonly FlowEditor[]
   const { setNodeRef } = useDroppable({ id: TRAY });
   return (
     <div ref={setNodeRef} className={styles.tray} data-part="tray">
-      {editors.map(({ flow, ids, place, vacancy }) => (
+      {editors.map(({ flow, ids, place, vacancy, rejectedId }) => (
         <div key={flow.name}>
           <div className={styles.heading}>
             <span>
@@ -190,6 +192,11 @@ function Tray({ brief, editors }: { brief: Brief; editors: readonly FlowEditor[]
                   isInTray
                   onPress={() => place(id, id === BEGIN ? 0 : vacancy)}
                 />
+                {id === rejectedId && countFreeSlots(flow, ids) === 0 && (
+                  <div role="alert" className={styles.rejection}>
+                    All slots are full. Remove a card with its × first.
+                  </div>
+                )}
               </li>
             ))}
           </ul>
@@ -201,7 +208,7 @@ function Tray({ brief, editors }: { brief: Brief; editors: readonly FlowEditor[]
 
 export function CardBoard(props: CardBoardProps) {
   const { brief, arrangement, onEdit, marks, onWatch, side, prefersSide } = props;
-  const showToast = useToast();
+  const [rejectedId, setRejectedId] = useState<string | null>(null);
   const sensors = useSensors(useSensor(PointerSensor, DRAG_OPTIONS));
   const [open, setOpen] = useState<{ flow: BriefFlow; id: string } | null>(null);
   const [dragged, setDragged] = useState<typeof open>(null);
@@ -217,8 +224,7 @@ export function CardBoard(props: CardBoardProps) {
     const ids = arrangement[i] ?? [];
     const openId = open?.flow === flow ? open.id : null;
     const edit = (order: readonly string[], id: string): boolean => {
-      if (countFreeSlots(flow, order) < 0)
-        showToast({ text: 'All slots are full. Remove a card with its × first.' });
+      setRejectedId(countFreeSlots(flow, order) < 0 ? id : null);
       if (!isValidOrder(flow, order) || order.join() === ids.join()) return false;
       const position = order.includes(id) ? `step ${order.indexOf(id) + 1} of ${order.length}` : 'removed';
       setAnnouncement(`${getCard(flow, id).text}: ${position}.`);
@@ -230,6 +236,7 @@ export function CardBoard(props: CardBoardProps) {
       flow,
       ids,
       openId,
+      rejectedId,
       vacancy: Math.min(vacancy, ids.length),
       draggedId: dragged?.flow === flow ? dragged.id : null,
       toggle: (id) => setOpen(id === openId ? null : { flow, id }),

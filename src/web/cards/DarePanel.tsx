@@ -103,7 +103,7 @@ function renderAttack(view: View, position: Position): Content {
     rules: renderHarms(view, listHarms(view).length > 1 ? 'Make one of these happen:' : 'Make this happen:'),
     titleTool: (
       <Button variant="quiet" onClick={view.reveal}>
-        {saved.prediction === 'possible' ? 'Give up' : 'It’s safe'}
+        {saved.prediction === 'possible' ? 'I can’t break it' : 'It’s safe'}
       </Button>
     ),
     feedback: (

@@ -343,12 +343,12 @@ describe('Quiz', () => {
     press(/^Step 3/);
     choose('one');
     press('Recap');
-    press('Answer again');
+    press('Restart the questions');
     expect(getPart('question').textContent).toContain('retries twice');
     choose('three');
     expect(getPart('panel').dataset.tone).toBe('success');
     press('Recap');
-    press('Answer again');
+    press('Restart the questions');
     choose('zero');
     expect(getProgress().questions['slow-request']?.responses).toEqual(['zero']);
     expect(Object.entries(getProgress().firstAnswers)).toMatchObject([['slow-request', { isCorrect: true }]]);

@@ -78,7 +78,7 @@ function MorePractice({ steps }: { steps: readonly QuizStep[] }) {
       )}
       {steps.some(({ kind, isPlayed }) => kind === 'question' && isPlayed) && (
         <button type="button" onClick={restart}>
-          Answer again
+          Restart the questions
         </button>
       )}
       {steps.some(isExtra) && (
