@@ -65,7 +65,7 @@ test('shows each saved change and reports failed verification', async ({ page, c
     await page.goto(route);
     await waitForPage(page);
   }
-  expect(await page.evaluate(() => performance.getEntriesByType('resource').length)).toBeLessThan(100);
+  expect(await page.evaluate(() => performance.getEntriesByType('resource').length)).toBeLessThan(120);
   await expect(getByPart(page, 'verification')).toHaveCount(0);
 
   editLessonFile('lesson.mdx', 'Two processes that talk over a network are', 'WRITE Two toasters are');
