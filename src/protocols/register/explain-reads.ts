@@ -22,7 +22,7 @@ interface Reads {
 const getHomeName = (run: RunSnapshot, { node }: Pick<OperationRecord, 'node'>) =>
   run.getName(getHomeReplica(run, node) ?? node);
 
-function hasStoredWrite(run: RunSnapshot, replica: string, requestId: OperationRecord['id']): boolean {
+function hasStoredWrite(run: RunSnapshot, replica: string, requestId: string | number): boolean {
   const write = run.operations.find(({ id, f }) => id === requestId && f === 'write');
   return (
     write !== undefined &&
