@@ -21,9 +21,9 @@ export function AboutPage() {
         <p>
           Every lesson runs on one deterministic simulator: the same scenario, seed and faults always give the
           same run. Each time the site is built, it computes the lessons’ pictures, runs the checks that their
-          authors wrote for them, and replays the puzzles’ solutions. If a check fails, so does the build.
-          Most pictures show runs. The others show a formula, count a quorum, or judge an example that was
-          written by hand.
+          authors wrote for them, and replays the network puzzles’ solutions. If a check fails, so does the
+          build. Most pictures show runs. The others show a formula, count a quorum, or judge an example that
+          was written by hand.
         </p>
         <p>
           Some claims cover one run, some cover many random runs, and some cover every order of events in a
