@@ -196,7 +196,6 @@ const runOutput = z.strictObject({
   status,
   harm,
   result: resultText,
-  faultImpact: z.string().nullable().describe('What the injected faults did, as the stage says it.'),
   afterRepair: z
     .strictObject({ status, harm, result: resultText })
     .nullable()

@@ -16,11 +16,6 @@ async function run(args: string) {
   return { ...outputSchemas.run.parse(JSON.parse(stdout)), exitCode };
 }
 
-it('lab run says what an injected fault did', async () => {
-  expect((await run('byzantine --fault crash:A@10')).faultImpact).toBe('Your crash found A idle.');
-  expect((await run('byzantine')).faultImpact).toBeNull();
-});
-
 describe('lab failures', () => {
   it('has four cells for each node, at the suggested moment', async () => {
     const { atMs, cells } = await getTable('neither');

@@ -1,8 +1,6 @@
 /** `lab run`: simulates one run of a scenario, or of a lesson's variant. Exits with 1 if its status is `violated`. */
 
 import { findScenario, type RawContent } from '#/course/parse-content';
-import { formatImpact } from '#/engine/presentation/format-impact';
-import { createFormatContext } from '#/engine/presentation/labels';
 import { formatStatus, prefixRepair } from '#/engine/results/format-result';
 import { judgeWithRepair } from '#/engine/results/judge-with-repair';
 import { formatResult, getResult } from '#/engine/results/result';
@@ -106,7 +104,6 @@ async function run(
     status: result.status,
     harm: result.harm,
     result: formatResult(result),
-    faultImpact: formatImpact(createFormatContext(scenario, module), fullRun),
     afterRepair: isRepaired ? { status: later.status, harm: later.harm, result: formatResult(later) } : null,
     settled: result.isSettled,
     requests: result.requests,
@@ -167,7 +164,6 @@ function formatRun(json: RunJson): readonly string[] {
     `${ledger.sent} sent + ${ledger.duplicated} duplicated = ${ledger.delivered} delivered + ${ledger.inFlight} in flight + ${ledger.held} held + ${ledger.dropped} dropped`,
     `Status: ${formatStatus(json)}`,
     `Result: ${result}`,
-    ...(json.faultImpact ? [json.faultImpact] : []),
     ...(afterRepair ? [prefixRepair(`${afterRepair.result} (${formatStatus(afterRepair)})`, true)] : []),
     ...(values.length === 0 ? [] : [`Values: ${values.join(', ')}`]),
     ...(metrics === null ? [] : formatMetrics(metrics)),

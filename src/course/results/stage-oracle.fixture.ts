@@ -1,8 +1,6 @@
 /** An oracle for what the stage says at the end of a try: it must describe no future, and leave out no user. */
 
 import type { ProtocolModule } from '#/engine/contracts';
-import { formatImpact } from '#/engine/presentation/format-impact';
-import { createFormatContext } from '#/engine/presentation/labels';
 import { createMarker, createSceneRun, getScene } from '#/engine/presentation/scenes';
 import { findSafetyViolations } from '#/engine/results/findings';
 import { judgeWithRepair } from '#/engine/results/judge-with-repair';
@@ -12,7 +10,6 @@ import { type FullRun, simulateFullRun } from '#/engine/runs/full-run';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { type Command, extractHistory, type Micros } from '#/engine/sim';
 import { findHarmErrors } from './harm-oracle.fixture';
-import { findImpactErrors } from './impact-oracle.fixture';
 import type { LearnerTrial } from './result-oracle.fixture';
 import { findSceneErrors } from './scene-oracle.fixture';
 
@@ -32,9 +29,7 @@ export class StageOracle {
   check(trial: LearnerTrial): string[] {
     const run = this.simulate(trial);
     const result = this.computeResult(run);
-    const impact = formatImpact(createFormatContext(this.scenario, this.module), run);
     const errors = [
-      ...(run.trace ? findImpactErrors(impact, run.trace, trial.commands) : []),
       ...this.findPictureErrors(run, result),
       ...this.findUncountedRequests(trial, run, result),
       ...this.findRepairErrors(trial, run, result),

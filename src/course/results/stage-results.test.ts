@@ -1,8 +1,6 @@
 /** What the stage says after faults that no lesson asks for, and that its oracle catches the false versions. */
 
 import { expect, it } from 'vitest';
-import { formatImpact } from '#/engine/presentation/format-impact';
-import { createFormatContext } from '#/engine/presentation/labels';
 import { judgeWithRepair } from '#/engine/results/judge-with-repair';
 import { formatReason, getResult } from '#/engine/results/result';
 import { simulateFullRun } from '#/engine/runs/full-run';
@@ -90,13 +88,6 @@ const cut = (node: string, peer: string): Command => ({ verb: 'cut', links: getL
 
 it.each<[string, string, Record<string, string | number | boolean>, Record<number, Command>, string]>([
   [
-    'counts a held message that meets the cut',
-    'sagas',
-    {},
-    { 923: cut('site', 'flight'), 2224: { verb: 'heal', links: getLinks('site', 'flight') } },
-    'Your cut stopped 4 messages',
-  ],
-  [
     'doesn’t pass abandoned calls off as answered',
     'timeouts',
     { slowdown: 6, 'propagate-deadline': true },
@@ -137,6 +128,6 @@ it.each<[string, string, Record<string, string | number | boolean>, Record<numbe
   const commands = Object.entries(commandsByMs).map(([ms, command]) => ({ at: Number(ms) * 1000, command }));
   const run = simulateFullRun(scenario, module, { knobs }, commands);
   const { text, why } = getResult(scenario, module, run);
-  expect(`${text} ${why} ${formatImpact(createFormatContext(scenario, module), run)}`).toContain(expected);
+  expect(`${text} ${why}`).toContain(expected);
   expect(new StageOracle(scenario, module).check({ variant: { knobs }, commands })).toEqual([]);
 });

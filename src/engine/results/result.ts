@@ -72,9 +72,9 @@ export const getDisplayStatus = ({
 }: Pick<Result, 'status' | 'isNeutral'>): DisplayStatus =>
   status === 'ok' && isNeutral ? 'neutral' : status;
 
-/** Returns what follows a headline, which may be nothing. The stage passes the sentence of `formatImpact`. */
-export const formatReason = ({ why, suggestion, waiting }: Result, impact?: string | null): string =>
-  [why, impact, suggestion ?? waiting].filter(Boolean).join(' ');
+/** Returns what follows a headline, which may be nothing. */
+export const formatReason = ({ why, suggestion, waiting }: Result): string =>
+  [why, suggestion ?? waiting].filter(Boolean).join(' ');
 
 /** Joins a result's headline and reason. */
 export const formatResult = (result: Result): string => `${result.text} ${formatReason(result)}`.trimEnd();

@@ -62,7 +62,6 @@ export {
 } from './untimed/untimed-simulation';
 export { canonicalJson, clonePlain, type Json, type Micros, type NodeId, nodeId } from './values';
 export {
-  type FaultImpact,
   isBalanced,
   type LinkView,
   type MessageView,

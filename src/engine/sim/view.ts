@@ -87,18 +87,6 @@ export interface MessageView {
   readonly progress: number;
 }
 
-/** What the user's faults of one kind have done so far. The script's faults don't count. */
-export interface FaultImpact {
-  /** A lossy link counts as `drop`. */
-  readonly fault: 'crash' | 'cut' | 'delay' | 'drop';
-  /** How many messages they have stopped or slowed, for whom, and the kind of the last one. */
-  readonly messages: number;
-  readonly receivers: readonly NodeId[];
-  readonly lastKind: string | null;
-  /** An idle node had no timer and no open operation. */
-  readonly crashes: readonly { readonly node: NodeId; readonly event: number; readonly wasIdle: boolean }[];
-}
-
 export interface View {
   readonly index: number;
   readonly at: Micros;
@@ -112,8 +100,6 @@ export interface View {
   readonly messages: readonly MessageView[];
   readonly params: Params;
   readonly ledger: MessageLedger;
-  /** In the order in which the user first injected each kind. */
-  readonly impacts: readonly FaultImpact[];
   /** The run goes on at least until this time, because of a user's command (`stop.graceUs`). Otherwise 0. */
   readonly graceEndsAt: Micros;
 }

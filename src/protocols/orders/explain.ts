@@ -78,11 +78,16 @@ function describeCause(run: RunSnapshot, fault: FaultPeriod): string {
   return `${run.getName(isolated)} ${fault.to === null ? 'is' : 'was'} cut off`;
 }
 
-/** Whether the user has crashed a node that no message has tried to reach meanwhile. */
-const isUnnoticedCrash = ({ view }: RunSnapshot, { kind, nodes: [id] }: FaultPeriod): boolean =>
-  kind === 'crash' &&
-  view.impacts.some(({ crashes, receivers }) =>
-    crashes.some(({ node }) => node === id && !receivers.includes(node)),
+/** Whether a node crashed when a link to it on the path was already cut, and stayed so, which hid the crash. */
+const isHiddenCrash = ({ faults }: RunSnapshot, path: readonly string[], crash: FaultPeriod): boolean =>
+  crash.kind === 'crash' &&
+  faults.some(
+    ({ kind, nodes, from, to }) =>
+      kind === 'cut' &&
+      nodes.every((node) => path.includes(node)) &&
+      nodes.some((node) => crash.nodes.includes(node)) &&
+      from <= crash.from &&
+      (to ?? Infinity) >= (crash.to ?? Infinity),
   );
 
 /** Names the fault that kept an order from its answer, as a clause. */
@@ -100,7 +105,7 @@ function findCause(run: RunSnapshot, order: OrderHistory): string | null {
   const fault =
     findFault({ faults }, path.slice(0, 2), { startedAt, endedAt: startedAt }, Infinity) ??
     findFault(
-      { faults: faults.filter((other) => !isUnnoticedCrash(run, other)) },
+      { faults: faults.filter((other) => !isHiddenCrash(run, path, other)) },
       path,
       { startedAt, endedAt },
       Infinity,

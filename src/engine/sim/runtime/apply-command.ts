@@ -9,7 +9,6 @@ import { validateClock, validateDuration, validateLinkRules } from '../faults/va
 import { formatSuggestion } from '../name-suggestion';
 import { freezeDeep, type Micros } from '../values';
 import { type Core, createTask } from './core';
-import { trackCommand, trackMessage } from './fault-impact';
 import { remove } from './heap';
 import {
   dropAllOnLink,
@@ -140,7 +139,6 @@ export function applyCommand(
   if (core.freezesValues) freezeDeep(command);
   const node = 'node' in command ? core.indexOf(command.node) : -1;
   const cause = core.emit('command', node, -1, { command, rejection });
-  if (rejection === null && isFromUser) trackCommand(core, command);
   if (rejection === null) execute(core, nodes, command, cause);
   return rejection;
 }
@@ -193,10 +191,7 @@ function executeOnMessage(core: Core, command: Extract<Command, { message: unkno
     case 'release': {
       core.emit('released', -1, cause, name);
       const resumed = withHoldTimeAdded(message, state.now);
-      if (core.link(message.from, message.to)?.cut) {
-        if (resumed.dropReason === null) trackMessage(core, 'cut', resumed);
-        resumed.dropReason = 'cut';
-      }
+      if (core.link(message.from, message.to)?.cut) resumed.dropReason = 'cut';
       queueMessage(core, resumed);
       break;
     }

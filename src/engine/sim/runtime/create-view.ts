@@ -109,7 +109,6 @@ export function createView(core: Core): View {
     messages,
     params: state.params,
     ledger: computeLedger(state),
-    impacts: state.impacts,
     graceEndsAt: state.graceEndsAt,
   };
 }

@@ -8,7 +8,7 @@ it('matches the snapshot view after every event', () => {
   let checkedCount = 0;
   while (simulation.next() && checkedCount < 200) {
     const [liveView, view] = [createLiveView(simulation), simulation.view()];
-    const { index, at, entries, digest, params, links, messages, ledger, graceEndsAt, impacts } = liveView;
+    const { index, at, entries, digest, params, links, messages, ledger, graceEndsAt } = liveView;
     const nodes = liveView.nodes.map((n) => {
       const { id, role, status, state, durable, queuedCalls, armed, label, facts } = n;
       const { timers, wall, monotonic, offsetUs, driftPpm, slew, slowdown, open, hasDiskData } = n;
@@ -36,7 +36,6 @@ it('matches the snapshot view after every event', () => {
       messages,
       ledger,
       graceEndsAt,
-      impacts,
       nodes,
     }).toEqual(view);
     checkedCount++;

@@ -94,9 +94,6 @@ class LiveView implements View {
   get digest() {
     return this.core.state.digest;
   }
-  get impacts() {
-    return this.core.state.impacts;
-  }
   get graceEndsAt() {
     return this.core.state.graceEndsAt;
   }

@@ -11,7 +11,6 @@ import { bernoulli, draw, Purpose } from '../rng';
 import type { DropReason, MessageName } from '../trace/entry';
 import { freezeDeep, type Json, type Micros, type NodeId } from '../values';
 import type { Core } from './core';
-import { trackMessage } from './fault-impact';
 import { remove } from './heap';
 import { copyMessage, type InFlightMessage, isMessage, type LinkState, type QueueItem } from './state';
 
@@ -163,8 +162,6 @@ function scheduleDelivery(core: Core, link: LinkState, message: InFlightMessage,
   if (link.cut) message.dropReason = 'cut';
   else if (rules.loss > 0 && bernoulli(draw(seed, Purpose.loss, stream, sendIndex), rules.loss))
     message.dropReason = 'lost';
-  if (message.dropReason !== null) trackMessage(core, link.cut ? 'cut' : 'drop', message);
-  else if (rules.delayUs > 0) trackMessage(core, 'delay', message);
   queueMessage(core, message);
   if (rules.duplicate > 0 && bernoulli(draw(seed, Purpose.duplicate, stream, sendIndex), rules.duplicate)) {
     // A new message has no other copies, so skip the search for them.
@@ -233,7 +230,6 @@ export function dropMessage(
   cause: number,
 ): void {
   core.state.counts.dropped++;
-  if (reason === 'receiver down') trackMessage(core, 'crash', message);
   core.emit('dropped', -1, cause, { ...getMessageName(core, message), reason, progress });
 }
 

@@ -11,7 +11,6 @@ import { validateClock, validateDuration, validateLinkRules } from '../faults/va
 import type { Protocol } from '../protocol';
 import { DIGEST_START } from '../trace/digest';
 import { clonePlain, type Json, type Micros, sizeOf } from '../values';
-import type { FaultImpact } from '../view';
 import type { UserFaults } from './user-faults';
 
 /** An item in the event queue, which is ordered by (time, sequence number). */
@@ -145,7 +144,6 @@ export interface SimulationState {
   /** By script item: the pattern matches still needed to trigger it, or 0. */
   pendingMatches: number[];
   userFaults: UserFaults;
-  impacts: readonly FaultImpact[];
   /** See `View.graceEndsAt`. */
   graceEndsAt: Micros;
   /** Untimed runs only: how much of each fault budget has been used. */
@@ -263,7 +261,6 @@ export function forkState(state: SimulationState, node: number, copiesMessages: 
     counts: { sent, duplicated, delivered, dropped },
     pendingMatches: state.pendingMatches.length === 0 ? state.pendingMatches : state.pendingMatches.slice(),
     userFaults: state.userFaults,
-    impacts: state.impacts,
     graceEndsAt: state.graceEndsAt,
     faultsUsed: { lost: faultsUsed.lost, duplicated: faultsUsed.duplicated, crashes: faultsUsed.crashes },
   };
@@ -321,7 +318,6 @@ export function createInitialState(
     counts: { sent: 0, duplicated: 0, delivered: 0, dropped: 0 },
     pendingMatches: (config.script ?? []).map((item) => ('when' in item ? (item.when.nth ?? 1) : 0)),
     userFaults: [],
-    impacts: [],
     graceEndsAt: 0,
     faultsUsed: { lost: 0, duplicated: 0, crashes: 0 },
   };

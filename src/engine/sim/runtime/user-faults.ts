@@ -5,7 +5,6 @@
 
 import type { Command, LinkRef, LinkRules, MessageRef } from '../faults/command';
 import type { NodeId } from '../values';
-import type { FaultImpact } from '../view';
 
 /** One key per setting that the user's faults control. Immutable, so that copies of a state can share it. */
 export type UserFaults = readonly string[];
@@ -20,14 +19,6 @@ const getHoldKey = ({ from, to, kind, nth, copy = 0 }: MessageRef) =>
 /** Whether the user has crashed or paused a node. */
 export const isStoppedByUser = (faults: UserFaults, node: NodeId): boolean =>
   faults.includes(getStatusKey(node));
-
-/** Whether the user has injected a fault into a link, or for a crash, has stopped its receiver. */
-export function hasUserFault(faults: UserFaults, fault: FaultImpact['fault'], link: LinkRef): boolean {
-  if (faults.length === 0) return false;
-  if (fault === 'crash') return isStoppedByUser(faults, link.to);
-  if (fault === 'cut') return faults.includes(getCutKey(link));
-  return faults.includes(getRuleKey(link, fault === 'delay' ? 'delayUs' : 'loss'));
-}
 
 /** Returns the user's faults after one of the user's commands was applied. */
 export function updateUserFaults(faults: UserFaults, command: Command): UserFaults {

@@ -1,7 +1,6 @@
 /** The sentence below the stage, and the row below that: the story's caption and buttons, or else the result. */
 
 import { type MouseEvent, type ReactNode, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
-import { formatImpact } from '#/engine/presentation/format-impact';
 import { formatReason, getDisplayStatus } from '#/engine/results/result';
 import { isAtStop } from '#/web/player';
 import { ArrowRightIcon, attachUnits, Button, CheckIcon, CloseIcon, cx } from '#/web/ui';
@@ -42,11 +41,6 @@ function ResultSentence() {
   const spoken = useHeldValue(result.text, result.text, isPlaying, SPOKEN_HOLD_MS);
   const isWaiting = useRunState(() => run.tries?.isWaiting ?? false);
   const progress = isWaiting ? 'The run waits here for your move.' : isSeeking && 'Running…';
-  // A held result has ended before the run has.
-  const isAtEnd = useRunState((s) => s.hasEnded);
-  const ending =
-    result.hasEnded && (run.lookahead() ?? (isAtEnd && { view: run.view(), history: run.history() }));
-  const impact = useMemo(() => (ending ? formatImpact(run, ending) : null), [run, ending]);
   const status = progress ? 'running' : getDisplayStatus(result);
   return (
     <div className={styles.result} data-part="result" data-status={status}>
@@ -58,7 +52,7 @@ function ResultSentence() {
         className={cx((result.hasEnded || run.isEndless) && styles.final)}
       >
         <b>{attachUnits(error ?? (progress || result.text))}</b>{' '}
-        {!progress && !error && attachUnits(formatReason(result, impact))}
+        {!progress && !error && attachUnits(formatReason(result))}
       </p>
       {run.isEndless && (
         <p className="visually-hidden" aria-live="polite">
