@@ -1,8 +1,8 @@
 /** Finds the event that an outcome names, and the messages that a play has lost. */
 
-import { type Entry, type EntryOf, type MessageRef, matchesPattern, type Pattern } from '#/engine/sim';
+import { type Entry, type EntryOf, type MessageRef, matchesPattern } from '#/engine/sim';
 import { capitalize } from '#/engine/text';
-import { createNamer, describeEvents, formatMessage, isTrigger } from './describe-play';
+import { createNamer, describeEvents, formatMessage } from './describe-play';
 import { toWaitingMessage, type WaitingMessage } from './manual-network';
 import type { Outcome } from './outcome';
 import type { Play } from './play';
@@ -47,8 +47,12 @@ function describeEntry(play: Play, entry: Entry): string | null {
   return text ? `Move ${step.score}: ${text}` : null;
 }
 
-function findNamedEvent(play: Play, patterns: readonly Pattern[]): DecidingEvent | undefined {
-  return patterns
+/** Returns the event that an outcome names in `decidedBy`. Those of the opening, and those without a sentence, don't count. */
+export function findDecidingEvent(
+  play: Play,
+  { decidedBy = [] }: Pick<Outcome, 'decidedBy'> = {},
+): DecidingEvent | undefined {
+  return decidedBy
     .map((pattern) =>
       play.trace
         .flatMap((entry) => {
@@ -58,36 +62,4 @@ function findNamedEvent(play: Play, patterns: readonly Pattern[]): DecidingEvent
         .at((pattern.nth ?? 0) - 1),
     )
     .find((event) => event !== undefined);
-}
-
-/** Returns the event of a step's move: the message that it has lost, or else the last thing that happened. */
-function findEventOfMove(play: Play, step: Play): DecidingEvent | undefined {
-  const move = step.moves.at(-1);
-  const lost = listLostMessages(step).filter(
-    ({ sent }) => move && 'message' in move && sent.id === move.message.sent.id,
-  );
-  const happened = step.position.entries.filter((entry) => isTrigger(entry) || entry.type === 'crashed');
-  return [...lost.map(({ sent }) => sent), ...happened.toReversed()].flatMap((entry) => {
-    const caption = describeEntry(play, entry);
-    return caption ? { entry, caption } : [];
-  })[0];
-}
-
-/**
- * Returns the event that an outcome names in `decidedBy`. Without one, it is the move since which the outcome's
- * conditions have been true. If they always were, something has failed to happen, and it is the last lost message, or else
- * the last move.
- * Events of the opening, and those without a sentence, don't count.
- */
-export function findDecidingEvent(
-  play: Play,
-  { decidedBy = [], when }: Pick<Outcome, 'decidedBy' | 'when'> = {},
-): DecidingEvent | undefined {
-  const named = findNamedEvent(play, decidedBy);
-  if (named || !when) return named;
-  const lastUndecided = play.path.findLastIndex((step) => !step.createJudge().meets(when));
-  const steps = play.path.slice(1, lastUndecided < 0 ? undefined : lastUndecided + 2);
-  const events = steps.flatMap((step) => findEventOfMove(play, step) ?? []);
-  const loss = lastUndecided < 0 ? events.findLast(({ entry }) => entry.type === 'sent') : undefined;
-  return loss ?? events.at(-1);
 }

@@ -54,7 +54,7 @@ export function formatMove(play: Play, move: Move): string {
   return `${move.type === 'drop' ? 'Drop' : 'Deliver'} ${formatMessage(play, move.message)} from ${from} to ${to}`;
 }
 
-export const isTrigger = (entry: Entry): entry is SceneEvent['trigger'] =>
+const isTrigger = (entry: Entry): entry is SceneEvent['trigger'] =>
   ['delivered', 'timer fired', 'invoked', 'restarted'].includes(entry.type);
 
 /**

@@ -31,6 +31,12 @@ test.each([
   expect(findDecidingEvent(win, getBreakOutcome(puzzle, win))?.caption).toContain(caption);
 });
 
+test('names no event unless the outcome does', () => {
+  const { puzzle, module, solution } = freePizza;
+  const win = startBreak(puzzle, module).replay(solution.moves);
+  expect(findDecidingEvent(win, { ...getBreakOutcome(puzzle, win), decidedBy: undefined })).toBeUndefined();
+});
+
 test('tells a stuck message from a lost one, and calls no delivered message either', () => {
   const describeReceipt = (...moves: string[]) =>
     findDecidingEvent(start.replay([first, ...moves]), { decidedBy: [{ type: 'sent', kind: 'receipt' }] })

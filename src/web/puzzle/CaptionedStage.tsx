@@ -4,13 +4,11 @@ import { attachUnits } from '#/web/ui';
 import styles from './PlayStage.module.css';
 
 interface CaptionedStageProps extends Required<Pick<ComponentProps<typeof Stage>, 'children'>> {
-  /** Of the deciding event. */
-  caption: string | undefined;
-  /** Whether the stage marks that event with a pin. */
-  hasPin?: boolean;
+  /** Of the deciding event, which the stage marks with the same pin. */
+  caption?: string | undefined;
 }
 
-export function CaptionedStage({ caption, hasPin, children }: CaptionedStageProps) {
+export function CaptionedStage({ caption, children }: CaptionedStageProps) {
   return (
     <div className={styles.play}>
       <div className={styles.scene}>
@@ -18,11 +16,9 @@ export function CaptionedStage({ caption, hasPin, children }: CaptionedStageProp
       </div>
       {caption && (
         <div className={styles.caption} data-part="deciding-event">
-          {hasPin && (
-            <span className={styles.pin} aria-hidden="true">
-              !
-            </span>
-          )}
+          <span className={styles.pin} aria-hidden="true">
+            !
+          </span>
           {attachUnits(caption)}
         </div>
       )}

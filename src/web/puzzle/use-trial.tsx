@@ -61,7 +61,7 @@ export function useTrial(
   );
   const history = useMemo((): HistorySource | undefined => {
     if (!hasEnded) return undefined;
-    return attack ? { kind: 'diagram', play: attack } : timed?.source;
+    return attack ? { kind: 'diagram', play: attack } : timed;
   }, [hasEnded, attack, timed]);
 
   if (attack) {
@@ -87,12 +87,7 @@ export function useTrial(
     ),
     stage: (
       <RunProvider value={player}>
-        <RunStage
-          caption={viewpoint ? undefined : timed?.caption}
-          hasEnded={hasEnded}
-          reaction={outcome?.reaction}
-          visibleNodes={viewpoint?.nodes}
-        />
+        <RunStage hasEnded={hasEnded} reaction={outcome?.reaction} visibleNodes={viewpoint?.nodes} />
       </RunProvider>
     ),
   };

@@ -68,7 +68,7 @@ test('charts a long queue that has emptied by the end of its run', async () => {
   const runner = { scenario: puzzle.scenario, module };
   const ending = getDayEnding(puzzle, module, design, puzzle.trials[0]);
   const { end } = ending;
-  expect(getHistory(ending).source.kind).toBe('chart');
+  expect(getHistory(ending).kind).toBe('chart');
   const queue =
     drawLoad(runner, end, 2).run.series[1]?.find(({ label }) => label === 'Database')?.values ?? [];
   expect(Math.max(...queue.map(Number))).toBeGreaterThan(150);
@@ -76,7 +76,7 @@ test('charts a long queue that has emptied by the end of its run', async () => {
 });
 
 function expectPicture(ending: TimedEnding): void {
-  const { source } = getHistory(ending);
+  const source = getHistory(ending);
   if (!('decidingEvent' in source)) return;
   expect(ending.end.hasTrace).toBe(true);
   const { messages } = drawExcerpt(source, source.decidingEvent).run;
@@ -105,32 +105,4 @@ test.each(lessons)('has a chart or a short diagram for every prediction in %s', 
         question.options.flatMap(({ checks }) => checks),
       ),
     );
-});
-
-test('names the lost request when nothing is charged, and the second charge when it is repeated', async () => {
-  const { puzzle, module } = await loadCoursePuzzle<DefendPuzzle>('neither', 'exactly-once');
-  const captions = listDesigns(puzzle).flatMap((design) =>
-    puzzle.trials.map((trial) => getHistory(getDayEnding(puzzle, module, design, trial)).caption),
-  );
-  expect(captions[0]).toContain('from Browser to Payment is lost');
-  expect(captions.at(-1)).toContain('charges the card again');
-});
-
-test('names the election or the overwrite, and none of the many crashes that set them up', async () => {
-  const scenario = lessons.find(([slug]) => slug === 'raft-log')?.[1];
-  assert(scenario);
-  const module = await loadProtocol(scenario.protocol);
-  const { reserve = [] } = (await quizzes['/lessons/raft-log/lesson.ts']?.()) ?? {};
-  const captions = reserve
-    .flatMap((question) => (question.kind === 'possibilities' ? question.items : []))
-    .flatMap(({ variant, checks }) =>
-      variant && checks ? [getHistory(getQuestionEnding({ scenario, module, variant }, checks)).caption] : [],
-    );
-  expect(captions).toEqual([
-    undefined,
-    'Key moment: S2 gets a majority, and leads term 3.',
-    'Key moment: S5 gets a majority, and leads term 3.',
-    'Key moment: S5 replaces the pizza with its leader’s entry.',
-    undefined,
-  ]);
 });
