@@ -3,19 +3,30 @@
 import { writeFileSync } from 'node:fs';
 import { listArrangements, solveBrief } from '#/course/briefs/solve-brief';
 import { formatBrief } from '#/course/node/golden/format-brief';
+import { formatLive } from '#/course/node/golden/format-puzzle';
 import { recordPuzzleGolden } from '#/course/node/golden/puzzle-golden';
 import { readCourse } from '#/course/node/read-course';
 import { getSolutionsPath, readPuzzles } from '#/course/node/read-puzzles';
 import { auditBreak, type CasePlays, measureRandomPlay } from '#/course/puzzles/audit-break';
+import { auditDefend } from '#/course/puzzles/audit-defend';
+import { auditLive } from '#/course/puzzles/audit-live';
 import { findOutlook, startBreak } from '#/course/puzzles/break';
 import { computeSolution } from '#/course/puzzles/compute-solution';
 import { listDesigns } from '#/course/puzzles/defend';
 import { describeMoves } from '#/course/puzzles/describe-play';
 import { findAttack } from '#/course/puzzles/find-attack';
+import { getLiveResult, judgeTry, parseTry } from '#/course/puzzles/live';
 import { getTrialOutcome, judgeDay } from '#/course/puzzles/outcome';
 import type { Play } from '#/course/puzzles/play';
 import { getTrialResults, type LoadedPuzzle, type Solution } from '#/course/puzzles/solution';
-import type { BreakPuzzle, Brief, DefendPuzzle, Puzzle } from '#/course/schema/puzzle';
+import type {
+  BreakPuzzle,
+  Brief,
+  DefendPuzzle,
+  LivePuzzle,
+  Puzzle,
+  SimulatedPuzzle,
+} from '#/course/schema/puzzle';
 import { verifyBrief } from '#/course/verify/brief';
 import { verifyPuzzle, verifyPuzzleRules } from '#/course/verify/puzzle';
 import { findDuplicates } from '#/engine/analysis/validate-scenario';
@@ -71,7 +82,24 @@ function reportDefend(loaded: LoadedPuzzle<DefendPuzzle>): Report {
       ];
     }),
   );
-  return { lines, problems: [] };
+  return { lines, problems: auditDefend(loaded) };
+}
+
+function reportLive(loaded: LoadedPuzzle<LivePuzzle>): Report {
+  const { problems, tries, wins, plays } = auditLive(loaded);
+  const lines = [`${wins} of ${tries} tries win.`, ...formatLive(loaded, plays)];
+  return { lines: lines.map((line) => `  ${line}`), problems, plays };
+}
+
+function reportAudit({ puzzle, module, solution }: LoadedPuzzle<SimulatedPuzzle>): Report {
+  switch (puzzle.kind) {
+    case 'live':
+      return reportLive({ puzzle, module, solution });
+    case 'break':
+      return reportBreak({ puzzle, module, solution });
+    case 'defend':
+      return reportDefend({ puzzle, module, solution });
+  }
 }
 
 function reportBrief(brief: Brief): Report {
@@ -96,10 +124,7 @@ async function reportPuzzle(puzzle: Puzzle): Promise<Report> {
   try {
     const solution = computeSolution(puzzle, module);
     const { verdict, detail } = verifyPuzzle(puzzle, module, solution);
-    const { lines, problems, plays } =
-      puzzle.kind === 'break'
-        ? reportBreak({ puzzle, module, solution })
-        : reportDefend({ puzzle, module, solution });
+    const { lines, problems, plays } = reportAudit({ puzzle, module, solution });
     return { lines, solution, plays, problems: verdict === 'passed' ? problems : [detail, ...problems] };
   } catch (error) {
     if (error instanceof SimulationError) return { lines: [], problems: [error.message] };
@@ -107,9 +132,23 @@ async function reportPuzzle(puzzle: Puzzle): Promise<Report> {
   }
 }
 
+async function reportTry(puzzle: LivePuzzle, ids: readonly string[]): Promise<Report> {
+  const moves = parseTry(puzzle, ids);
+  if (!moves)
+    return { lines: [], problems: ['A move isn’t on offer. Spell moves as the audit prints them.'] };
+  const judge = judgeTry(puzzle, await loadProtocol(puzzle.scenario.protocol), moves);
+  const { isWon, outcome, reason } = getLiveResult(puzzle, judge);
+  const numbers = JSON.stringify(judge.getResult().numbers);
+  return {
+    lines: [`  ${isWon ? 'win' : 'miss'}: ${outcome.text} > ${reason}`, `  ${numbers}`],
+    problems: [],
+  };
+}
+
 async function reportPosition(puzzle: Puzzle, moves: string): Promise<Report> {
-  if (puzzle.kind !== 'break') return { lines: [], problems: ['Only a Break has moves.'] };
   const ids = moves.split(',').flatMap((id) => id.trim() || []);
+  if (puzzle.kind === 'live') return reportTry(puzzle, ids);
+  if (puzzle.kind !== 'break') return { lines: [], problems: ['Only a Live puzzle or a Break has moves.'] };
   const play = startBreak(puzzle, await loadProtocol(puzzle.scenario.protocol)).replay(ids);
   const lines = [
     ...formatPlay(play),
@@ -131,7 +170,7 @@ export const configure: ConfigureCommand = (command, context) => {
     .argument('<lesson>', 'a lesson’s slug')
     .argument('[puzzle]', 'a puzzle’s id (default: all of the lesson)')
     .option('--record', 'write the lesson’s solutions.json, tests/plays.json and tests/puzzles.txt')
-    .option('--moves <list>', 'play these moves of a Break, separated by commas, and print the position')
+    .option('--moves <list>', 'play these moves, separated by commas, and print the position')
     .action(async (lesson: string, id: string | undefined, options: { record?: true; moves?: string }) => {
       const { slugs } = readCourse(projectRoot);
       if (!slugs.includes(lesson)) throw createNotFoundError('lesson', lesson, slugs);

@@ -1,7 +1,7 @@
 /** Builders for a lesson's `puzzles.ts`. */
 
 import type { Authored } from '#/engine/scenario/builders/authored';
-import type { Scenario } from '#/engine/scenario/schema/scenario';
+import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import type { Json } from '#/engine/sim';
 import type { Brief, Condition, MessageFilter, Puzzle, SimulatedPuzzle } from '../schema/puzzle';
 
@@ -28,6 +28,30 @@ export const now = {
   /** The protocol's parameters have these values, which tells the designs of a Defend apart. */
   params: (params: Readonly<Record<string, Json>>) => ({ params }),
 };
+
+/**
+ * In a Live puzzle: the learner has made a move whose id has all these words. For example, `used('cut A')`,
+ * `used('delay')`, `used('drop receipt')`, `used('slider')`, `used('action')` or `used('moment early')`.
+ */
+export const used = (move: string) => ({ move });
+
+/**
+ * A slider of a Defend: `sliderChoice('Wait', [0, 1, 2], 1, (s) => [`${s} s`, { knobs: { wait: s } }])`.
+ * @param describe Returns a stop's label and its variant.
+ */
+export function sliderChoice(
+  label: string,
+  values: readonly number[],
+  start: number,
+  describe: (value: number) => readonly [label: string, variant: Authored<Variant>],
+) {
+  const getId = (value: number) => String(value).replace('-', 'minus-').replace('.', '-');
+  const options = values.map((value) => {
+    const [text, variant] = describe(value);
+    return { id: getId(value), label: text, variant };
+  });
+  return { label, options, isSlider: true, start: getId(start) };
+}
 
 /** Holds unless all conditions hold. */
 export const not = (...conditions: AuthoredCondition[]) => ({ not: conditions });

@@ -15,14 +15,28 @@ import { type Search, solve } from './solver';
 /** The budget of a search that no learner waits for. */
 export const MAX_OFFLINE_STATES = 100_000;
 
+function listRules(puzzle: SimulatedPuzzle) {
+  switch (puzzle.kind) {
+    case 'live':
+      return [
+        puzzle.goal,
+        puzzle.solution,
+        puzzle.slider,
+        puzzle.action,
+        puzzle.moments,
+        puzzle.faultDurationUs,
+      ];
+    case 'break':
+      return [puzzle.network, puzzle.goals.map(({ when }) => when)];
+    case 'defend':
+      return [puzzle.choices, puzzle.trials, puzzle.isDilemma];
+  }
+}
+
 /** Digests the parts of a puzzle on which its solution depends. */
 export function getPuzzleDigest(puzzle: SimulatedPuzzle, module: ProtocolModule): string {
-  const rules =
-    puzzle.kind === 'break'
-      ? [puzzle.network, puzzle.goals.map(({ when }) => when)]
-      : [puzzle.choices, puzzle.trials, puzzle.isDilemma];
   const config = buildConfig(puzzle.scenario, module, puzzle.variant);
-  return formatDigest(hashValue(DIGEST_START, canonicalJson([config, rules])));
+  return formatDigest(hashValue(DIGEST_START, canonicalJson([config, listRules(puzzle)])));
 }
 
 /** Says why a search that has finished found no win, and what to change. */
@@ -74,6 +88,7 @@ function runTrial(puzzle: DefendPuzzle, module: ProtocolModule, design: Design, 
 /** @throws {SimulationError} If a Break has no win, or a search doesn't finish. The message says what to change. */
 export function computeSolution(puzzle: SimulatedPuzzle, module: ProtocolModule): Solution {
   const digest = getPuzzleDigest(puzzle, module);
+  if (puzzle.kind === 'live') return { digest, moves: puzzle.solution };
   if (puzzle.kind === 'break') return { digest, moves: findWin(puzzle, module) };
   const all = listDesigns(puzzle);
   const designs = Object.fromEntries(

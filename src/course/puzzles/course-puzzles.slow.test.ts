@@ -3,6 +3,8 @@ import { solveBrief } from '../briefs/solve-brief';
 import { readPlays } from '../node/golden/puzzle-golden';
 import { readCourse } from '../node/read-course';
 import { auditBreak } from './audit-break';
+import { auditDefend } from './audit-defend';
+import { auditLive } from './audit-live';
 import { createBreakSearch, startBreak } from './break';
 import { computeSolution } from './compute-solution';
 import { loadCoursePuzzles } from './course-puzzles.fixture';
@@ -47,6 +49,16 @@ describe.each(await loadCoursePuzzles())('puzzle $puzzle.id', ({ puzzle, module,
   test('has the recorded solution', () => {
     expect(module ? computeSolution(puzzle, module) : solveBrief(puzzle)).toEqual(solution);
   });
+  if (module && puzzle.kind === 'live')
+    test('has wins and misses, and shows each of its texts for the recorded tries', () => {
+      const { problems, plays } = auditLive({ puzzle, module, solution });
+      expect(problems).toEqual([]);
+      expect(plays, 'Record the puzzle again').toEqual(recordedPlays.get(puzzle.id));
+    });
+  if (module && puzzle.kind === 'defend')
+    test('shows each of its texts for some design', () => {
+      expect(auditDefend({ puzzle, module, solution })).toEqual([]);
+    });
   if (!module || puzzle.kind !== 'break') return;
 
   test('resists blind play, falls to its fix, and explains its wins and dead ends', () => {

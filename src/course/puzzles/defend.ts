@@ -17,24 +17,50 @@ export interface Design {
 /** The system as the rules describe it, before any option is chosen. */
 const UNCHANGED_DESIGN: Design = { id: '', options: [] };
 
+const toDesign = (options: Design['options']): Design => ({
+  id: options.map(({ id }) => id).join(' '),
+  options,
+});
+
 export function listDesigns({ choices }: DefendPuzzle): readonly Design[] {
   return choices
     .reduce<readonly Design['options'][]>(
       (partial, { options }) => partial.flatMap((chosen) => options.map((option) => [...chosen, option])),
       [[]],
     )
-    .map((options) => ({ id: options.map(({ id }) => id).join(' '), options }));
+    .map(toDesign);
 }
 
 /** Returns "A majority" for one choice, and "Retries: 2 · Timeout: 1 s" for several. */
-export const formatDesign = ({ choices }: DefendPuzzle, { options }: Design): string =>
+export const formatDesign = (puzzle: DefendPuzzle, { options }: Design): string =>
   options
-    .map(({ label }, i) => (choices.length > 1 ? `${choices[i]?.label.replace(/\?$/, '')}: ${label}` : label))
+    .map(({ label }, i) =>
+      !hasSingleChoice(puzzle) ? `${puzzle.choices[i]?.label.replace(/\?$/, '')}: ${label}` : label,
+    )
     .join(' · ');
 
-/** Returns the design that is drawn before the learner chooses. Several choices start at their first options. */
-export const getInitialDesign = (puzzle: DefendPuzzle): Design =>
-  puzzle.choices.length === 1 ? UNCHANGED_DESIGN : (listDesigns(puzzle)[0] as Design);
+/** True if one press of a button picks a whole design. */
+export const hasSingleChoice = ({ choices }: DefendPuzzle): boolean =>
+  choices.length === 1 && !choices[0]?.isSlider;
+
+/** Returns the design that is drawn before the learner chooses. */
+export function getInitialDesign(puzzle: DefendPuzzle): Design {
+  if (hasSingleChoice(puzzle) && !puzzle.choices[0]?.start) return UNCHANGED_DESIGN;
+  return toDesign(
+    puzzle.choices.flatMap(({ options, start }) => options.find(({ id }) => id === (start ?? id)) ?? []),
+  );
+}
+
+/** Returns a design with another option for the choice at an index. */
+export const changeDesign = ({ options }: Design, index: number, option: Design['options'][number]): Design =>
+  toDesign(options.toSpliced(index, 1, option));
+
+/**
+ * Returns the move that saves a try of a design. In a dilemma, a design's own id means that the learner has ruled it
+ * out, and saying that the goal is impossible rules out all.
+ */
+export const getTryMove = ({ isDilemma }: DefendPuzzle, { id }: Design): string =>
+  isDilemma ? `try: ${id}` : id;
 
 export const getTrialVariant = (puzzle: DefendPuzzle, design: Design, trial: Trial): Variant =>
   mergeVariants(puzzle.variant, ...design.options.map(({ variant }) => variant), trial.variant);

@@ -11,6 +11,7 @@ import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { canonicalJson, type Json, type NodeView, SimulationError } from '#/engine/sim';
 import { containsValue } from '#/engine/sim/trace/pattern';
 import type { Case, Condition, MessageFilter } from '../schema/puzzle';
+import { type LiveMove, matchesMove } from './live-moves';
 
 export function matchesFilter(
   filter: MessageFilter,
@@ -46,15 +47,20 @@ export class Judge {
     private readonly module: ProtocolModule,
     private readonly run: FinishedRun,
     private readonly hasEnded: boolean,
+    private readonly moves: readonly LiveMove[] = [],
   ) {}
 
   meets(conditions: readonly Condition[]): boolean {
     return conditions.every((condition) => this.evaluate(condition));
   }
 
+  findCase<Item extends Case>(cases: readonly Item[]): Item | undefined {
+    return cases.find(({ when }) => this.meets(when));
+  }
+
   /** Returns the text of the first case that fits, or null. */
   findText(cases: readonly Case[]): string | null {
-    const found = cases.find(({ when }) => this.meets(when));
+    const found = this.findCase(cases);
     return found ? this.format(found.text, found.when) : null;
   }
 
@@ -111,6 +117,7 @@ export class Judge {
       );
     if ('waiting' in condition)
       return this.run.view.messages.some((message) => matchesFilter(condition.waiting, message));
+    if ('move' in condition) return this.moves.some((move) => matchesMove(condition.move, move));
     if ('params' in condition) return matchesPartly(this.run.view.params, condition.params);
     // `evaluateCheck` would measure the run anew for each of these, and as if it had ended.
     if ('facts' in condition)

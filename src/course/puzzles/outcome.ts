@@ -56,8 +56,8 @@ function findMissedLimit({ when: [condition], unit, text }: OutcomeCase, judge: 
  * Returns the first outcome that fits, or else the spec's own sentence.
  * @param hasFailed Whether the system did what the puzzle counts as a failure, which a spec may not promise to avoid.
  */
-function findOutcome(cases: readonly OutcomeCase[], judge: Judge, hasFailed: boolean): Outcome {
-  const found = cases.find(({ when }) => judge.meets(when));
+export function findOutcome(cases: readonly OutcomeCase[], judge: Judge, hasFailed: boolean): Outcome {
+  const found = judge.findCase(cases);
   if (found) {
     const { text, when, status, reaction, decidedBy } = found;
     return {

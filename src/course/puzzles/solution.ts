@@ -5,6 +5,7 @@ import type { Brief, DefendPuzzle, Puzzle, SimulatedPuzzle } from '../schema/puz
 import type { TermDefinitions } from '../term-markup';
 import { meetsGoals, startBreak } from './break';
 import { listDesigns } from './defend';
+import { judgeTry, parseTry } from './live';
 
 export interface TrialResult {
   readonly holds: boolean;
@@ -93,11 +94,15 @@ const isDefended = (puzzle: DefendPuzzle, solution: Solution, tried: readonly st
 
 /**
  * Grades a play, which may come from outside.
- * @param moves The ids of a Break's moves, which are replayed, or of the designs that were tried.
+ * @param moves The ids of the moves of a Live puzzle or a Break, which are replayed, or of the designs that were tried.
  */
 export function isSolvedBy({ puzzle, solution, module }: LoadedPuzzle, moves: readonly string[]): boolean {
   if (!module) return moves.some((design) => solution.holding?.includes(design));
   if (puzzle.kind === 'defend') return isDefended(puzzle, solution, moves);
+  if (puzzle.kind === 'live') {
+    const parsed = parseTry(puzzle, moves);
+    return parsed !== null && judgeTry(puzzle, module, parsed).meets(puzzle.goal);
+  }
   const play = startBreak(puzzle, module).tryReplay(moves);
   return play !== null && meetsGoals(puzzle, play.createJudge());
 }

@@ -2,15 +2,24 @@
 
 import { findDuplicates } from '#/engine/analysis/validate-scenario';
 import type { ProtocolModule } from '#/engine/contracts';
+import { runToEnd } from '#/engine/runs/finished-run';
 import { assertKnown } from '#/engine/scenario/build-config';
 import { flattenIssues, formatIssues } from '#/engine/scenario/schema/format-issues';
-import type { Entry } from '#/engine/sim';
+import { canonicalJson, type Entry } from '#/engine/sim';
 import { HISTORY_TYPES, isHistoryEntry } from '#/engine/sim/trace/run-history';
 import { meetsGoals, startBreak } from '../puzzles/break';
 import { getPuzzleDigest } from '../puzzles/compute-solution';
-import { getInitialDesign, isAttack, listDesigns, startAttack } from '../puzzles/defend';
+import {
+  changeDesign,
+  getInitialDesign,
+  getTrialVariant,
+  isAttack,
+  listDesigns,
+  startAttack,
+} from '../puzzles/defend';
 import { describeMoves } from '../puzzles/describe-play';
 import { flattenConditions } from '../puzzles/judge';
+import { findSlider, judgeTry, parseTry } from '../puzzles/live';
 import type { Play } from '../puzzles/play';
 import { getTrialResults, isSoundDesign, type Solution } from '../puzzles/solution';
 import {
@@ -18,19 +27,27 @@ import {
   type Case,
   type Condition,
   type DefendPuzzle,
+  type LivePuzzle,
+  type SimulatedPuzzle,
   simulatedPuzzleSchema,
 } from '../schema/puzzle';
 import { stripTerms } from '../term-markup';
 import { failed, failIfAny, failOnThrow, type Verdict } from './verdict';
 
 const MAX_RULE_WORDS = 60;
+/** For rules that leave the situation to the article. */
+const MAX_GOAL_WORDS = 35;
+const MAX_BUTTONS = 4;
+/** Each design's results are recorded, and downloaded with the lesson. */
+const MAX_DESIGNS = 120;
 const MAX_PAR = 12;
 export const RECORD = 'Run `npm run lab -- puzzles <lesson> --record`.';
 
-export const validateRulesLength = ({ rules }: { readonly rules: string }): readonly string[] =>
-  stripTerms(rules).split(' ').length > MAX_RULE_WORDS
-    ? [`Shorten the rules to ${MAX_RULE_WORDS} words.`]
-    : [];
+export const validateRulesLength = (
+  { rules }: { readonly rules: string },
+  maxWords = MAX_RULE_WORDS,
+): readonly string[] =>
+  stripTerms(rules).split(' ').length > maxWords ? [`Shorten the rules to ${maxWords} words.`] : [];
 
 const isSearchable = (condition: Condition): boolean =>
   'count' in condition
@@ -87,6 +104,60 @@ function validateBreak(puzzle: BreakPuzzle, module: ProtocolModule, { moves }: S
   return errors;
 }
 
+function validateLive(puzzle: LivePuzzle, module: ProtocolModule): readonly string[] {
+  const { goal, explanations, misses, outcomes = [] } = puzzle;
+  const errors: string[] = [];
+  const untouched = judgeTry(puzzle, module, []);
+  const conditions = [...explanations, ...misses, ...outcomes].flatMap(({ when }) => when);
+  for (const condition of flattenConditions([...goal, ...conditions])) untouched.meets([condition]);
+  const { status, text } = untouched.getResult();
+  const hasFault = (['crashed', 'paused', 'dropped'] as const).some((type) =>
+    untouched.meets([{ count: { type }, atLeast: 1 }]),
+  );
+  if (hasFault || status === 'degraded' || status === 'violated')
+    errors.push(`The untouched run isn’t healthy: “${text}” Remove its faults from the scenario or variant.`);
+  if (untouched.meets(goal)) errors.push('The untouched run meets the goal. Change the goal.');
+  if (puzzle.slider && !findSlider(puzzle))
+    errors.push(`The scenario has no slider called ${puzzle.slider}.`);
+  const solution = parseTry(puzzle, puzzle.solution);
+  if (!solution)
+    errors.push(
+      'The solution has a move that isn’t on offer. Spell moves like “cut A B” or “delay A B 200ms”.',
+    );
+  else if (!judgeTry(puzzle, module, solution).meets(goal)) errors.push('The solution misses the goal.');
+  return errors;
+}
+
+function validateChoices(puzzle: DefendPuzzle, solution: Solution): readonly string[] {
+  const initial = getInitialDesign(puzzle);
+  const errors = puzzle.choices.flatMap(({ label, options, isSlider, start }, i) => {
+    if (start && !options.some(({ id }) => id === start)) return `“${label}” has no option called ${start}.`;
+    if (!isSlider)
+      return options.length > MAX_BUTTONS ? `Give “${label}” at most ${MAX_BUTTONS} options.` : [];
+    return [...options.slice(0, 1), ...options.slice(-1)]
+      .filter((end) => isSoundDesign(solution, changeDesign(initial, i, end).id))
+      .map((end) => `Dragging “${label}” to its end, ${end.label}, wins. Add a trial or limit for its cost.`);
+  });
+  if (isSoundDesign(solution, initial.id)) errors.push('The design at the start holds. Start with another.');
+  if (listDesigns(puzzle).length > MAX_DESIGNS) errors.push(`Offer at most ${MAX_DESIGNS} designs.`);
+  return errors;
+}
+
+/** Checks that the nodes of a viewpoint have the same state in both worlds when the learner chooses. */
+function validateViewpoint(puzzle: DefendPuzzle, module: ProtocolModule): readonly string[] {
+  const { viewpoint, trials, scenario } = puzzle;
+  if (!viewpoint) return [];
+  if (trials.length !== 2 || trials.some(isAttack))
+    return ['A viewpoint needs two trials without `network`.'];
+  const [first, second] = trials.map((trial) => {
+    const variant = getTrialVariant(puzzle, getInitialDesign(puzzle), trial);
+    const { view } = runToEnd({ ...scenario, stop: { atUs: viewpoint.atUs } }, module, variant);
+    const nodes = view.nodes.filter(({ id }) => viewpoint.nodes.includes(id));
+    return canonicalJson(nodes.map(({ status, state, durable }) => ({ status, state, durable })));
+  });
+  return first === second ? [] : [`${viewpoint.nodes.join(' and ')} can tell the two worlds apart.`];
+}
+
 function validateDefend(puzzle: DefendPuzzle, module: ProtocolModule, solution: Solution): readonly string[] {
   const designs = listDesigns(puzzle);
   const soundCount = designs.filter(({ id }) => isSoundDesign(solution, id)).length;
@@ -95,6 +166,8 @@ function validateDefend(puzzle: DefendPuzzle, module: ProtocolModule, solution: 
       'designs',
       designs.map(({ id }) => id),
     ),
+    ...validateChoices(puzzle, solution),
+    ...validateViewpoint(puzzle, module),
   ];
   if (puzzle.isDilemma && soundCount > 0) errors.push('A design holds, so remove isDilemma.');
   if (!puzzle.isDilemma && soundCount === 0) errors.push('No design holds. Add one, or set isDilemma.');
@@ -113,35 +186,41 @@ function validateDefend(puzzle: DefendPuzzle, module: ProtocolModule, solution: 
   return errors;
 }
 
+function listSearches(
+  puzzle: SimulatedPuzzle,
+  module: ProtocolModule,
+): readonly { readonly start: Play; readonly goals: readonly Case[]; readonly texts: readonly Case[] }[] {
+  switch (puzzle.kind) {
+    case 'live':
+      return [];
+    case 'break': {
+      const texts = [...puzzle.explanations, ...puzzle.deadEnds, ...(puzzle.outcomes ?? [])];
+      return [{ start: startBreak(puzzle, module), goals: puzzle.goals, texts }];
+    }
+    case 'defend':
+      return [getInitialDesign(puzzle), ...listDesigns(puzzle)].flatMap((design) =>
+        puzzle.trials.filter(isAttack).map((trial) => ({
+          start: startAttack(puzzle, module, design, trial),
+          goals: trial.failures,
+          texts: [],
+        })),
+      );
+  }
+}
+
 /** Finds the mistakes that would mislead a search, or make it throw. The verdict says what to change. */
 export function verifyPuzzleRules(input: unknown, module: ProtocolModule): Verdict {
   const { data: puzzle, error } = simulatedPuzzleSchema.safeParse(input);
   if (!puzzle) return failed(`${formatIssues({ issues: flattenIssues(error.issues) }).join('; ')}.`);
   return failOnThrow(() => {
-    const searches =
-      puzzle.kind === 'break'
-        ? [
-            {
-              start: startBreak(puzzle, module),
-              goals: puzzle.goals,
-              texts: [...puzzle.explanations, ...puzzle.deadEnds, ...(puzzle.outcomes ?? [])],
-            },
-          ]
-        : [getInitialDesign(puzzle), ...listDesigns(puzzle)].flatMap((design) =>
-            puzzle.trials.filter(isAttack).map((trial) => ({
-              start: startAttack(puzzle, module, design, trial),
-              goals: trial.failures,
-              texts: [],
-            })),
-          );
-    const errors = searches.flatMap(({ start, goals, texts }) => {
+    const errors = listSearches(puzzle, module).flatMap(({ start, goals, texts }) => {
       const judge = start.createJudge();
       // One by one, so that a condition that fails hides no unknown name in the next.
       for (const condition of flattenConditions([...goals, ...texts].flatMap(({ when }) => when)))
         judge.meets([condition]);
       return validateNetwork(start, goals);
     });
-    errors.push(...validateRulesLength(puzzle));
+    errors.push(...validateRulesLength(puzzle, puzzle.situation ? MAX_GOAL_WORDS : MAX_RULE_WORDS));
     return failIfAny([...new Set(errors)], 'The rules are well formed.');
   });
 }
@@ -162,6 +241,8 @@ export function verifyPuzzle(
     const puzzle = simulatedPuzzleSchema.parse(input);
     if (solution?.digest !== getPuzzleDigest(puzzle, module))
       return failed(`The solution is missing or out of date. ${RECORD}`);
+    if (puzzle.kind === 'live')
+      return failIfAny(validateLive(puzzle, module), `Won by: ${solution.moves.join(', ')}.`);
     return puzzle.kind === 'break'
       ? failIfAny(validateBreak(puzzle, module, solution), `Won in ${solution.moves.length} moves.`)
       : failIfAny(

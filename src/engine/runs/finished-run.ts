@@ -1,6 +1,7 @@
 /** Runs a scenario to its end, and retains the trace unless it is very long. */
 
 import type { ProtocolModule } from '#/engine/contracts';
+import type { TimedCommand } from '#/engine/scenario/faults';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { type Entry, SimulationError } from '#/engine/sim';
 import { type FullRun, simulateFullRun } from './full-run';
@@ -19,8 +20,12 @@ export interface FinishedRun extends FullRun {
  */
 const MAX_TRACE_ENTRIES = 100_000;
 
-export const runToEnd = (scenario: Scenario, module: ProtocolModule, variant: Variant = {}): FinishedRun =>
-  toFinishedRun(simulateFullRun(scenario, module, variant, [], MAX_TRACE_ENTRIES));
+export const runToEnd = (
+  scenario: Scenario,
+  module: ProtocolModule,
+  variant: Variant = {},
+  commands: readonly TimedCommand[] = [],
+): FinishedRun => toFinishedRun(simulateFullRun(scenario, module, variant, commands, MAX_TRACE_ENTRIES));
 
 /** Wraps a run so that reading a discarded trace throws. */
 export function toFinishedRun({ trace, ...run }: FullRun): FinishedRun {

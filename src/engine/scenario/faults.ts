@@ -26,6 +26,25 @@ export const getNodeLinks = ({ links }: Scenario, node: NodeId, peer?: NodeId): 
       { from: b, to: a },
     ]);
 
+/** Picks the links that cut a node off. A user who can reach only this server stays on its side. */
+export function listLinksToIsolate<Link extends { readonly a: NodeId; readonly b: NodeId }>(
+  scenario: Scenario,
+  clientRole: string | null | undefined,
+  node: NodeId,
+  links: readonly Link[],
+): readonly Link[] {
+  const ownLinks = links.filter(({ a, b }) => a === node || b === node);
+  const isOwnClient = (id: NodeId) =>
+    id !== node &&
+    scenario.nodes.some((other) => other.id === id && other.role === clientRole) &&
+    getNodeLinks(scenario, id).length === 2;
+  const serverLinks = ownLinks.filter(({ a, b }) => !isOwnClient(a) && !isOwnClient(b));
+  return serverLinks.length > 0 ? serverLinks : ownLinks;
+}
+
+/** A link that is pulled all the way has this many times the scenario's suggested delay. */
+export const MAX_DELAY_FACTOR = 3;
+
 /** The share of a link's messages that the Drop tool loses. Losing all would be the same as a partition. */
 export const LINK_LOSS = 0.5;
 

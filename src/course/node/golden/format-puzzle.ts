@@ -6,16 +6,19 @@
  * frames, messages, both layouts, positions and screen reader text.
  */
 
+import { SimulationError } from '#/engine/sim';
 import { type CasePlays, getCaseKey } from '../../puzzles/audit-break';
+import { TRY_SEPARATOR } from '../../puzzles/audit-live';
 import { startBreak } from '../../puzzles/break';
 import { findDecidingEvent } from '../../puzzles/deciding-event';
 import { type Design, formatDesign, getTrialVariant, listDesigns } from '../../puzzles/defend';
 import { describeMoves, formatMove, getToken } from '../../puzzles/describe-play';
 import { findAttack } from '../../puzzles/find-attack';
+import { getLiveResult, judgeTry, parseTry, setUpTry } from '../../puzzles/live';
 import { getBreakOutcome, getTrialOutcome, judgeDay, type Outcome } from '../../puzzles/outcome';
 import type { Play } from '../../puzzles/play';
 import { getTrialResults, type LoadedPuzzle } from '../../puzzles/solution';
-import type { BreakPuzzle, DefendPuzzle, Trial } from '../../schema/puzzle';
+import type { BreakPuzzle, DefendPuzzle, LivePuzzle, Trial } from '../../schema/puzzle';
 import { stripTerms } from '../../term-markup';
 import { drawMoment, drawRun } from './draw-run';
 import { formatBrief } from './format-brief';
@@ -116,6 +119,30 @@ function formatBreak({ puzzle, module, solution }: LoadedPuzzle<BreakPuzzle>, pl
   return lines;
 }
 
+/** Prints each sentence with the tries that give it. Its numbers and its marks are those of the first. */
+export function formatLive({ puzzle, module }: LoadedPuzzle<LivePuzzle>, plays: CasePlays): string[] {
+  const keepNew = createNewItemFilter();
+  function drawTry(ids: readonly string[]) {
+    const moves = parseTry(puzzle, ids);
+    if (!moves) throw new SimulationError(`“${ids.join(', ')}” is no longer on offer.`);
+    const { scenario, ...run } = setUpTry(puzzle, module, moves);
+    const { runHash, end } = drawRun(scenario, module, run, DAY_FRAME_GROWTH);
+    const result = getLiveResult(puzzle, judgeTry(puzzle, module, moves));
+    return { ...result, runHash, marks: formatChanges([], keepNew(end.marks)) };
+  }
+  const healthy = drawTry([]);
+  return [
+    `healthy: #${healthy.runHash} ${puzzle.healthy}`,
+    ...healthy.marks,
+    ...Object.values(plays).flatMap((tries) => {
+      const [first = ''] = tries.split(TRY_SEPARATOR);
+      const { isWon, outcome, reason, runHash, marks } = drawTry(first.split(', '));
+      const verdict = isWon ? 'win' : 'miss';
+      return [`${verdict}: ${formatOutcome(outcome, null)} > ${reason}`, `  #${runHash} ${tries}`, ...marks];
+    }),
+  ];
+}
+
 function drawTrial(loaded: LoadedPuzzle<DefendPuzzle>, design: Design, trial: Trial, keepNew: NewItemFilter) {
   const { puzzle, module } = loaded;
   const attack = findAttack(loaded, design, puzzle.trials.indexOf(trial));
@@ -140,10 +167,14 @@ function drawTrial(loaded: LoadedPuzzle<DefendPuzzle>, design: Design, trial: Tr
 function formatDefend(loaded: LoadedPuzzle<DefendPuzzle>): string[] {
   const { puzzle, solution } = loaded;
   const keepNew = createNewItemFilter();
+  const hasSlider = puzzle.choices.some(({ isSlider }) => isSlider);
   const trials = puzzle.trials.flatMap((trial, index) => [
     `## ${trial.title}`,
     ...listDesigns(puzzle).flatMap((design) => {
       const { holds, text } = getTrialResults(solution, design.id)[index] ?? {};
+      // Sliders have many designs, so only the first with each wording is drawn.
+      if (hasSlider && keepNew([`${index} ${text?.replace(/[\d.,]+/g, '#')}`]).length === 0)
+        return `${formatDesign(puzzle, design)}: ${holds ? 'holds' : 'fails'}, ${text}`;
       const { attack, runHash, judge, lines } = drawTrial(loaded, design, trial, keepNew);
       const outcome = formatOutcome(getTrialOutcome(puzzle, trial, judge), attack);
       return [
@@ -158,6 +189,7 @@ function formatDefend(loaded: LoadedPuzzle<DefendPuzzle>): string[] {
 
 function formatDetails({ puzzle, module, solution }: LoadedPuzzle, plays: CasePlays): readonly string[] {
   if (!module) return formatBrief(puzzle, solution);
+  if (puzzle.kind === 'live') return formatLive({ puzzle, module, solution }, plays);
   return puzzle.kind === 'break'
     ? formatBreak({ puzzle, module, solution }, plays)
     : formatDefend({ puzzle, module, solution });

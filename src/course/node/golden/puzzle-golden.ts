@@ -12,7 +12,9 @@ import { readPuzzles } from '../read-puzzles';
 import { formatPuzzle } from './format-puzzle';
 import { getGoldenPath } from './golden-path';
 
-/** By the id of the Break. */
+const hasPlays = ({ kind }: LoadedPuzzle['puzzle']): boolean => kind === 'live' || kind === 'break';
+
+/** By the id of the puzzle. */
 type LessonPlays = Record<string, CasePlays | undefined>;
 
 export function readPlays(root: string, lesson: string): LessonPlays {
@@ -30,7 +32,7 @@ export async function formatPuzzleGolden(root: string, lesson: string): Promise<
   for (const { puzzle, solution } of await readPuzzles(root, lesson)) {
     const loaded = solution && (await loadModule(puzzle, solution));
     try {
-      const ownPlays = puzzle.kind === 'break' ? plays[puzzle.id] : {};
+      const ownPlays = hasPlays(puzzle) ? plays[puzzle.id] : {};
       if (!ownPlays || !loaded || !isUpToDate(loaded))
         throw new SimulationError('Its recording is missing or out of date.');
       sections.push(`${formatPuzzle(loaded, ownPlays)}\n`);
@@ -52,7 +54,7 @@ export async function formatPuzzleGolden(root: string, lesson: string): Promise<
 export async function recordPuzzleGolden(root: string, lesson: string, newPlays: LessonPlays): Promise<void> {
   const oldPlays = readPlays(root, lesson);
   const entries = (await readPuzzles(root, lesson))
-    .filter(({ puzzle }) => puzzle.kind === 'break')
+    .filter(({ puzzle }) => hasPlays(puzzle))
     .map(({ puzzle: { id } }) => [id, newPlays[id] ?? oldPlays[id]]);
   const path = getGoldenPath(root, lesson, 'plays.json');
   mkdirSync(dirname(path), { recursive: true });

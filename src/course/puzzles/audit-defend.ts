@@ -1,0 +1,25 @@
+/** Runs every design of a Defend through every trial, and checks what the learner would read. */
+
+import type { DefendPuzzle } from '../schema/puzzle';
+import { validateCoverage } from './case-coverage';
+import { listDesigns } from './defend';
+import { findAttack } from './find-attack';
+import { judgeDay } from './outcome';
+import type { LoadedPuzzle } from './solution';
+
+/** Returns what to change. */
+export function auditDefend(loaded: LoadedPuzzle<DefendPuzzle>): readonly string[] {
+  const { puzzle, module } = loaded;
+  const shown = new Set<unknown>();
+  const cases = puzzle.trials.flatMap((trial, index) => {
+    const outcomes = [...(trial.outcomes ?? []), ...(puzzle.outcomes ?? [])];
+    const success = { text: trial.success };
+    for (const design of listDesigns(puzzle)) {
+      const judge =
+        findAttack(loaded, design, index)?.createJudge() ?? judgeDay(puzzle, module, design, trial);
+      shown.add(judge.findCase(trial.failures) ?? success).add(judge.findCase(outcomes));
+    }
+    return [success, ...trial.failures, ...outcomes];
+  });
+  return validateCoverage(cases, shown);
+}
