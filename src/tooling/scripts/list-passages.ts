@@ -13,6 +13,7 @@ import { getHeadingId } from '#/course/heading-id';
 import { readCourse } from '#/course/node/read-course';
 import { readPuzzles } from '#/course/node/read-puzzles';
 import type { Section } from '#/course/passage';
+import { getFullRules } from '#/course/puzzles/full-rules';
 import type { LessonData } from '#/course/schema/lesson';
 import { stripTerms } from '#/course/term-markup';
 import { type LessonFolder, readLessons } from '../vite/read-lessons';
@@ -107,7 +108,7 @@ async function listLessonSections(root: string, lesson: LessonFolder): Promise<S
       if (component !== 'Quiz') return [];
       // Without options and feedback, which would give the answers away.
       return [
-        ...puzzles.map(({ puzzle }) => `${puzzle.title}. ${stripTerms(puzzle.rules)}`),
+        ...puzzles.map(({ puzzle }) => `${puzzle.title}. ${stripTerms(getFullRules(puzzle))}`),
         ...quiz.map(({ question }) => question),
       ];
     },

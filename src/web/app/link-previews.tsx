@@ -6,10 +6,7 @@ import type { ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { getStartArrangement } from '#/course/briefs/arrangement';
 import { compileBrief } from '#/course/briefs/compile-brief';
-import { startBreak } from '#/course/puzzles/break';
-import { type Design, getTrialVariant, isAttack, listDesigns, startAttack } from '#/course/puzzles/defend';
-import type { LoadedPuzzle } from '#/course/puzzles/solution';
-import type { Brief, SimulatedPuzzle, Trial } from '#/course/schema/puzzle';
+import type { Brief } from '#/course/schema/puzzle';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { createStage, drawDesign } from '#/web/cards/draw-design';
 import { SvgShapes } from '#/web/drawing/SvgShapes';
@@ -17,8 +14,8 @@ import { RunProvider } from '#/web/figure/run';
 import { StillStage } from '#/web/figure/stage/Stage';
 import stageStyles from '#/web/figure/stage/Stage.module.css';
 import { createPlayer } from '#/web/pages/lesson/players/use-player';
-import { nullTicker, Player } from '#/web/player';
-import { createPlayPlayer } from '#/web/puzzle/create-play-player';
+import type { Player } from '#/web/player';
+import { createStartPlayer } from '#/web/puzzle/create-start-player';
 import type { Route } from '#/web/router';
 
 export interface LinkPreview {
@@ -72,20 +69,6 @@ export async function renderPreviews(slug: string): Promise<{ file: string; svg:
       ),
     })),
   ];
-}
-
-function createStartPlayer({ puzzle, module }: LoadedPuzzle<SimulatedPuzzle>): Player {
-  if (puzzle.kind === 'break') return createPlayPlayer(startBreak(puzzle, module));
-  const design = listDesigns(puzzle)[0] as Design;
-  const trial = puzzle.trials[0] as Trial;
-  if (isAttack(trial)) return createPlayPlayer(startAttack(puzzle, module, design, trial));
-  return new Player({
-    scenario: { ...puzzle.scenario, runLength: 'fixed' },
-    module,
-    variant: getTrialVariant(puzzle, design, trial),
-    opening: { atUs: puzzle.scenario.tryStartUs ?? 0 },
-    ticker: nullTicker,
-  });
 }
 
 const renderStage = (player: Player) => (

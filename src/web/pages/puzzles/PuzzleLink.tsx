@@ -18,7 +18,7 @@ interface Props {
   concept?: string | undefined;
 }
 
-const KIND_LABELS = { break: 'Break', defend: 'Defend', brief: 'Build' };
+const KIND_LABELS = { live: 'Live', break: 'Break', defend: 'Defend', brief: 'Build' };
 
 function formatNote({ kind, par, difficulty }: ListedPuzzle, best: Props['best']): string {
   if (!best) return `${KIND_LABELS[kind]} · ${difficulty}`;

@@ -18,7 +18,7 @@ import { getHistory } from './get-history';
 
 /** Lists a Break's solution, or the attacks that defeat a Defend's designs. */
 function listWins({ puzzle, module, solution }: LoadedPuzzle) {
-  if (!module) return [];
+  if (!module || puzzle.kind === 'live') return [];
   if (puzzle.kind === 'break') {
     const play = startBreak(puzzle, module).replay(solution.moves);
     return [{ id: puzzle.id, play, outcome: getBreakOutcome(puzzle, play) }];
@@ -86,7 +86,7 @@ function expectPicture(ending: TimedEnding): void {
 
 test('has a chart or a short diagram for every scripted day', async () => {
   for (const { puzzle, module } of await loadCoursePuzzles()) {
-    if (!module || puzzle.kind === 'break') continue;
+    if (!module || puzzle.kind !== 'defend') continue;
     for (const design of listDesigns(puzzle).slice(0, 2))
       for (const trial of puzzle.trials) expectPicture(getDayEnding(puzzle, module, design, trial));
   }

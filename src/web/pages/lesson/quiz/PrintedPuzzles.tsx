@@ -4,12 +4,16 @@ import { useEffect, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { BEGIN, listTray } from '#/course/briefs/arrangement';
 import { startBreak } from '#/course/puzzles/break';
-import { type Design, listDesigns } from '#/course/puzzles/defend';
+import { getFullRules } from '#/course/puzzles/full-rules';
+import { findSlider } from '#/course/puzzles/live';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
-import type { BreakPuzzle, DefendPuzzle, Puzzle } from '#/course/schema/puzzle';
+import type { BreakPuzzle, Puzzle, SimulatedPuzzle } from '#/course/schema/puzzle';
+import { stripTerms } from '#/course/term-markup';
+import { RunProvider } from '#/web/figure/run';
+import { Stage } from '#/web/figure/stage/Stage';
 import { PlayStage } from '#/web/puzzle';
-import { Rules } from '#/web/puzzle/Rules';
-import { useTrial } from '#/web/puzzle/use-trial';
+import { createStartPlayer } from '#/web/puzzle/create-start-player';
+import { attachUnits } from '#/web/ui';
 import styles from './PrintedPuzzles.module.css';
 
 function BreakStart({ puzzle, module }: LoadedPuzzle<BreakPuzzle>) {
@@ -17,9 +21,13 @@ function BreakStart({ puzzle, module }: LoadedPuzzle<BreakPuzzle>) {
   return <PlayStage play={start} />;
 }
 
-function DefendStart(loaded: LoadedPuzzle<DefendPuzzle>) {
-  const design = useMemo(() => listDesigns(loaded.puzzle)[0] as Design, [loaded.puzzle]);
-  return useTrial(loaded, design, 0, 'start').stage;
+function TimedStart({ puzzle, module, solution }: LoadedPuzzle<SimulatedPuzzle>) {
+  const player = useMemo(() => createStartPlayer({ puzzle, module, solution }), [puzzle, module, solution]);
+  return (
+    <RunProvider value={player}>
+      <Stage />
+    </RunProvider>
+  );
 }
 
 /** Lists what the panel's controls would tell a learner. */
@@ -34,6 +42,10 @@ function listDetails(puzzle: Puzzle): readonly (readonly [label: string, items: 
       ...puzzle.choices.map(({ label, options }) => [label, options.map((option) => option.label)] as const),
       ['Tests', puzzle.trials.map(({ title }) => title)],
     ];
+  }
+  if (puzzle.kind === 'live') {
+    const extras = [puzzle.action?.label, findSlider(puzzle)?.knob.label].flatMap((label) => label ?? []);
+    return [['Your moves', ['Crash', 'Partition', 'Delay', 'Drop', ...extras]]];
   }
   const actions = (puzzle.network.actions ?? []).map(({ label }) => label);
   return [
@@ -55,13 +67,11 @@ export function PrintedPuzzles({ puzzles }: { puzzles: readonly LoadedPuzzle[] }
   if (!isPrinting) return null;
   return (
     <div className={styles.list} data-part="printed-puzzles">
-      {puzzles.map(({ puzzle, module, solution, definitions }, i) => (
+      {puzzles.map(({ puzzle, module, solution }, i) => (
         <div key={puzzle.id} className={styles.puzzle}>
           <div className="prose">
             <h3>{`Puzzle ${i + 1}${puzzle.isOptional ? ' (optional)' : ''}: ${puzzle.title}`}</h3>
-            <p>
-              <Rules puzzle={puzzle} definitions={definitions} />
-            </p>
+            <p>{attachUnits(stripTerms(getFullRules(puzzle)))}</p>
             {listDetails(puzzle).map(([label, items]) => (
               <p key={label}>
                 <b>{label}</b>
@@ -75,7 +85,7 @@ export function PrintedPuzzles({ puzzles }: { puzzles: readonly LoadedPuzzle[] }
               {puzzle.kind === 'break' ? (
                 <BreakStart puzzle={puzzle} module={module} solution={solution} />
               ) : (
-                <DefendStart puzzle={puzzle} module={module} solution={solution} />
+                <TimedStart puzzle={puzzle} module={module} solution={solution} />
               )}
             </div>
           )}
