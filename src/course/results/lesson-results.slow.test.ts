@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { sample, testSeed } from '#/engine/sim/testing/sample.fixture';
 import { expectTrueResults, lessons, sampledLessons } from './lesson-results.fixture';
+import { listPuzzleRuns, loadArticlePuzzles } from './puzzle-runs.fixture';
 
 it.each(lessons)('%s suggests a moment, a downtime and a delay for faults', (_, { faultDefaults }) => {
   expect(faultDefaults).toBeDefined();
@@ -19,4 +20,11 @@ it.each(sampledLessons)('%s gives true results under a sample of faults', (_, sc
       ...Array.from({ length: count }, (_item, i) => generator.randomTrial(1_000 * testSeed + 999 - i)),
     ];
   });
+});
+
+it.each(sampledLessons)('%s gives true results in a sample of its puzzles’ tries', async (slug) => {
+  for (const loaded of await loadArticlePuzzles(slug)) {
+    const runs = listPuzzleRuns(loaded, loaded.module.meter ? 3 : 12).map(({ scenario, ...trial }) => trial);
+    if (runs.length > 0) await expectTrueResults(loaded.puzzle.scenario, () => runs);
+  }
 });

@@ -9,11 +9,12 @@ import { loadProtocol } from '#/protocols/load-protocol';
 import { drawMoment } from '../node/golden/draw-run';
 import { getGoldenPath } from '../node/golden/golden-path';
 import { sampledLessons } from './lesson-results.fixture';
+import { listPuzzleSystems, loadArticlePuzzles } from './puzzle-runs.fixture';
 import { findSceneErrors } from './scene-oracle.fixture';
 import {
   formatStageResult,
   getWording,
-  listTaskSettings,
+  listTaskSystems,
   runSingleFaults,
   type TaskSettings,
 } from './single-faults.fixture';
@@ -22,17 +23,28 @@ const lessonFiles = import.meta.glob<{ tasks?: readonly TaskSettings[] }>('/less
 
 it.each(sampledLessons)(
   'the single faults of %s have only results that were read',
-  async (slug, scenario) => {
-    const module = await loadProtocol(scenario.protocol);
+  async (slug, lessonScenario) => {
     const lesson = await lessonFiles[`/lessons/${slug}/lesson.ts`]?.();
     const examples = new Map<string, string>();
-    for (const knobs of listTaskSettings(lesson?.tasks ?? [])) {
-      for (const { name, run, result, suggestedBy } of runSingleFaults(scenario, module, knobs)) {
+    const systems = [
+      ...listTaskSystems(lessonScenario, lesson?.tasks ?? []),
+      ...listPuzzleSystems(await loadArticlePuzzles(slug)),
+    ];
+    expect(systems.length, 'Give the puzzles in the article a situation').toBeGreaterThan(
+      lesson?.tasks ? 0 : 1,
+    );
+    const checked = new Set<string>();
+    for (const system of systems) {
+      const { scenario } = system;
+      const module = await loadProtocol(scenario.protocol);
+      for (const { name, run, result, suggestedBy } of runSingleFaults(system, module)) {
         if (suggestedBy)
           expect.soft(result.text, `${name}: “${suggestedBy.suggestion}”`).not.toBe(suggestedBy.text);
         const wording = getWording(scenario, result);
-        if (examples.has(wording)) continue;
-        examples.set(wording, `${formatStageResult(result)}\n    ${name}\n`);
+        const key = `${scenario.scene} ${wording}`;
+        if (checked.has(key)) continue;
+        checked.add(key);
+        if (!examples.has(wording)) examples.set(wording, `${formatStageResult(result)}\n    ${name}\n`);
         const { shown } = drawMoment(scenario, module, { run, entries: run.trace ?? [], hasEnded: true });
         expect.soft(findSceneErrors(scenario, shown), name).toEqual([]);
       }

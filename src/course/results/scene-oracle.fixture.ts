@@ -17,6 +17,8 @@ interface RunEnd {
 }
 
 export interface ShownRun extends RunEnd, RunQueries {
+  /** The name of the scene that drew the marks, for a lesson whose puzzles have one of their own. */
+  readonly scene: string | undefined;
   /** True if a request failed or has no answer. The result oracle checks those counts. */
   readonly isIncomplete: boolean;
   /** Returns the texts of a node's marks. */
@@ -48,7 +50,7 @@ function getOraclePath(scenarioName: string): string {
 const MAX_WHY_LENGTH = 80;
 
 /** @throws If the scenario has no oracle. */
-export function findSceneErrors({ name, nodes }: Scenario, shown: RunEnd): string[] {
+export function findSceneErrors({ name, nodes, scene }: Scenario, shown: RunEnd): string[] {
   const path = getOraclePath(name);
   const oracle = oracles[`/${path}`]?.default;
   if (!oracle) throw new Error(`Add ${path}, which checks the stage of that scenario.`);
@@ -60,6 +62,7 @@ export function findSceneErrors({ name, nodes }: Scenario, shown: RunEnd): strin
   const checks = oracle({
     ...shown,
     ...createRunQueries(nodes, shown.history, shown.view),
+    scene,
     isIncomplete,
     getTexts,
     checkNumbers: (expected) =>

@@ -10,6 +10,7 @@ import type { Scalar } from '#/engine/scenario/knobs';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import type { Command, LinkRef, Micros } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
+import type { NamedRun } from './puzzle-runs.fixture';
 
 const MAX_TRACE_ENTRIES = 50_000;
 /** The suggested delay, and a link that is pulled all the way. */
@@ -37,13 +38,20 @@ export interface FaultRun {
   readonly suggestedBy?: Result;
 }
 
-/** Returns the default settings and those of each task, which include the lesson's fix. */
-export function listTaskSettings(tasks: readonly TaskSettings[]): Settings[] {
+/** Returns the scenario with its default settings and with those of each task, which include the lesson's fix. */
+export function listTaskSystems(scenario: Scenario, tasks: readonly TaskSettings[]): NamedRun[] {
   const settings = [{}, ...tasks].map(({ setup, knobs = {} }: TaskSettings) => {
     const values = Object.entries(knobs).map(([id, value]) => [id, Array.isArray(value) ? value[0] : value]);
     return { ...setup, ...Object.fromEntries(values) };
   });
-  return [...new Map(settings.map((knobs) => [JSON.stringify(knobs), knobs])).values()];
+  return [...new Map(settings.map((knobs) => [JSON.stringify(knobs), knobs])).values()].map((knobs) => ({
+    name: Object.entries(knobs)
+      .map(([id, value]) => `${id} = ${value}`)
+      .join(', '),
+    scenario,
+    variant: { knobs },
+    commands: [],
+  }));
 }
 
 function listFaults(scenario: Scenario): Fault[] {
@@ -80,16 +88,12 @@ function listFaults(scenario: Scenario): Fault[] {
 }
 
 /** Yields the run without faults, and each fault's: unrepaired, repaired soon, and repaired where playback ends. */
-export function* runSingleFaults(
-  scenario: Scenario,
-  module: ProtocolModule,
-  knobs: Settings,
-): Generator<FaultRun> {
-  const settings = Object.entries(knobs).map(([id, value]) => `${id} = ${value}`);
+export function* runSingleFaults(system: NamedRun, module: ProtocolModule): Generator<FaultRun> {
+  const { scenario, variant } = system;
   function play(name: string, commands: readonly TimedCommand[]): FaultRun {
-    const run = simulateFullRun(scenario, module, { knobs }, commands, MAX_TRACE_ENTRIES);
+    const run = simulateFullRun(scenario, module, variant, commands, MAX_TRACE_ENTRIES);
     const result = getResult(scenario, module, run);
-    return { name: settings.length > 0 ? `${name} (${settings.join(', ')})` : name, run, result };
+    return { name: system.name ? `${name} (${system.name})` : name, run, result };
   }
   const getEnd = ({ run, result }: FaultRun): Micros =>
     run.trace ? findPlaybackEnd({ ...run, trace: run.trace }, module, result.isSettled) : run.view.at;

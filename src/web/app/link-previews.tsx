@@ -51,16 +51,16 @@ export async function renderPreviews(slug: string): Promise<{ file: string; svg:
   const term = lessons.find((other) => other.slug === slug)?.term;
   if (!lesson || !term) throw new Error(`There is no lesson called ${slug}.`);
   const { scenario, story } = lesson.data;
-  const player = createPlayer({
-    scenario,
-    module: await loadProtocol(scenario.protocol),
-    story: story.steps,
-  });
-  player.goToNarrationStop(0);
   const { loadPuzzles } = await import('#/web/pages/puzzles/load-puzzles');
+  const puzzles = await loadPuzzles(slug);
+  const opening = puzzles.find(({ puzzle }) => puzzle.kind === 'live');
+  const player = opening?.module
+    ? createStartPlayer(opening)
+    : createPlayer({ scenario, module: await loadProtocol(scenario.protocol), story: story?.steps ?? [] });
+  if (!opening) player.goToNarrationStop(0);
   return [
     { file: getLessonFile(slug), svg: renderCard('An interactive lesson', term, renderStage(player)) },
-    ...(await loadPuzzles(slug)).map((loaded) => ({
+    ...puzzles.map((loaded) => ({
       file: getPuzzleFile(loaded.puzzle.id),
       svg: renderCard(
         'A puzzle',

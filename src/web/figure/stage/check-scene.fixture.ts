@@ -3,7 +3,7 @@
 import type { LearnerTrial } from '#/course/results/result-oracle.fixture';
 import { type Point, type ProtocolModule, STAGE_SIZES } from '#/engine/contracts';
 import type { Layout } from '#/engine/presentation/scenes';
-import type { Scenario } from '#/engine/scenario/schema/scenario';
+import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import { getDistance, move } from '#/web/drawing/geometry';
 import { nullTicker, Player } from '#/web/player';
 import { describeStage } from './describe-stage';
@@ -112,9 +112,13 @@ export function checkTrial(
   return [...problems];
 }
 
-/** Returns the messages of the default run that matter, but are too quick or too short to watch. */
-export function findUnwatchableMessages(scenario: Scenario, module: ProtocolModule): string[] {
-  const run = new Player({ scenario, module, ticker: nullTicker });
+/** Returns the messages of a run without faults that matter, but are too quick or too short to watch. */
+export function findUnwatchableMessages(
+  scenario: Scenario,
+  module: ProtocolModule,
+  variant: Variant = {},
+): string[] {
+  const run = new Player({ scenario, module, variant, ticker: nullTicker });
   // The dots of a stream have a fixed flight.
   if (run.scene?.sampleEvery) return [];
   const { trace = [] } = run.lookahead() ?? {};

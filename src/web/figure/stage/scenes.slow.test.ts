@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { LearnerTrials } from '#/course/results/learner-trials.fixture';
 import { lessons } from '#/course/results/lesson-results.fixture';
+import { listPuzzleRuns, listPuzzleSystems, loadArticlePuzzles } from '#/course/results/puzzle-runs.fixture';
 import type { LessonData } from '#/course/schema/lesson';
 import { isSampleRun } from '#/engine/sim/testing/sample.fixture';
 import { loadProtocol } from '#/protocols/load-protocol';
@@ -35,6 +36,24 @@ describe.each(lessons)('the scene of %s', (slug, scenario) => {
         checkTrial(scenario, module, trial, 4).map((problem) => `${problem} with ${JSON.stringify(trial)}`),
       );
     expect(problems.slice(0, 5)).toEqual([]);
+  });
+
+  it('fits in its puzzles: at their start, with their fixes and in a sample of tries', async () => {
+    const problems = new Map<string, string>();
+    for (const loaded of await loadArticlePuzzles(slug)) {
+      const { module } = loaded;
+      for (const run of [...listPuzzleSystems([loaded]), ...listPuzzleRuns(loaded, module.meter ? 3 : 12)])
+        for (const problem of checkTrial(run.scenario, module, run, module.meter ? 4 : 12))
+          problems.set(problem, `${problem} in ${run.name}`);
+    }
+    expect([...problems.values()]).toEqual([]);
+  });
+
+  it('lets the messages of its Live puzzles be watched', async () => {
+    const problems = (await loadArticlePuzzles(slug)).flatMap(({ puzzle, module }) =>
+      puzzle.kind === 'live' ? findUnwatchableMessages(puzzle.scenario, module, puzzle.variant) : [],
+    );
+    expect(problems).toEqual([]);
   });
 
   it('lets every message that matters fly long and far enough to be watched', async () => {

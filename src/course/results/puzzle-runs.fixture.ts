@@ -1,0 +1,90 @@
+/** The systems and runs that a lesson's puzzles put on the stage, for the oracles and the sweep of single faults. */
+
+import { range } from 'd3-array';
+import { canonicalJson } from '#/engine/sim';
+import { listAuditedTries } from '../puzzles/audit-live';
+import { loadCoursePuzzles } from '../puzzles/course-puzzles.fixture';
+import { getInitialDesign, getTrialVariant, isAttack, listDesigns } from '../puzzles/defend';
+import { type RunSetup, setUpTry } from '../puzzles/live';
+import { getLiveMoveId } from '../puzzles/live-moves';
+import { mergeVariants } from '../puzzles/merge-variants';
+import { isSoundDesign, type LoadedPuzzle } from '../puzzles/solution';
+import type { SimulatedPuzzle } from '../schema/puzzle';
+
+const MAX_SLIDER_FIXES = 3;
+
+export interface NamedRun extends RunSetup {
+  /** Says how to play it: "safe-bank: majority". */
+  readonly name: string;
+}
+
+/** Picks up to `count` evenly spaced items, with the first and the last. `count` is at least 2. */
+function pickEvenly<T>(items: readonly T[], count: number): readonly T[] {
+  if (items.length <= count) return items;
+  return range(count).map((i) => items[Math.round((i * (items.length - 1)) / (count - 1))] as T);
+}
+
+/**
+ * Loads the puzzles that stand in a lesson's article, which are those with a `situation`. Their scenarios take the
+ * lesson's name, so that its oracle checks them.
+ */
+export async function loadArticlePuzzles(slug: string): Promise<LoadedPuzzle<SimulatedPuzzle>[]> {
+  return (await loadCoursePuzzles([slug])).flatMap(({ puzzle, module, solution }) =>
+    module && puzzle.situation
+      ? { puzzle: { ...puzzle, scenario: { ...puzzle.scenario, name: slug } }, module, solution }
+      : [],
+  );
+}
+
+function listSystems({ puzzle, solution }: LoadedPuzzle<SimulatedPuzzle>): NamedRun[] {
+  const createSystem = (name: string, ...changes: RunSetup['variant'][]): NamedRun => ({
+    name: name ? `${puzzle.id}: ${name}` : puzzle.id,
+    scenario: puzzle.scenario,
+    variant: mergeVariants(puzzle.variant, ...changes),
+    commands: [],
+  });
+  switch (puzzle.kind) {
+    case 'live':
+      return [createSystem('')];
+    case 'break':
+      return [createSystem(''), ...(puzzle.fix ? [createSystem('fix', puzzle.fix.variant)] : [])];
+    case 'defend': {
+      const fixes = listDesigns(puzzle).filter(({ id }) => puzzle.isDilemma || isSoundDesign(solution, id));
+      const hasSlider = puzzle.choices.some(({ isSlider }) => isSlider);
+      return [getInitialDesign(puzzle), ...(hasSlider ? pickEvenly(fixes, MAX_SLIDER_FIXES) : fixes)].map(
+        ({ id, options }) => createSystem(id, ...options.map(({ variant }) => variant)),
+      );
+    }
+  }
+}
+
+/** Lists the different systems, without faults: each puzzle's start, its winning fixes, and a dilemma's options. */
+export function listPuzzleSystems(puzzles: readonly LoadedPuzzle<SimulatedPuzzle>[]): NamedRun[] {
+  const systems = puzzles.flatMap(listSystems);
+  const keys = systems.map(({ scenario, variant }) => canonicalJson([scenario, variant]));
+  return systems.filter((_, i) => keys.indexOf(keys[i] as string) === i);
+}
+
+/** Lists the timed runs of up to `count` tries of a puzzle, and of its solution. A Break has none. */
+export function listPuzzleRuns(
+  { puzzle, module, solution }: LoadedPuzzle<SimulatedPuzzle>,
+  count: number,
+): NamedRun[] {
+  if (puzzle.kind === 'break') return [];
+  if (puzzle.kind === 'live')
+    return pickEvenly(listAuditedTries(puzzle, module), count).map((moves) => ({
+      name: `${puzzle.id}: ${moves.map(getLiveMoveId).join(', ')}`,
+      ...setUpTry(puzzle, module, moves),
+    }));
+  const all = listDesigns(puzzle);
+  const designs = new Set([...all.filter(({ id }) => id === solution.moves[0]), ...pickEvenly(all, count)]);
+  const days = puzzle.trials.filter((trial) => !isAttack(trial));
+  return [...designs].flatMap((design) =>
+    days.map((trial) => ({
+      name: `${puzzle.id}: ${design.id}, ${trial.title}`,
+      scenario: puzzle.scenario,
+      variant: getTrialVariant(puzzle, design, trial),
+      commands: [],
+    })),
+  );
+}
