@@ -86,12 +86,6 @@ export default definePuzzles({
       reaction: { person: 'Ben', mood: 'pleased', says: 'My lamp is on its way!' },
     },
     {
-      when: [run.counts('doubleParcels', { atLeast: 1 })],
-      decidedBy: [{ type: 'crashed' }],
-      text: 'The check caught it: too many parcels',
-      status: 'violated',
-    },
-    {
       when: [hasRestarted, run.counts('unsaved', { atLeast: 1 })],
       decidedBy: [{ type: 'crashed' }],
       text: 'The check caught it: too few parcels',

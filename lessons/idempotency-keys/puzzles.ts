@@ -10,21 +10,7 @@ const hasReceipt = run.counts('receipts', 1);
 const isPaidTwice = run.counts('paid', 20);
 const isUnpaid = [run.counts('paid', 0), now.node('till', { timers: [] })];
 
-const outcomes = [
-  {
-    when: [isPaidTwice],
-    decidedBy: [{ type: 'delivered', kind: 'order' }],
-    text: 'One key, but $20 charged',
-    status: 'violated',
-    reaction: { person: 'Nora', mood: 'upset', says: 'My card bill says $20!' },
-  },
-  {
-    when: [hasReceipt, ...isUnpaid],
-    decidedBy: [{ type: 'crashed' }],
-    text: 'A receipt, but $0 charged',
-    status: 'violated',
-    reaction: { person: 'Nora', mood: 'pleased', says: 'Free pizza!' },
-  },
+const otherOutcomes = [
   {
     when: [run.counts('paid', 10), hasReceipt],
     decidedBy: [{ type: 'persisted', node: 'till' }],
@@ -55,7 +41,16 @@ export default definePuzzles(
       'Payments must get both requests at about the same time. Where can the first wait for the second?',
     ],
     scenario,
-    outcomes,
+    outcomes: [
+      {
+        when: [isPaidTwice],
+        decidedBy: [{ type: 'delivered', kind: 'order' }],
+        text: 'One key, but $20 charged',
+        status: 'violated',
+        reaction: { person: 'Nora', mood: 'upset', says: 'My card bill says $20!' },
+      },
+      ...otherOutcomes,
+    ],
     variant: { knobs: { retries: 1 } },
     network,
     goals: [goal('Nora pays $20', 'Nora didn’t pay twice', isPaidTwice)],
@@ -84,7 +79,16 @@ export default definePuzzles(
     concept: 'Non-atomic writes',
     hints: ['Payments takes a saved key as proof of a charge. When is that false?'],
     scenario,
-    outcomes,
+    outcomes: [
+      {
+        when: [hasReceipt, ...isUnpaid],
+        decidedBy: [{ type: 'crashed' }],
+        text: 'A receipt, but $0 charged',
+        status: 'violated',
+        reaction: { person: 'Nora', mood: 'pleased', says: 'Free pizza!' },
+      },
+      ...otherOutcomes,
+    ],
     variant: { knobs: { retries: 1, 'saves-key': 'before the work' } },
     network: { ...network, actions: [crashNow] },
     goals: [

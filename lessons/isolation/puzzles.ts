@@ -48,12 +48,6 @@ export default definePuzzles(
         status: 'violated',
         reaction: { person: 'Ann', mood: 'upset', says: 'One sale overwrote another!' },
       },
-      {
-        when: [run.counts('sold', 3), run.counts('counter', 3)],
-        text: '3 pizzas sold, and all 3 counted',
-        status: 'ok',
-        reaction: { person: 'Ann', mood: 'pleased', says: 'It all adds up.' },
-      },
       { when: [not(isUpdateLost)], text: 'Counted right, but only {sold} of 3 sold', status: 'degraded' },
     ],
     fix: { variant: { knobs: { level: 'serializable' } } },
@@ -159,7 +153,6 @@ export default definePuzzles(
         status: 'ok',
         reaction: { person: 'Ben', mood: 'calm', says: 'I’ll watch the oven.' },
       },
-      { when: [not(isKitchenEmpty)], text: 'The kitchen still has a cook', status: 'ok' },
     ],
     explanation:
       'Two fixes work: Serializable with retries, or locking every row you read at Read Committed. But row locks don’t stop new rows. For a rule that an INSERT can break, such as “at most two cooks”, use Serializable.',

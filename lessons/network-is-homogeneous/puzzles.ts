@@ -76,7 +76,6 @@ export default definePuzzles({
           'The ferry gave up too early. Its timeout was already above your minimum, so it got no spare time from it.',
           hasFalseAlarm('ferry'),
         ),
-        say('An app gave up, although Sam baked its pizza.', run.counts('alarms', { atLeast: 1 })),
       ],
       outcomes: [
         {

@@ -73,11 +73,6 @@ export default definePuzzles(
       },
       { when: isBenSkipped, text: '{skipped} lamps lost, not only Ben’s', status: 'violated' },
       {
-        when: [run.counts('skipped', { atLeast: 1 })],
-        text: 'A lamp was lost, but not Ben’s',
-        status: 'violated',
-      },
-      {
         when: [run.counts('missing', 0), hasParcel(BEN)],
         text: 'Every saved order got one parcel',
         status: 'ok',

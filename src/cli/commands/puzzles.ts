@@ -1,6 +1,7 @@
 /** `lab puzzles`: solves and audits a lesson's puzzles, or plays one. Exits with 1 if a puzzle has a problem. */
 
 import { writeFileSync } from 'node:fs';
+import { auditBrief } from '#/course/briefs/audit-brief';
 import { listArrangements, solveBrief } from '#/course/briefs/solve-brief';
 import { formatBrief } from '#/course/node/golden/format-brief';
 import { formatLive } from '#/course/node/golden/format-puzzle';
@@ -105,14 +106,17 @@ function reportAudit({ puzzle, module, solution }: LoadedPuzzle<SimulatedPuzzle>
 function reportBrief(brief: Brief): Report {
   const solution = solveBrief(brief);
   const { verdict, detail } = verifyBrief(brief, solution);
+  const { problems, examples } = auditBrief(brief, solution);
   const lines = [
     `${solution.holding?.length} of ${listArrangements(brief).length} designs hold.`,
     ...formatBrief(brief, solution),
+    '## Reasons',
+    ...examples.map(({ design, text }) => `  ${design}: ${text}`),
   ];
   return {
     lines: lines.map((line) => `  ${line}`),
     solution,
-    problems: verdict === 'passed' ? [] : [detail],
+    problems: verdict === 'passed' ? problems : [detail, ...problems],
   };
 }
 

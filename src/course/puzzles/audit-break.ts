@@ -1,17 +1,20 @@
 /** The searches that tell whether a Break is a good puzzle. They are too slow for every build. */
 
 import { draw, Purpose, scaleToRange } from '#/engine/sim/rng';
-import type { BreakPuzzle } from '../schema/puzzle';
+import type { BreakPuzzle, Case } from '../schema/puzzle';
 import {
   createBreakSearch,
   isLossDue,
+  listDeadEndCases,
   MAX_BREAK_STATES,
   MOVES_AFTER_LOSS,
   meetsGoals,
   startBreak,
 } from './break';
+import { validateCoverage } from './case-coverage';
 import { MAX_OFFLINE_STATES } from './compute-solution';
 import { describeOutcome, getToken } from './describe-play';
+import { CASE_FIELDS, type CaseField, explorePlays } from './explore-plays';
 import type { Move } from './manual-network';
 import { getBreakOutcome } from './outcome';
 import type { Play } from './play';
@@ -81,22 +84,32 @@ function takeSample(edges: readonly Edge[]): readonly Edge[] {
   return edges.filter((_, i) => i < half || i % Math.ceil(edges.length / half) === 0);
 }
 
-type CaseField = 'explanations' | 'deadEnds' | 'outcomes';
-
 /** One play for each case that the audit has reached, by `getCaseKey`. Its moves are joined by ", ". */
 export type CasePlays = Readonly<Record<string, string>>;
 
 export const getCaseKey = (field: CaseField, index: number): string => `${field}[${index}]`;
 
-/** Picks the first of the candidates that shows each case. */
-function pickCasePlays(puzzle: BreakPuzzle, field: CaseField, candidates: readonly Play[]): CasePlays {
+/** Finds a play that shows each case: the first of the samples, or else the shortest of all. */
+function auditCoverage(puzzle: BreakPuzzle, start: Play, samples: Record<CaseField, readonly Play[]>) {
+  const getCases = (field: CaseField): readonly Case[] => puzzle[field] ?? [];
+  const cases = CASE_FIELDS.flatMap(getCases);
+  const shown = new Set<Case>();
   const plays: Record<string, string> = {};
-  for (const play of candidates) {
-    const judge = play.createJudge();
-    const index = (puzzle[field] ?? []).findIndex(({ when }) => judge.meets(when));
-    if (index >= 0) plays[getCaseKey(field, index)] ??= play.moveIds.join(', ');
+  function addPlay(field: CaseField, play: Play): void {
+    const candidates = field === 'deadEnds' ? listDeadEndCases(puzzle, play) : getCases(field);
+    const found = play.createJudge().findCase(candidates);
+    if (!found) return;
+    shown.add(found);
+    plays[getCaseKey(field, getCases(field).indexOf(found))] ??= play.moveIds.join(', ');
   }
-  return plays;
+
+  for (const field of CASE_FIELDS) for (const play of samples[field]) addPlay(field, play);
+  const isComplete = () => cases.every((item) => shown.has(item));
+  for (const [field, play] of isComplete() ? [] : explorePlays(puzzle, start)) {
+    addPlay(field, play);
+    if (isComplete()) break;
+  }
+  return { plays, problems: validateCoverage(cases, shown) };
 }
 
 type PositionMap = NonNullable<ReturnType<typeof mapPositions>>;
@@ -139,7 +152,7 @@ function playOut(play: Play, keptMoves: number, seed: number): Play {
   return playOut(play.after(chooseAtRandom(seed)(moves, play.moves.length) as Move), keptMoves, seed);
 }
 
-/** Checks that a sample of the positions can be drawn and explained. */
+/** Checks that a sample of the positions can be drawn and explained, and that some play shows each text. */
 function auditTexts(puzzle: BreakPuzzle, start: Play, map: PositionMap) {
   const problems = new Map<string, string>();
   const examples = new Map<string, Play[]>();
@@ -178,12 +191,13 @@ function auditTexts(puzzle: BreakPuzzle, start: Play, map: PositionMap) {
       if (!getToken(play, sent)) report(`The scene hides “${sent.kind}”. Draw it, or don’t hold it.`, play);
   }
   const wins = replay(map.wins);
-  const plays = {
-    ...pickCasePlays(puzzle, 'explanations', wins),
-    ...pickCasePlays(puzzle, 'deadEnds', replay(map.deadEnds)),
-    ...pickCasePlays(puzzle, 'outcomes', [...wins, ...losses]),
-  };
-  return { problems: [...problems.values()], examples, plays };
+  const oldTricks = puzzle.oldTrick ? [start.replayPossible(puzzle.oldTrick.moves)] : [];
+  const coverage = auditCoverage(puzzle, start, {
+    explanations: wins,
+    deadEnds: replay(map.deadEnds),
+    outcomes: [...wins, ...losses, ...oldTricks],
+  });
+  return { problems: [...problems.values(), ...coverage.problems], examples, plays: coverage.plays };
 }
 
 export function auditBreak({ puzzle, module }: LoadedPuzzle<BreakPuzzle>): BreakAudit {

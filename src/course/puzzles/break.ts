@@ -2,7 +2,7 @@
 
 import type { ProtocolModule } from '#/engine/contracts';
 import type { Variant } from '#/engine/scenario/schema/scenario';
-import type { BreakPuzzle } from '../schema/puzzle';
+import type { BreakPuzzle, Case } from '../schema/puzzle';
 import { flattenConditions, type Judge } from './judge';
 import { ManualNetwork, type Move } from './manual-network';
 import { mergeVariants } from './merge-variants';
@@ -72,3 +72,11 @@ const isProgress = (move: Move): boolean =>
  */
 export const isLossDue = (play: Play, keptMoves: number): boolean =>
   play.moves.length > keptMoves + MOVES_AFTER_LOSS || !play.listMoves().some(isProgress);
+
+/** Lists the cases that may explain a play's last move as a dead end. Only those about drops explain a drop. */
+export function listDeadEndCases({ deadEnds }: BreakPuzzle, lost: Play): readonly Case[] {
+  if (lost.moves.at(-1)?.type !== 'drop') return deadEnds;
+  return deadEnds.filter(({ when }) =>
+    when.some((condition) => 'count' in condition && condition.count.type === 'dropped'),
+  );
+}

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { auditBrief } from '../briefs/audit-brief';
 import { solveBrief } from '../briefs/solve-brief';
 import { readPlays } from '../node/golden/puzzle-golden';
 import { readCourse } from '../node/read-course';
@@ -58,6 +59,10 @@ describe.each(await loadCoursePuzzles())('puzzle $puzzle.id', ({ puzzle, module,
   if (module && puzzle.kind === 'defend')
     test('shows each of its texts for some design', () => {
       expect(auditDefend({ puzzle, module, solution })).toEqual([]);
+    });
+  if (!module)
+    test('shows each of its reasons for some design', () => {
+      expect(auditBrief(puzzle, solution).problems).toEqual([]);
     });
   if (!module || puzzle.kind !== 'break') return;
 

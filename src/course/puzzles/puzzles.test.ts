@@ -182,7 +182,7 @@ describe('a faulty puzzle', () => {
   test.each([
     ['a blind win', { isTutorial: false }, 'Waiting first wins'],
     ['a false fix', { fix: { variant: { knobs: { timeout: 300 } } } }, 'The fix doesn’t stop'],
-    ['a silent dead end', { deadEnds: [say('No', run.counts('charges', 9))] }, 'Add a case to deadEnds'],
+    ['a silent dead end', { deadEnds: [] }, 'Add a case to deadEnds'],
   ])('with %s fails the audit', (_, changes, advice) => {
     expect(auditBreak({ ...payTwice, puzzle: change(changes) }).problems).toEqual([
       expect.stringContaining(advice),

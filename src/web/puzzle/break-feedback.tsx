@@ -1,6 +1,6 @@
 /** What a Break says to the learner: its goals, instruction, hints and dead ends. */
 
-import type { Outlook } from '#/course/puzzles/break';
+import { listDeadEndCases, type Outlook } from '#/course/puzzles/break';
 import { formatMove, getToken } from '#/course/puzzles/describe-play';
 import { matchesFilter } from '#/course/puzzles/judge';
 import type { Play } from '#/course/puzzles/play';
@@ -41,10 +41,7 @@ export function Goals({ puzzle: { goals }, play }: FeedbackProps) {
 export function DeadEnd({ puzzle, play, keptMoves }: FeedbackProps & { keptMoves: number }) {
   const lost = play.path[keptMoves + 1] as Play;
   if (lost.moves.at(-1)?.type === 'drop') {
-    const aboutDrops = puzzle.deadEnds.filter(({ when }) =>
-      when.some((condition) => 'count' in condition && condition.count.type === 'dropped'),
-    );
-    const reason = lost.createJudge().findText(aboutDrops) ?? DEFAULT_DROP_REASON;
+    const reason = lost.createJudge().findText(listDeadEndCases(puzzle, lost)) ?? DEFAULT_DROP_REASON;
     return (
       <p>
         <strong>You can’t win now.</strong> {attachUnits(reason)}

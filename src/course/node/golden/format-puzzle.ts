@@ -9,10 +9,11 @@
 import { SimulationError } from '#/engine/sim';
 import { type CasePlays, getCaseKey } from '../../puzzles/audit-break';
 import { TRY_SEPARATOR } from '../../puzzles/audit-live';
-import { startBreak } from '../../puzzles/break';
+import { listDeadEndCases, startBreak } from '../../puzzles/break';
 import { findDecidingEvent } from '../../puzzles/deciding-event';
 import { type Design, formatDesign, getTrialVariant, listDesigns } from '../../puzzles/defend';
 import { describeMoves, formatMove, getToken } from '../../puzzles/describe-play';
+import { CASE_FIELDS } from '../../puzzles/explore-plays';
 import { findAttack } from '../../puzzles/find-attack';
 import { getLiveResult, judgeTry, parseTry, setUpTry } from '../../puzzles/live';
 import { getBreakOutcome, getTrialOutcome, judgeDay, type Outcome } from '../../puzzles/outcome';
@@ -98,19 +99,24 @@ function formatBreak({ puzzle, module, solution }: LoadedPuzzle<BreakPuzzle>, pl
     lines.push(heading, `  #${hashPlay(play)} ${play.moveIds.join(', ')}`, ...formatNewItems(play, keepNew));
   }
 
-  for (const field of ['explanations', 'deadEnds', 'outcomes'] as const) {
+  for (const field of CASE_FIELDS) {
     for (const [index, item] of (puzzle[field] ?? []).entries()) {
       const key = getCaseKey(field, index);
       const moves = plays[key];
       if (moves === undefined) {
-        lines.push(`${key}: ${item.text}`, `  #${hash(item)} (the audit found no play)`);
+        lines.push(
+          `${key}: ${item.text}`,
+          `  #${hash(item)} (${item.unreached ?? 'the audit found no play'})`,
+        );
         continue;
       }
       const play = start.replay(moves.split(', '));
       const text =
         field === 'outcomes'
           ? formatOutcome(getBreakOutcome(puzzle, play), play)
-          : play.createJudge().findText(puzzle[field]);
+          : play
+              .createJudge()
+              .findText(field === 'deadEnds' ? listDeadEndCases(puzzle, play) : puzzle[field]);
       addPlay(`${key}: ${text}`, play);
     }
   }
