@@ -7,3 +7,12 @@ export function getHeadingId(text: string): string {
     .trim()
     .replace(/[\s-]+/g, '-');
 }
+
+/** Stands for the heading that the explanation of a lesson's first puzzle doesn't have. */
+export const OPENING_SECTION = 'The first puzzle';
+
+/** Returns the HTML id of a puzzle in its lesson's article. */
+export const getPuzzleAnchor = (id: string): string => `puzzle-${id}`;
+
+/** Returns the HTML id of a puzzle's explanation. */
+export const getExplanationAnchor = (id: string): string => `explanation-${id}`;

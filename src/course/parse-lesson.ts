@@ -29,15 +29,8 @@ export function parseLesson(input: unknown): { readonly data: LessonData } | { r
   return { error: sentences.join(' ') };
 }
 
-type OptionalPart = 'prediction' | 'story' | 'tasks';
-
-/** A lesson's data, of which some parts may be left out. */
-export type LessonParts = Omit<LessonData, OptionalPart> & {
-  readonly [Part in OptionalPart]: LessonData[Part] | undefined;
-};
-
 /** Returns the well-formed parts of a lesson's data, or null if one of its scenarios isn't well formed. */
-export function parseValidParts(input: unknown): LessonParts | null {
+export function parseValidParts(input: unknown): LessonData | null {
   const raw: Partial<Record<keyof LessonData, unknown>> = Object(input);
   const { shape } = lessonData;
   const scenario = shape.scenario.safeParse(raw.scenario);

@@ -83,18 +83,23 @@ export const lessonData = z.strictObject({
   claims,
   quiz,
   /** A question of kind `predict` about the default run (the variant `{}`). The story asks and answers it. */
-  prediction: question,
+  prediction: z.optional(question),
   /** The default run (the variant `{}`), which the first Play of the intro's figure narrates in steps. */
-  story: z.strictObject({ variant, steps: z.array(storyStep).check(z.minLength(1), z.maxLength(12)) }),
+  story: z.optional(
+    z.strictObject({ variant, steps: z.array(storyStep).check(z.minLength(1), z.maxLength(12)) }),
+  ),
   /** The tasks of the intro, in order. The first is the story. */
-  tasks: z.array(task).check(
-    z.minLength(1),
-    z.refine(
-      (tasks) => tasks.slice(1).every(({ answer }) => answer !== undefined),
-      'every task but the first needs an answer',
+  tasks: z.optional(
+    z.array(task).check(
+      z.minLength(1),
+      z.refine(
+        (tasks) => tasks.slice(1).every(({ answer }) => answer !== undefined),
+        'every task but the first needs an answer',
+      ),
     ),
   ),
   /** Other scenarios with the same protocol, which the lesson's pictures and claims use by name. */
   extraScenarios: z.optional(z.array(scenario).check(z.maxLength(3))),
 });
 export type LessonData = z.infer<typeof lessonData>;
+export type Story = NonNullable<LessonData['story']>;

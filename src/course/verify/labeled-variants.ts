@@ -5,7 +5,7 @@
 
 import type { Variant } from '#/engine/scenario/schema/scenario';
 import { canonicalJson } from '#/engine/sim';
-import type { LessonParts } from '../parse-lesson';
+import type { LessonData } from '../schema/lesson';
 import type { Question } from '../schema/quiz';
 
 export interface LabeledVariant {
@@ -41,13 +41,13 @@ export function getQuestionVariants(question: Question): readonly LabeledVariant
 }
 
 /** Returns the variants of the lesson's main scenario, or those of `extraScenario` if given. */
-export function collectVariants(data: LessonParts, extraScenario?: string): readonly LabeledVariant[] {
+export function collectVariants(data: LessonData, extraScenario?: string): readonly LabeledVariant[] {
   return deduplicate(
     extraScenario === undefined ? getMainVariants(data) : getExtraScenarioVariants(data, extraScenario),
   );
 }
 
-function getExtraScenarioVariants(data: LessonParts, extraScenario: string): readonly LabeledVariant[] {
+function getExtraScenarioVariants(data: LessonData, extraScenario: string): readonly LabeledVariant[] {
   const variants: LabeledVariant[] = [{ label: extraScenario, variant: {} }];
   for (const claim of data.claims) {
     if (claim.kind === 'run' && claim.extraScenario === extraScenario)
@@ -56,7 +56,7 @@ function getExtraScenarioVariants(data: LessonParts, extraScenario: string): rea
   return variants;
 }
 
-function getMainVariants(data: LessonParts): readonly LabeledVariant[] {
+function getMainVariants(data: LessonData): readonly LabeledVariant[] {
   const variants: LabeledVariant[] = [{ label: 'the scenario itself', variant: {} }];
   if (data.story) variants.push({ label: 'the story', variant: data.story.variant });
   for (const claim of data.claims) {

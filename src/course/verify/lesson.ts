@@ -5,8 +5,8 @@ import type { ProtocolModule } from '#/engine/contracts';
 import { getResult } from '#/engine/results/result';
 import { runToEnd } from '#/engine/runs/finished-run';
 import type { Entry } from '#/engine/sim';
-import { type LessonParts, parseLesson, parseValidParts } from '../parse-lesson';
-import type { LessonData } from '../schema/lesson';
+import { parseLesson, parseValidParts } from '../parse-lesson';
+import type { LessonData, Story } from '../schema/lesson';
 import { validateExtraScenarios, validateLesson } from '../validate';
 import { verifyStoryPrediction } from './choice-questions';
 import { verifyClaim } from './claims';
@@ -36,7 +36,7 @@ function formatMatch(entry: Entry): string {
 }
 
 /** Checks that the events of the story's steps occur, in order. */
-export function verifyStory(runner: ScenarioRunner, story: LessonData['story']): Verdict {
+export function verifyStory(runner: ScenarioRunner, story: Story): Verdict {
   const matches = findFirstMatches(
     runner,
     story.variant,
@@ -59,7 +59,7 @@ export function verifyStory(runner: ScenarioRunner, story: LessonData['story']):
 }
 
 /** Checks that the captions point at nodes, and that the prediction is asked before its answer shows. */
-function verifyNarration(runner: ScenarioRunner, { variant, steps }: LessonData['story']): Verdict {
+function verifyNarration(runner: ScenarioRunner, { variant, steps }: Story): Verdict {
   const { scenario, module } = runner;
   const nodeIds: readonly string[] = runner.run(variant).view.nodes.map(({ id }) => id);
   const errors = steps.flatMap(({ until, pointsAt = [], asks }, i) => {
@@ -132,15 +132,14 @@ export function verifyLesson(
   ];
   const errors = [
     ...(data.scenario.name === lesson ? [] : [`Name the scenario ${lesson}, like its lesson.`]),
-    ...(opensWithFailureKnob(data.scenario)
+    ...(!data.story || opensWithFailureKnob(data.scenario)
       ? []
       : ['Start primaryKnobs with the lesson’s failure: a slider, or a knob with a healthy value.']),
     ...validateLesson(data),
     ...scenarioErrors,
     ...(scenarioErrors.length > 0 ? ['Nothing is simulated until the scenario is valid.'] : []),
   ];
-  const counts = `${data.claims.length} claims, ${data.quiz.length} questions, ${data.story.steps.length} story steps`;
-  const summary = `A scenario, ${counts} and a prediction, all well formed.`;
+  const summary = `A scenario, ${data.claims.length} claims and ${data.quiz.length} questions, all well formed.`;
   return [
     createVerdict(lesson, 'schema', 'lesson', failIfAny(errors, summary)),
     ...(page ? [createVerdict(lesson, 'page', 'lesson.mdx', verifyPage(page, data, pictures))] : []),
@@ -171,7 +170,7 @@ function verifyValidParts(
 
 function verifyContent(
   lesson: string,
-  data: LessonParts,
+  data: LessonData,
   module: ProtocolModule,
   pictures: PictureExports,
   onlyKinds?: readonly ItemVerdict['kind'][],

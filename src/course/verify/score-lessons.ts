@@ -15,11 +15,8 @@ import { ScenarioRunner } from './scenario-runner';
 import { scoreTwinStrategy, twinStrategies } from './twin-strategies';
 import { pickWorstOutcome } from './worst-outcome';
 
-const listQuestions = ({ prediction, quiz, reserve = [] }: LessonData): Question[] => [
-  prediction,
-  ...quiz,
-  ...reserve,
-];
+const listQuestions = ({ prediction, quiz, reserve = [] }: LessonData): Question[] =>
+  [prediction ?? [], quiz, reserve].flat();
 
 const isPrediction = (question: Question): question is QuestionOf<'predict'> => question.kind === 'predict';
 

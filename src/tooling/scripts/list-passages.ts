@@ -99,7 +99,7 @@ async function listLessonSections(root: string, lesson: LessonFolder): Promise<S
   const page = splitPage(
     expandSnippets(read('lesson.mdx'), (file) => read(`production/${file}`)),
     (component, name) => {
-      if (component === 'Intro')
+      if (component === 'Intro' && story && tasks)
         return [
           ...story.steps.map(({ caption }) => caption),
           ...tasks.map(({ text }) => text.replaceAll('*', '')),

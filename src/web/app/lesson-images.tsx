@@ -15,6 +15,7 @@ export async function renderLessonImages(slug: string): Promise<LessonImage[]> {
   const lesson = await lessonLoaders[slug]?.();
   if (!lesson) throw new Error(`There is no lesson called ${slug}.`);
   const { scenario, story } = lesson.data;
+  if (!story) return [];
   const module = await loadProtocol(scenario.protocol);
   const images: LessonImage[] = [];
   const storyPlayer = createPlayer({ scenario, module, story: story.steps });

@@ -65,6 +65,7 @@ describe.each(lessons)('the scene of %s', (slug, scenario) => {
 
   it('has short captions, and answers its prediction at a step', async () => {
     const { story } = await (lessonModules[`/lessons/${slug}/lesson.ts`] as () => Promise<LessonData>)();
+    if (!story) return;
     const captions = story.steps.map(({ caption, asks }) => (asks ? `${caption} ${asks}` : caption));
     expect(captions.filter(({ length }) => length > MAX_CAPTION_LENGTH)).toEqual([]);
     const asked = story.steps.findIndex(({ asks }) => asks);

@@ -1,4 +1,4 @@
-/** Links to the repository's form for a new issue, with the intro's run filled in. The learner submits it there. */
+/** Links to the repository's form for a new issue, with the lesson and any story's run filled in. The learner submits it there. */
 
 import { useEffect, useRef, useState } from 'react';
 import { createReportUrl } from './create-report-url';
@@ -8,7 +8,7 @@ import { createShareSource } from './players/share-source';
 const NEAR_MARGIN = '600px';
 
 export function ReportLink({ repository, term }: { repository: string; term: string }) {
-  const { introPlayer, base } = useLesson();
+  const { story, base } = useLesson();
   const ref = useRef<HTMLAnchorElement>(null);
   const [href, setHref] = useState(() => createReportUrl(repository, { term }));
   // Encoding a run is asynchronous and too slow for every frame, so it happens whenever the link comes near.
@@ -16,9 +16,11 @@ export function ReportLink({ repository, term }: { repository: string; term: str
     const observer = new IntersectionObserver(
       async (entries) => {
         if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
-        const runUrl = await createShareSource(introPlayer, base)
-          .createLink()
-          .catch(() => null);
+        const runUrl =
+          story &&
+          (await createShareSource(story.introPlayer, base)
+            .createLink()
+            .catch(() => null));
         setHref(
           createReportUrl(repository, { term, lessonUrl: location.origin + location.pathname, runUrl }),
         );
@@ -27,7 +29,7 @@ export function ReportLink({ repository, term }: { repository: string; term: str
     );
     if (ref.current) observer.observe(ref.current);
     return () => observer.disconnect();
-  }, [introPlayer, base, repository, term]);
+  }, [story, base, repository, term]);
   return (
     <a ref={ref} href={href} target="_blank" rel="noreferrer">
       Report a mistake

@@ -37,9 +37,9 @@ export function RestartLesson({ slug }: { slug: string }) {
         }
       >
         <p>
-          This clears the lesson’s prediction, tasks and quiz, and puts its puzzles back at their start. Your
-          wins and marks stay. Your first quiz answers stay on record, and your review schedule and the other
-          lessons don’t change.
+          This clears your answers in this lesson, and puts its puzzles back at their start. Your wins and
+          marks stay. Your first quiz answers stay on record, and your review schedule and the other lessons
+          don’t change.
         </p>
       </Dialog>
     </div>

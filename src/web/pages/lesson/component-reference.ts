@@ -5,9 +5,9 @@
 
 import type { ComponentProps } from 'react';
 import type { LessonData } from '#/course/schema/lesson';
-import type { mdxComponents } from './mdx-components';
+import type { FormComponents, mdxComponents } from './mdx-components';
 
-type MdxComponents = typeof mdxComponents;
+type MdxComponents = typeof mdxComponents & FormComponents;
 type ComponentName = keyof MdxComponents;
 
 export interface ComponentDoc {
@@ -32,9 +32,48 @@ type ComponentDocs = {
 };
 
 const docs: ComponentDocs = {
+  Opening: {
+    description:
+      'The first screen: the set-up, and a healthy system for the learner to break. It starts the page, and its `<Explanation>` follows.',
+    reads: [],
+    props: {
+      puzzle: 'The id of a Live puzzle with a slider, from `puzzles.ts`.',
+      children: 'The set-up, in at most 30 words, so that a phone shows it with the whole puzzle.',
+    },
+    example:
+      '<Opening puzzle="lose-the-receipt">\n\nNora pays $10 for a pizza, and gets a receipt.\n\n</Opening>',
+  },
+  Puzzle: {
+    description:
+      'A puzzle, after the heading and the text that set it up. Place each puzzle once: the required ones before the quiz, and optional ones after the recap. This order is also theirs in every list. Link to one with `#puzzle-<id>`.',
+    reads: [],
+    props: { id: 'The id of a puzzle in `puzzles.ts`.' },
+    example: '<Puzzle id="pay-twice" />',
+  },
+  Explanation: {
+    description:
+      'Follows a puzzle. It states the solution, names what happened and raises the next question, also for a reader who hasn’t played. It is hidden until a win or Show me, or until the reader asks for it or scrolls on. Link to it with `#explanation-<id>`.',
+    reads: [],
+    props: {
+      of: 'The id of the puzzle before it.',
+      children: 'The text, with a `<Picture>` or `<Still>` of its conclusion, and without `##` headings.',
+    },
+    example:
+      '<Explanation of="pay-twice">\n\nHold the receipt back, and the browser asks again.\n\n<Picture name="retry" />\n\n</Explanation>',
+  },
+  Still: {
+    description:
+      'Inside an `<Explanation>`: the computed last frame of that puzzle’s solution, with its outcome. A Defend shows its winning design in the first trial that needed a fix, or in both of two worlds. A dilemma shows each trial with the first design that fails it. A brief has no still.',
+    reads: [],
+    props: {
+      caption: 'One sentence that says what to see in it.',
+      trial: 'Optional. The title of the only trial of a Defend to show.',
+    },
+    example: '<Still caption="The retry replaces the lost request." trial="Request lost" />',
+  },
   Intro: {
     description:
-      'The opening text and the lesson’s interactive figure. Its first Play narrates the story and asks the prediction, which are both about the default run. The learner’s runs are saved. The figure scrolls away, so later text that names its controls must link to `#the-intro`.',
+      'Only for the older lessons that open with a story: the opening text and the lesson’s interactive figure. Its first Play narrates the story and asks the prediction, which are both about the default run. The learner’s runs are saved. The figure scrolls away, so later text that names its controls must link to `#the-intro`.',
     reads: ['scenario', 'story', 'prediction', 'tasks'],
     props: {
       children: 'A description of the figure.',

@@ -11,7 +11,7 @@ interface Report {
 /** Returns the address of a new issue's form, filled in with GitHub's parameters. Leaves out a run that doesn't fit. */
 export function createReportUrl(repository: string, report: Report): string {
   const { term, lessonUrl = term, runUrl } = report;
-  const run = runUrl ?? '(paste its link from the figure’s ⋯ menu, or describe what you did)';
+  const run = runUrl ?? '(paste its link from the ⋯ menu, or name the puzzle and describe what you did)';
   const query = new URLSearchParams({
     title: `A mistake in “${term}”`,
     body: `What is wrong, and what did you expect?\n\n\n\nLesson: ${lessonUrl}\nRun: ${run}`,

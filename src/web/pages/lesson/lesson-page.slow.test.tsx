@@ -8,6 +8,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { neitherLesson } from '#/course/neither-lesson.fixture';
 import { getProgressStore } from '#/web/progress/use-progress';
 import { loadAnswerKey } from './AnswerKey';
+import { Intro } from './components/Intro';
 import { type Lesson, LessonProvider, useLesson } from './LessonContext';
 import { InlineFigure } from './lesson-figure/InlineFigure';
 import { mdxComponents } from './mdx-components';
@@ -17,7 +18,7 @@ import { listLessonPuzzles } from './quiz/list-lesson-puzzles';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 const prepared = await prepareLesson(neitherLesson);
-const { Intro, Quiz, Recap } = mdxComponents;
+const { Quiz, Recap } = mdxComponents;
 
 let root: Root;
 let page: HTMLElement;
@@ -142,8 +143,8 @@ describe('the story on the stage', () => {
     expect(getPart('prediction-feedback').textContent).toMatch(/^The answer: Once/);
     expect(getProgress()).toMatchObject({ prediction: null, isPredictionRevealed: false });
     act(() => {
-      lesson.introPlayer.resetNarration();
-      lesson.introPlayer.play();
+      lesson.story?.introPlayer.resetNarration();
+      lesson.story?.introPlayer.play();
     });
     getButton('Not at all');
   });
@@ -166,7 +167,10 @@ describe('the story on the stage', () => {
 
 describe('figures', () => {
   function SecondFigure() {
-    const { scenario, module } = useLesson().introPlayer;
+    const {
+      data: { scenario },
+      module,
+    } = useLesson();
     return <InlineFigure player={usePlayer({ scenario, module })} label="Second" />;
   }
   const renderFigures = () => render(<Intro key="intro">Play.</Intro>, <SecondFigure key="second" />);
@@ -200,7 +204,7 @@ describe('saved runs', () => {
     await render(<Intro key="intro">Cut it.</Intro>);
     expect(getProgress().isIntroTouched).toBe(false);
     const cutAction = lesson.data.scenario.actions.find((action) => action.id === 'cut');
-    act(() => void (cutAction?.command && lesson.introPlayer.dispatch(cutAction.command)));
+    act(() => void (cutAction?.command && lesson.story?.introPlayer.dispatch(cutAction.command)));
     expect(getProgress().isIntroTouched).toBe(true);
     expect(getProgressStore().store.getState().progress.runs.neither).toMatchObject([
       { steps: [{ command: { verb: 'cut' } }] },

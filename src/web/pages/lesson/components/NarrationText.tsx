@@ -1,14 +1,14 @@
-import type { QuestionOf } from '#/course/schema/quiz';
 import { STAGE_SIZES } from '#/engine/contracts';
-import { useLesson } from '../LessonContext';
+import { useLesson, useStory } from '../LessonContext';
 import styles from './NarrationText.module.css';
 
 /** The prediction and the story as text. Shown, and its images loaded, only in print and without JavaScript. */
 export function NarrationText() {
-  const { data, base, slug } = useLesson();
-  const { question, options } = data.prediction as QuestionOf<'predict'>;
+  const { base, slug } = useLesson();
+  const story = useStory();
+  const { question, options } = story.prediction;
   const [width, height] = STAGE_SIZES.wide;
-  const steps = data.story.steps.map(({ title, caption }, i) => (
+  const steps = story.steps.map(({ title, caption }, i) => (
     <li key={caption}>
       <p>
         <b>{title}</b> {caption}
@@ -22,7 +22,7 @@ export function NarrationText() {
       />
     </li>
   ));
-  const stepsBeforeQuestion = data.story.steps.findIndex(({ asks }) => asks) + 1;
+  const stepsBeforeQuestion = story.steps.findIndex(({ asks }) => asks) + 1;
   return (
     <div className={styles.text} data-part="narration-text">
       <ol className={styles.steps}>{steps.slice(0, stepsBeforeQuestion)}</ol>

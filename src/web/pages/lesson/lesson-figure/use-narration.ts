@@ -1,17 +1,16 @@
 import { useEffect, useState } from 'react';
 import { getChoices } from '#/course/grading/choices';
-import type { QuestionOf } from '#/course/schema/quiz';
 import type { Prediction } from '#/web/figure';
 import type { Player } from '#/web/player';
 import { useLessonProgress } from '#/web/progress/use-progress';
 import { shuffle, useShuffleSeed } from '#/web/question/shuffle';
-import { useLesson } from '../LessonContext';
+import { useLesson, useStory } from '../LessonContext';
 import { usePlayerState } from '../players/use-player';
 
 /** Stores how far the learner has followed a player's narration. Returns the prediction that it asks. */
 export function useNarration(player: Player): Prediction {
-  const { data, slug, updateProgress } = useLesson();
-  const question = data.prediction as QuestionOf<'predict'>;
+  const { slug, updateProgress } = useLesson();
+  const { prediction: question, steps } = useStory();
   const choices = getChoices(question);
   const seed = useShuffleSeed();
   const options = shuffle(
@@ -23,7 +22,6 @@ export function useNarration(player: Player): Prediction {
   const [chosenId, setChosenId] = useState<string | null>(null);
   const hasPredicted = useLessonProgress(slug).prediction !== null;
   const stop = usePlayerState(player, ({ narrationStop }) => narrationStop);
-  const { steps } = data.story;
 
   useEffect(() => {
     if (stop < 0) return;

@@ -53,12 +53,15 @@ function formatRuns(runs: readonly EarningRun[]): string[] {
   });
 }
 
+const loadData = (slug: string) =>
+  (lessonModules[`/lessons/${slug}/lesson.ts`] as () => Promise<LessonData>)();
+
 async function setUp(slug: string, scenario: Scenario) {
-  const data = await (lessonModules[`/lessons/${slug}/lesson.ts`] as () => Promise<LessonData>)();
-  const tasks = lessonData.shape.tasks.parse(data.tasks);
+  const data = await loadData(slug);
+  const tasks = lessonData.shape.tasks.parse(data.tasks) ?? [];
   const module = await loadProtocol(scenario.protocol);
   const variant = getScene(scenario, module).drawStrip ? { isSteady: true } : {};
-  const run = new Player({ scenario, module, variant, story: data.story.steps, ticker: nullTicker });
+  const run = new Player({ scenario, module, variant, story: data.story?.steps ?? [], ticker: nullTicker });
   const runner = new TaskRunner(run, tasks);
   runner.watch();
   const wait = (seconds: number) => seek(run, run.now() + seconds * scenario.playbackUsPerSecond);
@@ -84,65 +87,78 @@ async function setUp(slug: string, scenario: Scenario) {
   return { run, runner, tasks, attempt, wait, playTo };
 }
 
-it.each(lessons)('each task of %s gives its answer whenever it is done', async (slug, scenario) => {
-  const { run, runner, tasks, attempt, wait, playTo } = await setUp(slug, scenario);
-  const lines: string[] = [];
-  for (const [index, task] of [...tasks.entries()].slice(1)) {
-    const text = `${index + 1}. ${task.text}`;
-    expect.soft(attempt(index, null), `“${text}” must need a gesture`).toBeNull();
-    runner.start(index);
-    const setUpKey = run.tries && getTryKey(run.tries.current);
-    const misses = new Map<string | undefined, string>();
-    const earning = listGestures(run, task, () => wait(4)).flatMap((gesture): EarningRun[] => {
-      const result = attempt(index, gesture);
-      const { miss } = runner.store.getState();
-      const isMove = !run.tries || getTryKey(run.tries.current) !== setUpKey;
-      if (result === null && isMove && !misses.has(miss?.text)) misses.set(miss?.text, gesture.name);
-      if (result === null) return [];
-      return [
-        { gesture, result, facts: Object.values(run.result().numbers), isIdle: findIdleFault(run) !== null },
-      ];
-    });
-    expect.soft(misses.get(undefined), `A wrong move in “${text}” must get an answer`).toBeUndefined();
-    const gesture = earning.find(({ isIdle }) => !isIdle)?.gesture;
-    if (!gesture) {
-      expect.soft(gesture, `A gesture must tick “${text}”`).toBeDefined();
-      continue;
-    }
-    const answer = attempt(index, gesture);
-    for (const [timing, share] of Object.entries(TIMINGS)) {
-      const other = attempt(index, gesture, share);
-      // A steady run goes on meanwhile, so its numbers differ.
-      if (run.isEndless) expect.soft(other, `“${text}” ${timing}`).not.toBeNull();
-      else expect.soft(other, `“${text}” ${timing}`).toBe(answer);
-    }
-    const shown = earning.flatMap(({ gesture, result, facts }) => [
-      ...listNumbers(`${task.text} ${gesture.name} ${result}`),
-      ...facts,
-    ]);
-    const unbacked = listNumbers(task.answer ?? '').filter((number) => !shown.includes(number));
-    expect.soft(unbacked, `The runs must show the numbers in “${task.answer}”`).toEqual([]);
+const hasTasks = await Promise.all(lessons.map(async ([slug]) => 'tasks' in (await loadData(slug))));
 
-    const { knobs, actions } = getTaskControls(task, scenario);
-    const hidden = [
-      ...scenario.knobs.filter(({ id }) => !knobs.includes(id)),
-      ...scenario.actions.filter(({ id }) => !actions.includes(id)),
-    ];
-    for (const { label } of hidden)
-      expect.soft(text, 'A phone hides this control').not.toContain(`**${label}**`);
-    lines.push(text, `   Answer: ${task.answer}`, ...formatRuns(earning));
-    for (const [miss, name] of misses) lines.push(`   ${name} → Not yet. ${miss}`);
-    if (!task.falseFix) continue;
-    const broken = listGestures(run, { text, knobs: task.falseFix.knobs }, () => {}).map((fix) => {
-      const getOutcome = () => [run.result().status === 'violated', runner.store.getState().miss?.isFalseFix];
-      attempt(index, fix);
-      expect.soft(getOutcome(), `${fix.name} must survive`).toEqual([false, true]);
-      runner.breakFalseFix();
-      playTo(1);
-      expect.soft(getOutcome(), `${fix.name} must break`).toEqual([true, false]);
-      return `   ${fix.name}, and break it → ${run.result().text} ${runner.store.getState().miss?.text}`;
-    });
-    lines.push(`   False fix: ${task.falseFix.text}`, ...broken.slice(0, 1));
-  }
-  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(getGoldenPath('.', slug, 'tasks.txt'));
-});
+it.each(lessons.filter((_, i) => hasTasks[i]))(
+  'each task of %s gives its answer whenever it is done',
+  async (slug, scenario) => {
+    const { run, runner, tasks, attempt, wait, playTo } = await setUp(slug, scenario);
+    const lines: string[] = [];
+    for (const [index, task] of [...tasks.entries()].slice(1)) {
+      const text = `${index + 1}. ${task.text}`;
+      expect.soft(attempt(index, null), `“${text}” must need a gesture`).toBeNull();
+      runner.start(index);
+      const setUpKey = run.tries && getTryKey(run.tries.current);
+      const misses = new Map<string | undefined, string>();
+      const earning = listGestures(run, task, () => wait(4)).flatMap((gesture): EarningRun[] => {
+        const result = attempt(index, gesture);
+        const { miss } = runner.store.getState();
+        const isMove = !run.tries || getTryKey(run.tries.current) !== setUpKey;
+        if (result === null && isMove && !misses.has(miss?.text)) misses.set(miss?.text, gesture.name);
+        if (result === null) return [];
+        return [
+          {
+            gesture,
+            result,
+            facts: Object.values(run.result().numbers),
+            isIdle: findIdleFault(run) !== null,
+          },
+        ];
+      });
+      expect.soft(misses.get(undefined), `A wrong move in “${text}” must get an answer`).toBeUndefined();
+      const gesture = earning.find(({ isIdle }) => !isIdle)?.gesture;
+      if (!gesture) {
+        expect.soft(gesture, `A gesture must tick “${text}”`).toBeDefined();
+        continue;
+      }
+      const answer = attempt(index, gesture);
+      for (const [timing, share] of Object.entries(TIMINGS)) {
+        const other = attempt(index, gesture, share);
+        // A steady run goes on meanwhile, so its numbers differ.
+        if (run.isEndless) expect.soft(other, `“${text}” ${timing}`).not.toBeNull();
+        else expect.soft(other, `“${text}” ${timing}`).toBe(answer);
+      }
+      const shown = earning.flatMap(({ gesture, result, facts }) => [
+        ...listNumbers(`${task.text} ${gesture.name} ${result}`),
+        ...facts,
+      ]);
+      const unbacked = listNumbers(task.answer ?? '').filter((number) => !shown.includes(number));
+      expect.soft(unbacked, `The runs must show the numbers in “${task.answer}”`).toEqual([]);
+
+      const { knobs, actions } = getTaskControls(task, scenario);
+      const hidden = [
+        ...scenario.knobs.filter(({ id }) => !knobs.includes(id)),
+        ...scenario.actions.filter(({ id }) => !actions.includes(id)),
+      ];
+      for (const { label } of hidden)
+        expect.soft(text, 'A phone hides this control').not.toContain(`**${label}**`);
+      lines.push(text, `   Answer: ${task.answer}`, ...formatRuns(earning));
+      for (const [miss, name] of misses) lines.push(`   ${name} → Not yet. ${miss}`);
+      if (!task.falseFix) continue;
+      const broken = listGestures(run, { text, knobs: task.falseFix.knobs }, () => {}).map((fix) => {
+        const getOutcome = () => [
+          run.result().status === 'violated',
+          runner.store.getState().miss?.isFalseFix,
+        ];
+        attempt(index, fix);
+        expect.soft(getOutcome(), `${fix.name} must survive`).toEqual([false, true]);
+        runner.breakFalseFix();
+        playTo(1);
+        expect.soft(getOutcome(), `${fix.name} must break`).toEqual([true, false]);
+        return `   ${fix.name}, and break it → ${run.result().text} ${runner.store.getState().miss?.text}`;
+      });
+      lines.push(`   False fix: ${task.falseFix.text}`, ...broken.slice(0, 1));
+    }
+    await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(getGoldenPath('.', slug, 'tasks.txt'));
+  },
+);

@@ -2,12 +2,13 @@ import { useEffect, useSyncExternalStore } from 'react';
 import { addDoneTasks } from '#/web/progress/progress';
 import { useLessonProgress } from '#/web/progress/use-progress';
 import { useEntrySnapshot, useToast } from '#/web/ui';
-import { useLesson } from '../LessonContext';
+import { useLesson, useStory } from '../LessonContext';
 import { takeOpeningSnapshot } from './opening-snapshot';
 
 /** Runs the tasks of the lesson's opening. Saves their ticks, and keeps the active task and the stage across Back and reload. */
 export function useTasks() {
-  const { introPlayer: player, taskRunner: runner, slug, updateProgress } = useLesson();
+  const { introPlayer: player, taskRunner: runner } = useStory();
+  const { slug, updateProgress } = useLesson();
   useEffect(() => runner.watch(), [runner]);
 
   const toast = useToast();

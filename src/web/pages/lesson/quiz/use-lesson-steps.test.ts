@@ -3,9 +3,9 @@ import { lessons } from 'virtual:lessons';
 import { expect, it } from 'vitest';
 import { neitherLesson } from '#/course/neither-lesson.fixture';
 import { emptyProgress } from '#/web/progress/progress';
-import { isLeftToDo, listQuizSteps } from './use-quiz-steps';
+import { listLessonSteps } from './use-lesson-steps';
 
-const listSteps = (slug: string) => listQuizSteps(slug, neitherLesson.quiz, emptyProgress);
+const listSteps = (slug: string) => listLessonSteps(slug, neitherLesson, emptyProgress);
 
 it('starts no quiz with a hard or optional puzzle', () => {
   const firstIds = lessons.map(({ slug }) => listSteps(slug)[0]?.id);
@@ -17,5 +17,5 @@ it('starts no quiz with a hard or optional puzzle', () => {
 it('puts an optional puzzle last, and does not require it', () => {
   const steps = listSteps('raft-log');
   expect(steps.at(-1)?.id).toBe('figure-8');
-  expect(steps.filter(isLeftToDo)).toEqual(steps.slice(0, -1));
+  expect(steps.filter(({ isLeftToDo }) => isLeftToDo)).toEqual(steps.slice(0, -1));
 });

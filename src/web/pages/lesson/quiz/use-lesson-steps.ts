@@ -1,0 +1,89 @@
+import { useMemo } from 'react';
+import type { ListedPuzzle } from '#/course/puzzles/solution';
+import type { LessonData } from '#/course/schema/lesson';
+import type { Mark } from '#/web/progress/credit';
+import {
+  emptyProgress,
+  getLessonProgress,
+  getPuzzleMark,
+  getPuzzleProgress,
+  getQuestionMark,
+  type Progress,
+} from '#/web/progress/progress';
+import { getQuestionProgress } from '#/web/progress/question-progress';
+import { useAllProgress } from '#/web/progress/use-progress';
+import { getAskedQuestion } from './get-asked-question';
+import { listLessonPuzzles } from './list-lesson-puzzles';
+
+/** A puzzle or a question, with the learner's progress. */
+export interface LessonStep {
+  readonly kind: 'puzzle' | 'question';
+  readonly id: string;
+  readonly title: string;
+  readonly mark: Mark;
+  /** False if it was started again, or only has the credit of one that it replaces. */
+  readonly isPlayed: boolean;
+  /** The lesson can be finished without it. */
+  readonly isOptional: boolean;
+  /** The lesson isn't finished until it is done. */
+  readonly isLeftToDo: boolean;
+  /** False for a puzzle that stands in the article. */
+  readonly isInQuiz: boolean;
+}
+
+/**
+ * Lists a lesson's puzzles, its questions, and then its optional puzzles. If a puzzle that is rated hard would open the
+ * quiz, the first question comes before it.
+ */
+export function listLessonSteps(
+  slug: string,
+  { quiz, story }: LessonData,
+  progress: Progress,
+): readonly LessonStep[] {
+  const lesson = getLessonProgress(progress, slug);
+  function toStep(puzzle: ListedPuzzle): LessonStep {
+    const { id, title, isOptional = false } = puzzle;
+    const mark = getPuzzleMark(progress, puzzle);
+    return {
+      kind: 'puzzle',
+      id,
+      title,
+      mark,
+      isPlayed: getPuzzleProgress(progress, id).moves.length > 0,
+      isOptional,
+      isLeftToDo: mark === 'open' && !isOptional,
+      isInQuiz: story !== undefined,
+    };
+  }
+  // A restart keeps all marks, so by them alone the lesson would be finished again at once.
+  const needsNewAnswers = !story && lesson.restarts > 0;
+  const questions = quiz.map((question): LessonStep => {
+    const mark = getQuestionMark(lesson, question);
+    const isPlayed = getQuestionProgress(lesson, getAskedQuestion(lesson, question).id).isFinished;
+    return {
+      kind: 'question',
+      id: question.id,
+      title: question.name,
+      mark,
+      isPlayed,
+      isOptional: false,
+      isLeftToDo: mark === 'open' || (needsNewAnswers && !isPlayed),
+      isInQuiz: true,
+    };
+  });
+  const puzzles = listLessonPuzzles(slug);
+  const required = puzzles.filter(({ isOptional }) => !isOptional);
+  const warmUpCount = story && required[0]?.difficulty === 'Hard' ? 1 : 0;
+  return [
+    ...questions.slice(0, warmUpCount),
+    ...required.map(toStep),
+    ...questions.slice(warmUpCount),
+    ...puzzles.filter(({ isOptional }) => isOptional).map(toStep),
+  ];
+}
+
+/** All steps are open until the progress has loaded. */
+export function useLessonSteps(slug: string, data: LessonData): readonly LessonStep[] {
+  const progress = useAllProgress() ?? emptyProgress;
+  return useMemo(() => listLessonSteps(slug, data, progress), [progress, slug, data]);
+}
