@@ -62,8 +62,11 @@ export const changeDesign = ({ options }: Design, index: number, option: Design[
 export const getTryMove = ({ isDilemma }: DefendPuzzle, { id }: Design): string =>
   isDilemma ? `try: ${id}` : id;
 
+export const getDesignVariant = (puzzle: DefendPuzzle, design: Design): Variant =>
+  mergeVariants(puzzle.variant, ...design.options.map(({ variant }) => variant));
+
 export const getTrialVariant = (puzzle: DefendPuzzle, design: Design, trial: Trial): Variant =>
-  mergeVariants(puzzle.variant, ...design.options.map(({ variant }) => variant), trial.variant);
+  mergeVariants(getDesignVariant(puzzle, design), trial.variant);
 
 export type Attack = Trial & { readonly network: NetworkRules };
 

@@ -72,9 +72,9 @@ export interface SavedPlay {
   readonly hints: number;
   /** The best moves that solved it, or null. */
   readonly best: readonly string[] | null;
-  /** In a dilemma: whether the learner expected some design to pass every trial. */
+  /** Saved by 1.x: whether the learner expected some design of a dilemma to pass every trial. */
   readonly prediction?: 'possible' | 'impossible' | undefined;
-  /** Only in the final test. */
+  /** Set once the solution has been shown. */
   readonly hasGivenUp?: true | undefined;
 }
 
@@ -107,12 +107,6 @@ export function isSolvedBy({ puzzle, solution, module }: LoadedPuzzle, moves: re
   return play !== null && meetsGoals(puzzle, play.createJudge());
 }
 
-/** Returns true if an attempt has had no hint or giving up so far. Trying designs is free. In a dilemma, only the prediction counts. */
-export function isUnaided(
-  { puzzle }: LoadedPuzzle,
-  { moves, hints, prediction, hasGivenUp }: SavedPlay,
-): boolean {
-  if (puzzle.kind === 'defend' && puzzle.isDilemma)
-    return prediction ? prediction === 'impossible' : moves.length === 0;
-  return hints === 0 && !hasGivenUp;
-}
+/** Returns true unless the solution was shown in this attempt. Misses and hints are free. */
+export const isUnaided = ({ prediction, hasGivenUp }: SavedPlay): boolean =>
+  !hasGivenUp && prediction !== 'possible';

@@ -103,7 +103,9 @@ export function getDayEnding(
   const setup = { scenario, module, variant };
   const judged = outcome.when?.length ? outcome.when : trial.failures.flatMap(({ when }) => when);
   const ending = { setup, outcome, end, conditions: judged };
-  if (!failure || judge.getResult().status === 'violated') return { ...ending, stopUs: null };
+  // Tries that are compared, along a slider or side by side, must all play to their end.
+  const isCompared = puzzle.viewpoint || puzzle.choices.some(({ isSlider }) => isSlider);
+  if (!failure || isCompared || judge.getResult().status === 'violated') return { ...ending, stopUs: null };
   const conditions = flattenConditions(failure.when);
   const measure = conditions.find((condition) => 'measure' in condition);
   const stopUs = measure ? findWorstTime(measure, end) : findLastChange(setup, conditions, end);

@@ -2,7 +2,7 @@
 
 import { countMoves } from '#/course/puzzles/count-moves';
 import type { SavedPlay } from '#/course/puzzles/solution';
-import { type Credit, creditAttempt, emptyCredit, mergeCredits } from './credit';
+import { type Credit, canEarnTick, creditAttempt, emptyCredit, mergeCredits } from './credit';
 
 export interface PuzzleProgress extends SavedPlay {
   /** Logical timestamp of the last change to `moves`. The later copy wins a merge, so that an undo stays undone. */
@@ -64,6 +64,9 @@ export function recordPlay(
 ): PuzzleProgress {
   const { moves, hints, best, prediction, hasGivenUp } = play;
   if (moves.length === 0 && grader.isWin(stored.moves)) return restartPuzzle(stored);
+  // A solution that was shown on an earlier day is no help for today's moves.
+  if (stored.hasGivenUp && !hasSameMoves(moves, stored.moves) && canEarnTick(stored.credit, today))
+    return recordPlay(restartPuzzle(stored), { ...play, hints: 0, hasGivenUp: undefined }, grader, today);
   const isOutdated = best && stored.best && !hasSameMoves(best, stored.best) && !grader.isWin(stored.best);
   // A Defend sets `best` only once its trials have played.
   const isFinished = hasGivenUp ?? (best !== null && grader.isWin(moves));

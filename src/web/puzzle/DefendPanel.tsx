@@ -1,206 +1,161 @@
-/** A Defend: the learner commits to a design, and watches its trials. */
+/** A Defend: the learner changes a design until it passes all its tests. */
 
-import { formatDesign, isAttack } from '#/course/puzzles/defend';
-import type { TrialResult } from '#/course/puzzles/solution';
-import type { DefendPuzzle, Trial } from '#/course/schema/puzzle';
-import { attachUnits, Button, CheckIcon, CloseIcon, PlayIcon, VisuallyHidden } from '#/web/ui';
-import { DesignPicker } from './DesignPicker';
-import type { HeadlineProps } from './Headline';
-import { Panel, type PanelProps } from './Panel';
-import styles from './Puzzle.module.css';
-import { PlaybackButtons } from './playback';
+import { useState } from 'react';
+import { type Design, formatDesign, isAttack } from '#/course/puzzles/defend';
+import { describeOutcome } from '#/course/puzzles/describe-play';
+import type { DefendPuzzle } from '#/course/schema/puzzle';
+import { RunProvider } from '#/web/figure/run';
+import { attachUnits, Button } from '#/web/ui';
+import styles from './Controls.module.css';
+import { DesignControls } from './DesignControls';
+import { FreePlayPanel } from './FreePlayPanel';
+import { LimitBar } from './Headline';
+import { useHint } from './help';
+import { PuzzleFrame, type ResultLine, StageBox } from './PuzzleFrame';
+import { PlayButton, RunProgress, SkipButton, StepButton } from './playback';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
-import { Rules } from './Rules';
-import { ShareButton } from './ShareButton';
 import { TradeOff } from './TradeOff';
+import { TrialView } from './TrialView';
 import { type DefendState, useDefend } from './use-defend';
 
-/** Without `stage`, the panel shows the trial. */
-type Content = Omit<PanelProps, 'title' | 'stage'> & Partial<Pick<PanelProps, 'stage'>>;
+function describeProblem({ puzzle, isDamaged }: DefendState): ResultLine {
+  if (isDamaged) return { text: 'A design that you saved is no longer on offer. Choose again.' };
+  if (puzzle.viewpoint)
+    return { headline: puzzle.choices[0]?.label, text: 'Your choice plays in both worlds.' };
+  const instruction = puzzle.choices.every(({ isSlider }) => isSlider)
+    ? 'Drag a slider to change it'
+    : 'Pick an option to test it';
+  return { text: `This is the system before your fix. ${instruction}.` };
+}
 
-function renderChoice(state: DefendState): Content {
-  const { puzzle, design, tried, hint, isDamaged, asksPrediction, send, commit, showHint } = state;
-  const notice = isDamaged ? 'A design that you saved is no longer on offer. Choose again.' : null;
+function describeProgress({ puzzle, showing, runs }: DefendState): ResultLine {
+  const { play, player } = runs.find(({ hasEnded }) => !hasEnded) ?? runs[0];
+  if (play) return { text: describeOutcome(play) || 'The attack begins.' };
   return {
-    rules: (
-      <p>
-        <Rules puzzle={puzzle} definitions={state.definitions} />
-      </p>
-    ),
-    feedback: hint ? (
-      <p>
-        <strong>Hint:</strong> {attachUnits(hint)}
-      </p>
-    ) : (
-      notice
-    ),
-    controls: (
-      <DesignPicker
-        puzzle={puzzle}
-        selected={design}
-        failed={tried.map(({ id }) => id)}
-        onSelect={(selected) => send({ type: 'select', design: selected })}
-        onRejectAll={asksPrediction ? state.predictImpossible : undefined}
-        onCommit={commit}
-      >
-        <Button variant="quiet" className={styles.step} onClick={showHint}>
-          Hint
-        </Button>
-      </DesignPicker>
+    verdict: showing.isSolution ? 'A solution:' : 'Testing:',
+    text: (
+      <RunProvider value={player}>
+        {attachUnits(formatDesign(puzzle, showing.design))}
+        <RunProgress />
+      </RunProvider>
     ),
   };
 }
 
-/** Lists the trials, each with its result once that has been seen. */
-function TrialButtons({ state }: { state: DefendState }) {
-  const { puzzle, results, trialIndex, seenTrials, send } = state;
-  return (
-    <div className={styles.trials}>
-      {puzzle.trials.map(({ title }, i) => {
-        const isKnown = seenTrials.includes(i);
-        const holds = results[i]?.holds;
-        return (
-          <Button
-            key={title}
-            className={styles.trial}
-            pressed={i === trialIndex}
-            icon={isKnown && (holds ? <CheckIcon /> : <CloseIcon />)}
-            onClick={() => send({ type: 'switch trial', trialIndex: i })}
-          >
-            {title}
-            {isKnown && <VisuallyHidden>{holds ? '(passed)' : '(failed)'}</VisuallyHidden>}
-          </Button>
-        );
-      })}
-    </div>
+function describeFailure({ puzzle, results, runs, isSolved }: DefendState): ResultLine {
+  const line = { verdict: isSolved ? 'This one fails' : 'Not yet', tone: 'failure' } as const;
+  const failed = runs.find(({ index }) => !results[index]?.holds);
+  if (!failed) {
+    const other = puzzle.trials.find((_, index) => !results[index]?.holds);
+    return { ...line, text: `It passes this test, but fails “${other?.title}”.` };
+  }
+  const missedLimit = failed.outcome?.missedLimit;
+  const text = (
+    <>
+      {attachUnits(results[failed.index]?.text ?? '')}
+      {missedLimit && <LimitBar {...missedLimit} />}
+    </>
   );
+  return { ...line, text };
 }
 
-/** A trial is the learner's result only if it agrees with how their own design has done. */
-function getTrialVerdict({
-  puzzle,
-  results,
-  trialIndex,
-  isSolved,
-}: DefendState): Pick<HeadlineProps, 'verdict' | 'tone'> {
-  const { holds } = results[trialIndex] as TrialResult;
-  if (puzzle.isDilemma) return { verdict: holds ? 'Here, this choice works' : 'Here, this choice fails' };
-  if (!holds)
-    return isSolved
-      ? { verdict: 'Another design fails' }
-      : { verdict: 'Not yet: this design fails', tone: 'failure' };
-  if (results.some((result) => !result.holds)) return { verdict: 'It fails another test' };
-  // Only a finished search shows that a design holds. A scripted day is one test.
-  return {
-    verdict: isAttack(puzzle.trials[trialIndex] as Trial) ? 'It holds' : 'It passed this test',
-    tone: 'success',
-  };
+/** Only a finished search shows that a design holds. A scripted day is one test. */
+function formatPass({ trials }: DefendPuzzle): string | undefined {
+  if (trials.every(isAttack)) return 'It holds';
+  if (trials.length === 1) return undefined;
+  return trials.length === 2 ? 'Both tests pass' : 'All tests pass';
 }
 
-function renderTrial(state: DefendState, playback: NonNullable<DefendState['playback']>): Content {
-  const { puzzle, design, results, trialIndex, hasNextTrial, isSolved, outcome, send } = state;
-  const { text } = results[trialIndex] as TrialResult;
-  const { verdict, tone } = getTrialVerdict(state);
-
-  function getNextStep(): readonly [string, () => void] {
-    if (!outcome) return ['Skip to the result', playback.skip];
-    if (hasNextTrial) {
-      const label = puzzle.viewpoint ? 'See the other world' : 'Next test';
-      return [label, () => send({ type: 'switch trial', trialIndex: trialIndex + 1 })];
-    }
-    if (puzzle.isDilemma) return ['Compare the choices', state.compareDesigns];
-    return [isSolved ? 'Continue' : 'Try another design', () => send({ type: 'stop watching' })];
+function describeResult(
+  state: DefendState,
+  isInArticle: boolean | undefined,
+  action: ResultLine['action'],
+): ResultLine {
+  const { puzzle, flow, showing, results, playback } = state;
+  const { explanation } = puzzle;
+  const win = showing.isSolution
+    ? { verdict: 'A solution:' }
+    : ({ verdict: 'You win', tone: 'success' } as const);
+  if (flow.matches('choosing')) return describeProblem(state);
+  if (flow.matches('concluded')) {
+    const verdict = showing.isSolution ? 'The answer:' : 'Right';
+    return {
+      ...win,
+      verdict,
+      headline: 'It can’t be done',
+      text: 'Each choice fails somewhere.',
+      explanation,
+      action,
+    };
   }
-
-  const [label, goOn] = getNextStep();
-  return {
-    tone: outcome && tone,
-    history: state.history,
-    headline: outcome && { verdict, text: outcome.text, missedLimit: outcome.missedLimit },
-    rules: (
-      <>
-        <p data-part="rules">
-          <Rules puzzle={puzzle} definitions={state.definitions} />
-        </p>
-        <strong>{attachUnits(formatDesign(puzzle, design))}</strong>
-        {results.length > 1 && <TrialButtons state={state} />}
-      </>
-    ),
-    feedback: outcome ? <p>{attachUnits(text)}</p> : state.caption,
-    controls: (
-      <>
-        <PlaybackButtons playback={playback} />
-        <Button variant={outcome ? 'primary' : 'plain'} data-part="go-on" onClick={goOn}>
-          {label}
-        </Button>
-      </>
-    ),
-  };
+  if (flow.matches('testing') || playback.state !== 'ended') return describeProgress(state);
+  if (!state.isSound) return describeFailure(state);
+  // What a search has covered must be said beside its verdict.
+  const text = (isInArticle || puzzle.trials.every(isAttack)) && results[showing.trialIndex]?.text;
+  return { ...win, headline: formatPass(puzzle), text, explanation, action };
 }
 
-function getFinalResult(
-  { puzzle, outcome }: DefendState,
-  { saved: { prediction } }: PuzzlePanelProps<DefendPuzzle>,
-): Pick<Content, 'headline' | 'tone'> {
-  if (puzzle.isDilemma) {
-    const text = 'No choice is always right';
-    if (!prediction) return { headline: { text } };
-    return prediction === 'impossible'
-      ? { tone: 'success', headline: { verdict: 'Right, as you predicted', text } }
-      : { tone: 'failure', headline: { verdict: 'Not quite what you predicted', text } };
+function DefendStage({ state: { loaded, puzzle, flow, runs, results } }: { state: DefendState }) {
+  if (flow.matches('concluded')) {
+    return (
+      <StageBox>
+        <TradeOff {...loaded} />
+      </StageBox>
+    );
   }
-  const verdict = puzzle.trials.every(isAttack) ? 'You win: it holds' : 'You win: all tests passed';
-  return { tone: 'success', headline: outcome && { verdict, text: outcome.text } };
+  const noun = puzzle.viewpoint ? 'World' : 'Test';
+  const views = runs.map((run) => (
+    <TrialView
+      key={run.index}
+      run={run}
+      label={puzzle.trials.length > 1 ? `${noun} ${run.index + 1}` : noun}
+      holds={flow.matches('choosing') ? undefined : results[run.index]?.holds}
+    />
+  ));
+  return puzzle.viewpoint ? <div className={styles.worlds}>{views}</div> : views;
 }
 
-function formatDare({ puzzle, tried }: DefendState, { saved }: PuzzlePanelProps<DefendPuzzle>): string {
-  const help = saved.hints > 0 ? ', with a hint' : '';
-  if (puzzle.isDilemma)
-    return `“${puzzle.title}”: my prediction was ${saved.prediction === 'impossible' ? 'right' : 'wrong'}. What’s yours?`;
-  const tries = tried.length === 1 ? 'my first design worked' : `I needed ${tried.length} designs`;
-  return `“${puzzle.title}”: ${tries}${help}. How many do you need?`;
-}
-
-function renderWin(state: DefendState, props: PuzzlePanelProps<DefendPuzzle>): Content {
-  const { puzzle, design, falseFix, watch } = state;
-  const { loaded, saved, onChange, next, getShareUrl } = props;
-  return {
-    ...getFinalResult(state, props),
-    rules: !puzzle.isDilemma && (
-      <strong>
-        {puzzle.choices.length === 1 && 'Your design: '}
-        {attachUnits(formatDesign(puzzle, design))}
-      </strong>
-    ),
-    history: puzzle.isDilemma ? undefined : state.history,
-    stage: puzzle.isDilemma ? <TradeOff {...loaded} /> : state.stage,
-    feedback: (
-      <p>
-        <strong>{puzzle.concept}.</strong> {attachUnits(puzzle.explanation)}
-      </p>
-    ),
-    controls: next,
-    tools: (
-      <>
-        <Button variant="quiet" icon={<PlayIcon />} onClick={() => watch(falseFix ?? design)}>
-          {falseFix || puzzle.isDilemma ? 'See a bad design' : 'Replay'}
-        </Button>
-        <Button variant="quiet" onClick={() => onChange({ ...saved, moves: [] })}>
-          Start over
-        </Button>
-        <ShareButton getUrl={getShareUrl} dare={formatDare(state, props)} />
-      </>
-    ),
-  };
+function formatDare({ puzzle, tried, isSolved }: DefendState): string | undefined {
+  if (!isSolved || puzzle.isDilemma) return undefined;
+  const tries = tried.length === 1 ? 'my first design worked' : `I tried ${tried.length} designs`;
+  return `“${puzzle.title}”: ${tries}. How many do you need?`;
 }
 
 export function DefendPanel(props: PuzzlePanelProps<DefendPuzzle>) {
+  const { saved, next, isInArticle, onOpenInLab } = props;
   const state = useDefend(props);
-  function getContent(): Content {
-    if (state.playback) return renderTrial(state, state.playback);
-    return state.isSolved ? renderWin(state, props) : renderChoice(state);
-  }
+  const { puzzle, flow, showing, runs, playback } = state;
+  const hint = useHint(props, showing);
+  const [attacked, setAttacked] = useState<Design | null>(null);
+  if (attacked) return <FreePlayPanel panel={props} design={attacked} onClose={() => setAttacked(null)} />;
+
+  const attack = { id: 'attack', label: 'Attack it', onSelect: () => setAttacked(showing.design) };
+  const canAttack = state.isSound && flow.matches('judged');
+  const action = next ?? (canAttack && <Button onClick={attack.onSelect}>{attack.label}</Button>);
   return (
-    <Panel title={state.puzzle.title} renderTitle={props.renderTitle} stage={state.stage} {...getContent()} />
+    <PuzzleFrame
+      panel={props}
+      hasStarted={!flow.matches('choosing')}
+      isStacked={puzzle.viewpoint !== undefined}
+      stage={<DefendStage state={state} />}
+      history={flow.matches('judged') && !puzzle.viewpoint ? runs[0].history : undefined}
+      result={hint.line ?? describeResult(state, isInArticle, action)}
+      controls={<DesignControls state={state} />}
+      tools={
+        <>
+          <PlayButton playback={flow.matches('concluded') ? null : playback} />
+          {puzzle.trials.some(isAttack) && <StepButton playback={playback} />}
+          <SkipButton playback={flow.matches('testing') ? { ...playback, state: 'playing' } : playback} />
+          <Button variant="quiet" onClick={state.reset}>
+            Reset
+          </Button>
+        </>
+      }
+      onHint={hint.show}
+      onShowSolution={state.showSolution}
+      onOpenInLab={onOpenInLab && (() => onOpenInLab(runs[0].setup))}
+      dare={saved.hasGivenUp ? undefined : formatDare(state)}
+      menuItems={canAttack && next ? [attack] : []}
+    />
   );
 }

@@ -18,11 +18,10 @@ export interface HeadlineProps {
   tone?: VerdictTone | undefined;
   /** A smaller line below the text. */
   detail?: string | undefined;
-  missedLimit?: MissedLimit | undefined;
 }
 
 /** Draws a value and its limit to scale. */
-function LimitBar({ value, limit, limitText, gapText }: MissedLimit) {
+export function LimitBar({ value, limit, limitText, gapText }: MissedLimit) {
   const isOver = value > limit;
   return (
     <div className={styles.limit} data-part="limit">
@@ -55,7 +54,7 @@ const renderClauses = (text: string) =>
     </Fragment>
   ));
 
-export function Headline({ text, verdict, tone, detail, missedLimit }: HeadlineProps) {
+export function Headline({ text, verdict, tone, detail }: HeadlineProps) {
   return (
     <div className={styles.headline} data-part="headline">
       {verdict && (
@@ -65,7 +64,6 @@ export function Headline({ text, verdict, tone, detail, missedLimit }: HeadlineP
       )}
       <strong className={styles.text}>{typeof text === 'string' ? renderClauses(text) : text}</strong>
       {detail && <span className={styles.detail}> {attachUnits(detail)}</span>}
-      {missedLimit && <LimitBar {...missedLimit} />}
     </div>
   );
 }

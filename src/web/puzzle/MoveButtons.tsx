@@ -14,7 +14,8 @@ const MIN_TIME_US = 1_000;
 
 interface MoveButtonsProps {
   play: Play;
-  onMove: (move: Move) => void;
+  /** Without it, the buttons are unavailable. */
+  onMove: ((move: Move) => void) | undefined;
   /** The id of a move whose button draws attention. */
   suggestedMove: string | undefined;
 }
@@ -31,9 +32,9 @@ function describeWait(play: Play, wait: Move | undefined): readonly [string, str
 
 /** A button that can't be used stays in its place, so that nothing shifts under a finger. */
 export function MoveButtons({ play, onMove, suggestedMove }: MoveButtonsProps) {
-  const moves = play.listMoves();
+  const moves = onMove ? play.listMoves() : [];
   const wait = moves.find(({ type }) => type === 'wait');
-  const [label, preview] = describeWait(play, wait);
+  const [label, preview] = onMove ? describeWait(play, wait) : ['Wait', ''];
   const hasTime = play.network.rules.untilUs - (play.path[0] as Play).view.at > MIN_TIME_US;
   const onStage = listNodeActions(play);
   const offStage = (play.network.rules.actions ?? []).filter((action) => !onStage.includes(action));
@@ -45,7 +46,7 @@ export function MoveButtons({ play, onMove, suggestedMove }: MoveButtonsProps) {
           className={cx(styles.move, styles.wait, wait && wait.id === suggestedMove && styles.suggested)}
           unavailable={!wait}
           data-move="wait"
-          onClick={() => wait && onMove(wait)}
+          onClick={() => wait && onMove?.(wait)}
         >
           {label} <small>{attachUnits(preview)}</small>
         </Button>
@@ -57,7 +58,7 @@ export function MoveButtons({ play, onMove, suggestedMove }: MoveButtonsProps) {
             id: move?.id ?? action.id,
             label: action.label,
             unavailable: !move,
-            onSelect: () => move && onMove(move),
+            onSelect: () => move && onMove?.(move),
           };
         });
         const className = cx(

@@ -1,11 +1,12 @@
-/** The layout of every puzzle and question. It is as high as the viewport, less the CSS variable `--panel-offset`. */
+/** The layout of a question, a dare and the game's other pages. It is as high as the viewport, less the CSS variable `--panel-offset`. */
 
-import { type ReactNode, type RefObject, useEffect, useRef, useState } from 'react';
-import { clientLazy } from '#/web/figure/client-lazy';
+import { type ReactNode, useRef, useState } from 'react';
 import { Button, cx } from '#/web/ui';
 import { Headline, type HeadlineProps, type VerdictTone } from './Headline';
 import type { HistorySource } from './history/HistoryView';
+import { LazyHistory } from './history/LazyHistory';
 import styles from './Panel.module.css';
+import { useKeptFocus } from './use-kept-focus';
 
 export interface PanelProps {
   title: string;
@@ -29,39 +30,6 @@ export interface PanelProps {
   controls: ReactNode;
   /** A row of quiet buttons. */
   tools?: ReactNode;
-}
-
-/** If the focused button goes away, as a delivered message does, focuses its part of the panel instead of the page. */
-function useKeptFocus(ref: RefObject<HTMLElement | null>): void {
-  useEffect(() => {
-    const panel = ref.current as HTMLElement;
-    let focused: { readonly element: Element; readonly part: HTMLElement | null } | null = null;
-    const onFocus = ({ target }: FocusEvent) => {
-      const element = target as Element;
-      focused = { element, part: element.closest('[data-keeps-focus]') };
-    };
-    const observer = new MutationObserver(() => {
-      if (focused && !focused.element.isConnected && document.activeElement === document.body)
-        focused.part?.focus({ preventScroll: true });
-    });
-    panel.addEventListener('focusin', onFocus);
-    observer.observe(panel, { childList: true, subtree: true });
-    return () => {
-      panel.removeEventListener('focusin', onFocus);
-      observer.disconnect();
-    };
-  }, [ref]);
-}
-
-const lazyHistoryView = clientLazy(async () => (await import('./history/HistoryView')).HistoryView);
-
-function History({ source }: { source: HistorySource }) {
-  const View = lazyHistoryView.useComponent();
-  return (
-    <div className={styles.history} aria-busy={!View}>
-      {View && <View source={source} />}
-    </div>
-  );
 }
 
 export function Panel(props: PanelProps) {
@@ -113,7 +81,7 @@ export function Panel(props: PanelProps) {
               )}
               <div className={cx(styles.views, showsHistory && styles.showsHistory)}>
                 <div className={styles.drawing}>{stage}</div>
-                {history && <History source={history} />}
+                {history && <LazyHistory source={history} className={styles.history} />}
               </div>
             </>
           )}

@@ -1,12 +1,21 @@
+import { ActiveRegion } from './ActiveRegion';
 import { BreakPanel } from './BreakPanel';
 import { DefendPanel } from './DefendPanel';
+import { LivePanel } from './LivePanel';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
 
-export function PuzzlePanel(props: PuzzlePanelProps) {
+function renderPanel(props: PuzzlePanelProps) {
   const { puzzle } = props.loaded;
-  return puzzle.kind === 'break' ? (
-    <BreakPanel key={puzzle.id} {...props} loaded={{ ...props.loaded, puzzle }} />
-  ) : (
-    <DefendPanel key={puzzle.id} {...props} loaded={{ ...props.loaded, puzzle }} />
-  );
+  switch (puzzle.kind) {
+    case 'live':
+      return <LivePanel {...props} loaded={{ ...props.loaded, puzzle }} />;
+    case 'break':
+      return <BreakPanel {...props} loaded={{ ...props.loaded, puzzle }} />;
+    case 'defend':
+      return <DefendPanel {...props} loaded={{ ...props.loaded, puzzle }} />;
+  }
 }
+
+export const PuzzlePanel = (props: PuzzlePanelProps) => (
+  <ActiveRegion key={props.loaded.puzzle.id}>{renderPanel(props)}</ActiveRegion>
+);

@@ -18,16 +18,18 @@ async function openShareSheet(text: string): Promise<boolean> {
   );
 }
 
-/** Sends or copies a dare. It confirms on itself, because a toast would cover the button that leads on. */
-export function ShareButton({ dare, getUrl, label = 'Share' }: ShareButtonProps) {
+/**
+ * Returns a function that sends or copies a text.
+ * @param onCopied Defaults to a toast.
+ */
+export function useShare(onCopied?: () => void) {
   const showToast = useToast();
-  const [isCopied, setIsCopied] = useState(false);
-  async function share(): Promise<void> {
-    const text = `${dare} ${getUrl()}`;
+  return async (text: string): Promise<void> => {
     if (await openShareSheet(text)) return;
     try {
       await navigator.clipboard.writeText(text);
-      setIsCopied(true);
+      if (onCopied) onCopied();
+      else showToast({ text: 'Link copied.' });
     } catch {
       showToast({
         text: (
@@ -37,13 +39,19 @@ export function ShareButton({ dare, getUrl, label = 'Share' }: ShareButtonProps)
         ),
       });
     }
-  }
+  };
+}
+
+/** Sends or copies a dare. It confirms on itself, because a toast would cover the button that leads on. */
+export function ShareButton({ dare, getUrl, label = 'Share' }: ShareButtonProps) {
+  const [isCopied, setIsCopied] = useState(false);
+  const share = useShare(() => setIsCopied(true));
   return (
     <Button
       variant="quiet"
       icon={isCopied ? <CheckIcon /> : <LinkIcon />}
       onBlur={() => setIsCopied(false)}
-      onClick={() => void share()}
+      onClick={() => void share(`${dare} ${getUrl()}`)}
     >
       <span aria-live="polite">{isCopied ? 'Copied' : label}</span>
     </Button>

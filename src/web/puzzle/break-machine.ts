@@ -10,29 +10,43 @@ interface BreakContext {
   readonly cleared: Play | null;
   /** How many of the puzzle's own hints have been read in this visit. */
   readonly readHints: number;
+  readonly startsWithSolution: boolean;
 }
 
 type BreakEvent =
   | { readonly type: 'shown' | 'start over'; readonly play: Play }
   | { readonly type: 'move' | 'go back' | 'toggle drop' | 'refuse drop' | 'ask for hint' }
-  | { readonly type: 'replay' | 'try old trick' | 'stop watching' | 'ask to give up' };
+  | { readonly type: 'replay' | 'show solution' | 'try old trick' | 'stop watching' | 'ask to give up' };
 
 export const breakMachine = setup({
-  types: { context: {} as BreakContext, events: {} as BreakEvent, input: {} as Play },
+  types: {
+    context: {} as BreakContext,
+    events: {} as BreakEvent,
+    input: {} as Pick<BreakContext, 'shown' | 'startsWithSolution'>,
+  },
   actions: {
     forgetCleared: assign({ cleared: null }),
     countHint: assign({ readHints: ({ context }) => context.readHints + 1 }),
   },
 }).createMachine({
-  context: ({ input }) => ({ shown: input, cleared: null, readHints: 0 }),
-  initial: 'playing',
-  on: { shown: { actions: assign({ shown: ({ event }) => event.play }) } },
+  context: ({ input }) => ({ ...input, cleared: null, readHints: 0 }),
+  initial: 'opening',
+  on: {
+    shown: { actions: assign({ shown: ({ event }) => event.play }) },
+    'start over': { target: '.playing', actions: assign({ cleared: ({ event }) => event.play }) },
+    'show solution': '.watching.solution',
+  },
   states: {
+    opening: {
+      always: [
+        { guard: ({ context }) => context.startsWithSolution, target: 'watching.solution' },
+        { target: 'playing' },
+      ],
+    },
     playing: {
       initial: 'delivering',
       on: {
         move: { target: '.delivering', actions: 'forgetCleared' },
-        'start over': { target: '.delivering', actions: assign({ cleared: ({ event }) => event.play }) },
         'go back': '.delivering',
         'toggle drop': '.dropping',
         'ask for hint': '.hint',
@@ -57,7 +71,7 @@ export const breakMachine = setup({
     watching: {
       initial: 'replay',
       on: { 'stop watching': 'playing' },
-      states: { replay: {}, oldTrick: {} },
+      states: { replay: {}, oldTrick: {}, solution: {} },
     },
   },
 });

@@ -3,45 +3,87 @@
 import { assign, setup } from 'xstate';
 import type { Design } from '#/course/puzzles/defend';
 
-interface DefendContext {
-  /** The design that is being put together or watched. */
-  readonly design: Design | null;
+/** How long the end of a passed trial stays, before the next one plays. */
+const TRIAL_PAUSE_MS = 1_500;
+
+/** What is on the stage. Each new object starts it again. */
+export interface Showing {
+  readonly design: Design;
   readonly trialIndex: number;
-  /** The trials of this design that were watched to their end. */
+  /** `problem` is the system before any choice, and `end` a trial's last frame. */
+  readonly part: 'problem' | 'run' | 'end';
+  readonly isSolution?: boolean;
+}
+
+interface DefendContext {
+  readonly showing: Showing;
+  /** The trials that play after this one. */
+  readonly queue: readonly number[];
+  /** The trials that have played to their end in this test. */
   readonly seenTrials: readonly number[];
+  readonly startsIn: 'choosing' | 'testing' | 'judged' | 'concluded';
 }
 
 type DefendEvent =
-  | { readonly type: 'select'; readonly design: Design }
-  | { readonly type: 'watch'; readonly design: Design; readonly trialIndex: number }
-  | { readonly type: 'switch trial'; readonly trialIndex: number }
-  | { readonly type: 'end trial' | 'stop watching' | 'ask for hint' };
+  | { readonly type: 'test'; readonly showing: Showing; readonly queue: readonly number[] }
+  | { readonly type: 'review' | 'slide' | 'reset' | 'conclude'; readonly showing: Showing }
+  | { readonly type: 'end trial' };
+
+export type DefendInput = Omit<DefendContext, 'seenTrials'>;
 
 export const defendMachine = setup({
-  types: { context: {} as DefendContext, events: {} as DefendEvent },
+  types: { context: {} as DefendContext, events: {} as DefendEvent, input: {} as DefendInput },
+  actions: {
+    show: assign(({ event }) => ('showing' in event ? { showing: event.showing } : {})),
+    markSeen: assign({ seenTrials: ({ context }) => [...context.seenTrials, context.showing.trialIndex] }),
+    showNextTrial: assign(({ context: { showing, queue } }) => ({
+      showing: { ...showing, trialIndex: queue[0] as number },
+      queue: queue.slice(1),
+    })),
+  },
 }).createMachine({
-  context: { design: null, trialIndex: 0, seenTrials: [] },
-  initial: 'choosing',
+  context: ({ input }) => ({ ...input, seenTrials: [] }),
+  initial: 'opening',
   on: {
-    watch: {
-      target: '.watching',
-      actions: assign(({ event: { design, trialIndex } }) => ({ design, trialIndex, seenTrials: [] })),
+    test: {
+      target: '.testing',
+      actions: ['show', assign(({ event }) => ({ queue: event.queue, seenTrials: [] }))],
     },
+    review: { target: '.judged', actions: 'show' },
+    slide: { target: '.sliding', actions: 'show' },
+    reset: { target: '.choosing', actions: 'show' },
+    conclude: { target: '.concluded', actions: 'show' },
   },
   states: {
-    choosing: {
-      initial: 'rules',
-      on: { select: { actions: assign({ design: ({ event }) => event.design }) }, 'ask for hint': '.hint' },
-      states: { rules: {}, hint: {} },
+    opening: {
+      always: (['choosing', 'testing', 'judged', 'concluded'] as const).map((target) => ({
+        target,
+        guard: ({ context }: { context: DefendContext }) => context.startsIn === target,
+      })),
     },
-    watching: {
-      on: {
-        'end trial': {
-          actions: assign({ seenTrials: ({ context }) => [...context.seenTrials, context.trialIndex] }),
+    choosing: {},
+    testing: {
+      initial: 'playing',
+      onDone: 'judged',
+      states: {
+        playing: {
+          on: {
+            'end trial': [
+              { guard: ({ context }) => context.queue.length > 0, target: 'pausing' },
+              { target: 'done' },
+            ],
+          },
         },
-        'switch trial': { actions: assign({ trialIndex: ({ event }) => event.trialIndex }) },
-        'stop watching': { target: 'choosing', actions: assign({ design: null }) },
+        pausing: {
+          entry: 'markSeen',
+          after: { [TRIAL_PAUSE_MS]: { target: 'playing', actions: 'showNextTrial' } },
+        },
+        done: { type: 'final' },
       },
     },
+    sliding: {},
+    judged: {},
+    // The end of a dilemma.
+    concluded: {},
   },
 });

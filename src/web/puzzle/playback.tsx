@@ -7,14 +7,15 @@ import type { Micros } from '#/engine/sim';
 import { useCursorSelector } from '#/web/figure/cursor-hooks';
 import { useReducedMotion } from '#/web/figure/use-reduced-motion';
 import type { Player } from '#/web/player';
-import { BackIcon, IconButton, PauseIcon, PlayIcon, ResetIcon, StepIcon } from '#/web/ui';
+import { BackIcon, IconButton, PauseIcon, PlayIcon, ResetIcon, SkipIcon, StepIcon } from '#/web/ui';
+import { useIsActive } from './ActiveRegion';
 import styles from './Puzzle.module.css';
 
 /** A move stays for this long, plus the time to read its sentence. */
 const MOVE_MS = 1100;
 const READING_MS_PER_CHARACTER = 28;
 
-interface Playback {
+export interface Playback {
   readonly state: 'playing' | 'paused' | 'ended';
   /** Pauses, plays on, or starts again after the end. */
   toggle(): void;
@@ -27,19 +28,27 @@ interface Playback {
  * Plays the moves that led to `end`, and starts again whenever it changes. With reduced motion, it starts paused.
  * @returns Null without `end`.
  */
-export function useMovePlayback(end: Play | null): (Playback & { readonly play: Play }) | null {
+export function useMovePlayback(
+  end: Play | null,
+  initialState: Playback['state'] = 'playing',
+): (Playback & { readonly play: Play }) | null {
   const prefersReducedMotion = useReducedMotion();
+  const isActive = useIsActive();
   const path = useMemo(() => end?.path ?? [], [end]);
   const [cursor, setCursor] = useState({ path: [] as typeof path, index: 0, isPlaying: false });
   // The index after the last move is the end, so that the last move's sentence is read too.
-  const { index, isPlaying } = cursor.path === path ? cursor : { index: 0, isPlaying: !prefersReducedMotion };
+  const initial = {
+    index: initialState === 'ended' ? path.length : 0,
+    isPlaying: initialState === 'playing' && !prefersReducedMotion,
+  };
+  const { index, isPlaying } = cursor.path === path ? cursor : initial;
   useEffect(() => {
     const current = path[index];
-    if (!current || !isPlaying) return;
+    if (!current || !isPlaying || !isActive) return;
     const delayMs = MOVE_MS + READING_MS_PER_CHARACTER * describeOutcome(current).length;
     const timer = setTimeout(() => setCursor({ path, index: index + 1, isPlaying }), delayMs);
     return () => clearTimeout(timer);
-  }, [path, index, isPlaying]);
+  }, [path, index, isPlaying, isActive]);
   if (!end) return null;
   const hasEnded = index >= path.length;
   const pauseAt = (target: number) => setCursor({ path, index: target, isPlaying: false });
@@ -63,6 +72,8 @@ const subscribeToNothing = () => () => {};
  */
 export function useTimedPlayback(player: Player | null, stopUs: Micros | null = null): Playback | null {
   const prefersReducedMotion = useReducedMotion();
+  const isActive = useIsActive();
+  useEffect(() => player?.setVisible(isActive), [player, isActive]);
   function getState(): Playback['state'] {
     const { hasEnded, mode, at = 0 } = player?.store.getState() ?? {};
     if (hasEnded || (stopUs !== null && at >= stopUs)) return 'ended';
@@ -76,7 +87,7 @@ export function useTimedPlayback(player: Player | null, stopUs: Micros | null = 
       if (stopUs !== null && now > stopUs) queueMicrotask(() => player.seek(stopUs));
     });
     if (prefersReducedMotion) player.seek(stopUs ?? player.timeLimit());
-    else player.playAfterChange();
+    else if (stopUs === null || player.now() < stopUs) player.playAfterChange();
     return () => {
       unsubscribe();
       player.pause();
@@ -92,6 +103,21 @@ export function useTimedPlayback(player: Player | null, stopUs: Micros | null = 
     step: player.step,
     stepBack: player.stepBack,
     skip: () => player.seek(stopUs ?? player.timeLimit()),
+  };
+}
+
+/** Controls runs that play side by side. They have ended once the last one has. */
+export function combinePlaybacks(all: readonly Playback[]): Playback {
+  const running = all.filter(({ state }) => state !== 'ended');
+  const forEach = (method: Exclude<keyof Playback, 'state'>) => () => {
+    for (const playback of running.length > 0 ? running : all) playback[method]();
+  };
+  return {
+    state: running[0]?.state ?? 'ended',
+    toggle: forEach('toggle'),
+    step: forEach('step'),
+    stepBack: forEach('stepBack'),
+    skip: forEach('skip'),
   };
 }
 
@@ -118,6 +144,29 @@ const TOGGLES = {
   paused: { label: 'Play', icon: <PlayIcon /> },
   ended: { label: 'Play again', icon: <ResetIcon /> },
 };
+
+/** For a frame's toolbar, where a round arrow would look like Reset. Unavailable without a playback. */
+export const PlayButton = ({ playback }: { playback: Pick<Playback, 'state' | 'toggle'> | null }) => (
+  <IconButton
+    label={TOGGLES[playback?.state ?? 'paused'].label}
+    icon={playback?.state === 'playing' ? <PauseIcon /> : <PlayIcon />}
+    unavailable={!playback}
+    onClick={playback?.toggle}
+  />
+);
+
+export const StepButton = ({ playback }: { playback: Playback | null }) => (
+  <IconButton
+    label="Step forward"
+    icon={<StepIcon />}
+    unavailable={!playback || playback.state === 'ended'}
+    onClick={playback?.step}
+  />
+);
+
+export const SkipButton = ({ playback: { state, skip } }: { playback: Playback }) => (
+  <IconButton label="Skip to the result" icon={<SkipIcon />} unavailable={state === 'ended'} onClick={skip} />
+);
 
 export function PlaybackButtons({ playback: { state, toggle, step, stepBack } }: { playback: Playback }) {
   return (

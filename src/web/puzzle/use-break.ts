@@ -1,7 +1,7 @@
 /** Derives all that a Break shows from the saved play, the solver's outlook and the state of its flow. */
 
 import { useMachine } from '@xstate/react';
-import { useCallback, useMemo } from 'react';
+import { useCallback, useEffect, useMemo } from 'react';
 import { isLossDue, meetsGoals, startBreak } from '#/course/puzzles/break';
 import type { Move } from '#/course/puzzles/manual-network';
 import { getBreakOutcome } from '#/course/puzzles/outcome';
@@ -9,29 +9,39 @@ import type { Play } from '#/course/puzzles/play';
 import type { BreakPuzzle } from '#/course/schema/puzzle';
 import { formatInstruction, formatNextMove } from './break-feedback';
 import { breakMachine } from './break-machine';
+import { recordShownSolution } from './help';
 import { useMovePlayback } from './playback';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
 import { useOutlook } from './use-outlook';
 
 const isWin = (puzzle: BreakPuzzle, play: Play) => meetsGoals(puzzle, play.createJudge());
 
-export function useBreak({ loaded, saved, onChange, isExam }: PuzzlePanelProps<BreakPuzzle>) {
+export function useBreak(props: PuzzlePanelProps<BreakPuzzle>) {
+  const { loaded, saved, onChange, isExam } = props;
   const { puzzle, module, solution } = loaded;
   const start = useMemo(() => startBreak(puzzle, module), [puzzle, module]);
   const instruction = useMemo(
     () => formatInstruction(start, start.replay(solution.moves)),
     [start, solution],
   );
-  // Giving up shows the solution in place of the learner's moves.
-  const moves = saved.hasGivenUp ? solution.moves : saved.moves;
+  const { moves } = saved;
   const restored = useMemo(() => start.tryReplay(moves), [start, moves]);
   const play = restored ?? start;
   const outlook = useOutlook(loaded, play);
-  const [flow, send] = useMachine(breakMachine, { input: play });
+  const startsWithSolution = Boolean(props.startsWithSolution || (isExam && saved.hasGivenUp));
+  const [flow, send] = useMachine(breakMachine, { input: { shown: play, startsWithSolution } });
   const { shown, cleared, readHints } = flow.context;
 
-  const watched = flow.matches({ watching: 'oldTrick' }) ? start.replay(puzzle.oldTrick?.moves ?? []) : play;
+  function getWatched(): Play {
+    if (flow.matches({ watching: 'solution' })) return start.replay(solution.moves);
+    return flow.matches({ watching: 'oldTrick' }) ? start.replay(puzzle.oldTrick?.moves ?? []) : play;
+  }
+  const watched = getWatched();
   const playback = useMovePlayback(flow.matches('watching') ? watched : null);
+  const hasReplayEnded = flow.matches({ watching: 'replay' }) && playback?.state === 'ended';
+  useEffect(() => {
+    if (hasReplayEnded) send({ type: 'stop watching' });
+  }, [hasReplayEnded, send]);
 
   const isWon = isWin(puzzle, play);
   const deadEnd = outlook?.type === 'dead end' ? outlook : null;
@@ -55,24 +65,22 @@ export function useBreak({ loaded, saved, onChange, isExam }: PuzzlePanelProps<B
 
   return {
     puzzle,
-    definitions: loaded.definitions,
     play,
     shown,
     flow,
     send,
     playback,
     instruction,
-    isExam,
     isWon,
     isLost,
     /** Set once the end of a play has been seen. */
     result,
     isDamaged: restored === null,
     /** The last position that could be won, if the learner is being told. */
-    lastChance: deadEnd && wantsHint ? play.path[deadEnd.keptMoves] : undefined,
+    lastChance: deadEnd && (wantsHint || (result && !isExam)) ? play.path[deadEnd.keptMoves] : undefined,
     hint: wantsHint ? (idea ?? formatNextMove(play, outlook)) : null,
     suggestedMove: wantsHint && !idea && outlook?.type === 'winnable' ? outlook.moves[0] : undefined,
-    canUndo: undoTarget !== null && !isLost,
+    canUndo: playback !== null || (undoTarget !== null && !(isLost && isExam)),
     onShown: useCallback((next: Play) => send({ type: 'shown', play: next }), [send]),
     makeMove(move: Move): void {
       if (isWon || isLost) return;
@@ -80,6 +88,7 @@ export function useBreak({ loaded, saved, onChange, isExam }: PuzzlePanelProps<B
       save(play.after(move));
     },
     undo(): void {
+      if (playback) return send({ type: 'stop watching' });
       send({ type: 'move' });
       save(undoTarget ?? play);
     },
@@ -96,9 +105,10 @@ export function useBreak({ loaded, saved, onChange, isExam }: PuzzlePanelProps<B
       onChange({ ...saved, hints: saved.hints + 1 });
     },
     askToGiveUp: () => send({ type: 'ask to give up' }),
-    giveUp(): void {
-      send({ type: 'move' });
-      onChange({ ...saved, hasGivenUp: true });
+    showSolution(): void {
+      if (flow.matches({ watching: 'solution' }) && playback?.state === 'ended') playback.toggle();
+      send({ type: 'show solution' });
+      recordShownSolution(props, isWon);
     },
   };
 }

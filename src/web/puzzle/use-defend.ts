@@ -2,91 +2,141 @@
 
 import { useMachine } from '@xstate/react';
 import { useEffect, useMemo } from 'react';
-import { type Design, getInitialDesign, listDesigns } from '#/course/puzzles/defend';
+import { type Design, getInitialDesign, getTryMove, listDesigns } from '#/course/puzzles/defend';
 import { getTrialResults, isSolvedBy, isSoundDesign } from '#/course/puzzles/solution';
 import type { DefendPuzzle } from '#/course/schema/puzzle';
-import { defendMachine } from './defend-machine';
+import { type DefendInput, defendMachine, type Showing } from './defend-machine';
+import { recordShownSolution } from './help';
+import { combinePlaybacks } from './playback';
 import type { PuzzlePanelProps } from './puzzle-panel-props';
 import { usePendingResult } from './use-pending-result';
-import { useTrial } from './use-trial';
+import { type TrialRun, useTrial } from './use-trial';
 
-export function useDefend({ loaded, saved, onChange, onPendingChange }: PuzzlePanelProps<DefendPuzzle>) {
+export function useDefend(props: PuzzlePanelProps<DefendPuzzle>) {
+  const { loaded, saved, onChange, onPendingChange, startsWithSolution } = props;
   const { puzzle, solution } = loaded;
   const designs = useMemo(() => listDesigns(puzzle), [puzzle]);
-  const initialDesign = useMemo(() => getInitialDesign(puzzle), [puzzle]);
-  const tried = saved.moves.flatMap((id) => designs.find((design) => design.id === id) ?? []);
-  const [flow, send] = useMachine(defendMachine);
-  const { seenTrials } = flow.context;
-  const isWatching = flow.matches('watching');
+  const tried = saved.moves.flatMap(
+    (move) => designs.find((design) => move === design.id || move === getTryMove(puzzle, design)) ?? [],
+  );
   const isSolved = isSolvedBy(loaded, saved.moves);
-  const asksPrediction = Boolean(puzzle.isDilemma) && saved.prediction === undefined && tried.length === 0;
-  const countFailures = ({ id }: Design) =>
-    getTrialResults(solution, id).filter(({ holds }) => !holds).length;
+  const solutionDesign = designs.find(({ id }) => id === solution.moves[0]) as Design;
 
-  /** A design that fails goes straight to its failure, unless it is a dilemma's, whose merit must be seen too. */
-  function watch(design: Design): void {
-    const failure = getTrialResults(solution, design.id).findIndex(({ holds }) => !holds);
-    send({ type: 'watch', design, trialIndex: puzzle.isDilemma ? 0 : Math.max(0, failure) });
+  /** A design that fails goes straight to its failure. One that holds plays every trial. Two worlds play at once. */
+  function planTest(design: Design, firstIndex?: number) {
+    const results = getTrialResults(solution, design.id);
+    const failure = results.findIndex(({ holds }) => !holds);
+    const needed = failure < 0 ? [...results.keys()] : [failure];
+    const trialIndex = firstIndex ?? (needed[0] as number);
+    const isDecided = puzzle.viewpoint || !results[trialIndex]?.holds;
+    const showing: Showing = { design, trialIndex, part: 'run' };
+    return { showing, queue: isDecided ? [] : needed.filter((index) => index !== trialIndex) };
+  }
+  function showEnd(design: Design): Showing {
+    const { showing, queue } = planTest(design);
+    return { design, trialIndex: queue.at(-1) ?? showing.trialIndex, part: 'end' };
+  }
+  function showProblem(): Showing {
+    const design = getInitialDesign(puzzle);
+    return { design, trialIndex: design.id ? showEnd(design).trialIndex : 0, part: 'problem' };
+  }
+  function planSolution() {
+    const { showing, queue } = planTest(solutionDesign);
+    return {
+      showing: { ...(puzzle.isDilemma ? showEnd(solutionDesign) : showing), isSolution: true },
+      queue,
+    };
+  }
+  function getInput(): DefendInput {
+    if (startsWithSolution)
+      return { ...planSolution(), startsIn: puzzle.isDilemma ? 'concluded' : 'testing' };
+    const last = tried.at(-1);
+    if (!last) return { showing: showProblem(), queue: [], startsIn: 'choosing' };
+    return {
+      showing: showEnd(last),
+      queue: [],
+      startsIn: puzzle.isDilemma && isSolved ? 'concluded' : 'judged',
+    };
   }
 
-  const lastDesign = isSolved || puzzle.choices.length > 1 ? tried.at(-1) : undefined;
-  const design = flow.context.design ?? lastDesign ?? initialDesign;
-  const lastTrial = puzzle.trials.length - 1;
-  const [restingTrial, restingMoment] = isSolved ? ([lastTrial, 'end'] as const) : ([0, 'start'] as const);
-  const trialIndex = isWatching ? flow.context.trialIndex : restingTrial;
-  const trial = useTrial(loaded, design, trialIndex, isWatching ? 'playing' : restingMoment);
+  const [flow, send] = useMachine(defendMachine, { input: getInput() });
+  const { showing, seenTrials } = flow.context;
+  const { design } = showing;
+  const isTesting = flow.matches('testing');
+  const first = useTrial(loaded, showing, puzzle.viewpoint ? 0 : showing.trialIndex) as TrialRun;
+  const second = useTrial(loaded, showing, puzzle.viewpoint ? 1 : null);
+  const runs: readonly [TrialRun, ...TrialRun[]] = second ? [first, second] : [first];
+  const playback = combinePlaybacks(runs.map((run) => run.playback));
 
-  const isNewlySeen = trial.playback?.state === 'ended' && !seenTrials.includes(trialIndex);
+  const hasTrialEnded = flow.matches({ testing: 'playing' }) && playback.state === 'ended';
   useEffect(() => {
-    if (isNewlySeen) send({ type: 'end trial' });
-  }, [isNewlySeen, send]);
+    if (hasTrialEnded) send({ type: 'end trial' });
+  }, [hasTrialEnded, send]);
 
   // The page marks a puzzle with a `best` as solved, which would give the result away while a trial plays.
-  const isWinDue =
-    isSolved && !isSolvedBy(loaded, saved.best ?? []) && (!isWatching || seenTrials.includes(lastTrial));
+  const isWinDue = isSolved && !isTesting && !isSolvedBy(loaded, saved.best ?? []);
   useEffect(() => {
     if (isWinDue) onChange({ ...saved, best: saved.moves });
   }, [isWinDue, saved, onChange]);
-  // A puzzle that is played again already has a `best`, so its mark can improve at once.
-  usePendingResult(isWatching && !seenTrials.includes(lastTrial), onPendingChange);
+  usePendingResult(isTesting, onPendingChange);
+
+  /** Whether the learner knows how a design does in a trial. Moving on before a test has ended reveals its rest. */
+  function isKnown({ id }: Design, trialIndex: number): boolean {
+    if (id === design.id && isTesting) return seenTrials.includes(trialIndex);
+    if (id === design.id && !flow.matches('choosing')) return true;
+    return tried.some((other) => other.id === id) || (saved.hasGivenUp === true && id === solutionDesign.id);
+  }
+
+  function saveTry(chosen: Design): void {
+    const move = getTryMove(puzzle, chosen);
+    const known = saved.moves.filter((id) =>
+      tried.some((other) => [other.id, getTryMove(puzzle, other)].includes(id)),
+    );
+    onChange({ ...saved, moves: [...known.filter((id) => id !== move), move] });
+  }
 
   return {
-    ...trial,
+    loaded,
     puzzle,
-    definitions: loaded.definitions,
-    design,
-    trialIndex,
-    results: getTrialResults(solution, design.id),
-    seenTrials,
-    hasNextTrial: trialIndex < lastTrial && (puzzle.isDilemma || isSoundDesign(solution, design.id)),
-    isSolved,
-    asksPrediction,
-    isDamaged: tried.length < saved.moves.length,
+    designs,
+    flow,
+    showing,
+    runs,
     tried,
-    /** The untried design that comes closest to holding. */
-    falseFix: designs
-      .filter((other) => countFailures(other) > 0 && !tried.includes(other))
-      .toSorted((a, b) => countFailures(a) - countFailures(b))[0],
-    hint: flow.matches({ choosing: 'hint' })
-      ? puzzle.hints[(saved.hints - 1) % puzzle.hints.length]
-      : undefined,
-    send,
-    watch,
-    /** In a dilemma, the first design that is chosen is also the prediction that it always works. */
-    commit(chosen: Design): void {
-      const moves = [...tried.filter((other) => other !== chosen), chosen].map(({ id }) => id);
-      onChange(asksPrediction ? { ...saved, moves, prediction: 'possible' } : { ...saved, moves });
-      watch(chosen);
+    isSolved,
+    isKnown,
+    results: getTrialResults(solution, design.id),
+    isSound: isSoundDesign(solution, design.id),
+    isDamaged: tried.length < saved.moves.length,
+    holdsBack: !(saved.best || saved.hasGivenUp || showing.isSolution || tried.length > (isTesting ? 1 : 0)),
+    playback: isTesting
+      ? { ...playback, skip: () => send({ type: 'review', showing: { ...showing, ...showEnd(design) } }) }
+      : playback,
+    /** @param trialIndex The trial to play first. */
+    test(chosen: Design, trialIndex?: number): void {
+      const plan = planTest(chosen, trialIndex);
+      const isJudged = puzzle.trials.every((_, index) => isKnown(chosen, index));
+      send(isJudged ? { type: 'review', showing: plan.showing } : { type: 'test', ...plan });
+      saveTry(chosen);
     },
-    /** Ends a dilemma with a table of all designs, so that the learner needn't watch each. */
-    compareDesigns(): void {
-      onChange({ ...saved, moves: [...new Set([...tried, ...designs])].map(({ id }) => id) });
-      send({ type: 'stop watching' });
+    slide: (chosen: Design) => send({ type: 'slide', showing: showEnd(chosen) }),
+    releaseSlider(chosen: Design): void {
+      const isShown = flow.matches('sliding') && chosen.id === design.id;
+      send({ type: 'review', showing: isShown ? showing : showEnd(chosen) });
+      saveTry(chosen);
     },
-    predictImpossible: () => onChange({ ...saved, prediction: 'impossible' }),
-    showHint(): void {
-      send({ type: 'ask for hint' });
-      onChange({ ...saved, hints: saved.hints + 1 });
+    declareImpossible(): void {
+      send({ type: 'conclude', showing: showEnd(solutionDesign) });
+      onChange({ ...saved, moves: solution.moves });
+    },
+    showSolution(): void {
+      const plan = planSolution();
+      send(puzzle.isDilemma ? { type: 'conclude', showing: plan.showing } : { type: 'test', ...plan });
+      recordShownSolution(props, isSolved);
+    },
+    reset(): void {
+      send({ type: 'reset', showing: showProblem() });
+      onChange({ ...saved, moves: [] });
     },
   };
 }

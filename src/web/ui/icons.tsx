@@ -72,6 +72,7 @@ export const CollapseIcon = fromLucide(lucide.ChevronsDown);
 export const PlayIcon = fromLucide(lucide.Play, 'currentColor');
 export const PauseIcon = fromLucide(lucide.Pause, 'currentColor');
 export const StepIcon = fromLucide(lucide.SkipForward);
+export const SkipIcon = fromLucide(lucide.FastForward);
 export const BackIcon = fromLucide(lucide.SkipBack);
 export const ResetIcon = fromLucide(lucide.RotateCcw);
 export const UndoIcon = fromLucide(lucide.Undo2);

@@ -6,12 +6,8 @@ import {
   BackIcon,
   Button,
   CloseIcon,
-  CrashIcon,
   cx,
-  DelayIcon,
-  DropIcon,
   IconButton,
-  PartitionIcon,
   PauseIcon,
   PlayIcon,
   ResetIcon,
@@ -36,23 +32,7 @@ import type { StageTool } from './gestures';
 import { Scrubber } from './Scrubber';
 import styles from './StageFigure.module.css';
 import { Story } from './Story';
-
-const TOOL_LABELS = { crash: 'Crash', partition: 'Partition', delay: 'Delay', drop: 'Drop' } as const;
-
-const TOOL_ICONS = {
-  crash: <CrashIcon size={18} />,
-  partition: <PartitionIcon size={18} />,
-  delay: <DelayIcon size={18} />,
-  drop: <DropIcon size={18} />,
-};
-
-const TOOL_HINTS: Readonly<Record<StageTool, string>> = {
-  crash: 'Pick a node to crash or restart.',
-  partition: 'Draw a line across links, or pick a node to cut off.',
-  delay: 'Drag a link aside to delay it. Pick it again to repair it.',
-  drop: 'Pick a message, or a link to choose from its messages.',
-  menu: 'Pick a node, link or message to see all its faults.',
-};
+import { MAIN_TOOLS, TOOL_HINTS, TOOL_ICONS, TOOL_LABELS } from './stage-tools';
 
 const GESTURE_HINT = 'Click a node to crash it. Draw a line to cut. Drag a link to delay.';
 
@@ -169,7 +149,7 @@ export function StageFigure({
   const showsDetails = hasDetails && details.isOpen;
   const hasSettings =
     !locked && isPartVisible('knobs') && layOutSettings(run.scenario, isLab).overflow.length > 0;
-  const mainTools = canBreak ? (Object.keys(TOOL_LABELS) as (keyof typeof TOOL_LABELS)[]) : [];
+  const mainTools = canBreak ? MAIN_TOOLS : [];
 
   /** Messages stand still while the first one is being picked. */
   function pick(next: StageTool | null): void {

@@ -1,7 +1,7 @@
 /** Finds what is under a pointer, and what a drag means. All points are in stage units. */
 
 import type { Mark, Point } from '#/engine/contracts';
-import { type Micros, type NodeId, nodeId } from '#/engine/sim';
+import { type Micros, nodeId } from '#/engine/sim';
 import { formatDuration } from '#/engine/text';
 import {
   dot,
@@ -18,17 +18,10 @@ import { curvePath, path, type Shape, zigzagPath } from '#/web/drawing/shapes';
 import type { Run } from '../run';
 import { drawTag, getBodyPath } from './draw-marks';
 import type { PlacedMessage } from './draw-motion';
-import { applySetting, inject, previewSetting } from './edit-faults';
+import { createFaultEditor, type FaultEditor } from './fault-editor';
 import { getGap } from './find-cracks';
 import { getCrackHandle } from './StageDrawing';
-import {
-  createDelay,
-  cutLinks,
-  getClockSetting,
-  roundDelay,
-  roundOffset,
-  type Target,
-} from './stage-actions';
+import { getClockSetting, roundDelay, roundOffset, type Target } from './stage-actions';
 import { formatOffset, type StageLink, type StageModel } from './stage-model';
 
 /** `menu` opens the target's list of actions. */
@@ -141,7 +134,7 @@ export function previewDrag(model: StageModel, pulled: Drag['pulled'], turned: D
   };
 }
 
-function pullLink(run: Run, link: StageLink, [from, to]: Segment): Drag {
+function pullLink(editor: FaultEditor, link: StageLink, [from, to]: Segment): Drag {
   const normal = getNormal(link.segment);
   const across = dot(subtract(to, link.segment[0]), normal);
   // A first drag along the link bends it too. A later one must be able to straighten it.
@@ -152,7 +145,6 @@ function pullLink(run: Run, link: StageLink, [from, to]: Segment): Drag {
   const sliderDelayUs = link.delayUs - link.extraDelayUs;
   const delayUs = roundDelay(Math.max(0, link.maxDelayUs * (bend / link.maxBend) ** 2 - sliderDelayUs));
   const middle = getCurvePoint(link.segment, bend, 0.5);
-  const command = createDelay(link, delayUs, Math.sign(bend) || 1);
   return {
     pulled: { link, bend },
     preview: [
@@ -163,12 +155,11 @@ function pullLink(run: Run, link: StageLink, [from, to]: Segment): Drag {
         'plum',
       ),
     ],
-    showResult: () => run.tries?.previewFault(command),
-    finish: () => inject(run, command),
+    ...editor.dragDelay(link, delayUs, Math.sign(bend) || 1),
   };
 }
 
-function drawLine(run: Run, { links }: StageModel, line: Segment): Drag {
+function drawLine(editor: FaultEditor, { links }: StageModel, line: Segment): Drag {
   const crossed = links.filter((link) => getPieces(link).some((piece) => findCrossing(piece, line) !== null));
   const visible = crossed.filter(({ isQuiet }) => !isQuiet);
   return {
@@ -176,12 +167,14 @@ function drawLine(run: Run, { links }: StageModel, line: Segment): Drag {
       ...visible.flatMap((link) => drawHighlight({ type: 'link', link })),
       path(zigzagPath(line), { stroke: '--plum', width: 4 }),
     ],
-    finish: () => cutLinks(run, crossed),
+    finish: () => editor.cut(crossed),
   };
 }
 
 /** Points a clock's hand at the pointer. The clock is then at most half a turn from true time. */
-function turnHand(run: Run, node: NodeId, { at, periodUs }: Dial, to: Point, now: Micros): Drag {
+function turnHand(run: Run, editor: FaultEditor, dial: Dial, to: Point, now: Micros): Drag {
+  const { at, periodUs } = dial;
+  const node = nodeId(dial.node);
   const fromTrueTime = Math.atan2(to[0] - at[0], at[1] - to[1]) / (2 * Math.PI) - now / periodUs;
   const turns = fromTrueTime - Math.round(fromTrueTime);
   const steps = Math.abs(turns) < MIN_TURN ? 0 : Math.round(turns * DIAL_STEPS);
@@ -190,8 +183,7 @@ function turnHand(run: Run, node: NodeId, { at, periodUs }: Dial, to: Point, now
   return {
     preview: [],
     turned: { node, offsetUs, at: now },
-    showResult: () => previewSetting(run, setting),
-    finish: () => applySetting(run, setting),
+    ...editor.dragSetting(setting),
   };
 }
 
@@ -206,12 +198,13 @@ export function findDrag(
   line: Segment,
   tool: StageTool | null,
   now = run.now(),
+  editor = createFaultEditor(run),
 ): Drag | null {
   const dial = findDial(model, line[0]);
-  if (dial && tool !== 'partition') return turnHand(run, nodeId(dial.node), dial, line[1], now);
+  if (dial && tool !== 'partition') return turnHand(run, editor, dial, line[1], now);
   const target = findTarget(model, [], line[0], tool === 'delay' ? tool : null);
   if (target?.type === 'link' && !target.link.isCut && tool !== 'partition') {
-    return pullLink(run, target.link, line);
+    return pullLink(editor, target.link, line);
   }
-  return tool !== 'delay' ? drawLine(run, model, line) : null;
+  return tool !== 'delay' ? drawLine(editor, model, line) : null;
 }

@@ -18,7 +18,7 @@ export function SavedPuzzle(props: Props) {
   const saved = usePuzzleProgress(id);
   const grader: PlayGrader = {
     isWin: (moves) => isSolvedBy(loaded, moves),
-    isUnaided: (play) => isUnaided(loaded, play),
+    isUnaided,
   };
   const panelProps = {
     ...props,

@@ -1,0 +1,22 @@
+import { CrashIcon, DelayIcon, DropIcon, PartitionIcon } from '#/web/ui';
+import type { StageTool } from './gestures';
+
+/** The tools that have a button. */
+export const MAIN_TOOLS = ['crash', 'partition', 'delay', 'drop'] as const;
+
+export const TOOL_LABELS = { crash: 'Crash', partition: 'Partition', delay: 'Delay', drop: 'Drop' } as const;
+
+export const TOOL_ICONS = {
+  crash: <CrashIcon size={18} />,
+  partition: <PartitionIcon size={18} />,
+  delay: <DelayIcon size={18} />,
+  drop: <DropIcon size={18} />,
+};
+
+export const TOOL_HINTS: Readonly<Record<StageTool, string>> = {
+  crash: 'Pick a node to crash or restart.',
+  partition: 'Draw a line across links, or pick a node to cut off.',
+  delay: 'Drag a link aside to delay it. Pick it again to repair it.',
+  drop: 'Pick a message, or a link to choose from its messages.',
+  menu: 'Pick a node, link or message to see all its faults.',
+};

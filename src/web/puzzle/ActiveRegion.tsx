@@ -1,0 +1,47 @@
+/** Lets only one puzzle of a page play: the one that was touched last, or else the one that has come into sight. */
+
+import { createContext, type ReactNode, useContext, useEffect, useId, useRef } from 'react';
+import { create } from 'zustand';
+
+/** A region is in sight while it reaches into this middle band of the window. */
+const BAND_MARGIN = '-35% 0px';
+
+/** The regions that may play. The last one does. */
+const useCandidates = create<{ readonly ids: readonly string[] }>(() => ({ ids: [] }));
+
+function setCandidate(id: string, isCandidate: boolean): void {
+  const others = useCandidates.getState().ids.filter((other) => other !== id);
+  useCandidates.setState({ ids: isCandidate ? [...others, id] : others });
+}
+
+const IsActiveContext = createContext(true);
+
+/** False while playback must wait. Always true outside an `ActiveRegion`. */
+export const useIsActive = (): boolean => useContext(IsActiveContext);
+
+export function ActiveRegion({ children }: { children: ReactNode }) {
+  const id = useId();
+  const ref = useRef<HTMLDivElement>(null);
+  const isActive = useCandidates(({ ids }) => ids.at(-1) === id);
+  useEffect(() => {
+    const band = new IntersectionObserver(
+      (entries) => setCandidate(id, entries.at(-1)?.isIntersecting ?? false),
+      { rootMargin: BAND_MARGIN },
+    );
+    // A region that was touched at the window's edge has never been in the band.
+    const viewport = new IntersectionObserver((entries) => {
+      if (!entries.at(-1)?.isIntersecting) setCandidate(id, false);
+    });
+    for (const observer of [band, viewport]) observer.observe(ref.current as Element);
+    return () => {
+      for (const observer of [band, viewport]) observer.disconnect();
+      setCandidate(id, false);
+    };
+  }, [id]);
+  const activate = () => setCandidate(id, true);
+  return (
+    <div ref={ref} onPointerDownCapture={activate} onKeyDownCapture={activate} onClickCapture={activate}>
+      <IsActiveContext value={isActive}>{children}</IsActiveContext>
+    </div>
+  );
+}

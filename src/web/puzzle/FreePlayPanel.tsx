@@ -1,0 +1,54 @@
+/** After a won Defend: the learner attacks their own design with the fault tools, and the spec judges. */
+
+import { useMemo, useState } from 'react';
+import { type Design, formatDesign, getDesignVariant } from '#/course/puzzles/defend';
+import type { DefendPuzzle } from '#/course/schema/puzzle';
+import { Button } from '#/web/ui';
+import { describeActivity, LiveControls, LiveStage, LiveTools, listLiveMenuItems } from './live-parts';
+import { PuzzleFrame } from './PuzzleFrame';
+import type { PuzzlePanelProps } from './puzzle-panel-props';
+import { useLiveRun } from './use-live-run';
+
+interface FreePlayPanelProps {
+  panel: PuzzlePanelProps<DefendPuzzle>;
+  design: Design;
+  onClose: () => void;
+}
+
+export function FreePlayPanel({ panel, design, onClose }: FreePlayPanelProps) {
+  const { loaded, onOpenInLab } = panel;
+  const { puzzle, module } = loaded;
+  const system = useMemo(
+    () => ({ scenario: puzzle.scenario, variant: getDesignVariant(puzzle, design) }),
+    [puzzle, design],
+  );
+  const [moveIds, setMoveIds] = useState<readonly string[]>([]);
+  const run = useLiveRun({ system, module, moveIds, onChange: setMoveIds });
+  const result = useMemo(() => run.judge?.getResult(), [run.judge]);
+  const invitation = {
+    verdict: 'Your design:',
+    headline: formatDesign(puzzle, design),
+    text: 'Try any fault on it.',
+  };
+  return (
+    <PuzzleFrame
+      panel={panel}
+      hasStarted
+      stage={<LiveStage run={run} />}
+      result={describeActivity(run) ?? (result ? { headline: result.text, text: result.why } : invitation)}
+      controls={
+        <>
+          <LiveControls run={run} />
+          <Button autoFocus onClick={onClose}>
+            Back to the tests
+          </Button>
+        </>
+      }
+      tools={<LiveTools run={run} />}
+      onHint={undefined}
+      onShowSolution={undefined}
+      onOpenInLab={onOpenInLab && (() => onOpenInLab(run.setup))}
+      menuItems={listLiveMenuItems(run)}
+    />
+  );
+}

@@ -1,0 +1,54 @@
+import { RunProvider } from '#/web/figure/run';
+import { attachUnits, CheckIcon, CloseIcon, cx, VisuallyHidden } from '#/web/ui';
+import styles from './Controls.module.css';
+import { PlayStage } from './PlayStage';
+import { StageBox } from './PuzzleFrame';
+import { RunStage } from './RunStage';
+import type { TrialRun } from './use-trial';
+
+export function TrialMark({ holds }: { holds: boolean }) {
+  const Icon = holds ? CheckIcon : CloseIcon;
+  return (
+    <>
+      <Icon className={styles.mark} />
+      <VisuallyHidden>{holds ? 'Passed: ' : 'Failed: '}</VisuallyHidden>
+    </>
+  );
+}
+
+interface TrialViewProps {
+  run: TrialRun;
+  /** Stands before the trial's title: "Test 2". */
+  label: string;
+  /** Undefined before the learner has chosen. */
+  holds: boolean | undefined;
+}
+
+/** A trial's stage, under its title and, at its end, its outcome. */
+export function TrialView({ run: { trial, play, player, outcome, hasEnded }, label, holds }: TrialViewProps) {
+  return (
+    <div className={styles.trial} data-part="trial">
+      <div className={styles.caption}>
+        <span>{attachUnits(`${label}: ${trial.title}`)}</span>{' '}
+        {outcome && (
+          <span
+            className={cx(styles.outcome, holds && styles.passed, holds === false && styles.failed)}
+            data-part="outcome"
+          >
+            {holds !== undefined && <TrialMark holds={holds} />}
+            {attachUnits(outcome.text)}
+          </span>
+        )}
+      </div>
+      <RunProvider value={player}>
+        <StageBox>
+          {play ? (
+            <PlayStage play={play} outcome={outcome} />
+          ) : (
+            <RunStage hasEnded={hasEnded} reaction={outcome?.reaction} />
+          )}
+        </StageBox>
+      </RunProvider>
+    </div>
+  );
+}

@@ -1,0 +1,28 @@
+import { useState } from 'react';
+import type { ResultLine } from './PuzzleFrame';
+import type { PuzzlePanelProps } from './puzzle-panel-props';
+
+/** Records that the solution was shown, which marks the puzzle to revisit. After a win, that is free. */
+export function recordShownSolution(
+  { saved, onChange }: Pick<PuzzlePanelProps, 'saved' | 'onChange'>,
+  isWon: boolean,
+): void {
+  if (!isWon) onChange({ ...saved, hasGivenUp: true });
+}
+
+/**
+ * Goes through a puzzle's hints.
+ * @param subject What is on the stage. A hint stays until this changes.
+ */
+export function useHint({ loaded, saved, onChange }: PuzzlePanelProps, subject: unknown) {
+  const { hints } = loaded.puzzle;
+  const [shown, setShown] = useState<{ readonly subject: unknown } | null>(null);
+  const line: ResultLine = { verdict: 'Hint:', text: hints.at((saved.hints - 1) % hints.length) };
+  return {
+    line: shown && shown.subject === subject ? line : undefined,
+    show(): void {
+      setShown({ subject });
+      onChange({ ...saved, hints: saved.hints + 1 });
+    },
+  };
+}

@@ -1,0 +1,66 @@
+/** The flow of a system that takes faults. The learner's own moves are the page's. */
+
+import { assign, setup } from 'xstate';
+import type { Micros } from '#/engine/sim';
+import type { StageTool } from '#/web/figure/stage/gestures';
+
+/** Where a try's player starts. Each new object starts it again. */
+export interface Opening {
+  /** Defaults to the start. */
+  readonly atUs?: Micros | undefined;
+}
+
+export const LAST_FRAME: Opening = { atUs: Number.POSITIVE_INFINITY };
+
+type MoveIds = readonly string[];
+
+interface LiveContext {
+  readonly opening: Opening;
+  /** Shown in place of the learner's moves, until their next one. */
+  readonly solution: MoveIds | null;
+  /** What a held slider or link would give. */
+  readonly preview: MoveIds | null;
+  readonly undoStack: readonly MoveIds[];
+  readonly tool: StageTool | null;
+}
+
+type LiveEvent =
+  | { readonly type: 'change'; readonly opening: Opening; readonly undoStack: readonly MoveIds[] }
+  | { readonly type: 'preview'; readonly moves: MoveIds | null }
+  | { readonly type: 'show solution'; readonly moves: MoveIds }
+  | { readonly type: 'pick tool'; readonly tool: StageTool }
+  | { readonly type: 'drop tool' };
+
+export const liveMachine = setup({
+  types: {
+    context: {} as LiveContext,
+    events: {} as LiveEvent,
+    input: {} as Pick<LiveContext, 'opening' | 'solution'>,
+  },
+}).createMachine({
+  context: ({ input }) => ({ ...input, preview: null, undoStack: [], tool: null }),
+  initial: 'watching',
+  on: {
+    change: {
+      target: '.watching',
+      actions: assign(({ event: { opening, undoStack } }) => ({
+        opening,
+        undoStack,
+        solution: null,
+        preview: null,
+      })),
+    },
+    preview: {
+      target: '.watching',
+      actions: assign(({ event }) => ({ preview: event.moves, opening: LAST_FRAME })),
+    },
+    'show solution': {
+      target: '.watching',
+      actions: assign(({ event }) => ({ solution: event.moves, opening: {}, tool: null })),
+    },
+    'pick tool': { target: '.aiming', actions: assign({ tool: ({ event }) => event.tool }) },
+    'drop tool': { target: '.watching', actions: assign({ tool: null }) },
+  },
+  // A tool stays picked after its first use, but its instruction gives way to the result.
+  states: { watching: {}, aiming: {} },
+});
