@@ -32,7 +32,7 @@ export interface Grader {
 interface Grade {
   readonly kind: 'question' | 'puzzle' | 'exercise';
   readonly isEarned: boolean;
-  /** For a question or puzzle: true if it was earned at the first attempt, without help. */
+  /** True if it was earned at the first attempt: without a question's hint, or Show me. */
   readonly isUnaided?: boolean;
   /** Starts the heading of the column that says so. */
   readonly name?: string;
@@ -114,7 +114,7 @@ async function gradePuzzle(id: string, { puzzles }: Submission, grader: Grader):
   const firstWin = plays.find((play) => (play === current ? isVerified : Boolean(play.moves?.length)));
   const name = `puzzle ${id}`;
   const counted = firstWin ?? current;
-  // A dilemma ends by showing every design.
+  // A dilemma ends by ruling out every design, tried or not.
   const countsDesigns =
     loaded?.puzzle.kind === 'brief' || (loaded?.puzzle.kind === 'defend' && !loaded.puzzle.isDilemma);
   const toCells = (solved: string, hints: number) => ({

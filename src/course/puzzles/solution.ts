@@ -53,14 +53,22 @@ export interface ListedPuzzle
   readonly difficulty: 'Easy' | 'Medium' | 'Hard';
 }
 
-/** Rates a puzzle by how much there is to think through: a Break by its par, and a Defend by its number of designs. */
-export function rateDifficulty({
-  moves,
-  designs,
-  holding,
-}: Omit<Solution, 'digest'>): ListedPuzzle['difficulty'] {
-  if (holding) return 'Medium';
-  const size = designs ? Object.keys(designs).length : moves.length;
+/** However many stops a slider has, it is too low, right or too high. */
+const SLIDER_CASES = 3;
+
+/**
+ * Rates a puzzle by how much there is to think through: a Defend by its number of designs, and others by their moves.
+ * @param moves Those of its solution.
+ */
+export function rateDifficulty(puzzle: Puzzle, moves: readonly string[]): ListedPuzzle['difficulty'] {
+  if (puzzle.kind === 'brief') return 'Medium';
+  const size =
+    puzzle.kind === 'defend'
+      ? puzzle.choices.reduce(
+          (count, { isSlider, options }) => count * (isSlider ? SLIDER_CASES : options.length),
+          1,
+        )
+      : moves.length;
   if (size <= 4) return 'Easy';
   return size <= 6 ? 'Medium' : 'Hard';
 }

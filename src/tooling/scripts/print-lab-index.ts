@@ -49,7 +49,7 @@ for (const { slug, puzzles: own = [] } of raw.lessons)
   for (const { puzzle, solution } of own) {
     const { id, replaces, kind, title, concept, isOptional } = puzzle;
     const par = kind === 'break' && solution ? solution.moves.length : null;
-    const difficulty = rateDifficulty(solution ?? { moves: [] });
+    const difficulty = rateDifficulty(puzzle, solution?.moves ?? []);
     puzzles.push({ id, replaces, lesson: slug, kind, title, concept, isOptional, par, difficulty });
   }
 

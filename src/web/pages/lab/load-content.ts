@@ -2,9 +2,11 @@
  * Loads every scenario, with or without a lesson, for the pages that list them all. Needs no lesson text, so
  * it works offline.
  */
+
 import { lessonScenarios } from 'virtual:lesson-scenarios';
 import { type Content, parseContent } from '#/course/parse-content';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
+import { loadPuzzleScenario, puzzleScenarioNames } from './puzzle-scenarios';
 
 const protocolScenarios = import.meta.glob('/src/protocols/*/scenarios/*.ts', {
   import: 'default',
@@ -36,10 +38,10 @@ export function loadContent(): Promise<Content> {
 }
 
 export async function loadScenarioNames(): Promise<string[]> {
-  return Object.keys((await loadContent()).scenarios);
+  return [...Object.keys((await loadContent()).scenarios), ...puzzleScenarioNames];
 }
 
 /** Returns undefined for an unknown name. */
 export async function loadScenario(name: string): Promise<Scenario | undefined> {
-  return (await loadContent()).scenarios[name];
+  return (await loadContent()).scenarios[name] ?? loadPuzzleScenario(name);
 }

@@ -31,7 +31,7 @@ export function EndingPage() {
   }));
   const solvedCount = results.filter(({ mark }) => mark !== 'open').length;
   const unaidedCount = results.filter(({ mark }) => mark === 'unaided').length;
-  const tally = `${solvedCount} of ${levels.length} levels, ${unaidedCount} with no hint or wrong answer`;
+  const tally = `${solvedCount} of ${levels.length} levels, ${unaidedCount} unaided`;
   const suggestions = suggestPuzzles(progress)
     .filter((puzzle) => !levels.includes(puzzle))
     .slice(0, SUGGESTION_COUNT);

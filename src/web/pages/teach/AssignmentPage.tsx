@@ -122,7 +122,8 @@ function Work({ assignment, progress }: { assignment: DecodedAssignment; progres
     <>
       <p>
         Your work is saved only in this browser, so use the same one throughout. In a quiz, your teacher sees
-        your first answer, and whether you first solved a puzzle unaided.
+        your first answer, and how many hints you took. A puzzle counts once you solve it yourself, and your
+        teacher sees whether you pressed Show me first.
       </p>
       {assignment.isDamaged && (
         <Notice tone="warning" title="This link is damaged">

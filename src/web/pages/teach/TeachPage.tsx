@@ -52,11 +52,13 @@ export function TeachPage() {
         answers are checked against the key. You get one row per student, with a score and its maximum: one
         point for each right first answer, solved puzzle and passed exercise. The row also has their first
         answer to each question, the result of each puzzle and exercise, and whether they opened our solution.
-        The last columns say which first attempts were unaided: no hint or wrong answer. A failed design costs
-        nothing, and the row says how many designs were tried. Every file is graded against your link. Missing
-        work, duplicate names and damaged files are flagged. If a question or puzzle has left the course, a
-        student who got it right keeps that credit, marked as unverified. The others get the one that has
-        replaced it. If there is none, it doesn’t count towards their maximum.
+        The last columns say which first attempts were unaided: a question without a hint, or a puzzle without{' '}
+        <b>Show me</b>. Watching a solution earns no point until the student has solved the puzzle too. A
+        puzzle’s hints and failed tries cost nothing, but the row counts its hints and designs. In work from
+        version 1.2 or earlier, a puzzle’s hint still counts as help. Every file is graded against your link.
+        Missing work, duplicate names and damaged files are flagged. If a question or puzzle has left the
+        course, a student who got it right keeps that credit, marked as unverified. The others get the one
+        that has replaced it. If there is none, it doesn’t count towards their maximum.
       </p>
       <Gradebook link={link} onLinkChange={setLink} />
       <p>

@@ -45,7 +45,9 @@ export function getPuzzleItemStatus(
   const retiredIds = listAcceptedIds(assignedId, puzzle).filter((id) => id !== puzzle.id);
   if (retiredIds.some((id) => getPuzzleProgress(progress, id).best))
     return { isDone: true, text: 'You solved the puzzle that this one replaces' };
-  const { moves, hints, best } = getPuzzleProgress(progress, puzzle.id);
+  const { moves, hints, best, credit } = getPuzzleProgress(progress, puzzle.id);
+  if (!best && credit.mark === 'revisit')
+    return { isDone: false, text: 'You have seen a solution. Solve it yourself to earn the point.' };
   if (!best)
     return { isDone: false, text: moves.length + hints > 0 ? 'Started, not solved yet' : 'Not started' };
   if (isWin && !isWin(best))

@@ -38,7 +38,9 @@ export function createSubmission(
     }),
     puzzles: Array.from(puzzleIds, (slug) => {
       const { best, moves, firstAttempt } = getPuzzleProgress(progress, slug);
-      const hasDesigns = puzzles.some(({ id, kind }) => id === slug && kind !== 'break');
+      const hasDesigns = puzzles.some(
+        ({ id, kind }) => id === slug && (kind === 'defend' || kind === 'brief'),
+      );
       const designsTried = hasDesigns ? listTriedDesigns(best ?? moves).length : undefined;
       return { slug, moves: best && [...best], ...firstAttempt, designsTried };
     }),

@@ -28,6 +28,7 @@ import {
 } from '#/web/player';
 import { Link } from '#/web/router';
 import { Button, Notice, NumberField, useEntrySnapshot, useToast } from '#/web/ui';
+import { loadPuzzleScenario } from '../puzzle-scenarios';
 import { ClusterControls } from './ClusterControls';
 import { findClusterScenario } from './cluster-scenario';
 import { ExportMenu } from './ExportMenu';
@@ -130,7 +131,7 @@ export function Playground({
   const selectScenario = useCallback(
     async (name: string, variant: Variant = DEFAULT_VARIANT) => {
       const requestId = ++latestRequest.current;
-      const scenario = findScenario(content, name);
+      const scenario = findScenario(content, name) ?? (await loadPuzzleScenario(name));
       if (!scenario) return showError(rejectUnknownScenario(name));
       const module = await loadProtocol(scenario.protocol);
       if (requestId !== latestRequest.current) return;

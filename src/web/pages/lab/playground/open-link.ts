@@ -5,6 +5,7 @@ import { type OpenLinkResult, rejectUnknownScenario } from '#/engine/share-links
 import { loadProtocol } from '#/protocols/load-protocol';
 import { createSimulationClient } from '#/web/workers/clients';
 import { JobTimeoutError } from '#/web/workers/worker-client';
+import { loadPuzzleScenario } from '../puzzle-scenarios';
 
 /** Even a slow machine replays an ordinary link in a second or two. */
 const TIMEOUT_MS = 10_000;
@@ -20,7 +21,7 @@ export async function openLinkInWorker(
   const parsed = decodeLink(text);
   if (!parsed.ok && !parsed.payload) return { ...parsed, fallback: null };
   const name = parsed.payload?.scenario ?? '';
-  const scenario = findScenario(content, name);
+  const scenario = findScenario(content, name) ?? (await loadPuzzleScenario(name));
   if (!scenario) return rejectUnknownScenario(name);
   const fallback = async () => (await import('#/web/workers/simulation-jobs')).replayLink;
   try {

@@ -1,0 +1,23 @@
+/** The lab opens a puzzle's runs in the puzzle's own scenario, under a name that says where to load it. */
+
+import type { Scenario } from '#/engine/scenario/schema/scenario';
+import type { Puzzle, SimulatedPuzzle } from '../schema/puzzle';
+
+/** Part of links and saved runs, so it must never change. */
+const NAME_PREFIX = 'puzzle-';
+
+/** True if a puzzle has runs that play in time. A Break's messages wait to be delivered, which the lab can't do. */
+export const opensInLab = ({ kind }: Pick<Puzzle, 'kind'>): boolean => kind === 'live' || kind === 'defend';
+
+export const getLabScenarioName = (puzzleId: string): string => NAME_PREFIX + puzzleId;
+
+/** Returns the puzzle's id in a name from `getLabScenarioName`, and null for any other name. */
+export const parseLabScenarioName = (name: string): string | null =>
+  name.startsWith(NAME_PREFIX) ? name.slice(NAME_PREFIX.length) : null;
+
+export const getLabScenario = ({ id, title, scenario }: SimulatedPuzzle): Scenario => ({
+  ...scenario,
+  name: getLabScenarioName(id),
+  title,
+  runLength: 'fixed',
+});

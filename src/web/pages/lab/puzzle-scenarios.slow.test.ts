@@ -1,0 +1,34 @@
+import { assert, expect, it } from 'vitest';
+import { loadCoursePuzzles } from '#/course/puzzles/course-puzzles.fixture';
+import { createLabLink } from '#/course/puzzles/create-lab-link';
+import { getLabScenarioName, opensInLab, parseLabScenarioName } from '#/course/puzzles/lab-scenario';
+import { listPuzzleRuns } from '#/course/results/puzzle-runs.fixture';
+import { runToEnd } from '#/engine/runs/finished-run';
+import { createPlaygroundScenario } from '#/engine/scenario/playground-scenario';
+import { openLink } from '#/engine/share-links/open';
+import { formatDigest } from '#/engine/sim';
+import { loadProtocol } from '#/protocols/load-protocol';
+import { loadContent } from './load-content';
+import { loadPuzzleScenario } from './puzzle-scenarios';
+
+const puzzles = (await loadCoursePuzzles()).filter(({ puzzle }) => opensInLab(puzzle));
+
+it.each(puzzles)('opens the very runs of $puzzle.id in the lab, in its scene', async (loaded) => {
+  const scenario = await loadPuzzleScenario(getLabScenarioName(loaded.puzzle.id));
+  assert(scenario && loaded.module);
+  const { puzzle, module } = loaded;
+  expect(scenario.scene).toBe(puzzle.scenario.scene);
+  for (const run of listPuzzleRuns(loaded, 8).slice(0, module.meter ? 1 : 8)) {
+    const link = createLabLink(loaded, run) ?? '';
+    const opened = await openLink(link, { scenarios: { [scenario.name]: scenario } }, loadProtocol);
+    const { digest } = runToEnd(run.scenario, module, run.variant, run.commands).view;
+    expect(opened.ok ? opened.payload.digest : opened.reason, run.name).toBe(formatDigest(digest));
+    expect(() => createPlaygroundScenario(scenario, module, run.variant)).not.toThrow();
+  }
+});
+
+it('keeps the names of puzzles apart from those of other scenarios', async () => {
+  expect(Object.keys((await loadContent()).scenarios).filter(parseLabScenarioName)).toEqual([]);
+  expect(await loadPuzzleScenario('puzzle-unknown')).toBeUndefined();
+  expect(await loadPuzzleScenario('cap')).toBeUndefined();
+});

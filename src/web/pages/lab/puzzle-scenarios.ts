@@ -1,0 +1,25 @@
+/** The scenarios of puzzles, which the lab doesn't list, and loads only when a link names one. */
+
+import { puzzles } from 'virtual:lesson-puzzle-index';
+import { findCurrent, listIds } from '#/course/grading/successors';
+import {
+  getLabScenario,
+  getLabScenarioName,
+  opensInLab,
+  parseLabScenarioName,
+} from '#/course/puzzles/lab-scenario';
+import type { Scenario } from '#/engine/scenario/schema/scenario';
+
+export const puzzleScenarioNames = puzzles.filter(opensInLab).flatMap(listIds).map(getLabScenarioName);
+
+/**
+ * Resolves to undefined unless the name is that of a puzzle's scenario. A retired puzzle's leads to its successor's.
+ * @throws If the puzzle can't be fetched.
+ */
+export async function loadPuzzleScenario(name: string): Promise<Scenario | undefined> {
+  const listed = findCurrent(puzzles.filter(opensInLab), parseLabScenarioName(name) ?? '');
+  if (!listed) return undefined;
+  const { loadPuzzle } = await import('#/web/pages/puzzles/load-puzzles');
+  const loaded = await loadPuzzle(listed);
+  return loaded?.module ? { ...getLabScenario(loaded.puzzle), name } : undefined;
+}
