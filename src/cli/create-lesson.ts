@@ -6,6 +6,7 @@ import { recordPuzzleGolden } from '#/course/node/golden/puzzle-golden';
 import { COURSE_FILE, readCourse } from '#/course/node/read-course';
 import { getSolutionsPath, readPuzzles } from '#/course/node/read-puzzles';
 import { auditBreak, type CasePlays } from '#/course/puzzles/audit-break';
+import { auditLive } from '#/course/puzzles/audit-live';
 import { computeSolution } from '#/course/puzzles/compute-solution';
 import type { Solution } from '#/course/puzzles/solution';
 import { loadProtocol } from '#/protocols/load-protocol';
@@ -15,6 +16,8 @@ import { loadLesson } from './load-content';
 import { verifyRawLesson } from './verify-lesson';
 
 const MAX_NAME_LENGTH = 40;
+/** Leaves room for the numbers in the ids of its puzzles. */
+const MAX_SLUG_LENGTH = MAX_NAME_LENGTH - 2;
 
 function parseArguments(argv: readonly string[]) {
   const command = new Command('npm run lesson:new --')
@@ -28,8 +31,10 @@ function parseArguments(argv: readonly string[]) {
   if (slug === undefined || title === undefined) {
     throw new UsageError('Give a slug and a title: npm run lesson:new -- gossip "How updates spread"');
   }
-  if (!/^[a-z0-9]+(?:-[a-z0-9]+)*$/.test(slug) || slug.length > MAX_NAME_LENGTH) {
-    throw new UsageError(`A slug must consist of lower-case letters, digits and dashes, not ${slug}.`);
+  if (!/^[a-z0-9]+(?:-[a-z0-9]+)*$/.test(slug) || slug.length > MAX_SLUG_LENGTH) {
+    throw new UsageError(
+      `A slug must consist of up to ${MAX_SLUG_LENGTH} lower-case letters, digits and dashes, not ${slug}.`,
+    );
   }
   if (title.trim() === '' || title.length > MAX_NAME_LENGTH) {
     throw new UsageError(`A title must have 1 to ${MAX_NAME_LENGTH} characters.`);
@@ -50,7 +55,7 @@ export async function createLesson(root: string, argv: readonly string[]): Promi
   if (!slugs.includes(previousSlug)) throw new UsageError(`There is no lesson called ${previousSlug}.`);
   const course = insertSlug(readFileSync(join(root, COURSE_FILE), 'utf8'), slug, previousSlug);
 
-  // Solving the puzzle takes a while, and a running development server must see only the complete lesson.
+  // Solving the puzzles takes a while, and a running development server must see only the complete lesson.
   const draftRoot = join(root, '.cache/new-lesson');
   const folder = join(draftRoot, 'lessons', slug);
   mkdirSync(join(folder, 'tests'), { recursive: true });
@@ -78,6 +83,7 @@ async function recordPuzzles(root: string, slug: string): Promise<void> {
     const solution = computeSolution(puzzle, module);
     solutions[puzzle.id] = solution;
     if (puzzle.kind === 'break') plays[puzzle.id] = auditBreak({ puzzle, module, solution }).plays;
+    if (puzzle.kind === 'live') plays[puzzle.id] = auditLive({ puzzle, module, solution }).plays;
   }
   writeFileSync(getSolutionsPath(root, slug), `${JSON.stringify(solutions, null, 2)}\n`);
   await recordPuzzleGolden(root, slug, plays);

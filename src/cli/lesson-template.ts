@@ -71,7 +71,7 @@ export default defineScenario({
 
 // A variant is the scenario with something changed, such as a slider or a fault.
 // To see how one ends, run: npm run -s lab -- run ${slug} --variant replyLost
-/** The default run, which loses the reply. The story and the prediction are about it. */
+/** The default run, which loses the reply. The Lab and embeds show it. */
 export const byDefault: Variant = {};
 export const calm: Variant = { knobs: { 'replies-lost': 0 } };
 export const requestLost: Variant = { script: [lose(message('browser', 'payment', 'charge'), 25 * ms)] };
@@ -82,67 +82,20 @@ export const replyLost: Variant = {
 };
 `;
 
-const LESSON_SOURCE = `import { answer, ask, defineStory, exhibit, ms, option, possibility, step } from '#/course/author';
+const LESSON_SOURCE = `import { answer, ask, exhibit, option, possibility } from '#/course/author';
 import * as variants from './scenario';
-
-/** The narrated opening: the intro's first Play tells the default run, and asks the prediction on the way. */
-export const story = defineStory(variants.byDefault, [
-  step(
-    'WRITE six words',
-    { type: 'sent', kind: 'charge' },
-    { afterUs: 25 * ms, asks: 'WRITE a short question.' },
-  ).caption('WRITE what the browser does.'),
-  step('WRITE at most six words', { type: 'persisted', key: 'ledger' }, { answers: true }).caption(
-    'WRITE what the service does.',
-  ),
-  step('WRITE at most six words', { type: 'dropped', kind: 'receipt' }, { afterUs: 15 * ms }).caption(
-    'WRITE what goes wrong.',
-  ),
-  step('WRITE at most six words', { type: 'completed' }).caption('WRITE who knows what at the end.'),
-]);
-
-/** What each task of the intro says, how it starts, and when it is done. The first is the story. */
-export const tasks = [
-  { text: 'Watch the story. WRITE a question about what happens.' },
-  {
-    text: 'Drag **Replies lost** to 0 %. WRITE a question about it.',
-    answer: 'WRITE one sentence that answers it.',
-    knobs: { 'replies-lost': 0 },
-  },
-  {
-    text: 'Nothing is lost now. Draw a line across the link. WRITE a question about what the browser sees.',
-    answer: 'WRITE one sentence that answers it.',
-    setup: { 'replies-lost': 0 },
-    drags: 'line',
-    commands: [{ verb: 'cut' }],
-  },
-];
 
 /** Facts in the text that no picture checks: claim.run('id', variant, { text, checks }). */
 export const claims = [];
 
 const charges = (length: number) => [{ node: 'payment', list: 'ledger', length }];
 
-/** The prediction and the questions. The runs decide which answers are right, except for ask.transfer. */
-export const prediction = ask.predict('bet', 'WRITE a name of at most eight words', variants.byDefault, {
-  question: 'WRITE the situation, then one question about how this run ends.',
-  section: 'WRITE a heading that says what happens',
-  hints: ['WRITE a first hint.', 'WRITE a second hint.', 'WRITE a hint that almost gives the answer.'],
-  reason: 'WRITE the rule that the answer shows.',
-  options: [
-    option('once', 'WRITE the right answer', charges(1)).because('WRITE why this is right.'),
-    option('not-at-all', 'WRITE what most people believe', charges(0))
-      .because('WRITE why this is wrong.')
-      .rightIf('WRITE what would have to be different', variants.requestLost),
-  ],
-});
-
-/** With the puzzles, four to six steps. Export further questions as reserve. See lessons/DATA.md. */
+/** Two to four questions on new cases. Export further ones as reserve. See lessons/DATA.md. */
 export const quiz = [
   ask.predict('how-many', 'WRITE a short name', variants.retried, {
-    question: 'WRITE a situation that the story didn’t show, then one question.',
+    question: 'WRITE a situation that the puzzles didn’t show, then one question.',
     pauseBefore: { type: 'timer fired' },
-    section: 'WRITE a heading that says what happens',
+    section: 'WRITE a heading that states the problem',
     hints: ['WRITE where to look, in words that also fit the twin.'],
     reason: 'WRITE the rule that both runs show.',
     options: [
@@ -173,7 +126,7 @@ export const quiz = [
     variant: variants.replyLost,
     pauseBefore: { type: 'delivered', kind: 'charge' },
     node: 'browser',
-    section: 'WRITE a heading that says what happens',
+    section: 'The first puzzle',
     hints: ['WRITE where to look.'],
     reason: 'WRITE what that node can’t know.',
     items: [
@@ -184,7 +137,7 @@ export const quiz = [
   ask.transfer('at-work', 'WRITE a short name', {
     question: 'WRITE a situation from work that the lesson didn’t show, then one question.',
     exhibit: exhibit.code('WRITE a file name', ['WRITE about ten lines of code to review']),
-    section: 'WRITE a heading that says what happens',
+    section: 'WRITE a heading that states the problem',
     hints: ['WRITE where to look.'],
     reason: 'WRITE the rule that the answer shows.',
     options: [
@@ -199,32 +152,51 @@ export const quiz = [
 const renderPuzzles = ({
   slug,
 }: LessonTemplateOptions) => `import { definePuzzles, goal, ms, run, say } from '#/course/author';
-import scenario from './scenario';
+import scenario, { calm, retried } from './scenario';
+
+const chargedInSilence = run.hasFacts({ response: 'timeout', charges: 1 });
+const chargedTwice = run.hasFacts({ charges: 2 });
 
 // See src/course/puzzles/README.md. After a change, run: npm run -s lab -- puzzles ${slug} --record
-export default definePuzzles({
-  kind: 'break',
-  id: ${toStringLiteral(slug)},
-  title: 'WRITE a short title',
-  rules: 'WRITE what the reader controls, and what the nodes do.',
-  concept: 'WRITE the name of the idea',
-  hints: ['WRITE a question that points at the idea.'],
-  // Only a tutorial may be this easy. Remove this line for your own puzzle.
-  isTutorial: true,
-  scenario,
-  network: { holds: ['charge', 'receipt'], untilUs: 500 * ms, opening: ['wait'] },
-  goals: [goal('WRITE the goal', 'WRITE its miss', run.hasFacts({ response: 'timeout', charges: 1 }))],
-  outcomes: [
-    {
-      when: [run.hasFacts({ response: 'timeout', charges: 1 })],
-      decidedBy: [{ type: 'timer fired' }],
-      text: 'WRITE what happened',
-      status: 'degraded',
-    },
-  ],
-  explanations: [say('WRITE why the reader’s moves worked.')],
-  deadEnds: [say('WRITE why the goal is now out of reach.', run.hasFacts({ response: 'receipt' }))],
-});
+// An id is part of an address and of saved work, so choose it before you publish.
+export default definePuzzles(
+  {
+    kind: 'live',
+    id: '${slug}-1',
+    title: 'WRITE a short title',
+    situation: 'WRITE the set-up, for the puzzle’s own page.',
+    rules: 'WRITE what to achieve, not what to press.',
+    concept: 'WRITE the name of the idea',
+    hints: ['WRITE a question that points at the idea.'],
+    scenario,
+    variant: calm,
+    healthy: 'WRITE what the untouched system does.',
+    slider: 'replies-lost',
+    goal: [chargedInSilence],
+    solution: ['drop receipt 1 payment>browser'],
+    outcomes: [{ when: [chargedInSilence], text: 'WRITE what happened', status: 'degraded' }],
+    explanations: [say('WRITE why the reader’s fault worked.')],
+    misses: [say('WRITE what this run showed, and a nudge.', run.hasFacts({ charges: 0 }))],
+  },
+  {
+    kind: 'break',
+    id: '${slug}-2',
+    title: 'WRITE another short title',
+    situation: 'WRITE the set-up, for the puzzle’s own page.',
+    rules: 'WRITE the next goal, and what the reader may do.',
+    concept: 'WRITE the name of the idea',
+    hints: ['WRITE a question that points at the idea.'],
+    // Only a tutorial may be this easy. Remove this line for your own puzzle.
+    isTutorial: true,
+    scenario,
+    variant: retried,
+    network: { holds: ['charge', 'receipt'], untilUs: 500 * ms, opening: ['wait'] },
+    goals: [goal('WRITE the goal', 'WRITE its miss', chargedTwice)],
+    outcomes: [{ when: [chargedTwice], text: 'WRITE what happened', status: 'violated' }],
+    explanations: [say('WRITE why the reader’s moves worked.')],
+    deadEnds: [say('WRITE why the goal is now out of reach.', run.hasFacts({ response: 'receipt' }))],
+  },
+);
 `;
 
 const PICTURES_SOURCE = `import { run } from '#/course/author';
@@ -291,7 +263,7 @@ const oracle: SceneOracle = (run) => {
 export default oracle;
 `;
 
-const renderPage = ({ title }: LessonTemplateOptions) => `---
+const renderPage = ({ slug, title }: LessonTemplateOptions) => `---
 title: ${JSON.stringify(title)}
 term: WRITE the search term
 summary: WRITE the main idea in one or two plain sentences.
@@ -307,25 +279,35 @@ terms:
     means: WRITE what the word means, in a sentence that makes sense outside this lesson.
 ---
 
-<Intro>
+<Opening puzzle="${slug}-1">
 
-WRITE two or three sentences about what is in the figure.
+WRITE who is on the stage and what they want, in at most 30 words.
 
-</Intro>
+</Opening>
 
-WRITE the main idea, before any name for it.
+<Explanation of="${slug}-1">
 
-## WRITE a heading that says what happens
-
-WRITE what to look at in the picture.
+WRITE the solution and what it shows, for a reader who hasn’t played. This is called <Term>WRITE a word that this lesson introduces</Term>.
 
 <Picture name="mainIdea" />
 
-WRITE what follows from it.
+WRITE the question that follows from it.
 
-## WRITE a heading that says the point of this section
+</Explanation>
 
-WRITE the explanation. This is called <Term>WRITE a word that this lesson introduces</Term>.
+## WRITE a heading that states the problem
+
+WRITE the one thing that is new in the next puzzle.
+
+<Puzzle id="${slug}-2" />
+
+<Explanation of="${slug}-2">
+
+WRITE the solution, and the rule that it shows.
+
+<Still caption="WRITE what to see in the solution’s last frame." />
+
+</Explanation>
 
 <Pitfalls title="WRITE whose system, what and when">
 

@@ -1,6 +1,7 @@
 /** Verifies one lesson's source files. Changing this file invalidates the verification cache. */
 
 import type { RawLesson } from '#/course/parse-content';
+import { verifyArticle } from '#/course/verify/article';
 import type { ComponentUsage } from '#/course/verify/component-usage';
 import { verifyGuide } from '#/course/verify/guide';
 import { verifyLesson } from '#/course/verify/lesson';
@@ -33,6 +34,7 @@ export async function verifyRawLesson(
     verdicts.push(
       ...verifyLesson(slug, data, module, outline, onlyKinds, pictures),
       ...verifyStepCount(lesson),
+      ...(outline ? verifyArticle(lesson, outline.components) : []),
     );
     if (!onlyKinds || onlyKinds.includes('puzzle')) verdicts.push(...(await verifyLessonPuzzles(lesson)));
     for (const guide of !onlyKinds || onlyKinds.includes('picture') ? guides : []) {
@@ -90,7 +92,7 @@ export async function parseOutline(mdx: string, file = 'lesson.mdx'): Promise<Pa
   const processor = createProcessor({ remarkPlugins: [frontmatter.default, gfm.default] });
   try {
     const root = processor.parse(mdx) as MdxNode;
-    const headings = (root.children ?? []).filter(({ type, depth }) => type === 'heading' && depth === 2);
+    const headings = (root.children ?? []).filter(isSectionHeading);
     return {
       components: collectComponents(root),
       sections: headings.map(getText),
@@ -102,15 +104,23 @@ export async function parseOutline(mdx: string, file = 'lesson.mdx'): Promise<Pa
   }
 }
 
+const isSectionHeading = ({ type, depth }: MdxNode): boolean => type === 'heading' && depth === 2;
+
 const getText = ({ value = '', children = [] }: MdxNode): string => value + children.map(getText).join('');
 
 function collectComponents(node: MdxNode, parent?: string): readonly ComponentUsage[] {
   const component = node.type.startsWith('mdxJsx') ? node.name?.match(/^[A-Z].*/)?.[0] : undefined;
-  const nested = (node.children ?? []).flatMap((child) => collectComponents(child, component ?? parent));
+  const { children = [] } = node;
+  const nested = children.flatMap((child) => collectComponents(child, component ?? parent));
   if (!component) return nested;
   const attributes = (node.attributes ?? []).flatMap(({ name, value }) =>
     name !== undefined && typeof value === 'string' ? [[name, value] as const] : [],
   );
   const line = node.position?.start.line ?? 1;
-  return [{ component, parent, attributes: Object.fromEntries(attributes), line }, ...nested];
+  const text = children.map(getText).join(' ');
+  const hasHeading = children.some(isSectionHeading);
+  return [
+    { component, parent, attributes: Object.fromEntries(attributes), line, text, hasHeading },
+    ...nested,
+  ];
 }

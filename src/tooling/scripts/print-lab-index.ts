@@ -9,6 +9,7 @@ import type { NamedDesign } from '#/course/designs/design-link';
 import { TEMPLATES } from '#/course/designs/templates';
 import { readCourse } from '#/course/node/read-course';
 import { parseContent } from '#/course/parse-content';
+import { sortByPlacement } from '#/course/puzzles/placed-puzzles';
 import { rateDifficulty } from '#/course/puzzles/solution';
 import { compileDesign } from '#/engine/designs/compile-design';
 import { formatStep } from '#/engine/designs/format-design';
@@ -45,8 +46,8 @@ const scenarios = Object.values(content.scenarios).map(({ name, protocol, term }
 }));
 
 const puzzles: LabIndex['puzzles'] = [];
-for (const { slug, puzzles: own = [] } of raw.lessons)
-  for (const { puzzle, solution } of own) {
+for (const { slug, puzzles: own = [], files } of raw.lessons)
+  for (const { puzzle, solution } of sortByPlacement(own, files?.['lesson.mdx'] ?? '')) {
     const { id, replaces, kind, title, concept, isOptional } = puzzle;
     const par = kind === 'break' && solution ? solution.moves.length : null;
     const difficulty = rateDifficulty(puzzle, solution?.moves ?? []);

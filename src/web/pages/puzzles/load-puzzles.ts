@@ -1,4 +1,4 @@
-import { finalBreaks, type ListedPuzzle } from 'virtual:lesson-puzzle-index';
+import { type ListedPuzzle, puzzles as listedPuzzles } from 'virtual:lesson-puzzle-index';
 import { puzzleLoaders } from 'virtual:lesson-puzzle-loaders';
 import { loadModule } from '#/course/puzzles/load-module';
 import type { LoadedPuzzle } from '#/course/puzzles/solution';
@@ -22,9 +22,11 @@ async function loadChunk(lesson: string): Promise<LoadedPuzzle[]> {
   );
 }
 
-/** Loads the puzzles that a lesson sets, without those of the final test. Throws like `loadChunk`. */
-export const loadPuzzles = async (lesson: string): Promise<LoadedPuzzle[]> =>
-  (await loadChunk(lesson)).filter(({ puzzle }) => !finalBreaks.some(({ id }) => id === puzzle.id));
+/** Loads the puzzles that a lesson sets, in its order and without those of the final test. Throws like `loadChunk`. */
+export async function loadPuzzles(lesson: string): Promise<LoadedPuzzle[]> {
+  const loaded = await loadChunk(lesson);
+  return listedPuzzles.flatMap(({ id }) => loaded.find(({ puzzle }) => puzzle.id === id) ?? []);
+}
 
 /** Resolves to undefined if the lesson has no such puzzle. Throws like `loadChunk`. */
 export const loadPuzzle = async ({
