@@ -5,8 +5,15 @@ it('finds each component, its attributes and its line', async () => {
   const page =
     '---\ntitle: T\n---\n\n<Pitfalls title="A">\n\nThe <Term name="response">reply</Term>.\n\n</Pitfalls>\n\n`<Quiz />`\n';
   expect((await parseOutline(page)).components).toEqual([
-    { component: 'Pitfalls', attributes: { title: 'A' }, line: 5 },
-    { component: 'Term', parent: 'Pitfalls', attributes: { name: 'response' }, line: 7 },
+    { component: 'Pitfalls', attributes: { title: 'A' }, line: 5, text: 'The reply.', hasHeading: false },
+    {
+      component: 'Term',
+      parent: 'Pitfalls',
+      attributes: { name: 'response' },
+      line: 7,
+      text: 'reply',
+      hasHeading: false,
+    },
   ]);
 });
 

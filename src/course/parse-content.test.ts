@@ -21,7 +21,7 @@ it('parses lessons and scenarios', () => {
 
 it('skips an incomplete lesson and reports the missing fields', () => {
   const { content, errors } = parseContent({
-    lessons: [{ slug: 'small', data: { ...smallLesson, claims: undefined, story: undefined } }],
+    lessons: [{ slug: 'small', data: { ...smallLesson, claims: undefined, story: null } }],
     scenarios: [],
   });
   expect(content.lessons).toEqual([]);

@@ -82,13 +82,13 @@ export const lessonData = z.strictObject({
   reserve: z.optional(quiz),
   claims,
   quiz,
-  /** A question of kind `predict` about the default run (the variant `{}`). The story asks and answers it. */
+  /** Only with `story`. A question of kind `predict` about the default run (the variant `{}`). The story asks and answers it. */
   prediction: z.optional(question),
-  /** The default run (the variant `{}`), which the first Play of the intro's figure narrates in steps. */
+  /** Only in older lessons. The default run (the variant `{}`), which the first Play of the intro's figure narrates in steps. */
   story: z.optional(
     z.strictObject({ variant, steps: z.array(storyStep).check(z.minLength(1), z.maxLength(12)) }),
   ),
-  /** The tasks of the intro, in order. The first is the story. */
+  /** Only with `story`. The tasks of the intro, in order. The first is the story. */
   tasks: z.optional(
     z.array(task).check(
       z.minLength(1),

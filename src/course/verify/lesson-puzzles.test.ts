@@ -3,7 +3,7 @@ import { readPuzzles } from '../node/read-puzzles';
 import { verifyLessonPuzzles, verifyPuzzleIds, verifyStepCount } from './lesson-puzzles';
 
 const puzzles = (await readPuzzles('.', 'neither')).slice(0, 1);
-const lesson = { slug: 'first', data: {}, puzzles };
+const lesson = { slug: 'first', data: { story: {} }, puzzles };
 
 it('passes a puzzle only with its recorded solution', async () => {
   expect(await verifyLessonPuzzles(lesson)).toMatchObject([{ kind: 'puzzle', verdict: 'passed' }]);
@@ -13,7 +13,7 @@ it('passes a puzzle only with its recorded solution', async () => {
   ]);
 });
 
-it.each([0, 4])('rejects a lesson with %i puzzles', async (count) => {
+it.each([0, 4])('rejects a lesson with a story and %i puzzles', async (count) => {
   const [verdict] = await verifyLessonPuzzles({ ...lesson, puzzles: Array(count).fill(puzzles[0]) });
   expect(verdict).toMatchObject({ verdict: 'failed', detail: expect.stringContaining('Export 1 to 3') });
 });
@@ -27,6 +27,6 @@ it('names the lessons whose puzzles share an id', () => {
 
 it('allows four to six steps of puzzles and questions', () => {
   const countFailures = (length: number) =>
-    verifyStepCount({ ...lesson, data: { quiz: Array(length) } }).length;
+    verifyStepCount({ ...lesson, data: { story: {}, quiz: Array(length) } }).length;
   expect([2, 3, 5, 6].map(countFailures)).toEqual([1, 0, 0, 1]);
 });

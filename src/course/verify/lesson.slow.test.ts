@@ -79,7 +79,7 @@ it('reports the exploration coverage', () => {
 });
 
 const schemaCases: [string, (lesson: Untyped) => void, RegExp][] = [
-  ['a missing story', (l) => delete l.story, /story: must be/],
+  ['a missing story', (l) => delete l.story, /Export all of story, prediction and tasks/],
   ['an unknown field', (l) => (l.scenario.colour = 'red'), /no member called colour/],
   ['an unknown entry type', (l) => (l.claims[0].checks[1].count.type = 'dropd'), /claims\.0\.checks/],
   ['no hints', (l) => (l.prediction.hints = []), /prediction\.hints: must be at least 1 item/],

@@ -27,3 +27,23 @@ it('gives each paragraph, caption, setting and block of code the heading of its 
     { section: 'In production', text: 'Redis: appendfsync. When to sync.' },
   ]);
 });
+
+it('leads to a puzzle or into its explanation, and to the heading after that', () => {
+  const page = [
+    '## Pay',
+    '<Puzzle id="twice" />',
+    '<Explanation of="twice">',
+    'It retried.',
+    '<Still caption="Two charges." />',
+    '</Explanation>',
+    'After.',
+  ].join('\n\n');
+  const passages = splitPage(page, (component, id) => (component === 'Puzzle' ? [`Goal of ${id}`] : []));
+  expect(passages.map(({ text, anchor }) => [text, anchor])).toEqual([
+    ['Pay', undefined],
+    ['Goal of twice', 'puzzle-twice'],
+    ['It retried.', 'explanation-twice'],
+    ['Two charges.', 'explanation-twice'],
+    ['After.', undefined],
+  ]);
+});

@@ -4,12 +4,13 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { createProcessor } from '@mdx-js/mdx';
+import { flatGroup } from 'd3-array';
 import remarkFrontmatter from 'remark-frontmatter';
 import remarkGfm from 'remark-gfm';
 import type { Exercise } from '#/course/exercises/author';
 import { DESIGN_TEXT } from '#/course/exercises/design/design-api';
 import { DESIGN_SLUG, type ExerciseFolder } from '#/course/exercises/exercise-folders';
-import { getHeadingId } from '#/course/heading-id';
+import { getExplanationAnchor, getHeadingId, getPuzzleAnchor } from '#/course/heading-id';
 import { readCourse } from '#/course/node/read-course';
 import { readPuzzles } from '#/course/node/read-puzzles';
 import type { Section } from '#/course/passage';
@@ -46,20 +47,34 @@ const getText = ({ type, value, children = [] }: Node): string =>
 const getAttribute = ({ attributes }: Node, name: string): string =>
   String(attributes?.find((attribute) => attribute.name === name)?.value ?? '');
 
+interface PagePassage {
+  readonly section: string;
+  /** The id of the puzzle's box or explanation that it is in, if any. */
+  readonly anchor?: string | undefined;
+  readonly text: string;
+}
+
+function findAnchor(node: Node): string | undefined {
+  if (node.name === 'Explanation') return getExplanationAnchor(getAttribute(node, 'of'));
+  return node.name === 'Puzzle' ? getPuzzleAnchor(getAttribute(node, 'id')) : undefined;
+}
+
 /**
  * Splits a lesson's page into passages, in reading order.
- * @param getComponentTexts Returns the texts that a component takes from the lesson's data.
+ * @param getComponentTexts Returns the texts that a component takes from the lesson's data, by the name of its
+ * picture or the id of its puzzle.
  */
 export function splitPage(
   mdxSource: string,
   getComponentTexts: (component: string, name: string) => readonly string[],
-): { section: string; text: string }[] {
-  const passages: { section: string; text: string }[] = [];
+): PagePassage[] {
+  const passages: PagePassage[] = [];
   let section = '';
-  const add = (text: string) => {
-    if (text.trim()) passages.push({ section, text: text.replace(/\s+/g, ' ').trim() });
-  };
-  function visit(node: Node): void {
+  function visit(node: Node, outerAnchor?: string): void {
+    const anchor = findAnchor(node) ?? outerAnchor;
+    const add = (text: string) => {
+      if (text.trim()) passages.push({ section, anchor, text: text.replace(/\s+/g, ' ').trim() });
+    };
     const { type, name, children = [] } = node;
     if (type === 'heading') section = getText(node);
     if (['heading', 'paragraph', 'code', 'tableRow'].includes(type)) {
@@ -76,11 +91,15 @@ export function splitPage(
       section = name === 'Pitfalls' ? getAttribute(node, 'title') : (COMPONENT_HEADINGS[name] ?? section);
       for (const text of [
         getAttribute(node, 'title'),
-        ...getComponentTexts(name, getAttribute(node, 'name')),
+        getAttribute(node, 'caption'),
+        ...getComponentTexts(
+          name,
+          getAttribute(node, 'name') || getAttribute(node, 'id') || getAttribute(node, 'puzzle'),
+        ),
       ])
         add(text);
     }
-    children.forEach(visit);
+    for (const child of children) visit(child, anchor);
   }
   visit(processor.parse(mdxSource) as Node);
   return passages;
@@ -96,6 +115,12 @@ async function listLessonSections(root: string, lesson: LessonFolder): Promise<S
     : {};
   const { finalBreaks } = readCourse(root);
   const puzzles = (await readPuzzles(root, slug)).filter(({ puzzle }) => !finalBreaks.includes(puzzle.id));
+  const puzzleTexts = new Map(
+    puzzles.map(({ puzzle }) => [
+      puzzle.id,
+      `${puzzle.title}. ${stripTerms(story ? getFullRules(puzzle) : puzzle.rules)}`,
+    ]),
+  );
   const page = splitPage(
     expandSnippets(read('lesson.mdx'), (file) => read(`production/${file}`)),
     (component, name) => {
@@ -105,25 +130,28 @@ async function listLessonSections(root: string, lesson: LessonFolder): Promise<S
           ...tasks.map(({ text }) => text.replaceAll('*', '')),
         ];
       if (component === 'Picture') return [pictures[name]?.caption ?? ''];
+      if (component === 'Opening' || component === 'Puzzle') return [puzzleTexts.get(name) ?? ''];
       if (component !== 'Quiz') return [];
       // Without options and feedback, which would give the answers away.
-      return [
-        ...puzzles.map(({ puzzle }) => `${puzzle.title}. ${stripTerms(getFullRules(puzzle))}`),
-        ...quiz.map(({ question }) => question),
-      ];
+      return [...(story ? puzzleTexts.values() : []), ...quiz.map(({ question }) => question)];
     },
   );
-  const passages = [
+  const passages: PagePassage[] = [
     { section: '', text: summary },
     ...page,
     ...errors.map(({ means }) => ({ section: PRODUCTION_HEADING, text: means })),
     ...takeaways.map((text) => ({ section: RECAP_HEADING, text })),
   ];
-  const sections = [...new Set(passages.map(({ section }) => section))].map((section) => ({
+  const places = flatGroup(
+    passages,
+    ({ section }) => section,
+    ({ section, anchor }) => anchor ?? getHeadingId(section),
+  );
+  const sections = places.map(([section, anchor, own]) => ({
     slug,
-    path: `/learn/${slug}/${section && `#${getHeadingId(section)}`}`,
+    path: `/learn/${slug}/${anchor && `#${anchor}`}`,
     section,
-    texts: passages.filter((passage) => passage.section === section).map(({ text }) => text),
+    texts: own.map(({ text }) => text),
     ...(section === PRODUCTION_HEADING && {
       errors: errors.map(({ system, message }) => [system, message] as const),
     }),

@@ -169,14 +169,14 @@ const docs: ComponentDocs = {
   },
   Quiz: {
     description:
-      'The lesson’s practice, under the heading “Quiz”: its puzzles, its questions and then any puzzles with `isOptional`, one at a time. If the first puzzle is rated hard, the first question comes before it.',
+      'The lesson’s two to four questions, one at a time, under the heading “Quiz”. An older lesson with a story has its puzzles here too.',
     reads: ['quiz'],
     props: {},
     example: '<Quiz />',
   },
   Recap: {
     description:
-      'The lesson’s ending, directly after the Quiz: whether the lesson is finished, its takeaways, the bug beside its fix, and the next lesson. Every lesson needs one. It ends the main path: later sections are optional, don’t count as reading time, and can’t be a question’s `section`. They link to its code as `#what-to-remember`, and don’t repeat it.',
+      'The lesson’s ending, directly after the Quiz: whether the lesson is finished, its takeaways, the bug beside its fix, and the next lesson. Every lesson needs one. Like an explanation, it is hidden until the quiz is done, or the reader asks for it or scrolls on. It ends the main path: later sections are optional, don’t count as reading time, and can’t be a question’s `section`. They link to its code as `#what-to-remember`, and don’t repeat it.',
     reads: ['quiz'],
     props: {
       children:
@@ -211,7 +211,7 @@ export function formatComponentReference(components: readonly ComponentDoc[] = c
   const preamble = [
     '# Lesson components',
     'Generated from `src/web/pages/lesson/component-reference.ts`. A test fails if this file is out of date; regenerate it with `npx vitest run src/web/pages/lesson/component-reference -u`.',
-    'A `lesson.mdx` file consists of prose and these components, and has no imports. Headings, lists, tables, code and links are plain Markdown. A page opens with the Intro, and each section that explains a mechanism has a Picture.',
+    'A `lesson.mdx` file consists of prose and these components, and has no imports. Headings, lists, tables, code and links are plain Markdown. A page starts with the Opening and its Explanation. Each further section is a heading, a set-up, a Puzzle and its Explanation. Then come the Quiz, the Recap and the optional reading. [Adding a lesson](../src/README.md#adding-a-lesson) has an example.',
   ];
   const sections = components.map(({ name, description, reads, props, example }) =>
     [

@@ -1,11 +1,10 @@
 // @vitest-environment happy-dom
-/** Tests a lesson page without layout: what is rendered, stored, announced and focused. */
+/** Tests the page of a lesson with a story without layout: what is rendered, stored, announced and focused. */
 
 import { act, type ReactNode } from 'react';
 import { createRoot, hydrateRoot, type Root } from 'react-dom/client';
 import { renderToString } from 'react-dom/server';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { neitherLesson } from '#/course/neither-lesson.fixture';
 import { getProgressStore } from '#/web/progress/use-progress';
 import { loadAnswerKey } from './AnswerKey';
 import { Intro } from './components/Intro';
@@ -15,9 +14,17 @@ import { mdxComponents } from './mdx-components';
 import { usePlayer } from './players/use-player';
 import { prepareLesson } from './prepare-lesson';
 import { listLessonPuzzles } from './quiz/list-lesson-puzzles';
+import { storyLesson } from './story-lesson.fixture';
+
+// The quiz of a lesson with a story has these two puzzles before its questions.
+vi.mock('./quiz/list-lesson-puzzles', async () => {
+  const { puzzles } = await import('virtual:lesson-puzzle-index');
+  const ids = ['pay-twice', 'exactly-once'];
+  return { listLessonPuzzles: () => ids.map((id) => puzzles.find((puzzle) => puzzle.id === id)) };
+});
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
-const prepared = await prepareLesson(neitherLesson);
+const prepared = await prepareLesson(storyLesson);
 const { Quiz, Recap } = mdxComponents;
 
 let root: Root;
@@ -231,7 +238,7 @@ describe('puzzles', () => {
       prediction: { option: 'none' },
       isPredictionRevealed: true,
       isStoryFinished: true,
-      credits: Object.fromEntries(neitherLesson.quiz.map(({ id }) => [id, finished])),
+      credits: Object.fromEntries(storyLesson.quiz.map(({ id }) => [id, finished])),
     }));
   }
 
@@ -330,7 +337,7 @@ describe('Quiz', () => {
   it('leads from the recap to each activity that is left', async () => {
     await openQuiz();
     press('Recap');
-    press('Task 4');
+    press('Task 2');
     await act(async () => getButton('Play the story').click());
     expect(getButton('Task 1').getAttribute('aria-current')).toBe('step');
     expect(document.activeElement?.getAttribute('aria-label')).toBe('Your prediction');
@@ -363,10 +370,10 @@ describe('Quiz', () => {
     press(/^Step 3/);
     choose('zero');
     expect(getProgress().credits['slow-request']?.mark).toBe('open');
-    const quiz = neitherLesson.quiz.map((question) =>
+    const quiz = storyLesson.quiz.map((question) =>
       question.kind === 'predict' ? { ...question, twin: undefined } : question,
     );
-    const edited = await prepareLesson({ ...neitherLesson, quiz });
+    const edited = await prepareLesson({ ...storyLesson, quiz });
     await act(async () =>
       root.render(
         <LessonProvider lesson={edited} slug="neither">

@@ -1,16 +1,16 @@
 import { puzzles } from 'virtual:lesson-puzzle-index';
 import { lessons } from 'virtual:lessons';
 import { expect, it } from 'vitest';
-import { neitherLesson } from '#/course/neither-lesson.fixture';
 import { emptyProgress } from '#/web/progress/progress';
+import { storyLesson } from '../story-lesson.fixture';
 import { listLessonSteps } from './use-lesson-steps';
 
-const listSteps = (slug: string) => listLessonSteps(slug, neitherLesson, emptyProgress);
+const listSteps = (slug: string) => listLessonSteps(slug, storyLesson, emptyProgress);
 
 it('starts no quiz with a hard or optional puzzle', () => {
   const firstIds = lessons.map(({ slug }) => listSteps(slug)[0]?.id);
   const openers = puzzles.filter(({ id }) => firstIds.includes(id));
-  expect(openers.map(({ id }) => id)).toContain('pay-twice');
+  expect(openers.map(({ lesson }) => lesson)).toContain('latency-is-zero');
   expect(openers.filter(({ difficulty, isOptional }) => difficulty === 'Hard' || isOptional)).toEqual([]);
 });
 

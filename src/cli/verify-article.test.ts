@@ -1,0 +1,67 @@
+import { expect, it } from 'vitest';
+import type { Puzzle } from '#/course/schema/puzzle';
+import { verifyArticle } from '#/course/verify/article';
+import { parseOutline } from './verify-lesson';
+
+const PAGE = [
+  '<Opening puzzle="first">',
+  'Nora pays.',
+  '</Opening>',
+  '<Explanation of="first">',
+  '<Picture name="a" />',
+  '</Explanation>',
+  '<Puzzle id="second" />',
+  '<Explanation of="second">',
+  '<Still caption="Paid." trial="Crash" />',
+  '</Explanation>',
+  '<Quiz />',
+  '<Recap />',
+].join('\n\n');
+const first = { id: 'first', kind: 'live', slider: 'loss', situation: 'Nora pays.' };
+const second = { id: 'second', kind: 'defend', trials: [{ title: 'Crash' }], situation: 'Nora pays.' };
+const onStage = { variant: {} };
+
+interface Changes {
+  page?: string;
+  puzzles?: readonly object[];
+  data?: object;
+}
+
+async function verify({ page = PAGE, puzzles = [first, second], data = { quiz: [onStage, {}] } }: Changes) {
+  const entries = puzzles.map((puzzle) => ({ puzzle: puzzle as Puzzle, solution: undefined }));
+  const { components } = await parseOutline(page);
+  return verifyArticle({ slug: 'pay', data, puzzles: entries, finalBreaks: ['final'] }, components);
+}
+
+const edit = (from: string, to: string): Changes => ({ page: PAGE.replace(from, to) });
+
+it('accepts an article, which needn’t place a puzzle of the final test', async () => {
+  expect(await verify({ puzzles: [second, first, { id: 'final' }] })).toMatchObject([{ verdict: 'passed' }]);
+});
+
+it.each<[string, Changes]>([
+  ['Start the page with <Opening>', { page: '<Quiz />' }],
+  ['a Live puzzle with a slider', { puzzles: [{ ...first, slider: undefined }, second] }],
+  ['has 31 words', edit('Nora pays.', 'word '.repeat(31))],
+  ['required puzzles, not 1', { puzzles: [first] }],
+  ['required puzzles, not 6', { puzzles: [first, ...Array(5).fill(second)] }],
+  ['Give second a situation', { puzzles: [first, { ...second, situation: undefined }] }],
+  ['after the recap', { puzzles: [first, { ...second, isOptional: true }] }],
+  ['before the quiz', edit('<Puzzle', '<Quiz />\n\n<Puzzle')],
+  ['first is already on the page', edit('id="second"', 'id="first"')],
+  ["no puzzle 'secnod'", edit('id="second"', 'id="secnod"')],
+  ['with <Explanation of="second">', edit('of="second"', 'of="first"')],
+  ['must follow its own puzzle', edit('<Puzzle id="second" />', '')],
+  ['in a <Picture> or <Still>', edit('<Picture name="a" />', 'Text.')],
+  ['before the next ## heading', edit('<Picture', '## Why\n\n<Picture')],
+  ['move <Still> into', edit('<Recap />', '<Still caption="A" />')],
+  ["no trial 'Cut'", edit('Crash', 'Cut')],
+  ['a brief has no still', { puzzles: [first, { ...second, kind: 'brief' }] }],
+  ['questions, not 5', { data: { quiz: Array(5).fill(onStage) } }],
+  ['plays on the stage', { data: { quiz: [{}, {}] } }],
+  ['remove the story', { data: { story: {} } }],
+])('reports “%s”', async (message, changes) => {
+  expect(await verify(changes)).toMatchObject([
+    { verdict: 'failed', detail: expect.stringContaining(message) },
+  ]);
+});
