@@ -40,7 +40,12 @@ const oracle: SceneOracle = (run) => {
       hasLostDisk(replica) && hasPaidAgain(replica),
     '*’s copy already said $40.': (replica) => hasDecided(replica, false, 40),
     'Replica * checked the balance with a majority.': (replica) =>
-      params.policy === 'majority' && hasDecided(replica, false),
+      params.policy !== 'available' && hasDecided(replica, false),
+    '* didn’t get 2 of 3 approvals in time.': params.policy === 'paxos' && hasError('unavailable'),
+    '* didn’t get 3 of 3 approvals in time.': params.policy === 'unanimous' && hasError('unavailable'),
+    '* refuses every request.': hasError('closed'),
+    'Two withdrawals were approved, but no customer can tell yet: no cash reached *.': (client) =>
+      lacksAnswer(client) && (hasLostDisk() || (hasDecided('A', true) && hasDecided('B', true))),
     'Even a majority needs its leader: A is cut off, and this bank has no failover.':
       params.policy === 'majority' && run.isCut('A', 'B') && run.isCut('A', 'C'),
     'A didn’t hear from a majority in time.': hasError('unavailable'),
@@ -69,7 +74,7 @@ const oracle: SceneOracle = (run) => {
     ),
     ...['A', 'B', 'C'].flatMap((replica) => [
       !getTexts(replica).includes(`$${getBalance(replica)}`) && `${replica} doesn’t show its balance`,
-      getTexts(replica).some((text) => ['My copy said $100', 'had $100', 'paid $60'].includes(text)) &&
+      getTexts(replica).some((text) => ['My copy said $100', 'Had $100, paid $60'].includes(text)) &&
         !hasDecided(replica, true, 100) &&
         `${replica} claims to have approved`,
       getTexts(replica).includes('My copy said $40') &&

@@ -5,6 +5,7 @@ import { getRoleNodes } from '#/engine/contracts/selectors';
 import { getEffects, isErased, type RunSnapshot } from '#/engine/contracts/spec';
 import type { Micros, NodeId, RequestRecord } from '#/engine/sim';
 import { capitalize } from '#/engine/text';
+import { usesBallots } from './ballots';
 import { createCell, getLatestVersion } from './cell';
 import { formatClients, isAnswered } from './spec-facts';
 import type { ReplicaRecord } from './types';
@@ -42,6 +43,16 @@ export function getDecisions(run: RunSnapshot, initial: number): readonly Decisi
       decisions.set(request, { request, replica, at, isApproved, balance });
     }
   return [...decisions.values()];
+}
+
+/** Says how many of the bank's three replicas must agree, under a policy that asks the others. */
+export const formatQuorum = (policy: unknown): string => (policy === 'unanimous' ? '3 of 3' : '2 of 3');
+
+/** Whether replicas that decide alone have approved more than the account held, whether or not the cash arrived. */
+export function isOverApproved(run: RunSnapshot, initial: number): boolean {
+  if (run.view.params.policy !== 'available' || run.requests.some((call) => getDebit(call) < 0)) return false;
+  const approvals = getDecisions(run, initial).filter(({ isApproved }) => isApproved);
+  return sumDebits(approvals.map(({ request }) => request)) > initial;
 }
 
 /** Returns the replica that a client sends its calls to. */
@@ -107,6 +118,9 @@ function explainFailure(run: RunSnapshot, request: RequestRecord, decision?: Dec
   const [home, leader] = [getHomeReplica(run, request.node), getRoleNodes(view, 'replica')[0]?.id];
   if (request.id === null || !home || !leader) return null;
   const reason = request.observation?.value;
+  if (reason === 'closed') return `${getName(home)} refuses every request.`;
+  if (reason === 'unavailable' && usesBallots(view.params.policy))
+    return `${getName(home)} didn’t get ${formatQuorum(view.params.policy)} approvals in time.`;
   if (reason === 'unavailable') return `${getName(leader)} didn’t hear from a majority in time.`;
   if (reason === 'the leader does not answer')
     // The timeout is long, so a crash in the middle of it may come after the request was lost.
@@ -128,6 +142,9 @@ export function explainWithdrawals(run: RunSnapshot, initial: number): string | 
   const [, secondPayout] = decisions.filter(({ request }) => isPayout(request));
   if (secondPayout) return explainSecondPayout(run, secondPayout);
   const failed = run.shortfall.find((request) => getDebit(request) > 0);
+  const unseen = decisions.find(({ request, isApproved }) => isApproved && run.shortfall.includes(request));
+  if (unseen && isOverApproved(run, initial))
+    return `Two withdrawals were approved, but no customer can tell yet: no cash reached ${formatClients(run, [unseen.request])}.`;
   if (failed)
     return (
       explainLostLeader(run) ??
@@ -139,14 +156,14 @@ export function explainWithdrawals(run: RunSnapshot, initial: number): string | 
     );
   const [abandoned] = run.abandoned;
   const [, secondApproval] = decisions.filter(({ isApproved }) => isApproved);
-  if (abandoned && secondApproval)
+  if (abandoned && secondApproval && !usesBallots(run.view.params.policy))
     return `Two withdrawals were approved, but ${formatClients(run, [abandoned])} crashed before the cash came.`;
   if (abandoned?.id === null) return `${formatClients(run, [abandoned])} crashed before asking.`;
   if (abandoned) return `${formatClients(run, [abandoned])} crashed, and never got an answer.`;
   const refusal = decisions.findLast(({ request, isApproved }) => !isApproved && isAnswered(request));
   if (!refusal || run.outages.some(({ isDiskLost }) => isDiskLost)) return null;
   const name = run.getName(refusal.replica);
-  return run.view.params.policy === 'majority'
+  return run.view.params.policy === 'majority' || usesBallots(run.view.params.policy)
     ? `Replica ${name} checked the balance with a majority.`
     : `${name}’s copy already said $${refusal.balance}.`;
 }

@@ -21,6 +21,9 @@ async function listViolated(scenario: Scenario, options: ExploreScenarioOptions)
 
 it.each([
   ['majority', []],
+  // A round that is overtaken isn't retried.
+  ['paxos', ['available']],
+  ['unanimous', ['available']],
   ['available', ['linearizable']],
 ])('without a partition, two withdrawals under the policy %s violate %j', async (policy, violated) => {
   const workload = ['alice', 'bob'].map((node) => ({ at: 0, node, op: withdrawal }));

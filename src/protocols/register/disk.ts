@@ -5,7 +5,7 @@
 
 import type { Json } from '#/engine/sim';
 import { type Cell, createCell } from './cell';
-import type { RegisterContext, RegisterDisk, ReplicaRecord } from './types';
+import type { Ballot, RegisterContext, RegisterDisk, ReplicaRecord } from './types';
 
 const RECORD_KEY = 'register';
 const EMPTY_RECORD: ReplicaRecord = { cells: {}, served: {}, changes: 0 };
@@ -48,12 +48,13 @@ export interface Change {
   readonly answer?: Json;
   /** Whether the change will be replicated asynchronously. */
   readonly isReplicated?: boolean;
+  readonly promised?: Ballot;
 }
 
-/** Persists a cell, a deduplication record, or both. */
+/** Persists any of a cell, a deduplication record and a promise, in one write. */
 export function persistChange(
   ctx: RegisterContext,
-  { key, cell, call, answer, isReplicated = false }: Change,
+  { key, cell, call, answer, isReplicated = false, promised }: Change,
 ): void {
   const record = readRecord(ctx);
   const cells = key === undefined || cell === undefined ? record.cells : { ...record.cells, [key]: cell };
@@ -62,5 +63,5 @@ export function persistChange(
     const { client, serial } = parseCallId(call);
     served[client] = answer === undefined ? { serial } : { serial, answer };
   }
-  ctx.persist(RECORD_KEY, { cells, served, changes: record.changes + (isReplicated ? 1 : 0) });
+  ctx.persist(RECORD_KEY, { ...record, cells, served, changes: record.changes + (isReplicated ? 1 : 0), ...(promised && { promised }) });
 }

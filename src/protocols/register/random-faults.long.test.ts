@@ -87,6 +87,13 @@ const withoutDedup = (ctx: Context): Partial<Context> => ({
     return disk && { ...disk, served: {} };
   },
 });
+/** Lets a replica accept an older ballot after a newer one. */
+const withoutPromises = (ctx: Context): Partial<Context> => ({
+  persist(key, value) {
+    const { cells, served, changes } = value as ReplicaRecord;
+    ctx.persist(key, { cells, served, changes });
+  },
+});
 /** Every replica considers itself the leader. */
 const withEveryReplicaAsLeader = (ctx: Context): Partial<Context> => ({
   nodes: (role) => [...ctx.nodes(role)].sort((a, b) => Number(b === ctx.self) - Number(a === ctx.self)),
@@ -104,6 +111,7 @@ describe(`histories are linearizable in ${RUNS} random fault schedules`, () => {
     ['a majority', register, majority],
     ['a bank with one leader', bank, leader],
     ['a bank with a majority', bank, majority],
+    ['a bank with ballots and a majority', bank, { policy: 'paxos' }],
   ])('with %s', (_, module, params) => {
     const { firstViolation, linearizable, unknown, ok } = fuzz(module, params, RUNS);
     expect(firstViolation).toBeNull();
@@ -124,6 +132,7 @@ describe('the same fault schedules find a violation', () => {
     ['a leader that forgets which calls it has served', createMutant(register, withoutDedup), leader],
     ['a majority that forgets which calls it has served', createMutant(register, withoutDedup), majority],
     ['a leader that does not persist', createMutant(register, withoutDiskOnA), leader],
+    ['a bank that forgets its promises', createMutant(bank, withoutPromises), { policy: 'paxos' }],
     ['a bank whose replicas all compare and set', createMutant(bank, withEveryReplicaAsLeader), majority],
   ])('with %s', (_, module, params) => {
     expect(fuzz(module, params, RUNS).firstViolation).toMatch(/^seed \d+: ./);

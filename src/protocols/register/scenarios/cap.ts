@@ -63,7 +63,7 @@ export default defineScenario({
     }),
     slider(
       'latency',
-      'Replica delay',
+      'Delay between servers',
       latency([...partitionLinks, ...bothWays('A', 'C')]),
       range(5, 200, 5, 'ms'),
       {
@@ -72,7 +72,7 @@ export default defineScenario({
       },
     ),
     choice('policy', 'Who approves?', param('policy'), {
-      options: { available: 'Any replica', majority: 'A + one more' },
+      options: { available: 'Any replica', paxos: 'Any 2 of 3', unanimous: 'All 3', majority: 'A + one more' },
       default: 'available',
     }),
     slider('peer-timeout', 'Replica timeout', param('peerTimeoutUs'), range(20, 1000, 20, 'ms'), {

@@ -20,7 +20,7 @@ function VerdictBadge({ property, hasEnded }: { property: PropertyVerdict; hasEn
   if (!badge || (status === 'untested' && !hasEnded)) return null;
   const getText = (): string => {
     if (status === 'ok') return badge.holds;
-    if (status === 'untested') return `${badge.holds}? Nothing to check`;
+    if (status === 'untested') return `${badge.holds}? Can’t tell`;
     return `${badge.violated}${BADGE_SUFFIXES[property.verdict]}`;
   };
   return (
