@@ -138,7 +138,7 @@ export const core = [
  */
 export const game = [
   { title: 'Payments', levels: ['pay-twice', 'beat-the-key', 'charge-once'], ending: 'finale' },
-  { title: 'The bank', levels: ['overdraw', 'majority', 'pay-or-refuse'], ending: 'bank-finale' },
+  { title: 'The bank', levels: ['overdraw', 'majority', 'answer-bob'], ending: 'bank-finale' },
   { title: 'Raft', levels: ['pick-the-leader', 'old-leader', 'both-leaders-pay'], ending: 'raft-finale' },
 ];
 

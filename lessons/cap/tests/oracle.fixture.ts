@@ -43,6 +43,7 @@ const oracle: SceneOracle = (run) => {
       params.policy !== 'available' && hasDecided(replica, false),
     '* didn’t get 2 of 3 approvals in time.': params.policy === 'paxos' && hasError('unavailable'),
     '* didn’t get 3 of 3 approvals in time.': params.policy === 'unanimous' && hasError('unavailable'),
+    '* declines without knowing the balance.': (replica) => hasDecided(replica, false),
     '* refuses every request.': hasError('closed'),
     'Two withdrawals were approved, but no customer can tell yet: no cash reached *.': (client) =>
       lacksAnswer(client) && (hasLostDisk() || (hasDecided('A', true) && hasDecided('B', true))),

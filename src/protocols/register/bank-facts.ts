@@ -163,6 +163,7 @@ export function explainWithdrawals(run: RunSnapshot, initial: number): string | 
   const refusal = decisions.findLast(({ request, isApproved }) => !isApproved && isAnswered(request));
   if (!refusal || run.outages.some(({ isDiskLost }) => isDiskLost)) return null;
   const name = run.getName(refusal.replica);
+  if (run.view.params.policy === 'declining') return `${name} declines without knowing the balance.`;
   return run.view.params.policy === 'majority' || usesBallots(run.view.params.policy)
     ? `Replica ${name} checked the balance with a majority.`
     : `${name}’s copy already said $${refusal.balance}.`;

@@ -63,5 +63,11 @@ export function persistChange(
     const { client, serial } = parseCallId(call);
     served[client] = answer === undefined ? { serial } : { serial, answer };
   }
-  ctx.persist(RECORD_KEY, { ...record, cells, served, changes: record.changes + (isReplicated ? 1 : 0), ...(promised && { promised }) });
+  ctx.persist(RECORD_KEY, {
+    ...record,
+    cells,
+    served,
+    changes: record.changes + (isReplicated ? 1 : 0),
+    ...(promised && { promised }),
+  });
 }

@@ -72,7 +72,12 @@ export default defineScenario({
       },
     ),
     choice('policy', 'Who approves?', param('policy'), {
-      options: { available: 'Any replica', paxos: 'Any 2 of 3', unanimous: 'All 3', majority: 'A + one more' },
+      options: {
+        available: 'Any replica',
+        paxos: 'Any 2 of 3',
+        unanimous: 'All 3',
+        majority: 'A + one more',
+      },
       default: 'available',
     }),
     slider('peer-timeout', 'Replica timeout', param('peerTimeoutUs'), range(20, 1000, 20, 'ms'), {

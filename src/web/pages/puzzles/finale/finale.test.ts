@@ -17,7 +17,7 @@ import { serveQueue } from './serve-queue';
 import { getEndMs, getFinalFace, getPayingFace } from './shop-timeline';
 
 const brief = (await loadCoursePuzzle<Brief>('idempotency-keys', 'charge-once')) as LoadedBrief;
-const dilemma = await loadCoursePuzzle('cap', 'pay-or-refuse');
+const dilemma = await loadCoursePuzzle('cap', 'answer-bob');
 const raft = await loadCoursePuzzle<BreakPuzzle>('raft', 'both-leaders-pay');
 
 describe('the shop', () => {
@@ -105,8 +105,8 @@ describe('the shop', () => {
 });
 
 it.each([
-  ['alone', 'overdrawn', 'paid'],
-  ['majority', 'rightly refused', 'wrongly refused'],
+  ['pay', 'overdrawn', 'paid'],
+  ['refuse', 'rightly refused', 'wrongly refused'],
 ] as const)('serves the bank’s queue with the policy %s', (policy, stale, fresh) => {
   const queue = serveQueue(dilemma.solution, policy, 15);
   expect([stale, fresh].map((kind) => queue.filter((other) => other === kind).length)).toEqual([15, 85]);
