@@ -45,7 +45,7 @@ const oracle: SceneOracle = (run) => {
     '* didn’t get 3 of 3 approvals in time.': params.policy === 'unanimous' && hasError('unavailable'),
     '* declines without knowing the balance.': (replica) => hasDecided(replica, false),
     '* refuses every request.': hasError('closed'),
-    'Two withdrawals were approved, but no customer can tell yet: no cash reached *.': (client) =>
+    'Both were approved, but no customer can tell yet: no cash reached *.': (client) =>
       lacksAnswer(client) && (hasLostDisk() || (hasDecided('A', true) && hasDecided('B', true))),
     'Even a majority needs its leader: A is cut off, and this bank has no failover.':
       params.policy === 'majority' && run.isCut('A', 'B') && run.isCut('A', 'C'),

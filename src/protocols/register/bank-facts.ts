@@ -144,7 +144,7 @@ export function explainWithdrawals(run: RunSnapshot, initial: number): string | 
   const failed = run.shortfall.find((request) => getDebit(request) > 0);
   const unseen = decisions.find(({ request, isApproved }) => isApproved && run.shortfall.includes(request));
   if (unseen && isOverApproved(run, initial))
-    return `Two withdrawals were approved, but no customer can tell yet: no cash reached ${formatClients(run, [unseen.request])}.`;
+    return `Both were approved, but no customer can tell yet: no cash reached ${formatClients(run, [unseen.request])}.`;
   if (failed)
     return (
       explainLostLeader(run) ??
