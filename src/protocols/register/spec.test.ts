@@ -190,3 +190,10 @@ describe('dinner plan', async () => {
     ],
   ])('%s', (expected, knobs, commands) => expect(run(knobs, commands)).toContain(expected));
 });
+
+it('doesn’t call the bank consistent while a second approval is only unseen', async () => {
+  const { judge, cut } = await loadRunner(cashMachines);
+  const { properties, why } = judge({}, cut('alice', 'A', 60));
+  expect(properties.find(({ property }) => property === 'linearizable')?.verdict).toBe('unchecked');
+  expect(why).toContain('Both were approved');
+});
