@@ -1,7 +1,6 @@
 import { lazy, Suspense, useSyncExternalStore } from 'react';
-import { Panel } from '#/web/puzzle/Panel';
+import { PuzzleFrame } from '#/web/puzzle/PuzzleFrame';
 import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';
-import { Rules } from '#/web/puzzle/Rules';
 
 const BriefPanel = lazy(() => import('./BriefPanel'));
 const subscribe = () => () => {};
@@ -14,17 +13,14 @@ export function LazyBriefPanel(props: BriefPanelProps) {
     () => false,
   );
   const placeholder = (
-    <Panel
-      title={props.loaded.puzzle.title}
-      renderTitle={props.renderTitle}
-      rules={
-        <p data-part="rules">
-          <Rules {...props.loaded} />
-        </p>
-      }
+    <PuzzleFrame
+      panel={props}
       stage={null}
-      feedback="Loading the cards…"
+      result={{ text: 'Loading the cards…' }}
       controls={null}
+      tools={null}
+      onHint={undefined}
+      onShowSolution={undefined}
     />
   );
   return <Suspense fallback={placeholder}>{isHydrated ? <BriefPanel {...props} /> : placeholder}</Suspense>;

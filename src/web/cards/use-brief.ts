@@ -20,6 +20,7 @@ import type { Program } from '#/engine/designs/program';
 import type { Attack, FailureMark } from '#/engine/designs/search/attacks';
 import type { DesignReport } from '#/engine/designs/search/check-design';
 import { getStep } from '#/engine/designs/state';
+import { recordShownSolution } from '#/web/puzzle/help';
 import type { BriefPanelProps } from '#/web/puzzle/puzzle-panel-props';
 import { listCardMarks } from './card-marks';
 import { createQuotedFormat, getActor } from './draw-design';
@@ -50,14 +51,16 @@ function selectFirstAttack({ attack, failureMap }: DesignReport): Attack | null 
   );
 }
 
-export function useBrief({ loaded, saved, onChange }: BriefPanelProps) {
+export function useBrief({ loaded, saved, onChange, startsWithSolution = false }: BriefPanelProps) {
   const { puzzle: brief } = loaded;
-  const savedDesign = getCurrentDesign(saved.moves);
+  // The solution takes the board for a while, and leaves the learner's design as it is.
+  const [isSolution, setIsSolution] = useState(startsWithSolution);
+  const shownDesign = isSolution ? loaded.solution.moves[0] : getCurrentDesign(saved.moves);
   const { arrangement, isDamaged } = useMemo(() => {
     const start = getStartArrangement(brief);
-    const parsed = savedDesign === undefined ? start : parseArrangement(brief, savedDesign);
+    const parsed = shownDesign === undefined ? start : parseArrangement(brief, shownDesign);
     return { arrangement: parsed ?? start, isDamaged: parsed === null };
-  }, [brief, savedDesign]);
+  }, [brief, shownDesign]);
   const design = formatArrangement(brief, arrangement);
   const compiled = useMemo(() => compileBrief(brief, arrangement), [brief, arrangement]);
   const program = typeof compiled === 'string' ? null : compiled;
@@ -69,7 +72,7 @@ export function useBrief({ loaded, saved, onChange }: BriefPanelProps) {
   // A result that was saved earlier opens on its last frame.
   const [isRestored, setIsRestored] = useState(true);
 
-  const isAttacked = saved.moves.at(-1) === design;
+  const isAttacked = isSolution || saved.moves.at(-1) === design;
   const result = useDesignReport(isAttacked ? program : null);
   const report = result instanceof Error ? null : result;
   const isWon = report?.verdict === 'holds';
@@ -80,7 +83,8 @@ export function useBrief({ loaded, saved, onChange }: BriefPanelProps) {
   }, [brief, program, report, attack]);
   const replay = useReplay(view === 'cards' ? null : run, isWon || isRestored);
 
-  const isWinUnsaved = isWon && isSolvedBy(loaded, saved.moves) && !isSolvedBy(loaded, saved.best ?? []);
+  const isWinUnsaved =
+    isWon && !isSolution && isSolvedBy(loaded, saved.moves) && !isSolvedBy(loaded, saved.best ?? []);
   useEffect(() => {
     if (isWinUnsaved) onChange({ ...saved, best: listTriedDesigns(saved.moves) });
   }, [isWinUnsaved, saved, onChange]);
@@ -88,13 +92,18 @@ export function useBrief({ loaded, saved, onChange }: BriefPanelProps) {
   const event = isWon ? undefined : run?.events[replay.position - 1];
   const actor = event && getActor(event);
   const attackMarks = program && run && attack ? listAttackMarks(program, run, attack) : [];
-  const saveDraft = (id: string) => onChange({ ...saved, moves: withDraft(saved.moves, id) });
+  function saveMoves(moves: readonly string[]): void {
+    setIsSolution(false);
+    onChange({ ...saved, moves });
+  }
+  const saveDraft = (id: string) => saveMoves(withDraft(saved.moves, id));
 
   return {
     brief,
     arrangement,
     isDamaged,
     isRestored,
+    isSolution,
     program,
     /** Why the cards can't run in this order. */
     problem: typeof compiled === 'string' ? compiled : null,
@@ -112,24 +121,28 @@ export function useBrief({ loaded, saved, onChange }: BriefPanelProps) {
     hintNumber,
     canUndo: undoStack.length > 0,
     edit(next: Arrangement) {
-      setUndoStack([...undoStack, design]);
+      setUndoStack([
+        ...undoStack,
+        getCurrentDesign(saved.moves) ?? formatArrangement(brief, getStartArrangement(brief)),
+      ]);
       saveDraft(formatArrangement(brief, next));
     },
     undo() {
       setUndoStack(undoStack.slice(0, -1));
       saveDraft(undoStack.at(-1) ?? design);
     },
-    reopen: () => saveDraft(design),
-    startOver() {
+    reopen: () => (isSolution ? setIsSolution(false) : saveDraft(design)),
+    reset() {
       setUndoStack([]);
-      onChange({ ...saved, moves: [] });
+      setHintNumber(null);
+      saveMoves([]);
     },
     startAttack() {
       setView('replay');
       setPicked(null);
       setHintNumber(null);
       setIsRestored(false);
-      onChange({ ...saved, moves: withTriedDesign(saved.moves, design) });
+      saveMoves(withTriedDesign(saved.moves, design));
     },
     watch(chosen: Attack) {
       // A copy, so that the same mark plays again.
@@ -137,10 +150,18 @@ export function useBrief({ loaded, saved, onChange }: BriefPanelProps) {
       setIsRestored(false);
       setView('replay');
     },
-    /** Shows the last hint again before it gives a new one. After the brief's own hints comes a solution. */
+    showSolution() {
+      setIsSolution(true);
+      setView('replay');
+      setHintNumber(null);
+      recordShownSolution({ saved, onChange }, isSolvedBy(loaded, saved.moves));
+    },
+    /** Shows the last hint again before it gives the next one. A hint stays while the learner moves cards. */
     showHint() {
-      const next = hintNumber === null ? Math.max(1, saved.hints) : hintNumber + 1;
-      const number = Math.min(next, brief.hints.length + 1);
+      const { length } = brief.hints;
+      const number =
+        hintNumber === null ? Math.min(Math.max(1, saved.hints), length) : (hintNumber % length) + 1;
+      if (attack) setView('cards');
       setHintNumber(number);
       if (number > saved.hints) onChange({ ...saved, hints: number });
     },

@@ -25,7 +25,11 @@ export function ActiveRegion({ children }: { children: ReactNode }) {
   const isActive = useCandidates(({ ids }) => ids.at(-1) === id);
   useEffect(() => {
     const band = new IntersectionObserver(
-      (entries) => setCandidate(id, entries.at(-1)?.isIntersecting ?? false),
+      (entries) => {
+        // Full screen resizes the page behind a presentation, which may bring another puzzle into the band.
+        const isCovered = document.fullscreenElement?.contains(ref.current) === false;
+        setCandidate(id, !isCovered && (entries.at(-1)?.isIntersecting ?? false));
+      },
       { rootMargin: BAND_MARGIN },
     );
     // A region that was touched at the window's edge has never been in the band.

@@ -130,6 +130,8 @@ export function DefendPanel(props: PuzzlePanelProps<DefendPuzzle>) {
   if (attacked) return <FreePlayPanel panel={props} design={attacked} onClose={() => setAttacked(null)} />;
 
   const attack = { id: 'attack', label: 'Attack it', onSelect: () => setAttacked(showing.design) };
+  // Of two worlds, the lab gets the one that fails. It can't replay an attack, whose messages wait.
+  const labRun = runs.find(({ index }) => !state.results[index]?.holds) ?? runs[0];
   const canAttack = state.isSound && flow.matches('judged');
   const action = next ?? (canAttack && <Button onClick={attack.onSelect}>{attack.label}</Button>);
   return (
@@ -153,7 +155,7 @@ export function DefendPanel(props: PuzzlePanelProps<DefendPuzzle>) {
       }
       onHint={hint.show}
       onShowSolution={state.showSolution}
-      onOpenInLab={onOpenInLab && (() => onOpenInLab(runs[0].setup))}
+      onOpenInLab={onOpenInLab && !labRun.play ? () => onOpenInLab(labRun.setup) : undefined}
       dare={saved.hasGivenUp ? undefined : formatDare(state)}
       menuItems={canAttack && next ? [attack] : []}
     />

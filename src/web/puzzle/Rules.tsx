@@ -3,7 +3,10 @@ import { splitTerms } from '#/course/term-markup';
 import { attachUnits, Term } from '#/web/ui';
 
 /** The text of a puzzle's rules, whose terms are explained on a tap. */
-export function Rules({ puzzle, definitions }: Pick<LoadedPuzzle, 'puzzle' | 'definitions'>) {
+export function Rules({
+  puzzle,
+  definitions,
+}: Pick<LoadedPuzzle, 'definitions'> & { puzzle: { readonly rules: string } }) {
   return splitTerms(puzzle.rules).map(({ text, name }) => {
     const definition = name && definitions?.[name];
     return definition ? (

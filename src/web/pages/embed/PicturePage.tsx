@@ -9,7 +9,7 @@ import { parseEmbedHash } from '#/web/pictures/picture-source';
 import { Link, useHash } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { Notice } from '#/web/ui';
-import styles from './PicturePage.module.css';
+import styles from './Embed.module.css';
 
 /** Resolves to null if there is no such picture. Ignores positions that its controls don't have. */
 async function loadPicture(hash: string): Promise<LoadedPicture | null> {
@@ -42,7 +42,7 @@ export function PicturePage() {
     };
   }, [hash]);
   return (
-    <div className={styles.page}>
+    <div className={styles.picture}>
       <PageTitle className="visually-hidden">{lesson?.term ?? 'A picture'}</PageTitle>
       {typeof loaded === 'object' && <loaded.Kind picture={loaded.picture} />}
       {loaded === 'loading' && <p role="status">Loading the picture…</p>}

@@ -12,7 +12,7 @@ const SECTIONS = [
   ['assign', 'Assign', 'One link with lessons and exercises'],
   ['grade', 'Grade', 'From the students’ files to a spreadsheet'],
   ['present', 'Present', 'Full screen, with a clicker'],
-  ['share', 'Link and embed', 'An exact run, or any picture'],
+  ['share', 'Link and embed', 'A run, a puzzle or a picture'],
   ['print', 'Print', 'A handout, with or without the key'],
   ['host', 'Host a copy', 'Unchanged for the whole semester'],
 ] as const;
@@ -74,13 +74,20 @@ export function TeachPage() {
         tests plain code files.
       </p>
 
-      <h2 id="present">Present a lesson</h2>
+      <h2 id="present">Present a puzzle</h2>
       <p>
-        Open a lesson, such as <Link to="/learn/cap/">the CAP theorem</Link>, and choose <b>Present</b> in the
-        figure’s <b>⋯</b> menu. The story fills the screen and waits for you at each step. A clicker’s
-        buttons, <Kbd>Page Down</Kbd> and <Kbd>Page Up</Kbd>, go forward and back, also after the story has
-        ended. Just before the decisive moment, the figure asks for a prediction, so that the room can vote.
-        The fault tools stay in reach for the question that begins with “What if”.
+        Open a lesson, such as <Link to="/learn/cap/">the CAP theorem</Link>, and choose <b>Present</b> in any
+        puzzle’s <b>⋯</b> menu. The puzzle fills the screen in large type. A clicker, <Kbd>Page Down</Kbd> and{' '}
+        <Kbd>Page Up</Kbd>, or the arrow keys step through the goal, a pause for the room’s vote, the solution
+        and the explanation. You can play at every step, so try what the room has voted for. The puzzle always
+        starts unsolved, and your saved progress stays as it is. <Kbd>Esc</Kbd> returns to the lesson.
+      </p>
+      <p>
+        If a lesson opens with a story, its figure has <b>Present</b> too. The story fills the screen and
+        waits for you at each step. A clicker’s buttons, <Kbd>Page Down</Kbd> and <Kbd>Page Up</Kbd>, go
+        forward and back, also after the story has ended. Just before the decisive moment, the figure asks for
+        a prediction, so that the room can vote. The fault tools stay in reach for the question that begins
+        with “What if”.
       </p>
 
       <h2 id="share">Link to a run, or embed it</h2>
@@ -91,6 +98,11 @@ export function TeachPage() {
         and settings that still apply, and says so.
       </p>
       <p>
+        Every puzzle’s menu has <b>Copy embed code</b>. An embedded puzzle saves nothing, so use an assignment
+        for graded work. Where a puzzle’s run plays in time, <b>Open in the lab</b> shows that very run with
+        its timeline and every setting.
+      </p>
+      <p>
         The download icon after a picture’s caption, <b>Save or embed</b>, gives you an image for your slides,
         or the interactive picture for your page. Both name the lesson that they come from.
       </p>
@@ -98,7 +110,8 @@ export function TeachPage() {
       <h2 id="print">Print a handout</h2>
       <p>
         At the end of a lesson, choose <b>Print</b> or <b>Print with the answer key</b>. The handout has the
-        text, the pictures, the puzzles and the quiz. The key starts on a page of its own.
+        text, the pictures, the puzzles and the quiz. The key starts on a page of its own. Where a puzzle
+        stands in the article, the text after it explains its solution, with or without the key.
       </p>
 
       <h2 id="host">Host a fixed copy</h2>
