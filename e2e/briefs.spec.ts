@@ -62,6 +62,14 @@ test('shows one failure first, plays any mark of the map, and clears the marks o
   await axe('the tray');
 });
 
+test('shows a solution, and then returns to the learner’s cards', async ({ page }) => {
+  await open(page, 'last-seat');
+  await button(page, 'Show me').click();
+  await expect(getByPart(page, 'headline')).toContainText('A solution: It holds');
+  await button(page, 'Back to your cards').click();
+  await expect.poll(() => readOrder(page)).toEqual(['check', 'take', 'ticket', 'thank']);
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true });
 

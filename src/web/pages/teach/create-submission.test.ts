@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { isUnaided } from '#/course/puzzles/solution';
 import { FakeBrowser } from '#/web/progress/fake-browser.fixture';
 import { emptyLessonProgress, emptyProgress, restartQuiz } from '#/web/progress/progress';
 import { saveResponses } from '#/web/progress/question-progress';
@@ -49,4 +50,18 @@ it('hands in the best win of a puzzle, and shows it as done only while it still 
   expect(
     getPuzzleItemStatus(progress, 'new', { id: 'new', replaces: ['assigned'] }, () => false).isDone,
   ).toBe(true);
+});
+
+it('hands in no win after Show me, and an aided one once the student has solved it too', async () => {
+  const tab = await new FakeBrowser().open();
+  const id = 'rob-the-bank';
+  const grader = { isWin: (moves: readonly string[]) => moves.length > 0, isUnaided };
+  const assignment = { title: 'Week 1', lessons: [], puzzles: [id], exercises: [] };
+  const getProgress = () => tab.store.getState().progress;
+  const handIn = () => createSubmission(assignment, { student: 'Ann' }, getProgress()).puzzles;
+  tab.savePlay(id, { moves: [], hints: 1, best: null, hasGivenUp: true }, grader);
+  expect(handIn()).toEqual([{ slug: id, moves: null, hints: 1, isUnaided: false }]);
+  expect(getPuzzleItemStatus(getProgress(), id, { id }, grader.isWin).text).toMatch(/Solve it yourself/);
+  tab.savePlay(id, { moves: ['cut A B'], hints: 1, best: ['cut A B'] }, grader);
+  expect(handIn()).toEqual([{ slug: id, moves: ['cut A B'], hints: 1, isUnaided: false }]);
 });
