@@ -18,6 +18,21 @@ const leaderBands = [
   { text: 'leads too', tone: 'stored', row: 'B', from: takeover },
 ] as const;
 
+const stepDown = { type: 'persisted', node: 'A', key: 'leads', nth: 2 } as const;
+
+export const repair = picture.timeline({
+  variant: variants.splitBrain,
+  lanes: ['nora', 'A', 'B', 'bob'],
+  from: 500 * ms,
+  until: 5500 * ms,
+  messages: { book: 'table?', answer: 'yes' },
+  bands: [{ ...leaderBands[0], until: stepDown }, leaderBands[1]],
+  notes: [{ at: stepDown, title: 'The network is back.', text: 'A steps down, too late.' }],
+  verdict: () => ['One leader again, but still two bookings.', 'Both guests have already heard “yes”.'],
+  caption: 'The dashed line is the partition.',
+  checks: [{ expect: [run.violates(BOOKED_ONCE), run.has(stepDown)] }],
+});
+
 export const sides = picture.quorums({
   controls: { size: control.slider('Servers', [2, 3, 4, 5], { start: 3 }) },
   servers: ['A', 'B', 'C', 'D', 'E'],
@@ -145,17 +160,17 @@ function describeFreeze(facts: PictureRun): Wording {
 }
 
 const drawFreeze = (
-  checks: 'nothing' | 'all tokens',
+  checks: 'nothing' | 'write tokens',
   claim: Pick<Parameters<typeof picture.crashPoint>[0], 'caption' | 'checks'>,
 ) => {
-  const token = checks === 'nothing' ? '' : 'lease.token';
+  const token = checks === 'nothing' ? '' : ', lease.token';
   return picture.crashPoint({
     extraScenario: 'frozen-lease',
     code: [
       'const lease = await locks.acquire();',
-      `if (await db.isTaken(${token})) return;`,
+      'if (await db.isTaken()) return;',
       'if (lease.hasExpired()) return;',
-      `await db.book('Nora'${token && `, ${token}`});`,
+      `await db.book('Nora'${token});`,
     ],
     start: 3,
     fault: 'Freeze here',
@@ -176,8 +191,8 @@ export const pause = drawFreeze('nothing', {
   ],
 });
 
-export const fenced = drawFreeze('all tokens', {
-  caption: 'The same code with fencing tokens. Can any freeze still do harm?',
+export const fenced = drawFreeze('write tokens', {
+  caption: 'The same code, with a token on the write. Drag the freeze: A always wakes after B has finished.',
   checks: [
     { expect: [run.hasStatus('ok'), run.counts('bookings', 1)] },
     { at: { gap: 3 }, expect: [run.has({ type: 'sent', to: 'A', kind: 'rejected' })] },

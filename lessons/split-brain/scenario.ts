@@ -5,7 +5,6 @@ import { bothWays, crash, cut, ms, second, type Variant } from '#/course/author'
 export { default } from '#/protocols/lease/scenarios/split-brain';
 
 export const splitBrain: Variant = {};
-export const noPartition: Variant = { knobs: { partition: 0 } };
 export const majority: Variant = { knobs: { majority: true } };
 export const slowTakeover: Variant = { knobs: { takeover: 5 } };
 

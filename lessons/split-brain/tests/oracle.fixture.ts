@@ -3,7 +3,7 @@ import { isTrueFault } from '#/course/results/common-reasons.fixture';
 import { splitList } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
-const oracle: SceneOracle = (run) => {
+const checkReplicas: SceneOracle = (run) => {
   const { history, view, params, result, isIncomplete } = run;
   const { getTexts, getId, getEffects, hasCrashed, hasLostDisk, lacksAnswer } = run;
   const told = history.flatMap((item) =>
@@ -12,8 +12,11 @@ const oracle: SceneOracle = (run) => {
   const hasLed = (server: string) =>
     history.some((item) => item.type === 'persisted' && item.node === server && item.key === 'leads');
   const [, booked] = /booked once, for (\w+)/.exec(result.text) ?? [];
+  const needsCopies = params.writeQuorum ? Number(params.writeQuorum) > 1 : params.needsMajority === true;
   const causes: Reasons = {
-    '* reached no majority': (server) => params.needsMajority === true && hasLed(server),
+    '(A|B|C) reached too few servers': params.writeQuorum === 3 && isIncomplete,
+    '* had no majority to take over': (server) => run.hasEffect('lacked votes', server),
+    '* reached no majority': (server) => needsCopies && hasLed(server),
     '*’s answer didn’t come in time': hasLed,
     '(A|B|C) got no leader’s answer in time': isIncomplete,
   };
@@ -28,12 +31,21 @@ const oracle: SceneOracle = (run) => {
     'It was already taken when *’s request reached the leader.': (guest) =>
       getEffects('table').some(({ value }) => value !== guest) && !told.includes(getId(guest)),
     '* can only ask *, which was down.': (guest, server) => lacksAnswer(guest) && hasCrashed(server),
-    '(A|B|C) couldn’t get *’s booking stored by a majority.': (guest) =>
-      params.needsMajority === true && lacksAnswer(guest),
+    '(A|B|C) couldn’t get *’s booking stored by a majority.': (guest) => needsCopies && lacksAnswer(guest),
     '* can only ask (A|B|C), and *.': (guest, fault) => lacksAnswer(guest) && isTrueFault(run, fault),
     '* crashed before getting an answer.': (guests) => splitList(guests).every(hasCrashed),
     '(A|B|C) wasn’t the leader, and no leader’s answer came through in time.': isIncomplete,
     '*, and *.': (...clauses) => told.length === 0 && clauses.every(isCause),
+    '(A|B|C) reached too few servers.': params.writeQuorum === 3 && isIncomplete,
+    '* had no majority to take over.': (server) => run.hasEffect('lacked votes', server),
+    'Neither guest’s server reached a majority in time.':
+      told.length === 0 &&
+      ['A', 'B'].every((id) => (needsCopies && hasLed(id)) || run.hasEffect('lacked votes', id)),
+    'A delay alone made two leaders: * took over while A still led.': (server) =>
+      hasLed(server) &&
+      !hasCrashed() &&
+      view.ledger.dropped === 0 &&
+      isTrueFault(run, `the link A–${server} was slow`),
     '(A|B|C)’s answer didn’t come in time.': isIncomplete,
   };
   return [
@@ -41,11 +53,11 @@ const oracle: SceneOracle = (run) => {
     ...view.nodes.flatMap(({ id, role, durable, state }) => {
       const texts = getTexts(id);
       if (role === 'guest')
-        return texts.includes('has the table') !== told.includes(id) && `is wrong about ${id}’s table`;
+        return texts.includes('It’s mine') !== told.includes(id) && `is wrong about ${id}’s table`;
       const isLeader = (state as { role?: string } | null)?.role === 'leader';
       return [
         !texts.includes(String(durable.table ?? 'free')) && `${id} doesn’t show its copy`,
-        (texts.includes('I lead') || texts.includes('Need 2 of 3')) !== isLeader &&
+        texts.some((text) => /^(I lead|Need \d of 3)$/.test(text)) !== isLeader &&
           `is wrong about whether ${id} leads`,
       ];
     }),
@@ -55,5 +67,39 @@ const oracle: SceneOracle = (run) => {
       `${booked} doesn’t have the table`,
   ];
 };
+
+const checkLock: SceneOracle = (run) => {
+  const { history, view, params, marks, getTexts, getEffects, hasLostDisk, hasError } = run;
+  type Bookings = readonly { guest: string; server: string; token: number }[];
+  const written = getEffects<Bookings>('bookings').flatMap(({ value }) => value.slice(-1));
+  const disk = view.nodes.find(({ id }) => id === 'storage')?.durable ?? {};
+  const guests = ((disk.bookings ?? []) as Bookings).map(({ guest }) => guest);
+  const told = history.filter((item) => item.type === 'completed' && item.outcome === 'ok');
+  const highest = disk['highest lock number'];
+  return [
+    {
+      'The storage lost its disk.': hasLostDisk('storage'),
+      'The lock service lost its disk.': hasLostDisk('lock'),
+      'The storage accepted *’s booking after *’s lease had ended.': (name) =>
+        written.some(({ server, token }) => server === name && written.some((other) => other.token > token)),
+      'These servers never send a lost message again.': view.ledger.dropped > 0,
+      'The storage refused (A|B), because the table was taken.':
+        hasError('refused') && params.checks === 'free table' && written.length > 0,
+      'The storage refused *, because it had seen a higher token.': (name) =>
+        hasError('refused') &&
+        getEffects<number>('token received', name).some(({ value }) => value < Number(highest)),
+    },
+    run.checkNumbers({ bookings: written.length }),
+    run.checkViolation('the table is booked at most once', written.length > 1),
+    !getTexts('storage').includes(guests.join(', ') || 'free') && 'the storage doesn’t show its bookings',
+    highest !== undefined &&
+      !getTexts('storage').includes(`highest: #${highest}`) &&
+      'hides the highest token',
+    marks.filter((mark) => 'text' in mark && mark.text === 'It’s mine').length !== told.length &&
+      'is wrong about who was given the table',
+  ];
+};
+
+const oracle: SceneOracle = (run) => (run.scene === 'lock' ? checkLock(run) : checkReplicas(run));
 
 export default oracle;

@@ -1,11 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { exploreScenario } from '#/engine/analysis/explore';
+import { fuzzScenario } from '#/engine/analysis/fuzz';
 import { validateScenario } from '#/engine/analysis/validate-scenario';
 import { getResult } from '#/engine/results/result';
 import { runToEnd } from '#/engine/runs/finished-run';
 import { type Scenario, scenario as schema, type Variant } from '#/engine/scenario/schema/scenario';
 import { loadProtocol } from '../load-protocol';
 import frozenLease from './scenarios/frozen-lease';
+import sharedStorage from './scenarios/shared-storage';
+import threeCopies from './scenarios/three-copies';
 
 const module = await loadProtocol('lease');
 const scenario = schema.parse(frozenLease);
@@ -54,7 +57,29 @@ it('double-books in some schedule unless the storage checks all tokens or the ta
     return { complete: result.complete, violated: Object.keys(result.violations) };
   };
   const unsafe = { complete: true, violated: ['the table is booked at most once'] };
-  expect([exploreWith('nothing'), exploreWith('write tokens')]).toEqual([unsafe, unsafe]);
+  expect(['nothing', 'write tokens', 'passive reads'].map(exploreWith)).toEqual([unsafe, unsafe, unsafe]);
   const safe = { complete: true, violated: [] };
   expect([exploreWith('all tokens'), exploreWith('free table')]).toEqual([safe, safe]);
+});
+
+it.each([
+  [{ copies: 1, vote: true }, 'unsafe', threeCopies],
+  [{ copies: 2 }, 'safe', threeCopies],
+  [{ copies: 2, takeover: 2 }, 'safe', threeCopies],
+  [{ copies: 2, vote: true }, 'safe', threeCopies],
+  [{ twice: true }, 'unsafe', sharedStorage],
+  [{ checks: 'write tokens' }, 'unsafe', sharedStorage],
+  [{ checks: 'all tokens' }, 'safe', sharedStorage],
+  [{ checks: 'free table' }, 'safe', sharedStorage],
+])('finds the design %o %s under random faults', (knobs, expected, base) => {
+  const search = fuzzScenario(schema.parse(base), module, {
+    variant: { knobs },
+    schedules: 1000,
+    extraEvents: 0,
+    verbs: [...module.protocol.assumes, 'crash', 'restart', 'cut', 'heal', 'drop'],
+    properties: ['the table is booked at most once'],
+  });
+  let next = search.next();
+  while (!next.done) next = search.next();
+  expect(next.value.counterexample ? 'unsafe' : 'safe').toBe(expected);
 });

@@ -1,12 +1,17 @@
 import { expect, it } from 'vitest';
 import { fuzzScenario } from '#/engine/analysis/fuzz';
+import { getNodeLinks } from '#/engine/scenario/faults';
 import { scenario as schema } from '#/engine/scenario/schema/scenario';
+import { nodeId } from '#/engine/sim';
 import { loadProtocol } from '../load-protocol';
 import { testSpecCases } from '../spec-cases.fixture';
-import { crash, runWithFaults } from '../time/run-faults.fixture';
+import { apply, crash, restart, runWithFaults } from '../time/run-faults.fixture';
 import splitBrain from './scenarios/split-brain';
 
 const majority = { majority: true };
+const serverLinksOfA = ['B', 'C'].flatMap((peer) =>
+  getNodeLinks(schema.parse(splitBrain), nodeId('A'), nodeId(peer)),
+);
 
 await testSpecCases(splitBrain, [
   [
@@ -35,6 +40,12 @@ it.each([
   ['A couldn’t get Nora’s booking stored by a majority.', majority, []],
   ['B wasn’t the leader, and no leader’s answer came through in time.', { takeover: 5 }, []],
   ['Nora can only ask A, which was down.', {}, [crash('A', 1500)]],
+  ['Neither guest’s server reached a majority in time.', majority, [crash('C', 500), restart('C', 5000)]],
+  [
+    'A delay alone made two leaders: B took over while A still led.',
+    { partition: 0 },
+    [apply(500, { verb: 'rule', links: serverLinksOfA, rules: { delayUs: 1_000_000 } })],
+  ],
 ] as const)('explains: %s', async (why, knobs, faults) => {
   expect((await runWithFaults(splitBrain, knobs, faults)).why).toBe(why);
 });

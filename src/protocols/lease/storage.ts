@@ -12,10 +12,19 @@ function isFencedOff(ctx: LeaseContext, token: number): boolean {
 }
 
 function shouldReject(ctx: LeaseContext, kind: string, token: number, bookings: readonly Booking[]): boolean {
-  const { checks } = ctx.params;
-  if (checks === 'all tokens' || (checks === 'write tokens' && kind === 'write'))
-    return isFencedOff(ctx, token);
-  return checks === 'free table' && kind === 'write' && bookings.length > 0;
+  const isWrite = kind === 'write';
+  switch (ctx.params.checks) {
+    case 'nothing':
+      return false;
+    case 'write tokens':
+      return isWrite && isFencedOff(ctx, token);
+    case 'passive reads':
+      return isWrite ? isFencedOff(ctx, token) : token < (ctx.durable(HIGHEST_TOKEN_KEY) ?? 0);
+    case 'all tokens':
+      return isFencedOff(ctx, token);
+    case 'free table':
+      return isWrite && bookings.length > 0;
+  }
 }
 
 function onMessage(ctx: LeaseContext, _state: null, { kind, from, body }: Message<LeaseMessages>): void {

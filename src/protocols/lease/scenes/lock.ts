@@ -1,93 +1,110 @@
 /** The scene of a lease: whom the lock service has given it to, what each server believes, and the bookings. */
 
-import type { Mark, NodePlace, Point, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
+import type { Mark, Scene, SceneEvent, SceneRun } from '#/engine/contracts/scene';
 import { asMessage, getNodeDisk, getNodeState } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { NodeView } from '#/engine/sim';
-import { formatList } from '#/engine/text';
 import type { LockState } from '../lock-service';
 import type { ServerState } from '../server';
 import type { LeaseDisk, LeaseMessages } from '../types';
+import { drawDiningRoom, MIDDLE_X, PLACES, placeSpeech, STAGE_SIZE, TEXT_SIZE } from './restaurant';
+
+const STEP_SPEECH = {
+  acquiring: 'May I lead?',
+  reading: 'Is it free?',
+  working: 'I read “free”',
+  checked: 'Lease is OK',
+  rechecked: 'Still OK',
+  writing: 'I write',
+} as const;
+
+/** Tokens are drawn only where the storage looks at them. */
+const usesTokens = ({ checks }: SceneRun['params']) => checks !== 'nothing' && checks !== 'free table';
 
 function formatHolder(holder: LockState['holder'] | undefined, getName: SceneRun['getName']): string {
-  if (holder === null) return 'free';
+  if (holder === null) return 'no lease';
   if (!holder || holder === 'unknown') return 'holder?';
   return `${getName(holder)}’s lease`;
 }
 
-function drawLock({ at, pick, getName }: SceneRun, lock: NodeView): Mark[] {
+function drawLock({ at, getName }: SceneRun, lock: NodeView): Mark[] {
   const node = lock.id;
-  const holder = getNodeState<LockState>(lock)?.holder;
   const [timer] = lock.timers;
-  const text = formatHolder(holder, getName);
-  return [
-    { type: 'glyph', node, at: at(node), glyph: 'lock', size: 50 },
-    { type: 'text', node, at: at(node, -58, -14), text: 'Lock service', align: 'end', size: pick(19, 16) },
-    {
-      type: 'text',
-      node,
-      at: at(node, 58, -14),
-      text,
-      align: 'start',
-      size: pick(19, 16),
-      tone: timer ? 'stored' : 'plain',
-    },
-    ...(timer
-      ? [{ type: 'timer', node, dueAt: timer.dueAt, fullUs: timer.dueAt - timer.setAt } as const]
-      : []),
+  const text = formatHolder(getNodeState<LockState>(lock)?.holder, getName);
+  const label = { type: 'text', node, size: TEXT_SIZE } as const;
+  const marks: Mark[] = [
+    { type: 'glyph', node, at: at(node), glyph: 'lock', size: 28 },
+    { ...label, at: at(node, -36, 12), text: 'Lock service', align: 'end' },
+    { ...label, at: at(node, 36, 12), text, align: 'start', tone: timer ? 'stored' : 'plain' },
   ];
+  if (timer) marks.push({ type: 'timer', node, dueAt: timer.dueAt, fullUs: timer.dueAt - timer.setAt });
+  return marks;
 }
 
-function drawServer({ at, pick, mark, history, getName }: SceneRun, server: NodeView): Mark[] {
+function drawServer({ at, mark, history, params, getName }: SceneRun, server: NodeView): Mark[] {
   const node = server.id;
   const state = getNodeState<ServerState>(server);
   const [job] = state?.jobs ?? [];
   const requests = history.requests.filter((request) => request.node === node);
-  const name: Mark = { type: 'text', node, at: at(node), text: getName(node), size: 28 };
-  if (!state || requests.length === 0) return [name];
-  const hasLock = job !== undefined && job.step !== 'acquiring';
-  const textWithoutLock = job ? 'I wait for the lock' : state.lastResult;
-  const toneWithoutLock = job ? 'waiting' : 'plain';
-  const text = hasLock ? `I have token ${job.token}` : textWithoutLock;
-  const isLeft = node === 'A';
-  return [
-    name,
+  const hasLease = job !== undefined && job.step !== 'acquiring';
+  const name = getName(node);
+  const marks: Mark[] = [{ type: 'text', node, at: at(node, 0, hasLease ? -18 : 0), text: name, size: 18 }];
+  if (!state || requests.length === 0) return marks;
+  const text = job ? STEP_SPEECH[job.step] : state.lastResult;
+  marks.push(
+    { type: 'arrow', at: at(node, 0, -106), to: at(node, 0, -40), tone: 'plain', alt: '' },
     {
-      type: 'token',
-      node,
+      ...placeSpeech(at(node)),
+      // What a paused server believes is the point, so its speech doesn't fade with it.
+      ...(server.status === 'paused' ? { alt: `${name}: ${text}` } : { node }),
       text,
-      size: pick(18, 14),
-      tail: at(node, 0, pick(0, isLeft ? -16 : 16)),
-      glyph: hasLock ? 'key' : undefined,
-      at: pick(at(node, 0, -76), at(node, isLeft ? 42 : -42, isLeft ? -16 : 16)),
-      align: pick('middle', isLeft ? 'start' : 'end'),
-      tone: mark(requests, hasLock ? 'stored' : toneWithoutLock),
+      tone: mark(requests, hasLease ? 'stored' : 'plain'),
     },
-  ];
+  );
+  if (!hasLease) return marks;
+  const hasToken = usesTokens(params);
+  marks.push(
+    { type: 'body', node, tone: 'stored' },
+    {
+      type: 'glyph',
+      node,
+      at: at(node, hasToken ? -13 : 0, 5),
+      glyph: 'crown',
+      size: 24,
+      alt: 'acts as leader',
+    },
+  );
+  if (hasToken)
+    marks.push({
+      type: 'text',
+      node,
+      at: at(node, 14, 6),
+      text: `#${job.token}`,
+      alt: `token ${job.token}`,
+      tone: 'stored',
+    });
+  return marks;
 }
 
-function drawStorage({ at, pick, mark, history }: SceneRun, storage: NodeView): Mark[] {
+function drawStorage({ at, mark, history, params }: SceneRun, storage: NodeView): Mark[] {
   const node = storage.id;
   const { bookings = [], 'highest lock number': highest } = getNodeDisk<LeaseDisk>(storage);
   const tone = mark(getEffects(history, 'bookings'), bookings.length > 0 ? 'stored' : 'plain');
-  const drawSide = (dx: number, dy: number, text: string, style = {}): Mark => ({
-    type: 'text',
-    node,
-    at: at(node, dx, dy),
-    text,
-    size: pick(19, 15),
-    align: dx < 0 ? 'end' : 'start',
-    ...style,
-  });
-  return [
+  const guests = bookings.slice(-2).map(({ guest }) => guest);
+  const label = { type: 'text', node, size: TEXT_SIZE } as const;
+  const marks: Mark[] = [
     { type: 'body', node, tone },
-    { type: 'glyph', node, at: at(node, 0, 10), glyph: 'dining-table', size: 56 },
-    drawSide(-54, 8, 'Storage'),
-    drawSide(54, 8, formatList(bookings.slice(-2).map(({ guest }) => guest)) || 'table free', { tone }),
-    ...(highest
-      ? [drawSide(-54, 30, `has seen token ${highest}`, { size: pick(16, 14), isLight: true })]
-      : []),
+    { ...label, at: at(node, 0, -1), text: 'Storage' },
+    { ...label, at: at(node, 0, 17), text: guests.join(', ') || 'free', tone, size: 15 },
   ];
+  if (usesTokens(params))
+    marks.push({
+      ...label,
+      at: at(node, 0, 45),
+      text: `highest: ${highest ? `#${highest}` : 'none'}`,
+      tone: highest ? 'stored' : 'plain',
+    });
+  return marks;
 }
 
 /** Describes an event by what it makes a node send, or by the token that a server receives. */
@@ -118,36 +135,37 @@ function describeEvent({ trigger, entries, getName }: SceneEvent): string | null
 }
 
 export const lockScene: Scene = {
-  place(pick) {
-    const circle = (at: Point, size: number): NodePlace => ({ at, shape: 'circle', size: [size, size] });
-    return {
-      lock: circle(pick([380, 56], [180, 52]), 84),
-      A: circle(pick([110, 200], [38, 198]), pick(92, 64)),
-      B: circle(pick([650, 200], [322, 198]), pick(92, 64)),
-      storage: { at: pick([380, 326], [180, 352]), shape: 'database', size: [88, 88] },
-    };
-  },
+  size: STAGE_SIZE,
+  place: () => ({
+    lock: { at: [MIDDLE_X, 255], shape: 'circle', size: [44, 44] },
+    A: PLACES.A,
+    B: PLACES.B,
+    storage: { at: [MIDDLE_X, PLACES.A.at[1]], shape: 'database', size: [78, 66] },
+  }),
 
-  draw: (run) =>
-    run.view.nodes.flatMap((node) => {
+  draw: (run) => [
+    ...drawDiningRoom(run),
+    ...run.view.nodes.flatMap((node) => {
       if (node.role === 'server') return drawServer(run, node);
       if (node.role === 'storage') return drawStorage(run, node);
       return drawLock(run, node);
     }),
+  ],
 
-  drawMessage(message) {
+  drawMessage(message, { params }) {
     const { kind, body } = asMessage<LeaseMessages>(message);
+    const addToken = (text: string, token: number) => (usesTokens(params) ? `${text} #${token}` : text);
     switch (kind) {
       case 'acquire':
-        return { text: 'lock?' };
+        return { text: 'lease?' };
       case 'lock':
-        return { glyph: 'key', text: `token ${body.token}`, tone: 'stored' };
+        return { glyph: 'crown', text: addToken('lease', body.token), tone: 'stored' };
       case 'read':
-        return { text: 'free?' };
+        return { text: params.checks === 'write tokens' ? 'free?' : addToken('free?', body.token) };
       case 'table':
         return { text: body.isFree ? 'free' : 'taken' };
       case 'write':
-        return { text: `${body.guest}, token ${body.token}`, tone: 'stored', look: 'solid' };
+        return { text: addToken(body.guest, body.token), tone: 'stored', look: 'solid' };
       case 'done':
         return { text: 'booked', tone: 'ok' };
       case 'rejected':

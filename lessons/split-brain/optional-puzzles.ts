@@ -1,0 +1,185 @@
+import { definePuzzles, goal, ms, not, now, pause, restart, resume, run, say, second } from '#/course/author';
+import scenario from '#/protocols/lease/scenarios/frozen-lease';
+
+const withBobAt = (at: number) => [
+  { id: 'nora-books', at: 0, node: 'A', op: { f: 'book', value: 'Nora' } },
+  { id: 'bob-books', at, node: 'B', op: { f: 'book', value: 'Bob' } },
+];
+const fencedWrites = { knobs: { checks: 'write tokens' }, workload: withBobAt(0) };
+const fencedReads = { knobs: { checks: 'all tokens' } };
+
+const isBookedTwice = run.counts('bookings', 2);
+const isBookedOnce = run.counts('bookings', 1);
+const isNoraFirst = run.hasFacts({ guest: 'Nora' });
+const doubleBooking = {
+  when: [isBookedTwice],
+  decidedBy: [{ type: 'delivered', kind: 'read', from: 'B' }],
+  text: 'Both read “free”: 1 table, booked twice',
+  status: 'violated',
+} as const;
+
+/** For experts: fencing tokens under attack, message by message. */
+export const optionalPuzzles = definePuzzles(
+  {
+    kind: 'break',
+    id: 'beat-the-fence',
+    replaces: ['book-it-twice'],
+    title: 'Book one table twice, past a fence',
+    situation:
+      'The server with the 3 s lease reads a restaurant’s table, and books it if free. The storage checks fencing tokens only on bookings, and refuses one lower than the last.',
+    rules:
+      'Make both servers book. A has just read “free”, and B is next. You may freeze A, and delay B’s messages.',
+    concept: 'Fence the reads too',
+    hints: [
+      'When does the storage learn that token 2 exists?',
+      'B must read “free”, and A’s booking must not be refused. Which moment to wake A allows both?',
+    ],
+    isOptional: true,
+    scenario,
+    variant: fencedWrites,
+    network: {
+      holds: [
+        { kind: 'lock', to: 'B' },
+        { kind: 'read', from: 'B' },
+        { kind: 'write', from: 'B' },
+      ],
+      untilUs: 3_200 * ms,
+      actions: [
+        { id: 'freeze', label: 'Freeze A', commands: [pause('A')], when: [run.counts('bookings', 0)] },
+        { id: 'wake', label: 'Wake A', commands: [resume('A')], when: [now.node('A', { status: 'paused' })] },
+      ],
+    },
+    goals: [goal('Nora and Bob have the table', 'The table isn’t booked twice', isBookedTwice)],
+    explanations: [
+      say(
+        'A woke between B’s read and B’s booking. The tokens arrived in order, 1 and then 2, so the storage refused nothing, but B’s “free” was out of date. B’s read must raise the stored token to 2, so that the storage refuses A from then on.',
+      ),
+    ],
+    deadEnds: [
+      say('A booked before B had read the table, so B can only read “taken”.', isNoraFirst),
+      say(
+        'B’s booking has shown token 2 to the storage, which refuses A’s token 1 from then on.',
+        isBookedOnce,
+      ),
+      say('A woke while it still had the lease, so it books before B can read.'),
+    ],
+    outcomes: [
+      doubleBooking,
+      {
+        when: [isBookedOnce, run.hasFacts({ refusedServer: 'A' })],
+        decidedBy: [{ type: 'delivered', kind: 'write', from: 'A' }],
+        text: 'Booked once: A came too late and was refused',
+        status: 'ok',
+        reaction: { person: 'Bob', mood: 'pleased', says: 'The table is mine.' },
+      },
+      {
+        when: [isBookedOnce, run.endsWith('bob-books', 'failed')],
+        decidedBy: [{ type: 'delivered', kind: 'read', from: 'B' }],
+        text: 'Booked once: B read “taken”',
+        status: 'ok',
+        reaction: { person: 'Nora', mood: 'pleased', says: 'The table is mine.' },
+      },
+      {
+        when: [isBookedOnce, isNoraFirst],
+        text: 'Booked once, but Bob has no answer',
+        status: 'degraded',
+        reaction: { person: 'Bob', mood: 'waiting', says: 'Is there a table for me?' },
+      },
+    ],
+    fix: { variant: fencedReads },
+  },
+  {
+    kind: 'defend',
+    id: 'distrust-the-lock',
+    replaces: ['one-table'],
+    title: 'Never book the table twice',
+    situation:
+      'Two servers each take a lease, read a restaurant’s table, and book it if free. The storage checks each booking’s fencing token.',
+    rules:
+      'Choose one change so that only one server books, even if we delay requests or wipe the lock service.',
+    concept: 'Compare-and-set',
+    hints: ['Which token does an empty lock service give out first? Which designs rely on that service?'],
+    isOptional: true,
+    scenario,
+    variant: fencedWrites,
+    choices: [
+      {
+        label: 'What do you change?',
+        options: [
+          { id: 'fence', label: 'Let reads raise the stored token too', variant: fencedReads },
+          {
+            id: 'check',
+            label: 'Check the lease just before booking',
+            variant: { knobs: { 'checks-lease': true } },
+          },
+          { id: 'longer', label: 'Make the lease 10 s, instead of 3 s', variant: { knobs: { lease: 10 } } },
+          {
+            id: 'compare',
+            label: 'Book with compare-and-set',
+            variant: { knobs: { checks: 'free table' } },
+          },
+        ],
+      },
+    ],
+    trials: [
+      {
+        title: 'Slow requests',
+        network: { holds: ['read', 'write'], untilUs: 11 * second },
+        failures: [
+          say(
+            'A’s lease was valid when A checked it. But it ended while the booking was on its way, and B read “free”.',
+            isBookedTwice,
+            now.params({ checksLease: true }),
+          ),
+          say(
+            'A’s booking arrived after its lease had ended, and B had read “free”. A delay can outlast any lease.',
+            isBookedTwice,
+          ),
+        ],
+        success:
+          'The lab tried every order and loss of two reads and two bookings, with delays of up to 11 s.',
+      },
+      {
+        title: 'New lock service',
+        variant: { workload: withBobAt(100 * ms) },
+        network: {
+          holds: ['read', 'write'],
+          untilUs: second,
+          actions: [
+            {
+              id: 'replace',
+              label: 'Replace the lock service',
+              commands: [{ verb: 'crash', node: 'lock', disk: 'lost' }, restart('lock')],
+            },
+          ],
+        },
+        failures: [
+          say(
+            'The new lock service gave out token 1 again, so the storage accepted both servers. Fencing needs tokens that never go back.',
+            isBookedTwice,
+          ),
+        ],
+        outcomes: [
+          {
+            ...doubleBooking,
+            when: [isBookedTwice, run.hasFacts({ hasLockLostData: true })],
+            decidedBy: [{ type: 'crashed' }],
+            text: 'New lock service reused token 1: 2 bookings',
+          },
+        ],
+        success: 'The lab replaced the lock service at every step of two bookings.',
+      },
+    ],
+    outcomes: [
+      doubleBooking,
+      {
+        when: [not(isBookedTwice)],
+        text: 'No double booking',
+        status: 'ok',
+        reaction: { person: 'Waiter', mood: 'pleased', says: 'No fight over the table.' },
+      },
+    ],
+    explanation:
+      'With compare-and-set, the storage checks “still free” and books in one step, whichever server has the lock. Work beyond one transaction still needs fencing. Its tokens must never go back, even after you restore the lock service from a backup.',
+  },
+);
