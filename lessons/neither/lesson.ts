@@ -1,53 +1,5 @@
-import { answer, ask, claim, defineStory, exhibit, ms, option, possibility, step } from '#/course/author';
+import { answer, ask, claim, exhibit, ms, option, possibility } from '#/course/author';
 import * as variants from './scenario';
-
-/** The reply is lost, and neither side is notified. */
-export const story = defineStory(variants.receiptLost, [
-  step(
-    'The browser asks',
-    { type: 'sent', kind: 'charge' },
-    { afterUs: 28 * ms, asks: 'The reply will be lost. How many times is the card charged?' },
-  ).caption('The browser waits until its ring runs out, and won’t retry.'),
-  step(
-    'The service charges the card',
-    { type: 'persisted', key: 'ledger' },
-    { afterUs: 13 * ms, answers: true },
-  ).caption('The service takes the $10 first, and then sends a receipt.'),
-  step('The receipt is lost', { type: 'dropped', kind: 'receipt' }, { afterUs: 19 * ms }).caption(
-    'The network loses the receipt. The money stays charged, and neither side gets an error.',
-  ),
-  step(
-    'The browser gives up',
-    { type: 'completed', observation: 'timeout' },
-    { pointsAt: ['browser', 'payment'] },
-  ).caption('The browser gives up. It has seen only silence, so it can’t tell that you have paid.'),
-]);
-
-export const tasks = [
-  { text: 'Watch the story. Where does the payment go wrong?' },
-  {
-    text: 'Drag **Retries** to 1. Does asking again help?',
-    answer: 'No: the browser still gets no receipt, and every retry charges the card again.',
-    knobs: { retries: [1, 3] },
-    numbers: { charges: [2, 4], unanswered: [1, 1] },
-  },
-  {
-    text: 'The request is on its way. Draw a line across the link to cut it. Can the browser tell this from a lost receipt?',
-    answer: 'No: this time nothing was charged, but the browser sees the same silence.',
-    setup: { 'replies-lost': 0 },
-    drags: 'line',
-    commands: [{ verb: 'cut' }],
-    numbers: { charges: [0, 0] },
-  },
-  {
-    text: 'Nothing is lost now. Drag the link to slow it down, until the receipt comes too late. Was the card charged?',
-    answer: 'Yes: the card was charged, but the browser gave up before the receipt arrived.',
-    setup: { 'replies-lost': 0 },
-    drags: 'link',
-    commands: [{ verb: 'rule' }],
-    numbers: { unanswered: [1, 1], charges: [1, 1] },
-  },
-];
 
 export const claims = [
   claim.always('receipt-is-proof', 'a receipt means a charge', {
@@ -61,36 +13,12 @@ export const claims = [
 
 const expectCharges = (length: number) => [{ node: 'payment', list: 'ledger', length }];
 
-export const prediction = ask.predict('bet', 'A lost reply', variants.receiptLost, {
-  question:
-    'The request arrives, but the reply is lost, and the browser doesn’t retry. How many times is the card charged?',
-  section: 'Silence isn’t an error message',
-  isScale: true,
-  hints: [
-    'Follow the request, not the reply.',
-    'The service charges the card first and replies afterwards.',
-    'The reply was lost after the charge was written. Losing it can’t undo the charge.',
-  ],
-  reason: 'A missing reply doesn’t mean that nothing happened.',
-  options: [
-    option('none', 'Not at all', expectCharges(0))
-      .because('The reply was lost, not the request. The card had been charged before the reply was sent.')
-      .rightIf('the request is lost', variants.nothingArrives),
-    option('once', 'Once', expectCharges(1)).because(
-      'The charge was written before the reply was lost, and the browser asked only once.',
-    ),
-    option('twice', 'Twice', expectCharges(2))
-      .because('This browser doesn’t retry, and the network makes no copies. One request, one charge.')
-      .rightIf('the network delivers the request twice', variants.duplicatedAndReceiptsLost),
-  ],
-});
-
 export const quiz = [
   ask.predict('slow-request', 'A slow request', variants.slowRequest, {
     question:
       'The request needs 300 ms to reach the service. The browser gives up after 200 ms, and doesn’t retry. How many times is the card charged?',
     pauseBefore: { type: 'timer fired', node: 'browser' },
-    section: 'Silence isn’t an error message',
+    section: 'Which errors can you trust?',
     isScale: true,
     hints: [
       'Count the requests that reach the service.',
@@ -144,7 +72,7 @@ export const quiz = [
       '  }',
       '}',
     ]),
-    section: 'Silence isn’t an error message',
+    section: 'Which errors can you trust?',
     hints: ['List everything that leads to line 8. In which of these cases has the bank paid?'],
     reason:
       'A remote call has three outcomes, so your data needs three states: succeeded, failed and unknown.',
@@ -173,7 +101,7 @@ export const quiz = [
       '09:00:04 #43 request sent',
       '09:00:09 #43 504 gateway timeout',
     ]),
-    section: 'Silence isn’t an error message',
+    section: 'Which errors can you trust?',
     hints: ['For each invoice, ask whether the request could have run before the error occurred.'],
     reason:
       'A call has certainly failed only if the request never left, or if the service itself says that it did nothing. Every other error is an unknown outcome.',
@@ -196,7 +124,7 @@ export const reserve = [
     question:
       'The service charges for every request. Its first reply is lost, and the browser asks once more after its timeout. How many times is the card charged?',
     pauseBefore: { type: 'delivered', kind: 'charge' },
-    section: 'A retry can charge the card twice',
+    section: 'Attack your fix',
     isScale: true,
     hints: [
       'Count the requests that reach the service.',
@@ -243,7 +171,7 @@ export const reserve = [
     pauseBefore: { type: 'delivered', kind: 'charge' },
     node: 'browser',
     untilUs: 210 * ms,
-    section: 'Two failures look the same',
+    section: 'Now you are the browser',
     hints: ['Look only at what the browser sees.', 'Any reply can get lost, whatever it says.'],
     reason:
       'Silence looks the same whether the card was charged or not. A timeout tells you nothing about what the service did.',

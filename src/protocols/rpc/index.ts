@@ -5,7 +5,7 @@ import { BACKOFF_KINDS } from '#/engine/policies/retry';
 import { defineProtocol } from '#/engine/sim';
 import { client } from './client';
 import { rpcLabels } from './labels';
-import { chargeScene } from './scene';
+import { chargeScene, compactChargeScene } from './scene';
 import { server } from './server';
 import { chargeSpec } from './spec';
 import type { RpcDisk, RpcMessages, RpcParams } from './types';
@@ -29,7 +29,7 @@ export const rpc: ProtocolModule = {
   specs: { charged: chargeSpec },
   labels: rpcLabels,
   clientRole: 'client',
-  scenes: { charge: chargeScene },
+  scenes: { charge: chargeScene, 'compact-charge': compactChargeScene },
   limitations: [
     'There are no connections, no proxies and no buffers of an operating system: a message arrives or it does not.',
     'A write to the disk is done or not done, never half.',

@@ -1,7 +1,7 @@
 /** The scene of a card payment: what Nora's browser has, opposite what the service has charged. */
 
 import { getMood } from '#/engine/contracts/mood';
-import type { Mark, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
+import type { Mark, Point, Scene, SceneRun, SceneTone } from '#/engine/contracts/scene';
 import { asMessage } from '#/engine/contracts/selectors';
 import { getEffects } from '#/engine/contracts/spec';
 import type { EntryType, RequestRecord } from '#/engine/sim';
@@ -22,8 +22,62 @@ function describeAnswer(payment: RequestRecord | undefined): readonly [string, S
   return [payment.observation?.as === 'error' ? 'error' : 'no answer', 'waiting'];
 }
 
-function drawBrowser(run: SceneRun): Mark[] {
-  const { view, at, pick, mark } = run;
+interface Spot {
+  readonly at: Point;
+  readonly size: number;
+}
+
+type Layout = Readonly<Record<keyof typeof WIDE, Spot>>;
+
+const spot = (x: number, y: number, size: number): Spot => ({ at: [x, y], size });
+
+const WIDE = {
+  nora: spot(66, 176, 128),
+  statement: spot(70, 262, 15),
+  browser: spot(183, 176, 88),
+  window: spot(183, 176, 54),
+  browserName: spot(183, 106, 19),
+  receipt: spot(183, 280, 64),
+  answer: spot(183, 338, 18),
+  service: spot(660, 176, 112),
+  card: spot(660, 176, 70),
+  serviceName: spot(660, 98, 19),
+  charges: spot(660, 282, 84),
+  total: spot(660, 338, 18),
+};
+
+const NARROW: Layout = {
+  nora: spot(58, 72, 108),
+  statement: spot(66, 146, 15),
+  browser: spot(166, 72, 84),
+  window: spot(166, 72, 50),
+  browserName: spot(286, 28, 17),
+  receipt: spot(286, 74, 52),
+  answer: spot(286, 118, 18),
+  service: spot(166, 338, 84),
+  card: spot(166, 338, 52),
+  serviceName: spot(286, 294, 17),
+  charges: spot(286, 340, 64),
+  total: spot(286, 384, 18),
+};
+
+const COMPACT: Layout = {
+  nora: spot(44, 164, 76),
+  statement: spot(62, 216, 15),
+  browser: spot(44, 72, 62),
+  window: spot(44, 72, 38),
+  browserName: spot(44, 17, 16),
+  receipt: spot(126, 156, 42),
+  answer: spot(126, 192, 16),
+  service: spot(334, 72, 62),
+  card: spot(334, 72, 40),
+  serviceName: spot(314, 17, 16),
+  charges: spot(318, 156, 54),
+  total: spot(318, 192, 16),
+};
+
+function drawBrowser(run: SceneRun, layout: Layout): Mark[] {
+  const { view, mark } = run;
   const node = 'browser';
   const payment = getPayment(run);
   const [text, tone] = describeAnswer(payment);
@@ -33,65 +87,41 @@ function drawBrowser(run: SceneRun): Mark[] {
   const mood = seesOvercharge ? 'upset' : getMood(payment);
   const marks: Mark[] = [
     // Nora belongs to no node, so she stays if her browser crashes.
-    { type: 'person', at: pick([66, 176], [58, 72]), name: 'Nora', mood, size: pick(128, 108) },
-    { type: 'glyph', node, at: at(node), glyph: 'browser', size: pick(54, 50) },
-    {
-      type: 'text',
-      node,
-      at: pick(at(node, 0, -70), at(node, 120, -44)),
-      text: 'Browser',
-      size: pick(19, 17),
-    },
-    {
-      type: 'glyph',
-      node,
-      at: pick(at(node, 0, 104), at(node, 120, 2)),
-      glyph: 'receipt',
-      size: pick(64, 52),
-      count,
-      tone,
-    },
-    {
-      type: 'text',
-      node,
-      at: pick(at(node, 0, 162), at(node, 120, 46)),
-      text,
-      size: 18,
-      tone: mark(payment, tone),
-    },
+    { type: 'person', ...layout.nora, name: 'Nora', mood },
+    { type: 'glyph', node, ...layout.window, glyph: 'browser' },
+    { type: 'text', node, ...layout.browserName, text: 'Browser' },
+    { type: 'glyph', node, ...layout.receipt, glyph: 'receipt', count, tone },
+    { type: 'text', node, ...layout.answer, text, tone: mark(payment, tone) },
   ];
-  if (seesOvercharge) marks.push(drawStatement(formatTotal(run), pick([70, 262], [66, 146])));
+  if (seesOvercharge) marks.push(drawStatement(formatTotal(run), layout.statement.at));
   if (timer) marks.push({ type: 'timer', node, dueAt: timer.dueAt, fullUs: timer.dueAt - timer.setAt });
   return marks;
 }
 
-function drawService(run: SceneRun): Mark[] {
-  const { at, pick, mark } = run;
+function drawService(run: SceneRun, layout: Layout): Mark[] {
+  const { mark } = run;
   const node = 'payment';
   const charges = getCharges(run);
   const text = `${formatTotal(run)} charged`;
   const tone = mark(charges, charges.length > 0 ? 'stored' : 'plain');
   return [
-    { type: 'glyph', node, at: at(node), glyph: 'card', size: pick(70, 52) },
-    {
-      type: 'text',
-      node,
-      at: pick(at(node, 0, -78), at(node, 120, -44)),
-      text: 'Payment service',
-      size: pick(19, 17),
-    },
-    ...drawCharges(run, charges, pick(at(node, 0, 106), at(node, 120, 2)), pick(84, 64)),
-    { type: 'text', node, at: pick(at(node, 0, 162), at(node, 120, 46)), text, size: 18, tone },
+    { type: 'glyph', node, ...layout.card, glyph: 'card' },
+    { type: 'text', node, ...layout.serviceName, text: 'Payment service' },
+    ...drawCharges(run, charges, layout.charges.at, layout.charges.size),
+    { type: 'text', node, ...layout.total, text, tone },
   ];
 }
 
-export const chargeScene: Scene = {
-  place: (pick) => ({
-    browser: { at: pick([183, 176], [166, 72]), shape: 'circle', size: pick([88, 88], [84, 84]) },
-    payment: { at: pick([660, 176], [166, 338]), shape: 'circle', size: pick([112, 112], [84, 84]) },
-  }),
+const placeNode = ({ at, size }: Spot) => ({ at, shape: 'circle', size: [size, size] }) as const;
+const place = ({ browser, service }: Layout) => ({
+  browser: placeNode(browser),
+  payment: placeNode(service),
+});
+const draw = (run: SceneRun, layout: Layout) => [...drawBrowser(run, layout), ...drawService(run, layout)];
 
-  draw: (run) => [...drawBrowser(run), ...drawService(run)],
+export const chargeScene: Scene = {
+  place: (pick) => place(pick(WIDE, NARROW)),
+  draw: (run) => draw(run, run.pick(WIDE, NARROW)),
 
   drawMessage(message) {
     const { kind, body } = asMessage<RpcMessages>(message);
@@ -115,5 +145,17 @@ export const chargeScene: Scene = {
     if (trigger.type === 'delivered') return 'The browser has its answer, and stops waiting.';
     if (has('sent')) return 'The browser times out, and asks again.';
     return has('completed') ? 'The browser times out, and gives up.' : null;
+  },
+};
+
+/** Low enough for a puzzle's frame on a phone, even twice. */
+export const compactChargeScene: Scene = {
+  ...chargeScene,
+  size: [380, 232],
+  place: () => place(COMPACT),
+  draw: (run) => draw(run, COMPACT),
+  drawMessage(message, run) {
+    const token = chargeScene.drawMessage(message, run);
+    return { ...token, size: token?.glyph ? 38 : 15 };
   },
 };
