@@ -1,129 +1,305 @@
-import { definePuzzles, ms, not, now, run, say, second } from '#/course/author';
-import scenario from './scenario';
+import {
+  anyOf,
+  breaks,
+  definePuzzles,
+  ms,
+  not,
+  now,
+  run,
+  say,
+  second,
+  sliderChoice,
+  used,
+} from '#/course/author';
+import liveScores, { longOutage, shortOutage } from '#/protocols/service/scenarios/live-scores';
 
-const isLate = not(run.counts('seconds', { atMost: 8 }));
-const hasTooManyCalls = not(run.counts('calls', { atMost: 400 }));
-const isUnfinished = not(run.counts('back', { atLeast: 100 }));
-const hasJitter = now.params({ backoff: 'full jitter' });
+const chart = {
+  title: 'Calls',
+  stepUs: 400 * ms,
+  max: 100,
+  series: [
+    { effect: 'accepted', label: 'got in', tone: 'ok' },
+    { effect: 'no room', label: 'no room', tone: 'waiting' },
+    { effect: 'down', label: 'no service', tone: 'plain' },
+  ],
+  band: { param: 'rejectsAll', label: 'down' },
+} as const;
+const longChart = { ...chart, stepUs: second, backlog: 'phones offline' };
 
-export default definePuzzles({
-  kind: 'defend',
-  id: 'reconnect',
-  title: 'Reconnect 100 phones',
-  rules:
-    '100 phones call a service at once. It holds 25 calls, and finishes 50 per second. Reconnect all within 8 s. If it’s down for 5 s first, you may take 20 s, but only 400 calls. Choose how phones wait: a fixed time, <Term name="backoff">doubling</Term>, or with <Term>jitter</Term>.',
-  concept: 'Backoff with jitter',
-  hints: [
-    'Phones that wait equally long retry together, and only 25 of them get in.',
-    'The 75 rejected phones are 1.5 s of work. Spread their retries over about that time. Jitter doubles its range after each failure.',
-  ],
-  scenario: {
-    ...scenario,
-    // The waits on offer are outside this slider's range.
-    knobs: scenario.knobs.filter(({ id }) => id !== 'first-wait'),
-    stop: { atUs: 20 * second },
-    playbackUsPerSecond: 2500 * ms,
-  },
-  outcomes: [
-    {
-      when: [isUnfinished],
-      text: 'Waits too long: only {back} phones got back',
-      status: 'degraded',
-      unit: '# phones',
-    },
-    {
-      when: [run.counts('back', 100)],
-      text: 'All back in {seconds} s, with {calls} calls',
-      status: 'ok',
-    },
-  ],
-  choices: [
-    {
-      label: 'Waits between tries',
-      options: [
-        { id: 'fixed', label: 'Fixed', variant: { knobs: { wait: 'fixed' } } },
-        { id: 'doubling', label: 'Doubling', variant: { knobs: { wait: 'exponential' } } },
-        { id: 'jitter', label: 'Jitter', variant: { knobs: { wait: 'full jitter' } } },
-      ],
-    },
-    {
-      label: 'First wait, at most',
-      options: [
-        { id: 'short', label: '0.1 s', variant: { params: { backoffBaseUs: 100 * ms } } },
-        { id: 'medium', label: '2 s', variant: { params: { backoffBaseUs: 2 * second } } },
-        { id: 'long', label: '8 s', variant: { params: { backoffBaseUs: 8 * second } } },
-      ],
-    },
-  ],
-  trials: [
-    {
-      title: 'No outage',
-      outcomes: [
-        {
-          when: [isLate, not(isUnfinished), not(hasJitter)],
-          text: 'Phones retried together: it took {seconds} s',
-          status: 'degraded',
-          unit: '# s',
-        },
-        {
-          when: [isLate, not(isUnfinished)],
-          text: 'Waits too long: the last phone took {seconds} s',
-          status: 'degraded',
-          unit: '# s',
-        },
-      ],
-      failures: [
-        say(
-          'After 20 s, only {back} phones were back. The phones retried together, so only 25 got in each time.',
-          isUnfinished,
-        ),
-        say(
-          'The last phone needed {seconds} s, more than 8 s. The retries were so far apart that the service was mostly idle.',
-          isLate,
-          hasJitter,
-        ),
-        say(
-          'The last phone needed {seconds} s, more than 8 s. The phones retried together, so only 25 got in each time.',
-          isLate,
-        ),
-      ],
-      success: 'All phones were back after {seconds} s, with {calls} calls.',
-    },
-    {
-      title: 'Down for 5 s',
-      variant: { knobs: { down: 5 } },
-      outcomes: [
-        {
-          when: [hasTooManyCalls, not(hasJitter)],
-          text: 'Phones retried together: {calls} calls',
-          status: 'degraded',
-          unit: '# calls',
-        },
-        {
-          when: [hasTooManyCalls],
-          text: 'Waits too short: {calls} calls',
-          status: 'degraded',
-          unit: '# calls',
-        },
-      ],
-      failures: [
-        say(
-          'The phones made {calls} calls, more than 400. With such short waits, they kept calling a service that was down.',
-          hasTooManyCalls,
-          hasJitter,
-        ),
-        say(
-          'The phones made {calls} calls, more than 400. They retried during the outage, and after it they still came in waves.',
-          hasTooManyCalls,
-        ),
-        say(
-          'After 20 s, only {back} phones were back. The waits were so long that the service was mostly idle.',
-          isUnfinished,
-        ),
-      ],
-      success: 'All phones got back with {calls} calls. The last one needed {seconds} s.',
-    },
-  ],
-  explanation:
-    'The 75 rejected phones are 1.5 s of work. Random waits of up to 2 s bring them back about as fast as the service can take them. That limit doubles after each failure, so a service that is down gets fewer and fewer calls.',
+const maxCalls = (atMost: number) => ({ number: 'calls', label: 'Calls', atMost });
+const maxSeconds = (atMost: number) => ({
+  number: 'seconds',
+  label: 'Time',
+  unit: 's',
+  atMost,
+  isDeadline: true,
 });
+
+const isFlooded = run.counts('callsWithoutRoom', { atLeast: 1 });
+const isAllBack = run.counts('offline', 0);
+const hasJitter = now.params({ backoff: 'full jitter' });
+const isGrowing = not(now.params({ backoffGrowthPercent: 0 }));
+
+const NO_LIMIT_SECONDS = 600;
+const hasLongestWait = not(now.params({ backoffCapUs: NO_LIMIT_SECONDS * second }));
+
+const growth = (factors: readonly number[], start: number) =>
+  sliderChoice('After each failure', factors, start, (factor) => [
+    `× ${factor}`,
+    { knobs: { growth: 100 * (factor - 1) } },
+  ]);
+
+const spread = { calls: maxCalls(225), time: maxSeconds(8) };
+const spare = { calls: maxCalls(700), time: maxSeconds(10) };
+const finish = { calls: maxCalls(850), time: maxSeconds(45) };
+
+const stillOffline = {
+  when: [not(isAllBack)],
+  text: '{offline} phones still offline',
+  status: 'degraded',
+} as const;
+
+/** Lists how a trial with these limits can end once all phones are back. */
+const listOutcomes = (text: string, ...limits: Parameters<typeof breaks>[0][]) =>
+  [
+    { when: [anyOf(...limits.map(breaks))], text, status: 'degraded' },
+    { when: limits.map((limit) => not(breaks(limit))), text, status: 'ok' },
+  ] as const;
+
+export default definePuzzles(
+  {
+    kind: 'live',
+    id: 'flood-the-service',
+    title: 'Flood an idle service',
+    situation:
+      '100 phones get live football scores. If the scores stop, a phone calls to reconnect. If that call fails, it waits 1 s and retries.',
+    rules: 'Break something for 1 s, so that the service gets more calls than it has room for.',
+    concept: 'Thundering herd',
+    hints: [
+      'A phone calls only when its scores stop. What would stop them for every phone?',
+      'Crash the service, and watch what happens after it is back.',
+    ],
+    scenario: liveScores,
+    chart,
+    healthy: 'The scores flow, so no phone needs to call.',
+    slider: 'down',
+    faultDurationUs: second,
+    goal: [isFlooded],
+    solution: ['crash service'],
+    outcomes: [
+      {
+        when: [isFlooded, isAllBack],
+        text: 'Reconnecting took {calls} calls and {seconds} s.',
+        status: 'degraded',
+      },
+      { when: [run.counts('calls', 0)], text: 'No phone had to call.', status: 'ok' },
+    ],
+    explanations: [
+      say(
+        'The phones restarted together, so they called in waves. Only 25 got in each time.',
+        used('crash phones'),
+      ),
+      say(
+        'When the service was back, the phones still came in waves. Only 25 got in each time.',
+        run.counts('callsWhileDown', { atLeast: 1 }),
+      ),
+      say('The fault was already over, but the phones came in waves. Only 25 got in each time.'),
+    ],
+    misses: [
+      say('The scores were only a little late. A phone calls after 1.5 s without any score.', used('delay')),
+      say('Enough scores got through. A phone calls after 1.5 s without any: can you stop them all?'),
+    ],
+  },
+  {
+    kind: 'defend',
+    id: 'break-up-the-waves',
+    replaces: ['reconnect'],
+    title: 'Reconnect 100 phones',
+    situation:
+      'A service is down for 2 s, and 100 phones call to reconnect. It has room for 25 calls, and finishes 50 per second. You choose how a phone waits after a failed call.',
+    rules: 'Get all 100 phones back within 8 s, with at most 225 calls.',
+    concept: 'Jitter',
+    hints: [
+      'Phones that wait equally long retry together, and only 25 of them get in.',
+      'The 100 phones are 2 s of work. Spread their retries over about that time.',
+    ],
+    scenario: shortOutage,
+    chart,
+    choices: [
+      sliderChoice('Wait', [0, 0.5, 1, 1.5, 2, 3, 4, 6, 8], 1, (seconds) => [
+        `${seconds} s`,
+        { knobs: { 'first-wait': seconds } },
+      ]),
+      {
+        label: 'Each wait is',
+        options: [
+          { id: 'fixed', label: 'The same', variant: {} },
+          { id: 'doubling', label: 'Doubled', variant: { knobs: { growth: 100 } } },
+          {
+            id: 'jitter',
+            label: 'A random part',
+            variant: { knobs: { wait: 'full jitter' } },
+            isHeldBack: true,
+          },
+        ],
+      },
+    ],
+    trials: [
+      {
+        title: 'Down for 2 s',
+        limits: [spread.calls, spread.time],
+        outcomes: [stillOffline, ...listOutcomes('All back after {seconds} s', spread.calls, spread.time)],
+        failures: [
+          say(
+            'Without a wait, {callsWhileDown} calls hit a service that was still down. Then the phones came in waves anyway.',
+            breaks(spread.calls),
+            now.params({ backoffBaseUs: 0 }),
+          ),
+          say(
+            'Doubling pushed the waves further apart, but made none smaller. All phones double in step.',
+            breaks(spread.time),
+            isGrowing,
+          ),
+          say(
+            'Each wave lets only 25 phones in, however long the wait. Must all phones wait equally long?',
+            breaks(spread.time),
+            not(hasJitter),
+          ),
+          say(
+            'Closer: {calls} calls. But the random waits differ too little, so {callsWithoutRoom} calls still found no room.',
+            breaks(spread.calls),
+          ),
+          say(
+            'No waves, and only {calls} calls. But the waits are so long that the service was mostly idle.',
+            breaks(spread.time),
+          ),
+        ],
+        success:
+          'The waves are gone. Each phone picked its own wait, and all were back after {seconds} s, with {calls} calls.',
+      },
+    ],
+    explanation:
+      'Phones that wait equally long retry together. Random waits spread them out. The 100 phones are 2 s of work, so a range of about 2 s brings them back as fast as the service can take them.',
+  },
+  {
+    kind: 'defend',
+    id: 'spare-the-service',
+    title: 'Spare a service that is down',
+    situation:
+      '100 phones call a service that is down. After each failed call, a phone waits for a random time. It doesn’t know how long the outage will last.',
+    rules: 'In a long outage, make at most 700 calls. In a short one, get all phones back within 10 s.',
+    concept: 'Exponential backoff',
+    hints: [
+      'A short outage needs short waits, and a long outage needs long waits. What tells a phone which it is in?',
+      'Keep the first wait short, and multiply it after each failure.',
+    ],
+    scenario: longOutage,
+    variant: { knobs: { wait: 'full jitter' } },
+    chart: longChart,
+    choices: [
+      sliderChoice('Wait', [1, 2, 3, 4, 6, 8, 12], 2, (seconds) => [
+        `0–${seconds} s`,
+        { knobs: { 'first-wait': seconds } },
+      ]),
+      { ...growth([1, 1.25, 1.5, 2, 3, 4, 6], 1), isHeldBack: true },
+    ],
+    trials: [
+      {
+        title: 'Down for 30 s',
+        limits: [spare.calls],
+        outcomes: listOutcomes('{calls} calls', spare.calls),
+        failures: [
+          say(
+            'The phones slowed down, but not enough: {callsWhileDown} calls went to a service that was down.',
+            breaks(spare.calls),
+            isGrowing,
+          ),
+          say(
+            '{callsWhileDown} calls went to a service that was down. However often they failed, the phones never slowed down.',
+            breaks(spare.calls),
+          ),
+        ],
+        success:
+          'Only {calls} calls in the first minute. But some phones stayed offline long after the service was back.',
+      },
+      {
+        title: 'Down for 2 s',
+        variant: { knobs: { down: 2 } },
+        limits: [spare.time],
+        outcomes: listOutcomes('{seconds} s', spare.time),
+        failures: [
+          say(
+            'The waits got long too soon. The outage lasted 2 s, but the last phone needed {seconds} s.',
+            breaks(spare.time),
+            isGrowing,
+          ),
+          say(
+            'With long waits, an outage of 2 s cost the last phone {seconds} s. Could the waits start short?',
+            breaks(spare.time),
+          ),
+        ],
+        success: 'The first waits are short enough, so a short outage cost only {seconds} s.',
+      },
+    ],
+    explanation:
+      'Each failed call is a sign that the outage will last. A wait that starts short and grows is quick after a short outage, and makes fewer and fewer calls in a long one.',
+  },
+  {
+    kind: 'defend',
+    id: 'bring-back-the-last-phone',
+    title: 'Bring back the last phone',
+    situation:
+      'A service is down for 30 s, and 100 phones keep calling it. A phone first waits a random 0 to 2 s, and doubles that range after each failure.',
+    rules: 'The service is down for 30 s. Get all 100 phones back within 45 s, with at most 850 calls.',
+    concept: 'Capped backoff',
+    hints: [
+      'A waiting phone can’t know that the service is back. How long is its wait by then?',
+      'The goal leaves 15 s after the outage, so no wait should be longer than that.',
+    ],
+    scenario: longOutage,
+    variant: { knobs: { wait: 'full jitter', 'first-wait': 2 } },
+    chart: longChart,
+    choices: [
+      growth([1, 1.25, 1.5, 2, 3], 2),
+      {
+        ...sliderChoice(
+          'Longest wait',
+          [2, 4, 6, 8, 10, 12, 20, 30, 60, NO_LIMIT_SECONDS],
+          NO_LIMIT_SECONDS,
+          (seconds) => [
+            seconds === NO_LIMIT_SECONDS ? 'no limit' : `${seconds} s`,
+            { knobs: { 'longest-wait': seconds } },
+          ],
+        ),
+        isHeldBack: true,
+      },
+    ],
+    trials: [
+      {
+        title: 'Down for 30 s',
+        limits: [finish.calls, finish.time],
+        outcomes: [stillOffline, ...listOutcomes('All back after {seconds} s', finish.calls, finish.time)],
+        failures: [
+          say(
+            'Quick enough, but {calls} calls. The waits stayed too short while the service was down.',
+            breaks(finish.calls),
+            not(breaks(finish.time)),
+          ),
+          say(
+            'Few calls, but the longest wait is still too long. Phones kept waiting while the service was idle.',
+            breaks(finish.time),
+            hasLongestWait,
+          ),
+          say(
+            'After a minute, {offline} phones were still waiting, beside an idle service. Must the waits grow for ever?',
+            breaks(finish.time),
+          ),
+        ],
+        success:
+          'The waits grew, and then stopped growing. All phones were back after {seconds} s, with {calls} calls.',
+      },
+    ],
+    explanation:
+      'A waiting phone can’t know that the service is back, so the longest wait decides how late the last phone is. A low limit costs calls, and a high limit costs time.',
+  },
+);

@@ -3,6 +3,17 @@
 export * from '#/engine/scenario/builders';
 export { numbers, run } from './checks';
 export { claim, registerHistory, row } from './claims';
-export { anyOf, definePuzzles, goal, not, now, say, sliderChoice, used, withoutNodes } from './puzzles';
+export {
+  anyOf,
+  breaks,
+  definePuzzles,
+  goal,
+  not,
+  now,
+  say,
+  sliderChoice,
+  used,
+  withoutNodes,
+} from './puzzles';
 export { answer, ask, exhibit, option, possibility } from './questions';
 export { defineStory, step } from './story';

@@ -3,7 +3,8 @@
 import type { Authored } from '#/engine/scenario/builders/authored';
 import type { Scenario, Variant } from '#/engine/scenario/schema/scenario';
 import type { Json } from '#/engine/sim';
-import type { Brief, Condition, MessageFilter, Puzzle, SimulatedPuzzle } from '../schema/puzzle';
+import { toCheck } from '../puzzles/limits';
+import type { Brief, Condition, Limit, MessageFilter, Puzzle, SimulatedPuzzle } from '../schema/puzzle';
 
 type AuthoredCondition = Authored<Condition>;
 
@@ -55,6 +56,8 @@ export function sliderChoice(
 
 /** Holds unless all conditions hold. */
 export const not = (...conditions: AuthoredCondition[]) => ({ not: conditions });
+/** Holds if a run is outside one of its trial's `limits`. */
+export const breaks = (limit: Limit) => not(toCheck(limit));
 export const anyOf = (...conditions: AuthoredCondition[]) => ({ any: conditions });
 
 /** Removes nodes that play no part, with their links, disks, calls and knobs. */

@@ -35,13 +35,15 @@ interface Backoff {
   readonly baseUs: number;
   /** The maximum delay. Ignored by `fixed`. */
   readonly capUs: number;
+  /** What an exponential delay is multiplied by after each retry. Defaults to 2. */
+  readonly factor?: number;
 }
 
-/** Computes min(cap, base · 2^retryIndex) by doubling, which avoids overflow. */
-function getExponentialDelayUs({ baseUs, capUs }: Backoff, retryIndex: number): number {
+/** Computes min(cap, base · factor^retryIndex) step by step, which avoids overflow. */
+function getExponentialDelayUs({ baseUs, capUs, factor = 2 }: Backoff, retryIndex: number): number {
   let delayUs = baseUs;
-  for (let i = 0; i < retryIndex && delayUs < capUs && delayUs > 0; i++) delayUs *= 2;
-  return Math.min(capUs, delayUs);
+  for (let i = 0; i < retryIndex && delayUs < capUs && delayUs > 0; i++) delayUs *= factor;
+  return Math.min(capUs, Math.round(delayUs));
 }
 
 /**

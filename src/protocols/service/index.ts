@@ -12,9 +12,12 @@ import { defineProtocol } from '#/engine/sim';
 import { client } from './client';
 import { dependency } from './dependency';
 import { serviceLabels } from './labels';
+import { phones, SCORE_TIMER, SILENCE_TIMER, scoreService } from './live-scores';
+import { liveScoresSpec } from './live-scores-spec';
 import { createServiceMeter } from './meter';
 import { DEFAULT_PARAMS, type ServiceParams } from './params';
 import { bulkheadScene } from './scenes/bulkhead';
+import { liveScoresScene } from './scenes/live-scores';
 import { paymentsScene } from './scenes/payments';
 import { reconnectScene } from './scenes/reconnect';
 import { server } from './server';
@@ -25,7 +28,7 @@ import { ARRIVAL_MODES, DISTRIBUTIONS, isPollTimer } from './workload';
 export const service: ProtocolModule = {
   protocol: defineProtocol<ServiceMessages, ServiceParams, ServiceDisk>({
     name: 'service',
-    roles: { client, service: server, dependency },
+    roles: { client, service: server, dependency, phones, 'score-service': scoreService },
     assumes: [
       'drop',
       'hold',
@@ -44,12 +47,24 @@ export const service: ProtocolModule = {
     ],
     params: DEFAULT_PARAMS,
   }),
-  specs: { calls: callsSpec, payments: paymentsSpec, reconnect: reconnectSpec, bulkhead: bulkheadSpec },
-  isRoutineTimer: isPollTimer,
+  specs: {
+    calls: callsSpec,
+    payments: paymentsSpec,
+    reconnect: reconnectSpec,
+    bulkhead: bulkheadSpec,
+    'live-scores': liveScoresSpec,
+  },
+  isRoutine: ({ kind }) => kind === 'score',
+  isRoutineTimer: (name) => isPollTimer(name) || name === SCORE_TIMER || name === SILENCE_TIMER,
   meter: createServiceMeter,
   labels: serviceLabels,
   clientRole: 'client',
-  scenes: { payments: paymentsScene, reconnect: reconnectScene, bulkhead: bulkheadScene },
+  scenes: {
+    payments: paymentsScene,
+    reconnect: reconnectScene,
+    bulkhead: bulkheadScene,
+    'live-scores': liveScoresScene,
+  },
   statecharts: [
     createBreakerChart(({ role }, { nodes }) =>
       role === 'client' ? (nodes.find((node) => node.role === 'service')?.id ?? null) : null,

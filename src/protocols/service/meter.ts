@@ -204,8 +204,10 @@ class ServiceMeter implements Meter {
   }
 }
 
+const isServiceRole = (role: string) => role === 'service' || role === 'score-service';
+
 export function createServiceMeter({ nodes, params }: SimulationConfig): Meter {
-  const records = nodes.map(({ id, role }): [NodeId, NodeRecord] => [id, createRecord(role === 'service')]);
-  const service = nodes.find(({ role }) => role === 'service')?.id ?? null;
+  const records = nodes.map(({ id, role }): [NodeId, NodeRecord] => [id, createRecord(isServiceRole(role))]);
+  const service = nodes.find(({ role }) => isServiceRole(role))?.id ?? null;
   return new ServiceMeter(new Map(records), service, Number(params?.workers ?? DEFAULT_PARAMS.workers));
 }

@@ -14,6 +14,8 @@ export interface ServiceParams extends CallerParams, ArrivalParams, BulkheadPoli
   readonly timeoutUs: number;
   /** The deadline of a whole call, including retries and backoff. 0 disables it. */
   readonly deadlineUs: number;
+  /** How much the wait of the `phones` role grows after each failure. A `client` always doubles it. */
+  readonly backoffGrowthPercent: number;
   readonly workers: number;
   readonly queueCapacity: number;
   readonly order: PoolPolicy['order'];
@@ -40,6 +42,7 @@ export const DEFAULT_PARAMS: ServiceParams = {
   backoff: 'full jitter',
   backoffBaseUs: 100_000,
   backoffCapUs: 2_000_000,
+  backoffGrowthPercent: 100,
   budget: false,
   budgetPercent: 10,
   budgetBurst: 10,

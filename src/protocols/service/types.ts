@@ -29,6 +29,7 @@ export interface ServiceMessages {
   };
   lookup: Lookup;
   found: Lookup;
+  score: null;
 }
 
 /** Only clients write to disk, and only for a burst. */

@@ -1,0 +1,9 @@
+/** The bounds that a trial shows beside its numbers. */
+
+import type { Limit } from '../schema/puzzle';
+
+/** Returns the check that holds while a run is within a limit. */
+export const toCheck = (limit: Limit) =>
+  'atMost' in limit
+    ? { number: limit.number, atMost: limit.atMost }
+    : { number: limit.number, atLeast: limit.atLeast };
