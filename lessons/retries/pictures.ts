@@ -42,7 +42,7 @@ const getBusyPercent = (facts: PictureRun): number =>
 const fivePhones = {
   parts,
   fromUs: 0,
-  untilUs: 13 * second,
+  untilUs: 9 * second,
   rows: (facts: PictureRun) => [
     {
       label: 'Five phones',
@@ -55,14 +55,14 @@ const fivePhones = {
 };
 
 export const together = picture.callTree({
-  variant: variants.exponentialBackoff,
+  variant: variants.fixedBackoff,
   timeline: fivePhones,
   verdict: (facts) => [
     'The service is either flooded or idle.',
     `It rejects most calls, and yet works only ${getBusyPercent(facts)} % of the time.`,
   ],
-  caption: 'These five phones get in with the last wave, after 12.3 s.',
-  checks: [{ expect: numbers({ back: 100, seconds: 12.3 }) }],
+  caption: 'These five phones get in with the last wave, after 8.3 s.',
+  checks: [{ expect: numbers({ back: 100, seconds: 8.3 }) }],
 });
 
 const waves = {
@@ -82,43 +82,63 @@ export const longerWaits = picture.timeline({
     `${fixed.number('calls')} calls with fixed waits, and ${doubling.number('calls')} with doubling.`,
     `With doubling, the last phone is back after ${doubling.number('seconds')} s instead of ${fixed.number('seconds')} s.`,
   ],
-  caption: 'Both runs have waves of 100, 75, 50 and 25 calls.',
+  caption: 'With the service up from the start, both runs have waves of 100, 75, 50 and 25 calls.',
   checks: [{ expect: numbers({ calls: 250, back: 100 }) }],
 });
 
-export const jitter = picture.timeline({
-  ...waves,
+export const jitter = picture.callTree({
   controls: { hasJitter: control.toggle('Jitter', true) },
-  variant: ({ hasJitter }) => (hasJitter ? variants.fullJitter : variants.exponentialBackoff),
+  variant: ({ hasJitter }) => (hasJitter ? variants.randomWait : variants.fixedBackoff),
+  timeline: fivePhones,
   verdict: (facts, { hasJitter }) => [
-    hasJitter ? 'After the first wave, the phones retry a few at a time.' : 'The phones call in four waves.',
-    `The last phone is back after ${facts.number('seconds')} s.`,
+    hasJitter ? 'Each phone retries at its own time, and finds room.' : 'The phones call in four waves.',
+    `All 100 are back after ${facts.number('seconds')} s, with ${facts.number('calls')} calls.`,
   ],
-  caption: 'With jitter, only one retry is rejected, so the phones make 176 calls instead of 250.',
+  caption: 'The same five phones. With a random wait of 0 to 2 s, no retry is rejected.',
   checks: [
-    { at: { hasJitter: true }, expect: numbers({ back: 100, calls: 176 }) },
+    { at: { hasJitter: true }, expect: numbers({ back: 100, calls: 175 }) },
     { at: { hasJitter: false }, expect: numbers({ back: 100, calls: 250 }) },
   ],
 });
 
+const randomWait = { wait: 'full jitter', 'first-wait': 2 };
+
 export const outage = picture.curve({
-  extraScenario: 'long-outage',
-  x: { label: 'Service down', values: [0, 10, 20, 30, 40], start: 40, unit: 's' },
+  extraScenario: 'scores-long-outage',
+  x: { label: 'Service down', values: [0, 5, 10, 20, 30, 40], start: 30, unit: 's' },
   controls: {
-    wait: control.choice('Backoff', { fixed: 'fixed', 'full jitter': 'doubling, with jitter' }, 'fixed'),
+    range: control.choice('Range of the waits', { fixed: 'stays', doubling: 'doubles' }, 'doubling'),
   },
-  variant: ({ x, wait }) => ({ knobs: { wait, down: x } }),
-  plots: [{ title: 'Calls until all 100 phones are back', value: (facts) => facts.number('calls') }],
-  verdict: (facts, { wait }) => [
-    `Each phone calls about ${Math.round(facts.number('calls') / 100)} times.`,
-    wait === 'fixed'
-      ? 'With a fixed wait, the phones never slow down.'
+  variant: ({ x, range }) => ({ knobs: { ...randomWait, down: x, growth: range === 'fixed' ? 0 : 100 } }),
+  plots: [{ title: 'Calls to a service that is down', value: (facts) => facts.number('callsWhileDown') }],
+  verdict: (facts, { range }) => [
+    `Each phone wastes about ${Math.round(facts.number('callsWhileDown') / 100)} calls.`,
+    range === 'fixed'
+      ? 'With a fixed range, the phones never slow down.'
       : 'The longer an outage lasts, the less often the phones call.',
   ],
-  caption: 'In an outage of 40 s, doubling with jitter saves more than half of the calls.',
+  caption: 'In an outage of 30 s, doubling saves more than half of the useless calls.',
   checks: [
-    { at: { x: 40, wait: 'fixed' }, expect: numbers({ calls: { atLeast: 2001 } }) },
-    { at: { x: 40, wait: 'full jitter' }, expect: numbers({ calls: { atMost: 1000 } }) },
-    { expect: numbers({ back: 100 }) },
+    { at: { x: 30, range: 'fixed' }, expect: numbers({ callsWhileDown: { atLeast: 1400 } }) },
+    { at: { x: 30, range: 'doubling' }, expect: numbers({ callsWhileDown: { atMost: 699 } }) },
+  ],
+});
+
+export const longestWait = picture.curve({
+  extraScenario: 'scores-long-outage',
+  x: { label: 'Longest wait', values: [2, 4, 6, 8, 10, 12, 20, 30], start: 10, unit: 's' },
+  variant: ({ x }) => ({ knobs: { ...randomWait, growth: 100, 'longest-wait': x } }),
+  plots: [
+    { title: 'Calls', value: (facts) => facts.number('calls') },
+    { title: 'Seconds until all phones are back', value: (facts) => facts.number('seconds') },
+  ],
+  verdict: (facts) => [
+    `All phones are back after ${facts.number('seconds')} s.`,
+    `They make ${facts.number('calls')} calls.`,
+  ],
+  caption: 'In an outage of 30 s, a longest wait of 8 to 12 s needs at most 850 calls and 45 s.',
+  checks: [
+    { at: { x: [8, 10, 12] }, expect: numbers({ calls: { atMost: 850 }, seconds: { atMost: 45 } }) },
+    { expect: numbers({ offline: 0 }) },
   ],
 });

@@ -1,4 +1,4 @@
-import type { Variant } from '#/course/author';
+import { second, type Variant } from '#/course/author';
 
 export { default } from '#/protocols/service/scenarios/retries';
 
@@ -6,15 +6,16 @@ export { default } from '#/protocols/service/scenarios/retries';
 export const exponentialBackoff: Variant = {};
 export const fixedBackoff: Variant = { knobs: { wait: 'fixed' } };
 export const longFixedBackoff: Variant = { knobs: { wait: 'fixed', 'first-wait': 2 } };
-export const fullJitter: Variant = { knobs: { wait: 'full jitter' } };
+/** Every wait is a random 0 to 2 s. */
+export const randomWait: Variant = {
+  knobs: { wait: 'full jitter', 'first-wait': 2 },
+  params: { backoffCapUs: 2 * second },
+};
 
-export const longQueue: Variant = { params: { queueCapacity: 99 } };
 export const morePhones: Variant = { knobs: { wait: 'fixed', 'first-wait': 2, phones: 120 } };
 
 export const roomFor50: Variant = { ...longFixedBackoff, params: { queueCapacity: 49 } };
 export const roomFor75: Variant = { ...longFixedBackoff, params: { queueCapacity: 74 } };
-/** The last wave would come after 30 s, long after the run has ended. */
-export const longFirstWait: Variant = { knobs: { 'first-wait': 4 } };
 export const smallerCrowd: Variant = {
   knobs: { wait: 'fixed', 'first-wait': 4, phones: 60 },
   params: { queueCapacity: 19 },

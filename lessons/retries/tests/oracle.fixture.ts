@@ -4,7 +4,29 @@ import { listResponses } from '#/course/results/recorded-calls.fixture';
 import { isAbout } from '#/course/results/run-queries.fixture';
 import type { SceneOracle } from '#/course/results/scene-oracle.fixture';
 
-const oracle: SceneOracle = (run) => {
+const checkLiveScores: SceneOracle = (run) => {
+  const { history, params, getTexts } = run;
+  const records = history.flatMap((item) => (item.type === 'recorded' ? item.record : []));
+  const count = (name: string) =>
+    records.filter((record) => record.kind === 'effect' && record.name === name).length;
+  const offline = new Set<unknown>();
+  for (const record of records) {
+    if (record.kind === 'request') offline.add(record.id);
+    if (record.kind === 'response') offline.delete(record.id);
+  }
+  const connected = run.isDown('phones') ? 0 : Number(params.users) - offline.size;
+  const reasons: Reasons = {
+    'The service had no room for *.': (calls) => Number(calls.replace(/\D/g, '')) === count('no room'),
+  };
+  return [
+    reasons,
+    run.checkNumbers({ connected, calls: count('call'), callsWhileDown: count('down') }),
+    listResponses(history).length > count('accepted') && 'connects a phone without an accepted call',
+    !getTexts('phones').includes(`${connected} connected`) && `doesn’t show ${connected} connected`,
+  ];
+};
+
+const checkReconnect: SceneOracle = (run) => {
   const { history, params, getTexts } = run;
   const calls = history.filter((item) => item.type === 'recorded' && item.record.kind === 'effect');
   const connected = listResponses(history).filter(({ outcome }) => outcome === 'ok').length;
@@ -36,5 +58,7 @@ const oracle: SceneOracle = (run) => {
       `doesn’t show ${connected} connected`,
   ];
 };
+
+const oracle: SceneOracle = (run) => (run.scene === 'live-scores' ? checkLiveScores : checkReconnect)(run);
 
 export default oracle;

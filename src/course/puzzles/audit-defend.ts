@@ -4,13 +4,15 @@ import type { DefendPuzzle } from '../schema/puzzle';
 import { validateCoverage } from './case-coverage';
 import { listDesigns } from './defend';
 import { findAttack } from './find-attack';
-import { judgeDay } from './outcome';
+import { toCheck } from './limits';
+import { failsTrial, judgeDay } from './outcome';
 import type { LoadedPuzzle } from './solution';
 
 /** Returns what to change. */
 export function auditDefend(loaded: LoadedPuzzle<DefendPuzzle>): readonly string[] {
   const { puzzle, module } = loaded;
   const shown = new Set<unknown>();
+  const problems: string[] = [];
   const cases = puzzle.trials.flatMap((trial, index) => {
     const outcomes = [...(trial.outcomes ?? []), ...(puzzle.outcomes ?? [])];
     const success = { text: trial.success };
@@ -18,8 +20,10 @@ export function auditDefend(loaded: LoadedPuzzle<DefendPuzzle>): readonly string
       const judge =
         findAttack(loaded, design, index)?.createJudge() ?? judgeDay(puzzle, module, design, trial);
       shown.add(judge.findCase(trial.failures) ?? success).add(judge.findCase(outcomes));
+      if (trial.limits && judge.meets(trial.limits.map(toCheck)) === failsTrial(trial, judge))
+        problems.push(`The limits and the failures of “${trial.title}” disagree on “${design.id}”.`);
     }
     return [success, ...trial.failures, ...outcomes];
   });
-  return validateCoverage(cases, shown);
+  return [...problems, ...validateCoverage(cases, shown)];
 }

@@ -14,7 +14,7 @@ import {
   slider,
 } from '#/engine/scenario/builders';
 
-const scenario = defineScenario({
+export default defineScenario({
   protocol: 'service',
   kinds: { request: { noun: 'connect' }, answer: { noun: 'connected' } },
   name: 'retries',
@@ -76,14 +76,4 @@ const scenario = defineScenario({
   faultDefaults: { atUs: 500 * ms, downtimeUs: second, delayUs: 200 * ms },
   opening: { atUs: 400 * ms },
   charts: ['arrivals', 'saturation'],
-});
-
-export default scenario;
-
-/** The same phones, with time for an outage that is too long to watch. */
-export const longOutage = defineScenario({
-  ...scenario,
-  name: 'long-outage',
-  stop: { atUs: 70 * second },
-  knobs: scenario.knobs.map((knob) => (knob.id === 'down' ? { ...knob, kind: range(0, 40, 10, 's') } : knob)),
 });

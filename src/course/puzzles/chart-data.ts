@@ -1,0 +1,96 @@
+/** Reduces a run's history to what a puzzle's chart shows. */
+
+import { sum } from 'd3-array';
+import { extractHistory, type HistoryEvent, type Micros, type RunHistory } from '#/engine/sim';
+import type { Chart } from '../schema/puzzle';
+
+export interface Bar {
+  /** The number of steps before it. */
+  readonly index: number;
+  /** One for each series. */
+  readonly counts: readonly number[];
+  readonly total: number;
+}
+
+interface Band {
+  readonly label: string;
+  readonly fromUs: Micros;
+  /** Null while it lasts. */
+  readonly toUs: Micros | null;
+}
+
+/** Times count from the chart's start. */
+export interface ChartData {
+  /** In time order, without the empty ones. */
+  readonly bars: readonly Bar[];
+  /** The number of open requests, from each moment at which it changes. */
+  readonly backlog: readonly (readonly [atUs: Micros, count: number])[];
+  readonly bands: readonly Band[];
+}
+
+function listBars({ series, stepUs }: Chart, { effects }: RunHistory, startUs: Micros): Bar[] {
+  const steps = new Map<number, number[]>();
+  for (const { name, at } of effects) {
+    const part = series.findIndex(({ effect }) => effect === name);
+    if (part < 0 || at < startUs) continue;
+    const index = Math.floor((at - startUs) / stepUs);
+    const counts = steps.get(index) ?? series.map(() => 0);
+    counts[part] = (counts[part] ?? 0) + 1;
+    steps.set(index, counts);
+  }
+  return Array.from(steps, ([index, counts]) => ({ index, counts, total: sum(counts) }));
+}
+
+function listBacklog({ requests }: RunHistory, startUs: Micros): ChartData['backlog'] {
+  const changes = requests.flatMap(({ startedAt, endedAt }) => [
+    { at: startedAt, by: 1 },
+    ...(endedAt === null ? [] : [{ at: endedAt, by: -1 }]),
+  ]);
+  const counts = new Map<Micros, number>();
+  let count = 0;
+  for (const { at, by } of changes.sort((a, b) => a.at - b.at)) {
+    count += by;
+    counts.set(Math.max(0, at - startUs), count);
+  }
+  return [...counts];
+}
+
+function listSettingPeriods({ band }: Chart, events: readonly HistoryEvent[]) {
+  if (!band) return [];
+  const sets = events.filter(
+    (event) => event.type === 'command' && event.command.verb === 'set' && event.command.param === band.param,
+  );
+  return sets.flatMap(({ at }, i) =>
+    i % 2 === 0 ? { kind: band.label, from: at, to: sets[i + 1]?.at ?? null } : [],
+  );
+}
+
+/** Periods that overlap become one band, so that their labels don't collide. */
+function listBands(periods: ReturnType<typeof listSettingPeriods>, startUs: Micros): Band[] {
+  const bands: Band[] = [];
+  for (const { kind, from, to } of periods.toSorted((a, b) => a.from - b.from)) {
+    const band = { label: kind, fromUs: from - startUs, toUs: to === null ? null : to - startUs };
+    const last = bands.at(-1);
+    if (!last || (last.toUs !== null && last.toUs < band.fromUs)) bands.push(band);
+    else
+      bands[bands.length - 1] = {
+        label: last.label === kind ? kind : 'faults',
+        fromUs: last.fromUs,
+        toUs: last.toUs === null || band.toUs === null ? null : Math.max(last.toUs, band.toUs),
+      };
+  }
+  return bands;
+}
+
+/**
+ * @param events The history up to the moment that is shown.
+ * @param startUs The virtual time at the chart's left edge.
+ */
+export function getChartData(chart: Chart, events: readonly HistoryEvent[], startUs: Micros): ChartData {
+  const history = extractHistory(events);
+  return {
+    bars: listBars(chart, history, startUs),
+    backlog: chart.backlog ? listBacklog(history, startUs) : [],
+    bands: listBands([...history.faults, ...listSettingPeriods(chart, events)], startUs),
+  };
+}
