@@ -23,8 +23,10 @@ export interface PanelProps {
   history?: HistorySource | undefined;
   /** Set if the stage is text, which keeps its own height instead of being scaled. */
   isExhibit?: boolean | undefined;
-  /** Announced when it changes. Three lines are reserved for it, unless it is null. */
+  /** Announced when it changes. Three lines are reserved for it, unless it is null or the panel takes a `remark`. */
   feedback: ReactNode;
+  /** A reply to an answer, or a hint. It is announced too, and never moves the controls. Null while there is none. */
+  remark?: ReactNode;
   tone?: VerdictTone | undefined;
   /** The main buttons. */
   controls: ReactNode;
@@ -43,6 +45,7 @@ export function Panel(props: PanelProps) {
     history,
     isExhibit,
     feedback,
+    remark,
     tone,
     controls,
     tools,
@@ -52,6 +55,7 @@ export function Panel(props: PanelProps) {
   const [isSwitched, setIsSwitched] = useState(false);
   if (isSwitched && !history) setIsSwitched(false);
   const showsHistory = isSwitched !== (history?.kind === 'chart');
+  const hasRemark = remark !== undefined;
   const result = headline && <Headline {...headline} tone={tone} />;
   return (
     <div
@@ -86,14 +90,15 @@ export function Panel(props: PanelProps) {
             </>
           )}
         </div>
-        <div className={styles.response} tabIndex={-1} data-keeps-focus>
+        <div className={cx(styles.response, hasRemark && styles.withRemark)} tabIndex={-1} data-keeps-focus>
           <div
-            className={cx(styles.feedback, feedback !== null && styles.reserved)}
+            className={cx(styles.feedback, feedback !== null && !hasRemark && styles.reserved)}
             role="status"
             data-part="feedback"
           >
             {isExhibit && result}
             {feedback}
+            {remark && <div className={styles.remark}>{remark}</div>}
           </div>
           <div className={styles.controls}>{controls}</div>
           {tools && <div className={styles.tools}>{tools}</div>}

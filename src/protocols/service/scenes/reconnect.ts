@@ -22,6 +22,8 @@ import type { ServiceDisk, ServiceMessages } from '../types';
 import { ID_BLOCK_SIZE } from '../workload';
 
 const REJECTION = { ...ERROR, size: 7 };
+/** A bar of this many calls has its count beside it, if no other bar is in the way. */
+const MIN_WAVE_CALLS = 10;
 const BAR_US = 250_000;
 /** The time that the chart spans. In a longer run, it and each bar span a multiple. */
 const CHART_US = 14_000_000;
@@ -70,10 +72,19 @@ function drawChart({ history, pick, view }: SceneRun): Mark[] {
   const max = Math.max(getRunParams<ServiceParams>(view).users, ...counts.values());
   return [
     { type: 'arrow', at: [left, base + 2], to: [left + width, base + 2] },
-    ...[...counts].map(([bar, count]): Mark => {
+    ...[...counts].flatMap(([bar, count]): Mark[] => {
       const size = Math.max(2, (height * count) / max);
       const at: Point = [left + (bar + 0.5) * pitch, base - size / 2];
-      return { type: 'token', at, width: pitch - 1, height: size, tone: 'stored', look: 'solid' };
+      const isWave =
+        count >= MIN_WAVE_CALLS && [-1, 1, 2, 3, 4, 5].every((offset) => !counts.has(bar + offset));
+      const label = drawText(undefined, [at[0] + pitch, base - 9], String(count), {
+        size: 14,
+        align: 'start',
+      });
+      return [
+        { type: 'token', at, width: pitch - 1, height: size, tone: 'stored', look: 'solid' },
+        ...(isWave ? [label] : []),
+      ];
     }),
     drawNote(undefined, [left, base + 13], formatCount(calls.length, 'call'), {
       align: 'start',
