@@ -15,7 +15,8 @@ import liveScores, { longOutage, shortOutage } from '#/protocols/service/scenari
 
 const chart = {
   title: 'Calls',
-  stepUs: 400 * ms,
+  // A fifth of the time between two waves, so that their bars are evenly spaced.
+  stepUs: 440 * ms,
   max: 100,
   series: [
     { effect: 'accepted', label: 'got in', tone: 'ok' },
@@ -24,7 +25,7 @@ const chart = {
   ],
   band: { param: 'rejectsAll', label: 'down' },
 } as const;
-const longChart = { ...chart, stepUs: second, backlog: 'phones offline' };
+const longChart = { ...chart, stepUs: second, backlog: 'offline' };
 
 const maxCalls = (atMost: number) => ({ number: 'calls', label: 'Calls', atMost });
 const maxSeconds = (atMost: number) => ({
@@ -44,8 +45,8 @@ const NO_LIMIT_SECONDS = 600;
 const hasLongestWait = not(now.params({ backoffCapUs: NO_LIMIT_SECONDS * second }));
 
 const growth = (factors: readonly number[], start: number) =>
-  sliderChoice('After each failure', factors, start, (factor) => [
-    `× ${factor}`,
+  sliderChoice('Per failure', factors, start, (factor) => [
+    `wait × ${factor}`,
     { knobs: { growth: 100 * (factor - 1) } },
   ]);
 
@@ -59,7 +60,7 @@ const stillOffline = {
   status: 'degraded',
 } as const;
 
-/** Lists how a trial with these limits can end once all phones are back. */
+/** Returns the outcomes of a trial that breaks one of its limits, and of one that keeps all. */
 const listOutcomes = (text: string, ...limits: Parameters<typeof breaks>[0][]) =>
   [
     { when: [anyOf(...limits.map(breaks))], text, status: 'degraded' },
@@ -131,13 +132,13 @@ export default definePuzzles(
         { knobs: { 'first-wait': seconds } },
       ]),
       {
-        label: 'Each wait is',
+        label: 'Kind of wait',
         options: [
-          { id: 'fixed', label: 'The same', variant: {} },
-          { id: 'doubling', label: 'Doubled', variant: { knobs: { growth: 100 } } },
+          { id: 'fixed', label: 'Fixed', variant: {} },
+          { id: 'doubling', label: 'Doubling', variant: { knobs: { growth: 100 } } },
           {
             id: 'jitter',
-            label: 'A random part',
+            label: 'Random',
             variant: { knobs: { wait: 'full jitter' } },
             isHeldBack: true,
           },
@@ -148,7 +149,7 @@ export default definePuzzles(
       {
         title: 'Down for 2 s',
         limits: [spread.calls, spread.time],
-        outcomes: [stillOffline, ...listOutcomes('All back after {seconds} s', spread.calls, spread.time)],
+        outcomes: [stillOffline, ...listOutcomes('{calls} calls in {seconds} s', spread.calls, spread.time)],
         failures: [
           say(
             'Without a wait, {callsWhileDown} calls hit a service that was still down. Then the phones came in waves anyway.',
@@ -166,7 +167,7 @@ export default definePuzzles(
             not(hasJitter),
           ),
           say(
-            'Closer: {calls} calls. But the random waits differ too little, so {callsWithoutRoom} calls still found no room.',
+            'Each phone now picks a wait between 0 and your setting. That range is too narrow: {callsWithoutRoom} calls found no room.',
             breaks(spread.calls),
           ),
           say(
@@ -175,7 +176,7 @@ export default definePuzzles(
           ),
         ],
         success:
-          'The waves are gone. Each phone picked its own wait, and all were back after {seconds} s, with {calls} calls.',
+          'The waves are gone. Each phone picked its own wait, between 0 and your setting.',
       },
     ],
     explanation:
@@ -187,7 +188,7 @@ export default definePuzzles(
     title: 'Spare a service that is down',
     situation:
       '100 phones call a service that is down. After each failed call, a phone waits for a random time. It doesn’t know how long the outage will last.',
-    rules: 'In a long outage, make at most 700 calls. In a short one, get all phones back within 10 s.',
+    rules: 'In a short outage, get all phones back within 10 s. In a long one, make at most 700 calls.',
     concept: 'Exponential backoff',
     hints: [
       'A short outage needs short waits, and a long outage needs long waits. What tells a phone which it is in?',
@@ -205,6 +206,24 @@ export default definePuzzles(
     ],
     trials: [
       {
+        title: 'Down for 2 s',
+        variant: { knobs: { down: 2 } },
+        limits: [spare.time],
+        outcomes: listOutcomes('All back after {seconds} s', spare.time),
+        failures: [
+          say(
+            'The waits got long too soon. The outage lasted 2 s, but the last phone needed {seconds} s.',
+            breaks(spare.time),
+            isGrowing,
+          ),
+          say(
+            'With long waits, an outage of 2 s cost the last phone {seconds} s. Could the waits start short?',
+            breaks(spare.time),
+          ),
+        ],
+        success: 'The first waits are short enough, so a short outage cost only {seconds} s.',
+      },
+      {
         title: 'Down for 30 s',
         limits: [spare.calls],
         outcomes: listOutcomes('{calls} calls', spare.calls),
@@ -220,25 +239,7 @@ export default definePuzzles(
           ),
         ],
         success:
-          'Only {calls} calls in the first minute. But some phones stayed offline long after the service was back.',
-      },
-      {
-        title: 'Down for 2 s',
-        variant: { knobs: { down: 2 } },
-        limits: [spare.time],
-        outcomes: listOutcomes('{seconds} s', spare.time),
-        failures: [
-          say(
-            'The waits got long too soon. The outage lasted 2 s, but the last phone needed {seconds} s.',
-            breaks(spare.time),
-            isGrowing,
-          ),
-          say(
-            'With long waits, an outage of 2 s cost the last phone {seconds} s. Could the waits start short?',
-            breaks(spare.time),
-          ),
-        ],
-        success: 'The first waits are short enough, so a short outage cost only {seconds} s.',
+          'Only {calls} calls in a minute. But some phones stayed offline long after the outage.',
       },
     ],
     explanation:
@@ -278,7 +279,7 @@ export default definePuzzles(
       {
         title: 'Down for 30 s',
         limits: [finish.calls, finish.time],
-        outcomes: [stillOffline, ...listOutcomes('All back after {seconds} s', finish.calls, finish.time)],
+        outcomes: [stillOffline, ...listOutcomes('{calls} calls in {seconds} s', finish.calls, finish.time)],
         failures: [
           say(
             'Quick enough, but {calls} calls. The waits stayed too short while the service was down.',

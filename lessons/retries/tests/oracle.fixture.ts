@@ -59,6 +59,6 @@ const checkReconnect: SceneOracle = (run) => {
   ];
 };
 
-const oracle: SceneOracle = (run) => (run.scene === 'live-scores' ? checkLiveScores : checkReconnect)(run);
+const oracle: SceneOracle = (run) => (run.scene === 'reconnect' ? checkReconnect : checkLiveScores)(run);
 
 export default oracle;

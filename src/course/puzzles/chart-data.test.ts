@@ -12,18 +12,30 @@ const { history } = runToEnd(puzzle.scenario, module);
 
 test('counts each wave by what became of its calls', () => {
   const { bars, backlog, bands } = getChartData(chart, history, 0);
-  expect(bars.map(({ counts }) => counts.join())).toEqual(['0,0,100', '25,75,0', '25,50,0', '25,25,0', '25,0,0']);
+  expect(bars.map(({ counts }) => counts.join())).toEqual([
+    '0,0,100',
+    '25,75,0',
+    '25,50,0',
+    '25,25,0',
+    '25,0,0',
+  ]);
   expect(backlog.at(-1)).toEqual([10_500_000, 0]);
   expect(bands).toEqual([{ label: 'down', fromUs: 0, toUs: 2_000_000 }]);
 });
 
 test('leaves the band and the requests open in the middle of a run', () => {
   const firstSecond = history.filter(({ at }) => at < 1_000_000);
-  expect(getChartData(chart, firstSecond, 0)).toMatchObject({ bars: [{ total: 100 }], backlog: [[0, 100]], bands: [{ toUs: null }] });
+  expect(getChartData(chart, firstSecond, 0)).toMatchObject({
+    bars: [{ total: 100 }],
+    backlog: [[0, 100]],
+    bands: [{ toUs: null }],
+  });
 });
 
 test('the audit rejects a limit that the failures don’t enforce', () => {
   const limits = [{ number: 'calls', label: 'Calls', atMost: 10 }];
   const trials = puzzle.trials.map((trial) => ({ ...trial, limits }));
-  expect(auditDefend({ ...loaded, puzzle: { ...puzzle, trials } })).toContain('The limits and the failures of “Down for 2 s” disagree on “2 jitter”.');
+  expect(auditDefend({ ...loaded, puzzle: { ...puzzle, trials } })).toContain(
+    'The limits and the failures of “Down for 2 s” disagree on “2 jitter”.',
+  );
 });

@@ -8,6 +8,7 @@ import type { BreakPuzzle, DefendPuzzle, SimulatedPuzzle, Trial } from '../schem
 import { createBreakSearch, MAX_BREAK_STATES, startBreak } from './break';
 import { type Design, isAttack, listDesigns, startAttack } from './defend';
 import type { Judge } from './judge';
+import { toCheck } from './limits';
 import { failsTrial, judgeDay } from './outcome';
 import { isSoundDesign, type Solution, type TrialResult } from './solution';
 import { type Search, solve } from './solver';
@@ -61,12 +62,13 @@ function findWin(puzzle: BreakPuzzle, module: ProtocolModule): readonly string[]
 }
 
 function runTrial(puzzle: DefendPuzzle, module: ProtocolModule, design: Design, trial: Trial): TrialResult {
-  const { failures, success } = trial;
+  const { failures, success, limits } = trial;
   if (!isAttack(trial)) {
     const judge = judgeDay(puzzle, module, design, trial);
     const failure = judge.findText(failures);
     const conditions = failures.flatMap(({ when }) => when);
-    return { holds: failure === null, text: failure ?? judge.format(success, conditions) };
+    const result = { holds: failure === null, text: failure ?? judge.format(success, conditions) };
+    return limits ? { ...result, values: limits.map((limit) => judge.getValue(toCheck(limit))) } : result;
   }
   const start = startAttack(puzzle, module, design, trial);
   const isWon = (judge: Judge) => failsTrial(trial, judge);

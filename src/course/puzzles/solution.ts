@@ -11,6 +11,8 @@ export interface TrialResult {
   readonly holds: boolean;
   /** The trial's text for this failure or success, with its numbers filled in. */
   readonly text: string;
+  /** The final number for each of the trial's `limits`, or null if the run has none. */
+  readonly values?: readonly (number | null)[];
   /** A shortest attack, if one succeeds. */
   readonly moves?: readonly string[];
   /** The number of positions, if no attack succeeds in any of them. */

@@ -20,6 +20,8 @@ import { getTrialOutcome, type Outcome } from './outcome';
 const MAX_SAMPLES = 60;
 /** In playback time: how long a run goes on after its deciding event, so that a message has left its sender. */
 const TAIL_SECONDS = 0.25;
+/** The same after a chart's last change, so that the last dots of a stream have arrived. */
+const CHART_TAIL_SECONDS = 0.7;
 
 export interface TimedEnding {
   readonly setup: Setup;
@@ -87,6 +89,19 @@ function findLastWait({ history, view }: FinishedRun, { playbackUsPerSecond }: S
   return last ? Math.max(last.startedAt, view.at - Math.round(TAIL_SECONDS * playbackUsPerSecond)) : null;
 }
 
+/**
+ * Returns a time soon after which a run adds nothing to its chart or its limits. These keep the trouble in sight, so
+ * playback needn't stop any earlier. Null if that is the run's end.
+ */
+export function findChartEnd(
+  { history }: FinishedRun,
+  { playbackUsPerSecond, stop }: Scenario,
+): Micros | null {
+  const endUs = (history.at(-1)?.at ?? stop.atUs) + Math.round(CHART_TAIL_SECONDS * playbackUsPerSecond);
+  const isWaiting = extractHistory(history).requests.some(({ outcome }) => outcome === 'open');
+  return isWaiting || endUs >= stop.atUs ? null : endUs;
+}
+
 /** Simulates a Defend's scripted day. */
 export function getDayEnding(
   puzzle: DefendPuzzle,
@@ -105,6 +120,7 @@ export function getDayEnding(
   const ending = { setup, outcome, end, conditions: judged };
   // Tries that are compared, along a slider or side by side, must all play to their end.
   const isCompared = puzzle.viewpoint || puzzle.choices.some(({ isSlider }) => isSlider);
+  if (puzzle.chart || trial.limits) return { ...ending, stopUs: findChartEnd(end, scenario) };
   if (!failure || isCompared || judge.getResult().status === 'violated') return { ...ending, stopUs: null };
   const conditions = flattenConditions(failure.when);
   const measure = conditions.find((condition) => 'measure' in condition);

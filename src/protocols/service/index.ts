@@ -17,7 +17,7 @@ import { liveScoresSpec } from './live-scores-spec';
 import { createServiceMeter } from './meter';
 import { DEFAULT_PARAMS, type ServiceParams } from './params';
 import { bulkheadScene } from './scenes/bulkhead';
-import { liveScoresScene } from './scenes/live-scores';
+import { createLiveScoresScene } from './scenes/live-scores';
 import { paymentsScene } from './scenes/payments';
 import { reconnectScene } from './scenes/reconnect';
 import { server } from './server';
@@ -63,7 +63,7 @@ export const service: ProtocolModule = {
     payments: paymentsScene,
     reconnect: reconnectScene,
     bulkhead: bulkheadScene,
-    'live-scores': liveScoresScene,
+    'live-scores': createLiveScoresScene(1), 'live-scores-fast': createLiveScoresScene(9),
   },
   statecharts: [
     createBreakerChart(({ role }, { nodes }) =>

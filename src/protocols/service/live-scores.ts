@@ -88,11 +88,12 @@ export const phones: ServiceRole<PhonesState> = {
 
 interface ScoreServiceState extends ServerState {
   hasConnections: boolean;
+  scores: number;
 }
 
 function startService(ctx: ServiceContext, hasConnections: boolean): ScoreServiceState {
   ctx.after(SCORE_TIMER, SCORE_INTERVAL_US / 2);
-  return { ...server.init(ctx), hasConnections };
+  return { ...server.init(ctx), hasConnections, scores: 0 };
 }
 
 /** A `server` that also sends the score, as one message for all connections. A crash or `rejectsAll` closes them. */
@@ -112,7 +113,7 @@ export const scoreService: ServiceRole<ScoreServiceState> = {
       return server.onTimer?.(ctx, state, timer);
     }
     if (ctx.params.rejectsAll) state.hasConnections = false;
-    if (state.hasConnections) for (const to of ctx.nodes('phones')) ctx.send(to, 'score', null);
+    if (state.hasConnections) for (const to of ctx.nodes('phones')) ctx.send(to, 'score', { number: ++state.scores });
     ctx.after(SCORE_TIMER, SCORE_INTERVAL_US);
   },
 };

@@ -29,7 +29,8 @@ export interface ServiceMessages {
   };
   lookup: Lookup;
   found: Lookup;
-  score: null;
+  /** The scores since the service started are numbered from 1. */
+  score: { readonly number: number };
 }
 
 /** Only clients write to disk, and only for a burst. */

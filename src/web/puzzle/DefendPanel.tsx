@@ -106,7 +106,10 @@ function DefendStage({ state: { loaded, puzzle, flow, runs, results } }: { state
   const noun = puzzle.viewpoint ? 'World' : 'Test';
   const views = runs.map((run) => (
     <TrialView
-      key={run.index}
+      // One view serves trials that play in turn, so that its chart remembers their previous tries.
+      key={puzzle.viewpoint ? run.index : 0}
+      chart={puzzle.chart}
+      isPreview={flow.matches('sliding')}
       run={run}
       label={puzzle.trials.length > 1 ? `${noun} ${run.index + 1}` : noun}
       holds={flow.matches('choosing') ? undefined : results[run.index]?.holds}

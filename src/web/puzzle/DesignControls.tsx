@@ -9,6 +9,7 @@ import type { Choice, Trial } from '#/course/schema/puzzle';
 import { CompactSlider } from '#/web/figure/controls/CompactSlider';
 import { attachUnits, cx, VisuallyHidden } from '#/web/ui';
 import styles from './Controls.module.css';
+import { formatLimit } from './chart/LimitMeters';
 import { OptionButton, OptionRow } from './OptionButton';
 import { TrialMark } from './TrialView';
 import type { DefendState } from './use-defend';
@@ -197,13 +198,21 @@ export function DesignControls({ state }: ControlProps) {
         <ChoiceControl key={choice.label} state={state} choice={choice} index={index} />
       ))}
       {listsTrials && (
-        <OptionRow label="Tests">
-          {trials.map(({ title }, index) => (
+        <fieldset className={styles.group} aria-label="Tests">
+          {trials.map(({ title, limits }, index) => (
             <TestButton key={title} state={state} design={showing.design} index={index}>
-              {attachUnits(title)}
+              {attachUnits(title)}{' '}
+              {limits?.map((limit, i) => (
+                <span key={limit.number} className={styles.limit}>
+                  {formatLimit(
+                    limit,
+                    state.isKnown(showing.design, index) ? state.results[index]?.values?.[i] : null,
+                  )}
+                </span>
+              ))}
             </TestButton>
           ))}
-        </OptionRow>
+        </fieldset>
       )}
       {impossible}
     </>

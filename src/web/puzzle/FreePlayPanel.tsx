@@ -19,7 +19,7 @@ export function FreePlayPanel({ panel, design, onClose }: FreePlayPanelProps) {
   const { loaded, onOpenInLab } = panel;
   const { puzzle, module } = loaded;
   const system = useMemo(
-    () => ({ scenario: puzzle.scenario, variant: getDesignVariant(puzzle, design) }),
+    () => ({ scenario: puzzle.scenario, chart: puzzle.chart, variant: getDesignVariant(puzzle, design) }),
     [puzzle, design],
   );
   const [moveIds, setMoveIds] = useState<readonly string[]>([]);

@@ -1,6 +1,8 @@
+import type { Chart } from '#/course/schema/puzzle';
 import { RunProvider } from '#/web/figure/run';
 import { attachUnits, CheckIcon, CloseIcon, cx, VisuallyHidden } from '#/web/ui';
 import styles from './Controls.module.css';
+import { ChartedStage } from './chart/ChartedStage';
 import { PlayStage } from './PlayStage';
 import { StageBox } from './PuzzleFrame';
 import { RunStage } from './RunStage';
@@ -22,10 +24,14 @@ interface TrialViewProps {
   label: string;
   /** Undefined before the learner has chosen. */
   holds: boolean | undefined;
+  chart: Chart | undefined;
+  /** True while a slider is held. */
+  isPreview: boolean;
 }
 
 /** A trial's stage, under its title and, at its end, its outcome. */
-export function TrialView({ run: { trial, play, player, outcome, hasEnded }, label, holds }: TrialViewProps) {
+export function TrialView({ run, label, holds, chart, isPreview }: TrialViewProps) {
+  const { trial, index, play, player, outcome, hasEnded } = run;
   return (
     <div className={styles.trial} data-part="trial">
       <div className={styles.caption}>
@@ -41,13 +47,21 @@ export function TrialView({ run: { trial, play, player, outcome, hasEnded }, lab
         )}
       </div>
       <RunProvider value={player}>
-        <StageBox>
-          {play ? (
+        {play ? (
+          <StageBox>
             <PlayStage play={play} outcome={outcome} />
-          ) : (
+          </StageBox>
+        ) : (
+          <ChartedStage
+            chart={chart}
+            limits={trial.limits}
+            trialIndex={index}
+            hasEnded={hasEnded}
+            isPreview={isPreview}
+          >
             <RunStage hasEnded={hasEnded} reaction={outcome?.reaction} />
-          )}
-        </StageBox>
+          </ChartedStage>
+        )}
       </RunProvider>
     </div>
   );

@@ -1,0 +1,53 @@
+/** A trial's numbers at the cursor, each beside its limit. */
+
+import { toCheck } from '#/course/puzzles/limits';
+import type { Limit } from '#/course/schema/puzzle';
+import { isInRange } from '#/engine/results/evaluate-check';
+import { formatNumber } from '#/engine/text';
+import { toneClass } from '#/web/drawing/tones';
+import { useRun } from '#/web/figure/run';
+import { usePosition } from '#/web/figure/stage/use-position';
+import { CheckIcon, CloseIcon, cx, VisuallyHidden } from '#/web/ui';
+import styles from './ChartedStage.module.css';
+
+/** Where on a meter its limit stands, from its left end. */
+const LIMIT_PERCENT = 70;
+
+const getBound = (limit: Limit) => ('atMost' in limit ? limit.atMost : limit.atLeast);
+const formatValue = ({ unit }: Limit, value: number) => [formatNumber(value), unit].join('\u00a0').trimEnd();
+const formatBound = (limit: Limit) =>
+  `${'atMost' in limit ? 'max' : 'min'} ${formatValue(limit, getBound(limit))}`;
+
+/** Returns a text such as "Time 7.4 s, max 10 s", with a question mark for an unknown value. */
+export const formatLimit = (limit: Limit, value: number | null | undefined): string =>
+  `${limit.label} ${typeof value === 'number' ? formatValue(limit, value) : '?'}, ${formatBound(limit)}`;
+
+function LimitMeter({ limit, value, hasEnded }: { limit: Limit; value: number; hasEnded: boolean }) {
+  const isMet = isInRange(toCheck(limit), value);
+  // Before the end, a number may still reach its minimum, or pass its maximum.
+  const isJudged = hasEnded || (!isMet && 'atMost' in limit);
+  const [Icon, tone, verdict] = isMet
+    ? ([CheckIcon, 'ok', 'met'] as const)
+    : ([CloseIcon, 'waiting', 'missed'] as const);
+  const percent = value && Math.min(100, (LIMIT_PERCENT * value) / getBound(limit));
+  return (
+    <div className={cx(styles.meter, toneClass(isJudged ? tone : 'plain'))} data-part="meter">
+      {limit.label} <b>{formatValue(limit, value)}</b>
+      {isJudged && <Icon size={14} />} <span>{formatBound(limit)}</span>
+      {isJudged && <VisuallyHidden>, {verdict}</VisuallyHidden>}
+      <svg className={styles.track} aria-hidden="true"><rect width={`${percent}%`} height="100%" /><line x1={`${LIMIT_PERCENT}%`} x2={`${LIMIT_PERCENT}%`} y1="-40%" y2="140%" /></svg>
+    </div>
+  );
+}
+
+export function LimitMeters({ limits, hasEnded }: { limits: readonly Limit[]; hasEnded: boolean }) {
+  usePosition();
+  const { numbers } = useRun().result(false);
+  return (
+    <div className={styles.meters}>
+      {limits.map((limit) => (
+        <LimitMeter key={limit.number} limit={limit} value={numbers[limit.number] ?? 0} hasEnded={hasEnded} />
+      ))}
+    </div>
+  );
+}
