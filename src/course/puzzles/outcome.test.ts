@@ -3,8 +3,9 @@ import { runToEnd } from '#/engine/runs/finished-run';
 import type { Scenario } from '#/engine/scenario/schema/scenario';
 import { countMatches } from '#/engine/sim';
 import partialFailure from '#/protocols/failure-detector/scenarios/partial-failure';
+import retries from '#/protocols/service/scenarios/retries';
 import { loadProtocol } from '#/protocols/load-protocol';
-import type { BreakPuzzle, DefendPuzzle, Trial } from '../schema/puzzle';
+import type { BreakPuzzle, Condition, DefendPuzzle, Trial } from '../schema/puzzle';
 import { findMissedGoal, startBreak } from './break';
 import { loadCoursePuzzle } from './course-puzzles.fixture';
 import { findDecidingEvent } from './deciding-event';
@@ -14,7 +15,7 @@ import { getDayEnding, getQuestionEnding } from './timed-ending';
 
 const payTwice = await loadCoursePuzzle<BreakPuzzle>('neither', 'pay-twice');
 const freePizza = await loadCoursePuzzle<BreakPuzzle>('idempotency-keys', 'unpaid-pizza');
-const reconnect = await loadCoursePuzzle<DefendPuzzle>('retries', 'reconnect');
+const waves = await loadCoursePuzzle<DefendPuzzle>('retries', 'break-up-the-waves');
 const [first, retry] = ['deliver charge 1 browser>payment', 'deliver charge 2 browser>payment'];
 const dropReceipt = 'drop receipt 1 payment>browser';
 const start = startBreak(payTwice.puzzle, payTwice.module);
@@ -66,25 +67,34 @@ test('takes the spec’s sentence and status if no outcome fits', () => {
 });
 
 describe('a scripted day', () => {
-  const { puzzle, module } = reconnect;
-  const end = (id: string, trial: number) =>
-    getDayEnding(
-      puzzle,
-      module,
-      listDesigns(puzzle).find((design) => design.id === id) as Design,
-      puzzle.trials[trial] as Trial,
-    );
+  const { puzzle, module } = waves;
+  const findDesign = (id: string) => listDesigns(puzzle).find((design) => design.id === id) as Design;
+  /** Ends a day without a chart, which fails unless the check holds. */
+  function end(id: string, check: Condition) {
+    const failure = { when: [{ not: [check] }], text: 'Missed' };
+    const outcomes = [{ ...failure, status: 'degraded', unit: '# units' } as const];
+    const trial = { title: 'A day', success: 'Met', failures: [failure], outcomes };
+    return getDayEnding({ ...puzzle, scenario: retries as Scenario, chart: undefined }, module, findDesign(id), trial);
+  }
 
   test('says by how much a design misses a maximum or a minimum', () => {
-    expect(end('fixed short', 1).outcome.missedLimit).toMatchObject({ value: 650, gapText: '250 calls' });
-    expect(end('fixed long', 0).outcome.missedLimit).toMatchObject({ limit: 100, gapText: '40 phones' });
+    expect(end('1 fixed', { number: 'calls', atMost: 200 }).outcome.missedLimit).toMatchObject({ value: 250, gapText: '50 units' });
+    expect(end('4 fixed', { number: 'back', atLeast: 100 }).outcome.missedLimit).toMatchObject({ limit: 100, gapText: '50 units' });
   });
 
   test('stops while the late phones still wait, but plays a success to its end', () => {
-    const { stopUs } = end('fixed medium', 0);
+    const isInTime = { number: 'seconds', atMost: 8 };
+    const { stopUs } = end('1 fixed', isInTime);
     expect(stopUs).toBeGreaterThan(8e6);
-    expect(stopUs).toBeLessThan(11.3e6);
-    expect(end('jitter medium', 0).stopUs).toBeNull();
+    expect(stopUs).toBeLessThan(12.3e6);
+    expect(end('2 jitter', isInTime).stopUs).toBeNull();
+  });
+
+  test('with a chart, stops soon after the last answer, and not while a request is open', () => {
+    const getStop = (id: string) => getDayEnding(puzzle, module, findDesign(id), puzzle.trials[0] as Trial).stopUs;
+    expect(getStop('1 fixed')).toBeGreaterThan(10.5e6);
+    expect(getStop('1 fixed')).toBeLessThan(12e6);
+    expect(getStop('8 fixed')).toBeNull();
   });
 });
 
