@@ -175,8 +175,7 @@ export default definePuzzles(
             breaks(spread.time),
           ),
         ],
-        success:
-          'The waves are gone. Each phone picked its own wait, between 0 and your setting.',
+        success: 'The waves are gone. Each phone picked its own wait, between 0 and your setting.',
       },
     ],
     explanation:
@@ -238,8 +237,7 @@ export default definePuzzles(
             breaks(spare.calls),
           ),
         ],
-        success:
-          'Only {calls} calls in a minute. But some phones stayed offline long after the outage.',
+        success: 'Only {calls} calls in a minute. But some phones stayed offline long after the outage.',
       },
     ],
     explanation:

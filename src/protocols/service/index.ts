@@ -63,7 +63,8 @@ export const service: ProtocolModule = {
     payments: paymentsScene,
     reconnect: reconnectScene,
     bulkhead: bulkheadScene,
-    'live-scores': createLiveScoresScene(1), 'live-scores-fast': createLiveScoresScene(9),
+    'live-scores': createLiveScoresScene(1),
+    'live-scores-fast': createLiveScoresScene(9),
   },
   statecharts: [
     createBreakerChart(({ role }, { nodes }) =>

@@ -113,7 +113,8 @@ export const scoreService: ServiceRole<ScoreServiceState> = {
       return server.onTimer?.(ctx, state, timer);
     }
     if (ctx.params.rejectsAll) state.hasConnections = false;
-    if (state.hasConnections) for (const to of ctx.nodes('phones')) ctx.send(to, 'score', { number: ++state.scores });
+    if (state.hasConnections)
+      for (const to of ctx.nodes('phones')) ctx.send(to, 'score', { number: ++state.scores });
     ctx.after(SCORE_TIMER, SCORE_INTERVAL_US);
   },
 };

@@ -35,7 +35,10 @@ function LimitMeter({ limit, value, hasEnded }: { limit: Limit; value: number; h
       {limit.label} <b>{formatValue(limit, value)}</b>
       {isJudged && <Icon size={14} />} <span>{formatBound(limit)}</span>
       {isJudged && <VisuallyHidden>, {verdict}</VisuallyHidden>}
-      <svg className={styles.track} aria-hidden="true"><rect width={`${percent}%`} height="100%" /><line x1={`${LIMIT_PERCENT}%`} x2={`${LIMIT_PERCENT}%`} y1="-40%" y2="140%" /></svg>
+      <svg className={styles.track} aria-hidden="true">
+        <rect width={`${percent}%`} height="100%" />
+        <line x1={`${LIMIT_PERCENT}%`} x2={`${LIMIT_PERCENT}%`} y1="-40%" y2="140%" />
+      </svg>
     </div>
   );
 }

@@ -1,0 +1,57 @@
+// @vitest-environment happy-dom
+import { act, useState } from 'react';
+import { afterEach, expect, test } from 'vitest';
+import { loadCoursePuzzle } from '#/course/puzzles/course-puzzles.fixture';
+import type { DefendPuzzle } from '#/course/schema/puzzle';
+import { RunProvider } from '#/web/figure/run';
+import { type Rendered, render } from '#/web/ui/render.fixture';
+import { createTimedPlayer } from '../create-timed-player';
+import { ChartedStage } from './ChartedStage';
+
+const { puzzle, module } = await loadCoursePuzzle<DefendPuzzle>('retries', 'break-up-the-waves');
+const { scenario, chart, trials } = puzzle;
+
+function createTry(waitSeconds: number, { atUs = scenario.stop.atUs, isPreview = false } = {}) {
+  const setup = { scenario, variant: { knobs: { 'first-wait': waitSeconds } }, commands: [] };
+  return { player: createTimedPlayer(setup, module, atUs), hasEnded: atUs === scenario.stop.atUs, isPreview };
+}
+type Try = ReturnType<typeof createTry>;
+
+let page: Rendered;
+let show: (next: Try) => void;
+afterEach(() => page.unmount());
+
+function Host({ first }: { first: Try }) {
+  const [{ player, ...props }, setTry] = useState(first);
+  show = (next) => act(() => setTry(next));
+  return (
+    <RunProvider value={player}>
+      <ChartedStage chart={chart} limits={trials[0]?.limits} {...props}>
+        Stage
+      </ChartedStage>
+    </RunProvider>
+  );
+}
+
+const readChart = () => page.get('[data-part=run-chart] svg').getAttribute('aria-label');
+const readCalls = () => page.get('[data-part=meter]').textContent;
+
+test('shows nothing after the cursor, and judges no limit early', () => {
+  const first = createTry(1, { atUs: 3_000_000 });
+  page = render(<Host first={first} />);
+  expect(readChart()).toContain('got in: 25, no room: 75, no service: 100');
+  expect(readCalls()).toBe('Calls 200 max 225');
+  act(() => first.player.seek(5_500_000));
+  expect(readChart()).toContain('got in: 50');
+  expect(readCalls()).toBe('Calls 275 max 225, missed');
+});
+
+test('compares with the last finished try, and not with a stop of a held slider', () => {
+  page = render(<Host first={createTry(1)} />);
+  expect(readChart()).not.toContain('previous');
+  show(createTry(8, { isPreview: true }));
+  show(createTry(0));
+  expect(readChart()).toContain('The previous try had 350');
+  show(createTry(2));
+  expect(readChart()).toContain('The previous try had 450');
+});
