@@ -15,9 +15,10 @@ export const getLabScenarioName = (puzzleId: string): string => NAME_PREFIX + pu
 export const parseLabScenarioName = (name: string): string | null =>
   name.startsWith(NAME_PREFIX) ? name.slice(NAME_PREFIX.length) : null;
 
-export const getLabScenario = ({ id, title, scenario }: SimulatedPuzzle): Scenario => ({
-  ...scenario,
-  name: getLabScenarioName(id),
-  title,
-  runLength: 'fixed',
-});
+export function getLabScenario(puzzle: SimulatedPuzzle): Scenario {
+  const { id, title, scenario } = puzzle;
+  const named: Scenario = { ...scenario, name: getLabScenarioName(id), title, runLength: 'fixed' };
+  if (puzzle.kind !== 'live' || !puzzle.slider) return named;
+  // The first knob sets how bad the failure is, which here is the job of the puzzle's slider.
+  return { ...named, primaryKnobs: [...new Set([puzzle.slider, ...(scenario.primaryKnobs ?? []).slice(1)])] };
+}
