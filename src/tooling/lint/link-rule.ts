@@ -14,6 +14,8 @@ import {
   type SourceFile,
   type Violation,
 } from './rule';
+import { getExplanationAnchor, getPuzzleAnchor } from '../../course/heading-id';
+import { listPlacedIds } from '../../course/puzzles/placed-puzzles';
 
 /** Inline links, HTML attributes and link definitions. The first group is the target. */
 const LINK_PATTERNS = [
@@ -45,7 +47,8 @@ function findAnchors(markdown: string): Set<string> {
     for (let suffix = 1; anchors.has(anchor); suffix++) anchor = `${slug}-${suffix}`;
     anchors.add(anchor);
   }
-  for (const [, id = ''] of prose.matchAll(/\bid="([^"]+)"/g)) anchors.add(id);
+  for (const [, id = ''] of prose.matchAll(/(?<!<Puzzle )\bid="([^"]+)"/g)) anchors.add(id);
+  for (const id of listPlacedIds(prose)) anchors.add(getPuzzleAnchor(id)).add(getExplanationAnchor(id));
   return anchors;
 }
 
@@ -122,6 +125,7 @@ export const linkRule: Rule = {
         { path: 'lessons/a/project/1-log/exercise.ts', text: '' },
       ],
     },
+    example('a puzzle', 'lessons/a/lesson.mdx', '<Puzzle id="b" /> [Play](#puzzle-b), [read](#explanation-b).'),
     example('a lesson', 'lessons/a/lesson.mdx', 'Again: [the start](/learn/a/).'),
   ],
 };

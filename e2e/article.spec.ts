@@ -1,0 +1,157 @@
+// Puzzles in a lesson's article: the first screen, their boxes, their explanations, and finishing the lesson.
+import { readFileSync } from 'node:fs';
+import { listPlacedIds } from '../src/course/puzzles/placed-puzzles';
+import { button, getByPart, routeFigureScripts, waitForPage, waitForShell } from './support/actions';
+import { expect, type Page, test } from './support/fixtures';
+import { lessonSlugs } from './support/lesson-slugs';
+import { quizPanel } from './support/quiz';
+
+const PHONE = { width: 390, height: 664 };
+const VIEWPORTS = [PHONE, { width: 1366, height: 650 }, { width: 1440, height: 900 }];
+const PATH = 'learn/neither/';
+const OPENING = 'pay-in-silence';
+
+const listIds = (slug: string) => listPlacedIds(readFileSync(new URL(`../lessons/${slug}/lesson.mdx`, import.meta.url), 'utf8'));
+const box = (page: Page, id = OPENING) => page.locator(`#puzzle-${id}`);
+const frame = (page: Page, id = OPENING) => box(page, id).locator('[data-part=panel]');
+const explanation = (page: Page, id = OPENING) => page.locator(`#explanation-${id}`);
+
+async function open(page: Page, hash = ''): Promise<void> {
+  await page.goto(PATH + hash);
+  await waitForPage(page);
+}
+
+/** Returns the top and the height of each puzzle's box in the document. */
+const measureBoxes = (page: Page) =>
+  getByPart(page, 'article-puzzle').evaluateAll((boxes) =>
+    boxes.map((element) => [Math.round(element.getBoundingClientRect().top + scrollY), element.clientHeight]),
+  );
+
+/** Scrolls the first explanation's top to a share of the window's height. */
+const scrollExplanationTo = (page: Page, share: number) =>
+  explanation(page).evaluate((element, share) => scrollBy(0, element.getBoundingClientRect().top - share * innerHeight), share);
+
+test.use({ viewport: PHONE, contextOptions: { reducedMotion: 'reduce' } });
+
+for (const slug of lessonSlugs.filter((other) => listIds(other).length > 0))
+  for (const viewport of VIEWPORTS)
+    test(`${slug} at ${viewport.width} px: the opening fits, and no puzzle moves the page`, async ({ page }) => {
+      await page.setViewportSize(viewport);
+      let releaseScripts = () => {};
+      const released = new Promise<void>((resolve) => {
+        releaseScripts = resolve;
+      });
+      await routeFigureScripts(page, `learn/${slug}/`, (route) => released.then(() => route.continue()));
+      await page.goto(`learn/${slug}/`);
+      await waitForShell(page);
+      await page.evaluate(() => document.fonts.ready);
+      const opening = getByPart(page, 'opening');
+      for (const part of [page.locator('h1'), page.locator('#the-first-puzzle'), opening, opening.getByRole('img')])
+        await expect(part).toBeInViewport({ ratio: 1 });
+      const before = await measureBoxes(page);
+
+      releaseScripts();
+      const ids = listIds(slug);
+      await expect(frame(page, ids[0])).toBeInViewport({ ratio: 1 });
+      await expect(frame(page, ids.at(-1))).toHaveCount(0);
+      for (const id of ids) {
+        await box(page, id).scrollIntoViewIfNeeded();
+        await expect(frame(page, id)).toBeVisible();
+      }
+      expect(await measureBoxes(page)).toEqual(before);
+    });
+
+const reveals: Record<string, (page: Page) => Promise<unknown>> = {
+  'a win': (page) => frame(page).getByRole('slider').press('End'),
+  'Show me': (page) => button(frame(page), 'Show me').click(),
+  'its button': (page) => button(page, 'Show the explanation').first().click(),
+  'the focus': (page) => explanation(page).getByRole('button').first().evaluate((term) => term.focus({ preventScroll: true })),
+  printing: (page) => page.emulateMedia({ media: 'print' }),
+};
+
+for (const [cause, reveal] of Object.entries(reveals))
+  test(`${cause} reveals an explanation`, async ({ page }) => {
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await open(page);
+    await expect(explanation(page)).toHaveCSS('opacity', '0');
+    await reveal(page);
+    await expect(explanation(page)).toHaveCSS('opacity', '1');
+    expect(await page.evaluate(() => scrollY)).toBe(0);
+  });
+
+test('scrolling reveals an explanation in its place, and solves nothing', async ({ page, axe }) => {
+  await open(page);
+  const before = await measureBoxes(page);
+  await scrollExplanationTo(page, 0.55);
+  await axe('hidden explanations');
+  await expect(explanation(page)).toHaveCSS('opacity', '0');
+  await expect(explanation(page).getByRole('img', { name: /\$10 charged/ })).toHaveCount(1);
+  await scrollExplanationTo(page, 0.45);
+  await expect(explanation(page)).toHaveCSS('opacity', '1');
+  expect(await measureBoxes(page)).toEqual(before);
+  await expect(button(page, `Solve ${before.length} puzzles`)).toBeAttached();
+});
+
+test('a link reveals only the explanation that it leads to', async ({ page }) => {
+  await open(page, '#explanation-pay-twice');
+  await expect(explanation(page, 'pay-twice')).toHaveCSS('opacity', '1');
+  await expect(explanation(page, 'exactly-once')).toHaveCSS('opacity', '0');
+});
+
+test('the Tab key skips no puzzle', async ({ page }) => {
+  await open(page);
+  await button(page, 'Show the explanation').last().evaluate((element) => element.focus({ preventScroll: true }));
+  await page.keyboard.press('Shift+Tab');
+  await expect(box(page, 'exactly-once')).toBeFocused();
+  await expect(frame(page, 'exactly-once')).toBeVisible();
+});
+
+test('says that the puzzles didn’t load, and shows the whole text', async ({ page, monitor }) => {
+  monitor.allow(/puzzles\.|ERR_FAILED/, 'The test blocks the puzzles.');
+  await page.route(/lesson\.neither\.puzzles\./, (route) => route.abort());
+  await page.goto(PATH);
+  await expect(page.locator('#load-failure')).toBeVisible();
+  await page.locator('#load-failure').getByRole('button').last().click();
+  await expect(explanation(page)).toHaveCSS('opacity', '1');
+});
+
+test('the recap leads to what is left, Show me counts, and a restart reopens the lesson', async ({ page }) => {
+  await open(page);
+  const recap = getByPart(page, 'recap');
+  await expect(recap.locator('..')).toHaveCSS('opacity', '0');
+  for (const id of listIds('neither')) {
+    await button(recap, /^Solve \d puzzles?$/).press('Enter');
+    await expect(box(page, id)).toBeFocused();
+    await button(frame(page, id), 'Show me').click();
+  }
+  await button(recap, 'Answer 3 questions').click();
+  for (const option of ['one', 'unknown', 'no', 'yes', 'no']) {
+    await expect(recap).not.toContainText('You have finished');
+    await quizPanel(page).locator(`[data-option=${option}]`).press('Enter');
+    await button(quizPanel(page), /^(Next|See the recap)/).press('Enter');
+  }
+  await expect(recap).toContainText('You have finished this lesson.');
+  await button(recap, /to revisit another day$/).press('Enter');
+  await expect(box(page)).toBeFocused();
+
+  await open(page);
+  await expect(recap).toContainText('You have finished this lesson.');
+  await expect(recap.locator('..')).toHaveCSS('opacity', '1');
+  await button(page, 'Start this lesson again').click();
+  await button(page, 'Start again').press('Enter');
+  await expect(button(recap, 'Answer 3 questions')).toBeAttached();
+  await expect(explanation(page)).toHaveCSS('opacity', '0');
+  await expect(explanation(page).getByRole('img', { name: /\$10 charged/ })).toHaveCount(1);
+});
+
+test.describe('without JavaScript', () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('has the goals, the explanations and their stills', async ({ page }) => {
+    await page.goto(PATH);
+    await expect(box(page)).toContainText('although she has paid');
+    await expect(explanation(page)).toHaveCSS('opacity', '1');
+    await expect(explanation(page).getByRole('img', { name: /\$10 charged/ })).toBeVisible();
+    await expect(button(page, 'Show the explanation')).toHaveCount(0);
+  });
+});
